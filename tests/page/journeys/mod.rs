@@ -16,6 +16,7 @@ mod writes;
 
 use journey::{Journey, shorten};
 use slotlab::seam::view::writes::Fate;
+use slotlab::story::{Stories, StoryOutcome};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use step::Step::{self, *};
@@ -71,6 +72,27 @@ fn a_master_that_returns_just_after_fail_is_told_as_replaced() {
     let journey = check(&[&before[..], &[Next, Next, Heal, Wait(3200), Summary]].concat());
     let summary = journey.tab.view().card.expect("a summary");
     assert_eq!(summary.title, "7004 was promoted to replace 7001");
+}
+
+#[test]
+fn it_is_told_as_replaced_without_full_coverage_too() {
+    let line =
+        "redis-cli --cluster call 127.0.0.1:7001 config set cluster-require-full-coverage no";
+    let mut replaced = Vec::new();
+    // At PFAIL, and at FAIL.
+    for chapters in [2, 3] {
+        let (before, after) = ([Type(line), Wait(1800), Pause(1)], [Resume(1), Wait(8000)]);
+        let tab = check(&[&before[..], &vec![Next; chapters], &after].concat()).tab;
+        let mut stories = Stories::default();
+        stories.read_lane(tab.session.run.as_ref().expect("it runs").timeline());
+        let is_replica = tab.world().node(tab.node("7001")).expect("a node").cluster().is_replica();
+        match (&stories.all().last().expect("a failure").outcome, is_replica) {
+            (StoryOutcome::TookOver { .. }, true) | (StoryOutcome::CameBack { .. }, false) => {}
+            other => panic!("resumed after {chapters} chapters: {other:?}"),
+        }
+        replaced.push(is_replica);
+    }
+    assert_eq!(replaced, [false, true]);
 }
 
 #[test]

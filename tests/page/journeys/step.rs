@@ -29,6 +29,8 @@ pub(super) enum Step {
     Set(&'static str),
     /// Types `rpush` with a new value for this list.
     Push(&'static str),
+    /// Types a line into the console.
+    Type(&'static str),
 
     KillProcess(Node),
     KillContainer(Node),
@@ -103,6 +105,7 @@ impl Step {
             Step::KeepWriting(is_on) => vec![Msg::Application(is_on)],
             Step::Set(tag) => vec![Msg::Say(format!("set {{{tag}}}{serial} 99"))],
             Step::Push(list) => vec![Msg::Say(format!("rpush {list} {serial}"))],
+            Step::Type(line) => vec![Msg::Say(line.into())],
             Step::KillProcess(node) => act(Action::KillProcess, node),
             Step::KillContainer(node) => act(Action::Kill, node),
             Step::Crash(node) => act(Action::Crash, node),

@@ -27,6 +27,8 @@ pub(super) struct StoryServer {
     pub(super) alone_since: Option<Time>,
     /// It found its data too old to take its master's place.
     pub(super) too_old: bool,
+    /// The node that marked it FAIL, until that node clears the flag or ends.
+    pub(super) failed_by: Option<ContainerIx>,
     /// When it may ask for votes, of the last time that it meant to.
     pub(super) turn: Option<ElectionDelay>,
     /// In which epoch it voted last, and for whom.
@@ -125,6 +127,9 @@ impl House {
     }
     /// Its process is gone, and with it what it was told and what it thought.
     pub(super) fn forgets(&mut self, gone: ContainerIx) {
+        for server in self.servers.values_mut() {
+            server.failed_by.take_if(|by| *by == gone);
+        }
         for all in self.reports.values_mut() {
             all.retain(|(to, by)| *to != gone && *by != gone);
         }

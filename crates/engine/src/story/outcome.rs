@@ -36,6 +36,19 @@ impl Story {
             (Some(why), _) => Some(StoryOutcome::Stuck { why, since: at }),
         }
     }
+
+    /// Whether its master is marked FAIL and a replica can be elected, even if the master is back.
+    pub(super) fn is_election_due(
+        &self,
+        at: Time,
+        house: &House,
+        service: &Service,
+        world: &World,
+    ) -> bool {
+        self.outcome == StoryOutcome::Open
+            && house.get(self.of).failed_by.is_some()
+            && hindrance(at, self.of, house, service, world).is_none()
+    }
 }
 
 fn hindrance(

@@ -135,10 +135,24 @@ impl Stories {
         let sign = Sign { at: *at, entry: self.heard.unwrap_or(EntryId(0)) };
         self.note_cut_off(service, before.as_deref(), sign);
         self.note_silence(service, before.as_deref(), sign);
-        for story in self.list.iter_mut().filter(|story| !story.over && !story.slots.is_empty()) {
-            Arc::make_mut(story).serve(service, sign);
-        }
+        self.serve(world, service, sign);
         self.weigh(world, *at);
+    }
+
+    fn serve(&mut self, world: &World, service: &Service, sign: Sign) {
+        for story in self.list.iter_mut().filter(|story| !story.over && !story.slots.is_empty()) {
+            let is_election_due = story.is_election_due(sign.at, &self.house, service, world);
+            Arc::make_mut(story).serve(service, is_election_due, sign);
+        }
+    }
+
+    /// Without full coverage the end of FAIL changes nothing for clients, so no sample follows it.
+    fn clear_fail(&mut self, world: &World, peer: ContainerIx, by: ContainerIx, sign: Sign) {
+        if self.house.get_mut(peer).failed_by.take_if(|own| *own == by).is_some()
+            && let Some(seen) = self.seen.clone()
+        {
+            self.serve(world, &seen.1, sign);
+        }
     }
 
     /// Whether somebody can take over may be known now, or look otherwise.
@@ -221,6 +235,7 @@ impl Stories {
             Fact::PfailCleared { peer } | Fact::FailCleared { peer, .. } => {
                 if let Some(peer) = who(peer) {
                     self.house.hears_again(peer, ix);
+                    self.clear_fail(world, peer, ix, sign);
                 }
             }
             Fact::FailureReported { peer, by } => {

@@ -157,6 +157,7 @@ impl Stories {
                 story.known = sign.at;
             }
         }
+        self.house.get_mut(whom).failed_by.get_or_insert(by);
         let agreed = self.house.agree_on(whom, by);
         if let Some(story) = self.about(whom)
             && story.first(|kind| kind == ChapterKind::Agreed).is_none()
