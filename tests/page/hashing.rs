@@ -205,3 +205,16 @@ fn help_opens_the_form_for_many_keys_without_a_selected_node() {
     help.expect("it is offered").does.into_iter().for_each(|msg| tab.send(msg));
     assert!(view::of(&tab.1).inspector.is_some());
 }
+
+#[test]
+fn compared_keys_are_there_after_the_tab_was_closed() {
+    let mut tab = Tab::new();
+    tab.hash(HashMsg::Key(0, "order:7".into()));
+    for (index, key) in [(1, "removed"), (2, "[\"주문\"]")] {
+        tab.hash(HashMsg::Add);
+        tab.hash(HashMsg::Key(index, key.into()));
+    }
+    tab.hash(HashMsg::Remove(1));
+    let keys = Tab::of(tab.0).hash(HashMsg::Select(0)).keys;
+    assert_eq!(keys.iter().map(|key| &key.0).collect::<Vec<_>>(), ["order:7", "[\"주문\"]"]);
+}

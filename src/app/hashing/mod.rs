@@ -9,6 +9,7 @@ use crate::app::effects::{Kept, Wish};
 use crate::app::warnings::SkipReason;
 use crate::seam::msg::hashing::HashMsg;
 use crate::shapes::files::Upload;
+use crate::words::from_json;
 use key_list::KeyList;
 
 const MAX_FIELDS: usize = 5;
@@ -19,7 +20,9 @@ const MAX_SAVED_LIST: usize = 100_000;
 /// Each written key adds to the run's log, which has a limit (`run::log_limit`).
 const MAX_WRITTEN: usize = 5_000;
 const STORAGE_KEY: &str = "key-list";
-/// Under this key the last typed key is stored.
+/// The storage key of the typed keys, a JSON array.
+const TYPED_KEYS: &str = "hash-keys";
+/// The storage key of a single typed key. It is read if there is no array.
 const TYPED_KEY: &str = "hash-key";
 
 #[derive(Debug)]
@@ -47,11 +50,15 @@ impl Default for Hashing {
 }
 
 impl Hashing {
-    /// With the key and the list that this browser has saved.
+    /// With the keys and the list that this browser has saved.
     pub(crate) fn restore(kept: &Kept) -> Hashing {
         let text = kept.always.get(STORAGE_KEY).cloned().unwrap_or_default();
         let fresh = Hashing::default();
-        let keys = kept.always.get(TYPED_KEY).map_or(fresh.keys.clone(), |key| vec![key.clone()]);
+        let saved = kept.always.get(TYPED_KEYS).and_then(|it| from_json::<Vec<String>>(it).ok());
+        let keys = saved
+            .filter(|keys| (1..=MAX_FIELDS).contains(&keys.len()))
+            .or_else(|| Some(vec![kept.always.get(TYPED_KEY)?.clone()]))
+            .unwrap_or_else(|| fresh.keys.clone());
         Hashing { keys, text: Some(text), ..fresh }
     }
 
@@ -69,7 +76,7 @@ impl Hashing {
             }
             HashMsg::Key(index, key) if index < self.keys.len() => {
                 (self.keys[index], self.selected) = (clipped(key), index);
-                cx.effects.persist(TYPED_KEY, self.key());
+                self.save_keys(cx);
             }
             HashMsg::Select(index) if index < self.keys.len() => self.selected = index,
             HashMsg::Add if self.keys.len() < MAX_FIELDS => {
@@ -80,6 +87,7 @@ impl Hashing {
             HashMsg::Remove(index) if index < self.keys.len() && 1 < self.keys.len() => {
                 self.keys.remove(index);
                 self.selected = index.saturating_sub(1);
+                self.save_keys(cx);
                 cx.effects.push(Wish::Focus("hash-key"));
             }
             HashMsg::OpenList(is_open) => {
@@ -110,6 +118,10 @@ impl Hashing {
             self.set_list(texts.join("\n"), cx);
         }
         skipped
+    }
+
+    fn save_keys(&self, cx: &mut Context<'_>) {
+        cx.effects.persist(TYPED_KEYS, serde_json::to_string(&self.keys).unwrap_or_default());
     }
 
     fn list(&self) -> &KeyList {
