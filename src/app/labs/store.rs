@@ -78,6 +78,13 @@ impl Shelf {
     pub(crate) fn latest(&self) -> Option<Spot> {
         self.used().iter().find_map(|(lab, _)| self.last_run(*lab))
     }
+    /// The latest lab with an unfinished exercise of this lesson.
+    pub(crate) fn unfinished(&self, lesson: &str) -> Option<LabId> {
+        let labs = self.labs.iter().filter(|(_, lab)| {
+            lab.lesson.as_ref().is_some_and(|visit| visit.id == lesson && visit.is_unfinished())
+        });
+        labs.max_by_key(|(_, lab)| lab.date).map(|(id, _)| *id)
+    }
     /// A lab.
     pub fn get(&self, lab: LabId) -> Option<&Lab> {
         self.labs.get(&lab)

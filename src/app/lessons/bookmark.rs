@@ -3,7 +3,8 @@
 //! Invariant: a bookmark counts only in the run and for the checks that it was made with, as a step of undo does.
 //! Otherwise the part begins anew (`session::lessons`). So does one on the wall, where nobody's work is at stake.
 
-use super::Attended;
+use super::{Attended, LessonVisit, PartPhase};
+use crate::app::labs::ids::Spot;
 use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
@@ -14,4 +15,23 @@ pub(crate) struct Bookmark {
     pub(crate) at: Attended,
     /// Whom the prompt asks, where no terminal was opened yet.
     pub(crate) asked: Option<ContainerIx>,
+}
+
+impl LessonVisit {
+    /// Whether the learner studies alone. An assigned exercise is saved as an attempt, and a presentation is not saved.
+    pub(crate) fn is_self_study(&self) -> bool {
+        self.given.is_none() && self.presents.is_none()
+    }
+
+    /// Whether the bookmark is in an unsolved exercise, so that the lab is saved.
+    pub(crate) fn is_unfinished(&self) -> bool {
+        self.is_self_study()
+            && self.bookmark.as_ref().is_some_and(|it| it.at.stage == PartPhase::Work)
+    }
+
+    /// Sets the lab that opens when the lesson is left.
+    pub(crate) fn set_back(&mut self, back: Option<Spot>) {
+        self.back = back;
+        self.bookmark.iter_mut().for_each(|it| it.at.back = back);
+    }
 }

@@ -1,5 +1,6 @@
 //! Opening a lesson, going through its parts and leaving it. A lesson's lines act through the console and the controls.
 
+use super::lesson_lab;
 use crate::app::console::shell::suggest::Suggestion;
 use crate::app::effects::Wish;
 use crate::app::labs::ids::Spot;
@@ -30,7 +31,7 @@ impl Session {
             ClassMsg::Book(lang, text) => self.lessons().open_book(lang, text.as_deref()),
             ClassMsg::Fetch => (self.class.asked, self.class.failed) = (None, false),
             ClassMsg::Search(words) => (self.class.wanted, self.class.came) = (words, None),
-            ClassMsg::Enter(id) => self.attend_as(&id, None, None),
+            ClassMsg::Enter(id) => lesson_lab::open(self, &id),
             ClassMsg::Leave => self.dismiss(),
             ClassMsg::Guess(choice) => {
                 if let Some(PartPhase::Ask { guess }) =
@@ -105,19 +106,10 @@ impl Session {
     pub(crate) fn attend_as(&mut self, id: &str, given: Option<Given>, presents: Option<usize>) {
         let Some(lesson) = self.class.find(id).cloned() else { return };
         let Some(files) = lesson.lab_files(self.page.lang) else { return };
-        let back = match self.visit().cloned() {
-            Some(visit) => {
-                self.forget_lesson();
-                visit.back
-            }
-            None => {
-                // Whoever comes back goes on where their cluster is, not where they had looked back to.
-                if let Some(run) = &mut self.run {
-                    run.seek(run.timeline().horizon());
-                }
-                self.leave()
-            }
-        };
+        let back = lesson_lab::leave_for_lesson(self);
+        if given.is_none() && presents.is_none() {
+            lesson_lab::discard_unfinished(self, id);
+        }
         self.show(None);
         let (own_seed, at_part) =
             (given.as_ref().map(|own| own.hand.seed), given.as_ref().map(|own| own.part));
@@ -265,7 +257,7 @@ impl Session {
     /// Back to what was open before the lesson, as it was.
     pub(super) fn dismiss(&mut self) {
         let Some(LessonVisit { mut back, given, .. }) = self.visit().cloned() else { return };
-        self.forget_lesson();
+        lesson_lab::close(self);
         self.navigation.show_cluster(StageKind::Ring);
         // An exercise that came as an address was begun over a lab that nobody has seen.
         let is_used = |spot: Spot| self.shelf.get(spot.lab).is_some_and(|lab| lab.is_used());
@@ -286,14 +278,6 @@ impl Session {
         let open = back.map_or(self.shelf.open().lab, |spot| spot.lab);
         self.effects.push(effects::Wish::Address(effects::Visit::Same, open.0));
         self.effects.push(effects::Wish::Focus("stage"));
-    }
-
-    /// A lesson's lab is in no list: nothing of it is left.
-    fn forget_lesson(&mut self) {
-        self.lessons().keep_given();
-        let lab = self.shelf.open().lab;
-        (self.run, self.class.at) = (None, None);
-        self.shelf.put(lab, None);
     }
 
     /// Somebody may have gone to another lab, come back to a lesson's, or booted its files anew.

@@ -4,6 +4,7 @@ mod course;
 pub(crate) mod embed_source;
 mod features;
 mod files;
+mod lesson_lab;
 mod lessons;
 mod opening;
 mod queries;

@@ -106,10 +106,11 @@ impl Storage {
 
 impl Records<'_> {
     /// Saves a lab as it is in the list or in the trash; removes it if it is in neither, and then returns the
-    /// copies as they were before.
+    /// copies as they were before. A lesson's lab is saved only while its exercise is unfinished.
     pub(crate) fn save_lab(&mut self, id: LabId, shelf: &Shelf, bin: &Bin) -> Option<LabCopies> {
         let saved = match (shelf.get(id), bin.get(id)) {
-            (Some(lab), _) if !lab.is_used() => return None,
+            (Some(Lab { lesson: Some(visit), .. }), _) if !visit.is_unfinished() => None,
+            (Some(lab), _) if lab.lesson.is_none() && !lab.is_used() => return None,
             (Some(lab), _) => Some(SavedLab { lab: lab.clone(), deleted: None }),
             (None, trashed) => {
                 trashed.map(|(date, lab)| SavedLab { lab: lab.clone(), deleted: Some(*date) })
@@ -123,7 +124,7 @@ impl Records<'_> {
             None => {
                 let write = self.storage.delete(&replaced);
                 self.effects.push(Wish::Store(write));
-                return Some(before);
+                return shelf.get(id).is_none().then_some(before);
             }
         }
         None

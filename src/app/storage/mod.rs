@@ -203,7 +203,7 @@ impl Storage {
     pub(crate) fn delete(&mut self, keys: &[String]) -> StorageWrite {
         let keys = self.with_ancestors(keys.iter());
         let remove = keys.keys().filter_map(|key| self.removal(key)).collect();
-        for key in keys.keys() {
+        for key in keys.keys().filter(|_| !self.is_preview) {
             self.entries.remove(key);
             self.unsaved.remove(key);
         }

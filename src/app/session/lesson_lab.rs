@@ -1,0 +1,65 @@
+//! Opening and closing a lesson's lab. It is in no list, and is kept only while its exercise is unfinished.
+
+use crate::app::Session;
+use crate::app::effects::{Visit, Wish};
+use crate::app::labs::ids::{LabId, Spot};
+
+/// Opens a lesson in its unfinished exercise, or else at the start of its next part.
+pub(super) fn open(session: &mut Session, id: &str) {
+    let Some(view) = session.class.find(id).map(|lesson| lesson.view()) else { return };
+    session.write_down();
+    let Some(spot) = session.shelf.unfinished(id).and_then(|lab| session.shelf.last_run(lab))
+    else {
+        return session.attend_as(id, None, None);
+    };
+    let back = leave_for_lesson(session);
+    if let Some(visit) = session.shelf.get_mut(spot.lab).and_then(|lab| lab.lesson.as_mut()) {
+        visit.set_back(back);
+    }
+    session.show(None);
+    session.go_to(spot);
+    session.play_at_once();
+    session.class.trouble = None;
+    session.navigation.show_cluster(view);
+    session.effects.push(Wish::Address(Visit::Step, spot.lab.0));
+    session.effects.push(Wish::Top);
+    session.effects.push(Wish::Focus("lesson-title"));
+}
+
+/// Leaves the open lab, and returns the one to come back to after the lesson.
+pub(super) fn leave_for_lesson(session: &mut Session) -> Option<Spot> {
+    if let Some(back) = session.visit().map(|visit| visit.back) {
+        close(session);
+        return back;
+    }
+    // The learner comes back to the cluster's present, even after rewinding.
+    if let Some(run) = &mut session.run {
+        run.seek(run.timeline().horizon());
+    }
+    session.leave()
+}
+
+/// Closes the open lesson's lab.
+pub(super) fn close(session: &mut Session) {
+    session.lessons().keep_given();
+    if session.visit().is_some_and(|visit| visit.is_self_study()) {
+        session.leave();
+    }
+    (session.run, session.class.at) = (None, None);
+    if !session.visit().is_some_and(|visit| visit.is_unfinished()) {
+        remove(session, session.shelf.open().lab);
+    }
+}
+
+/// Removes unfinished work that cannot be continued, as the lesson starts again.
+pub(super) fn discard_unfinished(session: &mut Session, id: &str) {
+    if let Some(lab) = session.shelf.unfinished(id) {
+        remove(session, lab);
+    }
+}
+
+fn remove(session: &mut Session, lab: LabId) {
+    session.shelf.away.retain(|away| away.spot.lab != lab);
+    session.shelf.put(lab, None);
+    session.keep_lab(lab);
+}

@@ -1,0 +1,74 @@
+//! An unfinished exercise of a lesson continues where it was left.
+
+use super::stage;
+use crate::browser::Browser;
+use crate::classroom::does;
+use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::session::page::Dialog;
+use slotlab::session::{Msg, Session};
+
+fn enter(browser: &mut Browser, session: &mut Session, lesson: &str) {
+    browser.send(session, Msg::Dialog(Some(Dialog::Lessons)));
+    browser.send(session, Msg::Class(ClassMsg::Enter(lesson.into())));
+    browser.settle(session);
+    browser.wait(session, 1);
+}
+
+/// Two of the three keys that the exercise asks for are written.
+fn half_solved() -> (Browser, Session) {
+    let mut browser = Browser::new();
+    let mut session = browser.load();
+    enter(&mut browser, &mut session, "crossslot");
+    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    does(&mut browser, &mut session, &["$ set {a}1 1", "$ set {a}2 2"]);
+    (browser, session)
+}
+
+fn finish(browser: &mut Browser, session: &mut Session) {
+    enter(browser, session, "crossslot");
+    assert_eq!(stage(session), PartPhase::Work);
+    does(browser, session, &["$ set {a}3 3"]);
+    assert_eq!(stage(session), PartPhase::Solved);
+}
+
+fn new_tab(browser: &mut Browser, session: &mut Session) -> (Browser, Session) {
+    browser.send(session, Msg::Leave);
+    let mut browser = browser.window();
+    let session = browser.load();
+    (browser, session)
+}
+
+#[test]
+fn it_continues_after_the_tab_was_closed_and_is_removed_once_solved() {
+    let (mut browser, mut session) = half_solved();
+    let (mut browser, mut session) = new_tab(&mut browser, &mut session);
+    assert!(session.shelf.used().is_empty(), "a lesson's lab is not listed");
+    finish(&mut browser, &mut session);
+
+    let (mut browser, mut session) = new_tab(&mut browser, &mut session);
+    enter(&mut browser, &mut session, "crossslot");
+    assert_eq!(stage(&session), PartPhase::Ask { guess: None });
+}
+
+#[test]
+fn it_continues_after_the_playground_or_another_lesson() {
+    for away in [ClassMsg::Leave, ClassMsg::Enter("moved".into())] {
+        let (mut browser, mut session) = half_solved();
+        let playground = session.class.at.as_ref().and_then(|at| at.back);
+        browser.send(&mut session, Msg::Class(away));
+        finish(&mut browser, &mut session);
+        browser.send(&mut session, Msg::Class(ClassMsg::Leave));
+        browser.settle(&mut session);
+        assert_eq!(Some(session.shelf.open()), playground);
+    }
+}
+
+#[test]
+fn a_resumed_exercise_can_be_started_again() {
+    let (mut browser, mut session) = half_solved();
+    let (mut browser, mut session) = new_tab(&mut browser, &mut session);
+    enter(&mut browser, &mut session, "crossslot");
+    browser.send(&mut session, Msg::Class(ClassMsg::Part(1)));
+    does(&mut browser, &mut session, &["$ set {a}3 3"]);
+    assert_eq!(stage(&session), PartPhase::Work);
+}
