@@ -93,8 +93,8 @@ export interface State {
 export interface Events {
   ready: { version: number; state: State };
   change: { state: State };
-  /** The number of acknowledged writes that are lost has changed. Rewinding can lower it. */
-  lost: { count: number };
+  /** The number of acknowledged writes that are lost has changed. Rewinding can lower it. If `partial`, it is a lower bound. */
+  lost: { count: number; partial: boolean };
   /** The reader has done one of the steps. */
   step: { nth: number; title: string };
   /** The reader has seen what came of a prediction. Parts and choices count from 1. */

@@ -44,8 +44,8 @@ pub struct Door {
     saved: Option<WorkRevision>,
     /// What it was told of the lesson and of trouble, for as long as that holds.
     news: Vec<ApiEvent>,
-    /// The count that the last `lost` event reported.
-    lost: usize,
+    /// The fields of the last `lost` event.
+    lost: (usize, bool),
     out: Vec<String>,
 }
 
@@ -53,8 +53,8 @@ pub struct Door {
 #[derive(Serialize)]
 #[serde(tag = "event", rename_all = "lowercase")]
 enum HistoryEvent {
-    /// The number of acknowledged writes that are lost at the cursor has changed.
-    Lost { count: usize },
+    /// The number of acknowledged writes that are lost at the cursor has changed. If `partial`, it is a lower bound.
+    Lost { count: usize, partial: bool },
 }
 
 impl Door {
@@ -140,9 +140,10 @@ impl Door {
         }
         self.known = Some(state);
         let Some(run) = &session.run else { return };
-        let count = run.world().history().lost_writes().count();
-        if std::mem::replace(&mut self.lost, count) != count {
-            self.say(&HistoryEvent::Lost { count });
+        let history = run.world().history();
+        let (count, partial) = (history.lost_writes().count(), 0 < history.dropped());
+        if std::mem::replace(&mut self.lost, (count, partial)) != (count, partial) {
+            self.say(&HistoryEvent::Lost { count, partial });
         }
         let steps = first_steps::draw(session, &Members::of(run))
             .map(|view| view.steps)

@@ -53,9 +53,33 @@ impl Expression {
         Ok(ask)
     }
 
-    /// Whether it is true.
+    /// Whether it is known to be true. It is not if that depends on operations which the history has dropped.
     pub fn holds(&self, seen: &Seen<'_>) -> bool {
-        self.value(seen) == Evaluated::Truth(true)
+        self.value(seen) == Evaluated::Truth(true) && !self.is_unknown(seen)
+    }
+    /// Whether operations that the history has dropped could change the value.
+    pub(crate) fn is_unknown(&self, seen: &Seen<'_>) -> bool {
+        if seen.world.history().dropped() == 0 {
+            return false;
+        }
+        let is_unproven = || self.value(seen) != Evaluated::Truth(true);
+        match self {
+            Expression::Just(_) | Expression::Used(_) => false,
+            Expression::Word(word, _) => word.reads_history && is_unproven(),
+            Expression::Answered(_) => is_unproven(),
+            Expression::Not(ask) => ask.is_unknown(seen),
+            Expression::Join(a, is_and, b) => {
+                let decides = |it: &Expression| !it.is_unknown(seen) && it.holds(seen) != *is_and;
+                (a.is_unknown(seen) || b.is_unknown(seen)) && !decides(a) && !decides(b)
+            }
+            // A count is a lower bound, which is enough if it already exceeds the other side.
+            Expression::Compare(a, _, b) => [(a, b), (b, a)]
+                .iter()
+                .any(|(own, other)| own.is_unknown(seen) && own.value(seen) <= other.value(seen)),
+            Expression::Within(ask, span) => {
+                is_unproven() && seen.moments(*span).any(|at| ask.is_unknown(&seen.at(at)))
+            }
+        }
     }
     /// The first word that is not what it shall be: its name, what it is, and whether that is more time than may have
     /// passed, which no waiting wins back.

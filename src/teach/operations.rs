@@ -1,7 +1,8 @@
 //! The checks that read the history of client operations. None of them looks at what a terminal printed.
 
 use super::evaluated::Evaluated;
-use super::seen::Seen;
+use super::replies::is_command;
+use super::seen::{Seen, place, text};
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::words::{Reply, Time};
 
@@ -28,6 +29,37 @@ impl<'a> Seen<'a> {
             }
             _ => operation.error_code() == Some(word),
         })
+    }
+
+    /// Whether a client removed the only copy of a key. `MIGRATE` and a deletion after a copy only move it.
+    pub(super) fn deleted(&self, args: &[Evaluated]) -> Evaluated {
+        let key = text(args, 0).as_bytes();
+        let owner_at = |at| self.service_at(at).and_then(|it| it.of(place(args)).owner);
+        let (source, target) = (owner_at(self.since), owner_at(self.now));
+        let mut holders = Vec::from_iter(source);
+        for operation in self.operations().filter(|it| it.outcome == Outcome::Acknowledged) {
+            let applied = || operation.attempts.iter().filter_map(|it| it.applied.as_ref());
+            let removes = is_command(operation, "flushall")
+                || is_command(operation, "flushdb")
+                || applied().flat_map(|it| &it.commands).any(|command| {
+                    [&b"del"[..], b"unlink"].iter().any(|it| command[0].eq_ignore_ascii_case(it))
+                        && command[1..].iter().any(|name| name == key)
+                });
+            if removes {
+                holders.retain(|holder| Some(*holder) != operation.node());
+            } else if applied().any(|it| it.keys().any(|name| name == key)) {
+                holders.extend(operation.node());
+            }
+            if is_command(operation, "migrate") && operation.keys().iter().any(|name| name == key) {
+                // The history does not name the target. It is known once the slot has moved too.
+                let Some(target) = target.filter(|_| target != source) else { break };
+                holders.push(target);
+            }
+            if removes && holders.is_empty() {
+                return Evaluated::Truth(true);
+            }
+        }
+        Evaluated::Truth(false)
     }
 
     fn application_writes(&self, outcomes: &[Outcome]) -> Evaluated {

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 /// The read-only commands that return a string key's value. A script can return anything.
 const VALUE_READS: [&str; 4] = ["get", "mget", "getrange", "substr"];
 
-fn is_command(operation: &Operation, name: &str) -> bool {
+pub(super) fn is_command(operation: &Operation, name: &str) -> bool {
     operation.command[0].eq_ignore_ascii_case(name.as_bytes())
 }
 

@@ -75,7 +75,7 @@ impl<'a> Seen<'a> {
             _ => None,
         })
     }
-    fn service_at(&self, at: Time) -> Option<&'a Service> {
+    pub(super) fn service_at(&self, at: Time) -> Option<&'a Service> {
         let next = self.services.partition_point(|(from, _)| *from <= at);
         Some(&self.services.get(next.checked_sub(1)?)?.1)
     }

@@ -47,6 +47,8 @@ pub struct Predicate {
     pub past: bool,
     /// What it asks, in a sentence.
     pub says: &'static str,
+    /// Whether it counts or searches the history of operations, which may have dropped some.
+    pub(super) reads_history: bool,
     pub(super) look: fn(&Seen<'_>, &[Evaluated]) -> Evaluated,
 }
 
@@ -98,12 +100,16 @@ const fn word(
     says: &'static str,
     look: fn(&Seen<'_>, &[Evaluated]) -> Evaluated,
 ) -> Predicate {
-    Predicate { name, args, gives, values: &[], past: true, says, look }
+    Predicate { name, args, gives, values: &[], past: true, says, reads_history: false, look }
 }
 
 /// One that can be asked of the present only.
 const fn now(word: Predicate) -> Predicate {
     Predicate { past: false, ..word }
+}
+
+const fn of_history(word: Predicate) -> Predicate {
+    Predicate { reads_history: true, ..word }
 }
 
 const fn one_of(values: &'static [&'static str], word: Predicate) -> Predicate {
@@ -317,62 +323,69 @@ pub const TABLE: &[Predicate] = &[
         "For how long clients were not answered for this key.",
         |s, a| s.outage(a),
     ),
-    word(
+    of_history(word(
         "acknowledged_writes",
         &[],
         Number,
         "How many writes of the application were acknowledged.",
         |s, _| s.acknowledged(),
-    ),
-    word(
+    )),
+    of_history(word(
         "refused_writes",
         &[],
         Number,
         "How many writes of the application were refused or not answered.",
         |s, _| s.refused(),
-    ),
-    word(
+    )),
+    of_history(word(
         "lost_writes",
         &[],
         Number,
         "How many acknowledged writes are known to be gone.",
         |s, _| s.lost(),
-    ),
-    word(
+    )),
+    of_history(word(
+        "deleted",
+        &[Text],
+        Truth,
+        "Whether a client deleted or flushed this key without copying it to another server first.",
+        |s, a| s.deleted(a),
+    )),
+    of_history(word(
         "rejected",
         &[Text, Text],
         Truth,
         "Whether this server rejected a command with this error code, such as NOREPLICAS.",
         |s, a| s.rejected(a),
-    ),
-    word(
+    )),
+    of_history(word(
         "redirected",
         &[Place, Text],
         Truth,
         "Whether MOVED or ASK named this ip:port for this slot, followed or not.",
         |s, a| s.redirected(a),
-    ),
-    word(
+    )),
+    of_history(word(
         "read",
         &[Text, Text],
         Truth,
         "Whether a client read this key and got this value. Scripts do not count.",
         |s, a| s.read(a),
-    ),
-    word(
+    )),
+    of_history(word(
         "read_from_replica",
         &[Text, Text],
         Truth,
         "Whether a client read this key from a replica and got this value. Scripts do not count.",
         |s, a| s.read_from_replica(a),
-    ),
-    word(
+    )),
+    of_history(word(
         "shard_messages",
         &[],
         Number,
         "How many sharded pub/sub messages subscribers received.",
         |s, _| s.shard_messages(),
-    ),
+    )),
     word("printed", &[Text], Truth, "Whether any program printed this text, even echo.", |s, a| {
         s.printed(a)
     }),

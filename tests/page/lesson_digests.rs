@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 /// list the earlier ones under `replaces:` in the lesson.
 const DIGESTS: &[(&str, &str)] = &[
     ("acknowledged", "63c01597 c9d21e09"),
-    ("ask", "4fcbc025 71c50fff"),
+    ("ask", "4fcbc025 0c7a7f21"),
     ("atomic-migration", "cce1ae9f b5eff261"),
     ("clusterdown", "d3da4678 69676142"),
     ("create-output", "6af5ee06 b93d5966"),

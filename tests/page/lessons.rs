@@ -4,6 +4,8 @@
 
 mod answers;
 mod corrections;
+mod truncated_history;
+mod unfinished;
 
 use crate::browser::{Browser, lessons};
 use crate::side;

@@ -28,6 +28,7 @@ lesson-not-yet = not yet
 lesson-so-far = so far
 lesson-broken = violated
 lesson-at-present = Now: { $name } = { $value }
+lesson-check-unknown = Too many commands were sent to check this. Choose “Do this part again” to retry.
 lesson-too-long = It took { $value }, which is too long. Choose “Do this part again” to retry.
 lesson-known = You have already completed this lesson, and it stays completed.
 lesson-end-skipped = That is the end of this lesson. An exercise that you skipped is still open.

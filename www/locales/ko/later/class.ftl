@@ -28,6 +28,7 @@ lesson-not-yet = 미완료
 lesson-so-far = 유지 중
 lesson-broken = 어김
 lesson-at-present = 현재: { $name } = { $value }
+lesson-check-unknown = 보낸 명령이 너무 많아 확인할 수 없습니다. ‘이 단계 다시 하기’로 다시 시도하세요.
 lesson-too-long = { $value } 걸려 목표를 넘겼습니다. ‘이 단계 다시 하기’로 다시 시도하세요.
 lesson-known = 이미 마친 학습입니다. 다시 해도 완료 기록은 그대로 남습니다.
 lesson-end-skipped = 이번 학습은 여기까지입니다. 건너뛴 연습이 아직 남아 있습니다.

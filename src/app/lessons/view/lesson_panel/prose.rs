@@ -80,6 +80,9 @@ impl Prose<'_> {
     }
     /// How far a check is from holding, where that is a number; else nothing.
     pub(super) fn miss(&self, ask: &Expression) -> String {
+        if self.session.with_seen(|seen| ask.is_unknown(seen)) == Some(true) {
+            return word(self.session.page.lang, "lesson-check-unknown");
+        }
         let (id, name, value) = match self.session.with_seen(|seen| ask.miss(seen)).flatten() {
             Some((name, value, true)) => ("lesson-too-long", name, value),
             Some((name, value @ (Evaluated::Span(1..) | Evaluated::Number(1..)), _)) => {
@@ -92,8 +95,11 @@ impl Prose<'_> {
     }
     fn value(&self, ask: &str) -> String {
         let Ok(ask) = Expression::read_value(ask, 0) else { return String::new() };
-        let value = self.session.with_seen_at(self.when, |seen: &Seen<'_>| ask.value(seen));
-        value.map(|value| shown(self.session.page.lang, &value)).unwrap_or_default()
+        let lang = self.session.page.lang;
+        let value = self.session.with_seen_at(self.when, |seen: &Seen<'_>| {
+            if ask.is_unknown(seen) { "?".into() } else { shown(lang, &ask.value(seen)) }
+        });
+        value.unwrap_or_default()
     }
 }
 
