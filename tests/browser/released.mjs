@@ -1,5 +1,5 @@
-// The runs, exercises and single hand-ins in tests/released and tests/samples open in the page.
-// storage.mjs opens storage.json, and tests/page/released.rs the other files of b53bc98d.
+// The run links in tests/released and tests/samples reach their fingerprints in wasm, and one file of each other kind
+// opens in the page. tests/page/samples.rs opens every file in a session.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -20,15 +20,6 @@ const named = (pattern) => {
   const found = samples.filter((path) => pattern.test(path));
   check(found.length > 0, `no sample matches ${pattern}`);
   return found;
-};
-
-/** @type {Record<string, string>} The student of each hand-in. */
-const students = {
-  'handin-two-masters-korean.txt': '학생 나',
-  'handin-two-masters-unsolved.txt': '=1+1',
-  'handin-crossslot.txt': 'Student A',
-  'handin-crossslot-long.txt': '<b>Kim</b>',
-  'handin-own.txt': 'Student C',
 };
 
 /**
@@ -54,14 +45,12 @@ async function choose(page, path) {
 /**
  * Waits until a run is open at the moment that it recorded.
  * @param {Page} page
- * @param {boolean} isSame Whether its fingerprint matches.
  */
-async function reachesRecordedMoment(page, isSame = true) {
+async function reachesRecordedMoment(page) {
   await page.locator('#first').waitFor({ state: 'detached' });
   await page.locator('.greeting').waitFor({ state: 'attached' });
   await panel(page, 'Files');
-  const verdict = isSame ? 'This is the recorded moment, bit for bit.' : 'this version reaches a different state.';
-  await page.getByText(verdict).waitFor({ state: 'attached' });
+  await page.getByText('This is the recorded moment, bit for bit.').waitFor({ state: 'attached' });
 }
 
 /**
@@ -80,20 +69,15 @@ for (const path of named(/\/run-.*\.(txt|link)$/)) {
   });
 }
 
-for (const path of named(/\/(run|recording)-.*\.json$/)) {
-  test(`the recording ${path} opens at its recorded moment`, async ({ open }) => {
-    const page = await open();
-    await choose(page, path);
-    // tests/samples/README.md says why this one differs.
-    await reachesRecordedMoment(page, path !== 'samples/recording-3.json');
-  });
-}
+test('a released recording opens at its recorded moment', async ({ open }) => {
+  const page = await open();
+  await choose(page, 'released/b53bc98d/recording-what-if.json');
+  await reachesRecordedMoment(page);
+});
 
-for (const path of named(/exercise.*\.txt$/)) {
-  test(`the exercise link in ${path} opens`, async ({ open }) => {
-    await beginsExercise(await open({ path: text(path) }));
-  });
-}
+test('a released exercise link opens', async ({ open }) => {
+  await beginsExercise(await open({ path: text('released/741d0831/own-exercise.txt') }));
+});
 
 test('a released exercise file opens', async ({ open }) => {
   const page = await open();
@@ -101,22 +85,15 @@ test('a released exercise file opens', async ({ open }) => {
   await beginsExercise(page);
 });
 
-for (const path of named(/\/handin-.*\.txt$/)) {
-  test(`the hand-in ${path} is listed with its student`, async ({ open }) => {
-    needsChromium('to fill in a long text at once');
-    const student = students[path.slice(path.lastIndexOf('/') + 1)];
-    check(student, `${path} has no student in this test`);
-    const page = await open();
-    await started(page);
-    await button(page, 'For teachers').click();
-    const exercise = path.includes('-own') ? [text('released/741d0831/own-exercise.txt')] : [];
-    for (const pasted of [...exercise, text(path)]) {
-      await page.getByLabel(/^Hand-ins/).fill(pasted);
-      await button(page, 'Add').click();
-    }
-    await page.locator('.desk tbody tr', { hasText: student }).first().waitFor();
-  });
-}
+test('a released hand-in is listed, with markup in its name as text', async ({ open }) => {
+  needsChromium('to fill in a long text at once');
+  const page = await open();
+  await started(page);
+  await button(page, 'For teachers').click();
+  await page.getByLabel(/^Hand-ins/).fill(text('released/741d0831/handin-crossslot-long.txt'));
+  await button(page, 'Add').click();
+  await page.locator('.desk tbody tr', { hasText: '<b>Kim</b>' }).first().waitFor();
+});
 
 test('a released progress file is loaded', async ({ open }) => {
   const page = await open();

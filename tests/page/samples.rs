@@ -1,10 +1,15 @@
 //! Committed samples of the stored formats keep opening. `crates/cli/tests/released.rs` checks their grades.
 
 use crate::browser::Browser;
+use crate::classroom::student;
 use crate::released;
+use crate::tab::Tab;
 use slotlab::compose::Files;
+use slotlab::say::Lang;
 use slotlab::session::Msg;
+use slotlab::session::desk::DeskMsg;
 use slotlab::session::lab::Change;
+use slotlab::session::page::Dialog;
 use slotlab::session::shelf::ShelfMsg;
 use slotlab::sim::Action;
 use slotlab::teach::{HandIn, Handout, Homework, exercise};
@@ -92,6 +97,66 @@ fn every_sample_opens() {
             (Some("storage"), _) => check_storage(),
             _ => panic!("no test opens {}", path.display()),
         }
+    }
+}
+
+/// The name and text of each sample whose name matches.
+fn samples(matches: impl Fn(&str) -> bool) -> Vec<(String, String)> {
+    let paths = ["tests/released", "tests/samples"].into_iter().flat_map(files_in);
+    let read = |path: PathBuf| {
+        let name = path.file_name()?.to_str().filter(|name| matches(name))?;
+        Some((name.to_owned(), fs::read_to_string(&path).expect(name)))
+    };
+    let found: Vec<_> = paths.filter_map(read).collect();
+    assert!(!found.is_empty(), "no sample matches");
+    found
+}
+
+#[test]
+fn every_recording_opens_as_a_file_and_says_whether_it_is_the_same() {
+    let is_run = |name: &str| name.starts_with("run-") || name.starts_with("recording-");
+    for (name, text) in samples(|name| is_run(name) && name.ends_with(".json")) {
+        let mut tab = Tab::new();
+        tab.send(Msg::Files(Change::Take(Files::new().with(&name, text))));
+        tab.browser.settle(&mut tab.session);
+        tab.session.page.show_panels(&["files".into()]);
+        let verdict = if name == WITH_A_WRONG_RESULT {
+            "this version reaches a different state."
+        } else {
+            "This is the recorded moment, bit for bit."
+        };
+        assert!(format!("{:?}", tab.view()).contains(verdict), "{name}");
+    }
+}
+
+#[test]
+fn every_exercise_link_can_be_started() {
+    for (name, link) in samples(|name| name.contains("exercise") && name.ends_with(".txt")) {
+        let (_, session) = student(link.trim(), "Ada", Lang::En);
+        assert!(format!("{:?}", view::of(&session).class).contains("7001 runs again"), "{name}");
+    }
+}
+
+#[test]
+fn every_hand_in_is_listed_with_its_student() {
+    let exercise = fs::read_to_string("tests/released/741d0831/own-exercise.txt").expect("a link");
+    for (name, text) in samples(|name| name.starts_with("handin-") && name.ends_with(".txt")) {
+        let student = match name.as_str() {
+            "handin-two-masters-korean.txt" => "학생 나",
+            "handin-two-masters-unsolved.txt" => "=1+1",
+            "handin-crossslot.txt" => "Student A",
+            "handin-crossslot-long.txt" => "<b>Kim</b>",
+            "handin-own.txt" => "Student C",
+            _ => panic!("{name} has no student in this test"),
+        };
+        let mut tab = Tab::new();
+        tab.send(Msg::Dialog(Some(Dialog::Desk)));
+        tab.send(Msg::Desk(DeskMsg::Take(exercise.clone())));
+        tab.send(Msg::Desk(DeskMsg::Take(text)));
+        while tab.session.desk.is_busy() {
+            tab.send(Msg::Frame { elapsed: 0 });
+        }
+        assert!(tab.view().desk.expect("it is open").gradebook.csv.contains(student), "{name}");
     }
 }
 
