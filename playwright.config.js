@@ -1,15 +1,17 @@
 // The configuration of the browser tests; tests/browser/README.md says how to run them.
 
 import { defineConfig } from '@playwright/test';
-import { findChromium, flags, inFirefox, patience } from './tests/browser/harness.mjs';
+import { flags, inFirefox, patience } from './tests/browser/harness.mjs';
+import { findBrowser } from './tests/browser/programs.mjs';
 
 /** The modules of tests/browser that are not test files. */
-const helpers = ['elsewhere', 'hand', 'hand-in', 'harness', 'learner', 'look', 'matrix', 'patient', 'site', 'summary-reporter'];
+const helpers = ['elsewhere', 'hand', 'hand-in', 'harness', 'learner', 'look', 'matrix', 'patient', 'programs', 'site', 'summary-reporter'];
 
 export default defineConfig({
   testDir: 'tests/browser',
   testMatch: '*.mjs',
   testIgnore: helpers.map((name) => `${name}.mjs`),
+  grepInvert: process.env.SLOTLAB_PUBLISHED ? undefined : /@published/,
   outputDir: 'target/playwright',
   reporter: [['list'], ['./tests/browser/summary-reporter.mjs']],
   forbidOnly: Boolean(process.env.CI),
@@ -23,6 +25,6 @@ export default defineConfig({
   use: {
     actionTimeout: patience,
     navigationTimeout: patience,
-    launchOptions: inFirefox ? {} : { executablePath: findChromium(), args: flags },
+    launchOptions: inFirefox ? {} : { executablePath: findBrowser(), args: flags },
   },
 });

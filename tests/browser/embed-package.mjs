@@ -20,7 +20,8 @@ const run = (program, ...args) => execFileSync(program, args, { cwd: app, encodi
 test.beforeAll(() => {
   app = mkdtempSync(join(tmpdir(), 'slotlab-embed-'));
   mkdirSync(join(app, 'node_modules/slotlab-embed'), { recursive: true });
-  const tarball = run('npm', 'pack', '--silent', fileURLToPath(new URL('../../embed/', import.meta.url)));
+  const npm = process.platform === 'win32' ? ['cmd', '/c', 'npm'] : ['npm'];
+  const tarball = run(...npm, 'pack', '--silent', fileURLToPath(new URL('../../embed/', import.meta.url)));
   run('tar', '-xzf', tarball, '--strip-components=1', '-C', 'node_modules/slotlab-embed');
 });
 

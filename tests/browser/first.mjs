@@ -3,8 +3,10 @@
 import { mirror } from './elsewhere.mjs';
 import { address, check, desktop, inFirefox, phone, screenshot, test } from './harness.mjs';
 import { nodeIs, press, ready, say, told } from './learner.mjs';
+import { NO_BROWSER, findBrowser } from './programs.mjs';
 
 test.beforeAll(async () => {
+  test.skip(!findBrowser(), NO_BROWSER);
   const isBuilt = (await (await fetch(address)).text()).includes('id="screen-en"');
   check(isBuilt || !process.env.CI, 'the page has no first screen');
   test.skip(!isBuilt, 'the development server has no prerendered first screen');

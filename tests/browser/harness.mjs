@@ -1,13 +1,14 @@
 // The fixtures and helpers of the tests in this folder. The runner is configured in playwright.config.js.
 //
-// Chromium is the one of the machine (SLOTLAB_CHROMIUM, /usr/bin/chromium, ...); nothing is downloaded.
+// Chromium is the one of the machine (programs.mjs); nothing is downloaded.
 // The page under test is at SLOTLAB_URL, by default the dev server of `cargo xtask serve`.
 // Every console error, warning and uncaught exception of a page fails the test that opened it.
 
-import { existsSync, mkdirSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { test as base } from '@playwright/test';
 import { bePatient } from './patient.mjs';
+import { NO_BROWSER, findBrowser } from './programs.mjs';
 
 export const desktop = { width: 1440, height: 900 };
 export const phone = { width: 390, height: 844 };
@@ -39,6 +40,7 @@ export function needsChromium(what) {
 export const test = base.extend({
   open: openFixture,
   ...inFirefox && { browser: [firefoxFixture, { scope: 'worker' }] },
+  ...!inFirefox && !findBrowser() && { open: ({}, use, testInfo) => testInfo.skip(true, NO_BROWSER) },
 });
 
 /** Fails unless it is true. */
@@ -104,6 +106,9 @@ async function openFixture({ browser, actionTimeout }, use, testInfo) {
     }
     await prepare?.(context);
     const page = await context.newPage();
+    if (options.locale?.startsWith('ko') && process.platform === 'linux') {
+      test.skip(!await page.evaluate(hasKoreanFont), 'no Korean font; run: sudo apt-get install fonts-noto-cjk');
+    }
     listen(page, complaints);
     bePatient(page);
     await page.goto(new URL(path, address).href, { waitUntil });
@@ -115,6 +120,16 @@ async function openFixture({ browser, actionTimeout }, use, testInfo) {
   if (logged.length || testInfo.status !== testInfo.expectedStatus) await keepEvidence(contexts, testInfo.title);
   await Promise.all(contexts.map((context) => context.close()));
   check(logged.length === 0, `the page complained:\n${logged.join('\n')}`);
+}
+
+/** Runs in the page. Without a font, two syllables are drawn as the same box. macOS and Windows always have one. */
+function hasKoreanFont() {
+  const [one, other] = ['가', '힣'].map((syllable) => {
+    const context = new OffscreenCanvas(16, 16).getContext('2d');
+    context.fillText(syllable, 0, 12);
+    return context.getImageData(0, 0, 16, 16).data.join();
+  });
+  return one !== other;
 }
 
 export function listen(page, complaints) {
@@ -140,13 +155,7 @@ async function keepEvidence(contexts, sentence) {
 }
 
 export function findChromium() {
-  const candidates = [
-    process.env.SLOTLAB_CHROMIUM, '/usr/bin/chromium', '/usr/bin/chromium-browser',
-    '/usr/bin/google-chrome', '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  ];
-  const found = candidates.find((path) => path && existsSync(path));
-  if (!found) {
-    throw new Error('no Chromium: apt install chromium, or name one in SLOTLAB_CHROMIUM');
-  }
+  const found = findBrowser();
+  if (!found) throw new Error(NO_BROWSER);
   return found;
 }

@@ -107,12 +107,11 @@ test('the first step does not wait for the other language', async ({ open }) => 
 });
 
 // The build chooses what goes into the rest by tracing a visit with a worker.
-withWorker('the first step does not wait for the rest of a program', async ({ open }) => {
+withWorker('the first step does not wait for the rest of a program @published', async ({ open }) => {
   needsChromium('to hold back what a worker asks for');
   // The service worker lists every file of a build.
   const isSplit = (await (await fetch(new URL('keeper.js', address))).text()).includes('_rest.');
-  check(isSplit || !process.env.SLOTLAB_PUBLISHED, 'the published build has no _rest files');
-  test.skip(!isSplit, 'only the published build has _rest files: cargo xtask test --published');
+  check(isSplit, 'the published build has no _rest files');
   for (const locale of ['en-US', 'ko-KR']) {
     const [held, waited] = [[], []];
     // The background fetch is never answered, so code that needs the rest has to load it with a synchronous request.

@@ -5,6 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { becomes, check, desktop, needsChromium, phone, screenshot, test } from './harness.mjs';
 import { button, clock, inFocus, nodeIs, panel, press, ready, say, tab } from './learner.mjs';
+import { onPath } from './programs.mjs';
 
 const field = (page) => page.getByLabel('Link to this moment');
 const share = (page) => page.locator('.top').getByRole('button', { name: /Share|공유/ });
@@ -159,15 +160,14 @@ test('a run can be kept as a file, and opened or dropped on the page again', asy
 });
 
 test('a recording of slotlab serve with redis-cli opens in the page', async ({ open }) => {
-  const slotlab = fileURLToPath(new URL('../../target/debug/slotlab', import.meta.url));
-  const missing = [slotlab, '/usr/bin/redis-cli'].filter((program) => !existsSync(program));
-  if (missing.length) {
-    check(process.env.CI !== 'true', `CI must have ${missing}`);
-    test.skip(true, `${missing} is missing`);
-  }
+  const target = process.env.CARGO_TARGET_DIR ?? fileURLToPath(new URL('../../target', import.meta.url));
+  const slotlab = `${target}/debug/slotlab${process.platform === 'win32' ? '.exe' : ''}`;
+  const redisCli = onPath(['redis-cli', 'valkey-cli']);
+  test.skip(!existsSync(slotlab), 'no slotlab binary; run: cargo build');
+  test.skip(!redisCli, 'no redis-cli; run: sudo apt-get install redis-tools (or brew install redis)');
   const port = 20_000 + (process.pid % 20_000);
   const serve = spawn(slotlab, ['serve', '--quiet', '--nodes', '6', '--replicas', '1', '--port', String(port)]);
-  const cli = (...words) => spawnSync('redis-cli', ['-c', '-p', String(port), ...words], { encoding: 'utf8' }).stdout;
+  const cli = (...words) => spawnSync(redisCli, ['-c', '-p', String(port), ...words], { encoding: 'utf8' }).stdout;
   try {
     check(await becomes(() => cli('ping') === 'PONG\n'), 'it does not answer');
     check(cli('set', '{user}:1', 'Ada Lovelace') === 'OK\n', 'it is not served');

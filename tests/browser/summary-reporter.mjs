@@ -17,7 +17,7 @@ export default class SummaryReporter {
     const skipped = started.filter((test) => test.outcome() === 'skipped' && test.expectedStatus === 'skipped');
     for (const { title, annotations } of skipped) {
       const reason = annotations.find(({ description }) => description)?.description ?? 'no reason given';
-      console.log(`skipped - ${title} (${reason})`);
+      console.log(`SKIPPED ${title.replaceAll(': ', ', ')}: ${reason}`);
     }
     const failed = this.#tests.length - passed.length - skipped.length;
     console.log(`# ${passed.length} passed, ${failed} failed, ${skipped.length} skipped`);

@@ -1,14 +1,11 @@
 // The browser of the scripts that visit the page while it is built (visit.rs).
 
 import { chromium } from 'playwright-core';
-import { address, findChromium, flags } from '../../../tests/browser/harness.mjs';
+import { address, flags } from '../../../tests/browser/harness.mjs';
+import { findBrowser } from '../../../tests/browser/programs.mjs';
 
-let executablePath;
-try {
-  executablePath = findChromium();
-} catch {
-  process.exit(3);
-}
+const executablePath = findBrowser();
+if (!executablePath) process.exit(3);
 
 export const browser = await chromium.launch({ executablePath, args: flags });
 

@@ -18,7 +18,9 @@ pub(super) fn draw(folder: &Path) -> Result<()> {
     const SCRIPT: &str = "<script src=\"./www/first.js\">";
     let drawn = say::step("Drawing the first screen", || visit::play("first/draw.mjs", folder))?;
     if drawn.is_none() {
-        say::note("readers wait before a sketch: Node and Chromium draw the first screen");
+        say::note(
+            "the first screen is not prerendered: that needs Node and Chrome, Chromium or Edge",
+        );
     }
     rewrite(folder, SCRIPT, &(drawn.unwrap_or_default() + SCRIPT))
 }
