@@ -10,7 +10,8 @@ use crate::project;
 
 /// A program, to be run in the top folder.
 pub(crate) fn command(program: &str, arguments: &[&str]) -> Command {
-    let mut command = Command::new(program);
+    // On Windows, `Command` finds `node.exe` by its name but not `npm.cmd`.
+    let mut command = Command::new(which(program).unwrap_or_else(|| program.into()));
     command.args(arguments).current_dir(project::root());
     command
 }
@@ -48,7 +49,15 @@ pub(crate) fn answer(program: &str, arguments: &[&str]) -> Option<String> {
 /// Where a program is, if it is on the path.
 pub(crate) fn which(program: &str) -> Option<PathBuf> {
     let path = std::env::var_os("PATH")?;
-    std::env::split_paths(&path).map(|folder| folder.join(program)).find(|file| file.is_file())
+    let names = file_names(program, std::env::consts::OS);
+    std::env::split_paths(&path)
+        .find_map(|folder| names.iter().map(|name| folder.join(name)).find(|file| file.is_file()))
+}
+
+/// Node's folder on Windows also has an `npm` without an extension, which is a script for Git Bash.
+fn file_names(program: &str, os: &str) -> Vec<String> {
+    let extensions: &[&str] = if os == "windows" { &[".exe", ".cmd", ".bat"] } else { &[""] };
+    extensions.iter().map(|extension| format!("{program}{extension}")).collect()
 }
 
 /// Which of a program's streams to listen to.
@@ -130,6 +139,12 @@ mod tests {
     fn every_cargo_command_but_fmt_is_locked() {
         assert_eq!(super::locked(&["clippy", "--", "-D"]), ["clippy", "--locked", "--", "-D"]);
         assert_eq!(super::locked(&["fmt", "--check"]), ["fmt", "--check"]);
+    }
+
+    #[test]
+    fn programs_have_an_extension_only_on_windows() {
+        assert_eq!(super::file_names("npm", "windows"), ["npm.exe", "npm.cmd", "npm.bat"]);
+        assert_eq!(super::file_names("npm", "macos"), ["npm"]);
     }
 
     #[test]

@@ -1,10 +1,8 @@
-//! What the other commands need on this machine, and how it gets there.
+//! Installs what the other commands need and an ordinary user can install: the wasm target, npm and Python packages.
 //!
-//! Each need is looked for first and installed only if it is missing. Nothing is downloaded but from
-//! rustup, npm and apt; a browser in particular comes from apt or from the person.
+//! System programs, such as a browser or redis-server, are never installed. A test that lacks one is skipped.
 
 use std::fs;
-use std::path::Path;
 use std::sync::Mutex;
 
 use anyhow::{Result, bail};
@@ -13,11 +11,12 @@ use crate::{project, run, say};
 
 const WASM: &str = "wasm32-unknown-unknown";
 
+/// Parts of the test run ask for the same things at the same time.
+static INSTALLING: Mutex<()> = Mutex::new(());
+
 /// The standard library for wasm.
 pub(crate) fn wasm_target() -> Result<()> {
-    // Two parts of the test run want it at the same time.
-    static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
-    let _alone = ONE_AT_A_TIME.lock();
+    let _lock = INSTALLING.lock();
     if have_wasm_target() {
         return Ok(());
     }
@@ -57,6 +56,7 @@ pub(crate) fn node() -> Result<()> {
 /// The npm packages of package-lock.json, in node_modules/.
 pub(crate) fn npm_packages() -> Result<()> {
     node()?;
+    let _lock = INSTALLING.lock();
     let wanted = fs::read(project::root().join("package-lock.json"))?;
     let stamp = project::root().join("node_modules/.slotlab-lock");
     if fs::read(&stamp).is_ok_and(|installed| installed == wanted) {
@@ -68,9 +68,10 @@ pub(crate) fn npm_packages() -> Result<()> {
     })
 }
 
-/// The Python packages of the client tests, in target/python.
+/// The Python packages of the client tests, in target/python. Without pip it does nothing, and those tests skip.
 pub(crate) fn python_packages() -> Result<()> {
-    debian(&[Package::Pip])?;
+    let has_pip = |python: &&str| run::answer(python, &["-m", "pip", "--version"]).is_some();
+    let Some(python) = ["python3", "python"].into_iter().find(has_pip) else { return Ok(()) };
     let wanted = project::root().join("crates/cli/tests/clients/requirements.txt");
     let folder = project::target().join("python");
     let stamp = folder.join(".slotlab-lock");
@@ -78,99 +79,11 @@ pub(crate) fn python_packages() -> Result<()> {
         return Ok(());
     }
     say::step("Installing the Python packages of crates/cli/tests/clients/requirements.txt", || {
-        let mut pip = run::command("python3", &["-m", "pip", "install", "--quiet", "--upgrade"]);
-        pip.args(["--disable-pip-version-check", "--root-user-action=ignore", "--target"]);
+        let mut pip = run::command(python, &["-m", "pip", "install", "--quiet", "--upgrade"]);
+        // As a variable, because an older pip rejects the option.
+        pip.env("PIP_ROOT_USER_ACTION", "ignore").args(["--disable-pip-version-check", "--target"]);
         pip.arg(&folder).arg("--requirement").arg(&wanted);
         run::check(pip)?;
         Ok(fs::write(&stamp, fs::read(&wanted)?)?)
     })
-}
-
-/// Something that Debian packages and the tests use.
-#[derive(Clone, Copy)]
-pub(crate) enum Package {
-    /// The browser that drives the page.
-    Chromium,
-    /// Korean letters for the pictures.
-    KoreanFont,
-    /// The real redis-server and redis-cli, to compare with.
-    Redis,
-    /// Python's package installer, for the client library that is tested with.
-    Pip,
-}
-
-impl Package {
-    fn name(self) -> &'static str {
-        match self {
-            Package::Chromium => "chromium",
-            Package::KoreanFont => "fonts-noto-cjk",
-            Package::Redis => "redis-server",
-            Package::Pip => "python3-pip",
-        }
-    }
-
-    fn is_there(self) -> bool {
-        match self {
-            Package::Chromium => {
-                std::env::var_os("SLOTLAB_CHROMIUM").is_some() || run::which("chromium").is_some()
-            }
-            Package::KoreanFont => {
-                Path::new("/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc").exists()
-            }
-            Package::Redis => {
-                run::which("redis-server").is_some() && run::which("redis-cli").is_some()
-            }
-            Package::Pip => run::answer("python3", &["-m", "pip", "--version"]).is_some(),
-        }
-    }
-}
-
-/// Installs what is missing of these with apt, or says what is missing and how to get it.
-pub(crate) fn debian(wanted: &[Package]) -> Result<()> {
-    let missing: Vec<&str> =
-        wanted.iter().filter(|package| !package.is_there()).map(|package| package.name()).collect();
-    if missing.is_empty() {
-        return Ok(());
-    }
-    let Some(root) = as_root() else {
-        bail!(
-            "missing: {names}. On Debian: sudo apt-get install {names}; elsewhere as your system \
-             installs them. Another Chromium can be named in SLOTLAB_CHROMIUM.",
-            names = missing.join(" ")
-        );
-    };
-    say::step(format_args!("Installing {} with apt-get", missing.join(", ")), || {
-        run::check(apt(root, &["update", "-qq"]))?;
-        run::check(apt(
-            root,
-            &[&["install", "-y", "-qq", "--no-install-recommends"], &*missing].concat(),
-        ))
-    })?;
-    if missing.contains(&Package::Redis.name()) {
-        stop_the_redis_service(root);
-    }
-    Ok(())
-}
-
-/// What to put before a command that needs root, if there is a way without a question.
-fn as_root() -> Option<&'static [&'static str]> {
-    if !Path::new("/etc/debian_version").exists() {
-        return None;
-    }
-    if run::answer("id", &["-u"]).as_deref() == Some("0") {
-        return Some(&["env"]);
-    }
-    run::answer("sudo", &["-n", "true"]).map(|_| ["sudo", "-n", "env"].as_slice())
-}
-
-fn apt(root: &[&str], arguments: &[&str]) -> std::process::Command {
-    let all = [&root[1..], &["DEBIAN_FRONTEND=noninteractive", "apt-get"], arguments].concat();
-    run::command(root[0], &all)
-}
-
-/// Debian starts the service it installs; the tests start their own servers.
-fn stop_the_redis_service(root: &[&str]) {
-    let all = [&root[1..], &["service", "redis-server", "stop"]].concat();
-    // Without an init system there is no service to stop.
-    let _ = run::command(root[0], &all).status();
 }

@@ -27,10 +27,11 @@ const COMMANDS: [Usage; 5] = [
     Usage {
         name: "test",
         arguments: "[--published] [--only <part>]..",
-        says: "Run everything; the parts are fmt clippy compile wasm page native oracle serve eslint tsc browser",
+        says: "Run everything; the parts are fmt clippy doc compile native oracle live serve page wasm eslint tsc browser",
         details: "  --published      Test the release build and check its size; slower to compile\n  \
                   --only <part>..  Run these parts only: cargo xtask test --only fmt clippy native\n\n\
-                  The last line is `N passed, N failed`; the exit code is 0 if nothing failed.",
+                  The last line is `N passed, N failed`, with `, N skipped` if a program is missing.\n\
+                  The exit code is 0 if nothing failed. With CI=true a skipped test fails.",
     },
     Usage {
         name: "measure",

@@ -63,8 +63,11 @@ impl For {
     }
 }
 
+/// The profile of xtask itself and of the development page.
+pub(crate) const QUICK: &str = "quick";
+
 /// The profile of what is tried in a browser and in Node; both share the compiled engine.
-pub(crate) const TRIED: &str = "fast";
+pub(crate) const TRIED: &str = "page-test";
 
 /// The packages that simulate, without the `slotlab-` that their names begin with.
 const SIMULATING: [&str; 9] = [
@@ -81,28 +84,20 @@ const SIMULATING: [&str; 9] = [
 
 /// Natively the engine is built for speed. A phone would wait for a tenth more of the page, and its six nodes run a
 /// thousand times faster than they need to either way.
-pub(crate) fn engine_for_size() -> [String; SIMULATING.len()] {
+fn engine_for_size() -> [String; SIMULATING.len()] {
     SIMULATING
         .map(|name| format!("--config=profile.release.package.slotlab-{name}.opt-level=\"s\""))
 }
 
 /// Builds the page for the dev server, into `target/page`.
 pub(crate) fn dev() -> Result<Outcome> {
-    // Line tables make the wasm three times as large and wasm-bindgen as slow; backtraces in the
-    // browser come from the name section, which stays.
-    let mut cargo = compile(&[]);
-    cargo.args(["--config", "profile.dev.debug=false"]);
-    // Otherwise every part of a crate that borrows from the changed one is optimised again.
-    cargo.args(["--config", "profile.dev.lto=\"off\""]);
-    // A tenth less to link and to bind. Overflows are still checked, and the tests have the assertions.
-    cargo.args(["--config", "profile.dev.debug-assertions=false"]);
-    let (success, said) = run::listen(cargo, Stream::Stderr)?;
+    let (success, said) = run::listen(compile(&["--profile", QUICK]), Stream::Stderr)?;
     if !success {
         return Ok(Outcome::Refused(said));
     }
     let next = project::target().join("page-next");
-    assemble("debug", &next)?;
-    hash_widget::write(&built("debug"), &next)?;
+    assemble(QUICK, &next)?;
+    hash_widget::write(&built(QUICK), &next)?;
     files::replace(&next, &project::dev_page())?;
     Ok(Outcome::Built)
 }
@@ -156,8 +151,11 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
         unfurl::write(&next, home)?;
     }
     files::replace(&next, &project::dist())?;
-    let sizes = sizes::of(&project::dist())?;
-    sizes::print(&sizes);
+    let mut sizes = Vec::new();
+    if whom == For::Readers {
+        sizes = sizes::of(&project::dist())?;
+        sizes::print(&sizes);
+    }
     fs::write(project::dist().join(single::NAME), &single)?;
     say::note(format_args!("{}: {} bytes, works from a disk", single::NAME, single.len()));
     ratchet::check(whom, &sizes, single.len())?;
@@ -167,8 +165,8 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
 
 fn compile(more: &[&str]) -> std::process::Command {
     let mut cargo = run::cargo(&["build", "--target", "wasm32-unknown-unknown"]);
-    cargo.args(engine_for_size());
     if more.contains(&"release") {
+        cargo.args(engine_for_size());
         // What only shows the cluster is as small as it can be.
         cargo.args(["--config", "profile.release.opt-level=\"z\""]);
         let flags = format!("target.wasm32-unknown-unknown.rustflags={:?}", split::RUSTFLAGS);

@@ -29,7 +29,9 @@ pub(super) fn check(whom: For, sizes: &[(PathBuf, Size)], single: usize) -> Resu
         return Ok(());
     }
     let message = format!("the page has grown by more than 1 %:\n  {}", grown.join("\n  "));
-    if std::env::var("SLOTLAB_SIZE_CHECK").is_ok_and(|mode| mode == "warn") {
+    // Sizes depend on the compiler, and the tests must pass with any that is supported.
+    let is_local_test = whom == For::Tests && !project::is_ci();
+    if is_local_test || std::env::var("SLOTLAB_SIZE_CHECK").is_ok_and(|mode| mode == "warn") {
         say::note(format_args!("warning: {message}"));
         return Ok(());
     }

@@ -4,12 +4,11 @@ use std::ffi::OsString;
 
 use anyhow::Result;
 
-use crate::setup::{self, Package};
+use crate::setup;
 use crate::{project, run};
 
 /// Prints a table with a column for each folder.
 pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
-    setup::debian(&[Package::Chromium, Package::KoreanFont])?;
     setup::npm_packages()?;
     let mut node = run::command("node", &[]);
     node.arg(project::root().join("xtask/src/measure/measure.mjs")).args(arguments);

@@ -1,50 +1,58 @@
-//! `cargo xtask test`: everything that can say no, and one line at the end that says how often it did.
+//! `cargo xtask test`: runs every check, and ends with one line of counts.
 //!
-//! A part that fails does not stop the others. Formatting and lints count as one check each; all else
-//! counts as the tests themselves count. What only compiles goes side by side, since the release's last step
-//! keeps one core busy for minutes; what talks with real servers, clients and browsers comes after it, alone.
+//! A part that fails does not stop the others. Formatting and lints count as one check each. Each part starts as
+//! soon as the parts that it comes after have ended.
 
 mod parts;
 mod tally;
 
 use std::ffi::OsString;
 use std::process::ExitCode;
+use std::sync::OnceLock;
 use std::thread;
 use std::time::Instant;
 
 use anyhow::{Context, Result, bail};
 use lexopt::prelude::*;
 
-use crate::say;
-use parts::{PARTS, PUBLISHED, Part, When};
+use crate::{project, say};
+use parts::{PARTS, PUBLISHED, Part};
 use tally::Tally;
 
 /// Runs the parts that were asked for and prints `N passed, N failed`.
 pub(crate) fn run(arguments: Vec<OsString>) -> Result<ExitCode> {
     let chosen = parse(arguments)?;
     let results = run_all(&chosen);
-    let total: Tally = results.iter().map(|(_, tally, _)| *tally).sum();
     for (part, tally, seconds) in &results {
-        let all = tally.passed + tally.failed;
-        say::note(format_args!("{:8} {:>6} of {all} in {seconds:.0} s", part.name, tally.passed));
+        say::note(format_args!("{:8} {tally} in {seconds:.0} s", part.name));
     }
-    println!("{} passed, {} failed", total.passed, total.failed);
+    let mut total: Tally = results.into_iter().map(|(_, tally, _)| tally).sum();
+    for (reason, count) in total.skip_reasons() {
+        say::note(format_args!("{count} skipped: {reason}"));
+    }
+    if project::is_ci() {
+        total.fail_skipped();
+    }
+    println!("{total}");
     Ok(if total.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 type Outcome = (&'static Part, Tally, f64);
 
 fn run_all(chosen: &[&'static Part]) -> Vec<Outcome> {
-    let of = |when: When| chosen.iter().copied().filter(move |part| part.when == when);
-    let mut results: Vec<Outcome> = thread::scope(|scope| {
-        let beside: Vec<_> =
-            of(When::Beside).map(|part| scope.spawn(move || run_part(part))).collect();
-        let mut results: Vec<Outcome> = of(When::First).map(run_part).collect();
-        results.extend(beside.into_iter().map(|part| part.join().expect("a part never panics")));
-        results
+    let results: Vec<OnceLock<Outcome>> = chosen.iter().map(|_| OnceLock::new()).collect();
+    let all = || chosen.iter().zip(&results);
+    thread::scope(|scope| {
+        for (part, result) in all() {
+            scope.spawn(move || {
+                for (_, earlier) in all().filter(|(other, _)| part.comes_after(other.name)) {
+                    earlier.wait();
+                }
+                result.get_or_init(|| run_part(part));
+            });
+        }
     });
-    results.extend(of(When::Alone).map(run_part));
-    results
+    results.into_iter().filter_map(OnceLock::into_inner).collect()
 }
 
 fn parse(arguments: Vec<OsString>) -> Result<Vec<&'static Part>> {
@@ -93,7 +101,9 @@ fn named(name: &str) -> Result<&'static Part> {
 fn run_part(part: &'static Part) -> Outcome {
     let started = Instant::now();
     say::ready(format_args!("{}: {}", part.name, part.says));
-    let tally = (part.run)().with_context(|| format!("{} could not run", part.name));
+    // Later parts wait for this one, so even a panic has to give a result.
+    let tally = std::panic::catch_unwind(part.run).unwrap_or_else(|_| bail!("it panicked"));
+    let tally = tally.with_context(|| format!("{} could not run", part.name));
     let tally = tally.unwrap_or_else(|error| {
         say::failed(format_args!("{error:#}"));
         Tally::of_check(false)

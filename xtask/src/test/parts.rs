@@ -1,4 +1,4 @@
-//! The parts of the test run, about in the order in which they say no soonest.
+//! The parts of the test run, and their order.
 
 use std::fs;
 
@@ -7,75 +7,72 @@ use anyhow::Result;
 use super::tally::Tally;
 use crate::build::For;
 use crate::run::{self, Stream};
-use crate::setup::{self, Package};
-use crate::{build, project, serve};
+use crate::{build, project, say, serve, setup};
 
 /// One part, as `--only` names it.
 pub(super) struct Part {
     pub(super) name: &'static str,
     pub(super) says: &'static str,
-    pub(super) when: When,
-    /// The part that has to run before this one.
+    /// It starts when these parts have ended, if they run at all.
+    after: &'static [&'static str],
+    /// The part that is added to the run when this one is chosen.
     pub(super) needs: Option<&'static str>,
     pub(super) run: fn() -> Result<Tally>,
 }
 
-/// What a part may run beside.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum When {
-    /// One after the other, before those that need the machine for themselves.
-    First,
-    /// Beside those that come first.
-    Beside,
-    /// Alone: real servers, clients and browsers have real clocks.
-    Alone,
+impl Part {
+    /// Whether it waits for that part, directly or through another.
+    pub(super) fn comes_after(&self, name: &str) -> bool {
+        let mut earlier = PARTS.iter().filter(|part| self.after.contains(&part.name));
+        earlier.any(|part| part.name == name || part.comes_after(name))
+    }
 }
 
 const fn part(
     name: &'static str,
     says: &'static str,
-    when: When,
+    after: &'static [&'static str],
     run: fn() -> Result<Tally>,
 ) -> Part {
-    Part { name, says, when, needs: None, run }
+    Part { name, says, after, needs: None, run }
 }
 
-/// All parts.
+/// Browser tests measure animations, so they run last and alone.
+const BROWSER_PART: Part = Part {
+    needs: Some("page"),
+    ..part("browser", "the page in a real browser", &["tsc", "oracle", LIVE, SERVE], || {
+        browser(For::Tests)
+    })
+};
+
+/// All parts. The page and the native code build side by side, in different folders. Tests with real servers mostly
+/// wait, so they run beside those that compute.
 pub(super) const PARTS: &[Part] = &[
-    part("fmt", "is everything formatted?", When::First, fmt),
-    part("clippy", "has clippy something to say?", When::First, clippy),
-    part("compile", "do the tests compile?", When::First, compile),
-    part("wasm", "the same transcripts in wasm, in Node", When::First, wasm),
-    part("page", "the page, for the browser, and whether it has grown", When::Beside, page),
-    part("native", "all tests on this machine", When::Alone, native),
-    part("oracle", "recordings of the real Redis, and the real one live", When::Alone, oracle),
-    part("serve", "redis-cli and other people's clients on real sockets", When::Alone, serve_part),
-    // Alone, because they may install the npm packages that the page's build uses.
-    part("eslint", "has ESLint something to say?", When::Alone, eslint),
-    part("tsc", "does new JavaScript source pass the type check?", When::Alone, tsc),
-    Part {
-        needs: Some("page"),
-        ..part("browser", "a real browser drives the page", When::Alone, || browser(For::Tests))
-    },
+    part("fmt", "formatting", &[], fmt),
+    part("clippy", "Rust lints", &["fmt"], clippy),
+    part("doc", "rustdoc, without warnings", &["clippy"], doc),
+    part("compile", "building the native tests", &["doc"], compile),
+    part("native", "tests that need no other program", &["compile"], native),
+    part(ORACLE, "recordings of real servers", &["native"], oracle),
+    part(LIVE, "comparisons with a running server and with Compose", &["compile"], live),
+    part(SERVE, "redis-cli and client libraries on real sockets", &["compile"], serve_part),
+    part("page", "building the page, and its size", &[], || page(For::Tests)),
+    part("wasm", "the transcripts in wasm, in Node", &["page"], wasm),
+    part("eslint", "JavaScript lints", &["wasm"], eslint),
+    part("tsc", "JavaScript types", &["eslint"], tsc),
+    BROWSER_PART,
 ];
 
-/// With `--published`, these replace the parts of the same names: the browser drives what readers get, which takes
-/// the compiler longer than all tests together.
+/// With `--published`, these replace the parts of the same names.
 pub(super) const PUBLISHED: &[Part] = &[
-    part("page", "the page as it is published, and its size", When::Beside, published),
-    Part {
-        needs: Some("page"),
-        ..part("browser", "a real browser drives the published page", When::Alone, || {
-            browser(For::Readers)
-        })
-    },
+    part("page", "building the published page, and its size", &[], || page(For::Readers)),
+    Part { run: || browser(For::Readers), ..BROWSER_PART },
 ];
 
-/// The test that reads recordings; a part of its own.
+// Test targets that are parts of their own.
 const ORACLE: &str = "oracle";
-/// The test of the command line; a part of its own.
+const LIVE: &str = "live";
 const SERVE: &str = "serve";
-/// The test that is compiled to wasm.
 const IN_WASM: &str = "everywhere";
 
 fn fmt() -> Result<Tally> {
@@ -84,6 +81,12 @@ fn fmt() -> Result<Tally> {
 
 fn clippy() -> Result<Tally> {
     check(&["clippy", "--quiet", "--workspace", "--all-targets", "--", "-D", "warnings"])
+}
+
+fn doc() -> Result<Tally> {
+    // With the packages that Clippy had, the dependencies are checked already.
+    let mut cargo = run::cargo(&["doc", "--quiet", "--workspace", "--lib", "--no-deps"]);
+    Ok(Tally::of_check(cargo.env("RUSTDOCFLAGS", "-D warnings").status()?.success()))
 }
 
 fn eslint() -> Result<Tally> {
@@ -103,36 +106,37 @@ fn tsc() -> Result<Tally> {
 /// for. All parts ask for the same ones, or the engine would be compiled three times.
 const ALL: [&str; 2] = ["--workspace", "--exclude=xtask"];
 
-/// Apart from running them, which needs the machine: the page's last steps leave a core idle.
 fn compile() -> Result<Tally> {
     check(&["test", "--no-run", ALL[0], ALL[1], "--tests"])
 }
 
 fn native() -> Result<Tally> {
-    // The live tests among them start servers of their own.
-    setup::debian(&[Package::Redis])?;
     let mut names = test_targets("tests")?;
     names.extend(test_targets("crates/ui/tests")?);
-    names.retain(|name| name != ORACLE && name != IN_WASM);
+    names.retain(|name| ![ORACLE, LIVE, SERVE, IN_WASM].contains(&name.as_str()));
     Ok([
         tests(&["--lib", "--bins"], &names, &[])?,
         tests(&["--doc"], &[], &[])?,
-        count(&["test", "--package", "xtask"])?,
+        count(&["test", "--package", "xtask", "--profile", build::QUICK])?,
     ]
     .into_iter()
     .sum())
 }
 
 fn oracle() -> Result<Tally> {
-    setup::debian(&[Package::Redis])?;
     tests(&[], &[ORACLE.to_owned()], &["--nocapture"])
+}
+
+fn live() -> Result<Tally> {
+    tests(&[], &[LIVE.to_owned()], &["--test-threads=3"])
 }
 
 /// Clients that other people wrote, against simulated nodes.
 fn serve_part() -> Result<Tally> {
-    setup::debian(&[Package::Redis, Package::KoreanFont])?;
     setup::npm_packages()?;
-    setup::python_packages()?;
+    if let Err(error) = setup::python_packages() {
+        say::note(format_args!("the tests with redis-py will be skipped: {error:#}"));
+    }
     tests(&[], &[SERVE.to_owned()], &["--test-threads=3"])
 }
 
@@ -151,25 +155,15 @@ fn wasm() -> Result<Tally> {
     setup::node()?;
     let target = "--target=wasm32-unknown-unknown";
     // With the other packages beside it, `serve` would add features, and the page's engine be of no use here.
-    let line = ["test", target, "--profile", build::TRIED, "--package=slotlab", "--test", IN_WASM];
-    let for_size = build::engine_for_size();
-    count(&[&line[..], &for_size.each_ref().map(String::as_str)].concat())
+    count(&["test", target, "--profile", build::TRIED, "--package=slotlab", "--test", IN_WASM])
 }
 
-fn page() -> Result<Tally> {
-    setup::debian(&[Package::Chromium, Package::KoreanFont])?;
-    build::dist(For::Tests, None)?;
-    Ok(Tally::of_check(true))
-}
-
-fn published() -> Result<Tally> {
-    setup::debian(&[Package::Chromium, Package::KoreanFont])?;
-    build::dist(For::Readers, None)?;
+fn page(build: For) -> Result<Tally> {
+    build::dist(build, None)?;
     Ok(Tally::of_check(true))
 }
 
 fn browser(build: For) -> Result<Tally> {
-    setup::debian(&[Package::Chromium, Package::KoreanFont, Package::Redis])?;
     setup::npm_packages()?;
     // What the command line records opens in the page. It comes with its test; alone it has other features.
     if !run::cargo(&["test", "--no-run", ALL[0], ALL[1], "--test", SERVE]).status()?.success() {
@@ -177,8 +171,9 @@ fn browser(build: For) -> Result<Tally> {
     }
     let mut node = run::command("node", &["node_modules/@playwright/test/cli.js", "test"]);
     node.env("SLOTLAB_URL", serve::folder(project::dist())?);
+    node.env("CARGO_TARGET_DIR", project::target());
     if build == For::Readers {
-        // Tests of the published build then fail instead of skipping themselves if it lacks something.
+        // Adds the tests that are tagged `@published`.
         node.env("SLOTLAB_PUBLISHED", "1");
     }
     let (succeeded, output) = run::listen(node, Stream::Stdout)?;
@@ -191,7 +186,7 @@ fn check(arguments: &[&str]) -> Result<Tally> {
 
 fn count(arguments: &[&str]) -> Result<Tally> {
     let (succeeded, output) = run::listen(run::cargo(arguments), Stream::Stdout)?;
-    Ok(Tally::of_program(succeeded, &output))
+    Ok(Tally::of_cargo(succeeded, &output))
 }
 
 /// The names of *.rs and */main.rs in a folder of tests, as cargo finds them.
@@ -207,4 +202,25 @@ fn test_targets(folder: &str) -> Result<Vec<String>> {
     }
     names.sort();
     Ok(names)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{BROWSER_PART, PARTS};
+
+    #[test]
+    fn a_part_waits_only_for_parts_that_are_listed_before_it() {
+        for (index, part) in PARTS.iter().enumerate() {
+            for name in part.after {
+                assert!(PARTS[..index].iter().any(|it| it.name == *name), "{}: {name}", part.name);
+            }
+        }
+    }
+
+    #[test]
+    fn the_browser_runs_alone() {
+        for part in PARTS.iter().filter(|part| part.name != BROWSER_PART.name) {
+            assert!(BROWSER_PART.comes_after(part.name), "{}", part.name);
+        }
+    }
 }
