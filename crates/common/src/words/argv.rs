@@ -7,7 +7,7 @@ use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// The words of one command. Cheap to clone. Never empty when it reaches a node.
+/// A command's name and arguments. Cheap to clone. Never empty when it reaches a node.
 #[derive(Clone, Eq)]
 pub struct Argv {
     words: Arc<[Bytes]>,
@@ -16,7 +16,7 @@ pub struct Argv {
 }
 
 impl Argv {
-    /// A command of these words.
+    /// Creates a command from its name followed by its arguments.
     pub fn new<W: Into<Bytes>>(words: impl IntoIterator<Item = W>) -> Argv {
         Argv { words: words.into_iter().map(Into::into).collect(), write_id: None }
     }
@@ -30,12 +30,12 @@ impl Argv {
     pub fn set_write_id(&mut self, id: Option<WriteId>) {
         self.write_id = id;
     }
-    /// How many bytes it takes in a RESP array of bulk strings: what a replication offset counts.
+    /// The size in bytes as a RESP array of bulk strings, which is what replication offsets count.
     pub fn encoded_len(&self) -> u64 {
         let bulks: usize = self.words.iter().map(|w| 1 + digits(w.len()) + 2 + w.len() + 2).sum();
         (1 + digits(self.words.len()) + 2 + bulks) as u64
     }
-    /// Its first word in lower case, for looking it up.
+    /// The command name in lower case; empty for an empty command.
     pub fn name(&self) -> String {
         self.words.first().map(|w| String::from_utf8_lossy(w).to_lowercase()).unwrap_or_default()
     }
@@ -67,7 +67,7 @@ impl Deref for Argv {
 }
 
 impl From<&str> for Argv {
-    /// Split at white space, without quoting: for commands written in code.
+    /// Splits at whitespace. Quotes have no special meaning.
     fn from(line: &str) -> Argv {
         Argv::new(line.split_whitespace().map(|w| Bytes::copy_from_slice(w.as_bytes())))
     }

@@ -1,8 +1,8 @@
-//! Patterns of KEYS, SCAN, PSUBSCRIBE and CONFIG GET.
+//! Glob-style patterns, as used by `KEYS`, `SCAN`, `PSUBSCRIBE` and `CONFIG GET`.
 //!
 //! In Redis: `stringmatchlen` (util.c).
 
-/// Whether `text` matches `pattern`: `*`, `?`, `[a-c]`, `[^a]` and `\` before a plain character.
+/// Whether `text` matches `pattern`. Supports `*`, `?`, `[a-c]`, `[^a]` and escaping with `\`.
 pub fn matches(mut pattern: &[u8], mut text: &[u8]) -> bool {
     while let Some((&first, rest)) = pattern.split_first() {
         match first {

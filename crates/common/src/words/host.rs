@@ -1,7 +1,7 @@
-//! Where somebody is, as he tells it: an address, or any other text, such as a name.
+//! The addresses that nodes announce: a [`Host`], or a [`HostPort`].
 //!
-//! Redis keeps such a text as it was announced and asks a resolver only when it connects. Invariant: a text that
-//! is an address is one; of any other there are at most 45 letters. In Redis: `NET_IP_STR_LEN` (server.h).
+//! Redis stores an announced address as text and resolves it only when it connects. A name is
+//! truncated to 45 bytes. In Redis: `NET_IP_STR_LEN` (server.h).
 
 use serde::{Serialize, Serializer};
 use std::fmt;
@@ -10,16 +10,16 @@ use std::net::{IpAddr, SocketAddr};
 /// The longest text; the rest is cut off.
 const LONGEST: usize = 45;
 
-/// An address, or a name that leads to one.
+/// An IP address or a hostname.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Host {
-    /// An address.
+    /// An IP address.
     Ip(IpAddr),
-    /// Anything else.
+    /// Any other text, usually a hostname.
     Name(Name),
 }
 
-/// A short text.
+/// A hostname of at most 45 bytes, created by [`Host::read`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Name {
     letters: [u8; LONGEST],
@@ -27,14 +27,14 @@ pub struct Name {
 }
 
 impl Name {
-    /// Its letters.
+    /// The name as a string.
     pub fn as_str(&self) -> &str {
         std::str::from_utf8(&self.letters[..usize::from(self.len)]).unwrap_or_default()
     }
 }
 
 impl Host {
-    /// What a text stands for; nothing if it is empty.
+    /// Parses an IP address, or else takes the first 45 bytes as a name. `None` if `text` is empty.
     pub fn read(text: &str) -> Option<Host> {
         if let Ok(ip) = text.parse() {
             return Some(Host::Ip(ip));
@@ -44,7 +44,7 @@ impl Host {
         letters[..len].copy_from_slice(&text.as_bytes()[..len]);
         (len != 0).then_some(Host::Name(Name { letters, len: len as u8 }))
     }
-    /// The address, if it is one.
+    /// The IP address, or `None` for a name.
     pub fn ip(self) -> Option<IpAddr> {
         match self {
             Host::Ip(ip) => Some(ip),
@@ -80,7 +80,7 @@ impl Serialize for Host {
     }
 }
 
-/// A port at a host.
+/// A host and a TCP port.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct HostPort {
     host: Host,
@@ -88,11 +88,11 @@ pub struct HostPort {
 }
 
 impl HostPort {
-    /// This port there.
+    /// Combines a host and a port.
     pub fn new(host: impl Into<Host>, port: u16) -> HostPort {
         HostPort { host: host.into(), port }
     }
-    /// Where it is.
+    /// The host.
     pub fn host(self) -> Host {
         self.host
     }

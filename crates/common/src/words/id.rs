@@ -1,4 +1,4 @@
-//! Names of 40 hexadecimal digits: node ids and replication ids.
+//! Node IDs and replication IDs, both written as 40 hexadecimal digits.
 
 use crate::words::Rng;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -12,13 +12,13 @@ macro_rules! forty_hex_digits {
         pub struct $name(pub [u8; 20]);
 
         impl $name {
-            /// All zeros.
+            /// The ID whose digits are all zero.
             pub const ZERO: $name = $name([0; 20]);
-            /// A random one.
+            /// Generates a random ID.
             pub fn random(rng: &mut Rng) -> $name {
                 $name(rng.bytes20())
             }
-            /// The id written as `text`: exactly 40 digits `0-9a-f` (upper case is not an id).
+            /// Parses exactly 40 lower-case hexadecimal digits; `None` for any other text.
             pub fn from_hex(text: &[u8]) -> Option<$name> {
                 Some($name(unhex(text)?))
             }
@@ -54,15 +54,15 @@ macro_rules! forty_hex_digits {
 }
 
 forty_hex_digits! {
-    /// A cluster node's id, as `CLUSTER MYID` prints it. Ordered as its text is.
+    /// A cluster node's ID, as `CLUSTER MYID` prints it. IDs sort in the order of their text.
     NodeId
 }
 forty_hex_digits! {
-    /// A replication history's id (`master_replid`).
+    /// A replication ID, as in the `master_replid` field of `INFO`.
     ReplId
 }
 
-/// The text is not 40 lower-case hexadecimal digits.
+/// The error from parsing an ID that is not 40 lower-case hexadecimal digits.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NotAnId;
 

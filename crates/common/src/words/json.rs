@@ -7,6 +7,7 @@ use serde::de::DeserializeOwned;
 ///
 /// # Errors
 /// If it is no JSON, or none of this type; the error has line and column.
+#[doc(hidden)]
 pub fn from_json<T: DeserializeOwned>(text: &str) -> serde_json::Result<T> {
     serde_json::from_slice(text.as_bytes())
 }

@@ -1,20 +1,32 @@
-//! Words: the quantities and names that everything else is said in.
+//! Value types: time, seeds, hash slots, addresses, commands and replies.
 //!
-//! Absent: any knowledge of nodes, networks or the page.
+//! Start with [`Time`], [`Millis`] and [`Seed`], which every simulation needs.
+//!
+//! | Types | Purpose |
+//! |---|---|
+//! | [`Time`], [`Millis`] | An instant and a duration of simulated time |
+//! | [`Seed`], [`Rng`] | Reproducible random numbers |
+//! | [`Slot`], [`SlotSet`] | Hash slots; [`Slot::of`] hashes a key |
+//! | [`Argv`], [`Reply`] | A Redis command and its reply |
+//! | [`NodeId`], [`ReplId`] | Node IDs and replication IDs |
+//! | [`Host`], [`HostPort`] | The addresses that nodes announce |
 
 pub mod argv;
 pub mod glob;
 pub mod host;
 pub mod id;
 mod json;
+#[doc(hidden)]
 pub mod order;
 pub mod quote;
 pub mod request;
 pub mod resp;
 pub mod rng;
 pub mod slot;
+#[doc(hidden)]
 pub mod summary;
 pub mod time;
+#[doc(hidden)]
 pub mod token;
 #[doc(hidden)]
 pub mod write_id;

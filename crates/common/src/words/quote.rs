@@ -1,9 +1,11 @@
-//! Words in and out of quotes, as `redis-cli` and inline commands have them.
+//! Splitting and quoting arguments by the rules of `redis-cli` and inline commands.
 //!
-//! In Redis: `sdssplitargs`, `sdscatrepr`.
+//! [`split`] parses a line, and [`quoted`] escapes one argument. In Redis: `sdssplitargs`,
+//! `sdscatrepr`.
 
-/// The words of a line; `None` if its quotes are unbalanced or stuck to other text. The line ends at a
-/// byte of zero, as C's texts do.
+/// Splits a line into arguments, resolving quotes and escapes. A NUL byte ends the line.
+///
+/// Returns `None` if a quote is not closed, or if other text directly follows a closing quote.
 pub fn split(line: &[u8]) -> Option<Vec<Vec<u8>>> {
     let mut words = Vec::new();
     let end = line.iter().position(|&byte| byte == 0).unwrap_or(line.len());
@@ -17,6 +19,7 @@ pub fn split(line: &[u8]) -> Option<Vec<Vec<u8>>> {
 }
 
 /// C's `isspace`.
+#[doc(hidden)]
 pub fn is_space(letter: char) -> bool {
     matches!(letter, ' ' | '\t' | '\n' | '\x0b' | '\x0c' | '\r')
 }
@@ -106,7 +109,7 @@ fn escaped(byte: u8) -> u8 {
     }
 }
 
-/// `text` in double quotes, with whatever is not printable ASCII escaped.
+/// Appends `text` to `out` in double quotes, escaping `"`, `\` and all but printable ASCII.
 pub fn quoted(text: &[u8], out: &mut Vec<u8>) {
     out.push(b'"');
     for &byte in text {
@@ -125,6 +128,7 @@ pub fn quoted(text: &[u8], out: &mut Vec<u8>) {
 }
 
 /// Bytes as text in JSON: quoted, so that what people can read stays readable.
+#[doc(hidden)]
 pub mod serde_bytes {
     use bytes::Bytes;
     use serde::de::Error;
@@ -146,7 +150,7 @@ pub mod serde_bytes {
     }
 }
 
-/// A word for a shell.
+/// Quotes an argument for a POSIX shell, unless it needs no quoting.
 pub fn for_shell(word: &str) -> String {
     let fine = |letter: char| letter.is_ascii_alphanumeric() || "-_./:,=@%+".contains(letter);
     if !word.is_empty() && word.chars().all(fine) {

@@ -1,12 +1,11 @@
-//! Bytes from a client to commands, with the limits that Redis has.
+//! An incremental parser of client requests, with Redis's limits and protocol errors.
 //!
-//! A request is an array of bulk strings or one line of words (inline). Bytes come in pieces of any
-//! size; what is not a whole request waits. What cannot be one is [`Malformed`], and nothing after it
-//! is read.
+//! Pass received bytes to [`Requests::feed`] and take commands from [`Requests::next`]. A request
+//! is a RESP array of bulk strings or an inline command.
 //!
-//! In Redis: `processMultibulkBuffer`, `processInlineBuffer` (networking.c 7.0.15). A search for the end
-//! of a line stops at a zero byte, as C's does; the two bytes after a bulk are not looked at.
-//! Absent: whose connection it is: what that may send is an argument.
+//! In Redis: `processMultibulkBuffer`, `processInlineBuffer` (networking.c 7.0.15). As there, the
+//! search for a line ending stops at a NUL byte, and the two bytes after a bulk string are not
+//! checked.
 
 use crate::words::{Argv, quote};
 use bytes::Bytes;
@@ -20,10 +19,11 @@ const MOST_WORDS: i64 = i32::MAX as i64;
 const MOST_WORDS_BEFORE_LOGIN: i64 = 10;
 const LARGEST_BULK_BEFORE_LOGIN: usize = 16_384;
 
-/// What a client may send now.
+/// The size limits that apply to a client's next request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Limits {
-    /// It gave no password and one is wanted.
+    /// Whether the client has yet to authenticate. If so, an array is limited to 10 elements of 16
+    /// KiB each.
     pub must_log_in: bool,
     /// `proto-max-bulk-len` in bytes.
     pub largest_bulk: u64,
@@ -35,23 +35,31 @@ impl Default for Limits {
     }
 }
 
-/// Why bytes are no request. The connection ends with it.
+/// A protocol error, after which the server closes the connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "each is the text that it is displayed as")]
 pub enum Malformed {
+    /// An inline command exceeds 64 KiB without a line ending.
     InlineTooBig,
+    /// An inline command has unbalanced quotes.
     UnbalancedQuotes,
+    /// An array's length line exceeds 64 KiB without a line ending.
     CountTooBig,
+    /// An array's length is not an integer, or is too large.
     InvalidCount,
+    /// An unauthenticated client sent an array of more than 10 elements.
     UnauthenticatedCount,
+    /// A bulk string's length line exceeds 64 KiB without a line ending.
     BulkCountTooBig,
+    /// An array element begins with this byte instead of `$`.
     NoDollar(u8),
+    /// A bulk string's length is invalid or exceeds `proto-max-bulk-len`.
     InvalidBulk,
+    /// An unauthenticated client sent a bulk string of more than 16 KiB.
     UnauthenticatedBulk,
 }
 
 impl Malformed {
-    /// The error that the client gets; a byte of the client's may be in it.
+    /// The text of the error reply. It can contain a byte of the input, so it need not be UTF-8.
     pub fn text(self) -> Bytes {
         let said = match self {
             Malformed::InlineTooBig => "too big inline request",
@@ -78,7 +86,7 @@ impl fmt::Display for Malformed {
     }
 }
 
-/// What a client sent and was not answered for yet.
+/// The query buffer and parser state of one connection.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Requests {
     buffer: Vec<u8>,
@@ -103,7 +111,7 @@ struct Begun {
 type Found<T> = Result<Option<T>, Malformed>;
 
 impl Requests {
-    /// Adds what came.
+    /// Appends received bytes. They are ignored after a protocol error.
     pub fn feed(&mut self, bytes: &[u8]) {
         if !self.broken {
             self.buffer.drain(..self.read);
@@ -112,7 +120,10 @@ impl Requests {
         }
     }
 
-    /// The next whole request.
+    /// Takes the next complete request, or returns `Ok(None)` if more bytes are needed.
+    ///
+    /// # Errors
+    /// [`Malformed`] for a protocol error. The rest of the input is discarded.
     pub fn next(&mut self, limits: Limits) -> Found<Argv> {
         let next = self.take(limits);
         if next.is_err() {
@@ -230,7 +241,7 @@ impl Requests {
         self.find(b'\r').filter(|end| end + 1 < self.rest().len())
     }
 
-    /// What came and is no part of a request that was read.
+    /// The received bytes that have not been parsed yet.
     pub fn rest(&self) -> &[u8] {
         &self.buffer[self.read..]
     }

@@ -1,44 +1,46 @@
-//! RESP values: what a node answers.
+//! Server replies and their encoding in RESP, the Redis protocol.
 //!
-//! One value serves both protocol versions; where they differ (maps, nil, verbatim strings,
-//! doubles) the difference is in the encoding, as in `addReplyMapLen` and its siblings.
+//! One [`Reply`] serves both RESP2 and RESP3; [`Reply::encode`] applies the differences. In Redis:
+//! `addReplyMapLen` and related functions.
 
 use bytes::Bytes;
 
-/// An answer. `Error` carries the text without the leading `-`.
+/// A server's reply to a command, or a push message.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Reply {
-    /// `+OK`
+    /// A simple string, such as `OK`, without the leading `+`.
     Simple(Bytes),
-    /// `-ERR …`, without the minus sign.
+    /// An error, such as `ERR syntax error`, without the leading `-`.
     Error(Bytes),
-    /// `:1`
+    /// An integer.
     Int(i64),
-    /// A string of bytes.
+    /// A bulk string.
     Bulk(Bytes),
-    /// A text that RESP3 marks as `txt` (CLUSTER NODES, INFO).
+    /// A verbatim string of format `txt`, as `INFO` returns: a bulk string in RESP2.
     Verbatim(Bytes),
-    /// No value: `$-1` in RESP2, `_` in RESP3.
+    /// A null bulk string: `$-1` in RESP2, `_` in RESP3.
     Nil,
-    /// No array: `*-1` in RESP2 (EXEC after a touched WATCH), `_` in RESP3.
+    /// A null array, as `EXEC` returns after a watched key changed: `*-1` in RESP2, `_` in RESP3.
     NilArray,
-    /// Values in order.
+    /// An array.
     Array(Vec<Reply>),
-    /// Pairs: a flat array in RESP2.
+    /// A map: a flat array of keys and values in RESP2.
     Map(Vec<(Reply, Reply)>),
-    /// One answer in RESP2, the other in RESP3: where even their shapes differ.
+    /// A reply whose structure depends on the protocol: the RESP2 form, then the RESP3 form.
     ByProtocol(Box<[Reply; 2]>),
-    /// As it was said in this protocol, whichever the connection speaks by now (HELLO in a transaction).
+    /// A reply that is always encoded in the given protocol, because `HELLO` can switch protocols
+    /// within a transaction.
     Said(Protocol, Box<Reply>),
-    /// Members: an array in RESP2.
+    /// A set: an array in RESP2.
     Set(Vec<Reply>),
-    /// A floating point number, with its text: a bulk string in RESP2.
+    /// A floating-point number as text: a bulk string in RESP2.
     Double(Bytes),
     /// An out-of-band message (pub/sub): an array in RESP2.
     Push(Vec<Reply>),
 }
 
 /// What is written at once, in bytes.
+#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RespChunk {
     /// The head or the end of something.
@@ -69,27 +71,27 @@ impl Reply {
     pub fn bulk(text: impl Into<Bytes>) -> Reply {
         Reply::Bulk(text.into())
     }
-    /// The text of an error, if it is one.
+    /// The error's text; `None` for any other reply, or if the text is not UTF-8.
     pub fn as_error(&self) -> Option<&str> {
         match self {
             Reply::Error(text) => std::str::from_utf8(text).ok(),
             _ => None,
         }
     }
-    /// Pairs: flat in RESP2, arrays of two in RESP3.
+    /// A list of pairs: a flat array in RESP2, an array of two-element arrays in RESP3.
     pub fn pairs(pairs: impl IntoIterator<Item = (Reply, Reply)>) -> Reply {
         let pairs: Vec<(Reply, Reply)> = pairs.into_iter().collect();
         let flat = pairs.iter().cloned().flat_map(|(one, other)| [one, other]).collect();
         let nested = pairs.into_iter().map(|(one, other)| Reply::Array(vec![one, other]));
         Reply::ByProtocol(Box::new([Reply::Array(flat), Reply::Array(nested.collect())]))
     }
-    /// The bytes on the wire.
+    /// Encodes the reply as it is sent to a client.
     pub fn encode(&self, protocol: Protocol) -> Vec<u8> {
         let mut out = Vec::new();
         self.encode_into(protocol, &mut out);
         out
     }
-    /// How many bytes that are.
+    /// The length in bytes of the encoded reply.
     pub fn encoded_len(&self, protocol: Protocol) -> u64 {
         let mut len = 0;
         self.pieces(protocol, &mut |piece| match piece {
@@ -98,6 +100,7 @@ impl Reply {
         len
     }
     /// The pieces in which Redis writes it to a client's buffer.
+    #[doc(hidden)]
     pub fn pieces(&self, protocol: Protocol, each: &mut impl FnMut(RespChunk)) {
         let resp3 = protocol == Protocol::Resp3;
         let mut line = |text: usize| each(RespChunk::Small(1 + text + 2));
@@ -125,7 +128,7 @@ impl Reply {
             }
         }
     }
-    /// Appends the bytes on the wire to `out`.
+    /// Appends the encoded reply to `out`.
     pub fn encode_into(&self, protocol: Protocol, out: &mut Vec<u8>) {
         let resp3 = protocol == Protocol::Resp3;
         match self {

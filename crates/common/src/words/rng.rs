@@ -1,24 +1,24 @@
-//! Luck, as an argument.
+//! Seeded random numbers.
 //!
-//! Every node, the network and every client has a stream of its own, derived from the seed of the
-//! run, so that adding a node does not change the luck of the others.
+//! Each node, each client and the network has its own [`Rng`], derived from the run's [`Seed`], so
+//! adding a node does not change the random sequences of the others.
 
 use rand_xoshiro::Xoshiro256PlusPlus;
 use rand_xoshiro::rand_core::{Rng as _, SeedableRng};
 use serde::{Deserialize, Serialize};
 
-/// The seed of a run. Same spec, seed and actions: same bytes.
+/// The seed of a run. The same specification, seed and actions always give the same result.
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
 )]
 pub struct Seed(pub u64);
 
-/// One stream of random numbers.
+/// A deterministic random number generator (xoshiro256++). Not for cryptography.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rng(Xoshiro256PlusPlus);
 
 impl Rng {
-    /// The stream of `lane` in a run with `seed`. Lanes are independent.
+    /// Creates the generator for stream number `lane` of `seed`. Each stream has its own sequence.
     pub fn new(seed: Seed, lane: u64) -> Rng {
         Rng(Xoshiro256PlusPlus::seed_from_u64(
             seed.0 ^ lane.wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(17),

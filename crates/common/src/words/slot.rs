@@ -1,6 +1,9 @@
-//! Hash slots: from a key to its slot, and sets of slots in Redis's text form.
+//! Hash slots and sets of them.
 //!
-//! In Redis: `keyHashSlot`, `representSlotInfo` (cluster.c 7.0.15). Spec: slots 1 and 2.
+//! [`Slot::of`] maps a key to its slot.
+//!
+//! In Redis: `keyHashSlot`, `representSlotInfo` (cluster.c 7.0.15). See `docs/protocol/slots.md`,
+//! sections 1 and 2.
 
 use crate::words::order::Arrange;
 use serde::{Deserialize, Serialize};
@@ -16,11 +19,11 @@ impl Slot {
     /// How many slots a cluster has.
     pub const COUNT: u16 = 16384;
 
-    /// The slot with this number, if there is one.
+    /// The slot with this number, or `None` above 16383.
     pub const fn new(number: u16) -> Option<Slot> {
         if number < Slot::COUNT { Some(Slot(number)) } else { None }
     }
-    /// The slot that `key` lives in: CRC16 (XMODEM) of its hash tag, or of the whole key.
+    /// The slot of `key`, as `CLUSTER KEYSLOT` returns: the CRC16 of its [`hash_tag`] modulo 16384.
     pub fn of(key: &[u8]) -> Slot {
         Slot::of_checksum(checksum(hash_tag(key)))
     }
@@ -28,11 +31,11 @@ impl Slot {
     pub const fn of_checksum(checksum: u16) -> Slot {
         Slot(checksum % Slot::COUNT)
     }
-    /// Its number.
+    /// The slot number.
     pub const fn number(self) -> u16 {
         self.0
     }
-    /// Its number, as an index.
+    /// The slot number as a `usize`, for indexing.
     pub const fn index(self) -> usize {
         self.0 as usize
     }
@@ -53,8 +56,8 @@ pub fn checksum(bytes: &[u8]) -> u16 {
     crc16::State::<crc16::XMODEM>::calculate(bytes)
 }
 
-/// The part of `key` that is hashed: from the first `{` to the first `}` after it, unless that is
-/// empty or missing, in which case it is the whole key.
+/// The part of `key` that is hashed: the text between the first `{` and the next `}`, or the whole
+/// key if that text is missing or empty.
 pub fn hash_tag(key: &[u8]) -> &[u8] {
     let Some(open) = key.iter().position(|&b| b == b'{') else { return key };
     match key[open + 1..].iter().position(|&b| b == b'}') {
@@ -70,13 +73,11 @@ struct Run {
     last: u16,
 }
 
-/// A set of slots: the bitmap of a bus header, kept as its runs.
+/// A set of hash slots.
 ///
-/// A master owns a few runs, so a set takes some dozens of bytes where the bitmap takes 2048: a
-/// thousand nodes that read a thousand lines of `nodes.conf` each keep half a million sets.
-///
-/// Invariants: the runs are ascending and do not touch, so equal sets have equal runs; `len` is the
-/// number of slots in them.
+/// It is stored as ascending ranges that neither overlap nor touch, so equal sets have equal
+/// ranges. A master's few ranges take dozens of bytes where Redis's bitmap takes 2048, which
+/// matters because every node keeps a set for every master.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct SlotSet {
     runs: Vec<Run>,
@@ -84,10 +85,10 @@ pub struct SlotSet {
 }
 
 impl SlotSet {
-    /// No slot.
+    /// The empty set.
     pub const EMPTY: SlotSet = SlotSet { runs: Vec::new(), len: 0 };
 
-    /// The slots of these runs, bounds included; they may come in any order and overlap.
+    /// The union of inclusive `(first, last)` ranges, which may overlap and be in any order.
     pub fn of_ranges(mut ranges: Vec<(Slot, Slot)>) -> SlotSet {
         ranges.arrange(Ord::cmp);
         let mut set = SlotSet::EMPTY;
@@ -102,19 +103,19 @@ impl SlotSet {
         set
     }
 
-    /// How many slots are in it.
+    /// The number of slots in the set.
     pub const fn len(&self) -> u16 {
         self.len
     }
-    /// Whether there is none.
+    /// Whether the set has no slots.
     pub const fn is_empty(&self) -> bool {
         self.len == 0
     }
-    /// Whether `slot` is in it.
+    /// Whether the set contains `slot`.
     pub fn contains(&self, slot: Slot) -> bool {
         self.runs.get(self.reaching(slot.0)).is_some_and(|run| run.first <= slot.0)
     }
-    /// Adds `slot`; false if it was there.
+    /// Adds `slot`. Returns `false` if it was already present.
     pub fn insert(&mut self, Slot(slot): Slot) -> bool {
         // Slots come in their order, thousands at a time.
         if let Some(run) = self.runs.last_mut().filter(|run| run.last + 1 == slot) {
@@ -146,7 +147,7 @@ impl SlotSet {
             (first.0..=last).for_each(|slot| _ = self.insert(Slot(slot)));
         }
     }
-    /// Takes `slot` out; false if it was not there.
+    /// Removes `slot`. Returns `false` if it was not present.
     pub fn remove(&mut self, Slot(slot): Slot) -> bool {
         let at = self.reaching(slot);
         let Some(&Run { first, last }) = self.runs.get(at).filter(|run| run.first <= slot) else {
@@ -164,7 +165,7 @@ impl SlotSet {
         self.len -= 1;
         true
     }
-    /// Its slots that are not in `other`.
+    /// The slots that are in this set but not in `other`.
     #[must_use]
     pub fn without(&self, other: &SlotSet) -> SlotSet {
         let mut left = SlotSet::EMPTY;
@@ -185,11 +186,11 @@ impl SlotSet {
         }
         left
     }
-    /// Its slots, ascending.
+    /// Iterates over the slots in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = Slot> + '_ {
         self.runs.iter().flat_map(|run| (run.first..=run.last).map(Slot))
     }
-    /// Its maximal runs as inclusive bounds, ascending.
+    /// The maximal ranges of consecutive slots, as inclusive bounds in ascending order.
     pub fn ranges(&self) -> Vec<(Slot, Slot)> {
         self.runs.iter().map(|run| (Slot(run.first), Slot(run.last))).collect()
     }

@@ -1,20 +1,20 @@
-//! Virtual time.
+//! Simulated time: instants ([`Time`]) and durations ([`Millis`]).
 //!
-//! Inside the world time is counted in microseconds, so that packets order; Redis counts in
-//! milliseconds and, in a few places, in whole seconds. Both readings are methods here.
+//! The simulation counts microseconds, to order packets. Redis counts milliseconds and, in a few
+//! places, seconds; [`Time`] converts to both.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::ops::{Add, AddAssign, Sub};
 
-/// A moment: microseconds since the Unix epoch, on the one clock all virtual machines share.
+/// An instant of simulated time, in microseconds since the Unix epoch.
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
 )]
 pub struct Time(pub u64);
 
 impl Time {
-    /// The last moment at which a run may begin: the year 9000. Dates are printed with four digits.
+    /// The latest start time of a run: the year 9000, because years are printed with four digits.
     pub const LATEST_START: Time = Time::from_unix_s(221_845_392_000);
 
     /// The moment `seconds` after the Unix epoch.
@@ -33,15 +33,15 @@ impl Time {
     pub const fn unix_s(self) -> u64 {
         self.0 / 1_000_000
     }
-    /// This moment and `micros` microseconds more.
+    /// The instant `micros` microseconds later.
     pub const fn plus_micros(self, micros: u64) -> Time {
         Time(self.0 + micros)
     }
-    /// Microseconds from `earlier` to here; 0 if `earlier` is later.
+    /// The microseconds elapsed since `earlier`; 0 if `earlier` is later.
     pub const fn micros_since(self, earlier: Time) -> u64 {
         self.0.saturating_sub(earlier.0)
     }
-    /// Whole milliseconds from `earlier` to here; 0 if `earlier` is later.
+    /// The whole milliseconds elapsed since `earlier`; 0 if `earlier` is later.
     pub const fn since(self, earlier: Time) -> Millis {
         Millis(self.micros_since(earlier) / 1000)
     }
@@ -67,18 +67,18 @@ impl Sub<Millis> for Time {
     }
 }
 
-/// A span of time in milliseconds, the unit of every Redis Cluster timer.
+/// A duration in milliseconds, the unit of Redis Cluster's timers.
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
 )]
 pub struct Millis(pub u64);
 
 impl Millis {
-    /// A span of whole seconds.
+    /// A duration of whole seconds.
     pub const fn from_s(seconds: u64) -> Millis {
         Millis(seconds * 1000)
     }
-    /// In microseconds, as far as they can be counted: a setting may be any number.
+    /// The duration in microseconds, saturating at `u64::MAX`.
     pub const fn micros(self) -> u64 {
         self.0.saturating_mul(1000)
     }
