@@ -1,7 +1,7 @@
-//! Whatever a person can do to the world is one action.
+//! The inputs of a running simulation: faults, network rules and client activity.
 //!
-//! A run is a spec, a seed and the actions taken, each at its moment. Absent: what they do; the world
-//! carries out each in the file of the thing it is done to.
+//! Start with [`Action`]. A run is determined by its specification, its seed, and its actions with
+//! their times.
 
 use super::workload::{Application, Load};
 use crate::shapes::spec::{ContainerIx, Latency, Port};
@@ -11,17 +11,17 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::net::SocketAddrV4;
 
-/// A packet's number, from 1.
+/// Identifies a packet within a run. Packets are numbered from 1.
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
 )]
 pub struct PacketId(pub u64);
 
-/// A client's or job's number, from 0.
+/// Identifies a client or job within a run. They are numbered from 0.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct ClientId(pub u32);
 
-/// Where something runs, as the network sees it.
+/// Where on the network a client or server runs.
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
 )]
@@ -33,27 +33,27 @@ pub enum Place {
     Container(ContainerIx),
 }
 
-/// Some places. A rule asks whether an end of a connection is among them.
+/// A set of places: the sources or destinations that a network [`Rule`] matches.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum Group {
-    /// Everywhere.
+    /// The host and every container.
     Everyone,
-    /// These.
+    /// Only the listed places.
     These(Vec<Place>),
-    /// Everywhere but here.
+    /// Every place except those listed.
     AllBut(Vec<Place>),
 }
 
 impl Group {
-    /// These containers.
+    /// The group of exactly these containers.
     pub fn of(containers: impl IntoIterator<Item = ContainerIx>) -> Group {
         Group::These(containers.into_iter().map(Place::Container).collect())
     }
-    /// Everything but these containers.
+    /// The group of the host and every container except these.
     pub fn all_but(containers: impl IntoIterator<Item = ContainerIx>) -> Group {
         Group::AllBut(containers.into_iter().map(Place::Container).collect())
     }
-    /// Whether `place` is among them.
+    /// Whether the group contains `place`.
     pub fn has(&self, place: Place) -> bool {
         match self {
             Group::Everyone => true,
@@ -66,39 +66,38 @@ impl Group {
 /// What happens to packets that a rule matches.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum Verdict {
-    /// They vanish: the sender's kernel goes on retransmitting.
+    /// Packets are silently dropped, and the sender keeps retransmitting.
     Drop,
-    /// They are answered with ICMP, as iptables and nftables reject unless told otherwise: connecting is
-    /// refused, but a connection that is open takes no notice and goes on retransmitting.
+    /// Packets are rejected with ICMP, as by iptables's default `REJECT`. New connections are
+    /// refused; established ones keep retransmitting.
     Reject,
-    /// They are answered with a reset: connecting is refused, and what is open breaks.
+    /// Packets are answered with a TCP reset. New connections are refused; established ones break.
     Reset,
-    /// They travel, but take this long more, in microseconds.
+    /// Packets are delayed by this many additional microseconds.
     Slow(u64),
-    /// Each is lost with this chance in a thousand, and retransmitted.
+    /// Each packet is lost with this probability, in thousandths, and is then retransmitted.
     Lossy(u16),
-    /// They travel as if there was no rule.
+    /// Packets are delivered normally, even if an older rule matches them.
     Pass,
 }
 
-/// Which packets, and what happens to them. Rules are asked in order, the latest made first; the
-/// first that matches decides.
+/// A network rule that blocks or delays packets. The most recently added matching rule applies.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Rule {
-    /// Where they come from.
+    /// The sources to match.
     pub from: Group,
-    /// Where they go.
+    /// The destinations to match.
     pub to: Group,
-    /// Only connections to this port; both if absent.
+    /// Matches only connections to this port; `None` matches both the client port and the bus port.
     pub port: Option<Port>,
-    /// What happens to them.
+    /// What happens to matching packets.
     pub verdict: Verdict,
     /// Whether packets in the other direction are matched too.
     pub both_ways: bool,
 }
 
 impl Rule {
-    /// Whether it matches packets of a connection to `port` that go from one place to another.
+    /// Whether the rule matches a packet from `from` to `to` on a connection to `port`.
     pub fn matches(&self, from: Place, to: Place, port: Port) -> bool {
         let there = self.from.has(from) && self.to.has(to);
         let back = self.both_ways && self.from.has(to) && self.to.has(from);
@@ -106,77 +105,81 @@ impl Rule {
     }
 }
 
-/// What a person, a lesson or a test can do.
+/// An input to a simulation, such as a fault or a client's command.
+///
+/// `World::apply` performs it at the current simulated time, or returns a [`Refusal`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum Action {
-    /// SIGKILL from outside (`docker kill`): gone at once; Docker does not bring it back.
+    /// Kills a container, as `docker kill` does. Its restart policy does not apply.
     Kill(ContainerIx),
-    /// SIGKILL from inside: gone at once; the restart policy decides what follows.
+    /// Sends SIGKILL from inside a container. Its restart policy applies.
     Crash(ContainerIx),
-    /// SIGKILL of the server alone, as in a container with an init: the container stays, and with it
-    /// its network; Docker sees nothing to restart.
+    /// Kills only the server process. The container and its network stay up, so Docker restarts
+    /// nothing.
     KillProcess(ContainerIx),
-    /// SIGTERM from inside: it shuts down in order; the restart policy decides what follows.
+    /// Sends SIGTERM from inside a container, for a graceful shutdown. Its restart policy applies.
     Terminate(ContainerIx),
-    /// `docker stop`: SIGTERM, after ten seconds SIGKILL; Docker does not bring it back.
+    /// Stops a container, as `docker stop` does: SIGTERM, then SIGKILL after ten seconds. Its
+    /// restart policy does not apply.
     Stop(ContainerIx),
-    /// `docker start`.
+    /// Starts a container, as `docker start` does.
     Start(ContainerIx),
-    /// `docker restart`: stop, then start.
+    /// Stops a container and starts it again, as `docker restart` does.
     Restart(ContainerIx),
-    /// `docker compose down`, for one container: stopped in order, then gone with what was only its own. Its
-    /// next start makes a new one.
+    /// Stops and removes one container, as `docker compose down` does. Files outside named volumes
+    /// and bind mounts are lost, and the next start creates a new container.
     Remove {
-        /// Which.
+        /// The container to remove.
         node: ContainerIx,
-        /// Whether its named volume goes as well (`-v`).
+        /// Whether to delete its named volume too (`-v`).
         volumes: bool,
     },
-    /// SIGSTOP: frozen with everything it believes.
+    /// Suspends a server, as SIGSTOP does. It keeps its state.
     Pause(ContainerIx),
-    /// SIGCONT.
+    /// Resumes a paused server, as SIGCONT does.
     Resume(ContainerIx),
     /// Deletes the files of a container that is down.
     LoseDisk(ContainerIx),
-    /// A machine loses its power, and with it these containers: all at once, and no kernel says goodbye.
+    /// Cuts the power to these containers at the same instant. Their peers receive no FIN or reset.
     LosePower(Vec<ContainerIx>),
-    /// The clock of a container's machine goes wrong, or right again.
+    /// Changes the system clock that a container sees.
     Clock {
-        /// Whose.
+        /// The container whose clock changes.
         node: ContainerIx,
-        /// How.
+        /// The change to make.
         change: ClockChange,
     },
-    /// A fresh server is made and started, in the manner of this one ([`crate::shapes::Spec::add_beside`]).
+    /// Creates and starts an empty server, without joining it to the cluster. See
+    /// [`Spec::add_beside`](crate::shapes::Spec::add_beside).
     AddServer {
-        /// Its model.
+        /// The server whose configuration is copied.
         like: ContainerIx,
     },
 
-    /// Adds a rule of the network. A partition is a rule that drops.
+    /// Adds a network rule. [`Action::partition`] builds the rule for a partition.
     Rule(Rule),
-    /// Takes one rule away: the latest that is equal to this.
+    /// Removes the most recently added network rule that equals this one.
     Lift(Rule),
-    /// Takes all rules of the network away.
+    /// Removes all network rules.
     Heal,
-    /// Changes how long packets take that no rule speaks of.
+    /// Sets the network's normal latency.
     Latency(Latency),
-    /// Loses one packet in flight; TCP sends it again.
+    /// Drops one packet in flight. TCP retransmits it.
     DropPacket(PacketId),
-    /// Holds one packet in flight, and all behind it.
+    /// Delays one packet in flight, and those behind it on its connection.
     DelayPacket(PacketId, Millis),
-    /// Lets one packet in flight, and all before it, arrive at once.
+    /// Delivers one packet in flight immediately, with those ahead of it on its connection.
     DeliverNow(PacketId),
 
-    /// Opens a terminal with `redis-cli` and these words after its name; or with a shell ([`Action::script`]).
+    /// Runs `redis-cli` on a terminal. To run a shell command line instead, use [`Action::script`].
     OpenClient {
-        /// Where it runs.
+        /// Where the client runs.
         at: Place,
-        /// `-c -p 7001`
+        /// The arguments without the program name, such as `["-c", "-p", "7001"]`.
         argv: Vec<String>,
     },
-    /// Types a line into a shell beside the containers. The world takes note of it, no more: whatever
-    /// the line does is an action of its own, which follows.
+    /// Records a shell command line in the log without running it. Its effects follow as separate
+    /// actions.
     Shell {
         /// Where the shell runs.
         at: Place,
@@ -185,85 +188,87 @@ pub enum Action {
     },
     /// Types a line into a terminal.
     Type {
-        /// Which.
+        /// The client that reads the line.
         client: ClientId,
         /// The line, without its newline.
         line: String,
     },
-    /// Ctrl-C in a terminal.
+    /// Presses Ctrl-C in a terminal.
     Interrupt(ClientId),
-    /// Ends a terminal, a job, or the connection of a program outside.
+    /// Closes a terminal, a job or an external client's connection.
     CloseClient(ClientId),
     /// Sends one command to a server, as `redis-cli` in its container would.
     Command {
         /// The server.
         node: ContainerIx,
-        /// The words of the command.
+        /// The command name and its arguments.
         argv: Vec<String>,
     },
-    /// Runs `redis-cli` with these words to its end, not on a terminal.
+    /// Runs `redis-cli` or a shell script as a job: without a terminal, until it exits.
     RunJob {
-        /// Where it runs.
+        /// Where the job runs.
         at: Place,
-        /// `--cluster create 127.0.0.1:7001 ...`; or a script for a shell in a container: `sh -c ...`
+        /// The arguments of `redis-cli`, such as `--cluster create ...`, or `sh -c ...` for a
+        /// script in a container.
         argv: Vec<String>,
-        /// What is piped into it.
+        /// The job's standard input.
         stdin: Option<String>,
     },
-    /// A program outside of the simulation connects, from the host.
+    /// Opens a connection from the host for an external client: a real program outside the
+    /// simulation.
     Dial {
-        /// Where to.
+        /// The simulated address to connect to.
         to: SocketAddrV4,
     },
-    /// What a program outside says on its connection.
+    /// Sends bytes on an external client's connection.
     Bytes {
-        /// Whose.
+        /// The client that [`Action::Dial`] created.
         client: ClientId,
-        /// As its socket gave them.
+        /// The raw bytes, which need not be a complete request.
         #[serde(with = "crate::words::quote::serde_bytes")]
         bytes: Bytes,
     },
-    /// The socket of a program outside took so many bytes of what it was answered.
+    /// Reports that an external client's socket has accepted some of the reply bytes.
     Took {
-        /// Whose.
+        /// The client that [`Action::Dial`] created.
         client: ClientId,
-        /// How many.
+        /// The number of bytes accepted.
         bytes: u64,
     },
-    /// Starts a client that pushes values to lists; the line `check` lets it read them.
+    /// Starts a client that pushes a fixed number of values to lists. Typing `check` into it with
+    /// [`Action::Type`] makes it read them back.
     StartLoad {
-        /// Where it runs.
+        /// Where the client runs.
         at: Place,
-        /// The server that it is told of.
+        /// The server that the client connects to first.
         door: ContainerIx,
-        /// What it does.
+        /// The workload's parameters.
         load: Load,
     },
-    /// Starts an application that keeps writing, and tells of every write. It goes
-    /// on until its client is closed.
+    /// Starts a client that writes until it is closed, and logs the outcome of each write.
     StartApplication {
-        /// Where it runs.
+        /// Where the client runs.
         at: Place,
-        /// The server that it is told of.
+        /// The server that the client connects to first.
         door: ContainerIx,
-        /// What it does.
+        /// The workload's parameters.
         application: Application,
     },
 }
 
-/// What happens to a clock.
+/// A change to a container's system clock.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum ClockChange {
-    /// It is set so many milliseconds forwards, or backwards (`date -s`).
+    /// Steps the clock forward by this many milliseconds, or backward if negative (`date -s`).
     Jump(i64),
-    /// It runs too fast by so many parts in a million, or too slow.
+    /// Makes the clock run fast by this many parts per million, or slow if negative.
     Drift(i32),
-    /// It is set right and runs right (`chronyc makestep`).
+    /// Restores the correct time and removes any drift.
     Right,
 }
 
 impl Action {
-    /// The container that it is done to, or in.
+    /// The container that the action targets or runs in; the first one for [`Action::LosePower`].
     pub fn container(&self) -> Option<ContainerIx> {
         let within = |place: &Place| match place {
             Place::Host => None,
@@ -305,40 +310,40 @@ impl Action {
             | Action::Took { .. } => None,
         }
     }
-    /// A partition: nothing passes between `a` and `b` (or only from `b` to `a`).
+    /// A network partition: drops packets from `a` to `b`, and also from `b` to `a` if `both_ways`.
     pub fn partition(a: Group, b: Group, both_ways: bool) -> Action {
         Action::Rule(Rule { from: a, to: b, port: None, verdict: Verdict::Drop, both_ways })
     }
 }
 
-/// Why the world does not do it.
+/// Why an [`Action`] cannot be applied.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Refusal {
     /// There is no container with this index.
     NoSuchContainer(ContainerIx),
-    /// It runs already.
+    /// The container is already running.
     AlreadyRunning(ContainerIx),
-    /// It does not run.
+    /// The container is not running.
     NotRunning(ContainerIx),
-    /// It is frozen already.
+    /// The container is already paused.
     AlreadyPaused(ContainerIx),
-    /// It is not frozen.
+    /// The container is not paused.
     NotPaused(ContainerIx),
-    /// Its files are in use.
+    /// The container's files are in use. Stop it first.
     DiskInUse(ContainerIx),
-    /// It is no `redis-server`.
+    /// The container does not run `redis-server`.
     NotAServer(ContainerIx),
     /// There is no such packet in flight.
     NoSuchPacket(PacketId),
     /// There is no such client, or it has ended.
     NoSuchClient(ClientId),
-    /// A command has at least one word.
+    /// The command is empty.
     EmptyCommand,
-    /// A workload has at least one list.
+    /// The workload has zero keys.
     NoKeys,
     /// The network has no such rule.
     NoSuchRule,
-    /// There is no room for another server: no free port or address.
+    /// No port or address is free for another server.
     NoRoom,
 }
 

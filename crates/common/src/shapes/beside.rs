@@ -18,7 +18,13 @@ use std::net::{IpAddr, Ipv4Addr};
 const LAST_PORT: u16 = u16::MAX - 10_000;
 
 impl Spec {
-    /// Adds a server like `like`; None if that is none, or if no port or address is left.
+    /// Appends a server with the configuration of `like`, and returns its index.
+    ///
+    /// If `like` shares its network namespace or uses the host's, the new server takes the next
+    /// free port there. Otherwise it gets a namespace with the next free address. Its ports are
+    /// published if those of `like` are.
+    ///
+    /// Returns `None` if `like` is not a server, or if no port or address is free.
     pub fn add_beside(&mut self, like: ContainerIx) -> Option<ContainerIx> {
         let model = self.container(like)?.clone();
         let Program::Server(server) = &model.program else { return None };

@@ -1,23 +1,23 @@
-//! Names and places of nodes, kept once: packets and views speak of them by number.
+//! Interned node IDs and addresses, which gossip entries refer to by number.
 //!
-//! A packet between a thousand nodes names a hundred others, and nearly always says of them what its
-//! receiver knows: the same id at the same address. A number says that in four bytes, and a view
-//! finds its own row by it without looking at an id.
+//! [`Cards::get`] resolves a [`CardNo`] to its [`Card`]. This is an optimisation, not part of
+//! Redis: in a cluster of 1,000 nodes each ping describes about 100 others, and a four-byte number
+//! is cheaper to copy and look up than an ID with an address.
 //!
-//! Invariants: two numbers never stand for equal cards; a number keeps its meaning in all worlds that
-//! grow from one. Absent: what anybody believes. A number that is known tells nothing about who knows.
+//! Equal cards have the same number, and a number stays valid in later clones of the simulation.
+//! The table does not record which nodes know each other.
 
 use crate::words::{Host, NodeId};
 use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
-/// Who a node is, and where.
+/// A node's ID and address.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Card {
-    /// Its id.
+    /// The node ID.
     pub node: NodeId,
-    /// Its address, or the name that it announces; None if unknown.
+    /// The node's IP address or announced name; `None` if unknown.
     pub ip: Option<Host>,
     /// Its client port; 0 if unknown.
     pub port: u16,
@@ -26,21 +26,21 @@ pub struct Card {
 }
 
 impl Card {
-    /// A node of which nothing but its id is known.
+    /// A card with this ID and no address.
     pub const fn named(node: NodeId) -> Card {
         Card { node, ip: None, port: 0, bus_port: 0 }
     }
 }
 
-/// The number of a card, from 1.
+/// The number of a [`Card`] in a [`Cards`] table, from 1.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct CardNo(NonZeroU32);
 
 impl CardNo {
-    /// The lowest.
+    /// The number of the first card.
     pub const FIRST: CardNo = CardNo(NonZeroU32::MIN);
 
-    /// As an index, from 0.
+    /// The number as a zero-based index.
     #[inline]
     pub const fn index(self) -> usize {
         self.0.get() as usize - 1
@@ -61,7 +61,7 @@ impl From<NonZeroU32> for CardNo {
     }
 }
 
-/// All cards of a world that were ever put into a packet. Snapshots share them.
+/// The table of every [`Card`] that a simulation has interned. Cheap to clone.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Cards(Option<Arc<Index>>);
 
@@ -72,12 +72,15 @@ struct Index {
 }
 
 impl Cards {
-    /// The card with this number, which these cards gave.
+    /// The card with this number.
+    ///
+    /// # Panics
+    /// If the table has no such number.
     pub fn get(&self, number: CardNo) -> &Arc<Card> {
         let index = self.0.as_ref().expect("who gives a number keeps its card");
         &index.all[number.index()]
     }
-    /// The number of a card.
+    /// The number of `card`, which is added to the table if it is new.
     pub fn number(&mut self, card: &Arc<Card>) -> CardNo {
         let known = self.0.as_ref().and_then(|index| index.numbers.get(&**card).copied());
         known.unwrap_or_else(|| self.add(card))

@@ -1,7 +1,7 @@
-//! The directives of one `redis-server`, typed. Defaults of 7.0.15 (spec: constants 6 to 8, commands 8).
+//! The configuration of one server, as in `redis.conf`.
 //!
-//! [`table`] has one row a directive; a configuration file, the command line and CONFIG all go through
-//! [`Config::apply`], [`Config::set`] and [`Config::get`].
+//! Start with [`Config`]. [`DIRECTIVES`] lists the directives of Redis 7.0.15. For their defaults,
+//! see `docs/protocol/constants.md`, sections 6 to 8, and `commands.md`, section 8.
 
 mod acl;
 mod allowed;
@@ -31,16 +31,16 @@ use std::net::IpAddr;
 /// How `MOVED`, `ASK` and `CLUSTER SLOTS` name a node (`cluster-preferred-endpoint-type`).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub enum EndpointType {
-    /// Its address.
+    /// By IP address.
     #[default]
     Ip,
-    /// Its announced hostname.
+    /// By announced hostname.
     Hostname,
-    /// Nothing: the client keeps the address it used.
+    /// By port only: the client reuses the address that it connected to.
     UnknownEndpoint,
 }
 
-/// When the append-only file is flushed to disk.
+/// When the append-only file is flushed to disk (`appendfsync`).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub enum AppendFsync {
     /// Before each reply.
@@ -48,130 +48,148 @@ pub enum AppendFsync {
     /// Once a second.
     #[default]
     EverySec,
-    /// When the kernel likes.
+    /// When the operating system decides.
     No,
 }
 
-/// The file that a server was started with, which CONFIG REWRITE writes.
+/// Whether a server has a configuration file that `CONFIG REWRITE` can write.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub enum ConfigFile {
-    /// There is none: all came from the command line.
+    /// The server was started without a configuration file.
     #[default]
     None,
-    /// The server may write it and its folder.
+    /// The file and its directory are writable.
     Ours,
-    /// It may not: a file mounted into a container, whose folder is root's.
+    /// Rewriting is denied, as for a file mounted into a directory that root owns.
     NotOurs,
 }
 
-/// The settings that this engine acts on; every other known directive is kept as text in `others`.
+/// The settings of one server.
+///
+/// The defaults are those of Redis 7.0.15, so cluster mode is off. Common directives are fields;
+/// [`Config::apply`] and [`Config::get`] reach any directive by name. [`Config::with_profile`]
+/// selects another version.
+///
+/// ```
+/// # use slotlab_common as slotlab;
+/// use slotlab::shapes::Config;
+/// use slotlab::words::Millis;
+///
+/// let mut config = Config { cluster_enabled: true, ..Config::default() };
+/// config.apply("cluster-node-timeout", &["2000"]).unwrap();
+/// config.apply("maxmemory", &["1mb"]).unwrap();
+///
+/// assert_eq!(config.cluster_node_timeout, Millis(2000));
+/// assert_eq!(config.get("maxmemory").as_deref(), Some("1048576"));
+/// ```
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 // A recording of an earlier version does not say all of them.
 #[serde(default)]
 pub struct Config {
-    /** Client port. */
+    /// `port`: the client port.
     pub port: u16,
-    /** Addresses to listen on; empty means all. */
+    /// `bind`: the addresses to listen on; empty means all.
     pub bind: Vec<IpAddr>,
-    /** Source address of outgoing connections. */
+    /// `bind-source-addr`: the source address of outgoing connections.
     pub bind_source_addr: Option<IpAddr>,
-    /** `cluster-enabled`. */
+    /// `cluster-enabled`.
     pub cluster_enabled: bool,
-    /** Name of the file that keeps the cluster's memory, `nodes.conf`. */
+    /// `cluster-config-file`: where the node saves its cluster state; `nodes.conf` by default.
     pub cluster_config_file: String,
-    /** `cluster-node-timeout` in ms: after this silence a peer is PFAIL. */
+    /// `cluster-node-timeout`: how long a peer may be unreachable before it is flagged PFAIL.
     pub cluster_node_timeout: Millis,
-    /** `cluster-port`; 0 means port + 10000. */
+    /// `cluster-port`; 0 means port + 10000.
     pub cluster_port: u16,
-    /** `cluster-replica-validity-factor`; 0 means any replica may be promoted. */
+    /// `cluster-replica-validity-factor`; 0 means any replica may be promoted.
     pub replica_validity_factor: u32,
-    /** `cluster-migration-barrier`: replicas a master keeps for itself. */
+    /// `cluster-migration-barrier`: how many replicas a master must keep for another to migrate.
     pub migration_barrier: u32,
-    /** `cluster-allow-replica-migration`. */
+    /// `cluster-allow-replica-migration`.
     pub allow_replica_migration: bool,
-    /** `cluster-require-full-coverage`. */
+    /// `cluster-require-full-coverage`.
     pub require_full_coverage: bool,
-    /** `cluster-replica-no-failover`. */
+    /// `cluster-replica-no-failover`.
     pub replica_no_failover: bool,
-    /** `cluster-allow-reads-when-down`. */
+    /// `cluster-allow-reads-when-down`.
     pub allow_reads_when_down: bool,
-    /** `cluster-allow-pubsubshard-when-down`. */
+    /// `cluster-allow-pubsubshard-when-down`.
     pub allow_pubsubshard_when_down: bool,
-    /** `cluster-link-sendbuf-limit` in bytes; 0 means none. */
+    /// `cluster-link-sendbuf-limit` in bytes; 0 means no limit.
     pub link_sendbuf_limit: u64,
-    /** `cluster-announce-ip`. */
+    /// `cluster-announce-ip`.
     pub announce_ip: Option<String>,
-    /** `cluster-announce-hostname`. */
+    /// `cluster-announce-hostname`.
     pub announce_hostname: Option<String>,
-    /** `cluster-announce-port`; 0 means the port itself. */
+    /// `cluster-announce-port`; 0 means the port itself.
     pub announce_port: u16,
-    /** `cluster-announce-bus-port`; 0 means the bus port itself. */
+    /// `cluster-announce-bus-port`; 0 means the bus port itself.
     pub announce_bus_port: u16,
-    /** `replica-announce-ip`: a name or an address. */
+    /// `replica-announce-ip`: a name or an address.
     pub replica_announce_ip: Option<String>,
-    /** `replica-announce-port`; 0 means the port itself. */
+    /// `replica-announce-port`; 0 means the port itself.
     pub replica_announce_port: u16,
-    /** `replica-announced`: whether INFO tells sentinels of this replica. */
+    /// `replica-announced`, which `INFO` reports for Sentinel.
     pub replica_announced: bool,
-    /** `cluster-preferred-endpoint-type`. */
+    /// `cluster-preferred-endpoint-type`.
     pub preferred_endpoint_type: EndpointType,
-    /** `appendonly`. */
+    /// `appendonly`.
     pub appendonly: bool,
-    /** `appendfsync`. */
+    /// `appendfsync`.
     pub appendfsync: AppendFsync,
-    /** Save points: after this many seconds if at least this many changes. */
+    /// `save`: the snapshot conditions, as `(seconds, minimum number of changes)`.
     pub save: Vec<(u64, u64)>,
-    /** `repl-diskless-sync`. */
+    /// `repl-diskless-sync`.
     pub repl_diskless_sync: bool,
-    /** `repl-diskless-sync-delay` in seconds. */
+    /// `repl-diskless-sync-delay` in seconds.
     pub repl_diskless_sync_delay: u64,
-    /** `repl-ping-replica-period` in seconds. */
+    /// `repl-ping-replica-period` in seconds.
     pub repl_ping_replica_period: u64,
-    /** `repl-timeout` in seconds. */
+    /// `repl-timeout` in seconds.
     pub repl_timeout: u64,
-    /** `repl-backlog-size` in bytes. */
+    /// `repl-backlog-size` in bytes.
     pub repl_backlog_size: u64,
-    /** `repl-backlog-ttl` in seconds; 0 means for ever. */
+    /// `repl-backlog-ttl` in seconds; 0 means for ever.
     pub repl_backlog_ttl: u64,
-    /** `replica-serve-stale-data`. */
+    /// `replica-serve-stale-data`.
     pub replica_serve_stale_data: bool,
-    /** `replica-read-only`. */
+    /// `replica-read-only`.
     pub replica_read_only: bool,
-    /** `min-replicas-to-write`; 0 means off. */
+    /// `min-replicas-to-write`; 0 means off.
     pub min_replicas_to_write: u32,
-    /** `min-replicas-max-lag` in seconds. */
+    /// `min-replicas-max-lag` in seconds.
     pub min_replicas_max_lag: u64,
-    /** `shutdown-timeout` in seconds. */
+    /// `shutdown-timeout` in seconds.
     pub shutdown_timeout: u64,
-    /** `hz`. */
+    /// `hz`.
     pub hz: u32,
-    /** `enable-debug-command`. */
+    /// `enable-debug-command`.
     pub enable_debug_command: Allowed,
-    /** `requirepass`. */
+    /// `requirepass`.
     pub requirepass: Option<String>,
-    /** `masterauth`. */
+    /// `masterauth`.
     pub masterauth: Option<String>,
-    /** `client-output-buffer-limit`. */
+    /// `client-output-buffer-limit`.
     pub client_output_limits: OutputLimits,
-    /** `client-query-buffer-limit` in bytes. */
+    /// `client-query-buffer-limit` in bytes.
     pub query_buffer_limit: u64,
-    /** `proto-max-bulk-len` in bytes. */
+    /// `proto-max-bulk-len` in bytes.
     pub max_bulk_len: u64,
-    /** `maxclients`. */
+    /// `maxclients`.
     pub max_clients: u32,
-    /** `timeout` in seconds: after this silence a client is closed; 0 means never. */
+    /// `timeout`: the seconds after which an idle client is disconnected; 0 means never.
     pub idle_timeout: u64,
-    /** `tracking-table-max-keys`; 0 means as many as there are. */
+    /// `tracking-table-max-keys`; 0 means no limit.
     pub tracking_table_max_keys: u64,
-    /** `slowlog-log-slower-than` in microseconds; -1 means never. */
+    /// `slowlog-log-slower-than` in microseconds; -1 means never.
     pub slowlog_slower_than: i64,
-    /** `slowlog-max-len`. */
+    /// `slowlog-max-len`.
     pub slowlog_max_len: u64,
-    /** `notify-keyspace-events`. */
+    /// `notify-keyspace-events`.
     pub notify_keyspace_events: Events,
-    /** The file all this was read from. */
+    /// Whether the server has a configuration file, and can rewrite it.
     pub file: ConfigFile,
-    /** The [profile](Config::profile), then the other directives by name and a `user` entry for each ACL user. */
+    /// Settings without a field, as names and values: the version unless it is the default, then
+    /// directives and ACL users. Change them with [`Config::with_profile`] and [`Config::apply`].
     pub others: Vec<(String, String)>,
 }
 
@@ -235,16 +253,21 @@ impl Default for Config {
 }
 
 impl Config {
-    /// How long a candidate waits for votes. In Redis: `auth_timeout`.
+    /// How long a replica waits for votes: twice the node timeout, and at least two seconds.
+    ///
+    /// In Redis: `auth_timeout`.
     pub fn voting_time(&self) -> Millis {
         Millis(self.cluster_node_timeout.0.saturating_mul(2).max(2000))
     }
-    /// With older data a replica does not stand for election, unless the validity factor is 0.
+    /// The maximum age of a replica's data for an automatic failover.
+    ///
+    /// It is the node timeout times the validity factor, plus `repl-ping-replica-period`. The limit
+    /// does not apply if the factor is 0.
     pub fn oldest_data(&self) -> Millis {
         let valid = self.cluster_node_timeout.0.saturating_mul(self.replica_validity_factor.into());
         Millis(valid.saturating_add(self.repl_ping_replica_period * 1000))
     }
-    /// Its announced hostname, if that is what redirections name.
+    /// The announced hostname, if `cluster-preferred-endpoint-type` is `hostname`.
     pub fn endpoint_name(&self) -> Option<&String> {
         self.announce_hostname
             .as_ref()
@@ -255,7 +278,10 @@ impl Config {
         if self.cluster_port == 0 { self.port.saturating_add(10_000) } else { self.cluster_port }
     }
 
-    /// One line of a configuration file (or `--name value` of the command line), at start.
+    /// Applies one directive as at startup: a line of `redis.conf`, or a `--name value` option.
+    ///
+    /// # Errors
+    /// If this version has no such directive, or the arguments are invalid.
     pub fn apply(&mut self, name: &str, args: &[&str]) -> Result<(), Complaint> {
         if let (true, [user, rules @ ..]) = (name.eq_ignore_ascii_case(acl::USER), args) {
             // `declare_user` tells why a rule is refused.
@@ -278,7 +304,10 @@ impl Config {
         Ok(())
     }
 
-    /// What the server checks once all lines are read.
+    /// Checks the combination of settings, as a server does after reading its configuration.
+    ///
+    /// # Errors
+    /// In cluster mode, if `replicaof` is set or the default bus port would exceed 65535.
     pub fn check(&self) -> Result<(), Complaint> {
         if !self.cluster_enabled {
             return Ok(());
@@ -293,7 +322,10 @@ impl Config {
         Ok(())
     }
 
-    /// CONFIG SET of one directive, which is known: while the server runs.
+    /// Changes one directive as `CONFIG SET` does. Look it up with [`directive()`].
+    ///
+    /// # Errors
+    /// If the directive cannot change at runtime, or the value is invalid.
     pub fn set(&mut self, directive: &ConfigDirective, text: &str) -> Result<(), Complaint> {
         match directive.when {
             Mutability::Anytime => {}
@@ -305,12 +337,12 @@ impl Config {
         Ok(())
     }
 
-    /// The value of a directive as CONFIG GET shows it.
+    /// A directive's value as `CONFIG GET` shows it; `None` if this version has no such directive.
     pub fn get(&self, name: &str) -> Option<String> {
         self.profile().directive(name).map(|directive| self.read(directive))
     }
 
-    /// The value of a row of the table, as CONFIG GET shows it.
+    /// Like [`Config::get`], for a directive that has already been looked up.
     pub fn read(&self, directive: &ConfigDirective) -> String {
         match directive.place {
             ConfigField::Field(field, _) => field(self).read(),
@@ -321,7 +353,8 @@ impl Config {
         }
     }
 
-    /// The first directive whose value is none that a file could have given it.
+    /// The name of the first directive that is unknown or has an invalid value. Use it after
+    /// setting fields directly or deserializing.
     pub fn misfit(&self) -> Option<&str> {
         let fits = |directive: &ConfigDirective, value: &str| {
             let plain = !value.contains(char::is_control);
@@ -352,7 +385,7 @@ impl Config {
     }
 }
 
-/// The directive with this name or older name.
+/// Looks up a directive of Redis 7.0.15 by name or alias, ignoring case.
 pub fn directive(name: &str) -> Option<&'static ConfigDirective> {
     DIRECTIVES.iter().find(|directive| directive.is_called(name))
 }

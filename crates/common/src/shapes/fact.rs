@@ -1,8 +1,7 @@
-//! What became true of one node: the spine of the log, the timeline, the lessons and the tests.
+//! Events on a node: failure detection, elections, slot ownership, replication and persistence.
 //!
-//! A fact is data. Its sentences are in the locale files, one for each variant, under the variant's
-//! name; its fields are their arguments (serde gives both). Every fact has a place in the code that
-//! notes it and a transcript in which it occurs.
+//! Start with [`Fact`]; the other types are its details. A fact holds only data. Its text is the
+//! message named after its variant in `www/locales/*/facts.ftl`, with the fields as arguments.
 
 use crate::shapes::Epoch;
 use crate::shapes::config::ClientClass;
@@ -10,69 +9,72 @@ use crate::words::{Host, NodeId, ReplId, Slot};
 use bytes::Bytes;
 use serde::Serialize;
 
-/// Something that became true of the node that reports it.
+/// An event on one node, as recorded in the simulation's log.
+///
+/// "The node" is the one that reports the event. Other nodes may see the cluster differently.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum Fact {
     // -- process
-    /// The process is up and has read its files.
+    /// The server started and read its files.
     Started { role: Role },
-    /// It does not start; the text is what the server prints.
+    /// The server failed to start, and printed `text`.
     Refused { text: String },
-    /// Its own address became known.
+    /// The node learned its own address.
     OwnAddress { ip: Host },
 
     // -- membership
-    /// A handshake began with an address.
+    /// The node began a handshake with this address.
     HandshakeStarted { ip: Host, port: u16 },
-    /// A node is known by its real id now.
+    /// The node learned the ID of a new peer.
     NodeJoined { peer: NodeId },
-    /// A handshake got no answer in time.
+    /// A handshake timed out.
     HandshakeExpired { ip: Host, port: u16 },
     /// A peer announced another address.
     AddressChanged { peer: NodeId, ip: Host, port: u16 },
-    /// Somebody else answers at a peer's address; where the peer is, is not known any more.
+    /// A different node replied at the peer's address, so the peer's address is now unknown.
     AddressLost { peer: NodeId },
-    /// A peer was forgotten (CLUSTER FORGET, RESET).
+    /// The node removed a peer because of `CLUSTER FORGET` or `CLUSTER RESET`.
     Forgotten { peer: NodeId },
 
-    /// The send buffer of a link is over `cluster-link-sendbuf-limit`: the link is freed.
+    /// A bus link was closed because its send buffer exceeded `cluster-link-sendbuf-limit`.
     LinkOverLimit { peer: NodeId, outbound: bool, bytes: u64 },
 
     // -- failure detection
-    /// One node's opinion: the peer does not answer.
+    /// The node flagged a peer PFAIL, because it did not reply within the node timeout.
     Pfail { peer: NodeId },
-    /// The peer answers again before anybody agreed that it failed.
+    /// The node cleared PFAIL, because the peer replied.
     PfailCleared { peer: NodeId },
-    /// Another master reported the peer as not reachable.
+    /// The master `by` reported the peer as unreachable.
     FailureReported { peer: NodeId, by: NodeId },
-    /// A majority agrees; it is broadcast.
+    /// The node flagged a peer FAIL, because a majority of masters reported it.
     Fail { peer: NodeId, reports: u32, needed: u32 },
-    /// Another node says that a majority agrees.
+    /// The node flagged a peer FAIL on receiving a FAIL message.
     FailHeard { peer: NodeId, from: NodeId },
-    /// FAIL is taken back.
+    /// The node cleared a peer's FAIL flag.
     FailCleared { peer: NodeId, why: ClearedWhy },
 
     // -- cluster state
-    /// `Cluster state changed: ok`.
+    /// The node's cluster state changed to `ok`.
     StateOk,
-    /// `Cluster state changed: fail`.
+    /// The node's cluster state changed to `fail`.
     StateFail { why: DownWhy },
 
     // -- epochs and ownership
     /// The node's own config epoch changed without an election.
     EpochBumped { epoch: Epoch },
-    /// Two masters had one config epoch; this one moved on.
+    /// The node had the same config epoch as another master, and changed its own to `epoch`.
     EpochCollision { peer: NodeId, epoch: Epoch },
-    /// Slots changed hands in this node's view.
+    /// The node assigned `count` slots to the master `to`. The lowest is `first`; they need not be
+    /// consecutive.
     SlotsMoved { to: NodeId, first: Slot, count: u32, epoch: Epoch },
-    /// A peer's claim is stale; it is told so.
+    /// A peer claimed slots that `owner` has with a newer config epoch, and was sent an UPDATE.
     StaleClaim { peer: NodeId, owner: NodeId },
     /// Keys of slots that went to another node were deleted.
     DirtyKeysDeleted { count: u32 },
-    /// Keys were found at start in a slot that nobody owns: the node takes it.
+    /// At startup, the node found keys in an unassigned slot and claimed it.
     SlotAdopted { slot: Slot },
-    /// Keys were found at start in a slot of another node: it is set to importing.
+    /// At startup, the node found keys in another node's slot and marked it as importing.
     SlotHeldForOther { slot: Slot, owner: NodeId },
     /// A peer changed its role in this node's view.
     RoleSeen { peer: NodeId, role: Role },
@@ -80,69 +82,70 @@ pub enum Fact {
     BecameReplica { master: NodeId, why: ReplicaWhy },
 
     // -- election
-    /// A replica will ask for votes after a delay in ms.
+    /// The replica will request votes in `delay` milliseconds.
     ElectionScheduled { delay: u64, rank: u32, offset: u64 },
-    /// Another replica has more data: the delay grows.
+    /// Another replica has more data, which delays this one's election by `added` milliseconds.
     RankUpdated { rank: u32, added: u64 },
-    /// It asks for votes.
+    /// The replica requested votes.
     ElectionStarted { epoch: Epoch, needed: u32 },
-    /// A vote was given.
+    /// The node voted for a replica.
     Voted { candidate: NodeId, epoch: Epoch },
-    /// A vote was refused.
+    /// The node refused to vote for a replica.
     VoteDenied { candidate: NodeId, why: Denial },
-    /// A vote was counted.
+    /// The replica received a vote, and now has `votes`.
     VoteReceived { from: NodeId, votes: u32, needed: u32 },
-    /// The votes suffice.
+    /// The replica received the votes of a majority of masters.
     ElectionWon { epoch: Epoch },
-    /// It is a master now and owns its old master's slots.
+    /// The replica became a master and took over its former master's slots.
     Promoted { epoch: Epoch, slots: u32 },
-    /// It cannot fail over now.
+    /// The replica cannot fail over at present.
     CannotFailOver { why: CannotWhy },
 
     // -- manual failover
     /// CLUSTER FAILOVER was accepted by this replica.
     ManualRequested { mode: ManualMode },
-    /// This master pauses its clients for a replica.
+    /// The master paused its clients for a replica's manual failover.
     ManualPaused { replica: NodeId },
-    /// The master's offset at the pause is known.
+    /// The replica received the replication offset of its paused master.
     ManualOffset { offset: u64 },
-    /// All of the master's stream is processed.
+    /// The replica caught up with its paused master, so the manual failover can start.
     ManualCaughtUp,
-    /// The five seconds are over.
+    /// The manual failover timed out, by default after five seconds.
     ManualTimedOut,
 
     // -- migration of replicas
-    /// The replica leaves for a master that has none.
+    /// The replica is migrating to an orphaned master.
     Migrating { to: NodeId },
 
     // -- replication
-    /// It opens a connection to its master.
+    /// The replica began connecting to its master.
     SyncStarted { master: NodeId },
-    /// A replica asked for a part of the stream and gets it.
+    /// The master accepted a partial resynchronization, with `bytes` of backlog to send.
     PartialResync { replica: String, bytes: u64 },
-    /// A replica needs the whole dataset.
+    /// The master found that a replica needs a full resynchronization.
     FullResync { replica: String, why: FullWhy },
-    /// A fork was delayed in the hope of more replicas (repl-diskless-sync-delay).
+    /// The master delayed a snapshot to wait for more replicas (`repl-diskless-sync-delay`).
     SyncDelayed { seconds: u64 },
-    /// The replica has the dataset and follows the stream.
+    /// The replica completed a full or partial resynchronization.
     SyncDone { master: NodeId, replid: ReplId, offset: u64, full: bool },
-    /// Too much waits for a client, by `client-output-buffer-limit`: it is closed.
+    /// A client was disconnected for exceeding `client-output-buffer-limit`.
     ClientOverLimit { class: ClientClass, address: String, bytes: u64 },
     /// The connection to the master was lost.
     MasterLinkDown { offset: u64 },
     /// A replica's connection was lost.
     ReplicaLost { replica: String },
-    /// This node acknowledged a write to the key that the owner of its slot lacks. The world's history reports it.
+    /// The node acknowledged a write to `key` that the slot's owner does not have. The simulator
+    /// detects this; Redis does not.
     WriteLost { key: Bytes },
 
     // -- persistence
     /// Data was read from disk.
     Loaded { keys: u32, from: DiskKind },
-    /// Nothing was on disk: what memory held before is gone.
+    /// The node started with a `nodes.conf` but no data file to load, so it has no keys.
     StartedEmpty,
 }
 
-/// Master or replica.
+/// A node's replication role.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
 #[expect(missing_docs, reason = "the field's words")]
 pub enum Role {
@@ -150,83 +153,120 @@ pub enum Role {
     Replica,
 }
 
-/// Why a FAIL flag went (spec: failure 3).
+/// Why a node cleared a peer's FAIL flag.
+///
+/// See `docs/protocol/failure.md`, section 3.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
-#[expect(missing_docs, reason = "the field's words")]
 pub enum ClearedWhy {
+    /// The peer is a replica and is reachable again.
     ReplicaReachable,
+    /// The peer is a master without slots and is reachable again.
     MasterWithoutSlots,
+    /// The peer is reachable again and still owns slots after twice the node timeout.
     NobodyServesItsSlots,
 }
 
-/// Why the cluster state is fail (spec: failure 4).
+/// Why a node's cluster state is `fail`.
+///
+/// See `docs/protocol/failure.md`, section 4.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
 #[expect(missing_docs, reason = "the field's words")]
 pub enum DownWhy {
+    /// Full coverage is required, and a slot has no owner.
     SlotUnassigned { slot: Slot },
+    /// Full coverage is required, and a slot's owner is flagged FAIL.
     SlotOwnerFailed { slot: Slot, owner: NodeId },
+    /// The node cannot reach a majority of the masters that own slots.
     Minority { reachable: u32, needed: u32 },
 }
 
 /// Why a node became a replica.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
-#[expect(missing_docs, reason = "the field's words")]
 pub enum ReplicaWhy {
+    /// It received `CLUSTER REPLICATE`.
     Told,
+    /// Its shard lost its last slot: it was the master, or it received `CLUSTER SETSLOT`.
     LostItsSlots,
+    /// Another node claimed its master's last slot.
     MasterLostItsSlots,
+    /// Its master became a replica.
     MasterIsReplica,
+    /// It migrated to an orphaned master.
     Migrated,
 }
 
-/// Why a master does not vote (spec: failover 3), in the order of the checks.
+/// Why a node refused its vote, in the order of the checks.
+///
+/// See `docs/protocol/failover.md`, section 3.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum Denial {
+    /// The voter is a replica.
     IAmReplica,
+    /// The voter owns no slots.
     NoSlots,
+    /// The request's epoch is older than the voter's current epoch.
     StaleEpoch { asked: Epoch, current: Epoch },
+    /// The voter has already voted in this epoch.
     AlreadyVoted { epoch: Epoch },
+    /// The voter sees the candidate as a master.
     CandidateIsMaster,
+    /// The voter does not know the candidate's master.
     MasterUnknown,
+    /// The candidate's master is not flagged FAIL, and the failover is not manual.
     MasterIsUp,
+    /// The voter recently voted for a replica of the same master; `wait` milliseconds remain.
     VotedRecently { wait: u64 },
+    /// The owner of a requested slot has a newer config epoch (`have`) than the request (`asked`).
     NewerClaim { slot: Slot, have: Epoch, asked: Epoch },
 }
 
-/// Why a replica does not fail over (spec: failover 1, 10).
+/// Why a replica cannot fail over.
+///
+/// See `docs/protocol/failover.md`, sections 1 and 10.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
-#[expect(missing_docs, reason = "the field's words")]
 pub enum CannotWhy {
+    /// Its data is older than `cluster-replica-validity-factor` allows.
     DataTooOld,
+    /// The election delay has not elapsed.
     WaitingDelay,
+    /// The election timed out, and it is too early to retry.
     Expired,
+    /// It does not have a majority of votes yet.
     WaitingVotes,
 }
 
-/// CLUSTER FAILOVER's three forms.
+/// The option given to `CLUSTER FAILOVER`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
-#[expect(missing_docs, reason = "the field's words")]
 pub enum ManualMode {
+    /// No option: pause the master's clients, catch up, then hold an election.
     Default,
+    /// `FORCE`: hold an election without coordinating with the master.
     Force,
+    /// `TAKEOVER`: become the master without an election.
     Takeover,
 }
 
-/// Why a full resync was needed (spec: replication 4).
+/// Why a full resynchronization was needed.
+///
+/// See `docs/protocol/replication.md`, section 4.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
-#[expect(missing_docs, reason = "the field's words")]
 pub enum FullWhy {
+    /// The replica has no replication history to continue.
     FirstSync,
+    /// The master does not know the replica's replication ID.
     OtherHistory,
+    /// The replica's offset is ahead of the master's for that replication ID.
     BeyondMyHistory,
+    /// The backlog does not contain the requested offset.
     NotInBacklog,
 }
 
-/// Which file the data came from.
+/// The kind of file that a server loaded its data from.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
-#[expect(missing_docs, reason = "the field's words")]
 pub enum DiskKind {
+    /// The append-only file.
     Aof,
+    /// An RDB snapshot.
     Rdb,
 }

@@ -1,4 +1,6 @@
-//! The files of a project, by name, as an editor holds them.
+//! The text files of a project, held in memory.
+//!
+//! Start with [`Files`], the input of `compose::read`.
 
 mod archive;
 mod encoding;
@@ -20,9 +22,9 @@ use crate::words::order::Gather;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// Text files by their path inside the project: `docker-compose.yml`, `conf/a.conf`.
+/// Text files by relative path, such as `docker-compose.yml` or `conf/a.conf`.
 ///
-/// Invariant: a path is clean; it never starts with `./` and holds no `..`.
+/// Paths are normalized with [`clean`]. A file whose path leaves the project is ignored.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(from = "BTreeMap<String, String>")]
 pub struct Files(BTreeMap<String, String>);
@@ -40,33 +42,33 @@ const OVERRIDE_NAMES: [&str; 4] = [
 ];
 
 impl From<BTreeMap<String, String>> for Files {
-    /// Those whose path stays in the project.
+    /// Keeps the files whose paths stay inside the project.
     fn from(files: BTreeMap<String, String>) -> Files {
         files.into_iter().fold(Files::new(), |files, (path, text)| files.with(&path, text))
     }
 }
 
 impl Files {
-    /// No files.
+    /// Creates an empty set of files.
     pub fn new() -> Files {
         Files::default()
     }
-    /// The same files and one more (or another text for it).
+    /// Like [`Files::insert`], but returns the files for chaining.
     pub fn with(mut self, path: &str, text: impl Into<String>) -> Files {
         self.insert(path, text);
         self
     }
-    /// Adds a file, or changes its text.
+    /// Adds or replaces a file. Does nothing if `path` is absolute or leaves the project.
     pub fn insert(&mut self, path: &str, text: impl Into<String>) {
         if let Some(path) = clean(path) {
             self.0.insert(path, text.into());
         }
     }
-    /// Adds a file that need not be text: what is not UTF-8 becomes U+FFFD, and is remarked on.
+    /// Adds or replaces a file from bytes. Invalid UTF-8 becomes U+FFFD.
     pub fn insert_bytes(&mut self, path: &str, bytes: &[u8]) {
         self.insert(path, String::from_utf8_lossy(bytes));
     }
-    /// Takes a file out.
+    /// Removes a file and returns its text.
     pub fn remove(&mut self, path: &str) -> Option<String> {
         self.0.remove(&clean(path)?)
     }
@@ -74,30 +76,30 @@ impl Files {
     pub fn get(&self, path: &str) -> Option<&str> {
         self.0.get(&clean(path)?).map(String::as_str)
     }
-    /// The clean path of the file at `path`, and its text.
+    /// The normalized path and the text of the file at `path`.
     pub fn get_key_value(&self, path: &str) -> Option<(&str, &str)> {
         self.0.get_key_value(&clean(path)?).map(|(path, text)| (path.as_str(), text.as_str()))
     }
-    /// The compose file: its name and text.
+    /// The name and text of the Compose file that `docker compose` would use by default.
     pub fn compose_file(&self) -> Option<(&str, &str)> {
         COMPOSE_NAMES.iter().find_map(|&name| self.get(name).map(|text| (name, text)))
     }
-    /// The name of the file that is laid over the compose file.
+    /// The name of the default override file, such as `compose.override.yml`, if there is one.
     pub fn override_file(&self) -> Option<&str> {
         OVERRIDE_NAMES.into_iter().find(|name| self.get(name).is_some())
     }
-    /// Whether there are none.
+    /// Whether there are no files.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
-    /// The name of the innermost folder that holds them all, if there is one.
+    /// The name of the innermost directory that contains every file, if there is one.
     pub fn home(&self) -> Option<&str> {
         let first = self.0.keys().next()?;
         let inside = self.clone().without_common_folder();
         let folders = first.strip_suffix(inside.0.keys().next()?.as_str())?.strip_suffix('/')?;
         folders.rsplit('/').next()
     }
-    /// The same files from inside the folder that holds them all, if there is one.
+    /// Removes the leading directories that all paths share.
     #[must_use]
     pub fn without_common_folder(self) -> Files {
         let folder = self.0.keys().next().and_then(|path| path.split_once('/'));
@@ -108,7 +110,7 @@ impl Files {
         let inside = |(path, text): (String, String)| (path[folder.len()..].to_owned(), text);
         Files(self.0.into_iter().map(inside).gather()).without_common_folder()
     }
-    /// Paths and texts, by path.
+    /// Iterates over `(path, text)`, sorted by path.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
         self.0.iter().map(|(path, text)| (path.as_str(), text.as_str()))
     }
@@ -116,6 +118,7 @@ impl Files {
 
 /// Whether a file lies in many folders and belongs to no project: what version control, package managers and file
 /// managers leave.
+#[doc(hidden)]
 pub fn is_noise(path: &str) -> bool {
     const NOISE: [&str; 7] = [
         ".git",
@@ -130,7 +133,9 @@ pub fn is_noise(path: &str) -> bool {
     path.split('/').any(|name| NOISE.contains(&name) || name.starts_with("._"))
 }
 
-/// `path` without `.` and `..`; none if it leaves the project (`../x`, `/x`, `~/x`, `C:\x`).
+/// Normalizes a relative path: resolves `.` and `..`, and replaces `\` with `/`.
+///
+/// Returns `None` if the path leaves the project, as `../x`, `/x`, `~/x` and `C:\x` do.
 pub fn clean(path: &str) -> Option<String> {
     let path = path.replace('\\', "/");
     let drive = path.as_bytes().get(1) == Some(&b':');

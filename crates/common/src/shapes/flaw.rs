@@ -1,64 +1,64 @@
-//! Why a recording that came from elsewhere is not played.
+//! Errors from loading or replaying a recorded run.
 //!
-//! Data, as a fact is; its sentence and what to do about it are in the locale files.
+//! `script::flaw` formats a [`Flaw`] as a message and a suggested fix.
 
 use super::action::Refusal;
 use serde::{Deserialize, Serialize};
 
-/// What is wrong with it.
+/// Why a recorded run cannot be loaded or replayed.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Flaw {
-    /// It is no link to a run and no file of one.
+    /// The input is neither a link to a run nor a recording file.
     NotARun,
     /// Characters of the link are missing or were changed.
     Damaged,
-    /// A newer Slotlab made it.
+    /// A newer version of Slotlab made the recording.
     OtherForm {
-        /// What this one does not know: a format version, or a built-in lab as `name@revision`.
+        /// The unknown format version, or the unknown built-in lab as `name@revision`.
         form: String,
     },
-    /// It is larger than is read, in bytes of JSON.
+    /// The recording is too large.
     TooLarge {
-        /// The most that is read.
+        /// The limit, in bytes of JSON.
         most: usize,
     },
-    /// It is no recording: what the reader of JSON says.
+    /// The JSON is not a recording. Holds the parser's error message.
     NotARecording(String),
-    /// Nothing in it is a `redis-server`.
+    /// No container runs `redis-server`.
     NoServers,
-    /// It has too many containers.
+    /// The recording has too many containers.
     TooManyContainers {
-        /// How many it has.
+        /// The number of containers.
         count: usize,
-        /// The most that are played.
+        /// The limit.
         most: usize,
     },
-    /// It has too many actions.
+    /// The recording has too many actions.
     TooManyActions {
-        /// The most that are played.
+        /// The limit.
         most: usize,
     },
-    /// It lasts too long.
+    /// The recording covers too much simulated time.
     TooLong {
-        /// The most that is played, in days.
+        /// The limit, in days.
         days: u64,
     },
-    /// What it is built from cannot be: the part that does not fit.
+    /// The recording has an invalid value. Holds the name of the field.
     Impossible(String),
-    /// An action comes before the one that it follows, or after the end.
+    /// An action is timed before the previous action, or after the end of the run.
     OutOfOrder {
-        /** Which, from 1. */
+        /// The action's position, from 1.
         nth: usize,
     },
-    /// The world refuses an action.
+    /// An action cannot be applied.
     Refused {
-        /** Which, from 1. */
+        /// The action's position, from 1.
         nth: usize,
-        /// The container that it is done to.
+        /// The name of the container that the action targets.
         who: String,
-        /// Why.
+        /// The reason.
         refusal: Refusal,
     },
-    /// Playing it takes more memory than the page has for it.
+    /// Replaying would exceed the memory limit.
     TooMuch,
 }

@@ -1,15 +1,17 @@
-//! What a page needs to know of a history without playing it: how a line of it is named, how a link to it is told from
-//! other texts, and how large it may be. Absent: the history (`timeline`).
+//! Identifiers for the branches of a timeline.
 
 use serde::{Deserialize, Serialize};
 
-/// A lane's place among those of its timeline.
+/// The index of a branch in a timeline.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct LaneId(pub usize);
 
 /// What stands before a run in an address.
+#[doc(hidden)]
 pub const MARK: &str = "#run=";
 /// The most bytes of JSON that are read.
+#[doc(hidden)]
 pub const MOST_JSON: usize = 32 << 20;
 /// The most files that travel.
+#[doc(hidden)]
 pub const MOST_FILES: usize = 200;

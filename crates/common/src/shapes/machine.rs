@@ -11,7 +11,10 @@ use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 
 impl Spec {
-    /// The containers on the machine of this one, itself among them, in their order.
+    /// The servers presumed to run on the same machine as `ix`, including `ix` if it is a server.
+    ///
+    /// These are the servers in its network namespace. If the servers' addresses span several /24
+    /// subnets, those in its subnet count too.
     pub fn machine_of(&self, ix: ContainerIx) -> Vec<ContainerIx> {
         let rows: BTreeSet<[u8; 3]> =
             self.servers().filter_map(|(ix, _)| Some(row(self.address_of(ix)?))).gather();
@@ -25,7 +28,7 @@ impl Spec {
         self.servers().map(|(ix, _)| ix).filter(there).collect()
     }
 
-    /// A container's first address in a network.
+    /// A container's IP address on its first network; `None` if it is on no bridge network.
     pub fn address_of(&self, ix: ContainerIx) -> Option<Ipv4Addr> {
         let home = self.container(ix)?.namespace;
         self.namespaces.get(usize::from(home.0))?.addresses.first().map(|(_, ip)| *ip)

@@ -1,7 +1,8 @@
-//! What travels on the cluster bus.
+//! Cluster bus messages, node flags and epochs.
 //!
-//! In Redis: `clusterMsg` (cluster.h 7.0.15). Spec: bus 3 and 7. Packets are values here, not bytes,
-//! but know the size they have on the wire.
+//! Start with [`Message`]. Messages are not serialized, but [`Message::wire_len`] gives their size.
+//!
+//! In Redis: `clusterMsg` (cluster.h 7.0.15). See `docs/protocol/bus.md`, sections 3 and 7.
 
 use crate::shapes::card::CardNo;
 use crate::words::{Host, NodeId, SlotSet};
@@ -9,14 +10,14 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
 
-/// The cluster's logical clock.
+/// A current epoch or config epoch: a value of the cluster's logical clock.
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
 )]
 pub struct Epoch(pub u64);
 
 impl Epoch {
-    /// The one after.
+    /// This epoch plus one.
     pub const fn next(self) -> Epoch {
         Epoch(self.0 + 1)
     }
@@ -28,33 +29,35 @@ impl fmt::Display for Epoch {
     }
 }
 
-/// Node flags as they stand in headers and gossip (spec: bus 1).
+/// A set of node flags, as in message headers, gossip and `CLUSTER NODES`.
+///
+/// See `docs/protocol/bus.md`, section 1.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 pub struct Flags(pub u16);
 
 impl Flags {
-    /** A master. */
+    /// A master.
     pub const MASTER: Flags = Flags(1);
-    /** A replica. */
+    /// A replica.
     pub const REPLICA: Flags = Flags(2);
-    /** Suspected by one node. */
+    /// Possibly failing: unreachable from the observing node.
     pub const PFAIL: Flags = Flags(4);
-    /** Agreed to have failed. */
+    /// Failed, according to a majority of masters.
     pub const FAIL: Flags = Flags(8);
-    /** The node itself. */
+    /// The node itself.
     pub const MYSELF: Flags = Flags(16);
-    /** Not yet known by its real id. */
+    /// In a handshake, so its real ID is not known yet.
     pub const HANDSHAKE: Flags = Flags(32);
-    /** Address unknown. */
+    /// Address unknown.
     pub const NOADDR: Flags = Flags(64);
-    /** Send MEET at the next connect. */
+    /// Send MEET at the next connect.
     pub const MEET: Flags = Flags(128);
-    /** A master that replicas may migrate to. */
+    /// A master that replicas may migrate to.
     pub const MIGRATE_TO: Flags = Flags(256);
-    /** A replica that will not fail over by itself. */
+    /// A replica that will not fail over by itself.
     pub const NOFAILOVER: Flags = Flags(512);
 
-    /// The flags that are written, in the order in which they are.
+    /// The flags that `CLUSTER NODES` prints, with their names, in printed order.
     pub const WORDS: [(Flags, &str); 8] = [
         (Flags::MYSELF, "myself"),
         (Flags::MASTER, "master"),
@@ -71,17 +74,17 @@ impl Flags {
     pub const fn has(self, other: Flags) -> bool {
         self.0 & other.0 != 0
     }
-    /// With all of `other`.
+    /// The union of both sets.
     #[must_use]
     pub const fn with(self, other: Flags) -> Flags {
         Flags(self.0 | other.0)
     }
-    /// Without any of `other`.
+    /// These flags except those in `other`.
     #[must_use]
     pub const fn without(self, other: Flags) -> Flags {
         Flags(self.0 & !other.0)
     }
-    /// Nothing but what `other` has too.
+    /// The intersection of both sets.
     #[must_use]
     pub const fn only(self, other: Flags) -> Flags {
         Flags(self.0 & other.0)
@@ -111,117 +114,117 @@ impl fmt::Debug for Flags {
     }
 }
 
-/// What every packet says of its sender.
+/// The header of a bus message, which describes the sender.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Header {
-    /** Who sends. */
+    /// The sender's node ID.
     pub sender: NodeId,
-    /** Its current epoch. */
+    /// Its current epoch.
     pub current_epoch: Epoch,
-    /** The config epoch of its slots (of its master's, if a replica). */
+    /// The config epoch of its slots (of its master's, if a replica).
     pub config_epoch: Epoch,
-    /** Its replication offset in bytes. */
+    /// Its replication offset in bytes.
     pub offset: u64,
-    /** The slots it claims (its master's, if a replica). Shared: equal pointers mean equal sets. */
+    /// The slots that it owns, or that its master owns if it is a replica.
     pub slots: Arc<SlotSet>,
-    /** Its master, if it is a replica that knows one. */
+    /// Its master, if it is a replica that knows one.
     pub master: Option<NodeId>,
-    /** `cluster-announce-ip`; otherwise the receiver uses the connection's address. */
+    /// `cluster-announce-ip`; otherwise the receiver uses the connection's address.
     pub announced_ip: Option<Host>,
-    /** Announced client port. */
+    /// Announced client port.
     pub port: u16,
-    /** Announced bus port. */
+    /// Announced bus port.
     pub bus_port: u16,
-    /** Its own flags. */
+    /// Its own flags.
     pub flags: Flags,
-    /** Whether its cluster state is ok. */
+    /// Whether its cluster state is ok.
     pub state_ok: bool,
-    /** PAUSED: a master in a manual failover (mflags0 bit 0). */
+    /// PAUSED: a master in a manual failover (mflags0 bit 0).
     pub paused: bool,
-    /** FORCEACK: vote although the master is up (mflags0 bit 1). */
+    /// FORCEACK: vote although the master is up (mflags0 bit 1).
     pub force_ack: bool,
-    /** `cluster-announce-hostname`. After Redis 7.0 the other ping extensions follow it, each after a comma. */
+    /// `cluster-announce-hostname`. After Redis 7.0 the other ping extensions follow it, each after a comma.
     pub hostname: Option<Arc<str>>,
 }
 
-/// What one packet says of a third node.
+/// A gossip entry: the sender's view of another node.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Gossip {
-    /** Whom, and where that is: the world has the card. */
+    /// The node's ID and address, as a number in [`Cards`](crate::shapes::Cards).
     pub card: CardNo,
-    /** When the outstanding ping was sent, Unix seconds; 0: none. */
+    /// When the pending ping was sent, in Unix seconds; 0 if there is none.
     pub ping_sent_s: u32,
-    /** When the last pong came, Unix seconds. */
+    /// When the last pong was received, in Unix seconds.
     pub pong_received_s: u32,
-    /** Its flags, as the sender sees them. */
+    /// Its flags, as the sender sees them.
     pub flags: Flags,
 }
 
-/// A packet's kind and what only that kind carries.
+/// The type and payload of a bus message.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Body {
-    /** Are you there? */
+    /// PING: a heartbeat that requests a PONG.
     Ping(Vec<Gossip>),
-    /** I am here. */
+    /// PONG: the reply to PING or MEET, also sent to announce a configuration change.
     Pong(Vec<Gossip>),
-    /** A ping that makes the receiver know its sender. */
+    /// MEET: a PING that makes the receiver add the sender to its cluster.
     Meet(Vec<Gossip>),
-    /** A majority agrees that this node failed. */
+    /// FAIL: a majority of masters agree that this node has failed.
     Fail(NodeId),
-    /** Vote for me. */
+    /// `FAILOVER_AUTH_REQUEST`: a replica requests a vote.
     AuthRequest,
-    /** You have my vote. */
+    /// `FAILOVER_AUTH_ACK`: a master grants its vote.
     AuthAck,
-    /** Your claim is stale: this master owns these. */
+    /// UPDATE: corrects the receiver's stale slot configuration.
     Update {
-        /** The master. */
+        /// The master.
         node: NodeId,
-        /** The epoch of its claim. */
+        /// The master's config epoch.
         config_epoch: Epoch,
-        /** The slots it owns. */
+        /// The slots it owns.
         slots: Arc<SlotSet>,
     },
-    /** A replica asks its master to pause for a manual failover. */
+    /// MFSTART: a replica asks its master to pause clients for a manual failover.
     MfStart,
-    /** A message for the subscribers of a channel. */
+    /// A message for the subscribers of a channel.
     Publish {
-        /** The channel. */
+        /// The channel.
         channel: bytes::Bytes,
-        /** The message. */
+        /// The message.
         message: bytes::Bytes,
-        /** PUBLISHSHARD rather than PUBLISH. */
+        /// PUBLISHSHARD rather than PUBLISH.
         shard: bool,
     },
 }
 
-/// The cards of whom a header speaks. They say nothing that it does not, but are compared at a glance.
+/// The interned numbers of the nodes in a [`Header`]. They only speed up the receiver's lookups.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct HeaderCards {
-    /// The sender's own, if it has a number, and the address that the header announces, if any.
+    /// The sender, with any address that the header announces; `None` if not interned.
     pub sender: Option<CardNo>,
-    /// That of who owns the slots it presents, if that has a number: its master's, or else its own.
+    /// The owner of the header's slots: the sender or its master; `None` if not interned.
     pub owner: Option<CardNo>,
 }
 
-/// One packet.
+/// A cluster bus message.
 #[derive(Clone, PartialEq)]
 pub struct Message {
-    /** Of its sender, whose packets share it while it is true. */
+    /// The sender's state, shared between its messages until that state changes.
     pub header: Arc<Header>,
-    /** Of its kind. */
+    /// The type and payload.
     pub body: Body,
-    /** A short cut for its receiver; none will do. */
+    /// Optional lookup hints for the receiver. Not part of the protocol.
     pub cards: HeaderCards,
 }
 
-/// What is on the wire, and no more.
+/// Shows only the header and the body.
 impl fmt::Debug for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Message").field("header", &self.header).field("body", &self.body).finish()
     }
 }
 
-/// The kinds of packets, in the order of the counters in `CLUSTER INFO`.
+/// The type of a bus message, in the order of the counters in `CLUSTER INFO`. See [`Body`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "the variants are the words of the protocol")]
 pub enum MessageKind {
@@ -238,7 +241,7 @@ pub enum MessageKind {
 }
 
 impl MessageKind {
-    /// All of them, and the words that `CLUSTER INFO` names them by.
+    /// Every type, with its name in `CLUSTER INFO`.
     pub const ALL: [(MessageKind, &str); 10] = [
         (MessageKind::Ping, "ping"),
         (MessageKind::Pong, "pong"),
@@ -251,7 +254,7 @@ impl MessageKind {
         (MessageKind::MfStart, "mfstart"),
         (MessageKind::PublishShard, "publishshard"),
     ];
-    /// Its number in a packet: `CLUSTERMSG_TYPE_PING` and its siblings. 9 is for modules.
+    /// The type's number in the protocol (`CLUSTERMSG_TYPE_*`). Number 9 is for modules.
     pub const fn number(self) -> i64 {
         match self {
             MessageKind::PublishShard => 10,
@@ -261,7 +264,7 @@ impl MessageKind {
 }
 
 impl Message {
-    /// What it is.
+    /// The message type.
     #[inline]
     pub fn kind(&self) -> MessageKind {
         match &self.body {
@@ -277,7 +280,7 @@ impl Message {
             Body::Publish { shard: true, .. } => MessageKind::PublishShard,
         }
     }
-    /// Its gossip section, if its kind has one.
+    /// The gossip entries of a PING, PONG or MEET; empty for other types.
     #[inline]
     pub fn gossip(&self) -> &[Gossip] {
         match &self.body {
@@ -285,14 +288,14 @@ impl Message {
             _ => &[],
         }
     }
-    /// The node that has failed, or that owns what somebody else claims.
+    /// The failed node of a FAIL, or the slot owner of an UPDATE; `None` for other types.
     pub fn about(&self) -> Option<NodeId> {
         match &self.body {
             Body::Fail(node) | Body::Update { node, .. } => Some(*node),
             _ => None,
         }
     }
-    /// Its size on the wire in bytes (spec: bus 3).
+    /// The size on the wire, in bytes.
     #[inline]
     pub fn wire_len(&self) -> usize {
         const HEADER: usize = 2256;

@@ -1,6 +1,17 @@
-//! Shapes: what is to be built, what one node believes, what travels, what became true.
+//! Plain data: server configuration, cluster specifications, topology, actions and events.
 //!
-//! Data with its text forms; no behaviour of nodes or of the world.
+//! Start with [`Config`] to choose a server's settings, and [`Spec`] to describe what to simulate.
+//! Nothing here runs a simulation.
+//!
+//! | Type | Describes |
+//! |---|---|
+//! | [`Config`] | The settings of one server, as in `redis.conf` |
+//! | [`Profile`] | The Redis or Valkey version that a server runs |
+//! | [`Spec`] | Containers and networks; a [`ContainerIx`] identifies one container |
+//! | [`Action`](action::Action) | A fault to inject, or something that a client does |
+//! | [`Fact`] | An event on one node, such as a vote or a promotion |
+//! | [`Topology`] | A parsed `CLUSTER NODES` reply |
+//! | [`Message`] | A cluster bus message |
 
 pub mod action;
 mod beside;

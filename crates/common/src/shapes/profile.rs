@@ -1,7 +1,8 @@
-//! The server versions that can be simulated, and all that distinguishes them.
+//! The Redis and Valkey versions that can be simulated.
 //!
-//! Behaviour is a named rule in [`Rules`]; text that a version prints differently is in its message catalog. Other code
-//! asks for a rule and never compares versions.
+//! Pass a [`Profile`] to [`Config::with_profile`](crate::shapes::Config::with_profile) for one
+//! server, or to [`Spec::with_profile`](crate::shapes::Spec::with_profile) for all. It selects the
+//! server's behaviour, directives and messages.
 
 mod catalog;
 mod rules;
@@ -18,7 +19,7 @@ use std::str::FromStr;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 #[non_exhaustive]
 pub enum Profile {
-    /// Redis 7.0.15. Whatever names no version runs it.
+    /// Redis 7.0.15, the default.
     #[default]
     Redis70,
     /// Redis 7.4.7.
@@ -30,7 +31,7 @@ pub enum Profile {
 }
 
 impl Profile {
-    /// All profiles, Redis's from the oldest on.
+    /// All profiles: Redis from oldest to newest, then Valkey.
     pub const ALL: &[Profile] =
         &[Profile::Redis70, Profile::Redis74, Profile::Redis88, Profile::Valkey91];
 
@@ -57,12 +58,12 @@ impl Profile {
         }
     }
 
-    /// `Redis` or `Valkey`.
+    /// The product name: `Redis` or `Valkey`.
     pub const fn product(self) -> &'static str {
         if matches!(self, Profile::Valkey91) { "Valkey" } else { "Redis" }
     }
 
-    /// `8.8.0`.
+    /// The full version number, such as `8.8.0`.
     pub fn version(self) -> &'static str {
         self.image().rsplit(':').next().unwrap_or_default()
     }
@@ -99,14 +100,14 @@ fn name_and_version(image: &str) -> (&str, &str) {
     (name, tag.split('-').next().unwrap_or(tag))
 }
 
-/// `Redis 8.8.0`.
+/// The product and version, such as `Redis 8.8.0`.
 impl fmt::Display for Profile {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.product(), self.version())
     }
 }
 
-/// A text that names no profile.
+/// The error from parsing a string that names no [`Profile`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct UnknownProfile(String);
 

@@ -13,17 +13,17 @@ fn bash(script: &str, args: impl IntoIterator<Item = String>) -> Vec<String> {
 }
 
 impl Action {
-    /// Runs a line in the shell at `at`, on a terminal.
+    /// An action that runs a shell command line at `at`, on a terminal.
     pub fn script(at: Place, line: &str) -> Action {
         Action::OpenClient { at, argv: bash(line, []) }
     }
 
-    /// The same without a terminal. Its input stays open for [`Action::Type`].
+    /// Like [`Action::script`], but without a terminal. Its input stays open for [`Action::Type`].
     pub fn script_job(at: Place, line: &str) -> Action {
         Action::RunJob { at, argv: bash(line, []), stdin: None }
     }
 
-    /// The line, if the action is one of [`Action::script`] or [`Action::script_job`].
+    /// The command line of an action made by [`Action::script`] or [`Action::script_job`].
     pub fn as_script(&self) -> Option<&str> {
         match self.bash_args()? {
             [line] => Some(line),

@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 const LONGEST_US: u64 = 7 * 24 * 60 * 60 * 1_000_000;
 
 impl Spec {
-    /// Its servers.
+    /// Iterates over the containers that run a server, with their indices.
     pub fn servers(&self) -> impl Iterator<Item = (ContainerIx, &Server)> {
         let all = self.containers.iter().enumerate();
         all.filter_map(|(n, container)| match &container.program {
@@ -37,7 +37,7 @@ impl Spec {
         profiles
     }
 
-    /// The same with every server on one version.
+    /// Sets every server to one version.
     #[must_use]
     pub fn with_profile(mut self, profile: Profile) -> Spec {
         for container in &mut self.containers {
@@ -57,12 +57,17 @@ impl Spec {
             .unwrap_or_default()
     }
 
-    /// Whether no server brings a `nodes.conf` along, as those of a pasted cluster do.
+    /// Whether every server starts without a `nodes.conf`.
     pub fn is_fresh(&self) -> bool {
         self.known.is_none() && self.servers().all(|(_, own)| own.nodes_conf.is_none())
     }
 
-    /// Whether it can be built; the part that does not fit, if not.
+    /// Validates indices, durations, node IDs and settings, but not whether a cluster will form.
+    ///
+    /// Call it before simulating a specification that was deserialized or built by hand.
+    ///
+    /// # Errors
+    /// The path of the first invalid field, such as `containers[2].namespace`.
     pub fn check(&self) -> Result<(), String> {
         let fits = |holds: bool, part: &str| if holds { Ok(()) } else { Err(part.to_owned()) };
         let most = usize::from(u16::MAX);

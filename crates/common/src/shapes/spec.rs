@@ -1,7 +1,7 @@
-//! What is to be built: machines, networks, containers and what runs in them.
+//! The specification of a simulation: networks, containers and the programs that they run.
 //!
-//! A run is a spec, a seed and the actions taken. The compose layer makes specs from text; tests
-//! make them by hand ([`Spec::loopback`]).
+//! Get a [`Spec`] from [`Spec::loopback`], or from Compose files with `compose::read`, and pass it
+//! to `World::new`.
 
 use crate::shapes::Config;
 use crate::shapes::start::Start;
@@ -11,31 +11,30 @@ use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
-/// A container's place in [`Spec::containers`]: the handle by which the world, its actions and its
-/// log name a process.
+/// An index into [`Spec::containers`]. Actions and log entries identify a container by it.
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
 )]
 pub struct ContainerIx(pub u16);
 
-/// A namespace's place in [`Spec::namespaces`].
+/// An index into [`Spec::namespaces`].
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
 )]
 pub struct NamespaceIx(pub u16);
 
-/// A network's place in [`Spec::networks`].
+/// An index into [`Spec::networks`].
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
 )]
 pub struct NetworkIx(pub u16);
 
-/// Everything a world is built from.
+/// The networks, containers and timing that a simulation starts with.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Spec {
     /// The compose project's name.
     pub project: String,
-    /// When `docker compose up` runs; its whole second seeds redis-cli's optimiser.
+    /// When the simulation starts. The time in seconds also seeds `redis-cli`'s replica placement.
     pub start: Time,
     /// Bridge networks.
     pub networks: Vec<Network>,
@@ -43,43 +42,42 @@ pub struct Spec {
     pub namespaces: Vec<Namespace>,
     /// Containers, in the order of the file.
     pub containers: Vec<Container>,
-    /// Addresses of the host's machine beyond its networks: what is published is reached there, too.
+    /// Additional IP addresses of the host, at which published ports are also reachable.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub host: Vec<Ipv4Addr>,
-    /// A `nodes.conf` that many servers find at their first start, each as its own: those without another one whose
-    /// [`Server::node_id`] is in it. Nobody is `myself` in it. A thousand of a thousand lines are too much to carry.
+    /// An initial `nodes.conf` without a `myself` flag, shared to save memory in large clusters.
+    ///
+    /// A server uses it if its [`Server::node_id`] is listed and it has no [`Server::nodes_conf`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub known: Option<Arc<str>>,
-    /// How long a packet takes.
+    /// The one-way network latency.
     pub latency: Latency,
-    /// How long a process waits until `nodes.conf` is on disk, where Redis waits (`fsync`): before it
-    /// tells of a vote, an election, an epoch or a claim. By default the disk is infinitely fast.
+    /// How long an `fsync` of `nodes.conf` takes; zero by default. A node waits for it before
+    /// announcing a vote, an election, an epoch or a slot claim.
     #[serde(default = "Wait::none")]
     pub disk_sync: Wait,
-    /// How long a process takes to read what came for it, because others use the processors. By default it
-    /// reads at once.
+    /// The scheduling delay before a process reads incoming data; zero by default.
     #[serde(default = "Wait::none")]
     pub wake_up: Wait,
 }
 
-/// How long something takes on a machine that has other work as well: at least `base_us`, in half of
-/// all cases no more than `half_us` longer, in half of the others no more than twice that, and so on.
+/// A random delay: a fixed minimum plus an approximately exponentially distributed part.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Wait {
-    /// At least so long, in microseconds.
+    /// The minimum, in microseconds.
     #[serde(default)]
     pub base_us: u64,
-    /// The half-life of what is left to wait, in microseconds.
+    /// The median of the random part, in microseconds.
     #[serde(default)]
     pub half_us: u64,
 }
 
 impl Wait {
-    /// It takes no time.
+    /// No delay.
     pub const fn none() -> Wait {
         Wait { base_us: 0, half_us: 0 }
     }
-    /// How long it takes this time, in microseconds, if it takes any time at all.
+    /// Samples a delay in microseconds; `None` for [`Wait::none`].
     pub fn draw(self, luck: &mut Rng) -> Option<u64> {
         if self == Wait::none() {
             return None;
@@ -96,24 +94,24 @@ impl Wait {
 /// A bridge network.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Network {
-    /// Its full name, `project_default`.
+    /// The full name, such as `project_default`.
     pub name: String,
-    /// Its first address.
+    /// The subnet's network address.
     pub subnet: Ipv4Addr,
-    /// How many leading bits of an address name the network; 16 by default.
+    /// The subnet's prefix length in bits.
     pub prefix: u8,
-    /// The host's address in it.
+    /// The host's address on this network.
     pub gateway: Ipv4Addr,
 }
 
-/// A network namespace: what a container sees as its own machine's network.
+/// A network namespace: the addresses and ports that one or more containers share.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Namespace {
-    /// The container that owns it: when that stops, the namespace is gone. None: the host's own.
+    /// The container whose exit destroys the namespace; `None` for the host's namespace.
     pub owner: Option<ContainerIx>,
-    /// Its addresses, one a network. Loopback (127.0.0.0/8) always exists beside them.
+    /// One address for each attached network. Loopback (127.0.0.0/8) always exists too.
     pub addresses: Vec<(NetworkIx, Ipv4Addr)>,
-    /// Networks in which no file says which: Docker gives it one anew at each start.
+    /// The networks on which the address is dynamic: Docker assigns one at each start.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub drawn: Vec<NetworkIx>,
     /// Ports that the host forwards to it.
@@ -123,7 +121,7 @@ pub struct Namespace {
 }
 
 impl Namespace {
-    /// The host's own.
+    /// The host's namespace.
     pub const fn host() -> Namespace {
         Namespace {
             owner: None,
@@ -135,7 +133,7 @@ impl Namespace {
     }
 }
 
-/// `host:container` of `ports:`.
+/// A published port: one `host:container` mapping of `ports:`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Publish {
     /// Address on the host; 0.0.0.0 by default.
@@ -146,28 +144,29 @@ pub struct Publish {
     pub container_port: u16,
 }
 
-/// A container.
+/// A container, or a process on the host in a specification from [`Spec::loopback`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Container {
-    /// The service's name in the file.
+    /// The name of its Compose service.
     pub service: String,
-    /// `container_name`, or the name compose makes.
+    /// `container_name`, or the name that Compose generates.
     pub name: String,
-    /// Whose network it sees.
+    /// Its network namespace.
     pub namespace: NamespaceIx,
-    /// What it waits for before it is started.
+    /// The containers that it waits for before starting.
     pub depends_on: Vec<Dependency>,
-    /// What Docker does when it exits.
+    /// Its restart policy.
     pub restart: Restart,
-    /// What it runs.
+    /// The program that it runs.
     pub program: Program,
-    /// The container in which it is one more program: Docker does not know of it, and it ends with that one.
+    /// If set, this entry is an additional process in that container. Docker does not list it, and
+    /// it exits with the container.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub inside: Option<ContainerIx>,
-    /// Whether it is only made: it was down before the world began, and stays so until somebody starts it.
+    /// Whether it is created but stays stopped until an action starts it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub down: bool,
-    /// What its project sets for whatever `docker exec` runs in it.
+    /// The environment variables for commands run with `docker exec`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub variables: BTreeMap<String, String>,
 }
@@ -175,49 +174,49 @@ pub struct Container {
 /// One entry of `depends_on:`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Dependency {
-    /// The container that goes first.
+    /// The container to wait for.
     pub on: ContainerIx,
-    /// How far that one must be.
+    /// The condition that it must meet.
     pub until: Until,
 }
 
-/// How far a dependency must be (`condition:` of `depends_on:`).
+/// The `condition:` of a `depends_on:` entry.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub enum Until {
-    /// It was started; whether its program answers is another matter.
+    /// `service_started`: the container has started, but may not be ready.
     #[default]
     Started,
-    /// Its health check passed, which is run for the first time so long after its start.
+    /// `service_healthy`: its health check has passed. The first check runs after one `interval`.
     Healthy {
         /// `interval:` of its `healthcheck:`.
         interval: Millis,
     },
-    /// It ended with exit code 0.
+    /// `service_completed_successfully`: it has exited with code 0.
     Completed,
 }
 
-/// `restart:`.
+/// A container's restart policy (`restart:`).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub enum Restart {
-    /// Stays down.
+    /// Never restart.
     #[default]
     No,
-    /// Comes back, whatever the exit code.
+    /// Restart whatever the exit code.
     Always,
-    /// Comes back unless a person stopped it.
+    /// Restart unless the container was stopped explicitly.
     UnlessStopped,
-    /// Comes back after a failure, at most this often (0: without limit).
+    /// Restart after a failure, at most this many times; 0 means no limit.
     OnFailure(u32),
 }
 
 impl Container {
-    /// The named volume that its files are in, if they are.
+    /// The named volume that holds the server's files, if there is one.
     pub fn volume(&self) -> Option<&str> {
         let Program::Server(server) = &self.program else { return None };
         let (name, _) = server.disk.strip_prefix("volume ")?.split_once(':')?;
         Some(name)
     }
-    /// Whether its files are in no place but its own: a new container begins without them.
+    /// Whether its files are stored in the container itself, and so are lost when it is removed.
     pub fn has_own_disk(&self) -> bool {
         let Program::Server(server) = &self.program else { return true };
         if self.inside.is_some() {
@@ -232,62 +231,65 @@ impl Container {
 pub enum Program {
     /// `redis-server` with a configuration.
     Server(Box<Server>),
-    /// `redis-cli` once, with these words after its name.
+    /// One invocation of `redis-cli`.
     Cli {
         /// Arguments, without `redis-cli` itself.
         argv: Vec<String>,
-        /// What is piped into it (`echo yes |`).
+        /// Its standard input, as from `echo yes |`.
         stdin: Option<String>,
-        /// How long the shell waits before it (`sleep 5 &&`).
+        /// The delay before it runs, as from `sleep 5 &&`.
         sleep: Millis,
     },
-    /// A shell that runs `redis-cli` and more.
+    /// A shell script, which can call `redis-cli`.
     Shell(Box<Start>),
-    /// Something this simulator does not know; it is listed, and does nothing.
+    /// A program that is not simulated. The container is listed but does nothing.
     Other {
         /// The image.
         image: String,
     },
 }
 
-/// One `redis-server`.
+/// The configuration and initial state of one `redis-server`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Server {
-    /// Its configuration, flags included.
+    /// The configuration, including command-line options.
     pub config: Config,
-    /// Where its files are: containers with an equal place share `nodes.conf` and data.
+    /// Identifies its storage. Servers with the same value share `nodes.conf` and data files.
     pub disk: String,
     /// The node id to take when there is no `nodes.conf` yet; drawn from the seed if absent.
     pub node_id: Option<NodeId>,
-    /// The `nodes.conf` that it finds at its first start.
+    /// The contents of `nodes.conf` at the first start.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub nodes_conf: Option<String>,
-    /// What it prints instead of starting, if its configuration is wrong: it then exits with code 1.
+    /// A fatal configuration error. If set, the server prints it and exits with code 1.
     pub fatal: Option<String>,
-    /// What it logs when it ends after all, its configuration read.
+    /// An error later in startup, such as an invalid ACL file. If set, the server logs it and exits
+    /// with code 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub aborts: Option<String>,
 }
 
-/// How long a packet takes from one end to the other.
+/// The one-way network latency: a minimum plus random jitter.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Latency {
-    /// Shortest, in microseconds.
+    /// The minimum, in microseconds.
     pub base_us: u64,
     /// Added at random, `0..jitter_us` microseconds.
     pub jitter_us: u64,
 }
 
 impl Default for Latency {
-    /// Loopback on an ordinary machine: 30 to 90 microseconds, a process woken included.
+    /// 30 to 90 microseconds, as on loopback, including the time to wake the receiving process.
     fn default() -> Latency {
         Latency { base_us: 30, jitter_us: 60 }
     }
 }
 
 impl Spec {
-    /// Servers that share one machine's loopback, one for each `(address, port)`, not yet a
-    /// cluster; `config` says what they have in common.
+    /// Specifies one server on the host's loopback interface for each `(address, port)`.
+    ///
+    /// Each gets a copy of `config` bound to its address, and is named `address:port`. The servers
+    /// are not joined into a cluster.
     pub fn loopback(start: Time, config: &Config, at: &[(Ipv4Addr, u16)]) -> Spec {
         let containers = at.iter().map(|&(ip, port)| loopback_server(config, ip, port)).collect();
         Spec {
@@ -303,8 +305,8 @@ impl Spec {
             wake_up: Wait::none(),
         }
     }
-    /// Whether its servers are processes of one machine that somebody started by hand ([`Spec::loopback`]): there is no
-    /// Docker. A project whose services all use the host's network has no networks either, but containers.
+    /// Whether the servers are host processes without Docker, as from [`Spec::loopback`]. False for
+    /// containers that use the host's network.
     pub fn is_plain(&self) -> bool {
         // No container may be called so.
         self.networks.is_empty() && self.containers.iter().all(|own| own.name.contains(':'))
@@ -313,7 +315,7 @@ impl Spec {
     pub fn container(&self, ix: ContainerIx) -> Option<&Container> {
         self.containers.get(usize::from(ix.0))
     }
-    /// The container with this name (or service name).
+    /// Finds a container by its name, or else by its service name.
     pub fn find(&self, name: &str) -> Option<ContainerIx> {
         let by =
             |pick: fn(&Container) -> &str| self.containers.iter().position(|c| pick(c) == name);
@@ -338,12 +340,12 @@ fn loopback_server(common: &Config, ip: Ipv4Addr, port: u16) -> Container {
     }
 }
 
-/// Which of a server's ports a connection came in on, or went out to.
+/// One of a server's two listening ports.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Port {
-    /// The cluster bus.
+    /// The cluster bus port.
     Bus,
-    /// Clients and replicas.
+    /// The client port, which replication also uses.
     Client,
 }
 

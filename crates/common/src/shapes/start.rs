@@ -1,27 +1,27 @@
-//! What a container starts with, where that is more than one program: words, variables, files.
+//! The command, environment and files that a container's shell starts with.
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// A command and what is around it.
+/// A command and the environment that it runs in.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Start {
-    /// The program and its words.
+    /// The program name and its arguments.
     pub argv: Vec<String>,
-    /// What it can read.
+    /// The standard input.
     #[serde(default)]
     pub input: String,
-    /// The variables that it sees.
+    /// The environment variables.
     #[serde(default)]
     pub variables: BTreeMap<String, String>,
-    /// The folder in which it starts.
+    /// The working directory.
     pub folder: String,
-    /// Text files by their whole path.
+    /// The contents of text files, by absolute path.
     #[serde(default)]
     pub files: BTreeMap<String, String>,
-    /// The container's own name, which leads to itself.
+    /// The container's hostname.
     pub hostname: String,
-    /// Its addresses.
+    /// The container's IP addresses.
     #[serde(default)]
     pub addresses: Vec<String>,
 }

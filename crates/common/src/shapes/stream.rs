@@ -1,4 +1,6 @@
-//! What travels on a client port: requests, replies, and the replication stream.
+//! Traffic on a server's client port: requests, replies and the replication stream.
+//!
+//! Start with [`ClientData`].
 
 use crate::words::resp::Protocol;
 use crate::words::{Argv, ReplId, Reply};
@@ -12,21 +14,22 @@ use std::sync::Arc;
 pub enum ClientData {
     /// A command from a client (or a replica in its handshake) to a server.
     Request(Argv),
-    /// Bytes from a program outside of the simulation, as its socket gave them.
+    /// Raw bytes from a client outside the simulation.
     Bytes(Bytes),
-    /// A server's answer.
+    /// A server's reply.
     Reply {
-        /// The answer.
+        /// The reply.
         reply: Reply,
-        /// How it is encoded.
+        /// The protocol version that it is encoded in.
         protocol: Protocol,
     },
-    /// From a master to its replica.
+    /// Replication data from a master to its replica.
     Stream(ReplData),
 }
 
 impl ClientData {
-    /// How many bytes it is on the wire. A dataset is written by a process of its own and does not count.
+    /// The size on the wire in bytes. Of replication data, only commands count; a child process
+    /// sends the snapshot.
     pub fn wire_len(&self) -> u64 {
         match self {
             ClientData::Request(argv) => argv.encoded_len(),
@@ -43,35 +46,35 @@ impl ClientData {
     }
 }
 
-/// From a master to its replica, after `PSYNC`.
+/// What a master sends to its replica after `PSYNC`.
 #[derive(Clone, PartialEq, Debug)]
 pub enum ReplData {
     /// `+FULLRESYNC <replid> <offset>`.
     FullResync {
-        /** The history that begins. */
+        /// The master's replication ID.
         replid: ReplId,
-        /** Its offset in bytes at the fork. */
+        /// The replication offset of the snapshot.
         offset: u64,
     },
     /// `+CONTINUE <replid>`.
     Continue {
-        /** The history that goes on. */
+        /// The master's replication ID.
         replid: ReplId,
     },
-    /// The dataset at the fork.
+    /// The snapshot for a full resynchronization.
     Dataset(Dataset),
-    /// Write commands; together they take `bytes` of the stream.
+    /// Replicated commands.
     Commands {
-        /** In order. */
+        /// The commands, in execution order.
         commands: Vec<Argv>,
-        /** Bytes of stream. */
+        /// The number of bytes by which they advance the replication offset.
         bytes: u64,
     },
-    /// A newline that keeps the connection alive while a fork is awaited.
+    /// A newline that keeps the connection alive while the replica waits for the snapshot.
     Newline,
 }
 
-/// A dataset on its way: the node layer's keyspace, opaque to this layer.
+/// An opaque snapshot of a master's keys, sent in place of an RDB file. Compared by identity.
 #[derive(Clone)]
 pub struct Dataset(pub Arc<dyn Any + Send + Sync>);
 

@@ -1,9 +1,11 @@
-//! What one node believes about the cluster, as data: the lines of `CLUSTER NODES`.
+//! Parsing and formatting the output of `CLUSTER NODES`.
+//!
+//! [`Topology`] implements `FromStr` and `Display`, and keeps the order of the lines. Each line is
+//! a [`NodeLine`]:
 //!
 //! ```text
 //! <id> <ip>:<port>@<bus port>[,<hostname>] <flags> <master id or -> <ping> <pong> <epoch> <link> <slots>...
 //! ```
-//! Printing and parsing are exact inverses; the order of the lines is the node's own (a hash table).
 //!
 //! In Redis: `clusterGenNodeDescription`, `representSlotInfo`, `representClusterNodeFlags`.
 
@@ -13,10 +15,10 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
 
-/// One node's belief: every node it knows, itself among them.
+/// One node's view of the cluster, as `CLUSTER NODES` reports it.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Topology {
-    /// In the order of the reply.
+    /// Every known node, including the reporting one, in the order of the reply.
     pub nodes: Vec<NodeLine>,
 }
 
@@ -32,6 +34,7 @@ impl Topology {
 }
 
 /// The `nodes.conf` of a node that knows what this text tells, in which nobody is `myself`; none if it is not in it.
+#[doc(hidden)]
 pub fn as_own(known: &str, me: NodeId) -> Option<String> {
     let id = format!("{me} ");
     let line = if known.starts_with(&id) { 0 } else { known.find(&format!("\n{id}"))? + 1 };
@@ -45,20 +48,20 @@ pub fn as_own(known: &str, me: NodeId) -> Option<String> {
     Some(format!("{before}{} {after}", own.join(",")))
 }
 
-/// What a node believes about one node.
+/// One line of `CLUSTER NODES`: a node as the reporting node sees it.
 #[derive(Clone, PartialEq, Debug)]
 pub struct NodeLine {
-    /// Its id.
+    /// The node ID.
     pub id: NodeId,
-    /// Where it is.
+    /// The node's address and ports.
     pub address: Address,
-    /// What it is and how it is.
+    /// The node's flags, such as its role and failure state.
     pub flags: Flags,
-    /// Whom it replicates.
+    /// Its master, if it is a replica whose master is known.
     pub master: Option<NodeId>,
-    /// When the ping was sent that it has not answered: Unix milliseconds, 0 if there is none.
+    /// When the pending ping was sent, in Unix milliseconds; 0 if there is none.
     pub ping_sent: u64,
-    /// When its last pong came: Unix milliseconds, 0 if none did.
+    /// When the last pong was received, in Unix milliseconds; 0 if there was none.
     pub pong_received: u64,
     /// The config epoch of the node, or of its master if it is a replica.
     pub config_epoch: Epoch,
@@ -66,31 +69,31 @@ pub struct NodeLine {
     pub connected: bool,
     /// The slots it serves.
     pub slots: SlotSet,
-    /// Slots on the move, only ever in a node's line about itself.
+    /// Migrating and importing slots. Only the `myself` line lists them.
     pub open: Vec<OpenSlot>,
 }
 
-/// Where a node is, as the one who tells knows it.
+/// The address field of a `CLUSTER NODES` line.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Address {
-    /// Empty until somebody has told the node its own address.
+    /// The IP address or announced name; empty if unknown.
     pub ip: String,
-    /// For clients.
+    /// The client port.
     pub port: u16,
-    /// For the cluster bus.
+    /// The cluster bus port.
     pub bus_port: u16,
-    /// If it announces one.
+    /// The text after the first comma: the announced hostname and any auxiliary fields.
     pub hostname: Option<String>,
 }
 
-/// A slot that is leaving or entering a node.
+/// A slot in the migrating or importing state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct OpenSlot {
-    /// Which.
+    /// The slot.
     pub slot: Slot,
-    /// Which way.
+    /// Whether it is migrating or importing.
     pub way: SlotDirection,
-    /// The node at the other end.
+    /// The target of a migrating slot, or the source of an importing one.
     pub peer: NodeId,
 }
 
@@ -143,12 +146,12 @@ impl fmt::Display for Topology {
     }
 }
 
-/// A text that is no `CLUSTER NODES` line: which field is wrong.
+/// The error from parsing invalid `CLUSTER NODES` output.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct NotATopology {
-    /// The field's name.
+    /// The name of the invalid or missing field.
     pub field: &'static str,
-    /// What was there.
+    /// The invalid text, or the whole line if the field is missing.
     pub text: String,
 }
 

@@ -1,36 +1,38 @@
-//! What simulated clients are told to write. Absent: how they do it (`workload`).
+//! Parameters of the simulated clients that generate writes.
+//!
+//! A [`Load`] makes a fixed number of writes; an [`Application`] writes until it is closed.
 
 use crate::words::{Millis, Seed};
 use serde::{Deserialize, Serialize};
 
-/// What a workload is to do.
+/// A fixed number of pushes to lists, for [`StartLoad`](super::action::Action::StartLoad).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Load {
-    /// How many values it pushes.
+    /// The number of values to push.
     pub writes: u32,
-    /// To how many lists, in turn at random.
+    /// The number of lists. Each write picks one at random.
     pub keys: u32,
-    /// How long it rests after each.
+    /// The pause after each write.
     pub every: Millis,
-    /// Which lists, in which order.
+    /// The seed for picking lists.
     pub seed: Seed,
 }
 
-/// What an application does.
+/// A continuous writer, for [`StartApplication`](super::action::Action::StartApplication).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Application {
-    /// How long it rests after each write.
+    /// The pause after each write.
     pub every: Millis,
-    /// How many lists it writes to.
+    /// The number of lists, which are written in turn.
     pub keys: u32,
-    /// How long it waits for a connection, and for an answer.
+    /// The timeout for connecting, and for each reply.
     pub patience: Millis,
-    /// With which list it begins.
+    /// The seed that picks the first list.
     pub seed: Seed,
 }
 
 impl Default for Application {
-    /// Four writes a second to a dozen lists: each shard gets one before a second is over.
+    /// Writes to 12 lists, with a pause of 250 ms and a timeout of 500 ms.
     fn default() -> Application {
         Application { every: Millis(250), keys: 12, patience: Millis(500), seed: Seed(1) }
     }

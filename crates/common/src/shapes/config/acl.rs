@@ -14,13 +14,13 @@ use std::fmt;
 /// The name under which [`Config::others`] holds one user's line.
 pub(super) const USER: &str = "user";
 
-/// A user.
+/// An ACL user and its permissions. Selectors are not simulated.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct AclUser {
-    /// Its name.
+    /// The username.
     pub name: Bytes,
-    /// Whether it may log in.
+    /// Whether the user can authenticate (`on` or `off`).
     pub enabled: bool,
     /// Whether any password is accepted.
     pub nopass: bool,
@@ -28,7 +28,8 @@ pub struct AclUser {
     pub passwords: Vec<String>,
     /// Whether a command that no rule matches is allowed.
     pub all_commands: bool,
-    /// Whether each rule allows, and its subject: `@read`, `get`, `config|get` or `select|0`.
+    /// The command rules as `(allowed, subject)`; the last match decides. A subject has the form
+    /// `@read`, `get`, `config|get` or `select|0`.
     pub commands: Vec<(bool, String)>,
     sanitize_payload: Option<bool>,
     all_keys: bool,
@@ -44,20 +45,29 @@ struct KeyPattern {
     write: bool,
 }
 
-/// Why a rule or a user is refused. `Display` is Redis's text.
+/// Why an ACL rule or user is invalid. Except for `Selector`, it displays as Redis's error text.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-#[expect(missing_docs, reason = "the text says it")]
 pub enum AclError {
+    /// The rule is malformed.
     Syntax,
+    /// The command or category does not exist.
     UnknownCommand,
+    /// The rule allows a first argument of a subcommand.
     FirstArgOfSubcommand,
+    /// The user does not have the password to be removed.
     NoSuchPassword,
+    /// A password hash is not 64 lower-case hexadecimal digits.
     BadHash,
+    /// A key pattern follows `allkeys`.
     KeyAfterAll,
+    /// A channel pattern follows `allchannels`.
     ChannelAfterAll,
+    /// The user is declared twice.
     Duplicate,
+    /// The username contains whitespace or a NUL byte.
     BadName,
+    /// The rule is a selector, which is not simulated.
     Selector,
 }
 
@@ -96,7 +106,7 @@ impl fmt::Display for AclError {
 impl std::error::Error for AclError {}
 
 impl AclUser {
-    /// The user of a connection that has not logged in.
+    /// The name of the user that a new connection starts with.
     pub const DEFAULT: &str = "default";
 
     /// Categories of commands, in the server's order.
@@ -124,7 +134,7 @@ impl AclUser {
         "scripting",
     ];
 
-    /// A user that is off and may run nothing.
+    /// Creates a disabled user that may run no commands. Fails if `name` has whitespace or a NUL.
     pub fn new(name: &[u8], config: &Config) -> Result<AclUser, AclError> {
         if has_space(name) {
             return Err(AclError::BadName);
@@ -139,7 +149,7 @@ impl AclUser {
         })
     }
 
-    /// Applies one rule.
+    /// Applies one rule of `ACL SETUSER`, such as `on`, `>password` or `+@read`.
     pub fn apply(&mut self, rule: &[u8], config: &Config) -> Result<(), AclError> {
         match &rule.to_ascii_lowercase()[..] {
             b"" | b"clearselectors" => {}
@@ -178,17 +188,17 @@ impl AclUser {
         self.passwords = password.iter().map(|password| digest(password.as_bytes())).collect();
     }
 
-    /// Whether it can log in with this password.
+    /// Whether the user is enabled and can authenticate with this password.
     pub fn accepts(&self, password: &[u8]) -> bool {
         self.enabled && (self.nopass || self.passwords.contains(&digest(password)))
     }
 
-    /// Whether no command, key or channel is denied to it.
+    /// Whether the user may use every command, key and channel.
     pub fn is_unrestricted(&self) -> bool {
         self.all_commands && self.commands.is_empty() && self.all_keys && self.all_channels
     }
 
-    /// Whether it may use a key in these ways. One pattern has to allow both.
+    /// Whether a single key pattern grants all the requested access to `key`.
     pub fn may_access(&self, key: &[u8], read: bool, write: bool) -> bool {
         let allows = |own: &KeyPattern| {
             (own.read || !read) && (own.write || !write) && matches(&own.pattern, key)
@@ -196,12 +206,13 @@ impl AclUser {
         self.all_keys || self.keys.iter().any(allows)
     }
 
-    /// Whether it may read every key, as the patterns of SORT can.
+    /// Whether the user may read every key, which the patterns of `SORT` require.
     pub fn may_read_all_keys(&self) -> bool {
         self.all_keys || self.keys.iter().any(|own| own.read && own.pattern == "*")
     }
 
-    /// Whether it may use a channel. A pattern to subscribe to has to equal one of its own.
+    /// Whether the user may use a channel. If `is_pattern`, it must equal an allowed pattern,
+    /// unless all channels are allowed.
     pub fn may_use_channel(&self, channel: &[u8], is_pattern: bool) -> bool {
         let allows = |own: &Bytes| if is_pattern { own == channel } else { matches(own, channel) };
         self.all_channels || self.channels.iter().any(allows)
@@ -216,7 +227,7 @@ impl AclUser {
         flags.into_iter().flatten()
     }
 
-    /// Its key patterns as rules.
+    /// The key patterns as ACL rules, such as `~cache:*`.
     pub fn key_rules(&self) -> Vec<String> {
         let rule = |own: &KeyPattern| {
             let prefix = match (own.read, own.write) {
@@ -229,7 +240,7 @@ impl AclUser {
         if self.all_keys { vec!["~*".into()] } else { self.keys.iter().map(rule).collect() }
     }
 
-    /// Its channel patterns as rules, after the one that they start from: `&*` or `resetchannels`.
+    /// The channel patterns as ACL rules, beginning with `&*` or `resetchannels`.
     pub fn channel_rules(&self) -> Vec<String> {
         let first = if self.all_channels { "&*" } else { "resetchannels" };
         let rule = |own: &Bytes| format!("&{}", String::from_utf8_lossy(own));
@@ -322,7 +333,10 @@ fn given_digest(hex: &[u8]) -> Result<String, AclError> {
 }
 
 impl Config {
-    /// A `user` line of the configuration or of its ACL file. An error comes with the index of its rule.
+    /// Declares a user, as a `user` line of `redis.conf` or an ACL file does.
+    ///
+    /// # Errors
+    /// The index of the invalid rule and the reason. The index is 0 for a bad or duplicate name.
     pub fn declare_user(&mut self, name: &str, rules: &[&str]) -> Result<(), (usize, AclError)> {
         if self.declarations().any(|words| words[0] == name.as_bytes()) {
             return Err((0, AclError::Duplicate));
@@ -344,7 +358,8 @@ impl Config {
         self.others.retain(|(name, _)| name != USER);
     }
 
-    /// The users that a server starts with, the default one first. A line about it overrides `requirepass`.
+    /// The users that a server starts with, `default` first. A `user default` line overrides
+    /// `requirepass`.
     pub fn users(&self) -> Vec<AclUser> {
         let mut users = vec![AclUser {
             name: Bytes::from_static(AclUser::DEFAULT.as_bytes()),

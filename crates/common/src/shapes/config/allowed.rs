@@ -6,21 +6,21 @@ use super::setting::ConfigValue;
 use serde::{Deserialize, Serialize};
 use std::net::IpAddr;
 
-/// Who may.
+/// Which clients may run a protected command: the value of `enable-debug-command`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 #[serde(from = "Written", into = "Written")]
 pub enum Allowed {
-    /// Nobody.
+    /// No client.
     #[default]
     No,
-    /// Everybody.
+    /// Every client.
     Yes,
-    /// Who comes from the machine's own loopback.
+    /// Clients that connect from 127.0.0.1 or `::1`.
     Local,
 }
 
 impl Allowed {
-    /// Whether a client from this address may.
+    /// Whether a client that connects from `peer` is allowed.
     pub fn includes(self, peer: IpAddr) -> bool {
         match self {
             Allowed::No => false,

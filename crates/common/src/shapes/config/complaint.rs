@@ -2,31 +2,53 @@
 
 use std::fmt;
 
-/// Why a directive is refused. Its text is the server's.
+/// A configuration error. It displays as Redis's error text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[expect(missing_docs, reason = "the text says it")]
 pub enum Complaint {
+    /// The directive is unknown, or a `user` line is invalid.
     Unknown,
+    /// A module directive, whose name contains a dot, has no value.
     ModuleWithoutValue,
+    /// The number of arguments is wrong.
     WrongCount,
+    /// The value is neither `yes` nor `no`.
     NotBool,
+    /// The value is not an integer.
     NotInteger,
+    /// The value is not a memory size.
     NotMemory,
+    /// The value is neither a memory size nor a percentage.
     NotMemoryOrPercent,
+    /// The value is outside `min..=max`.
     OutOfRange { min: i64, max: i64 },
+    /// The value is not one of these keywords.
     NotOneOf(&'static [&'static str]),
+    /// A hostname has characters other than ASCII letters, digits, hyphens and dots.
     NotHostname,
+    /// A hostname is longer than 255 bytes.
     HostnameTooLong,
+    /// An address of `bind` is invalid.
     CannotBind,
+    /// The arguments of `save` are not pairs of seconds and changes.
     SavePoints,
+    /// The shutdown options include both `save` and `nosave`.
     SaveAndNot,
+    /// `notify-keyspace-events` has an unknown flag.
     EventClass,
+    /// The arguments of `client-output-buffer-limit` are not groups of four.
     LimitWords,
+    /// `client-output-buffer-limit` names an unknown client class.
     LimitClass,
+    /// `client-output-buffer-limit` has an invalid size or duration.
     LimitNumbers,
+    /// The directive can be set only at startup.
     Immutable,
+    /// The directive is protected from `CONFIG SET`.
     Protected,
+    /// `replicaof` is set in cluster mode.
     ReplicaOfInCluster,
+    /// The default bus port, the client port + 10000, would exceed 65535.
     PortTooHigh,
 }
 

@@ -59,7 +59,7 @@ const CLASSES: [(char, &[&str]); 11] = [
     ('m', &["keymiss"]),
 ];
 
-/// Some of the letters.
+/// The flags of `notify-keyspace-events`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Events(u16);
 
@@ -71,14 +71,15 @@ impl Events {
         all.chars().try_fold(0, |bits, letter| Ok(bits | bit(letter)?)).map(Events)
     }
     /// One bit for each letter. Fingerprints contain it, so a letter keeps its bit.
+    #[doc(hidden)]
     pub const fn bits(self) -> u16 {
         self.0
     }
-    /// Whether it has this letter.
+    /// Whether a flag, such as `K` or `x`, is set. The alias `A` is not itself a flag.
     pub fn has(self, letter: char) -> bool {
         LETTERS.find(letter).is_some_and(|place| self.0 & 1 << place != 0)
     }
-    /// Whether an event is published at all.
+    /// Whether the class of an event, such as `lpush`, is enabled. `K` and `E` are not checked.
     pub fn tell(self, event: &str) -> bool {
         let class = || CLASSES.iter().find(|(_, events)| events.contains(&event));
         self.0 != 0 && class().is_some_and(|(letter, _)| self.has(*letter))

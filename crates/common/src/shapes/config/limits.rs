@@ -6,23 +6,23 @@ use super::complaint::Complaint;
 use super::setting::ConfigValue;
 use serde::{Deserialize, Serialize};
 
-/// What kind of client a limit is for. A master counts as a normal one.
+/// A client class of `client-output-buffer-limit`. A master counts as a normal client.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum ClientClass {
-    /// Whoever asks; monitors too.
+    /// An ordinary client, including one that runs `MONITOR`.
     Normal,
     /// A replica of this server.
     Replica,
-    /// Whoever is subscribed to a channel or a pattern.
+    /// A client that is subscribed to a channel or pattern.
     Pubsub,
 }
 
 impl ClientClass {
-    /// All of them, in the order of CONFIG GET.
+    /// All classes, in the order of `CONFIG GET`.
     pub const ALL: [ClientClass; 3] =
         [ClientClass::Normal, ClientClass::Replica, ClientClass::Pubsub];
 
-    /// As CONFIG GET calls it.
+    /// The name that `CONFIG GET` shows: `normal`, `slave` or `pubsub`.
     pub const fn word(self) -> &'static str {
         match self {
             ClientClass::Normal => "normal",
@@ -36,18 +36,18 @@ impl ClientClass {
     }
 }
 
-/// The limit of one class; 0 bytes are no limit.
+/// The output buffer limits of one client class. A size of 0 means no limit.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct OutputLimit {
-    /// So many bytes close it at once.
+    /// The size in bytes at which the client is disconnected immediately.
     pub hard: u64,
-    /// So many bytes close it if they last.
+    /// The size in bytes at which the client is disconnected after `seconds`.
     pub soft: u64,
-    /// How long they have to last, in seconds.
+    /// How long the buffer may stay at or above the soft limit.
     pub seconds: u64,
 }
 
-/// The limits of all classes.
+/// The value of `client-output-buffer-limit`: an [`OutputLimit`] for each client class.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct OutputLimits([OutputLimit; 3]);
 
@@ -102,7 +102,10 @@ pub(super) fn named_limits(text: &str) -> Result<Vec<(ClientClass, OutputLimit)>
     words.chunks_exact(4).map(limit).collect()
 }
 
-/// Bytes: a number and one of `b k kb m mb g gb`. In Redis: `memtoull` (util.c).
+/// Parses a memory size, such as `100mb`, into bytes; `None` if it is invalid.
+///
+/// `k`, `m` and `g` are powers of 1000, and `kb`, `mb` and `gb` powers of 1024. In Redis:
+/// `memtoull` (util.c).
 pub fn memory(text: &str) -> Option<u64> {
     let digits = text.bytes().take_while(u8::is_ascii_digit).count();
     let (number, unit) = text.split_at(digits);

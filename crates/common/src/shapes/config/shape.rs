@@ -8,41 +8,41 @@ use super::events;
 use super::limits::{memory, named_limits};
 use std::net::IpAddr;
 
-/// The kinds of values.
+/// The type of value that a configuration directive accepts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Shape {
     /// `yes` or `no`.
     Bool,
     /// A whole number in an inclusive range.
     Integer {
-        /** Smallest. */
+        /// The minimum.
         min: i64,
-        /** Greatest. */
+        /// The maximum.
         max: i64,
     },
     /// A number of bytes: `1mb` is 1048576, `1m` is 1000000.
     Memory,
-    /// A number of bytes, and the least it may be.
+    /// A memory size of at least this many bytes.
     MemoryFrom(u64),
     /// Bytes, or a percentage of `maxmemory`.
     MemoryOrPercent,
-    /// One of these words, in any case of letters.
+    /// One of these keywords, ignoring case.
     OneOf(&'static [&'static str]),
-    /// How to shut down: some of these words, in any order.
+    /// Shutdown options: one or more of these keywords, in any order.
     Shutdown(&'static [&'static str]),
-    /// Letters for classes of events.
+    /// The flags of `notify-keyspace-events`.
     Events,
     /// Any text.
     Text,
-    /// A host name, or nothing.
+    /// A hostname, or an empty string.
     Hostname,
-    /// Addresses to listen on; `-` before one means that it may be missing; `*` is every one.
+    /// Addresses to listen on. A leading `-` makes one optional, and `*` means all.
     Addresses,
     /// Pairs of seconds and changes.
     SavePoints,
-    /// Classes of clients, each with two numbers of bytes and one of seconds.
+    /// Groups of a client class, a hard limit, a soft limit and seconds.
     OutputLimits,
-    /// Several words that nothing here looks into.
+    /// Any number of arguments, which are not validated.
     List,
 }
 
@@ -99,7 +99,7 @@ fn shutdown(args: &[&str], words: &'static [&'static str]) -> Result<String, Com
     }
 }
 
-/// A whole number as Redis reads numbers everywhere: no sign but `-`, no leading zeros, no spaces.
+/// Parses an integer as Redis does: `None` for a `+` sign, leading zeros, spaces or overflow.
 pub fn strict_integer(text: &[u8]) -> Option<i64> {
     let digits = text.strip_prefix(b"-").unwrap_or(text);
     let plain = match digits {

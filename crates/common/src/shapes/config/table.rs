@@ -1,8 +1,7 @@
-//! Every directive of 7.0.15: its name, where its value lives, and what it may be.
+//! The configuration directives of Redis 7.0.15.
 //!
-//! One row a directive, in alphabetical order. The configuration file, the command line, CONFIG GET
-//! and CONFIG SET all read these rows. In Redis: `static_configs` (config.c). Absent: the hidden
-//! directives of Redis's own tests.
+//! Configuration files, command-line options, `CONFIG GET` and `CONFIG SET` all use [`DIRECTIVES`].
+//! The hidden directives for Redis's own tests are omitted. In Redis: `static_configs` (config.c).
 
 use super::setting::{ConfigField, ConfigField::Kept, field};
 use super::shape::Shape::{
@@ -24,11 +23,11 @@ const PROTECTED: &[&str] = &["no", "yes", "local"];
 /// A configuration directive.
 #[derive(Debug)]
 pub struct ConfigDirective {
-    /// Its name.
+    /// The name, as written in `redis.conf`.
     pub name: &'static str,
-    /// Its older name, still accepted.
+    /// Another accepted name, such as `slaveof` for `replicaof`.
     pub alias: Option<&'static str>,
-    /// What may be written after it.
+    /// The type of its value.
     pub shape: Shape,
     /// When it may change.
     pub when: Mutability,
@@ -38,11 +37,11 @@ pub struct ConfigDirective {
 /// When a directive may change.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Mutability {
-    /// Also with CONFIG SET.
+    /// At startup or with `CONFIG SET`.
     Anytime,
-    /// Only before the server starts.
+    /// Only at startup.
     AtStart,
-    /// With CONFIG SET only if `enable-protected-configs` allows it, which by default it does not.
+    /// Only at startup. Unlike in Redis, `enable-protected-configs` does not allow `CONFIG SET`.
     Protected,
 }
 
@@ -59,7 +58,7 @@ impl ConfigDirective {
         self.when = Mutability::Protected;
         self
     }
-    /// Whether it answers to `name`, in any case of letters.
+    /// Whether `name` is its name or alias, ignoring case.
     pub fn is_called(&self, name: &str) -> bool {
         let same = |own: &str| own.eq_ignore_ascii_case(name);
         same(self.name) || self.alias.is_some_and(same)
@@ -74,7 +73,7 @@ pub(super) const fn row(name: &'static str, place: ConfigField, shape: Shape) ->
     ConfigDirective { name, alias: None, shape, when: Mutability::Anytime, place }
 }
 
-/// All directives, by name.
+/// The directives of Redis 7.0.15, in alphabetical order.
 pub static DIRECTIVES: &[ConfigDirective] = &[
     row("acl-pubsub-default", Kept("resetchannels"), OneOf(&["allchannels", "resetchannels"])),
     row("aclfile", Kept(""), TEXT).at_start(),

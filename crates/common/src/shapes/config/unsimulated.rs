@@ -40,7 +40,7 @@ const UNSIMULATED: &[Row] = &[
 ];
 
 impl super::Config {
-    /// The directives whose present value has no effect here although it has one in Redis.
+    /// The names of the directives whose current value enables a feature that is not simulated.
     pub fn unsimulated(&self) -> impl Iterator<Item = &'static str> {
         let is_set = |(name, asks): &&Row| self.get(name).is_some_and(|value| asks(&value));
         UNSIMULATED.iter().filter(is_set).map(|(name, _)| *name)

@@ -13,11 +13,14 @@ const WINDOWS_1252: &str = "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}
 static CP949_DECODER: OnceLock<fn(&[u8]) -> String> = OnceLock::new();
 
 /// Supplies the CP949 decoder of a wasm program; native programs have one built in. The first call counts.
+#[doc(hidden)]
 pub fn set_cp949_decoder(decoder: fn(&[u8]) -> String) {
     CP949_DECODER.get_or_init(|| decoder);
 }
 
-/// The text in a file's bytes, without a byte order mark.
+/// Decodes a text file, detecting UTF-8, UTF-16, CP949 or Windows-1252.
+///
+/// A byte order mark is removed, and line endings are kept. On wasm32, CP949 is not built in.
 ///
 /// # Errors
 /// [`UploadError::NotText`] for binary data.

@@ -2,7 +2,7 @@
 
 use super::{Files, Upload, archive};
 
-/// The files in it that are text; none if it is no zip. [`Upload::read`] also lists those that cannot be read.
+/// Extracts the readable text files of a zip archive; `None` if `bytes` is not a zip archive.
 pub fn unzip(bytes: &[u8]) -> Option<Files> {
     archive::entries(bytes)?;
     let mut files = Files::new();

@@ -21,6 +21,7 @@ pub(crate) const MAX_ZIP_DEPTH: usize = 3;
 const SMALL_FILE_BYTES: usize = 256 << 10;
 
 /// One file, or one entry of an archive.
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Upload {
     /// Its path as the user knows it; an entry's begins with its zip's. Two uploads can have the same path.
@@ -39,6 +40,7 @@ impl Upload {
 }
 
 /// Files that are brought together and share one set of limits.
+#[doc(hidden)]
 #[derive(Debug, Default)]
 pub struct UploadBatch {
     uploads: Vec<Upload>,

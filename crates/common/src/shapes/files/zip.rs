@@ -16,7 +16,7 @@ const DATE: u16 = 1 << 5 | 1;
 const RUN: u32 = 0o100_755 << 16;
 const READ: u32 = 0o100_644 << 16;
 
-/// Packs files into one; a script may be run.
+/// Creates a zip archive from `(path, content)` pairs. Files ending in `.sh` are executable.
 pub fn zip<T: AsRef<[u8]>>(files: &[(String, T)]) -> Vec<u8> {
     pack(&files.iter().map(|(path, content)| (path.as_str(), content.as_ref())).collect::<Vec<_>>())
 }

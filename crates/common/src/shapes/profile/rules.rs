@@ -1,4 +1,7 @@
-//! What the versions do differently, as named rules. Each was measured: see `tests/oracle/versions`.
+//! What the versions do differently, as named rules. Each was measured: see
+//! `tests/oracle/versions`.
+//!
+//! Other code asks for a rule and never compares versions. Text that differs is in `catalog`.
 
 use super::Profile;
 
