@@ -8,18 +8,18 @@ use super::remark::{Code, FilePlace, Remarks};
 use crate::shapes::files::Files;
 use std::collections::BTreeMap;
 
-/// What stands around a call of `docker compose`.
+/// The environment and command-line options of a `docker compose` invocation.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Caller {
-    /// The variables of the shell.
+    /// The environment variables. They override those in `.env`.
     pub variables: BTreeMap<String, String>,
-    /// `-f`, each laid over those before; without any compose looks for the usual names.
+    /// The Compose files (`-f`), each overriding those before it. If empty, the defaults apply.
     pub files: Vec<String>,
-    /// `--env-file`, in the place of `.env`.
+    /// The files to read instead of `.env` (`--env-file`).
     pub env_files: Vec<String>,
-    /// `--profile`.
+    /// The Compose profiles to activate (`--profile`).
     pub profiles: Vec<String>,
-    /// The folder's name, after which compose names the project.
+    /// The name of the project directory: the default project name if there is no `lab.json`.
     pub folder: Option<String>,
 }
 

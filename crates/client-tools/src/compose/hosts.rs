@@ -1,6 +1,7 @@
-//! The `hosts` of `lab.json`: which services run on one machine, and in which zone it stands.
+//! The `hosts` field of `lab.json`: which services share a machine or an availability zone.
 //!
-//! Compose knows one host only, so nothing in a run depends on them. They say what fails together.
+//! [`read`] returns the hosts. They define which servers fail together, and do not otherwise affect
+//! a run.
 
 use super::lab::LAB_FILE;
 use super::remark::{Code, FilePlace, Remarks};
@@ -9,16 +10,16 @@ use crate::shapes::files::Files;
 use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 
-/// One entry of `hosts`.
+/// A machine declared in the `hosts` field of `lab.json`.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct DeclaredHost {
-    /// Its name.
+    /// The host's name.
     pub name: String,
-    /// Its zone; empty if it has none.
+    /// Its availability zone; empty if it has none.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub zone: String,
-    /// The services or containers on it.
+    /// The names of the services or containers that run on it.
     pub services: Vec<String>,
 }
 
@@ -39,7 +40,7 @@ pub fn read(files: &Files) -> Option<Vec<DeclaredHost>> {
     from_json::<HostsField>(files.get(LAB_FILE)?).ok()?.hosts
 }
 
-/// The project's `lab.json` with these hosts and all its other fields; None if it is not a JSON object.
+/// Returns the text of `lab.json` with `hosts` replaced; `None` if the file is not a JSON object.
 pub fn write(files: &Files, hosts: &[DeclaredHost]) -> Option<String> {
     let mut lab: serde_json::Map<String, serde_json::Value> =
         from_json(files.get(LAB_FILE).unwrap_or("{}")).ok()?;

@@ -1,4 +1,4 @@
-//! `lab.json`: what a project fixes beyond its compose file, so that a run can be told again.
+//! `lab.json`: optional project settings that make a run reproducible, such as its start time.
 
 use crate::words::{NodeId, Time};
 use serde::{Deserialize, Serialize};
@@ -11,29 +11,30 @@ pub const LAB_FILE: &str = "lab.json";
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(default)]
 pub struct LabFile {
-    /// Key of its title in the locale files.
+    /// The ID of the project's title in the locale files.
     pub title: String,
-    /// Name of the compose project: what `docker compose` takes from the folder.
+    /// The default project name, which `docker compose` would take from the directory.
     pub project: String,
     /// When `docker compose up` runs, in milliseconds since the Unix epoch.
     pub start_ms: u64,
-    /// The zone that logs are shown in, in minutes east of UTC.
+    /// The time zone of log timestamps, in minutes east of UTC.
     pub utc_offset_minutes: i32,
     /// Node ids by service.
     pub ids: BTreeMap<String, NodeId>,
-    /// Active profiles.
+    /// The active Compose profiles.
     pub profiles: Vec<String>,
-    /// Services whose containers are made and not started.
+    /// The services whose containers are created but not started.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub stopped: Vec<String>,
-    /// A file of the project: a `nodes.conf` that every service with an id finds as its own, if it has no other.
+    /// The path of a shared initial `nodes.conf` for the services in `ids` that have none of their
+    /// own; empty if there is no such file.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub known: String,
 }
 
 impl Default for LabFile {
-    /// A moment before the second in which the tutorial's cluster was made: 2024-09-21 14:36:08 in
-    /// Korea.
+    /// A project named `slotlab` that starts on 2024-09-21 at 14:36:06.5 in UTC+9, just before the
+    /// tutorial's cluster was created.
     fn default() -> LabFile {
         LabFile {
             title: String::new(),
@@ -49,7 +50,7 @@ impl Default for LabFile {
 }
 
 impl LabFile {
-    /// When `docker compose up` runs.
+    /// `start_ms` as a [`Time`], capped at [`Time::LATEST_START`].
     pub fn starts(&self) -> Time {
         Time::from_unix_ms(self.start_ms.min(Time::LATEST_START.unix_ms()))
     }

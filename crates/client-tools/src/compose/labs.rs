@@ -1,17 +1,18 @@
-//! Ready projects, compiled in: a learner's first cluster, and a few that teach something.
+//! Built-in example projects.
 //!
-//! Their comments are in the reader's language: a line `#= create` of a file stands for a sentence of
-//! `notes.ftl`. Invariant: in every language a file has the same lines but for what its comments say.
+//! Look one up with [`find`], and get its files with [`ReadyLab::files`]. Languages differ only in
+//! the files' comments: a source line such as `#= create` is replaced by a message from
+//! `notes.ftl`.
 
 use crate::say::{Lang, nearest_first, word};
 use crate::shapes::files::Files;
 
-/// A project in `www/labs`.
+/// A built-in Compose project.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ReadyLab {
-    /// The folder's name.
+    /// The name that [`find`] accepts, such as `tutorial-6`.
     pub name: &'static str,
-    /// Id of its title in the locale files.
+    /// The ID of its title in the locale files.
     pub title: &'static str,
     files: &'static [(&'static str, &'static str)],
 }
@@ -44,7 +45,8 @@ macro_rules! project {
     };
 }
 
-/// All of them; the first is what a newcomer sees: the tutorial that Slotlab grew from.
+/// The built-in projects: `tutorial-6`, `three-hosts`, `bus-port-forgotten`, `by-hand`,
+/// `three-masters` and `three-zones`. The web page opens the first by default.
 pub const LABS: &[ReadyLab] = &[
     project!(
         "tutorial-6",
@@ -81,16 +83,18 @@ fn commented(line: &str, lang: Lang) -> String {
 
 /// The same files with comments in this language, if they are those of a ready lab that nobody has
 /// changed.
+#[doc(hidden)]
 pub fn translated(files: &Files, lang: Lang) -> Option<Files> {
     Some(ready(files)?.files_in(lang))
 }
 
 /// The ready lab whose files these are, in any language, if nobody has changed them.
+#[doc(hidden)]
 pub fn ready(files: &Files) -> Option<&'static ReadyLab> {
     nearest_first().find_map(|lang| LABS.iter().find(|lab| lab.files_in(lang) == *files))
 }
 
-/// The project with this name.
+/// The built-in project with this name. [`LABS`] lists them.
 pub fn find(name: &str) -> Option<&'static ReadyLab> {
     LABS.iter().find(|lab| lab.name == name)
 }

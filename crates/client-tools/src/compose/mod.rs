@@ -1,11 +1,11 @@
-//! Compose: from `docker-compose.yml`, `.env` and `redis.conf` to what is to be built.
+//! Reads `docker-compose.yml`, `.env` and `redis.conf` into a cluster specification.
 //!
-//! [`read`] is total: whatever the bytes, it answers with what could be understood and with
-//! [`Remark`]s about the rest. Text becomes a tree (`yaml`), the trees of several files one (`source`),
-//! that a project as written (`model`), and that a spec (`build`).
-//!
-//! Absent: anything that runs. What `docker compose` prints is here because it follows from the spec.
+//! Put the project's text into [`Files`] and call [`read`], which has an example. The resulting
+//! [`Reading`] holds the specification and a [`Remark`] for each problem found. [`labs`] has
+//! built-in projects. Nothing here reads the file system or runs Docker.
 
+// Text is parsed into trees (`yaml`), which are merged (`source`), read as a project (`model`) and
+// turned into a specification (`build`).
 mod build;
 mod caller;
 mod causes;
@@ -53,28 +53,53 @@ use std::collections::BTreeMap;
 /// Which file of the project a server reads when it starts.
 type Configs = BTreeMap<ContainerIx, String>;
 
-/// What the files say.
+/// The result of reading a Compose project: a specification and diagnostics.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Reading {
-    /// What is to be built, if there is anything that can run.
+    /// The specification to simulate; `None` if nothing can run. It can be present despite errors
+    /// in `remarks`.
     pub spec: Option<Spec>,
-    /// The file with which a server is started, if it has one.
+    /// The project path of each server's configuration file, for the servers that have one.
     pub configs: Configs,
-    /// Remarks, in the order of files and lines.
+    /// Errors, warnings and hints, sorted by file and line. At most 200 are reported.
     pub remarks: Vec<Remark>,
-    /// What the project fixes beyond its compose file.
+    /// The settings from `lab.json`, or their defaults.
     pub lab: LabFile,
 }
 
 /// The most bytes of a file that are read: a compose file of a thousand services is smaller.
 const LARGEST: usize = 1 << 20;
 
-/// Reads a project. Never panics; takes time in proportion to the files, up to a limit on their size.
+/// Reads a Compose project.
+///
+/// Invalid input never panics: problems are reported in [`Reading::remarks`]. A file over 1 MiB is
+/// treated as empty. Servers run Redis 7.0.15 whatever their image tag, unless the project has a
+/// [`ServerChoice`](server_choice::ServerChoice).
+///
+/// ```
+/// # use slotlab_tools as slotlab;
+/// use slotlab::compose::{self, Files};
+///
+/// let yaml = "
+/// services:
+///   redis:
+///     image: redis:7.0.15
+///     command: redis-server --port 7001 --cluster-enabled yes
+/// ";
+/// let reading = compose::read(&Files::new().with("docker-compose.yml", yaml));
+/// for remark in &reading.remarks {
+///     println!("{}:{}: {}", remark.at.file, remark.at.line, remark.code.name());
+/// }
+///
+/// let spec = reading.spec.expect("the project has a server");
+/// let ports: Vec<u16> = spec.servers().map(|(_, server)| server.config.port).collect();
+/// assert_eq!(ports, [7001]);
+/// ```
 pub fn read(files: &Files) -> Reading {
     read_for(&Caller::default(), files)
 }
 
-/// Reads a project as this caller has it.
+/// Like [`read`], with the environment and options of a `docker compose` invocation.
 pub fn read_for(caller: &Caller, files: &Files) -> Reading {
     read_with(caller, files, None)
 }

@@ -1,6 +1,7 @@
-//! What `docker compose` prints: the table of `up -d`, the lines of `logs`, its warnings.
+//! Formats output as Docker Compose v2 prints it.
 //!
-//! Texts are compose's own (v2) and are not translated. Pure functions of names and times.
+//! [`up`] formats the progress table, and [`warnings`] a project's warnings. The text is not
+//! translated.
 
 use crate::compose::Reading;
 use crate::compose::host_paths::HOME;
@@ -10,45 +11,46 @@ use crate::words::Time;
 use std::fmt::Write;
 use time::{OffsetDateTime, UtcOffset};
 
-/// How wide a terminal is unless somebody says otherwise: columns.
+/// The default terminal width, in columns.
 pub const COLUMNS: usize = 119;
 
 /// What turns in front of a row that is being worked on: a step each tenth of a second.
 const SPINNER: [char; 10] = ['⠋', '⠙', '⠹', '⠸', '⠼', '⠴', '⠦', '⠧', '⠇', '⠏'];
 
-/// How far a row of the table is.
+/// The state of a row in the progress table.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RowProgress {
-    /// Something turns.
+    /// In progress, shown as a spinner.
     Working,
-    /// A tick.
+    /// Finished, shown as a check mark.
     Done,
-    /// A cross.
+    /// Failed, shown as a cross.
     Failed,
 }
 
 /// A line of the table that `docker compose up -d` draws.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct UpRow {
-    /// `Network config_default`, `Container redis-master-1`.
+    /// The resource, such as `Network config_default` or `Container redis-master-1`.
     pub what: String,
-    /// `Creating`, `Created`, `Starting`, `Started`.
+    /// The status text, such as `Creating` or `Started`.
     pub status: String,
-    /// How far it is.
+    /// Whether the operation has finished.
     pub progress: RowProgress,
-    /// How long it took, or takes so far, in milliseconds.
+    /// The elapsed time, in milliseconds.
     pub ms: u64,
 }
 
-/// The table: a head that counts, and a row for each network and container.
+/// The lines of the progress table of `docker compose up -d`, for a terminal `columns` wide.
 pub fn up(rows: &[UpRow], columns: usize) -> Vec<String> {
     progress("Running", rows, columns)
 }
 
 /// `format!` panics at a greater width, and a name is as long as its file says.
+#[doc(hidden)]
 pub const WIDEST: usize = u16::MAX as usize;
 
-/// The same under another title: `Stopping`, `Restarting`.
+/// Like [`up`], with another title, such as `Stopping` or `Restarting`.
 pub fn progress(title: &str, rows: &[UpRow], columns: usize) -> Vec<String> {
     let done = rows.iter().filter(|row| row.progress != RowProgress::Working).count();
     let name = rows.iter().map(|row| row.what.chars().count()).max().unwrap_or(0).min(WIDEST);
@@ -72,6 +74,7 @@ fn mark(row: &UpRow) -> char {
 }
 
 /// A warning of compose, as its logger writes it.
+#[doc(hidden)]
 pub fn warning(at: Time, offset_minutes: i32, message: &str) -> String {
     let at = local(at, offset_minutes);
     let zone = at.offset();
@@ -87,8 +90,7 @@ pub fn warning(at: Time, offset_minutes: i32, message: &str) -> String {
     )
 }
 
-/// What compose says of a project before it begins, in the order in which it reads: variables that are
-/// not set, then a `version:`.
+/// The warnings that Compose prints for a project: unset variables, then an obsolete `version:`.
 pub fn warnings(reading: &Reading, spec: &Spec) -> Vec<String> {
     let (start, zone) = (spec.start, reading.lab.utc_offset_minutes);
     let of = |code: Code| reading.remarks.iter().filter(move |remark| remark.code == code);
@@ -105,6 +107,7 @@ pub fn warnings(reading: &Reading, spec: &Spec) -> Vec<String> {
 }
 
 /// What compose says of a file that begins with `version:`.
+#[doc(hidden)]
 pub fn version_obsolete(at: Time, offset_minutes: i32, file: &str) -> String {
     warning(at, offset_minutes, &format!("{file}: `version` is obsolete"))
 }
@@ -116,16 +119,19 @@ pub fn log_line(container: &str, width: usize, line: &str) -> String {
 }
 
 /// What Docker's daemon says when it does not do what it was asked.
+#[doc(hidden)]
 pub fn daemon_refuses(why: &str) -> String {
     format!("Error response from daemon: {why}")
 }
 
 /// What `docker compose logs -f` says when a container that it follows ends.
+#[doc(hidden)]
 pub fn exited(container: &str, code: i32) -> String {
     format!("{container} exited with code {code}")
 }
 
 /// A line of a container's log as Docker Desktop shows it.
+#[doc(hidden)]
 pub fn stamped(at: Time, offset_minutes: i32, line: &str) -> String {
     let at = local(at, offset_minutes);
     format!("{} {} {line}", date(at), clock(at))

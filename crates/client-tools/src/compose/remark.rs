@@ -1,13 +1,13 @@
-//! What a reader of the files has to say about them: where, how grave, and which lesson it is.
+//! Diagnostics about a project's files.
 //!
-//! A remark is data. Its sentences are in `www/locales/*/remarks.ftl` as `remark-<code>`: the message
-//! says what is wrong, `.meaning` what it means for the cluster, `.mend` how to mend it.
+//! A [`Remark`] holds a location, a [`Code`] and arguments. Its text is `remark-<code>` in
+//! `www/locales/*/remarks.ftl`, where `.meaning` gives the consequence and `.mend` the fix.
 
 use crate::words::order::Arrange;
 use serde::Serialize;
 use std::sync::Arc;
 
-/// A place in a file.
+/// A location in a project file.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize)]
 pub struct FilePlace {
     /// The file's path in the project.
@@ -19,7 +19,7 @@ pub struct FilePlace {
 }
 
 impl FilePlace {
-    /// The file as a whole.
+    /// The location of a whole file.
     pub fn file(file: &str) -> FilePlace {
         FilePlace { file: file.into(), line: 0, column: 0 }
     }
@@ -29,14 +29,14 @@ impl FilePlace {
     }
 }
 
-/// One remark.
+/// A diagnostic: an error, warning or hint about a project's files.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Remark {
-    /// What it is about.
+    /// Where the problem is.
     pub at: FilePlace,
-    /// Which remark it is.
+    /// The kind of problem.
     pub code: Code,
-    /// Names and values that its sentences speak of.
+    /// The details, as names and values. Each [`Code`] documents its own.
     pub args: Vec<(&'static str, String)>,
 }
 
@@ -46,25 +46,26 @@ impl Remark {
         self.args.iter().find(|(key, _)| *key == name).map(|(_, value)| value.as_str())
     }
 
-    /// How grave it is.
+    /// The severity, which depends only on the code.
     pub fn severity(&self) -> Severity {
         self.code.severity()
     }
 }
 
-/// How grave a remark is.
+/// The severity of a diagnostic.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Severity {
-    /// Something does not start, or not as it is meant.
+    /// Something fails to start, or does not work as intended.
     Error,
-    /// It starts, and surprises later.
+    /// The project starts, but may behave unexpectedly.
     Warning,
-    /// Good to know.
+    /// Information that needs no action.
     Hint,
 }
 
 /// Remarks, as they are collected.
+#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct Remarks(Vec<Remark>);
 
@@ -138,19 +139,21 @@ impl Remarks {
 
 macro_rules! codes {
     ($( $(#[$doc:meta])* $name:ident = $severity:ident $text:literal; )*) => {
-        /// Which remark it is.
+        /// The kind of a diagnostic.
+        ///
+        /// A name in braces, such as `{port}`, stands for that entry of [`Remark::args`].
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
         pub enum Code { $( $(#[$doc])* $name, )* }
 
         impl Code {
-            /// Every code, in the order of this table.
+            /// Every code, in declaration order.
             pub const ALL: &[Code] = &[$(Code::$name),*];
 
-            /// Its name in the locale files, after `remark-`.
+            /// The code's name, such as `file-too-large`. It is also the serialized form.
             pub const fn name(self) -> &'static str {
                 match self { $( Code::$name => $text, )* }
             }
-            /// How grave it is.
+            /// The severity of diagnostics with this code.
             pub const fn severity(self) -> Severity {
                 match self { $( Code::$name => Severity::$severity, )* }
             }
@@ -160,203 +163,203 @@ macro_rules! codes {
 
 codes! {
     // -- the text
-    /// `bytes`, `limit`.
+    /// A file has `{bytes}` bytes, more than `{limit}`.
     FileTooLarge = Error "file-too-large";
-    /// Bytes that are no text.
+    /// A line contains a NUL byte or invalid UTF-8.
     NotText = Error "not-text";
-    /// `character`: an invisible one, or `utf16`, that makes a line unreadable.
+    /// A line has an invisible `{character}`, with code point `{code}`, or the file is UTF-16.
     InvisibleCharacter = Error "invisible-character";
-    /// `encoding`: Compose does not read it.
+    /// Compose cannot read the file's `{encoding}`.
     EncodingRefused = Error "encoding-refused";
     /// A Markdown fence was copied with the file.
     YamlFence = Error "yaml-fence";
     /// The first line has lost the indentation that the others have.
     YamlFirstLine = Error "yaml-first-line";
-    /// `text`: the parser's words.
+    /// YAML or `lab.json` cannot be parsed; `{text}` is the parser's message.
     YamlBroken = Error "yaml-broken";
-    /// YAML is never indented by tabs.
+    /// A line of YAML is indented with a tab.
     YamlTab = Error "yaml-tab";
-    /// `limit`.
+    /// YAML is nested more than `{limit}` levels deep.
     YamlTooDeep = Error "yaml-too-deep";
-    /// `limit`: aliases of aliases that would grow without end.
+    /// Aliases, variables, `extends` or `include` expand beyond `{limit}` values or files.
     YamlBomb = Error "yaml-bomb";
-    /// `key`, `first`: line of the first.
+    /// `{key}` is already defined on line `{first}`.
     DuplicateKey = Error "duplicate-key";
-    /// `key`, `wanted`: mapping, list, text, number.
+    /// The value of `{key}` is not of the type `{wanted}`.
     WrongType = Error "wrong-type";
     /// Not reported: the documents of a file are merged.
     SeveralDocuments = Warning "several-documents";
 
     // -- variables
-    /// `name`: not set, taken as empty.
+    /// The variable `{name}` is not set, and is treated as empty.
     VariableMissing = Warning "variable-missing";
-    /// `name`, `text`: `${NAME:?text}`.
+    /// The required variable `{name}` is not set; `{text}` is the message in `${NAME:?text}`.
     VariableRequired = Error "variable-required";
-    /// `text`: what cannot be read as `${...}`.
+    /// `{text}` is not a valid variable interpolation.
     InterpolationBroken = Error "interpolation-broken";
-    /// `text`: a line of an env file that is no `NAME=value`.
+    /// The line `{text}` of an env file is not of the form `NAME=value`.
     EnvLineBroken = Error "env-line-broken";
-    /// `file`.
+    /// The env file `{file}` is not in the project.
     EnvFileMissing = Error "env-file-missing";
 
     // -- the compose file
-    /// There is no docker-compose.yml.
+    /// The project has no Compose file.
     NoComposeFile = Error "no-compose-file";
-    /// `key`, `file`: names a file that is not among the given ones.
+    /// `{key}` refers to `{file}`, which is not in the project.
     SourceMissing = Error "source-missing";
-    /// `name`: a file that includes, or a service that extends, itself in the end.
+    /// The file or service `{name}` is part of an `include` or `extends` cycle.
     SourceCircle = Error "source-circle";
-    /// `path`: outside of the project, so that its content is not known.
+    /// `{path}` is outside the project, so its contents are unknown.
     PathOutside = Warning "path-outside";
-    /// `path`, `file`: an absolute path, and the project's file that is used for it.
+    /// The project's `{file}` is used in place of the absolute `{path}`.
     PathGuessed = Hint "path-guessed";
-    /// `service`, `file`: it extends a service that is not there.
+    /// `extends` refers to a `{service}` that is not in `{file}`.
     ExtendsMissing = Error "extends-missing";
-    /// `name`: no name for a project.
+    /// `{name}` is not a valid project name.
     ProjectNameInvalid = Error "project-name-invalid";
-    /// `version:` does nothing since compose 2.
+    /// `version:` is obsolete in Compose v2.
     VersionObsolete = Hint "version-obsolete";
-    /// `key`: compose does not know it.
+    /// `{key}` is not a Compose key.
     UnknownKey = Error "unknown-key";
-    /// `key`: known to compose, not followed here.
+    /// `{key}` is valid in Compose, but is not simulated.
     KeyIgnored = Hint "key-ignored";
     /// There is no `services:`.
     NoServices = Error "no-services";
     /// No service runs a Redis server.
     NoRedis = Error "no-redis";
-    /// `count`, `limit`.
+    /// The project has `{count}` containers, more than `{limit}`.
     TooManyContainers = Error "too-many-containers";
-    /// `service`: has neither `image` nor `build`.
+    /// `{service}` has neither `image` nor `build`.
     ImageMissing = Error "image-missing";
-    /// `image`: not simulated.
+    /// `{image}` is not simulated.
     UnknownImage = Hint "unknown-image";
-    /// `image`: what it runs moves with time.
+    /// `{image}` is not pinned to a version. It runs as `{version}`, whose image is `{exact}`.
     ImageLatest = Warning "image-latest";
-    /// `image`, `version`, `exact`: its tag names another version than the one that runs.
+    /// `{image}` runs as a different version, `{version}`, whose image is `{exact}`.
     ImageOther = Hint "image-other";
-    /// `command`: a program in a Dockerfile's RUN that is not known.
+    /// `{command}` in a Dockerfile's `RUN` is not simulated.
     BuildUnknown = Warning "build-unknown";
-    /// `service`: it is Sentinel, which is something else than a cluster.
+    /// `{service}` runs Sentinel, not Redis Cluster.
     Sentinel = Warning "sentinel";
-    /// `name`: not a service of this file.
+    /// The service `{name}` does not exist.
     ServiceMissing = Error "service-missing";
-    /// `service`: waits for itself in the end.
+    /// `{service}` has a circular dependency.
     DependencyCycle = Error "dependency-cycle";
-    /// `service`: somebody waits until it is healthy, and nobody checks.
+    /// Another service waits for `{service}` to be healthy, but it has no health check.
     HealthcheckMissing = Error "healthcheck-missing";
-    /// `service`, `profile`.
+    /// `{service}` belongs to the inactive `{profile}`.
     ProfileInactive = Hint "profile-inactive";
-    /// `profiles`: every service belongs to one, and none is active.
+    /// Every service belongs to one of `{profiles}`, and none is active.
     ProfilesInactive = Error "profiles-inactive";
-    /// `name`, `first`: line of the first.
+    /// The container name `{name}` is already used on line `{first}`.
     ContainerNameTwice = Error "container-name-twice";
-    /// `name`: has a fixed name and several replicas.
+    /// A service with several containers has the fixed container name `{name}`.
     ContainerNameScaled = Error "container-name-scaled";
 
     // -- networks and ports
-    /// `name`: not under the top-level `networks:`.
+    /// The network `{name}` is not declared in the top-level `networks:`.
     NetworkMissing = Error "network-missing";
-    /// `text`.
+    /// `{text}` is not a valid subnet.
     SubnetInvalid = Error "subnet-invalid";
-    /// `address`, `subnet`.
+    /// `{address}` is not in `{subnet}`.
     AddressOutside = Error "address-outside";
-    /// `address`, `first`: the container that has it.
+    /// `{address}` is already used by the container `{first}`.
     AddressTwice = Error "address-twice";
-    /// `text`.
+    /// `{text}` is not a valid port.
     PortInvalid = Error "port-invalid";
-    /// `port`, `first`: line of the first.
+    /// The host port `{port}` is already published on line `{first}`.
     HostPortTwice = Error "host-port-twice";
-    /// `service`: shares another's network, and publishes ports.
+    /// `{service}` shares another container's network, so it cannot publish ports.
     PortsWithoutNetwork = Error "ports-without-network";
-    /// On the host's network there is nothing to publish.
+    /// Publishing ports has no effect on the host network.
     PortsOnHost = Hint "ports-on-host";
-    /// `container`, `count`: so many servers live in its namespace.
+    /// `{count}` servers share the network namespace of `{container}`.
     SharedNamespace = Warning "shared-namespace";
-    /// `port`, `service`: published, and no server listens there.
+    /// `{port}` of `{service}` is published, but no server listens on it.
     PortUnused = Warning "port-unused";
-    /// `port`, `first`: the container that has it.
+    /// `{port}` is already used by the container `{first}` in the same network namespace.
     PortTwice = Error "port-twice";
-    /// `port`, `bus`: the client port is published, the bus port is not.
+    /// The client port `{port}` is published, but the bus port `{bus}` is not.
     BusPortNotPublished = Warning "bus-port-not-published";
-    /// `address`, `publish`: nodes are to meet there, and nobody forwards it.
+    /// Nodes cannot reach the bus at `{address}` without the port mapping `{publish}`.
     BusPortClosed = Error "bus-port-closed";
-    /// `address`: what clients outside are told.
+    /// External clients are redirected to `{address}`, which exists only in Docker's network.
     AnnounceMissing = Warning "announce-missing";
-    /// `name`: what clients outside are told, and only containers can look up.
+    /// External clients are redirected to `{name}`, which only containers can resolve.
     AnnounceInnerName = Warning "announce-inner-name";
-    /// `address`: a loopback, where nobody else finds it.
+    /// A server announces the loopback `{address}`, which other containers cannot reach.
     AnnounceLoopback = Error "announce-loopback";
-    /// `address`: taken for the host's own.
+    /// The announced `{address}` is in none of the project's networks, and is taken as the host's.
     AnnounceHost = Hint "announce-host";
-    /// `address`, `first`: the container that announces it too.
+    /// The container `{first}` announces the same `{address}`.
     AnnounceSame = Error "announce-same";
-    /// `address`: reachable from its own container only.
+    /// A server listens only on `{address}`, which other containers cannot reach.
     BindLoopback = Error "bind-loopback";
-    /// Refuses every other container.
+    /// `protected-mode` is on without a password, so other containers are refused.
     ProtectedMode = Error "protected-mode";
 
     // -- servers
-    /// `command`: a program that is not known.
+    /// `{command}` is not simulated.
     CommandNotUnderstood = Warning "command-not-understood";
-    /// `service`: its script does more than is followed.
+    /// The script of `{service}` exceeds the simulation limit.
     ScriptSpent = Warning "script-spent";
-    /// `service`: the shell ends, and the servers in its background with it.
+    /// The shell of `{service}` exits, which stops the servers in its background.
     ShellEnds = Warning "shell-ends";
     /// A script with CRLF line ends is run.
     ScriptLineEnds = Error "script-line-ends";
-    /// `sign`: Compose drops a command's text from there on.
+    /// Compose drops the rest of a command from the shell operator `{sign}` on.
     CommandCut = Warning "command-cut";
-    /// A server listens with TLS.
+    /// A server uses TLS, which is not simulated.
     Tls = Warning "tls";
-    /// `path`, `file`: mounted from a file that is not in the project.
+    /// The configuration at `{path}` is mounted from `{file}`, which is not in the project.
     ConfigMissing = Error "config-missing";
-    /// `path`: nothing is mounted there.
+    /// No configuration file is mounted at `{path}`.
     ConfigNotMounted = Error "config-not-mounted";
-    /// `text`, `line`: the server does not start.
+    /// The server rejects the directive `{line}` with the error `{text}`, and does not start.
     ConfigFatal = Error "config-fatal";
-    /// A cluster's replicas are made by the cluster.
+    /// `replicaof` is not allowed in cluster mode.
     ReplicaofInCluster = Error "replicaof-in-cluster";
-    /// `port`: the bus port would be above 65535.
+    /// With the client port `{port}`, the bus port would exceed 65535.
     PortTooHigh = Error "port-too-high";
-    /// `service`.
+    /// `{service}` is not in cluster mode.
     ClusterDisabled = Warning "cluster-disabled";
-    /// `file`, `first`: the container that has it.
+    /// The cluster configuration `{file}` is also used by the container `{first}`.
     NodesConfShared = Error "nodes-conf-shared";
-    /// `folder`, `first`: the container that has it.
+    /// `{folder}` is also the data directory of the container `{first}`.
     DataFolderShared = Error "data-folder-shared";
-    /// `ms`.
+    /// `cluster-node-timeout` is `{ms}`, below 500 ms.
     NodeTimeoutLow = Warning "node-timeout-low";
-    /// `ms`.
+    /// `cluster-node-timeout` is `{ms}`, above 60,000 ms.
     NodeTimeoutHigh = Warning "node-timeout-high";
-    /// Comes back without its data, and is believed.
+    /// A server restarts automatically with `appendonly no`, so a master can return without data.
     EmptyMasterReturns = Warning "empty-master-returns";
     /// `requirepass` without `masterauth`.
     MasterauthMissing = Error "masterauth-missing";
-    /// `names`: directives that the image's version knows and 7.0.15 does not.
+    /// The directives `{names}` belong to a newer version than the simulated one, and are ignored.
     DirectiveNewer = Hint "directive-newer";
-    /// `line`: a directive of 7.0.15 that has no effect here.
+    /// The directive `{line}` is valid, but its effect is not simulated.
     DirectiveNotSimulated = Hint "directive-not-simulated";
 
     // -- the job that makes the cluster
     /// No service runs `redis-cli --cluster create`.
     CreateMissing = Hint "create-missing";
-    /// `service`, `nodes`: started, and perhaps not yet up.
+    /// `{service}` creates the cluster once its `{nodes}` nodes have started, ready or not.
     CreateBeforeReady = Warning "create-before-ready";
-    /// `address`: no server listens there; `first` of several.
+    /// `--cluster create` lists addresses without a server: `{address}`, beginning with `{first}`.
     CreateUnknownNode = Error "create-unknown-node";
-    /// `name`: names work for clients; nodes are met by address.
+    /// `--cluster create` is given the hostname `{name}`, but nodes meet by IP address.
     CreateHostname = Hint "create-hostname";
-    /// `nodes`, `replicas`, `masters`.
+    /// `{nodes}` nodes with `{replicas}` replicas per master give only `{masters}` masters.
     CreateTooFewMasters = Error "create-too-few-masters";
-    /// Nobody is there to type `yes`.
+    /// Nothing answers the confirmation prompt of `--cluster create`.
     CreateUnconfirmed = Error "create-unconfirmed";
-    /// `restart`: it runs again, and finds the nodes not empty.
+    /// The policy `{restart}` reruns `--cluster create`, which then finds the nodes not empty.
     CreateRestarts = Warning "create-restarts";
-    /// `container`: cluster-enabled, but not named.
+    /// `{container}` is in cluster mode, but `--cluster create` does not list it.
     CreateLeavesOut = Hint "create-leaves-out";
-    /// `name`: the `server` of `lab.json` names no profile.
+    /// The `server` field of `lab.json`, `{name}`, is not a simulated version.
     ServerUnknown = Warning "server-unknown";
-    /// `versions`: the servers of a project differ in their version.
+    /// The servers run different `{versions}`.
     VersionsMixed = Hint "versions-mixed";
 }
 

@@ -1,7 +1,8 @@
-//! The `server` of `lab.json`: which version a project's servers run.
+//! The `server` field of `lab.json`: which version a project's servers run.
 //!
-//! `"image"` follows each image's tag, and a profile's name applies to all servers. Without the field they run Redis
-//! 7.0.15 whatever the tag, so that a saved lab without the field keeps its fingerprint.
+//! Set it with [`write()`]. `"image"` follows each image's tag, and a name such as `"redis:8.8"`
+//! applies to all servers. Without the field they run Redis 7.0.15 whatever the tag, so that
+//! projects saved without it replay unchanged.
 
 use super::lab::LAB_FILE;
 use super::remark::{Code, FilePlace, Remarks};
@@ -20,7 +21,7 @@ const IMAGE: &str = "image";
 pub enum ServerChoice {
     /// By the tag of each server's image.
     Image,
-    /// One for all.
+    /// Every server runs this version.
     Fixed(Profile),
 }
 
@@ -51,12 +52,12 @@ fn fields(files: &Files) -> Option<Map<String, Value>> {
     from_json(files.get(LAB_FILE).unwrap_or("{}")).ok()
 }
 
-/// The choice that a project has made, if it has made a valid one.
+/// The `server` field of the project's `lab.json`; `None` if it is missing or invalid.
 pub fn read(files: &Files) -> Option<ServerChoice> {
     fields(files)?.get(FIELD)?.as_str()?.parse().ok()
 }
 
-/// The same project with this choice; unchanged if its `lab.json` is not a JSON object.
+/// Copies the project and sets its `server` field, unless `lab.json` is not a JSON object.
 #[must_use]
 pub fn write(files: &Files, choice: ServerChoice) -> Files {
     let Some(mut lab) = fields(files) else { return files.clone() };
@@ -65,10 +66,10 @@ pub fn write(files: &Files, choice: ServerChoice) -> Files {
     files.clone().with(LAB_FILE, serde_json::to_string_pretty(&lab).unwrap_or_default() + "\n")
 }
 
-/// The same project with all its servers on one version.
+/// Copies the project and sets all its servers to one version.
 ///
-/// The official images in its compose files get that version's tag, so the files still say what runs. If that does not
-/// reach every server, as with a Dockerfile or a variable, `lab.json` names the version.
+/// Official images in the Compose files are retagged where possible. If that does not cover every
+/// server, as with a Dockerfile or a variable, `lab.json` names the version.
 #[must_use]
 pub fn switch(files: &Files, profile: Profile) -> Files {
     // Valkey's image has Redis's program names too, but not the reverse.
@@ -91,6 +92,7 @@ pub fn switch(files: &Files, profile: Profile) -> Files {
 }
 
 /// The value of a line `image: …`.
+#[doc(hidden)]
 pub fn image_in(line: &str) -> Option<&str> {
     let value = line.trim_start().strip_prefix("image:")?;
     Some(value.split_whitespace().next()?.trim_matches(['"', '\'']))
@@ -107,9 +109,10 @@ fn retag(line: &str, profile: Profile) -> String {
         .map_or_else(|| line.to_owned(), |image| line.replacen(image, profile.image(), 1))
 }
 
-/// A project that is opened for the first time follows its image tags. `caller`'s folder stays its name.
+/// Makes a project that has no `lab.json` follow its image tags.
 ///
-/// It gets a `lab.json` only if that changes a version. One that it brings is left alone: it was saved as a lab.
+/// The file is added only if that changes a server's version, and keeps `caller`'s directory as the
+/// project name. A project with a `lab.json` is returned unchanged.
 #[must_use]
 pub fn for_new_project(files: Files, caller: &Caller) -> Files {
     if files.get(LAB_FILE).is_some() {

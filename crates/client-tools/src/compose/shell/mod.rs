@@ -10,6 +10,7 @@ use lex::ScriptToken;
 /// The commands of a line: a pipeline for each, and its stages from left to right.
 ///
 /// Redirections are passed over, variables are empty: a line that a person types has none here.
+#[doc(hidden)]
 pub fn pipelines(line: &str) -> Vec<Vec<Vec<String>>> {
     let mut all = vec![vec![Vec::new()]];
     for token in lex::tokens(line, &Env::default()).tokens {
