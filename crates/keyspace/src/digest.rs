@@ -10,7 +10,7 @@ use bytes::Bytes;
 use sha1::{Digest as _, Sha1};
 use std::fmt;
 
-/// SHA-1 sums, combined.
+/// A SHA-1-based digest of a dataset or value. Displays as hexadecimal.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Digest([u8; 20]);
 
@@ -79,7 +79,7 @@ fn type_number(value: &Value) -> u32 {
 }
 
 impl Keyspace {
-    /// Its digest; all zeros if there is no key.
+    /// The digest of the dataset (`DEBUG DIGEST`); all zeros if it is empty.
     pub fn digest(&self) -> Digest {
         const DATABASE: u32 = 0;
         let mut digest = Digest::default();
@@ -93,7 +93,7 @@ impl Keyspace {
         }
         digest
     }
-    /// The digest of one value, whatever its key; all zeros if there is none.
+    /// The digest of a key's value (`DEBUG DIGEST-VALUE`); all zeros if the key is missing.
     pub fn digest_of(&self, key: &Bytes) -> Digest {
         self.get(key).map_or(Digest::default(), |entry| Digest::default().mix_value(entry))
     }

@@ -5,12 +5,12 @@
 use super::arguments::{atoi, is};
 use bytes::Bytes;
 
-/// Which words of a command are keys.
+/// The positions of a command's key arguments. The command name is at position 0.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum KeyPlaces {
-    /// None.
+    /// The command has no keys.
     None,
-    /// From one place to another, by steps; `last` counts from the end if negative.
+    /// Every `step`th argument from `first` to `last`, which counts from the end if negative.
     Range {
         /** The first. */
         first: usize,
@@ -19,20 +19,21 @@ pub enum KeyPlaces {
         /** How far apart. */
         step: usize,
     },
-    /// As many as the word at `count` says, right after it; then the one at `store`, if that is not 0.
+    /// The argument at `count` gives the number of keys that follow it. `store` is the position of
+    /// a destination key, or 0.
     Counted {
         /** Where their number is. */
         count: usize,
         /** Where a destination is. */
         store: usize,
     },
-    /// SORT: the word at 1, and the one after STORE.
+    /// `SORT`: argument 1, and the one after `STORE`.
     Sort,
-    /// GEORADIUS: the word at 1, and the one after STORE or STOREDIST.
+    /// `GEORADIUS`: argument 1, and the one after `STORE` or `STOREDIST`.
     Radius,
-    /// MIGRATE: the word at 3, or those after KEYS.
+    /// `MIGRATE`: argument 3, or those after `KEYS`.
     Migrate,
-    /// XREAD: the first half of the words after STREAMS.
+    /// `XREAD`: the first half of the arguments after `STREAMS`.
     Streams,
 }
 
@@ -42,7 +43,7 @@ fn counted_steps(words: &[Bytes], first: usize, step: usize) -> Vec<usize> {
 }
 
 impl KeyPlaces {
-    /// Their places in `words`. None if they do not say.
+    /// The indices of the keys in the command `words`. Empty if they cannot be determined.
     pub fn places(self, words: &[Bytes]) -> Vec<usize> {
         match self {
             KeyPlaces::None => Vec::new(),

@@ -20,7 +20,10 @@ use std::sync::Arc;
 const SLOTS_PER_BUCKET: usize = 64;
 const BUCKETS: usize = Slot::COUNT as usize / SLOTS_PER_BUCKET;
 
-/// Database 0, the only one of a cluster node.
+/// The keys and values of database 0, the only one simulated.
+///
+/// Reading has no side effects, and includes keys that have expired but are not deleted yet. Clones
+/// share memory until one is modified.
 #[derive(Clone, Debug)]
 pub struct Keyspace {
     buckets: Arc<Vec<Arc<Bucket>>>,
@@ -43,7 +46,7 @@ struct Bucket {
     order: BTreeMap<(Slot, Reverse<u64>), Bytes>,
 }
 
-/// A value and when it ends.
+/// A key's value and expiry time.
 #[derive(Clone, PartialEq, Debug)]
 pub struct KeyEntry {
     /// The value.
@@ -113,13 +116,13 @@ impl Keyspace {
         all.arrange_by(|(_, entry)| entry.added);
         all
     }
-    /// About how many bytes a snapshot of it takes on a wire.
+    /// The approximate size of a snapshot, in bytes.
     pub fn approximate_bytes(&self) -> u64 {
         let size = |(key, entry): (&Bytes, &KeyEntry)| key.len() + entry.value.approximate_bytes();
         self.entries().map(size).sum::<usize>() as u64
     }
-    /// Whether `key` holds the same here as in `other`, or is in neither. What a stream's groups do
-    /// not tell their replicas does not count.
+    /// Whether `key` has the same value here as in `other`, or is missing from both. Expiry times
+    /// are ignored, and so is consumer group state that is not replicated.
     pub fn same_value(&self, other: &Keyspace, key: &[u8]) -> bool {
         match (self.get(key).map(|e| &e.value), other.get(key).map(|e| &e.value)) {
             (Some(Value::Stream(mine)), Some(Value::Stream(theirs))) => mine.is_copy_of(theirs),
@@ -131,7 +134,8 @@ impl Keyspace {
         self.deadlines.first().map(|(at, key)| (*at, key))
     }
 
-    /// Stores `value` under `key`; an older value's place in its slot is kept, its deadline is not.
+    /// Stores `value` under `key`, replacing any old value and expiry time. `expires` is in Unix
+    /// milliseconds. An existing key keeps its position in [`Keyspace::slot_keys`].
     pub fn put(&mut self, key: &Bytes, value: Value, expires: Option<u64>) {
         self.note_change(key);
         self.forget_deadline(key);
@@ -160,7 +164,7 @@ impl Keyspace {
         self.note_change(key);
         self.bucket_mut(Slot::of(key)).keys.get_mut(key).map(|entry| &mut entry.value)
     }
-    /// Sets or clears the deadline of a key that is there.
+    /// Sets or clears a key's expiry time, in Unix milliseconds. A missing key is ignored.
     pub fn set_deadline(&mut self, key: &Bytes, expires: Option<u64>) {
         self.note_change(key);
         self.forget_deadline(key);
@@ -170,7 +174,7 @@ impl Keyspace {
             Arc::make_mut(&mut self.deadlines).insert((at, key.clone()));
         }
     }
-    /// Takes `key` out.
+    /// Removes `key` and returns its entry.
     pub fn remove(&mut self, key: &[u8]) -> Option<KeyEntry> {
         self.get(key)?;
         self.note_change(key);
@@ -182,7 +186,7 @@ impl Keyspace {
         self.len -= 1;
         Some(entry)
     }
-    /// Takes all keys of `slot` out; how many there were. In Redis: `delKeysInSlot`.
+    /// Removes all keys of `slot` and returns their number. In Redis: `delKeysInSlot`.
     pub fn clear_slot(&mut self, slot: Slot) -> u32 {
         let keys: Vec<Bytes> = self.slot_keys(slot).cloned().collect();
         for key in &keys {
@@ -190,7 +194,7 @@ impl Keyspace {
         }
         keys.len() as u32
     }
-    /// Takes everything out.
+    /// Removes all keys.
     pub fn clear(&mut self) {
         *self = Keyspace { writes: std::mem::take(&mut self.writes), ..Keyspace::default() };
     }
@@ -209,10 +213,12 @@ impl Keyspace {
 
     /// The keys that were added, changed or removed since the last call. None if any key may have: at the first
     /// call, and after [`Keyspace::clear`] or [`Keyspace::stop_journal`].
+    #[doc(hidden)]
     pub fn take_journal(&mut self) -> Option<Vec<Bytes>> {
         self.journal.replace(Vec::new())
     }
     /// Stops noting which keys change.
+    #[doc(hidden)]
     pub fn stop_journal(&mut self) {
         self.journal = None;
     }
@@ -235,7 +241,7 @@ impl Keyspace {
     }
 }
 
-/// Two keyspaces are equal when they hold the same keys, values and deadlines.
+/// Two keyspaces are equal when they hold the same keys, values and expiry times.
 impl PartialEq for Keyspace {
     fn eq(&self, other: &Keyspace) -> bool {
         let alike = |(mine, theirs): (&Arc<Bucket>, &Arc<Bucket>)| {

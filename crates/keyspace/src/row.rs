@@ -8,37 +8,37 @@ use crate::words::Argv;
 
 /// A command, or a subcommand of one.
 pub struct CommandRow<E: Executor> {
-    /// Its name in lower case; of a subcommand with its container: `cluster|keyslot`.
+    /// The name in lower case. A subcommand's includes its container: `cluster|keyslot`.
     pub name: &'static str,
-    /// How many words, its own included; negative: at least so many.
+    /// The number of arguments, including the name. `-n` means at least `n`.
     pub arity: i32,
-    /// What it is.
+    /// The command's flags.
     pub flags: CommandFlags,
-    /// Which of its words are keys.
+    /// The positions of its key arguments.
     pub keys: KeyPlaces,
-    /// What it does.
+    /// The implementation.
     pub handler: Handler<E>,
-    /// Its subcommands, if it is only a name for those.
+    /// The subcommands of a container command, such as `CLUSTER`.
     pub subcommands: &'static [CommandRow<E>],
 }
 
-/// Whoever runs commands. It has some of its own, in the same table, and what those get is its business.
+/// A server that executes commands. It defines the types of its [`Handler::Server`] functions.
 pub trait Executor: 'static {
-    /// One command on its way.
+    /// The context passed to a handler.
     type Call<'a>;
-    /// What comes of it.
+    /// The result of a handler.
     type Outcome;
 }
 
-/// What a command does.
+/// The implementation of a command.
 pub enum Handler<E: Executor> {
-    /// Something with keys, and nothing else.
+    /// A function that needs only the keyspace.
     Data(fn(&mut Db<'_>, &Argv) -> Answer),
-    /// Something with the whole process.
+    /// A function that needs the whole server.
     Server(fn(&mut E, &mut E::Call<'_>) -> E::Outcome),
-    /// It says what its siblings do.
+    /// The `HELP` subcommand of a container.
     Help,
-    /// Nothing: it is only a name for its subcommands.
+    /// None: the command only contains subcommands.
     Container,
 }
 
@@ -55,13 +55,13 @@ pub struct CommandFlags(u32);
 macro_rules! flags {
     ($($bit:literal $name:ident $word:literal)*) => {
         impl CommandFlags {
-            /// None of them.
+            /// No flags.
             pub const NONE: CommandFlags = CommandFlags(0);
             $(
                 #[doc = concat!("`", $word, "`")]
                 pub const $name: CommandFlags = CommandFlags(1 << $bit);
             )*
-            /// Their words.
+            /// The names of the set flags that `COMMAND INFO` shows.
             pub fn words(self) -> impl Iterator<Item = &'static str> {
                 [$((CommandFlags::$name, $word)),*].into_iter().filter(move |f| self.has(f.0)).map(|f| f.1)
             }
@@ -77,34 +77,34 @@ flags! {
     18 ALLOW_BUSY "allow_busy"
 }
 
-/// What decides here, and COMMAND INFO does not show.
+/// Flags that `COMMAND INFO` does not show.
 impl CommandFlags {
-    /// It writes, and what it reads for that are hits and misses of INFO all the same.
+    /// A write whose lookups still count as `keyspace_hits` and `keyspace_misses`.
     pub const COUNTS_LOOKUPS: CommandFlags = CommandFlags(1 << 19);
-    /// It is no write, but replicas may hear of it. In Redis: `CMD_MAY_REPLICATE`.
+    /// Not a write, but it may be propagated to replicas. In Redis: `CMD_MAY_REPLICATE`.
     pub const MAY_REPLICATE: CommandFlags = CommandFlags(1 << 20);
-    /// A RESP2 connection may ask it while it is subscribed.
+    /// Allowed on a subscribed RESP2 connection.
     pub const WHILE_SUBSCRIBED: CommandFlags = CommandFlags(1 << 21);
-    /// It runs at once between MULTI and EXEC.
+    /// Executed immediately inside `MULTI` instead of being queued.
     pub const NEVER_QUEUED: CommandFlags = CommandFlags(1 << 22);
-    /// Its keys are channels of a shard, which cannot be missing.
+    /// The key arguments are shard channels.
     pub const SHARD_CHANNELS: CommandFlags = CommandFlags(1 << 23);
     /// It is refused unless the configuration enables it. In Redis: `CMD_PROTECTED`.
     pub const PROTECTED: CommandFlags = CommandFlags(1 << 24);
-    /// What it takes after a wait is not counted as a change: the push was one.
+    /// Serving the command after it blocked does not count as a change for save points.
     pub const SERVED_UNCOUNTED: CommandFlags = CommandFlags(1 << 25);
-    /// It reads nothing itself; the commands of its script do.
+    /// Runs a script, and accesses keys only through the script's commands.
     pub const RUNS_SCRIPT: CommandFlags = CommandFlags(1 << 26);
-    /// Its options decide how its key is used, so COMMAND GETKEYS asks it and no table.
+    /// The key access flags depend on the command's options, not only on its key specifications.
     pub const TELLS_KEY_USE: CommandFlags = CommandFlags(1 << 27);
 }
 
 impl CommandFlags {
-    /// Whether any of `other` is among them.
+    /// Whether any flag of `other` is set.
     pub const fn has(self, other: CommandFlags) -> bool {
         self.0 & other.0 != 0
     }
-    /// With all of `other`.
+    /// The union of both sets of flags.
     pub const fn or(self, other: CommandFlags) -> CommandFlags {
         CommandFlags(self.0 | other.0)
     }
@@ -183,26 +183,26 @@ pub const fn help<E: Executor>(name: &'static str) -> CommandRow<E> {
 }
 
 impl<E: Executor> CommandRow<E> {
-    /// Whether so many words are allowed.
+    /// Whether the arity allows `words` arguments, including the name.
     pub fn takes(&self, words: usize) -> bool {
         let words = words as i32;
         if self.arity < 0 { -self.arity <= words } else { self.arity == words }
     }
-    /// Whether the values that it looks up are hits and misses of INFO.
+    /// Whether its lookups count as `keyspace_hits` and `keyspace_misses`.
     pub fn reads_values(&self) -> bool {
         self.flags.has(CommandFlags::READONLY.or(CommandFlags::COUNTS_LOOKUPS))
     }
 
-    /// Whether redirection looks at it: it may have keys.
+    /// Whether the command can have key arguments, and so can be redirected.
     pub fn may_have_keys(&self) -> bool {
         self.keys != KeyPlaces::None
     }
-    /// The first word of its name.
+    /// The top-level name: `cluster` for `cluster|keyslot`.
     pub fn container(&self) -> &'static str {
         self.name.split_once('|').map_or(self.name, |(first, _)| first)
     }
 
-    /// A subcommand's own name.
+    /// The name without its container: `keyslot` for `cluster|keyslot`.
     pub fn short_name(&self) -> &'static str {
         self.name.split_once('|').map_or(self.name, |(_, sub)| sub)
     }

@@ -13,7 +13,7 @@ use std::sync::Arc;
 /// A hasher without a secret: lookups only, never the order of anything.
 type Fixed = BuildHasherDefault<DefaultHasher>;
 
-/// What a key holds.
+/// The value of a key, by Redis data type. `Text` is a string and `Zset` a sorted set.
 #[derive(Clone, PartialEq, Debug)]
 #[expect(missing_docs, reason = "the types of Redis")]
 pub enum Value {
@@ -25,10 +25,10 @@ pub enum Value {
     Stream(Arc<Stream>),
 }
 
-/// How a string came to be, which its encoding shows.
+/// How a string was written, which affects its `OBJECT ENCODING`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum StringForm {
-    /// Stored whole: a number is kept as one.
+    /// Set as a whole, so that an integer has the `int` encoding.
     #[default]
     Whole,
     /// Computed (INCRBYFLOAT): a number, but kept as text.
@@ -42,7 +42,7 @@ pub enum StringForm {
 pub struct Text {
     /// Its bytes.
     pub bytes: Bytes,
-    /// How it came to be.
+    /// How the string was written.
     pub form: StringForm,
 }
 
@@ -61,7 +61,7 @@ impl From<Bytes> for Text {
 /// A list, head first.
 pub type List = VecDeque<Bytes>;
 
-/// A hash: fields with their values. Small ones are a listpack, which a larger one never becomes again.
+/// A hash. It is encoded as a listpack until it first exceeds the size limits.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Hash {
     /// The fields in order of insertion.
@@ -69,7 +69,7 @@ pub struct Hash {
     large: bool,
 }
 
-/// A set. Integers only, and not too many: an intset, which is in ascending order.
+/// A set. A small set of integers is encoded as an intset, in ascending order.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Set {
     members: IndexSet<Bytes, Fixed>,
@@ -86,7 +86,7 @@ const LISTPACK_VALUE: usize = 64;
 const EMBSTR: usize = 44;
 
 impl Value {
-    /// As TYPE says it.
+    /// The type name that `TYPE` returns.
     pub fn type_name(&self) -> &'static str {
         match self {
             Value::Text(_) => "string",
@@ -97,7 +97,7 @@ impl Value {
             Value::Stream(_) => "stream",
         }
     }
-    /// As OBJECT ENCODING says it.
+    /// The encoding that `OBJECT ENCODING` returns in Redis 7.0.
     pub fn encoding(&self) -> &'static str {
         match self {
             Value::Text(text) if text.form == StringForm::Edited => "raw",
@@ -131,7 +131,7 @@ impl Value {
         if is_small { "listpack" } else { self.encoding() }
     }
 
-    /// About how many bytes it takes on a wire.
+    /// The approximate serialized size, in bytes.
     pub fn approximate_bytes(&self) -> usize {
         let bytes = |all: &mut dyn Iterator<Item = &Bytes>| all.map(|b| b.len() + 2).sum();
         match self {
@@ -143,7 +143,7 @@ impl Value {
             Value::Stream(stream) => stream.nodes().values().map(|node| node.size()).sum(),
         }
     }
-    /// How many parts it has: what deleting it costs, and whether an aggregate is empty.
+    /// The number of elements of a list, set, hash or sorted set; 1 for a string or stream.
     pub fn parts(&self) -> usize {
         match self {
             Value::Text(_) | Value::Stream(_) => 1,
@@ -156,7 +156,7 @@ impl Value {
 }
 
 impl Hash {
-    /// Sets a field; whether it is new.
+    /// Sets a field and returns whether it is new.
     pub fn set(&mut self, field: Bytes, value: Bytes) -> bool {
         self.large |= LISTPACK_VALUE < field.len() || LISTPACK_VALUE < value.len();
         let fresh = self.fields.insert(field, value).is_none();
@@ -166,15 +166,15 @@ impl Hash {
 }
 
 impl Set {
-    /// How many members.
+    /// The number of members.
     pub fn len(&self) -> usize {
         self.members.len()
     }
-    /// Whether there is none.
+    /// Whether the set has no members.
     pub fn is_empty(&self) -> bool {
         self.members.is_empty()
     }
-    /// Adds a member; whether it is new.
+    /// Adds a member and returns whether it is new.
     pub fn insert(&mut self, member: Bytes) -> bool {
         let integer = number::integer(&member);
         self.hashed |= integer.is_none();
@@ -190,19 +190,19 @@ impl Set {
         self.hashed |= INTSET_ENTRIES < self.members.len();
         fresh
     }
-    /// Takes a member out; whether it was there.
+    /// Removes a member and returns whether it was present.
     pub fn remove(&mut self, member: &[u8]) -> bool {
         self.members.shift_remove(member)
     }
-    /// Whether it is a member.
+    /// Whether `member` is in the set.
     pub fn contains(&self, member: &[u8]) -> bool {
         self.members.contains(member)
     }
-    /// Its members in order.
+    /// The members: ascending for an intset, with later additions in insertion order otherwise.
     pub fn iter(&self) -> impl Iterator<Item = &Bytes> {
         self.members.iter()
     }
-    /// The member at a place in that order.
+    /// The member at `index` in the order of [`Set::iter`].
     pub fn at(&self, index: usize) -> Option<&Bytes> {
         self.members.get_index(index)
     }

@@ -24,10 +24,10 @@ impl KeyWait {
     }
 }
 
-/// What a client waits for a key to do with it.
+/// The operation that a blocked client performs once a key is ready.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Wants {
-    /// A command that takes something out (BLPOP and its siblings).
+    /// A blocking pop or move, such as `BLPOP`.
     Pop(Argv),
     /// XREAD and XREADGROUP.
     Read(StreamReader),
@@ -54,7 +54,7 @@ pub struct GroupReader {
 }
 
 impl Wants {
-    /// Whether being served changes the key: a group remembers what it gave.
+    /// Whether serving the client modifies the key, as a pop or `XREADGROUP` does.
     pub fn writes(&self) -> bool {
         match self {
             Wants::Pop(_) => true,

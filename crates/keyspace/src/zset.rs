@@ -14,7 +14,7 @@ impl Score {
     pub fn new(number: f64) -> Option<Score> {
         if number.is_nan() { None } else { Some(Score(number)) }
     }
-    /// Its number.
+    /// The score as a float.
     pub fn get(self) -> f64 {
         self.0
     }
@@ -34,7 +34,7 @@ impl Ord for Score {
     }
 }
 
-/// A sorted set. Small ones are a listpack, which a larger one never becomes again.
+/// A sorted set. It is encoded as a listpack until it first exceeds the size limits.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Zset {
     scores: BTreeMap<Bytes, Score>,
@@ -48,19 +48,19 @@ const LISTPACK_ENTRIES: usize = 128;
 const LISTPACK_VALUE: usize = 64;
 
 impl Zset {
-    /// Whether it was ever too large for a listpack.
+    /// Whether the encoding is a skiplist instead of a listpack.
     pub fn is_large(&self) -> bool {
         self.large
     }
-    /// Leaves the listpack, as SORT makes it (`zsetConvert` in sort.c).
+    /// Converts the encoding to a skiplist, as `SORT` does. In Redis: `zsetConvert` in sort.c.
     pub fn grow(&mut self) {
         self.large = true;
     }
-    /// How many members.
+    /// The number of members.
     pub fn len(&self) -> usize {
         self.scores.len()
     }
-    /// Whether there is none.
+    /// Whether the sorted set has no members.
     pub fn is_empty(&self) -> bool {
         self.scores.is_empty()
     }
@@ -68,7 +68,7 @@ impl Zset {
     pub fn score(&self, member: &[u8]) -> Option<Score> {
         self.scores.get(member).copied()
     }
-    /// Sets a member's score; the score it had. A listpack loses the sign of a zero.
+    /// Sets a member's score and returns the previous one. A listpack stores `-0` as `0`.
     pub fn set(&mut self, member: &Bytes, score: Score) -> Option<Score> {
         let before = self.score(member);
         if before == Some(score) {
@@ -87,14 +87,14 @@ impl Zset {
         self.order.insert((score, member.clone()));
         before
     }
-    /// Takes a member out; whether it was there.
+    /// Removes a member and returns whether it was present.
     pub fn remove(&mut self, member: &Bytes) -> bool {
         match self.scores.remove(member) {
             Some(score) => self.order.remove(&(score, member.clone())),
             None => false,
         }
     }
-    /// How many members come before this one.
+    /// The member's zero-based rank by ascending score, as in `ZRANK`.
     pub fn rank(&self, member: &Bytes) -> Option<usize> {
         let score = self.score(member)?;
         Some(self.order.range(..(score, member.clone())).count())

@@ -7,10 +7,10 @@ use super::StreamId;
 use bytes::Bytes;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A group, which reads as one.
+/// A consumer group of a stream.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct ConsumerGroup {
-    /// The last entry that was given to any of its consumers.
+    /// The last delivered ID.
     pub last: StreamId,
     /// How many entries it has read, if that is known.
     pub read: Option<i64>,
@@ -18,23 +18,23 @@ pub struct ConsumerGroup {
     consumers: BTreeMap<Bytes, Consumer>,
 }
 
-/// One who reads for a group.
+/// A consumer in a group.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Consumer {
-    /// When it last asked for something, in Unix ms.
+    /// When the consumer was last seen, in Unix milliseconds.
     pub seen_ms: i64,
-    /// What it was given and has not acknowledged.
+    /// The entries delivered to it and not yet acknowledged.
     pub pending: BTreeSet<StreamId>,
 }
 
-/// An entry that was given and not acknowledged.
+/// An entry that was delivered and not yet acknowledged.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PendingEntry {
-    /// To whom.
+    /// The name of the consumer that owns it.
     pub consumer: Bytes,
-    /// When, in Unix ms.
+    /// The time of the last delivery, in Unix milliseconds.
     pub delivered_ms: i64,
-    /// How often.
+    /// The number of deliveries.
     pub deliveries: i64,
 }
 
@@ -47,11 +47,12 @@ impl ConsumerGroup {
     pub fn consumers(&self) -> &BTreeMap<Bytes, Consumer> {
         &self.consumers
     }
-    /// What is pending, whose ever it is.
+    /// The pending entries of all consumers.
     pub fn pending(&self) -> &BTreeMap<StreamId, PendingEntry> {
         &self.pending
     }
     /// Notes that a consumer asked for something; whether it is a new one.
+    #[doc(hidden)]
     pub fn see(&mut self, name: &Bytes, now_ms: i64) -> bool {
         match self.consumers.get_mut(name) {
             Some(consumer) => {
@@ -62,6 +63,7 @@ impl ConsumerGroup {
         }
     }
     /// Adds a consumer; whether it is new.
+    #[doc(hidden)]
     pub fn add_consumer(&mut self, name: &Bytes, now_ms: i64) -> bool {
         let fresh = !self.consumers.contains_key(name);
         if fresh {
@@ -71,6 +73,7 @@ impl ConsumerGroup {
         fresh
     }
     /// Takes a consumer out with all that it has not acknowledged; how much that was.
+    #[doc(hidden)]
     pub fn remove_consumer(&mut self, name: &[u8]) -> Option<usize> {
         let consumer = self.consumers.remove(name)?;
         consumer.pending.iter().for_each(|id| {
@@ -79,6 +82,7 @@ impl ConsumerGroup {
         Some(consumer.pending.len())
     }
     /// Gives an entry to a consumer that is there, whoever had it before.
+    #[doc(hidden)]
     pub fn give(&mut self, id: StreamId, pending: PendingEntry) {
         self.take_back(id);
         if let Some(consumer) = self.consumers.get_mut(&pending.consumer) {
@@ -87,6 +91,7 @@ impl ConsumerGroup {
         }
     }
     /// What was given is pending no more; it, if it was.
+    #[doc(hidden)]
     pub fn take_back(&mut self, id: StreamId) -> Option<PendingEntry> {
         let pending = self.pending.remove(&id)?;
         if let Some(consumer) = self.consumers.get_mut(&pending.consumer) {
@@ -95,6 +100,7 @@ impl ConsumerGroup {
         Some(pending)
     }
     /// A consumer is shown what it was given before.
+    #[doc(hidden)]
     pub fn show_again(&mut self, id: StreamId, now_ms: i64) {
         if let Some(pending) = self.pending.get_mut(&id) {
             pending.delivered_ms = now_ms;

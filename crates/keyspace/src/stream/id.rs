@@ -5,12 +5,12 @@
 use crate::number::integer;
 use std::fmt;
 
-/// An entry's id.
+/// The ID of a stream entry. Displays as `ms-seq`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct StreamId {
-    /// Unix ms.
+    /// The time part, normally in Unix milliseconds.
     pub ms: u64,
-    /// Tells entries of one millisecond apart.
+    /// The sequence number within that millisecond.
     pub seq: u64,
 }
 
@@ -23,7 +23,7 @@ impl StreamId {
     /// The greatest id.
     pub const MAX: StreamId = StreamId { ms: u64::MAX, seq: u64::MAX };
 
-    /// Reads `ms-seq`, or `ms` alone with this sequence number.
+    /// Parses `ms-seq`, or `ms` alone with `missing_seq` as the sequence number.
     pub fn parse(text: &[u8], missing_seq: u64) -> Option<StreamId> {
         let text = c_string(text)?;
         match text.iter().position(|&c| c == b'-') {
@@ -55,11 +55,11 @@ impl StreamId {
             None => Some(StreamId { ms: self.ms.checked_sub(1)?, seq: u64::MAX }),
         }
     }
-    /// As a key of the tree: equal order, byte by byte.
+    /// The big-endian encoding, which sorts in the same order as the IDs.
     pub fn to_bytes(self) -> [u8; 16] {
         (u128::from(self.ms) << 64 | u128::from(self.seq)).to_be_bytes()
     }
-    /// What [`StreamId::to_bytes`] wrote.
+    /// The inverse of [`StreamId::to_bytes`].
     pub fn from_bytes(bytes: [u8; 16]) -> StreamId {
         let both = u128::from_be_bytes(bytes);
         StreamId { ms: (both >> 64) as u64, seq: both as u64 }

@@ -6,14 +6,14 @@
 
 use super::{ConsumerGroup, StreamId};
 
-/// Numbers of a stream.
+/// A stream's metadata, as in `XINFO STREAM`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Marks {
     /// How many entries there are.
     pub len: u64,
-    /// The first of them; 0-0 if there is none.
+    /// The ID of the first entry; `0-0` if there is none.
     pub first: StreamId,
-    /// The greatest id ever given.
+    /// The last generated ID.
     pub last: StreamId,
     /// The greatest id that XDEL deleted.
     pub max_deleted: StreamId,
@@ -23,11 +23,13 @@ pub struct Marks {
 
 impl Marks {
     /// Whether an entry at or after `id` may have been deleted.
+    #[doc(hidden)]
     pub fn has_deleted_from(&self, id: StreamId) -> bool {
         let any = self.len != 0 && self.max_deleted != StreamId::MIN;
         any && self.first <= self.max_deleted && id <= self.max_deleted
     }
     /// How many entries were added up to `id`, if that is certain.
+    #[doc(hidden)]
     pub fn added_until(&self, id: StreamId) -> Option<i64> {
         if self.added == 0 {
             return Some(0);
@@ -54,6 +56,7 @@ impl Marks {
         Some(self.added.wrapping_sub(read))
     }
     /// A group reads on to `id`.
+    #[doc(hidden)]
     pub fn read_to(&self, group: &mut ConsumerGroup, id: StreamId) {
         match group.read {
             Some(read) if !self.has_deleted_from(id) => group.read = Some(read.wrapping_add(1)),

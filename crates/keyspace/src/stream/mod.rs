@@ -21,10 +21,10 @@ use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// A stream.
+/// A stream, with its entries and consumer groups.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Stream {
-    /// Its numbers.
+    /// The length and the other metadata of `XINFO STREAM`.
     pub marks: Marks,
     nodes: BTreeMap<StreamId, Arc<StreamNode>>,
     groups: BTreeMap<Bytes, Arc<ConsumerGroup>>,
@@ -32,6 +32,7 @@ pub struct Stream {
 
 impl Stream {
     /// A stream of these parts.
+    #[doc(hidden)]
     pub fn of(
         nodes: BTreeMap<StreamId, Arc<StreamNode>>,
         marks: Marks,
@@ -40,15 +41,18 @@ impl Stream {
         Stream { marks, nodes, groups }
     }
     /// Its nodes by the id of their first entry.
+    #[doc(hidden)]
     pub fn nodes(&self) -> &BTreeMap<StreamId, Arc<StreamNode>> {
         &self.nodes
     }
     /// How many nodes its radix tree has.
+    #[doc(hidden)]
     pub fn tree_nodes(&self) -> usize {
         tree::nodes(self.nodes.keys().copied())
     }
 
     /// Adds an entry whose id is greater than all before.
+    #[doc(hidden)]
     pub fn add(&mut self, id: StreamId, words: Vec<Bytes>) {
         let room = self.nodes.last_key_value().filter(|(_, node)| !node.is_full_for(&words));
         let first = room.map_or(id, |(&first, _)| first);
@@ -65,6 +69,7 @@ impl Stream {
         }
     }
     /// Deletes an entry; whether it was there.
+    #[doc(hidden)]
     pub fn delete(&mut self, id: StreamId) -> bool {
         let Some((first, at)) = self.place(id) else { return false };
         if self.nodes[&first].live() == 1 {
@@ -76,26 +81,27 @@ impl Stream {
         true
     }
     /// Finds its first entry anew.
+    #[doc(hidden)]
     pub fn note_first(&mut self) {
         let first = self.range(StreamId::MIN, StreamId::MAX).next();
         self.marks.first = first.map_or(StreamId::MIN, |entry| entry.id);
     }
 
-    /// The entries from one id to another.
+    /// The entries from `low` to `high` inclusive, in ascending order.
     pub fn range(&self, low: StreamId, high: StreamId) -> impl Iterator<Item = &StreamEntry> {
         let nodes = self.nodes.range(self.node_of(low)..);
         let entries = nodes.flat_map(|(_, node)| &node.entries);
         let from = entries.filter(move |entry| low <= entry.id && !entry.deleted);
         from.take_while(move |entry| entry.id <= high)
     }
-    /// The entries from one id to another, the last one first.
+    /// The entries from `low` to `high` inclusive, in descending order.
     pub fn range_back(&self, low: StreamId, high: StreamId) -> impl Iterator<Item = &StreamEntry> {
         let nodes = self.nodes.range(..=high).rev();
         let entries = nodes.flat_map(|(_, node)| node.entries.iter().rev());
         let until = entries.filter(move |entry| entry.id <= high && !entry.deleted);
         until.take_while(move |entry| low <= entry.id)
     }
-    /// An entry.
+    /// The entry with this ID.
     pub fn get(&self, id: StreamId) -> Option<&StreamEntry> {
         self.range(id, id).next()
     }
@@ -104,6 +110,7 @@ impl Stream {
         self.range_back(StreamId::MIN, StreamId::MAX).next()
     }
     /// The first entry or the mark of one.
+    #[doc(hidden)]
     pub fn first_ever(&self) -> Option<StreamId> {
         self.nodes.values().flat_map(|node| &node.entries).map(|entry| entry.id).next()
     }
@@ -122,8 +129,8 @@ impl Stream {
         None
     }
 
-    /// Whether another one has the same entries, and the same pending ones of the same groups. When a
-    /// consumer was seen, and how often it read what it had, only the master knows.
+    /// Whether `other` has the same entries, last ID, groups and pending entries. Delivery times,
+    /// delivery counts and consumers' idle times are ignored.
     pub fn is_copy_of(&self, other: &Stream) -> bool {
         let entries = |stream: &Stream| {
             let all = stream.range(StreamId::MIN, StreamId::MAX);
@@ -148,15 +155,17 @@ impl Stream {
     pub fn groups(&self) -> &BTreeMap<Bytes, Arc<ConsumerGroup>> {
         &self.groups
     }
-    /// A group.
+    /// The consumer group with this name.
     pub fn group(&self, name: &[u8]) -> Option<&ConsumerGroup> {
         self.groups.get(name).map(|group| &**group)
     }
     /// A group, to be changed.
+    #[doc(hidden)]
     pub fn group_mut(&mut self, name: &[u8]) -> Option<&mut ConsumerGroup> {
         self.groups.get_mut(name).map(Arc::make_mut)
     }
     /// Adds a group; whether there was none of this name.
+    #[doc(hidden)]
     pub fn add_group(&mut self, name: &Bytes, group: ConsumerGroup) -> bool {
         let fresh = !self.groups.contains_key(name);
         if fresh {
@@ -164,7 +173,7 @@ impl Stream {
         }
         fresh
     }
-    /// Lets a group change while it reads the entries; None if there is no such group.
+    /// Calls `read` with the stream and a mutable consumer group. `None` if there is no such group.
     pub fn with_group<T>(
         &mut self,
         name: &[u8],
@@ -176,6 +185,7 @@ impl Stream {
         Some(result)
     }
     /// Takes a group out; whether it was there.
+    #[doc(hidden)]
     pub fn remove_group(&mut self, name: &[u8]) -> bool {
         self.groups.remove(name).is_some()
     }

@@ -15,16 +15,16 @@ pub const NODE_ENTRIES: usize = 100;
 /// A listpack's head and end, in bytes.
 const FRAME: usize = 7;
 
-/// An entry.
+/// A stream entry.
 #[derive(Clone, PartialEq, Debug)]
 pub struct StreamEntry {
     /// Its id.
     pub id: StreamId,
     /// Fields and values, alternating.
     pub words: Vec<Bytes>,
-    /// Whether its fields are those of its node.
+    /// Whether the field names equal those of the first entry in its listpack.
     pub same_fields: bool,
-    /// Whether only a mark is left of it.
+    /// Whether the entry is marked as deleted.
     pub deleted: bool,
 }
 
@@ -98,10 +98,12 @@ fn entry_size(first: StreamId, entry: &StreamEntry) -> usize {
 
 impl StreamId {
     /// How far it is from the first of its node, as its listpack says it.
+    #[doc(hidden)]
     pub fn from_first(self, first: StreamId) -> (i64, i64) {
         (self.ms.wrapping_sub(first.ms) as i64, self.seq.wrapping_sub(first.seq) as i64)
     }
     /// The id so far from the first of a node.
+    #[doc(hidden)]
     pub fn after_first(first: StreamId, ms: i64, seq: i64) -> StreamId {
         StreamId { ms: first.ms.wrapping_add_signed(ms), seq: first.seq.wrapping_add_signed(seq) }
     }

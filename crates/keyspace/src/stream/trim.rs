@@ -28,6 +28,7 @@ pub struct Trim {
 
 impl Stream {
     /// Trims it; how many entries went.
+    #[doc(hidden)]
     pub fn trim(&mut self, trim: &Trim) -> u64 {
         let mut gone = 0;
         while let Some((&first, node)) = self.nodes.first_key_value() {
