@@ -9,7 +9,10 @@ use crate::node::Node;
 use crate::words::Time;
 
 impl Node {
-    /// The clock showed `before` and shows `after` now.
+    /// Tells the node that its wall clock jumped from `before` to `after`.
+    ///
+    /// Loading and dataset transfers keep their remaining duration. Stored timestamps, such as key
+    /// expiry times, do not move.
     pub fn clock_was_set(&mut self, before: Time, after: Time) {
         let moved = |until: Time| {
             if before <= after {

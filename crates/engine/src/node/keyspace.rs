@@ -1,8 +1,13 @@
-//! The keys of a node, and the active side of expiry: a master deletes what nobody asked for.
+//! A server's keys, values and expiry times.
 //!
-//! In Redis: `activeExpireCycle` (expire.c) samples keys at random for at most a quarter of the time;
-//! here every key that is due goes, up to a limit a tick, the earliest deadline first. A replica
-//! waits for its master's DEL, and so does everybody while clients are paused.
+//! Start with [`Keyspace`], returned by [`Node::keyspace`]. [`Keyspace::get`] finds a key's
+//! [`Value`] and expiry time.
+//!
+//! On each cron tick a master deletes up to 1,000 expired keys, earliest first, unless writes are
+//! paused. A replica keeps an expired key until its master sends the deletion.
+//!
+//! In Redis: `activeExpireCycle` (expire.c), which instead samples keys at random for at most a
+//! quarter of the time.
 
 mod compat;
 

@@ -1,13 +1,53 @@
-//! The node: one Redis process as a pure state machine.
+//! One Redis server, as a deterministic state machine.
 //!
-//! [`io`] is its only door: one input in, effects and facts out. A node is an event loop over rooms that
-//! cannot touch each other: [`cluster`] (the bus and all beliefs about other nodes), [`replication`] (master and
-//! replica links, the stream), [`persistence`] (what a disk keeps), [`clients`] (connections and what they are told)
-//! and `migrate` (keys on their way out). `between` gives each its turn and carries values from one to the next;
-//! [`commands`] is the way of a request, which may lead through all of them.
+//! # Inspect a server
 //!
-//! Invariants: no clock, no luck but its own stream, no I/O; after each round of inputs that were ready
-//! together the node does what Redis does before it sleeps, in Redis's order.
+//! [`World::node`](crate::sim::World::node) returns the [`Node`] of a running server. Reading it
+//! does not affect the simulation.
+//!
+//! | Method | Returns | Module |
+//! |---|---|---|
+//! | [`Node::cluster`] | Known nodes, slot owners and epochs | [`cluster`] |
+//! | [`Node::keyspace`] | Keys, values and expiry times | [`keyspace`] |
+//! | [`Node::replication`] | The replication ID, offset and links | [`replication`] |
+//! | [`Node::clients`] | Client connections | [`clients`] |
+//! | [`Node::disk`] | The files that would survive a crash | [`persistence`] |
+//!
+//! # Drive a server without a `World`
+//!
+//! A node reads no clock, does no I/O and has its own seeded RNG. Start it with [`Node::boot`],
+//! pass each [`Input`] and the time to [`Node::step`], and perform the effects that it leaves in
+//! the [`Outbox`]. Send [`Input::Cron`] every 100 ms to run its timers.
+//!
+//! ```
+//! # use slotlab_engine as slotlab;
+//! use slotlab::node::Node;
+//! use slotlab::node::io::{ConnId, Effect, Input, Outbox, Port};
+//! use slotlab::node::persistence::Disk;
+//! use slotlab::shapes::{spec::Server, stream::ClientData};
+//! use slotlab::words::{Argv, Seed, Time};
+//!
+//! let now = Time::from_unix_s(1_700_000_000);
+//! let mut out = Outbox::default();
+//! let mut node = Node::boot(now, &Server::default(), &Disk::default(), Seed(1), &mut out);
+//!
+//! // Reserve connection 0 for a client.
+//! let conn = ConnId(0);
+//! out.next_connection = 1;
+//! let [peer, local] = [40_000, 6379].map(|port| ([127, 0, 0, 1], port).into());
+//! node.step(now, Input::Accepted { conn, port: Port::Client, peer, local }, &mut out);
+//!
+//! let data = ClientData::Request(Argv::from("SET greeting hello"));
+//! node.step(now, Input::Client { conn, data }, &mut out);
+//! assert!(matches!(out.effects.pop(), Some(Effect::SendClient { .. })));
+//! assert!(node.keyspace().get(b"greeting").is_some());
+//! ```
+//!
+//! # References
+//!
+//! In these modules, "In Redis" names the corresponding part of Redis's source, and "Spec" a
+//! page and section of `docs/protocol/` in Slotlab's repository.
+//!
 //! In Redis: `aeMain`, `serverCron`, `beforeSleep` (server.c 7.0.15). Spec: bus 10.
 
 mod between;
@@ -26,12 +66,16 @@ mod startup;
 mod tests;
 
 // The rooms, and what they share.
+#[doc(inline)]
 pub use slotlab_clients as clients;
+#[doc(inline)]
 pub use slotlab_cluster as cluster;
 pub use slotlab_hall::{VERSION, dataset, io, log};
 pub(crate) use slotlab_hall::{conn_table, turn};
 use slotlab_migrate as migrate;
+#[doc(inline)]
 pub use slotlab_persistence as persistence;
+#[doc(inline)]
 pub use slotlab_replication as replication;
 
 use crate::data::Keyspace;
@@ -56,7 +100,8 @@ use triomphe::Arc;
 
 pub use stance::Stance;
 
-/// One Redis process.
+/// One simulated server process. The [module documentation](crate::node) shows how to inspect and
+/// drive it.
 #[derive(Clone, Debug)]
 pub struct Node {
     config: Config,
@@ -96,17 +141,21 @@ pub struct Node {
 }
 
 impl Node {
-    /// A round of its event loop in which one thing is ready, and what that round's own packets lead
-    /// to: for whoever has no disk to wait for.
+    /// Handles one input and finishes the event loop iteration, appending the output to `out`.
+    ///
+    /// This calls [`Node::read`], then [`Node::before_sleep`] until it returns false. Call those
+    /// yourself to handle several inputs in one iteration or to simulate disk latency.
     pub fn step(&mut self, now: Time, input: Input, out: &mut Outbox) {
         self.read(now, input, out);
         while self.before_sleep(now, out) {}
     }
 
-    /// Takes one thing in, of all that is ready in this round; what the node wants goes to `out`. While
-    /// MIGRATE waits for its target the process does nothing else: it reads no socket, the bus included,
-    /// and has no cron. While it reads its files at start it only answers clients, and accepts nobody on
-    /// the bus.
+    /// Handles one input, appending the output to `out`. Call [`Node::before_sleep`] after the last
+    /// input of an event loop iteration.
+    ///
+    /// While `MIGRATE` waits for its target, all other inputs are queued, including bus packets and
+    /// cron ticks. While the node loads its files at startup, it handles only clients and
+    /// `SIGTERM`, and queues the rest.
     #[inline(always)]
     pub fn read(&mut self, now: Time, input: Input, out: &mut Outbox) {
         self.speak(out);
@@ -136,9 +185,11 @@ impl Node {
         }
     }
 
-    /// Ends a round: what is done once, however much was read. Says whether the next round follows at
-    /// once, with nothing to read: something is left to do, and a packet that was sent on the bus makes
-    /// its socket ready to be written.
+    /// Finishes an event loop iteration: pending failover steps, the cluster state, blocked
+    /// clients, saving and replication.
+    ///
+    /// Returns true if it should be called again at once: cluster work remains, and a bus packet
+    /// was sent, which would wake Redis's event loop.
     ///
     /// In Redis: `beforeSleep`.
     #[inline(always)]
@@ -376,32 +427,32 @@ impl Node {
         }
     }
 
-    /// What the node believes of its cluster.
+    /// This node's view of the cluster.
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
     }
 
-    /// What the node stores.
+    /// The node's keys and values.
     pub fn keyspace(&self) -> &Keyspace {
         &self.keyspace
     }
 
-    /// The clients of the node.
+    /// The node's client connections.
     pub fn clients(&self) -> &Clients {
         &self.clients
     }
 
-    /// What it knows of its files.
+    /// The node's saving and loading state. For its files, see [`Node::disk`].
     pub fn persistence(&self) -> &Persistence {
         &self.persistence
     }
 
-    /// What the node is in its replication history.
+    /// The node's replication state.
     pub fn replication(&self) -> &Replication {
         &self.replication
     }
 
-    /// Its configuration as it is now.
+    /// The current configuration, including changes made by `CONFIG SET`.
     pub fn config(&self) -> &Config {
         &self.config
     }

@@ -1,8 +1,12 @@
-//! Where a command runs: here, or the named reason why not. Decides; changes nothing.
+//! Request routing: whether a node executes a command, redirects it or rejects it.
 //!
-//! Invariants: CROSSSLOT beats a redirection; an unassigned slot beats everything; without keys every
-//! command runs where it is. In Redis: `getNodeByQuery`, `clusterRedirectClient` (cluster.c 7.0.15).
-//! Spec: redirections 2.
+//! Describe the request in a [`Query`] and call [`route()`], which changes nothing.
+//!
+//! A command without keys always runs locally. Otherwise the checks are, in order: the first key's
+//! slot is assigned, all keys share that slot, the cluster is up, and this node serves the slot.
+//! Some later server versions swap the first two.
+//!
+//! In Redis: `getNodeByQuery`, `clusterRedirectClient` (cluster.c 7.0.15). Spec: redirections 2.
 
 use crate::node::cluster::{Cluster, PeerIx};
 use crate::shapes::Config;
@@ -11,61 +15,63 @@ use crate::words::Slot;
 use bytes::Bytes;
 use std::fmt;
 
-/// What is asked: the keys of a command, or of all commands of a transaction, and who asks.
+/// The properties of a command or transaction, and of its client, that routing depends on.
 #[derive(Clone, Debug, Default)]
 pub struct Query<'a> {
     /// Keys (or shard channels) in the order of the commands.
     pub keys: Vec<&'a Bytes>,
-    /// A command of the query may write: a READONLY client does not get it from a replica.
+    /// Whether any of the commands may write. A replica then redirects even a `READONLY` client.
     pub writes: bool,
-    /// The command itself is one that may write. EXEC is not, whatever it holds.
+    /// Whether the command itself is a write. False for `EXEC`, whatever is queued.
     pub is_write_command: bool,
-    /// It is about shard channels, which have no keys that could be missing.
+    /// Whether `keys` holds shard channels, which never count as missing.
     pub is_shard_pubsub: bool,
-    /// MIGRATE runs on the nodes of an open slot, whatever is missing.
+    /// Whether the command is `MIGRATE`, which runs locally on a migrating or importing slot even
+    /// if keys are missing.
     pub is_migrate: bool,
-    /// The client said ASKING, or the command implies it.
+    /// Whether the client sent `ASKING`, or the command implies it.
     pub asking: bool,
-    /// The client said READONLY.
+    /// Whether the client is in `READONLY` mode.
     pub readonly: bool,
 }
 
-/// Where a command runs, or why it does not. `Display` is the error on the wire.
+/// A routing decision. `Display` gives the text of the error reply, or `OK` for [`Route::Here`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Route {
-    /// On this node.
+    /// This node executes the command.
     Here,
-    /// The keys are in several slots.
+    /// `CROSSSLOT`: the keys hash to different slots.
     CrossSlot,
-    /// Some keys of a slot that moves are here and some are not.
+    /// `TRYAGAIN`: the slot is being migrated, and this node lacks some of the command's keys.
     TryAgain,
-    /// No node owns the slot.
+    /// `CLUSTERDOWN`: no node owns the slot.
     NotServed,
-    /// The cluster's state is fail.
+    /// `CLUSTERDOWN`: the cluster state is `fail`.
     Down,
-    /// The cluster's state is fail, and only reading is allowed.
+    /// `CLUSTERDOWN`: the cluster state is `fail`, and `cluster-allow-reads-when-down` permits only
+    /// reads.
     DownForWrites,
-    /// Another node owns the slot.
+    /// `MOVED`: another node owns the slot.
     Moved {
         /// The slot.
         slot: Slot,
-        /// Its owner, as a client is told of it.
+        /// The endpoint of the slot's owner.
         to: Endpoint,
     },
-    /// The slot is on its way to another node, which has the key already or never.
+    /// `ASK`: the slot is migrating to another node, and this node has none of the keys.
     Ask {
         /// The slot.
         slot: Slot,
-        /// Where it goes.
+        /// The endpoint of the migration's target.
         to: Endpoint,
     },
 }
 
-/// An address for clients: `127.0.0.1:7000`, without brackets for IPv6; `?` if a name is wanted and
-/// there is none; nothing before the colon if the client is to keep the address it used.
+/// A node's address in a redirection. Displays as `127.0.0.1:7000`, without brackets for IPv6.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Endpoint {
-    /// Address, name, `?` or nothing.
+    /// An IP address or hostname. It is `?` if hostnames are preferred and the node has none, and
+    /// empty if the client should reuse the host that it connected to.
     pub host: String,
     /// Client port.
     pub port: u16,
@@ -78,7 +84,7 @@ impl fmt::Display for Endpoint {
 }
 
 impl Route {
-    /// What it says, if that depends on nothing.
+    /// The `Display` text as a constant. `None` for `MOVED` and `ASK`, whose text varies.
     pub const fn plain(&self) -> Option<&'static str> {
         Some(match self {
             Route::Here => "OK",
@@ -211,7 +217,7 @@ fn refused_while_down(query: &Query<'_>, cluster: &Cluster, config: &Config) -> 
     }
 }
 
-/// How clients are told of a node (`cluster-preferred-endpoint-type`).
+/// The endpoint that clients are given for node `of`, following `cluster-preferred-endpoint-type`.
 pub fn endpoint(cluster: &Cluster, config: &Config, of: PeerIx) -> Endpoint {
     let peer = cluster.peer(of);
     let host = match config.preferred_endpoint_type {

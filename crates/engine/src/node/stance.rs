@@ -8,15 +8,16 @@ use crate::node::commands::{FEW_REPLICAS, LOADING};
 use crate::node::route::Route;
 use crate::words::Time;
 
-/// What becomes of a write.
+/// How a node would handle a write to one of its own slots. Returned by [`Node::stance`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Stance {
-    /// It is executed.
+    /// The write is executed.
     #[default]
     Serves,
-    /// It waits without an answer: CLIENT PAUSE, or a manual failover.
+    /// The write waits, because of `CLIENT PAUSE`, a manual failover, a shutdown or the end of an
+    /// atomic slot migration.
     Holds,
-    /// It is answered with this error.
+    /// The write is rejected with this error.
     Refuses(&'static str),
 }
 
@@ -30,7 +31,12 @@ impl Stance {
 }
 
 impl Node {
-    /// What it does with a write to one of its slots now. In Redis: `processCommand`, in its order.
+    /// How the node would handle a write to one of its own slots at `now`.
+    ///
+    /// Checks the cluster state, `min-replicas-to-write`, loading and pauses, in that order. It
+    /// does not check slot ownership, ACLs or `maxmemory`.
+    ///
+    /// In Redis: `processCommand`.
     pub fn stance(&self, now: Time) -> Stance {
         let config = &self.config;
         if !self.cluster.state_ok() {

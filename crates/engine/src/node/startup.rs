@@ -31,12 +31,18 @@ fn effective_config(server: &Server, disk: &Disk) -> Config {
 }
 
 impl Node {
-    /// Starts a process on what its disk holds. Each start of a process has a `seed` of its own.
+    /// Starts a server from the files in `disk`. Use `Disk::default()` for a first start, and a
+    /// different `seed` for each start.
+    ///
+    /// The startup log goes to `out`. If startup fails, for example on a corrupt `nodes.conf`,
+    /// `out` contains an [`Effect::Exit`] and the node should be dropped. `server.nodes_conf` and
+    /// `server.fatal` are not read here.
     pub fn boot(now: Time, server: &Server, disk: &Disk, seed: Seed, out: &mut Outbox) -> Node {
         Node::boot_with(now, server, disk, None, seed, out)
     }
 
     /// As [`Node::boot`]; `read` is what its `nodes.conf` says, if that was read before for all who have the same.
+    #[doc(hidden)]
     pub fn boot_with(
         now: Time,
         server: &Server,

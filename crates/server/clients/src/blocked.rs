@@ -9,17 +9,17 @@ use crate::words::order::Arrange;
 use crate::words::{Argv, Time};
 use bytes::Bytes;
 
-/// What a client waits for.
+/// What a blocked client waits for. `until` is the deadline, or `None` without a timeout.
 #[derive(Clone, PartialEq, Debug)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum Blocked {
-    /// One of these keys.
+    /// Data in one of `keys`, as for `BLPOP`. The client with the lowest `place` is served first.
     Keys { wants: Wants, keys: Vec<Bytes>, until: Option<Time>, place: u64 },
-    /// So many replicas that have the stream up to an offset (WAIT).
+    /// Acknowledgements of `offset` from `wanted` replicas (`WAIT`).
     Replicas { wanted: i64, offset: u64, until: Option<Time> },
-    /// The end of a pause; then the request is looked at anew.
+    /// The end of a pause, after which the request `argv` is processed again.
     Paused { argv: Argv },
-    /// MIGRATE: the other node's answers.
+    /// The target node's replies to `MIGRATE`.
     Migration,
 }
 
@@ -32,6 +32,7 @@ impl Blocked {
 
 impl Clients {
     /// Lets a client wait.
+    #[doc(hidden)]
     pub fn block(&mut self, conn: ConnId, blocked: Blocked) {
         if let Some(client) = self.get_mut(conn) {
             client.blocked = Some(blocked);
@@ -40,6 +41,7 @@ impl Clients {
     }
 
     /// Whether any client waits. Every round asks, and mostly nobody has begun to since the answer was no.
+    #[doc(hidden)]
     #[inline]
     pub fn has_blocked(&mut self) -> bool {
         if self.may_be_blocked {
@@ -49,18 +51,21 @@ impl Clients {
         self.may_be_blocked
     }
     /// The same without a look at them: false is certain.
+    #[doc(hidden)]
     pub fn may_have_blocked(&self) -> bool {
         self.may_be_blocked
     }
 
     /// A client waits for keys, behind all who wait already.
+    #[doc(hidden)]
     pub fn wait_for_keys(&mut self, conn: ConnId, KeyWait { wants, keys, until }: KeyWait) {
         self.blocked_count += 1;
         let place = self.blocked_count;
         self.block(conn, Blocked::Keys { wants, keys, until, place });
     }
 
-    /// Who waits for a key, the longest wait first.
+    /// The clients blocked on `key`, each with its `place` in [`Blocked::Keys`], longest wait
+    /// first.
     pub fn waiting_for(&self, key: &Bytes) -> Vec<(u64, ConnId)> {
         let mut waiting = Vec::new();
         for (conn, client) in self.iter() {
@@ -74,7 +79,7 @@ impl Clients {
         waiting
     }
 
-    /// Those whose wait is like that.
+    /// The connections of the blocked clients whose state matches a predicate.
     #[inline]
     pub fn blocked(&self, like_that: impl Fn(&Blocked) -> bool) -> Vec<ConnId> {
         let those =

@@ -14,24 +14,24 @@ use bytes::Bytes;
 use std::collections::VecDeque;
 use std::net::SocketAddr;
 
-/// One connection.
+/// The state of one client connection.
 #[derive(Clone, Debug)]
 pub struct Client {
-    /// Its number, as CLIENT ID says it.
+    /// The ID returned by `CLIENT ID`.
     pub id: u64,
-    /// Where it comes from.
+    /// The client's address (`addr` in `CLIENT LIST`).
     pub peer: SocketAddr,
-    /// Which of our addresses it came to.
+    /// The server's address on this connection (`laddr`).
     pub local: SocketAddr,
-    /// When it came.
+    /// When the client connected.
     pub since: Time,
-    /// When it last asked something or was told something.
+    /// The time of the last request or reply, from which `idle` is counted.
     pub asked: Time,
-    /// Whether it ever asked.
+    /// Whether the client has sent anything yet.
     pub has_asked: bool,
-    /// CLIENT SETNAME.
+    /// The name set by `CLIENT SETNAME`, or empty.
     pub name: Bytes,
-    /// HELLO.
+    /// The RESP version, selected with `HELLO`.
     pub protocol: Protocol,
     /// Whether it logged in, or connected while the default user needed no password.
     pub authenticated: bool,
@@ -39,40 +39,40 @@ pub struct Client {
     pub user: Bytes,
     /// Whether it is a program outside of the simulation, which sends bytes.
     pub is_external: bool,
-    /// REPLCONF rdb-only: SYNC owes it a snapshot and no stream.
+    /// Whether it sent `REPLCONF rdb-only`, to get a snapshot without the replication stream.
     pub rdb_only: bool,
-    /// ASKING: for the next command.
+    /// Whether `ASKING` applies to the next command.
     pub asking: bool,
-    /// READONLY: until READWRITE.
+    /// Whether `READONLY` is in effect.
     pub readonly: bool,
-    /// CLIENT REPLY.
+    /// The `CLIENT REPLY` mode. See [`Client::is_told_nothing`].
     pub silence: ReplyMode,
-    /// MULTI.
+    /// The transaction opened by `MULTI`, if any.
     pub transaction: Option<Transaction>,
     /// How many commands EXEC runs at this moment.
     pub(super) executes: Option<usize>,
     /// An array whose last elements were not said yet: CLIENT REPLY kept some back.
     pub(super) owed: Option<OwedArray>,
-    /// WATCH: until EXEC, DISCARD or UNWATCH.
+    /// The keys under `WATCH`.
     pub watched: Vec<Watched>,
-    /// Whether one of those keys was touched: EXEC will run nothing.
+    /// Whether a watched key was modified, so that `EXEC` will run nothing.
     pub watch_broken: bool,
-    /// QUIT, or CLIENT KILL of itself: it is not listened to any more.
+    /// Whether the connection closes after the pending reply, as after `QUIT`.
     pub close_after_reply: bool,
-    /// CLIENT TRACKING.
+    /// The `CLIENT TRACKING` options, if tracking is on.
     pub tracking: Option<Tracking>,
     pub(super) output: ClientOutput,
-    /// CLIENT NO-EVICT, which is only shown: clients are never evicted.
+    /// The `CLIENT NO-EVICT` flag. It has no effect, because client eviction is not simulated.
     pub never_evicted: bool,
-    /// What it waits for, if it does.
+    /// What the client waits for, if it is blocked.
     pub blocked: Option<Blocked>,
     /// Requests that wait behind the one that blocks.
     pub waiting: VecDeque<Argv>,
-    /// What came as bytes and was not looked at yet.
+    /// The query buffer: bytes received but not yet processed.
     pub unread: Requests,
-    /// The stream's offset after its last command: what WAIT waits for.
+    /// The replication offset that `WAIT` would wait for.
     pub wrote_to: u64,
-    /// Its last command's name; NULL if there is no such command.
+    /// The name of the last command, or `"NULL"` if there was none or it was unknown.
     pub last_command: &'static str,
     /// What only later versions keep.
     #[doc(hidden)]
@@ -124,9 +124,9 @@ impl ReplyMode {
 /// A key that a client watches.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Watched {
-    /// Its name.
+    /// The key.
     pub key: Bytes,
-    /// Whether it was there, but its deadline had passed: as if it were not there.
+    /// Whether the key had already expired at `WATCH`, so that deleting it is not a modification.
     pub had_expired: bool,
 }
 
@@ -166,6 +166,7 @@ impl Client {
         }
     }
     /// CLIENT CACHING holds for the next command or transaction. In Redis: `resetClient`.
+    #[doc(hidden)]
     pub fn next_may_not_cache(&mut self) {
         if self.transaction.is_none()
             && !self.last_command.starts_with("client")
@@ -174,7 +175,7 @@ impl Client {
             tracking.caching = false;
         }
     }
-    /// Whether answers are kept from it.
+    /// Whether `CLIENT REPLY OFF` or `SKIP` currently suppresses replies.
     pub fn is_told_nothing(&self) -> bool {
         self.silence.holds()
     }
@@ -182,16 +183,16 @@ impl Client {
     pub fn may_be_unblocked(&self) -> bool {
         matches!(self.blocked, Some(Blocked::Keys { .. } | Blocked::Replicas { .. }))
     }
-    /// Whether it is not listened to any more.
+    /// Whether the connection is marked for closing, so that further requests are ignored.
     pub fn is_closing(&self) -> bool {
         self.close_after_reply || self.output.doomed
     }
-    /// Whether it can be closed: its last answer is written. One that is told nothing never gets there, and
-    /// stays. In Redis: `writeToClient`.
+    /// Whether the final reply is written and the connection can be closed. Never true while
+    /// replies are suppressed. In Redis: `writeToClient`.
     pub fn is_done(&self) -> bool {
         self.close_after_reply && !self.silence.holds() && !self.output.waits()
     }
-    /// Whether it waits until a moment at most.
+    /// Whether the client is blocked with a timeout.
     pub fn has_deadline(&self) -> bool {
         match &self.blocked {
             Some(Blocked::Keys { until, .. } | Blocked::Replicas { until, .. }) => until.is_some(),
@@ -199,6 +200,7 @@ impl Client {
         }
     }
     /// Ends a transaction and forgets the watches. In Redis: `discardTransaction`.
+    #[doc(hidden)]
     pub fn discard(&mut self) {
         self.transaction = None;
         self.watched.clear();

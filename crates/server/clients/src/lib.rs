@@ -1,7 +1,9 @@
-//! The clients: their connections, what each has said so far, and what each is still to be told.
+//! A server's client connections and their state.
 //!
-//! Replicas of this node are clients too: they asked PSYNC. In Redis: `client` (server.h),
-//! networking.c. Absent: running what they ask (`commands`).
+//! Start with [`Clients`], returned by `Node::clients`. [`Clients::iter`] yields each [`Client`],
+//! with its transaction, watched keys and blocking state. The server's replicas are clients too.
+//!
+//! In Redis: `client` (server.h), networking.c.
 
 mod blocked;
 mod client;
@@ -47,6 +49,7 @@ use tracking::TrackedKeys;
 use transaction::Execution;
 
 /// The clients' turn.
+#[doc(hidden)]
 pub type ClientTurn<'a> = Turn<'a, &'a dyn ReplicaLinks>;
 
 /// The client connections of a node and their state (MULTI, WATCH, ASKING, READONLY, blocked ...).
@@ -54,33 +57,39 @@ pub type ClientTurn<'a> = Turn<'a, &'a dyn ReplicaLinks>;
 pub struct Clients {
     by_conn: BTreeMap<ConnId, Client>,
     next_id: u64,
-    /// Who listens to which channels.
+    /// The Pub/Sub subscriptions. `subscriptions.of(kind)` maps each name of a [`ChannelKind`] to
+    /// its subscribers' connections.
     pub subscriptions: Subscriptions,
-    /// Who is shown every command, in order of their MONITOR.
+    /// The connections in `MONITOR` mode, in the order in which they entered it.
     pub monitors: Vec<ConnId>,
     pauses: Vec<ClientPause>,
 
     /// Effective writes of the command, transaction or script that runs.
+    #[doc(hidden)]
     pub effects: Vec<Argv>,
     /// What happened to keys since it was last published.
+    #[doc(hidden)]
     pub events: Vec<KeyEvent>,
     /// Messages to the client whose command runs, which follow its reply.
     own_messages: Vec<(ConnId, Reply)>,
     /// The transaction that runs; while MIGRATE waits in it, what is left of it.
     execution: Option<Execution>,
     /// Keys that changed since blocked clients were last looked at.
+    #[doc(hidden)]
     pub ready: Vec<Bytes>,
     /// How many blocked so far: the first to come is the first to be served.
     blocked_count: u64,
     /// False only if no client is blocked.
     may_be_blocked: bool,
-    /// DEBUG SET-ACTIVE-EXPIRE.
+    /// Whether the cron deletes expired keys (`DEBUG SET-ACTIVE-EXPIRE`).
     pub active_expire: bool,
 
     /// What clients may have kept of what they read.
+    #[doc(hidden)]
     pub kept: TrackedKeys,
 
-    /// What INFO counts.
+    /// The counters of `INFO stats`, with `u64` fields such as `commands_processed`,
+    /// `keyspace_hits`, `keyspace_misses`, `expired_keys` and `evicted_keys`.
     pub stats: Stats,
 
     /// Who was told something in this round.
@@ -91,7 +100,7 @@ pub struct Clients {
     cron_order: VecDeque<ConnId>,
 }
 
-/// Who paused the clients.
+/// The reason for a client pause.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PausePurpose {
     /// CLIENT PAUSE.
@@ -110,6 +119,7 @@ pub enum PauseKind {
 }
 
 /// A pause of all clients.
+#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ClientPause {
     purpose: PausePurpose,
@@ -156,6 +166,7 @@ impl Clients {
         self.by_conn.get(&conn)
     }
     /// The client on a connection, to be changed.
+    #[doc(hidden)]
     pub fn get_mut(&mut self, conn: ConnId) -> Option<&mut Client> {
         self.by_conn.get_mut(&conn)
     }
@@ -163,28 +174,31 @@ impl Clients {
     pub fn peer(&self, conn: ConnId) -> Option<SocketAddr> {
         self.get(conn).map(|client| client.peer)
     }
-    /// Whether a client listens to any channel.
+    /// Whether a client is subscribed to any channel, pattern or shard channel.
     pub fn is_subscriber(&self, conn: ConnId) -> bool {
         self.subscriptions.count(conn) != 0
     }
-    /// All clients in order of their connections.
+    /// All clients, ordered by connection ID.
     pub fn iter(&self) -> impl Iterator<Item = (ConnId, &Client)> {
         self.by_conn.iter().map(|(&conn, client)| (conn, client))
     }
     /// Tells those who watch `key` that it changed, those who may have kept it, and those who are blocked
     /// on it.
+    #[doc(hidden)]
     pub fn touch(&mut self, key: &Bytes) {
         self.touch_watchers(key);
         self.invalidate(key, self.kept.current);
         self.signal(key);
     }
     /// Tells those who watch `key` that it changed.
+    #[doc(hidden)]
     pub fn touch_watchers(&mut self, key: &Bytes) {
         for client in self.by_conn.values_mut() {
             client.watch_broken |= client.watched.iter().any(|watched| watched.key == *key);
         }
     }
     /// `key` was removed since it had expired: that is news to those who watched it before.
+    #[doc(hidden)]
     pub fn ended(&mut self, key: &Bytes) {
         for client in self.by_conn.values_mut() {
             for watched in client.watched.iter_mut().filter(|watched| watched.key == *key) {
@@ -195,6 +209,7 @@ impl Clients {
         self.invalidate(key, None);
     }
     /// Lets those who are blocked on `key` look at it. In Redis: `signalKeyAsReady`.
+    #[doc(hidden)]
     pub fn signal(&mut self, key: &Bytes) {
         let waits = |client: &Client| client.blocked.as_ref().is_some_and(|b| b.is_for(key));
         if !self.ready.contains(key) && self.by_conn.values().any(waits) {
@@ -202,6 +217,7 @@ impl Clients {
         }
     }
     /// Tells all who watch anything, or may have kept it.
+    #[doc(hidden)]
     pub fn touch_all(&mut self) {
         for client in self.by_conn.values_mut() {
             client.watch_broken |= !client.watched.is_empty();
@@ -209,6 +225,7 @@ impl Clients {
         self.invalidate_all();
     }
     /// Pauses clients until then; a longer pause for the same purpose stays. In Redis: `pauseActions`.
+    #[doc(hidden)]
     pub fn pause(&mut self, purpose: PausePurpose, kind: PauseKind, until: Time) {
         match self.pauses.iter_mut().find(|pause| pause.purpose == purpose) {
             Some(pause) => {
@@ -219,20 +236,23 @@ impl Clients {
         }
     }
     /// Ends a pause.
+    #[doc(hidden)]
     pub fn unpause(&mut self, purpose: PausePurpose) {
         self.pauses.retain(|pause| pause.purpose != purpose);
     }
-    /// The pause for a purpose that is in effect, and its end.
+    /// The kind and end time of the pause for `purpose`, if one is in effect at `now`.
     pub fn pause_for(&self, now: Time, purpose: PausePurpose) -> Option<(PauseKind, Time)> {
         let pause = self.pauses.iter().find(|it| it.purpose == purpose && now < it.until)?;
         Some((pause.kind, pause.until))
     }
-    /// What is paused at `now`, whatever the purpose.
+    /// The strictest pause in effect at `now` for any [`PausePurpose`]. The pauses of a manual
+    /// failover and of an atomic slot migration are not included.
     pub fn paused(&self, now: Time) -> Option<PauseKind> {
         self.pauses.iter().filter(|pause| now < pause.until).map(|pause| pause.kind).max()
     }
 
     /// Somebody connected. `others`: how many connections count against `maxclients` that are not here.
+    #[doc(hidden)]
     pub fn accepted(
         &mut self,
         conn: ConnId,
@@ -264,6 +284,7 @@ impl Clients {
     }
 
     /// A connection is gone, and with it all that was kept for its client.
+    #[doc(hidden)]
     pub fn closed(&mut self, conn: ConnId) {
         self.subscriptions.remove_all(conn);
         self.monitors.retain(|other| *other != conn);
@@ -274,6 +295,7 @@ impl Clients {
 
     /// Keeps what was changed until it is propagated; tells those who watch, or may have kept it. `by`:
     /// the client that changed it.
+    #[doc(hidden)]
     pub fn note_effects(&mut self, effects: Effects, by: Option<ConnId>) {
         self.effects.extend(effects.commands);
         self.events.extend(effects.events);

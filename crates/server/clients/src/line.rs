@@ -11,6 +11,7 @@ use crate::words::resp::Protocol;
 use crate::words::{Argv, Time};
 
 /// What a client is to this node.
+#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ClientType {
     /// None of the others.
@@ -38,6 +39,7 @@ impl ClientType {
 }
 
 /// When a line is made, and in which request, if it is made in one.
+#[doc(hidden)]
 #[derive(Clone, Copy)]
 pub struct Occasion<'a> {
     /// The moment that its age and idle time are counted to.
@@ -50,6 +52,7 @@ pub struct Occasion<'a> {
 
 impl Clients {
     /// What a client that came to this node is.
+    #[doc(hidden)]
     pub fn type_of(&self, conn: ConnId, replicas: &dyn ReplicaLinks) -> ClientType {
         if replicas.has(conn) {
             ClientType::Replica
@@ -61,6 +64,7 @@ impl Clients {
     }
 
     /// The line of a client, without its end.
+    #[doc(hidden)]
     pub fn describe(&self, occasion: Occasion<'_>, conn: ConnId, client: &Client) -> String {
         let now = occasion.now;
         let [channels, patterns, shard_channels] = self.subscriptions.counts(conn);

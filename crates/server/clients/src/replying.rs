@@ -12,6 +12,7 @@ use crate::shapes::{Config, Fact};
 use crate::words::{Reply, Time};
 
 /// How a client is to be closed.
+#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Dismissal {
     /// What was said to it still arrives.
@@ -22,6 +23,7 @@ pub enum Dismissal {
 
 impl Clients {
     /// Answers a client, in its protocol.
+    #[doc(hidden)]
     pub fn reply(&mut self, conn: ConnId, reply: Reply, turn: &mut ClientTurn<'_>) {
         let Some(client) = self.by_conn.get(&conn) else { return };
         self.stats.count_error(&reply);
@@ -50,12 +52,13 @@ impl Clients {
         self.say(conn, reply, turn);
     }
 
-    /// Whether a client is shown what the others ask.
+    /// Whether a client is in `MONITOR` mode.
     pub fn is_monitor(&self, conn: ConnId) -> bool {
         self.monitors.contains(&conn)
     }
 
     /// Shows a line to all who monitor.
+    #[doc(hidden)]
     pub fn show(&mut self, line: Option<Reply>, turn: &mut ClientTurn<'_>) {
         let Some(line) = line else { return };
         for conn in self.monitors.clone() {
@@ -85,6 +88,7 @@ impl Clients {
     }
 
     /// Closes a client soon if too much waits for it.
+    #[doc(hidden)]
     pub fn check_output(&mut self, conn: ConnId, turn: &mut ClientTurn<'_>) {
         if self.is_over_limit(conn, turn) {
             self.note_over_limit(conn, "scheduled to be closed ASAP", turn);
@@ -148,6 +152,7 @@ impl Clients {
     }
 
     /// How many clients a tick looks after, so that each has its turn once a second.
+    #[doc(hidden)]
     pub fn due_for_cron(&self, config: &Config) -> usize {
         const AT_LEAST: usize = 5;
         let all = self.cron_order.len();
@@ -155,6 +160,7 @@ impl Clients {
     }
 
     /// Looks after the next of them.
+    #[doc(hidden)]
     pub fn tend_next(&mut self, turn: &mut ClientTurn<'_>) -> Option<Dismissal> {
         let conn = self.cron_order.pop_back()?;
         self.cron_order.push_front(conn);
@@ -172,6 +178,7 @@ impl Clients {
     }
 
     /// What clients were told in this round is the kernel's now, unless it comes back. Gives those who are over a limit.
+    #[doc(hidden)]
     #[inline]
     pub fn end_round(&mut self, now: Time) -> Vec<ConnId> {
         self.stats.writes();
@@ -183,12 +190,14 @@ impl Clients {
         std::mem::take(&mut self.doomed)
     }
     /// Whether [`Clients::end_round`] would do anything: not in the rounds of the bus, which are nearly all.
+    #[doc(hidden)]
     #[inline]
     pub fn ends_round_with_work(&self) -> bool {
         self.stats.has_unwritten() || !self.told.is_empty() || !self.doomed.is_empty()
     }
 
     /// The kernel did not take so many bytes, which are the end of `unsent`.
+    #[doc(hidden)]
     pub fn keep_unsent(&mut self, conn: ConnId, unsent: Vec<ClientData>, bytes: u64) {
         if let Some(client) = self.get_mut(conn) {
             client.output.keep(unsent, bytes);
@@ -196,6 +205,7 @@ impl Clients {
     }
 
     /// The kernel has room: what waits is written, and what it does not take comes back.
+    #[doc(hidden)]
     pub fn writable(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
         let Some(client) = self.get_mut(conn) else { return };
         client.asked = now;

@@ -10,6 +10,7 @@ use crate::words::{Reply, Time};
 use std::collections::BTreeMap;
 
 /// How a command that ran has ended.
+#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ending {
     /// With an answer that is no error.

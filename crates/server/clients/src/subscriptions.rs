@@ -9,14 +9,14 @@ use crate::words::{Reply, Slot};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 
-/// What is subscribed to.
+/// The kind of a Pub/Sub subscription.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ChannelKind {
     /// SUBSCRIBE: a channel by its name.
     Channel,
     /// PSUBSCRIBE: all channels that match.
     Pattern,
-    /// SSUBSCRIBE: a channel that lives in a slot, as a key does.
+    /// SSUBSCRIBE: a shard channel, which hashes to a slot as a key does.
     Shard,
 }
 
@@ -114,6 +114,7 @@ impl Subscriptions {
     }
 }
 
+#[doc(hidden)]
 impl Clients {
     /// A client listens to these from now on; each is confirmed by itself.
     pub fn subscribe(

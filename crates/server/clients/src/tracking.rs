@@ -21,36 +21,36 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Where RESP2 clients hear of what changed.
 const CHANNEL: &str = "__redis__:invalidate";
 
-/// Which keys a client is told of.
+/// The keys for which a tracking client gets invalidation messages.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TrackingMode {
-    /// All that it reads.
+    /// Every key that it reads.
     Plain,
-    /// Those that it reads right after CLIENT CACHING YES.
+    /// `OPTIN`: keys read right after `CLIENT CACHING YES`.
     OptIn,
-    /// All that it reads, but right after CLIENT CACHING NO.
+    /// `OPTOUT`: every key that it reads, except right after `CLIENT CACHING NO`.
     OptOut,
-    /// Those with its prefixes, read or not.
+    /// `BCAST`: every key that matches its prefixes, whether read or not.
     Broadcast,
 }
 
-/// How a client tracks.
+/// A client's `CLIENT TRACKING` state, for client-side caching.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Tracking {
-    /// Which keys it hears of.
+    /// Which keys are tracked.
     pub mode: TrackingMode,
-    /// Whom its messages go to instead; 0 is nobody.
+    /// The ID of the client that gets the invalidation messages (`REDIRECT`), or 0 for this one.
     pub redirect: u64,
-    /// NOLOOP: it does not hear of its own writes.
+    /// `NOLOOP`: whether the client's own writes send it no invalidation.
     pub no_loop: bool,
-    /// Whether the client that its messages go to was gone when one was to be sent.
+    /// Whether the `REDIRECT` client was gone when a message was due.
     pub broken: bool,
-    /// CLIENT CACHING was said, and holds for the next command.
+    /// Whether `CLIENT CACHING` applies to the next command.
     pub caching: bool,
 }
 
 impl Tracking {
-    /// The letters of CLIENT LIST.
+    /// The tracking flags of `CLIENT LIST`: `t`, and `R` and `B` where they apply.
     pub fn letters(&self) -> impl Iterator<Item = char> {
         let all = [(true, 't'), (self.broken, 'R'), (self.mode == TrackingMode::Broadcast, 'B')];
         all.into_iter().filter(|(is_so, _)| *is_so).map(|(_, letter)| letter)
@@ -59,7 +59,7 @@ impl Tracking {
     pub fn redirect(&self) -> u64 {
         self.redirect
     }
-    /// Whether the keys that it reads now are noted for it.
+    /// Whether keys that the client reads now are added to the tracking table.
     pub fn remembers(&self) -> bool {
         match self.mode {
             TrackingMode::Plain => true,
@@ -139,7 +139,7 @@ impl TrackedKeys {
 }
 
 impl Clients {
-    /// How many track.
+    /// The number of clients with `CLIENT TRACKING` on.
     pub fn tracking_count(&self) -> usize {
         self.by_conn.values().filter(|client| client.tracking.is_some()).count()
     }
@@ -150,6 +150,7 @@ impl Clients {
     }
 
     /// A key changed; `by`: who changed it, if a client did. In Redis: `trackingInvalidateKey`.
+    #[doc(hidden)]
     pub fn invalidate(&mut self, key: &Bytes, by: Option<ConnId>) {
         if self.kept.is_idle() {
             return;
@@ -181,6 +182,7 @@ impl Clients {
     }
 
     /// All keys are gone. In Redis: `trackingInvalidateKeysOnFlush`.
+    #[doc(hidden)]
     pub fn invalidate_all(&mut self) {
         let tracks = self.by_conn.iter().filter(|(_, client)| client.tracking.is_some());
         let mut all: Vec<(u64, ConnId)> = tracks.map(|(conn, client)| (client.id, *conn)).collect();
@@ -196,6 +198,7 @@ impl Clients {
     }
 
     /// In Redis: `disableTracking`.
+    #[doc(hidden)]
     pub fn stop_tracking(&mut self, conn: ConnId) {
         if let Some(client) = self.by_conn.get_mut(&conn) {
             client.tracking = None;
@@ -208,6 +211,7 @@ impl Clients {
 
     /// Forgets some keys, at random, if there are more than there may be. In Redis:
     /// `trackingLimitUsedSlots`.
+    #[doc(hidden)]
     #[inline]
     pub fn limit_kept(&mut self, most: u64, rng: &mut Rng) {
         const EFFORT: u64 = 100;
@@ -228,6 +232,7 @@ impl Clients {
     }
 
     /// Others hear of what changed.
+    #[doc(hidden)]
     pub fn tell_of_changes(&mut self, turn: &mut ClientTurn<'_>) {
         for (conn, changed) in std::mem::take(&mut self.kept.told) {
             self.tell_of_change(conn, &changed, turn);
@@ -235,6 +240,7 @@ impl Clients {
     }
 
     /// The command's own client hears of what it changed itself.
+    #[doc(hidden)]
     pub fn tell_of_own_changes(&mut self, conn: ConnId, turn: &mut ClientTurn<'_>) {
         for (publisher, message) in std::mem::take(&mut self.own_messages) {
             self.reply(publisher, message, turn);
@@ -290,6 +296,7 @@ impl Clients {
     }
 
     /// In Redis: `trackingBroadcastInvalidationMessages`.
+    #[doc(hidden)]
     pub fn broadcast_changes(&mut self, turn: &mut ClientTurn<'_>) {
         let mut sends = Vec::new();
         for prefix in self.kept.prefixes.values_mut() {

@@ -13,20 +13,20 @@ use std::collections::VecDeque;
 /// Commands between MULTI and EXEC.
 #[derive(Clone, Debug, Default)]
 pub struct Transaction {
-    /// In the order in which they came.
+    /// The queued commands, in order.
     pub commands: Vec<Queued>,
-    /// A command was refused: EXEC will refuse all.
+    /// Whether a command was rejected while queuing, so that `EXEC` fails with `EXECABORT`.
     pub broken: bool,
 }
 
-/// A command that waits for EXEC, with what the gate then asks of its row.
+/// A command queued in a transaction.
 #[derive(Clone, Debug)]
 pub struct Queued {
-    /// Whether it writes, and its like.
+    /// The command's flags.
     pub flags: CommandFlags,
-    /// Which of its words are keys.
+    /// The positions of its key arguments.
     pub keys: KeyPlaces,
-    /// Its words.
+    /// The command name and its arguments.
     pub argv: Argv,
 }
 
@@ -68,6 +68,7 @@ impl OwedArray {
     }
 }
 
+#[doc(hidden)]
 impl Clients {
     /// EXEC begins.
     pub fn begin_execution(&mut self, conn: ConnId, transaction: Transaction) {

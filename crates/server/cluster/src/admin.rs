@@ -11,6 +11,7 @@ use crate::shapes::fact::ReplicaWhy;
 use crate::shapes::{Epoch, Fact};
 use crate::words::{NodeId, Slot, SlotSet};
 
+#[doc(hidden)]
 impl Cluster {
     /// ADDSLOTS: these slots, which nobody owns, are this node's.
     pub fn add_slots(&mut self, slots: &SlotSet) {

@@ -8,9 +8,11 @@ use crate::words::{HostPort, NodeId, Slot, SlotSet, Time};
 use bytes::Bytes;
 
 /// The cluster's turn.
+#[doc(hidden)]
 pub type BusTurn<'a> = Turn<'a, &'a mut dyn DataSide>;
 
 /// All of a process that is not its cluster, as the cluster sees it.
+#[doc(hidden)]
 pub trait DataSide {
     /// The offset that bus headers carry, in bytes.
     fn offset(&self) -> u64;
@@ -28,7 +30,7 @@ pub trait DataSide {
 }
 
 /// What follows for the others from what the cluster has decided or heard.
-#[expect(missing_docs, reason = "fields are named for what they are")]
+#[doc(hidden)]
 pub enum Consequence<'a> {
     /// This node is the replica of a master, which is there.
     Follow { master: NodeId, at: HostPort },

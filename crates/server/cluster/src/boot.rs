@@ -25,6 +25,7 @@ use crate::words::{Host, NodeId, Rng, Slot, SlotSet, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+#[doc(hidden)]
 impl Cluster {
     /// What `nodes.conf` says (`read`, if somebody has read it already), or a node that is alone: with the id `preset`,
     /// or a random one.

@@ -59,7 +59,7 @@ impl Cluster {
         }
     }
 
-    /// The file as the last save left it.
+    /// The text of `nodes.conf` as last saved, or `None` before the first save.
     pub fn saved_conf(&self) -> Option<Arc<str>> {
         if self.file.saves == 0 {
             return None;

@@ -4,7 +4,7 @@ use super::Cluster;
 use crate::shapes::Message;
 use crate::shapes::message::MessageKind;
 
-/// Packets by kind since the process started.
+/// The numbers of bus packets sent and received, by type, as in `CLUSTER INFO`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counters {
     sent: [u64; MessageKind::ALL.len()],

@@ -31,6 +31,7 @@ enum Need {
 
 impl Cluster {
     /// One tick.
+    #[doc(hidden)]
     pub fn cron(&mut self, turn: &mut BusTurn<'_>) {
         self.ticks += 1;
         if self.rules.forget_spreads && !self.blacklist.is_empty() {

@@ -24,7 +24,7 @@ pub(super) const REPORT_VALIDITY: u64 = 2;
 const UNDO_AFTER: u64 = 2;
 
 impl Cluster {
-    /// Whom it suspects or holds to have failed, in hash order.
+    /// The nodes flagged `PFAIL` or `FAIL`, in the order of [`Cluster::peers`].
     pub fn missed(&self) -> impl Iterator<Item = PeerIx> {
         let failing = Flags::PFAIL.with(Flags::FAIL);
         let any = PeerBits::any(self.roster.all_bits()).flags().has(failing);

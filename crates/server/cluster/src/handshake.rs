@@ -20,6 +20,7 @@ use std::sync::Arc;
 
 impl Cluster {
     /// CLUSTER MEET: introduces the node at an address, unless that is under way already.
+    #[doc(hidden)]
     pub fn meet(&mut self, ip: Host, port: u16, bus_port: u16, turn: &mut BusTurn<'_>) {
         let same = |peer: Peer<'_>| {
             peer.in_handshake() && peer.ip() == Some(ip) && peer.bus_port() == bus_port

@@ -1,14 +1,15 @@
-//! The cluster: what this node believes of every node, and the bus on which they talk.
+//! One node's view of the cluster: known nodes, slot owners, epochs and bus links.
 //!
-//! Nothing here is true of the cluster; it is one node's opinion, formed from the packets it got and
-//! from silence. A [`Peer`] is one row of it, `roster` the table, `slots` the map of owners. The bus comes
-//! in through `wires` (connections) and `receive` (packets); `cron` is what happens ten times a second.
-//! `beside` is all that it knows of the rest of its process. The other modules are one rule of the protocol each.
+//! Start with [`Cluster`], returned by `Node::cluster`. [`Cluster::peers`] lists the known nodes,
+//! [`Cluster::owner`] finds a slot's owner, and [`Cluster::topology`] gives the contents of
+//! `CLUSTER NODES`. Methods identify a node by a [`PeerIx`], which [`Cluster::peer`] turns into a
+//! [`Peer`].
 //!
-//! Invariants: `current_epoch` never goes back (but by CLUSTER RESET HARD); at most one vote an epoch;
-//! every packet sent and received is counted.
+//! The view comes from bus packets and timeouts, so it can be stale and can differ between nodes.
+//! The current epoch never decreases, except by `CLUSTER RESET HARD`, and a node votes at most once
+//! per epoch.
+//!
 //! In Redis: `clusterState` (cluster.h), cluster.c 7.0.15. Spec: bus, failure, failover, epochs.
-//! Absent: what clients ask (`commands`), data (`keyspace`), the stream (`replication`).
 
 mod admin;
 mod beside;
@@ -87,7 +88,7 @@ use state::ClusterState;
 use std::collections::BTreeMap;
 use wires::Wires;
 
-/// All that one node believes of its cluster.
+/// One node's view of the cluster. To change it, send the node `CLUSTER` commands.
 #[derive(Clone, Debug)]
 pub struct Cluster {
     rules: &'static Rules,
@@ -157,7 +158,12 @@ impl Todo {
 }
 
 impl Cluster {
-    /// Panics unless the invariants of its tables hold. It reads every row, so it is for tests to call.
+    /// Checks that the node, link and slot tables agree. It visits every node and is meant for
+    /// tests.
+    ///
+    /// # Panics
+    ///
+    /// If the tables are inconsistent.
     pub fn check(&self) {
         for (ix, peer) in self.peers() {
             self.roster.check(ix);
@@ -174,6 +180,7 @@ impl Cluster {
     }
 
     /// The clock showed `before` and shows `after`: the next ticks look at everybody.
+    #[doc(hidden)]
     pub fn clock_was_set(&mut self, before: Time, after: Time) {
         self.rounds.clock_was_set(Stamp::from(before.max(after)));
     }
@@ -194,6 +201,7 @@ impl Cluster {
     }
 
     /// Does what [`Cluster::before_sleep`] does if that concerns nobody else, and says whether it was so.
+    #[doc(hidden)]
     #[inline(always)]
     pub fn sleeps_at_once(&mut self) -> bool {
         let is_idle = self.todo.is_nothing() && self.slots.lost.is_empty();
@@ -207,6 +215,7 @@ impl Cluster {
     /// packet was sent: its socket is writable.
     ///
     /// In Redis: `clusterBeforeSleep`.
+    #[doc(hidden)]
     #[inline]
     pub fn before_sleep(&mut self, turn: &mut BusTurn<'_>) -> bool {
         if !self.slots.lost.is_empty() {

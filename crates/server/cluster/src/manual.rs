@@ -72,6 +72,7 @@ impl Manual {
 
 impl Cluster {
     /// CLUSTER FAILOVER, after its checks.
+    #[doc(hidden)]
     pub fn begin_manual_failover(&mut self, mode: ManualMode, turn: &mut BusTurn<'_>) {
         self.manual.reset();
         self.manual.end = Stamp::from(turn.now + timeout(turn));

@@ -159,16 +159,17 @@ impl Cluster {
         let Room { used, allocated } = self.wires.outgoing.room(link, Some(self.settled));
         (used, allocated)
     }
-    /// What all links took at the last tick, in bytes.
+    /// The memory used by all bus links at the last cron tick, in bytes.
     pub fn links_memory(&self) -> u64 {
         self.wires.outgoing.memory
     }
-    /// How many links were freed because their send buffers were over the limit.
+    /// How many links were closed for exceeding `cluster-link-sendbuf-limit`.
     pub fn links_over_limit(&self) -> u64 {
         self.wires.outgoing.exceeded
     }
 
     /// The kernel took only `written` bytes of the first of these packets, and none of the rest.
+    #[doc(hidden)]
     pub fn unsent(&mut self, conn: ConnId, unsent: Vec<Arc<Message>>, written: u64) {
         if let Some(link) = self.link_of(conn) {
             self.wires.outgoing.keep(link, unsent, written);
@@ -176,6 +177,7 @@ impl Cluster {
     }
 
     /// In Redis: `clusterWriteHandler`.
+    #[doc(hidden)]
     pub fn writable(&mut self, conn: ConnId, out: &mut Outbox) {
         self.wires.outgoing.write(conn, out);
     }

@@ -2,12 +2,15 @@
 
 use std::num::NonZeroU16;
 
-/// A peer's place in the roster. It stays while the peer is known; a place may be used again.
+/// An index into one node's table of known nodes.
+///
+/// It is valid only for the [`Cluster`](crate::Cluster) that returned it, and may be reused after
+/// the node is forgotten. Use [`Peer::id`](crate::Peer::id) to compare across nodes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct PeerIx(NonZeroU16);
 
 impl PeerIx {
-    /// The node itself: always the first place.
+    /// The node that owns the table, always at index 0.
     pub const MYSELF: PeerIx = PeerIx(NonZeroU16::MIN);
 
     pub(super) fn from_index(index: usize) -> PeerIx {
@@ -28,7 +31,7 @@ impl PeerIx {
     pub(super) fn index_or_none(place: Option<PeerIx>) -> usize {
         usize::from(place.map_or(0, |place| place.0.get())).wrapping_sub(1)
     }
-    /// Its number, from 0.
+    /// The zero-based index.
     #[inline]
     pub const fn index(self) -> usize {
         self.0.get() as usize - 1

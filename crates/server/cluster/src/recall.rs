@@ -15,6 +15,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// What a file says.
+#[doc(hidden)]
 #[derive(Debug, Default, PartialEq)]
 pub struct LoadedConf {
     pub(super) topology: Topology,
@@ -32,6 +33,7 @@ pub struct LoadedConf {
 }
 
 /// A file as one server has it.
+#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct FoundConf {
     /// What it says.
@@ -92,6 +94,7 @@ pub(super) fn read(text: &str) -> Result<FoundConf, Unreadable> {
 }
 
 /// Reads a file that many servers find, each as its own; None if they would not start with it. Nobody is `myself` in it.
+#[doc(hidden)]
 pub fn read_common(text: &str) -> Option<LoadedConf> {
     read_lines(text).ok().filter(|conf| conf.topology.myself().is_none())
 }

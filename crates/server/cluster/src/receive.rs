@@ -15,6 +15,7 @@ use crate::shapes::{Fact, Message};
 
 impl Cluster {
     /// One packet came in on a connection.
+    #[doc(hidden)]
     #[inline]
     pub fn receive(&mut self, conn: ConnId, message: &Message, turn: &mut BusTurn<'_>) {
         match self.routine_sender(conn, message) {

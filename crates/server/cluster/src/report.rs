@@ -14,7 +14,7 @@ use crate::words::{Millis, NodeId, Slot, Time};
 /// One connection of the bus, as `CLUSTER LINKS` lists it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LinkRow {
-    /// Whom it connects with.
+    /// The node at the other end.
     pub peer: PeerIx,
     /// Whether this node opened it.
     pub outbound: bool,
@@ -27,12 +27,12 @@ impl Cluster {
     pub fn myself(&self) -> NodeId {
         self.last_header().map_or_else(|| self.me().id(), |header| header.sender)
     }
-    /// What the node knows of itself.
+    /// This node's own entry.
     #[inline]
     pub fn me(&self) -> Peer<'_> {
         self.roster.get(PeerIx::MYSELF)
     }
-    /// What the node knows of a node.
+    /// The entry of a known node. `ix` must come from this `Cluster`.
     #[inline]
     pub fn peer(&self, ix: PeerIx) -> Peer<'_> {
         self.roster.get(ix)
@@ -42,7 +42,8 @@ impl Cluster {
     pub fn find(&self, id: &NodeId) -> Option<PeerIx> {
         self.roster.find(id)
     }
-    /// All known nodes in hash order: itself, handshakes and failed ones included.
+    /// All known nodes in `CLUSTER NODES` order, including this one, failed ones and those in
+    /// handshake.
     pub fn peers(&self) -> impl Iterator<Item = (PeerIx, Peer<'_>)> {
         self.roster.iter()
     }
@@ -50,7 +51,7 @@ impl Cluster {
     pub fn known(&self) -> usize {
         self.roster.len()
     }
-    /// Who owns a slot.
+    /// The owner of `slot`, or `None` if it is unassigned.
     #[inline]
     pub fn owner(&self, slot: Slot) -> Option<PeerIx> {
         self.slots.owner(slot)
@@ -59,12 +60,12 @@ impl Cluster {
     pub fn assigned(&self) -> u16 {
         self.slots.assigned()
     }
-    /// Where a slot is being migrated to.
+    /// The target node, if `slot` is in the `MIGRATING` state here.
     #[inline]
     pub fn migrating(&self, slot: Slot) -> Option<PeerIx> {
         self.slots.migrating.get(&slot).copied()
     }
-    /// Where a slot is being imported from.
+    /// The source node, if `slot` is in the `IMPORTING` state here.
     #[inline]
     pub fn importing(&self, slot: Slot) -> Option<PeerIx> {
         self.slots.importing.get(&slot).copied()
@@ -77,11 +78,11 @@ impl Cluster {
     pub fn all_importing(&self) -> impl Iterator<Item = (Slot, PeerIx)> {
         self.slots.importing.iter().map(|(&slot, &from)| (slot, from))
     }
-    /// Whether the cluster state is ok.
+    /// Whether `cluster_state` is `ok`.
     pub fn state_ok(&self) -> bool {
         self.state.ok
     }
-    /// Masters with slots when the state was last computed (`cluster_size`).
+    /// The number of masters with slots when the state was last computed (`cluster_size`).
     pub fn size(&self) -> u32 {
         self.state.size
     }
@@ -89,7 +90,7 @@ impl Cluster {
     pub fn current_epoch(&self) -> Epoch {
         self.current_epoch
     }
-    /// The epoch it last voted in.
+    /// The epoch in which this node last voted (`lastVoteEpoch`).
     pub fn last_vote_epoch(&self) -> Epoch {
         self.last_vote_epoch
     }
@@ -134,7 +135,7 @@ impl Cluster {
             open: if ix == PeerIx::MYSELF { self.open_slots() } else { Vec::new() },
         }
     }
-    /// All lines of `CLUSTER NODES`, in hash order.
+    /// All lines of `CLUSTER NODES`, in order.
     pub fn topology(&self) -> Topology {
         Topology { nodes: self.peers().map(|(ix, _)| self.node_line(ix)).collect() }
     }
@@ -153,12 +154,13 @@ impl Cluster {
     pub fn counters(&self) -> &Counters {
         &self.counters
     }
-    /// How many reports that a node failed are still valid.
+    /// The number of failure reports about node `ix` that are no older than twice `timeout`. Pass
+    /// `cluster-node-timeout`.
     pub fn failure_reports(&self, now: Time, ix: PeerIx, timeout: Millis) -> usize {
         let (now, max_age) = (Stamp::from(now), REPORT_VALIDITY * timeout.0);
         self.reports_about(ix).iter().filter(|report| now.since(report.at) <= max_age).count()
     }
-    /// The connections of the bus: by node in hash order, outbound first.
+    /// The bus links, in the order of [`Cluster::peers`], with each node's outbound link first.
     pub fn links(&self) -> impl Iterator<Item = LinkRow> {
         self.roster.iter().flat_map(|(peer, known)| {
             let row = move |outbound: bool, link: BusLink| LinkRow { peer, outbound, link };

@@ -13,7 +13,7 @@ use crate::words::{HostPort, Millis, NodeId, Rng, Time};
 use std::net::SocketAddr;
 
 impl Cluster {
-    /// Where it looks for a node on the bus; None if it does not know it, or not where it is.
+    /// The bus address of a node. `None` if the node or its address is unknown.
     pub fn bus_address(&self, peer: &NodeId) -> Option<HostPort> {
         let peer = self.peer(self.find(peer)?);
         Some(HostPort::new(peer.ip()?, peer.bus_port()))
@@ -21,6 +21,7 @@ impl Cluster {
 
     /// Its link to a node that it knows is up. When that node last answered is drawn, within half a node timeout: so
     /// it is in a steady cluster, and the next pings are spread as there.
+    #[doc(hidden)]
     pub fn restore_link(
         &mut self,
         now: Time,
@@ -43,6 +44,7 @@ impl Cluster {
     }
 
     /// The link of a node that it knows, as the end that accepted it: `ends` are the other's address and its own.
+    #[doc(hidden)]
     pub fn restore_inbound(
         &mut self,
         now: Time,

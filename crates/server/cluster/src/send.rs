@@ -157,6 +157,7 @@ impl Cluster {
     }
 
     /// PUBLISH: to everybody; SPUBLISH: to the nodes of this shard.
+    #[doc(hidden)]
     pub fn publish(&mut self, channel: Bytes, message: Bytes, shard: bool, turn: &mut BusTurn<'_>) {
         if !shard {
             return self.broadcast(Body::Publish { channel, message, shard }, turn);

@@ -4,17 +4,17 @@ use crate::words::Time;
 use std::cmp::Ordering;
 use std::fmt;
 
-/// A moment as Redis keeps it: whole milliseconds since the Unix epoch; 0 means never.
+/// A timestamp in whole milliseconds since the Unix epoch, where 0 means never.
 ///
-/// Six bytes, the greatest first: enough for 8,900 years, and two of them leave room for flags.
+/// It is stored in 48 bits, enough for 8,900 years.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
 pub struct Stamp([u16; 3]);
 
 impl Stamp {
-    /// No such moment.
+    /// The timestamp of something that has not happened.
     pub const NEVER: Stamp = Stamp([0; 3]);
 
-    /// So many milliseconds after the Unix epoch.
+    /// Creates a timestamp from milliseconds since the Unix epoch.
     #[inline]
     pub const fn new(ms: u64) -> Stamp {
         Stamp([(ms >> 32) as u16, (ms >> 16) as u16, ms as u16])
@@ -25,12 +25,12 @@ impl Stamp {
         let [high, middle, low] = self.0;
         (high as u64) << 32 | (middle as u64) << 16 | low as u64
     }
-    /// Whether it has happened.
+    /// Whether this is not [`Stamp::NEVER`].
     #[inline]
     pub const fn is_set(self) -> bool {
         self.ms() != 0
     }
-    /// Milliseconds from `earlier` to here; 0 if `earlier` is later.
+    /// Milliseconds from `earlier` to `self`; 0 if `earlier` is later.
     #[inline]
     pub const fn since(self, earlier: Stamp) -> u64 {
         self.ms().saturating_sub(earlier.ms())

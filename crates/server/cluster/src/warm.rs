@@ -31,6 +31,7 @@ impl Cluster {
         black_box(self.roster.pulse(ix).offset);
     }
     /// The rows that a packet will be compared with, if it may be routine.
+    #[doc(hidden)]
     #[inline]
     pub fn rows_for(&self, Message { cards, .. }: &Message) -> Option<SenderRows<'_>> {
         let roster = &self.roster;

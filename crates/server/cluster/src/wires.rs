@@ -140,6 +140,7 @@ impl Wires {
     }
 }
 
+#[doc(hidden)]
 impl Cluster {
     /// Opens this node's link to a peer.
     pub(super) fn open_link(&mut self, peer: PeerIx, ip: Host, now: Stamp, out: &mut Outbox) {

@@ -1,7 +1,8 @@
-//! The door of a Redis process: what it can be told and all it can do to the world.
+//! The inputs that a node receives and the effects that it requests.
 //!
-//! Invariants: every effect leaves through [`Outbox`], in order; a node never learns whether a packet
-//! arrives, only what it hears itself. Absent: latency, loss, processes: the world's business.
+//! Pass an [`Input`] to `Node::step`, then perform each [`Effect`] in the [`Outbox`], in order.
+//! Latency, packet loss and process lifetime are up to the caller. A node never learns whether a
+//! packet that it sent arrived.
 
 use crate::log::{ServerLog, tell};
 pub use crate::scratch::Scratch;
@@ -23,83 +24,91 @@ impl ConnId {
     pub const fn other(self) -> ConnId {
         ConnId(self.0 ^ 1)
     }
-    /// Which connection it is an end of.
+    /// The connection's number, which both ends share.
     pub const fn connection(self) -> u32 {
         self.0 >> 1
     }
 }
 
-/// What a process can be told. When all that is ready together has been told, the node does what Redis
-/// does before it sleeps (`beforeSleep`): pending failover steps, state, config file, replication, AOF.
+/// An event for a node to handle: a timer tick, socket activity or a signal.
 #[derive(Clone, PartialEq, Debug)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum Input {
-    /// `serverCron`, every 100 ms and a little.
+    /// A `serverCron` tick. Send one about every 100 ms.
     Cron,
     /// A connection this node opened is up; `local` is its own address on it.
     Connected { conn: ConnId, local: SocketAddr },
-    /// A connection this node opened was refused or timed out; `why` is in the system's words.
+    /// A connection this node opened was refused or timed out; `why` is the system's error text.
     ConnectFailed { conn: ConnId, why: &'static str },
-    /// Somebody connected to one of its ports.
+    /// A connection from `peer` was accepted on the client or bus port, at address `local`.
     Accepted { conn: ConnId, port: Port, peer: SocketAddr, local: SocketAddr },
     /// The other side closed, or the connection was reset.
     Closed { conn: ConnId },
-    /// A packet of the cluster bus.
+    /// A cluster bus packet arrived.
     Bus { conn: ConnId, message: Arc<Message> },
-    /// The kernel took only `written` bytes of the first of these packets, which this node put on a bus
-    /// connection, and none of the others: `write` returned less than was asked.
+    /// A short write on a bus connection: the socket took only `written` bytes of the first of
+    /// `messages`, and none of the rest. The node buffers them until [`Input::Writable`].
     Unsent { conn: ConnId, messages: Vec<Arc<Message>>, written: u64 },
-    /// As [`Input::Unsent`], of what this node put on a client-port connection.
+    /// Like [`Input::Unsent`], for a client-port connection.
     Undelivered { conn: ConnId, data: Vec<ClientData>, written: u64 },
-    /// After [`Input::Unsent`] or [`Input::Undelivered`]: the kernel has room again.
+    /// The socket is writable again after [`Input::Unsent`] or [`Input::Undelivered`].
     Writable { conn: ConnId },
-    /// Data on a client-port connection.
+    /// Data arrived on a client-port connection: a request, a reply or replication data.
     Client { conn: ConnId, data: ClientData },
     /// SIGTERM: shut down in an orderly way.
     Terminate,
 }
 
-/// What a process does to the world.
+/// An operation that a node asks its caller to perform.
 #[derive(Clone, PartialEq, Debug)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum Effect {
-    /// Opens a connection; the answer is `Connected` or `ConnectFailed`.
+    /// Opens a connection. Report the result with [`Input::Connected`] or [`Input::ConnectFailed`].
     Connect { conn: ConnId, to: HostPort, port: Port },
-    /// Puts a packet on a bus connection.
+    /// Sends a packet on a bus connection.
     SendBus { conn: ConnId, message: Arc<Message> },
-    /// Puts data on a client-port connection.
+    /// Sends data on a client-port connection.
     SendClient { conn: ConnId, data: ClientData },
     /// Closes a connection; what was sent before still arrives.
     Close { conn: ConnId },
-    /// Does nothing else for so long (DEBUG SLEEP); inputs wait in the kernel.
+    /// Blocks the process for this long (`DEBUG SLEEP`). The caller holds inputs back meanwhile.
     Sleep(Millis),
-    /// The process ends.
+    /// Ends the process with this exit code.
     Exit { code: i32 },
 }
 
-/// Everything that one round produced, in order.
+/// A node's output: effects, events and log lines, each in order.
+///
+/// Start with `Outbox::default()` and reuse it, draining `effects`, `facts` and `log.lines` after
+/// each step. Nodes that talk to each other must share `cards` and `next_connection`, most simply
+/// by using the same outbox.
 #[derive(Clone, Debug, Default)]
 pub struct Outbox {
-    /// What the world has to do.
+    /// The operations for the caller to perform.
     pub effects: Vec<Effect>,
-    /// What became true.
+    /// The events that occurred, such as a vote or a change of role.
     pub facts: Vec<Fact>,
-    /// What the process writes into its log.
+    /// The lines written to the server log.
     pub log: ServerLog,
-    /// The number of the next connection; the world sets it before a step and reads it after.
+    /// The [number](ConnId::connection) of the next connection that a node opens. Keep it above the
+    /// numbers of the connections that you create yourself.
     pub next_connection: u32,
-    /// How often the step waits until a file is on disk, before any of its effects is seen.
+    /// The number of `fsync` calls that precede the effects, for simulating disk latency. The
+    /// caller resets it.
     pub disk_syncs: u32,
-    /// Whether what clients get from it may have changed without a fact.
+    /// Whether the node's availability to clients may have changed, even if `facts` is empty. The
+    /// caller resets it.
     pub stirred: bool,
-    /// The cards that packets name by number; the world lends them for a step.
+    /// The interned node IDs and addresses that bus packets refer to by number.
     pub cards: Cards,
     /// Memory for packets, lent likewise.
+    #[doc(hidden)]
     pub scratch: Scratch,
 }
 
 impl Outbox {
     /// Whether a round has left nothing but one packet of the bus, or nothing at all: most have.
+    #[doc(hidden)]
     #[inline(always)]
     pub fn is_routine(&self) -> bool {
         let is_news = self.stirred | !self.facts.is_empty() | !self.log.lines.is_empty();
@@ -108,6 +117,7 @@ impl Outbox {
             && matches!(self.effects[..], [] | [Effect::SendBus { .. }])
     }
     /// Takes the packet that a round which [was routine](Outbox::is_routine) has left.
+    #[doc(hidden)]
     #[inline(always)]
     pub fn take_packet(&mut self) -> Option<(ConnId, Arc<Message>)> {
         match self.effects.pop()? {
@@ -120,6 +130,7 @@ impl Outbox {
         }
     }
     /// Opens a connection and returns this end of it.
+    #[doc(hidden)]
     pub fn connect(&mut self, to: impl Into<HostPort>, port: Port) -> ConnId {
         let conn = ConnId(self.next_connection << 1);
         self.next_connection += 1;
@@ -127,20 +138,24 @@ impl Outbox {
         conn
     }
     /// Puts a packet on a bus connection.
+    #[doc(hidden)]
     #[inline(always)]
     pub fn send_bus(&mut self, conn: ConnId, message: Arc<Message>) {
         // Once it is known that there is room, it is written in its place, not beside it and then copied.
         self.effects.extend(std::iter::once_with(|| Effect::SendBus { conn, message }));
     }
     /// Puts data on a client-port connection.
+    #[doc(hidden)]
     pub fn send_client(&mut self, conn: ConnId, data: ClientData) {
         self.effects.push(Effect::SendClient { conn, data });
     }
     /// Closes a connection.
+    #[doc(hidden)]
     pub fn close(&mut self, conn: ConnId) {
         self.effects.push(Effect::Close { conn });
     }
     /// Notes what became true.
+    #[doc(hidden)]
     pub fn note(&mut self, fact: Fact) {
         tell(&mut self.log, &fact);
         self.facts.push(fact);

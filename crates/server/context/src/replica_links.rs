@@ -3,6 +3,7 @@
 use crate::io::ConnId;
 
 /// All that the clients' room may ask of replication.
+#[doc(hidden)]
 pub trait ReplicaLinks {
     /// Whether a connection is a replica's.
     fn has(&self, conn: ConnId) -> bool;

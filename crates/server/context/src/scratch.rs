@@ -12,6 +12,7 @@ use triomphe::{Arc, UniqueArc};
 const MOST_SPARE: usize = 256;
 
 /// What is kept from packet to packet.
+#[doc(hidden)]
 #[derive(Default)]
 pub struct Scratch {
     /// The number of the packet that is built.

@@ -46,17 +46,17 @@ impl Children {
     }
 }
 
-/// The append-only file: a dataset, and the commands since.
+/// The metadata of an append-only file, which consists of a base file and an incremental file.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 #[non_exhaustive]
 pub struct AofFiles {
-    /// How often it began anew; both parts are named after that.
+    /// The sequence number in both file names. Each rewrite increments it.
     pub generation: u32,
-    /// How many keys the first part holds.
+    /// The number of keys in the base file.
     pub base_keys: u64,
-    /// When it was written.
+    /// When the base file was written.
     pub made: Time,
-    /// Whether any command came since.
+    /// Whether any command was appended after the base file was written.
     pub grown: bool,
 }
 
@@ -77,6 +77,7 @@ impl AofFiles {
     }
 }
 
+#[doc(hidden)]
 impl Persistence {
     /// What the append-only files are called.
     fn aof_name(&self, turn: &DiskTurn<'_>) -> String {
@@ -173,7 +174,6 @@ impl Persistence {
     }
 
     /// After a full synchronization the append-only file starts again from the new dataset.
-    #[doc(hidden)]
     pub fn restart_aof(&mut self, turn: &mut DiskTurn<'_>) {
         let rules = turn.config.profile().rules();
         if !rules.reuses_rdb_as_aof {

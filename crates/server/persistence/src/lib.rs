@@ -1,13 +1,15 @@
-//! Persistence: what a disk keeps when the process is gone.
+//! A server's files: the RDB snapshot, the append-only file (AOF) and `nodes.conf`.
 //!
-//! With `appendonly yes` the append-only file is written before any reply leaves (`write(2)`; a killed
-//! process loses nothing, whatever `appendfsync` says); without it only snapshots (RDB) are kept: at
-//! save points, at FLUSHALL and at an orderly shutdown. `nodes.conf` is independent of both.
-//! A node is asked for its disk when it dies: `Node::disk`.
+//! Start with [`Disk`], which `Node::disk` returns and `Node::boot` starts from. [`Persistence`],
+//! returned by `Node::persistence`, has the saving and loading state of a running server.
 //!
-//! Invariant: a disk is a value; two copies of it share what they hold.
+//! With `appendonly yes` the AOF is written before any reply is sent, so a killed process loses
+//! nothing, whatever `appendfsync` is. Otherwise only the last snapshot survives, such as one from
+//! a save point, `FLUSHALL` or an orderly shutdown. `nodes.conf` is independent of both.
+//!
+//! Not simulated: power loss, a full disk, and the size of the AOF.
+//!
 //! In Redis: aof.c, rdb.c, `serverCron`, `loadDataFromDisk`. Spec: replication 9, bus 9.
-//! Absent: power loss, a full disk, how large the append-only file is.
 
 mod files;
 mod load;
@@ -28,13 +30,15 @@ pub use files::AofFiles;
 use files::Children;
 use std::sync::Arc;
 
-/// It can be used.
+/// The message that Redis 7.0 logs when startup is complete.
 pub const READY: &str = "Ready to accept connections";
 
 /// Persistence's turn.
+#[doc(hidden)]
 pub type DiskTurn<'a> = Turn<'a, InMemory<'a>>;
 
 /// What there is to be saved: all that this room sees of the others.
+#[doc(hidden)]
 #[derive(Clone, Copy)]
 pub struct InMemory<'a> {
     /// The keys and their values.
@@ -49,22 +53,23 @@ impl InMemory<'_> {
     }
 }
 
-/// The files of one data directory.
+/// The files of one data directory. The default is empty, and clones share their contents.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Disk {
     /// `cluster-config-file`, as text.
     pub nodes_conf: Option<Arc<str>>,
-    /// The append-only file.
+    /// The dataset that loading the append-only file gives.
     pub aof: Option<Saved>,
-    /// Its parts.
+    /// The metadata of the append-only file.
     pub aof_files: AofFiles,
     /// `dump.rdb`.
     pub rdb: Option<Saved>,
-    /// The configuration file, if it was rewritten since somebody wrote it.
+    /// The configuration saved by `CONFIG REWRITE`, if any. It replaces the original at the next
+    /// start.
     pub redis_conf: Option<Arc<Config>>,
 }
 
-/// What a process knows of its files.
+/// The saving and loading state of a running server.
 #[derive(Clone, Debug)]
 pub struct Persistence {
     rdb: Option<Saved>,
@@ -86,10 +91,12 @@ pub struct Persistence {
 
 impl Persistence {
     /// Reading files takes as long as it takes, whatever a clock says.
+    #[doc(hidden)]
     pub fn move_work(&mut self, moved: impl Fn(Time) -> Time) {
         self.loading_until = self.loading_until.map(moved);
     }
     /// Of a process that starts on this disk; nothing is loaded yet.
+    #[doc(hidden)]
     pub fn boot(now: Time, disk: &Disk) -> Persistence {
         Persistence {
             rdb: disk.rdb.clone(),
@@ -108,33 +115,38 @@ impl Persistence {
     pub fn saved_at(&self) -> Time {
         self.saved_at
     }
-    /// How many elements changed since then.
+    /// The number of changes since the last snapshot (`rdb_changes_since_last_save`).
     pub fn changes(&self) -> u64 {
         self.changes
     }
     /// The file that came from the master is its own now.
+    #[doc(hidden)]
     pub fn received(&mut self, snapshot: &Snapshot) {
         self.rdb = Some(Saved::new(snapshot.clone()));
     }
     /// A command changed so many elements.
+    #[doc(hidden)]
     pub fn changed(&mut self, changes: u64) {
         self.changes += changes;
     }
     /// Does not count what changed since there were so many changes: who waited for a key took it.
+    #[doc(hidden)]
     pub fn forget_changes_since(&mut self, changes: u64) {
         self.changes = changes;
     }
     /// A write goes to the replicas and the append-only file.
+    #[doc(hidden)]
     pub fn propagates(&mut self, command: &Argv) {
         self.aof.grow();
         self.flushed |= command.first().is_some_and(|word| word.eq_ignore_ascii_case(b"flushall"));
     }
 
-    /// Until when it reads its files at start, if that takes time: it has no cron before.
+    /// When loading at startup ends. Send no cron tick before then. `None` if loading takes no
+    /// time, and after the first tick.
     pub fn starts_until(&self) -> Option<Time> {
         self.loading_until
     }
-    /// Whether it reads its files at start.
+    /// Whether the server is still loading its files at startup.
     pub fn is_starting(&self, now: Time) -> bool {
         self.loading_until.is_some_and(|until| now < until)
     }
@@ -155,6 +167,7 @@ impl Persistence {
     }
 
     /// What the disk holds at this moment, beside `nodes.conf`.
+    #[doc(hidden)]
     pub fn disk(&self, config: &Config, memory: InMemory<'_>) -> Disk {
         let aof = if config.appendonly {
             Some(memory.saved(self.aof.made()))
@@ -166,17 +179,20 @@ impl Persistence {
     }
 
     /// Writes the configuration into its file. In Redis: `rewriteConfig`.
+    #[doc(hidden)]
     pub fn rewrite_config(&mut self, config: &Config) {
         self.redis_conf = Some(Arc::new(config.clone()));
     }
 
     /// The number of a new child.
+    #[doc(hidden)]
     pub fn fork(&mut self) -> u32 {
         self.stats.forks += 1;
         self.children.fork()
     }
 
     /// There is a tick, so the files have been read.
+    #[doc(hidden)]
     pub fn end_start(&mut self, out: &mut Outbox) {
         if self.loading_until.take().is_some() {
             out.log.write(Notice, READY);
@@ -184,6 +200,7 @@ impl Persistence {
     }
 
     /// Each `serverCron`. Says whether a snapshot was due, and made.
+    #[doc(hidden)]
     pub fn cron(&mut self, turn: &mut DiskTurn<'_>) -> bool {
         self.notice_children(turn);
         let Some((seconds, changes)) = self.snapshot_is_due(turn) else { return false };
@@ -193,6 +210,7 @@ impl Persistence {
     }
 
     /// After the commands of a round.
+    #[doc(hidden)]
     #[inline]
     pub fn before_sleep(&mut self, turn: &mut DiskTurn<'_>) {
         if std::mem::take(&mut self.flushed) && !turn.config.save.is_empty() {

@@ -23,6 +23,7 @@ pub struct Restored {
 
 impl Persistence {
     /// Reads the dataset at start: the append-only file if it is in use, else the snapshot.
+    #[doc(hidden)]
     pub fn load(&mut self, disk: &Disk, is_replica: bool, turn: &mut DiskTurn<'_>) -> Restored {
         let (file, from) = if turn.config.appendonly {
             (&disk.aof, DiskKind::Aof)

@@ -11,6 +11,7 @@ use crate::shapes::Config;
 use crate::shapes::stream::{ClientData, ReplData};
 use crate::words::Time;
 
+#[doc(hidden)]
 impl Replication {
     /// Connects to the master if there is no link, or says how far it is.
     pub fn tend_master(&mut self, turn: &mut SyncTurn<'_>) {

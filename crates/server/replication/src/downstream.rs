@@ -96,6 +96,7 @@ impl Replica {
     }
 }
 
+#[doc(hidden)]
 impl Replication {
     /// The kernel has all that a replica was sent but so many bytes.
     pub fn keep_unsent(&mut self, conn: ConnId, bytes: u64) {

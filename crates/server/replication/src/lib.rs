@@ -1,15 +1,16 @@
-//! Replication: the stream a master produces and a replica follows.
+//! A server's replication state: its ID and offset, and its links to a master and to replicas.
 //!
-//! Every effective write of a master is appended to one stream of bytes, counted by an offset; its
-//! replicas get it in order and answer how far they are, once a second. Nothing waits for them.
+//! Start with [`Replication`], returned by `Node::replication`. Compare [`Replication::offset`] on
+//! a master and its replica to measure lag, or read [`Replication::info`] for the text of
+//! `INFO replication`.
 //!
-//! Layout: [`backlog`] its last part; `upstream` the
-//! link to a master; `downstream` the links to replicas; `psync` who gets a part and who needs all;
-//! `sync` the transfer of a dataset; `cron` what happens each second; `report` INFO and ROLE.
-//! Invariants: only a top-level master produces stream; a replica passes on, byte for byte, what it
-//! applied. In Redis: replication.c (7.0.15). Spec: replication 1 to 8.
-//! Absent: databases other than 0.
+//! Replication is asynchronous. A master appends each write to a stream, and its replicas apply the
+//! stream in order and acknowledge their offset once a second. A replica forwards the stream
+//! unchanged to its own replicas. Only database 0 is simulated.
+//!
+//! In Redis: replication.c (7.0.15). Spec: replication 1 to 8.
 
+#[doc(hidden)]
 pub mod backlog;
 mod compat;
 mod cron;
@@ -45,9 +46,11 @@ use log::tell_of_lost_master;
 use std::collections::BTreeMap;
 
 /// Replication's turn.
+#[doc(hidden)]
 pub type SyncTurn<'a> = Turn<'a, Partners>;
 
 /// What replication is told of the other rooms, and what it leaves for them.
+#[doc(hidden)]
 pub struct Partners {
     /// The node it replicates from, as its cluster knows it: facts name it.
     pub master: NodeId,
@@ -55,7 +58,7 @@ pub struct Partners {
     pub dropped: Vec<ConnId>,
 }
 
-/// A node's part in a replication history.
+/// The replication state of one master or replica.
 #[derive(Clone, Debug)]
 pub struct Replication {
     history: History,
@@ -102,19 +105,20 @@ struct Announced {
     address: Option<String>,
 }
 
-/// How often replicas asked to be synchronised, and what they got: counters of INFO.
+/// The resynchronizations that a server has served, as in `INFO stats`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Syncs {
-    /// The whole dataset.
+    /// Full resynchronizations (`sync_full`).
     pub full: u64,
-    /// A part of the stream.
+    /// Accepted partial resynchronizations (`sync_partial_ok`).
     pub partial: u64,
-    /// The whole dataset although they asked for a part.
+    /// Partial resynchronizations that were denied and became full ones (`sync_partial_err`).
     pub refused: u64,
 }
 
 impl Replication {
     /// Of a process that starts: a master with a history of its own, until it is told otherwise.
+    #[doc(hidden)]
     pub fn boot(now: Time, rng: &mut Rng) -> Replication {
         Replication {
             history: History::begin(rng),
@@ -142,28 +146,28 @@ impl Replication {
     pub fn is_master_link(&self, conn: ConnId) -> bool {
         self.master_conn() == Some(conn)
     }
-    /// Its connection to its master, however far that has come.
+    /// The connection to the master, even while it is still connecting or synchronizing.
     pub fn master_conn(&self) -> Option<ConnId> {
         self.upstream.as_ref()?.link.conn()
     }
 
-    /// The offset that bus headers carry, in bytes: what a master produced, what a replica processed
-    /// of a history it can still resume.
+    /// The offset announced on the cluster bus: [`Replication::offset`], or 0 for a replica that
+    /// cannot attempt a partial resynchronization.
     pub fn bus_offset(&self) -> u64 {
         match &self.upstream {
             Some(up) if !up.resumable => 0,
             Some(_) | None => self.history.offset,
         }
     }
-    /// The history it follows or produces.
+    /// The replication ID (`master_replid`).
     pub fn replid(&self) -> ReplId {
         self.history.id
     }
-    /// The history it follows or produces, with its offset and what came before.
+    /// The replication ID, the offset and the previous ID.
     pub fn history(&self) -> &History {
         &self.history
     }
-    /// Bytes of stream that it produced or processed. In Redis: `master_repl_offset`.
+    /// The replication offset: the bytes produced or applied. In Redis: `master_repl_offset`.
     pub fn offset(&self) -> u64 {
         self.history.offset
     }
@@ -171,8 +175,7 @@ impl Replication {
     pub fn master(&self) -> Option<HostPort> {
         self.upstream.as_ref().map(|up| up.master)
     }
-    /// The followed stream's connection and the address it comes from: a client of this node, as CLIENT
-    /// KILL sees it.
+    /// The connection to the master and the master's address, if the link is up.
     pub fn master_link(&self) -> Option<(ConnId, HostPort)> {
         let up = self.upstream.as_ref()?;
         match up.link {
@@ -187,15 +190,17 @@ impl Replication {
     pub fn link_is_up(&self) -> bool {
         matches!(self.upstream, Some(Upstream { link: MasterLink::Connected { .. }, .. }))
     }
-    /// Replicas that are online and were heard of within `min-replicas-max-lag`; counted each second.
+    /// The number of online replicas that acknowledged within `min-replicas-max-lag`, refreshed
+    /// each second.
     pub fn good_replicas(&self) -> u32 {
         self.good_replicas
     }
-    /// How often replicas were synchronised, and how.
+    /// The counts of full and partial resynchronizations served.
     pub fn syncs(&self) -> Syncs {
         self.syncs
     }
     /// CONFIG RESETSTAT.
+    #[doc(hidden)]
     pub fn forget_syncs(&mut self) {
         self.syncs = Syncs::default();
         (self.stats.input_bytes, self.stats.output_bytes) = (0, 0);
@@ -210,6 +215,7 @@ impl Replication {
         self.replicas.iter().filter(acked).count() as u32
     }
     /// Asks all replicas how far they are before the node sleeps (`REPLCONF GETACK *`).
+    #[doc(hidden)]
     pub fn want_acks(&mut self) {
         self.acks_wanted = true;
     }
@@ -229,6 +235,7 @@ impl Replication {
     }
     /// What an RDB file says of its place in the stream. A replica resumes from there, and has no backlog
     /// before it follows its master; the replicas of a master can.
+    #[doc(hidden)]
     pub fn restore(&mut self, saved: History, is_replica: bool) {
         self.history.offset = saved.offset;
         if is_replica {
@@ -239,7 +246,13 @@ impl Replication {
             self.begin_backlog();
         }
     }
-    /// Age of a replica's data in ms, a multiple of 1000 (spec: failover 1, step 2).
+    /// The age of a replica's data for the failover validity check, in milliseconds, a multiple of
+    /// 1000.
+    ///
+    /// It counts from the last contact with the master, from the loss of the link if that is down,
+    /// or from the Unix epoch if it was never up. It is 0 on a master.
+    ///
+    /// Spec: failover 1, step 2.
     pub fn data_age_ms(&self, now: Time) -> u64 {
         let Some(up) = &self.upstream else { return 0 };
         let since = match up.link {
@@ -250,6 +263,7 @@ impl Replication {
     }
 
     /// The first half of `replicationSetMaster`: it follows nobody. Clients that wait are sent away before the second.
+    #[doc(hidden)]
     pub fn leave_master(&mut self, turn: &mut SyncTurn<'_>) {
         turn.out.log.filter = turn.out.log.filter.replicating(false);
         let Some(up) = &mut self.upstream else { return };
@@ -264,6 +278,7 @@ impl Replication {
     }
 
     /// The second half: becomes (or stays) a replica, of the server at `master`.
+    #[doc(hidden)]
     pub fn set_master(&mut self, master: HostPort, turn: &mut SyncTurn<'_>) {
         turn.out.log.filter = turn.out.log.filter.replicating(true);
         let resumable = !std::mem::take(&mut self.needs_full_sync);
@@ -288,6 +303,7 @@ impl Replication {
     }
 
     /// In Redis: `replicationUnsetMaster`. A replica becomes a master: new replid, old one kept as second.
+    #[doc(hidden)]
     pub fn stop_replicating(&mut self, turn: &mut SyncTurn<'_>) {
         let Some(up) = self.upstream.take() else { return };
         turn.out.log.filter = turn.out.log.filter.replicating(false);
@@ -309,6 +325,7 @@ impl Replication {
     }
 
     /// DEBUG CHANGE-REPL-ID.
+    #[doc(hidden)]
     pub fn change_id(&mut self, rng: &mut Rng) {
         self.history.renew(rng);
     }

@@ -97,6 +97,7 @@ impl Replication {
     }
 
     /// Before an orderly end: who is not as far as it.
+    #[doc(hidden)]
     pub fn tell_of_laggards(&self, turn: &mut SyncTurn<'_>) {
         let replicas = &self.replicas;
         let offset = self.history.offset;

@@ -18,6 +18,7 @@ use std::net::SocketAddr;
 const LONGEST_HOST: usize = 255;
 
 /// What became of a replica that asked.
+#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Enlisted {
     /// It needs no dataset.
@@ -48,6 +49,7 @@ impl Replication {
     }
 
     /// `REPLCONF option value ...`. Some forms have no answer.
+    #[doc(hidden)]
     pub fn replconf(
         &mut self,
         conn: ConnId,
@@ -101,6 +103,7 @@ impl Replication {
     }
 
     /// `PSYNC <replid> <offset>`. The connection becomes a replica's; the answer is part of the stream.
+    #[doc(hidden)]
     pub fn psync(
         &mut self,
         conn: ConnId,
@@ -138,7 +141,7 @@ impl Replication {
         }
     }
 
-    /// Whether its dataset is its own, or its master's as it is now.
+    /// Whether the server can synchronize a replica: it is a master, or its own master link is up.
     pub fn may_be_copied(&self) -> bool {
         self.upstream.is_none() || self.link_is_up()
     }

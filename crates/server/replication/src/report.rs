@@ -32,7 +32,7 @@ impl Replication {
         text
     }
 
-    /// ROLE.
+    /// The reply to `ROLE`.
     pub fn role_reply(&self) -> Reply {
         match &self.upstream {
             None => {

@@ -11,8 +11,10 @@ use crate::shapes::stream::{ClientData, ReplData};
 use crate::words::Argv;
 
 /// Asks all replicas how far they are.
+#[doc(hidden)]
 pub const GETACK: &str = "REPLCONF GETACK *";
 
+#[doc(hidden)]
 impl Replication {
     /// Replicas to be can resume from here on.
     pub fn begin_backlog(&mut self) {

@@ -21,13 +21,14 @@ use crate::words::{ReplId, Time};
 use std::sync::Arc;
 
 impl Replication {
-    /// Whether one is on its way, from this node or to it. In nearly all ticks none is.
+    /// Whether the server is sending, receiving or loading the dataset of a full resynchronization.
     pub fn moves_a_dataset(&self) -> bool {
         self.fork.is_some()
             || matches!(self.upstream, Some(Upstream { link: MasterLink::Transfer { .. }, .. }))
     }
 
     /// A dataset travels and loads as long as it takes, whatever a clock says.
+    #[doc(hidden)]
     pub fn move_work(&mut self, moved: impl Fn(Time) -> Time) {
         if let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) =
             &mut self.upstream
@@ -59,6 +60,7 @@ impl Replication {
     }
 
     /// The master's dataset is here, whole. It counts only if it was announced.
+    #[doc(hidden)]
     pub fn dataset_arrived(&mut self, dataset: Dataset, to_memory: bool, turn: &mut SyncTurn<'_>) {
         let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) = &mut self.upstream
         else {
@@ -74,6 +76,7 @@ impl Replication {
     }
 
     /// Goes on when the time has come. Says whether the dataset is loaded by now.
+    #[doc(hidden)]
     pub fn advance_transfer(&mut self, turn: &mut SyncTurn<'_>) -> bool {
         let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) = &mut self.upstream
         else {
@@ -94,7 +97,7 @@ impl Replication {
         }
     }
 
-    /// The dataset that is being loaded, and the history that goes on from it.
+    /// The master's snapshot and its replication position, while this replica is loading it.
     pub fn loading(&self) -> Option<(Arc<Snapshot>, History)> {
         let MasterLink::Transfer { transfer, .. } = &self.upstream.as_ref()?.link else {
             return None;
@@ -104,6 +107,7 @@ impl Replication {
     }
 
     /// The dataset is the own one now, and the stream is followed from there.
+    #[doc(hidden)]
     pub fn attach(&mut self, snapshot: &Snapshot, history: History, turn: &mut SyncTurn<'_>) {
         self.history = history;
         self.backlog = Some(Backlog::begin(history.offset));
@@ -118,6 +122,7 @@ impl Replication {
     }
 
     /// Tells the master so, who begins to send its stream.
+    #[doc(hidden)]
     pub fn confirm_sync(&mut self, turn: &mut SyncTurn<'_>) {
         let History { id, offset, .. } = self.history;
         self.acknowledge(turn.out);

@@ -15,6 +15,7 @@ use crate::words::{Argv, ReplId, Reply, Time};
 use bytes::Bytes;
 
 /// What a master sends that concerns the keys.
+#[doc(hidden)]
 pub enum FromMaster {
     /// All keys, in a full synchronisation.
     Dataset(Dataset),
@@ -22,6 +23,7 @@ pub enum FromMaster {
     Commands(Vec<Argv>),
 }
 
+#[doc(hidden)]
 impl Replication {
     /// Opens the connection, at once, and says so.
     pub(super) fn connect_to_master(&mut self, how: ConnectWhy, turn: &mut SyncTurn<'_>) {

@@ -83,12 +83,14 @@ impl Node {
     }
 
     /// Its link to a node that it knows has been up for long.
+    #[doc(hidden)]
     pub fn restore_link(&mut self, now: Time, peer: &NodeId, conn: ConnId, cards: &mut Cards) {
         let timeout = self.config.cluster_node_timeout;
         self.cluster.restore_link(now, peer, conn, timeout, &mut self.rng, cards);
     }
 
     /// So has the link of that node to it: `ends` are the other's address and its own.
+    #[doc(hidden)]
     pub fn restore_inbound(
         &mut self,
         now: Time,

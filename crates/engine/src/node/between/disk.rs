@@ -13,7 +13,8 @@ use crate::shapes::fact::Role;
 use crate::words::Time;
 
 impl Node {
-    /// What its disk holds at this moment if the process is killed.
+    /// The files that would remain if the process were killed now. Pass them to [`Node::boot`] to
+    /// restart it.
     pub fn disk(&self) -> Disk {
         let memory = InMemory { keys: &self.keyspace, history: self.replication.history() };
         Disk {

@@ -52,7 +52,7 @@ const fn comes_before(one: &str, other: &str) -> bool {
     one.is_empty()
 }
 
-/// The row of the command with this name, in any case of letters.
+/// Looks up a top-level command in [`COMMANDS`] by name, ignoring ASCII case.
 pub fn find(name: &[u8]) -> Option<&'static Command> {
     let letters = || name.iter().map(u8::to_ascii_lowercase);
     let at = BY_NAME.binary_search_by(|row| row.name.bytes().cmp(letters())).ok()?;
@@ -99,7 +99,11 @@ pub(crate) fn command_of(argv: &Argv) -> Option<&'static Command> {
     Profile::ALL.iter().find_map(|profile| look_up(*profile, argv).ok())
 }
 
-/// The keys that a command names.
+/// The key arguments of a command. Empty if no simulated server version knows the command.
+///
+/// # Panics
+///
+/// If `argv` is empty.
 pub fn keys_of(argv: &Argv) -> Vec<Bytes> {
     let Some(command) = command_of(argv) else { return Vec::new() };
     let places = command.keys.places(argv);

@@ -1,14 +1,15 @@
-//! Commands: what clients of a node ask, from the word to the answer.
+//! The command table: each command's name, arity, flags and key positions.
 //!
-//! A request goes through `gate` (spec: redirections 1) to `call`, which runs its handler and propagates what
-//! it changed. Each family of commands has a file with its rows and handlers, here or, if it sees nothing but
-//! keys, in [`crate::data`]; [`COMMANDS`] has them all.
-//! Commands are no room: one may ask any of them, so a request has the whole node.
+//! Use [`find`] to look up a command, [`keys_of`] to get the keys of a request, and [`COMMANDS`] to
+//! list the commands. To execute one, send the node an
+//! [`Input::Client`](crate::node::io::Input::Client).
 //!
-//! Invariants: every request gets one answer, unless it blocks, subscribes, or the connection ends;
-//! answers of a connection are in the order of its requests; a command that changed nothing
-//! propagates nothing.
-//! In Redis: `processCommand`, `call` (server.c), networking.c. Absent: modules.
+//! A node checks a request, runs its handler, and propagates what it changed to the replicas and
+//! the append-only file. Every request gets one reply, unless it blocks or subscribes, replies are
+//! turned off, or the connection closes. Replies on a connection are in request order. Redis
+//! modules are not simulated.
+//!
+//! In Redis: `processCommand`, `call` (server.c), networking.c. Spec: redirections 1.
 
 mod absent;
 mod acl;
@@ -67,14 +68,14 @@ use crate::words::{Argv, Reply, Time};
 /// A write to a master that has too few replicas (`min-replicas-to-write`).
 pub(in crate::node) const FEW_REPLICAS: &str = "NOREPLICAS Not enough good replicas to write.";
 
-/// What comes of a command that may do more than answer.
+/// The result of a command handler that has access to the whole node.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Outcome {
-    /// It answers at once.
+    /// The reply to send now.
     Reply(Reply),
-    /// It has answered already, or never will.
+    /// Nothing to send: the handler has already replied, or the command has no reply.
     Silent,
-    /// The client waits; the answer comes later.
+    /// The client is blocked and gets its reply later.
     Blocked,
 }
 
@@ -107,25 +108,26 @@ impl From<Refused> for Outcome {
     }
 }
 
-/// One command on its way through a node.
+/// The context that a node passes to a command handler.
 pub struct Call<'a> {
-    /// When.
+    /// The time on the node's clock.
     pub now: Time,
-    /// Who asks. A script and a transaction ask in the name of their client.
+    /// The client's connection, also for commands inside a script or transaction.
     pub conn: ConnId,
-    /// What is asked.
+    /// The command name and its arguments.
     pub argv: Argv,
-    /// The row of the command.
+    /// The command's entry in the command table.
     pub command: &'static Command,
-    /// Whether it may block: not inside EXEC or a script.
+    /// Whether the command may block. False inside `EXEC` or a script.
     pub may_block: bool,
     /// How MONITOR shows it.
     pub(in crate::node) shown: monitor::Shown,
-    /// Where effects go.
+    /// The outbox that receives the command's effects.
     pub out: &'a mut Outbox,
 }
 
-/// The rows of all commands, family by family.
+/// The simulated commands of Redis 7.0, grouped by family. Commands that later versions added are
+/// not listed.
 pub static COMMANDS: &[&[Command]] = &[
     data::strings::rows(),
     data::bits::rows(),

@@ -1,4 +1,4 @@
-//! The rows of the commands that need the whole process.
+//! The entries of the command table and their flags.
 
 use super::{Call, Outcome};
 use crate::data::KeyPlaces;
@@ -7,7 +7,7 @@ use crate::node::Node;
 
 pub use crate::data::row::CommandFlags;
 
-/// A command of a node, or a subcommand of one.
+/// A command table entry: the name, arity, flags and key positions of a command or subcommand.
 pub type Command = CommandRow<Node>;
 
 impl Executor for Node {

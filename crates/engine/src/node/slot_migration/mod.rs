@@ -65,6 +65,7 @@ fn read_bounds(words: &[&str]) -> Vec<(Slot, Slot)> {
 
 impl Node {
     /// Its atomic slot migrations, running and finished, the newest first.
+    #[doc(hidden)]
     pub fn slot_migrations(&self) -> &[MigrationJob] {
         &self.slot_migrations.jobs
     }

@@ -18,16 +18,16 @@ use crate::tie::{Inbound, Outbound, Tie};
 use crate::words::{Host, HostPort, NodeId, SlotSet};
 use std::sync::Arc;
 
-/// A master's opinion that a node has failed, heard through gossip.
+/// A master's report, received through gossip, that a node is `PFAIL` or `FAIL`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct FailureReport {
-    /// Who said so.
+    /// The reporting master.
     pub by: PeerIx,
-    /// When it was last heard.
+    /// When the report was last received.
     pub at: Stamp,
 }
 
-/// What a node knows of one node of its cluster.
+/// One node's entry for a node that it knows, which may be itself. In Redis: `clusterNode`.
 #[derive(Clone, Copy, Debug)]
 pub struct Peer<'a> {
     roster: &'a Roster,
@@ -57,7 +57,7 @@ impl<'a> Peer<'a> {
     pub(crate) fn card(self) -> &'a Arc<Card> {
         &self.record().card
     }
-    /// Its id; random while the handshake lasts.
+    /// The node ID. A random placeholder during the handshake.
     #[inline]
     pub fn id(self) -> NodeId {
         self.card().node
@@ -84,7 +84,7 @@ impl<'a> Peer<'a> {
         self.roster.hostname(self.ix)
     }
 
-    /// Its flags.
+    /// The flags shown by `CLUSTER NODES`.
     #[inline]
     pub fn flags(self) -> Flags {
         self.bits().flags()
@@ -99,41 +99,41 @@ impl<'a> Peer<'a> {
     pub fn is_replica(self) -> bool {
         self.flags().has(Flags::REPLICA)
     }
-    /// Whether a majority agreed that it failed.
+    /// Whether the peer is flagged `FAIL`. `PFAIL` does not count.
     #[inline]
     pub fn has_failed(self) -> bool {
         self.flags().has(Flags::FAIL)
     }
-    /// Whether its real id is not known yet.
+    /// Whether the handshake is still in progress, so that the real ID is unknown.
     #[inline]
     pub fn in_handshake(self) -> bool {
         self.flags().has(Flags::HANDSHAKE)
     }
 
-    /// When it last answered (or was last seen by others to answer).
+    /// When the peer last answered a ping, directly or according to gossip.
     #[inline]
     pub fn pong_received(self) -> Stamp {
         self.roster.bits_table().pong_received(self.ix)
     }
-    /// When the ping was sent that it has not yet answered.
+    /// When the outstanding ping was sent, or [`Stamp::NEVER`] if there is none.
     #[inline]
     pub fn ping_sent(self) -> Stamp {
         if self.is_awaited() { self.roster.pulse(self.ix).ping_sent } else { Stamp::NEVER }
     }
-    /// Whether a ping is not answered.
+    /// Whether a ping to the peer is outstanding.
     #[inline]
     pub fn is_awaited(self) -> bool {
         self.bits().is_awaited()
     }
-    /// When anything last came from it.
+    /// When a packet last arrived from the peer.
     pub fn data_received(self) -> Stamp {
         self.roster.pulse(self.ix).data_received
     }
-    /// When it became known.
+    /// When this entry was created.
     pub fn created(self) -> Stamp {
         self.record().created
     }
-    /// When it was flagged FAIL.
+    /// When the peer was last flagged `FAIL`, or [`Stamp::NEVER`].
     pub fn fail_time(self) -> Stamp {
         self.roster.fail_time(self.ix)
     }
@@ -141,12 +141,13 @@ impl<'a> Peer<'a> {
         self.record().added
     }
 
-    /// The epoch of its claim of slots; 0 for a replica.
+    /// The configuration epoch stored for the peer. For a replica, `CLUSTER NODES` shows its
+    /// master's instead: see [`Cluster::shown_epoch`](crate::Cluster::shown_epoch).
     #[inline]
     pub fn config_epoch(self) -> Epoch {
         self.roster.pulse(self.ix).config_epoch
     }
-    /// The replication offset it last told, in bytes.
+    /// The replication offset that the peer last announced, in bytes.
     pub fn offset(self) -> u64 {
         self.roster.pulse(self.ix).offset
     }
@@ -155,7 +156,7 @@ impl<'a> Peer<'a> {
     pub fn slots(self) -> &'a Arc<SlotSet> {
         &self.tie().slots
     }
-    /// Whether it owns any.
+    /// Whether the peer owns any slots.
     #[inline]
     pub fn owns_slots(self) -> bool {
         self.bits().owns_slots()
@@ -171,7 +172,7 @@ impl<'a> Peer<'a> {
         let next = move |&ix: &PeerIx| roster.record(ix).next_replica;
         std::iter::successors(self.record().first_replica, next)
     }
-    /// Whether it has any.
+    /// Whether the peer has any known replicas.
     pub fn has_replicas(self) -> bool {
         self.record().first_replica.is_some()
     }
@@ -182,7 +183,7 @@ impl<'a> Peer<'a> {
         let Outbound { conn, up } = self.tie().outbound?;
         Some(BusLink { conn, up, created: self.record().outbound_created })
     }
-    /// Whether this node has a connection to it, be it only half made.
+    /// Whether an outbound link to the peer exists, even if it is still connecting.
     #[inline]
     pub fn is_linked(self) -> bool {
         self.bits().is_linked()
@@ -192,7 +193,8 @@ impl<'a> Peer<'a> {
         let Inbound { conn, .. } = self.tie().inbound?;
         Some(BusLink { conn, up: true, created: self.record().inbound_created })
     }
-    /// Whether `CLUSTER NODES` says `connected`: a link exists, be it only half made.
+    /// Whether `CLUSTER NODES` shows `connected`: an outbound link exists, or the peer is this
+    /// node.
     pub fn shown_connected(self) -> bool {
         self.is_linked() || self.flags().has(Flags::MYSELF)
     }

@@ -10,45 +10,49 @@
 use crate::shapes::fact::FullWhy;
 use crate::words::{ReplId, Rng};
 
-/// The history a node follows or produces, and the one it came from.
+/// A position in a replication stream: the replication ID, the offset and the previous ID.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct History {
-    /// Its id.
+    /// The replication ID (`master_replid`).
     pub id: ReplId,
-    /// Bytes of stream so far.
+    /// The replication offset in bytes (`master_repl_offset`).
     pub offset: u64,
-    /// The history before a promotion.
+    /// The previous ID, kept for partial resynchronization after a failover or restart.
     pub former: Option<Former>,
 }
 
-/// A history that another one grew out of.
+/// A previous replication ID and the offset up to which it is valid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Former {
-    /// Its id.
+    /// The previous replication ID (`master_replid2`).
     pub id: ReplId,
-    /// The first offset that the two do not share.
+    /// The first offset that the old and new streams do not share (`second_repl_offset`).
     pub until: u64,
 }
 
 impl History {
     /// A history with nothing in it.
+    #[doc(hidden)]
     pub fn begin(rng: &mut Rng) -> History {
         History { id: ReplId::random(rng), offset: 0, former: None }
     }
 
     /// A promotion: what was followed becomes the former history. In Redis: `shiftReplicationId`.
+    #[doc(hidden)]
     pub fn shift(&mut self, rng: &mut Rng) {
         self.former = Some(Former { id: self.id, until: self.offset + 1 });
         self.id = ReplId::random(rng);
     }
 
     /// A history that nobody can resume. In Redis: `changeReplicationId`, `clearReplicationId2`.
+    #[doc(hidden)]
     pub fn renew(&mut self, rng: &mut Rng) {
         self.id = ReplId::random(rng);
         self.former = None;
     }
 
     /// The master goes on under another id: the id followed so far becomes the former one.
+    #[doc(hidden)]
     pub fn rename(&mut self, id: ReplId) {
         if id != self.id {
             self.former = Some(Former { id: self.id, until: self.offset + 1 });
@@ -56,7 +60,8 @@ impl History {
         }
     }
 
-    /// Whether somebody who followed `id` and asks for the byte `wanted` followed this history.
+    /// Checks that `PSYNC <id> <wanted>` refers to this history, or returns why a full
+    /// resynchronization is needed. It does not check that the backlog holds the offset.
     pub fn includes(&self, id: ReplId, wanted: u64) -> Result<(), FullWhy> {
         if id == self.id {
             return Ok(());

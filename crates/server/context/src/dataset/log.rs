@@ -8,17 +8,20 @@ use crate::log::{LogWriter, ServerLog};
 use crate::words::Time;
 
 /// A master's own history becomes what it asks a new master for, or a replica's after a restart.
+#[doc(hidden)]
 pub const CACHED_MYSELF: &str = "Before turning into a replica, using my own master parameters to synthesize a cached master: I may be able to synchronize with the new master with just a partial transfer.";
 
 /// A child's pages that were written to while it lived: never a whole megabyte here.
 const COW: &str = "current 0 MB, peak 0 MB, average 0 MB";
 
 /// How much of its memory a child no longer shared.
+#[doc(hidden)]
 pub fn tell_of_cow(log: &mut ServerLog, pid: u32, what: &str) {
     log.write_as(LogWriter::Child(pid), Notice, format!("Fork CoW for {what}: {COW}"));
 }
 
 /// The head of a dataset in a file or from a master.
+#[doc(hidden)]
 pub fn tell_of_rdb(log: &mut ServerLog, now: Time, made: Time, used_memory: u64) {
     log.write(Notice, format!("Loading RDB produced by version {VERSION}"));
     log.write(Notice, format!("RDB age {} seconds", now.unix_s().saturating_sub(made.unix_s())));
@@ -28,12 +31,14 @@ pub fn tell_of_rdb(log: &mut ServerLog, now: Time, made: Time, used_memory: u64)
 }
 
 /// What was in it.
+#[doc(hidden)]
 pub fn tell_of_keys(log: &mut ServerLog, loaded: u64, expired: u64) {
     let text = format!("Done loading RDB, keys loaded: {loaded}, keys expired: {expired}.");
     log.write(Notice, text);
 }
 
 /// How large a file is that was written, in the versions that say so.
+#[doc(hidden)]
 pub fn tell_of_saving(
     log: &mut ServerLog,
     writer: LogWriter,

@@ -1,6 +1,7 @@
-//! A dataset at one moment: what a fork sees, what a file holds, what travels to a new replica.
+//! Snapshots of a dataset, as saved to disk or sent to a replica.
 //!
-//! It is the value that crosses between replication and persistence, and belongs to neither.
+//! A [`Snapshot`] holds the keys and their replication position, a [`History`]. The data files of a
+//! `Disk` are [`Saved`] snapshots: read one with [`Saved::snapshot`].
 
 mod history;
 mod log;
@@ -18,43 +19,43 @@ use crate::words::{Millis, Time};
 use std::fmt;
 use std::sync::Arc;
 
-/// A dataset and the place in the replication stream at which it was taken (`repl-id` and
-/// `repl-offset` of an RDB file).
+/// A dataset and the replication position at which it was taken (`repl-id` and `repl-offset` in an
+/// RDB file).
 ///
-/// The history carries more than a file does (the former id): only to tell which writes were lost.
+/// Unlike an RDB file it also has the previous replication ID, only to identify lost writes.
 #[derive(Clone, Debug)]
 pub struct Snapshot {
     /// The keys.
     pub keyspace: Keyspace,
-    /// Where in which history.
+    /// The replication ID and offset.
     pub history: History,
-    /// When.
+    /// When the snapshot was taken.
     pub made: Time,
-    /// Whether it was a file before it travelled (`repl-diskless-sync no`).
+    /// Whether the master wrote it to disk before sending it (`repl-diskless-sync no`).
     pub from_file: bool,
 }
 
 impl Snapshot {
-    /// Of the keys as they are now; it shares their memory until they change.
+    /// Takes a snapshot of `keyspace`. The two share memory until one changes.
     pub fn new(now: Time, keyspace: &Keyspace, history: History) -> Snapshot {
         Snapshot { keyspace: keyspace.clone(), history, made: now, from_file: false }
     }
-    /// As it travels.
+    /// Wraps the snapshot as the payload of a full resynchronization.
     pub fn into_dataset(self) -> Dataset {
         Dataset(Arc::new(self))
     }
-    /// As it arrived.
+    /// Unwraps the payload of a full resynchronization. `None` if it is not a snapshot.
     pub fn from_dataset(dataset: Dataset) -> Option<Arc<Snapshot>> {
         dataset.0.downcast().ok()
     }
 }
 
-/// A snapshot in a file. Two are equal if they are the same file.
+/// A snapshot stored in a file. Equality compares identity, not contents.
 #[derive(Clone)]
 pub struct Saved(Arc<Snapshot>);
 
 impl Saved {
-    /// A new file, equal to no other.
+    /// Stores `snapshot` in a new file, equal only to its own clones.
     pub fn new(snapshot: Snapshot) -> Saved {
         Saved(Arc::new(snapshot))
     }
@@ -79,7 +80,7 @@ impl fmt::Debug for Saved {
 /// Bytes of a dataset that travel, or are loaded, in a millisecond.
 const BYTES_PER_MS: u64 = 100_000;
 
-/// How long this dataset travels from one server to another, or loads.
+/// The simulated time to transfer or to load a dataset, at 100 MB per second.
 pub fn travel_time(keyspace: &Keyspace) -> Millis {
     Millis(keyspace.approximate_bytes() / BYTES_PER_MS)
 }

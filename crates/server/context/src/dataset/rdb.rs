@@ -16,13 +16,13 @@ const END: u8 = 0xff;
 /// What an empty server of 7.0 uses, about.
 const EMPTY_SERVER_BYTES: u64 = 1_900_000;
 
-/// About what a server uses with a dataset of so many bytes.
+/// An estimate of a server's memory use in bytes, with a dataset of `dataset` bytes.
 pub const fn used_memory(dataset: u64) -> u64 {
     EMPTY_SERVER_BYTES + dataset
 }
 
 impl Snapshot {
-    /// The dataset as a file.
+    /// Encodes the snapshot as an RDB file of version 10, that of Redis 7.0.
     pub fn rdb(&self) -> Bytes {
         let mut out = MAGIC.to_vec();
         let history = &self.history;

@@ -8,6 +8,7 @@ use crate::shapes::Fact;
 use crate::shapes::fact::{CannotWhy, ClearedWhy, Denial, ManualMode, ReplicaWhy};
 
 /// Writes what Redis writes of a fact. No arm is for all others: a new fact has to say whether it is logged.
+#[doc(hidden)]
 #[expect(clippy::too_many_lines, reason = "a table, one row a fact")]
 pub fn tell(log: &mut ServerLog, fact: &Fact) {
     match fact {

@@ -1,15 +1,12 @@
-//! The log that a `redis-server` writes to its standard output, line by line: what `docker compose logs`
-//! shows of it.
+//! The server log: what `redis-server` writes to standard output.
 //!
-//! Most lines tell of a fact ([`facts`]) and are written where the fact is noted; the others, as those of
-//! a synchronisation, are written where Redis writes them. Only a line that passes `loglevel` is put into
-//! words at all.
+//! A node appends each [`Line`] to the [`ServerLog`] in its outbox. [`Line::shown`] formats it as
+//! Redis does. Lines below `loglevel` are dropped, and so are all lines if `logfile` names a file.
 //!
-//! Invariants: a line's letter says what the process was when it wrote (`C` before it has read its
-//! configuration and in a child, then `M` or `S`); nothing is written if `logfile` names a file.
+//! Not simulated: most `verbose` and `debug` lines, syslog, the logo, and time zones other than
+//! UTC.
+//!
 //! In Redis: `serverLogRaw` (server.c 7.0.15).
-//! Absent: nearly all lines of `verbose` and `debug`, syslog, the logo (no container here has a terminal),
-//! time zones other than UTC, whose files the image does not set.
 
 #![warn(clippy::wildcard_enum_match_arm)]
 
@@ -24,7 +21,7 @@ use crate::words::Time;
 use std::fmt;
 use time::OffsetDateTime;
 
-/// How much a line matters. In Redis: `LL_DEBUG` to `LL_WARNING`.
+/// The severity of a log line. In Redis: `LL_DEBUG` to `LL_WARNING`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 #[expect(missing_docs, reason = "Redis's words")]
 pub enum Level {
@@ -54,43 +51,43 @@ impl Level {
     }
 }
 
-/// Who writes a line.
+/// The source of a log line, which determines its prefix.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum LogWriter {
-    /// The server before it has begun to be one.
+    /// The server early in startup (`C`).
     Early,
-    /// A master, or a server that does not replicate yet.
+    /// A master, or a server that does not replicate yet (`M`).
     Master,
-    /// A replica.
+    /// A replica (`S`).
     Replica,
-    /// A child that saves, with its number.
+    /// A child process with this PID (`C`).
     Child(u32),
-    /// The server as a signal interrupts it.
+    /// The server's signal handler.
     Signal,
-    /// Text that is printed as it is, as what is wrong with a configuration.
+    /// Text without a prefix, such as a configuration error.
     Raw,
 }
 
 /// A line of the log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Line {
-    /// How much it matters.
+    /// The severity.
     pub level: Level,
-    /// Who writes it.
+    /// The source of the line.
     pub writer: LogWriter,
-    /// What it says; raw text may have several lines.
+    /// The message, without a prefix. Raw text may span several lines.
     pub text: String,
 }
 
-/// A container's first process has this number, and in a container that is the server.
+/// The PID of every simulated server, as the first process of its container.
 pub const PID: u32 = 1;
 
 impl Line {
-    /// Text that is printed as it is.
+    /// Creates a line that is printed without a prefix.
     pub fn raw(text: &str) -> Line {
         Line { level: Level::Warning, writer: LogWriter::Raw, text: text.into() }
     }
-    /// As it stands in the log, without its end.
+    /// Formats the line as Redis would at time `at`, without a trailing newline.
     pub fn shown(&self, at: Time) -> String {
         let Line { level, text, .. } = self;
         let (pid, letter) = match self.writer {
@@ -121,7 +118,7 @@ impl fmt::Display for Stamp {
     }
 }
 
-/// What decides of the next line whether it is written, and its letter.
+/// The minimum level, role and server version that apply to new log lines.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LogFilter {
     /// Lines that matter less are not written; none are if there is none.
@@ -141,14 +138,14 @@ impl LogFilter {
         let (profile, rdb_channel) = (config.profile(), config.uses_rdb_channel());
         LogFilter { least, writer: LogWriter::Master, profile, rdb_channel }
     }
-    /// The same one's as a replica or as a master.
+    /// Returns the filter with its role set to replica or master.
     #[must_use]
     pub const fn replicating(self, replica: bool) -> LogFilter {
         LogFilter { writer: if replica { LogWriter::Replica } else { LogWriter::Master }, ..self }
     }
 }
 
-/// Silent.
+/// Drops every line.
 impl Default for LogFilter {
     fn default() -> LogFilter {
         LogFilter {
@@ -163,22 +160,22 @@ impl Default for LogFilter {
 /// Lines in the order in which they are written, and the filter for the next one.
 #[derive(Clone, Debug, Default)]
 pub struct ServerLog {
-    /// What was written and not taken yet.
+    /// The lines that the caller has not drained yet.
     pub lines: Vec<Line>,
-    /// What the next line has to pass.
+    /// The filter for new lines. A node sets it before it writes.
     pub filter: LogFilter,
 }
 
 impl ServerLog {
-    /// Whether such lines are written.
+    /// Whether lines of this level pass the filter.
     pub fn is_heard(&self, level: Level) -> bool {
         self.filter.least.is_some_and(|least| least <= level)
     }
-    /// Writes a line.
+    /// Appends a line if `level` passes the filter.
     pub fn write(&mut self, level: Level, text: impl fmt::Display) {
         self.write_as(self.filter.writer, level, text);
     }
-    /// Writes a line in the name of another.
+    /// Like [`ServerLog::write`], with an explicit source.
     pub fn write_as(&mut self, writer: LogWriter, level: Level, text: impl fmt::Display) {
         if !self.is_heard(level) {
             return;

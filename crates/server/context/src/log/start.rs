@@ -12,6 +12,7 @@ const OVERCOMMIT: &str = "WARNING Memory overcommit must be enabled! Without it,
 
 impl ServerLog {
     /// The first lines, before the server knows which node it is.
+    #[doc(hidden)]
     pub fn open(&mut self, bare: bool) {
         let early = LogWriter::Early;
         if self.profile().rules().checks_system_first {
@@ -53,6 +54,7 @@ impl ServerLog {
     }
 
     /// After it knows which node it is.
+    #[doc(hidden)]
     pub fn announce(&mut self, config: &Config) {
         if self.profile().rules().checks_system_first {
             return self.write(Warning, "Server initialized");
