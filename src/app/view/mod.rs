@@ -68,8 +68,8 @@ use keymap::Keymap;
 use page_layout::Outline;
 use top_bar::Top;
 
-/// The page, but for what changes with every frame ([`moment::Moment`]) and what changes only when the
-/// learner edits ([`rail::Rail`]).
+/// The page, but for what changes with every frame (`Moment`) and what changes only when the
+/// learner edits (`Rail`).
 #[derive(Clone, PartialEq, Debug)]
 pub struct View {
     /// Language, theme, what is open.

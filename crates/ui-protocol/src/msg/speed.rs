@@ -32,7 +32,7 @@ pub const REAL_TIME: usize = 5;
 /// How fast time runs, as the learner chose it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum Tempo {
-    /// The director decides ([`crate::session::director`]).
+    /// The director decides (`slotlab::session::director`).
     #[default]
     Auto,
     /// Always at this rung of the ladder.

@@ -1,6 +1,6 @@
 //! The terminal: the containers' shell as a person uses it, on the host or in a container, with `redis-cli` and Docker.
 //!
-//! A line is a client of the world ([`ScriptJob`]). It runs in virtual time, and what it does to containers is logged
+//! A line is a client of the world (`ScriptJob`). It runs in virtual time, and what it does to containers is logged
 //! as the actions that a button would take. So a recording holds the line alone, and the page and `SLOTLAB` behave alike.
 //!
 //! Invariant: what is not simulated says so, in a line that begins with [`NOTE_PREFIX`](crate::shell::NOTE_PREFIX).

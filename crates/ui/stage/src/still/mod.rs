@@ -1,6 +1,6 @@
 //! A run as a picture that needs nothing of the page: SVG that stands or moves, and GIF.
 //!
-//! The page's own components draw each shot of a reel, in a browser (`develop`) or without one ([`print`]). Absent:
+//! The page's own components draw each shot of a reel, in a browser (`develop`) or without one ([`print()`]). Absent:
 //! making pixels of a drawing, which a browser does, or the command line.
 
 mod film;

@@ -1,6 +1,6 @@
 //! The terms that explain themselves: where each is seen, and the card of the one that was asked for.
 //!
-//! What shows a term is either a moment of this run or something to do ([`Try`]), so that a card never ends in a text.
+//! What shows a term is either a moment of this run or something to do (`Try`), so that a card never ends in a text.
 //! Absent: where the card lies; that is known to the page alone.
 
 mod demonstration;
