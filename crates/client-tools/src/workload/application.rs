@@ -18,18 +18,18 @@ use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::net::SocketAddrV4;
 
-/// A write of an application, and what came of it.
+/// One write of an [`Application`] and its outcome.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Write {
-    /// Its number, from 1: the value that it pushed.
+    /// The write's sequence number, from 1, which is also the value pushed.
     pub nth: u32,
-    /// The list.
+    /// The key of the list.
     pub key: String,
-    /// The list's slot.
+    /// The key's hash slot.
     pub slot: Slot,
-    /// When it was sent.
+    /// The time at which the application began the write.
     pub sent_at: Time,
-    /// What came of it.
+    /// The outcome.
     pub came: WriteOutcome,
 }
 
@@ -44,23 +44,23 @@ impl Write {
     }
 }
 
-/// What came of a write.
+/// The outcome of a [`Write`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum WriteOutcome {
-    /// It was acknowledged by the first server that was asked.
+    /// The write was acknowledged without a redirection.
     Fine,
-    /// It was acknowledged, after so many answers MOVED and ASK.
+    /// The write was acknowledged after one or more redirections.
     Redirected {
-        /// MOVED.
+        /// The number of `MOVED` replies.
         moved: u32,
-        /// ASK.
+        /// The number of `ASK` replies.
         asked: u32,
     },
-    /// A server said no, or nobody took the connection: the error, as `CLUSTERDOWN ...`.
+    /// The write failed with this error reply or connection error, such as `CLUSTERDOWN ...`.
     Refused(String),
-    /// It was sent, and no answer came: nobody knows whether it was done.
+    /// No reply came, or `WAIT` did not confirm the write. It may have been applied.
     NoAnswer,
-    /// It was acknowledged, and is not there any more. (Its first entry said that it was fine.)
+    /// The write was acknowledged and later lost. An earlier log entry reported its success.
     Lost,
 }
 
@@ -71,6 +71,7 @@ const MOST_WRITES: u32 = 50_000;
 const READ_LEN: u32 = 64;
 
 /// A running application.
+#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct RunningApplication {
     application: Application,

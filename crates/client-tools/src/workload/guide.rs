@@ -16,16 +16,16 @@ const REST: Millis = Millis(50);
 /// How often it tries.
 const ATTEMPTS: u32 = 600;
 
-/// What a client met on its way, each counted.
+/// Counts of a client's redirections, retries and connection failures.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Detours {
-    /// MOVED.
+    /// The number of `MOVED` replies.
     pub moved: u32,
-    /// ASK.
+    /// The number of `ASK` replies.
     pub asked: u32,
-    /// TRYAGAIN, CLUSTERDOWN, LOADING and their like: the same again after a rest.
+    /// The number of temporary errors, such as `TRYAGAIN`, `CLUSTERDOWN` and `LOADING`.
     pub waited: u32,
-    /// Connections that were refused or closed.
+    /// The number of connections that were refused or closed.
     pub cut: u32,
 }
 

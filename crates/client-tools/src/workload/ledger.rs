@@ -19,29 +19,29 @@ pub(super) struct WriteLedger {
     lists: BTreeMap<u32, Vec<Written>>,
 }
 
-/// An acknowledged value that is not there.
+/// An acknowledged value that is missing from its list.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Loss {
-    /// The list.
+    /// The key of the list.
     pub key: String,
-    /// The value.
+    /// The missing value.
     pub value: u32,
 }
 
-/// What a check found.
+/// The result of reading back the lists that a [`Load`](super::Load) wrote.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Findings {
-    /// Lists that were read.
+    /// The number of lists that were read.
     pub lists: u32,
-    /// Acknowledged values that are there.
+    /// The number of acknowledged values that are present.
     pub kept: u32,
-    /// Acknowledged values that are not.
+    /// The acknowledged values that are missing.
     pub lost: Vec<Loss>,
-    /// Values without an answer that are there nevertheless.
+    /// The number of values that are present although their write got no reply.
     pub unsure_kept: u32,
-    /// Values that are there twice, in another order, or that nobody pushed.
+    /// The number of values that are duplicated, out of order or unexpected.
     pub strange: u32,
-    /// Lists that could not be read.
+    /// The number of lists that could not be read.
     pub unreadable: u32,
 }
 

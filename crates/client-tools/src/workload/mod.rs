@@ -1,13 +1,18 @@
-//! A workload: a client program that pushes values to lists, one after another, and can say at any
-//! time afterwards whether what was acknowledged is still there.
+//! Simulated clients that write to the cluster, and their reports.
 //!
-//! It finds its way by itself (`guide`) and keeps its own books (`ledger`), so it notices a lost
-//! write as an application would: by reading. It asks for one thing at a time, as `redis-cli` does, and
-//! is run by the same machinery. Every third key is written through a script, to be routed by both
-//! ways.
+//! Both kinds push numbers to lists, one write at a time, and follow `MOVED` and `ASK`. What they
+//! do depends only on their seed and the replies that they get.
 //!
-//! Invariant: what it does depends on its seed and on the answers it hears. In Redis: the loads of the
-//! cluster tests' resharding and manual failover. Absent: reads while it writes, pipelines, timeouts.
+//! - An [`Application`] keeps writing and logs each result as a [`Write`]. It has a timeout and
+//!   does not retry a failed write.
+//! - A [`Load`] makes a fixed number of writes and then logs a [`Report`], like the load in Redis's
+//!   tests of resharding and manual failover. It retries after temporary errors and has no reply
+//!   timeout. Every third list is written through `EVAL`, so that the routing of scripts is
+//!   exercised too. When it has finished, send it the line `check` to have it read the lists back
+//!   and report its [`Findings`].
+//!
+//! Start them with `Action::StartApplication` and `Action::StartLoad`, and send a line with
+//! `Action::Type`.
 
 mod application;
 mod guide;
@@ -30,25 +35,27 @@ use guide::{Guide, RoutedOutcome};
 use ledger::WriteLedger;
 use std::net::SocketAddrV4;
 
-/// What a workload has to report.
+/// A result that a [`Load`] writes to the event log.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Report {
-    /// All values were pushed.
+    /// Every write has been attempted.
     Written {
-        /// How many were acknowledged.
+        /// The number of acknowledged writes.
         acknowledged: u32,
-        /// How many may or may not have been: the connection was lost before the answer.
+        /// The number of writes whose connection was lost before the reply. They may have been
+        /// applied.
         unsure: u32,
-        /// How many were refused.
+        /// The number of writes that were rejected, or abandoned after repeated retries.
         refused: u32,
-        /// What it met on the way.
+        /// The redirections, retries and connection failures during the writes.
         detours: Detours,
     },
-    /// All lists were read and compared with the books.
+    /// The lists were read back and compared with what was written.
     Checked(Findings),
 }
 
 /// A running workload. A clone of it goes on separately.
+#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Workload {
     load: Load,
@@ -223,7 +230,7 @@ impl Workload {
 /// The lane of luck of workloads, in their own seeds.
 const LANE_WORKLOAD: u64 = 5;
 
-/// What it shows while it waits for a word.
+/// The prompt of a [`Load`] that has finished writing and is waiting for the line `check`.
 pub const PROMPT: &str = "load> ";
 
 /// A read whose connection was closed is asked again, as often as this.

@@ -29,6 +29,7 @@ enum State {
 }
 
 /// A running [`Writer`].
+#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct RunningWriter {
     writer: Writer,

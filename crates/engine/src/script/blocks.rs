@@ -5,14 +5,14 @@
 
 const RULE: &str = "----";
 
-/// A directive and what it is expected to print.
+/// One block of a transcript: a directive and its expected output.
 #[derive(Debug, PartialEq, Eq, Clone, Default)]
 pub struct Block {
-    /// Comment lines above, with their marks.
+    /// The comment lines before the directive, including their `#`.
     pub comment: String,
-    /// The directive, and the lines that belong to it; empty if there is only a comment.
+    /// The directive and its body. Empty if the block is only a comment.
     pub input: String,
-    /// Its output; every line ends with a newline.
+    /// The expected output. Every line ends with a newline.
     pub output: String,
 }
 
@@ -63,7 +63,9 @@ fn output<'a>(lines: &mut std::iter::Peekable<impl Iterator<Item = &'a str>>) ->
     output
 }
 
-/// The transcript again, with what `say` says now.
+/// Returns the transcript with each block's output replaced by what `say` returns for its input.
+///
+/// To run a transcript, pass a closure that calls [`Runner::run`](super::Runner::run).
 pub fn rewritten(text: &str, mut say: impl FnMut(&str) -> String) -> String {
     let mut out = String::new();
     for block in blocks(text) {

@@ -18,7 +18,13 @@ const FIRST_PORT: u16 = 7001;
 /// More servers than this take too long for a test.
 const MOST_SERVERS: u64 = 1000;
 
-/// Servers on one machine's loopback, on consecutive ports, with these directives in common.
+/// Builds a specification of `count` cluster-enabled Redis 7.0 servers that have not met yet.
+///
+/// They listen on `127.0.0.1`, on consecutive ports from `first_port`, and are named after their
+/// ports. `directives` are `redis.conf` names and values for all of them.
+///
+/// # Errors
+/// If one of `directives` is unknown, invalid or not simulated.
 pub fn loopback(
     first_port: u16,
     count: u16,
@@ -27,7 +33,7 @@ pub fn loopback(
     loopback_of(Profile::default(), first_port, count, directives)
 }
 
-/// [`loopback`] with servers of this version, which may have other directives.
+/// Like [`loopback`], for the server version `profile`, which determines the valid `directives`.
 pub fn loopback_of(
     profile: Profile,
     first_port: u16,

@@ -5,10 +5,10 @@ use crate::script::{Runner, ScriptError, show};
 use crate::sim::{Action, World};
 use crate::words::Millis;
 
-/// How long a packet is waited for.
+/// How long the `drop` and `delay` directives wait for a matching packet, in simulated time.
 pub const PATIENCE: Millis = Millis::from_s(60);
 
-/// A packet that is waited for, and what will happen to it.
+/// A pending `drop` or `delay` directive: which packet to wait for, and what to do to it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Catch {
     /// Its description has all of these.
@@ -18,7 +18,8 @@ pub struct Catch {
 }
 
 impl Catch {
-    /// The action, and the packet's description, if such a packet is in flight.
+    /// If a matching packet is in flight, returns the action to apply and a description of the
+    /// packet.
     pub fn in_flight(&self, world: &World) -> Option<(Action, String)> {
         world.packets().into_iter().find_map(|(note, _)| {
             let said = show::packet(world, &note);

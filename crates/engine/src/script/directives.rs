@@ -4,13 +4,13 @@ use crate::script::words::Words;
 use crate::script::{Runner, ScriptError, catch, faults, show, story, terminal};
 use crate::sim::{Action, World};
 
-/// One directive.
+/// The name and help text of a directive.
 pub struct Directive {
-    /// Its first word.
+    /// The directive's name, such as `kill`.
     pub name: &'static str,
-    /// What follows it.
+    /// The syntax of its arguments, such as `<node>...`.
     pub args: &'static str,
-    /// What it does, in a sentence.
+    /// A one-sentence description.
     pub says: &'static str,
     pub(super) does: Does,
 }
@@ -29,7 +29,7 @@ pub(super) enum Does {
 }
 use Does::{Acts, Catches, Looks, Runs};
 
-/// Every directive there is.
+/// All directives. The parser and `help` both read this table.
 pub const DIRECTIVES: &[Directive] = &[
     Directive { name: "help", args: "", says: "Lists the directives.", does: Runs(help) },
     // -- something to work with

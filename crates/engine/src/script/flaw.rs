@@ -6,6 +6,7 @@ use crate::sim::Refusal;
 use crate::timeline::Flaw;
 
 /// What is wrong, and what to do.
+#[doc(hidden)]
 pub fn flaw(lang: Lang, flaw: &Flaw) -> (String, String) {
     let count = |count: usize| Arg::from(count);
     let (id, args) = match flaw {
@@ -31,7 +32,7 @@ pub fn flaw(lang: Lang, flaw: &Flaw) -> (String, String) {
     (text(lang, id, &args), text(lang, &format!("{id}.mend"), &args))
 }
 
-/// Why the world does not do something; `name` gives containers the names that people use.
+/// Formats a [`Refusal`] as a sentence in `lang`. `name` gives a container's display name.
 pub fn refusal(lang: Lang, refusal: &Refusal, name: &dyn Fn(ContainerIx) -> String) -> String {
     let (id, ix) = match refusal {
         Refusal::NoSuchContainer(ix) => ("refused-no-container", Some(*ix)),

@@ -8,19 +8,20 @@ use crate::script::directives::Does;
 use crate::script::{Directive, ScriptError, named};
 use crate::sim::{Action, World};
 
-/// What a directive asks for.
+/// What the caller of [`live()`] must do to carry out a directive.
 #[derive(Clone, PartialEq, Debug)]
 pub enum ScriptRequest {
-    /// To do this.
+    /// Apply these actions in order.
     Act(Vec<Action>),
-    /// To do something to a packet as soon as there is one.
+    /// Advance time until [`Catch::in_flight`] returns an action, then apply it.
     Catch(Catch),
-    /// To say this.
+    /// Show this output. The directive only inspects the world.
     Said(String),
 }
 
 impl Directive {
-    /// Whether it has a meaning in a world whose time follows a clock.
+    /// Whether [`live()`] accepts this directive. The others need a [`Runner`](super::Runner), for
+    /// example because they start a simulation or move through time.
     pub fn is_live(&self) -> bool {
         match self.does {
             Does::Acts(_) | Does::Catches(_) | Does::Looks(_) => true,
@@ -29,7 +30,10 @@ impl Directive {
     }
 }
 
-/// What a directive asks for in `world`, which it does not change.
+/// Interprets a directive for a world that the caller runs, without changing the world.
+///
+/// # Errors
+/// If the directive is unknown, has invalid arguments, or is not [live](Directive::is_live).
 pub fn live(world: &World, input: &str) -> Result<ScriptRequest, ScriptError> {
     let (directive, mut words) = named(input)?;
     let deed = match directive.does {

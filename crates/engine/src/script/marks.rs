@@ -4,7 +4,9 @@ use crate::cli::io::Output;
 use crate::say::{self, Arg, Lang};
 use crate::sim::{Entry, Life, Report, What, Who, World, Write as Told, WriteOutcome};
 
-/// An entry as one line of English (or more: what was printed is shown as it is).
+/// Formats a log entry in English, prefixed with the seconds since the start of the simulation.
+///
+/// A line from a server's own log has its own timestamp and gets no such prefix.
 pub fn line(world: &World, entry: &Entry) -> String {
     let said = sentence(world, entry);
     // A line of a server's own log has its own time.
@@ -15,7 +17,7 @@ pub fn line(world: &World, entry: &Entry) -> String {
     format!("{:>4}.{:06} {said}", at / 1_000_000, at % 1_000_000)
 }
 
-/// `you`, `7001`, `client 3`.
+/// The display name of an entry's subject, such as `you`, `7001` or `client 3`.
 pub fn who(world: &World, who: Who) -> String {
     match who {
         Who::Person => "you".into(),
@@ -24,7 +26,7 @@ pub fn who(world: &World, who: Who) -> String {
     }
 }
 
-/// What an entry says, in English and without its moment.
+/// Formats a log entry in English, like [`line()`] but without the elapsed time.
 pub fn sentence(world: &World, entry: &Entry) -> String {
     let who = who(world, entry.who);
     match &entry.what {
@@ -64,7 +66,7 @@ fn deed(life: Life) -> String {
     }
 }
 
-/// A write of an application, as a sentence.
+/// Formats an application's write and its outcome as a sentence in `lang`.
 pub fn write_told(lang: Lang, write: &Told) -> String {
     let (id, why) = match &write.came {
         WriteOutcome::Fine => ("write-fine", ""),
@@ -90,7 +92,7 @@ pub fn write_told(lang: Lang, write: &Told) -> String {
     say::text(lang, id, &args)
 }
 
-/// What a workload reports, as a sentence.
+/// Formats the report of a [`Load`](crate::sim::Load) as a sentence in `lang`.
 pub fn load_report(lang: Lang, report: &Report) -> String {
     let number = |number: u32| Arg::Count(number.into());
     match report {

@@ -1,15 +1,37 @@
-//! The directive language: transcripts, shared links and the console speak it.
+//! Text formatting for log entries, and a small language for scripting a simulation.
+//!
+//! [`line()`] formats a log entry with its time, and [`sentence`] without it.
+//!
+//! # Directives
+//!
+//! A *directive* is a text command for the simulator, not for a server. [`Runner::run`] executes
+//! one and returns its output. These four create a cluster of three masters and three replicas,
+//! kill a master, advance time, and show which slots are served:
 //!
 //! ```text
-//! # comment
+//! cluster 3+3
 //! kill 7001
-//! ----
-//! what came of it
+//! run 30s
+//! service
 //! ```
-//! [`DIRECTIVES`] is the whole language: parser, help and documentation read the same rows.
 //!
-//! Invariants: a directive that cannot be done says why and changes nothing; whatever the text, there
-//! is no panic. Absent: what the directives do to the world (`sim`) and to history (`timeline`).
+//! [`DIRECTIVES`] and the directive `help` list them all. Invalid input gives an error message, not
+//! a panic. To use a directive on a [`World`] of your own, call [`live()`].
+//!
+//! # Transcripts
+//!
+//! A *transcript* is a text of directives and their expected output. [`blocks()`] parses one, and
+//! [`rewritten`] regenerates its output.
+//!
+//! ```text
+//! # An optional comment.
+//! ready 3+3
+//! ----
+//! ok
+//! ```
+//!
+//! The output ends at a blank line. Output that contains blank lines has two `----` lines before it
+//! and two after it.
 
 mod blocks;
 mod boot;
@@ -44,10 +66,13 @@ use directives::Does;
 use std::collections::BTreeMap;
 use words::Words;
 
-/// Why a directive was not done, in a sentence.
+/// An error message in English, such as why a directive failed.
 pub type ScriptError = String;
 
-/// Runs directives against a history of its own.
+/// Executes directives on a simulation that it owns.
+///
+/// Create one with `Runner::default()`. It has no simulation until a directive such as
+/// `cluster 3+3` starts one.
 #[derive(Default)]
 pub struct Runner {
     timeline: Option<Timeline>,
@@ -63,12 +88,17 @@ pub struct Runner {
 }
 
 impl Runner {
-    /// The history, if something was booted.
+    /// The simulation and its past, or `None` if no directive has started one.
+    ///
+    /// On the result, `world()` returns the current [`World`] and `log()` the entries so far.
     pub fn timeline(&self) -> Option<&Timeline> {
         self.timeline.as_ref()
     }
 
-    /// Runs one directive (and the lines under it) and says what came of it.
+    /// Executes the directive on the first line of `input` and returns its output.
+    ///
+    /// Any further lines are its body, such as the contents for `file`. If the directive fails, the
+    /// output starts with `error: `. Empty output is returned as the line `(nothing)`.
     pub fn run(&mut self, input: &str) -> String {
         match self.attempt(input) {
             Ok(said) if said.trim().is_empty() => "(nothing)\n".into(),
@@ -135,7 +165,8 @@ fn named(input: &str) -> Result<(&'static Directive, Words), ScriptError> {
     Ok((directive, words))
 }
 
-/// A refusal, with the name of whatever it speaks of.
+/// Formats a [`Refusal`] in English, prefixed with the name of the container that it concerns, if
+/// any. [`refusal`] gives a localized sentence instead.
 pub fn refused(world: &World, refusal: &Refusal) -> ScriptError {
     use Refusal as R;
     match refusal {

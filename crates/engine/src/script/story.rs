@@ -23,6 +23,7 @@ impl Runner {
 }
 
 /// The stories up to now, one a paragraph; with their chapters, one a line.
+#[doc(hidden)]
 pub fn told(world: &World, stories: &Stories, lang: Lang, chapters: bool) -> String {
     let name = |ix: ContainerIx| world.name(ix).to_owned();
     let teller = Teller { lang, zero: world.spec().start, now: world.now(), name: &name };

@@ -1,7 +1,7 @@
-//! Clients: whoever opens connections without being a server.
+//! Client connections to the simulated servers.
 //!
-//! A plain connection for tests and for single commands; a program (`program`) for terminals and
-//! jobs. Invariant: a client's end of a connection is known to exactly one client.
+//! [`World::open`] opens a direct connection, and an [`Action`](super::Action) starts a program
+//! such as `redis-cli`. The client's end of each connection belongs to exactly one client.
 
 mod outside;
 mod program;
@@ -36,14 +36,14 @@ pub(in crate::sim) enum ClientEvent<'a> {
     Closed,
 }
 
-/// Where a plain connection stands.
+/// The state of a direct connection, as returned by [`World::line`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DialState {
-    /// Being opened.
+    /// The TCP handshake has not finished. Commands are queued until it does.
     Opening,
-    /// Open.
+    /// The connection is established.
     Open,
-    /// Refused, closed, or reset.
+    /// The connection was refused, closed or reset.
     Closed,
 }
 
@@ -114,37 +114,54 @@ impl PlacedClients {
 }
 
 impl World {
-    /// Opens a plain connection to a server, from inside its container.
+    /// Opens a direct connection to a server, for use with [`World::call`] and [`World::send`].
+    ///
+    /// The client runs inside the server's container and ends with it. The connection is
+    /// established, or refused, as time advances; commands sent before then are queued.
+    ///
+    /// Its commands appear in [`World::history`]. They are not actions, so replaying a run's
+    /// actions does not repeat them; use [`Action::Command`](super::Action::Command) for that.
     pub fn open(&mut self, node: ContainerIx) -> ClientId {
         self.open_plain(node, false, None, &mut ())
     }
-    /// Sends a command on a plain connection, at once or when it is open.
+    /// Sends a command on a direct connection without advancing time.
+    ///
+    /// Advance time, then read the reply with [`World::receive_reply`] or [`World::replies`]. Does
+    /// nothing if the connection is closed.
     pub fn send(&mut self, client: ClientId, argv: impl Into<Argv>) {
         self.send_plain(client, argv.into(), None, &mut ());
     }
-    /// Takes the next answer that has arrived on a plain connection.
+    /// Takes the oldest unread reply of a direct connection, with its RESP version. Returns `None`
+    /// if there is none.
     pub fn receive_reply(&mut self, client: ClientId) -> Option<(Reply, Protocol)> {
         self.plain_mut(client)?.replies.pop_front()
     }
-    /// Takes all answers that have arrived on a plain connection.
+    /// Takes all unread replies of a direct connection, oldest first.
     pub fn replies(&mut self, client: ClientId) -> Vec<Reply> {
         let replies = self.plain_mut(client).map(|p| std::mem::take(&mut p.replies));
         replies.unwrap_or_default().into_iter().map(|(reply, _)| reply).collect()
     }
-    /// Whether a plain connection is open.
+    /// The state of a direct connection. Any other client counts as [`DialState::Closed`].
     pub fn line(&mut self, client: ClientId) -> DialState {
         self.plain_mut(client).map_or(DialState::Closed, |plain| plain.line)
     }
-    /// Closes a plain connection.
+    /// Closes a direct connection and discards its unread replies.
     pub fn hang_up(&mut self, client: ClientId) {
         self.end_client(client, &mut ());
     }
-    /// Sends a command and runs time forward until its reply; None if the connection closes or a
-    /// minute passes.
+    /// Sends a command on a direct connection and advances time until a reply arrives.
+    ///
+    /// A `&str` is split at whitespace, without quoting; build an [`Argv`] for arguments that
+    /// contain spaces. `MOVED` and `ASK` are returned as error replies, not followed.
+    ///
+    /// Returns the oldest unread reply, so read the replies to any earlier commands first. Returns
+    /// `None` if the connection closes or no reply arrives within 60 simulated seconds.
+    ///
+    /// Log entries are discarded during the call. [`World::call_logged`] keeps them.
     pub fn call(&mut self, client: ClientId, argv: impl Into<Argv>) -> Option<Reply> {
         self.call_logged(client, argv, &mut ())
     }
-    /// As [`World::call`]; what becomes true meanwhile goes to `log`.
+    /// Like [`World::call`], but writes the entries that occur during the call to `log`.
     pub fn call_logged(
         &mut self,
         client: ClientId,
@@ -194,7 +211,7 @@ impl World {
         client
     }
 
-    /// The address at which a server answers inside its own namespace.
+    /// The address of a server's client port from inside its own network namespace.
     pub fn front_door(&self, node: ContainerIx) -> SocketAddrV4 {
         let config = self.server(node).map(|server| &server.config);
         let bound = config.and_then(|c| {
@@ -207,7 +224,10 @@ impl World {
         SocketAddrV4::new(ip, config.map_or(6379, |c| c.port))
     }
 
-    /// The address at which a server answers to who is in `at`: published on the host, or its own.
+    /// The address at which a client in `at` would connect to a server.
+    ///
+    /// Within the server's network namespace this is [`World::front_door`]. From the host it is the
+    /// published port, if there is one. Otherwise it is the container's first IP address.
     pub fn door_from(&self, at: Place, node: ContainerIx) -> SocketAddrV4 {
         let inside = self.front_door(node);
         let home = self.spec.container(node).map(|own| own.namespace);

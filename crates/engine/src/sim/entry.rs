@@ -1,7 +1,8 @@
-//! The log: what became true, when, of whom, and because of what.
+//! The event log: what happened, when, to which container or client, and why.
 //!
-//! Ids count from the start of the run, so a replay gives the same ones. Absent: sentences, which
-//! are in the locale files.
+//! A [`World`](super::World) writes each [`Entry`] to a [`Log`]. Entries are numbered from the
+//! start of the run, so a replay gives the same IDs. [`script::line`](crate::script::line) formats
+//! an entry as text.
 
 use super::workload::{Report, Write};
 use crate::cli::Output;
@@ -15,105 +16,105 @@ use crate::words::{NodeId, Reply, Time};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// Of whom an entry speaks.
+/// The subject of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Who {
-    /// The person at the page: actions.
+    /// The user: the subject of every [`What::Action`] entry.
     Person,
-    /// A container, and the process in it.
+    /// A container, or the server in it.
     Container(ContainerIx),
-    /// A client or a job.
+    /// A client, such as a connection, a `redis-cli` process or a workload.
     Client(ClientId),
 }
 
-/// What became true.
+/// The event that a log entry records.
 #[derive(Clone, PartialEq, Debug)]
 pub enum What {
-    /// A node's own report.
+    /// A server reported a protocol event, such as marking a node as failed or winning an election.
     Fact(Fact),
     /// A server wrote this line into its log.
     Logged(Line),
-    /// A person did this.
+    /// An action was applied.
     Action(Action),
-    /// A step in the life of a container.
+    /// A container changed state.
     Life(Life),
-    /// A terminal or a job printed this.
+    /// A client program, such as `redis-cli`, printed this output.
     Output(Output),
     /// The reply to an [`Action::Command`].
     Reply(Reply),
-    /// The reply to an [`Action::Command`] never came: what the system says, as `Connection refused`.
+    /// An [`Action::Command`] got no reply. The text is the reason, such as `Connection refused`.
     NoReply(String),
-    /// A job ended with this exit code.
+    /// A client program exited with this code.
     Ended(i32),
-    /// A workload reports.
+    /// A [`Load`](super::Load) finished writing, or checked its writes.
     Load(Report),
-    /// An application wrote something, or one of its acknowledged writes was lost.
+    /// A write of an [`Application`](super::Application) ended, or an acknowledged one was lost.
     Write(Write),
 }
 
-/// The life of a container, in Docker's words.
+/// An event in the lifecycle of a container.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Life {
-    /// `docker compose up` makes it.
+    /// The container was created.
     Created,
-    /// Docker starts it.
+    /// Docker began to start the container.
     Starting,
-    /// Its process runs; a server reads its files now.
+    /// The container's process started. A server now loads its files.
     Started,
-    /// A server accepts connections.
+    /// The server began to accept connections.
     Ready,
-    /// Its process ended with this exit code (137: SIGKILL).
+    /// The process exited with this code, such as 137 after `SIGKILL`.
     Exited(i32),
-    /// Docker will start it again after so many milliseconds.
+    /// Docker scheduled a restart under the container's restart policy.
     RestartPlanned {
-        /// The back-off.
+        /// The delay before the restart, in milliseconds.
         in_ms: u64,
     },
-    /// It could not start: the namespace's owner does not run.
+    /// The container could not start, because the one whose network it shares is not running.
     NoNetworkToJoin,
-    /// It could not start: another container that runs has its address.
+    /// The container could not start, because a running container has its IP address.
     AddressInUse,
-    /// It could not start: Docker forwards this port of the host to another container already.
+    /// The container could not start, because another one publishes the same host port.
     PortAllocated {
-        /// The port of the host.
+        /// The host port.
         port: u16,
     },
-    /// The container whose network it shares stopped: only its own loopback is left.
+    /// The container has only loopback left, because the one whose network it shares stopped.
     LostItsNetwork,
-    /// Frozen.
+    /// The server was paused by [`Action::Pause`].
     Paused,
-    /// Thawed.
+    /// The server was resumed by [`Action::Resume`].
     Resumed,
-    /// It is gone (`docker compose down`).
+    /// The container was removed, as by `docker compose down`.
     Removed,
-    /// Its files were deleted.
+    /// The server's files were deleted.
     DiskLost,
 }
 
-/// Why an entry came to be.
+/// The immediate trigger of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Cause {
-    /// A timer of the process itself.
+    /// The process acted by itself, for example on a timer or as a step of a shell script.
     Tick,
     /// A packet arrived.
     Packet {
-        /// Which.
+        /// The packet's ID.
         packet: PacketId,
-        /// What it was.
+        /// The packet's type.
         kind: PacketKind,
-        /// Who sent it.
+        /// The sender.
         from: Place,
-        /// When.
+        /// The time at which the packet was sent.
         sent_at: Time,
-        /// What its sender had last noted when it sent it.
+        /// The entry that led the sender to send the packet, if any.
         because: Option<EntryId>,
     },
-    /// An earlier entry, as an action.
+    /// An earlier entry, such as that of an action.
     Entry(EntryId),
 }
 
 impl Cause {
-    /// The entry that it goes back to, if any.
+    /// The earlier entry that this cause refers to, directly or through a packet.
     pub fn because(self) -> Option<EntryId> {
         match self {
             Cause::Tick => None,
@@ -123,22 +124,24 @@ impl Cause {
     }
 }
 
-/// One line of the log. Every undo makes a lane with the log of its past, so lanes share their lines.
+/// One entry of the event log. It dereferences to [`Noted`], which has its fields.
+///
+/// Entries are reference-counted, so cloning one is cheap.
 #[derive(Clone, PartialEq)]
 pub struct Entry(triomphe::Arc<Noted>);
 
-/// What an [`Entry`] says.
+/// The fields of an [`Entry`].
 #[derive(PartialEq)]
 pub struct Noted {
-    /// Its number.
+    /// The entry's sequence number.
     pub id: EntryId,
-    /// When.
+    /// The virtual time of the event.
     pub at: Time,
-    /// Of whom.
+    /// The container, client or user that the event concerns.
     pub who: Who,
-    /// What.
+    /// The event.
     pub what: What,
-    /// Because of what.
+    /// The event's immediate trigger, if one is known.
     pub cause: Option<Cause>,
 }
 
@@ -155,7 +158,7 @@ impl std::ops::Deref for Entry {
     }
 }
 
-/// The `hash` directive in transcripts hashes this text.
+// The `hash` directive in transcripts hashes this text.
 impl fmt::Debug for Entry {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Entry")
@@ -169,18 +172,19 @@ impl fmt::Debug for Entry {
 }
 
 impl Entry {
-    /// The earlier entry to which "why?" leads, if the log has one.
+    /// The earlier entry that triggered this one, if any. [`why`](super::why()) also finds the
+    /// causes of failover steps that a timer triggered.
     pub fn because(&self) -> Option<EntryId> {
         self.cause?.because()
     }
-    /// The line of a server's log, if it is one.
+    /// The server's log line, if this is a [`What::Logged`] entry.
     pub fn logged(&self) -> Option<&Line> {
         match &self.what {
             What::Logged(line) => Some(line),
             _ => None,
         }
     }
-    /// The fact, if it is one.
+    /// The protocol event, if this is a [`What::Fact`] entry.
     pub fn fact(&self) -> Option<&Fact> {
         match &self.what {
             What::Fact(fact) => Some(fact),
@@ -189,101 +193,106 @@ impl Entry {
     }
 }
 
-/// What a packet is, for a picture or a count.
+/// The type of a simulated packet.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum PacketKind {
-    /// Opens a connection.
+    /// A TCP SYN, which opens a connection.
     Syn,
-    /// The answer to it, and the answer to that.
+    /// The SYN-ACK or the final ACK of a TCP handshake.
     SynAck,
-    /// A packet of the cluster bus.
+    /// A cluster bus message.
     Bus(message::MessageKind),
-    /// A command.
+    /// A command sent to a server.
     Request,
-    /// A reply.
+    /// A server's reply.
     Reply,
-    /// The replication stream.
+    /// Part of the replication stream.
     Stream,
-    /// The other side closed, or was reset.
+    /// A TCP FIN or RST, which ends a connection.
     Fin,
 }
 
-/// A packet in flight, or one that arrived or was lost a moment ago.
+/// A description of a packet that is in flight, was delivered or was dropped.
 #[derive(Clone, PartialEq, Debug)]
 pub struct PacketNote {
-    /** Its number. */
+    /// The packet's ID, as used by [`Action::DropPacket`].
     pub id: PacketId,
-    /** What it is. */
+    /// The packet's type.
     pub kind: PacketKind,
-    /** Which port its connection goes to. */
+    /// Whether its connection is to a client port or a cluster bus port.
     pub port: Port,
-    /** Who sent it. */
+    /// The sender.
     pub from: Place,
-    /** Who gets it. */
+    /// The receiver.
     pub to: Place,
-    /** When it was sent. */
+    /// The time at which the packet was sent.
     pub sent_at: Time,
-    /** When it arrives, or arrived. */
+    /// The time at which the packet arrived or is due to arrive.
     pub arrives_at: Time,
-    /** How many nodes it gossips about. */
+    /// The number of gossip entries in a cluster bus message; 0 for other packets.
     pub mentions: u16,
-    /** The node that it is about: FAIL says that this one failed. */
+    /// The node that a cluster bus message is about, such as the failed node of a `FAIL`.
     pub about: Option<NodeId>,
-    /** When the network lost it; its sender's kernel will send it again. */
+    /// The time at which the packet was dropped, if it was. TCP retransmits dropped packets.
     pub lost_at: Option<Time>,
 }
 
 impl PacketNote {
-    /// When its way ended, one way or the other.
+    /// The time at which the packet was dropped, or else its arrival time.
     pub fn ended_at(&self) -> Time {
         self.lost_at.unwrap_or(self.arrives_at)
     }
 }
 
-/// What happens to a packet, for those who want to see every one.
+/// A packet event, as passed to [`Log::packet`]. Cluster bus packets come with their message.
 #[derive(Clone, Copy, Debug)]
 pub enum PacketEvent<'a> {
-    /// It left.
+    /// The packet was sent.
     Sent(&'a PacketNote, Option<&'a Message>),
-    /// It arrived.
+    /// The packet reached its receiver.
     Delivered(&'a PacketNote, Option<&'a Message>),
-    /// The network swallowed it; the sender's kernel will send it again.
+    /// The network dropped the packet, and the sender holds it for retransmission.
     Held(&'a PacketNote, Option<&'a Message>),
 }
 
-/// What a server answers to a program outside of the simulation.
+/// A server's reply to an external client, as passed to [`Log::answer`].
 #[derive(Clone, Copy, Debug)]
 pub struct OutsideReply<'a> {
-    /// Its number, from 1: answers are no entries.
+    /// The reply's sequence number, from 1. Replies are numbered separately from log entries.
     pub nth: u64,
-    /// When it arrives.
+    /// The time at which the reply arrived.
     pub at: Time,
-    /// The last entry before it.
+    /// The last log entry before the reply.
     pub after: EntryId,
-    /// To whom.
+    /// The client that receives the reply.
     pub to: ClientId,
-    /// What it says.
+    /// The reply.
     pub reply: &'a Reply,
-    /// How that is written.
+    /// The RESP version in which to encode the reply.
     pub protocol: Protocol,
 }
 
-/// Whoever listens to the world.
+/// A receiver of simulation events.
+///
+/// `Vec<Entry>` collects the entries and `()` discards them. Implement the trait to process entries
+/// as they occur, trace packets or relay replies to external clients.
 pub trait Log {
-    /// Something became true.
+    /// Called with each log entry, in order.
     fn entry(&mut self, entry: Entry);
-    /// Whether [`Log::packet`] is to be called.
+    /// Whether to call [`Log::packet`]. The default is `false`.
     fn wants_packets(&self) -> bool {
         false
     }
-    /// A server answered a program outside ([`Action::Bytes`]).
+    /// Called with each reply to an external client (see [`Action::Bytes`]).
     fn answer(&mut self, _answer: OutsideReply<'_>) {}
-    /// The connection of a program outside was refused, closed, or reset. `cut`: in the middle of an
-    /// answer, of which the program has got no more than its kernel took.
+    /// Called when an external client's connection is refused, closed or reset.
+    ///
+    /// `cut` is true if it ended partway through a reply. The client should then get only the bytes
+    /// that its socket has already accepted.
     fn hung_up(&mut self, _client: ClientId, _cut: bool) {}
-    /// The connection of a program outside ends with a TCP reset and not a FIN. [`Log::hung_up`] follows.
+    /// Called before [`Log::hung_up`] if the connection ends with a TCP reset instead of a FIN.
     fn connection_reset(&mut self, _client: ClientId) {}
-    /// Something happened to a packet.
+    /// Called when a packet is sent, delivered or dropped, if [`Log::wants_packets`] is true.
     fn packet(&mut self, _at: Time, _event: PacketEvent<'_>) {}
 }
 
@@ -313,7 +322,7 @@ impl Log for Vec<Entry> {
     }
 }
 
-/// Nobody listens.
+/// Discards all entries.
 impl Log for () {
     fn entry(&mut self, _: Entry) {}
 }

@@ -15,7 +15,13 @@ use crate::shapes::writer::Writer;
 use crate::words::order::Arrange;
 
 impl World {
-    /// Does `action` now; what came of it at once goes to `log`.
+    /// Applies an action at the current time, and writes it and its immediate effects to `log`.
+    ///
+    /// Time does not advance. Call [`World::run_until`] to see how the cluster reacts.
+    ///
+    /// # Errors
+    /// Returns a [`Refusal`] if the action is not possible now, such as killing a server that is
+    /// not running. The world and the log are then unchanged.
     pub fn apply(&mut self, action: &Action, log: &mut dyn Log) -> Result<Done, Refusal> {
         let done = self.apply_because(action, None, log)?;
         self.check_survival(log);

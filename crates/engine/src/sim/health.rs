@@ -1,6 +1,6 @@
-//! "The cluster is well", in each of its senses, from the weakest to the strongest.
+//! Checks of cluster health, based on the servers' own views.
 //!
-//! These ask what nodes believe. Absent: what a client would be answered (`service`).
+//! `service` computes what a client would get.
 
 use super::World;
 use crate::node::Node;
@@ -8,12 +8,16 @@ use crate::shapes::spec::ContainerIx;
 use crate::words::order::Arrange;
 
 impl World {
-    /// Whether each of these servers runs and sees the cluster as ok.
+    /// Whether each of `servers` is running and has `cluster_state:ok`. True for an empty list.
+    ///
+    /// See [Cluster health](World#cluster-health) for a comparison with the other checks.
     pub fn is_ok_for(&self, servers: &[ContainerIx]) -> bool {
         self.each(servers, |node| node.cluster().state_ok())
     }
 
-    /// Whether each also has a part in it: slots, or a master.
+    /// Whether [`World::is_ok_for`] holds, and each of `servers` owns slots or is a replica.
+    ///
+    /// Replicas may still be waiting for their first synchronization.
     pub fn has_formed(&self, servers: &[ContainerIx]) -> bool {
         let has_part = |node: &Node| {
             let me = node.cluster().me();
@@ -22,12 +26,17 @@ impl World {
         self.is_ok_for(servers) && self.each(servers, has_part)
     }
 
-    /// Whether the replicas among them also have copied their masters' keys.
+    /// Whether [`World::has_formed`] holds, and each replica among `servers` has synchronized with
+    /// its master (`master_link_status:up`). It may still lack the latest writes.
     pub fn is_whole(&self, servers: &[ContainerIx]) -> bool {
         self.has_formed(servers) && self.each(servers, has_its_keys)
     }
 
-    /// Whether all nodes that run see the cluster as ok, have their keys, and agree on masters and slots.
+    /// Whether all running servers have `cluster_state:ok` and agree on the nodes, their masters
+    /// and their slots, and each running replica has `master_link_status:up`.
+    ///
+    /// Unlike [`World::is_whole`], this ignores stopped servers and allows masters without slots,
+    /// so it becomes true again after a failover. It is false if no server is running.
     pub fn is_settled(&self) -> bool {
         let mut views = self.nodes().map(|(_, node)| {
             let known = node.cluster().topology().nodes.into_iter();
@@ -40,7 +49,8 @@ impl World {
         views.all(|view| view.as_ref() == Some(&first))
     }
 
-    /// Whether a replica still waits for the keys of a master that runs.
+    /// Whether any running replica has `master_link_status:down` although its master is running, as
+    /// during the first synchronization.
     pub fn is_copying(&self) -> bool {
         self.nodes().any(|(_, node)| {
             let master = node.cluster().my_master().and_then(|id| self.had_id(id));

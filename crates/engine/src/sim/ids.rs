@@ -4,7 +4,7 @@ use crate::shapes::ContainerIx;
 pub use crate::shapes::action::{ClientId, PacketId};
 use serde::{Deserialize, Serialize};
 
-/// An entry's number, from 1.
+/// The sequence number of a log entry, counted from 1 in each run.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct EntryId(pub u64);
 
@@ -18,11 +18,11 @@ pub(in crate::sim) struct Pid {
     pub incarnation: u32,
 }
 
-/// What came of an action at once: the numbers that it was given.
+/// The result of a successful [`World::apply`](super::World::apply).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Done {
-    /// Its entry in the log.
+    /// The log entry that records the action.
     pub entry: EntryId,
-    /// The client or job that it started, if it started one.
+    /// The client that the action started, if any.
     pub client: Option<ClientId>,
 }

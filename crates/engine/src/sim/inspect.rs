@@ -1,4 +1,4 @@
-//! The truth, for those who look: containers, packets in flight, clients. Changes nothing.
+//! Queries about the actual state of containers, packets and clients.
 
 use super::World;
 use super::client::ClientKind;
@@ -14,50 +14,53 @@ use crate::words::order::Arrange;
 use crate::words::{NodeId, Time};
 use std::collections::VecDeque;
 
-/// What a container does.
+/// The state of a container, as returned by [`World::state`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ContainerState {
-    /// Compose has not made it yet.
+    /// The container has not been created, or was removed.
     Absent,
-    /// Made, never started.
+    /// The container was created but has not been started.
     Created,
-    /// Docker starts it, now or after a back-off.
+    /// Docker is starting the container, or waiting to restart it.
     Starting,
-    /// A server reads its files.
+    /// The server is loading its files and does not accept connections yet.
     Loading,
-    /// It runs.
+    /// The container's program is running.
     Running,
-    /// A server sleeps in a command until this moment.
+    /// The server is blocked until this time, for example by `DEBUG SLEEP`.
     Asleep(Time),
-    /// Frozen.
+    /// The server is paused, as by `SIGSTOP`.
     Paused,
-    /// Ended with this code.
+    /// The container's program exited with this code.
     Exited(i32),
 }
 
-/// A client as one sees it.
+/// The state of a client, as returned by [`World::clients`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ClientView<'a> {
-    /// Which.
+    /// The client's ID.
     pub id: ClientId,
-    /// Where it runs.
+    /// Where the client runs.
     pub place: Place,
-    /// Whether it is `redis-cli` (and not a bare connection).
+    /// Whether it is a simulated program (`redis-cli`, a shell script or a workload), as opposed to
+    /// a direct connection or an external client.
     pub is_program: bool,
-    /// The prompt at which it waits for a line.
+    /// The prompt, if the client is waiting for input. It is empty if the client has already
+    /// printed its question.
     pub prompt: Option<&'a str>,
-    /// Whether it waits for messages that nobody asked for.
+    /// Whether the client is waiting for pushed messages, as after `SUBSCRIBE`.
     pub listens: bool,
-    /// Whether it is an application that keeps writing.
+    /// Whether the client writes continuously, as an [`Application`](super::Application) does.
     pub writes: bool,
-    /// Whether its server closed the connection: it finds out with its next command.
+    /// Whether a connection was closed while the client waits for input. It notices on its next
+    /// command.
     pub cut: bool,
     /// The host and port of the node that a `redis-cli` talks to, connected or not.
     pub address: Option<(&'a str, i32)>,
 }
 
 impl World {
-    /// What a container does. Absent for an index that is none.
+    /// The state of a container. An unknown index gives [`ContainerState::Absent`].
     pub fn state(&self, ix: ContainerIx) -> ContainerState {
         let Some(runtime) = self.containers.get(usize::from(ix.0)) else {
             return ContainerState::Absent;
@@ -76,7 +79,8 @@ impl World {
             RuntimeState::Exited(code) => ContainerState::Exited(*code),
         }
     }
-    /// Whether a container runs, or starts.
+    /// Whether a container is starting, loading, running, blocked or paused. For whether its server
+    /// accepts writes, use [`World::answer_of`].
     pub fn is_up(&self, ix: ContainerIx) -> bool {
         let runtime = self.containers.get(usize::from(ix.0));
         runtime.is_some_and(|own| own.is_up() || matches!(own.state, RuntimeState::Starting))
@@ -86,60 +90,66 @@ impl World {
         let runs = self.containers.get(usize::from(ix.0)).is_some_and(|own| own.is_up());
         runs && !self.is_connected(self.standpoint(Place::Container(ix)))
     }
-    /// What a server that does not run believed of itself last, as its `nodes.conf` says.
+    /// The `myself` line of the `nodes.conf` that a stopped server left on disk, if there is one.
+    /// For a running server, use [`World::node`].
     pub fn last_belief(&self, ix: ContainerIx) -> Option<NodeLine> {
         let server = self.server(ix)?;
         let conf = self.as_found(server, self.disks.get(&server.disk)?.nodes_conf.clone())?;
         let mine = conf.lines().find(|line| line.contains("myself"))?;
         mine.parse().ok()
     }
-    /// The server in a container, if one serves there (or is frozen).
+    /// The server in a container, even if it is paused.
+    ///
+    /// Returns `None` if the server is stopped or still loading, or the container runs another
+    /// program.
     pub fn node(&self, ix: ContainerIx) -> Option<&Node> {
         match &self.containers.get(usize::from(ix.0))?.state {
             RuntimeState::Serving(process) => Some(&process.node),
             _ => None,
         }
     }
-    /// All servers that run, with their containers.
+    /// Every server that [`World::node`] returns, with its container, in index order.
     pub fn nodes(&self) -> impl Iterator<Item = (ContainerIx, &Node)> {
         let indices = (0..self.containers.len()).map(|n| ContainerIx(n as u16));
         indices.filter_map(|ix| Some((ix, self.node(ix)?)))
     }
-    /// All containers of the spec.
+    /// The indices of all containers, including those that are stopped or are not servers.
     pub fn container_ixs(&self) -> impl Iterator<Item = ContainerIx> + use<> {
         (0..self.containers.len()).map(|n| ContainerIx(n as u16))
     }
-    /// The container with this name, service name, or number.
+    /// Finds a container by its name, or else by its Compose service name. The servers of
+    /// [`World::ready`] have their ports as service names, such as `"7001"`.
     pub fn find(&self, name: &str) -> Option<ContainerIx> {
         let spec: &Spec = &self.spec;
         spec.find(name)
     }
-    /// The node id of a container's server: as it is, or as it last started.
+    /// The node ID of a container's server. For a stopped server, the ID that it last started with.
     pub fn node_id(&self, ix: ContainerIx) -> Option<NodeId> {
         let live = self.node(ix).map(|node| node.cluster().myself());
         live.or_else(|| self.containers.get(usize::from(ix.0))?.node_id)
     }
-    /// The container whose server has this node id.
+    /// The container whose [`World::node_id`] is `id`.
     pub fn container_of(&self, id: NodeId) -> Option<ContainerIx> {
         self.container_ixs().find(|&ix| self.node_id(ix) == Some(id))
     }
-    /// The container whose server has or had this node id: one that lost its files, or was reset, has another
-    /// one since.
+    /// Like [`World::container_of`], but also finds former IDs. A server gets a new ID after
+    /// `CLUSTER RESET HARD` or the loss of its `nodes.conf`.
     pub fn had_id(&self, id: NodeId) -> Option<ContainerIx> {
         self.ids.get(&id).copied()
     }
-    /// The name of a node for people: its service, or the first digits of an id nobody has.
+    /// A display name for a node: the [`World::name`] of its container, or the first eight
+    /// characters of `id` if no container has that ID.
     pub fn name_of(&self, id: NodeId) -> String {
         match self.container_of(id) {
             Some(ix) => self.name(ix).to_owned(),
             None => id.to_string()[..8].to_owned(),
         }
     }
-    /// The name of a container for people: its service.
+    /// The service name of a container, or `"?"` for an unknown index.
     pub fn name(&self, ix: ContainerIx) -> &str {
         self.spec.container(ix).map_or("?", |container| &container.service)
     }
-    /// Packets in flight, by id.
+    /// The packets in flight, ordered by ID. Cluster bus packets come with their message.
     pub fn packets(&self) -> Vec<(PacketNote, Option<&Message>)> {
         let mut all: Vec<_> = self
             .network
@@ -150,11 +160,13 @@ impl World {
         all.arrange_by(|(note, _)| note.id);
         all
     }
-    /// Starts (or stops) remembering the packets that arrived last.
+    /// Turns the recording of packets for [`World::arrived`] on or off, and clears what was
+    /// recorded.
     pub fn watch_packets(&mut self, watch: bool) {
         self.network.arrived = watch.then(VecDeque::new);
     }
-    /// The packets that arrived last, oldest first, if they are watched.
+    /// The last 256 packets that were delivered or dropped, oldest first. Empty unless
+    /// [`World::watch_packets`] is on.
     pub fn arrived(&self) -> impl DoubleEndedIterator<Item = &PacketNote> {
         self.network.arrived.iter().flatten()
     }
@@ -162,29 +174,33 @@ impl World {
     pub fn packets_sent(&self) -> u64 {
         self.network.packets.sent()
     }
-    /// The `redis-cli` that a container ran last, if it runs one.
+    /// The client that a container last started as its own program, such as a
+    /// `redis-cli --cluster create` job.
     pub fn job_of(&self, ix: ContainerIx) -> Option<ClientId> {
         self.containers.get(usize::from(ix.0))?.job
     }
     /// How much a snapshot of it takes, roughly: views that nodes have of each other, and keys.
+    #[doc(hidden)]
     pub fn weight(&self) -> u64 {
         let views: usize = self.nodes().map(|(_, node)| 20 + node.cluster().known()).sum();
         views as u64
     }
-    /// The rules of the network, in the order they are asked.
+    /// The active network rules in order of precedence, which is newest first.
     pub fn rules(&self) -> impl Iterator<Item = &Rule> {
         self.network.rules.iter()
     }
-    /// How long packets take now.
+    /// The current one-way latency of the network.
     pub fn latency(&self) -> Latency {
         self.network.latency
     }
-    /// How far the clock of a container's machine is ahead, in microseconds.
+    /// How far a container's clock is ahead of [`World::now`], in microseconds. Negative if it is
+    /// behind.
     pub fn clock_error(&self, ix: ContainerIx) -> i64 {
         let shows = self.clock(ix).0 as i64;
         shows - self.now.0 as i64
     }
-    /// Clients that have not ended. A script is seen as the program that it waits for.
+    /// The clients that have not ended. A shell script shows the state of the program that it is
+    /// waiting for.
     pub fn clients(&self) -> impl Iterator<Item = ClientView<'_>> {
         self.clients.all.iter().map(|(&id, own)| {
             let client = self.clients.all.get(&self.clients.innermost(id)).unwrap_or(own);

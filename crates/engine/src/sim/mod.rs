@@ -1,13 +1,24 @@
-//! The world: virtual time, networks, containers, clients, and every fault.
+//! The simulated cluster: servers, containers, networks and clients in virtual time.
 //!
-//! [`World`] is all that exists in one simulation. It knows the truth; each node knows only what it
-//! heard. [`Action`] is the one way in, [`entry::Entry`] the one way out, and a clone is a
-//! snapshot: what did not change is shared. (Tests have a side door, [`World::open`] and its
-//! siblings: what goes through it is in no recording.)
+//! A [`World`] holds the whole state of one simulation. Change it by applying an [`Action`], such
+//! as killing a server, and by advancing its time. It reports each event as an [`Entry`] to a
+//! [`Log`] that you provide.
 //!
-//! Invariants: a world depends on its spec, its seed and the actions taken, on nothing else; equal
-//! times are handled in the order they were scheduled; a process hears only what the network brings.
-//! Absent: what any of it means (`node`), and history (`timeline`).
+//! A simulation is deterministic: the same specification, seed and calls give the same result.
+//! Events that are due at the same time run in the order in which they were scheduled.
+//!
+//! Each server knows only what has reached it over the simulated network, so its view
+//! ([`World::node`]) can be out of date. For the actual state of the cluster, use [`World::state`],
+//! [`World::service`] and [`World::history`].
+//!
+//! # Terms
+//!
+//! - A *container* runs one program, usually a server, and is identified by a [`ContainerIx`]. A
+//!   server that runs without Docker also counts as a container.
+//! - The *host* is the simulated machine that runs the containers ([`Place::Host`]).
+//! - A *direct connection* is a client that your code controls ([`World::open`]).
+//! - An *external client* is a real program whose bytes are relayed into the simulation with
+//!   [`Action::Dial`] and [`Action::Bytes`], as `slotlab serve` does.
 
 mod addition;
 mod agenda;
@@ -18,6 +29,7 @@ mod container;
 mod container_record;
 mod delivery;
 mod deployment;
+#[doc(hidden)]
 pub mod docker;
 pub mod entry;
 mod fault;
@@ -84,7 +96,35 @@ use std::any::Any;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Everything that exists in one simulation. Cloning it is taking a snapshot.
+/// One simulation: its servers, network, clients and virtual clock.
+///
+/// | To | Use |
+/// |---|---|
+/// | Create a cluster | [`ready`](Self::ready), [`new`](Self::new) |
+/// | Advance time | [`run_until`](Self::run_until), [`step_event`](Self::step_event) |
+/// | Inject a fault or start a client | [`apply`](Self::apply) |
+/// | Send Redis commands | [`open`](Self::open), then [`call`](Self::call) or [`send`](Self::send) |
+/// | Look at a server | [`find`](Self::find), [`state`](Self::state), [`node`](Self::node) |
+/// | See which slots accept writes | [`service`](Self::service) |
+/// | Find lost writes | [`history`](Self::history), [`survival`](Self::survival) |
+///
+/// A world does not keep its log. Where a method takes a [`Log`], pass a `&mut Vec<Entry>` to
+/// collect the entries, or `&mut ()` to discard them.
+///
+/// A clone is an independent snapshot that shares unchanged data with the original.
+///
+/// # Cluster health
+///
+/// | Method | Servers checked | Condition |
+/// |---|---|---|
+/// | [`is_ok_for`](Self::is_ok_for) | Those given | Each is running and has `cluster_state:ok` |
+/// | [`has_formed`](Self::has_formed) | Those given | `is_ok_for`, and each owns slots or is a replica |
+/// | [`is_whole`](Self::is_whole) | Those given | `has_formed`, and each replica's link to its master is up |
+/// | [`is_settled`](Self::is_settled) | All running | Each has `cluster_state:ok`, each replica's link is up, and all agree on the topology |
+///
+/// All four read the servers' own views, and a paused server counts with its last view. They can
+/// therefore stay true after a fault until a server detects it, whereas [`service`](Self::service)
+/// changes at once.
 #[derive(Clone, Debug)]
 pub struct World {
     spec: Arc<Spec>,
@@ -148,7 +188,10 @@ const _: fn() = || {
 };
 
 impl World {
-    /// A world in which `docker compose up` (or the start of all servers) begins now.
+    /// Creates a simulation of `spec` at the time `spec.start`.
+    ///
+    /// No server is running yet. The containers start as time advances, as they do after
+    /// `docker compose up`. For a cluster that is already formed, use [`World::ready`].
     pub fn new(spec: &Spec, seed: Seed) -> World {
         let spec = Arc::new(spec.clone());
         let lane = |ix: usize| Rng::new(seed, LANE_CONTAINERS + ix as u64);
@@ -195,15 +238,16 @@ impl World {
         world.compose_up(Rng::new(seed, LANE_DOCKER));
         world
     }
-    /// The virtual time.
+    /// The current virtual time.
     pub fn now(&self) -> Time {
         self.now
     }
-    /// What it was built from.
+    /// The specification of the containers and networks, including any that were added since the
+    /// start.
     pub fn spec(&self) -> &Spec {
         &self.spec
     }
-    /// Its seed.
+    /// The seed that the world was created with.
     pub fn seed(&self) -> Seed {
         self.seed
     }
@@ -217,21 +261,25 @@ impl World {
     pub fn annotation<T: Any>(&self) -> Option<&T> {
         self.annotation.as_ref()?.downcast_ref()
     }
-    /// When the next event is due.
+    /// The time of the next scheduled event, or `None` if there is none.
     pub fn next_event_time(&self) -> Option<Time> {
         self.agenda.next_time()
     }
-    /// How many events were handled since the start: what a replay costs.
+    /// The number of timer and packet events processed so far. Most events write no log entry.
     pub fn events_handled(&self) -> u64 {
         self.handled
     }
 
-    /// Runs every event up to and including `until`; what became true goes to `log`.
+    /// Processes every event up to and including `until`, then sets the clock to `until`.
+    ///
+    /// Entries are written to `log`. Does nothing if `until` is in the past.
     pub fn run_until(&mut self, until: Time, log: &mut dyn Log) {
         while self.step_event(until, log) {}
         self.now = self.now.max(until);
     }
-    /// Runs the next event if it is due by `until`; false if there is none.
+    /// Advances the clock to the next event and processes it, if it is due at or before `until`.
+    ///
+    /// Returns `false`, and leaves the clock unchanged, if there is no such event.
     pub fn step_event(&mut self, until: Time, log: &mut dyn Log) -> bool {
         let Some((Appointment { at, turn }, next)) = self.agenda.take(until) else { return false };
         assert!(self.now <= at, "the agenda never runs backwards");

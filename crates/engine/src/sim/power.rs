@@ -41,7 +41,8 @@ impl World {
         self.hosts.as_ref()?.iter().find(|host| host.contains(&ix))
     }
 
-    /// The containers that go down with these: whoever shares their network namespaces, in order.
+    /// The given containers and all that share a network namespace with them, in index order. These
+    /// are the containers that [`Action::LosePower`](super::Action::LosePower) stops.
     pub fn all_on(&self, all: &[ContainerIx]) -> Vec<ContainerIx> {
         let home = |ix: ContainerIx| self.spec.container(ix).map(|own| own.namespace);
         let homes: Vec<_> = all.iter().filter_map(|&ix| home(ix)).collect();

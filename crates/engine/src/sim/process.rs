@@ -41,7 +41,8 @@ impl World {
         }
     }
 
-    /// What a container runs, if it is a server.
+    /// The specification of a container's server, or `None` if it is not a server. For the running
+    /// server's state, use [`World::node`].
     pub fn server(&self, ix: ContainerIx) -> Option<&Server> {
         match &self.spec.container(ix)?.program {
             Program::Server(server) => Some(server),

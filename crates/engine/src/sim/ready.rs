@@ -17,13 +17,25 @@ const LANE_IDS: u64 = 3;
 const MOST_APART: u16 = 400;
 
 impl World {
-    /// Servers 7001, 7002, ... on one machine: first `masters` masters with equal shares of the
-    /// slots, then replicas of each in turn. They start now and know each other from before.
+    /// Creates a cluster that is already formed, on `127.0.0.1` with ports from 7001.
+    ///
+    /// The first `masters` servers share the slots evenly. `replicas` is the total number of
+    /// replicas, which are assigned to the masters in turn. Each server is named after its port and
+    /// uses `config`, which must have `cluster_enabled` set.
+    ///
+    /// The servers start as time advances from `start`, each with a `nodes.conf` that describes the
+    /// cluster. Run until [`World::is_settled`] before injecting faults: a replica cannot be
+    /// elected before its first synchronization.
+    ///
+    /// # Panics
+    /// If there are replicas but no masters.
     pub fn ready(start: Time, masters: u16, replicas: u16, config: &Config, seed: Seed) -> World {
         World::ready_at(7001, start, masters, replicas, config, seed)
     }
 
-    /// As [`World::ready`], with the first server at another port, below 55536 less their number.
+    /// Like [`World::ready`], with ports from `first_port`.
+    ///
+    /// The last port must be at most 55535, because each cluster bus port is 10000 higher.
     pub fn ready_at(
         first_port: u16,
         start: Time,

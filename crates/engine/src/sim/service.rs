@@ -1,18 +1,15 @@
-//! What clients get: one question for every slot, and one answer.
+//! Slot availability: what a client would get if it wrote to each hash slot now.
 //!
-//! *What would a client on the host that knows the cluster be answered now, if it wrote a key of this
-//! slot?* It knows the newest claim of every slot, so where two claim a slot it asks the one with the
-//! greater config epoch: a master that was replaced and does not know it yet is not asked any more. What a
-//! dead master claimed is its own until somebody claims it anew, or it is forgotten. The client asks at the
-//! address that the cluster tells clients, through whatever rules and published ports lie on the way.
+//! [`World::service`] computes this without sending a command. It assumes a client on the host with
+//! an up-to-date slot map, which connects to the address that the owner announces, subject to
+//! network rules and published ports.
 //!
-//! So an isolated replica takes nothing from anybody, a dead master's slots are without service from the
-//! first moment, and a master that nobody reaches is silent whatever it thinks of itself.
+//! A slot's owner is the master that claims it with the highest config epoch. A stopped master
+//! remains the owner until another claims the slot or it is forgotten. The slots of a stopped or
+//! unreachable master are therefore unavailable at once, before any server detects the failure.
 //!
-//! Invariants: the spans cover all slots in order; neighbours differ. [`World::stirs`] grows whenever the
-//! answer may have changed, so whoever keeps samples looks only then (`timeline`).
-//! Absent: keys. A slot that is being moved has its owner's answer, and a client whose key has left
-//! already is sent on with ASK.
+//! Individual keys are not considered: a migrating slot has its owner's answer, although a key that
+//! has already moved would get `ASK`.
 
 use super::World;
 use super::ids::Pid;
@@ -29,79 +26,82 @@ use std::cmp::Reverse;
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 use std::sync::Arc;
 
-/// What a client is answered.
+/// What a client would get if it wrote to a slot.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum SlotAnswer {
-    /// What it asked for.
+    /// The write is accepted.
     Served,
-    /// Nothing, or that nobody is there.
+    /// The client gets no reply for now, or cannot connect.
     Silent(Silence),
-    /// This error.
+    /// The write is rejected with this error, such as `CLUSTERDOWN ...`.
     Refused(&'static str),
-    /// No server owns the slot: whomever it asks says so.
+    /// The slot is not assigned to any master.
     Unowned,
 }
 
 impl SlotAnswer {
-    /// The owner is well and answers later: a wait, not an outage.
+    /// The write is delayed ([`Silence::Held`]), which does not count as an outage.
     pub const HELD: SlotAnswer = SlotAnswer::Silent(Silence::Held);
 
-    /// Whether the client gets what it asked for, be it after a wait.
+    /// Whether the write is accepted, at once or after a delay ([`SlotAnswer::HELD`]).
     pub fn is_up(self) -> bool {
         matches!(self, SlotAnswer::Served | SlotAnswer::HELD)
     }
-    /// Whether a write is refused where a read would be answered: for too few replicas, or by
+    /// Whether writes are rejected but reads are served, because of `min-replicas-to-write` or
     /// `cluster-allow-reads-when-down`.
     pub fn is_read_only(self) -> bool {
         matches!(self, SlotAnswer::Refused(error) if Stance::Refuses(error).allows_reads())
     }
 }
 
-/// Why a client hears nothing from the owner of its slot.
+/// Why a client gets no reply from the owner of a slot.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Silence {
-    /// Its process is gone.
+    /// The server is not running, or no longer has the node ID that owns the slot.
     Gone,
-    /// It reads its files; its ports are closed.
+    /// The server is loading its files and does not accept connections yet.
     Loading,
-    /// It is frozen (SIGSTOP).
+    /// The server is paused, as by `SIGSTOP`.
     Paused,
-    /// It is busy with one command (DEBUG SLEEP).
+    /// The server is blocked in a command, such as `DEBUG SLEEP`.
     Busy,
-    /// A rule of the network cuts the way.
+    /// A network rule blocks the connection.
     Cut,
-    /// The ports that the host publishes for it went with another container.
+    /// The address that the server announces does not lead to it from the host, for example because
+    /// the container that published its port has stopped.
     NoPort,
-    /// It lets clients wait (CLIENT PAUSE, a manual failover).
+    /// The server delays writes, during `CLIENT PAUSE` or a manual failover.
     Held,
 }
 
-/// Neighbouring slots of one owner.
+/// A range of consecutive slots with the same owner.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SlotSpan {
-    /// First slot.
+    /// The first slot.
     pub first: Slot,
-    /// Last slot.
+    /// The last slot, inclusive.
     pub last: Slot,
-    /// Who owns them by the newest claim; None if nobody does, or a node whose files are lost.
+    /// The owner's container. `None` if the slots are unassigned, or no server has the owner's node
+    /// ID any more.
     pub owner: Option<ContainerIx>,
-    /// What a client is answered.
+    /// What a write to one of these slots would get.
     pub answer: SlotAnswer,
 }
 
 impl SlotSpan {
-    /// How many slots.
+    /// The number of slots in the range.
     pub fn count(&self) -> u32 {
         u32::from(self.last.number() - self.first.number()) + 1
     }
 }
 
-/// What clients get for every slot.
+/// The owner and availability of every slot at one time, as returned by [`World::service`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Service {
-    /// All slots, in order.
+    /// Ranges that cover all 16384 slots, in ascending order.
     pub spans: Vec<SlotSpan>,
-    /// Servers that run, but rules of the network keep them from most masters.
+    /// The running servers that network rules keep from reaching a majority of the slot owners. If
+    /// that is true of every server, only those that the host cannot reach are listed.
     pub cut_off: Vec<ContainerIx>,
     /// How many slots are served. It is asked of every moment of a history, so it is counted once.
     served: u32,
@@ -110,39 +110,40 @@ pub struct Service {
 }
 
 impl Service {
-    /// What `spans` say, all slots in order.
+    /// Creates a `Service` from its fields. `spans` must cover all slots in ascending order.
     pub fn new(spans: Vec<SlotSpan>, cut_off: Vec<ContainerIx>) -> Service {
         let all = Service { served: 0, up: 0, spans, cut_off };
         let served = all.count(|answer| answer == SlotAnswer::Served);
         Service { served, up: all.count(SlotAnswer::is_up), ..all }
     }
-    /// How many slots are served.
+    /// The number of slots that accept writes at once ([`SlotAnswer::Served`]).
     pub fn served(&self) -> u32 {
         self.served
     }
-    /// How many slots are served, be it after a wait.
+    /// The number of slots that accept writes at once or after a delay ([`SlotAnswer::is_up`]).
     pub fn up(&self) -> u32 {
         self.up
     }
-    /// How many slots are answered so.
+    /// The number of slots whose answer satisfies the predicate.
     pub fn count(&self, is: impl Fn(SlotAnswer) -> bool) -> u32 {
         self.spans.iter().filter(|span| is(span.answer)).map(SlotSpan::count).sum()
     }
-    /// Whether rules of the network keep the owner of some slots from most masters.
+    /// Whether `owner` is listed in [`Service::cut_off`]. False for `None`.
     pub fn is_off(&self, owner: Option<ContainerIx>) -> bool {
         owner.is_some_and(|owner| self.cut_off.contains(&owner))
     }
-    /// The span that a slot is in.
+    /// The range that contains `slot`.
     pub fn of(&self, slot: Slot) -> &SlotSpan {
         &self.spans[self.spans.partition_point(|span| span.last < slot)]
     }
-    /// Who owns slots, in the order of the first of them.
+    /// The containers that own slots, each once, ordered by their lowest slot.
     pub fn owners(&self) -> Vec<ContainerIx> {
         let mut unseen = self.answers();
         let owners = self.spans.iter().filter_map(|span| span.owner);
         owners.filter(|ix| unseen[usize::from(ix.0)].take().is_some()).collect()
     }
-    /// What each container answers for its slots, by its number, up to the last one that has any.
+    /// Each container's answer for its slots, by container index, or `None` if it owns none. The
+    /// list ends at the last container that owns slots.
     pub fn answers(&self) -> Vec<Option<SlotAnswer>> {
         let mut answers = Vec::new();
         for span in &self.spans {
@@ -154,18 +155,18 @@ impl Service {
     }
 }
 
-/// What clients got, from each moment on at which that changed.
+/// Slot availability over time, collected with [`Samples::look`].
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Samples {
-    /// In the order of time.
+    /// The time of each observed change and the availability from then on, oldest first.
     pub list: Vec<(Time, Service)>,
     /// Up to which of the world's stirs they are known.
     looked: Option<u64>,
 }
 
 impl Samples {
-    /// Looks at what clients get, if that may have changed since somebody looked. Who looks after every
-    /// event has them to the microsecond; a replay brings nothing new.
+    /// Adds a sample if availability has changed. Call it after each action and each
+    /// [`World::step_event`] for exact times. Replaying a period already sampled adds nothing.
     #[inline]
     pub fn look(&mut self, world: &World) {
         if self.looked < Some(world.stirs()) {
@@ -173,7 +174,7 @@ impl Samples {
             self.add(world.now(), world.service());
         }
     }
-    /// Those up to `now`. What goes on from there is looked at anew.
+    /// A copy with the samples up to and including `now`, from which sampling can continue.
     #[must_use]
     pub fn until(&self, now: Time) -> Samples {
         let end = self.list.partition_point(|(at, _)| *at <= now);
@@ -199,7 +200,8 @@ struct Claim {
 }
 
 impl World {
-    /// What clients get now.
+    /// The owner of every slot, and what a write to it from the host would get now. The
+    /// [`service`](super::service) module gives the assumptions.
     pub fn service(&self) -> Service {
         let owned = owned(&self.claims());
         let mut known = vec![None; self.containers.len()];
@@ -225,7 +227,7 @@ impl World {
         owned(&self.claims()).into_iter().map(|(first, last, owner)| (first, last, owner.flatten()))
     }
 
-    /// Grows whenever what clients get may have changed.
+    /// A counter that increases whenever the result of [`World::service`] may have changed.
     #[inline]
     pub fn stirs(&self) -> u64 {
         self.stirs
@@ -307,12 +309,12 @@ impl World {
         claims
     }
 
-    /// What a client on the host is answered by a server, if it asks for a slot that this one owns.
+    /// What a client on the host would get if it wrote to a slot that this server owns.
     pub fn answer_of(&self, ix: ContainerIx) -> SlotAnswer {
         self.answer_from(Place::Host, ix)
     }
 
-    /// The same for a client that runs in `at`.
+    /// Like [`World::answer_of`], for a client that runs in `at`.
     pub fn answer_from(&self, at: Place, ix: ContainerIx) -> SlotAnswer {
         let there = Place::Container(ix);
         let beside = self.answer_beside(ix);
@@ -329,7 +331,7 @@ impl World {
         }
     }
 
-    /// The same for a client right beside the server, where no network is in the way.
+    /// Like [`World::answer_of`], but ignores the network between the client and the server.
     pub fn answer_beside(&self, ix: ContainerIx) -> SlotAnswer {
         let Some(runtime) = self.containers.get(usize::from(ix.0)) else {
             return SlotAnswer::Silent(Silence::Gone);

@@ -40,6 +40,7 @@ impl World {
 
     /// By then all containers are made, practically always: the mean, and almost six standard deviations. Nothing else
     /// happens meanwhile.
+    #[doc(hidden)]
     pub fn made_within(spec: &Spec) -> Millis {
         let (mean, more) = if spec.is_plain() { (6, 17) } else { (50, 100) };
         let count = spec.containers.len() as u64;

@@ -9,7 +9,13 @@ use super::ids::EntryId;
 use crate::shapes::Fact;
 use crate::words::NodeId;
 
-/// The entry that `of` came from, if the log has it; the log is in order of ids.
+/// Finds the earlier entry in `log` that explains the entry `of`, if there is one.
+///
+/// For a step of failure detection or failover, this is the previous step: a promotion leads back
+/// to the election that was won, for example. Otherwise it is [`Entry::because`].
+///
+/// `log` must be ordered by ID. `who_is` maps a node ID to its container, as
+/// `&|id| world.had_id(id).map(Who::Container)` does.
 pub fn why<'a>(
     log: &'a [Entry],
     of: &Entry,

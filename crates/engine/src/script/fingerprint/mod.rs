@@ -11,10 +11,13 @@ mod packets;
 use crate::sim::{Entry, World};
 use encoder::Encoder;
 
-/// A fingerprint of the log, of every node's view and disk, and of the packets in flight.
+/// A hash for checking that two runs reached the same state.
 ///
-/// Only fingerprints with an empty `log` are stable across releases, and only those are stored. Log entries are
-/// hashed as they print, for tests that compare two runs of one build.
+/// It covers `log`, the time, the packets in flight, and each running server's topology and files.
+/// It does not cover the values of keys.
+///
+/// Only fingerprints with an empty `log` are stable across releases, and only those are stored. Log
+/// entries are hashed in their `Debug` format, for comparing two runs of one build.
 pub fn fingerprint(world: &World, log: &[Entry]) -> u64 {
     let mut out = Encoder::new();
     for entry in log {

@@ -87,7 +87,7 @@ impl World {
         self.transmit(to, Payload::from(ClientData::Bytes(bytes)), because, log);
     }
 
-    /// Whether a server listens at an address, as the host sees it.
+    /// Whether an address leads from the host to a listening server, ignoring network rules.
     pub fn is_served(&self, at: SocketAddrV4) -> bool {
         self.listener_for_host(at).is_some()
     }

@@ -1,13 +1,14 @@
-//! The history of client operations: what each client sent, what it was answered, and whether its writes survived.
+//! The history of client operations: commands, replies, and whether writes survived.
 //!
-//! Every count of acknowledged, rejected or lost writes comes from here. The history is derived: nothing that is
-//! simulated depends on it, and no stored format contains it.
+//! Every count of acknowledged, rejected or lost writes comes from here. The history does not
+//! affect the simulation, and no stored format contains it.
 //!
 //! ```
-//! use slotlab_engine::shapes::{Config, ContainerIx};
-//! use slotlab_engine::sim::World;
-//! use slotlab_engine::sim::history::{Outcome, Survival};
-//! use slotlab_engine::words::{Millis, Seed, Time};
+//! # use slotlab_engine as slotlab;
+//! use slotlab::shapes::{Config, ContainerIx};
+//! use slotlab::sim::World;
+//! use slotlab::sim::history::{Outcome, Survival};
+//! use slotlab::words::{Millis, Seed, Time};
 //!
 //! let config = Config { cluster_enabled: true, ..Config::default() };
 //! let mut world = World::ready(Time::from_unix_s(1_700_000_000), 3, 3, &config, Seed(1));
@@ -20,8 +21,8 @@
 //! assert_eq!(world.survival(write), Some(Survival::Kept));
 //! ```
 //!
-//! Not recorded: the commands with which `redis-cli --cluster` manages a cluster, and the requests of a real client
-//! that its node has not read yet.
+//! Not recorded: the commands with which `redis-cli --cluster` manages a cluster, and the requests
+//! of an external client that its node has not read yet.
 
 mod connections;
 mod key_index;
@@ -47,7 +48,7 @@ const DEFAULT_LIMIT_BYTES: usize = 64 << 20;
 /// Pushed messages and changes may each take this fraction of the limit in addition.
 const SMALL_LIST_DIVISOR: usize = 8;
 
-/// The operations of a world up to its present. A clone shares their memory.
+/// The client operations so far, as returned by [`World::history`]. Clones share their memory.
 #[derive(Clone, Debug)]
 pub struct History {
     operations: Paged<Operation>,
@@ -103,7 +104,7 @@ impl History {
             self.get(change.operation).filter(|write| write.lost_at() == Some(change.at))
         })
     }
-    /// An operation, unless it was dropped.
+    /// The operation with this ID, unless it was [dropped](History::dropped).
     pub fn get(&self, id: OperationId) -> Option<&Operation> {
         self.operations.get(id.0)
     }

@@ -24,7 +24,8 @@ pub enum ClientKind {
     Application,
     /// A [`Load`](crate::sim::Load).
     Load,
-    /// A connection without a program: [`World::open`](crate::sim::World::open) or a single command.
+    /// A direct connection ([`World::open`](crate::sim::World::open)) or an
+    /// [`Action::Command`](crate::sim::Action::Command).
     Direct,
     /// A real client of `slotlab serve`.
     External,
@@ -34,7 +35,7 @@ pub enum ClientKind {
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Operation {
-    /// Its number.
+    /// The operation's sequence number.
     pub id: OperationId,
     /// The client that sent it.
     pub client: ClientId,
@@ -109,18 +110,18 @@ pub struct Applied {
     pub at: Time,
     /// Its effects, as they are sent to replicas.
     pub commands: Vec<Argv>,
-    /// Present while the owner of its slot lacks it.
+    /// Set while the owner of the write's slot does not have the write.
     pub loss: Option<Loss>,
     pub(super) id: WriteId,
     /// The number of its keys that lack it.
     pub(super) lost_keys: u32,
 }
 
-/// The moment from which a slot's owner lacks a write.
+/// When and where a write was lost.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Loss {
-    /// When that began.
+    /// The time since which the slot's owner has not had the write.
     pub at: Time,
     /// The master that had the write until then.
     pub node: ContainerIx,
@@ -132,7 +133,7 @@ pub struct Loss {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Survival {
-    /// The owner of its slot has it, or the node to which its key was migrated.
+    /// The write is on the owner of its slot, or on the node to which its key was migrated.
     Kept,
     /// The owner of its slot lacks it, whether or not a client has noticed.
     Lost(Loss),
@@ -189,7 +190,7 @@ impl Operation {
             Access::Script | Access::Other => 0 < self.times_applied(),
         }
     }
-    /// The keys that it names, or else those that it changed.
+    /// The keys that the command names or, if it names none, the keys that it changed.
     pub fn keys(&self) -> Vec<Bytes> {
         let named = keys_of(&self.command);
         if named.is_empty() { self.applied().flat_map(Applied::keys).collect() } else { named }
@@ -206,7 +207,7 @@ impl Operation {
     pub fn reply(&self) -> Option<&Reply> {
         self.attempts.last()?.reply()
     }
-    /// The error code of that reply, such as `CLUSTERDOWN`.
+    /// The error code of the last attempt's reply, such as `CLUSTERDOWN`.
     pub fn error_code(&self) -> Option<&str> {
         self.attempts.last()?.error_code()
     }
@@ -218,7 +219,8 @@ impl Operation {
     pub fn times_applied(&self) -> usize {
         self.applied().count()
     }
-    /// Present if it was applied and the cluster has none of its executions, whatever the client was told.
+    /// The latest loss, if the command was applied and every execution of it is lost. Unlike
+    /// [`Operation::lost_at`], this includes writes that were never acknowledged.
     pub fn loss(&self) -> Option<Loss> {
         let mut latest: Option<Loss> = None;
         for applied in self.applied() {
@@ -227,7 +229,8 @@ impl Operation {
         }
         latest
     }
-    /// Since when it is both acknowledged and lost.
+    /// The time since which the write has been both acknowledged and lost, or `None` if it is not
+    /// both.
     pub fn lost_at(&self) -> Option<Time> {
         let acknowledged_at = self.ended_at.filter(|_| self.outcome == Outcome::Acknowledged)?;
         Some(self.loss()?.at.max(acknowledged_at))
@@ -257,7 +260,7 @@ impl Attempt {
             _ => None,
         }
     }
-    /// The error code of that reply, such as `MOVED`.
+    /// The error code of the node's reply, such as `MOVED`.
     pub fn error_code(&self) -> Option<&str> {
         self.reply()?.as_error()?.split(' ').next()
     }

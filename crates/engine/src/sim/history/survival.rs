@@ -90,7 +90,8 @@ impl SurvivalTracker {
 }
 
 impl World {
-    /// Whether the cluster still has a write of its history. None if the operation changed nothing.
+    /// Whether the cluster still has a write from [`World::history`]. Returns `None` if the
+    /// operation changed no data.
     pub fn survival(&self, operation: &Operation) -> Option<Survival> {
         operation.applied().next()?;
         let is_known =
