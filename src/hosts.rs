@@ -13,15 +13,15 @@ use serde::{Deserialize, Serialize};
 pub(crate) const HOST_VARIABLE: &str = "SLOTLAB_HOST";
 pub(crate) const ZONE_VARIABLE: &str = "SLOTLAB_ZONE";
 
-/// A machine.
+/// A machine whose servers fail together.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Host {
-    /// Its name.
+    /// The host's name, as used in reports and case IDs.
     pub name: String,
-    /// Its zone; empty if it has none.
+    /// The host's availability zone; empty if it has none.
     pub zone: String,
-    /// The servers on it.
+    /// The servers that run on the host.
     pub servers: Vec<ContainerIx>,
 }
 
@@ -31,7 +31,8 @@ impl Host {
         Host { name, zone: String::new(), servers }
     }
 
-    /// The hosts of a Compose project: those of its `lab.json`, and one for each further address.
+    /// The hosts of a Compose project: those that its `lab.json` declares, and further hosts for
+    /// the remaining servers, by default one for each address.
     pub fn of_project(spec: &Spec, files: &Files) -> Vec<Host> {
         group(spec, Some(&hosts::read(files).unwrap_or_default()), &|_| None)
     }

@@ -13,15 +13,15 @@ const MAX_NODES_FOR_PAIRS: usize = 200;
 /// So many cases are listed when an unknown one is asked for.
 const MAX_LISTED: usize = 12;
 
-/// What happens to the nodes of a case.
+/// What happens to the nodes of a [`Case`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Fault {
     /// A node's process or a container is killed, or a host loses power. Nothing is restarted.
     Lose,
-    /// They keep running, cut off from all other nodes and from the clients outside.
+    /// The nodes keep running, but are partitioned from all other nodes and from clients elsewhere.
     Isolate,
-    /// They are frozen for this long.
+    /// The nodes are paused for this long, then resumed.
     Pause(Millis),
 }
 
@@ -35,7 +35,7 @@ impl Fault {
     }
 }
 
-/// What fails together.
+/// The unit that fails in a [`Case`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Scope {
@@ -47,7 +47,7 @@ pub enum Scope {
     Node,
     /// Two nodes at once.
     Pair,
-    /// A container whose loss is not just that of one node: others run in it or use its network.
+    /// A container that several nodes run in, or whose network other nodes use.
     Container,
 }
 
@@ -63,14 +63,14 @@ impl Scope {
     }
 }
 
-/// One failure.
+/// One failure scenario: a fault and its target.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Case {
-    /// What happens.
+    /// What happens to the target.
     pub fault: Fault,
-    /// To what kind of thing.
+    /// The kind of target.
     pub scope: Scope,
-    /// The name of the host, zone, container or node. A pair has a plus between two names.
+    /// The name of the host, zone, container or node. A pair is two names joined by `+`.
     pub target: String,
     pub(crate) nodes: Vec<ContainerIx>,
     /// The container that is killed, for [`Scope::Container`].
@@ -82,7 +82,8 @@ impl Case {
         Case { fault, scope, target: target.into(), nodes, container: None }
     }
 
-    /// `lose:host:10.0.0.1`
+    /// The case's identifier, `fault:scope:target`, such as `lose:host:10.0.0.1` or
+    /// `isolate:node:7001`.
     pub fn id(&self) -> String {
         format!("{}:{}:{}", self.fault.name(), self.scope.name(), self.target)
     }

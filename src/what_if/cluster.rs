@@ -39,7 +39,10 @@ impl Member {
     }
 }
 
-/// The cluster that is analysed.
+/// A cluster's layout and settings, from which an analysis starts its copies.
+///
+/// It includes each server's configuration and `nodes.conf`, and the network's rules and latency.
+/// It does not include keys, clients or clock offsets.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Cluster {
     pub(super) spec: Spec,
@@ -64,10 +67,16 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// The cluster in a world, with its servers on these hosts.
+    /// Captures the cluster that is running in `world`. A paused server counts as stopped.
+    ///
+    /// `hosts` says which servers fail together. If it is empty, there are no host or zone cases.
+    ///
+    /// If one master has no replica and another has several, the copies run with
+    /// `cluster-allow-replica-migration no`, so that they keep the captured layout.
     ///
     /// # Errors
-    /// If there is no cluster, or it does not serve all slots.
+    /// [`Error::NoCluster`] if no server owns slots, and [`Error::Down`] if some slots are not
+    /// served.
     pub fn capture(world: &World, hosts: &[Host]) -> Result<Cluster, Error> {
         let service = world.service();
         let first = *service.owners().first().ok_or(Error::NoCluster)?;
@@ -158,7 +167,8 @@ impl Cluster {
         }
     }
 
-    /// Gives other names to the nodes for which `name` returns one.
+    /// Sets the node names used in reports and case IDs. A node keeps its name if `name` returns
+    /// `None`.
     pub fn rename(&mut self, name: impl Fn(NodeId) -> Option<String>) {
         for member in &mut self.members {
             member.name = name(member.id).unwrap_or_else(|| std::mem::take(&mut member.name));

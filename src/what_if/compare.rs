@@ -62,7 +62,10 @@ impl Row {
     }
 }
 
-/// Compares the values of one setting.
+/// An [`Analysis`] that compares several values of one setting.
+///
+/// For each value and seed it makes two runs. One injects a failure and measures downtime and lost
+/// writes. The other pauses a master, to see whether that causes an unnecessary failover.
 #[derive(Debug)]
 pub struct Comparison {
     pub(crate) cluster: Arc<Cluster>,
@@ -74,11 +77,19 @@ pub struct Comparison {
 }
 
 impl Comparison {
-    /// `setting` is `replicas` or one of [`Cluster::assume`], and `values` are separated by commas. `case` is a
-    /// [`Case::id`], and `pause` is in milliseconds. Each of the last three has a default if it is empty.
+    /// Prepares a comparison. The strings have the same syntax as on the command line.
+    ///
+    /// | Argument | Meaning | Example | If empty |
+    /// |---|---|---|---|
+    /// | `setting` | A name that [`Cluster::assume`] accepts, or `replicas` (per master, 0 to 4) | `"cluster-node-timeout"` | An error |
+    /// | `values` | One to eight values, separated by commas | `"2000, 5000"` | The current value, and typical ones for common settings |
+    /// | `case` | The [`Case::id`] of a loss or isolation, other than of a pair | `"lose:node:7001"` | The first master is isolated |
+    /// | `pause` | How long a master is paused, from 1 ms to 600 s; milliseconds if there is no unit | `"500"`, `"2 s"` | 4 s |
+    ///
+    /// The paused master is the first one that `case` targets, or else the cluster's first master.
     ///
     /// # Errors
-    /// If one of them is invalid.
+    /// If an argument is invalid, or the node timeout is not between 1 ms and 600 s.
     pub fn new(
         cluster: Cluster,
         seeds: Range<u64>,
@@ -226,7 +237,7 @@ impl Analysis for Comparison {
             .all(|row| row.error().is_some() || row.runs.len() as u64 == self.seed_count())
     }
 
-    /// A value that cannot be tried is reported in its row.
+    /// Always `None`. [`Comparison::notes`] reports the values that could not be tried.
     fn error(&self) -> Option<&Error> {
         None
     }

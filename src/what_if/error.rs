@@ -18,33 +18,35 @@ pub enum Error {
     Down(u32),
     /// With the assumed settings this many slots are not served, even without a fault.
     DownWithSettings(u32),
-    /// A change to this node did not finish in time.
+    /// A layout change, such as a failover or adding a replica, timed out on the named node.
     StepTimeout(String),
-    /// There is no such setting.
+    /// There is no setting with this name.
     UnknownSetting(String),
-    /// Redis refuses a directive's value.
+    /// The `value` of the directive `name`, or the server version, is invalid for `reason`.
     InvalidDirective { name: String, value: String, reason: String },
-    /// A value is not a number in this range.
+    /// The `value` of `name` is not a number from `min` to `max`, inclusive.
     OutOfRange { name: String, value: String, min: u64, max: u64 },
-    /// A value is none of the known ones.
+    /// The `value` of `name` is not a valid choice. `known` lists choices, separated by commas.
     UnknownChoice { name: String, value: String, known: String },
-    /// This is not a count or a range of seeds.
+    /// This text is not a valid count or range of seeds; see [`parse_seeds`](super::parse_seeds).
     InvalidSeeds(String),
     /// A comparison needs from one to this many values.
     ValueCount(usize),
-    /// The goal is not a valid lesson check; the reason is in each language of [`Lang::ALL`].
+    /// A search goal is neither a known name nor a valid lesson check. Holds the reason in each
+    /// language of `Lang::ALL`.
     InvalidCheck(Vec<String>),
-    /// Pairs are tried for at most this many nodes.
+    /// Pairs were requested for a cluster with more than this many nodes.
     TooManyPairs(usize),
 }
 
 impl Error {
-    /// Whether the cluster is at fault, and not the input.
+    /// Whether the cluster is down before any fault: [`Error::Down`] or
+    /// [`Error::DownWithSettings`].
     pub fn is_cluster_down(&self) -> bool {
         matches!(self, Error::Down(_) | Error::DownWithSettings(_))
     }
 
-    /// As a sentence.
+    /// The error message in `lang`. `Display` gives it in English.
     pub fn message(&self, lang: Lang) -> String {
         let quoted = |text: &str| text.chars().take(MAX_QUOTED).collect::<String>().into();
         let count = |id, count: u64| text(lang, id, &[("count", count.into())]);

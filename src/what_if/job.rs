@@ -11,22 +11,29 @@ use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::time::Duration;
 
-/// A report, a comparison or a search.
+/// The interface for running a [`Report`](super::Report), a [`Comparison`](super::Comparison) or a
+/// [`Search`](super::Search).
+///
+/// Call [`run`](Self::run) to use the current thread. To work in parallel, give each thread a
+/// [`Runner`], hand out jobs from [`next_job`](Self::next_job), and pass their outputs to
+/// [`accept`](Self::accept) until [`is_done`](Self::is_done). The result does not depend on the
+/// order of the outputs.
 pub trait Analysis {
-    /// A job to run; None if it is done, or waits for the outputs of earlier jobs.
+    /// Takes the next job. Returns `None` if the analysis is done, or first needs the outputs of
+    /// earlier jobs.
     fn next_job(&mut self) -> Option<Job>;
-    /// Takes the output of one of its jobs.
+    /// Records the output of one of this analysis's jobs. Pass each output exactly once.
     fn accept(&mut self, output: Output);
     /// Whether the result is complete, or there is an error.
     fn is_done(&self) -> bool;
-    /// Why it could not finish.
+    /// The error that stopped the analysis, if any. Its results are then incomplete.
     fn error(&self) -> Option<&Error>;
-    /// How many runs are done, and how many are planned.
+    /// The numbers of finished and planned runs. The plan can change, and a search can end early.
     fn progress(&self) -> (u64, u64);
     /// Roughly how long the planned runs take on one core.
     fn estimate(&self) -> Duration;
 
-    /// Runs it to its end on this thread.
+    /// Runs the analysis to its end on the current thread. Check [`error`](Self::error) afterwards.
     fn run(&mut self) {
         let mut runner = Runner::default();
         while let Some(job) = self.next_job() {
@@ -35,7 +42,8 @@ pub trait Analysis {
     }
 }
 
-/// A piece of work on a copy of a cluster.
+/// A unit of work from [`Analysis::next_job`]. It is self-contained, so another thread or process
+/// can run it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Job {
     pub(super) cluster: Arc<Cluster>,
@@ -55,7 +63,7 @@ pub(super) enum Work {
     Shrink(Goal, Schedule),
 }
 
-/// What a [`Job`] gave.
+/// The result of a [`Job`], to be passed to [`Analysis::accept`].
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Output {
     pub(super) seed: u64,
@@ -73,14 +81,15 @@ pub(super) enum Product {
     Shrunk(Hit),
 }
 
-/// Runs jobs. It keeps the last settled copy, which the next job of that seed starts from.
+/// Runs [`Job`]s. Reuse one per thread: it caches the started cluster for the next job with the
+/// same seed.
 #[derive(Debug, Default)]
 pub struct Runner {
     snapshot: Option<(Arc<Cluster>, u64, Simulation)>,
 }
 
 impl Runner {
-    /// Runs a job.
+    /// Runs a job on the current thread. Any error is part of the output.
     pub fn run(&mut self, job: &Job) -> Output {
         Output { seed: job.seed, index: job.index, result: self.product(job) }
     }

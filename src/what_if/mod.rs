@@ -1,8 +1,15 @@
-//! What if: does a cluster survive a failure, how long is it down, and can it lose a write?
+//! Failure analysis: whether a cluster survives a fault, its downtime, and its lost writes.
 //!
-//! A [`Cluster`] is a running cluster's layout and settings. A [`Report`], a [`Comparison`] or a [`Search`] starts a
-//! copy of it for each seed and injects faults there. Each is an [`Analysis`]: it hands out [`Job`]s, which any thread
-//! may run, and its result does not depend on the order in which their outputs come back.
+//! Capture a running cluster's layout and settings as a [`Cluster`], then choose an analysis:
+//!
+//! - A [`Report`] tries the failure of each host, zone and node.
+//! - A [`Comparison`] tries one failure with several values of a setting.
+//! - A [`Search`] tries random sequences of faults until one has a given result, such as a lost
+//!   write.
+//!
+//! Each starts a copy of the cluster for every seed and injects faults into the copy while
+//! simulated clients write to it. Nothing runs until you call [`Analysis::run`], or distribute the
+//! analysis's [`Job`]s over threads yourself.
 //!
 //! ```
 //! use slotlab::shapes::Config;
@@ -26,6 +33,9 @@
 //! assert_eq!(verdict("lose:node:7001"), Some(Verdict::FailsOver));
 //! # Ok::<(), slotlab::what_if::Error>(())
 //! ```
+//!
+//! Methods that produce text take a language: `slotlab::say::Lang::En` for English or `Lang::Ko`
+//! for Korean. `docs/WHAT-IF.md` in the repository describes the method and the output.
 
 mod case;
 mod cause;

@@ -25,7 +25,10 @@ pub(crate) enum FixState {
     Found(Vec<Step>, Box<Report>),
 }
 
-/// Tries the loss and the isolation of each host, zone and node, and the loss of each container that nodes share.
+/// An [`Analysis`] that tries each single failure of a cluster.
+///
+/// Its cases are the loss and the isolation of each host, zone and node, and the loss of each
+/// container that nodes share. Run it, then read [`Report::cases`] or [`Report::to_text`].
 #[derive(Debug)]
 pub struct Report {
     pub(crate) cluster: Arc<Cluster>,
@@ -42,10 +45,12 @@ pub struct Report {
 }
 
 impl Report {
-    /// A report with one run of each case for each seed. `pairs` adds the loss of every two nodes.
+    /// Prepares a report that runs each case once per seed. `pairs` adds the simultaneous loss of
+    /// every pair of nodes.
     ///
     /// # Errors
-    /// If the cluster is too large for pairs, or its node timeout too long.
+    /// If `pairs` is set for more than 200 nodes, or the node timeout is not between 1 ms and 600
+    /// s.
     pub fn new(cluster: Cluster, seeds: Range<u64>, pairs: bool) -> Result<Report, Error> {
         cluster.check_timeout()?;
         let mut cases = Case::singles(&cluster);
@@ -70,13 +75,16 @@ impl Report {
         }
     }
 
-    /// The same report, which also looks for a fix if a case can stay down. Call it before the first job.
+    /// Also looks for a fix if the cluster stays down in any run. Call it before the first job.
+    ///
+    /// A fix is a list of layout changes, such as failovers or added replicas. It is checked by
+    /// repeating the report on the changed cluster, and appears in the text and JSON output.
     #[must_use]
     pub fn with_fix(self) -> Report {
         Report { fix: FixState::Wanted, ..self }
     }
 
-    /// The same report with losses only. Call it before the first job.
+    /// Leaves out the [`Fault::Isolate`] cases. Call it before the first job.
     #[must_use]
     pub fn without_isolation(mut self) -> Report {
         self.cases.retain(|case| case.fault == Fault::Lose);
@@ -84,17 +92,21 @@ impl Report {
         Report { has_isolation: false, ..self }
     }
 
-    /// Each case with its runs so far.
+    /// Each case with the summary of its runs so far, which is empty until the report is run.
     pub fn cases(&self) -> impl Iterator<Item = (&Case, &Tally)> {
         self.cases.iter().zip(&self.tallies)
     }
 
-    /// Whether any run so far stays down.
+    /// Whether the cluster stayed down in any run so far.
     pub fn can_stay_down(&self) -> bool {
         self.tallies.iter().any(Tally::can_stay_down)
     }
 
-    /// The worst run of the case with this index, for replay; None if it has no run yet.
+    /// A replayable recording of a case's worst run: one that stays down, or else the one with the
+    /// longest downtime.
+    ///
+    /// `case` is an index into [`Report::cases`]. Returns `None` if there is no such case or it has
+    /// no runs. The run is simulated again to record it.
     pub fn recording(&self, case: usize) -> Option<Recording> {
         let (seed, _) = self.tallies.get(case)?.worst()?;
         trial::record(&self.cluster, &self.cases[case], *seed).ok()

@@ -24,11 +24,18 @@ const MAX_LATENCY_MS: u64 = 400;
 const MAX_SEEDS: u64 = 1_000_000;
 
 impl Cluster {
-    /// Changes one setting: `latency` (one way, in milliseconds), `write-rate` (per second and client), `wait` (the
-    /// replicas that a client waits for), `server` (a version such as `valkey:9.1`), or a directive of `redis.conf` on all servers.
+    /// Overrides one setting for the analysis.
+    ///
+    /// | `name` | `value` |
+    /// |---|---|
+    /// | `latency` | One-way network latency in milliseconds, 0 to 400 |
+    /// | `write-rate` | Writes per second of each client, 1 to 1000; the default is 10 |
+    /// | `wait` | Replicas that a client waits for with `WAIT` after each write, 0 (the default) to 9 |
+    /// | `server` | The version of all servers, such as `valkey:9.1` |
+    /// | A `redis.conf` directive | Its arguments, applied to all servers |
     ///
     /// # Errors
-    /// If there is no such setting, or its value is invalid.
+    /// If there is no such setting, or the value is invalid.
     pub fn assume(&mut self, name: &str, value: &str) -> Result<(), Error> {
         let (name, value) = (name.trim().to_ascii_lowercase(), value.trim());
         match name.as_str() {
@@ -172,10 +179,11 @@ pub(super) fn parse_micros(
         .ok_or_else(|| out_of_range(name, value, &range))
 }
 
-/// `20` for the seeds from 0 to 19, `20..40` without its end, or `20..=39`.
+/// Parses a count of seeds (`20` means `0..20`) or a range (`20..40` or `20..=39`).
 ///
 /// # Errors
-/// If it is none of these, has no seed, or more than a million.
+/// If the text has another form, a number exceeds `u32::MAX`, or the range is empty or has more
+/// than a million seeds.
 pub fn parse_seeds(text: &str) -> Result<Range<u64>, Error> {
     let number = |text: &str| text.trim().parse::<u32>().ok().map(u64::from);
     let (first, end) = text.split_once("..").unwrap_or(("0", text));
@@ -186,7 +194,9 @@ pub fn parse_seeds(text: &str) -> Result<Range<u64>, Error> {
     range.map(|(first, end)| first..end).ok_or_else(|| Error::InvalidSeeds(text.into()))
 }
 
-/// Lines of `redis.conf` as names and values. A semicolon also ends a line.
+/// Splits `redis.conf` text into names and values for [`Cluster::assume`], without validating them.
+///
+/// A semicolon also ends a line. Blank lines and comment lines are skipped.
 pub fn parse_directives(text: &str) -> Vec<(&str, &str)> {
     let lines = text
         .split(['\n', '\r', ';'])

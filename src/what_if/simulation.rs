@@ -99,8 +99,13 @@ fn settle(world: &mut World, servers: &[ContainerIx]) {
     wait_for(world, timeout, |world| world.is_ok_for(servers) && !world.is_copying());
 }
 
-/// Starts a project or a pasted cluster, applies `create` once its servers run, and waits until the cluster has formed.
-/// A cluster that lacks a master is returned before any failover.
+/// Starts `spec` with seed 1 and runs it until the cluster is ready for [`Cluster::capture`].
+///
+/// If the servers start without a cluster, `create` is applied once they are running. It is
+/// typically a job that runs `redis-cli --cluster create`; pass `None` if the project creates the
+/// cluster itself. An existing cluster that lacks a master is returned before any failover.
+///
+/// Waiting is limited in simulated time, and the world is returned even if no cluster has formed.
 pub fn start_cluster(spec: &Spec, create: Option<&Action>) -> World {
     let mut world = World::new(spec, Seed(1));
     let is_started =

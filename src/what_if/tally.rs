@@ -5,7 +5,7 @@ use crate::words::Millis;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// What the runs of a case have in common.
+/// How a failure affects the cluster's availability. A slot is served if it accepts writes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Verdict {
@@ -15,7 +15,7 @@ pub enum Verdict {
     FailsOver,
     /// Some slots are not served until the cluster is repaired.
     StaysDown,
-    /// The runs disagree.
+    /// Different seeds gave different verdicts. A single run never has this verdict.
     Mixed,
 }
 
@@ -38,7 +38,7 @@ impl Verdict {
     }
 }
 
-/// The runs of one case.
+/// A summary of the runs of one [`Case`](super::Case), one run per seed.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Tally {
     /// How many runs had each downtime; None for those that stay down.
@@ -67,12 +67,12 @@ impl Tally {
         }
     }
 
-    /// How many runs there were.
+    /// The number of runs so far.
     pub fn runs(&self) -> u64 {
         self.downtimes.values().sum()
     }
 
-    /// How many runs had this verdict.
+    /// The number of runs with this verdict. Always 0 for [`Verdict::Mixed`].
     pub fn count(&self, verdict: Verdict) -> u64 {
         let with = |downtime| self.downtimes.get(&downtime).copied().unwrap_or(0);
         match verdict {
@@ -83,7 +83,10 @@ impl Tally {
         }
     }
 
-    /// The verdict of all runs.
+    /// The verdict that all runs share, or [`Verdict::Mixed`] if they differ.
+    ///
+    /// **A tally without runs returns [`Verdict::StaysUp`].** Check [`Tally::runs`] if the report
+    /// may not have run, or may have stopped with an error.
     pub fn verdict(&self) -> Verdict {
         let all = [Verdict::StaysUp, Verdict::FailsOver, Verdict::StaysDown];
         all.into_iter()
@@ -91,12 +94,15 @@ impl Tally {
             .unwrap_or(Verdict::Mixed)
     }
 
-    /// Whether any run stays down.
+    /// Whether the cluster stayed down in any run. False if there are no runs.
     pub fn can_stay_down(&self) -> bool {
         0 < self.count(Verdict::StaysDown)
     }
 
-    /// The shortest, median and longest downtime of the runs that recover.
+    /// The minimum, median and maximum time for which at least one slot was not served.
+    ///
+    /// Runs that stay up count as zero, and runs that stay down are left out. Returns `None` if
+    /// that leaves no runs.
     pub fn downtime(&self) -> Option<[Millis; 3]> {
         let recovered = self.runs() - self.count(Verdict::StaysDown);
         let nth = |mut rank: u64| {
@@ -110,7 +116,10 @@ impl Tally {
         Some([nth(0)?, Millis(nth(last / 2)?.0.midpoint(nth(recovered / 2)?.0)), nth(last)?])
     }
 
-    /// The fewest and the most acknowledged writes that a run lost; None if no run could tell.
+    /// The minimum and maximum number of acknowledged writes lost in a run.
+    ///
+    /// Runs in which the number is unknown, for example because the slot's owner stays down, are
+    /// left out. Returns `None` if that leaves no runs.
     pub fn lost_writes(&self) -> Option<(u32, u32)> {
         self.lost_writes
     }

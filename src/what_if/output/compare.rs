@@ -116,7 +116,7 @@ impl Comparison {
             .collect()
     }
 
-    /// As a terminal shows it.
+    /// The results as plain text, with a table of the values.
     pub fn to_text(&self, lang: Lang) -> String {
         let notes: String = self.notes(lang).into_iter().map(|note| note + "\n").collect();
         let head =
@@ -128,7 +128,7 @@ impl Comparison {
         )
     }
 
-    /// As one line of JSON, with a summary for each value.
+    /// The results as one line of JSON, with a summary for each value.
     pub fn to_json(&self) -> String {
         let values = self.rows.iter().map(|row| ValueJson {
             value: &row.value,
@@ -149,7 +149,7 @@ impl Comparison {
         })
     }
 
-    /// As CSV, with a line for each value and seed.
+    /// The results as CSV, with a header and a row for each value and seed.
     pub fn to_csv(&self) -> String {
         let head = "setting value seed case verdict downtime_ms full_outage_ms lost_writes needless_failover";
         let mut lines = vec![head.split(' ').map(str::to_owned).collect()];

@@ -244,7 +244,7 @@ fn escape(text: &str) -> String {
 }
 
 impl Comparison {
-    /// The dot plots as an SVG file.
+    /// The results as dot plots in a standalone SVG document.
     pub fn to_svg(&self, lang: Lang) -> String {
         let plot = Plot::new(lang, self, FILE_WIDTH);
         let (width, height, title) =

@@ -37,7 +37,7 @@ struct ReportJson<'a> {
 }
 
 impl Report {
-    /// As a terminal shows it.
+    /// The results as plain text, with tables of the cases that have been run.
     pub fn to_text(&self, lang: Lang) -> String {
         let mut out = format!("{}\n{}\n", headline(lang, self), intro(lang, self));
         let all: Vec<(&Case, &Tally)> =
@@ -69,7 +69,7 @@ impl Report {
         out + &fix::to_text(lang, self) + &assumptions_text(lang, &self.cluster)
     }
 
-    /// As one line of JSON; `docs/WHAT-IF.md` describes it.
+    /// The results as one line of JSON, described in the repository's `docs/WHAT-IF.md`.
     pub fn to_json(&self) -> String {
         let cases =
             self.cases().map(|(case, tally)| case_json(&self.cluster, case, tally)).collect();
@@ -81,7 +81,7 @@ impl Report {
         })
     }
 
-    /// As CSV, with a line for each case.
+    /// The results as CSV, with a header and a row for each case.
     pub fn to_csv(&self) -> String {
         let head = "fault scope target verdict cause runs_up runs_failed_over runs_down \
                     downtime_min_ms downtime_median_ms downtime_max_ms lost_writes_min lost_writes_max";

@@ -131,7 +131,8 @@ struct SearchJson<'a> {
 }
 
 impl Search {
-    /// As a terminal shows it, with the link to its run if there is one.
+    /// The result as plain text, with the steps that reach the goal. `link` is an optional URL of
+    /// the replay, which is printed at the end.
     pub fn to_text(&self, lang: Lang, link: Option<&str>) -> String {
         let steps: String =
             story(lang, self).iter().map(|(at, step)| format!("{at:>9}  {step}\n")).collect();
@@ -147,7 +148,7 @@ impl Search {
         )
     }
 
-    /// As one line of JSON.
+    /// The result as one line of JSON. `link` is an optional URL of the replay to include.
     pub fn to_json(&self, link: Option<&str>) -> String {
         let step = |(at, event): &(Millis, Event)| {
             let (action, nodes, span) = parts(event);

@@ -15,7 +15,11 @@ use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// Searches for a failure, with ten random schedules for each seed, and shrinks the first one that it finds.
+/// An [`Analysis`] that searches for a sequence of faults that reaches a goal, such as a lost
+/// write.
+///
+/// It tries ten random sequences per seed. It takes the first match of the lowest seed and shrinks
+/// it to a simpler sequence that still reaches the goal.
 #[derive(Debug)]
 pub struct Search {
     pub(crate) cluster: Arc<Cluster>,
@@ -33,11 +37,17 @@ pub struct Search {
 }
 
 impl Search {
-    /// `goal` is `lost-write`, `two-masters` or a lesson check. `faults` lists those allowed, with commas between
-    /// them: `kill`, `restart`, `pause`, `partition` and `failover`.
+    /// Prepares a search. `goal` is one of:
+    ///
+    /// - `lost-write`: an acknowledged write is missing after the cluster has recovered.
+    /// - `two-masters`: two running nodes both consider themselves the master of one slot.
+    /// - A lesson check that is to become true; `docs/LESSONS.md` in the repository has the syntax.
+    ///
+    /// `faults` lists one or more of `kill`, `restart`, `pause`, `partition` and `failover`,
+    /// separated by commas.
     ///
     /// # Errors
-    /// If one of them is invalid.
+    /// If `goal` or `faults` is invalid, or the node timeout is not between 1 ms and 600 s.
     pub fn new(
         cluster: Cluster,
         seeds: Range<u64>,
@@ -59,12 +69,13 @@ impl Search {
         })
     }
 
-    /// Whether it has found a failure. If not, the cluster may still have one.
+    /// Whether a sequence that reaches the goal has been found and shrunk. Finding none does not
+    /// prove that none exists.
     pub fn has_hit(&self) -> bool {
         self.hit.is_some()
     }
 
-    /// The run that was found, for replay.
+    /// A replayable recording of the run that reaches the goal, or `None` if none was found.
     pub fn recording(&self) -> Option<Recording> {
         run::record(&self.cluster, self.seed()?, &self.goal, &self.hit.as_ref()?.schedule).ok()
     }
