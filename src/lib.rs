@@ -1,4 +1,7 @@
-//! A deterministic simulation of Redis Cluster 7.0.15.
+//! A deterministic simulation of Redis Cluster.
+//!
+//! It simulates Redis 7.0.15 (the default), Redis 7.4.7, Redis 8.8.0 and Valkey 9.1.0. Choose a
+//! version with [`Config::with_profile`](shapes::Config::with_profile).
 //!
 //! The library reads no clock and does no I/O. Time passes only when you run the simulation, and
 //! the same configuration, seed and actions always give the same result.
@@ -12,11 +15,12 @@
 //! | [`shapes`] | Plain data: a server's [`Config`](shapes::Config), cluster specifications, topology |
 //! | [`node`] | The state of one server, as returned by [`World::node`](sim::World::node) |
 //! | [`compose`] | Building a cluster specification from `docker-compose.yml` and `redis.conf` |
-//! | [`script`] | Formatting log entries as text, with [`script::line`] |
+//! | [`script`] | Formatting log entries as text, with [`script::line`], and scripting a simulation |
 //! | [`what_if`] | Trying every failure on a cluster, comparing settings, and searching for a failure |
 //!
-//! The other modules serve the web page and the command line. They are public, but a program that
-//! simulates a cluster does not need them.
+//! The other modules serve the web page and the command line. They are public, but hidden from this
+//! documentation. A few types are listed twice, because their names from the first release remain as
+//! aliases: `sim::Line` is [`sim::DialState`], for example.
 //!
 //! # Build a cluster
 //!
@@ -112,14 +116,15 @@
 
 // The cluster itself is a crate of its own, which cannot know what is here. Its modules keep the names that
 // they have there.
-pub use slotlab_engine::{
-    cli, compose, export, manager, node, paste, say, script, shapes, shell, sim, story, timeline,
-    words,
-};
+#[doc(hidden)]
+pub use slotlab_engine::{cli, export, manager, paste, say, shell, story, timeline};
+pub use slotlab_engine::{compose, node, script, shapes, sim, words};
 
 // So is all that the page knows of it. Its messages and views are also named where they are handled and made.
+#[doc(hidden)]
 pub use slotlab_seam as seam;
 
+#[doc(hidden)]
 pub mod api;
 mod app;
 mod backend;
@@ -127,7 +132,9 @@ mod compat;
 mod hosts;
 mod server_names;
 mod table_text;
+#[doc(hidden)]
 pub mod teach;
 pub mod what_if;
 
+#[doc(hidden)]
 pub use compat::{backstage, session, view};

@@ -1,4 +1,4 @@
-//! Layer 8b, teaching: what a lesson file says, and what its checks ask of a run.
+//! Lessons: the lesson file format, and the checks that a lesson makes on a run.
 //!
 //! A lesson is one Markdown file a language (`www/lessons/en/two-masters.md`): prose, and blocks that ask, show
 //! and check. `docs/LESSONS.md` is the author's guide. A file that is wrong says where, why, and what was

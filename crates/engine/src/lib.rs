@@ -1,20 +1,31 @@
-//! The cluster and everything that needs no learner: text to spec to world to history to story.
+//! The simulation engine of Slotlab: a deterministic model of Redis Cluster.
 //!
-//! A deterministic library: no clock, no randomness of its own, no I/O, no browser. Layers from the bottom;
-//! a module uses its own layer and lower ones only (`tests/tidy.rs` holds the list). What a page, a command
-//! line or a test wants to do with a cluster, it does through these modules; how it shows that is not known
-//! here. `examples/failover.rs` is the shortest way in.
+//! It simulates Redis 7.0.15, 7.4.7 and 8.8.0, and Valkey 9.1.0. It reads no clock and does no I/O,
+//! and all randomness comes from a seed. Start with [`sim::World`].
+//!
+//! Most programs should depend on the `slotlab` crate, which re-exports the modules below under the
+//! same names, adds failure analysis, and has introductory examples. Modules that serve only
+//! Slotlab's web page and command line are public but hidden from this documentation.
+
+// The modules are in layers, lowest first. Each uses only its own layer and lower ones, which
+// `tests/tidy.rs` checks.
 
 // What all agree on.
-pub use slotlab_common::{say, shapes, words};
+#[doc(hidden)]
+pub use slotlab_common::say;
+pub use slotlab_common::{shapes, words};
 
 // The programs that talk to a server, and the way from text to a spec.
 mod compat;
-pub use compat::{cli, compose, manager};
+pub use compat::compose;
+#[doc(hidden)]
+pub use compat::{cli, manager};
 use slotlab_tools::recording;
+#[doc(hidden)]
 pub use slotlab_tools::{paste, shell};
 
 // What a server stores.
+#[doc(hidden)]
 pub use slotlab_data as data;
 
 // One server.
@@ -22,9 +33,12 @@ pub mod node;
 
 // The world, and its history.
 pub mod sim;
+#[doc(hidden)]
 pub mod timeline;
 
 // What is made of a history.
+#[doc(hidden)]
 pub mod export;
 pub mod script;
+#[doc(hidden)]
 pub mod story;
