@@ -34,7 +34,7 @@ pub(crate) const EVENTS: [&str; 11] = [
 /// One step: a kind of packet from a kind of sender, when it first left, and how often it did.
 #[derive(Clone, Debug)]
 pub(crate) struct Step {
-    /// `FAIL by somebody`, `FAILOVER_AUTH_REQUEST by A1` ...
+    /// `FAIL by any node`, `FAILOVER_AUTH_REQUEST by A1` ...
     pub(crate) label: String,
     /// Milliseconds after the first mark.
     pub(crate) first_ms: f64,
@@ -143,7 +143,7 @@ fn steps(packets: impl Iterator<Item = (f64, String, String)>) -> Vec<Step> {
 /// Who sends it, as far as that is no luck.
 fn role<'a>(kind: &str, from: &'a str) -> &'a str {
     match (kind, from) {
-        ("FAIL" | "UPDATE" | "MEET", _) => "somebody",
+        ("FAIL" | "UPDATE" | "MEET", _) => "any node",
         (_, "A" | "A1" | "B") if kind != "FAILOVER_AUTH_ACK" => from,
         ("FAILOVER_AUTH_REQUEST" | "PONG", "A2") => "A1",
         ("FAILOVER_AUTH_ACK", _) => "masters",
@@ -197,14 +197,14 @@ pub(crate) fn report(seeds: u64) -> String {
         if real.is_empty() {
             writeln!(
                 text,
-                "Nothing but pings and their answers, there as here: {}.",
+                "Only PINGs and their replies, in the recording and in every simulated run: {}.",
                 runs.iter().all(Vec::is_empty)
             )
             .expect("a String");
             continue;
         }
         text.push_str(
-            "| step | real ms | ours | p | real packets | ours | p |\n|---|---|---|---|---|---|---|\n",
+            "| Message | Real ms | Simulated | p | Real packets | Simulated | p |\n|---|---|---|---|---|---|---|\n",
         );
         for step in &real {
             writeln!(text, "{}", cells(step, &runs)).expect("a String");
@@ -245,18 +245,20 @@ fn orders(real: &[Step], runs: &[Vec<Step>]) -> String {
         let labels: Vec<&str> = run.iter().map(|step| step.label.as_str()).collect();
         *orders.entry(labels.join(", ")).or_default() += 1;
     }
-    let lines = orders.iter().map(|(order, n)| format!("\nOtherwise {n} x: {order}.\n"));
+    let lines = orders.iter().map(|(order, n)| format!("\nOrder in {n} of the runs: {order}.\n"));
     lines.collect()
 }
 
 const TITLE: &str = "
-## What follows what
+## Message order
 
-Packets that are no pings and no answers to pings, in the order in which each kind first left each
-kind of sender; milliseconds after the action. Ours: least, median and most of all runs. `p` of an order: how
-likely one that is at least as rare is in ours. Who notices first is luck, so that the times of FAIL differ
-from run to run, real or not. Whether somebody needs an UPDATE is luck, too: it takes a packet of the old
-owner in the 40 ms in which the news waits for an acknowledgement. The one real run of `manual_failover_6`
-had one, and so have three in ten of ours: a paused master pings its heir at every tick. There the recorder's
-command took 3 ms until the first packet left, and its servers were slower by as much.
+The tables list messages other than PINGs and their replies, in the order in which each type was first sent by each
+kind of sender. Times are milliseconds after the action, and simulated values are minimum / median / maximum. The
+`p` of an order is the probability of a simulated order that is at least as rare.
+
+Which node detects a failure first is random, so the time of FAIL varies in both real and simulated runs. An UPDATE
+is sent only if the slots' old owner sends a packet during the 40 ms in which the new configuration waits for a TCP
+acknowledgement. That happened in the one real run of `manual_failover_6` and in three of ten simulated runs,
+because during a manual failover the master pings its replica on every cron tick. In that recording the first
+packet left 3 ms after the command, which delays the real times by as much.
 ";

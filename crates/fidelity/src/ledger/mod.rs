@@ -1,4 +1,4 @@
-//! The ledger: what this project says of Redis, where each claim comes from, and what holds it.
+//! The ledger: each claim about Redis, with its source and the test that checks it.
 //!
 //! Nothing is written by hand twice. A transcript's comments with a `Source:` line are its
 //! claims; a recording of the real thing is a claim that ours is the same; a row of the fidelity
@@ -20,7 +20,7 @@ pub(crate) struct Claim {
     pub(crate) says: String,
     /// Function and version, section of the specification, or recording.
     pub(crate) source: String,
-    /// What holds it; empty if nothing does.
+    /// The test that checks it; empty if there is none.
     pub(crate) test: String,
     /// Whether it is so.
     pub(crate) state: State,
@@ -50,7 +50,7 @@ impl fmt::Display for State {
             State::Matches => "matches",
             State::Differs => "differs on purpose",
             State::Open => "does not match yet",
-            State::Absent => "not modelled",
+            State::Absent => "not simulated",
         })
     }
 }

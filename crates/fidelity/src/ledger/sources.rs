@@ -49,7 +49,7 @@ pub(crate) fn recordings() -> Vec<Claim> {
         let is_listed = different.lines().any(|line| line.starts_with(&format!("{family}/{name}")));
         Some(Claim {
             area: format!("recordings: {family}"),
-            says: format!("{}: the same answers and lines", name.replace('_', " ")),
+            says: format!("{}: the same replies and output", name.replace('_', " ")),
             source: "recording of redis 7.0.15".into(),
             test: format!("tests/oracle, {}", path.display()),
             state: if is_listed { State::Differs } else { State::Matches },
@@ -77,7 +77,7 @@ pub(crate) fn recordings() -> Vec<Claim> {
     claims
 }
 
-/// The experiments of the fidelity report, each with how much of what was measured cannot be told apart.
+/// The experiments of the fidelity report, each with the number of its quantities that match.
 pub(crate) fn experiments() -> Vec<Claim> {
     let report = fs::read_to_string(EXPERIMENTS).expect("the report is in the repository");
     let sections = report.split("\n## ").filter(|section| section.starts_with('f'));
@@ -94,9 +94,9 @@ fn experiment(section: &str) -> Option<Claim> {
     let apart = rows.iter().filter(|row| row.contains("**")).count();
     let (all, close) = (rows.len(), rows.len() - apart);
     Some(Claim {
-        area: "failover, in time".into(),
+        area: "failover timing".into(),
         says: format!(
-            "{name}: {what} {close} of {all} quantities and outcomes cannot be told apart from the real ones."
+            "{name}: {what} {close} of {all} quantities and outcomes overlap with the real ones and do not differ significantly."
         ),
         source: "recording of redis 7.0.15".into(),
         test: format!("cargo xtask fidelity, {EXPERIMENTS}"),

@@ -11,15 +11,15 @@ pub(crate) fn totals(claims: &[Claim]) -> String {
     let [matches, differs, open, absent] = State::ALL.map(count);
     format!(
         "{matches} match, {differs} differ on purpose, {open} do not match yet, {absent} are not \
-         modelled"
+         simulated"
     )
 }
 
 /// The document.
 pub(crate) fn markdown(claims: &[Claim]) -> String {
     let mut out = String::from(
-        "# The ledger\n\nWhat Slotlab says of Redis 7.0.15, where each claim comes from, and what \
-         holds it. Written by\n`REWRITE=1 cargo test --bin fidelity ledger` from the tests themselves. A \
+        "# The ledger\n\nEach claim that Slotlab makes about Redis 7.0.15, with its source and the \
+         test that checks it. Generated from\nthe tests by `REWRITE=1 cargo test --bin fidelity ledger`. The \
          source `spec: bus 5` is section 5 of\n[bus.md](protocol/bus.md), and so on; \
          [protocol](protocol/README.md) describes how a cluster works.\n",
     );
@@ -29,7 +29,7 @@ pub(crate) fn markdown(claims: &[Claim]) -> String {
         areas.entry(&claim.area).or_default().push(claim);
     }
     for (area, claims) in areas {
-        _ = write!(out, "\n## {area}\n\n| claim | source | held by | state |\n|---|---|---|---|\n");
+        _ = write!(out, "\n## {area}\n\n| Claim | Source | Test | Result |\n|---|---|---|---|\n");
         for claim in claims {
             let cells =
                 [&claim.says, &claim.source, &claim.test].map(|cell| cell.replace('|', "\\|"));
