@@ -10,7 +10,7 @@ struct Usage {
     details: &'static str,
 }
 
-const COMMANDS: [Usage; 5] = [
+const COMMANDS: [Usage; 6] = [
     Usage {
         name: "serve",
         arguments: "[--port 8080]",
@@ -39,6 +39,12 @@ const COMMANDS: [Usage; 5] = [
         says: "Measure a built page's load time on a slow phone and its runtime cost",
         details: "  <folder>..    Outputs of `build` to compare (default dist/)\n  \
                   --lighthouse  Also report Lighthouse scores; npx downloads it",
+    },
+    Usage {
+        name: "pictures",
+        arguments: "[<name>]..",
+        says: "Regenerate the images in docs/ from the page in dist/",
+        details: "  <name>..  Only these files, such as hosts.png (default: all)",
     },
     Usage {
         name: "fidelity",
@@ -75,7 +81,7 @@ mod tests {
 
     #[test]
     fn every_command_explains_itself() {
-        for name in ["serve", "build", "test", "measure", "fidelity"] {
+        for name in ["serve", "build", "test", "measure", "pictures", "fidelity"] {
             let said = of(name, &["--help".into()]).expect("a text");
             assert!(said.starts_with(&format!("Usage: cargo xtask {name}")), "{said}");
             assert!(all().contains(&format!("\n  {name} ")), "{name}");
