@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect } from '@playwright/test';
 import { screenshot, test } from './harness.mjs';
-import { embedScript, guide, hasTheme, html, project, serve, snippets } from './site.mjs';
+import { embedScript, hasTheme, html, project, serve, snippets } from './site.mjs';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const isScriptTag = (snippet) => snippet.startsWith('<script');
@@ -79,15 +79,15 @@ test('every snippet works in VitePress, by a site link and loaded directly, and 
   }
 });
 
-test('the script tags and the API example run, and the guide has every fault that help lists', async ({ open }) => {
+test('the script tags and the API example run, and docs/FAULTS.md has every fault that help lists', async ({ open }) => {
   const example = snippets('js').find((snippet) => snippet.includes('lab.seek'));
   const body = `${snippets('html').filter(isScriptTag).join('')}<div id="lab" style="height: 480px"></div>`;
   const page = await open({ path: await serve({ 'index.html': html(body) }) });
   const help = await page.evaluate(`(async () => { ${example}\n return lab.act('help'); })()`);
   const names = help.filter((line) => !line.startsWith(' ')).map((line) => line.split(' ')[0]);
   const queries = ['nodes', 'info', 'truth', 'service', 'packets', 'begin'];
-  const table = guide.slice(guide.indexOf('| Fault |')).split('\n\n')[0].replaceAll('\\|', '/');
-  const examples = table.split('\n').slice(2).flatMap((row) => row.split('|')[1].match(/(?<=[ ]`)[^`]+/g));
+  const table = readFileSync(join(root, 'docs/FAULTS.md'), 'utf8').replaceAll('\\|', '/');
+  const examples = table.match(/(?<=^\| `)[^`]+/gm);
   expect(examples.map((it) => it.split(' ')[0]).sort()).toEqual(names.filter((name) => !queries.includes(name)).sort());
   const lines = examples.map((it) => it.replace(/NODE(\.\.\.)?/, '7002').replace('A / B', '7002 | rest'));
   await page.evaluate(async (faults) => {

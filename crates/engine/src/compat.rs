@@ -80,7 +80,10 @@ pub mod cli {
 
 /// Reads `docker-compose.yml`, `.env` and `redis.conf` into a cluster specification.
 ///
-/// See [`slotlab_tools::compose`].
+/// Put the project's text into [`Files`](crate::compose::Files) and call
+/// [`read`](crate::compose::read), which has an example. It returns diagnostics and the
+/// specification for [`World::new`](crate::sim::World::new). [`labs`](crate::compose::labs) has
+/// built-in projects. Nothing here reads the file system or runs Docker.
 pub mod compose {
     pub use slotlab_tools::compose::*;
     #[doc(hidden)]
@@ -91,28 +94,28 @@ pub mod compose {
         pub use slotlab_tools::compose::Files;
     }
 
-    /// See [`slotlab_tools::compose::lab`].
+    /// `lab.json`: optional project settings that make a run reproducible, such as its start time.
     pub mod lab {
         #[doc(hidden)]
         pub use slotlab_tools::compose::LabFile as Lab;
         pub use slotlab_tools::compose::lab::*;
     }
 
-    /// See [`slotlab_tools::compose::labs`].
+    /// Built-in example projects.
     pub mod labs {
         #[doc(hidden)]
         pub use slotlab_tools::compose::labs::ReadyLab as Project;
         pub use slotlab_tools::compose::labs::*;
     }
 
-    /// See [`slotlab_tools::compose::print`].
+    /// Formats output as Docker Compose v2 prints it.
     pub mod print {
         pub use slotlab_tools::compose::print::*;
         #[doc(hidden)]
         pub use slotlab_tools::compose::print::{RowProgress as Progress, UpRow as Row};
     }
 
-    /// See [`slotlab_tools::compose::remark`].
+    /// Diagnostics about a project's files.
     pub mod remark {
         #[doc(hidden)]
         pub use slotlab_tools::compose::FilePlace as Place;

@@ -101,7 +101,7 @@ fn servers_log_what_real_ones_logged() {
     let unknown: Vec<&String> =
         differences.iter().filter(|said| !known.iter().any(|row| explains(row, said))).collect();
     assert!(unknown.is_empty(), "{unknown:#?}");
-    let sure = known.iter().filter(|(_, why)| !why.starts_with("by luck"));
+    let sure = known.iter().filter(|(_, why)| !why.starts_with("by chance"));
     let over: Vec<&(String, String)> =
         sure.filter(|row| !differences.iter().any(|said| explains(row, said))).collect();
     assert!(over.is_empty(), "these do not differ any more: {over:#?}");

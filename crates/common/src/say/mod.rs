@@ -1,4 +1,4 @@
-//! Layer 2b, say: sentences, from the locale files alone.
+//! Localized messages, read from the locale files.
 //!
 //! No text that a person reads is in code; it is in `www/locales/<language>/*.ftl` (Project Fluent),
 //! under an id, with arguments. A fact's sentence is the log line, the caption, the screen reader's
