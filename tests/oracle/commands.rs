@@ -5,6 +5,7 @@
 
 use crate::Case;
 use crate::folder::Folder;
+use crate::help;
 use crate::resp::{Shape, parse};
 use crate::stage::Stage;
 use crate::support::side;
@@ -64,7 +65,7 @@ fn ask(stage: &mut Stage, row: &Value) -> Result<(), String> {
         Some((reply, protocol)) => stage.normalise(&reply.encode(protocol)),
         None => Vec::new(),
     };
-    let theirs = unescape(&text("reply"));
+    let theirs = unescape(&help::reworded(&text("reply")));
     // A shard id is random.
     let is_random = row["cmd"][1] == "MYSHARDID" && theirs.starts_with(b"$");
     let equal = match text("compare").as_str() {

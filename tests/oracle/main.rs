@@ -10,6 +10,7 @@ mod commands;
 mod create;
 mod differences;
 mod folder;
+mod help;
 mod house;
 mod keyslots;
 mod manager;
@@ -68,7 +69,8 @@ fn version(folder: &Folder, profile: Profile) -> Vec<Case> {
         .filter(Folder::exists)
         .into_iter()
         .flat_map(|folder| commands::replay(&folder, profile))
-        .chain(scenes::replay(&folder.sub("scenes"), profile));
+        .chain(scenes::replay(&folder.sub("scenes"), profile))
+        .chain(help::check_sources(profile));
     cases.map(|case| Case::new(format!("{}/{}", profile.name(), case.id), case.outcome)).collect()
 }
 

@@ -9,6 +9,7 @@ mod player;
 
 use crate::Case;
 use crate::folder::Folder;
+use crate::help;
 use crate::recording::text;
 use crate::support::side;
 use player::Player;
@@ -57,7 +58,7 @@ fn compare(name: &str, scene: &Value, runs: &[Vec<String>]) -> Vec<Case> {
                 cases.extend(info::compare(&id, real, &run[nth]));
                 continue;
             }
-            let (real, ours) = (mask(real), mask(&run[nth]));
+            let (real, ours) = (mask(&help::reworded(real)), mask(&run[nth]));
             let why = || format!("{line}\n{}", difference(&real, &ours));
             cases.push(Case::new(&id, if real == ours { Ok(()) } else { Err(why()) }));
         }
