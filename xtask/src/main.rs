@@ -7,6 +7,7 @@
 mod build;
 mod fidelity;
 mod measure;
+mod notices;
 mod pictures;
 mod policy;
 mod project;
@@ -47,6 +48,7 @@ fn dispatch(command: &str, arguments: Vec<OsString>) -> Result<ExitCode> {
         "fidelity" => fidelity::run(arguments).map(|()| ExitCode::SUCCESS),
         "measure" => measure::run(arguments).map(|()| ExitCode::SUCCESS),
         "pictures" => pictures::run(arguments).map(|()| ExitCode::SUCCESS),
+        "notices" => notices::run(arguments).map(|()| ExitCode::SUCCESS),
         "test-runner" => test_runner::run(arguments).map(|()| ExitCode::SUCCESS),
         "" | "help" | "-h" | "--help" => {
             println!("{}", usage::all());

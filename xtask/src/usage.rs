@@ -10,7 +10,7 @@ struct Usage {
     details: &'static str,
 }
 
-const COMMANDS: [Usage; 6] = [
+const COMMANDS: [Usage; 7] = [
     Usage {
         name: "serve",
         arguments: "[--port 8080]",
@@ -45,6 +45,12 @@ const COMMANDS: [Usage; 6] = [
         arguments: "[<name>]..",
         says: "Regenerate the images in docs/ from the page in dist/",
         details: "  <name>..  Only these files, such as hosts.png (default: all)",
+    },
+    Usage {
+        name: "notices",
+        arguments: "",
+        says: "Regenerate the licence notices in LICENSES.txt",
+        details: "Run it after changing a dependency or THIRD-PARTY.md, and commit the result.",
     },
     Usage {
         name: "fidelity",

@@ -156,6 +156,7 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
         sizes = sizes::of(&project::dist())?;
         sizes::print(&sizes);
     }
+    crate::notices::copy_into(&[project::dist(), project::dist().join(hash_widget::FOLDER)])?;
     fs::write(project::dist().join(single::NAME), &single)?;
     say::note(format_args!("{}: {} bytes, works from a disk", single::NAME, single.len()));
     ratchet::check(whom, &sizes, single.len())?;
