@@ -7,14 +7,14 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use sha2::{Digest, Sha256};
 
 use super::texts::reference;
 use super::{files, hash_widget, names, sizes};
-use crate::policy;
+use crate::{notices, policy};
 
 /// The file's name.
 pub(crate) const NAME: &str = "slotlab.html";
@@ -30,7 +30,19 @@ pub(crate) fn of(folder: &Path) -> Result<String> {
         let bytes = fs::read(folder.join(&path))?;
         parts.push((path, bytes));
     }
-    packed(&parts)
+    with_notices(&packed(&parts)?, &notices::read()?)
+}
+
+/// Appends the licence notices, uncompressed so that a text editor shows them. SCORM packages get theirs this way.
+fn with_notices(html: &str, notices: &str) -> Result<String> {
+    let lowercase = notices.to_ascii_lowercase();
+    for markup in ["</script", "<!--"] {
+        ensure!(!lowercase.contains(markup), "{markup} in the licence notices would break {NAME}");
+    }
+    let (body, end) = html.rsplit_once("</body>").context("index.html has no </body>")?;
+    Ok(format!(
+        "{body}<script type=\"text/plain\" id=\"licenses\">\n{notices}</script>\n</body>{end}"
+    ))
 }
 
 type Part = (PathBuf, Vec<u8>);
@@ -113,7 +125,24 @@ fn allowed(script: &str, style: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::packed;
+    use super::{of, packed, with_notices};
+    use crate::{notices, project};
+
+    #[test]
+    fn the_file_ends_with_the_licence_notices() {
+        let folder = project::target().join("tmp/single-notices");
+        std::fs::create_dir_all(&folder).unwrap();
+        std::fs::copy(project::root().join("index.html"), folder.join("index.html")).unwrap();
+        let html = of(&folder).unwrap();
+        assert!(html.contains(&format!("{}</script>\n</body>", notices::read().unwrap())));
+    }
+
+    #[test]
+    fn notices_cannot_become_markup() {
+        assert!(with_notices("</body>", "Copyright <a@example.org>").is_ok());
+        assert!(with_notices("</body>", "</SCRIPT>").is_err());
+        assert!(with_notices("</body>", "<!-- <script>").is_err());
+    }
 
     #[test]
     fn everything_is_inside_and_nothing_is_fetched() {
