@@ -79,8 +79,10 @@ impl Cluster {
         }
         if to == PeerIx::MYSELF && self.importing(slot).is_some() {
             if self.bump_epoch(turn.out).is_some() {
-                let text = format_args!("configEpoch updated after importing slot {slot}");
-                turn.out.log.write(Level::Warning, text);
+                turn.out.log.write(
+                    Level::Warning,
+                    format_args!("configEpoch updated after importing slot {slot}"),
+                );
             }
             self.slots.importing.remove(&slot);
             self.broadcast_pong(turn);
@@ -138,8 +140,10 @@ impl Cluster {
 
     /// SET-CONFIG-EPOCH.
     pub fn set_config_epoch(&mut self, epoch: Epoch, out: &mut Outbox) {
-        let text = format_args!("configEpoch set to {epoch} via CLUSTER SET-CONFIG-EPOCH");
-        out.log.write(Level::Warning, text);
+        out.log.write(
+            Level::Warning,
+            format_args!("configEpoch set to {epoch} via CLUSTER SET-CONFIG-EPOCH"),
+        );
         self.roster.set_config_epoch(PeerIx::MYSELF, epoch);
         self.current_epoch = self.current_epoch.max(epoch);
         self.save_and_update_state();

@@ -45,8 +45,10 @@ impl Cluster {
         let mut cluster = match read.map(Ok).or_else(|| text.map(recall::read)) {
             Some(Ok(found)) => {
                 for name in &found.conf.skipped {
-                    let text = format_args!("Skipping unknown cluster config variable '{name}'");
-                    out.log.write(Level::Warning, text);
+                    out.log.write(
+                        Level::Warning,
+                        format_args!("Skipping unknown cluster config variable '{name}'"),
+                    );
                 }
                 Cluster::restore(now, &found, key, rules)
             }

@@ -189,10 +189,9 @@ impl Cluster {
             let added = u64::from(master_rank - election.master_rank) * unit;
             election.start = Stamp::new(election.start.ms() + added);
             election.master_rank = master_rank;
-            let text = format_args!(
+            turn.out.log.write(Level::Notice, format_args!(
                 "Failed primary rank updated to #{master_rank}, added {added} milliseconds of delay."
-            );
-            turn.out.log.write(Level::Notice, text);
+            ));
         }
         if is_best && now < election.start {
             election.start = now;
@@ -243,8 +242,10 @@ impl Cluster {
         turn.out.note(Fact::ElectionWon { epoch });
         if self.me().config_epoch() < epoch {
             self.roster.set_config_epoch(PeerIx::MYSELF, epoch);
-            let text = format_args!("configEpoch set to {epoch} after successful failover");
-            turn.out.log.write(Level::Warning, text);
+            turn.out.log.write(
+                Level::Warning,
+                format_args!("configEpoch set to {epoch} after successful failover"),
+            );
         }
         self.take_masters_place(turn);
     }

@@ -90,10 +90,9 @@ impl Cluster {
         if count != 0 || !self.rules.logs_topology {
             let how = if self.rules.logs_topology { " and failed over" } else { "" };
             let (shard, old, new) = (self.shard(old), self.label(old), self.label(new));
-            let text = format_args!(
+            turn.out.log.write(Notice, format_args!(
                 "A failover occurred in shard {shard}; node {old} lost {count} slot(s){how} to node {new} with a config epoch of {epoch}"
-            );
-            turn.out.log.write(Notice, text);
+            ));
         }
         self.redirect_open_slots(new, turn.out);
         if self.me().master() == Some(old) && new != PeerIx::MYSELF {
@@ -104,10 +103,9 @@ impl Cluster {
     fn log_shard_change(&self, node: PeerIx, master: Option<PeerIx>, turn: &mut BusTurn<'_>) {
         let (label, shard, count) =
             (self.label(node), self.shard(node), self.peer(node).slots().len());
-        let text = format_args!(
+        turn.out.log.write(Notice, format_args!(
             "Node {label} is no longer master of shard {shard}; removed all {count} slot(s) it used to own"
-        );
-        turn.out.log.write(Notice, text);
+        ));
         if let Some(shard) = master.map(|master| self.shard(master)) {
             turn.out.log.write(Notice, format_args!("Node {label} is now part of shard {shard}"));
         }

@@ -77,8 +77,10 @@ impl Replication {
         let silent: Vec<(ConnId, String)> =
             self.replicas.iter().filter(silent).map(|r| (r.conn, r.name())).collect();
         for (conn, name) in silent {
-            let text = format_args!("Disconnecting timedout replica (streaming sync): {name}");
-            turn.out.log.write(Warning, text);
+            turn.out.log.write(
+                Warning,
+                format_args!("Disconnecting timedout replica (streaming sync): {name}"),
+            );
             self.drop_replica(conn, turn);
         }
     }
@@ -91,10 +93,12 @@ impl Replication {
         if limit != 0 && unused && self.backlog.is_some() && limit < alone {
             self.history.renew(turn.rng);
             self.backlog = None;
-            let text = format_args!(
-                "Replication backlog freed after {limit} seconds without connected replicas."
+            turn.out.log.write(
+                Notice,
+                format_args!(
+                    "Replication backlog freed after {limit} seconds without connected replicas."
+                ),
             );
-            turn.out.log.write(Notice, text);
         }
     }
 

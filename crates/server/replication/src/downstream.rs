@@ -218,8 +218,7 @@ impl Replication {
 /// A fork begins to write a dataset for those who wait.
 fn tell_of_fork(pid: u32, diskless: bool, on_channel: &[String], out: &mut Outbox) {
     let target = if diskless { "replicas sockets" } else { "disk" };
-    let text = format_args!("Starting BGSAVE for SYNC with target: {target}");
-    out.log.write(Notice, text);
+    out.log.write(Notice, format_args!("Starting BGSAVE for SYNC with target: {target}"));
     for name in on_channel {
         out.log.write(
             Notice,

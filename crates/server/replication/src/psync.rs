@@ -176,12 +176,11 @@ impl Replication {
         let replid = self.history.id;
         turn.out.send_client(replica.conn, ClientData::Stream(ReplData::Continue { replid }));
         let bytes = self.history.offset - replica.sent;
-        let text = format_args!(
+        turn.out.log.write(Notice, format_args!(
             "Partial resynchronization request from {} accepted. Sending {bytes} bytes of backlog starting from offset {}.",
             replica.name(),
             replica.sent + 1
-        );
-        turn.out.log.write(Notice, text);
+        ));
         turn.out.note(Fact::PartialResync { replica: replica.name(), bytes });
         replica.progress = ReplicaState::Streaming;
         replica.holds = self.backlog.as_ref().is_some_and(|backlog| !backlog.is_empty());
@@ -204,12 +203,14 @@ impl Replication {
             // Nobody can have followed what was never kept.
             self.history.renew(turn.rng);
             self.backlog = Some(Backlog::begin(self.history.offset));
-            let text = format_args!(
-                "Replication backlog created, my new replication IDs are '{}' and '{}'",
-                self.history.id,
-                ReplId::ZERO
+            turn.out.log.write(
+                Notice,
+                format_args!(
+                    "Replication backlog created, my new replication IDs are '{}' and '{}'",
+                    self.history.id,
+                    ReplId::ZERO
+                ),
             );
-            turn.out.log.write(Notice, text);
         }
         if turn.config.uses_rdb_channel() {
             super::versions::offer_rdb_channel(conn, &name, turn);

@@ -182,10 +182,12 @@ impl Replication {
                 log.write(Warning, format_args!("Unable to AUTH to MASTER: -{text}"));
             }
             (HandshakeStep::Psync, Some(text)) => {
-                let text = format_args!(
-                    "Master is currently unable to PSYNC but should be in the future: -{text}"
+                log.write(
+                    Notice,
+                    format_args!(
+                        "Master is currently unable to PSYNC but should be in the future: -{text}"
+                    ),
                 );
-                log.write(Notice, text);
             }
             _ => {}
         }

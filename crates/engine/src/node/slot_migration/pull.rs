@@ -193,11 +193,13 @@ fn send_snapshot(
         out,
         "Starting BGSAVE for SYNC with target: slot migration destination socket (rdb-channel)",
     );
-    let text = format_args!(
-        "Background RDB transfer started by pid {} to slot migration destination socket",
-        job.child
+    out.log.write_verbatim(
+        Notice,
+        format_args!(
+            "Background RDB transfer started by pid {} to slot migration destination socket",
+            job.child
+        ),
     );
-    out.log.write_verbatim(Notice, text);
     end_snapshot(node, job, now, out);
 }
 

@@ -229,13 +229,15 @@ pub(super) fn finish(
     advance(job, now, state, out);
     node.release_job(job, now, out);
     (job.ended, job.error) = (Some(now), message.to_owned());
-    let text = format_args!(
-        "Slot migration {} finished. State: {}, Message: {}",
-        describe(job),
-        state.word(),
-        message.trim_end()
+    out.log.write_verbatim(
+        if state == Failed { Warning } else { Notice },
+        format_args!(
+            "Slot migration {} finished. State: {}, Message: {}",
+            describe(job),
+            state.word(),
+            message.trim_end()
+        ),
     );
-    out.log.write_verbatim(if state == Failed { Warning } else { Notice }, text);
 }
 
 pub(super) fn fail(

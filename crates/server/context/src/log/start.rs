@@ -38,10 +38,9 @@ impl ServerLog {
             return;
         }
         if let Some(count @ 2..) = config.number("databases") {
-            let text = format_args!(
+            self.write_as(LogWriter::Early, Warning, format_args!(
                 "WARNING: Changing databases number from {count} to 1 since we are in cluster mode"
-            );
-            self.write_as(LogWriter::Early, Warning, text);
+            ));
         }
     }
 
@@ -83,9 +82,8 @@ impl ServerLog {
             ),
             (_, false) => ("", "any IP address on the configured network interface"),
         };
-        let text = format_args!(
+        self.write(Warning, format_args!(
             "WARNING: Redis does not require authentication{also}. Redis will accept connections from {from}."
-        );
-        self.write(Warning, text);
+        ));
     }
 }
