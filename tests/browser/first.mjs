@@ -145,3 +145,9 @@ test('after one visit the page opens without a network, with lessons and both la
   await page.getByRole('button', { name: '학습', exact: true }).click();
   await page.locator('.lesson-card').first().waitFor();
 });
+
+test('the site and the hashing widget have their licence notices', async () => {
+  for (const path of ['LICENSES.txt', 'hash/LICENSES.txt']) {
+    check((await (await fetch(new URL(path, address))).text()).includes('Valkey contributors'), path);
+  }
+});

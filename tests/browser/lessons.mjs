@@ -2,6 +2,7 @@
 
 import { readdirSync } from 'node:fs';
 import { check, needsChromium, phone, test } from './harness.mjs';
+import { leave, say } from './learner.mjs';
 
 const minute = { timeout: 60_000 };
 const name = (text) => ({ name: text, ...minute });
@@ -133,4 +134,24 @@ test('a command in a sentence is finished at the prompt', async ({ open }) => {
   await page.keyboard.type('1500');
   const line = await page.inputValue('#cli');
   check(line.endsWith('cluster-node-timeout 1500'), line);
+});
+
+test('an unfinished exercise continues in a new tab', async ({ open: visit }) => {
+  const enter = async (page) => {
+    await open(page);
+    await page.locator('.lesson-card', { hasText: 'CROSSSLOT' }).first().click();
+  };
+  const page = await visit();
+  await enter(page);
+  await page.getByRole('radio').nth(1).check();
+  await page.getByRole('button', { name: 'Lock in and run' }).click();
+  await page.getByRole('button', { name: 'Next: Keep three keys together' }).click();
+  await say(page, 'mset {a}1 1 {a}2 2', 'OK');
+  await page.evaluate(leave);
+  const later = await visit({ storageState: await page.context().storageState() });
+  await page.close();
+  await enter(later);
+  await later.getByRole('heading', { name: 'Keep three keys together' }).waitFor();
+  await say(later, 'set {a}3 3');
+  await later.locator('.solved').waitFor();
 });

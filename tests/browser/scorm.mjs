@@ -62,6 +62,7 @@ test('a learning system keeps each step, resumes it in a new browser, and hears 
   await choose.locator('option', { hasText: 'Two masters down at once' }).waitFor({ state: 'attached', ...minute });
   await choose.selectOption({ label: 'Two masters down at once' });
   const files = unpacked(await saved(teacher, teacher.getByRole('button', { name: /SCORM/ })));
+  check(files.get('slotlab.html').includes('Valkey contributors'), 'the package has no licence notices');
   check(files.get('imsmanifest.xml').includes('<title>Two masters down at once</title>'), 'the manifest has no title');
 
   let page, lab;

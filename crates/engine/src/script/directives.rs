@@ -178,7 +178,7 @@ pub const DIRECTIVES: &[Directive] = &[
     Directive {
         name: "clock",
         args: "<node> ahead <span> | back <span> | fast <percent> | slow <percent> | right",
-        says: "Offsets its host's clock, makes it drift, or corrects it.",
+        says: "Offsets the node's clock, makes it drift, or corrects it.",
         does: Acts(faults::clock),
     },
     Directive {
