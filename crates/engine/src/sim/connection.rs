@@ -184,7 +184,7 @@ impl Connections {
     pub(in crate::sim) fn count_answer(&mut self, conn: ConnId) {
         let (chapter, page, slot) = locate(conn);
         if let Some(Some(chapter)) = self.chapters.get_mut(chapter) {
-            let answers = chapter.answers.get_or_insert_with(|| Arc::new([0; _]));
+            let answers = chapter.answers.get_or_insert_with(|| Arc::new([0; PAGE * PAGES]));
             Arc::make_mut(answers)[page * PAGE + slot] += 1;
         }
     }

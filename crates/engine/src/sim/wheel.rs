@@ -45,7 +45,7 @@ impl Default for Wheel {
         Wheel {
             cursor: Time(0),
             used: [0; 2],
-            queues: [QueueEnds::default(); _],
+            queues: [QueueEnds::default(); SPAN as usize],
             cells: Vec::new(),
         }
     }
