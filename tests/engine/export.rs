@@ -1,61 +1,14 @@
-//! A lab that leaves as a folder: what is in it, and what its script does to real containers.
+//! The files of an exported lab. `tests/live/export.rs` gives them to real programs.
 
+use crate::support::export::{run, text};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use slotlab::compose::labs::{self, LABS};
-use slotlab::compose::{self, Files};
+use slotlab::compose::{Files, labs};
 use slotlab::export;
-use slotlab::paste::{self, lab};
 use slotlab::say::Lang;
 use slotlab::session::page::Page;
 use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::spec::ContainerIx;
-use slotlab::shapes::{Config, Spec};
-use slotlab::sim::{Action, Entry, Group, Place, World};
-use slotlab::words::{Millis, Seed, Time};
-use std::fs;
-use std::net::Ipv4Addr;
-use std::path::PathBuf;
-use std::process::Command;
-
-/// A run of a ready lab in which a good deal is done.
-fn run() -> Vec<(String, String)> {
-    let files = labs::find("three-hosts").expect("a lab").files();
-    let spec = compose::read(&files).spec.expect("it runs");
-    let mut world = World::new(&spec, Seed(1));
-    let mut log: Vec<Entry> = Vec::new();
-    let ix = |name: &str| spec.find(name).expect("it is there");
-    let (first, second) = (ix("host-1a"), ix("host-2a"));
-    let cut =
-        |a: ContainerIx, b: ContainerIx| Action::partition(Group::of([a]), Group::of([b]), false);
-    let words = |line: &str| line.split(' ').map(str::to_owned).collect::<Vec<_>>();
-    for (seconds, action) in [
-        (10, Action::Command { node: first, argv: words("SET name it's") }),
-        (12, Action::Kill(first)),
-        (
-            20,
-            Action::RunJob {
-                at: Place::Container(second),
-                argv: words("cluster nodes"),
-                stdin: None,
-            },
-        ),
-        (21, cut(second, ix("host-3b"))),
-        (25, Action::Heal),
-        (26, Action::Start(first)),
-    ] {
-        world.run_until(spec.start + Millis(seconds * 1000), &mut log);
-        world.apply(&action, &mut log).expect("it can be done");
-    }
-    world.run_until(world.now() + Millis(1000), &mut log);
-    export::folder(&files, &world, &log, Lang::En)
-}
-
-fn text<'a>(files: &'a [(String, String)], name: &str) -> &'a str {
-    let file = files.iter().find(|(path, _)| path == name);
-    &file.unwrap_or_else(|| panic!("{name} is missing")).1
-}
 
 #[test]
 fn the_folder_has_the_project_and_a_log_that_other_programs_read() {
@@ -74,37 +27,6 @@ fn the_folder_has_the_project_and_a_log_that_other_programs_read() {
     assert!(12_000_000 < fail.expect("somebody failed")["at_us"].as_u64().expect("a moment"));
     let csv = text(&files, "log.csv");
     assert!(csv.starts_with("at_us,unix_ms,who,kind,says\r\n"));
-}
-
-/// Plays the script with a docker that only writes down what it is told.
-#[test]
-fn the_script_does_the_same_to_real_containers() {
-    let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("export");
-    fs::create_dir_all(&folder).expect("a folder");
-    fs::write(folder.join("lab.sh"), text(&run(), "lab.sh")).expect("a file");
-    let told = r#"sleep() { :; }
-sudo() { echo "sudo $*"; }
-docker() { case $1 in inspect) echo "of-$4";; compose) [ "$2" = ps ] && echo one || echo "docker $*";; *) printf 'docker'; printf ' <%s>' "$@"; echo;; esac; }
-. ./lab.sh
-"#;
-    let played = Command::new("sh").args(["-c", told, "./lab.sh"]).current_dir(&folder).output();
-    let played = played.expect("there is a shell");
-    assert_eq!(String::from_utf8_lossy(&played.stderr), "");
-    let said = String::from_utf8_lossy(&played.stdout).into_owned();
-    let did: Vec<&str> = said.lines().filter(|line| !line.starts_with('+')).collect();
-    assert_eq!(
-        did,
-        [
-            "docker compose up -d",
-            "docker <exec> <-i> <three-hosts-host-1a-1> <redis-cli> <-p> <6379> <SET> <name> <it's>",
-            "docker <kill> <three-hosts-host-1a-1>",
-            "docker <exec> <-i> <three-hosts-host-2a-1> <redis-cli> <cluster> <nodes>",
-            "sudo nsenter -t of-three-hosts-host-3b-1 -n iptables -A INPUT -s of-three-hosts-host-2a-1 -j DROP",
-            "sudo nsenter -t of-one -n iptables -F INPUT",
-            "docker <start> <three-hosts-host-1a-1>",
-        ],
-        "{said}"
-    );
 }
 
 /// What somebody types in the page leaves as what they would type beside real servers.
@@ -139,48 +61,6 @@ fn typed_lines_are_typed_again() {
             "start redis-master-3 redis-master-3",
         ]
     );
-}
-
-/// Asked of docker-compose (1.29.2 in CI; 5.5.1 was tried), which needs no daemon for it. Skipped where it is missing, except in CI.
-#[test]
-fn docker_compose_accepts_what_leaves() {
-    if !Command::new("docker-compose")
-        .arg("version")
-        .output()
-        .is_ok_and(|said| said.status.success())
-    {
-        assert!(std::env::var("CI").as_deref() != Ok("true"), "CI must have docker-compose");
-        return eprintln!("skipped: docker-compose is missing");
-    }
-    let pasted = |name: &str| {
-        let text = fs::read_to_string(format!("tests/pasted/{name}")).expect("a recording");
-        lab::project(&paste::read(&text), Lang::En).files.expect("it runs")
-    };
-    let mut projects: Vec<(&str, Files)> = LABS.iter().map(|lab| (lab.name, lab.files())).collect();
-    projects
-        .extend(["nodes.txt", "nodes-failed.txt", "shards.txt"].map(|name| (name, pasted(name))));
-    // Somebody's `slotlab serve --nodes`: no file told of its servers.
-    projects.push(("no-files", Files::new()));
-    for (name, files) in projects {
-        let spec = if files.is_empty() {
-            Spec::loopback(Time::default(), &Config::default(), &[(Ipv4Addr::LOCALHOST, 7001)])
-        } else {
-            compose::read(&files).spec.expect("it runs")
-        };
-        let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("accepted").join(name);
-        for (path, text) in export::folder(&files, &World::new(&spec, Seed(1)), &[], Lang::En) {
-            let file = folder.join(path);
-            fs::create_dir_all(file.parent().expect("a folder")).expect("a folder");
-            fs::write(file, text).expect("a file");
-        }
-        let said =
-            Command::new("docker-compose").args(["config", "-q"]).current_dir(&folder).output();
-        let said = said.expect("it runs");
-        let why = String::from_utf8_lossy(&said.stderr);
-        // The tutorial's file has `version` on purpose: its transcript shows this warning.
-        let is_quiet = why.lines().all(|line| line.contains("`version` is obsolete"));
-        assert!(said.status.success() && is_quiet, "{name}: {why}");
-    }
 }
 
 #[test]

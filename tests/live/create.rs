@@ -5,12 +5,13 @@
 //! finds the second on paper, which costs nothing, and then runs in the engine.
 
 use crate::asked;
-use crate::server::{Server, both_are_there, redis_cli, say, unix_second};
+use crate::server::{Server, redis_cli, say, unix_second};
 use crate::support::drive::{Transcript, drive};
 use crate::support::engine::{Engine, Planned};
-use crate::support::programs;
+use crate::support::needs::{Need, skipped};
 use crate::support::scripted::Scripted;
 use crate::support::transcript::{canonical, compare};
+use crate::support::{programs, side};
 use slotlab::cli::CliEnv;
 use slotlab::shapes::Profile;
 use slotlab::words::{Millis, Rng, Seed, Time};
@@ -18,23 +19,23 @@ use std::fmt;
 use std::process::Output;
 
 const TOPOLOGIES: usize = 10;
+const CLUSTERS_AT_ONCE: usize = 2;
 /// So long after the turn of the second ours begins: the plan is made in the same second.
 const INTO_THE_SECOND: Millis = Millis(50);
 
 #[test]
 fn fresh_runs_of_the_real_redis_cli_say_what_ours_says() {
-    if !both_are_there() {
+    if skipped(&[Need::ExactServer, Need::LoopbackAddresses]) {
         return;
     }
     let seed = asked::seed();
     let mut rng = Rng::new(Seed(seed), 0);
-    for number in 1..=TOPOLOGIES {
-        let topology = Topology::random(&mut rng);
-        let outcome = same_as_the_real_one(&topology);
-        let said = if outcome.is_ok() { "the same" } else { "different" };
-        say(&format!("live: {number}/{TOPOLOGIES}: {topology}: {said}"));
-        outcome.unwrap_or_else(|why| panic!("seed {seed}, {topology}: {why}"));
-    }
+    let topologies: Vec<Topology> = (0..TOPOLOGIES).map(|_| Topology::random(&mut rng)).collect();
+    side::map_on(CLUSTERS_AT_ONCE, &topologies, |topology| {
+        same_as_the_real_one(topology)
+            .unwrap_or_else(|why| panic!("seed {seed}, {topology}: {why}"));
+        say(&format!("live: {topology}: the same"));
+    });
 }
 
 /// Nodes, in the order of the arguments, and how many replicas each master is to have.

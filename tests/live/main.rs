@@ -1,16 +1,18 @@
 //! Real servers, started now on loopback, beside ours.
 //!
 //! One program, so that tests which mostly wait for real clocks do so side by side. `SLOTLAB_SEED=1` plays other
-//! random runs. Skipped with a line on standard error where redis-server or redis-cli is missing, except in CI.
+//! random runs. `support::programs` finds the server, and `support::needs` says when a test is skipped.
 
 mod asked;
 mod commands;
 mod create;
 mod dial;
 mod differential;
+mod export;
 mod manager;
 mod pair;
 mod server;
+mod skipping;
 #[path = "../support/mod.rs"]
 mod support;
 mod talk;

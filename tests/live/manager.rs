@@ -6,7 +6,8 @@
 
 use crate::asked;
 use crate::pair::Pair;
-use crate::server::{both_are_there, say};
+use crate::server::say;
+use crate::support::needs::{Need, skipped};
 use slotlab::words::{Rng, Seed};
 
 /// What an operator does in a day: nodes by their places, `{0}` an address and `<0>` an id; `#` is a
@@ -49,7 +50,7 @@ const KEYS: usize = 3000;
 
 #[test]
 fn a_day_of_the_real_redis_cli_is_a_day_of_ours() {
-    if !both_are_there() {
+    if skipped(&[Need::Server]) {
         return;
     }
     let seed = asked::seed();

@@ -1,6 +1,6 @@
 //! Two clusters with the same ids: real servers, and the engine.
 
-use crate::server::{Server, redis_cli, unix_second};
+use crate::server::{Server, ask, redis_cli, unix_second};
 use crate::support::drive::{Transcript, drive};
 use crate::support::engine::{Engine, Planned};
 use crate::support::ordered::{Ordered, Orders};
@@ -10,7 +10,7 @@ use slotlab::manager::allocate::slot_ranges;
 use slotlab::shapes::Topology;
 use slotlab::words::{Millis, NodeId, Reply, Slot, Time};
 use std::io::Write;
-use std::process::{Command, Output, Stdio};
+use std::process::{Output, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
@@ -99,12 +99,9 @@ impl Pair {
 
     /// What a real server replies.
     fn ask(&self, node: usize, command: &str) -> String {
-        let address = self.servers[node].address();
-        let (host, port) = address.split_once(':').expect("host:port");
-        let mut argv = vec!["-h".to_owned(), host.to_owned(), "-p".to_owned(), port.to_owned()];
-        argv.extend(command.split(' ').map(str::to_owned));
-        let output = redis_cli(&argv, "dumb").expect("redis-cli runs");
-        String::from_utf8_lossy(&output.stdout).trim_end().to_owned()
+        let reply = ask(&self.servers[node], command);
+        let bulk = reply.strip_prefix('$').and_then(|rest| rest.split_once("\r\n"));
+        bulk.map_or(reply.trim_start_matches('+'), |(_, text)| text).trim_end().to_owned()
     }
 
     /// Plays a command on both: `--cluster ...` through redis-cli, another one on its server.
@@ -215,7 +212,7 @@ fn same(theirs: &Output, ours: &Transcript) -> Result<(), String> {
 /// Feeds lines to a redis-cli that is connected to a server.
 fn feed(address: &str, lines: &str) {
     let (host, port) = address.split_once(':').expect("host:port");
-    let mut cli = Command::new(crate::support::programs::cli())
+    let mut cli = crate::support::programs::cli()
         .args(["-h", host, "-p", port])
         .stdin(Stdio::piped())
         .stdout(Stdio::null())

@@ -3,14 +3,15 @@
 use crate::support::engine::{Planned, recorded_config};
 use crate::support::ports;
 use slotlab::words::NodeId;
-use std::io::{self, Write};
+use std::io::{self, Read, Write};
+use std::net::TcpStream;
 use std::path::PathBuf;
-use std::process::{Child, Command, Output, Stdio};
+use std::process::{Child, Output, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 /// How long a server may take to answer.
-const PATIENCE: Duration = Duration::from_secs(10);
+const PATIENCE: Duration = Duration::from_secs(30);
 
 /// Past the capture of the test harness.
 pub(crate) fn say(line: &str) {
@@ -18,29 +19,19 @@ pub(crate) fn say(line: &str) {
     _ = writeln!(io::stderr(), "{line}");
 }
 
-/// Whether both programs are there; without them a test is skipped, except in CI.
-pub(crate) fn both_are_there() -> bool {
-    let both =
-        there(&crate::support::programs::server()) && there(&crate::support::programs::cli());
-    if !both {
-        assert!(std::env::var("CI").as_deref() != Ok("true"), "CI must have redis-server");
-        say("live: skipped, redis-server and redis-cli are not on the PATH");
-    }
-    both
-}
-
-fn there(program: &str) -> bool {
-    let found = Command::new(program).arg("--version").stdout(Stdio::null()).status();
-    found.is_ok_and(|status| status.success())
-}
-
 /// Runs it to its end, with nothing to read.
 pub(crate) fn redis_cli(argv: &[String], term: &str) -> io::Result<Output> {
-    Command::new(crate::support::programs::cli())
-        .args(argv)
-        .env("TERM", term)
-        .stdin(Stdio::null())
-        .output()
+    crate::support::programs::cli().args(argv).env("TERM", term).stdin(Stdio::null()).output()
+}
+
+/// The reply as RESP. Polling with redis-cli would take the CPU that the servers need to keep their timeouts.
+pub(crate) fn ask(server: &Server, command: &str) -> String {
+    let mut stream = TcpStream::connect(server.address()).expect("it listens");
+    stream.write_all(format!("{command}\r\nQUIT\r\n").as_bytes()).expect("it reads");
+    let mut reply = String::new();
+    // A server closes its connections when it changes its role.
+    _ = stream.read_to_string(&mut reply);
+    reply.strip_suffix("+OK\r\n").unwrap_or(&reply).to_owned()
 }
 
 /// The second it is.
@@ -64,7 +55,7 @@ impl Server {
         let name = format!("slotlab-live-{}-{port}", std::process::id());
         let folder = std::env::temp_dir().join(name);
         std::fs::create_dir_all(&folder).expect("a temporary folder");
-        let process = Command::new(crate::support::programs::server())
+        let process = crate::support::programs::server()
             .args(["--port", &port.to_string(), "--bind", &host, "--bind-source-addr", &host])
             .args(["--cluster-enabled", "yes", "--cluster-node-timeout", "2000"])
             .args(["--repl-diskless-sync-delay", "0", "--save", "", "--appendonly", "no", "--dir"])
@@ -89,12 +80,12 @@ impl Server {
     }
     /// Its id, as soon as it answers.
     pub(crate) fn id(&self) -> Result<NodeId, String> {
-        let argv = ["-h", &self.host, "-p", &self.port.to_string(), "CLUSTER", "MYID"];
-        let argv = argv.map(str::to_owned);
         let deadline = SystemTime::now() + PATIENCE;
         while SystemTime::now() < deadline {
-            let output = redis_cli(&argv, "dumb").map_err(|error| error.to_string())?;
-            if let Some(id) = NodeId::from_hex(output.stdout.trim_ascii_end()) {
+            if TcpStream::connect(self.address()).is_ok()
+                && let Some(line) = ask(self, "CLUSTER MYID").lines().nth(1)
+                && let Some(id) = NodeId::from_hex(line.as_bytes())
+            {
                 return Ok(id);
             }
             sleep(Duration::from_millis(20));

@@ -3,14 +3,14 @@
 //! Each loss gets a cluster of its own. Three layouts are tried, and all ten with `SLOTLAB_ALL=1`.
 
 use crate::asked;
-use crate::server::{Server, both_are_there, say};
+use crate::server::{Server, ask, say};
 use crate::support::layout::{FIRST_PORT, Layout};
+use crate::support::needs::{Need, skipped};
+use crate::support::{programs, side};
 use serde_json::Value;
 use slotlab::what_if::{Analysis, Report};
 use std::collections::BTreeMap;
-use std::io::{Read, Write};
-use std::net::TcpStream;
-use std::thread::{scope, sleep};
+use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 const LAYOUTS: [&str; 10] = [
@@ -25,21 +25,11 @@ const LAYOUTS: [&str; 10] = [
     "m0 m1 r2 r4 | m2 m3 r0 | m4 r1 r3",
     "m0 r1 r2 | m1 r0 | m2",
 ];
-const CLUSTERS_AT_ONCE: usize = 6;
+const CLUSTERS_AT_ONCE: usize = 12;
 /// For what is expected to happen.
 const TIMEOUT: Duration = Duration::from_secs(90);
 /// A cluster that is expected to stay down is watched for six node timeouts, in which a failed election is repeated.
 const WATCHED: Duration = Duration::from_secs(12);
-
-/// The reply as RESP. Polling with redis-cli would take the CPU that the servers need to keep their timeouts.
-fn ask(server: &Server, command: &str) -> String {
-    let mut stream = TcpStream::connect(server.address()).expect("it listens");
-    stream.write_all(format!("{command}\r\nQUIT\r\n").as_bytes()).expect("it reads");
-    let mut reply = String::new();
-    // A server closes its connections when it changes its role.
-    _ = stream.read_to_string(&mut reply);
-    reply.strip_suffix("+OK\r\n").unwrap_or(&reply).to_owned()
-}
 
 fn holds_within(timeout: Duration, mut holds: impl FnMut() -> bool) -> bool {
     let deadline = Instant::now() + timeout;
@@ -68,9 +58,11 @@ impl RealCluster {
             }
         }
         cluster.meet();
-        for (index, node) in layout.0.iter().enumerate().filter(|(_, node)| !node.is_master) {
-            cluster.replicate(&name(index), &name(layout.master(node.shard)));
-        }
+        let replicas: Vec<_> =
+            layout.0.iter().enumerate().filter(|(_, node)| !node.is_master).collect();
+        side::map_on(replicas.len(), &replicas, |(index, node)| {
+            cluster.replicate(&name(*index), &name(layout.master(node.shard)));
+        });
         cluster
     }
 
@@ -202,28 +194,26 @@ fn check(layout: &Layout, steps: &[Value], case: &Value) {
     );
 }
 
+fn report(layout: &Layout) -> Value {
+    let cluster = layout.cluster(&[], &[("server", programs::profile().name())]);
+    let report = Report::new(cluster, 0..3, false).expect("a report");
+    let mut report = report.with_fix().without_isolation();
+    report.run();
+    serde_json::from_str(&report.to_json()).expect("JSON")
+}
+
 #[test]
 fn real_servers_give_the_verdicts_of_the_report() {
-    if !both_are_there() {
+    if skipped(&[Need::Server, Need::LoopbackAddresses]) {
         return;
     }
-    for text in
-        LAYOUTS.iter().take(if asked::number("SLOTLAB_ALL", 0) == 0 { 3 } else { LAYOUTS.len() })
-    {
-        let layout = Layout::parse(text);
-        let mut report = Report::new(layout.cluster(&[], &[]), 0..3, false)
-            .expect("a report")
-            .with_fix()
-            .without_isolation();
-        report.run();
-        let report: Value = serde_json::from_str(&report.to_json()).expect("JSON");
-        let cases = cases(&report);
-        for some in cases.chunks(CLUSTERS_AT_ONCE) {
-            scope(|threads| {
-                some.iter()
-                    .for_each(|(steps, case)| _ = threads.spawn(|| check(&layout, steps, case)))
-            });
-        }
-        say(&format!("live: {text}: the same verdict in {} cases", cases.len()));
+    let count = if asked::number("SLOTLAB_ALL", 0) == 0 { 3 } else { LAYOUTS.len() };
+    let layouts: Vec<Layout> = LAYOUTS[..count].iter().map(|text| Layout::parse(text)).collect();
+    let reports: Vec<Value> = layouts.iter().map(report).collect();
+    let mut all = Vec::new();
+    for (layout, report) in layouts.iter().zip(&reports) {
+        all.extend(cases(report).into_iter().map(|(steps, case)| (layout, steps, case)));
     }
+    side::map_on(CLUSTERS_AT_ONCE, &all, |(layout, steps, case)| check(layout, steps, case));
+    say(&format!("live: the same verdict in {} cases of {count} layouts", all.len()));
 }

@@ -4,8 +4,10 @@
 
 pub(crate) mod drive;
 pub(crate) mod engine;
+pub(crate) mod export;
 pub(crate) mod info;
 pub(crate) mod layout;
+pub(crate) mod needs;
 pub(crate) mod ordered;
 pub(crate) mod ports;
 pub(crate) mod programs;

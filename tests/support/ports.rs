@@ -9,9 +9,10 @@ use std::sync::atomic::{AtomicU16, Ordering};
 
 /// A node listens at its port and, for the bus, at that plus this.
 const BUS: u16 = 10_000;
-/// From here up to the first port of a bus.
-const FIRST: u16 = 10_000;
-const PORTS: u16 = BUS;
+/// `live` and `serve` may run at the same time, so each has half of the ports below the first port of a bus.
+const FIRST: u16 =
+    if matches!(env!("CARGO_CRATE_NAME").as_bytes(), b"serve") { 15_000 } else { 10_000 };
+const PORTS: u16 = BUS / 2;
 
 /// How many were given out.
 static GIVEN: AtomicU16 = AtomicU16::new(0);
@@ -23,7 +24,7 @@ static GIVEN: AtomicU16 = AtomicU16::new(0);
 pub(crate) fn free(host: &str, count: u16) -> u16 {
     let free = |port: u16| TcpListener::bind((host, port)).is_ok();
     // Programs that run beside this one begin elsewhere.
-    let begin = (std::process::id() % 97 * 101) as u16;
+    let begin = (std::process::id() % 97 * 51) as u16;
     for _ in 0..PORTS / count {
         let first = (begin + GIVEN.fetch_add(count, Ordering::Relaxed) % PORTS) % PORTS;
         if first + count <= PORTS {

@@ -9,6 +9,15 @@ use std::thread;
 /// # Panics
 /// If `work` does.
 pub(crate) fn map<T: Sync, R: Send>(all: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
+    map_on(thread::available_parallelism().map_or(2, NonZero::get), all, work)
+}
+
+/// The same on a given number of threads, for work that mostly waits.
+pub(crate) fn map_on<T: Sync, R: Send>(
+    threads: usize,
+    all: &[T],
+    work: impl Fn(&T) -> R + Sync,
+) -> Vec<R> {
     let next = AtomicUsize::new(0);
     let worker = || {
         let mut done = Vec::new();
@@ -18,7 +27,6 @@ pub(crate) fn map<T: Sync, R: Send>(all: &[T], work: impl Fn(&T) -> R + Sync) ->
             done.push((at, work(one)));
         }
     };
-    let threads = thread::available_parallelism().map_or(2, NonZero::get);
     let mut done: Vec<(usize, R)> = thread::scope(|scope| {
         let workers: Vec<_> = (0..threads).map(|_| scope.spawn(worker)).collect();
         workers.into_iter().flat_map(|worker| worker.join().expect("the work is done")).collect()

@@ -1,6 +1,7 @@
 //! A client that enters the simulation stays in it: every address that it can follow is a port of `slotlab serve`.
 
-use crate::support::{PATIENCE, Real, ports, redis_cli, text, there};
+use crate::support::needs::{Need, skipped};
+use crate::support::{PATIENCE, Real, ports, redis_cli, text};
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -86,7 +87,7 @@ fn listing(port: u16) -> String {
 
 #[test]
 fn the_real_cluster_behind_a_pasted_state_receives_no_command() {
-    if !there("redis-server") {
+    if skipped(&[Need::Server, Need::LoopbackAddresses]) {
         return;
     }
     let real = Real::start(3, true);
@@ -100,13 +101,13 @@ fn the_real_cluster_behind_a_pasted_state_receives_no_command() {
         assert_eq!(on_real(port, "config resetstat"), "OK");
     }
 
-    let simulated = Simulated::start("127.0.9.41", real.port, &["--state", &state]);
+    let simulated = Simulated::start("127.0.0.81", real.port, &["--state", &state]);
     // One key of each master.
     for key in ["b", "c", "a"] {
         wait_until(|| simulated.cli(&format!("-c set {key} simulated")) == "OK");
         assert_eq!(simulated.cli(&format!("-c get {key}")), "simulated");
     }
-    simulated.cli(&format!("--cluster check 127.0.9.41:{}", real.port));
+    simulated.cli(&format!("--cluster check 127.0.0.81:{}", real.port));
 
     for port in real_ports {
         // The one connection is that of this question.
@@ -118,10 +119,10 @@ fn the_real_cluster_behind_a_pasted_state_receives_no_command() {
 
 #[test]
 fn every_reply_that_names_a_node_names_a_local_port() {
-    if !there("redis-cli") {
+    if skipped(&[Need::Cli, Need::LoopbackAddresses]) {
         return;
     }
-    let (host, port) = ("127.0.9.42", ports::free("127.0.9.42", 3));
+    let (host, port) = ("127.0.0.82", ports::free("127.0.0.82", 3));
     let simulated = Simulated::start(host, port, &["--state", &temporary("a.txt", &listing(port))]);
     let mapping = format!("-> {host}:{}\n", port + 2);
     assert!(simulated.printed.contains(&mapping), "{}", simulated.printed);
@@ -153,10 +154,10 @@ fn every_reply_that_names_a_node_names_a_local_port() {
 
 #[test]
 fn announced_addresses_stay_as_they_are_with_a_warning() {
-    if !there("redis-cli") {
+    if skipped(&[Need::Cli, Need::LoopbackAddresses]) {
         return;
     }
-    let (host, port) = ("127.0.9.43", ports::free("127.0.9.43", 3));
+    let (host, port) = ("127.0.0.83", ports::free("127.0.0.83", 3));
     let state = temporary("b.txt", &listing(port));
     let simulated = Simulated::start(host, port, &["--state", &state, "--announced-addresses"]);
     assert!(simulated.printed.contains("warning: --announced-addresses"), "{}", simulated.printed);
@@ -165,10 +166,10 @@ fn announced_addresses_stay_as_they_are_with_a_warning() {
 
 #[test]
 fn a_lab_redirects_to_published_ports_and_explains_a_missing_one() {
-    if !there("redis-cli") {
+    if skipped(&[Need::Cli, Need::LoopbackAddresses]) {
         return;
     }
-    let (host, port) = ("127.0.9.44", ports::free("127.0.9.44", 2));
+    let (host, port) = ("127.0.0.84", ports::free("127.0.0.84", 2));
     let server = |nth: u16, ports: &str| {
         format!(
             "  n{nth}:\n    image: redis:7.0\n    command: redis-server --cluster-enabled yes \

@@ -2,7 +2,8 @@
 //!
 //! `tests/cases/README.md` describes their `expect.json`. Waiting is measured on the simulated clock.
 
-use crate::support::{PATIENCE, redis_cli, text, there};
+use crate::support::needs::{Need, skipped};
+use crate::support::{PATIENCE, redis_cli, side, text};
 use fancy_regex::Regex;
 use serde_json::{Value, json};
 use std::fs::{self, File};
@@ -14,6 +15,7 @@ use std::time::{Duration, Instant};
 const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cases/compose");
 /// Within so many simulated milliseconds a project is as it stays.
 const SETTLED_MS: u64 = 120_000;
+const PROJECTS_AT_ONCE: usize = 2;
 
 /// `slotlab serve` on one project.
 struct Lab {
@@ -38,7 +40,7 @@ fn matches(pattern: &str, text: &str) -> bool {
 
 impl Lab {
     fn start(folder: &Path, expect: &Value, nth: usize) -> Lab {
-        let host = format!("127.0.35.{nth}");
+        let host = format!("127.0.0.{}", 255 - nth);
         let output =
             std::env::temp_dir().join(format!("slotlab-case-{}-{nth}", std::process::id()));
         let file = File::create(&output).expect("a temporary file");
@@ -137,7 +139,8 @@ impl Lab {
             if is_over {
                 return holds();
             }
-            sleep(Duration::from_millis(20));
+            // Each look starts a redis-cli for every server.
+            sleep(Duration::from_millis(100));
         }
         true
     }
@@ -265,15 +268,16 @@ fn check(folder: &Path, nth: usize) -> Result<(), String> {
 
 #[test]
 fn every_project_becomes_what_it_is_on_its_owners_machine() {
-    if !there("redis-cli") {
+    if skipped(&[Need::Cli, Need::LoopbackAddresses]) {
         return;
     }
     let cases = fs::read_dir(fs::canonicalize(CASES).expect("the cases")).expect("a folder");
     let folders: Vec<PathBuf> = cases.flatten().map(|entry| entry.path()).collect();
     assert!(29 <= folders.len());
-    let failed = (1..).zip(&folders).filter_map(|(nth, folder)| {
+    let numbered: Vec<_> = (1..).zip(&folders).collect();
+    let failed = side::map_on(PROJECTS_AT_ONCE, &numbered, |&(nth, folder)| {
         Some(format!("{}: {}", folder.display(), check(folder, nth).err()?))
     });
-    let failed: Vec<String> = failed.collect();
+    let failed: Vec<String> = failed.into_iter().flatten().collect();
     assert!(failed.is_empty(), "{}", failed.join("\n\n"));
 }

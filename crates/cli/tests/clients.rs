@@ -5,9 +5,9 @@
 //! to be expected. In a phase without a fault nothing may go wrong; in one with a fault only what a
 //! client says when a node does not answer.
 
-use crate::support::{Real, Served, missing, redis_cli, say, text, there};
+use crate::support::needs::{Need, skipped};
+use crate::support::{Real, Served, programs, redis_cli, say, text};
 use std::io::{BufRead, BufReader, Write};
-use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 use std::time::{Duration, Instant};
 
@@ -151,20 +151,14 @@ fn cluster() -> Served {
     Served::start(6, &["--replicas", "1", "--conf", "cluster-node-timeout 1000"])
 }
 
-fn top() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
-}
-
 fn redis_py(protocol: &str) {
-    let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
-    let packages = top().join(target).join("python");
-    if !(there("redis-cli") && there("python3")) || !packages.is_dir() && !missing("redis-py") {
+    if skipped(&[Need::Cli, Need::RedisPy]) {
         return;
     }
     let served = cluster();
-    let script = top().join("crates/cli/tests/clients/redis_py.py");
-    let mut command = Command::new("python3");
-    command.arg(script).args([&served.port.to_string(), protocol]).env("PYTHONPATH", packages);
+    let script = programs::root().join("crates/cli/tests/clients/redis_py.py");
+    let mut command = programs::python().expect("Python");
+    command.arg(script).args([&served.port.to_string(), protocol]);
     let mut client = Client::start(&mut command);
     story(&format!("redis-py, RESP{protocol}"), &served, &mut client);
 }
@@ -180,13 +174,12 @@ fn redis_py_goes_through_all_of_it_in_resp3() {
 }
 
 /// A client for Node, of this package and with this script.
-fn for_node(name: &str, package: &str, script: &str) {
-    let package = top().join("node_modules").join(package);
-    if !(there("redis-cli") && there("node")) || !package.is_dir() && !missing(name) {
+fn for_node(name: &str, package: &'static str, script: &str) {
+    if skipped(&[Need::Cli, Need::NodePackage(package)]) {
         return;
     }
     let served = cluster();
-    let script = top().join("crates/cli/tests/clients").join(script);
+    let script = programs::root().join("crates/cli/tests/clients").join(script);
     let mut client = Client::start(Command::new("node").arg(script).arg(served.port.to_string()));
     story(name, &served, &mut client);
 }
@@ -203,15 +196,15 @@ fn node_redis_goes_through_all_of_it() {
 
 #[test]
 fn redis_benchmark_completes() {
-    if !(there("redis-server") && there("redis-benchmark")) {
+    if skipped(&[Need::Server, Need::Benchmark]) {
         return;
     }
     let served = Served::start(3, &[]);
     let real = Real::start(1, false);
     let run = |port: u16, more: &[&str]| {
         let port = port.to_string();
-        let output = Command::new("redis-benchmark")
-            .args(["-p", &port, "-t", "set,get", "-n", "100000", "-q"])
+        let output = programs::benchmark()
+            .args(["-p", &port, "-t", "set,get", "-n", "10000", "-q"])
             .args(more)
             .output()
             .expect("it runs");

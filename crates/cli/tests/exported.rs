@@ -1,10 +1,10 @@
 //! `slotlab export`: what was recorded leaves as a folder, and becomes the same cluster again from there.
 //!
 //! Its script is for Docker and a real redis-cli. Here the folder is served, Docker says yes to everything, and
-//! redis-cli finds the servers where they were. Skipped with a line on standard error where it is missing, except
-//! in CI.
+//! redis-cli finds the servers where they were.
 
-use crate::support::{PATIENCE, Served, connect, redis_cli, text, there};
+use crate::support::needs::{Need, skipped};
+use crate::support::{PATIENCE, Served, connect, redis_cli, text};
 use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -25,7 +25,7 @@ fn is_ok(port: u16) -> bool {
 
 #[test]
 fn a_recorded_run_leaves_as_a_folder_that_becomes_the_same_cluster() {
-    if !there("redis-cli") {
+    if skipped(&[Need::Cli, Need::Shell]) {
         return;
     }
     let place = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("exported");

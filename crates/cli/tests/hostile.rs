@@ -1,5 +1,6 @@
 //! Clients that mean no good: the others are served all the same. `OPENINGS=1000000` opens more connections.
 
+use crate::support::needs::{Need, skipped};
 use crate::support::{PATIENCE, Served, connect, talk, text};
 use slotlab::timeline::Recording;
 use slotlab::words::{Rng, Seed};
@@ -15,6 +16,9 @@ fn garbage_and_half_requests_on_ever_new_connections_keep_nobody_out() {
     const HALVES: [&[u8]; 5] =
         [b"", b"*2147483647\r\n", b"*1\r\n$536870912\r\n", b"*2\r\n$7\r\nSLOTLAB\r\n$", b"GET \""];
     const AT_ONCE: usize = 50;
+    if skipped(&[Need::Shell]) {
+        return;
+    }
     let openings = std::env::var("OPENINGS").map_or(2000, |it| it.parse().expect("a number"));
     let served = Served::start(1, &["--empty"]);
     let mut luck = Rng::new(Seed(1), 0);
@@ -43,6 +47,9 @@ fn an_order_of_half_a_gigabyte_is_not_waited_for() {
 
 #[test]
 fn a_recording_ends_where_nobody_could_play_it_and_the_servers_go_on() {
+    if skipped(&[Need::Shell]) {
+        return;
+    }
     let served = Served::start(1, &["--empty"]);
     let mut stream = connect(served.port);
     stream.write_all(b"*1\r\n$536870912\r\n").expect("it is open");

@@ -2,9 +2,10 @@
 //! connections with the same words.
 //!
 //! How much a kernel takes of what nobody reads is the kernel's business, so that is waited for, not
-//! counted. Skipped with a line on standard error where redis-server is missing, except in CI.
+//! counted.
 
-use crate::support::{PATIENCE, Real, Served, connect, talk, text, there};
+use crate::support::needs::{Need, skipped};
+use crate::support::{PATIENCE, Real, Served, connect, talk, text};
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::time::{Duration, Instant};
@@ -16,13 +17,15 @@ struct Both {
 }
 
 impl Both {
-    fn start() -> Option<Both> {
-        if !there("redis-server") {
+    fn start(need: Need) -> Option<Both> {
+        if skipped(&[need]) {
             return None;
         }
         let both = Both { real: Real::start(1, true), ours: Served::start(1, &["--empty"]) };
         for port in both.ports() {
             ask(port, b"CLUSTER ADDSLOTSRANGE 0 16383\r\n");
+        }
+        for port in both.ports() {
             wait_until(|| ask(port, b"CLUSTER INFO\r\n").contains("cluster_state:ok"));
         }
         Some(both)
@@ -87,7 +90,7 @@ fn rest(mut stream: &TcpStream) -> Vec<u8> {
 
 #[test]
 fn limits_of_output_buffers_are_read_as_by_a_real_server() {
-    let Some(both) = Both::start() else { return };
+    let Some(both) = Both::start(Need::ExactServer) else { return };
     for value in [
         "pubsub 100kb 0 0",
         "normal 1k 2k",
@@ -118,7 +121,7 @@ fn limits_of_output_buffers_are_read_as_by_a_real_server() {
 
 #[test]
 fn one_answer_may_be_too_large() {
-    let Some(both) = Both::start() else { return };
+    let Some(both) = Both::start(Need::ExactRedis) else { return };
     both.same(|port| text(&talk(port, &[set("k", 1_100_000), b"QUIT\r\n".to_vec()].concat())));
     both.same(|port| config(port, "client-output-buffer-limit", "normal 1mb 0 0"));
     // Nothing of that round is written, and what was asked behind it is not done.
@@ -129,7 +132,12 @@ fn one_answer_may_be_too_large() {
     let said = b"MULTI\r\nGET k\r\nSET {k}within 1\r\nEXEC\r\n";
     assert_eq!(both.same(|port| text(&talk(port, said))), "");
     assert_eq!(both.same(|port| ask(port, b"EXISTS {k}within\r\n")), ":1\r\n+OK\r\n");
-    // Blocks are larger than what they hold.
+}
+
+/// Blocks are larger than what they hold. The later profiles keep the sizes of Redis 7.0.
+#[test]
+fn the_limit_counts_whole_reply_blocks() {
+    let Some(both) = Both::start(Need::Redis70) else { return };
     for bytes in [1_010_000, 1_040_000, 1_064_000, 1_064_900, 1_065_000, 1_080_000] {
         both.same(|port| {
             config(port, "client-output-buffer-limit", "normal 0 0 0");
@@ -143,7 +151,7 @@ fn one_answer_may_be_too_large() {
 
 #[test]
 fn a_client_that_asks_and_never_reads_is_closed() {
-    let Some(both) = Both::start() else { return };
+    let Some(both) = Both::start(Need::ExactServer) else { return };
     both.same(|port| text(&talk(port, &[set("k", 10_000), b"QUIT\r\n".to_vec()].concat())));
     both.same(|port| config(port, "client-output-buffer-limit", "normal 1mb 0 0"));
     for port in both.ports() {
@@ -159,7 +167,7 @@ fn a_client_that_asks_and_never_reads_is_closed() {
 
 #[test]
 fn without_a_limit_answers_wait_until_they_are_read() {
-    let Some(both) = Both::start() else { return };
+    let Some(both) = Both::start(Need::ExactServer) else { return };
     both.same(|port| text(&talk(port, &[set("k", 100_000), b"QUIT\r\n".to_vec()].concat())));
     for port in both.ports() {
         let mut slow = connect(port);
@@ -176,7 +184,7 @@ fn without_a_limit_answers_wait_until_they_are_read() {
 
 #[test]
 fn a_subscriber_that_never_reads_is_closed() {
-    let Some(both) = Both::start() else { return };
+    let Some(both) = Both::start(Need::ExactRedis) else { return };
     both.same(|port| config(port, "client-output-buffer-limit", "pubsub 100kb 0 0"));
     // One message that is too large: it is counted as heard.
     let heard = both.same(|port| {
@@ -186,15 +194,16 @@ fn a_subscriber_that_never_reads_is_closed() {
         format!("{} {}", told.concat(), rest(&deaf).len())
     });
     assert_eq!(heard, ":1\r\n+OK\r\n:0\r\n+OK\r\n 0");
-    // Many small ones.
+    // Many small ones, in batches far below the limit.
+    const BATCH: usize = 20;
     for port in both.ports() {
         let _deaf = subscriber(port);
         let mut speaker = connect(port);
-        let mut answer = [0; 4];
+        let mut answers = [0; 4 * BATCH];
         let began = Instant::now();
-        while &answer != b":0\r\n" {
-            speaker.write_all(&publish(1000)).expect("it is open");
-            speaker.read_exact(&mut answer).expect("it is answered");
+        while !answers.ends_with(b":0\r\n") {
+            speaker.write_all(&publish(1000).repeat(BATCH)).expect("it is open");
+            speaker.read_exact(&mut answers).expect("it is answered");
             assert!(began.elapsed() < PATIENCE, "port {port}");
         }
     }
@@ -202,13 +211,15 @@ fn a_subscriber_that_never_reads_is_closed() {
 
 #[test]
 fn a_soft_limit_has_to_last() {
-    let Some(both) = Both::start() else { return };
+    let Some(both) = Both::start(Need::ExactServer) else { return };
     both.same(|port| config(port, "client-output-buffer-limit", "pubsub 0 100kb 2"));
     let began = Instant::now();
     let deaf = both.ports().map(subscriber);
     for port in both.ports() {
-        let told = text(&talk(port, &[publish(1 << 20).repeat(10), b"QUIT\r\n".to_vec()].concat()));
-        assert!(told.starts_with(&":1\r\n".repeat(10)), "port {port}: {told}");
+        // In one transaction, because a busy machine may take longer to send them than the limit lasts.
+        let told =
+            ask(port, &[b"MULTI\r\n", &publish(1 << 20).repeat(10)[..], b"EXEC\r\n"].concat());
+        assert!(told.contains(&":1\r\n".repeat(10)), "port {port}: {told}");
     }
     for port in both.ports() {
         let count = || ask(port, b"PUBSUB NUMSUB news\r\n");
@@ -220,7 +231,7 @@ fn a_soft_limit_has_to_last() {
 
 #[test]
 fn requests_have_limits() {
-    let Some(both) = Both::start() else { return };
+    let Some(both) = Both::start(Need::ExactServer) else { return };
     both.same(|port| config(port, "proto-max-bulk-len", "1mb"));
     both.same(|port| ask(port, b"*1\r\n$1048577\r\n"));
     both.same(|port| {
@@ -236,7 +247,7 @@ fn requests_have_limits() {
 
 #[test]
 fn there_may_be_so_many_clients() {
-    let Some(both) = Both::start() else { return };
+    let Some(both) = Both::start(Need::ExactServer) else { return };
     let heard = both.same(|port| {
         let (first, second) = (connect(port), connect(port));
         // They are there when they are answered.
@@ -261,7 +272,7 @@ fn there_may_be_so_many_clients() {
 
 #[test]
 fn an_idle_client_is_closed() {
-    let Some(both) = Both::start() else { return };
+    let Some(both) = Both::start(Need::ExactServer) else { return };
     both.same(|port| config(port, "timeout", "1"));
     let heard = both.same(|port| {
         let (idle, subscribed) = (connect(port), subscriber(port));

@@ -1,10 +1,10 @@
 //! MEMORY USAGE of random keys: what ours says and what a real server with jemalloc measures.
 //!
 //! Only of what determines it: no strings that were changed in place, no skiplists, and hash tables with
-//! all of their members looked at. Skipped with a line on standard error where redis-server is missing,
-//! except in CI.
+//! all of their members looked at. The later profiles keep the sizes of Redis 7.0.
 
-use crate::support::{Real, Served, talk, text, there};
+use crate::support::needs::{Need, skipped};
+use crate::support::{Real, Served, talk, text};
 
 /// A small generator of numbers: the same keys each time.
 struct Luck(u64);
@@ -60,7 +60,7 @@ fn request(line: &str) -> Vec<u8> {
 
 #[test]
 fn memory_usage_is_what_a_real_server_measures() {
-    if !there("redis-server") {
+    if skipped(&[Need::Redis70]) {
         return;
     }
     let real = Real::start(1, false);

@@ -1,6 +1,7 @@
 //! `SLOTLAB` on a connection, and a record that comes to the same moment again.
 
-use crate::support::{PATIENCE, Served, connect, redis_cli, talk, text, there};
+use crate::support::needs::{Need, skipped};
+use crate::support::{PATIENCE, Served, connect, redis_cli, talk, text};
 use slotlab::sim::Action;
 use slotlab::timeline::Recording;
 use slotlab::words::{Rng, Seed};
@@ -9,6 +10,9 @@ use std::net::TcpStream;
 use std::process::Command;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
+
+/// How long a node that must not answer is listened to.
+const SILENCE: Duration = Duration::from_millis(500);
 
 /// Waits until `true_now`.
 fn until(what: &str, mut true_now: impl FnMut() -> bool) {
@@ -23,10 +27,10 @@ fn cluster() -> Served {
     Served::start(6, &["--replicas", "1", "--conf", "cluster-node-timeout 1000", "--seed", "5"])
 }
 
-/// What a node answers to a line of words within half a second.
-fn ask(port: u16, line: &str) -> Option<String> {
+/// What a node answers to a line of words within the timeout.
+fn ask(port: u16, line: &str, timeout: Duration) -> Option<String> {
     let mut stream = connect(port);
-    stream.set_read_timeout(Some(Duration::from_millis(500))).expect("a timeout can be set");
+    stream.set_read_timeout(Some(timeout)).expect("a timeout can be set");
     stream.write_all(format!("{line}\r\n").as_bytes()).expect("it is open");
     let mut heard = [0; 64];
     let len = stream.read(&mut heard).ok()?;
@@ -35,7 +39,7 @@ fn ask(port: u16, line: &str) -> Option<String> {
 
 #[test]
 fn a_killed_node_refuses_and_a_paused_one_is_silent() {
-    if !there("redis-cli") {
+    if skipped(&[Need::Cli]) {
         return;
     }
     let served = cluster();
@@ -58,16 +62,19 @@ fn a_killed_node_refuses_and_a_paused_one_is_silent() {
 
     let third = served.port + 2;
     assert_eq!(served.order(first, &["pause", &third.to_string()]), "OK\n");
-    assert_eq!(ask(third, "PING"), None, "it accepts and says nothing");
+    assert_eq!(ask(third, "PING", SILENCE), None, "it accepts and says nothing");
     assert_eq!(served.order(first, &["resume", &third.to_string()]), "OK\n");
-    assert_eq!(ask(third, "PING").as_deref(), Some("+PONG\r\n"));
+    assert_eq!(ask(third, "PING", PATIENCE).as_deref(), Some("+PONG\r\n"));
 
     assert_eq!(served.order(first, &["partition", "host", "|", &third.to_string()]), "OK\n");
-    assert_eq!(ask(third, "PING"), None, "nothing passes");
+    assert_eq!(ask(third, "PING", SILENCE), None, "nothing passes");
 }
 
 #[test]
 fn who_falls_in_the_first_moment_has_a_story() {
+    if skipped(&[Need::Cli]) {
+        return;
+    }
     let served = Served::start(6, &["--replicas", "1", "--seed", "5", "--speed", "0"]);
     let (first, second) = (served.port, served.port + 1);
     assert_eq!(served.order(first, &["kill", &second.to_string()]), "OK\n");
@@ -82,7 +89,7 @@ fn who_falls_in_the_first_moment_has_a_story() {
 
 #[test]
 fn the_servers_own_logs_are_printed_and_need_no_reader() {
-    let (served, stdout) = Served::printing(1, &["--empty", "--logs"]);
+    let (served, stdout) = Served::printing(1, &["--empty", "--logs", "--server", "redis:7.0"]);
     let mut printed = BufReader::new(stdout);
     let mut line = String::new();
     printed.read_line(&mut line).expect("it is text");
@@ -92,13 +99,13 @@ fn the_servers_own_logs_are_printed_and_need_no_reader() {
     drop(printed);
     for _ in 0..3 {
         // Each of these is logged, to nobody.
-        assert_eq!(ask(port, "CLUSTER RESET HARD").as_deref(), Some("+OK\r\n"));
+        assert_eq!(ask(port, "CLUSTER RESET HARD", PATIENCE).as_deref(), Some("+OK\r\n"));
     }
 }
 
 #[test]
 fn orders_say_what_is_wrong_with_them() {
-    if !there("redis-cli") {
+    if skipped(&[Need::Cli]) {
         return;
     }
     let served = Served::start(1, &["--empty"]);
@@ -121,6 +128,9 @@ fn orders_say_what_is_wrong_with_them() {
 
 #[test]
 fn a_record_comes_to_the_same_moment_again() {
+    if skipped(&[Need::Shell]) {
+        return;
+    }
     let file = std::env::temp_dir().join(format!("slotlab-{}.json", std::process::id()));
     let name = file.to_str().expect("it is text");
     let served = Served::start(3, &["--record", name, "--seed", "9"]);
@@ -147,7 +157,7 @@ fn a_record_comes_to_the_same_moment_again() {
 
 #[test]
 fn a_link_tells_the_run_so_far_and_what_is_too_long_for_one() {
-    if !there("redis-cli") {
+    if skipped(&[Need::Cli]) {
         return;
     }
     let served = Served::start(3, &["--seed", "3"]);
@@ -191,7 +201,8 @@ fn a_wrong_command_line_is_told_in_a_sentence() {
         "--lab nowhere: no such file; the built-in labs are tutorial-6, three-hosts, bus-port-forgotten, by-hand, three-masters, three-zones",
     );
     check("link", "link needs a recorded file (slotlab help)");
-    check("link /nowhere.json", "/nowhere.json: No such file or directory (os error 2)");
+    let not_found = std::fs::read("/nowhere.json").expect_err("there is no such file");
+    check("link /nowhere.json", &format!("/nowhere.json: {not_found}"));
     check("serve --nodes 3 --speed -1", "--speed must be between 0 and 100000");
     check(
         "serve --nodes 9 --port 60000",

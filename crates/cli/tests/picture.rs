@@ -1,12 +1,25 @@
 //! `slotlab picture`: pixels for places that take no SVG.
 
+use crate::support::needs::Missing;
 use resvg::tiny_skia::Pixmap;
+use resvg::usvg::fontdb::Database;
 use slotlab::session::page::Page;
 use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
 use std::process::{Command, Output};
+
+/// Whether the test is skipped because the machine has no font. Any font will do.
+fn skipped_without_font() -> bool {
+    let mut fonts = Database::new();
+    fonts.load_system_fonts();
+    if fonts.is_empty() {
+        // macOS and Windows always have fonts.
+        Missing::new("no font", "sudo apt-get install fonts-noto-cjk").report();
+    }
+    fonts.is_empty()
+}
 
 /// Of a run in which 7005 was killed.
 fn picture(flags: &[&str]) -> Output {
@@ -23,6 +36,9 @@ fn picture(flags: &[&str]) -> Output {
 
 #[test]
 fn a_png_has_the_hue_of_each_shard_and_words_below_the_ring() {
+    if skipped_without_font() {
+        return;
+    }
     let drawn = Pixmap::decode_png(&picture(&["--png", "--light"]).stdout).expect("a PNG");
     let count = |from_row: usize, rgb: u32| {
         let pixels = drawn.data()[from_row * 1440 * 4..].chunks(4);
@@ -36,6 +52,9 @@ fn a_png_has_the_hue_of_each_shard_and_words_below_the_ring() {
 
 #[test]
 fn a_gif_moves_and_a_png_cannot() {
+    if skipped_without_font() {
+        return;
+    }
     let gif = picture(&["--gif"]).stdout;
     let frames = gif.windows(4).filter(|bytes| bytes == b"\0\x21\xF9\x04").count();
     assert!(gif.starts_with(b"GIF89a") && 10 < frames, "{frames} frames");

@@ -1,6 +1,7 @@
 //! What is no request gets the same bytes from us as from a real server, and then the end.
 
-use crate::support::{Real, Served, talk, there};
+use crate::support::needs::{Need, skipped};
+use crate::support::{Real, Served, talk};
 
 /// Whatever a person or a broken program may send. All end with a QUIT, if they are not ended before.
 fn garbage() -> Vec<Vec<u8>> {
@@ -67,7 +68,7 @@ fn without_id(reply: &[u8]) -> String {
 
 #[test]
 fn garbage_gets_the_answer_of_a_real_server() {
-    if !there("redis-server") {
+    if skipped(&[Need::ExactRedis]) {
         return;
     }
     let real = Real::start(1, true);
@@ -86,7 +87,7 @@ fn garbage_gets_the_answer_of_a_real_server() {
 
 #[test]
 fn before_the_login_requests_are_small() {
-    if !there("redis-server") {
+    if skipped(&[Need::ExactServer]) {
         return;
     }
     let ours = Served::start(1, &["--empty", "--conf", "requirepass secret"]);

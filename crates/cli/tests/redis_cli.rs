@@ -1,11 +1,13 @@
 //! The real redis-cli --cluster against simulated nodes says what it says against real ones.
 //!
-//! The same steps run against both, one after the other. Ids and ports are replaced by the node's
+//! The same steps run against both at the same time. Ids and ports are replaced by the node's
 //! number. What remains to chance is how long the join takes and in which order a hash table names
 //! nodes: dots are left out and such lines sorted.
 
-use crate::support::{Real, Served, ports, redis_cli, say, text, there};
+use crate::support::needs::{Need, skipped};
+use crate::support::{PATIENCE, Real, Served, ports, redis_cli, say, talk, text};
 use crate::transcript;
+use std::time::{Duration, Instant};
 
 const NODES: u16 = 6;
 
@@ -18,7 +20,6 @@ const STEPS: &[&str] = &[
     "--cluster check @0",
     "--cluster info @1",
     "--cluster add-node @3 @0",
-    "settle",
     "--cluster add-node @3 @0",
     "--cluster add-node @9 @0",
     "fill",
@@ -30,7 +31,6 @@ const STEPS: &[&str] = &[
     "--cluster reshard @0 --cluster-from #0 --cluster-to nonsense --cluster-slots 7 --cluster-yes",
     "--cluster check @3",
     "--cluster add-node @4 @0 --cluster-slave --cluster-master-id #3",
-    "settle",
     "--cluster check @1",
     "-p 0 CLUSTER SETSLOT 6000 IMPORTING #1",
     "-p 1 CLUSTER SETSLOT 6000 MIGRATING #0",
@@ -43,9 +43,7 @@ const STEPS: &[&str] = &[
     "--cluster set-timeout @0 12000",
     "-p 1 CONFIG GET cluster-node-timeout",
     "--cluster reshard @0 --cluster-from #3 --cluster-to #2 --cluster-slots 60 --cluster-yes",
-    "settle",
     "--cluster del-node @0 #3",
-    "settle",
     "--cluster check @0",
 ];
 
@@ -65,13 +63,8 @@ impl Bench {
     }
     /// Does a step; what was printed on standard output and error, and the exit code.
     fn run(&self, step: &str) -> String {
-        match step {
-            "fill" => return self.fill(),
-            "settle" => {
-                self.settle();
-                return String::new();
-            }
-            _ => {}
+        if step == "fill" {
+            return self.fill();
         }
         let words: Vec<String> = step.split(' ').map(|word| self.word(word)).collect();
         let mut words: Vec<&str> = words.iter().map(String::as_str).collect();
@@ -87,6 +80,7 @@ impl Bench {
             text(&output.stderr),
             output.status.code()
         );
+        self.settle(step);
         self.masked(&said)
     }
     fn word(&self, word: &str) -> String {
@@ -108,8 +102,18 @@ impl Bench {
         (0..60).map(set).collect()
     }
     /// Waits until all nodes that are in the cluster see the same one, replicas included.
-    fn settle(&self) {
-        std::thread::sleep(std::time::Duration::from_secs(6));
+    fn settle(&self, step: &str) {
+        let began = Instant::now();
+        loop {
+            let views = (self.port..self.port + NODES).map(view);
+            let joined: Vec<_> = views.filter(|(_, nodes)| 1 < nodes.len()).collect();
+            let agrees = |nodes: &Vec<String>| nodes.len() == joined.len() && *nodes == joined[0].1;
+            if joined.iter().all(|(is_ok, nodes)| *is_ok && agrees(nodes)) {
+                return;
+            }
+            assert!(began.elapsed() < 3 * PATIENCE, "no agreement after {step}: {joined:#?}");
+            std::thread::sleep(Duration::from_millis(100));
+        }
     }
     /// Ids and ports as node numbers; lines in the order of a hash table sorted.
     fn masked(&self, said: &str) -> String {
@@ -123,6 +127,19 @@ impl Bench {
         }
         sorted_rows(&transcript::canonical(&said))
     }
+}
+
+/// Whether a node sees the cluster as ok, and the id, master and slots of each node that it knows.
+fn view(port: u16) -> (bool, Vec<String>) {
+    let reply = text(&talk(port, b"CLUSTER INFO\r\nCLUSTER NODES\r\nQUIT\r\n"));
+    let node = |line: &str| {
+        // Only a node itself lists its open slots.
+        let words: Vec<&str> = line.split(' ').filter(|word| !word.starts_with('[')).collect();
+        words.get(8..).map(|slots| format!("{} {} {slots:?}", words[0], words[3]))
+    };
+    let mut nodes: Vec<String> = reply.lines().filter_map(node).collect();
+    nodes.sort();
+    (reply.contains("cluster_state:ok"), nodes)
 }
 
 /// Neighbouring lines that are one a node, sorted.
@@ -150,7 +167,7 @@ fn sorted_rows(said: &str) -> String {
 
 #[test]
 fn cluster_commands_say_what_they_say_against_real_servers() {
-    if !(there("redis-server") && there("redis-cli")) {
+    if skipped(&[Need::Server]) {
         return;
     }
     let real = Real::start(NODES, true);
@@ -161,7 +178,8 @@ fn cluster_commands_say_what_they_say_against_real_servers() {
     for step in STEPS {
         let (theirs, ours) = std::thread::scope(|scope| {
             let theirs = scope.spawn(|| theirs.run(step));
-            (theirs.join().expect("it runs"), ours.run(step))
+            let ours = ours.run(step);
+            (theirs.join().expect("it runs"), ours)
         });
         let same = theirs == ours;
         say(&format!("redis_cli: {step}: {}", if same { "the same" } else { "different" }));

@@ -1,11 +1,12 @@
 //! `--state`: a cluster is served as its own nodes tell of it.
 
+use crate::support::needs::{Need, skipped};
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
 
 /// An address that no other test listens on.
-const HERE: &str = "127.0.9.31";
+const HERE: &str = "127.0.0.91";
 
 struct Ended(Child);
 
@@ -19,6 +20,9 @@ impl Drop for Ended {
 
 #[test]
 fn a_pipe_from_cluster_nodes_becomes_servers_that_know_what_was_printed() {
+    if skipped(&[Need::LoopbackAddresses]) {
+        return;
+    }
     // In UTF-16, as PowerShell's `>` saves it.
     let printed = format!("\u{feff}{}", include_str!("../../../tests/pasted/nodes.txt"));
     let printed: &Vec<u8> = &printed.encode_utf16().flat_map(u16::to_le_bytes).collect();
@@ -37,7 +41,7 @@ fn a_pipe_from_cluster_nodes_becomes_servers_that_know_what_was_printed() {
     // Who still prints must find a reader.
     let mut rest = lines.by_ref().map(|line| line.expect("a text"));
     let serving = rest.find(|line| line.contains("serving"));
-    assert!(serving.expect("it serves").contains("127.0.9.31:7111 127.0.9.31:7112"));
+    assert!(serving.expect("it serves").contains("127.0.0.91:7111 127.0.0.91:7112"));
 
     // It answers as soon as it says so.
     let mut stream = TcpStream::connect((HERE, 7111)).expect("the port is open");
@@ -51,7 +55,10 @@ fn a_pipe_from_cluster_nodes_becomes_servers_that_know_what_was_printed() {
 
 #[test]
 fn servers_with_one_port_on_several_loopback_addresses_each_get_a_port() {
-    const BIND: &str = "127.0.9.32";
+    const BIND: &str = "127.0.0.92";
+    if skipped(&[Need::LoopbackAddresses]) {
+        return;
+    }
     let state = "../../tests/cases/pasted/loopback-addresses/state.txt";
     let mut process = Command::new(env!("CARGO_BIN_EXE_slotlab"))
         .args(["serve", "--quiet", "--bind", BIND, "--state", state])
@@ -66,6 +73,6 @@ fn servers_with_one_port_on_several_loopback_addresses_each_get_a_port() {
         stream.write_all(b"GET foo\r\n").expect("it reads");
         BufReader::new(stream).lines().next().expect("a reply").expect("a text")
     };
-    let moved = "-MOVED 12182 127.0.9.32:7803";
+    let moved = "-MOVED 12182 127.0.0.92:7803";
     assert_eq!([7801, 7802, 7803].map(get), [moved, moved, "$-1"]);
 }

@@ -1,38 +1,44 @@
 //! Client-side caching: what clients are told of keys that change, by ours and by a real server.
 //!
 //! A story is a list of lines: who says what; after each, everything that anybody heard is compared.
-//! Skipped with a line on standard error where redis-server is missing, except in CI.
 
-use crate::support::{Real, Served, connect, there};
+use crate::support::needs::{Need, skipped};
+use crate::support::{PATIENCE, Real, Served, connect};
 use std::collections::BTreeMap;
-use std::io::{ErrorKind, Read, Write};
+use std::io::{BufRead, BufReader, ErrorKind, Read, Write};
 use std::net::TcpStream;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 /// Some connections to one server, by name.
 struct Stage {
     port: u16,
     streams: BTreeMap<char, TcpStream>,
     ids: BTreeMap<char, String>,
+    /// A connection outside the story.
+    control: TcpStream,
+    /// What each connection has received since the last line.
+    received: BTreeMap<char, String>,
 }
 
 impl Stage {
     fn new(port: u16) -> Stage {
-        Stage { port, streams: BTreeMap::new(), ids: BTreeMap::new() }
+        let (streams, ids, received) = Default::default();
+        Stage { port, streams, ids, control: connect(port), received }
     }
     fn enter(&mut self, name: char) {
         if self.streams.contains_key(&name) {
             return;
         }
-        let mut stream = connect(self.port);
-        stream.set_read_timeout(Some(Duration::from_millis(100))).expect("a timeout can be set");
-        stream.write_all(b"CLIENT ID\r\n").expect("it is open");
-        let id = heard(&mut stream);
+        let stream = connect(self.port);
+        let id = ask(&stream, b"CLIENT ID\r\n");
+        stream.set_nodelay(true).expect("a TCP option");
+        stream.set_nonblocking(true).expect("a TCP option");
         self.ids.insert(name, id.trim_start_matches(':').trim_end().to_owned());
         self.streams.insert(name, stream);
     }
-    /// `a: GET k`; `#b` is the id of b. What everybody heard of it, ids by their names.
-    fn play(&mut self, line: &str) -> String {
+    /// `a: GET k`; `#b` is the id of b.
+    fn play(&mut self, line: &str) {
+        self.received.clear();
         let (name, words) = line.split_once(": ").expect("a name");
         let name = name.chars().next().expect("a letter");
         self.enter(name);
@@ -46,15 +52,24 @@ impl Stage {
         if let Some(stream) = self.streams.get_mut(&name) {
             stream.write_all(format!("{words}\r\n").as_bytes()).expect("it is open");
         }
+    }
+    /// What everybody has received in answer to a line so far, ids by their names.
+    fn replies(&mut self, line: &str) -> String {
+        // The first PING may be answered in the same pass of the event loop as the line, and before it.
+        for _ in 0..3 {
+            assert_eq!(ask(&self.control, b"PING\r\n"), "+PONG\r\n");
+        }
         let mut all = String::new();
         for (name, stream) in &mut self.streams {
-            let mut said = heard(stream);
+            let received = self.received.entry(*name).or_default();
+            *received += &heard(stream);
+            let mut said = received.clone();
             for (other, id) in &self.ids {
                 // HELLO tells the client's own, among others.
                 let own = format!("$2\r\nid\r\n:{id}\r\n");
                 said = said.replace(&own, "$2\r\nid\r\n:#\r\n");
                 // Small numbers mean other things elsewhere.
-                if said.contains("redir") || words.contains("GETREDIR") {
+                if said.contains("redir") || line.contains("GETREDIR") {
                     said = said.replace(&format!(":{id}\r\n"), &format!(":#{other}\r\n"));
                 }
                 said = said.replace(&format!("id={id} "), &format!("id=#{other} "));
@@ -68,7 +83,16 @@ impl Stage {
     }
 }
 
-/// All that comes before it is quiet for a while.
+/// Sends a request whose reply is one line.
+fn ask(mut stream: &TcpStream, request: &[u8]) -> String {
+    stream.set_read_timeout(Some(PATIENCE)).expect("a timeout can be set");
+    stream.write_all(request).expect("it is open");
+    let mut reply = String::new();
+    BufReader::new(stream).read_line(&mut reply).expect("it answers");
+    reply
+}
+
+/// All that has arrived.
 fn heard(stream: &mut TcpStream) -> String {
     let mut said = Vec::new();
     let mut piece = [0; 4096];
@@ -77,7 +101,7 @@ fn heard(stream: &mut TcpStream) -> String {
             Ok(0) => break,
             Ok(len) => said.extend_from_slice(&piece[..len]),
             Err(error) => {
-                assert!(matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::TimedOut));
+                assert_eq!(error.kind(), ErrorKind::WouldBlock);
                 break;
             }
         }
@@ -86,8 +110,8 @@ fn heard(stream: &mut TcpStream) -> String {
 }
 
 /// What a real server and ours make of a story.
-fn check(story: &str) {
-    if !there("redis-server") {
+fn check(need: Need, story: &str) {
+    if skipped(&[need]) {
         return;
     }
     let (real, ours) =
@@ -95,7 +119,16 @@ fn check(story: &str) {
     let mut stages = [Stage::new(real.port), Stage::new(ours.port)];
     let mut different = Vec::new();
     for line in story.lines().map(str::trim).filter(|line| !line.is_empty()) {
-        let [theirs, ours] = stages.each_mut().map(|stage| stage.play(line));
+        stages.iter_mut().for_each(|stage| stage.play(line));
+        let began = Instant::now();
+        let [theirs, ours] = loop {
+            let replies = stages.each_mut().map(|stage| stage.replies(line));
+            // After one difference the test has failed, and waits no more.
+            if replies[0] == replies[1] || !different.is_empty() || PATIENCE < began.elapsed() {
+                break replies;
+            }
+            std::thread::sleep(Duration::from_millis(20));
+        };
         if theirs != ours {
             different.push(format!("{line}\n  real {theirs}\n  ours {ours}"));
         }
@@ -106,6 +139,7 @@ fn check(story: &str) {
 #[test]
 fn who_has_read_a_key_is_told_once() {
     check(
+        Need::ExactServer,
         "a: HELLO 3
          b: SET k 1
          a: CLIENT TRACKING on
@@ -148,9 +182,11 @@ fn who_has_read_a_key_is_told_once() {
     );
 }
 
+/// For FLUSHALL and the keys of scripts, the later profiles keep the behaviour of Redis 7.0.
 #[test]
 fn what_a_client_does_itself_comes_after_its_answer() {
     check(
+        Need::Redis70,
         "a: HELLO 3
          a: CLIENT TRACKING on NOLOOP
          a: SET k 1
@@ -185,6 +221,7 @@ fn what_a_client_does_itself_comes_after_its_answer() {
 #[test]
 fn opting_in_and_out() {
     check(
+        Need::ExactServer,
         "a: HELLO 3
          a: CLIENT CACHING YES
          a: CLIENT TRACKING on OPTIN
@@ -226,49 +263,56 @@ fn opting_in_and_out() {
     );
 }
 
+const BROADCASTS: &str = "a: HELLO 3
+    a: CLIENT TRACKING on BCAST PREFIX user: PREFIX item:
+    a: CLIENT TRACKINGINFO
+    b: SET user:1 1
+    b: SET other 1
+    b: MSET user:2 1 item:1 1 user:1 2
+    a: SET item:1 1
+    a: CLIENT TRACKING on BCAST PREFIX user:1
+    a: CLIENT TRACKING on BCAST PREFIX x PREFIX xy
+    a: CLIENT TRACKING on BCAST PREFIX p PREFIX x PREFIX xy
+    a: CLIENT TRACKINGINFO
+    a: CLIENT TRACKING on BCAST PREFIX order: NOLOOP
+    a: CLIENT TRACKINGINFO
+    a: SET order:1 1
+    b: SET order:1 1
+    a: EVAL 'return redis.call(\"set\",KEYS[1],1)' 1 order:1
+    a: CLIENT TRACKING on
+    a: CLIENT TRACKING off
+    a: CLIENT TRACKINGINFO
+    a: CLIENT TRACKING on BCAST
+    c: HELLO 3
+    c: CLIENT TRACKING on BCAST
+    b: SET anything 1
+    b: DEL anything
+    b: DEL anything
+    b: FLUSHALL
+    a: PREFIX
+    a: CLIENT TRACKING on PREFIX x
+    a: CLIENT TRACKING on BCAST PREFIX
+    b: SET k 2
+    c: leaves
+    b: SET k 3
+    a: RESET
+    b: SET k 4";
+
 #[test]
 fn broadcasts() {
-    check(
-        "a: HELLO 3
-         a: CLIENT TRACKING on BCAST PREFIX user: PREFIX item:
-         a: CLIENT TRACKINGINFO
-         b: SET user:1 1
-         b: SET other 1
-         b: MSET user:2 1 item:1 1 user:1 2
-         a: SET item:1 1
-         a: CLIENT TRACKING on BCAST PREFIX user:1
-         a: CLIENT TRACKING on BCAST PREFIX x PREFIX xy
-         a: CLIENT TRACKING on BCAST PREFIX p PREFIX x PREFIX xy
-         a: CLIENT TRACKINGINFO
-         a: CLIENT TRACKING on BCAST PREFIX order: NOLOOP
-         a: CLIENT TRACKINGINFO
-         a: SET order:1 1
-         b: SET order:1 1
-         a: EVAL 'return redis.call(\"set\",KEYS[1],1)' 1 order:1
-         a: CLIENT TRACKING on
-         a: CLIENT TRACKING off
-         a: CLIENT TRACKINGINFO
-         a: CLIENT TRACKING on BCAST
-         c: HELLO 3
-         c: CLIENT TRACKING on BCAST
-         b: SET anything 1
-         b: DEL anything
-         b: DEL anything
-         b: FLUSHALL
-         a: PREFIX
-         a: CLIENT TRACKING on PREFIX x
-         a: CLIENT TRACKING on BCAST PREFIX
-         b: SET k 2
-         c: leaves
-         b: SET k 3
-         a: RESET
-         b: SET k 4",
-    );
+    check(Need::ExactServer, &BROADCASTS.replace("PREFIX p ", ""));
+}
+
+/// Redis 7.0 replies with an error and then accepts the prefixes, and so does every profile.
+#[test]
+fn broadcasts_with_an_overlap_after_the_first_prefix() {
+    check(Need::Redis70, BROADCASTS);
 }
 
 #[test]
 fn another_connection_may_hear_of_it() {
     check(
+        Need::ExactServer,
         "a: CLIENT TRACKING on
          a: GET k
          b: SET k 1

@@ -1,9 +1,13 @@
-//! `--server`, and the real tool of `SLOTLAB_SERVER` against a simulated cluster of its version.
+//! `--server`, and the real tool of the installed server against a simulated cluster of its version.
 
-use crate::support::{PATIENCE, Served, programs, redis_cli, talk, text, there};
+use crate::support::needs::{Need, skipped};
+use crate::support::{PATIENCE, Served, programs, redis_cli, talk, text};
 use slotlab::shapes::Profile;
 use std::process::Command;
-use std::time::Instant;
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 fn slotlab(words: &[&str]) -> (String, String) {
     let output = Command::new(env!("CARGO_BIN_EXE_slotlab"))
@@ -47,7 +51,7 @@ fn every_version_is_compared_from_every_version() {
 
 #[test]
 fn the_real_tool_creates_checks_and_reshards() {
-    if !there(&programs::cli()) {
+    if skipped(&[Need::Server]) {
         return;
     }
     let served = Served::start(6, &["--empty"]);
@@ -68,6 +72,7 @@ fn the_real_tool_creates_checks_and_reshards() {
         let deadline = Instant::now() + PATIENCE;
         while !text(&redis_cli(&line.split(' ').collect::<Vec<_>>()).stdout).contains(part) {
             assert!(Instant::now() < deadline, "{line} never says {part}");
+            sleep(POLL_INTERVAL);
         }
     };
     for master in port..port + 3 {
@@ -91,6 +96,7 @@ fn the_real_tool_creates_checks_and_reshards() {
             if output.status.success() || deadline < Instant::now() {
                 return text(&output.stdout);
             }
+            sleep(POLL_INTERVAL);
         }
     };
     check();

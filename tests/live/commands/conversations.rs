@@ -4,6 +4,7 @@ use super::value::Value;
 use super::wire::Wire;
 use super::{Ours, SHOWN, start_real};
 use crate::asked::seed;
+use crate::support::needs::Need;
 use crate::talk;
 use bytes::Bytes;
 use slotlab::shapes::config::AclUser;
@@ -45,7 +46,7 @@ fn report(different: &[String]) {
 
 #[test]
 fn users_scripts_and_a_full_memory_are_answered_as_by_a_real_server() {
-    let Some(theirs) = start_real() else { return };
+    let Some(theirs) = start_real(Need::Redis70) else { return };
     let mut ours = Ours::start();
     let mut connections: BTreeMap<&str, (Wire, ClientId)> = BTreeMap::new();
     let mut different = Vec::new();
@@ -79,7 +80,7 @@ fn random_rule(rng: &mut Rng) -> String {
 
 #[test]
 fn random_rules_allow_and_are_described_as_by_a_real_server() {
-    let Some(mut theirs) = start_real() else { return };
+    let Some(mut theirs) = start_real(Need::Redis70) else { return };
     let mut ours = Ours::start();
     let mut rng = Rng::new(Seed(seed()), 0);
     let mut different = Vec::new();
@@ -105,7 +106,7 @@ fn used_memory(info: &[u8]) -> i64 {
 
 #[test]
 fn the_estimate_of_memory_grows_within_a_fifth_of_a_real_server() {
-    let Some(mut theirs) = start_real() else { return };
+    let Some(mut theirs) = start_real(Need::Redis70) else { return };
     let mut ours = Ours::start();
     let (info, value) = (Argv::from("INFO memory"), "v".repeat(100));
     for pattern in [

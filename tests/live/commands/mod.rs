@@ -2,6 +2,9 @@
 //!
 //! One node with all slots, keys of one slot, one connection. Answers in the order of a hash table are
 //! compared sorted. `SLOTLAB_COMMANDS=20000 SLOTLAB_SEED=1` plays more, and others.
+//!
+//! Most tests need Redis 7.0: the later profiles keep its command documentation, help, ACL descriptions, stream
+//! format, keyspace notifications and memory estimate. `differential` compares their replies.
 
 mod conversations;
 mod facts;
@@ -10,7 +13,8 @@ mod value;
 mod wire;
 
 use crate::asked::{number, seed};
-use crate::server::both_are_there;
+use crate::support::needs::{Need, skipped};
+use crate::support::programs;
 use crate::talk;
 use real::Real;
 use slotlab::shapes::config::Config;
@@ -32,7 +36,8 @@ struct Ours {
 
 impl Ours {
     fn start() -> Ours {
-        let config = Config { cluster_enabled: true, save: Vec::new(), ..Config::default() };
+        let config = Config { cluster_enabled: true, save: Vec::new(), ..Config::default() }
+            .with_profile(programs::profile());
         let start = Time::from_unix_s(1_700_000_000);
         let spec = Spec::loopback(start, &config, &[(Ipv4Addr::LOCALHOST, 7000)]);
         let mut world = World::new(&spec, Seed(3));
@@ -57,14 +62,14 @@ impl Ours {
     }
 }
 
-fn start_real() -> Option<Real> {
-    both_are_there().then(Real::start)
+fn start_real(need: Need) -> Option<Real> {
+    (!skipped(&[need])).then(Real::start)
 }
 
 #[test]
 fn the_facts_about_commands_are_those_of_a_real_server() {
     const FILE: &str = "crates/engine/src/node/commands/facts.txt";
-    let Some(mut theirs) = start_real() else { return };
+    let Some(mut theirs) = start_real(Need::Redis70) else { return };
     let recorded = facts::recorded(&mut theirs);
     if std::env::var_os("REWRITE").is_some() {
         std::fs::write(FILE, &recorded).expect("it can be written");
@@ -101,7 +106,7 @@ fn same_but_for_order(theirs: &[u8], ours: &[u8]) -> bool {
 
 #[test]
 fn every_command_is_described_and_documented_as_by_a_real_server() {
-    let Some(mut theirs) = start_real() else { return };
+    let Some(mut theirs) = start_real(Need::Redis70) else { return };
     let mut ours = Ours::start();
     let families = slotlab::node::commands::COMMANDS.iter().flat_map(|family| family.iter());
     let rows: Vec<_> =
@@ -130,7 +135,7 @@ fn every_command_is_described_and_documented_as_by_a_real_server() {
 
 #[test]
 fn a_client_that_asks_for_all_commands_gets_those_of_a_real_server() {
-    let Some(mut theirs) = start_real() else { return };
+    let Some(mut theirs) = start_real(Need::Redis70) else { return };
     let mut ours = Ours::start();
     theirs.ask(&Argv::from("HELLO 3"));
     ours.ask(&Argv::from("HELLO 3"));
@@ -162,7 +167,7 @@ fn a_client_that_asks_for_all_commands_gets_those_of_a_real_server() {
 
 #[test]
 fn what_clients_ask_of_commands_is_answered_as_by_a_real_server() {
-    let Some(mut theirs) = start_real() else { return };
+    let Some(mut theirs) = start_real(Need::Redis70) else { return };
     let mut ours = Ours::start();
     let ways = ["HELLO 2", "HELLO 3"].into_iter();
     let mut different = Vec::new();
@@ -194,7 +199,7 @@ fn sorted_lines(reply: &[u8]) -> Vec<u8> {
 
 #[test]
 fn every_help_is_that_of_a_real_server() {
-    let Some(mut theirs) = start_real() else { return };
+    let Some(mut theirs) = start_real(Need::Redis70) else { return };
     let mut ours = Ours::start();
     let families = slotlab::node::commands::COMMANDS.iter().flat_map(|family| family.iter());
     for command in families.filter(|row| !row.subcommands.is_empty()) {
@@ -220,7 +225,7 @@ fn random_commands_get_the_answers_of_a_real_server_in_resp3() {
 
 #[test]
 fn random_commands_on_streams_get_the_answers_of_a_real_server() {
-    let Some(mut theirs) = start_real() else { return };
+    let Some(mut theirs) = start_real(Need::Redis70) else { return };
     let mut rng = Rng::new(Seed(seed()), 0);
     let mut ours = Ours::start();
     for nth in 0..commands() {
@@ -272,7 +277,7 @@ fn commands() -> usize {
 }
 
 fn compare_answers(hello: &Argv) {
-    let Some(mut theirs) = start_real() else { return };
+    let Some(mut theirs) = start_real(Need::Redis70) else { return };
     let seed = seed();
     let mut rng = Rng::new(Seed(seed), 0);
     let mut ours = Ours::start();
@@ -308,7 +313,7 @@ fn bare(line: &[u8]) -> String {
 
 #[test]
 fn a_monitor_sees_what_one_of_a_real_server_sees() {
-    let Some(mut theirs) = start_real() else { return };
+    let Some(mut theirs) = start_real(Need::ExactServer) else { return };
     let mut ours = Ours::start();
     let mut monitor = theirs.another();
     assert_eq!(monitor.ask(&Argv::from("MONITOR")), b"+OK\r\n");
@@ -343,7 +348,7 @@ const TOLD: &str = include_str!("told.txt");
 
 #[test]
 fn who_listens_to_keys_hears_what_one_of_a_real_server_hears() {
-    let Some(mut theirs) = start_real() else { return };
+    let Some(mut theirs) = start_real(Need::Redis70) else { return };
     let mut ours = Ours::start();
     let (listen, mark) = (Argv::from("PSUBSCRIBE __key*"), Argv::from("PUBLISH __key-mark x"));
     let (mut ear, mut pen) = (theirs.another(), theirs.another());

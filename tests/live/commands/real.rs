@@ -4,7 +4,7 @@ use super::wire::Wire;
 use crate::support::ports;
 use slotlab::words::Argv;
 use std::path::PathBuf;
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Stdio};
 use std::thread::sleep;
 use std::time::Duration;
 
@@ -23,7 +23,7 @@ impl Real {
         let folder = std::env::temp_dir().join(format!("slotlab-{}-{port}", std::process::id()));
         std::fs::create_dir_all(&folder).expect("a folder for the server");
         let flags = ["--bind", "127.0.0.1", "--cluster-enabled", "yes", "--save", ""];
-        let server = Command::new("redis-server")
+        let server = crate::support::programs::server()
             .args(flags)
             .args(["--port", &port.to_string()])
             .current_dir(&folder)

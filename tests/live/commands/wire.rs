@@ -12,7 +12,8 @@ pub(crate) struct Wire(BufReader<TcpStream>);
 impl Wire {
     /// Connects to a port of the loopback, as soon as somebody listens.
     pub(crate) fn open(port: u16) -> Wire {
-        Wire(BufReader::new(dial::connect(port, Duration::from_secs(20))))
+        // PFSELFTEST computes for long on a busy machine.
+        Wire(BufReader::new(dial::connect(port, Duration::from_secs(120))))
     }
     /// Sends a command and reads the answer.
     pub(crate) fn ask(&mut self, argv: &Argv) -> Vec<u8> {

@@ -25,7 +25,7 @@ mod traffic;
 mod value;
 
 use crate::asked::{number, seed};
-use crate::server::both_are_there;
+use crate::support::needs::{Need, skipped};
 use grammar::Places;
 use pair::Pair;
 use slotlab::words::{Rng, Seed};
@@ -41,7 +41,7 @@ const RARELY: u64 = 2500;
 
 #[test]
 fn random_clients_of_a_cluster_get_the_answers_of_a_real_one() {
-    if !both_are_there() {
+    if skipped(&[Need::ExactServer]) {
         return;
     }
     let mut pair = Pair::start();

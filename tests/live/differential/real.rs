@@ -6,7 +6,7 @@ use super::socket::{Socket, Traffic};
 use super::value::Value;
 use slotlab::words::Argv;
 use std::path::PathBuf;
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Stdio};
 use std::thread::sleep;
 use std::time::Duration;
 
@@ -35,7 +35,7 @@ impl Real {
             let folder = folder.join(port.to_string());
             std::fs::create_dir_all(&folder).expect("a folder for the server");
             std::fs::write(folder.join("nodes.conf"), conf).expect("its nodes.conf");
-            let started = Command::new(crate::support::programs::server())
+            let started = crate::support::programs::server()
                 .args(["--bind", "127.0.0.1", "--cluster-enabled", "yes", "--save", ""])
                 .args(["--port", &port.to_string(), "--repl-diskless-sync-delay", "0"])
                 .args(["--enable-debug-command", "yes"])

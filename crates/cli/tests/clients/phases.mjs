@@ -21,6 +21,8 @@ export function phases(expected) {
       try {
         await work(turn);
         done += 1;
+        // Without a pause, client and server take a whole core.
+        await new Promise((resolve) => setTimeout(resolve, 10));
       } catch (error) {
         errors += 1;
         if (!errorsAreFine || !expected.test(error.message)) unexpected.push(String(error));
@@ -38,7 +40,7 @@ export function phases(expected) {
     hear(error) {
       if (!expected.test(String(error?.message ?? error))) strange.push(String(error));
     },
-    /** Plays the phases: `work(turn)` as often as it can. `ready`: how many nodes the client knows. */
+    /** Plays the phases: `work(turn)` again and again. `ready`: how many nodes the client knows. */
     async play(ready, work) {
       console.log(JSON.stringify({ ready }));
       for await (const line of createInterface({ input: process.stdin })) {

@@ -37,6 +37,7 @@ def main(port, protocol):
             try:
                 work(client, turn)
                 done += 1
+                time.sleep(0.01)  # without a pause, client and server take a whole core
             except EXPECTED as error:
                 expected += 1
                 if errors_are_fine == "no":

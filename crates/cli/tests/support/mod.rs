@@ -1,9 +1,15 @@
 //! What the tests share: `slotlab serve` and real servers as child processes, and their ports.
 
+#[path = "../../../../tests/support/needs.rs"]
+#[allow(dead_code, reason = "other tests use the rest")]
+pub(crate) mod needs;
 #[path = "../../../../tests/support/ports.rs"]
 pub(crate) mod ports;
 #[path = "../../../../tests/support/programs.rs"]
 pub(crate) mod programs;
+#[path = "../../../../tests/support/side.rs"]
+#[allow(dead_code, reason = "other tests use the rest")]
+pub(crate) mod side;
 
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -14,22 +20,6 @@ use std::time::{Duration, Instant};
 
 /// How long a server may take to listen, and a connection to say something.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(20);
-
-/// Whether a program is there. CI must have what it is asked for.
-pub(crate) fn there(program: &str) -> bool {
-    let found = Command::new(program).arg("--version").output();
-    if found.is_ok_and(|output| output.status.success()) {
-        return true;
-    }
-    missing(program)
-}
-
-/// Says that a test is skipped for want of something; in CI that is a failure.
-pub(crate) fn missing(what: &str) -> bool {
-    assert!(std::env::var("CI").as_deref() != Ok("true"), "CI must have {what}");
-    say(&format!("skipped: {what} is missing"));
-    false
-}
 
 /// Past the capture of the test harness.
 pub(crate) fn say(line: &str) {
@@ -71,10 +61,10 @@ impl Served {
         (port..port + nodes).for_each(|port| drop(connect(port)));
         served
     }
-    /// Ctrl-C, and what it said on standard error.
+    /// Ctrl-C, and what it said on standard error. Needs `Need::Shell`.
     pub(crate) fn end(mut self) -> String {
-        let pid = self.process.id().to_string();
-        let sent = Command::new("kill").args(["-INT", &pid]).status();
+        let kill = format!("kill -INT {}", self.process.id());
+        let sent = Command::new("sh").args(["-c", &kill]).status();
         assert!(sent.is_ok_and(|status| status.success()), "it can be interrupted");
         let mut said = String::new();
         for line in self.stderr.by_ref().lines() {
@@ -119,7 +109,7 @@ impl Real {
         for port in port..port + count {
             let place = folder.join(port.to_string());
             std::fs::create_dir_all(&place).expect("a temporary folder");
-            let server = Command::new(programs::server())
+            let server = programs::server()
                 .args(["--port", &port.to_string(), "--bind", "127.0.0.1", "--save", ""])
                 .args(["--cluster-enabled", cluster, "--dir"])
                 .arg(&place)
@@ -145,8 +135,7 @@ impl Drop for Real {
 
 /// Runs the real redis-cli to its end.
 pub(crate) fn redis_cli(words: &[&str]) -> Output {
-    let run =
-        Command::new(programs::cli()).args(words).env("TERM", "dumb").stdin(Stdio::null()).output();
+    let run = programs::cli().args(words).env("TERM", "dumb").stdin(Stdio::null()).output();
     run.expect("redis-cli runs")
 }
 

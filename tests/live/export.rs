@@ -1,0 +1,91 @@
+//! An exported lab, given to a real shell and to Docker Compose.
+
+use crate::support::export::{run, text};
+use crate::support::needs::{Need, skipped};
+use crate::support::programs;
+use slotlab::compose::labs::LABS;
+use slotlab::compose::{self, Files};
+use slotlab::export;
+use slotlab::paste::{self, lab};
+use slotlab::say::Lang;
+use slotlab::shapes::{Config, Spec};
+use slotlab::sim::World;
+use slotlab::words::{Seed, Time};
+use std::fs;
+use std::net::Ipv4Addr;
+use std::path::PathBuf;
+use std::process::Command;
+
+/// Plays the script with a docker that only writes down what it is told.
+#[test]
+fn the_script_does_the_same_to_real_containers() {
+    if skipped(&[Need::Shell]) {
+        return;
+    }
+    let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("export");
+    fs::create_dir_all(&folder).expect("a folder");
+    fs::write(folder.join("lab.sh"), text(&run(), "lab.sh")).expect("a file");
+    let told = r#"sleep() { :; }
+sudo() { echo "sudo $*"; }
+docker() { case $1 in inspect) echo "of-$4";; compose) [ "$2" = ps ] && echo one || echo "docker $*";; *) printf 'docker'; printf ' <%s>' "$@"; echo;; esac; }
+. ./lab.sh
+"#;
+    let played = Command::new("sh").args(["-c", told, "./lab.sh"]).current_dir(&folder).output();
+    let played = played.expect("there is a shell");
+    assert_eq!(String::from_utf8_lossy(&played.stderr), "");
+    let said = String::from_utf8_lossy(&played.stdout).into_owned();
+    let did: Vec<&str> = said.lines().filter(|line| !line.starts_with('+')).collect();
+    assert_eq!(
+        did,
+        [
+            "docker compose up -d",
+            "docker <exec> <-i> <three-hosts-host-1a-1> <redis-cli> <-p> <6379> <SET> <name> <it's>",
+            "docker <kill> <three-hosts-host-1a-1>",
+            "docker <exec> <-i> <three-hosts-host-2a-1> <redis-cli> <cluster> <nodes>",
+            "sudo nsenter -t of-three-hosts-host-3b-1 -n iptables -A INPUT -s of-three-hosts-host-2a-1 -j DROP",
+            "sudo nsenter -t of-one -n iptables -F INPUT",
+            "docker <start> <three-hosts-host-1a-1>",
+        ],
+        "{said}"
+    );
+}
+
+/// Asked of docker-compose (1.29.2 in CI; 5.5.1 was tried), which needs no daemon for it.
+#[test]
+fn docker_compose_accepts_what_leaves() {
+    if skipped(&[Need::Compose]) {
+        return;
+    }
+    let pasted = |name: &str| {
+        let text = fs::read_to_string(format!("tests/pasted/{name}")).expect("a recording");
+        lab::project(&paste::read(&text), Lang::En).files.expect("it runs")
+    };
+    let mut projects: Vec<(&str, Files)> = LABS.iter().map(|lab| (lab.name, lab.files())).collect();
+    projects
+        .extend(["nodes.txt", "nodes-failed.txt", "shards.txt"].map(|name| (name, pasted(name))));
+    // Somebody's `slotlab serve --nodes`: no file told of its servers.
+    projects.push(("no-files", Files::new()));
+    for (name, files) in projects {
+        let spec = if files.is_empty() {
+            Spec::loopback(Time::default(), &Config::default(), &[(Ipv4Addr::LOCALHOST, 7001)])
+        } else {
+            compose::read(&files).spec.expect("it runs")
+        };
+        let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("accepted").join(name);
+        for (path, text) in export::folder(&files, &World::new(&spec, Seed(1)), &[], Lang::En) {
+            let file = folder.join(path);
+            fs::create_dir_all(file.parent().expect("a folder")).expect("a folder");
+            fs::write(file, text).expect("a file");
+        }
+        let said = programs::compose()
+            .expect("Compose")
+            .args(["config", "-q"])
+            .current_dir(&folder)
+            .output();
+        let said = said.expect("it runs");
+        let why = String::from_utf8_lossy(&said.stderr);
+        // The tutorial's file has `version` on purpose: its transcript shows this warning.
+        let is_quiet = why.lines().all(|line| line.contains("`version` is obsolete"));
+        assert!(said.status.success() && is_quiet, "{name}: {why}");
+    }
+}
