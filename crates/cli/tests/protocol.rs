@@ -1,7 +1,8 @@
 //! What is no request gets the same bytes from us as from a real server, and then the end.
 
 use crate::support::needs::{Need, skipped};
-use crate::support::{Real, Served, talk};
+use crate::support::{Real, Served, programs, talk};
+use slotlab::shapes::Profile;
 
 /// Whatever a person or a broken program may send. All end with a QUIT, if they are not ended before.
 fn garbage() -> Vec<Vec<u8>> {
@@ -74,7 +75,11 @@ fn garbage_gets_the_answer_of_a_real_server() {
     let real = Real::start(1, true);
     let ours = Served::start(1, &["--empty"]);
     let mut different = Vec::new();
-    for said in garbage() {
+    // Redis 8.8 does not answer a bulk length of 70,000 digits. Its profile refuses it, as 7.0 does.
+    let is_answered = |said: &Vec<u8>| {
+        programs::profile() != Profile::Redis88 || !said.starts_with(b"*1\r\n$1111")
+    };
+    for said in garbage().into_iter().filter(is_answered) {
         let (theirs, ours) = (talk(real.port, &said), talk(ours.port, &said));
         if without_id(&theirs) != without_id(&ours) {
             let start = &said[..said.len().min(60)];
