@@ -75,7 +75,9 @@ pub(crate) fn python_packages() -> Result<()> {
     let wanted = project::root().join("crates/cli/tests/clients/requirements.txt");
     let folder = project::target().join("python");
     let stamp = folder.join(".slotlab-lock");
-    if fs::read(&stamp).is_ok_and(|installed| fs::read(&wanted).is_ok_and(|now| now == installed)) {
+    // The dependencies of redis-py vary with the version of Python.
+    let state = fs::read_to_string(&wanted)? + &run::answer(python, &["-V"]).unwrap_or_default();
+    if fs::read_to_string(&stamp).is_ok_and(|installed| installed == state) {
         return Ok(());
     }
     say::step("Installing the Python packages of crates/cli/tests/clients/requirements.txt", || {
@@ -84,6 +86,6 @@ pub(crate) fn python_packages() -> Result<()> {
         pip.env("PIP_ROOT_USER_ACTION", "ignore").args(["--disable-pip-version-check", "--target"]);
         pip.arg(&folder).arg("--requirement").arg(&wanted);
         run::check(pip)?;
-        Ok(fs::write(&stamp, fs::read(&wanted)?)?)
+        Ok(fs::write(&stamp, &state)?)
     })
 }

@@ -75,6 +75,9 @@ const LIVE: &str = "live";
 const SERVE: &str = "serve";
 const IN_WASM: &str = "everywhere";
 
+/// For tests that mostly wait for real clocks.
+const WAITING_THREADS: &str = "--test-threads=6";
+
 fn fmt() -> Result<Tally> {
     check(&["fmt", "--all", "--check"])
 }
@@ -128,7 +131,7 @@ fn oracle() -> Result<Tally> {
 }
 
 fn live() -> Result<Tally> {
-    tests(&[], &[LIVE.to_owned()], &["--test-threads=3"])
+    tests(&[], &[LIVE.to_owned()], &[WAITING_THREADS])
 }
 
 /// Clients that other people wrote, against simulated nodes.
@@ -137,7 +140,7 @@ fn serve_part() -> Result<Tally> {
     if let Err(error) = setup::python_packages() {
         say::note(format_args!("the tests with redis-py will be skipped: {error:#}"));
     }
-    tests(&[], &[SERVE.to_owned()], &["--test-threads=3"])
+    tests(&[], &[SERVE.to_owned()], &[WAITING_THREADS])
 }
 
 /// Runs the test targets with these names, whosever they are.

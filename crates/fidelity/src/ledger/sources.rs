@@ -16,7 +16,9 @@ pub(crate) fn transcripts() -> Vec<Claim> {
     for path in files(Path::new(TRANSCRIPTS), "txt") {
         let text = fs::read_to_string(&path).expect("a transcript is text");
         let Ok(relative) = path.strip_prefix(TRANSCRIPTS) else { continue };
-        let area = relative.parent().map_or(String::new(), |area| area.display().to_string());
+        let area = relative
+            .parent()
+            .map_or(String::new(), |area| area.to_string_lossy().replace('\\', "/"));
         let mut source = String::new();
         for block in blocks(&text) {
             let comment: Vec<&str> =
@@ -31,7 +33,7 @@ pub(crate) fn transcripts() -> Vec<Claim> {
                     area: area.clone(),
                     says: says.trim().to_owned(),
                     source: std::mem::take(&mut source),
-                    test: path.display().to_string(),
+                    test: path.to_string_lossy().replace('\\', "/"),
                     state: State::Matches,
                 });
             }
@@ -51,7 +53,7 @@ pub(crate) fn recordings() -> Vec<Claim> {
             area: format!("recordings: {family}"),
             says: format!("{}: the same replies and output", name.replace('_', " ")),
             source: "recording of redis 7.0.15".into(),
-            test: format!("tests/oracle, {}", path.display()),
+            test: format!("tests/oracle, {}", path.display()).replace('\\', "/"),
             state: if is_listed { State::Differs } else { State::Matches },
         })
     };

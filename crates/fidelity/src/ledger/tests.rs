@@ -35,7 +35,7 @@ fn every_transcript_with_comments_names_its_source() {
     for path in sources::files(Path::new(sources::TRANSCRIPTS), "txt") {
         let text = fs::read_to_string(&path).expect("a transcript is text");
         let claims = text.lines().any(|line| line.starts_with("# "));
-        let path = path.display().to_string();
+        let path = path.to_string_lossy().replace('\\', "/");
         let ours = OURS.iter().any(|folder| path.starts_with(folder));
         assert!(ours || !(claims && silent(&text)), "{path} has no source");
     }
