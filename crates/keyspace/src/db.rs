@@ -161,7 +161,7 @@ impl<'a> Db<'a> {
         self.changes += changes;
         self.touched.push(key.clone());
     }
-    /// Publishes what happened to `key`, if somebody wants to know. In Redis: `notifyKeyspaceEvent`.
+    /// Publishes what happened to `key`, if keyspace notifications are enabled for it. In Redis: `notifyKeyspaceEvent`.
     pub fn tell(&mut self, event: &'static str, key: &Bytes) {
         if self.published.tell(event) {
             self.events.push((event, key.clone()));

@@ -78,11 +78,11 @@ impl Wait {
         Wait { base_us: 0, half_us: 0 }
     }
     /// Samples a delay in microseconds; `None` for [`Wait::none`].
-    pub fn draw(self, luck: &mut Rng) -> Option<u64> {
+    pub fn draw(self, rng: &mut Rng) -> Option<u64> {
         if self == Wait::none() {
             return None;
         }
-        let drawn = luck.next_u64() | 1;
+        let drawn = rng.next_u64() | 1;
         let halvings = u64::from(drawn.leading_zeros());
         // What is below the first one bit says how far between two halvings.
         let below = drawn.wrapping_shl(halvings as u32).wrapping_shl(1) >> 44;
