@@ -78,12 +78,16 @@ impl Shelf {
     pub(crate) fn latest(&self) -> Option<Spot> {
         self.used().iter().find_map(|(lab, _)| self.last_run(*lab))
     }
-    /// The latest lab with an unfinished exercise of this lesson.
-    pub(crate) fn unfinished(&self, lesson: &str) -> Option<LabId> {
-        let labs = self.labs.iter().filter(|(_, lab)| {
-            lab.lesson.as_ref().is_some_and(|visit| visit.id == lesson && visit.is_unfinished())
-        });
-        labs.max_by_key(|(_, lab)| lab.date).map(|(id, _)| *id)
+    /// The labs with an unfinished part of this lesson, one for each tab that had it open. The furthest comes last.
+    pub(crate) fn unfinished(&self, lesson: &str) -> Vec<LabId> {
+        let progress = |lab: &Lab| {
+            let part = lab.lesson.as_ref().filter(|visit| visit.id == lesson)?.unfinished_part()?;
+            Some((part, lab.runs.last().map(|run| run.acts), lab.date))
+        };
+        let mut labs: Vec<_> =
+            self.labs.iter().filter_map(|(id, lab)| Some((progress(lab)?, *id))).collect();
+        labs.arrange_by(|it| *it);
+        labs.into_iter().map(|(_, id)| id).collect()
     }
     /// A lab.
     pub fn get(&self, lab: LabId) -> Option<&Lab> {

@@ -23,10 +23,15 @@ impl LessonVisit {
         self.given.is_none() && self.presents.is_none()
     }
 
-    /// Whether the bookmark is in an unsolved exercise, so that the lab is saved.
-    pub(crate) fn is_unfinished(&self) -> bool {
-        self.is_self_study()
-            && self.bookmark.as_ref().is_some_and(|it| it.at.stage == PartPhase::Work)
+    /// The part whose work makes the lab worth saving: an unsolved exercise, or a prediction that was run and not left.
+    pub(crate) fn unfinished_part(&self) -> Option<usize> {
+        let at = &self.bookmark.as_ref().filter(|_| self.is_self_study())?.at;
+        let is_unfinished = match at.stage {
+            PartPhase::Work => true,
+            PartPhase::Watch(_) | PartPhase::Seen(_) => at.passed <= at.part,
+            PartPhase::Read | PartPhase::Ask { .. } | PartPhase::Solved => false,
+        };
+        is_unfinished.then_some(at.part)
     }
 
     /// Sets the lab that opens when the lesson is left.

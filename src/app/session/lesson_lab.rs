@@ -1,18 +1,21 @@
-//! Opening and closing a lesson's lab. It is in no list, and is kept only while its exercise is unfinished.
+//! Opening and closing a lesson's lab. It is in no list, and is kept only while a part is unfinished.
 
 use crate::app::Session;
 use crate::app::effects::{Visit, Wish};
 use crate::app::labs::ids::{LabId, Spot};
 
-/// Opens a lesson in its unfinished exercise, or else at the start of its next part.
+/// Opens a lesson in its unfinished part, or else at the start of its next part.
 pub(super) fn open(session: &mut Session, id: &str) {
     let Some(view) = session.class.find(id).map(|lesson| lesson.view()) else { return };
     session.write_down();
-    let Some(spot) = session.shelf.unfinished(id).and_then(|lab| session.shelf.last_run(lab))
-    else {
-        return session.attend_as(id, None, None);
-    };
+    let furthest = |session: &Session| session.shelf.last_run(session.shelf.unfinished(id).pop()?);
+    let Some(spot) = furthest(session) else { return session.attend_as(id, None, None) };
     let back = leave_for_lesson(session);
+    // Removing a copy can change the id of another.
+    while let [behind, _, ..] = session.shelf.unfinished(id)[..] {
+        remove(session, behind);
+    }
+    let spot = furthest(session).unwrap_or(spot);
     if let Some(visit) = session.shelf.get_mut(spot.lab).and_then(|lab| lab.lesson.as_mut()) {
         visit.set_back(back);
     }
@@ -46,14 +49,14 @@ pub(super) fn close(session: &mut Session) {
         session.leave();
     }
     (session.run, session.class.at) = (None, None);
-    if !session.visit().is_some_and(|visit| visit.is_unfinished()) {
+    if session.visit().and_then(|visit| visit.unfinished_part()).is_none() {
         remove(session, session.shelf.open().lab);
     }
 }
 
 /// Removes unfinished work that cannot be continued, as the lesson starts again.
 pub(super) fn discard_unfinished(session: &mut Session, id: &str) {
-    if let Some(lab) = session.shelf.unfinished(id) {
+    while let Some(lab) = session.shelf.unfinished(id).pop() {
         remove(session, lab);
     }
 }

@@ -106,10 +106,10 @@ impl Storage {
 
 impl Records<'_> {
     /// Saves a lab as it is in the list or in the trash; removes it if it is in neither, and then returns the
-    /// copies as they were before. A lesson's lab is saved only while its exercise is unfinished.
+    /// copies as they were before. A lesson's lab is saved only while a part is unfinished.
     pub(crate) fn save_lab(&mut self, id: LabId, shelf: &Shelf, bin: &Bin) -> Option<LabCopies> {
         let saved = match (shelf.get(id), bin.get(id)) {
-            (Some(Lab { lesson: Some(visit), .. }), _) if !visit.is_unfinished() => None,
+            (Some(Lab { lesson: Some(visit), .. }), _) if visit.unfinished_part().is_none() => None,
             (Some(lab), _) if lab.lesson.is_none() && !lab.is_used() => return None,
             (Some(lab), _) => Some(SavedLab { lab: lab.clone(), deleted: None }),
             (None, trashed) => {

@@ -1,4 +1,4 @@
-//! An unfinished exercise of a lesson continues where it was left.
+//! An unfinished part of a lesson continues where it was left.
 
 use super::stage;
 use crate::browser::Browser;
@@ -71,4 +71,41 @@ fn a_resumed_exercise_can_be_started_again() {
     browser.send(&mut session, Msg::Class(ClassMsg::Part(1)));
     does(&mut browser, &mut session, &["$ set {a}3 3"]);
     assert_eq!(stage(&session), PartPhase::Work);
+}
+
+#[test]
+fn an_idle_tab_that_is_closed_last_does_not_hide_the_work_of_another() {
+    let (mut idle_browser, mut idle) = half_solved();
+    let (mut browser, mut session) = new_tab(&mut idle_browser, &mut idle);
+    enter(&mut browser, &mut session, "crossslot");
+    does(&mut browser, &mut session, &["$ mset {b}1 1 {b}2 2"]);
+    browser.send(&mut session, Msg::Leave);
+    idle_browser.always.clone_from(&browser.always);
+    idle_browser.wait(&mut idle, 60);
+    idle_browser.loads += browser.loads;
+
+    let (mut browser, mut session) = new_tab(&mut idle_browser, &mut idle);
+    enter(&mut browser, &mut session, "crossslot");
+    does(&mut browser, &mut session, &["$ set {b}3 3"]);
+    assert_eq!(stage(&session), PartPhase::Solved);
+    let (mut browser, mut session) = new_tab(&mut browser, &mut session);
+    enter(&mut browser, &mut session, "crossslot");
+    assert_eq!(stage(&session), PartPhase::Ask { guess: None });
+}
+
+#[test]
+fn a_prediction_is_kept_until_its_part_is_over() {
+    let (mut browser, mut session) = half_solved();
+    for msg in [ClassMsg::Next, ClassMsg::Guess(1), ClassMsg::Lock, ClassMsg::End] {
+        browser.send(&mut session, Msg::Class(msg));
+    }
+    let seen = stage(&session);
+    let (mut browser, mut session) = new_tab(&mut browser, &mut session);
+    enter(&mut browser, &mut session, "crossslot");
+    assert_eq!(stage(&session), seen);
+
+    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    let (mut browser, mut session) = new_tab(&mut browser, &mut session);
+    enter(&mut browser, &mut session, "crossslot");
+    assert_eq!(stage(&session), PartPhase::Work, "the skipped exercise comes next");
 }
