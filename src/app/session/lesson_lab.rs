@@ -3,18 +3,17 @@
 use crate::app::Session;
 use crate::app::effects::{Visit, Wish};
 use crate::app::labs::ids::{LabId, Spot};
+use crate::timeline::Recording;
 
 /// Opens a lesson in its unfinished part, or else at the start of its next part.
 pub(super) fn open(session: &mut Session, id: &str) {
-    let Some(view) = session.class.find(id).map(|lesson| lesson.view()) else { return };
+    let Some(lesson) = session.class.find(id) else { return };
+    let (view, title) = (lesson.view(), lesson.title.clone());
     session.write_down();
     let furthest = |session: &Session| session.shelf.last_run(session.shelf.unfinished(id).pop()?);
     let Some(spot) = furthest(session) else { return session.attend_as(id, None, None) };
     let back = leave_for_lesson(session);
-    // Removing a copy can change the id of another.
-    while let [behind, _, ..] = session.shelf.unfinished(id)[..] {
-        remove(session, behind);
-    }
+    resolve_copies(session, id, &title);
     let spot = furthest(session).unwrap_or(spot);
     if let Some(visit) = session.shelf.get_mut(spot.lab).and_then(|lab| lab.lesson.as_mut()) {
         visit.set_back(back);
@@ -27,6 +26,24 @@ pub(super) fn open(session: &mut Session, id: &str) {
     session.effects.push(Wish::Address(Visit::Step, spot.lab.0));
     session.effects.push(Wish::Top);
     session.effects.push(Wish::Focus("lesson-title"));
+}
+
+/// Leaves one unfinished copy of a lesson. Another tab's copy with work of its own becomes an ordinary lab.
+fn resolve_copies(session: &mut Session, id: &str, title: &str) {
+    // Removing a copy can change the id of another, so they are listed again each time.
+    while let [behind, .., furthest] = session.shelf.unfinished(id)[..] {
+        let actions = |lab| {
+            let run = session.shelf.get(lab)?.runs.last()?;
+            Recording::read(&run.link).ok().map(|recording| recording.actions)
+        };
+        if actions(furthest).zip(actions(behind)).is_some_and(|(all, own)| all.starts_with(&own)) {
+            remove(session, behind);
+        } else if let Some(lab) = session.shelf.get_mut(behind) {
+            lab.lesson = None;
+            session.shelf.christen(behind, title.to_owned());
+            session.keep_lab(behind);
+        }
+    }
 }
 
 /// Leaves the open lab, and returns the one to come back to after the lesson.

@@ -5,6 +5,7 @@ use crate::browser::Browser;
 use crate::classroom::does;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::page::Dialog;
+use slotlab::session::shelf::ShelfMsg;
 use slotlab::session::{Msg, Session};
 
 fn enter(browser: &mut Browser, session: &mut Session, lesson: &str) {
@@ -86,6 +87,7 @@ fn an_idle_tab_that_is_closed_last_does_not_hide_the_work_of_another() {
 
     let (mut browser, mut session) = new_tab(&mut idle_browser, &mut idle);
     enter(&mut browser, &mut session, "crossslot");
+    assert!(session.shelf.used().is_empty(), "the idle tab has no work of its own");
     does(&mut browser, &mut session, &["$ set {b}3 3"]);
     assert_eq!(stage(&session), PartPhase::Solved);
     let (mut browser, mut session) = new_tab(&mut browser, &mut session);
@@ -108,4 +110,26 @@ fn a_prediction_is_kept_until_its_part_is_over() {
     let (mut browser, mut session) = new_tab(&mut browser, &mut session);
     enter(&mut browser, &mut session, "crossslot");
     assert_eq!(stage(&session), PartPhase::Work, "the skipped exercise comes next");
+}
+
+#[test]
+fn different_work_of_another_tab_becomes_a_lab_in_the_list() {
+    let (mut first_browser, mut first) = half_solved();
+    let (mut browser, mut session) = new_tab(&mut first_browser, &mut first);
+    enter(&mut browser, &mut session, "crossslot");
+    does(&mut browser, &mut session, &["$ set other 1"]);
+    browser.send(&mut session, Msg::Leave);
+    first_browser.always.clone_from(&browser.always);
+    first_browser.loads += browser.loads;
+    does(&mut first_browser, &mut first, &["$ set x 1", "$ set y 1"]);
+    let (mut browser, mut session) = new_tab(&mut first_browser, &mut first);
+    finish(&mut browser, &mut session);
+
+    let (mut browser, mut session) = new_tab(&mut browser, &mut session);
+    let [(id, lab)] = session.shelf.used()[..] else { panic!("one lab is listed") };
+    assert_eq!(lab.name, "CROSSSLOT: several keys at once");
+    browser.send(&mut session, Msg::Shelf(ShelfMsg::Go(id)));
+    browser.settle(&mut session);
+    let world = session.run.as_ref().expect("it runs").world();
+    assert!(world.nodes().any(|(_, node)| node.keyspace().get(b"other").is_some()));
 }
