@@ -58,7 +58,7 @@ impl For {
     fn profile(self) -> &'static str {
         match self {
             For::Readers => "release",
-            For::Tests => TRIED,
+            For::Tests => PAGE_TEST,
         }
     }
 }
@@ -67,7 +67,7 @@ impl For {
 pub(crate) const QUICK: &str = "quick";
 
 /// The profile of what is tried in a browser and in Node; both share the compiled engine.
-pub(crate) const TRIED: &str = "page-test";
+pub(crate) const PAGE_TEST: &str = "page-test";
 
 /// The packages that simulate, without the `slotlab-` that their names begin with.
 const SIMULATING: [&str; 9] = [

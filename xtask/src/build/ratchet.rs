@@ -16,7 +16,7 @@ use crate::{project, say};
 
 const FILE: &str = "docs/page-size.txt";
 
-/// Compares a page with the file. With `SLOTLAB_SIZE_CHECK=warn`, growth is reported but is no error.
+/// Compares a page with the file. Growth only warns with `SLOTLAB_SIZE_CHECK=warn`, and for the test page outside CI.
 pub(super) fn check(whom: For, sizes: &[(PathBuf, Size)], single: usize) -> Result<()> {
     let text = fs::read_to_string(project::root().join(FILE)).context(FILE)?;
     let measured = match whom {

@@ -4,8 +4,7 @@ use std::ffi::OsString;
 
 use anyhow::Result;
 
-use crate::setup;
-use crate::{project, run};
+use crate::{project, run, setup};
 
 /// Prints a table with a column for each folder.
 pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {

@@ -158,7 +158,7 @@ fn wasm() -> Result<Tally> {
     setup::node()?;
     let target = "--target=wasm32-unknown-unknown";
     // With the other packages beside it, `serve` would add features, and the page's engine be of no use here.
-    count(&["test", target, "--profile", build::TRIED, "--package=slotlab", "--test", IN_WASM])
+    count(&["test", target, "--profile", build::PAGE_TEST, "--package=slotlab", "--test", IN_WASM])
 }
 
 fn page(build: For) -> Result<Tally> {
