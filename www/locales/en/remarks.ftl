@@ -105,9 +105,15 @@ remark-unknown-key = docker compose does not know “{ $key }”.
 remark-key-ignored = “{ $key }” is not simulated.
     .meaning = The simulated project may differ from yours at this point.
     .mend = Write those settings inline.
-remark-no-services = There are no services.
+remark-no-services = { $format ->
+        [kubernetes] This is a Kubernetes manifest, not a Compose file.
+       *[compose] There are no services.
+    }
     .meaning = There is nothing to build.
-    .mend = List the containers under “services:”.
+    .mend = { $format ->
+        [kubernetes] Paste the output of CLUSTER NODES and kubectl get pods -o wide instead, or pass it to --state.
+       *[compose] List the containers under “services:”.
+    }
 remark-no-redis = No service runs redis-server.
     .meaning = There are no nodes, so there is no cluster.
     .mend = Give at least three services a redis image and “cluster-enabled yes”.

@@ -105,9 +105,15 @@ remark-unknown-key = docker compose는 “{ $key }”를 모릅니다.
 remark-key-ignored = “{ $key }”는 여기서 처리하지 않습니다.
     .meaning = 이 부분은 실제 프로젝트와 다를 수 있습니다.
     .mend = 이 키가 가져올 내용을 직접 적으세요.
-remark-no-services = 서비스가 없습니다.
+remark-no-services = { $format ->
+        [kubernetes] Compose 파일이 아니라 Kubernetes 매니페스트입니다.
+       *[compose] 서비스가 없습니다.
+    }
     .meaning = 만들 것이 없습니다.
-    .mend = “services:” 아래에 컨테이너를 적으세요.
+    .mend = { $format ->
+        [kubernetes] 대신 CLUSTER NODES와 kubectl get pods -o wide의 출력을 붙여 넣거나 --state로 전달하세요.
+       *[compose] “services:” 아래에 컨테이너를 적으세요.
+    }
 remark-no-redis = redis-server를 실행하는 서비스가 없습니다.
     .meaning = 노드가 없으니 살펴볼 클러스터도 없습니다.
     .mend = 서비스 세 개 이상에 redis 이미지와 “cluster-enabled yes”를 설정하세요.

@@ -26,6 +26,7 @@ fn invisible_in(line: &str, at: &FilePlace) -> Option<Remark> {
 
 /// Replaces errors by their causes.
 pub(super) fn name_causes(files: &Files, remarks: &mut Remarks) {
+    name_manifests(files, remarks);
     remarks.refine(|remark| {
         let cause = match remark.code {
             Code::ConfigFatal => remark.arg("line").and_then(|line| invisible_in(line, &remark.at)),
@@ -47,6 +48,29 @@ pub(super) fn name_causes(files: &Files, remarks: &mut Remarks) {
     if remarks.has(Code::InvisibleCharacter) {
         remarks.refine(|remark| Some(remark).filter(|it| it.code != Code::NoRedis));
     }
+}
+
+/// Replaces all that is said about a Kubernetes manifest by one error.
+fn name_manifests(files: &Files, remarks: &mut Remarks) {
+    let is_manifest = |text: &str| {
+        let has = |key| {
+            split_encoding(text)
+                .1
+                .lines()
+                .any(|line| line.trim_start_matches('\u{feff}').starts_with(key))
+        };
+        has("apiVersion:") && has("kind:") && !has("services:")
+    };
+    remarks.refine(|remark| {
+        if !files.get(&remark.at.file).is_some_and(is_manifest) {
+            return Some(remark);
+        }
+        Some(Remark {
+            at: remark.at.line(1),
+            code: Code::NoServices,
+            args: vec![("format", "kubernetes".into())],
+        })
+    });
 }
 
 /// What makes a whole YAML file unreadable.

@@ -52,10 +52,47 @@ pub(super) fn check(project: &Project, ways: &Ways, remarks: &mut Remarks) {
     }
     // What a broken script passes to redis-cli is no second mistake.
     let is_broken = remarks.has(Code::ScriptLineEnds);
+    let joined = joined_later(ways);
     for job in jobs.iter().filter(|_| !is_broken) {
         job.arguments(planned, remarks);
         job.timing(planned, remarks);
-        job.nodes(ways, remarks);
+        job.nodes(ways, &joined, remarks);
+    }
+}
+
+/// For each container, whether a job joins it with `--cluster add-node` or `CLUSTER MEET`.
+fn joined_later(ways: &Ways) -> Vec<bool> {
+    let mut joined = vec![false; ways.planned.len()];
+    let client = |it: &Planned| it.server().map(|server| server.config.port);
+    for (from, it) in ways.planned.iter().enumerate() {
+        let calls = match &it.launch {
+            Launch::Cli { argv, .. } => vec![argv],
+            Launch::Shell { calls, .. } => calls.iter().map(|call| &call.argv).collect(),
+            Launch::Server { .. } | Launch::Other => Vec::new(),
+        };
+        for word in calls.into_iter().flat_map(|argv| joined_addresses(argv)) {
+            let end = address(&word).and_then(|(host, port)| ways.end(from, host, port));
+            end.into_iter()
+                .flat_map(|end| ways.servers(end, client))
+                .for_each(|ix| joined[ix] = true);
+        }
+    }
+    joined
+}
+
+/// The addresses of the nodes that a `redis-cli` introduces to each other.
+fn joined_addresses(argv: &[String]) -> Vec<String> {
+    let Ok(options) = crate::cli::args::parse(argv) else { return Vec::new() };
+    match (&options.cluster, &options.command[..]) {
+        (Some(cluster), _) if cluster.name == "add-node" => {
+            argv.iter().filter(|word| word.contains(':')).cloned().collect()
+        }
+        (None, [cluster, meet, host, port, ..])
+            if cluster.eq_ignore_ascii_case("cluster") && meet.eq_ignore_ascii_case("meet") =>
+        {
+            vec![format!("{host}:{port}"), format!("{}:{}", options.host, options.port)]
+        }
+        _ => Vec::new(),
     }
 }
 
@@ -156,10 +193,10 @@ impl<'a> Create<'a> {
 
     /// Every node named must be there, and every node that is there should be named. One that is named
     /// wrongly is not also one that was left out.
-    fn nodes(&self, ways: &Ways, remarks: &mut Remarks) {
+    fn nodes(&self, ways: &Ways, joined: &[bool], remarks: &mut Remarks) {
         let at = command_place(self.it.service);
         let client = |it: &Planned| it.server().map(|server| server.config.port);
-        let mut named = vec![false; ways.planned.len()];
+        let mut named = joined.to_vec();
         let mut unknown: Vec<String> = Vec::new();
         for &(host, port) in &self.nodes {
             let end = ways.end(self.ix, host, port);

@@ -78,7 +78,7 @@ pub(super) fn read(root: &YamlValue, env: &Env, remarks: &mut Remarks) -> Option
     let at = entries.iter().find(|entry| &*entry.key == "services").map(|entry| entry.at.clone());
     if services.is_empty() {
         let at = at.clone().unwrap_or_else(|| root.at.clone());
-        remarks.add(&at, Code::NoServices, []);
+        remarks.add(&at, Code::NoServices, [("format", "compose".into())]);
     }
     Some(Project { name, services, networks, configs, at: at.unwrap_or_else(|| root.at.clone()) })
 }

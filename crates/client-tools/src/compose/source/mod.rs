@@ -57,7 +57,7 @@ pub(super) fn load(
     };
     let root = loader.merged(&paths, &mut Scope { env, dir, number: 0 }, &mut Vec::new());
     if root.is_none() && files.get(first).is_some_and(str::is_empty) && !remarks.about(first) {
-        remarks.add(&FilePlace::file(first), Code::NoServices, []);
+        remarks.add(&FilePlace::file(first), Code::NoServices, [("format", "compose".into())]);
     }
     if !is_named && root.as_ref().is_some_and(|root| root.get("name").is_some()) {
         env.remove(PROJECT_NAME);
