@@ -6,6 +6,10 @@ use super::tape::{ShellFlow, ShellStop};
 pub(super) const MOST: u64 = 50_000;
 /// A typed line may do this much more for each wait.
 pub(super) const STEPS_PER_WAIT: u64 = 200;
+/// A procedure may do this much between two waits.
+pub(super) const PROCEDURE_STEPS_PER_WAIT: u64 = 4 * MOST;
+/// A procedure may do this much in all.
+pub(super) const MAX_PROCEDURE_STEPS: u64 = 100 * MOST;
 /// The longest text that it can pay for. What multiplies a text stops when that is longer, and its bill ends the script.
 pub(super) const LONGEST: usize = MOST as usize * 64;
 /// So many commands, programs and tests may be open, of whatever kind: the page's stack is one megabyte.

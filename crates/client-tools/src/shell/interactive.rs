@@ -52,15 +52,12 @@ impl Shell<'_> {
         match name {
             _ if CALLER_PROGRAMS.contains(&name) => self.external(name, argv)?,
             "make" => self.make(&argv[1..])?,
-            "timeout" => {
-                self.err(&note("shell-note-timeout", &[]))?;
-                return Ok(false);
-            }
+            "timeout" => self.timeout(&argv[1..])?,
             "time" => {
                 let began = self.now()?;
                 self.call(&argv[1..])?;
                 let ms = self.now()?.micros_since(began) / 1000;
-                self.err(&format!(
+                self.write_stderr(&format!(
                     "\nreal\t{}m{}.{:03}s\n",
                     ms / 60_000,
                     ms / 1000 % 60,
@@ -75,6 +72,7 @@ impl Shell<'_> {
                 && !self.is_known(name)
                 && !super::program_name::is_replaced(name) =>
             {
+                self.note_unsupported(&argv[0]);
                 self.fail(127, &format!("bash: {}: No such file or directory\n", argv[0]))?;
             }
             _ => return Ok(false),
@@ -83,6 +81,7 @@ impl Shell<'_> {
     }
 
     pub(super) fn not_simulated(&mut self, what: &str) -> ShellFlow<()> {
+        self.note_unsupported(what);
         self.fail(127, &not_simulated(what))
     }
 

@@ -29,11 +29,12 @@ impl Shell<'_> {
             return Ok(None);
         }
         if has('l') && self.interactive {
-            self.err(&super::interactive::note("shell-note-ls", &[]))?;
+            self.write_stderr(&super::interactive::note("shell-note-ls", &[]))?;
         }
         paths.extend(paths.is_empty().then_some("."));
         let mut code = 0;
         for (nth, path) in paths.iter().enumerate() {
+            self.check_path("ls", path);
             let is_folder = self.state.is_folder(path);
             if self.state.read(path).is_some() || is_folder && has('d') {
                 self.out(&format!("{path}\n"))?;
@@ -77,6 +78,8 @@ impl Shell<'_> {
                 _ => return Ok(None),
             }
         }
+        self.check_path("find", folder);
+        self.check_path("find", name);
         if !self.state.is_folder(folder) {
             self.err(&format!("find: '{folder}': No such file or directory\n"))?;
             return Ok(Some(1));

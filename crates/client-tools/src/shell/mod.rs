@@ -17,6 +17,8 @@ mod launchers;
 mod listing;
 mod make;
 mod number;
+mod observation;
+mod options;
 mod own;
 mod parse;
 mod pattern;
@@ -34,6 +36,7 @@ mod tape;
 mod test;
 mod text;
 mod tools;
+mod unsupported;
 mod wrappers;
 
 #[doc(hidden)]
@@ -43,6 +46,11 @@ pub use program_name::program;
 pub use session::{ProgramCall, ShellSession, is_incomplete, literal_command};
 pub use tape::{Syscall, SyscallResult};
 pub use tools::is_program;
+#[doc(hidden)]
+pub use {
+    observation::{Observation, Position},
+    tape::SideEffects,
+};
 
 use crate::shapes::start::Start;
 use state::ShellState;
@@ -82,6 +90,16 @@ pub struct ScriptRun {
     interactive: bool,
     /// How many steps it may take.
     max_steps: u64,
+    /// How many it has taken.
+    steps: u64,
+    /// What it runs in place of `start.argv`.
+    procedure: Option<syntax::CommandList>,
+}
+
+/// Checks a procedure's syntax, and returns whether it has a command. The error is the line that cannot be read.
+#[doc(hidden)]
+pub fn check_syntax(text: &str) -> Result<bool, u32> {
+    parse::parse_procedure(text).map(|list| !list.is_empty())
 }
 
 impl ScriptRun {
@@ -96,6 +114,8 @@ impl ScriptRun {
             guesses: false,
             interactive: false,
             max_steps: budget::MOST,
+            steps: 0,
+            procedure: None,
         }
     }
 
@@ -108,6 +128,38 @@ impl ScriptRun {
         (run.first.bash, run.first.reads_terminal) = (true, input.is_none());
         run.first.input = input.unwrap_or_default().into();
         run
+    }
+
+    /// Makes it run `text` as `bash script.sh` does, and track its lines.
+    #[doc(hidden)]
+    #[inline(never)]
+    pub fn set_procedure(&mut self, text: &str) {
+        const NAME: &str = "script.sh";
+        self.procedure = parse::parse_procedure(text).ok();
+        self.first.args = Arc::new(vec![NAME.into()]);
+        self.first.status = 0;
+        for (name, value) in [
+            ("BASH_SOURCE", NAME),
+            ("EUID", "0"),
+            ("UID", "0"),
+            ("IFS", " \t\n"),
+            ("PATH", programs::DEFAULT_PATH),
+        ] {
+            self.first.set(name, value.into());
+        }
+        self.extend_budget();
+    }
+
+    /// Where it last stopped, and what happened on the way.
+    #[doc(hidden)]
+    pub fn observation(&self) -> &Observation {
+        &self.tape.observation
+    }
+
+    /// What it learns with the next answer.
+    #[doc(hidden)]
+    pub fn side_effects(&mut self) -> &mut SideEffects {
+        &mut self.tape.effects
     }
 
     /// The program that [`Syscall::Unknown`] asks for.
@@ -125,7 +177,12 @@ impl ScriptRun {
     /// Allows more steps. Call it when time has passed, so that a loop which waits can run for ever.
     #[doc(hidden)]
     pub fn extend_budget(&mut self) {
-        self.max_steps += budget::STEPS_PER_WAIT;
+        self.max_steps = match self.procedure {
+            Some(_) => {
+                (self.steps + budget::PROCEDURE_STEPS_PER_WAIT).min(budget::MAX_PROCEDURE_STEPS)
+            }
+            None => self.max_steps + budget::STEPS_PER_WAIT,
+        };
     }
 
     /// The scripts with CRLF line ends that it has run.
@@ -154,12 +211,19 @@ impl ScriptRun {
             interactive: self.interactive,
             max_steps: self.max_steps,
         };
-        let stop = shell.call(&self.start.argv);
+        let stop = match &self.procedure {
+            Some(list) => shell.with_exit_trap(|shell| shell.list(list)),
+            None => shell.call(&self.start.argv),
+        };
+        if !matches!(stop, Err(ShellStop::Ask(_))) {
+            shell.tape.observation.position = shell.state.position;
+        }
+        self.steps = shell.state.steps;
         let status = shell.state.status;
         self.last = ShellSession::of(&shell.state);
         match stop {
             Err(ShellStop::Ask(ask)) => Pause::Ask(ask),
-            Err(ShellStop::Spent) => Pause::Spent,
+            Err(ShellStop::Spent | ShellStop::TimedOut) => Pause::Spent,
             Err(ShellStop::Exit(code) | ShellStop::Return(code)) => Pause::Ended(code),
             Ok(()) | Err(ShellStop::Break(_) | ShellStop::Continue(_)) => Pause::Ended(status),
         }

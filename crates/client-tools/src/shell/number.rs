@@ -59,6 +59,9 @@ fn is_name(text: &str) -> bool {
 }
 
 fn number(state: &ShellState, name: &str) -> i64 {
+    if name == "SECONDS" && state.bash {
+        return state.seconds();
+    }
     state.get(name).and_then(|text| text.trim().parse().ok()).unwrap_or(0)
 }
 

@@ -16,6 +16,8 @@ impl Shell<'_> {
         let code = match name {
             ":" | "true" => 0,
             "false" => 1,
+            "shopt" => self.shopt(words),
+            "trap" if self.interactive => self.trap(words),
             "exit" => return Err(ShellStop::Exit(number().unwrap_or(status) & 255)),
             "return" => return Err(ShellStop::Return(number().unwrap_or(status) & 255)),
             "break" => return Err(ShellStop::Break(number().unwrap_or(1).unsigned_abs())),
@@ -54,14 +56,14 @@ impl Shell<'_> {
             }
             "." | "source" => return self.source(words).map(Some),
             "export" | "readonly" | "local" | "declare" | "typeset" => {
-                if name == "local" {
-                    self.hide(words);
-                }
                 self.declare(name == "export", words)?;
                 0
             }
             "unset" => {
                 for name in words {
+                    if name.contains('[') {
+                        self.note_unsupported(&format!("unset {name}"));
+                    }
                     Arc::make_mut(&mut self.state.variables).remove(name);
                     Arc::make_mut(&mut self.state.functions).remove(name);
                 }
@@ -88,6 +90,11 @@ impl Shell<'_> {
             "read" if self.state.reads_terminal => self.read_terminal(words)?,
             "read" => self.read_line(words)?,
             "mapfile" | "readarray" => {
+                if self.state.reads_terminal
+                    || words.iter().any(|word| word.starts_with('-') && word != "-t")
+                {
+                    self.note_unsupported(&format!("{name} {}", words.join(" ")));
+                }
                 let input = std::mem::replace(&mut self.state.input, "".into());
                 let name = words.iter().rfind(|word| !word.starts_with('-')).cloned();
                 let values = input.lines().map(str::to_owned).collect();
@@ -108,6 +115,7 @@ impl Shell<'_> {
                     if self.is_known(word) {
                         self.out(&format!("/usr/local/bin/{word}\n"))?
                     } else {
+                        self.note_unsupported(word);
                         all = 1
                     }
                 }
@@ -125,6 +133,7 @@ impl Shell<'_> {
             _ => to.to_owned(),
         };
         if !self.state.is_folder(&to) {
+            self.check_path("cd", &to);
             self.err(&format!("sh: cd: can't cd to {to}: No such file or directory\n"))?;
             return Ok(2);
         }
@@ -137,6 +146,7 @@ impl Shell<'_> {
     fn source(&mut self, words: &[String]) -> ShellFlow<i32> {
         let path = words.first().map_or("", String::as_str);
         let Some(text) = self.state.read(path) else {
+            self.note_unsupported(&format!("source {path}"));
             self.err(&format!("sh: .: {path}: not found\n"))?;
             return if self.state.bash { Ok(1) } else { Err(ShellStop::Exit(2)) };
         };
@@ -149,11 +159,22 @@ impl Shell<'_> {
     }
 
     /// Remembers the outer values of local variables.
-    fn hide(&mut self, words: &[String]) {
-        for name in
-            words.iter().filter_map(|word| word.split('=').next()).filter(|name| is_name(name))
-        {
+    pub(super) fn hide<'a>(&mut self, words: impl Iterator<Item = &'a String>) {
+        for name in words.filter_map(|word| word.split('=').next()).filter(|name| is_name(name)) {
             let outer = self.state.variables.get(name).cloned();
+            // In bash a local variable begins without a value.
+            let is_local = self
+                .state
+                .hidden
+                .iter()
+                .skip(self.state.first_local.unwrap_or(0))
+                .any(|it| it.0 == name);
+            if self.state.bash
+                && !is_local
+                && let Some(variable) = Arc::make_mut(&mut self.state.variables).get_mut(name)
+            {
+                variable.values.clear();
+            }
             self.state.hidden.push((name.to_owned(), outer));
         }
     }
@@ -161,7 +182,11 @@ impl Shell<'_> {
     /// `export A=b C`
     fn declare(&mut self, exports: bool, words: &[String]) -> ShellFlow<()> {
         let exports = exports || words.iter().any(|word| word == "-x");
-        if self.interactive && words.iter().any(|word| word == "-A") {
+        let flags = || words.iter().filter(|word| word.starts_with('-'));
+        if let Some(flag) = flags().find(|flag| flag.contains(['i', 'n', 'l', 'u', 'p', 'F'])) {
+            self.note_unsupported(&format!("declare {flag}"));
+        }
+        if self.interactive && flags().any(|flag| flag.contains('A')) {
             self.not_simulated("declare -A")?;
             return Err(ShellStop::Exit(self.state.status));
         }
@@ -186,38 +211,6 @@ impl Shell<'_> {
         Ok(())
     }
 
-    /// `set -e`, `set -- a b`
-    fn set_options(&mut self, words: &[String]) {
-        let mut words = words;
-        while let [first, rest @ ..] = words {
-            match first.strip_prefix(['-', '+']) {
-                Some("-") => {
-                    words = rest;
-                    break;
-                }
-                Some(flags) => {
-                    let on = first.starts_with('-');
-                    let named = flags.ends_with('o');
-                    let errors = flags.contains('e')
-                        || named && rest.first().is_some_and(|o| o == "errexit");
-                    if errors {
-                        self.state.stops_at_errors = on;
-                    }
-                    if named && rest.first().is_some_and(|option| option == "pipefail") {
-                        self.state.pipefail = on;
-                    }
-                    words = if named { rest.get(1..).unwrap_or_default() } else { rest };
-                    if words.is_empty() {
-                        return;
-                    }
-                }
-                None => break,
-            }
-        }
-        let zero = self.state.args.first().cloned().unwrap_or_default();
-        self.state.args = Arc::new(std::iter::once(zero).chain(words.iter().cloned()).collect());
-    }
-
     /// `read -r a b`: a line of the input, its last name taking the rest.
     pub(super) fn read_line(&mut self, words: &[String]) -> ShellFlow<i32> {
         let (mut names, mut array) = (Vec::new(), false);
@@ -226,6 +219,9 @@ impl Shell<'_> {
             match word.strip_prefix('-') {
                 Some(flags) => {
                     array |= flags.contains('a');
+                    if flags.contains(['n', 'd', 'u', 'N']) {
+                        self.note_unsupported(&format!("read {word}"));
+                    }
                     if flags.ends_with(['p', 't', 'n', 'd', 'u', 'N']) {
                         words.next();
                     }
@@ -239,7 +235,7 @@ impl Shell<'_> {
         let input = self.state.input.clone();
         let (line, rest) = input.split_once('\n').unwrap_or((&input, ""));
         self.spend(input.len() / 256)?;
-        let ended = input.is_empty();
+        let ended = !input.contains('\n') && (self.interactive || input.is_empty());
         self.state.input = rest.into();
         let between = self.state.get("IFS").unwrap_or(" \t\n").to_owned();
         let is_between = |letter: char| between.contains(letter);

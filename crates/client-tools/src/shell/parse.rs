@@ -1,7 +1,7 @@
 //! From words and operators to commands.
 //!
 //! What POSIX and the usual parts of bash have: lists, pipelines, compound commands, functions, arrays,
-//! redirections. Absent: `select`, `coproc`, `>(...)`. A script with one of them, or one that is
+//! redirections. Absent: `select`, `coproc`. A script with one of them, or one that is
 //! broken, is an error as a whole, as it is for a real shell.
 
 mod lex;
@@ -24,6 +24,13 @@ pub(super) fn parse(text: &str) -> Read<CommandList> {
     parse_at(text, 0)
 }
 
+/// Reads a script whose commands keep their line numbers. The error is the line that cannot be read.
+pub(super) fn parse_procedure(text: &str) -> Result<CommandList, u32> {
+    let mut lexer = Lexer::new(text);
+    lexer.is_procedure = true;
+    parse_all(&mut lexer).ok().filter(|_| !lexer.is_unfinished).ok_or(lexer.token_line)
+}
+
 /// Whether more lines could complete a script.
 pub(super) fn ends_early(text: &str) -> bool {
     // An error in the last word is found before these characters, and one at the end of the text after them.
@@ -36,7 +43,11 @@ pub(super) fn ends_early(text: &str) -> bool {
 pub(super) fn parse_at(text: &str, depth: u32) -> Read<CommandList> {
     let mut lexer = Lexer::new(text);
     lexer.depth = depth;
-    let mut parser = Parser { lexer: &mut lexer, ahead: None };
+    parse_all(&mut lexer)
+}
+
+fn parse_all(lexer: &mut Lexer) -> Read<CommandList> {
+    let mut parser = Parser { lexer, ahead: None };
     let list = parser.list(&[])?;
     match parser.peek()? {
         ShellToken::End => Ok(list),
@@ -150,16 +161,18 @@ impl Parser<'_> {
 
     fn command(&mut self) -> Read<ShellCommand> {
         self.lexer.enter()?;
+        self.peek()?;
+        let line = if self.lexer.is_procedure { self.lexer.token_line } else { 0 };
         let what = match self.compound()? {
             Some(what) => what,
-            None => return self.simple(),
+            None => return self.simple(line),
         };
         self.lexer.depth -= 1;
         let mut redirects = Vec::new();
         while let Some(redirect) = self.redirect()? {
             redirects.push(redirect);
         }
-        Ok(ShellCommand { what, redirects })
+        Ok(ShellCommand { what, redirects, line })
     }
 
     fn compound(&mut self) -> Read<Option<CommandKind>> {
@@ -185,6 +198,11 @@ impl Parser<'_> {
             "for" => self.for_loop()?,
             "case" => self.case()?,
             "[[" => self.test()?,
+            "then" | "elif" | "else" | "fi" | "do" | "done" | "esac" | "}"
+                if self.lexer.is_procedure =>
+            {
+                return Err(Broken);
+            }
             "function" => {
                 self.ahead = None;
                 let ShellToken::Word(name) = self.next()? else { return Err(Broken) };
@@ -278,7 +296,7 @@ impl Parser<'_> {
             }
             self.sign(")")?;
             arms.push((patterns, self.list(&["esac"])?));
-            let _last = self.takes(";;")? || self.takes(";;&")?;
+            let _last = self.takes(";;")? || !self.lexer.is_procedure && self.takes(";;&")?;
         }
     }
 
@@ -313,7 +331,7 @@ impl Parser<'_> {
         Ok(CommandKind::Function { name, body: Arc::new(self.command()?) })
     }
 
-    fn simple(&mut self) -> Read<ShellCommand> {
+    fn simple(&mut self, line: u32) -> Read<ShellCommand> {
         let (mut assigns, mut words, mut redirects) = (Vec::new(), Vec::new(), Vec::new());
         loop {
             if let Some(redirect) = self.redirect()? {
@@ -347,20 +365,20 @@ impl Parser<'_> {
                 let name = words.remove(0).letters().ok_or(Broken)?.to_owned();
                 let what = self.function(name)?;
                 self.lexer.depth -= 1;
-                return Ok(ShellCommand { what, redirects });
+                return Ok(ShellCommand { what, redirects, line });
             }
         }
         if assigns.is_empty() && words.is_empty() && redirects.is_empty() {
             return Err(Broken);
         }
         self.lexer.depth -= 1;
-        Ok(ShellCommand { what: CommandKind::Simple { assigns, words }, redirects })
+        Ok(ShellCommand { what: CommandKind::Simple { assigns, words }, redirects, line })
     }
 
     /// `name=value`, if the word is that.
     fn assign(&mut self, word: &Word) -> Read<Option<Assign>> {
         let Some(WordPart::Text { text, quoted: false }) = word.0.first() else { return Ok(None) };
-        let Some((name, value)) = text.split_once('=') else { return Ok(None) };
+        let Some((name, value)) = text.split_once('=') else { return Ok(element_assignment(word)) };
         let append = name.ends_with('+');
         let name = name.trim_end_matches('+');
         let (name, index) = match name.strip_suffix(']').and_then(|name| name.split_once('[')) {
@@ -427,6 +445,19 @@ impl Parser<'_> {
         };
         Ok(Some(Redirect { stream: stream.unwrap_or(default), kind }))
     }
+}
+
+/// `name[$index]=value`, if the word is that.
+fn element_assignment(word: &Word) -> Option<Assign> {
+    let split = |at: usize, sign: &str| match word.0.get(at)? {
+        WordPart::Text { text, quoted: false } => text.split_once(sign),
+        _ => None,
+    };
+    let (name, first) = split(0, "[").filter(|(name, _)| is_name(name))?;
+    let (at, (last, value)) = (1..word.0.len()).find_map(|at| Some((at, split(at, "]=")?)))?;
+    let index = Word([&Word::plain(first).0, &word.0[1..at], &Word::plain(last).0].concat());
+    let value = AssignedValue::One(Word([&Word::plain(value).0, &word.0[at + 1..]].concat()));
+    Some(Assign { name: name.to_owned(), index: Some(index), append: false, value })
 }
 
 /// Whether a text may be a variable's name.

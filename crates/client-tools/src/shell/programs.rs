@@ -4,7 +4,8 @@ use super::parse;
 use super::program_name::program;
 use super::run::{DEEPEST, Shell};
 use super::session::ProgramCall;
-use super::state::Target;
+use super::state::{ShellOptions, Target};
+use super::syntax::CommandList;
 use super::tape::{ShellFlow, ShellStop, Syscall, SyscallResult};
 use std::sync::Arc;
 
@@ -73,6 +74,15 @@ const SILENT: [&str; 40] = [
     "locale-gen",
 ];
 
+/// Those of them that a procedure may skip.
+const HARMLESS: [&str; 8] = ["chmod", "chown", "chgrp", "sync", "umask", "hash", "stty", "logger"];
+
+pub(super) const DEFAULT_PATH: &str =
+    "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+/// How many parsed texts are cached.
+const MAX_PARSED: usize = 8;
+
 /// A simulated server listens within this time.
 const DAEMON_START: crate::words::Millis = crate::words::Millis(50);
 
@@ -87,6 +97,11 @@ impl Shell<'_> {
         if let Some(body) = self.state.functions.get(name).cloned() {
             return self.function(&body, argv);
         }
+        self.call_program(name, words, argv)
+    }
+
+    /// Calls `name`, the first word of `argv`, even if a function has that name.
+    fn call_program(&mut self, name: &str, words: &[String], argv: &[String]) -> ShellFlow<()> {
         if let Some(status) = self.own(name, words)? {
             self.state.status = status;
             return Ok(());
@@ -106,7 +121,11 @@ impl Shell<'_> {
         if let Some((_, own)) = WRAPPERS.iter().find(|(wrapper, _)| *wrapper == name) {
             let start = words.iter().take_while(|word| word.starts_with('-')).count();
             let inner = words.get(start + own..).unwrap_or_default();
-            return if inner.is_empty() { Ok(()) } else { self.call(inner) };
+            if name == "time" {
+                return self.call(inner);
+            }
+            let Some((name, words)) = inner.split_first() else { return Ok(()) };
+            return self.deeper(|shell| shell.call_program(name, words, inner));
         }
         let status = match name {
             "redis-cli" => return self.redis_cli(words),
@@ -117,6 +136,9 @@ impl Shell<'_> {
             "xargs" => return self.xargs(words),
             "busybox" | "" => return self.call(words),
             _ if SILENT.contains(&name) => {
+                if !HARMLESS.contains(&name) {
+                    self.note_unsupported(name);
+                }
                 if words.iter().any(|word| word.starts_with("iputils")) {
                     self.state.write(super::ping::IPUTILS, "", false);
                 }
@@ -155,7 +177,7 @@ impl Shell<'_> {
         self.state.status = 0;
         if let SyscallResult::Ended { code, out, err } = answer {
             self.out(&out)?;
-            self.err(&err)?;
+            self.write_stderr(&err)?;
             self.state.status = code;
         }
         Ok(())
@@ -182,13 +204,28 @@ impl Shell<'_> {
 
     /// A script that cannot be parsed: broken, or with syntax that is not known here.
     fn unreadable(&mut self, name: &str, text: &str) -> ShellFlow<()> {
+        let place = parse::parse_procedure(text)
+            .err()
+            .map_or_else(|| name.to_owned(), |line| format!("{name}:{line}"));
+        self.note_unsupported(&place);
         if text.contains('\r') {
             return self.fail(2, &format!("{name}: Syntax error: word unexpected\n"));
         }
         if self.interactive {
             return self.fail(2, &super::interactive::note("shell-note-syntax", &[]));
         }
-        self.unknown(name)
+        self.unknown(&place)
+    }
+
+    fn parse_cached(&mut self, text: &str) -> Option<CommandList> {
+        let parsed = &mut self.tape.parsed;
+        let entry = match parsed.iter().position(|(other, _)| **other == *text) {
+            Some(at) => parsed.remove(at),
+            None => (text.into(), parse::parse(text).ok()?),
+        };
+        parsed.insert(0, entry);
+        parsed.truncate(MAX_PARSED);
+        Some(parsed[0].1.clone())
     }
 
     /// The whole path of a script that is called by its name.
@@ -197,9 +234,7 @@ impl Shell<'_> {
         if name.contains('/') {
             return Some(state.whole(name)).filter(|path| state.files.contains_key(path));
         }
-        let folders = state
-            .get("PATH")
-            .unwrap_or("/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+        let folders = state.get("PATH").unwrap_or(DEFAULT_PATH);
         let paths = folders.split(':').map(|folder| format!("{folder}/{name}"));
         paths.into_iter().find(|path| state.files.contains_key(path))
     }
@@ -209,7 +244,7 @@ impl Shell<'_> {
         let is_tool = super::tools::NAMES.contains(&name) || SILENT.contains(&name);
         let is_other = ["redis-cli", "redis-server", "sh", "bash", "env", "xargs"]
             .contains(&program(name))
-            || self.interactive && ["docker", "docker-compose"].contains(&name);
+            || self.interactive && ["docker", "docker-compose", "timeout"].contains(&name);
         is_tool || is_other || self.find(name).is_some() || self.state.functions.contains_key(name)
     }
 
@@ -247,6 +282,9 @@ impl Shell<'_> {
             if !flags.starts_with('-') {
                 command |= flags.contains('c');
                 stops |= flags.contains('e');
+                if flags.contains(['u', 'o', 'O', 'n']) {
+                    self.note_unsupported(&format!("{name} -{flags}"));
+                }
                 at += usize::from(flags.ends_with('o') || flags.ends_with('O'));
             }
         }
@@ -266,6 +304,7 @@ impl Shell<'_> {
             return self.run_text(first, name, args, stops);
         }
         let Some(text) = self.state.read(first) else {
+            self.note_unsupported(&format!("{name} {first}"));
             self.err(&format!("{name}: {first}: No such file or directory\n"))?;
             self.state.status = 127;
             return Ok(());
@@ -286,10 +325,11 @@ impl Shell<'_> {
         if DEEPEST < self.state.calls {
             return Err(ShellStop::Spent);
         }
-        let Ok(list) = parse::parse(text) else {
+        let Some(list) = self.parse_cached(text) else {
             return self.unreadable(args.first().map_or(shell, String::as_str), text);
         };
         self.state.calls += 1;
+        let is_caller_testing = self.state.is_tested();
         self.apart(|inner| {
             inner.state.args = Arc::new(args);
             // Posts are written on machines whose `sh` is bash, too.
@@ -299,6 +339,19 @@ impl Shell<'_> {
             inner.state.xpg_echo = shell == "sh";
             inner.state.stops_at_errors = stops;
             inner.state.tested = false;
+            if inner.interactive {
+                let state = &mut inner.state;
+                state.options = ShellOptions {
+                    deadline_us: state.options.deadline_us,
+                    is_caller_testing,
+                    ..ShellOptions::default()
+                };
+                state.pipefail = false;
+                state.set_seconds(0);
+                Arc::make_mut(&mut state.variables)
+                    .retain(|name, it| it.exported || name == "PATH");
+                state.set("BASH_SOURCE", state.args.first().cloned().unwrap_or_default());
+            }
             inner.list(&list)
         })?;
         self.state.calls -= 1;
@@ -311,7 +364,7 @@ impl Shell<'_> {
         if DEEPEST < self.state.calls {
             return Err(ShellStop::Spent);
         }
-        let Ok(list) = parse::parse(text) else { return self.unreadable("eval", text) };
+        let Some(list) = self.parse_cached(text) else { return self.unreadable("eval", text) };
         self.state.calls += 1;
         let result = self.list(&list);
         self.state.calls -= 1;
@@ -326,7 +379,7 @@ impl Shell<'_> {
         let ask = Syscall::Cli { argv: words.to_vec(), input, password, shown };
         if let SyscallResult::Ended { code, out, err } = self.ask(ask)? {
             self.out(&out)?;
-            self.err(&err)?;
+            self.write_stderr(&err)?;
             self.state.status = code;
         }
         Ok(())

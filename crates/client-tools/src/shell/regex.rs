@@ -106,12 +106,7 @@ impl Regex {
         self.search(text, from, &mut (MOST as usize * WORK_PER_STEP)).ok()?
     }
 
-    /// Whether a line has a match.
-    pub(super) fn is_in(&self, text: &str) -> bool {
-        self.find(&text.chars().collect::<Vec<_>>(), 0).is_some()
-    }
-
-    /// [`Regex::is_in`], paid from `work`.
+    /// Whether a line has a match, paid from `work`.
     pub(super) fn matches(&self, text: &str, work: &mut usize) -> ShellFlow<bool> {
         charge(work, text.len())?;
         Ok(self.search(&text.chars().collect::<Vec<_>>(), 0, work)?.is_some())

@@ -4,15 +4,14 @@
 //! Only servers go on while others run.
 
 mod expand;
+mod simple;
 mod streams;
 
 use super::budget::MOST_OPEN;
 use super::number;
 use super::pattern::Glob;
-use super::state::{ShellState, Variable};
-use super::syntax::{
-    AndOrList, Assign, AssignedValue, CommandKind, CommandList, Connector, Pipeline, ShellCommand,
-};
+use super::state::ShellState;
+use super::syntax::{AndOrList, CommandKind, CommandList, Connector, Pipeline, ShellCommand};
 use super::tape::{ShellFlow, ShellStop, ShellTape, Syscall, SyscallResult};
 use crate::shapes::start::Start;
 use std::sync::Arc;
@@ -38,7 +37,10 @@ pub(super) struct Shell<'a> {
 
 impl Shell<'_> {
     pub(super) fn ask(&mut self, ask: Syscall) -> ShellFlow<SyscallResult> {
-        self.tape.ask(ask)
+        self.check_background(&ask);
+        let answer = self.tape.ask(ask, &mut self.state)?;
+        let is_late = self.state.options.deadline_us.is_some_and(|at| at <= self.state.elapsed_us);
+        if is_late { Err(ShellStop::TimedOut) } else { Ok(answer) }
     }
     /// Counts what is done.
     pub(super) fn spend(&mut self, steps: usize) -> ShellFlow<()> {
@@ -108,8 +110,8 @@ impl Shell<'_> {
             let result = self.pipeline(pipeline);
             let looked_at = std::mem::replace(&mut self.state.tested, tested);
             result?;
-            if self.state.stops_at_errors && !looked_at && self.state.status != 0 {
-                return Err(ShellStop::Exit(self.state.status));
+            if !looked_at && self.state.status != 0 && !is_compound(pipeline) {
+                self.command_failed()?;
             }
         }
         Ok(())
@@ -118,10 +120,11 @@ impl Shell<'_> {
     fn pipeline(&mut self, pipeline: &Pipeline) -> ShellFlow<()> {
         let Some((last, before)) = pipeline.commands.split_last() else { return Ok(()) };
         let (input, reads_terminal) = (self.state.input.clone(), self.state.reads_terminal);
-        let mut failure = 0;
+        let (mut failure, mut statuses) = (0, Vec::new());
         for command in before {
             let text = self.catch(|shell| shell.apart(|shell| shell.command(command)))?;
             (self.state.input, self.state.reads_terminal) = (text.into(), false);
+            statuses.push(self.state.status);
             if self.state.pipefail && self.state.status != 0 {
                 failure = self.state.status;
             }
@@ -133,6 +136,8 @@ impl Shell<'_> {
                 (self.state.input, self.state.reads_terminal) = (input, reads_terminal);
             }
         }
+        statuses.push(self.state.status);
+        self.state.pipe_status = statuses;
         if self.state.status == 0 {
             self.state.status = failure;
         }
@@ -145,8 +150,11 @@ impl Shell<'_> {
     /// Runs something in a shell of its own: what it sets is gone afterwards, what it writes is not.
     pub(super) fn apart(&mut self, run: impl FnOnce(&mut Self) -> ShellFlow<()>) -> ShellFlow<()> {
         let before = self.state.clone();
-        let result = run(self);
+        self.suspend_error_trap();
+        let result = self.with_exit_trap(run);
         let state = &mut self.state;
+        state.options = before.options;
+        state.position.caller = before.position.caller;
         state.variables = before.variables;
         state.functions = before.functions;
         state.args = before.args;
@@ -157,15 +165,13 @@ impl Shell<'_> {
         state.bash = before.bash;
         state.xpg_echo = before.xpg_echo;
         state.pipefail = before.pipefail;
-        match result {
-            Err(ShellStop::Exit(code) | ShellStop::Return(code)) => state.status = code,
-            Err(ShellStop::Break(_) | ShellStop::Continue(_)) => {}
-            other => return other,
-        }
-        Ok(())
+        result
     }
 
     pub(super) fn command(&mut self, command: &ShellCommand) -> ShellFlow<()> {
+        if command.line != 0 {
+            self.state.position.line = command.line;
+        }
         self.spend(1)?;
         if let CommandKind::Simple { words, .. } = &command.what
             && let [only] = words.as_slice()
@@ -266,6 +272,12 @@ impl Shell<'_> {
         match number::value(&mut self.state, &text) {
             Some(value) => Ok(value),
             None => {
+                // These are valid in bash.
+                if text.contains(['[', '#', '%', '='])
+                    || ["**", "++", "--"].iter().any(|it| text.contains(it))
+                {
+                    self.note_unsupported(&format!("(({text}))"));
+                }
                 self.err(&format!("sh: {text}: arithmetic syntax error\n"))?;
                 Err(ShellStop::Exit(2))
             }
@@ -321,96 +333,16 @@ impl Shell<'_> {
         }
         Ok(())
     }
+}
 
-    fn simple(&mut self, assigns: &[Assign], words: &[super::syntax::Word]) -> ShellFlow<()> {
-        let status = self.state.status;
-        let argv = self.words(words)?;
-        let declares = ["export", "local", "declare", "readonly", "typeset"];
-        if argv.first().is_none_or(|name| declares.contains(&name.as_str())) {
-            let reads_status = |assign: &Assign| matches!(&assign.value, AssignedValue::One(word) if word.has_status());
-            self.state.status = if assigns.iter().any(reads_status) { status } else { 0 };
-            for assign in assigns {
-                self.assign(assign)?;
-            }
-            if assigns.iter().any(reads_status) {
-                self.state.status = 0;
-            }
-            return if argv.is_empty() { Ok(()) } else { self.call(&argv) };
-        }
-        let before = (!assigns.is_empty()).then(|| self.state.variables.clone());
-        for assign in assigns {
-            self.assign(assign)?;
-            self.state.export(&assign.name);
-        }
-        let result = self.call(&argv);
-        if let Some(before) = before {
-            self.state.variables = before;
-        }
-        result
-    }
-
-    fn assign(&mut self, assign: &Assign) -> ShellFlow<()> {
-        let Assign { name, index, append, value } = assign;
-        let mut variable: Variable = self.state.variables.get(name).cloned().unwrap_or_default();
-        match (value, index) {
-            (AssignedValue::Many(words), _) => {
-                let words = self.words(words)?;
-                if !append {
-                    variable.values.clear();
-                }
-                variable.values.extend(words);
-            }
-            (AssignedValue::One(word), index) => {
-                let at = match index {
-                    Some(index) => usize::try_from(self.number(index)?).unwrap_or(0).min(10_000),
-                    None => 0,
-                };
-                let text = self.one(word)?;
-                if variable.values.len() <= at {
-                    variable.values.resize(at + 1, String::new());
-                }
-                let old = &mut variable.values[at];
-                if *append {
-                    old.push_str(&text)
-                } else {
-                    *old = text
-                }
-                let len = old.len();
-                self.spend(len / 64)?;
-            }
-        }
-        Arc::make_mut(&mut self.state.variables).insert(name.clone(), variable);
-        Ok(())
-    }
-
-    /// Calls a function.
-    pub(super) fn function(&mut self, body: &ShellCommand, argv: &[String]) -> ShellFlow<()> {
-        if DEEPEST < self.state.calls {
-            return Err(ShellStop::Spent);
-        }
-        let zero = self.state.args.first().cloned().unwrap_or_default();
-        let args = std::iter::once(zero).chain(argv.iter().skip(1).cloned()).collect();
-        let before = std::mem::replace(&mut self.state.args, Arc::new(args));
-        self.state.calls += 1;
-        let outer = self.state.hidden.len();
-        let result = self.command(body);
-        self.state.calls -= 1;
-        for (name, variable) in
-            self.state.hidden.split_off(outer.min(self.state.hidden.len())).into_iter().rev()
-        {
-            let variables = Arc::make_mut(&mut self.state.variables);
-            match variable {
-                Some(variable) => variables.insert(name, variable),
-                None => variables.remove(&name),
-            };
-        }
-        self.state.args = before;
-        match result {
-            Err(ShellStop::Return(code)) => self.state.status = code,
-            other => return other,
-        }
-        Ok(())
-    }
+/// Whether its status is that of a command inside it, to which `set -e` was applied already.
+fn is_compound(pipeline: &Pipeline) -> bool {
+    use CommandKind::{Case, Count, For, Group, If, Loop};
+    let [command] = &pipeline.commands[..] else { return false };
+    matches!(
+        command.what,
+        Group(_) | If { .. } | Loop { .. } | For { .. } | Count { .. } | Case { .. }
+    )
 }
 
 /// Whether a test is `true`, `:` or `[ 1 ]`.

@@ -125,6 +125,9 @@ impl ShellSession {
         if !Arc::ptr_eq(&before.folders, &after.folders) {
             self.folders = after.folders.clone();
         }
+        if Arc::ptr_eq(&before.files, &after.files) {
+            return;
+        }
         for path in before.files.keys().chain(after.files.keys()) {
             if before.files.get(path) != after.files.get(path) {
                 self.set_file(path, after.files.get(path).cloned());
@@ -151,7 +154,7 @@ impl ShellSession {
 pub fn literal_command(line: &str) -> Option<Vec<String>> {
     let list = parse::parse(line).ok()?;
     let [item] = &*list else { return None };
-    let [ShellCommand { what: CommandKind::Simple { assigns, words }, redirects }] =
+    let [ShellCommand { what: CommandKind::Simple { assigns, words }, redirects, .. }] =
         &item.first.commands[..]
     else {
         return None;
@@ -168,7 +171,8 @@ pub fn literal_command(line: &str) -> Option<Vec<String>> {
         WordPart::Variable { .. }
         | WordPart::Output { .. }
         | WordPart::Number { .. }
-        | WordPart::OutputFile(_) => None,
+        | WordPart::OutputFile(_)
+        | WordPart::InputFile(_) => None,
     };
     words.iter().map(|word| word.0.iter().map(literal).collect()).collect()
 }

@@ -2,6 +2,7 @@
 //!
 //! It is cloned at every point from which a script may have to go on, so what is large is shared.
 
+use super::observation::Position;
 use super::syntax::ShellCommand;
 use crate::shapes::start::Start;
 use crate::words::order::Gather;
@@ -27,7 +28,30 @@ pub(super) enum Target {
     Caught(usize),
     /// A file, by its whole path.
     File(String),
+    /// `>(tee FILE)`: files by their whole paths, and another target.
+    Tee(Vec<String>, Box<Target>),
     Nowhere,
+}
+
+/// Options and traps, which a subshell cannot change for its parent.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ShellOptions {
+    /// `set -u`
+    pub(super) nounset: bool,
+    /// `set -a`
+    pub(super) allexport: bool,
+    /// Whether the script that started this shell tests its exit status.
+    pub(super) is_caller_testing: bool,
+    /// `set -E`
+    pub(super) errtrace: bool,
+    /// `shopt -s inherit_errexit`
+    pub(super) inherit_errexit: bool,
+    pub(super) exit_trap: Option<Arc<str>>,
+    pub(super) error_trap: Option<Arc<str>>,
+    /// What `$SECONDS` adds to the elapsed time.
+    pub(super) seconds_offset: i64,
+    /// The elapsed time at which `timeout` ends the command.
+    pub(super) deadline_us: Option<u64>,
 }
 
 /// Files by their whole path.
@@ -54,6 +78,8 @@ pub(super) struct ShellState {
     pub(super) loop_values: Vec<Arc<[String]>>,
     /// What `local` has hidden in the open functions.
     pub(super) hidden: Vec<(String, Option<Variable>)>,
+    /// Where those of the innermost function begin; `None` outside of functions.
+    pub(super) first_local: Option<usize>,
     /// `set -o pipefail`
     pub(super) pipefail: bool,
     /// `echo` knows backslashes although the shell is bash, as in `sh` of macOS.
@@ -77,6 +103,12 @@ pub(super) struct ShellState {
     pub(super) background: bool,
     /// How many servers run in the background.
     pub(super) servers: u32,
+    pub(super) options: ShellOptions,
+    pub(super) position: Position,
+    /// The time since the script began, if its caller reports it.
+    pub(super) elapsed_us: u64,
+    /// `$PIPESTATUS`
+    pub(super) pipe_status: Vec<i32>,
 }
 
 impl ShellState {
@@ -104,6 +136,7 @@ impl ShellState {
             reads_terminal: false,
             loop_values: Vec::new(),
             hidden: Vec::new(),
+            first_local: None,
             pipefail: false,
             xpg_echo: false,
             caught: Vec::new(),
@@ -116,6 +149,10 @@ impl ShellState {
             tested: false,
             background: false,
             servers: 0,
+            options: ShellOptions::default(),
+            position: Position::default(),
+            elapsed_us: 0,
+            pipe_status: Vec::new(),
         }
     }
 
@@ -177,6 +214,28 @@ impl ShellState {
             Arc::make_mut(&mut self.folders).retain(|path| !gone(path));
         }
         there
+    }
+
+    /// Whether the running command is part of a condition, here or in a calling script.
+    pub(super) fn is_tested(&self) -> bool {
+        self.tested || self.options.is_caller_testing
+    }
+    /// `$SECONDS`
+    pub(super) fn seconds(&self) -> i64 {
+        self.options.seconds_offset.saturating_add((self.elapsed_us / 1_000_000) as i64)
+    }
+    pub(super) fn set_seconds(&mut self, seconds: i64) {
+        self.options.seconds_offset = seconds.saturating_sub((self.elapsed_us / 1_000_000) as i64);
+    }
+    /// Gives variables the values that they had; `None` unsets one.
+    pub(super) fn restore_variables(&mut self, saved: Vec<(String, Option<Variable>)>) {
+        for (name, variable) in saved.into_iter().rev() {
+            let variables = Arc::make_mut(&mut self.variables);
+            match variable {
+                Some(variable) => variables.insert(name, variable),
+                None => variables.remove(&name),
+            };
+        }
     }
 
     /// The first value of a variable.

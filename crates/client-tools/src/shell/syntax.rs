@@ -35,6 +35,8 @@ pub(super) struct Pipeline {
 pub(super) struct ShellCommand {
     pub(super) what: CommandKind,
     pub(super) redirects: Vec<Redirect>,
+    /// Its line in a procedure, from 1; 0 in any other text.
+    pub(super) line: u32,
 }
 
 /// What a command is.
@@ -120,6 +122,8 @@ pub(super) enum WordPart {
     },
     /// `<(...)`: the name of a file that holds the output.
     OutputFile(CommandList),
+    /// `>(...)`
+    InputFile(CommandList),
     /// `$((...))`
     Number {
         word: Word,

@@ -7,9 +7,12 @@
 //!
 //! Invariant: a script asks and prints the same things when it hears the same answers.
 
+use super::observation::Observation;
 use super::session::ProgramCall;
 use super::state::ShellState;
+use super::syntax::CommandList;
 use crate::words::{Millis, Time};
+use std::sync::Arc;
 
 /// What a script cannot do by itself.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -92,13 +95,27 @@ pub(super) enum ShellStop {
     Continue(u32),
     /// It has done more than any script should.
     Spent,
+    /// The limit of `timeout` has passed.
+    TimedOut,
 }
 
 pub(super) type ShellFlow<T> = Result<T, ShellStop>;
 
+/// What changed while a script waited for an answer.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct SideEffects {
+    /// The time since the script began.
+    pub elapsed_us: u64,
+    /// Files that other programs wrote, by absolute path.
+    pub files: Vec<(String, Arc<str>)>,
+    /// Whether the program read all of the script's input.
+    pub consumed_input: bool,
+}
+
 #[derive(Clone, Debug)]
 enum Heard {
-    Answer(SyscallResult),
+    Answer(SyscallResult, SideEffects),
     /// So far was this list or loop.
     Point {
         of: u64,
@@ -119,6 +136,11 @@ pub(super) struct ShellTape {
     pub(super) call: ProgramCall,
     /// The paths of the scripts with CRLF line ends that were run.
     pub(super) crlf_scripts: Vec<String>,
+    pub(super) observation: Observation,
+    /// What comes with the next answer.
+    pub(super) effects: SideEffects,
+    /// The texts that were parsed last. Every resumption passes through them again.
+    pub(super) parsed: Vec<(Arc<str>, CommandList)>,
 }
 
 /// A list or a loop that runs.
@@ -131,20 +153,35 @@ pub(super) struct RunningBlock {
 
 impl ShellTape {
     pub(super) fn record(&mut self, answer: SyscallResult) {
-        self.heard.push(Heard::Answer(answer));
+        self.heard.push(Heard::Answer(answer, std::mem::take(&mut self.effects)));
+    }
+    /// Whether the script repeats what an earlier run did.
+    pub(super) fn is_replaying(&self) -> bool {
+        self.played < self.heard.len()
     }
     pub(super) fn rewind(&mut self) {
         self.played = 0;
+        self.observation.errors.clear();
     }
     /// What was answered to this before; without that the run ends here.
-    pub(super) fn ask(&mut self, ask: Syscall) -> ShellFlow<SyscallResult> {
+    pub(super) fn ask(&mut self, ask: Syscall, state: &mut ShellState) -> ShellFlow<SyscallResult> {
         match self.heard.get(self.played) {
-            Some(Heard::Answer(answer)) => {
+            Some(Heard::Answer(answer, effects)) => {
+                state.elapsed_us = effects.elapsed_us;
+                effects.files.iter().for_each(|(path, text)| state.write(path, text, false));
+                if effects.consumed_input {
+                    state.input = "".into();
+                }
                 self.played += 1;
                 Ok(answer.clone())
             }
             Some(Heard::Point { .. }) => Err(ShellStop::Spent),
-            None => Err(ShellStop::Ask(ask)),
+            None => {
+                self.observation.position = state.position;
+                self.observation.is_tested = state.is_tested();
+                self.observation.deadline_us = state.options.deadline_us;
+                Err(ShellStop::Ask(ask))
+            }
         }
     }
     /// A list or a loop begins: perhaps where an earlier run has left it.

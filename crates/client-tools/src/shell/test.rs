@@ -3,8 +3,10 @@
 use super::number;
 use super::regex::Regex;
 use super::run::Shell;
+use super::state::Variable;
 use super::syntax::Word;
 use super::tape::{ShellFlow, ShellStop};
+use std::sync::Arc;
 
 impl Shell<'_> {
     /// Whether an expression of `test` is true.
@@ -29,7 +31,24 @@ impl Shell<'_> {
             [not, rest @ ..] if not == "!" => self.test(rest).map(|is| !is),
             [open, inside @ .., close] if open == "(" && close == ")" => self.test(inside),
             [sign, word] => self.one_word(sign, word),
-            [left, sign, right] => self.two_words(left, sign, right, false),
+            [left, sign, right] => {
+                let compares_numbers =
+                    ["-eq", "-ne", "-lt", "-le", "-gt", "-ge"].contains(&sign.as_str());
+                let is_invalid = |word: &&String| {
+                    word.trim_start().trim_end_matches([' ', '\t']).parse::<i64>().is_err()
+                };
+                // A container's script is first run with guessed answers, which need not be numbers.
+                match [left, right]
+                    .into_iter()
+                    .find(is_invalid)
+                    .filter(|_| compares_numbers && self.interactive)
+                {
+                    Some(word) => self
+                        .err(&format!("bash: [: {word}: integer expression expected\n"))
+                        .map(|()| false),
+                    None => self.two_words(left, sign, right, false),
+                }
+            }
             _ => {
                 self.err("sh: test: too many arguments\n")?;
                 Ok(false)
@@ -38,6 +57,10 @@ impl Shell<'_> {
     }
 
     fn one_word(&mut self, sign: &str, word: &str) -> ShellFlow<bool> {
+        if ["-e", "-f", "-d", "-r", "-w", "-x", "-s", "-S"].contains(&sign) && !self.is_known(word)
+        {
+            self.check_path(&format!("test {sign}"), word);
+        }
         let state = &self.state;
         Ok(match sign {
             "-n" => !word.is_empty(),
@@ -66,11 +89,11 @@ impl Shell<'_> {
             "!=" => left != right,
             "<" => left < right,
             ">" => right < left,
-            "=~" => match Regex::new(right, true, false) {
-                Some(regex) => regex.is_in(left),
-                None => return Err(ShellStop::Exit(2)),
-            },
-            "-nt" | "-ot" | "-ef" => false,
+            "=~" => self.match_regex(left, right)?,
+            "-nt" | "-ot" | "-ef" => {
+                self.note_unsupported(&format!("test {sign}"));
+                false
+            }
             _ => {
                 let mut value = |text: &str| number::value(&mut self.state, text);
                 let (Some(a), Some(b)) = (value(left), value(right)) else {
@@ -91,6 +114,22 @@ impl Shell<'_> {
                 }
             }
         })
+    }
+
+    /// `=~`, which sets `BASH_REMATCH`.
+    fn match_regex(&mut self, text: &str, pattern: &str) -> ShellFlow<bool> {
+        let Some(regex) = Regex::new(pattern, true, false) else {
+            self.note_unsupported(&format!("=~ {pattern}"));
+            return Err(ShellStop::Exit(2));
+        };
+        let letters: Vec<char> = text.chars().collect();
+        let found = regex.find(&letters, 0);
+        let spans = found.iter().flatten().map(|span| span.unwrap_or_default());
+        self.spend(spans.clone().count() * text.len() / 64)?;
+        let values = spans.map(|(from, to)| letters[from..to].iter().collect()).collect();
+        Arc::make_mut(&mut self.state.variables)
+            .insert("BASH_REMATCH".into(), Variable { values, exported: false });
+        Ok(found.is_some())
     }
 
     /// `[[ ... ]]`: words are not split, and signs are words.
@@ -120,7 +159,13 @@ impl Shell<'_> {
             [left, sign, right] => {
                 let (left, sign) = (self.one(left)?, self.one(sign)?);
                 let is_pattern = matches!(sign.as_str(), "=" | "==" | "!=");
-                let right = if is_pattern { self.pattern(right)? } else { self.one(right)? };
+                let right = if is_pattern {
+                    self.pattern(right)?
+                } else if sign == "=~" {
+                    self.regex(right)?
+                } else {
+                    self.one(right)?
+                };
                 self.two_words(&left, &sign, &right, is_pattern)
             }
             _ => Ok(false),

@@ -46,7 +46,8 @@ impl Shell<'_> {
             "yes" => files::yes,
             _ => return Ok(None),
         };
-        let budget = MOST.saturating_sub(self.state.steps) as usize * WORK_PER_STEP;
+        let budget =
+            self.max_steps.saturating_sub(self.state.steps).min(MOST) as usize * WORK_PER_STEP;
         let mut tool = Tool::new(&mut self.state, name, budget);
         let result = run(&mut tool, words);
         let Tool { printed, status, work, never_ends, .. } = tool;

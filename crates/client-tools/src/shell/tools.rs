@@ -53,6 +53,21 @@ pub(super) fn split<'a>(
     (options, others)
 }
 
+/// A duration such as `1.5` or `2m`, in seconds.
+pub(super) fn parse_seconds(span: &str) -> Option<f64> {
+    let (number, unit) = match span.chars().last() {
+        Some(unit @ ('s' | 'm' | 'h' | 'd')) => (&span[..span.len() - 1], unit),
+        _ => (span, 's'),
+    };
+    let times = match unit {
+        'm' => 60.0,
+        'h' => 3600.0,
+        'd' => 86_400.0,
+        _ => 1.0,
+    };
+    Some(number.parse::<f64>().ok()? * times)
+}
+
 /// Whether a program is known by this name.
 pub fn is_program(name: &str) -> bool {
     NAMES.contains(&name)
@@ -69,6 +84,10 @@ impl Shell<'_> {
         let has = |wanted: char| options.iter().any(|(option, _)| *option == wanted);
         let first = others.first().copied().unwrap_or_default();
         let code = match name {
+            "cat" => {
+                others.iter().filter(|it| **it != "-").for_each(|path| self.check_path(name, path));
+                return self.text_tool(name, words);
+            }
             "sleep" => self.sleep(&others)?,
             "date" => return self.date(words),
             // The host has no address until it is asked for one.
@@ -100,6 +119,7 @@ impl Shell<'_> {
             "rm" | "rmdir" => {
                 let mut code = 0;
                 for path in &others {
+                    self.check_path(name, path);
                     if !self.state.remove(path) && !has('f') {
                         self.err(&format!(
                             "{name}: cannot remove '{path}': No such file or directory\n"
@@ -159,23 +179,16 @@ impl Shell<'_> {
     }
 
     fn sleep(&mut self, spans: &[&str]) -> ShellFlow<i32> {
+        if spans.is_empty() && self.interactive {
+            return self.err("sleep: missing operand\n").map(|()| 1);
+        }
         let mut seconds = 0.0;
         for span in spans {
-            let (number, unit) = match span.chars().last() {
-                Some(unit @ ('s' | 'm' | 'h' | 'd')) => (&span[..span.len() - 1], unit),
-                _ => (*span, 's'),
-            };
-            let times = match unit {
-                'm' => 60.0,
-                'h' => 3600.0,
-                'd' => 86_400.0,
-                _ => 1.0,
-            };
-            let Ok(number) = number.parse::<f64>() else {
+            let Some(number) = parse_seconds(span) else {
                 self.err(&format!("sleep: invalid time interval '{span}'\n"))?;
                 return Ok(1);
             };
-            seconds += number * times;
+            seconds += number;
         }
         if seconds < LONGEST_S {
             self.ask(Syscall::Sleep(Millis((seconds.max(0.0) * 1000.0) as u64)))?;
@@ -260,9 +273,11 @@ impl Shell<'_> {
 
     fn copy(&mut self, name: &str, paths: &[&str]) -> ShellFlow<i32> {
         let Some((to, from)) = paths.split_last() else { return Ok(1) };
+        self.check_path(name, to);
         let into = self.state.is_folder(to) || 1 < from.len() || to.ends_with('/');
         let mut code = 0;
         for path in from {
+            self.check_path(name, path);
             let last = path.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
             let to = if into {
                 format!("{}/{last}", to.trim_end_matches('/'))

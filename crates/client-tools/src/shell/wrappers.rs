@@ -1,10 +1,58 @@
-//! `env` and `xargs`: programs that run another one with other variables or arguments.
+//! `env`, `xargs` and `timeout`: programs that run another one.
 
 use super::parse;
 use super::run::Shell;
-use super::tape::ShellFlow;
+use super::tape::{ShellFlow, ShellStop};
+use super::tools::parse_seconds;
 
 impl Shell<'_> {
+    /// `timeout [-s SIGNAL] [-k DURATION] DURATION program words`
+    pub(super) fn timeout(&mut self, mut words: &[String]) -> ShellFlow<()> {
+        let mut code = 124;
+        loop {
+            words = match words {
+                [flag, rest @ ..]
+                    if flag == "--foreground" || flag.starts_with("--kill-after=") =>
+                {
+                    rest
+                }
+                [flag, value, rest @ ..] if flag == "-k" || flag == "-s" => {
+                    if flag == "-s" && ["9", "KILL", "SIGKILL"].contains(&value.as_str()) {
+                        code = 137;
+                    }
+                    rest
+                }
+                _ => break,
+            };
+        }
+        let limit = words.split_off_first().map_or("", String::as_str);
+        let Some(seconds) = parse_seconds(limit) else {
+            return self.not_simulated(&format!("timeout {limit}"));
+        };
+        if let Some(name) = words.first().filter(|name| self.state.functions.contains_key(*name)) {
+            return self.fail(
+                127,
+                &format!("timeout: failed to run command '{name}': No such file or directory\n"),
+            );
+        }
+        let before = self.state.clone();
+        let outer = before.options.deadline_us;
+        let own = (0.0 < seconds).then(|| before.elapsed_us.saturating_add((seconds * 1e6) as u64));
+        let result = self.apart(|shell| {
+            shell.state.options.deadline_us = own.into_iter().chain(outer).min();
+            shell.call(words)
+        });
+        let state = &mut self.state;
+        if result != Err(ShellStop::TimedOut) || outer.is_some_and(|at| at <= state.elapsed_us) {
+            return result;
+        }
+        state.caught.truncate(before.caught.len());
+        (state.out, state.err, state.calls, state.status) =
+            (before.out, before.err, before.calls, code);
+        (state.input, state.reads_terminal) = (before.input, before.reads_terminal);
+        Ok(())
+    }
+
     /// `env A=b program words`
     pub(super) fn with_environment(&mut self, words: &[String]) -> ShellFlow<()> {
         let before = self.state.variables.clone();
@@ -15,7 +63,7 @@ impl Shell<'_> {
                     self.state.set(name, value.to_owned());
                     self.state.export(name);
                 }
-                _ if first.starts_with('-') => {}
+                _ if first.starts_with('-') => self.note_unsupported(&format!("env {first}")),
                 _ => break,
             }
             words = rest;
@@ -52,7 +100,8 @@ impl Shell<'_> {
                 "-i" => mark = Some("{}".to_owned()),
                 "-d" => between = value().replace("\\n", "\n").chars().next(),
                 "-0" => between = Some('\0'),
-                "-P" => _ = value(),
+                "-P" if value() == "1" => {}
+                "-P" => self.note_unsupported("xargs -P"),
                 "-r" => may_be_empty = false,
                 _ if flag == "--no-run-if-empty" => may_be_empty = false,
                 _ => return self.unknown(&format!("xargs {flag}")),
@@ -73,6 +122,7 @@ impl Shell<'_> {
         let each = if mark.is_some() { 1 } else { each.clamp(1, items.len().max(1)) };
         let mut groups: Vec<&[&str]> = items.chunks(each).collect();
         groups.extend((items.is_empty() && may_be_empty && mark.is_none()).then_some(&[][..]));
+        let mut has_failed = false;
         for group in groups {
             let argv = match &mark {
                 Some(mark) => {
@@ -87,7 +137,9 @@ impl Shell<'_> {
                 }
             };
             self.call(&argv)?;
+            has_failed |= self.state.status != 0;
         }
+        self.state.status = if has_failed { 123 } else { 0 };
         Ok(())
     }
 }

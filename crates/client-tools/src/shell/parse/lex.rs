@@ -35,12 +35,36 @@ pub(super) struct Lexer {
     pub(super) depth: u32,
     /// Whether a here-document lacks its last line.
     pub(super) is_unfinished: bool,
+    /// The positions in `text` at which the second and later lines begin.
+    line_starts: Vec<usize>,
+    /// The line on which the last token began.
+    pub(super) token_line: u32,
+    /// Whether it reads a procedure, whose commands keep their lines.
+    pub(super) is_procedure: bool,
 }
 
 impl Lexer {
     pub(super) fn new(text: &str) -> Lexer {
-        let text = text.replace("\\\n", "").chars().collect();
-        Lexer { text, at: 0, jumps: BTreeMap::new(), depth: 0, is_unfinished: false }
+        let (mut letters, mut line_starts) = (Vec::new(), Vec::new());
+        for line in text.split_inclusive('\n') {
+            letters.extend(line.strip_suffix("\\\n").unwrap_or(line).chars());
+            line_starts.push(letters.len());
+        }
+        line_starts.pop();
+        Lexer {
+            text: letters,
+            at: 0,
+            jumps: BTreeMap::new(),
+            depth: 0,
+            is_unfinished: false,
+            line_starts,
+            token_line: 1,
+            is_procedure: false,
+        }
+    }
+
+    fn line(&self) -> u32 {
+        self.line_starts.partition_point(|start| *start <= self.at) as u32 + 1
     }
 
     pub(super) fn peek(&self) -> Option<char> {
@@ -69,11 +93,22 @@ impl Lexer {
         while let Some(' ' | '\t') = self.peek() {
             self.at += 1;
         }
+        let line = self.line();
+        self.token_line = line;
+        // A substitution has tokens of its own.
+        self.read_token().inspect(|_| self.token_line = line)
+    }
+
+    fn read_token(&mut self) -> Result<ShellToken, Broken> {
         match self.peek() {
             None => return Ok(ShellToken::End),
             Some('#') => {
                 while self.peek().is_some_and(|letter| letter != '\n') {
                     self.at += 1;
+                    // A backslash does not continue a comment.
+                    if self.line() != self.token_line {
+                        return Ok(ShellToken::Sign("\n"));
+                    }
                 }
                 return self.token();
             }
@@ -83,11 +118,12 @@ impl Lexer {
             }
             Some(_) => {}
         }
-        if self.skips("<(") {
+        let part = if self.starts("<") { WordPart::OutputFile } else { WordPart::InputFile };
+        if self.skips("<(") || self.skips(">(") {
             self.enter()?;
             let list = self.list_until_parenthesis()?;
             self.depth -= 1;
-            return Ok(ShellToken::Word(Word(vec![WordPart::OutputFile(list)])));
+            return Ok(ShellToken::Word(Word(vec![part(list)])));
         }
         if let Some(sign) = SIGNS.iter().find(|sign| self.starts(sign)) {
             self.at += sign.len();

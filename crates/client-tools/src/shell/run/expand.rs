@@ -11,6 +11,10 @@ use crate::shell::tape::{ShellFlow, ShellStop};
 use crate::shell::{number, pattern};
 use crate::words::order::Arrange;
 
+/// Variables that bash sets, and this shell does not.
+const UNSUPPORTED_VARIABLES: &str = "BASHPID BASH_COMMAND BASH_LINENO BASH_VERSINFO BASH_VERSION \
+    EPOCHREALTIME EPOCHSECONDS FUNCNAME OSTYPE PPID SRANDOM";
+
 /// A piece of a word.
 struct Piece {
     text: String,
@@ -117,6 +121,21 @@ impl Shell<'_> {
         Ok(text)
     }
 
+    /// A word as a regular expression, in which quoted text is literal.
+    pub(in crate::shell) fn regex(&mut self, word: &Word) -> ShellFlow<String> {
+        let mut text = String::new();
+        for piece in self.deeper(|shell| shell.pieces(word))? {
+            for letter in piece.text.chars() {
+                // The lexer marks a final `$` as quoted.
+                if piece.kind == Kind::Quoted && r"\.[]()*+?{}|^".contains(letter) {
+                    text.push('\\');
+                }
+                text.push(letter);
+            }
+        }
+        Ok(text)
+    }
+
     /// `~/x`
     fn at_home(&self, text: &str) -> String {
         match text.strip_prefix('~') {
@@ -178,14 +197,18 @@ impl Shell<'_> {
                     continue;
                 }
                 WordPart::Output { list, quoted } => {
-                    let text = self.catch(|shell| shell.apart(|shell| shell.list(list)))?;
+                    let text = self.substitute(list)?;
                     (text.trim_end_matches('\n').to_owned(), *quoted)
                 }
                 WordPart::OutputFile(list) => {
-                    let text = self.catch(|shell| shell.apart(|shell| shell.list(list)))?;
+                    let text = self.substitute(list)?;
                     let path = format!("/tmp/.fd{}", self.state.entered);
                     self.state.write(&path, &text, false);
                     (path, true)
+                }
+                WordPart::InputFile(_) => {
+                    self.unknown(">(...)")?;
+                    ("/dev/stdout".to_owned(), true)
                 }
                 WordPart::Number { word, quoted } => (self.number(word)?.to_string(), *quoted),
                 WordPart::Variable { name, index, how, quoted } => {
@@ -219,7 +242,10 @@ impl Shell<'_> {
                 for (at, text) in values.into_iter().enumerate() {
                     if at != 0 {
                         let kind = if quoted { Kind::End } else { Kind::Split };
-                        pieces.push(Piece { text: if quoted { "" } else { " " }.into(), kind });
+                        let separator = self.state.get("IFS").and_then(|ifs| ifs.chars().next());
+                        let text =
+                            if quoted { String::new() } else { separator.unwrap_or(' ').into() };
+                        pieces.push(Piece { text, kind });
                     }
                     pieces.push(Piece { text, kind });
                 }
@@ -240,6 +266,8 @@ impl Shell<'_> {
             "$" => return one("1".into()),
             "!" => return one((6 + state.servers).to_string()),
             "-" => return one(String::new()),
+            "SECONDS" if state.bash => return one(state.seconds().to_string()),
+            "LINENO" => return one(state.position.line.to_string()),
             "PWD" => return one(state.folder.clone()),
             "RANDOM" => return one((state.entered * 7919 % 32_768).to_string()),
             _ => {}
@@ -248,14 +276,37 @@ impl Shell<'_> {
             let nth: usize = name.parse().unwrap_or(usize::MAX);
             return Ok(Values::One(state.args.get(nth).cloned()));
         }
-        let values = state.variables.get(name).map(|own| own.values.clone()).unwrap_or_default();
+        let values: Vec<String> = match name {
+            "PIPESTATUS" => state.pipe_status.iter().map(i32::to_string).collect(),
+            _ => state.variables.get(name).map(|own| own.values.clone()).unwrap_or_default(),
+        };
+        if values.is_empty() && UNSUPPORTED_VARIABLES.split(' ').any(|it| it == name) {
+            self.note_unsupported(&format!("${name}"));
+        }
         let at = match index.map(|index| (index, index.letters())) {
             None => 0,
             Some((_, Some("@"))) => return Ok(Values::Many(values, false)),
             Some((_, Some("*"))) => return Ok(Values::Many(values, true)),
-            Some((index, _)) => usize::try_from(self.number(index)?).unwrap_or(usize::MAX),
+            Some((index, _)) => {
+                let at = self.number(index)?;
+                usize::try_from(if at < 0 { at + values.len() as i64 } else { at })
+                    .unwrap_or(usize::MAX)
+            }
         };
         Ok(Values::One(values.get(at).cloned()))
+    }
+
+    /// The same, but with `set -u` an unset variable without a default ends the script.
+    fn checked_values(&mut self, name: &str, index: Option<&Word>, how: &How) -> ShellFlow<Values> {
+        let values = self.values(name, index)?;
+        if self.state.options.nounset
+            && matches!(values, Values::One(None))
+            && !matches!(how, How::Unless { .. })
+        {
+            self.err(&format!("bash: {name}: unbound variable\n"))?;
+            return Err(ShellStop::Exit(1));
+        }
+        Ok(values)
     }
 
     fn variable(
@@ -265,7 +316,7 @@ impl Shell<'_> {
         how: &How,
         quoted: bool,
     ) -> ShellFlow<Values> {
-        let values = self.values(name, index)?;
+        let values = self.checked_values(name, index, how)?;
         let one = |text: String| Ok(Values::One(Some(text)));
         match how {
             How::Plain => Ok(values),

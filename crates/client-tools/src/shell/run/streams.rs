@@ -2,8 +2,16 @@
 
 use super::Shell;
 use crate::shell::state::Target;
-use crate::shell::syntax::{Redirect, RedirectKind};
-use crate::shell::tape::ShellFlow;
+use crate::shell::syntax::{CommandKind, CommandList, Redirect, RedirectKind, Word, WordPart};
+use crate::shell::tape::{ShellFlow, ShellStop};
+
+/// The words and redirections of a list that is one simple command.
+fn only_command(list: &CommandList) -> Option<(&[Word], &[Redirect])> {
+    let [item] = &**list else { return None };
+    let ([command], []) = (&item.first.commands[..], &item.rest[..]) else { return None };
+    let CommandKind::Simple { words, .. } = &command.what else { return None };
+    Some((words, &command.redirects))
+}
 
 impl Shell<'_> {
     /// What something prints.
@@ -19,13 +27,60 @@ impl Shell<'_> {
         Ok(self.state.caught.pop().unwrap_or_default())
     }
 
+    /// The output of `$(...)` or `<(...)`.
+    pub(super) fn substitute(&mut self, list: &CommandList) -> ShellFlow<String> {
+        let position = self.state.position;
+        let run = |shell: &mut Self| {
+            shell.state.stops_at_errors &= !shell.state.bash || shell.state.options.inherit_errexit;
+            match only_command(list) {
+                Some(([], from @ [Redirect { kind: RedirectKind::From(_), .. }])) => {
+                    shell.redirected(from, |shell| shell.call(&["cat".to_owned()]))
+                }
+                _ => shell.list(list),
+            }
+        };
+        self.catch(|shell| shell.apart(run)).inspect(|_| self.state.position = position)
+    }
+
+    /// The target that `>(tee FILE...)` stands for; `None` for any other word.
+    fn tee_target(&mut self, word: &Word) -> ShellFlow<Option<Target>> {
+        let [WordPart::InputFile(list)] = &word.0[..] else { return Ok(None) };
+        let Some(([name, words @ ..], redirects)) = only_command(list) else { return Ok(None) };
+        if name.letters() != Some("tee") {
+            return Ok(None);
+        }
+        let words = self.words(words)?;
+        let (options, paths) = crate::shell::tools::split(&words, "");
+        let appends = options.iter().any(|it| matches!(it, ('a', _) | ('-', "append")));
+        let mut paths: Vec<String> = paths.iter().map(|path| self.state.whole(path)).collect();
+        paths.iter().for_each(|path| self.state.write(path, "", appends));
+        let mut next = Target::Nowhere;
+        self.redirected(redirects, |shell| {
+            next = shell.state.out.clone();
+            Ok(())
+        })?;
+        if let Target::Tee(more, last) = next {
+            paths.extend(more);
+            next = *last;
+        }
+        self.spend(paths.len())?;
+        Ok(Some(Target::Tee(paths, Box::new(next))))
+    }
+
     /// Prints to standard output.
     pub(in crate::shell) fn out(&mut self, text: &str) -> ShellFlow<()> {
         let target = self.state.out.clone();
         self.write(&target, text)
     }
-    /// Prints to standard error.
+    /// Prints an error of the shell or of one of its own programs.
     pub(in crate::shell) fn err(&mut self, text: &str) -> ShellFlow<()> {
+        if !self.state.is_tested() && !self.tape.is_replaying() {
+            self.tape.observation.errors.push((self.state.position.line, text.to_owned()));
+        }
+        self.write_stderr(text)
+    }
+    /// Prints to standard error.
+    pub(in crate::shell) fn write_stderr(&mut self, text: &str) -> ShellFlow<()> {
         let target = self.state.err.clone();
         self.write(&target, text)
     }
@@ -36,6 +91,12 @@ impl Shell<'_> {
         self.spend(text.len() / 64)?;
         match target {
             Target::Nowhere => {}
+            Target::Tee(paths, next) => {
+                for path in paths {
+                    self.write(&Target::File(path.clone()), text)?;
+                }
+                self.write(next, text)?;
+            }
             Target::Shown { error } => {
                 self.state.shown += 1;
                 self.tape.show(self.state.shown, *error, text.to_owned());
@@ -66,8 +127,18 @@ impl Shell<'_> {
         }
         let before = (self.state.out.clone(), self.state.err.clone(), self.state.input.clone());
         let reads_terminal = self.state.reads_terminal;
-        let result = if self.redirect(redirects)? { run(self) } else { Ok(()) };
-        (self.state.out, self.state.err, self.state.input) = before;
+        let result = match self.redirect(redirects)? {
+            true => run(self),
+            false if self.state.stops_at_errors && !self.state.tested => Err(ShellStop::Exit(1)),
+            false => Ok(()),
+        };
+        (self.state.out, self.state.err) = (before.0, before.1);
+        if redirects
+            .iter()
+            .any(|it| matches!(it.kind, RedirectKind::Text(_) | RedirectKind::From(_)))
+        {
+            self.state.input = before.2;
+        }
         self.state.reads_terminal = reads_terminal;
         result
     }
@@ -75,6 +146,9 @@ impl Shell<'_> {
     /// Turns streams elsewhere; false if a file cannot be read.
     pub(super) fn redirect(&mut self, redirects: &[Redirect]) -> ShellFlow<bool> {
         for Redirect { stream, kind } in redirects {
+            if 2 < *stream {
+                self.note_unsupported(&format!("/dev/fd/{stream}"));
+            }
             self.state.reads_terminal &=
                 !matches!(kind, RedirectKind::Text(_) | RedirectKind::From(_));
             match kind {
@@ -82,6 +156,7 @@ impl Shell<'_> {
                 RedirectKind::From(word) => {
                     let path = self.one(word)?;
                     let Some(text) = self.state.read(&path) else {
+                        self.check_path("<", &path);
                         self.err(&format!("sh: {path}: No such file or directory\n"))?;
                         self.state.status = 1;
                         return Ok(false);
@@ -92,32 +167,18 @@ impl Shell<'_> {
                     let like = match self.one(word)?.as_str() {
                         "1" => self.state.out.clone(),
                         "2" => self.state.err.clone(),
-                        _ => Target::Nowhere,
+                        "-" => Target::Nowhere,
+                        other => {
+                            self.note_unsupported(&format!("/dev/fd/{other}"));
+                            Target::Nowhere
+                        }
                     };
                     *self.stream(*stream) = like;
                 }
                 RedirectKind::To { word, append, both } => {
-                    let path = self.one(word)?;
-                    if let Some((host, port)) =
-                        path.strip_prefix("/dev/tcp/").and_then(|at| at.split_once('/'))
-                    {
-                        // How bash looks whether somebody listens.
-                        if !self.is_open(host, port.parse().unwrap_or(0))? {
-                            self.state.status = 1;
-                            return Ok(false);
-                        }
-                        continue;
-                    }
-                    let target = match path.as_str() {
-                        "/dev/null" => Target::Nowhere,
-                        "/dev/stdout" | "/proc/1/fd/1" | "/dev/tty" => {
-                            Target::Shown { error: false }
-                        }
-                        "/dev/stderr" | "/proc/1/fd/2" => Target::Shown { error: true },
-                        _ => {
-                            self.state.write(&path, "", *append);
-                            Target::File(self.state.whole(&path))
-                        }
+                    let Some(target) = self.open_target(word, *append)? else {
+                        self.state.status = 1;
+                        return Ok(false);
                     };
                     *self.stream(*stream) = target.clone();
                     if *both {
@@ -127,6 +188,33 @@ impl Shell<'_> {
             }
         }
         Ok(true)
+    }
+
+    /// Opens what follows `>`; `None` if that fails.
+    fn open_target(&mut self, word: &Word, append: bool) -> ShellFlow<Option<Target>> {
+        if let Some(target) = self.tee_target(word)? {
+            return Ok(Some(target));
+        }
+        let path = self.one(word)?;
+        if ["/dev/tcp/", "/proc/sys", "/sys/"].iter().any(|it| path.starts_with(it)) {
+            self.note_unsupported(&format!("> {path}"));
+        }
+        if let Some((host, port)) = path.strip_prefix("/dev/tcp/").and_then(|at| at.split_once('/'))
+        {
+            // How bash looks whether somebody listens. Nothing is sent.
+            return Ok(self
+                .is_open(host, port.parse().unwrap_or(0))?
+                .then(|| self.state.out.clone()));
+        }
+        Ok(Some(match path.as_str() {
+            "/dev/null" => Target::Nowhere,
+            "/dev/stdout" | "/proc/1/fd/1" | "/dev/tty" => Target::Shown { error: false },
+            "/dev/stderr" | "/proc/1/fd/2" => Target::Shown { error: true },
+            _ => {
+                self.state.write(&path, "", append);
+                Target::File(self.state.whole(&path))
+            }
+        }))
     }
 
     fn stream(&mut self, number: u8) -> &mut Target {

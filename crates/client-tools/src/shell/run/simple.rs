@@ -1,0 +1,139 @@
+//! Simple commands: assignments, and calls of programs and functions.
+
+use super::{DEEPEST, Shell};
+use crate::shell::state::Variable;
+use crate::shell::syntax::{Assign, AssignedValue, ShellCommand, Word, WordPart};
+use crate::shell::tape::{ShellFlow, ShellStop};
+use std::sync::Arc;
+
+/// The commands whose arguments are assignments.
+const DECLARATIONS: [&str; 5] = ["export", "local", "declare", "readonly", "typeset"];
+
+impl Shell<'_> {
+    /// The words of a command. An assignment after `local` and the like is not split.
+    fn arguments(&mut self, words: &[Word]) -> ShellFlow<Vec<String>> {
+        if !words.first().and_then(Word::letters).is_some_and(|name| DECLARATIONS.contains(&name)) {
+            return self.words(words);
+        }
+        let mut argv = Vec::new();
+        for word in words {
+            match word.0.first() {
+                Some(WordPart::Text { text, quoted: false }) if text.contains('=') => {
+                    let text = self.one(word)?;
+                    self.spend(1 + text.len() / 64)?;
+                    argv.push(text);
+                }
+                _ => argv.extend(self.words(std::slice::from_ref(word))?),
+            }
+        }
+        Ok(argv)
+    }
+
+    pub(super) fn simple(&mut self, assigns: &[Assign], words: &[Word]) -> ShellFlow<()> {
+        let status = self.state.status;
+        let argv = self.arguments(words)?;
+        let names = || assigns.iter().map(|assign| &assign.name);
+        if let [name, words @ ..] = &argv[..]
+            && ["local", "declare", "typeset"].contains(&name.as_str())
+            && self.state.first_local.is_some()
+            && !words.iter().any(|word| word.starts_with('-') && word.contains('g'))
+        {
+            self.hide(words.iter().chain(names()));
+        }
+        if argv.first().is_none_or(|name| DECLARATIONS.contains(&name.as_str())) {
+            let reads_status = |assign: &Assign| matches!(&assign.value, AssignedValue::One(word) if word.has_status());
+            self.state.status = if assigns.iter().any(reads_status) { status } else { 0 };
+            for assign in assigns {
+                self.assign(assign)?;
+            }
+            if assigns.iter().any(reads_status) {
+                self.state.status = 0;
+            }
+            return if argv.is_empty() { Ok(()) } else { self.call(&argv) };
+        }
+        let before =
+            names().map(|name| (name.clone(), self.state.variables.get(name).cloned())).collect();
+        for assign in assigns {
+            self.assign(assign)?;
+            self.state.export(&assign.name);
+        }
+        let result = self.call(&argv);
+        self.state.restore_variables(before);
+        result
+    }
+
+    fn assign(&mut self, assign: &Assign) -> ShellFlow<()> {
+        let Assign { name, index, append, value } = assign;
+        let mut variable: Variable = self.state.variables.get(name).cloned().unwrap_or_default();
+        match (value, index) {
+            (AssignedValue::Many(words), _) => {
+                let words = self.words(words)?;
+                if !append {
+                    variable.values.clear();
+                }
+                variable.values.extend(words);
+            }
+            (AssignedValue::One(word), index) => {
+                let at = match index {
+                    Some(index) => usize::try_from(self.number(index)?).unwrap_or(0).min(10_000),
+                    None => 0,
+                };
+                let text = self.one(word)?;
+                if name == "SECONDS" {
+                    self.state.set_seconds(text.parse().unwrap_or(0));
+                }
+                if variable.values.len() < at {
+                    // Arrays have no gaps here.
+                    self.note_unsupported(&format!("{name}[{at}]="));
+                }
+                if variable.values.len() <= at {
+                    variable.values.resize(at + 1, String::new());
+                }
+                let old = &mut variable.values[at];
+                if *append {
+                    old.push_str(&text)
+                } else {
+                    *old = text
+                }
+                let len = old.len();
+                self.spend(len / 64)?;
+            }
+        }
+        variable.exported |= self.state.options.allexport;
+        Arc::make_mut(&mut self.state.variables).insert(name.clone(), variable);
+        Ok(())
+    }
+
+    /// Calls a function.
+    pub(in crate::shell) fn function(
+        &mut self,
+        body: &ShellCommand,
+        argv: &[String],
+    ) -> ShellFlow<()> {
+        if DEEPEST < self.state.calls {
+            return Err(ShellStop::Spent);
+        }
+        let zero = self.state.args.first().cloned().unwrap_or_default();
+        let args = std::iter::once(zero).chain(argv.iter().skip(1).cloned()).collect();
+        let before = std::mem::replace(&mut self.state.args, Arc::new(args));
+        self.state.calls += 1;
+        let outer = self.state.hidden.len();
+        let first_local = self.state.first_local.replace(outer);
+        let (position, trap) = (self.state.position, self.suspend_error_trap());
+        if body.line != 0 {
+            self.state.position.caller.get_or_insert(position.line);
+        }
+        let result = self.command(body);
+        self.state.calls -= 1;
+        let hidden = self.state.hidden.split_off(outer.min(self.state.hidden.len()));
+        self.state.restore_variables(hidden);
+        (self.state.args, self.state.first_local) = (before, first_local);
+        self.state.options.error_trap = self.state.options.error_trap.take().or(trap);
+        match result {
+            Err(ShellStop::Return(code)) => self.state.status = code,
+            other => other?,
+        }
+        self.state.position = position;
+        Ok(())
+    }
+}

@@ -1,0 +1,40 @@
+//! Records where the shell only approximates a real machine. A typed line goes on there, but a procedure must not.
+
+use super::run::Shell;
+use super::tape::Syscall;
+
+/// Parts of the names of a server's data files, which the shell does not see.
+const DATA_FILES: [&str; 3] = [".rdb", ".aof", "appendonly"];
+
+impl Shell<'_> {
+    pub(super) fn note_unsupported(&mut self, what: &str) {
+        self.tape
+            .observation
+            .unsupported
+            .get_or_insert_with(|| (self.state.position, what.to_owned()));
+    }
+
+    /// Background commands run in sequence, which would hide that they overlap.
+    pub(super) fn check_background(&mut self, call: &Syscall) {
+        let returns_at_once = match call {
+            Syscall::Unknown(name) => name == "redis-server",
+            _ => matches!(call, Syscall::Now | Syscall::Resolve(_)),
+        };
+        if self.state.background && !returns_at_once {
+            self.note_unsupported("&");
+        }
+    }
+
+    /// Notes a path that is missing here, but may exist on a real machine.
+    pub(super) fn check_path(&mut self, command: &str, path: &str) {
+        let whole = self.state.whole(path);
+        let is_in_project =
+            self.start.hostname == "localhost" && !path.starts_with("..") && !path.starts_with('/')
+                || self.state.get("HOME").is_some_and(|home| whole.starts_with(home));
+        let is_known = (is_in_project || whole.starts_with("/tmp/"))
+            && !DATA_FILES.iter().any(|part| path.contains(part));
+        if !is_known && self.state.read(path).is_none() && !self.state.is_folder(path) {
+            self.note_unsupported(&format!("{command} {path}"));
+        }
+    }
+}
