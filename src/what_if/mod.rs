@@ -46,6 +46,7 @@ mod error;
 mod fix;
 mod job;
 pub(crate) mod output;
+mod procedure;
 mod report;
 mod search;
 mod service;
@@ -63,6 +64,9 @@ pub use error::Error;
 pub use job::{Analysis, Job, Output, Runner};
 #[doc(hidden)]
 pub use output::estimate as estimate_text;
+#[doc(hidden)]
+pub use procedure::Progress;
+pub use procedure::{Script, ScriptError};
 pub use report::Report;
 pub use search::Search;
 pub use settings::{parse_directives, parse_seeds};

@@ -17,6 +17,7 @@ mod nonsense;
 mod not_simulated;
 mod pasted;
 mod pasted_forms;
+mod procedure;
 mod projects;
 mod properties;
 mod protocol;

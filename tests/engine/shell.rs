@@ -29,7 +29,7 @@ fn printed(shell: &str, script: &str) -> String {
 #[test]
 fn scripts_print_what_they_print_in_a_real_shell() {
     let mut wrong = String::new();
-    for shell in ["sh", "bash"] {
+    for shell in ["sh", "bash", "procedure"] {
         let text = fs::read_to_string(format!("tests/testdata/shell/{shell}.txt")).expect("UTF-8");
         for case in text.split("\n$ ").skip(1) {
             let mut lines = case.lines();
@@ -41,7 +41,11 @@ fn scripts_print_what_they_print_in_a_real_shell() {
                     None => wanted += &format!("{}\n", line.strip_prefix("  ").unwrap_or(line)),
                 }
             }
-            let said = printed(shell, &script);
+            let said = if shell == "procedure" {
+                crate::procedure::printed(&script)
+            } else {
+                printed(shell, &script)
+            };
             if said.trim_end() != wanted.trim_end() {
                 wrong += &format!("{shell}: {script}\nwanted {wanted:?}\nsaid   {said:?}\n");
             }

@@ -19,6 +19,7 @@ use crate::sim::agenda::Event;
 use crate::sim::connection::End;
 use crate::sim::entry::{Cause, Log, Trace, What, Who};
 use crate::sim::ids::{ClientId, EntryId};
+use crate::sim::terminal::procedure::ProcedureEnd;
 use crate::sim::transport::Dial;
 use crate::sim::workload::{RunningApplication, RunningWriter, Workload};
 use crate::words::{Millis, Reply, Time};
@@ -212,6 +213,9 @@ impl World {
 
     /// A program waits for an answer, perhaps not for ever.
     fn wait_for(&mut self, client: ClientId, request: Request) {
+        if matches!(request, Request::ReadLine { .. } | Request::ReadBytes { .. }) {
+            self.end_procedure(client, ProcedureEnd::WaitsForInput);
+        }
         let Some(program) = self.program_mut(client) else { return };
         let (turn, patience) = (program.turn, program.run.patience());
         let may_take_long = matches!(request, Request::Connect { .. } | Request::Call { .. });

@@ -111,6 +111,19 @@ impl World {
         self.terminal.copied.iter().filter_map(edit).collect()
     }
 
+    /// `files` with what shells on the host have written and removed.
+    #[doc(hidden)]
+    pub fn changed_project(&self, files: &Files) -> Files {
+        let (session, mut files) = (self.host_session(), files.clone());
+        for path in self.terminal.copied.keys().chain(session.files().keys()) {
+            match session.files().get(path) {
+                Some(text) => files.insert(&self.project_path(path), &**text),
+                None => _ = files.remove(&self.project_path(path)),
+            }
+        }
+        files
+    }
+
     /// Whether the host has files of the project.
     #[doc(hidden)]
     pub fn has_project_files(&self) -> bool {
@@ -122,14 +135,16 @@ impl World {
     }
 
     pub(super) fn copy_to_host(&mut self, files: &[(&str, Option<&str>)]) {
-        let mut session = self.host_session();
+        let (mut session, root) = (self.host_session(), self.project_folder());
         let terminal = self.terminal_mut();
         for (path, text) in files {
+            let path =
+                if path.starts_with('/') { (*path).to_owned() } else { absolute(&root, path) };
             let text: Option<Arc<str>> = text.map(Arc::from);
-            session.set_file(path, text.clone());
+            session.set_file(&path, text.clone());
             match text {
-                Some(text) => terminal.copied.insert((*path).to_owned(), text),
-                None => terminal.copied.remove(*path),
+                Some(text) => terminal.copied.insert(path, text),
+                None => terminal.copied.remove(&path),
             };
         }
         terminal.sessions.insert(Place::Host, session);
@@ -154,7 +169,7 @@ impl World {
         self.terminal_mut().sessions.insert(Place::Container(ix), session);
     }
 
-    fn host_session(&self) -> ShellSession {
+    pub(super) fn host_session(&self) -> ShellSession {
         self.shell_session(Place::Host).cloned().unwrap_or_else(|| {
             let variables = [("HOME", HOME), ("USER", "slotlab")]
                 .map(|(name, value)| (name.to_owned(), value.to_owned()));
@@ -290,16 +305,34 @@ impl World {
         shown
     }
 
-    /// Deleting a stopped server's `nodes.conf` deletes its data. Any other change of one is not simulated.
+    /// Lets a running script see the `nodes.conf` files as they are now.
+    pub(super) fn refresh_data_files(&mut self, client: ClientId) -> Option<()> {
+        let mut before = self.job(client)?.before.clone();
+        let files = self.show_data_files(Place::Host, &mut before);
+        let job = self.job_mut(client)?;
+        job.run.side_effects().files =
+            files.iter().map(|it| (it.path.clone(), it.text.clone())).collect();
+        (job.before, job.data_files) = (before, files);
+        Some(())
+    }
+
+    /// A stopped server's `nodes.conf` can be edited, and deleting it deletes the server's data. A change of a running
+    /// server's file is not simulated.
     pub(super) fn apply_data_file_changes(&mut self, client: ClientId, trace: &mut Trace<'_>) {
         let Some(job) = self.job_mut(client) else { return };
         let files = job.run.session().files();
         let changed =
             job.data_files.extract_if(.., |file| files.get(&file.path) != Some(&file.text));
-        let changed: Vec<(bool, DataFile)> =
-            changed.map(|file| (files.contains_key(&file.path), file)).collect();
-        for (exists, file) in changed {
-            if exists || self.apply_for_script(&Action::LoseDisk(file.server), trace.log).is_err() {
+        let changed: Vec<_> = changed.map(|file| (files.get(&file.path).cloned(), file)).collect();
+        for (text, file) in changed {
+            let is_applied = match text {
+                Some(text) => {
+                    self.edit_data_file(client, DataFile { text, ..file.clone() }).is_some()
+                }
+                None => self.apply_for_script(&Action::LoseDisk(file.server), trace.log).is_ok(),
+            };
+            if !is_applied {
+                self.note_unsupported(client, &format!("> {}", file.path));
                 self.print(
                     client,
                     true,
@@ -308,6 +341,16 @@ impl World {
                 );
             }
         }
+    }
+
+    fn edit_data_file(&mut self, client: ClientId, file: DataFile) -> Option<()> {
+        let disk = self.server(file.server).filter(|_| !self.is_up(file.server))?.disk.clone();
+        self.disks.get_mut(&disk)?.nodes_conf = Some(file.text.clone());
+        let job = self.job_mut(client)?;
+        // The text belongs to the server's disk, so it is not kept among the host's files.
+        job.before.set_file(&file.path, Some(file.text.clone()));
+        job.data_files.push(file);
+        Some(())
     }
 
     /// Keeps what a line has changed.

@@ -2,11 +2,14 @@
 
 use super::docker::task::DockerTask;
 use super::files::DataFile;
+use super::procedure::{Procedure, ProcedureEnd};
 use super::{Outcome, Spawn};
 use crate::cli::io::{Output, OutputStream};
 use crate::shapes::action::{Action, Place};
 use crate::shapes::start::Start;
-use crate::shell::{Pause, ScriptRun, ShellSession, Syscall, SyscallResult, note, program};
+use crate::shell::{
+    Pause, ScriptRun, ShellSession, Syscall, SyscallResult, not_simulated, note, program,
+};
 use crate::sim::World;
 use crate::sim::agenda::Event;
 use crate::sim::client::ClientKind;
@@ -16,6 +19,8 @@ use crate::words::{Millis, Time};
 
 /// How long a program takes at least, so that no loop stops the clock.
 const MIN_RUN_TIME: Millis = Millis(1);
+/// What starting a process adds to each program of a procedure. A loop that polls without `sleep` needs it.
+const PROCESS_TIME: Millis = Millis(5);
 /// How often a script looks whether Docker is done.
 const POLL_INTERVAL: Millis = Millis(10);
 /// The most output of one program that a pipe holds; the shell's step limit refuses more.
@@ -32,6 +37,7 @@ pub(in crate::sim) struct ScriptJob {
     pub(super) tty: bool,
     /// Whether it was typed, so that its variables and directory stay.
     pub(super) is_typed: bool,
+    began: Time,
     waiting: Waiting,
     /// Counts wake-ups: one for an earlier wait is ignored.
     turn: u32,
@@ -62,6 +68,11 @@ struct Child {
 }
 
 impl ScriptJob {
+    /// When `timeout` ends what it waits for.
+    fn deadline(&self) -> Option<Time> {
+        Some(Time(self.began.0.saturating_add(self.run.observation().deadline_us?)))
+    }
+
     /// The prompt at which it waits for a line itself.
     pub(in crate::sim) fn prompt(&self) -> Option<&str> {
         match &self.waiting {
@@ -76,6 +87,13 @@ impl World {
     #[doc(hidden)]
     pub fn is_script(&self, client: ClientId) -> bool {
         self.clients.all.get(&client).is_some_and(|own| matches!(own.kind, ClientKind::Script(_)))
+    }
+
+    pub(super) fn job(&self, client: ClientId) -> Option<&ScriptJob> {
+        match &self.clients.all.get(&client)?.kind {
+            ClientKind::Script(job) => Some(job),
+            ClientKind::Plain(_) | ClientKind::Program(_) | ClientKind::Outside(_) => None,
+        }
     }
 
     pub(super) fn job_mut(&mut self, client: ClientId) -> Option<&mut ScriptJob> {
@@ -105,10 +123,19 @@ impl World {
             folder: None,
             ends_container: None,
         };
-        Some(self.start_script(&spawn, true, &mut Trace::after(entry, log)))
+        let procedure = Procedure::text_of(action);
+        if procedure.is_some() {
+            self.begin_procedure();
+        }
+        let client = self.add_script(&spawn, procedure.is_none());
+        if let Some(text) = procedure {
+            self.job_mut(client)?.run.set_procedure(text);
+        }
+        self.advance(client, None, &mut Trace::after(entry, log));
+        Some(client)
     }
 
-    fn start_script(&mut self, spawn: &Spawn, is_typed: bool, trace: &mut Trace<'_>) -> ClientId {
+    fn add_script(&mut self, spawn: &Spawn, is_typed: bool) -> ClientId {
         let (mut session, start) = self.open_session(spawn.at);
         let data_files = self.show_data_files(spawn.at, &mut session);
         spawn.variables.iter().for_each(|(name, value)| session.export(name, value));
@@ -127,11 +154,10 @@ impl World {
             tty: spawn.tty,
             is_typed,
             waiting: Waiting::Nothing,
+            began: self.now,
             turn: 0,
         };
-        let client = self.clients.add(spawn.at, ClientKind::Script(Box::new(job)));
-        self.advance(client, None, trace);
-        client
+        self.clients.add(spawn.at, ClientKind::Script(Box::new(job)))
     }
 
     /// Runs a script until it waits or ends.
@@ -141,27 +167,65 @@ impl World {
         mut answer: Option<SyscallResult>,
         trace: &mut Trace<'_>,
     ) {
-        while let Some(job) = self.job_mut(client) {
+        let now = self.now;
+        if let Some(SyscallResult::Ended { code, err, .. }) = &answer {
+            self.observe_result(client, *code, err);
+        }
+        while !self.stop_ended_procedure(client, trace)
+            && let Some(job) = self.job_mut(client)
+        {
             job.waiting = Waiting::Nothing;
             if let Some(answer) = answer.take() {
+                job.run.side_effects().elapsed_us = now.micros_since(job.began);
                 job.run.hear(answer);
             }
             let pause = job.run.go();
             for (is_error, text) in job.run.take_printed() {
                 self.print(client, is_error, text, trace);
             }
+            self.observe_script(client);
             self.apply_data_file_changes(client, trace);
+            if self.stop_ended_procedure(client, trace) {
+                return;
+            }
             answer = match pause {
                 Pause::Ask(call) => self.system_call(client, call, trace),
                 Pause::Ended(code) => return self.exit_script(client, code, trace),
                 Pause::Spent => {
+                    self.end_procedure(client, ProcedureEnd::LimitExceeded);
                     self.print(client, true, note("shell-note-steps", &[]), trace);
                     return self.exit_script(client, 1, trace);
                 }
             };
             if answer.is_none() {
-                return;
+                return self.schedule_timeout(client);
             }
+        }
+    }
+
+    /// Ends a script whose procedure cannot go on; whether it did.
+    fn stop_ended_procedure(&mut self, client: ClientId, trace: &mut Trace<'_>) -> bool {
+        let Some(end) = self.procedure_of(client).and_then(|it| it.end(self.now)) else {
+            return false;
+        };
+        if let ProcedureEnd::NotSimulated(what) = end
+            && !self.clients.parents.contains_key(&client)
+        {
+            self.print(client, true, not_simulated(what), trace);
+        }
+        self.exit_script(client, 1, trace);
+        true
+    }
+
+    /// Wakes a script at the limit of `timeout`, unless it has a timer already.
+    fn schedule_timeout(&mut self, client: ClientId) {
+        if let Some(job) = self.job_mut(client)
+            && let Some(at) = job.deadline()
+            && !matches!(job.waiting, Waiting::Timer(_) | Waiting::Task(_))
+        {
+            job.turn += 1;
+            let turn = job.turn;
+            self.agenda.add(at.max(self.now), Event::ProgramWakes { client, turn });
         }
     }
 
@@ -173,6 +237,11 @@ impl World {
         trace: &mut Trace<'_>,
     ) -> Option<SyscallResult> {
         let place = self.clients.all.get(&client)?.place;
+        if !matches!(call, Syscall::Now | Syscall::Resolve(_))
+            && let Some(procedure) = self.running_procedure(client)
+        {
+            procedure.begin_call();
+        }
         let probe = match call {
             Syscall::Now => return Some(SyscallResult::At(self.now)),
             Syscall::Resolve(name) => {
@@ -209,17 +278,28 @@ impl World {
         trace: &mut Trace<'_>,
     ) -> Option<SyscallResult> {
         match outcome {
+            Outcome::Ended(result) if self.procedure_of(client).is_some() => {
+                self.wait(client, Waiting::Timer(result), PROCESS_TIME)
+            }
             Outcome::Ended(result) => return Some(result),
-            Outcome::Prompt(prompt) => self.job_mut(client)?.waiting = Waiting::Line(prompt),
+            Outcome::Prompt(prompt) => {
+                self.end_procedure(client, ProcedureEnd::WaitsForInput);
+                self.job_mut(client)?.waiting = Waiting::Line(prompt);
+            }
             Outcome::Task(task) => self.wait(client, Waiting::Task(Box::new(task)), POLL_INTERVAL),
             Outcome::Spawn(spawn) => {
+                // Docker reads all of its input, whether or not the program in the container does.
+                let drains = spawn.at != self.clients.all.get(&client)?.place
+                    && spawn.input.as_ref().is_some_and(|it| !it.is_empty());
+                self.job_mut(client)?.run.side_effects().consumed_input = drains;
                 let shown = self.job_mut(client)?.run.call().shown;
                 let ends = spawn.ends_container.map(|removes| (spawn.at, removes));
                 self.await_child(client, Child { shown, ends, ..Child::default() })?;
                 if program(&spawn.argv[0]) == "redis-cli" {
                     self.start_cli(&spawn, trace.because(), trace.log);
                 } else {
-                    self.start_script(&spawn, false, trace);
+                    let child = self.add_script(&spawn, false);
+                    self.advance(child, None, trace);
                 }
             }
         }
@@ -235,15 +315,23 @@ impl World {
     }
 
     fn wait(&mut self, client: ClientId, waiting: Waiting, span: Millis) {
-        let at = self.now + span;
+        let now = self.now;
         let Some(job) = self.job_mut(client) else { return };
+        let at = job.deadline().map_or(now + span, |at| at.clamp(now, now + span));
         (job.waiting, job.turn) = (waiting, job.turn + 1);
         let turn = job.turn;
         self.agenda.add(at, Event::ProgramWakes { client, turn });
     }
 
     pub(in crate::sim) fn script_wakes(&mut self, client: ClientId, turn: u32, log: &mut dyn Log) {
+        let now = self.now;
         let Some(job) = self.job_mut(client).filter(|job| job.turn == turn) else { return };
+        if job.deadline().is_some_and(|at| at <= now) {
+            if matches!(job.waiting, Waiting::Child(_)) {
+                return self.end_script(client, log);
+            }
+            job.waiting = Waiting::Timer(SyscallResult::Done(false));
+        }
         let trace = &mut Trace::of(Some(Cause::Tick), log);
         let answer = match std::mem::replace(&mut job.waiting, Waiting::Nothing) {
             Waiting::Timer(answer) => {
@@ -252,6 +340,9 @@ impl World {
             }
             Waiting::Task(task) => {
                 let outcome = self.poll_task(*task, trace.log);
+                if matches!(outcome, Outcome::Ended(_)) {
+                    self.refresh_data_files(client);
+                }
                 self.take_outcome(client, outcome, trace)
             }
             Waiting::Child(_) | Waiting::Line(_) | Waiting::Nothing => None,
@@ -279,6 +370,7 @@ impl World {
         output: Output,
         trace: &mut Trace<'_>,
     ) {
+        self.observe_output(client, &output);
         let Some(&parent) = self.clients.parents.get(&client) else {
             self.note(Who::Client(client), What::Output(output), trace);
             return;
@@ -317,11 +409,12 @@ impl World {
         } else {
             SyscallResult::Ended { code, out, err }
         };
-        self.wait(
-            parent,
-            Waiting::Timer(answer),
-            if child.since == self.now { MIN_RUN_TIME } else { Millis(0) },
-        );
+        let span = match self.procedure_of(parent) {
+            Some(_) => PROCESS_TIME,
+            None if child.since == self.now => MIN_RUN_TIME,
+            None => Millis(0),
+        };
+        self.wait(parent, Waiting::Timer(answer), span);
         if let Some((Place::Container(ix), removes)) = child.ends {
             self.end_client(client, trace.log);
             self.end_one_off(ix, code, removes, trace.log);
@@ -330,6 +423,7 @@ impl World {
     }
 
     fn exit_script(&mut self, client: ClientId, code: i32, trace: &mut Trace<'_>) {
+        self.observe_exit(client, code);
         self.save_session(client, code);
         self.report_exit(client, code, trace);
         self.end_client(client, trace.log);

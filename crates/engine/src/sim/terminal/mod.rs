@@ -9,6 +9,7 @@ mod container_id;
 pub mod docker;
 mod files;
 mod job;
+pub mod procedure;
 mod processes;
 mod programs;
 
@@ -36,6 +37,7 @@ pub(in crate::sim) struct TerminalState {
     networks: BTreeSet<String>,
     /// The `build:` sections of the images that `docker build` made, as JSON, by name.
     images: BTreeMap<String, String>,
+    procedure: Option<procedure::Procedure>,
 }
 
 /// How a line has read a project.

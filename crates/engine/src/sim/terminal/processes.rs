@@ -6,6 +6,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::shell::SyscallResult;
 use crate::sim::World;
 use crate::sim::entry::Log;
+use crate::sim::ids::ClientId;
 
 /// The host's process id of the first container's server.
 pub(super) const FIRST_PID: u32 = 1001;
@@ -40,6 +41,7 @@ impl World {
 
     pub(super) fn process_tool(
         &mut self,
+        client: ClientId,
         at: Place,
         name: &str,
         args: &[String],
@@ -67,15 +69,15 @@ impl World {
         };
         let found: Vec<&ServerProcess> =
             all.iter().filter(|own| targets.iter().any(|target| matches(own, target))).collect();
+        // A real machine has other processes, and a container's first one ignores most signals.
+        let is_ignored = |it: &&ServerProcess| {
+            it.pid == 1 && ["KILL", "9", "STOP", "19"].contains(&signal.trim_start_matches("SIG"))
+        };
+        if name.contains("kill") && signal != "0" && found.iter().all(is_ignored) {
+            self.note_unsupported(client, &format!("{name} {}", args.join(" ")));
+        }
         if !name.contains("kill") {
-            let pids: Vec<String> = found.iter().map(|own| own.pid.to_string()).collect();
-            let out = pids.join(if name == "pidof" { " " } else { "\n" })
-                + if pids.is_empty() { "" } else { "\n" };
-            return Ok(Outcome::Ended(SyscallResult::Ended {
-                code: i32::from(pids.is_empty()),
-                out,
-                err: String::new(),
-            }));
+            return Ok(list_pids(name, &found));
         }
         for process in &found {
             let action = match signal.trim_start_matches("SIG") {
@@ -102,6 +104,18 @@ impl World {
             err,
         }))
     }
+}
+
+/// What `pgrep` or `pidof` prints.
+fn list_pids(name: &str, found: &[&ServerProcess]) -> Outcome {
+    let pids: Vec<String> = found.iter().map(|own| own.pid.to_string()).collect();
+    let out = pids.join(if name == "pidof" { " " } else { "\n" })
+        + if pids.is_empty() { "" } else { "\n" };
+    Outcome::Ended(SyscallResult::Ended {
+        code: i32::from(pids.is_empty()),
+        out,
+        err: String::new(),
+    })
 }
 
 /// Whether a title has the parts of a pattern such as `redis-server.*:7001`.

@@ -46,7 +46,7 @@ impl World {
         let job = self.job_mut(client)?;
         let call = job.run.call().clone();
         let (session, data_files) = (job.run.session().clone(), job.data_files.clone());
-        let cx = Context { call, session, data_files, tty: job.tty };
+        let cx = Context { client, call, session, data_files, tty: job.tty };
         let args = cx.call.argv.get(1..).unwrap_or_default();
         let outcome = match (program(name), at) {
             ("redis-cli", _) => Ok(Outcome::Spawn(Spawn {
@@ -80,9 +80,12 @@ impl World {
                 Err(Failure::Error(format!("bash: {name}: command not found")))
             }
             (name @ ("ps" | "pgrep" | "pidof" | "kill" | "pkill" | "killall"), _) => {
-                self.process_tool(at, name, args, log)
+                self.process_tool(client, at, name, args, log)
             }
             (name, _) if SETUP_PROGRAMS.contains(&name) => {
+                if name != "ulimit" {
+                    self.note_unsupported(client, name);
+                }
                 Ok(Outcome::notes(note("shell-note-skipped", &[("line", name)])))
             }
             // A known program has an option or a construct that is not.
@@ -91,6 +94,9 @@ impl World {
             }
             _ => Err(Failure::NotSimulated(name.to_owned())),
         };
+        if let Err(Failure::NotSimulated(what)) = &outcome {
+            self.note_unsupported(client, what);
+        }
         Some(outcome.unwrap_or_else(Outcome::from))
     }
 

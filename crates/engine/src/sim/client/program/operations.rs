@@ -114,6 +114,11 @@ impl World {
         if !matches!(answer, CliAnswer::Reply(_) | CliAnswer::Closed | CliAnswer::NotConnected(_)) {
             return None;
         }
+        if self.clients.parents.contains_key(&client) {
+            let is_command =
+                matches!(self.program_mut(client)?.run.cli(), Some(Process::Session(_)));
+            self.observe_answer(client, answer, is_command);
+        }
         let operations = &mut self.program_mut(client)?.operations;
         let (call, (dialed_at, address)) = (operations.call.take(), operations.dialed);
         let current = operations.current.as_ref().map(|(id, _)| *id);

@@ -236,6 +236,19 @@ impl Invocation {
         pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
     }
 
+    /// Whether the real command waits longer, or changes servers in another way, than the simulated one.
+    pub(super) fn is_approximated(&self) -> bool {
+        match self.verb {
+            "logs" => self.has("follow"),
+            "up" => !self.has("detach") && !self.has("wait"),
+            "restart" | "down" => self.value("time").or(self.value("timeout")) == Some("0"),
+            "cp" => {
+                !self.names.last().is_some_and(|to| to.contains(":/tmp") || to.ends_with(".sh"))
+            }
+            _ => false,
+        }
+    }
+
     /// That this use of it is not simulated.
     pub(super) fn unsupported(&self, detail: &str) -> Failure {
         Failure::NotSimulated(format!("{} {detail}", self.title()).trim_end().to_owned())

@@ -26,11 +26,12 @@ use crate::shapes::action::{Action, Place};
 use crate::shapes::spec::ContainerIx;
 use crate::shell::{ProgramCall, ShellSession, note};
 use crate::sim::entry::Log;
-use crate::sim::{ContainerState, World};
+use crate::sim::{ClientId, ContainerState, World};
 use args::{DockerTool, Invocation};
 
 /// The script that calls Docker.
 pub(super) struct Context {
+    pub(super) client: ClientId,
     pub(super) call: ProgramCall,
     pub(super) session: ShellSession,
     pub(super) data_files: Vec<DataFile>,
@@ -81,7 +82,11 @@ impl World {
         log: &mut dyn Log,
     ) -> Result<Outcome, Failure> {
         let call = Invocation::parse(&cx.call.argv)?;
+        if call.is_approximated() && self.procedure_of(cx.client).is_some() {
+            return Err(Failure::NotSimulated(cx.call.argv.join(" ")));
+        }
         if !self.has_docker() {
+            self.note_unsupported(cx.client, "docker");
             return Err(Failure::Error(note("shell-no-docker", &[])));
         }
         let scope = match call.tool {

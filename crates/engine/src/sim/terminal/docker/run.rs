@@ -4,7 +4,7 @@
 use super::args::Invocation;
 use super::json::{Json, object};
 use super::task::{Deployment, Then};
-use super::up::{notes, one_off, yaml};
+use super::up::{LIMITS, notes, one_off, yaml};
 use super::{Context, container_id};
 use crate::compose::print::daemon_refuses;
 use crate::compose::{self, Code, Files};
@@ -200,7 +200,7 @@ impl World {
     }
 
     fn read_single(
-        &self,
+        &mut self,
         cx: &Context,
         name: &str,
         fields: Vec<(&str, Json)>,
@@ -225,6 +225,9 @@ impl World {
             ..self.caller(cx.call.variables.clone())
         };
         let reading = compose::read_beside(&caller, &files, &self.spec);
+        if reading.remarks.iter().any(|it| LIMITS.contains(&it.code)) {
+            self.note_unsupported(cx.client, &cx.call.argv.join(" "));
+        }
         // The other servers are not in this file.
         let notes = notes(&reading, |remark| {
             !remark.code.name().starts_with("create-") && remark.code != Code::BusPortClosed

@@ -16,7 +16,7 @@ use crate::sim::terminal::{Failure, Origin, Outcome, Spawn};
 use std::sync::Arc;
 
 /// Warnings that a terminal shows, because they say what is not simulated.
-const LIMITS: [Code; 7] = [
+pub(super) const LIMITS: [Code; 7] = [
     Code::UnknownImage,
     Code::CommandNotUnderstood,
     Code::BuildUnknown,

@@ -1,0 +1,264 @@
+//! A procedure: a whole script on the host, without input, whose progress and errors the world records.
+//!
+//! Invariant: it ends at the first thing that is not simulated, however the script treats the error.
+
+use crate::cli::io::{CliAnswer, Output, OutputStream};
+use crate::shapes::action::{Action, Place};
+use crate::shell::{Observation, Position};
+use crate::sim::World;
+use crate::sim::ids::ClientId;
+use crate::words::{Millis, Reply, Time};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// The longest simulated time that a procedure may take.
+pub const MAX_DURATION: Millis = Millis::from_s(30 * 60);
+/// The most programs and sleeps that it may start.
+pub const MAX_CALLS: u64 = 50_000;
+/// The most characters of a message that are kept.
+const MAX_MESSAGE: usize = 300;
+/// Part of every error by which a server or redis-cli refuses what it lacks. An error in RESP has no other field.
+const NOT_SIMULATED: &str = " not simulated";
+
+/// Why a procedure ended.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum ProcedureEnd {
+    /// It exited with this code and this last message.
+    Exited(i32, String),
+    /// It reached this command or construct.
+    NotSimulated(String),
+    /// It asked for input.
+    WaitsForInput,
+    /// It exceeded a limit on time, calls or steps.
+    LimitExceeded,
+}
+
+/// The state of the procedure that was started last.
+#[derive(Clone, Debug)]
+pub struct Procedure {
+    /// How many programs and sleeps it has started.
+    pub calls: u64,
+    /// Where it is, or where it ended.
+    pub position: Position,
+    /// The first untested error of each line.
+    pub warnings: BTreeMap<u32, String>,
+    /// Whether it has tried to reach a server.
+    pub has_connected: bool,
+    client: ClientId,
+    deadline: Time,
+    end: Option<ProcedureEnd>,
+    /// The last lines of standard output and standard error since the last call began.
+    output: [Option<String>; 2],
+    /// The first error that the running redis-cli got.
+    error: Option<String>,
+    /// A redirection that it has not followed.
+    redirection: Option<String>,
+}
+
+/// The last line of a text that is not blank.
+fn last_line(text: &str) -> Option<String> {
+    let line = text.lines().map(str::trim).rfind(|line| !line.is_empty())?;
+    Some(line.chars().take(MAX_MESSAGE).collect())
+}
+
+/// The errors in a reply, also among the results of a transaction.
+fn errors(reply: &Reply) -> impl Iterator<Item = &str> {
+    let all = match reply {
+        Reply::Array(items) => &items[..],
+        _ => std::slice::from_ref(reply),
+    };
+    all.iter().filter_map(Reply::as_error)
+}
+
+impl Procedure {
+    /// The action that starts one: a script job whose input is closed.
+    pub fn action(text: &str) -> Action {
+        let argv = ["bash", "-c", text].map(str::to_owned).into();
+        Action::RunJob { at: Place::Host, argv, stdin: Some(String::new()) }
+    }
+
+    /// The script of an action from [`Procedure::action`].
+    pub(super) fn text_of(action: &Action) -> Option<&str> {
+        action
+            .as_script()
+            .filter(|_| matches!(action, Action::RunJob { at: Place::Host, stdin: Some(_), .. }))
+    }
+
+    /// Why it has ended by `now`, if it has.
+    pub fn end(&self, now: Time) -> Option<&ProcedureEnd> {
+        let is_over = self.deadline <= now || MAX_CALLS < self.calls;
+        self.end.as_ref().or(is_over.then_some(&ProcedureEnd::LimitExceeded))
+    }
+
+    fn last_message(&self) -> Option<String> {
+        [&self.output[1], &self.error, &self.output[0]].into_iter().find_map(Option::clone)
+    }
+
+    pub(super) fn begin_call(&mut self) {
+        self.calls += 1;
+        (self.output, self.error, self.redirection) = Default::default();
+    }
+}
+
+impl World {
+    /// The procedure that was started last.
+    #[doc(hidden)]
+    pub fn procedure(&self) -> Option<&Procedure> {
+        self.terminal.procedure.as_ref()
+    }
+
+    /// The next client is a procedure.
+    #[inline(never)]
+    pub(super) fn begin_procedure(&mut self) {
+        Arc::make_mut(&mut self.terminal).procedure = Some(Procedure {
+            calls: 0,
+            position: Position::default(),
+            warnings: BTreeMap::new(),
+            has_connected: false,
+            client: ClientId(self.clients.number()),
+            deadline: self.now + MAX_DURATION,
+            end: None,
+            output: Default::default(),
+            error: None,
+            redirection: None,
+        });
+    }
+
+    /// A client and the scripts that started it.
+    fn ancestors(&self, client: ClientId) -> impl Iterator<Item = ClientId> {
+        std::iter::successors(Some(client), |it| self.clients.parents.get(it).copied())
+    }
+
+    /// The procedure that a client is, or was started by.
+    pub(super) fn procedure_of(&self, client: ClientId) -> Option<&Procedure> {
+        self.procedure().filter(|it| self.ancestors(client).last() == Some(it.client))
+    }
+
+    /// The same, unless it has ended.
+    pub(super) fn running_procedure(&mut self, client: ClientId) -> Option<&mut Procedure> {
+        self.procedure_of(client).filter(|it| it.end(self.now).is_none())?;
+        Arc::make_mut(&mut self.terminal).procedure.as_mut()
+    }
+
+    /// Ends the procedure of a client, if it has one.
+    pub(in crate::sim) fn end_procedure(&mut self, client: ClientId, end: ProcedureEnd) {
+        if let Some(procedure) = self.running_procedure(client) {
+            procedure.end = Some(end);
+        }
+    }
+
+    /// A client has reached something that is refused, skipped or only approximated.
+    pub(super) fn note_unsupported(&mut self, client: ClientId, what: &str) {
+        let what = what.replace('\n', " ");
+        self.end_procedure(
+            client,
+            ProcedureEnd::NotSimulated(last_line(&what).unwrap_or_default()),
+        );
+    }
+
+    /// Whether one of these scripts tests the status of the program that it waits for.
+    fn is_tested(&self, mut scripts: impl Iterator<Item = ClientId>) -> bool {
+        scripts.any(|client| self.job(client).is_some_and(|job| job.run.observation().is_tested))
+    }
+
+    /// A script has stopped at a call or at its end.
+    #[inline(never)]
+    pub(super) fn observe_script(&mut self, client: ClientId) -> Option<()> {
+        let is_top = self.procedure_of(client)?.client == client;
+        let Observation { position, unsupported, errors, .. } =
+            self.job(client)?.run.observation().clone();
+        let is_tested = self.is_tested(self.ancestors(client).skip(1));
+        let procedure = self.running_procedure(client)?;
+        if is_top {
+            procedure.position = unsupported.as_ref().map_or(position, |it| it.0);
+        }
+        for (line, text) in errors.iter().filter(|_| !is_tested) {
+            let line = if is_top { *line } else { procedure.position.line };
+            procedure.warnings.entry(line).or_insert_with(|| last_line(text).unwrap_or_default());
+        }
+        self.note_unsupported(client, &unsupported?.1);
+        Some(())
+    }
+
+    /// The program that a script waited for has ended.
+    #[inline(never)]
+    pub(super) fn observe_result(&mut self, client: ClientId, code: i32, err: &str) -> Option<()> {
+        let is_tested = self.is_tested(self.ancestors(client));
+        let procedure = self.running_procedure(client)?;
+        let refusal = procedure.error.take().or(procedure.redirection.take());
+        let failure = || last_line(err).or_else(|| procedure.last_message());
+        let text = (code != 0).then(failure).flatten().or(refusal).filter(|_| !is_tested)?;
+        procedure.warnings.entry(procedure.position.line).or_insert(text);
+        Some(())
+    }
+
+    #[inline(never)]
+    pub(super) fn observe_output(&mut self, client: ClientId, output: &Output) -> Option<()> {
+        let (is_error, is_cli) = (output.stream == OutputStream::Stderr, !self.is_script(client));
+        let procedure = self.running_procedure(client)?;
+        let line = last_line(&String::from_utf8_lossy(&output.bytes))?;
+        if is_error && is_cli && line.contains(NOT_SIMULATED) {
+            procedure.end = Some(ProcedureEnd::NotSimulated(subject(&line)));
+        }
+        procedure.output[usize::from(is_error)] = Some(line);
+        Some(())
+    }
+
+    /// A program has got an answer. `is_command` tells whether it is to a command of the script's own.
+    #[inline(never)]
+    pub(in crate::sim) fn observe_answer(
+        &mut self,
+        client: ClientId,
+        answer: &CliAnswer,
+        is_command: bool,
+    ) -> Option<()> {
+        let procedure = self.running_procedure(client)?;
+        procedure.has_connected = true;
+        match answer {
+            CliAnswer::Reply(reply) => {
+                procedure.redirection = None;
+                for error in errors(reply) {
+                    if error.contains(NOT_SIMULATED) {
+                        procedure.end = Some(ProcedureEnd::NotSimulated(subject(error)));
+                    } else if is_command && matches!(error.split(' ').next(), Some("MOVED" | "ASK"))
+                    {
+                        procedure.redirection = last_line(error);
+                    } else if is_command && procedure.error.is_none() {
+                        procedure.error = last_line(error);
+                    }
+                }
+            }
+            CliAnswer::NotConnected(why) if is_command => procedure.error = last_line(why),
+            _ => {}
+        }
+        Some(())
+    }
+
+    #[inline(never)]
+    pub(super) fn observe_exit(&mut self, client: ClientId, code: i32) -> Option<()> {
+        if self.procedure_of(client)?.client != client {
+            // A server does not read what a shell writes into its container.
+            let job = self.job(client)?;
+            let (before, after) = (job.before.files(), job.run.session().files());
+            let mut paths =
+                before.keys().chain(after.keys()).filter(|path| !path.starts_with("/tmp/"));
+            let path = paths.find(|path| before.get(*path) != after.get(*path))?;
+            self.note_unsupported(client, &format!("> {path}"));
+            return Some(());
+        }
+        let procedure = self.running_procedure(client)?;
+        // The script did not go past the error that ended it.
+        let error =
+            (code != 0).then(|| procedure.warnings.remove(&procedure.position.line)).flatten();
+        let message = procedure.output[1].clone().or(error).or_else(|| procedure.last_message());
+        procedure.end = Some(ProcedureEnd::Exited(code, message.unwrap_or_default()));
+        Some(())
+    }
+}
+
+/// What an error says is not simulated.
+fn subject(error: &str) -> String {
+    let subject = error.split(NOT_SIMULATED).next().unwrap_or(error).trim_start_matches("ERR ");
+    last_line(subject.trim_end_matches(" is").trim_end_matches(" are")).unwrap_or_default()
+}
