@@ -64,6 +64,9 @@ pub struct Cluster {
     pub(super) wait: u32,
     /// The directives that were assumed, as lines of `redis.conf`.
     pub(super) assumed: Vec<String>,
+    /// The names of the directives that were left out: they differ by node, or are not simulated.
+    #[serde(default)]
+    pub(super) ignored: Vec<String>,
 }
 
 impl Cluster {
@@ -117,6 +120,7 @@ impl Cluster {
             write_rate: DEFAULT_WRITE_RATE,
             wait: 0,
             assumed: Vec::new(),
+            ignored: Vec::new(),
         };
         let with_members = |host: &Host| {
             let servers: Vec<ContainerIx> =
@@ -150,6 +154,7 @@ impl Cluster {
             wait: self.wait,
             stopped_owners: self.stopped_owners.clone(),
             assumed: self.assumed.clone(),
+            ignored: self.ignored.clone(),
             ..changed
         })
     }

@@ -22,6 +22,12 @@ pub enum Error {
     StepTimeout(String),
     /// There is no setting with this name.
     UnknownSetting(String),
+    /// The directive `name` exists in the `known` versions, but not in the simulated `version`.
+    OtherVersion { name: String, version: String, known: String },
+    /// This directive names a file, which the library cannot read.
+    NeedsFile(String),
+    /// An `error` in a `line` of a configuration `file`.
+    InFile { file: String, line: usize, error: Box<Error> },
     /// The `value` of the directive `name`, or the server version, is invalid for `reason`.
     InvalidDirective { name: String, value: String, reason: String },
     /// The `value` of `name` is not a number from `min` to `max`, inclusive.
@@ -59,6 +65,14 @@ impl Error {
             }
             Error::UnknownSetting(name) => {
                 text(lang, "what-if-unknown-setting", &[("name", quoted(name))])
+            }
+            Error::OtherVersion { name, version, known } => {
+                let args = [("name", name), ("version", version), ("known", known)];
+                text(lang, "what-if-other-version", &args.map(|(key, it)| (key, quoted(it))))
+            }
+            Error::NeedsFile(name) => text(lang, "what-if-needs-file", &[("name", quoted(name))]),
+            Error::InFile { file, line, error } => {
+                format!("{file}:{line}: {}", error.message(lang))
             }
             Error::InvalidDirective { name, value, reason } => {
                 let args = [

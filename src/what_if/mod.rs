@@ -42,6 +42,7 @@ mod cause;
 mod clients;
 mod cluster;
 mod compare;
+mod conf_text;
 mod error;
 mod fix;
 mod job;
@@ -49,6 +50,7 @@ pub(crate) mod output;
 mod procedure;
 mod report;
 mod search;
+mod secrets;
 mod service;
 mod settings;
 mod simulation;
@@ -72,6 +74,11 @@ pub use search::Search;
 pub use settings::{parse_directives, parse_seeds};
 pub use simulation::start_cluster;
 pub use tally::{Tally, Verdict};
+#[doc(hidden)]
+pub use {
+    secrets::{mask_line, mask_remarks},
+    settings::{Configured, configure},
+};
 
 pub(crate) use compare::default_values;
 pub(crate) use fix::Step;
@@ -80,6 +87,7 @@ pub(crate) use report::FixState;
 pub(crate) use search::goal::Goal;
 pub(crate) use search::run::RUNS_PER_SEED;
 pub(crate) use search::schedule::FaultKind;
+pub(crate) use secrets::{Secrets, replace_in_directives};
 pub(crate) use settings::{
     LATENCY, NODE_TIMEOUT, REPLICAS, SERVER, WAIT, WRITE_RATE, parse_number,
 };

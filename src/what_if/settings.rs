@@ -1,10 +1,16 @@
 //! What the user can assume or vary: directives, latency and the clients' load.
 
+mod directives;
+
+pub use super::conf_text::parse_directives;
+pub use directives::{Configured, configure};
+
+use super::conf_text::{MASK, is_password_directive, name_and_value};
 use super::{Cluster, Error};
 
 use crate::shapes::profile::UnknownProfile;
-use crate::shapes::spec::{Latency, Program};
-use crate::words::{Millis, quote};
+use crate::shapes::spec::Latency;
+use crate::words::Millis;
 use std::ops::{Range, RangeInclusive};
 
 pub(crate) const NODE_TIMEOUT: &str = "cluster-node-timeout";
@@ -58,11 +64,45 @@ impl Cluster {
             WRITE_RATE => self.write_rate = parse_number(&name, value, 1..=1000)?,
             WAIT => self.wait = parse_number(&name, value, 0..=9)? as u32,
             NODE_TIMEOUT => {
-                let millis = parse_micros(&name, value, NODE_TIMEOUTS)? / 1000;
+                let millis =
+                    parse_micros(&name, value.trim_matches(['"', '\'']), NODE_TIMEOUTS)? / 1000;
                 self.set_directive(&name, &millis.to_string())?;
             }
             _ => self.set_directive(&name, value)?,
         }
+        Ok(())
+    }
+
+    /// Overrides several settings, such as the directives of a whole `redis.conf`.
+    ///
+    /// Unlike with [`Cluster::assume`], `save` lines add up. Directives that differ by node (`port`,
+    /// `dir`, ...) or are not simulated are left out, and reports name them.
+    ///
+    /// # Errors
+    /// If a setting is unknown or invalid, or names a file to read (`include`, `aclfile`).
+    pub fn assume_all(&mut self, settings: &[(String, String)]) -> Result<(), Error> {
+        self.assume_indexed(settings).map_err(|(_, error)| error)
+    }
+
+    /// [`Cluster::assume_all`], whose error comes with the index of its setting.
+    #[doc(hidden)]
+    #[inline(never)]
+    pub fn assume_indexed(&mut self, settings: &[(String, String)]) -> Result<(), (usize, Error)> {
+        let (mut indices, mut lines) = (Vec::new(), Vec::new());
+        for (index, (name, value)) in settings.iter().enumerate() {
+            let name = name.trim().to_ascii_lowercase();
+            if [LATENCY, SERVER, WRITE_RATE, WAIT, NODE_TIMEOUT].contains(&name.as_str()) {
+                self.assume(&name, value).map_err(|error| (index, error))?;
+            } else {
+                indices.push(index);
+                lines.push((name, value.clone()));
+            }
+        }
+        let Configured { ignored, changed } =
+            configure(&mut self.spec, &lines).map_err(|(nth, error)| (indices[nth], error))?;
+        changed.into_iter().for_each(|(key, line)| self.list_assumed(&key, line));
+        self.ignored.retain(|name| !ignored.contains(name));
+        self.ignored.extend(ignored);
         Ok(())
     }
 
@@ -72,37 +112,31 @@ impl Cluster {
     }
 
     fn set_directive(&mut self, name: &str, value: &str) -> Result<(), Error> {
-        if !self.has_directive(name) {
-            return Err(Error::UnknownSetting(name.into()));
+        let (key, mut spec) = (directives::key(name, value), self.spec.clone());
+        let mut is_changed = false;
+        for (config, before) in
+            directives::configs(&mut spec).zip(directives::configs(&mut self.spec))
+        {
+            directives::apply(config, name, value, false)?;
+            is_changed |= directives::differs(config, before, &key);
         }
-        let invalid = |reason: String| Error::InvalidDirective {
-            name: name.into(),
-            value: value.into(),
-            reason,
-        };
-        let words = quote::split(value.as_bytes())
-            .ok_or_else(|| invalid("Unbalanced quotes in configuration line".into()))?;
-        let words: Vec<_> = words.iter().map(|word| String::from_utf8_lossy(word)).collect();
-        let args: Vec<&str> =
-            if words.is_empty() { vec![""] } else { words.iter().map(AsRef::as_ref).collect() };
-        for container in &mut self.spec.containers {
-            if let Program::Server(server) = &mut container.program {
-                // In a file, the lines of `save` add up.
-                if name == "save" {
-                    server.config.save.clear();
-                }
-                server
-                    .config
-                    .apply(name, &args)
-                    .map_err(|complaint| invalid(complaint.to_string()))?;
-            }
+        if is_changed {
+            self.spec = spec;
+            self.list_assumed(&key, directives::masked_line(name, value));
         }
-        self.assumed.retain(|line| line.split(' ').next() != Some(name));
-        self.assumed.push(format!("{name} {}", if value.is_empty() { "\"\"" } else { value }));
         Ok(())
     }
 
+    fn list_assumed(&mut self, key: &str, line: String) {
+        self.assumed.retain(|earlier| {
+            let (name, value) = name_and_value(earlier);
+            directives::key(name, value) != key
+        });
+        self.assumed.push(line);
+    }
+
     /// A setting's present value, as [`Cluster::assume`] reads it; None if the nodes differ.
+    /// A password is masked.
     pub(crate) fn setting(&self, name: &str) -> Option<String> {
         let values: Vec<String> = match name {
             LATENCY if self.spec.latency == Latency::default() => vec!["0".into()],
@@ -115,7 +149,12 @@ impl Cluster {
             }
             _ => self.configs().filter_map(|config| config.get(name)).collect(),
         };
-        values.first().filter(|first| values.iter().all(|value| value == *first)).cloned()
+        let value = values.first().filter(|first| values.iter().all(|value| value == *first))?;
+        Some(if is_password_directive(name) && !value.is_empty() {
+            MASK.into()
+        } else {
+            value.clone()
+        })
     }
 
     /// Refuses a node timeout that would take too long to simulate.
@@ -194,20 +233,48 @@ pub fn parse_seeds(text: &str) -> Result<Range<u64>, Error> {
     range.map(|(first, end)| first..end).ok_or_else(|| Error::InvalidSeeds(text.into()))
 }
 
-/// Splits `redis.conf` text into names and values for [`Cluster::assume`], without validating them.
-///
-/// A semicolon also ends a line. Blank lines and comment lines are skipped.
-pub fn parse_directives(text: &str) -> Vec<(&str, &str)> {
-    let lines = text
-        .split(['\n', '\r', ';'])
-        .map(|line| line.trim_matches(|c: char| c.is_whitespace() || c == '\u{feff}'));
-    let lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
-    lines.map(|line| line.split_once(char::is_whitespace).unwrap_or((line, ""))).collect()
-}
-
 #[cfg(test)]
 mod tests {
-    use super::{parse_micros, parse_seeds};
+    use super::{Cluster, Error, parse_directives, parse_micros, parse_seeds};
+    use crate::shapes::Config;
+    use crate::sim::World;
+    use crate::words::{Millis, Seed, Time};
+
+    fn assume(text: &str) -> Result<Cluster, Error> {
+        let config = Config { cluster_enabled: true, ..Config::default() };
+        let mut world = World::ready(Time::from_unix_s(1_700_000_000), 3, 0, &config, Seed(1));
+        world.run_until(world.now() + Millis::from_s(10), &mut ());
+        let mut cluster = Cluster::capture(&world, &[])?;
+        let settings =
+            parse_directives(text).into_iter().map(|(name, value)| (name.into(), value.into()));
+        cluster.assume_all(&settings.collect::<Vec<_>>()).map(|()| cluster)
+    }
+
+    #[test]
+    fn only_the_changes_of_a_pasted_file_are_listed_and_passwords_are_masked() {
+        let text = "\u{feff}# Don't edit; ask\r\nport 1\nslave-announce-ip a\nhz 5; hz 10\ntls-cluster yes\n\
+            save 3600 1 300 100 60 10000\nsave 5 5\nmasterauth a;b\nuser app on \">c; d\";wait 1";
+        let cluster = assume(text).expect("it is valid");
+        let listed = ["save 3600 1 300 100 60 10000 5 5", "masterauth ***", "user app on >***"];
+        assert_eq!(cluster.assumed, listed);
+        assert_eq!(cluster.ignored, ["port", "slave-announce-ip", "tls-cluster"]);
+        assert_eq!((cluster.wait, cluster.setting("masterauth")), (1, Some("***".into())));
+        for config in cluster.configs() {
+            assert!(config.users()[1].accepts(b"c; d") && config.port != 1);
+            assert_eq!(config.masterauth.as_deref(), Some("a;b"));
+        }
+    }
+
+    #[test]
+    fn every_version_refuses_a_misspelled_directive_and_a_file_to_read() {
+        for server in ["redis:7.0", "redis:7.4", "redis:8.8", "valkey:9.1"] {
+            let error = |line| assume(&format!("server {server}; loadmodule a.so; {line}")).err();
+            assert_eq!(error("apendonly yes"), Some(Error::UnknownSetting("apendonly".into())));
+            assert_eq!(error("aclfile a"), Some(Error::NeedsFile("aclfile".into())));
+            assert_eq!(error("include a"), Some(Error::NeedsFile("include".into())));
+            assert_eq!(error("lua-replicate-commands yes"), None);
+        }
+    }
 
     #[test]
     fn durations_are_milliseconds_unless_they_have_a_unit() {

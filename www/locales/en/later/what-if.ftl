@@ -1,5 +1,10 @@
 ### The topic "What if", and the commands check, compare and search.
 
+## Configuration files
+
+what-if-other-version = The cluster is simulated as { $version }, which has no directive “{ $name }”. These versions have it: { $known }. Choose the version that you run (--server on the command line).
+what-if-needs-file = “{ $name }” names a file that cannot be read here. Replace that line with the contents of the file.
+
 ## Errors
 
 what-if-no-cluster = There is no cluster yet: no node has slots. Create one first.

@@ -1,5 +1,10 @@
 ### The topic "What if", and the commands check, compare and search.
 
+## Configuration files
+
+what-if-other-version = 시뮬레이션 중인 { $version }에는 “{ $name }” 지시어가 없습니다. 이 지시어가 있는 버전은 { $known }입니다. 실제로 사용하는 버전을 선택하세요(명령줄에서는 --server).
+what-if-needs-file = “{ $name }” 지시어가 가리키는 파일은 여기서 읽을 수 없습니다. 그 줄 대신 파일의 내용을 넣으세요.
+
 ## Errors
 
 what-if-no-cluster = 아직 클러스터가 없습니다. 슬롯을 가진 노드가 없으니 클러스터를 먼저 만드세요.
