@@ -1,27 +1,31 @@
 //! What was typed after `slotlab`.
 
+mod commands;
+
+use crate::conf::{self, Conf};
+use crate::flags::Flags;
 use crate::grade::GradeOptions;
-use crate::record::PAGE;
-use crate::source::{Simulated, SourceFlags};
+use crate::source::{self, Simulated};
 use crate::what_if::{self, args::WhatIfOptions};
-use lexopt::prelude::{Long, Short, Value, ValueExt};
+use clap::error::{ContextKind, ErrorKind};
+use clap_complete::Shell;
 use slotlab::say::Lang;
 use slotlab::session::page::Theme;
 use slotlab::view::reel::Look;
 use slotlab::words::Seed;
 use slotlab_ui::still::PictureFormat;
+use std::ffi::OsString;
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::PathBuf;
-
-/// `slotlab help`.
-pub(crate) const HELP: &str = include_str!("help.txt");
 
 /// What is to be done.
 #[derive(Debug)]
 pub(crate) enum Subcommand {
-    Help,
+    /// The help of this command, or of all.
+    Help(Option<OsString>),
+    Completions(Shell),
     Version,
-    Serve(ServeOptions),
+    Serve(Box<ServeOptions>),
     /// `check`, `compare` or `search`.
     WhatIf(Box<WhatIfOptions>),
     Replay(PathBuf),
@@ -47,7 +51,11 @@ pub(crate) struct ServeOptions {
     pub(crate) what: Simulated,
     /// The version of all servers, if it is not left to the source.
     pub(crate) server: Option<slotlab::shapes::Profile>,
+    pub(crate) conf: Conf,
+    /// A script that runs before clients can connect.
+    pub(crate) setup: Option<PathBuf>,
     pub(crate) bind: IpAddr,
+    pub(crate) control_port: Option<u16>,
     /// Whether clients get the nodes' own addresses, untranslated.
     pub(crate) announced_addresses: bool,
     /// Virtual seconds a second.
@@ -61,11 +69,11 @@ impl ServeOptions {
     /// Whether the addresses in replies are translated. Those of plain `--nodes` are this process's already.
     pub(crate) fn translates_addresses(&self) -> bool {
         let are_local = match &self.what {
-            Simulated::Nodes { conf, .. } => {
+            Simulated::Nodes { .. } => {
                 let announces = |(name, _): &(String, String)| {
                     name.to_ascii_lowercase().starts_with("cluster-announce-")
                 };
-                self.bind == Ipv4Addr::LOCALHOST && !conf.iter().any(announces)
+                self.bind == Ipv4Addr::LOCALHOST && !self.conf.typed().any(announces)
             }
             Simulated::Lab(_) | Simulated::State(_) => false,
         };
@@ -84,131 +92,158 @@ pub(crate) enum Prints {
     Nothing,
 }
 
-/// Reads a command line. An error is a sentence.
-pub(crate) fn read(mut words: lexopt::Parser) -> Result<Subcommand, String> {
-    let plain = |error: lexopt::Error| format!("{error} (slotlab help)");
-    let command = match words.next().map_err(plain)? {
-        None | Some(Short('h') | Long("help")) => return Ok(Subcommand::Help),
-        Some(Short('v' | 'V') | Long("version")) => return Ok(Subcommand::Version),
-        Some(Value(word)) => word.string().map_err(plain)?,
-        Some(other) => return Err(plain(other.unexpected())),
+/// Why no command runs.
+#[derive(Debug)]
+pub(crate) enum Rejection {
+    /// A usage error, or the help that was asked for.
+    Usage(clap::Error),
+    /// A sentence.
+    Other(String),
+}
+
+/// The exit code for an error. For the analyses 1 is a result, and an unknown command may be one of them.
+pub(crate) fn error_code(words: &[OsString]) -> u8 {
+    let name =
+        words.iter().find(|word| *word != "--").and_then(|word| word.to_str()).unwrap_or_default();
+    let is_known = commands::slotlab().find_subcommand(name).is_some();
+    if is_known && !what_if::COMMANDS.contains(&name) { 1 } else { 2 }
+}
+
+/// Reads the words after the program's name.
+pub(crate) fn read(words: &[OsString]) -> Result<Subcommand, Rejection> {
+    let words = words.strip_prefix(&[OsString::from("--")]).unwrap_or(words);
+    // These accept any further words.
+    match words.first().map(|word| word.to_str()) {
+        None => return read(&["--help".into()]),
+        Some(Some("help")) => return Ok(Subcommand::Help(words.get(1).cloned())),
+        Some(Some("version" | "--version" | "-V" | "-v")) => return Ok(Subcommand::Version),
+        Some(_) => {}
+    }
+    let matches = commands::slotlab().no_binary_name(true).try_get_matches_from(words);
+    let matches = matches.map_err(|error| {
+        stray_word_advice(&error, words).map_or(Rejection::Usage(error), Rejection::Other)
+    })?;
+    let Some((name, flags)) = matches.subcommand() else { return Ok(Subcommand::Version) };
+    subcommand(name, Flags(flags)).map_err(Rejection::Other)
+}
+
+/// What was probably meant by a word that belongs to no flag.
+fn stray_word_advice(error: &clap::Error, words: &[OsString]) -> Option<String> {
+    let word = error.get(ContextKind::InvalidArg)?.to_string();
+    let takes_cluster = words[0] == "serve" || what_if::COMMANDS.iter().any(|it| words[0] == *it);
+    if error.kind() != ErrorKind::UnknownArgument || word.starts_with('-') || !takes_cluster {
+        return None;
+    }
+    // The word is not repeated, as it may be a password.
+    let is_name = |text: &str| !text.contains(' ') && !conf::is_path(text);
+    if words
+        .windows(3)
+        .any(|it| it[0] == "--conf" && is_name(&it[1].to_string_lossy()) && it[2] == *word)
+    {
+        return Some("put the directive and its value in quotes: --conf 'NAME VALUE'".into());
+    }
+    Some(format!("say what {word} is: --state {word} for a cluster's listing, or --lab {word}"))
+}
+
+fn subcommand(name: &str, flags: Flags<'_>) -> Result<Subcommand, String> {
+    let path = flags.value("run");
+    Ok(match name {
+        "serve" => Subcommand::Serve(Box::new(read_serve(flags)?)),
+        "replay" => Subcommand::Replay(path),
+        "link" => Subcommand::Link { path, page: flags.value("page") },
+        "export" => Subcommand::Export { path, folder: flags.value("FOLDER") },
+        "picture" => read_picture(path, flags)?,
+        "grade" => read_grade(flags)?,
+        "completions" => Subcommand::Completions(flags.get("SHELL").expect("it is required")),
+        _ => Subcommand::WhatIf(Box::new(what_if::args::read(name, flags)?)),
+    })
+}
+
+fn read_grade(flags: Flags<'_>) -> Result<Subcommand, String> {
+    let options = GradeOptions {
+        what: flags.all("WHAT"),
+        exercises: flags.all("exercise"),
+        roster: flags.get("roster"),
+        gradebook: flags.value("gradebook"),
+        csv: flags.value("csv"),
+        lang: if flags.value("korean") { Lang::Ko } else { Lang::default() },
     };
-    match command.as_str() {
-        "help" => Ok(Subcommand::Help),
-        "version" => Ok(Subcommand::Version),
-        "serve" => read_serve(&mut words).map_err(plain)?,
-        "replay" => {
-            let path = words.value().map_err(plain)?;
-            end(&mut words).map_err(plain)?;
-            Ok(Subcommand::Replay(path.into()))
-        }
-        "check" | "compare" | "search" => {
-            let options = what_if::args::read(&command, &mut words).map_err(plain)?;
-            Ok(options.map_or(Subcommand::Help, |it| Subcommand::WhatIf(Box::new(it))))
-        }
-        "link" => read_link(&mut words).map_err(plain),
-        "grade" => read_grade(&mut words).map_err(plain),
-        "export" => {
-            let path = words.value().map_err(plain)?.into();
-            let folder = words.value().map_err(plain)?.into();
-            end(&mut words).map_err(plain)?;
-            Ok(Subcommand::Export { path, folder })
-        }
-        "picture" => read_picture(&mut words).map_err(plain),
-        other => Err(format!(
-            "there is no command {other:?}; there are serve, check, compare, search, replay, link, grade, \
-             export, picture, help, version"
-        )),
+    if options.what.is_empty() {
+        return Err(
+            "grade needs hand-ins: a folder, a file or a link (slotlab grade --help)".into()
+        );
     }
+    Ok(Subcommand::Grade(options))
 }
 
-fn read_link(words: &mut lexopt::Parser) -> Result<Subcommand, lexopt::Error> {
-    let (mut path, mut page) = (None, PAGE.to_owned());
-    while let Some(word) = words.next()? {
-        match word {
-            Long("page") => page = words.value()?.string()?,
-            Value(file) if path.is_none() => path = Some(PathBuf::from(file)),
-            other => return Err(other.unexpected()),
+fn read_picture(path: PathBuf, flags: Flags<'_>) -> Result<Subcommand, String> {
+    let (mut look, mut format) = (Look::default(), PictureFormat::Svg);
+    for name in flags.switches(&["moves", "png", "gif", "light", "korean"]) {
+        match name {
+            "moves" => look.moves = true,
+            "png" => format = PictureFormat::Png,
+            "gif" => (format, look.moves) = (PictureFormat::Gif, true),
+            "light" => look.theme = Theme::Light,
+            _ => look.lang = Lang::Ko,
         }
     }
-    let path = path.ok_or("link needs a recorded file")?;
-    Ok(Subcommand::Link { path, page })
-}
-
-fn read_grade(words: &mut lexopt::Parser) -> Result<Subcommand, lexopt::Error> {
-    let mut order = GradeOptions::default();
-    while let Some(word) = words.next()? {
-        match word {
-            Long("exercise") => order.exercises.push(words.value()?.string()?),
-            Long("roster") => order.roster = Some(words.value()?.into()),
-            Long("gradebook") => order.gradebook = true,
-            Long("csv") => order.csv = true,
-            Long("korean") => order.lang = Lang::Ko,
-            Value(what) => order.what.push(what),
-            other => return Err(other.unexpected()),
-        }
-    }
-    if order.what.is_empty() {
-        return Err("grade needs hand-ins: a folder, a file or a link".into());
-    }
-    Ok(Subcommand::Grade(order))
-}
-
-fn read_picture(words: &mut lexopt::Parser) -> Result<Subcommand, lexopt::Error> {
-    let (mut path, mut look, mut format) = (None, Look::default(), PictureFormat::Svg);
-    while let Some(word) = words.next()? {
-        match word {
-            Long("moves") => look.moves = true,
-            Long("png") => format = PictureFormat::Png,
-            Long("gif") => (format, look.moves) = (PictureFormat::Gif, true),
-            Long("light") => look.theme = Theme::Light,
-            Long("korean") => look.lang = Lang::Ko,
-            Value(file) if path.is_none() => path = Some(PathBuf::from(file)),
-            other => return Err(other.unexpected()),
-        }
-    }
-    let path = path.ok_or("picture needs a recorded file or a link")?;
     if look.moves && format == PictureFormat::Png {
         return Err("a PNG cannot be animated: use --gif, or --moves alone for SVG".into());
     }
     Ok(Subcommand::Picture { path, look, format })
 }
 
-fn end(words: &mut lexopt::Parser) -> Result<(), lexopt::Error> {
-    words.next()?.map_or(Ok(()), |word| Err(word.unexpected()))
+fn read_serve(flags: Flags<'_>) -> Result<ServeOptions, String> {
+    let (what, speed) = (source::read("serve", flags)?, flags.value("speed"));
+    if !(0.0..=100_000.0).contains(&speed) {
+        return Err("--speed must be between 0 and 100000".into());
+    }
+    let conf = flags.in_order(&["conf", "conf-file"]);
+    if matches!(what, Simulated::Lab(_)) && !conf.is_empty() {
+        return Err(
+            "--conf and --conf-file require --nodes or --state; a lab's files define its settings"
+                .into(),
+        );
+    }
+    Ok(ServeOptions {
+        what,
+        server: flags.get("server"),
+        conf: Conf::read(&conf, |line| vec![conf::name_and_value(line)])?,
+        setup: flags.get("setup"),
+        bind: flags.get("bind").expect("it has a default"),
+        control_port: flags.get("control-port"),
+        announced_addresses: flags.value("announced-addresses"),
+        speed,
+        seed: Seed(flags.value("seed")),
+        record: flags.get("record"),
+        prints: match flags.switches(&["logs", "quiet"]).pop() {
+            Some("logs") => Prints::Logs,
+            Some(_) => Prints::Nothing,
+            None => Prints::Facts,
+        },
+    })
 }
 
-fn read_serve(words: &mut lexopt::Parser) -> Result<Result<Subcommand, String>, lexopt::Error> {
-    let mut options = ServeOptions {
-        what: Simulated::State(Vec::new()),
-        server: None,
-        bind: IpAddr::V4(Ipv4Addr::LOCALHOST),
-        announced_addresses: false,
-        speed: 1.0,
-        seed: Seed(1),
-        record: None,
-        prints: Prints::Facts,
-    };
-    let mut source = SourceFlags::default();
-    while let Some(word) = words.next()? {
-        match word {
-            Short('h') | Long("help") => return Ok(Ok(Subcommand::Help)),
-            Long("conf") => source.add_directive(&words.value()?.string()?),
-            Long("bind") => options.bind = words.value()?.parse()?,
-            Long("announced-addresses") => options.announced_addresses = true,
-            Long("speed") => options.speed = words.value()?.parse()?,
-            Long("seed") => options.seed = Seed(words.value()?.parse()?),
-            Long("record") => options.record = Some(words.value()?.into()),
-            Long("logs") => options.prints = Prints::Logs,
-            Long("quiet") => options.prints = Prints::Nothing,
-            other => source.read(SourceFlags::name(other)?, words)?,
-        }
+/// Prints the help of the named command, or of all if there is no such command.
+pub(crate) fn print_help(name: Option<OsString>) -> std::io::Result<()> {
+    let mut root = commands::slotlab();
+    root.build();
+    if let Some(command) = name.and_then(|name| root.find_subcommand_mut(name)) {
+        return command.print_help();
     }
-    options.server = source.server;
-    Ok(source.finish("serve").and_then(|what| {
-        if !(0.0..=100_000.0).contains(&options.speed) {
-            return Err("--speed must be between 0 and 100000".into());
-        }
-        Ok(Subcommand::Serve(ServeOptions { what, ..options }))
-    }))
+    root.print_help()?;
+    let commands = root.get_subcommands().filter(|command| command.get_after_help().is_some());
+    commands.cloned().try_for_each(|command| {
+        let template = "{name}: {about}\n\n{usage-heading} {usage}\n\n{all-args}{after-help}";
+        std::io::Write::write_all(&mut std::io::stdout(), b"\n\n")?;
+        let name = command.get_name().to_owned();
+        command.display_name(name).help_template(template).print_help()
+    })
+}
+
+/// The completion script for a shell.
+pub(crate) fn completions(shell: Shell) -> String {
+    let mut script = Vec::new();
+    clap_complete::generate(shell, &mut commands::slotlab(), "slotlab", &mut script);
+    String::from_utf8_lossy(&script).into_owned()
 }

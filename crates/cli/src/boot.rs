@@ -18,8 +18,8 @@ use slotlab::shapes::Profile;
 use slotlab::shapes::Spec;
 use slotlab::shapes::spec::{ContainerIx, Program};
 use slotlab::sim::{Action, Place};
-use slotlab::what_if::Host;
-use slotlab::words::Time;
+use slotlab::what_if::{Host, mask_line, mask_remarks};
+use slotlab::words::{Time, quote};
 use std::collections::BTreeMap;
 use std::net::{SocketAddr, SocketAddrV4};
 use std::time::{SystemTime, UNIX_EPOCH};
@@ -48,16 +48,8 @@ pub(crate) struct ServePlan {
 pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
     let mut hosts = Vec::new();
     let (spec, create) = match &options.what {
-        Simulated::Nodes { count, replicas, empty, port, conf } => {
-            // A real server would end where such a file is missing.
-            let reads = |(name, _): &&(String, String)| ["aclfile", "include"].contains(&&**name);
-            if let Some((name, file)) = conf.iter().find(reads) {
-                return Err(format!(
-                    "--conf '{name} {file}': the servers of --nodes have no files; --lab reads them"
-                ));
-            }
-            let mut spec =
-                script::loopback_of(options.server.unwrap_or_default(), *port, *count, conf)?;
+        Simulated::Nodes { count, replicas, empty, port } => {
+            let mut spec = loopback(options, *port, *count)?;
             spec.start = wall_time();
             let create = (!empty).then(|| create(*port, *count, *replicas));
             (spec, create)
@@ -68,7 +60,9 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
             (Spec { start: wall_time(), ..spec }, None)
         }
         Simulated::State(paths) => {
-            (Spec { start: wall_time(), ..state::read(paths, options.server, language())?.0 }, None)
+            let mut spec = state::read(paths, options.server, language())?.0;
+            report_ignored(&options.conf.configure(&mut spec, language())?);
+            (Spec { start: wall_time(), ..spec }, None)
         }
     };
     let doorways: Vec<PortMap> = ports(&spec)
@@ -83,6 +77,42 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
         );
     }
     Ok(ServePlan { spec, doorways, create, hosts })
+}
+
+/// The servers of `--nodes`. A typed directive applies even if it would be left out of a file.
+fn loopback(options: &ServeOptions, port: u16, count: u16) -> Result<Spec, String> {
+    let typed: Vec<(String, String)> =
+        options.conf.typed().map(|(name, value)| (name.clone(), unquoted(value))).collect();
+    let mask = |error: String| {
+        let masked = typed.iter().find_map(|(name, value)| {
+            let reason = error.strip_prefix(&format!("{name} {value}: "))?;
+            Some(format!("{}: {reason}", mask_line(&format!("{name} {value}"))))
+        });
+        masked.unwrap_or(error)
+    };
+    let mut spec = script::loopback_of(options.server.unwrap_or_default(), port, count, &typed)
+        .map_err(mask)?;
+    if options.conf.has_files() {
+        let mut ignored = options.conf.configure(&mut spec, language())?;
+        ignored.retain(|name| typed.iter().all(|(typed, _)| !typed.eq_ignore_ascii_case(name)));
+        report_ignored(&ignored);
+    }
+    Ok(spec)
+}
+
+/// `save ""` has an empty value, as it has in redis.conf.
+fn unquoted(value: &str) -> String {
+    match quote::split(value.as_bytes()).as_deref() {
+        Some([only]) => String::from_utf8_lossy(only).into_owned(),
+        _ => value.trim().to_owned(),
+    }
+}
+
+fn report_ignored(names: &[String]) {
+    if !names.is_empty() {
+        let names = names.join(", ");
+        eprintln!("slotlab: left out, as they differ by node or are not simulated: {names}");
+    }
 }
 
 /// Now, to the millisecond.
@@ -113,9 +143,9 @@ pub(crate) fn lab(
     for warning in warnings {
         eprintln!("slotlab: {warning}");
     }
-    let reading = compose::read_for(&caller, &files);
-
-    for remark in &reading.remarks {
+    let mut reading = compose::read_for(&caller, &files);
+    mask_remarks(&mut reading.remarks, reading.spec.as_ref());
+    for remark in reading.remarks.iter().filter(|_| !lab.quiet || reading.spec.is_none()) {
         eprintln!("{}", told(remark, lang));
     }
     let mut spec = reading.spec.ok_or("nothing in this project can be simulated")?;

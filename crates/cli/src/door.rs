@@ -4,7 +4,6 @@
 //! the socket. Invariant: a client that talks faster than the world listens is not read from, and one that
 //! connects faster is not accepted.
 
-use crate::boot::PortMap;
 use crate::world::{PortChange, ReplyChannel, SocketEvent, SocketId};
 use bytes::Bytes;
 use std::collections::BTreeMap;
@@ -34,8 +33,9 @@ const TOLD_BUSY: usize = 32 * 1024;
 const TRY_AGAIN: Duration = Duration::from_millis(100);
 
 /// Opens and closes doors until there is nobody left who asks. Calls `on_open` once, when the ports that were asked
-/// for at the start accept connections.
+/// for at the start accept connections. The control port stays open throughout.
 pub(crate) async fn keep(
+    (control_address, control): (SocketAddr, std::net::TcpListener),
     mut port_changes: UnboundedReceiver<PortChange>,
     world: Sender<SocketEvent>,
     on_open: impl FnOnce(),
@@ -43,6 +43,15 @@ pub(crate) async fn keep(
     let sockets = Arc::new(AtomicU64::new(0));
     let seats = Arc::new(Semaphore::new(MOST_SOCKETS));
     let mut open: BTreeMap<SocketAddr, JoinHandle<()>> = BTreeMap::new();
+    let control = control.set_nonblocking(true).and_then(|()| TcpListener::from_std(control));
+    tokio::spawn(welcome(
+        control_address,
+        None,
+        control,
+        world.clone(),
+        sockets.clone(),
+        seats.clone(),
+    ));
     let mut on_open = Some(on_open);
     loop {
         if let Some(on_open) = on_open.take_if(|_| port_changes.is_empty()) {
@@ -56,7 +65,14 @@ pub(crate) async fn keep(
         }
         if wanted {
             let bound = TcpListener::bind(doorway.here).await;
-            let task = welcome(doorway, bound, world.clone(), sockets.clone(), seats.clone());
+            let task = welcome(
+                doorway.here,
+                Some(doorway.there),
+                bound,
+                world.clone(),
+                sockets.clone(),
+                seats.clone(),
+            );
             open.insert(doorway.here, tokio::spawn(task));
         }
     }
@@ -64,28 +80,29 @@ pub(crate) async fn keep(
 
 /// Accepts whoever comes to a door.
 async fn welcome(
-    doorway: PortMap,
+    here: SocketAddr,
+    to: Option<SocketAddrV4>,
     mut bound: std::io::Result<TcpListener>,
     world: Sender<SocketEvent>,
     sockets: Arc<AtomicU64>,
     seats: Arc<Semaphore>,
 ) {
     if let Err(error) = &bound {
-        eprintln!("slotlab: {}: {error}; trying again", doorway.here);
+        eprintln!("slotlab: {here}: {error}; trying again");
     }
     let listener = loop {
         if let Ok(listener) = bound {
             break listener;
         }
         tokio::time::sleep(TRY_AGAIN).await;
-        bound = TcpListener::bind(doorway.here).await;
+        bound = TcpListener::bind(here).await;
     };
     loop {
         match listener.accept().await {
             Ok((stream, _)) => {
                 let Ok(seat) = seats.clone().acquire_owned().await else { return };
                 let socket = SocketId(sockets.fetch_add(1, Ordering::Relaxed));
-                tokio::spawn(converse(stream, doorway.there, socket, seat.into(), world.clone()));
+                tokio::spawn(converse(stream, to, socket, seat.into(), world.clone()));
             }
             // Out of files, most likely: those that are open may close.
             Err(_) => tokio::time::sleep(TRY_AGAIN).await,
@@ -96,7 +113,7 @@ async fn welcome(
 /// One connection, until either side ends it.
 async fn converse(
     stream: TcpStream,
-    to: SocketAddrV4,
+    to: Option<SocketAddrV4>,
     socket: SocketId,
     seat: Arc<OwnedSemaphorePermit>,
     world: Sender<SocketEvent>,

@@ -10,7 +10,9 @@ mod addresses;
 mod args;
 mod boot;
 mod clock;
+mod conf;
 mod door;
+mod flags;
 mod grade;
 mod host;
 mod picture;
@@ -27,25 +29,31 @@ mod text_file;
 mod what_if;
 mod world;
 
-use args::{HELP, Subcommand};
+use args::{Rejection, Subcommand};
 use slotlab::say::Lang;
 use std::io::Write;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    // For these commands 1 is a result, so that bad input needs a code of its own.
-    let is_what_if = std::env::args_os()
-        .nth(1)
-        .is_some_and(|word| what_if::COMMANDS.iter().any(|it| word == *it));
-    args::read(lexopt::Parser::from_env()).and_then(run).unwrap_or_else(|trouble| {
-        eprintln!("slotlab: {trouble}");
-        if is_what_if { ExitCode::from(2) } else { ExitCode::FAILURE }
-    })
+    let words: Vec<_> = std::env::args_os().skip(1).collect();
+    match args::read(&words).and_then(|command| run(command).map_err(Rejection::Other)) {
+        Ok(code) => return code,
+        Err(Rejection::Other(message)) => eprintln!("slotlab: {message}"),
+        Err(Rejection::Usage(error)) => {
+            // The reader may have closed the pipe.
+            _ = error.print();
+            if !error.use_stderr() {
+                return ExitCode::SUCCESS;
+            }
+        }
+    }
+    ExitCode::from(args::error_code(&words))
 }
 
 fn run(command: Subcommand) -> Result<ExitCode, String> {
     match command {
-        Subcommand::Help => print(HELP),
+        Subcommand::Help(name) => args::print_help(name).or(Ok(())),
+        Subcommand::Completions(shell) => print(&args::completions(shell)),
         Subcommand::Version => {
             print(concat!("slotlab ", env!("CARGO_PKG_VERSION"), ", Redis 7.0.15\n"))
         }

@@ -46,6 +46,11 @@ impl Programs {
         }
     }
 
+    /// Whether `client` waits for a program.
+    pub(crate) fn owes_reply(&self, client: ClientId) -> bool {
+        self.waiting.iter().any(|waiter| waiter.from == client)
+    }
+
     /// Takes what is meant for somebody.
     pub(crate) fn hear(&mut self, entry: &Entry) {
         let Who::Client(program) = entry.who else { return };

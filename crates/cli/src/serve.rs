@@ -7,7 +7,7 @@ use crate::door;
 use crate::host::Host;
 use crate::source::Simulated;
 use crate::world::{Simulation, SocketEvent};
-use std::net::TcpListener;
+use std::net::{SocketAddr, TcpListener};
 use std::sync::mpsc;
 use std::thread;
 use tokio::sync::mpsc::unbounded_channel;
@@ -15,10 +15,7 @@ use tokio::sync::mpsc::unbounded_channel;
 /// Serves until Ctrl-C.
 pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     let plan = boot::plan(options)?;
-    for doorway in &plan.doorways {
-        // The world opens the doors; whether they can be is better known now.
-        TcpListener::bind(doorway.here).map_err(|error| format!("{}: {error}", doorway.here))?;
-    }
+    let (control_address, control) = open_control_port(&plan.doorways, options)?;
     let (port_changes, knocked) = unbounded_channel();
     let mut simulation =
         Simulation::boot(&plan, options.seed, options.speed, options.prints, port_changes)?;
@@ -37,9 +34,10 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     let world = thread::spawn(move || simulation.run(&messages));
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(|error| error.to_string())?;
+    let on_open = || tell(&plan, control_address, options);
     runtime.block_on(async {
         tokio::select! {
-            () = door::keep(knocked, to_world.clone(), || tell(&plan, options)) => {}
+            () = door::keep((control_address, control), knocked, to_world.clone(), on_open) => {}
             _ = tokio::signal::ctrl_c() => {}
         }
     });
@@ -52,7 +50,29 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     Ok(())
 }
 
-fn tell(plan: &ServePlan, options: &ServeOptions) {
+/// Also checks that the servers' ports, which the world opens later, are free.
+fn open_control_port(
+    ports: &[PortMap],
+    options: &ServeOptions,
+) -> Result<(SocketAddr, TcpListener), String> {
+    for PortMap { here, .. } in ports {
+        TcpListener::bind(here).map_err(|error| format!("{here}: {error}"))?;
+    }
+    let wanted = SocketAddr::new(options.bind, options.control_port.unwrap_or(0));
+    let failed = |error| format!("--control-port: {wanted}: {error}");
+    loop {
+        let listener = TcpListener::bind(wanted).map_err(failed)?;
+        let address = listener.local_addr().map_err(failed)?;
+        if ports.iter().all(|port| port.here != address) {
+            return Ok((address, listener));
+        }
+        if address == wanted {
+            return Err(format!("--control-port: {wanted} is the port of a server"));
+        }
+    }
+}
+
+fn tell(plan: &ServePlan, control: SocketAddr, options: &ServeOptions) {
     if options.translates_addresses() {
         eprintln!("slotlab: clients are given these addresses in place of the simulated ones:");
         for line in addresses::describe(&plan.spec, options.bind) {
@@ -66,7 +86,13 @@ fn tell(plan: &ServePlan, options: &ServeOptions) {
     }
     let doors: Vec<String> =
         plan.doorways.iter().map(|PortMap { here, .. }| here.to_string()).collect();
-    eprintln!("slotlab: serving {} (seed {})", doors.join(" "), options.seed.0);
+    // Scripts take the addresses in the line of `--nodes` and `--state` for the list of nodes.
+    let is_in_line = matches!(options.what, Simulated::Lab(_)) || options.control_port.is_some();
+    let separator = if is_in_line { ", " } else { "\nslotlab: " };
+    let (doors, seed) = (doors.join(" "), options.seed.0);
+    // One write, so that no reader sees half of the line.
+    let line = format!("slotlab: serving {doors} (seed {seed}){separator}control port {control}\n");
+    eprint!("{line}");
     if let Some(first) = plan.doorways.first() {
         let (ip, port) = (first.here.ip(), first.here.port());
         let follow = if options.announced_addresses { "" } else { " -c" };

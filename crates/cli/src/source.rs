@@ -1,20 +1,17 @@
 //! The flags that say which cluster is meant: `--nodes`, `--lab`, `-f` or `--state`.
 
-use lexopt::prelude::{Long, Short, ValueExt};
+use crate::flags::{Flags, number, option, path, repeated, switch};
+use clap::{Arg, ValueHint};
 use slotlab::shapes::Profile;
-use slotlab::words::quote;
+use slotlab::timeline::check::MOST_SERVERS;
 
 const DEFAULT_PORT: u16 = 7001;
-const FLAGS: [&str; 11] = [
-    "server", "nodes", "lab", "file", "profile", "env-file", "state", "publish", "replicas",
-    "empty", "port",
-];
 
 /// What is simulated.
 #[derive(Clone, Debug)]
 pub(crate) enum Simulated {
     /// Servers on one machine.
-    Nodes { count: u16, replicas: u16, empty: bool, port: u16, conf: Vec<(String, String)> },
+    Nodes { count: u16, replicas: u16, empty: bool, port: u16 },
     /// A compose project.
     Lab(LabArgs),
     /// A cluster as its nodes tell of it in these files.
@@ -32,6 +29,8 @@ pub(crate) struct LabArgs {
     pub(crate) env_files: Vec<String>,
     /// Whether servers that publish no port get one.
     pub(crate) publish: bool,
+    /// Whether diagnostics are printed only if the project cannot be simulated.
+    pub(crate) quiet: bool,
 }
 
 impl LabArgs {
@@ -43,95 +42,87 @@ impl LabArgs {
     }
 }
 
-/// The flags, before they are put together.
-#[derive(Default)]
-pub(crate) struct SourceFlags {
-    nodes: Option<u16>,
-    lab: LabArgs,
-    state: Vec<String>,
-    replicas: u16,
-    empty: bool,
-    port: Option<u16>,
-    /// `--server`
-    pub(crate) server: Option<Profile>,
-    conf: Vec<(String, String)>,
+/// The flags that describe a cluster.
+pub(crate) fn args() -> impl Iterator<Item = Arg> {
+    let files = [
+        repeated(
+            "state",
+            "FILE",
+            "Output of CLUSTER NODES, SHARDS or SLOTS, or nodes.conf; - for stdin; repeatable",
+        ),
+        option("lab", "WHAT", "A Compose folder or file, or a built-in lab such as three-hosts"),
+        repeated("file", "FILE", "A Compose file; several are merged").short('f'),
+        repeated("env-file", "FILE", "Variables for the project, instead of .env; repeatable"),
+    ];
+    let others = [
+        repeated("profile", "NAME", "Activate a Compose profile; repeatable"),
+        switch("publish", "Give a port to the project's servers that publish none"),
+        option("nodes", "N", "N servers on one machine, joined into a cluster")
+            .value_parser(number(0, u16::MAX)),
+        option("replicas", "N", "With --nodes: replicas per master [default: 0]")
+            .value_parser(number(0, u16::MAX)),
+        switch("empty", "With --nodes: do not create the cluster"),
+        option("port", "PORT", "With --nodes: the first port [default: 7001]")
+            .value_parser(number(0, u16::MAX)),
+        option("server", "NAME", "redis:7.0, redis:7.4, redis:8.8 or valkey:9.1, for all servers")
+            .value_parser(|text: &str| text.parse::<Profile>().map_err(|error| error.to_string())),
+        repeated(
+            "conf",
+            "LINE|FILE",
+            "A directive ('NAME VALUE') or a redis.conf for all servers; repeatable",
+        )
+        .value_hint(ValueHint::FilePath),
+        repeated("conf-file", "FILE", "A redis.conf for all servers; repeatable")
+            .value_hint(ValueHint::FilePath),
+        path(option("setup", "SCRIPT", "Prepare the cluster with this shell script")),
+    ];
+    let files = files.map(|arg| arg.value_hint(ValueHint::AnyPath));
+    files
+        .into_iter()
+        .chain(others)
+        .map(|arg| arg.help_heading("Cluster (one of --state, --lab, -f, --nodes)"))
 }
 
-impl SourceFlags {
-    /// The long name of one of these flags; an error for any other argument.
-    pub(crate) fn name(arg: lexopt::Arg<'_>) -> Result<&'static str, lexopt::Error> {
-        let found = FLAGS
-            .into_iter()
-            .find(|name| arg == Long(name) || (*name, &arg) == ("file", &Short('f')));
-        found.ok_or_else(|| arg.unexpected())
-    }
-
-    /// Reads the flag with this [`SourceFlags::name`].
-    pub(crate) fn read(
-        &mut self,
-        name: &str,
-        words: &mut lexopt::Parser,
-    ) -> Result<(), lexopt::Error> {
-        match name {
-            "nodes" => self.nodes = Some(words.value()?.parse()?),
-            "lab" => self.lab.what = Some(words.value()?.string()?),
-            "file" => self.lab.files.push(words.value()?.string()?),
-            "profile" => self.lab.profiles.push(words.value()?.string()?),
-            "env-file" => self.lab.env_files.push(words.value()?.string()?),
-            "state" => self.state.push(words.value()?.string()?),
-            "server" => {
-                self.server = Some(
-                    words
-                        .value()?
-                        .string()?
-                        .parse()
-                        .map_err(|error| format!("--server: {error}"))?,
-                )
-            }
-            "publish" => self.lab.publish = true,
-            "replicas" => self.replicas = words.value()?.parse()?,
-            "empty" => self.empty = true,
-            _ => self.port = Some(words.value()?.parse()?),
-        }
-        Ok(())
-    }
-
-    /// Adds a line of redis.conf for the servers of `--nodes`.
-    pub(crate) fn add_directive(&mut self, line: &str) {
-        self.conf.push(directive(line));
-    }
-
-    /// What they mean together. An error is a sentence.
-    pub(crate) fn finish(self, command: &str) -> Result<Simulated, String> {
-        let SourceFlags { nodes, lab, state, replicas, empty, port, conf, .. } = self;
-        let port = port.unwrap_or(DEFAULT_PORT);
-        match (nodes, lab.is_named()) {
-            (None, false) if !state.is_empty() => Ok(Simulated::State(state)),
-            _ if !state.is_empty() => Err("--state cannot be combined with --nodes or --lab".into()),
-            (None, false) => Err(format!("{command} needs --nodes, --lab or --state (slotlab help)")),
-            (Some(_), true) => Err("use --nodes or --lab, not both".into()),
-            (Some(_), false) if lab.has_options() => Err("--profile, --env-file and --publish require --lab".into()),
-            (None, true) if replicas != 0 || empty || !conf.is_empty() || port != DEFAULT_PORT => {
-                Err("--replicas, --empty, --conf and --port require --nodes; a lab's files define these settings".into())
-            }
-            (None, true) => Ok(Simulated::Lab(lab)),
-            (Some(0), false) => Err("--nodes must be at least 1".into()),
-            (Some(_), false) if replicas != 0 && empty => Err("--empty cannot be combined with --replicas".into()),
-            (Some(count), false) if 65_535 - 10_000 < u32::from(port) + u32::from(count) - 1 => {
-                Err("client ports and bus ports (10000 higher) must be below 65536".into())
-            }
-            (Some(count), false) => Ok(Simulated::Nodes { count, replicas, empty, port, conf }),
-        }
-    }
-}
-
-/// A line of redis.conf. `save ""` has an empty value, as it has there.
-fn directive(line: &str) -> (String, String) {
-    let (name, value) = line.trim().split_once(' ').unwrap_or((line, ""));
-    let words = quote::split(value.as_bytes()).unwrap_or_default();
-    let value = match words.as_slice() {
-        [only] => String::from_utf8_lossy(only).into_owned(),
-        _ => value.trim().to_owned(),
+/// What the flags mean together. An error is a sentence.
+pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<Simulated, String> {
+    let lab = LabArgs {
+        what: flags.get("lab"),
+        files: flags.all("file"),
+        profiles: flags.all("profile"),
+        env_files: flags.all("env-file"),
+        publish: flags.value("publish"),
+        quiet: false,
     };
-    (name.to_owned(), value)
+    let state: Vec<String> = flags.all("state");
+    let (replicas, empty): (u16, bool) = (flags.value("replicas"), flags.value("empty"));
+    let port = flags.get("port").unwrap_or(DEFAULT_PORT);
+    match (flags.get::<u16>("nodes"), lab.is_named()) {
+        (None, false) if !state.is_empty() => Ok(Simulated::State(state)),
+        _ if !state.is_empty() => Err("--state cannot be combined with --nodes or --lab".into()),
+        (None, false) => {
+            Err(format!("{command} needs --nodes, --lab or --state (slotlab {command} --help)"))
+        }
+        (Some(_), true) => Err("use --nodes or --lab, not both".into()),
+        (Some(_), false) if lab.has_options() => {
+            Err("--profile, --env-file and --publish require --lab".into())
+        }
+        (None, true) if replicas != 0 || empty || port != DEFAULT_PORT => {
+            Err("--replicas, --empty and --port require --nodes; a lab's files define them".into())
+        }
+        (None, true) => Ok(Simulated::Lab(lab)),
+        (Some(0), false) => Err("--nodes must be at least 1".into()),
+        // Servers that are not joined exchange no packets, so more of them can be served.
+        (Some(count), false)
+            if MOST_SERVERS < usize::from(count) && !(empty && command == "serve") =>
+        {
+            Err(format!("--nodes must be at most {MOST_SERVERS}"))
+        }
+        (Some(_), false) if replicas != 0 && empty => {
+            Err("--empty cannot be combined with --replicas".into())
+        }
+        (Some(count), false) if 65_535 - 10_000 < u32::from(port) + u32::from(count) - 1 => {
+            Err("client ports and bus ports (10000 higher) must be below 65536".into())
+        }
+        (Some(count), false) => Ok(Simulated::Nodes { count, replicas, empty, port }),
+    }
 }

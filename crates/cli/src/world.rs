@@ -6,6 +6,7 @@
 //! Invariant: the world changes by time and by actions, and every action is recorded with its moment until the
 //! recording is full. A machine that is too slow for the speed loses speed, never events.
 
+mod control;
 mod orders;
 mod startup;
 mod translation;
@@ -25,7 +26,7 @@ use slotlab::sim::{Action, ClientId, Done, Entry, Log, OutsideReply, Refusal, Wh
 use slotlab::story::Stories;
 use slotlab::timeline::Recording;
 use slotlab::words::resp::Protocol;
-use slotlab::words::{Argv, Millis, Reply, Seed, Time};
+use slotlab::words::{Argv, Reply, Seed, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 use std::net::{SocketAddr, SocketAddrV4};
@@ -58,8 +59,8 @@ pub(crate) struct ReplyChannel {
 /// What the sockets tell.
 #[derive(Debug)]
 pub(crate) enum SocketEvent {
-    /// Somebody connected.
-    Opened { socket: SocketId, to: SocketAddrV4, local: SocketAddr, line: ReplyChannel },
+    /// Somebody connected to a server, or to the control port if `to` is None.
+    Opened { socket: SocketId, to: Option<SocketAddrV4>, local: SocketAddr, line: ReplyChannel },
     /// Somebody said something; the permit is given back when it was heard.
     Said { socket: SocketId, bytes: Bytes, permit: OwnedSemaphorePermit },
     /// Somebody's socket took some of what was said to it.
@@ -78,15 +79,20 @@ const STRIDE: u32 = 256;
 const LATEST: Duration = Duration::from_secs(1);
 /// The most messages of a turn.
 const MOST_MESSAGES: usize = 4096;
-/// How long servers may take to be a cluster, in virtual time.
-const CREATED_WITHIN: Millis = Millis(600_000);
+
+/// Reads the requests of a connection.
+#[derive(Debug)]
+enum Reader {
+    Server(Splitter),
+    Control(control::ControlReader),
+}
 
 /// One real connection.
 #[derive(Debug)]
 struct RealConnection {
     client: ClientId,
     line: ReplyChannel,
-    splitter: Splitter,
+    reader: Reader,
     /// The address that the client connected to.
     local: SocketAddr,
     /// Bytes that address translation removed, and that the world was not told of yet.
@@ -228,27 +234,6 @@ impl Simulation {
         self.ears.fallback_port = Some(fallback_port);
     }
 
-    /// Runs `redis-cli --cluster create` to its end, and until all nodes see the cluster as ok.
-    fn join(&mut self, create: &Action) -> Result<(), String> {
-        // The servers have read their files by then.
-        let servers = self.doors.len() as u64;
-        let ready = self.world.spec().start.plus_micros(servers * 10_000 + 50_000);
-        self.world.run_until(ready, &mut self.ears);
-        let limit = self.world.now() + CREATED_WITHIN;
-        let mut printed = Printed { text: String::new(), code: None, ears: &mut self.ears };
-        self.record.act(&mut self.world, create, &mut printed).map_err(|why| why.to_string())?;
-        while printed.code.is_none() && self.world.step_event(limit, &mut printed) {}
-        let (code, text) = (printed.code, printed.text);
-        if code != Some(0) {
-            return Err(text.trim_end().to_owned());
-        }
-        while !self.world.is_settled() && self.world.now() < limit {
-            let next = self.world.now() + Millis(50);
-            self.world.run_until(next, &mut self.ears);
-        }
-        Ok(())
-    }
-
     /// Takes turns until it is told to stop; then gives back what there is.
     pub(crate) fn run(mut self, messages: &Receiver<SocketEvent>) -> (Record, World) {
         loop {
@@ -311,18 +296,24 @@ impl Simulation {
     fn hear(&mut self, message: SocketEvent) {
         match message {
             SocketEvent::Opened { socket, to, local, line } => {
-                let Ok(Done { client: Some(client), .. }) = self.act(&Action::Dial { to }) else {
-                    return;
+                let (client, reader) = match to.map(|to| self.act(&Action::Dial { to })) {
+                    None => (control::client_id(socket), Reader::Control(Default::default())),
+                    Some(Ok(Done { client: Some(client), .. })) => {
+                        (client, Reader::Server(Splitter::default()))
+                    }
+                    Some(_) => return,
                 };
-                let splitter = Splitter::default();
-                let talk = RealConnection { client, line, splitter, local, removed_bytes: 0 };
+                let talk = RealConnection { client, line, reader, local, removed_bytes: 0 };
                 self.talks.insert(socket, talk);
                 self.sockets.insert(client, socket);
             }
             SocketEvent::Said { socket, bytes, permit } => {
                 let Some(talk) = self.talks.get_mut(&socket) else { return };
                 let client = talk.client;
-                for piece in talk.splitter.split(bytes) {
+                let Reader::Server(splitter) = &mut talk.reader else {
+                    return self.read_control(socket, &bytes);
+                };
+                for piece in splitter.split(bytes) {
                     match piece {
                         // A client that the world has hung up on is told so at the turn's end.
                         RequestPiece::Through(bytes) => {
@@ -334,9 +325,12 @@ impl Simulation {
                 drop(permit);
             }
             SocketEvent::Took { socket, bytes } => {
-                let Some(client) = self.talks.get(&socket).map(|talk| talk.client) else { return };
-                // It may have been hung up on.
-                _ = self.act(&Action::Took { client, bytes });
+                if let Some(&RealConnection { client, reader: Reader::Server(_), .. }) =
+                    self.talks.get(&socket)
+                {
+                    // It may have been hung up on.
+                    _ = self.act(&Action::Took { client, bytes });
+                }
             }
             SocketEvent::Closed { socket } => {
                 // What it was still told goes out before.
@@ -351,8 +345,10 @@ impl Simulation {
     fn drop_talk(&mut self, socket: SocketId) {
         if let Some(talk) = self.talks.remove(&socket) {
             self.sockets.remove(&talk.client);
-            // It may be closed on both sides at once.
-            _ = self.act(&Action::CloseClient(talk.client));
+            if let Reader::Server(_) = talk.reader {
+                // It may be closed on both sides at once.
+                _ = self.act(&Action::CloseClient(talk.client));
+            }
         }
     }
 
@@ -434,6 +430,11 @@ impl Simulation {
         }
         for (client, cut) in std::mem::take(&mut self.ears.gone) {
             let is_reset = self.ears.reset.remove(&client);
+            // A line that stops the server of its own connection still gets its reply.
+            if self.ears.programs.owes_reply(client) {
+                self.ears.gone.push((client, false));
+                continue;
+            }
             let Some(socket) = self.sockets.remove(&client) else { continue };
             let Some(talk) = self.talks.remove(&socket) else { continue };
             talk.line.reset.store(is_reset, Ordering::Release);
@@ -473,24 +474,6 @@ impl Simulation {
             }
         }
         done
-    }
-}
-
-/// What `redis-cli` prints while it joins the servers.
-struct Printed<'a> {
-    text: String,
-    code: Option<i32>,
-    ears: &'a mut Collector,
-}
-
-impl Log for Printed<'_> {
-    fn entry(&mut self, entry: Entry) {
-        match &entry.what {
-            What::Output(output) => self.text += &String::from_utf8_lossy(&output.bytes),
-            What::Ended(code) => self.code = Some(*code),
-            _ => {}
-        }
-        self.ears.entry(entry);
     }
 }
 

@@ -60,7 +60,8 @@ fn a_wrong_order_is_told_in_a_sentence() {
     assert_eq!(
         grade(&[]),
         (
-            "slotlab: grade needs hand-ins: a folder, a file or a link (slotlab help)\n".into(),
+            "slotlab: grade needs hand-ins: a folder, a file or a link (slotlab grade --help)\n"
+                .into(),
             false
         )
     );

@@ -5,6 +5,8 @@
 mod addresses;
 mod cases;
 mod clients;
+mod conf;
+mod control;
 mod encodings;
 mod exported;
 mod grade;
@@ -23,5 +25,6 @@ mod tracking;
 #[path = "../../../tests/support/transcript.rs"]
 #[allow(dead_code, reason = "other tests use the rest")]
 mod transcript;
+mod usage;
 mod versions;
 mod what_if;

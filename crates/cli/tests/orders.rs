@@ -188,19 +188,13 @@ fn a_wrong_command_line_is_told_in_a_sentence() {
         assert_eq!(text(&run.stderr), format!("slotlab: {said}\n"));
         assert_eq!(run.status.code(), Some(1));
     };
-    check(
-        "serv",
-        "there is no command \"serv\"; there are serve, check, compare, search, replay, link, grade, export, picture, help, version",
-    );
-    check("serve", "serve needs --nodes, --lab or --state (slotlab help)");
-    check("serve --nodes", "missing argument for option '--nodes' (slotlab help)");
-    check("serve --nodes 3 --what", "invalid option '--what' (slotlab help)");
+    check("serve", "serve needs --nodes, --lab or --state (slotlab serve --help)");
+    check("serve --nodes 5000", "--nodes must be at most 1000");
     check("serve --nodes 3 --lab x", "use --nodes or --lab, not both");
     check(
         "serve --lab nowhere",
         "--lab nowhere: no such file; the built-in labs are tutorial-6, three-hosts, bus-port-forgotten, by-hand, three-masters, three-zones",
     );
-    check("link", "link needs a recorded file (slotlab help)");
     let not_found = std::fs::read("/nowhere.json").expect_err("there is no such file");
     check("link /nowhere.json", &format!("/nowhere.json: {not_found}"));
     check("serve --nodes 3 --speed -1", "--speed must be between 0 and 100000");

@@ -1,9 +1,11 @@
 //! The flags of `check`, `compare` and `search`.
 
+use crate::conf::Conf;
+use crate::flags::{Flags, command, number, option, path, repeated, switch};
 use crate::language;
 use crate::record::PAGE;
-use crate::source::{Simulated, SourceFlags};
-use lexopt::prelude::{Long, Short, Value, ValueExt};
+use crate::source::{self, Simulated};
+use clap::{Arg, Command};
 use slotlab::say::Lang;
 use slotlab::what_if::parse_directives;
 use std::num::NonZeroU8;
@@ -34,105 +36,195 @@ pub(crate) struct WhatIfOptions {
     pub(super) server: Option<slotlab::shapes::Profile>,
     pub(super) seeds: String,
     pub(super) threads: Option<NonZeroU8>,
-    /// Names and values for `Cluster::assume`.
-    pub(super) settings: Vec<(String, String)>,
+    /// What is assumed: directives, latency and the clients' load.
+    pub(super) settings: Conf,
+    /// `NAME=ADDRESS,ADDRESS`
+    pub(super) hosts: Vec<String>,
     /// `NAME=HOST,HOST`
     pub(super) zones: Vec<String>,
     pub(super) record: Option<PathBuf>,
     pub(super) format: Format,
     pub(super) lang: Lang,
+    /// A script that prepares the cluster.
+    pub(super) setup: Option<PathBuf>,
+    /// Whether only the headline is printed.
+    pub(super) quiet: bool,
+    /// A script to rehearse. This and the following are flags of `check` alone.
+    pub(super) during: Option<PathBuf>,
+    /// Whether the script is rehearsed without failures.
+    pub(super) undisturbed: bool,
+    /// The names of further faults.
+    pub(super) also: Vec<String>,
+    /// The IDs of the cases to try; all if there is none.
+    pub(super) cases: Vec<String>,
+    /// In milliseconds, or with a unit.
+    pub(super) max_downtime: Option<String>,
+    pub(super) max_lost_writes: Option<u32>,
+    /// Whether equivalent cases are simulated and printed separately.
+    pub(super) every_case: bool,
+    /// Where the fix's script is written.
+    pub(super) save_fix: Option<PathBuf>,
 }
 
-fn defaults(command: &str) -> WhatIfOptions {
-    let (tool, seeds) = match command {
-        "check" => (Tool::Check { pairs: false, isolates: true, fixes: true }, "20"),
-        "compare" => (
-            Tool::Compare {
-                vary: "cluster-node-timeout".into(),
-                case: String::new(),
-                pause: String::new(),
-            },
-            "20",
-        ),
-        _ => (
-            Tool::Search {
-                goal: "lost-write".into(),
-                faults: "kill,restart,pause,partition".into(),
-                page: PAGE.into(),
-            },
-            "100",
-        ),
-    };
-    WhatIfOptions {
-        tool,
-        source: Simulated::State(Vec::new()),
-        server: None,
-        seeds: seeds.into(),
-        threads: None,
-        settings: Vec::new(),
-        zones: Vec::new(),
-        record: None,
-        format: Format::Text,
-        lang: language(),
+/// `check`, `compare` and `search`.
+pub(crate) fn commands() -> [Command; 3] {
+    [check(), compare(), search()].map(|command| command.args(source::args()).args(shared()))
+}
+
+fn check() -> Command {
+    command(
+        "check",
+        "Find the failures that a cluster or a procedure does not survive",
+        "Exits with 1 if the cluster can stay down, lose data or exceed a limit,\n\
+         and with 2 if the input is invalid or there is no verdict.",
+        &[
+            "check --state nodes.txt --conf redis.conf --max-downtime 20s",
+            "check --lab . --during rolling-restart.sh",
+        ],
+    )
+    .args([
+        path(option("during", "SCRIPT", "Rehearse a shell script, with each failure at each step"))
+            .conflicts_with_all(["pairs", "also", "case"]),
+        switch("undisturbed", "With --during: inject no failures").requires("during"),
+        repeated("also", "A,B", "Also try these faults").value_delimiter(',').value_parser([
+            "pause",
+            "new-address",
+            "crash",
+        ]),
+        switch("pairs", "Also lose every pair of nodes"),
+        switch("no-isolate", "Do not try network isolation"),
+        repeated("case", "ID", "Try only this case, such as lose:host:10.0.0.1; repeatable"),
+        switch("every-case", "Simulate and print each case, even equivalent ones"),
+        option("max-downtime", "TIME", "Fail if a case is down for longer: 8000 (ms) or 8s"),
+        option("max-lost-writes", "N", "Fail if a case loses more acknowledged writes")
+            .value_parser(number(0, u32::MAX)),
+        switch("no-fix", "Do not look for a fix"),
+        path(option("save-fix", "FILE", "Save the fix as a shell script")).conflicts_with("no-fix"),
+        path(option(
+            "record",
+            "FOLDER",
+            "Save the worst run of each case, for replay and the page",
+        )),
+        option("seeds", "N|A..B", "The seeds to run [default: 20, with --during 10]"),
+        switch("csv", "Print CSV"),
+    ])
+}
+
+fn compare() -> Command {
+    command(
+        "compare",
+        "Try the values of one setting against the same fault",
+        "Exits with 1 if the cluster is down already, and with 2 if the input is invalid or there is no result.",
+        &["compare --state nodes.txt --vary cluster-node-timeout=2000,5000,15000"],
+    )
+    .args([
+        option("vary", "NAME[=A,B]", "server, replicas, latency, wait, write-rate or a directive")
+            .default_value("cluster-node-timeout"),
+        option("case", "ID", "The fault, such as lose:host:10.0.0.1 [default: isolate the first master]"),
+        option("pause", "MS", "A pause that should not cause a failover [default: 4000]"),
+        option("seeds", "N|A..B", "The seeds to run [default: 20]"),
+        switch("csv", "Print CSV"),
+        switch("svg", "Print a plot as SVG"),
+    ])
+}
+
+fn search() -> Command {
+    command(
+        "search",
+        "Find a short sequence of faults that loses a write, or reaches another goal",
+        "Exits with 1 if it finds one, and with 2 if the input is invalid or there is no result.",
+        &["search --lab three-hosts --goal two-masters --record found.json"],
+    )
+    .args([
+        option("goal", "GOAL", "lost-write, two-masters, or a check such as 'promotions >= 2'")
+            .default_value("lost-write"),
+        option("faults", "A,B", "The allowed faults; there is also failover")
+            .default_value("kill,restart,pause,partition"),
+        path(option("record", "FILE", "Save the run that was found")),
+        option("page", "ADDRESS", "The page's URL, for the link to that run").default_value(PAGE),
+        option("seeds", "N|A..B", "The seeds to run, each with ten sequences").default_value("100"),
+    ])
+}
+
+fn shared() -> impl Iterator<Item = Arg> {
+    let general = [
+        switch("json", "Print JSON"),
+        switch("quiet", "Print only the headline").short('q'),
+        switch("korean", "Print in Korean"),
+        option("seed", "N", "Run only this seed")
+            .value_parser(number(0, u32::MAX))
+            .overrides_with("seeds"),
+        option("threads", "N", "Results do not depend on it [default: one per core]")
+            .value_parser(number(NonZeroU8::MIN, NonZeroU8::MAX)),
+    ];
+    let assumptions = [
+        repeated("host", "NAME=A,B", "Put the nodes with these addresses on one host; repeatable"),
+        repeated("zone", "NAME=A,B", "Put these hosts into one zone; repeatable"),
+        option("latency", "MS", "The one-way network latency [default: 0.03]"),
+        option("write-rate", "N", "Writes per second of each client [default: 10]"),
+        option("wait", "N", "A write counts as acknowledged only after WAIT N"),
+    ];
+    general.into_iter().chain(assumptions.map(|arg| arg.help_heading("Assumptions")))
+}
+
+/// An error is a sentence.
+pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<WhatIfOptions, String> {
+    let (mut source, quiet) = (source::read(command, flags)?, flags.value("quiet"));
+    if let Simulated::Lab(lab) = &mut source {
+        lab.quiet = quiet;
+    }
+    let during: Option<PathBuf> = flags.get("during");
+    let seed = flags.get::<u32>("seed").map(|seed| format!("{seed}..={seed}"));
+    let default_seeds = if during.is_some() { "10" } else { "20" };
+    let settings = flags.in_order(&["conf", "conf-file", "latency", "write-rate", "wait"]);
+    Ok(WhatIfOptions {
+        tool: tool(command, flags),
+        source,
+        server: flags.get("server"),
+        seeds: seed.or(flags.get("seeds")).unwrap_or_else(|| default_seeds.into()),
+        threads: flags.get("threads"),
+        settings: Conf::read(&settings, parse_directives)?,
+        hosts: flags.all("host"),
+        zones: flags.all("zone"),
+        record: flags.get("record"),
+        format: format(flags),
+        lang: if flags.value("korean") { Lang::Ko } else { language() },
+        setup: flags.get("setup"),
+        quiet,
+        during,
+        undisturbed: flags.value("undisturbed"),
+        also: flags.all("also"),
+        cases: if command == "check" { flags.all("case") } else { Vec::new() },
+        max_downtime: flags.get("max-downtime"),
+        max_lost_writes: flags.get("max-lost-writes"),
+        every_case: flags.value("every-case"),
+        save_fix: flags.get("save-fix"),
+    })
+}
+
+fn tool(command: &str, flags: Flags<'_>) -> Tool {
+    let (text, is_set) = (|name| flags.value::<String>(name), |name| flags.value::<bool>(name));
+    match command {
+        "check" => Tool::Check {
+            pairs: is_set("pairs"),
+            isolates: !is_set("no-isolate"),
+            fixes: !is_set("no-fix"),
+        },
+        "compare" => Tool::Compare { vary: text("vary"), case: text("case"), pause: text("pause") },
+        _ => Tool::Search { goal: text("goal"), faults: text("faults"), page: text("page") },
     }
 }
 
-/// None if help is asked for.
-pub(crate) fn read(
-    command: &str,
-    words: &mut lexopt::Parser,
-) -> Result<Option<WhatIfOptions>, lexopt::Error> {
-    let (mut options, mut source) = (defaults(command), SourceFlags::default());
-    while let Some(word) = words.next()? {
-        match (word, &mut options.tool) {
-            (Short('h') | Long("help"), _) => return Ok(None),
-            (Long("seeds"), _) => options.seeds = words.value()?.string()?,
-            (Long("seed"), _) => {
-                options.seeds = format!("{0}..={0}", words.value()?.parse::<u32>()?)
-            }
-            (Long("threads"), _) => options.threads = Some(words.value()?.parse()?),
-            (Long("conf"), _) => {
-                let lines = words.value()?.string()?;
-                options.settings.extend(
-                    parse_directives(&lines)
-                        .into_iter()
-                        .map(|(name, value)| (name.into(), value.into())),
-                );
-            }
-            (Long(name @ ("latency" | "write-rate" | "wait")), _) => {
-                let name = name.to_owned();
-                options.settings.push((name, words.value()?.string()?));
-            }
-            (Long("zone"), _) => options.zones.push(words.value()?.string()?),
-            (Long("korean"), _) => options.lang = Lang::Ko,
-            (Long("json"), _) => options.format = Format::Json,
-            (Long("csv"), Tool::Check { .. } | Tool::Compare { .. }) => {
-                options.format = Format::Csv
-            }
-            (Long("svg"), Tool::Compare { .. }) => options.format = Format::Svg,
-            (Long("record"), Tool::Check { .. } | Tool::Search { .. }) => {
-                options.record = Some(words.value()?.into())
-            }
-            (Long("pairs"), Tool::Check { pairs, .. }) => *pairs = true,
-            (Long("no-isolate"), Tool::Check { isolates, .. }) => *isolates = false,
-            (Long("no-fix"), Tool::Check { fixes, .. }) => *fixes = false,
-            (Long("vary"), Tool::Compare { vary: text, .. })
-            | (Long("case"), Tool::Compare { case: text, .. })
-            | (Long("pause"), Tool::Compare { pause: text, .. })
-            | (Long("goal"), Tool::Search { goal: text, .. })
-            | (Long("faults"), Tool::Search { faults: text, .. })
-            | (Long("page"), Tool::Search { page: text, .. }) => *text = words.value()?.string()?,
-            (Value(path), _) => {
-                let path = path.to_string_lossy();
-                return Err(format!(
-                    "say what {path} is: --state {path} for a cluster's listing, or --lab {path}"
-                )
-                .into());
-            }
-            (other, _) => source.read(SourceFlags::name(other)?, words)?,
-        }
+/// Of several formats the last one is used, with a warning.
+fn format(flags: Flags<'_>) -> Format {
+    let mut given = flags.switches(&["json", "csv", "svg"]);
+    let Some(last) = given.pop() else { return Format::Text };
+    for ignored in given {
+        eprintln!("slotlab: warning: --{ignored} is ignored, because --{last} follows it");
     }
-    options.server = source.server;
-    let source = source.finish(command).map_err(|why| why.replace(" (slotlab help)", ""))?;
-    Ok(Some(WhatIfOptions { source, ..options }))
+    match last {
+        "json" => Format::Json,
+        "csv" => Format::Csv,
+        _ => Format::Svg,
+    }
 }

@@ -1,10 +1,10 @@
-//! Starts the servers of a pasted cluster as fast as this machine can. In real time, Docker would take half a minute to
+//! What runs before clients can connect, as fast as this machine can. In real time, Docker would take half a minute to
 //! create 600 containers.
 
-use super::Simulation;
+use super::{Collector, Simulation};
 use crate::clock::PacedClock;
 use slotlab::shapes::spec::{Container, Program};
-use slotlab::sim::World;
+use slotlab::sim::{Action, Entry, Log, What, World};
 use slotlab::words::{Millis, Time};
 use std::time::{Duration, Instant};
 
@@ -12,10 +12,33 @@ use std::time::{Duration, Instant};
 const START_TIMEOUT: Millis = Millis(10_000);
 /// A master that has just started refuses commands for two seconds.
 const WRITABLE_DELAY: Millis = Millis(2500);
+/// How long servers may take to be a cluster, in virtual time.
+const CREATED_WITHIN: Millis = Millis(600_000);
 const STEP: Millis = Millis(10);
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(1);
 
 impl Simulation {
+    /// Runs `redis-cli --cluster create` to its end, and until all nodes see the cluster as ok.
+    pub(super) fn join(&mut self, create: &Action) -> Result<(), String> {
+        // The servers have read their files by then.
+        let servers = self.doors.len() as u64;
+        let ready = self.world.spec().start.plus_micros(servers * 10_000 + 50_000);
+        self.world.run_until(ready, &mut self.ears);
+        let limit = self.world.now() + CREATED_WITHIN;
+        let mut printed = Printed { text: String::new(), code: None, ears: &mut self.ears };
+        self.record.act(&mut self.world, create, &mut printed).map_err(|why| why.to_string())?;
+        while printed.code.is_none() && self.world.step_event(limit, &mut printed) {}
+        let (code, text) = (printed.code, printed.text);
+        if code != Some(0) {
+            return Err(text.trim_end().to_owned());
+        }
+        while !self.world.is_settled() && self.world.now() < limit {
+            let next = self.world.now() + Millis(50);
+            self.world.run_until(next, &mut self.ears);
+        }
+        Ok(())
+    }
+
     /// Runs until all servers that are not down answer, and asks for their ports to be opened.
     pub(crate) fn start_servers(&mut self) {
         let spec = self.world.spec();
@@ -49,5 +72,23 @@ impl Simulation {
             }
             self.world.run_until(until, &mut self.ears);
         }
+    }
+}
+
+/// What `redis-cli` prints while it joins the servers.
+struct Printed<'a> {
+    text: String,
+    code: Option<i32>,
+    ears: &'a mut Collector,
+}
+
+impl Log for Printed<'_> {
+    fn entry(&mut self, entry: Entry) {
+        match &entry.what {
+            What::Output(output) => self.text += &String::from_utf8_lossy(&output.bytes),
+            What::Ended(code) => self.code = Some(*code),
+            _ => {}
+        }
+        self.ears.entry(entry);
     }
 }

@@ -133,6 +133,35 @@ impl Drop for Real {
     }
 }
 
+/// Runs `slotlab` to its end: the exit code, stdout and stderr.
+pub(crate) fn slotlab(words: &[&str]) -> (i32, String, String) {
+    let output = Command::new(env!("CARGO_BIN_EXE_slotlab")).args(words).env("LANG", "C").output();
+    let output = output.expect("it runs");
+    (output.status.code().expect("an exit code"), text(&output.stdout), text(&output.stderr))
+}
+
+/// Writes a file into the tests' temporary folder, and returns its path.
+pub(crate) fn temporary_file(name: &str, contents: impl AsRef<[u8]>) -> String {
+    let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
+    std::fs::create_dir_all(path.parent().expect("a folder")).expect("it can be created");
+    std::fs::write(&path, contents).expect("it can be written");
+    path.to_string_lossy().into_owned()
+}
+
+/// Sends an inline command on a new connection, and returns a reply that is a line or a string.
+pub(crate) fn ask(port: u16, command: &str) -> String {
+    let mut stream = connect(port);
+    stream.set_read_timeout(Some(PATIENCE)).expect("a timeout can be set");
+    stream.write_all(format!("{command}\r\n").as_bytes()).expect("it is sent");
+    let (mut reader, mut reply) = (BufReader::new(stream), String::new());
+    reader.read_line(&mut reply).expect("a reply");
+    if let Some(length) = reply.strip_prefix('$').and_then(|it| it.trim().parse().ok()) {
+        reply.clear();
+        reader.take(length).read_to_string(&mut reply).expect("a string");
+    }
+    reply.trim_end().into()
+}
+
 /// Runs the real redis-cli to its end.
 pub(crate) fn redis_cli(words: &[&str]) -> Output {
     let run = programs::cli().args(words).env("TERM", "dumb").stdin(Stdio::null()).output();

@@ -1,0 +1,142 @@
+//! The commands with their flags and help texts. Those of `check`, `compare` and `search` are in `what_if::args`.
+
+use crate::flags::{STYLES, command, number, option, path, repeated, switch};
+use crate::record::PAGE;
+use crate::{source, what_if};
+use clap::{Arg, ArgAction, Command, ValueHint, value_parser};
+use clap_complete::Shell;
+use std::ffi::OsString;
+use std::net::IpAddr;
+
+/// The whole command line.
+pub(crate) fn slotlab() -> Command {
+    command(
+        "slotlab",
+        "Slotlab: a Redis Cluster simulator, tested against Redis 7.0, 7.4 and 8.8 and Valkey 9.1.",
+        "'slotlab COMMAND --help' describes one command, and 'slotlab help' all of them.",
+        &["check --state nodes.txt", "serve --nodes 6 --replicas 1"],
+    )
+    .bin_name("slotlab")
+    .styles(STYLES)
+    .args_override_self(true)
+    .disable_help_subcommand(true)
+    .arg(switch("version", "Print the version").short('V').short_alias('v'))
+    .subcommand(serve())
+    .subcommands(what_if::args::commands())
+    .subcommands(recordings())
+    .subcommand(grade())
+    .subcommand(completions())
+    .subcommand(
+        Command::new("help")
+            .about("Print the help of one command, or of all")
+            .arg(Arg::new("COMMAND")),
+    )
+    .subcommand(Command::new("version").about("Print the version"))
+}
+
+fn serve() -> Command {
+    command(
+        "serve",
+        "Run a simulated cluster on real ports, for any Redis client",
+        "SLOTLAB HELP on any connection lists the faults to inject.",
+        &["serve --nodes 6 --replicas 1", "serve --lab . --setup create-cluster.sh"],
+    )
+    .args(source::args())
+    .args([
+        option("bind", "ADDRESS", "Where to listen")
+            .value_parser(value_parser!(IpAddr))
+            .default_value("127.0.0.1"),
+        option(
+            "control-port",
+            "PORT",
+            "A port for SLOTLAB commands that stays open [default: any free one]",
+        )
+        .value_parser(number(0, u16::MAX)),
+        switch(
+            "announced-addresses",
+            "Do not translate node addresses; clients may then reach real servers",
+        ),
+        option("speed", "X", "Simulated seconds per second; 0 pauses")
+            .value_parser(|text: &str| text.parse::<f64>().map_err(|_| "expected a number"))
+            .default_value("1"),
+        option("seed", "N", "The random seed").value_parser(number(0, u64::MAX)).default_value("1"),
+        path(option("record", "FILE", "Save the run on exit (Ctrl-C), for replay and the page")),
+        switch("logs", "Print the servers' own logs instead of cluster events"),
+        switch("quiet", "Print neither logs nor events"),
+    ])
+}
+
+/// The commands that read a recorded run.
+fn recordings() -> [Command; 4] {
+    let run =
+        path(Arg::new("run").value_name("FILE-OR-LINK").help("The recorded run").required(true));
+    let folder = path(Arg::new("FOLDER").help("Where to write the project").required(true));
+    [
+        command(
+            "replay",
+            "Replay a recorded run and print its log and failures",
+            "Exits with 1 if the run's fingerprint differs from the recorded one.",
+            &["replay run.json"],
+        )
+        .arg(run.clone().allow_hyphen_values(true)),
+        command("link", "Print the URL that opens a recorded run in the page", "", &["link run.json"])
+            .arg(run.clone().value_name("FILE"))
+            .arg(option("page", "ADDRESS", "The page's URL").default_value(PAGE)),
+        command(
+            "export",
+            "Write a recorded run as a project for real containers",
+            "Writes the Compose project, a script that repeats the run (lab.sh), a transcript and the log.",
+            &["export run.json my-lab"],
+        )
+        .args([run.clone(), folder].map(|arg| arg.allow_hyphen_values(true))),
+        command(
+            "picture",
+            "Draw a recorded run as SVG, PNG or GIF",
+            "Without options, prints the run's last moment as SVG.",
+            &["picture run.json --gif > failover.gif"],
+        )
+        .args([
+            run,
+            switch("moves", "The last failure as an animated SVG"),
+            switch("png", "The last moment as PNG"),
+            switch("gif", "The last failure as GIF"),
+            switch("light", "Use the light theme"),
+            switch("korean", "Write the text in Korean"),
+        ]),
+    ]
+}
+
+fn grade() -> Command {
+    command(
+        "grade",
+        "Replay the hand-ins of a class and print a gradebook",
+        "Lessons are built in, and exercise files among WHAT are used too. For a single exercise,\n\
+         the table shows what each student did.",
+        &["grade handed-in/ --roster roster.csv --csv > gradebook.csv"],
+    )
+    .args([
+        Arg::new("WHAT")
+            .help("A folder, a zip, a file with links, a link, or - for stdin")
+            .action(ArgAction::Append)
+            .value_parser(value_parser!(OsString))
+            .value_hint(ValueHint::AnyPath),
+        repeated("exercise", "WHICH", "Grade only this lesson, Markdown file or link; repeatable"),
+        path(option("roster", "FILE", "The expected students, one per line")),
+        switch("gradebook", "Print the gradebook even for a single exercise"),
+        switch("csv", "Print CSV"),
+        switch("korean", "Print in Korean"),
+    ])
+}
+
+fn completions() -> Command {
+    command(
+        "completions",
+        "Print a completion script for a shell",
+        "",
+        &[
+            "completions bash > ~/.local/share/bash-completion/completions/slotlab",
+            "completions fish > ~/.config/fish/completions/slotlab.fish",
+        ],
+    )
+    .arg(Arg::new("SHELL").required(true).value_parser(value_parser!(Shell)))
+}

@@ -1,0 +1,61 @@
+//! Connections to the control port, which takes `SLOTLAB` commands even while no server runs.
+
+use super::{Reader, Simulation, SocketId, orders};
+use slotlab::sim::ClientId;
+use slotlab::words::request::{Limits, Requests};
+use slotlab::words::{Argv, Reply};
+
+const MAX_REQUEST_BYTES: usize = 4 << 20;
+
+/// The input of one connection.
+#[derive(Debug, Default)]
+pub(super) struct ControlReader {
+    requests: Requests,
+    /// The bytes received since the last complete request.
+    pending_bytes: usize,
+}
+
+impl ControlReader {
+    /// The requests that are complete now; None if the input is invalid or too long.
+    fn read(&mut self, bytes: &[u8]) -> Option<Vec<Argv>> {
+        self.requests.feed(bytes);
+        self.pending_bytes += bytes.len();
+        let limits = || Limits { largest_bulk: MAX_REQUEST_BYTES as u64, ..Limits::default() };
+        let mut complete = Vec::new();
+        while let Some(argv) = self.requests.next(limits()).ok()? {
+            self.pending_bytes = 0;
+            complete.push(argv);
+        }
+        (self.pending_bytes <= MAX_REQUEST_BYTES).then_some(complete)
+    }
+}
+
+/// The id under which a connection gets its replies. The world, which counts up from 0, has no such client.
+pub(super) fn client_id(socket: SocketId) -> ClientId {
+    ClientId(u32::MAX - (socket.0 % (1 << 30)) as u32)
+}
+
+impl Simulation {
+    pub(super) fn read_control(&mut self, socket: SocketId, bytes: &[u8]) {
+        let Some(talk) = self.talks.get_mut(&socket) else { return };
+        let (client, Reader::Control(reader)) = (talk.client, &mut talk.reader) else { return };
+        let Some(requests) = reader.read(bytes) else {
+            self.ears.tell(client, &orders::error("Protocol error"));
+            return self.ears.gone.push((client, false));
+        };
+        for argv in requests {
+            match argv.first().map(|name| name.to_ascii_lowercase()).as_deref() {
+                None => {}
+                Some(b"slotlab") => self.order(client, &argv),
+                Some(b"ping") => self.ears.tell(client, &orders::lines("PONG")),
+                Some(b"auth") => self.ears.tell(client, &Reply::OK),
+                // A cluster client that was given every address goes on to the next, as for a stopped node.
+                Some(b"cluster" | b"quit") => return self.ears.gone.push((client, false)),
+                Some(_) => {
+                    let error = "unknown command: the control port takes only SLOTLAB commands; try SLOTLAB HELP";
+                    self.ears.tell(client, &orders::error(error));
+                }
+            }
+        }
+    }
+}

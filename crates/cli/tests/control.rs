@@ -1,0 +1,26 @@
+//! The control port of `slotlab serve`.
+
+use crate::support::{Served, ask, ports, slotlab};
+
+#[test]
+fn the_control_port_answers_while_no_server_runs() {
+    let control = ports::free("127.0.0.1", 1);
+    let served =
+        Served::start(1, &["--empty", "--speed", "20", "--control-port", &control.to_string()]);
+    let port = served.port;
+    let stop = format!("SLOTLAB sh 'redis-cli -p {port} shutdown nosave; sleep 3; echo stopped'");
+    assert!(ask(port, &stop).ends_with("stopped"));
+    assert!(ask(control, "GET a").contains("only SLOTLAB commands"));
+    assert_eq!(ask(control, "CLUSTER INFO"), "");
+    assert_eq!(ask(control, "*x"), "-ERR Protocol error");
+    assert_eq!(ask(control, &format!("SLOTLAB START {port}")), "+OK");
+    assert_eq!(ask(port, "PING"), "+PONG");
+}
+
+#[test]
+fn the_control_port_cannot_be_that_of_a_server() {
+    let port = ports::free("127.0.0.1", 1).to_string();
+    let (code, _, err) =
+        slotlab(&["serve", "--nodes", "1", "--empty", "--port", &port, "--control-port", &port]);
+    assert!(code == 1 && err.contains("is the port of a server"), "{err}");
+}
