@@ -13,7 +13,7 @@
   /** What Markdown sites put around a block, with their buttons for copying. */
   const AROUND = ['pre', '.highlight', '.codehilite', '.highlighter-rouge', '.theme-code-block'];
   /** Done to a server or the network. All else is typed into the lab's console. */
-  const FAULT = /^(kill|kill-container|crash|stop|start|restart|pause|resume|lose-disk|partition|one-way|heal|slow|lossy|term|lose-power|clock|add|reject|lift)(\s|$)/;
+  const FAULT = /^(kill|kill-container|crash|stop|start|restart|pause|resume|lose-disk|new-address|partition|one-way|heal|slow|lossy|term|lose-power|clock|add|reject|lift)(\s|$)/;
   /** A reader's comment may hold a block, too: it chooses no other site. */
   const OPTIONS = ['lab', 'run', 'script', 'at', 'view', 'controls', 'lang', 'theme', 'panels', 'task', 'steps', 'height', 'title',
     'cluster', 'src', 'files', 'topic', 'key', 'masters', 'replicas', 'hosts', 'zones',

@@ -5,6 +5,7 @@ use crate::node::keyspace::Value as Stored;
 use crate::node::slot_migration::JobState;
 use crate::shapes::Fact;
 use crate::shapes::fact::ManualMode;
+use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Service, SlotAnswer, SlotSpan};
 use crate::sim::{Action, Entry, What, Who, World};
@@ -115,6 +116,7 @@ impl<'a> Seen<'a> {
             (What::Action(Action::Kill(_) | Action::KillProcess(_) | Action::Crash(_)), "KILL") => {
                 true
             }
+            (What::Action(action), "START" | "KILL") => NewAddress::of(action).is_some(),
             (What::Action(Action::Heal | Action::Lift(_)), "HEAL") => true,
             _ => false,
         })

@@ -13,6 +13,8 @@ mod export;
 mod fingerprints;
 mod history;
 mod manager;
+mod mixed_versions;
+mod new_address;
 mod nonsense;
 mod not_simulated;
 mod pasted;

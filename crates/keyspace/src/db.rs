@@ -45,6 +45,9 @@ pub struct Db<'a> {
     pub in_script: bool,
     /// Whether its user may read every key, which the patterns of SORT need.
     pub may_read_all_keys: bool,
+    /// Whether RESTORE accepts payloads of every version.
+    #[doc(hidden)]
+    pub reads_any_rdb_version: bool,
     /// What the command would rather wait for than answer that there is nothing.
     pub wait: Option<KeyWait>,
     /// The behaviour of the server's version.
@@ -116,6 +119,7 @@ impl<'a> Db<'a> {
             published: Events::default(),
             in_script: false,
             may_read_all_keys: true,
+            reads_any_rdb_version: false,
             wait: None,
             rules: Profile::Redis70.rules(),
             lookups: Lookups::default(),

@@ -2,6 +2,7 @@
 //! as a lesson's file names them.
 
 use crate::app::run::{Run, action_impact};
+use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::ClientKind;
 use crate::sim::{Action, Entry, Group, Place, What};
@@ -23,6 +24,9 @@ pub(crate) fn deeds(run: &Run, acts: &[(u64, Action)]) -> Vec<String> {
 /// `start 7001`, `cluster failover`; None for what changes nothing.
 pub(crate) fn deed(run: &Run, action: &Action) -> Option<String> {
     let on = |name: &str, ix: &ContainerIx| Some(format!("{name} {}", run.name_of(*ix)));
+    if let Some(fault) = NewAddress::of(action) {
+        return Some(fault.directive(|ix| run.name_of(ix)));
+    }
     match action {
         Action::Shell { line, .. } => Some(line.clone()),
         _ if !action_impact::changes(action) => None,

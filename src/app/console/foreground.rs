@@ -7,6 +7,7 @@ use super::shell;
 use super::shell::{LineEffect, ShellReply, address};
 use super::terminal::{Foreground, Terminal, command, fresh_prompt, tells_inner_name};
 use crate::app::run::Run;
+use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Entry, EntryId, Place, What};
 
@@ -115,7 +116,9 @@ impl Run {
                 crate::cli::args::reads_commands(argv),
             ),
             // One that nobody typed is no business of the keyboard.
-            Action::RunJob { at, argv, .. } if self.was_typed() => {
+            Action::RunJob { at, argv, .. }
+                if self.was_typed() && NewAddress::of(action).is_none() =>
+            {
                 KeyboardChange::Opened(whose(self, *at, argv), false)
             }
             _ => KeyboardChange::None,

@@ -173,6 +173,7 @@ impl ConsoleHandler<'_> {
     /// A line for a shell: it is written down, and then done.
     pub(super) fn tell_shell(&mut self, front: Foreground, line: String) {
         self.copy_changed_configs(&line);
+        self.copy_image_tags(&line);
         let Some(run) = &self.cx.run else { return };
         let at = shell::place(run, front, &line);
         let LineEffect::Act(actions) = shell::answer(run, &line, at).then else {

@@ -61,6 +61,15 @@ impl ConsoleHandler<'_> {
         self.await_answer(Unfold::May);
     }
 
+    /// Gives the host the project's files, if `line` lists containers and their tags are not known without them.
+    pub(super) fn copy_image_tags(&mut self, line: &str) {
+        let lists = docker_call(line).is_some_and(|call| call.verb == "ps");
+        let Some(world) = self.cx.run.as_ref().map(Run::world).filter(|_| lists) else { return };
+        for action in world.file_updates(self.files, "ps", Place::Host) {
+            self.cx.act(action);
+        }
+    }
+
     /// Gives the host the edited files, if `line` starts a server whose configuration is among them.
     pub(super) fn copy_changed_configs(&mut self, line: &str) {
         let starts =

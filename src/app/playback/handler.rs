@@ -14,6 +14,7 @@ use crate::app::run::story_steps::{Beat, view_of};
 use crate::seam::msg::Msg;
 use crate::seam::msg::speed::{LADDER, Tempo};
 use crate::seam::page::NarrationPace;
+use crate::shapes::new_address::NewAddress;
 use crate::shapes::writer::Writer;
 use crate::sim::Action;
 use crate::words::{Millis, Time};
@@ -284,6 +285,7 @@ fn direct(run: &mut Run, playback: &mut Playback, elapsed: u64, still: bool) {
 /// Whether somebody waits for an answer to it.
 fn is_asked(action: &Action) -> bool {
     Writer::of(action).is_none()
+        && NewAddress::of(action).is_none()
         && matches!(
             action,
             Action::Type { .. }

@@ -7,6 +7,7 @@ use super::log_importance::{Weight, weight};
 use crate::cli::args;
 use crate::node::commands::find;
 use crate::node::commands::table::CommandFlags;
+use crate::shapes::new_address::NewAddress;
 use crate::sim::{Action, Entry, What};
 
 /// Commands that neither read nor write keys, and change nothing that another client sees.
@@ -84,6 +85,7 @@ pub(crate) fn changes(action: &Action) -> bool {
         _ if action.uses_terminal_shell() => {
             action.as_script().is_some_and(|line| !only_looks(line))
         }
+        _ if NewAddress::of(action).is_some() => true,
         // What a shell's line does are actions of their own.
         Action::Shell { .. }
         | Action::Interrupt(_)

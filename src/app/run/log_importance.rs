@@ -2,6 +2,7 @@
 //! timeline marks.
 
 use crate::shapes::Fact;
+use crate::shapes::new_address::NewAddress;
 use crate::sim::{Action, Entry, Life, What, WriteOutcome};
 
 /// How much an entry matters.
@@ -95,6 +96,7 @@ fn of_fact(fact: &Fact) -> Weight {
 
 fn of_action(action: &Action) -> Weight {
     match action {
+        _ if NewAddress::of(action).is_some() => Weight::Major,
         _ if action.as_copied_files().is_some() => Weight::Quiet,
         Action::OpenClient { .. }
         | Action::CloseClient(_)

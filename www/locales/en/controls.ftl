@@ -1,6 +1,14 @@
 ### What can be done to nodes, keys and the network.
 
 ## What was done, as the log says it
+did-new-address = { $count ->
+    [1] You restarted { $who } at a new address
+   *[other] You restarted { $count } nodes at new addresses
+}
+did-new-address-no-disk = { $count ->
+    [1] You restarted { $who } at a new address, without its disk
+   *[other] You restarted { $count } nodes at new addresses, without their disks
+}
 did-lose-power = You powered off the host of { $who }
 did-clock-ahead = You set the clock of { $who } { $by } s ahead
 did-clock-back = You set the clock of { $who } { $by } s back
@@ -65,6 +73,14 @@ deed-power-says = Connections are not closed: other nodes just stop getting repl
 deed-power-others = Also powers off the other nodes on this host: { $others }.
 deed-disk = Wipe the disk
 deed-disk-says = Kills it, deletes its files and restarts it: it comes back empty, with a new node ID.
+new-address = Restart at a new address
+new-address-says = Kills it and starts it with its files at another IP address, like a Kubernetes pod with a volume.
+new-address-no-disk = Restart at a new address, without the disk
+new-address-no-disk-says = It comes back empty, with a new node ID and IP address, like a pod without a volume.
+new-address-all = Restart all nodes at new addresses
+new-address-all-says = Every running node keeps its files, which list only the old addresses of the others.
+new-address-shared = { $who } cannot change its address, which also belongs to the host or to other nodes.
+new-address-unavailable = { $who } cannot change its address: it has no server container, or its network is down.
 deed-clock-ahead = Clock one minute ahead
 deed-clock-ahead-says = Every last reply now looks a minute old to it. (In Docker all containers share the host’s clock.)
 deed-clock-back = Clock one minute back

@@ -1,6 +1,14 @@
 ### What can be done to nodes, keys and the network.
 
 ## What was done, as the log says it
+did-new-address = { $count ->
+    [1] { JOSA($who, "을", "를") } 새 주소로 재시작했습니다
+   *[other] 노드 { $count }개를 새 주소로 재시작했습니다
+}
+did-new-address-no-disk = { $count ->
+    [1] { JOSA($who, "을", "를") } 디스크 없이 새 주소로 재시작했습니다
+   *[other] 노드 { $count }개를 디스크 없이 새 주소로 재시작했습니다
+}
 did-lose-power = { JOSA($who, "이", "가") } 있는 호스트의 전원을 내렸습니다
 did-clock-ahead = { $who }의 시계를 { $by }초 앞으로 돌렸습니다
 did-clock-back = { $who }의 시계를 { $by }초 뒤로 돌렸습니다
@@ -65,6 +73,14 @@ deed-power-says = 연결을 끊는다는 신호도 없이 사라져, 다른 노�
 deed-power-others = 같은 호스트에 있는 { $others }도 함께 꺼집니다.
 deed-disk = 디스크 유실
 deed-disk-says = 강제 종료한 뒤 파일을 지우고 다시 시작합니다. 새 ID로, 데이터 없이 돌아옵니다.
+new-address = 새 주소로 재시작
+new-address-says = 강제 종료한 뒤 파일은 그대로 두고 다른 IP 주소에서 시작합니다. 볼륨이 있는 Kubernetes 파드와 같습니다.
+new-address-no-disk = 디스크 없이 새 주소로 재시작
+new-address-no-disk-says = 새 ID와 새 IP 주소로, 데이터 없이 돌아옵니다. 볼륨이 없는 파드와 같습니다.
+new-address-all = 모든 노드를 새 주소로 재시작
+new-address-all-says = 실행 중인 모든 노드가 파일을 유지하지만, 그 파일에는 다른 노드의 이전 주소만 있습니다.
+new-address-shared = { $who }의 주소는 호스트나 다른 노드와 함께 쓰고 있어 바꿀 수 없습니다.
+new-address-unavailable = 서버 컨테이너가 없거나 네트워크가 내려가 있어 { $who }의 주소를 바꿀 수 없습니다.
 deed-clock-ahead = 시계를 1분 앞으로
 deed-clock-ahead-says = 다른 노드의 마지막 응답이 모두 1분 전 것으로 보입니다. (Docker에서는 모든 컨테이너가 호스트의 시계를 씁니다.)
 deed-clock-back = 시계를 1분 뒤로

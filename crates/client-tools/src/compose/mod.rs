@@ -43,6 +43,7 @@ use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::start::Start;
 use crate::words::from_json;
+use crate::words::order::Gather;
 use build::Surroundings;
 use env::Env;
 use host_paths::HostPaths;
@@ -127,6 +128,18 @@ pub fn service_start(caller: &Caller, files: &Files, service: &str) -> Option<St
         },
         service,
     )
+}
+
+/// Each service's image; for one that is built, its base image.
+#[doc(hidden)]
+pub fn service_images(caller: &Caller, files: &Files) -> BTreeMap<String, String> {
+    let remarks = &mut Remarks::default();
+    let lab = lab(files, caller, remarks);
+    let Some((project, env)) = project(caller, files, &lab, remarks) else {
+        return BTreeMap::new();
+    };
+    let around = Surroundings { files, lab: &lab, env: &env, running: None, server: None };
+    build::service_images(&project, &around).into_iter().gather()
 }
 
 fn read_with(caller: &Caller, files: &Files, running: Option<&Spec>) -> Reading {

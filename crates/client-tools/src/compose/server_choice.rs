@@ -118,15 +118,23 @@ pub fn for_new_project(files: Files, caller: &Caller) -> Files {
     if files.get(LAB_FILE).is_some() {
         return files;
     }
-    let named = caller.folder.iter().fold(files.clone(), |files, folder| {
-        files.with(LAB_FILE, serde_json::json!({ "project": folder }).to_string())
-    });
-    let following = write(&named, ServerChoice::Image);
+    let following = following_tags(&files, caller);
     if super::read_for(caller, &following).spec.is_some_and(|spec| has_later_version(&spec)) {
         following
     } else {
         files
     }
+}
+
+/// Copies the project and makes it follow its image tags, under the same project name.
+#[doc(hidden)]
+#[must_use]
+pub fn following_tags(files: &Files, caller: &Caller) -> Files {
+    let folder = caller.folder.iter().filter(|_| files.get(LAB_FILE).is_none());
+    let named = folder.fold(files.clone(), |files, folder| {
+        files.with(LAB_FILE, serde_json::json!({ "project": folder }).to_string())
+    });
+    write(&named, ServerChoice::Image)
 }
 
 pub(crate) fn has_later_version(spec: &Spec) -> bool {

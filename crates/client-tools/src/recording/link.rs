@@ -17,6 +17,7 @@ use crate::shapes::Spec;
 use crate::shapes::action::Action;
 use crate::shapes::flaw::Flaw;
 pub use crate::shapes::history::{MARK, MOST_JSON};
+use crate::shapes::new_address::NewAddress;
 use crate::shapes::writer::Writer;
 use crate::words::Seed;
 use base64::Engine;
@@ -35,7 +36,7 @@ pub const MAX_CHAT_LINK: usize = 2_000;
 /// The newest version of run links that this build reads.
 pub const LINK_VERSION: u32 = 2;
 /// The newest version of a recording's JSON that this build reads.
-const JSON_VERSION: u32 = 3;
+const JSON_VERSION: u32 = 4;
 /// How hard zlib tries, of 10: beyond this it takes longer and saves less than one in a hundred.
 const EFFORT: u8 = 7;
 
@@ -44,6 +45,9 @@ impl Recording {
     pub fn to_json(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
         match json.strip_suffix('}') {
+            Some(fields) if self.actions.iter().any(|(_, it)| NewAddress::of(it).is_some()) => {
+                format!(r#"{fields},"version":4}}"#)
+            }
             Some(fields) if has_later_version(&self.spec) => {
                 format!(r#"{fields},"version":3}}"#)
             }

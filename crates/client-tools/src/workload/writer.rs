@@ -4,6 +4,7 @@
 
 use super::application::{Write, WriteOutcome};
 use crate::cli::io::{CliAnswer, CliStep, LinkId, Request, Then};
+use crate::shapes::ContainerIx;
 use crate::shapes::writer::Writer;
 use crate::words::{Argv, Millis, Reply, Slot, Time};
 use bytes::Bytes;
@@ -94,6 +95,13 @@ impl RunningWriter {
         };
         self.state = state;
         CliStep { printed: Vec::new(), then: Then::Ask(request) }
+    }
+
+    /// Changes where it looks for a server, if that is one of its nodes.
+    pub fn set_address(&mut self, node: ContainerIx, address: SocketAddrV4) {
+        if let Some(index) = self.writer.nodes.iter().position(|own| *own == node) {
+            self.addresses[index] = address;
+        }
     }
 
     /// The write that it is carrying out.

@@ -8,10 +8,10 @@
 //! Invariant: containers, namespaces and networks keep their places; the new ones come last. Real Docker
 //! publishes a port only when it creates a container; here the port of a shared namespace is there at once.
 
-use crate::shapes::Spec;
 use crate::shapes::spec::{
     Container, ContainerIx, Namespace, NamespaceIx, NetworkIx, Program, Publish, Server,
 };
+use crate::shapes::{Config, Spec};
 use std::net::{IpAddr, Ipv4Addr};
 
 /// The highest client port whose bus port is one, too.
@@ -203,21 +203,30 @@ impl Server {
                 announced(config.announce_bus_port, (old_bus, new_bus), published[1]);
         }
         if let Some((old, new)) = home.address {
-            let (old_text, new_text) = (old.to_string(), new.to_string());
-            for ip in [&mut config.announce_ip, &mut config.replica_announce_ip] {
-                if ip.as_ref() == Some(&old_text) {
-                    *ip = Some(new_text.clone());
-                }
-            }
-            let moved = |ip: &mut IpAddr| *ip = if *ip == old { new.into() } else { *ip };
-            config.bind.iter_mut().for_each(moved);
-            config.bind_source_addr.iter_mut().for_each(moved);
+            config.replace_own_ip(old, new);
         }
         let named = [&model.service, &model.name];
         if config.announce_hostname.as_ref().is_some_and(|host| named.contains(&host)) {
             config.announce_hostname = Some(service.to_owned());
         }
         self.node_id = None;
+    }
+}
+
+impl Config {
+    /// Replaces an IP address in the settings that bind or announce it.
+    #[doc(hidden)]
+    pub fn replace_own_ip(&mut self, old: Ipv4Addr, new: Ipv4Addr) {
+        let others = self.others.iter_mut();
+        let for_clients = others.filter(|(name, _)| name == "cluster-announce-client-ipv4");
+        let announced = self.announce_ip.iter_mut().chain(&mut self.replica_announce_ip);
+        for ip in announced.chain(for_clients.map(|(_, ip)| ip)).filter(|ip| ip.parse() == Ok(old))
+        {
+            *ip = new.to_string();
+        }
+        for ip in self.bind.iter_mut().chain(&mut self.bind_source_addr).filter(|ip| **ip == old) {
+            *ip = IpAddr::V4(new);
+        }
     }
 }
 
@@ -235,7 +244,6 @@ fn stem(names: &[&str]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shapes::Config;
     use crate::words::Time;
 
     #[test]

@@ -23,6 +23,8 @@ pub mod flaw;
 pub mod history;
 mod machine;
 pub mod message;
+#[doc(hidden)]
+pub mod new_address;
 pub mod profile;
 mod script_action;
 mod sound;

@@ -5,10 +5,13 @@
 //! server's behaviour, directives and messages.
 
 mod catalog;
+mod rdb;
 mod rules;
 
 #[doc(hidden)]
 pub use catalog::Section;
+#[doc(hidden)]
+pub use rdb::RdbFormat;
 #[doc(hidden)]
 pub use rules::{AtomicMigration, Rules};
 

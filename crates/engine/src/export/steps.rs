@@ -6,6 +6,7 @@
 use super::typed::TypedLines;
 use crate::cli::args::reads_commands;
 use crate::say::{Lang, word};
+use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::shapes::writer::Writer;
 use crate::sim::{Action, Entry, EntryId, Group, Place, Rule, Verdict, What, World};
@@ -101,7 +102,10 @@ pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
                     .collect(),
                 None => vec![Line::Says(line.clone())],
             },
-            action => lines(world, action),
+            action => match NewAddress::of(action) {
+                Some(fault) => vec![new_address(world, &fault)],
+                None => lines(world, action),
+            },
         };
         let seconds = entry.at.micros_since(world.spec().start) / 1_000_000;
         for line in told {
@@ -142,6 +146,12 @@ fn start(world: &World, ix: ContainerIx) -> String {
     } else {
         start
     }
+}
+
+/// Docker cannot change the address that a container's command or configuration names.
+fn new_address(world: &World, fault: &NewAddress) -> Line {
+    let directive = fault.directive(|ix| name(world, ix).to_owned());
+    Line::Do(format!(": {}", for_shell(&format!("skipped, Docker has no equivalent: {directive}"))))
 }
 
 fn lines(world: &World, action: &Action) -> Vec<Line> {

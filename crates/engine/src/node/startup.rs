@@ -97,7 +97,16 @@ impl Node {
             at_rest: false,
             journal: Journal::default(),
         };
-        node.load(now, disk, out);
+        match node
+            .in_persistence(now, out, |persistence, turn| persistence.check_format(disk, turn))
+        {
+            Ok(()) => node.load(now, disk, out),
+            Err(_) if exits => {}
+            Err(text) => {
+                out.note(Fact::Refused { text });
+                out.effects.push(Effect::Exit { code: 1 });
+            }
+        }
         node.configure_memory(now);
         if exits {
             out.log.lines.truncate(lines_before_exit);

@@ -170,6 +170,12 @@ pub const DIRECTIVES: &[Directive] = &[
         does: Acts(faults::lose_disk),
     },
     Directive {
+        name: "new-address",
+        args: "<node>... [no-disk] | all [no-disk]",
+        says: "Kills the nodes and starts them at new IP addresses 3 s later; no-disk deletes their files.",
+        does: Acts(faults::new_address),
+    },
+    Directive {
         name: "lose-power",
         args: "<node>...",
         says: "Powers off these nodes' hosts without closing connections; nodes that share their network go down too.",

@@ -1,6 +1,7 @@
 //! Directives that are actions: faults of processes and of the network.
 
 use crate::node::io::Port;
+use crate::say::{Lang, text};
 use crate::script::ScriptError;
 use crate::script::words::{Words, container};
 use crate::shapes::spec::{ContainerIx, Latency};
@@ -52,6 +53,24 @@ pub(super) fn resume(world: &World, words: &mut Words) -> Actions {
 }
 pub(super) fn lose_disk(world: &World, words: &mut Words) -> Actions {
     each(world, words, Action::LoseDisk)
+}
+
+/// `new-address 7001 7002`, `new-address all no-disk`.
+pub(super) fn new_address(world: &World, words: &mut Words) -> Actions {
+    let mut names = words.rest();
+    let keeps_disk = names.pop_if(|last| last.eq_ignore_ascii_case("no-disk")).is_none();
+    let nodes: Vec<ContainerIx> = match &names[..] {
+        [] => return Err(String::new()),
+        [word] if word.eq_ignore_ascii_case("all") && world.find(word).is_none() => {
+            world.spec().servers().map(|(ix, _)| ix).filter(|ix| world.is_up(*ix)).collect()
+        }
+        _ => names.iter().map(|name| container(world, name)).collect::<Result<_, _>>()?,
+    };
+    nodes.first().ok_or("no server is running")?;
+    match nodes.iter().find_map(|&ix| Some((ix, world.address_obstacle(ix)?))) {
+        Some((ix, why)) => Err(text(Lang::En, why.message(), &[("who", world.name(ix).into())])),
+        None => Ok(vec![Action::new_address(&nodes, keeps_disk)]),
+    }
 }
 
 /// `lose-power 7001`: all that share a machine with one of them go, too.

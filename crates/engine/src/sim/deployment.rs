@@ -118,6 +118,7 @@ impl World {
         spec.host.extend(new.host.iter().filter(|ip| !self.spec.host.contains(ip)));
         self.replace_spec(spec);
         for place in places {
+            Arc::make_mut(&mut self.address_changes).remove(&place);
             let Some(server) = self.server(place).cloned() else { continue };
             if let Some(text) = server.nodes_conf.filter(|_| !self.runtime(place).lost_its_id) {
                 self.disks
@@ -146,7 +147,7 @@ impl World {
         self.spec_revision += 1;
     }
 
-    /// Grows whenever a script changes the spec.
+    /// Grows whenever a script or a change of address alters the spec.
     #[doc(hidden)]
     pub fn spec_revision(&self) -> u64 {
         self.spec_revision

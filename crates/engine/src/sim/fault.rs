@@ -10,6 +10,7 @@ use super::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_AGAIN_US};
 use super::runtime::{Mode, RuntimeState};
 use super::workload::{Application, Load};
 use crate::shapes::action::{Action, Place, Refusal};
+use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::writer::Writer;
 use crate::words::order::Arrange;
@@ -46,6 +47,10 @@ impl World {
         self.check(action)?;
         let entry =
             self.note(Who::Person, What::Action(action.clone()), &mut Trace::of(cause, log));
+        if let Some(fault) = NewAddress::of(action) {
+            self.restart_at_new_address(&fault, entry, log);
+            return Ok(Done { entry, client: None });
+        }
         let client = match action {
             _ if action.uses_terminal_shell() => self.run_terminal_action(action, entry, log),
             Action::OpenClient { at, argv } => {
@@ -74,6 +79,9 @@ impl World {
     /// Whether an action is possible now.
     #[expect(clippy::too_many_lines, reason = "a table: what each action needs to be possible")]
     fn check(&self, action: &Action) -> Result<(), Refusal> {
+        if let Some(fault) = NewAddress::of(action) {
+            return self.check_new_address(&fault.nodes);
+        }
         match action {
             Action::Kill(ix)
             | Action::Crash(ix)
@@ -232,7 +240,7 @@ impl World {
         }
     }
 
-    fn lose_disk(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {
+    pub(in crate::sim) fn lose_disk(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {
         if let Some(disk) = self.server(ix).map(|server| server.disk.clone()) {
             self.disks.remove(&disk);
         }

@@ -44,6 +44,7 @@ mod join;
 mod kernel;
 mod nagle;
 mod network;
+mod new_address;
 mod packet;
 mod power;
 mod process;
@@ -70,6 +71,8 @@ pub use entry::{
     Cause, Entry, Life, Log, Noted, OutsideReply, PacketEvent, PacketKind, PacketNote, What, Who,
 };
 pub use ids::{ClientId, Done, EntryId, PacketId};
+#[doc(hidden)]
+pub use new_address::AddressObstacle;
 pub use service::Service;
 pub use slotlab_tools::workload;
 pub use why::why;
@@ -139,6 +142,8 @@ pub struct World {
     /// Where servers that were up before have their links from.
     reunion: Option<Reunion>,
     network: NetworkState,
+    /// The addresses that each server has left by [`Action::new_address`].
+    address_changes: Arc<BTreeMap<ContainerIx, Vec<new_address::AddressChange>>>,
     kernels: Kernels,
     connections: Connections,
     clients: PlacedClients,
@@ -203,6 +208,7 @@ impl World {
             common: None,
             reunion: None,
             network: NetworkState::new(&spec, Rng::new(seed, LANE_NETWORK)),
+            address_changes: Arc::default(),
             kernels: Kernels::default(),
             connections: Connections::default(),
             clients: PlacedClients::default(),

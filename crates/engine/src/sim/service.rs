@@ -387,6 +387,8 @@ impl World {
         let port = node.config().port;
         let me = node.cluster().me();
         if let Some(IpAddr::V4(ip)) = me.ip().and_then(Host::ip) {
+            // After a change of address it still names the old one, but its peers name the new one.
+            let ip = self.current_ip(ix, ip);
             return SocketAddrV4::new(ip, if me.port() == 0 { port } else { me.port() });
         }
         let own = self.spec.containers[usize::from(ix.0)].namespace;

@@ -77,6 +77,11 @@ impl World {
             wired: false,
         };
         let wait = match self.route(here, dial.source, dial.to) {
+            NetworkRoute::To { there, at, .. }
+                if self.is_vacated(dial.end, there.namespace, at) =>
+            {
+                ARP_GIVES_UP_US
+            }
             NetworkRoute::To { there, at, local, seen, wired } => {
                 connection.local.set_ip(local);
                 connection.seen.set_ip(seen);

@@ -185,17 +185,17 @@ fn put_zset(out: &mut Vec<u8>, zset: &Zset) {
 
 /// Whether a payload's version and checksum are right.
 pub fn is_whole(payload: &[u8]) -> bool {
-    is_readable(payload, VERSION)
+    is_readable(payload, |version| version <= VERSION)
 }
 
-/// The same for a server that reads payloads up to the version `newest`.
-pub(crate) fn is_readable(payload: &[u8], newest: u16) -> bool {
+/// The same for a server that reads the versions that `accepts` allows.
+pub(crate) fn is_readable(payload: &[u8], accepts: impl Fn(u16) -> bool) -> bool {
     let Some(end) = payload.len().checked_sub(8) else { return false };
     let (body, checksum) = payload.split_at(end);
     let Some(version) = body.last_chunk::<2>().map(|v| u16::from_le_bytes(*v)) else {
         return false;
     };
-    version <= newest && CRC64.checksum(body).to_le_bytes() == checksum
+    accepts(version) && CRC64.checksum(body).to_le_bytes() == checksum
 }
 
 /// Reads a whole payload.

@@ -7,10 +7,13 @@
 //! `loadAppendOnlyFiles`, `aofOpenIfNeededOnServerStart` (rdb.c, aof.c 7.0.15).
 
 use super::{DiskTurn, Persistence};
-use crate::hall::dataset::{Snapshot, tell_of_saving};
-use crate::hall::dataset::{tell_of_cow, tell_of_keys, tell_of_rdb, used_memory};
-use crate::hall::log::Level::Notice;
+use crate::hall::dataset::{Saved, Snapshot, tell_of_saving};
+use crate::hall::dataset::{
+    log_rdb_header, log_rdb_refusal, tell_of_cow, tell_of_keys, used_memory,
+};
+use crate::hall::log::Level::{Notice, Warning};
 use crate::hall::log::LogWriter;
+use crate::shapes::profile::RdbFormat;
 use crate::words::Time;
 
 /// The number of a process's first child. In the image the script that starts the server and its own
@@ -106,6 +109,7 @@ impl Persistence {
             .log
             .write(Notice, format!("Creating AOF incr file {} on server start", files.incr(&name)));
         self.aof = files;
+        self.aof_format = RdbFormat::of(turn.config.profile());
     }
 
     /// It reads both parts.
@@ -113,7 +117,7 @@ impl Persistence {
         let (name, files) = (self.aof_name(turn), self.aof);
         let log = &mut turn.out.log;
         log.write(Notice, "Reading RDB base file on AOF loading...");
-        tell_of_rdb(log, turn.now, files.made, used_memory(0));
+        log_rdb_header(log, self.aof_format, turn.now, files.made, used_memory(0));
         log.write(Notice, "RDB is base AOF");
         tell_of_keys(log, files.base_keys, 0);
         log.write(Notice, format!("DB loaded from base file {}: 0.000 seconds", files.base(&name)));
@@ -122,6 +126,37 @@ impl Persistence {
             log.write(Notice, format!("DB loaded from incr file {incr}: 0.000 seconds"));
         }
         log.write(Notice, "DB loaded from append only file: 0.000 seconds");
+    }
+
+    /// Logs why the base file is not loaded, and returns the line with the reason.
+    pub(super) fn log_aof_refusal(&self, file: &Saved, turn: &mut DiskTurn<'_>) -> String {
+        const ADVICE: &str =
+            "make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>";
+        let base = self.aof.base(&self.aof_name(turn));
+        let log = &mut turn.out.log;
+        if file.format().has_redis_signature() {
+            let reason = log_rdb_refusal(log, file.format(), true);
+            log.write(
+                Warning,
+                format!("Error reading the RDB base file {base}, AOF loading aborted"),
+            );
+            let text = "Unrecoverable error reading the append only file";
+            log.write(Warning, format!("{text} {base}: Invalid argument"));
+            return reason;
+        }
+        // Without that signature, Redis reads the file as commands.
+        let details = if turn.config.profile().rules().logs_bad_aof_size {
+            let folder = turn.config.get("appenddirname").unwrap_or_default();
+            let bytes = file.snapshot().rdb().len();
+            format!(
+                "{folder}/{base} at offset 0.          {ADVICE}.          Alternatively you can set the 'aof-load-corrupt-tail-max-size' configuration option to {bytes} and restart the server."
+            )
+        } else {
+            format!("{base}: {ADVICE}")
+        };
+        let reason = format!("Bad file format reading the append only file {details}");
+        log.write(Warning, &reason);
+        reason
     }
 
     /// A child writes `dump.rdb`.
@@ -161,6 +196,7 @@ impl Persistence {
             turn.out.log.write(Notice, text);
         }
         self.aof = next;
+        self.aof_format = RdbFormat::of(turn.config.profile());
         let pid = self.fork();
         self.stats.aof_rewrites += 1;
         self.stats.rewrite.set_running(turn.now, true);
@@ -185,6 +221,7 @@ impl Persistence {
             return self.rewrite_aof(true, turn);
         }
         let (name, old) = (self.aof_name(turn), self.aof);
+        self.aof_format = self.rdb.as_ref().map_or(self.aof_format, Saved::format);
         let base_keys = turn.beside.keys.len() as u64;
         self.aof =
             AofFiles { generation: old.generation + 1, base_keys, made: turn.now, grown: false };

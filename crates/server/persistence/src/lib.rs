@@ -24,7 +24,8 @@ use crate::hall::dataset::History;
 use crate::hall::io::Outbox;
 use crate::hall::log::Level::Notice;
 use crate::hall::turn::Turn;
-use crate::shapes::Config;
+use crate::shapes::profile::RdbFormat;
+use crate::shapes::{Config, Profile};
 use crate::words::{Argv, Time};
 pub use files::AofFiles;
 use files::Children;
@@ -48,8 +49,8 @@ pub struct InMemory<'a> {
 }
 
 impl InMemory<'_> {
-    fn saved(self, made: Time) -> Saved {
-        Saved::new(Snapshot::new(made, self.keys, *self.history))
+    fn saved(self, made: Time, format: RdbFormat) -> Saved {
+        Saved::new(Snapshot::new(made, self.keys, *self.history)).with_format(format)
     }
 }
 
@@ -78,6 +79,10 @@ pub struct Persistence {
     old_aof: Option<Saved>,
     /// The parts of the append-only file.
     aof: AofFiles,
+    /// The format of its base file, which stays until the next rewrite.
+    aof_format: RdbFormat,
+    /// Whether the process could not read its files, and so leaves them as they are.
+    load_failed: bool,
     children: Children,
     stats: stats::PersistenceStats,
     saved_at: Time,
@@ -103,6 +108,8 @@ impl Persistence {
             redis_conf: disk.redis_conf.clone(),
             old_aof: disk.aof.clone(),
             aof: disk.aof_files,
+            aof_format: disk.aof.as_ref().map_or(RdbFormat::of(Profile::default()), Saved::format),
+            load_failed: false,
             children: Children::default(),
             stats: stats::PersistenceStats::default(),
             saved_at: now,
@@ -122,7 +129,12 @@ impl Persistence {
     /// The file that came from the master is its own now.
     #[doc(hidden)]
     pub fn received(&mut self, snapshot: &Snapshot) {
-        self.rdb = Some(Saved::new(snapshot.clone()));
+        self.replace_rdb(Saved::new(snapshot.clone()));
+    }
+    /// Like [`Persistence::received`], for a file of any version.
+    #[doc(hidden)]
+    pub fn replace_rdb(&mut self, file: Saved) {
+        self.rdb = Some(file);
     }
     /// A command changed so many elements.
     #[doc(hidden)]
@@ -161,7 +173,7 @@ impl Persistence {
 
     /// Writes `dump.rdb`.
     fn save(&mut self, turn: &DiskTurn<'_>) {
-        self.rdb = Some(turn.beside.saved(turn.now));
+        self.rdb = Some(turn.beside.saved(turn.now, RdbFormat::of(turn.config.profile())));
         self.saved_at = turn.now;
         self.changes = 0;
     }
@@ -169,8 +181,8 @@ impl Persistence {
     /// What the disk holds at this moment, beside `nodes.conf`.
     #[doc(hidden)]
     pub fn disk(&self, config: &Config, memory: InMemory<'_>) -> Disk {
-        let aof = if config.appendonly {
-            Some(memory.saved(self.aof.made()))
+        let aof = if config.appendonly && !self.load_failed {
+            Some(memory.saved(self.aof.made(), self.aof_format))
         } else {
             self.old_aof.clone()
         };

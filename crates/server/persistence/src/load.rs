@@ -5,10 +5,11 @@
 use super::{Disk, DiskTurn, Persistence};
 use crate::data::Keyspace;
 use crate::hall::dataset::{
-    CACHED_MYSELF, History, Snapshot, tell_of_keys, tell_of_rdb, travel_time, used_memory,
+    CACHED_MYSELF, History, Saved, log_rdb_header, log_rdb_refusal, tell_of_keys, travel_time,
+    used_memory,
 };
 use crate::hall::io::Outbox;
-use crate::hall::log::Level::Notice;
+use crate::hall::log::Level::{Notice, Warning};
 use crate::shapes::Fact;
 use crate::shapes::fact::DiskKind;
 use crate::words::{Millis, Time};
@@ -22,6 +23,25 @@ pub struct Restored {
 }
 
 impl Persistence {
+    /// Checks that this version can read the file that [`Persistence::load`] would. An error is the logged reason.
+    #[doc(hidden)]
+    pub fn check_format(&mut self, disk: &Disk, turn: &mut DiskTurn<'_>) -> Result<(), String> {
+        let file = if turn.config.appendonly { &disk.aof } else { &disk.rdb };
+        let unreadable = file.as_ref().filter(|it| !it.format().is_readable_by(turn.config));
+        unreadable.map_or(Ok(()), |file| Err(self.refuse(file, turn)))
+    }
+
+    #[inline(never)]
+    fn refuse(&mut self, file: &Saved, turn: &mut DiskTurn<'_>) -> String {
+        self.load_failed = true;
+        if turn.config.appendonly {
+            return self.log_aof_refusal(file, turn);
+        }
+        let reason = log_rdb_refusal(&mut turn.out.log, file.format(), false);
+        turn.out.log.write(Warning, "Fatal error loading the DB: Invalid argument. Exiting.");
+        reason
+    }
+
     /// Reads the dataset at start: the append-only file if it is in use, else the snapshot.
     #[doc(hidden)]
     pub fn load(&mut self, disk: &Disk, is_replica: bool, turn: &mut DiskTurn<'_>) -> Restored {
@@ -30,8 +50,7 @@ impl Persistence {
         } else {
             (&disk.rdb, DiskKind::Rdb)
         };
-        let restored =
-            file.as_ref().map(|saved| self.read(saved.snapshot(), from, is_replica, turn));
+        let restored = file.as_ref().map(|saved| self.read(saved, from, is_replica, turn));
         // Only somebody who has been here before can have lost something.
         if file.is_none() && disk.nodes_conf.is_some() {
             turn.out.note(Fact::StartedEmpty);
@@ -42,17 +61,18 @@ impl Persistence {
 
     fn read(
         &mut self,
-        snapshot: &Snapshot,
+        file: &Saved,
         from: DiskKind,
         is_replica: bool,
         turn: &mut DiskTurn<'_>,
     ) -> Restored {
+        let snapshot = file.snapshot();
         let restored = match from {
             DiskKind::Aof => {
                 self.tell_of_aof(turn);
                 Restored { keyspace: snapshot.keyspace.clone(), history: None }
             }
-            DiskKind::Rdb => read_dump(turn.now, snapshot, is_replica, turn.out),
+            DiskKind::Rdb => read_dump(turn.now, file, is_replica, turn.out),
         };
         let (all, kept) = (snapshot.keyspace.len() as u64, restored.keyspace.len() as u64);
         self.count_loaded(
@@ -69,7 +89,8 @@ impl Persistence {
 }
 
 /// A master does not load from a snapshot what has expired since. In Redis: `rdbLoadRioWithLoadingCtx`.
-fn read_dump(now: Time, snapshot: &Snapshot, is_replica: bool, out: &mut Outbox) -> Restored {
+fn read_dump(now: Time, file: &Saved, is_replica: bool, out: &mut Outbox) -> Restored {
+    let snapshot = file.snapshot();
     let mut keyspace = snapshot.keyspace.clone();
     while !is_replica
         && let Some((at, key)) = keyspace.first_deadline()
@@ -79,8 +100,9 @@ fn read_dump(now: Time, snapshot: &Snapshot, is_replica: bool, out: &mut Outbox)
         keyspace.remove(&key);
     }
     let (all, kept) = (snapshot.keyspace.len() as u64, keyspace.len() as u64);
-    tell_of_rdb(
+    log_rdb_header(
         &mut out.log,
+        file.format(),
         now,
         snapshot.made,
         used_memory(snapshot.keyspace.approximate_bytes()),

@@ -7,12 +7,13 @@
 use super::{Replication, SyncTurn};
 use crate::data::Keyspace;
 use crate::hall::dataset::tell_of_saving;
-use crate::hall::dataset::{Snapshot, tell_of_cow, travel_time};
+use crate::hall::dataset::{Saved, Snapshot, tell_of_cow, travel_time};
 use crate::hall::io::{ConnId, Outbox};
 use crate::hall::log::Level::{Notice, Warning};
 use crate::hall::log::LogWriter;
 use crate::hall::turn::Turn;
 use crate::shapes::Fact;
+use crate::shapes::profile::RdbFormat;
 use crate::shapes::stream::{ClientData, ReplData};
 use crate::words::Time;
 
@@ -150,7 +151,8 @@ impl Replication {
             Snapshot::new(turn.now, keyspace, self.history)
         });
         let snapshot = Snapshot::new(turn.now, keyspace, self.history);
-        let dataset = Snapshot { from_file: !diskless, ..snapshot }.into_dataset();
+        let file = Saved::new(Snapshot { from_file: !diskless, ..snapshot });
+        let dataset = file.with_format(RdbFormat::of(turn.config.profile())).into_dataset();
         let (replid, offset) = (self.history.id, self.history.offset);
         for replica in &mut self.replicas {
             if let ReplicaState::AwaitingFork { .. } = replica.progress {

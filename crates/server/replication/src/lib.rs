@@ -25,6 +25,9 @@ mod sync;
 mod upstream;
 mod versions;
 
+#[doc(hidden)]
+pub use sync::LoadMode;
+
 pub use psync::Enlisted;
 pub use stream::GETACK;
 pub use upstream::FromMaster;

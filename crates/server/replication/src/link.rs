@@ -2,10 +2,9 @@
 //!
 //! In Redis: `repl_state` and the fields around it (server.h). Spec: replication 4.
 
-use crate::hall::dataset::Snapshot;
+use crate::hall::dataset::Saved;
 use crate::hall::io::ConnId;
 use crate::words::{HostPort, ReplId, Time};
-use std::sync::Arc;
 
 /// Whose replica a node is, and how far that has come.
 #[derive(Clone, Debug)]
@@ -62,9 +61,9 @@ pub(super) enum Transfer {
     /// `cached`: whether it could have resumed what it followed so far.
     Announced { id: ReplId, offset: u64, cached: bool },
     /// It comes in, until then.
-    Receiving { id: ReplId, offset: u64, snapshot: Arc<Snapshot>, until: Time },
+    Receiving { id: ReplId, offset: u64, file: Saved, until: Time },
     /// All is there and is read into memory, until then.
-    Loading { id: ReplId, offset: u64, snapshot: Arc<Snapshot>, until: Time },
+    Loading { id: ReplId, offset: u64, file: Saved, until: Time },
 }
 
 impl MasterLink {

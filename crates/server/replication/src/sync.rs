@@ -7,18 +7,36 @@
 //! but a process killed while loading has no partial file; a dataset beside the old one (`swapdb`).
 
 use super::backlog::Backlog;
-use super::link::{HandshakeStep, MasterLink, Transfer, Upstream};
+use super::link::{ConnectWhy, HandshakeStep, MasterLink, Transfer, Upstream};
 use super::log::DISCARDED;
 use super::{Replication, SyncTurn};
 use crate::hall::dataset::{
-    History, Snapshot, tell_of_keys, tell_of_rdb, travel_time, used_memory,
+    History, Saved, Snapshot, log_rdb_header, log_rdb_refusal, tell_of_keys, travel_time,
+    used_memory,
 };
 use crate::hall::io::{ConnId, Outbox};
-use crate::hall::log::Level::Notice;
-use crate::shapes::Fact;
+use crate::hall::log::Level::{Notice, Warning};
+use crate::shapes::profile::RdbFormat;
 use crate::shapes::stream::Dataset;
-use crate::words::{ReplId, Time};
+use crate::shapes::{Config, Fact};
+use crate::words::{Millis, ReplId, Time};
 use std::sync::Arc;
+
+/// The least time for a transfer that ends in a refusal. Real replicas retry about ten times a second.
+const REFUSED_TRANSFER: Millis = Millis(100);
+
+/// Where a replica reads a snapshot from, as `repl-diskless-load` decides.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum LoadMode {
+    /// From a file, which replaces its `dump.rdb`.
+    Disk,
+    /// From the socket.
+    Socket,
+    /// From the socket, while it keeps its old data.
+    Swap,
+}
 
 impl Replication {
     /// Whether the server is sending, receiving or loading the dataset of a full resynchronization.
@@ -67,12 +85,54 @@ impl Replication {
             return;
         };
         if let Transfer::Announced { id, offset, cached } = *transfer {
-            let Some(snapshot) = Snapshot::from_dataset(dataset) else { return };
-            let until = turn.now + travel_time(&snapshot.keyspace);
+            let Some(file) = Saved::from_dataset(dataset) else { return };
+            let format = RdbFormat::of_sync(file.format().writer, turn.config.profile());
+            let (snapshot, file) = (file.shared(), file.with_format(format));
+            let least =
+                if format.is_readable_by(turn.config) { Millis(0) } else { REFUSED_TRANSFER };
+            let until = turn.now + travel_time(&snapshot.keyspace).max(least);
             self.stats.input_bytes += snapshot.keyspace.approximate_bytes();
             tell_of_receiving(&snapshot, to_memory, cached, turn.out);
-            *transfer = Transfer::Receiving { id, offset, snapshot, until };
+            *transfer = Transfer::Receiving { id, offset, file, until };
         }
+    }
+
+    /// The snapshot that has arrived, if this version cannot load it.
+    #[doc(hidden)]
+    pub fn unreadable_file(&self, now: Time, config: &Config) -> Option<Saved> {
+        match &self.upstream.as_ref()?.link {
+            MasterLink::Transfer { transfer: Transfer::Receiving { file, until, .. }, .. }
+                if *until <= now && !file.format().is_readable_by(config) =>
+            {
+                Some(file.clone())
+            }
+            _ => None,
+        }
+    }
+
+    /// Gives up on an unreadable snapshot and connects again. Returns whether the old data is flushed.
+    #[doc(hidden)]
+    pub fn refuse_file(
+        &mut self,
+        format: RdbFormat,
+        mode: LoadMode,
+        turn: &mut SyncTurn<'_>,
+    ) -> bool {
+        let flushes =
+            mode != LoadMode::Swap && !turn.config.profile().rules().checks_rdb_before_flush;
+        if flushes {
+            // Without the data, nobody may resume the stream that led to it.
+            self.drop_all_replicas(turn);
+            self.history.renew(turn.rng);
+            self.backlog = None;
+            turn.out.log.write(Notice, "MASTER <-> REPLICA sync: Flushing old data");
+        }
+        log_refusal(format, mode, turn.out);
+        if let Some(conn) = self.master_conn() {
+            turn.out.close(conn);
+        }
+        self.connect_to_master(ConnectWhy::AfterFailure, turn);
+        flushes
     }
 
     /// Goes on when the time has come. Says whether the dataset is loaded by now.
@@ -83,13 +143,13 @@ impl Replication {
             return false;
         };
         match transfer {
-            Transfer::Receiving { id, offset, snapshot, until } if *until <= turn.now => {
-                let (id, offset, snapshot) = (*id, *offset, snapshot.clone());
-                let until = turn.now + travel_time(&snapshot.keyspace);
-                *transfer = Transfer::Loading { id, offset, snapshot: snapshot.clone(), until };
+            Transfer::Receiving { id, offset, file, until } if *until <= turn.now => {
+                let (id, offset, file) = (*id, *offset, file.clone());
+                let until = turn.now + travel_time(&file.snapshot().keyspace);
+                *transfer = Transfer::Loading { id, offset, file: file.clone(), until };
                 // The old dataset goes, and with it the own replicas, who followed it.
                 self.drop_all_replicas(turn);
-                tell_of_loading(turn.now, &snapshot, turn.out);
+                tell_of_loading(turn.now, &file, turn.out);
                 until <= turn.now
             }
             Transfer::Loading { until, .. } => *until <= turn.now,
@@ -99,11 +159,17 @@ impl Replication {
 
     /// The master's snapshot and its replication position, while this replica is loading it.
     pub fn loading(&self) -> Option<(Arc<Snapshot>, History)> {
+        self.loading_file().map(|(file, history)| (file.shared(), history))
+    }
+
+    /// Like [`Replication::loading`], with the snapshot's format.
+    #[doc(hidden)]
+    pub fn loading_file(&self) -> Option<(Saved, History)> {
         let MasterLink::Transfer { transfer, .. } = &self.upstream.as_ref()?.link else {
             return None;
         };
-        let Transfer::Loading { id, offset, snapshot, .. } = transfer else { return None };
-        Some((snapshot.clone(), History { id: *id, offset: *offset, former: None }))
+        let Transfer::Loading { id, offset, file, .. } = transfer else { return None };
+        Some((file.clone(), History { id: *id, offset: *offset, former: None }))
     }
 
     /// The dataset is the own one now, and the stream is followed from there.
@@ -150,11 +216,32 @@ fn tell_of_receiving(snapshot: &Snapshot, to_memory: bool, cached: bool, out: &m
 }
 
 /// All is there and is read.
-fn tell_of_loading(now: Time, snapshot: &Snapshot, out: &mut Outbox) {
+fn tell_of_loading(now: Time, file: &Saved, out: &mut Outbox) {
+    let snapshot = file.snapshot();
     out.log.write(Notice, "MASTER <-> REPLICA sync: Flushing old data");
     out.log.write(Notice, "MASTER <-> REPLICA sync: Loading DB in memory");
     let used = used_memory(snapshot.keyspace.approximate_bytes());
-    tell_of_rdb(&mut out.log, now, snapshot.made, used);
+    log_rdb_header(&mut out.log, file.format(), now, snapshot.made, used);
+}
+
+fn log_refusal(format: RdbFormat, mode: LoadMode, out: &mut Outbox) {
+    let log = &mut out.log;
+    let checks_first = log.profile().rules().checks_rdb_before_flush;
+    // The catalog would add the lines of a successful check.
+    let master = if checks_first { "PRIMARY" } else { "MASTER" };
+    log.write_verbatim(Notice, format_args!("{master} <-> REPLICA sync: Loading DB in memory"));
+    log_rdb_refusal(log, format, false);
+    let (source, outcome) = match mode {
+        LoadMode::Disk => ("disk", "Skipping flush, no new data was loaded."),
+        LoadMode::Socket => ("socket", "RDB version or signature incompatible, old data preserved"),
+        LoadMode::Swap => ("socket", "Discarding temporary DB in background"),
+    };
+    let failed = "Failed trying to load the MASTER synchronization DB";
+    log.write(Warning, format_args!("{failed} from {source}: Invalid argument"));
+    if checks_first {
+        log.write_verbatim(Notice, format_args!("{master} <-> REPLICA sync: {outcome}"));
+        log.write_verbatim(Warning, "Failed to load RDB");
+    }
 }
 
 /// It was read, and the stream is followed.

@@ -13,6 +13,7 @@ use crate::cli::args::ReplyFormat;
 use crate::cli::format::format;
 use crate::say::{Lang, text, word};
 use crate::seam::page::Page;
+use crate::shapes::new_address::NewAddress;
 use crate::shapes::writer::Writer;
 use crate::sim::{Action, ClientId, Entry, What, Who};
 use crate::words::{Reply, Time};
@@ -95,7 +96,8 @@ impl Paper {
                     says(&format!("$ {line}"), "cmd");
                 }
             }
-            (What::Action(action), _) if Writer::of(action).is_some() => {}
+            (What::Action(action), _)
+                if Writer::of(action).is_some() || NewAddress::of(action).is_some() => {}
             (What::Action(Action::RunJob { argv, stdin, .. }), _)
                 if self.typed != Some(entry.at) =>
             {

@@ -4,6 +4,7 @@ use crate::app::controls::partition::{Cut, CutDirection, Harm, Scope};
 use crate::app::run::Run;
 use crate::say::{self, Arg, Lang, text, word};
 use crate::script::{load_report, write_told};
+use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::writer::Writer;
 use crate::sim::{Action, ClockChange, Entry, Life, Place, Rule, What, Who};
@@ -17,7 +18,9 @@ pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
     match &entry.what {
         What::Fact(fact) => Some(say::fact(lang, &who, fact, &|id| run.node_name(id))),
         What::Life(life) => Some(of_life(lang, &who, *life)),
-        What::Action(action) => of_action(lang, run, action),
+        What::Action(action) => NewAddress::of(action)
+            .map(|fault| of_new_address(lang, run, &fault))
+            .or_else(|| of_action(lang, run, action)),
         What::Load(report) => Some(load_report(lang, report)),
         What::Write(write) => Some(write_told(lang, write)),
         What::Logged(_) | What::Output(_) | What::Reply(_) | What::NoReply(_) | What::Ended(_) => {
@@ -46,6 +49,13 @@ fn of_life(lang: Lang, who: &str, life: Life) -> String {
         Life::DiskLost => ("life-disk-lost", 0),
     };
     text(lang, id, &[("who", who.into()), ("count", count.into())])
+}
+
+#[inline(never)]
+fn of_new_address(lang: Lang, run: &Run, fault: &NewAddress) -> String {
+    let id = if fault.keeps_disk { "did-new-address" } else { "did-new-address-no-disk" };
+    let first = fault.nodes.first().map(|ix| run.name_of(*ix)).unwrap_or_default();
+    text(lang, id, &[("who", first.into()), ("count", fault.nodes.len().into())])
 }
 
 fn of_action(lang: Lang, run: &Run, action: &Action) -> Option<String> {

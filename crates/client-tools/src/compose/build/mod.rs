@@ -146,6 +146,13 @@ pub(super) fn service_start(project: &Project, around: &Surroundings, name: &str
     Some(launch::recipe(service, image, variables).start(mounted))
 }
 
+pub(super) fn service_images(project: &Project, around: &Surroundings) -> Vec<(String, String)> {
+    let remarks = &mut Remarks::default();
+    let prefix = project_name(project, around.lab, around.env, remarks);
+    let store = ImageStore { project, prefix: &prefix, around };
+    project.services.iter().map(|it| (it.name.clone(), store.of(it, remarks).name)).collect()
+}
+
 /// The project's name: that of the environment, of the file, or of the folder.
 fn project_name(project: &Project, lab: &LabFile, env: &Env, remarks: &mut Remarks) -> String {
     const VARIABLE: &str = "COMPOSE_PROJECT_NAME";

@@ -23,8 +23,14 @@ pub struct Rules {
     pub atomic_migration: Option<AtomicMigration>,
     /// After how many milliseconds the same obstacle to a failover is logged again.
     pub obstacle_log_period: u64,
-    /// The version in a DUMP payload.
+    /// The version in its RDB files and DUMP payloads.
     pub dump_version: u16,
+    /// The last RDB version that it shares with Redis, if it has a format and file signature of its own.
+    pub shared_rdb_version: Option<u16>,
+    /// A replica keeps its data until it has accepted the version of its master's snapshot.
+    pub checks_rdb_before_flush: bool,
+    /// The error about an unreadable append-only file has its directory and size.
+    pub logs_bad_aof_size: bool,
     /// The default of `repl-backlog-size`.
     pub backlog_size: u64,
     /// The name and path of the module that is built in.
@@ -181,6 +187,9 @@ const REDIS_7_0: Rules = Rules {
     atomic_migration: None,
     obstacle_log_period: 300_000,
     dump_version: 10,
+    shared_rdb_version: None,
+    checks_rdb_before_flush: false,
+    logs_bad_aof_size: false,
     backlog_size: 1 << 20,
     module: None,
     logs_requests: false,
@@ -284,6 +293,7 @@ const REDIS_7_4: Rules = Rules {
 const REDIS_8_8: Rules = Rules {
     atomic_migration: Some(AtomicMigration::Pull),
     dump_version: 14,
+    logs_bad_aof_size: true,
     logs_saved_keys: true,
     module: Some(("vectorset", "")),
     announces_new_master: true,
@@ -306,6 +316,8 @@ const VALKEY_9_1: Rules = Rules {
     atomic_migration: Some(AtomicMigration::Push),
     obstacle_log_period: 1000,
     dump_version: 80,
+    shared_rdb_version: Some(11),
+    checks_rdb_before_flush: true,
     logs_requests: true,
     cluster_commands_anywhere: true,
     saves_nodes_at_exit: true,

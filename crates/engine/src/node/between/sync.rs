@@ -2,9 +2,11 @@
 //!
 //! In Redis: `replicationCron`, `readSyncBulkPayload`, `startBgsaveForReplication`. Spec: replication 3 and 4.
 
+use crate::data::Keyspace;
 use crate::node::Node;
+use crate::node::dataset::Saved;
 use crate::node::io::{ConnId, Outbox};
-use crate::node::replication::{FromMaster, Replication};
+use crate::node::replication::{FromMaster, LoadMode, Replication};
 use crate::shapes::stream::ClientData;
 use crate::words::Time;
 
@@ -87,19 +89,42 @@ impl Node {
     }
 
     pub(super) fn advance_sync(&mut self, now: Time, out: &mut Outbox) {
-        if self.in_replication(now, out, Replication::advance_transfer) {
+        if let Some(file) = self.replication.unreadable_file(now, &self.config) {
+            self.refuse_dataset(now, file, out);
+        } else if self.in_replication(now, out, Replication::advance_transfer) {
             self.take_dataset(now, out);
+        }
+    }
+
+    /// A file has replaced `dump.rdb` by the time that it turns out to be unreadable.
+    #[inline(never)]
+    fn refuse_dataset(&mut self, now: Time, file: Saved, out: &mut Outbox) {
+        let format = file.format();
+        let mode = if self.config.get("repl-diskless-load").as_deref() == Some("swapdb") {
+            LoadMode::Swap
+        } else if self.loads_from_socket() {
+            LoadMode::Socket
+        } else {
+            self.persistence.replace_rdb(file);
+            LoadMode::Disk
+        };
+        if self.in_replication(now, out, |replication, turn| {
+            replication.refuse_file(format, mode, turn)
+        }) {
+            self.replace_keyspace(now, Keyspace::default());
+            self.clients.touch_all();
         }
     }
 
     /// The dataset that is being loaded, if any, replaces the own one.
     fn take_dataset(&mut self, now: Time, out: &mut Outbox) {
-        let Some((snapshot, history)) = self.replication.loading() else { return };
+        let Some((file, history)) = self.replication.loading_file() else { return };
+        let snapshot = file.shared();
         // What no file has counts as a change.
         if self.loads_from_socket() {
             self.persistence.changed(1);
         } else {
-            self.persistence.received(&snapshot);
+            self.persistence.replace_rdb(file);
         }
         self.replace_keyspace(now, snapshot.keyspace.clone());
         self.persistence.count_loaded(self.keyspace.len() as u64, 0);

@@ -134,6 +134,7 @@ impl Node {
         db.longest = self.config.max_bulk_len.min(LONGEST_STRING);
         db.in_script = call.shown == Shown::ByScript;
         db.may_read_all_keys = may_read_all_keys;
+        db.reads_any_rdb_version = self.config.reads_any_rdb_version();
         db.rules = self.profile.rules();
         let mut answer = act(&mut db, &call.argv);
         let wait = db.wait.take().filter(|_| call.may_block);

@@ -166,6 +166,19 @@ impl World {
         client
     }
 
+    /// Gives the writers a server's new address, as DNS would.
+    pub(in crate::sim) fn redirect_writers(&mut self, node: ContainerIx) {
+        let clients: Vec<_> = self.clients.all.iter().map(|(id, it)| (*id, it.place)).collect();
+        for (client, place) in clients {
+            let address = self.door_from(place, node);
+            if let Some(ProgramKind::Writer(writer)) =
+                self.program_mut(client).map(|it| &mut it.run)
+            {
+                writer.set_address(node, address);
+            }
+        }
+    }
+
     fn program_mut(&mut self, client: ClientId) -> Option<&mut ClientProgram> {
         match &mut self.clients.all.get_mut(&client)?.kind {
             ClientKind::Program(program) => Some(program),

@@ -69,7 +69,10 @@ impl World {
                     || word.starts_with("*.") && path.ends_with(&word[1..])
             })
         };
-        let is_reader = |word: &str| READERS.split(' ').any(|reader| reader == word);
+        let is_reader = |word: &str| {
+            READERS.split(' ').any(|reader| reader == word)
+                || ["ps", "inspect"].contains(&word) && self.needs_image_tags(files)
+        };
         // A container sees files through its mounts, under other names.
         let is_inside = at != Place::Host || words().any(|word| word == "exec");
         if !reads_all && !is_inside && !words().any(|word| is_reader(word) || names_file(word)) {
@@ -147,7 +150,8 @@ impl World {
                 None => terminal.copied.remove(&path),
             };
         }
-        terminal.sessions.insert(Place::Host, session);
+        terminal.sessions.insert(Place::Host, session.clone());
+        self.read_initial_images(&session, false);
     }
 
     /// Writes the file `from` to the path or into the folder `to`.
@@ -227,6 +231,7 @@ impl World {
                 caller: self.caller(host.environment()),
                 options: String::new(),
                 project: None,
+                images: std::collections::BTreeMap::new(),
             })
         })
     }

@@ -8,6 +8,7 @@
 mod container_id;
 pub mod docker;
 mod files;
+mod image_tags;
 mod job;
 pub mod procedure;
 mod processes;
@@ -31,6 +32,7 @@ pub(in crate::sim) struct TerminalState {
     copied: BTreeMap<String, Arc<str>>,
     /// The files that each container's image and mounts had when its shell last looked.
     mounted: BTreeMap<ContainerIx, BTreeMap<String, String>>,
+    initial_images: Arc<image_tags::InitialImages>,
     /// How containers were made that a line has started.
     origins: BTreeMap<ContainerIx, Arc<Origin>>,
     /// The names of the networks that `docker network create` made.
@@ -48,6 +50,8 @@ struct Origin {
     options: String,
     /// The name of the project; None for `docker run`.
     project: Option<String>,
+    /// Each service's image.
+    images: BTreeMap<String, String>,
 }
 
 /// A program that a script starts and waits for.

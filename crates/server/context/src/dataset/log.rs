@@ -2,9 +2,9 @@
 //!
 //! In Redis: `rdbLoadRioWithLoadingCtx`, `sendChildCowInfo`, `replicationCacheMasterUsingMyself`.
 
-use crate::VERSION;
-use crate::log::Level::Notice;
+use crate::log::Level::{Notice, Warning};
 use crate::log::{LogWriter, ServerLog};
+use crate::shapes::profile::RdbFormat;
 use crate::words::Time;
 
 /// A master's own history becomes what it asks a new master for, or a replica's after a restart.
@@ -20,14 +20,48 @@ pub fn tell_of_cow(log: &mut ServerLog, pid: u32, what: &str) {
     log.write_as(LogWriter::Child(pid), Notice, format!("Fork CoW for {what}: {COW}"));
 }
 
-/// The head of a dataset in a file or from a master.
+/// [`log_rdb_header`] for a dataset that the server's own version wrote.
 #[doc(hidden)]
 pub fn tell_of_rdb(log: &mut ServerLog, now: Time, made: Time, used_memory: u64) {
-    log.write(Notice, format!("Loading RDB produced by version {VERSION}"));
+    log_rdb_header(log, RdbFormat::of(log.profile()), now, made, used_memory);
+}
+
+/// The head of a dataset in a file or from a master.
+#[doc(hidden)]
+pub fn log_rdb_header(
+    log: &mut ServerLog,
+    format: RdbFormat,
+    now: Time,
+    made: Time,
+    used_memory: u64,
+) {
+    let (product, version) = (format.writer.product(), format.writer.version());
+    if log.profile().rules().shared_rdb_version.is_some() {
+        log.write(Notice, format!("Loading RDB produced by {product} version {version}"));
+    } else if format.writer.rules().shared_rdb_version.is_none() {
+        log.write(Notice, format!("Loading RDB produced by version {version}"));
+    }
     log.write(Notice, format!("RDB age {} seconds", now.unix_s().saturating_sub(made.unix_s())));
     let hundredths = (used_memory * 100 + (1 << 19)) >> 20;
     let (whole, rest) = (hundredths / 100, hundredths % 100);
     log.write(Notice, format!("RDB memory usage when created {whole}.{rest:02} Mb"));
+}
+
+/// Logs why a dataset is not loaded, and returns that line.
+#[doc(hidden)]
+pub fn log_rdb_refusal(log: &mut ServerLog, format: RdbFormat, is_aof: bool) -> String {
+    if is_aof {
+        log.write(Notice, "Reading RDB base file on AOF loading...");
+    } else if log.profile().rules().checks_rdb_before_flush {
+        log.write(Notice, "Cleaning slot migration log in anticipation of a load operation.");
+    }
+    let reason = if format.has_redis_signature() {
+        format!("Can't handle RDB format version {}", format.version)
+    } else {
+        "Wrong signature trying to load DB from file".to_owned()
+    };
+    log.write(Warning, &reason);
+    reason
 }
 
 /// What was in it.

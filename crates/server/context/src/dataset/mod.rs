@@ -8,12 +8,14 @@ mod log;
 mod rdb;
 
 pub use history::{Former, History};
-#[doc(hidden)]
-pub use log::tell_of_saving;
 pub use log::{CACHED_MYSELF, tell_of_cow, tell_of_keys, tell_of_rdb};
+#[doc(hidden)]
+pub use log::{log_rdb_header, log_rdb_refusal, tell_of_saving};
 pub use rdb::used_memory;
 
 use crate::data::Keyspace;
+use crate::shapes::Profile;
+use crate::shapes::profile::RdbFormat;
 use crate::shapes::stream::Dataset;
 use crate::words::{Millis, Time};
 use std::fmt;
@@ -42,38 +44,67 @@ impl Snapshot {
     }
     /// Wraps the snapshot as the payload of a full resynchronization.
     pub fn into_dataset(self) -> Dataset {
-        Dataset(Arc::new(self))
+        Saved::new(self).into_dataset()
     }
     /// Unwraps the payload of a full resynchronization. `None` if it is not a snapshot.
     pub fn from_dataset(dataset: Dataset) -> Option<Arc<Snapshot>> {
-        dataset.0.downcast().ok()
+        Saved::from_dataset(dataset).map(|file| file.snapshot)
     }
 }
 
 /// A snapshot stored in a file. Equality compares identity, not contents.
 #[derive(Clone)]
-pub struct Saved(Arc<Snapshot>);
+pub struct Saved {
+    snapshot: Arc<Snapshot>,
+    format: RdbFormat,
+}
 
 impl Saved {
-    /// Stores `snapshot` in a new file, equal only to its own clones.
+    /// Stores `snapshot` in a new file of Redis 7.0, equal only to its own clones.
     pub fn new(snapshot: Snapshot) -> Saved {
-        Saved(Arc::new(snapshot))
+        Saved { snapshot: Arc::new(snapshot), format: RdbFormat::of(Profile::default()) }
     }
     /// What the file holds.
     pub fn snapshot(&self) -> &Snapshot {
-        &self.0
+        &self.snapshot
+    }
+}
+
+#[doc(hidden)]
+impl Saved {
+    /// The same contents with another header.
+    #[must_use]
+    pub fn with_format(self, format: RdbFormat) -> Saved {
+        Saved { format, ..self }
+    }
+    /// The file's header.
+    pub fn format(&self) -> RdbFormat {
+        self.format
+    }
+    /// What the file holds, without a copy.
+    pub fn shared(&self) -> Arc<Snapshot> {
+        self.snapshot.clone()
+    }
+    /// Wraps the file as the payload of a full resynchronization.
+    pub fn into_dataset(self) -> Dataset {
+        Dataset(Arc::new(self))
+    }
+    /// Unwraps the payload of a full resynchronization, which may also be a bare [`Snapshot`].
+    pub fn from_dataset(dataset: Dataset) -> Option<Saved> {
+        let bare = || dataset.0.downcast_ref().cloned().map(Saved::new);
+        dataset.0.downcast_ref().cloned().or_else(bare)
     }
 }
 
 impl PartialEq for Saved {
     fn eq(&self, other: &Saved) -> bool {
-        Arc::ptr_eq(&self.0, &other.0)
+        Arc::ptr_eq(&self.snapshot, &other.snapshot)
     }
 }
 
 impl fmt::Debug for Saved {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Saved({} keys)", self.0.keyspace.len())
+        write!(f, "Saved({} keys)", self.snapshot.keyspace.len())
     }
 }
 

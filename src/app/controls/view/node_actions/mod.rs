@@ -8,6 +8,7 @@
 //! which are drawn on the stage.
 
 mod joining;
+mod new_address;
 mod repair;
 mod replicate;
 
@@ -53,7 +54,8 @@ pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
     let others = [at.drain(), at.crash()]
         .into_iter()
         .chain(of_container.into_iter().flatten())
-        .chain(of_host);
+        .chain(of_host)
+        .chain(new_address::buttons(&at));
     Deeds {
         first,
         more: roles.chain(others).collect(),

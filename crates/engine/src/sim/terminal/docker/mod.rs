@@ -89,6 +89,7 @@ impl World {
             self.note_unsupported(cx.client, "docker");
             return Err(Failure::Error(note("shell-no-docker", &[])));
         }
+        self.read_initial_images(&cx.session, true);
         let scope = match call.tool {
             DockerTool::Docker => containers(&self.spec),
             DockerTool::Compose => self.project_containers(&call, cx),

@@ -16,6 +16,9 @@ impl World {
         let (_, new) =
             spec.servers().find(|(ix, _)| has_name(*ix) && reading.configs.contains_key(ix))?;
         let Server { config, fatal, aborts, .. } = new.clone();
+        // A restart keeps the container's image and address.
+        let mut config = config.with_profile(old.config.profile());
+        self.address_changes(ix).iter().for_each(|change| change.apply(&mut config));
         Some(Server { config, fatal, aborts, ..old.clone() }).filter(|new| new != old)
     }
 

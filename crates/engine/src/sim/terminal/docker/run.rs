@@ -160,7 +160,7 @@ impl World {
             if word == "--daemonize" { _ = words.next() } else { argv.push(word) }
         }
         let fields = vec![
-            ("image", "redis".into()),
+            ("image", self.spec.tool_profile(crate::sim::Place::Host).image().into()),
             ("network_mode", "host".into()),
             ("entrypoint", list(argv)),
             ("working_dir", cx.call.folder.as_str().into()),
@@ -224,6 +224,8 @@ impl World {
             files: vec![OPTIONS_FILE.to_owned()],
             ..self.caller(cx.call.variables.clone())
         };
+        let files = self.with_server_choice(files, &caller);
+        let images = compose::service_images(&caller, &files);
         let reading = compose::read_beside(&caller, &files, &self.spec);
         if reading.remarks.iter().any(|it| LIMITS.contains(&it.code)) {
             self.note_unsupported(cx.client, &cx.call.argv.join(" "));
@@ -236,7 +238,7 @@ impl World {
             .spec
             .filter(|spec| !spec.containers.is_empty())
             .ok_or_else(|| Failure::Error(notes.clone()))?;
-        Ok(Single { spec, origin: Origin { caller, options, project: None }, files, notes })
+        Ok(Single { spec, origin: Origin { caller, options, project: None, images }, files, notes })
     }
 }
 

@@ -1,7 +1,7 @@
 //! `docker ps` and `docker compose ps`: containers as a table, in Docker's own words.
 //!
 //! Columns are as wide as their longest cell and three spaces, and never less than ten. Texts are
-//! interface, and not translated. Absent: images' real names; every server is a Redis 7.0.15 here.
+//! interface, and not translated.
 
 use super::args::{DockerTool, Invocation};
 use super::command::{ContainerTable, columns};
@@ -115,7 +115,9 @@ pub(super) fn cell(world: &World, ix: ContainerIx, field: &str) -> String {
     match (field, &own.program) {
         ("ID", _) => id(spec, ix),
         ("Image", Program::Other { image }) => image.clone(),
-        ("Image", _) => spec.tool_profile(crate::sim::Place::Container(ix)).image().to_owned(),
+        ("Image", _) => world.image_tag(ix).cloned().unwrap_or_else(|| {
+            spec.tool_profile(crate::sim::Place::Container(ix)).image().to_owned()
+        }),
         ("Command", _) => "\"docker-entrypoint.s…\"".to_owned(),
         ("RunningFor", _) => format!(
             "{} ago",

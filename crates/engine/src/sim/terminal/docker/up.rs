@@ -149,9 +149,11 @@ impl World {
         caller.files.extend(
             (!options.is_empty() && !caller.files.is_empty()).then(|| OPTIONS_FILE.to_owned()),
         );
+        let files = self.with_server_choice(files, &caller);
+        let images = compose::service_images(&caller, &files);
         let reading = compose::read_beside(&caller, &files, &self.spec);
         let project = reading.spec.as_ref().map(|spec| spec.project.clone());
-        Some((Origin { caller, options, project }, files, reading))
+        Some((Origin { caller, options, project, images }, files, reading))
     }
 
     pub(super) fn compose_config(
@@ -236,7 +238,7 @@ impl World {
         if call.verb == "up" && self.creates_again(&spec, &chosen) {
             notes += &note("shell-note-create-again", &[]);
         }
-        let replaced = self.to_replace(call, &spec, &chosen);
+        let replaced = self.to_replace(call, &origin, &spec, &chosen);
         let (spec, origin) = (Arc::new(spec), Arc::new(origin));
         Ok(self
             .deploy(Deployment { spec, chosen, replaced, origin, joins: None, notes, then }, log))
@@ -281,10 +283,15 @@ impl World {
     fn to_replace(
         &self,
         call: &Invocation,
+        origin: &Origin,
         spec: &Spec,
         chosen: &[ContainerIx],
     ) -> Vec<ContainerIx> {
-        let is_changed = |ix: ContainerIx| call.has("force-recreate") || self.is_outdated(spec, ix);
+        let is_changed = |ix: ContainerIx| {
+            call.has("force-recreate")
+                || self.is_outdated(spec, ix)
+                || self.deployed(spec, ix).is_some_and(|old| self.is_retagged(old, &origin.images))
+        };
         let owner = |ix: ContainerIx| {
             spec.namespaces.get(usize::from(spec.container(ix)?.namespace.0))?.owner
         };
