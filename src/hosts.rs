@@ -1,17 +1,24 @@
 //! Which servers share a machine, and which machines a zone.
 //!
 //! `lab.json` declares them. A server that it does not list is on the host that its container's `SLOTLAB_HOST` names,
-//! or else shares one with those at the same address. Only a lab without `hosts` falls back to [`Spec::machine_of`].
+//! or else shares one with those that have or announce the same address.
+//! Only a lab without `hosts` falls back to [`Spec::machine_of`].
+
+mod declare;
+
+pub use crate::compose::hosts::Placement;
+pub(crate) use declare::move_server;
 
 use crate::compose::Files;
 use crate::compose::hosts::{self, DeclaredHost};
 use crate::shapes::Spec;
-use crate::shapes::spec::{ContainerIx, NamespaceIx};
+use crate::shapes::spec::{ContainerIx, NamespaceIx, Program};
 use serde::{Deserialize, Serialize};
 
 /// The environment variables that place a container which `lab.json` cannot list.
 pub(crate) const HOST_VARIABLE: &str = "SLOTLAB_HOST";
 pub(crate) const ZONE_VARIABLE: &str = "SLOTLAB_ZONE";
+const PLACEMENT_VARIABLE: &str = "SLOTLAB_PLACEMENT";
 
 /// A machine whose servers fail together.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
@@ -23,12 +30,25 @@ pub struct Host {
     pub zone: String,
     /// The servers that run on the host.
     pub servers: Vec<ContainerIx>,
+    /// Whether the host is a guess.
+    #[serde(default)]
+    pub placement: Placement,
 }
 
 impl Host {
     /// A host without a zone.
     pub fn new(name: String, servers: Vec<ContainerIx>) -> Host {
-        Host { name, zone: String::new(), servers }
+        Host { name, zone: String::new(), servers, placement: Placement::Known }
+    }
+
+    /// The variables that put a container on this host.
+    pub(crate) fn variables(&self) -> [(String, String); 3] {
+        [
+            (HOST_VARIABLE, self.name.as_str()),
+            (ZONE_VARIABLE, self.zone.as_str()),
+            (PLACEMENT_VARIABLE, self.placement.name()),
+        ]
+        .map(|(name, value)| (name.to_owned(), value.to_owned()))
     }
 
     /// The hosts of a Compose project: those that its `lab.json` declares, and further hosts for
@@ -77,12 +97,18 @@ pub(crate) fn group(
         };
         let servers: Vec<ContainerIx> = listed.filter(is_first).collect();
         if !servers.is_empty() {
-            hosts.push(Host { name: declared.name.clone(), zone: declared.zone.clone(), servers });
+            let (name, zone) = (declared.name.clone(), declared.zone.clone());
+            hosts.push(Host { name, zone, servers, placement: declared.placement });
         }
     }
+    if is_older_listing(spec, &hosts) {
+        hosts.iter_mut().for_each(|host| host.placement = Placement::OwnAddress);
+    }
+    let is_one_project = hosts.is_empty() && spec.is_fresh();
+    let guess = if is_one_project { Placement::OneProject } else { Placement::OwnAddress };
     let neighbours = |ix: ContainerIx| match declared {
-        None => spec.machine_of(ix),
-        Some(_) => {
+        None if listed_host(spec, ix).is_none() => spec.machine_of(ix),
+        _ => {
             let same_address = |other: &ContainerIx| namespace(spec, *other) == namespace(spec, ix);
             model(ix).into_iter().chain(servers.iter().copied().filter(same_address)).collect()
         }
@@ -92,19 +118,61 @@ pub(crate) fn group(
             continue;
         }
         let variable = |name: &str| spec.container(ix)?.variables.get(name).cloned();
-        let name = variable(HOST_VARIABLE);
+        let (label, beside) = (variable(HOST_VARIABLE), announcing_alike(spec, ix));
+        let name = label.clone().or_else(|| listed_host(spec, ix).map(str::to_owned));
         let known = match &name {
             Some(name) => hosts.iter().position(|host| host.name == *name),
-            None => neighbours(ix).into_iter().find_map(|it| host_of[usize::from(it.0)]),
+            None => neighbours(ix).iter().chain(&beside).find_map(|it| host_of[usize::from(it.0)]),
         };
         if known.is_none() {
+            let is_machine = || {
+                let all = neighbours(ix);
+                // Without `hosts`, a /24 network with several addresses stands for a machine.
+                let is_network = declared.is_none()
+                    && all.iter().any(|it| namespace(spec, *it) != namespace(spec, ix));
+                1 < beside.len() || is_network || name.is_none() && servers.len() <= all.len()
+            };
+            let placement = match variable(PLACEMENT_VARIABLE) {
+                Some(value) => Placement::named(&value).unwrap_or(guess),
+                None if label.is_some() || is_machine() => Placement::Known,
+                None => guess,
+            };
             let name = name.unwrap_or_else(|| free_name(&hosts));
             let zone = variable(ZONE_VARIABLE).unwrap_or_default();
-            hosts.push(Host { name, zone, servers: Vec::new() });
+            hosts.push(Host { name, zone, servers: Vec::new(), placement });
         }
         let host = known.unwrap_or(hosts.len() - 1);
         host_of[usize::from(ix.0)] = Some(host);
         hosts[host].servers.push(ix);
     }
     hosts
+}
+
+fn listed_host(spec: &Spec, ix: ContainerIx) -> Option<&str> {
+    Some(spec.container(ix)?.listed_address()?.0)
+}
+
+/// The servers that announce the same address as this one, itself among them; empty if it announces none.
+fn announcing_alike(spec: &Spec, ix: ContainerIx) -> Vec<ContainerIx> {
+    let announced = match spec.container(ix).map(|container| &container.program) {
+        Some(Program::Server(it)) if it.config.announce_ip.is_some() => &it.config.announce_ip,
+        _ => return Vec::new(),
+    };
+    spec.servers().filter(|(_, it)| it.config.announce_ip == *announced).map(|(ix, _)| ix).collect()
+}
+
+/// Whether [`Spec::machine_of`] alone gives a server's host, in a lab without `hosts`.
+pub(crate) fn is_placed_by_network(spec: &Spec, ix: ContainerIx) -> bool {
+    let is_labelled = spec.container(ix).is_some_and(|it| it.variables.contains_key(HOST_VARIABLE));
+    !is_labelled && listed_host(spec, ix).is_none() && announcing_alike(spec, ix).len() < 2
+}
+
+/// Pasted labs that were saved without `placement` declare each address as a host, also where that is a guess.
+fn is_older_listing(spec: &Spec, hosts: &[Host]) -> bool {
+    let is_bare_address = |host: &Host| {
+        matches!(host.servers[..], [ix] if listed_host(spec, ix).is_none())
+            && host.zone.is_empty()
+            && host.name.parse::<std::net::Ipv4Addr>().is_ok()
+    };
+    hosts.iter().all(is_bare_address) && !spec.is_fresh()
 }

@@ -8,6 +8,8 @@
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::words::order::Arrange;
+use std::collections::BTreeMap;
+use std::net::{IpAddr, Ipv4Addr};
 
 /// A name for each server, in the order of the list.
 pub(crate) fn of(spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
@@ -21,8 +23,8 @@ pub(crate) fn of(spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
     if differ(&ports) {
         return ports;
     }
-    let addresses: Option<Vec<String>> =
-        servers.iter().map(|ix| pasted_address(spec, *ix)).collect();
+    let addresses: Option<Vec<String>> = listed_names(spec, servers, &ports)
+        .or_else(|| servers.iter().map(|ix| older_pasted_name(spec, *ix)).collect());
     if let Some(addresses) = addresses.filter(|all| differ(all)) {
         return addresses;
     }
@@ -34,10 +36,26 @@ pub(crate) fn of(spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
     shortest(if differ(&bare) { &bare } else { &names })
 }
 
-/// `10.0.1.5` for the service `redis-10-0-1-5`: as it stood in the text that was pasted.
-fn pasted_address(spec: &Spec, ix: ContainerIx) -> Option<String> {
+/// The addresses of a cluster that was listed by IP address, with the port where several servers share one.
+#[inline(never)]
+fn listed_names(spec: &Spec, servers: &[ContainerIx], ports: &[String]) -> Option<Vec<String>> {
+    let listed = |ix: &ContainerIx| Some(spec.container(*ix)?.listed_address()?.0.to_owned());
+    servers.iter().filter_map(listed).find(|host| host.parse::<IpAddr>().is_ok())?;
+    let added = |ix| spec.address_of(ix).unwrap_or(Ipv4Addr::LOCALHOST).to_string();
+    let hosts: Vec<String> =
+        servers.iter().map(|ix| listed(ix).unwrap_or_else(|| added(*ix))).collect();
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    hosts.iter().for_each(|host| *counts.entry(host).or_default() += 1);
+    let name = |(host, port): (&String, &String)| {
+        if counts[host.as_str()] == 1 { host.clone() } else { format!("{host}:{port}") }
+    };
+    Some(hosts.iter().zip(ports).map(name).collect())
+}
+
+/// `10.0.1.5` for the service `redis-10-0-1-5`, so that labs saved without listed addresses keep their names.
+fn older_pasted_name(spec: &Spec, ix: ContainerIx) -> Option<String> {
     let address = spec.container(ix)?.service.strip_prefix("redis-")?.replace('-', ".");
-    address.parse::<std::net::Ipv4Addr>().is_ok().then_some(address)
+    address.parse::<Ipv4Addr>().is_ok().then_some(address)
 }
 
 fn differ(names: &[String]) -> bool {

@@ -46,6 +46,7 @@ mod conf_text;
 mod error;
 mod fix;
 mod job;
+pub(crate) mod listing;
 pub(crate) mod output;
 mod procedure;
 mod report;
@@ -58,7 +59,7 @@ pub(crate) mod survival;
 mod tally;
 mod trial;
 
-pub use crate::hosts::Host;
+pub use crate::hosts::{Host, Placement};
 pub use case::{Case, Fault, Scope};
 pub use cluster::Cluster;
 pub use compare::Comparison;

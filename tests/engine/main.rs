@@ -18,6 +18,7 @@ mod new_address;
 mod nonsense;
 mod not_simulated;
 mod pasted;
+mod pasted_facts;
 mod pasted_forms;
 mod procedure;
 mod projects;

@@ -48,9 +48,13 @@ fn every_case_opens_as_expected() {
     for folder in folders.iter().map(fs::DirEntry::path) {
         let read = |name| fs::read(folder.join(name)).expect("a file of the case");
         let expect: Value = serde_json::from_slice(&read("expect.json")).expect("JSON");
-        assert_eq!(expect["state"], "ok");
         let world = after_a_minute(&decode_text(&read("state.txt")).expect("a text"), 1);
         let counts = ["nodes", "masters", "replicas"].map(|key| expect[key].as_u64().expect(key));
+        if expect["state"] != "ok" {
+            let down = world.nodes().filter(|(_, node)| !node.cluster().state_ok());
+            assert_eq!(down.count() as u64, counts[0], "{folder:?}");
+            continue;
+        }
         assert_healthy(&world, counts.map(|count| count as usize), &folder.to_string_lossy());
         for address in expect["announced"].as_array().into_iter().flatten() {
             let wanted = format!(" {}@", address.as_str().expect("an address"));

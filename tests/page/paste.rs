@@ -1,7 +1,9 @@
 //! A cluster that is pasted into the page: what is said of it at once, and the lab that it becomes.
 
 use slotlab::compose::Files;
+use slotlab::compose::hosts::{self, Placement};
 use slotlab::say::Lang;
+use slotlab::seam::msg::builder::HostMsg;
 use slotlab::session::lab::Change;
 use slotlab::session::page::{Dialog, Page};
 use slotlab::session::paste::PasteMsg;
@@ -152,4 +154,29 @@ fn a_broken_cluster_is_shown_as_it_is_and_mended_by_what_the_page_advises() {
     let view = view::of(&session);
     assert!(!view.outline.warns, "nobody is warned of files that the page wrote");
     assert_eq!((view.advice, view.top.detail.as_str()), (None, "all slots served"));
+}
+
+#[test]
+fn guessed_hosts_become_known_by_an_edit_or_a_table_of_pods() {
+    let text = fs::read_to_string("tests/cases/pasted/pod-table/state.txt").expect("a case");
+    let (table, listing) = text.split_at(text.find("$ kubectl exec").expect("a command"));
+    let open = |msg: Msg| {
+        let mut session = visit(Lang::En);
+        session.update(msg);
+        session.update(Msg::Cluster(PasteMsg::Open));
+        session
+    };
+    let known = |session: &Session| -> Vec<String> {
+        let all = hosts::read(session.bench.files()).expect("hosts").into_iter();
+        all.filter(|host| host.placement == Placement::Known).map(|host| host.name).collect()
+    };
+    let workers = ["worker-0", "worker-1", "worker-2"];
+    let mut session = open(Msg::Paste(listing.into()));
+    assert_eq!(known(&session), [""; 0]);
+    session.update(Msg::Host(HostMsg::Move(1, 0)));
+    assert_eq!(known(&session), ["10.8.0.9"]);
+    session.update(Msg::Paste(table.into()));
+    assert_eq!(known(&session), workers);
+    let files = Files::new().with("nodes.txt", listing).with("pods.txt", table);
+    assert_eq!(known(&open(Msg::Files(Change::Take(files)))), workers);
 }

@@ -4,40 +4,57 @@
 //! machine: its own, or the next one that is free.
 
 use crate::publish::publish;
-use slotlab::compose;
-use slotlab::paste::{self, Pasted, Summary, lab};
+use slotlab::compose::{self, Files};
+use slotlab::paste::{self, Listing, Pasted, Summary};
 use slotlab::say::Lang;
-use slotlab::shapes::Spec;
 use slotlab::shapes::files::decode_text;
+use slotlab::shapes::{Profile, Spec};
 use std::fs;
 use std::io::{self, Read};
 
-/// The cluster that these files tell of; `-` is what comes through a pipe. An error is a sentence.
+/// The cluster for `serve`: as from [`project`], with a published port for each server.
 pub(crate) fn read(
     paths: &[String],
-    server: Option<slotlab::shapes::Profile>,
+    server: Option<Profile>,
     lang: Lang,
 ) -> Result<(Spec, Pasted), String> {
-    let (mut pasted, mut notes) = (Pasted::default(), Vec::new());
+    let listing = listing(paths, server, lang)?;
+    let (mut spec, _) = build(&listing, lang)?;
+    publish(&mut spec);
+    Ok((spec, listing.pasted))
+}
+
+/// The cluster in these files, and its project, as the page has them; `-` is standard input. An error is a sentence.
+pub(crate) fn project(
+    paths: &[String],
+    server: Option<Profile>,
+    lang: Lang,
+) -> Result<(Spec, Files), String> {
+    build(&listing(paths, server, lang)?, lang)
+}
+
+fn listing(paths: &[String], server: Option<Profile>, lang: Lang) -> Result<Listing, String> {
+    let (mut listing, mut notes) = (Listing::default(), Vec::new());
+    listing.server = server;
     for path in paths {
-        let one = paste::read(&text(path)?);
+        let one = Listing::read(&text(path)?);
         // A line number needs its file.
         let file = if 1 < paths.len() { format!("{path}: ") } else { String::new() };
-        notes.extend(one.notes.iter().map(|note| format!("{file}{}", note.told(lang))));
-        pasted.join(one);
+        notes.extend(one.pasted.notes.iter().map(|note| format!("{file}{}", note.told(lang))));
+        listing.join(one);
     }
-    let summary = Summary::of(&pasted).map(|summary| summary.told(lang));
+    let summary = Summary::of(&listing.pasted).map(|summary| summary.told(lang));
     summary.iter().chain(&notes).for_each(|line| eprintln!("slotlab: {line}"));
-    summary.ok_or_else(|| Summary::nothing(lang))?;
-    let project = lab::project(&pasted, lang);
-    for note in paste::quarrels(&pasted).iter().chain(&project.notes) {
+    summary.map(|_| listing).ok_or_else(|| Summary::nothing(lang))
+}
+
+fn build(listing: &Listing, lang: Lang) -> Result<(Spec, Files), String> {
+    let project = listing.project(lang);
+    for note in paste::quarrels(&listing.pasted).iter().chain(&project.notes) {
         eprintln!("slotlab: {}", note.told(lang));
     }
-    let reading = project.files.map(|files| compose::read(&files));
-    let mut spec =
-        reading.and_then(|reading| reading.spec).ok_or("none of its nodes can be simulated")?;
-    publish(&mut spec);
-    Ok((server.into_iter().fold(spec, Spec::with_profile), pasted))
+    let built = project.files.and_then(|files| Some((compose::read(&files).spec?, files)));
+    built.ok_or_else(|| "none of its nodes can be simulated".into())
 }
 
 fn text(path: &str) -> Result<String, String> {

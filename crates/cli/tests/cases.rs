@@ -1,4 +1,4 @@
-//! The projects in `tests/cases/compose`, served and then looked at with the real redis-cli.
+//! The projects in `tests/cases/compose` and the listings in `tests/cases/pasted`, served and then looked at with the real redis-cli.
 //!
 //! `tests/cases/README.md` describes their `expect.json`. Waiting is measured on the simulated clock.
 
@@ -12,7 +12,8 @@ use std::process::{Child, Command};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cases/compose");
+const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cases");
+const LISTING: &str = "state.txt";
 /// Within so many simulated milliseconds a project is as it stays.
 const SETTLED_MS: u64 = 120_000;
 const PROJECTS_AT_ONCE: usize = 2;
@@ -53,13 +54,13 @@ impl Lab {
             "50",
             "--bind",
             &host,
-            "--lab",
         ]);
-        command
-            .arg(folder.join(string(&expect["open"])))
-            .current_dir(folder)
-            .env_clear()
-            .env("PWD", folder);
+        if folder.join(LISTING).exists() {
+            command.args(["--state", LISTING]);
+        } else {
+            command.arg("--lab").arg(folder.join(string(&expect["open"])));
+        }
+        command.current_dir(folder).env_clear().env("PWD", folder);
         command.args(
             list(&expect["profiles"]).iter().flat_map(|profile| ["--profile", string(profile)]),
         );
@@ -117,6 +118,9 @@ impl Lab {
     fn type_line(&self, line: &str) -> String {
         match line.split(' ').collect::<Vec<_>>()[..] {
             ["redis-cli", "-p", port, ref rest @ ..] => self.ask(port, rest),
+            ["sh", first, ..] if first.starts_with('"') => {
+                self.order(&["sh", line[3..].trim_matches('"')])
+            }
             ["yes"] => self.order(&["answer", "yes"]),
             _ => self.order(&["sh", line]),
         }
@@ -256,7 +260,9 @@ fn check(folder: &Path, nth: usize) -> Result<(), String> {
             .expect("JSON");
     let lab = Lab::start(folder, &expect, nth);
     if !lab.ports.is_empty() {
-        lab.until(|| lab.running_ms().is_some_and(|now| 5000 < now));
+        // A listed cluster may look healthy until the node timeout has passed.
+        let start_ms = if folder.join(LISTING).exists() { SETTLED_MS / 2 } else { 5000 };
+        lab.until(|| lab.running_ms().is_some_and(|now| start_ms < now));
         lab.check_lines(&expect["do"], false)?;
         lab.check_cluster(&expect)?;
         lab.check_lines(&expect["after"], true)?;
@@ -268,13 +274,24 @@ fn check(folder: &Path, nth: usize) -> Result<(), String> {
 
 #[test]
 fn every_project_becomes_what_it_is_on_its_owners_machine() {
+    check_all("compose", 29, 1);
+}
+
+#[test]
+fn every_listing_becomes_the_cluster_that_it_shows() {
+    check_all("pasted", 16, 80);
+}
+
+/// Each case has a loopback address by its number, which counts from `first`.
+fn check_all(kind: &str, at_least: usize, first: usize) {
     if skipped(&[Need::Cli, Need::LoopbackAddresses]) {
         return;
     }
-    let cases = fs::read_dir(fs::canonicalize(CASES).expect("the cases")).expect("a folder");
+    let cases =
+        fs::read_dir(fs::canonicalize(CASES).expect("the cases").join(kind)).expect("a folder");
     let folders: Vec<PathBuf> = cases.flatten().map(|entry| entry.path()).collect();
-    assert!(29 <= folders.len());
-    let numbered: Vec<_> = (1..).zip(&folders).collect();
+    assert!(at_least <= folders.len());
+    let numbered: Vec<_> = (first..).zip(&folders).collect();
     let failed = side::map_on(PROJECTS_AT_ONCE, &numbered, |&(nth, folder)| {
         Some(format!("{}: {}", folder.display(), check(folder, nth).err()?))
     });

@@ -2,8 +2,8 @@
 
 pub use slotlab_seam::msg::paste::PasteMsg;
 
-use crate::paste::lab::{self, PastedProject};
-use crate::paste::{self, PasteNote, Pasted, Summary};
+use crate::paste::lab::PastedProject;
+use crate::paste::{self, Listing, PasteNote, Summary};
 use crate::say::Lang;
 use std::rc::Rc;
 
@@ -23,13 +23,14 @@ pub struct PasteDraft {
 }
 
 impl PasteDraft {
-    pub(crate) fn new(given: &str, pasted: &Pasted, lang: Lang) -> PasteDraft {
+    pub(crate) fn new(given: &str, listing: &Listing, lang: Lang) -> PasteDraft {
+        let pasted = &listing.pasted;
         PasteDraft {
             given: given.into(),
             summary: Summary::of(pasted),
             notes: pasted.notes.clone(),
             quarrels: paste::quarrels(pasted),
-            project: lab::project(pasted, lang),
+            project: listing.project(lang),
         }
     }
 }

@@ -3,7 +3,10 @@
 use super::Run;
 use crate::compose::Files;
 use crate::compose::hosts::{self, DeclaredHost};
-use crate::hosts::{HOST_VARIABLE, Host, free_name, group, namespace, network_owner};
+use crate::hosts::{
+    Host, Placement, free_name, group, is_placed_by_network, move_server, namespace, network_owner,
+};
+use crate::paste::Listing;
 use crate::script::{ScriptError, ScriptRequest, live};
 use crate::seam::msg::builder::HostMsg;
 use crate::shapes::Spec;
@@ -27,8 +30,9 @@ fn declarations(spec: &Spec, hosts: &[Host]) -> Vec<DeclaredHost> {
     };
     let declare = |host: &Host| {
         let services: Vec<String> = host.servers.iter().filter_map(name).collect();
-        (!services.is_empty())
-            .then(|| DeclaredHost::new(host.name.clone(), host.zone.clone(), services))
+        let mut declared = DeclaredHost::new(host.name.clone(), host.zone.clone(), services);
+        declared.placement = host.placement;
+        (!declared.services.is_empty()).then_some(declared)
     };
     hosts.iter().filter_map(declare).collect()
 }
@@ -46,9 +50,7 @@ impl Run {
     /// The servers on the host of this one, itself among them.
     pub(crate) fn servers_beside(&self, ix: ContainerIx) -> Vec<ContainerIx> {
         let spec = self.world().spec();
-        let is_labelled =
-            spec.container(ix).is_some_and(|it| it.variables.contains_key(HOST_VARIABLE));
-        if !self.has_declared_hosts() && !is_labelled {
+        if !self.has_declared_hosts() && is_placed_by_network(spec, ix) {
             return spec.machine_of(ix);
         }
         let host = self.hosts().into_iter().find(|host| host.servers.contains(&ix));
@@ -74,17 +76,37 @@ impl Run {
     /// What `lab.json` has to declare after a server or a host has moved. Added servers follow their models.
     pub(crate) fn regrouped(&self, change: HostMsg) -> Option<Vec<DeclaredHost>> {
         let mut hosts = self.hosts();
-        match change {
+        let edited = match change {
             HostMsg::Move(server, to) => {
                 let ix = *self.servers().get(server)?;
                 hosts.push(Host::new(free_name(&hosts), Vec::new()));
                 hosts.iter_mut().for_each(|host| host.servers.retain(|other| *other != ix));
                 hosts.get_mut(to)?.servers.push(ix);
+                to
             }
-            HostMsg::Zone(host, zone) => hosts.get_mut(host)?.zone = zone,
+            HostMsg::Zone(host, zone) => {
+                hosts.get_mut(host)?.zone = zone;
+                host
+            }
             _ => return None,
-        }
+        };
+        hosts[edited].placement = Placement::Known;
         Some(declarations(self.built(), &hosts))
+    }
+
+    /// What `lab.json` has to declare given a table of pods; `None` if it has no pod of this pasted cluster.
+    #[inline(never)]
+    pub(crate) fn regrouped_by_pods(&self, table: &Listing) -> Option<Vec<DeclaredHost>> {
+        let (spec, mut hosts, mut is_placed) = (self.built(), self.hosts(), false);
+        for (ix, server) in spec.servers() {
+            let Some((host, _)) = spec.container(ix)?.listed_address() else { continue };
+            let by_hostname = || table.worker_at(&server.config.get("cluster-announce-hostname")?);
+            if let Some(worker) = table.worker_at(host).or_else(by_hostname) {
+                move_server(&mut hosts, ix, worker);
+                is_placed = true;
+            }
+        }
+        is_placed.then(|| declarations(spec, &hosts))
     }
 
     /// The server that an added one was modelled on.

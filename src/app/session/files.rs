@@ -138,6 +138,10 @@ impl Session {
         }
         let run = self.run.as_ref().filter(|_| self.can_edit_hosts());
         let hosts = run.and_then(|run| run.regrouped(msg));
+        self.write_hosts(hosts);
+    }
+
+    fn write_hosts(&mut self, hosts: Option<Vec<compose::hosts::DeclaredHost>>) {
         if let Some(text) =
             hosts.and_then(|hosts| compose::hosts::write(self.bench.files(), &hosts))
         {
@@ -241,7 +245,8 @@ impl Session {
         // What nodes tell of their cluster is no part of a project. Several of them are read as one text.
         let is_asked = self.page.dialog == Some(Dialog::Paste);
         let tells = |(_, text): &(&str, &str)| (is_asked && !is_compose(text)) || is_cluster(text);
-        if !all.is_empty() && files.compose_file().is_none() && all.iter().all(tells) {
+        let belongs = |file: &(&str, &str)| tells(file) || paste::Listing::read(file.1).has_pods();
+        if files.compose_file().is_none() && all.iter().all(belongs) && all.iter().any(tells) {
             let texts: Vec<&str> = all.iter().map(|(_, text)| *text).collect();
             return self.offer_cluster(&texts.join("\n"));
         }
@@ -330,7 +335,17 @@ impl Session {
             self.take(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Paste(text.to_owned()))));
         } else if is_cluster(text) {
             self.offer_cluster(text);
+        } else if let Some(hosts) = self.hosts_from_pods(text) {
+            self.write_hosts(Some(hosts));
         }
+    }
+
+    /// The hosts of the open lab, if it is a pasted cluster and the text is a table of its pods.
+    #[inline(never)]
+    fn hosts_from_pods(&self, text: &str) -> Option<Vec<compose::hosts::DeclaredHost>> {
+        let run =
+            self.run.as_ref().filter(|run| self.can_edit_hosts() && !run.built().is_fresh())?;
+        run.regrouped_by_pods(&paste::Listing::read(text))
     }
 
     /// In the topic "Build a cluster", the output of create opens its steps, not a lab.
@@ -343,7 +358,7 @@ impl Session {
     /// Several lines run as commands; a single one stays in the field.
     pub(super) fn paste_in_prompt(&mut self, text: &str, before: String) {
         let is_file = is_compose(text) && !text.contains("<<") && !text.contains("cat ");
-        if is_cluster(text) || is_file {
+        if is_cluster(text) || is_file || self.hosts_from_pods(text).is_some() {
             self.typing.set(before);
             return self.paste(text);
         }
@@ -361,14 +376,14 @@ impl Session {
     /// Opens the dialog with a text in it.
     fn offer_cluster(&mut self, text: &str) {
         self.show(Some(Dialog::Paste));
-        self.pasted = Some(PasteDraft::new(text, &paste::read(text), self.page.lang));
+        self.pasted = Some(PasteDraft::new(text, &paste::Listing::read(text), self.page.lang));
     }
 
     pub(super) fn paste_cluster(&mut self, step: PasteMsg) {
         match step {
             PasteMsg::Text(text) => {
                 let given = self.pasted.as_ref().map(|draft| draft.given.clone());
-                let draft = PasteDraft::new("", &paste::read(&text), self.page.lang);
+                let draft = PasteDraft::new("", &paste::Listing::read(&text), self.page.lang);
                 self.pasted = Some(PasteDraft { given: given.unwrap_or_default(), ..draft });
             }
             PasteMsg::Open => self.open_cluster(),

@@ -269,7 +269,7 @@ fn steps(cluster: &Cluster, cases: &[Case], mut layout: Layout, moves: &[Move]) 
                 }
                 let zone = zone.map(|zone| zones[zone].clone()).unwrap_or_default();
                 let host =
-                    Host { name: free_name(&hosts), zone, servers: vec![ix(layout.domains.len())] };
+                    Host { zone, ..Host::new(free_name(&hosts), vec![ix(layout.domains.len())]) };
                 hosts.push(host.clone());
                 Step::Add { host: Some(host), master: ix(layout.shards[shard][0]) }
             }

@@ -18,7 +18,31 @@ pub(super) fn clean(text: &str) -> String {
         other => other,
     };
     let text: String = text.chars().filter(|letter| !is_invisible(*letter)).map(plain).collect();
-    without_colours(&text).into_owned()
+    let tags = ["<b>", "</b>", "<strong>", "</strong>"];
+    let text = tags.iter().fold(text, |text, tag| text.replace(tag, ""));
+    without_emphasis(&without_colours(&text))
+}
+
+/// Removes Markdown's `**` or `_` around words or lines. Asterisks that mask an address or an id do not come in such pairs.
+fn without_emphasis(text: &str) -> String {
+    const MARKS: [char; 2] = ['*', '_'];
+    let (mut out, mut copied, mut at) = (String::new(), 0, 0);
+    let mut open: Option<(usize, &str)> = None;
+    for piece in text.split_inclusive(char::is_whitespace) {
+        let word = piece.trim_end();
+        let (mark, rest) = word.split_at(word.len() - word.trim_start_matches(MARKS).len());
+        let starts_field = rest.starts_with(|c: char| c.is_alphanumeric() || "[<".contains(c));
+        if (1..=3).contains(&mark.len()) && (starts_field || rest.starts_with(":0")) {
+            open = Some((at, mark));
+        }
+        let end = word.trim_end_matches(MARKS).len();
+        if let Some((start, mark)) = open.take_if(|(_, mark)| 0 < end && **mark == word[end..]) {
+            out.extend([&text[copied..start], &text[start + mark.len()..at + end]]);
+            copied = at + word.len();
+        }
+        at += piece.len();
+    }
+    out + &text[copied..]
 }
 
 /// Makes one word of a placeholder such as `<node id 1>`. A line break in it moves to the end of the line.

@@ -1,11 +1,15 @@
 //! What each node of a pasted cluster finds on its disk: a `nodes.conf` as its own view tells, or else as others do.
 
-use super::homes::{Homes, MachineAddress};
+use super::homes::Homes;
 use super::{PasteSource, PastedView};
 use crate::shapes::message::{Epoch, Flags};
 use crate::shapes::topology::{NodeLine, OpenSlot, SlotDirection, Topology};
 use crate::words::NodeId;
 use std::collections::BTreeMap;
+
+/// A bus port on which nothing listens. Nodes that cannot reach each other know each other by it, until `CLUSTER MEET` or
+/// gossip corrects it.
+const CLOSED_PORT: u16 = 1;
 
 /// The file that a node finds. `is_told` says that others tell of it: then it has no open slots of its own but those
 /// whose other end is told.
@@ -17,10 +21,14 @@ pub(super) fn own(
     is_told: bool,
     keeps_suspicions: bool,
     line: &NodeLine,
+    unreachable: &[NodeId],
     homes: &Homes,
 ) -> String {
     let me = line.id;
     let mut nodes = others(view, homes, keeps_suspicions);
+    for node in nodes.iter_mut().filter(|it| it.address.port != 0 && unreachable.contains(&it.id)) {
+        node.address.bus_port = CLOSED_PORT;
+    }
     let mirrored: Vec<OpenSlot> =
         view.known.nodes.iter().flat_map(|node| mirror(node, me)).collect();
     if let Some(node) = nodes.iter_mut().find(|node| node.id == me) {
@@ -65,10 +73,7 @@ fn others(view: &PastedView, homes: &Homes, keeps_suspicions: bool) -> Vec<NodeL
             node.flags.remove(Flags::PFAIL);
         }
         node.open.clear();
-        node.address.bus_port = homes.bus_port(node);
-        if let Some(MachineAddress::Ip(ip)) = homes.of.get(&node.address.ip) {
-            node.address.ip = ip.to_string();
-        }
+        homes.relocate(node);
     }
     nodes
 }

@@ -1,13 +1,13 @@
 //! Where the nodes of a pasted cluster live here, and what they are called.
 //!
-//! Addresses stay as they are where one bridge network can have them all. Others get a new one, and a note says
-//! which. Nodes that share an address share a machine. A name stays a name, unless it is too long for Redis.
+//! IPv4 addresses stay as they are. IPv6, masked and missing ones, and loopback among others, get a new one, and a note
+//! says which. Nodes that share an address share a machine. A name stays a name, unless it is too long for Redis.
 
 use super::Pasted;
-use super::note::PasteNote;
+use super::note::{PasteNote, list, shortened};
 use crate::shapes::topology::NodeLine;
 use crate::words::NodeId;
-use crate::words::order::Gather;
+use crate::words::order::{Arrange, Gather};
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 
@@ -26,11 +26,20 @@ pub(super) enum MachineAddress {
 
 /// The network, and each address of the text with what it is here.
 pub(super) struct Homes {
-    /// The subnet, if addresses are fixed.
-    pub(super) subnet: Option<(Ipv4Addr, u8)>,
+    /// One subnet for each range of fixed addresses.
+    pub(super) subnets: Vec<Subnet>,
     pub(super) of: BTreeMap<String, MachineAddress>,
     /// The nodes whose bus port cannot stay, with their new one.
     pub(super) bus_ports: BTreeMap<NodeId, u16>,
+}
+
+/// An address range of the lab's network.
+#[derive(Clone, Copy)]
+pub(super) struct Subnet {
+    pub(super) base: Ipv4Addr,
+    pub(super) bits: u8,
+    /// The gateway, if a node has its usual address.
+    pub(super) gateway: Option<Ipv4Addr>,
 }
 
 /// Redis 7.0 cuts off a longer address (`NET_IP_STR_LEN`).
@@ -39,7 +48,7 @@ const MAX_ADDRESS_LEN: usize = 45;
 /// Docker takes no larger network than this.
 const WIDEST: u8 = 8;
 /// Where those live whose addresses cannot stay.
-const ELSEWHERE: (Ipv4Addr, u8) = (Ipv4Addr::new(172, 30, 0, 0), 16);
+const ELSEWHERE: Subnet = Subnet { base: Ipv4Addr::new(172, 30, 0, 0), bits: 16, gateway: None };
 
 impl Homes {
     /// A home for each node.
@@ -50,52 +59,65 @@ impl Homes {
         if addresses.iter().any(|text| is_long_name(text)) {
             notes.push(PasteNote::new(0, "paste-long-names", []));
         }
-        let parsed = |text: &&&str| text.parse::<Ipv4Addr>().ok();
-        let loopback = |text: &&str| text.parse().is_ok_and(|ip: Ipv4Addr| ip.is_loopback());
-        if addresses.iter().all(loopback) {
-            let is_usual = addresses.iter().all(|text| *text == "127.0.0.1");
+        if addresses.iter().all(|text| is_loopback(text)) {
+            let is_usual = addresses.iter().all(|text| is_local(text));
             let home = |text: &str| match text.parse() {
-                Ok(ip) if !is_usual => MachineAddress::Bound(ip),
-                _ => MachineAddress::Loopback,
+                _ if is_usual => MachineAddress::Loopback,
+                Ok(ip) if !is_local(text) => MachineAddress::Bound(ip),
+                _ => MachineAddress::Bound(Ipv4Addr::LOCALHOST),
             };
             let of = addresses.iter().map(|text| ((*text).to_owned(), home(text))).gather();
-            return Homes { subnet: None, of, bus_ports };
+            return Homes { subnets: Vec::new(), of, bus_ports };
         }
-        let usual = |ip: &Ipv4Addr| !ip.is_loopback() && !ip.is_unspecified();
-        let fixed: Vec<Ipv4Addr> =
-            addresses.iter().filter_map(|it| parsed(&it)).filter(usual).collect();
-        let subnet = subnet(&fixed, addresses.len());
-        let (base, bits) = subnet.unwrap_or(ELSEWHERE);
-        let mut taken: BTreeSet<Ipv4Addr> =
-            if subnet.is_some() { fixed.into_iter().gather() } else { BTreeSet::new() };
-        let mut of = BTreeMap::new();
-        let mut needs_subnet = false;
+        let parsed = addresses.iter().filter_map(|text| text.parse().ok());
+        let mut fixed: Vec<Ipv4Addr> = parsed.filter(can_stay).collect();
+        fixed.arrange(Ord::cmp);
+        // A Compose network has one range, whose first address is the gateway.
+        let range = fixed.first().map(|ip| ip.octets()[0]);
+        fixed.retain(|ip| Some(ip.octets()[0]) == range && ip.octets()[1..] != [0, 0, 1]);
+        let ranges = fixed.chunk_by(|a, b| a.octets()[0] == b.octets()[0]);
+        let mut subnets: Vec<Subnet> = ranges.map(|it| subnet(it, addresses.len())).collect();
+        let first = subnets.first().copied().unwrap_or(ELSEWHERE);
+        let is_fixed = |ip: &Ipv4Addr| fixed.binary_search(ip).is_ok();
+        let mut free =
+            (first.base.to_bits() + 10..).map(Ipv4Addr::from_bits).filter(|ip| !is_fixed(ip));
+        let (mut of, mut moved) = (BTreeMap::new(), Vec::new());
         for text in addresses {
             let home = match text.parse::<Ipv4Addr>() {
-                Ok(ip) if taken.contains(&ip) && usual(&ip) && subnet.is_some() => {
-                    MachineAddress::Ip(ip)
+                Ok(ip) if is_fixed(&ip) => MachineAddress::Ip(ip),
+                Err(_) if is_name(text) && !is_long_name(text) && !is_local(text) => {
+                    MachineAddress::Name(text.to_owned())
                 }
-                Err(_) if is_name(text) && !is_long_name(text) => {
-                    MachineAddress::Name((*text).to_owned())
-                }
-                // An address of its own for everything else: IPv6, loopback among others, far networks.
                 _ => {
-                    let last = base.to_bits() | (u32::MAX >> bits);
-                    let free = |ip: &Ipv4Addr| !taken.contains(ip);
-                    let next = (base.to_bits() + 10..last).map(Ipv4Addr::from_bits).find(free);
-                    let ip = next.unwrap_or(base);
-                    taken.insert(ip);
-                    let args = [("address", shown(text)), ("here", ip.to_string())];
-                    notes.extend(
-                        (!is_long_name(text)).then(|| PasteNote::new(0, "paste-moved", args)),
+                    let ip = free.next().unwrap_or(first.base);
+                    moved.extend(
+                        (!is_long_name(text)).then(|| format!("{} → {ip}", listed_host(text))),
                     );
+                    subnets.extend(subnets.is_empty().then_some(first));
                     MachineAddress::Ip(ip)
                 }
             };
-            needs_subnet |= matches!(home, MachineAddress::Ip(_));
-            of.insert((*text).to_owned(), home);
+            of.insert(text.to_owned(), home);
         }
-        Homes { subnet: needs_subnet.then_some((base, bits)), of, bus_ports }
+        if !moved.is_empty() {
+            notes.push(PasteNote::new(0, "paste-moved", [("names", list(moved))]));
+        }
+        Homes { subnets, of, bus_ports }
+    }
+
+    /// Replaces a node's listed address with the one that it has here.
+    pub(super) fn relocate(&self, node: &mut NodeLine) {
+        if node.address.port == 0 {
+            return;
+        }
+        node.address.bus_port = self.bus_port(node);
+        match self.of.get(&node.address.ip) {
+            Some(MachineAddress::Ip(ip) | MachineAddress::Bound(ip)) => {
+                node.address.ip = ip.to_string()
+            }
+            Some(MachineAddress::Loopback) => node.address.ip = "127.0.0.1".into(),
+            Some(MachineAddress::Name(_)) | None => {}
+        }
     }
 
     pub(super) fn bus_port(&self, node: &NodeLine) -> u16 {
@@ -126,13 +148,39 @@ pub(super) fn is_long_name(text: &str) -> bool {
     MAX_ADDRESS_LEN < text.len() && is_name(text)
 }
 
-fn shown(text: &str) -> String {
-    if text.is_empty() { "-".into() } else { text.to_owned() }
+/// Whether an address means no more than "this machine".
+pub(super) fn is_local(text: &str) -> bool {
+    let names = ["", "127.0.0.1", "localhost", "localhost.localdomain", "::1", "[::1]", "0.0.0.0"];
+    names.iter().any(|name| name.eq_ignore_ascii_case(text))
 }
 
-/// The smallest network that has the fixed addresses, its gateway, and space for `count` addresses in all.
-fn subnet(fixed: &[Ipv4Addr], count: usize) -> Option<(Ipv4Addr, u8)> {
-    let (first, last) = (fixed.iter().min()?.to_bits(), fixed.iter().max()?.to_bits());
+pub(super) fn is_loopback(text: &str) -> bool {
+    is_local(text) || text.parse().is_ok_and(|ip: Ipv4Addr| ip.is_loopback())
+}
+
+/// The host as reports name it.
+pub(super) fn listed_host(ip: &str) -> &str {
+    if ip.is_empty() { "127.0.0.1" } else { ip }
+}
+
+/// A node's `host:port` as reports name it.
+pub(super) fn listed_address(node: &NodeLine) -> String {
+    const MAX_DNS_NAME_BYTES: usize = 255;
+    format!(
+        "{}:{}",
+        shortened(listed_host(&node.address.ip), MAX_DNS_NAME_BYTES),
+        node.address.port
+    )
+}
+
+/// Whether a container can have this address.
+fn can_stay(ip: &Ipv4Addr) -> bool {
+    !matches!(ip.octets(), [0 | 127 | 224..=239 | 255, ..] | [_, 0, 0, 0] | [_, 255, 255, 255])
+}
+
+/// The smallest network that has these ascending addresses of one /8, a gateway, and space for `count` addresses in all.
+fn subnet(fixed: &[Ipv4Addr], count: usize) -> Subnet {
+    let (first, last) = (fixed[0].to_bits(), fixed[fixed.len() - 1].to_bits());
     let common = (first ^ last).leading_zeros().min(24) as u8;
     let fits = |bits: &u8| {
         let mask = u32::MAX << (32 - u32::from(*bits));
@@ -141,8 +189,14 @@ fn subnet(fixed: &[Ipv4Addr], count: usize) -> Option<(Ipv4Addr, u8)> {
         fixed.iter().all(|ip| ![base, base + 1, end].contains(&ip.to_bits()))
             && (count == fixed.len() || count + 10 < !mask as usize)
     };
-    let bits = (WIDEST..=common).rev().find(fits)?;
-    Some((Ipv4Addr::from_bits(first & u32::MAX << (32 - u32::from(bits))), bits))
+    let base = |bits: u8| Ipv4Addr::from_bits(first & u32::MAX << (32 - u32::from(bits)));
+    if let Some(bits) = (WIDEST..=common).rev().find(fits) {
+        return Subnet { base: base(bits), bits, gateway: None };
+    }
+    // A node has an address such as 10.0.0.1. The gateway moves far off, so the next addresses stay free for new nodes.
+    let bits = (first ^ (last + 1)).leading_zeros().min(16) as u8;
+    let mut candidates = (first + (1 << 15)..).map(Ipv4Addr::from_bits);
+    Subnet { base: base(bits), bits, gateway: candidates.find(|ip| !fixed.contains(ip)) }
 }
 
 /// Whether it can be a host's name, and be written into a file as it is.

@@ -4,14 +4,21 @@
 //! Each node knows what its own view says, or else what the best one does. Everything that is not in the text (keys,
 //! timeouts, passwords) is as a fresh server has it, and the compose file says so.
 
-use super::homes::{Homes, MachineAddress, is_long_name, is_name};
+use super::gaps::{self, Gaps};
+use super::homes::{Homes, MachineAddress, Subnet, is_local, is_name, listed_address};
+use super::listing::Listing;
+use super::members::{Member, hostname, members, own_views, playable, teller};
 use super::note::{PasteNote, list};
-use super::{PasteSource, Pasted, PastedView, conf, quarrels, summary::Summary};
-use crate::compose::hosts::{self, DeclaredHost};
+use super::{
+    PasteSource, Pasted, PastedView, addresses, conf, placement, quarrels, summary::Summary,
+};
 use crate::compose::lab::LAB_FILE;
-use crate::compose::{Files, LabFile};
+use crate::compose::server_choice::{self, ServerChoice};
+use crate::compose::{Files, LabFile, hosts};
 use crate::say::{Lang, word};
+use crate::shapes::Profile;
 use crate::shapes::message::Flags;
+use crate::shapes::spec::Container;
 use crate::shapes::topology::NodeLine;
 use crate::words::NodeId;
 use crate::words::order::Gather;
@@ -34,169 +41,118 @@ pub struct PastedProject {
     pub notes: Vec<PasteNote>,
 }
 
-/// A node that gets a container.
-struct Member<'a> {
-    line: &'a NodeLine,
-    service: String,
-    home: MachineAddress,
-    bus_port: u16,
-    is_down: bool,
-    /// Whether it is a replica whose master is down and not yet marked as failed. It was running when the master
-    /// stopped, so it has the data to take over.
-    awaits_failover: bool,
-    /// The `nodes.conf` that it alone has.
-    conf: Option<String>,
-}
-
 /// Makes a project of a cluster; its comments are in this language.
 pub fn project(pasted: &Pasted, lang: Lang) -> PastedProject {
-    let mut notes = Vec::new();
-    let Some(best) = pasted.best() else { return PastedProject { files: None, notes } };
-    let nodes = playable(pasted, best, &mut notes);
-    if nodes.is_empty() || MOST_NODES < nodes.len() {
-        let args = [("count", nodes.len().to_string()), ("most", MOST_NODES.to_string())];
-        let id = if nodes.is_empty() { "paste-no-address" } else { "paste-too-large" };
-        return PastedProject { files: None, notes: vec![PasteNote::new(0, id, args)] };
-    }
-    let homes = Homes::new(&nodes.iter().map(|(node, _)| *node).collect::<Vec<_>>(), &mut notes);
-    let mut members = members(&nodes, &homes);
-    missing(pasted, best, &members, &mut notes);
-    let shared = MOST_FILES < members.len();
-    for member in &mut members {
-        let me = member.line.id;
-        let own = pasted.views.iter().find(|view| teller(view) == Some(me));
-        if shared && own.is_none() && conf::is_everybodys(best, me) {
-            continue;
+    Listing::from(pasted.clone()).project(lang)
+}
+
+impl Listing {
+    /// Makes a project of the cluster, with its hosts and version; its comments are in this language.
+    #[inline(never)]
+    pub fn project(&self, lang: Lang) -> PastedProject {
+        let mut notes = Vec::new();
+        let pasted = &addresses::completed(&self.pasted, &mut notes);
+        let Some(best) = pasted.best() else { return PastedProject { files: None, notes } };
+        let nodes = playable(pasted, best, &mut notes);
+        if nodes.is_empty() || MOST_NODES < nodes.len() {
+            let args = [("count", nodes.len().to_string()), ("most", MOST_NODES.to_string())];
+            let id = if nodes.is_empty() { "paste-no-address" } else { "paste-too-large" };
+            return PastedProject { files: None, notes: vec![PasteNote::new(0, id, args)] };
         }
-        let view = own.unwrap_or_else(|| {
-            let knows = |view: &&PastedView| view.known.node(me).is_some();
-            Some(best).filter(knows).or_else(|| pasted.views.iter().find(knows)).unwrap_or(best)
-        });
-        member.conf =
-            Some(conf::own(view, own.is_none(), teller(best) == Some(me), member.line, &homes));
+        let homes =
+            Homes::new(&nodes.iter().map(|(node, _)| *node).collect::<Vec<_>>(), &mut notes);
+        let mut members = members(&nodes, &homes);
+        missing(pasted, best, &members, &mut notes);
+        let declared = placement::hosts(self, best, &members, &mut notes);
+        let gaps = Gaps::find(self, &members);
+        notes.extend(gaps.notes().into_iter().chain(self.version_note()));
+        let common = common_view(best, &members);
+        write_confs(pasted, &common, &homes, &mut members, &mut notes);
+        let shared = MOST_FILES < members.len();
+        let compose = header(&self.pasted, shared, &notes, lang)
+            + &services(&members, self.profile(), gaps.stored())
+            + &networks(&members, &homes.subnets);
+        let mut files = Files::new()
+            .with("docker-compose.yml", compose)
+            .with("redis.conf", redis_conf(&members, lang))
+            .with(LAB_FILE, lab(pasted, &members, shared));
+        if let Some(text) = hosts::write(&files, &declared) {
+            files.insert(LAB_FILE, text);
+        }
+        if self.profile() != Profile::default() {
+            files = server_choice::write(&files, ServerChoice::Image);
+        }
+        if shared {
+            files.insert(KNOWN, conf::everybodys(&common, &homes));
+        }
+        for member in &mut members {
+            if let Some(text) = member.conf.take() {
+                files.insert(&format!("{}/nodes.conf", member.service), text);
+            }
+        }
+        PastedProject { files: Some(files), notes }
     }
-    let mut files = Files::new()
-        .with("docker-compose.yml", compose(pasted, &members, &homes, &notes, lang))
-        .with("redis.conf", redis_conf(&members, lang))
-        .with("lab.json", lab(pasted, &members, shared));
-    if shared {
-        files.insert(KNOWN, conf::everybodys(best, &homes));
-    } else if let Some(text) = declared_hosts(&members).and_then(|all| hosts::write(&files, &all)) {
-        files.insert(LAB_FILE, text);
+
+    fn version_note(&self) -> Option<PasteNote> {
+        let shown = list(self.versions().into_iter().map(str::to_owned));
+        (!shown.is_empty()).then(|| {
+            PasteNote::new(
+                0,
+                "paste-version",
+                [("names", shown), ("version", self.profile().to_string())],
+            )
+        })
     }
-    for member in &mut members {
-        if let Some(text) = member.conf.take() {
-            files.insert(&format!("{}/nodes.conf", member.service), text);
+}
+
+/// What the nodes without a view of their own know. A lost address (`noaddr`) is only lost to the node that shows it.
+fn common_view(best: &PastedView, members: &[Member<'_>]) -> PastedView {
+    let mut view = best.clone();
+    for node in view.known.nodes.iter_mut().filter(|node| node.flags.has(Flags::NOADDR)) {
+        if let Some(member) = members.iter().find(|it| it.line.id == node.id && !it.is_down) {
+            node.flags.remove(Flags::NOADDR);
+            node.address.clone_from(&member.line.address);
         }
     }
-    PastedProject { files: Some(files), notes }
+    view
 }
 
-/// The hosts under the addresses that the text gives them; None if any is a name or a loopback address.
-fn declared_hosts(members: &[Member<'_>]) -> Option<Vec<DeclaredHost>> {
-    let is_remote = |member: &Member<'_>| {
-        member.line.address.ip.parse::<std::net::Ipv4Addr>().is_ok_and(|ip| !ip.is_loopback())
-    };
-    let host = |nodes: &[Member<'_>]| {
-        let services = nodes.iter().map(|member| member.service.clone()).collect();
-        DeclaredHost::new(nodes[0].line.address.ip.clone(), String::new(), services)
-    };
-    members.iter().all(is_remote).then(|| {
-        members.chunk_by(|a, b| a.line.address.ip == b.line.address.ip).map(host).collect()
-    })
-}
-
-fn teller(view: &PastedView) -> Option<NodeId> {
-    view.teller().map(|node| node.id)
-}
-
-/// The nodes that can have a container, by address, and whether each is down. Of several at one address it is the one
-/// that works.
-fn playable<'a>(
-    pasted: &'a Pasted,
-    best: &'a PastedView,
+/// Gives a `nodes.conf` to each member that needs its own.
+fn write_confs(
+    pasted: &Pasted,
+    common: &PastedView,
+    homes: &Homes,
+    members: &mut [Member<'_>],
     notes: &mut Vec<PasteNote>,
-) -> Vec<(&'a NodeLine, bool)> {
-    let tellers: BTreeSet<NodeId> = pasted.views.iter().filter_map(teller).gather();
-    let mut known: BTreeMap<NodeId, &NodeLine> = BTreeMap::new();
-    for view in std::iter::once(best).chain(&pasted.views) {
-        for node in view.known.nodes.iter().filter(|node| !node.flags.has(Flags::HANDSHAKE)) {
-            let before = known.entry(node.id).or_insert(node);
-            if before.address.ip.is_empty() {
-                *before = node;
-            }
-        }
-    }
-    let is_down = |node: &NodeLine| {
-        node.flags.has(Flags::FAIL.with(Flags::PFAIL).with(Flags::NOADDR))
-            && !tellers.contains(&node.id)
-    };
-    let mut places: BTreeMap<(Option<std::net::Ipv4Addr>, &str, u16), &NodeLine> = BTreeMap::new();
-    let mut ghosts = Vec::new();
-    for node in known.into_values() {
-        let address = &node.address;
-        if address.port == 0 {
-            ghosts.push(node.id);
+) {
+    let (views, shared) = (own_views(pasted), MOST_FILES < members.len());
+    let is_suspected = |node: &NodeLine| node.flags.has(Flags::FAIL.with(Flags::PFAIL));
+    let mut is_partitioned = false;
+    for member in members {
+        let me = member.line.id;
+        let own = views.get(&me).copied();
+        if shared && own.is_none() && conf::is_everybodys(common, me) {
             continue;
         }
-        let place =
-            places.entry((address.ip.parse().ok(), &address.ip, address.port)).or_insert(node);
-        if place.id != node.id {
-            let newer = (!is_down(node), node.config_epoch) > (!is_down(place), place.config_epoch);
-            let ghost = if newer { std::mem::replace(place, node) } else { node };
-            ghosts.push(ghost.id);
-        }
+        let knows = |view: &&PastedView| view.known.node(me).is_some();
+        let view = own.or_else(|| std::iter::once(common).chain(&pasted.views).find(knows));
+        let suspects_me =
+            |id: &NodeId| views.get(id).and_then(|it| it.known.node(me)).is_some_and(is_suspected);
+        let suspected = own.iter().flat_map(|view| &view.known.nodes).filter(|it| is_suspected(it));
+        let unreachable: Vec<NodeId> = suspected.map(|node| node.id).filter(suspects_me).collect();
+        is_partitioned |= !unreachable.is_empty();
+        let keeps_suspicions = teller(common) == Some(me) || !unreachable.is_empty();
+        let view = view.unwrap_or(common);
+        member.conf = Some(conf::own(
+            view,
+            own.is_none(),
+            keeps_suspicions,
+            member.line,
+            &unreachable,
+            homes,
+        ));
     }
-    if !ghosts.is_empty() {
-        let ids = list(ghosts.iter().map(|id| id.to_string()[..8].to_owned()));
-        let args = [("count", ghosts.len().to_string()), ("ids", ids)];
-        notes.push(PasteNote::new(0, "paste-ghosts", args));
-    }
-    places.into_values().map(|node| (node, is_down(node))).collect()
-}
-
-fn members<'a>(nodes: &[(&'a NodeLine, bool)], homes: &Homes) -> Vec<Member<'a>> {
-    let ports: BTreeSet<u16> = nodes.iter().map(|(node, _)| node.address.port).gather();
-    let by_port = ports.len() == nodes.len();
-    let mut used = BTreeSet::new();
-    let is_suspected = |id| {
-        let is_it =
-            |node: &NodeLine| node.id == id && !node.flags.has(Flags::FAIL.with(Flags::NOADDR));
-        nodes.iter().any(|(node, is_down)| *is_down && is_it(node))
-    };
-    let member = |&(line, is_down): &(&'a NodeLine, bool)| {
-        let home = homes.of[&line.address.ip].clone();
-        let port = line.address.port;
-        let host = hostname(line);
-        let short = |name: &str| name.split('.').next().unwrap_or(name).to_lowercase();
-        let place = match (&home, host) {
-            (_, Some(name)) => short(name),
-            (MachineAddress::Name(name), None) => short(name),
-            (MachineAddress::Ip(ip) | MachineAddress::Bound(ip), None) => {
-                format!("redis-{}", ip.to_string().replace('.', "-"))
-            }
-            (MachineAddress::Loopback, None) => "redis".into(),
-        };
-        let mut service = if by_port { format!("redis-{port}") } else { place.clone() };
-        if !used.insert(service.clone()) {
-            service = format!("{place}-{port}");
-            while !used.insert(service.clone()) {
-                service.push('b');
-            }
-        }
-        let may_take_over = !is_down && !line.flags.has(Flags::NOFAILOVER);
-        let awaits_failover = may_take_over && line.master.is_some_and(is_suspected);
-        let bus_port = homes.bus_port(line);
-        Member { line, service, home, bus_port, is_down, awaits_failover, conf: None }
-    };
-    nodes.iter().map(member).collect()
-}
-
-/// The hostname that a node announces: its own, or the name that is too long to be its address.
-fn hostname(line: &NodeLine) -> Option<&str> {
-    let long_name = Some(&*line.address.ip).filter(|name| is_long_name(name));
-    let is_valid = |name: &&str| is_name(name) && !name.contains('_') && name.len() < 256;
-    line.address.hostname.as_deref().or(long_name).filter(is_valid)
+    notes.extend(is_partitioned.then(|| PasteNote::new(0, "paste-closed-port", [])));
 }
 
 /// What the text did not tell, and what is made up for it.
@@ -281,21 +237,21 @@ fn would_migrate(members: &[Member<'_>]) -> bool {
     counts.contains(&0) && counts.iter().any(|count| 1 < *count)
 }
 
-fn compose(
-    pasted: &Pasted,
-    members: &[Member<'_>],
-    homes: &Homes,
-    notes: &[PasteNote],
-    lang: Lang,
-) -> String {
+fn header(pasted: &Pasted, shared: bool, notes: &[PasteNote], lang: Lang) -> String {
     let mut text = String::new();
     comments(&mut text, Summary::of(pasted).map(|summary| summary.told(lang)));
     comments(&mut text, [word(lang, "paste-compose")]);
-    if MOST_FILES < members.len() {
+    if shared {
         comments(&mut text, [word(lang, "paste-known")]);
     }
     comments(&mut text, notes.iter().chain(&quarrels(pasted)).map(|note| note.told(lang)));
-    text += "services:\n";
+    text
+}
+
+/// The first server gets the `gaps`.
+fn services(members: &[Member<'_>], profile: Profile, mut gaps: Option<String>) -> String {
+    let (mut text, image) = (String::from("services:\n"), profile.image());
+    let mut published = BTreeSet::new();
     let mut machines: BTreeMap<&str, Vec<&Member<'_>>> = BTreeMap::new();
     for member in members {
         let at = if member.home == MachineAddress::Loopback {
@@ -306,40 +262,51 @@ fn compose(
         machines.entry(at).or_default().push(member);
     }
     for (nth, inside) in machines.values().enumerate() {
-        let network = network(inside[0]);
+        let network = network(inside) + &ports(inside, &mut published);
         let home = &inside[0].home;
         if matches!(home, MachineAddress::Bound(_))
             || inside.len() == 1 && *home != MachineAddress::Loopback
         {
-            inside.iter().for_each(|member| service(&mut text, member, &network));
+            inside
+                .iter()
+                .for_each(|member| service(&mut text, member, image, &network, gaps.take()));
             continue;
         }
         let machine = format!("machine-{}", nth + 1);
         let _infallible = write!(
             text,
-            "  {machine}:\n    image: redis:7.0.15\n    command: sleep infinity\n{network}{}",
-            ports(inside)
+            "  {machine}:\n    image: {image}\n    command: sleep infinity\n{network}"
         );
-        for member in inside {
-            service(&mut text, member, &format!("    network_mode: \"service:{machine}\"\n"));
-        }
-    }
-    if let Some((base, bits)) = homes.subnet {
-        let _infallible = write!(
-            text,
-            "networks:\n  cluster:\n    ipam:\n      config:\n        - subnet: {base}/{bits}\n"
-        );
-    } else if members.iter().any(|member| matches!(member.home, MachineAddress::Name(_))) {
-        text += "networks:\n  cluster: {}\n";
+        let network = format!("    network_mode: \"service:{machine}\"\n");
+        inside.iter().for_each(|member| service(&mut text, member, image, &network, gaps.take()));
     }
     text
 }
 
-/// What clients outside need where all nodes call themselves 127.0.0.1: the same ports there.
-fn ports(inside: &[&Member<'_>]) -> String {
-    let mut own: BTreeSet<u16> = BTreeSet::new();
+fn networks(members: &[Member<'_>], subnets: &[Subnet]) -> String {
+    if subnets.is_empty() {
+        let has_names = members.iter().any(|member| matches!(member.home, MachineAddress::Name(_)));
+        return if has_names { "networks:\n  cluster: {}\n".into() } else { String::new() };
+    }
+    let mut text = String::from("networks:\n  cluster:\n");
+    if 1 < subnets.len() {
+        // A bridge has only one subnet; this driver routes between several.
+        text += "    driver: ipvlan\n    driver_opts:\n      ipvlan_mode: l3\n";
+    }
+    text += "    ipam:\n      config:\n";
+    for Subnet { base, bits, gateway } in subnets {
+        let _infallible = writeln!(text, "        - subnet: {base}/{bits}");
+        text.extend(gateway.map(|ip| format!("          gateway: {ip}\n")));
+    }
+    text
+}
+
+/// Nodes that are listed as 127.0.0.1 or localhost have the same ports on the host, unless these are `published` already.
+fn ports(inside: &[&Member<'_>], published: &mut BTreeSet<u16>) -> String {
     let fits = |member: &&Member<'_>| {
-        member.home == MachineAddress::Loopback && own.insert(member.line.address.port)
+        let address = &member.line.address;
+        let is_on_host = matches!(member.home, MachineAddress::Bound(_));
+        is_local(&address.ip) && !is_on_host && published.insert(address.port)
     };
     if !inside.iter().all(fits) {
         return String::new();
@@ -352,24 +319,38 @@ fn ports(inside: &[&Member<'_>]) -> String {
 }
 
 /// How a machine is reached.
-fn network(member: &Member<'_>) -> String {
-    let pasted = &member.line.address.ip;
-    match &member.home {
-        MachineAddress::Ip(ip) if is_long_name(pasted) => format!(
-            "    networks:\n      cluster:\n        ipv4_address: {ip}\n        aliases: [\"{pasted}\"]\n"
-        ),
+fn network(inside: &[&Member<'_>]) -> String {
+    let listed = Some(&*inside[0].line.address.ip).filter(|name| is_name(name));
+    let names = inside.iter().filter_map(|member| hostname(member.line)).chain(listed);
+    let names: BTreeSet<&str> = names.filter(|name| !is_local(name)).gather();
+    let names: Vec<String> = names.into_iter().map(quoted).collect();
+    let aliases = if names.is_empty() {
+        String::new()
+    } else {
+        format!("        aliases: [{}]\n", names.join(", "))
+    };
+    match &inside[0].home {
         MachineAddress::Ip(ip) => {
-            format!("    networks:\n      cluster:\n        ipv4_address: {ip}\n")
+            format!("    networks:\n      cluster:\n        ipv4_address: {ip}\n{aliases}")
         }
-        MachineAddress::Name(name) => {
-            format!("    networks:\n      cluster:\n        aliases: [\"{name}\"]\n")
-        }
+        MachineAddress::Name(_) => format!("    networks:\n      cluster:\n{aliases}"),
         MachineAddress::Bound(_) => "    network_mode: host\n".into(),
         MachineAddress::Loopback => String::new(),
     }
 }
 
-fn service(text: &mut String, member: &Member<'_>, network: &str) {
+/// One line of text as a YAML string in which Compose replaces no variables.
+fn quoted(text: &str) -> String {
+    format!("'{}'", text.replace('\'', "''").replace('$', "$$"))
+}
+
+fn service(
+    text: &mut String,
+    member: &Member<'_>,
+    image: &str,
+    network: &str,
+    gaps: Option<String>,
+) {
     let Member { line, service, home, bus_port, is_down, awaits_failover, conf } = member;
     let address = &line.address;
     let mut command = format!("redis-server /etc/redis.conf --port {}", address.port);
@@ -395,7 +376,12 @@ fn service(text: &mut String, member: &Member<'_>, network: &str) {
     let data = conf.as_ref().map(|_| format!("      - ./{service}:/data\n")).unwrap_or_default();
     let _infallible = write!(
         text,
-        "  {service}:\n    image: redis:7.0.15\n    command: {command}\n{profile}    volumes:\n      \
-         - ./redis.conf:/etc/redis.conf:ro\n{data}{network}"
+        "  {service}:\n    image: {image}\n    command: {command}\n{profile}    volumes:\n      \
+         - ./redis.conf:/etc/redis.conf:ro\n{data}{network}    environment:\n"
     );
+    for (name, value) in
+        [(Container::LISTED_ADDRESS, Some(listed_address(line))), (gaps::VARIABLE, gaps)]
+    {
+        text.extend(value.map(|value| format!("      {name}: {}\n", quoted(&value))));
+    }
 }

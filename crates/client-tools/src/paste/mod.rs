@@ -4,28 +4,41 @@
 //! rest. It takes `CLUSTER NODES`, `nodes.conf`, `CLUSTER SLOTS`, `CLUSTER SHARDS` (as a terminal, a pipe or JSON
 //! shows them) and what `redis-cli --cluster check` and `create` print, of any version, with prompts, time stamps
 //! and other lines between. [`lab::project`] makes a project of it that starts where the text stands.
+//! [`Listing`] does both, and also uses a table of pods, the version and the sync state that the text shows.
 //!
 //! The text is cleaned (`clean`) and its wrapped lines are joined (`wrap`). It becomes words (`words`) or values
 //! (`values`), these a [`PastedView`] (`nodes`, `check`, `shards`, `slots`).
 //! Absent: anything that runs; what cannot be known from a text is named in a note.
 
+mod addresses;
 mod check;
 mod clean;
 mod conf;
+mod gaps;
 mod homes;
 mod ids;
 pub mod lab;
+mod listing;
+mod members;
 mod nodes;
 mod note;
+mod placement;
+mod pods;
 mod quarrel;
 mod shards;
 mod slots;
+mod status;
 mod summary;
 mod values;
 mod words;
 mod wrap;
 
+#[doc(hidden)]
+pub use gaps::gaps;
+pub use listing::Listing;
 pub use note::PasteNote;
+#[doc(hidden)]
+pub use note::list;
 pub use quarrel::quarrels;
 pub use summary::Summary;
 #[doc(hidden)]
@@ -112,8 +125,13 @@ impl Pasted {
     }
 }
 
-/// Reads a text.
+/// Reads the views in a text. For a failure analysis use [`Listing::read`], which also reads placement and sync state.
 pub fn read(text: &str) -> Pasted {
+    let (text, notes) = cleaned(text);
+    read_views(text, notes).0
+}
+
+fn cleaned(text: &str) -> (String, Vec<PasteNote>) {
     let mut notes = Vec::new();
     let end = (0..=text.len().min(LARGEST)).rev().find(|&end| text.is_char_boundary(end));
     let read = &text[..end.unwrap_or(0)];
@@ -121,7 +139,12 @@ pub fn read(text: &str) -> Pasted {
         let line = read.lines().count() as u32;
         notes.push(PasteNote::new(line, "paste-too-long", [("most", (LARGEST >> 20).to_string())]));
     }
-    let text = clean::clean(read);
+    (clean::clean(read), notes)
+}
+
+/// The views, and the text with its wrapped lines joined.
+fn read_views(text: String, mut notes: Vec<PasteNote>) -> (Pasted, String) {
+    let mut unwrapped = None;
     let mut best = read_any_format(&text);
     let is_nodes = best.best().is_some_and(|view| view.source == PasteSource::Nodes);
     let is_flawless = is_nodes
@@ -129,15 +152,16 @@ pub fn read(text: &str) -> Pasted {
         && quality(&best).0 == best.views.len() * usize::from(Slot::COUNT);
     if !is_flawless && text.len() <= MAX_WRAPPED_BYTES {
         for width in wrap::likely_widths(&text) {
-            let other = read_any_format(&wrap::unwrap(&text, width));
+            let joined = wrap::unwrap(&text, width);
+            let other = read_any_format(&joined);
             if quality(&best) < quality(&other) {
-                best = other;
+                (best, unwrapped) = (other, Some(joined));
             }
         }
     }
     best.views.iter_mut().for_each(separate_masked_addresses);
     notes.append(&mut best.notes);
-    Pasted { views: best.views, notes }
+    (Pasted { views: best.views, notes }, unwrapped.unwrap_or(text))
 }
 
 fn read_any_format(text: &str) -> Pasted {
@@ -149,7 +173,7 @@ fn read_any_format(text: &str) -> Pasted {
     }
     if views.is_empty() {
         let values = values::of(text);
-        views = shards::read(&values);
+        views = shards::read(&values, &mut notes);
         if views.is_empty() {
             views = slots::read(&values);
         }
@@ -195,8 +219,7 @@ fn separate_masked_addresses(view: &mut PastedView) {
     }
     for NodeLine { id, address, .. } in &mut view.known.nodes {
         if counts.get(&(address.ip.clone(), address.port)).is_some_and(|count| 1 < *count) {
-            // The end of an id differs even where its start was masked.
-            address.ip += &format!("#{}", &id.to_string()[32..]);
+            address.ip = addresses::placeholder(&address.ip, *id);
         }
     }
 }

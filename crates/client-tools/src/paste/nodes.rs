@@ -222,7 +222,7 @@ pub(super) fn flags(text: &str) -> Option<Flags> {
     let mut flags = Flags::default();
     let mut known = text == "noflags";
     for word in text.split(',') {
-        let word = match word {
+        let word = match word.trim_matches(['*', '_', '`']) {
             "replica" => "slave",
             "primary" => "master",
             other => other,

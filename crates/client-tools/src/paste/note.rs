@@ -1,5 +1,6 @@
 //! What could not be read or not be had, as data with a sentence.
 
+use super::words;
 use crate::say::{Arg, Lang, text};
 
 /// A remark about a pasted text.
@@ -34,7 +35,7 @@ impl PasteNote {
 }
 
 /// Some things by name: all of a few, else the first of them and how many more.
-pub(super) fn list(names: impl IntoIterator<Item = String>) -> String {
+pub fn list(names: impl IntoIterator<Item = String>) -> String {
     const SHOWN: usize = 6;
     let mut names = names.into_iter();
     let shown: Vec<String> = names.by_ref().take(SHOWN).collect();
@@ -44,6 +45,16 @@ pub(super) fn list(names: impl IntoIterator<Item = String>) -> String {
     }
 }
 
+/// User text of about `max_bytes` at most, without the characters that JSON or YAML would have to escape.
+pub(super) fn shortened(text: &str, max_bytes: usize) -> String {
+    let kept = text.char_indices().take_while(|(at, _)| *at < max_bytes);
+    let plain = kept.map(|(_, c)| if c.is_control() || "\"\\".contains(c) { '?' } else { c });
+    plain.chain((max_bytes < text.len()).then_some('…')).collect()
+}
+
+/// The note about lines that were not read, and its argument for those that seem to be about a node.
+pub(super) const SKIPPED: &str = "paste-skipped";
+pub(super) const ENTRY_LINES: &str = "entries";
 /// The note about entries that were read only in part.
 pub(super) const BROKEN: &str = "paste-line-broken";
 
@@ -76,7 +87,29 @@ pub(super) fn skipped(text: &str, is_read: impl Fn(u32, &str) -> bool) -> Option
     let lines = (1..).zip(text.lines());
     let others =
         lines.filter(|(at, line)| !is_read(*at, line) && !is_blank(line) && !is_prompt(line));
-    about_lines("paste-skipped", others.map(|(at, _)| at))
+    let mut note = about_lines(SKIPPED, others.clone().map(|(at, _)| at))?;
+    let entries = list(others.filter(|(_, line)| is_entry(line)).map(|(at, _)| at.to_string()));
+    note.args.extend((!entries.is_empty()).then_some((ENTRY_LINES, entries)));
+    Some(note)
+}
+
+/// Whether a line looks like a part of a node's entry, or stands for entries that were left out.
+fn is_entry(line: &str) -> bool {
+    const MIN_ID_DIGITS: usize = 16;
+    let fields: Vec<&str> = line.split_whitespace().collect();
+    let is_link_state =
+        |two: &[&str]| two[0].parse::<u64>().is_ok() && two[1].ends_with("connected");
+    let has_bus_port = |word: &&str| word.contains('@') && words::is_address(word);
+    let starts_entry = match fields[..] {
+        ["M:" | "S:", _, address, ..] => !words::is_address(address),
+        ["M:" | "S:", ..] | ["..." | "…" | "[...]" | "(...)"] => true,
+        [id, ..] => MIN_ID_DIGITS <= id.len() && id.bytes().all(|byte| byte.is_ascii_hexdigit()),
+        [] => false,
+    };
+    starts_entry
+        || fields.windows(2).any(is_link_state)
+        || fields.iter().any(has_bus_port)
+        || ["->-", "-<-", " has slots in "].iter().any(|open_slot| line.contains(open_slot))
 }
 
 /// `$ redis-cli cluster nodes`, `127.0.0.1:7001>`, `[root@host ~]# cat nodes.conf`, `PS C:\> ...`

@@ -1,10 +1,12 @@
 //! `CLUSTER SHARDS`, since 7.0: names and values, so that new ones do no harm.
 
+use super::homes::listed_address;
+use super::note::PasteNote;
 use super::values::{PastedValue, Placed};
 use super::{MOST_NODES, PasteSource, PastedView, address, ids, plain};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
-use crate::words::{Slot, SlotSet};
+use crate::words::{NodeId, Slot, SlotSet};
 
 /// Names that a node's values have; what follows one is no value if it is another.
 const NAMES: [&str; 11] = [
@@ -27,9 +29,9 @@ struct Shard {
     nodes: Vec<NodeLine>,
 }
 
-pub(super) fn read(values: &[Placed<'_>]) -> Vec<PastedView> {
+pub(super) fn read(values: &[Placed<'_>], notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
     let mut view = PastedView::new(PasteSource::Shards, 0);
-    let mut shard = Shard::default();
+    let (mut shard, mut promoted) = (Shard::default(), Vec::new());
     let (mut in_nodes, mut in_slots) = (false, false);
     for (at, &(line, value)) in values.iter().enumerate() {
         let name = match value {
@@ -43,7 +45,7 @@ pub(super) fn read(values: &[Placed<'_>]) -> Vec<PastedView> {
         };
         match name {
             "slots" => {
-                shard.end(&mut view);
+                promoted.extend(shard.end(&mut view));
                 (in_slots, in_nodes) = (true, false);
             }
             "nodes" => (in_slots, in_nodes) = (false, true),
@@ -57,8 +59,40 @@ pub(super) fn read(values: &[Placed<'_>]) -> Vec<PastedView> {
             }
         }
     }
-    shard.end(&mut view);
+    promoted.extend(shard.end(&mut view));
+    notes.extend(assign_missing_slots(&mut view, &promoted));
     if view.known.nodes.is_empty() { Vec::new() } else { vec![view] }
+}
+
+/// Redis 7.2 prints the slots of a shard's first master, which has none after a failover.
+fn assign_missing_slots(view: &mut PastedView, promoted: &[NodeId]) -> Option<PasteNote> {
+    let (first, nodes) = (promoted.first()?, &mut view.known.nodes);
+    let owned = SlotSet::of_ranges(nodes.iter().flat_map(|node| node.slots.ranges()).collect());
+    if owned.len() == Slot::COUNT {
+        return None;
+    }
+    if 1 < promoted.len() {
+        return Some(PasteNote::new(0, "paste-empty-shards", []));
+    }
+    let node = nodes.iter_mut().find(|node| node.id == *first)?;
+    node.slots = (0..Slot::COUNT).filter_map(Slot::new).filter(|it| !owned.contains(*it)).collect();
+    Some(PasteNote::new(0, "paste-empty-shard", [("names", listed_address(node))]))
+}
+
+/// The addresses of the nodes whose health is `loading`.
+pub(super) fn loading(values: &[Placed<'_>]) -> Vec<String> {
+    use PastedValue::{Int, Text};
+    let (mut found, mut ip, mut port) = (Vec::new(), "", 0);
+    for pair in values.windows(2) {
+        match (pair[0].1, pair[1].1) {
+            (Text("id"), _) => port = 0,
+            (Text("ip"), Text(text)) => ip = text,
+            (Text("port" | "tls-port"), Int(number)) if port == 0 => port = number,
+            (Text("health"), Text("loading")) => found.push(format!("{ip}:{port}")),
+            _ => {}
+        }
+    }
+    found
 }
 
 impl Shard {
@@ -97,7 +131,8 @@ impl Shard {
     }
 
     /// All of it was read. The slots are the master's; of several masters, one that works.
-    fn end(&mut self, view: &mut PastedView) {
+    /// Returns that master if it has replaced a failed one and the shard shows no slots.
+    fn end(&mut self, view: &mut PastedView) -> Option<NodeId> {
         let Shard { runs, mut nodes } = std::mem::take(self);
         // Later versions give the shard an id as well.
         nodes.retain(|node| node.address.port != 0);
@@ -118,7 +153,11 @@ impl Shard {
                 node.master = id;
             }
         }
+        let has_master =
+            |failed| nodes.iter().any(|it| is_master(it) && it.flags.has(Flags::FAIL) == failed);
+        let promoted = id.filter(|_| runs.is_empty() && has_master(true) && has_master(false));
         let room = MOST_NODES.saturating_sub(view.known.nodes.len());
         view.known.nodes.extend(nodes.into_iter().take(room));
+        promoted
     }
 }

@@ -43,7 +43,11 @@ impl Summary {
         };
         let open = pasted.views.iter().flat_map(|view| -> Vec<_> { tells(view) });
         let taken = nodes.iter().flat_map(|node| node.slots.ranges()).collect();
-        let is_well = |node: &NodeLine| !node.flags.has(Flags::FAIL.with(Flags::PFAIL));
+        let answering = super::members::own_views(pasted);
+        let is_well = |node: &NodeLine| {
+            !node.flags.has(Flags::FAIL)
+                && (!node.flags.has(Flags::PFAIL) || answering.contains_key(&node.id))
+        };
         let copied: BTreeSet<_> =
             nodes.iter().filter(|node| is_well(node)).filter_map(|node| node.master).gather();
         let is_alone =

@@ -21,6 +21,7 @@ pub mod fact;
 pub mod files;
 pub mod flaw;
 pub mod history;
+mod listed;
 mod machine;
 pub mod message;
 #[doc(hidden)]

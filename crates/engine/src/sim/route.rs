@@ -226,6 +226,11 @@ impl World {
             return vec![Ipv4Addr::LOCALHOST];
         }
         let here = self.standpoint(place);
+        if here.namespace == self.network.host
+            && let Some(ip) = self.resolve_listed(name)
+        {
+            return vec![ip];
+        }
         let Some(mine) = self.namespace(here.namespace).filter(|_| self.is_connected(here)) else {
             return Vec::new();
         };
@@ -245,6 +250,14 @@ impl World {
             namespace.addresses.iter().find(shared).map(|(_, ip)| *ip)
         };
         self.spec.namespaces.iter().enumerate().filter_map(address).collect()
+    }
+
+    /// The names in a pasted listing come from the user's DNS, so the host resolves them too.
+    fn resolve_listed(&self, name: &str) -> Option<Ipv4Addr> {
+        let listed = self.spec.containers.iter().filter(|own| own.listed_address().is_some());
+        let mut namespaces = listed.filter_map(|own| self.namespace(own.namespace));
+        let named = namespaces.find(|own| own.names.iter().any(|own| own == name))?;
+        named.addresses.first().map(|(_, ip)| *ip)
     }
 
     /// The same as a shell wants it: separated by spaces.

@@ -4,7 +4,7 @@
 
 paste-lab = Pasted cluster
 paste-title = Paste a cluster
-paste-note = The output of CLUSTER NODES, CLUSTER SHARDS, CLUSTER SLOTS or redis-cli --cluster check, or a nodes.conf. Paste output from several nodes to see where they disagree. It stays in your browser.
+paste-note = The output of CLUSTER NODES, CLUSTER SHARDS, CLUSTER SLOTS or redis-cli --cluster check, or a nodes.conf. Paste output from several nodes to see where they disagree. On Kubernetes, add kubectl get pods -o wide. It stays in your browser.
 paste-field = Output from your cluster
 paste-file = Choose files
 paste-boot = Open as a lab
@@ -58,7 +58,16 @@ paste-half-open = Slot { $slot } is open on only one node, and the other node is
 
 ## What is otherwise in the lab
 
-paste-moved = The address { $address } is { $here } here.
+paste-moved = These addresses cannot be simulated and are replaced: { $names }.
+paste-version = The text shows { $names }; the servers are simulated as { $version }.
+paste-pods = Hosts from the pod table: { $names }.
+paste-no-pod = The pod table has no unique match for { $names }, so the host is a guess.
+paste-entry = { $names } is only the address that the client used, so that node may be on one of the other hosts. CLUSTER NODES from another node shows its real address.
+paste-lost-address = These nodes have no address for each other (noaddr): { $names }. They cannot report each other’s failure until CLUSTER MEET restores the addresses.
+paste-assumed-running = Masters without an address (noaddr) that are not marked as failed are assumed to be running: { $names }.
+paste-closed-port = Nodes that suspect each other start with a closed bus port (1) for each other here, until CLUSTER MEET or gossip corrects it.
+paste-empty-shard = The shard of { $names } shows no slots after its failover; it is assumed to own those that no other shard has.
+paste-empty-shards = Several shards show no slots after their failovers, so the owners of the missing slots are unknown.
 paste-long-names = Redis 7.0 cannot use a name longer than 45 characters as an address. These nodes get IP addresses here and keep their names as hostnames.
 paste-bus-ports = Some cluster bus ports are missing or used twice; those nodes get free ones here.
 paste-too-large = It has { $count } nodes; up to { $most } can be opened as a lab.
@@ -72,10 +81,41 @@ paste-open-inferred = There is no output from the other node of an open slot; th
 paste-down = Failed, so not started: { $names }.
 paste-orphans = The master of { $names } is down. A replica that has just started has no data, so it is not promoted automatically; use CLUSTER FAILOVER FORCE, or TAKEOVER if a majority of masters are down.
 paste-suspected = The master of { $names } is suspected to be down (fail?), so it is not started. Such a replica gets cluster-replica-validity-factor 0 here, so that it takes over after the node timeout although it starts without data.
-paste-compose = The output has no keys, passwords or settings: every server is Redis 7.0.15 and starts empty, as after a restart. The node timeout is Redis’s default of 15 s; change it in redis.conf. Managed services use other defaults, such as cluster-require-full-coverage no, and may handle a failover themselves.
+paste-compose = The output has no keys, passwords or settings: every server starts empty, as after a restart, and is Redis 7.0.15 unless the text shows a version. The node timeout is Redis’s default of 15 s; change it in redis.conf. Managed services use other defaults, such as cluster-require-full-coverage no, and may handle a failover themselves.
 paste-known = These nodes share one nodes.conf, and Slotlab gives each a copy. Real servers need one each, with myself on their own line.
 paste-conf = Applies to all nodes. If your cluster uses another node timeout, set it here.
 paste-conf-no-migration = A master has no replica although another has a spare one, so replicas do not seem to migrate in your cluster.
+
+## Why the simulation may differ from the listed cluster
+
+listing-unread = Node entries are truncated or unreadable (lines: { $names }). Paste the complete, unedited output of CLUSTER NODES.
+listing-incomplete = The listing lacks some of the cluster’s nodes or slots. Paste the complete output of CLUSTER NODES.
+listing-partitioned = Some nodes answer, but other nodes cannot reach them: { $names }. Repair the network, or run CLUSTER MEET if their addresses changed, then paste a new listing.
+listing-suspected = A node that is suspected (fail?) or disconnected may be down, or only one link to it may be: { $names }. Paste a new listing once it is connected or marked fail.
+listing-no-address = A node whose address is missing (noaddr) or used by another node may or may not be running: { $names }. Paste CLUSTER NODES from every node, or first repair the entry with CLUSTER MEET or CLUSTER FORGET.
+listing-no-master = The listing does not show the master of { $names }. Paste the complete output of CLUSTER NODES.
+listing-handshake = The handshake with { $names } has not finished, so role and slots are unknown. Paste a new listing once it has.
+listing-disagreement = The nodes disagree about members, roles or slots ({ $names }). Paste a new listing of one cluster once redis-cli --cluster check passes.
+listing-half-open = The listing shows only one side of a slot migration ({ $names }). Paste CLUSTER NODES from every master, or first run redis-cli --cluster fix.
+listing-not-synced = A replica is not in sync ({ $names }) and may be unable to take over, but it would sync here. Paste a new listing once every replica is online and shows master_link_status:up.
+listing-down = The text shows cluster_state:fail, but every slot has a master that is not marked fail. Paste a new listing once every node shows cluster_state:ok.
+listing-pod-stopped = The listing shows { $names } as up, but the pod table does not say Running. Paste both again, taken at the same time.
+listing-mixed-versions = The servers run different versions ({ $names }), but a pasted cluster is simulated with one. Describe it as a Compose project, or paste it again after the upgrade.
+listing-copy-stopped = Listed as up, but not running in the simulation: { $names }. Check the settings, and paste the unedited output of CLUSTER NODES.
+listing-copy-role = The role or master of { $names } changes in the simulation without any fault. Check the replica migration settings, or paste a new listing once the cluster is stable.
+listing-copy-slots = The slots of { $names } change in the simulation without any fault. Paste a new listing once redis-cli --cluster check passes.
+listing-copy-open = The open slots of { $names } are not as listed in the simulation. Finish the migration with redis-cli --cluster fix, then paste a new listing.
+listing-copy-unreachable = In the simulation, { $names } cannot reach every node that is listed as up. Paste CLUSTER NODES with the real addresses.
+listing-copy-sync = In the simulation, { $names } cannot sync with the master. Check masterauth, and that the replica’s CLUSTER NODES shows its master’s address.
+
+## Errors in --host and --zone
+
+declare-form = expected { $name }
+declare-no-node = there is no node or host "{ $name }"; the nodes are { $names }
+declare-no-host = there is no host "{ $name }"; there are { $names }
+declare-ambiguous = several nodes have port { $name }; name one of { $names }
+declare-two-hosts = a node cannot be on two hosts, and { $name } is already on { $names }
+declare-two-zones = host { $name } is in two zones: { $names }
 
 ## Where views disagree: who says it → what they say
 

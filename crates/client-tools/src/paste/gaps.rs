@@ -1,0 +1,270 @@
+//! What a listing leaves open, or shows but a restarted copy cannot have. No verdict is given on a lab with a gap.
+//!
+//! The gaps are a variable of the lab's first server, so links and saved labs keep them.
+
+use super::homes::listed_address;
+use super::listing::Listing;
+use super::members::{Member, own_views};
+use super::note::{self, PasteNote, list};
+use super::status::Status;
+use super::{PasteSource, Pasted, PastedView};
+use crate::shapes::message::Flags;
+use crate::shapes::topology::NodeLine;
+use crate::shapes::{Profile, Spec};
+use crate::words::order::Gather;
+use crate::words::{NodeId, Slot, SlotSet, from_json};
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+
+pub(super) const VARIABLE: &str = "SLOTLAB_GAPS";
+/// All gaps together must fit into the 4 KB of variables that a container keeps.
+const MAX_DETAIL_BYTES: usize = 200;
+
+/// The names are stored in labs.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum Gap {
+    UnreadLines,
+    Incomplete,
+    Partitioned,
+    Suspected,
+    NoAddress,
+    NoMaster,
+    Handshake,
+    Disagreement,
+    HalfOpen,
+    NotSynced,
+    Down,
+    PodStopped,
+    MixedVersions,
+}
+
+impl Gap {
+    fn note(self, detail: String) -> PasteNote {
+        let id = match self {
+            Gap::UnreadLines => "listing-unread",
+            Gap::Incomplete => "listing-incomplete",
+            Gap::Partitioned => "listing-partitioned",
+            Gap::Suspected => "listing-suspected",
+            Gap::NoAddress => "listing-no-address",
+            Gap::NoMaster => "listing-no-master",
+            Gap::Handshake => "listing-handshake",
+            Gap::Disagreement => "listing-disagreement",
+            Gap::HalfOpen => "listing-half-open",
+            Gap::NotSynced => "listing-not-synced",
+            Gap::Down => "listing-down",
+            Gap::PodStopped => "listing-pod-stopped",
+            Gap::MixedVersions => "listing-mixed-versions",
+        };
+        PasteNote::new(0, id, [("names", detail)])
+    }
+}
+
+/// The gaps of the listing that a spec was made from; empty if it was not pasted.
+#[inline(never)]
+pub fn gaps(spec: &Spec) -> Vec<PasteNote> {
+    let stored = spec.containers.iter().find_map(|it| it.variables.get(VARIABLE));
+    let gaps: Vec<(Gap, String)> = from_json(stored.map_or("[]", String::as_str))
+        .unwrap_or_else(|_| vec![(Gap::Incomplete, String::new())]);
+    gaps.into_iter().map(|(gap, detail)| gap.note(detail)).collect()
+}
+
+/// The gaps of a listing, each with the nodes, lines or slots that it is about.
+#[derive(Default)]
+pub(super) struct Gaps {
+    found: BTreeMap<Gap, BTreeSet<String>>,
+    addresses: BTreeMap<NodeId, String>,
+    /// The nodes that list each other as `noaddr`. The copy keeps that, so it is no gap.
+    lost_addresses: BTreeSet<String>,
+}
+
+impl Gaps {
+    pub(super) fn find(listing: &Listing, members: &[Member<'_>]) -> Gaps {
+        let pasted = &listing.pasted;
+        let lines = || pasted.views.iter().flat_map(|view| &view.known.nodes);
+        let listed = lines().filter(|node| node.address.port != 0);
+        let addresses = listed.map(|node| (node.id, listed_address(node))).gather();
+        let mut gaps = Gaps { addresses, ..Gaps::default() };
+        pasted.notes.iter().for_each(|note| gaps.check_note(note));
+        // Without slots there is no cluster that a copy could differ from.
+        if let Some(best) = pasted.best().filter(|_| lines().any(|node| !node.slots.is_empty())) {
+            gaps.check_reachability(pasted);
+            gaps.check_members(listing, best, members);
+            gaps.check_agreement(pasted, best);
+            gaps.check_status(listing, best);
+        }
+        gaps
+    }
+
+    /// The value of [`VARIABLE`]; `None` without gaps.
+    pub(super) fn stored(&self) -> Option<String> {
+        let gaps: Vec<(Gap, String)> = self.details().collect();
+        serde_json::to_string(&gaps).ok().filter(|_| !gaps.is_empty())
+    }
+
+    /// The remarks for whoever opens the lab, except those that reading the text has made.
+    pub(super) fn notes(&self) -> Vec<PasteNote> {
+        let new = self.details().filter(|it| !matches!(it.0, Gap::UnreadLines | Gap::HalfOpen));
+        let mut notes: Vec<PasteNote> = new.map(|(gap, detail)| gap.note(detail)).collect();
+        if !self.lost_addresses.is_empty() {
+            let names = list(self.lost_addresses.iter().cloned());
+            notes.push(PasteNote::new(0, "paste-lost-address", [("names", names)]));
+        }
+        notes
+    }
+
+    fn details(&self) -> impl Iterator<Item = (Gap, String)> {
+        self.found.iter().map(|(gap, names)| {
+            (*gap, note::shortened(&list(names.iter().cloned()), MAX_DETAIL_BYTES))
+        })
+    }
+
+    fn add(&mut self, gap: Gap, detail: &str) {
+        self.found.entry(gap).or_default().insert(detail.to_owned());
+    }
+
+    fn name(&self, id: NodeId) -> String {
+        self.addresses.get(&id).cloned().unwrap_or_else(|| id.to_string()[..8].to_owned())
+    }
+
+    fn add_node(&mut self, gap: Gap, id: NodeId) {
+        self.add(gap, &self.name(id));
+    }
+
+    fn check_note(&mut self, note: &PasteNote) {
+        let (gap, arg) = match note.id {
+            note::BROKEN => (Gap::UnreadLines, "lines"),
+            note::SKIPPED => (Gap::UnreadLines, note::ENTRY_LINES),
+            "paste-half-open" => (Gap::HalfOpen, "slot"),
+            "paste-too-long" | "paste-too-many" | "paste-empty-shards" => {
+                return self.add(Gap::Incomplete, "");
+            }
+            _ => return,
+        };
+        note.args.iter().filter(|(name, _)| *name == arg).for_each(|(_, it)| self.add(gap, it));
+    }
+
+    fn check_reachability(&mut self, pasted: &Pasted) {
+        let own = own_views(pasted);
+        let lines = pasted.views.iter().flat_map(|view| &view.known.nodes);
+        let failed: BTreeSet<NodeId> =
+            lines.filter(|node| node.flags.has(Flags::FAIL)).map(|node| node.id).gather();
+        let is_peer = |node: &&NodeLine| !node.flags.has(Flags::MYSELF.with(Flags::HANDSHAKE));
+        for view in &pasted.views {
+            let me = view.teller().map(|node| node.id);
+            for node in view.known.nodes.iter().filter(is_peer) {
+                let answers = own.get(&node.id);
+                if failed.contains(&node.id) && answers.is_none() {
+                    continue;
+                }
+                if node.flags.has(Flags::NOADDR) && !node.flags.has(Flags::FAIL.with(Flags::PFAIL))
+                {
+                    let back = answers.and_then(|theirs| theirs.known.node(me?));
+                    if back.is_some_and(|line| line.flags.has(Flags::NOADDR)) {
+                        self.lost_addresses.insert(self.name(node.id));
+                    } else {
+                        self.add_node(Gap::NoAddress, node.id);
+                    }
+                } else if !node.connected || node.flags.has(Flags::FAIL.with(Flags::PFAIL)) {
+                    self.add_node(answers.map_or(Gap::Suspected, |_| Gap::Partitioned), node.id);
+                }
+            }
+        }
+    }
+
+    fn check_members(&mut self, listing: &Listing, best: &PastedView, members: &[Member<'_>]) {
+        let ids: BTreeSet<NodeId> = members.iter().map(|member| member.line.id).gather();
+        let addresses: BTreeSet<String> = members.iter().map(|it| listed_address(it.line)).gather();
+        for node in listing.pasted.views.iter().flat_map(|view| &view.known.nodes) {
+            let matters = !node.slots.is_empty() || node.connected && !node.flags.has(Flags::FAIL);
+            if node.flags.has(Flags::HANDSHAKE) {
+                if !addresses.contains(&listed_address(node)) {
+                    self.add_node(Gap::Handshake, node.id);
+                }
+            } else if matters && !ids.contains(&node.id) {
+                self.add_node(Gap::NoAddress, node.id);
+            }
+        }
+        for node in members.iter().filter(|member| !member.is_down).map(|member| member.line) {
+            let is_listed = |id| ids.contains(&id) || best.known.node(id).is_some();
+            if !node.flags.has(Flags::MASTER) && !node.master.is_some_and(is_listed) {
+                self.add_node(Gap::NoMaster, node.id);
+            }
+            if !node.open.iter().all(|open| is_listed(open.peer)) {
+                self.add(Gap::Incomplete, "");
+            }
+            if listing.pod_of(node).is_some_and(|pod| !pod.is_running) {
+                self.add_node(Gap::PodStopped, node.id);
+            }
+        }
+    }
+
+    fn check_agreement(&mut self, pasted: &Pasted, best: &PastedView) {
+        let expected = working(best);
+        for view in &pasted.views {
+            let seen = working(view);
+            for (one, other, source) in
+                [(&seen, &expected, best.source), (&expected, &seen, view.source)]
+            {
+                let differs = |node: &NodeLine| match other.get(&node.id) {
+                    Some(it) => (it.master, &it.slots) != (node.master, &node.slots),
+                    // CLUSTER SLOTS leaves out empty masters and new replicas.
+                    None => source != PasteSource::Slots || !node.slots.is_empty(),
+                };
+                for node in one.values().filter(|node| differs(node)) {
+                    self.add_node(Gap::Disagreement, node.id);
+                }
+            }
+            // One view is enough to name, and there may be thousands.
+            if self.found.contains_key(&Gap::Disagreement) {
+                return;
+            }
+        }
+        let mut claims: BTreeSet<((Slot, Slot), NodeId)> = BTreeSet::new();
+        for node in &best.known.nodes {
+            claims.extend(node.slots.ranges().into_iter().map(|range| (range, node.id)));
+        }
+        for (((_, end), one), ((start, _), other)) in claims.iter().zip(claims.iter().skip(1)) {
+            if start <= end {
+                self.add_node(Gap::Disagreement, *one);
+                self.add_node(Gap::Disagreement, *other);
+            }
+        }
+    }
+
+    fn check_status(&mut self, listing: &Listing, best: &PastedView) {
+        let nodes = &best.known.nodes;
+        let served = working(best).into_values().flat_map(|node| node.slots.ranges()).collect();
+        let looks_up = SlotSet::of_ranges(served).len() == Slot::COUNT;
+        let failed = nodes.iter().filter(|node| node.flags.has(Flags::FAIL));
+        let failed: BTreeSet<String> = failed.map(listed_address).gather();
+        for status in &listing.status {
+            match status {
+                Status::Down if looks_up => self.add(Gap::Down, ""),
+                Status::KnownNodes(count)
+                    if best.source == PasteSource::Nodes && nodes.len() < *count =>
+                {
+                    self.add(Gap::Incomplete, "");
+                }
+                Status::NotSynced(field) => self.add(Gap::NotSynced, field),
+                Status::Loading(node) => self.add(Gap::NotSynced, &format!("{node} loading")),
+                Status::Unreachable(node) if !failed.contains(node) => {
+                    self.add(Gap::Suspected, node)
+                }
+                Status::Disagreement => self.add(Gap::Disagreement, "--cluster check"),
+                Status::Down | Status::KnownNodes(_) | Status::Unreachable(_) => {}
+                Status::Version(_) | Status::ValkeyCli => {}
+            }
+        }
+        let versions = listing.versions();
+        let differ = |two: &[&str]| Profile::of_image(two[0]) != Profile::of_image(two[1]);
+        if listing.server.is_none() && versions.windows(2).any(differ) {
+            versions.iter().for_each(|version| self.add(Gap::MixedVersions, version));
+        }
+    }
+}
+
+fn working(view: &PastedView) -> BTreeMap<NodeId, &NodeLine> {
+    let works = |node: &&NodeLine| !node.flags.has(Flags::FAIL.with(Flags::HANDSHAKE));
+    view.known.nodes.iter().filter(works).map(|node| (node.id, node)).gather()
+}

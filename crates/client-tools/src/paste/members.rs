@@ -1,0 +1,125 @@
+//! Which nodes of a listing get a container, whether each is started, and what its service is called.
+
+use super::homes::{Homes, MachineAddress, is_long_name, is_name};
+use super::note::{PasteNote, list};
+use super::{Pasted, PastedView};
+use crate::shapes::message::Flags;
+use crate::shapes::topology::NodeLine;
+use crate::words::NodeId;
+use crate::words::order::Gather;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A node that gets a container.
+pub(super) struct Member<'a> {
+    pub(super) line: &'a NodeLine,
+    pub(super) service: String,
+    pub(super) home: MachineAddress,
+    pub(super) bus_port: u16,
+    pub(super) is_down: bool,
+    /// Whether it is a replica whose master is down and not yet marked as failed. It was running when the master
+    /// stopped, so it has the data to take over.
+    pub(super) awaits_failover: bool,
+    /// The `nodes.conf` that it alone has.
+    pub(super) conf: Option<String>,
+}
+
+pub(super) fn teller(view: &PastedView) -> Option<NodeId> {
+    view.teller().map(|node| node.id)
+}
+
+/// The first view of each node that has answered.
+pub(super) fn own_views(pasted: &Pasted) -> BTreeMap<NodeId, &PastedView> {
+    pasted.views.iter().rev().filter_map(|view| Some((teller(view)?, view))).gather()
+}
+
+/// The nodes that can have a container, by address, and whether each is down. Of several at one address it is the one
+/// that works.
+pub(super) fn playable<'a>(
+    pasted: &'a Pasted,
+    best: &'a PastedView,
+    notes: &mut Vec<PasteNote>,
+) -> Vec<(&'a NodeLine, bool)> {
+    let tellers: BTreeSet<NodeId> = pasted.views.iter().filter_map(teller).gather();
+    let mut known: BTreeMap<NodeId, &NodeLine> = BTreeMap::new();
+    for view in std::iter::once(best).chain(&pasted.views) {
+        for node in view.known.nodes.iter().filter(|node| !node.flags.has(Flags::HANDSHAKE)) {
+            let before = known.entry(node.id).or_insert(node);
+            // A node that one view suspects and another reaches is running.
+            let is_reached = node.connected && !node.flags.has(Flags::FAIL.with(Flags::PFAIL));
+            let lacks_address = before.address.ip.is_empty() && node.address.port != 0;
+            if lacks_address || before.flags.has(Flags::PFAIL) && is_reached {
+                *before = node;
+            }
+        }
+    }
+    let is_down = |node: &NodeLine| {
+        node.flags.has(Flags::FAIL.with(Flags::PFAIL).with(Flags::NOADDR))
+            && !tellers.contains(&node.id)
+    };
+    let mut places: BTreeMap<(Option<std::net::Ipv4Addr>, &str, u16), &NodeLine> = BTreeMap::new();
+    let mut ghosts = Vec::new();
+    for node in known.into_values() {
+        let address = &node.address;
+        if address.port == 0 {
+            ghosts.push(node.id);
+            continue;
+        }
+        let place =
+            places.entry((address.ip.parse().ok(), &address.ip, address.port)).or_insert(node);
+        if place.id != node.id {
+            let newer = (!is_down(node), node.config_epoch) > (!is_down(place), place.config_epoch);
+            let ghost = if newer { std::mem::replace(place, node) } else { node };
+            ghosts.push(ghost.id);
+        }
+    }
+    if !ghosts.is_empty() {
+        let ids = list(ghosts.iter().map(|id| id.to_string()[..8].to_owned()));
+        let args = [("count", ghosts.len().to_string()), ("ids", ids)];
+        notes.push(PasteNote::new(0, "paste-ghosts", args));
+    }
+    places.into_values().map(|node| (node, is_down(node))).collect()
+}
+
+pub(super) fn members<'a>(nodes: &[(&'a NodeLine, bool)], homes: &Homes) -> Vec<Member<'a>> {
+    let ports: BTreeSet<u16> = nodes.iter().map(|(node, _)| node.address.port).gather();
+    let by_port = ports.len() == nodes.len();
+    let mut used = BTreeSet::new();
+    let is_suspected = |id| {
+        let is_it =
+            |node: &NodeLine| node.id == id && !node.flags.has(Flags::FAIL.with(Flags::NOADDR));
+        nodes.iter().any(|(node, is_down)| *is_down && is_it(node))
+    };
+    let member = |&(line, is_down): &(&'a NodeLine, bool)| {
+        let home = homes.of[&line.address.ip].clone();
+        let port = line.address.port;
+        let host = hostname(line);
+        let short = |name: &str| name.split('.').next().unwrap_or(name).to_lowercase();
+        let place = match (&home, host) {
+            (_, Some(name)) => short(name),
+            (MachineAddress::Name(name), None) => short(name),
+            (MachineAddress::Ip(ip) | MachineAddress::Bound(ip), None) => {
+                format!("redis-{}", ip.to_string().replace('.', "-"))
+            }
+            (MachineAddress::Loopback, None) => "redis".into(),
+        };
+        let mut service = if by_port { format!("redis-{port}") } else { place.clone() };
+        if !used.insert(service.clone()) {
+            service = format!("{place}-{port}");
+            while !used.insert(service.clone()) {
+                service.push('b');
+            }
+        }
+        let may_take_over = !is_down && !line.flags.has(Flags::NOFAILOVER);
+        let awaits_failover = may_take_over && line.master.is_some_and(is_suspected);
+        let bus_port = homes.bus_port(line);
+        Member { line, service, home, bus_port, is_down, awaits_failover, conf: None }
+    };
+    nodes.iter().map(member).collect()
+}
+
+/// The hostname that a node announces: its own, or the name that is too long to be its address.
+pub(super) fn hostname(line: &NodeLine) -> Option<&str> {
+    let long_name = Some(&*line.address.ip).filter(|name| is_long_name(name));
+    let is_valid = |name: &&str| is_name(name) && !name.contains('_') && name.len() < 256;
+    line.address.hostname.as_deref().or(long_name).filter(is_valid)
+}

@@ -1,0 +1,82 @@
+//! What a text shows beside the layout: fields of `INFO` and `CLUSTER INFO`, the version, and errors of redis-cli.
+
+use super::words;
+use std::collections::BTreeSet;
+
+/// The `redis_version` that every Valkey reports.
+const VALKEY_AS_REDIS: &str = "redis:7.2.4";
+
+/// One statement about the cluster.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Status {
+    /// A server's version, as an image name: `redis:7.2.5`.
+    Version(String),
+    /// A command was typed with `valkey-cli`.
+    ValkeyCli,
+    /// `cluster_state:fail`.
+    Down,
+    /// `cluster_known_nodes`.
+    KnownNodes(usize),
+    /// A field of `INFO` that shows a replica out of sync.
+    NotSynced(String),
+    /// The address of a node whose health is `loading`.
+    Loading(String),
+    /// An address that redis-cli could not connect to.
+    Unreachable(String),
+    /// `--cluster check` found that the nodes disagree.
+    Disagreement,
+}
+
+/// Reads the statements, and empties the lines of `INFO`.
+pub(super) fn take(lines: &mut [&str]) -> BTreeSet<Status> {
+    let (mut all, mut has_info) = (BTreeSet::new(), false);
+    for line in lines.iter() {
+        for word in words::of(line) {
+            let word = word.text.trim_end_matches("\\r");
+            has_info |= word.starts_with("cluster_state:") || word.starts_with("role:");
+            all.extend(field(word).inspect(|_| has_info = true));
+        }
+        all.extend(line.contains("valkey-cli ").then_some(Status::ValkeyCli));
+        all.extend(line.contains("agree about configuration").then_some(Status::Disagreement));
+        if let Some((_, rest)) = line.split_once("Could not connect to ") {
+            let mut words = rest.split_whitespace().map(|word| word.trim_end_matches(':'));
+            let address = words.find(|word| words::is_address(word));
+            all.extend(address.map(|address| Status::Unreachable(address.into())));
+        }
+    }
+    let is_valkey = |status: &Status| match status {
+        Status::Version(image) => image.starts_with("valkey:"),
+        other => *other == Status::ValkeyCli,
+    };
+    if all.iter().any(is_valkey) {
+        all.remove(&Status::Version(VALKEY_AS_REDIS.into()));
+    }
+    lines.iter_mut().filter(|line| has_info && is_info(line.trim())).for_each(|line| *line = "");
+    all
+}
+
+fn field(word: &str) -> Option<Status> {
+    let is_version = |text: &str| text.split('.').all(|part| part.parse::<u8>().is_ok());
+    let is_syncing = |text: &str| text.contains(",state=") && !text.contains(",state=online");
+    Some(match word.split_once(':')? {
+        ("redis_version", it) if is_version(it) => Status::Version(format!("redis:{it}")),
+        ("valkey_version", it) if is_version(it) => Status::Version(format!("valkey:{it}")),
+        ("cluster_state", "fail") => Status::Down,
+        ("cluster_known_nodes", count) => Status::KnownNodes(count.parse().ok()?),
+        ("master_link_status", "down") | ("master_sync_in_progress" | "loading", "1") => {
+            Status::NotSynced(word.into())
+        }
+        (name, it) if name.starts_with("slave") && is_syncing(it) => Status::NotSynced(word.into()),
+        _ => return None,
+    })
+}
+
+/// `# Replication` or `connected_slaves:1`.
+fn is_info(line: &str) -> bool {
+    let is_key = |key: &str| {
+        (key.contains('_') || key == "role" || key.starts_with("slave"))
+            && key.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
+    };
+    line.strip_prefix("# ").is_some_and(|title| title.chars().all(char::is_alphabetic))
+        || !line.contains([' ', '@']) && line.split_once(':').is_some_and(|(key, _)| is_key(key))
+}
