@@ -46,7 +46,8 @@ fn directive_end(line: &str) -> usize {
     let has_password = is_password_directive(name) || name.eq_ignore_ascii_case(USER);
     let begins_directive = |rest: &str| {
         let name = name_and_value(rest).0;
-        ["", USER].contains(&name) || Profile::ALL.iter().any(|it| it.directive(name).is_some())
+        ["", USER, "latency", "server", "wait", "write-rate"].contains(&name)
+            || Profile::ALL.iter().any(|it| it.directive(name).is_some())
     };
     let (mut open_quote, mut letters) = (None, line.char_indices());
     while let Some((at, letter)) = letters.next() {
