@@ -8,11 +8,11 @@ mod scan;
 #[cfg(test)]
 mod tests;
 
-use super::Cluster;
 use super::conf_text::{
     MASK, PASSWORD_DIRECTIVES, PASSWORD_RULES, USER, is_password_directive, map_passwords,
     mask_name, mask_value, name_and_value, parse_directives, quoted, user_lines,
 };
+use super::{Cluster, Script};
 use crate::compose::Remark;
 use crate::shapes::config::AclUser;
 use crate::shapes::spec::Program;
@@ -214,6 +214,17 @@ impl Secrets {
             }
         }
         result + &text[copied..]
+    }
+}
+
+impl Script {
+    /// Masks its own passwords, those of its files and those of `spec` in a message about it.
+    #[doc(hidden)]
+    pub fn mask(&self, spec: &Spec, message: &str) -> String {
+        let texts = [&self.text].into_iter().chain(self.files.values());
+        texts
+            .fold(Secrets::default().with_spec(spec), |all, text| all.with_script(text))
+            .mask(message)
     }
 }
 

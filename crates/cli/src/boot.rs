@@ -8,6 +8,7 @@ use crate::args::ServeOptions;
 use crate::language;
 use crate::project::{self, Project};
 use crate::publish::{loopback_ports, ports_to, publish};
+use crate::setup::Setup;
 use crate::source::{LabArgs, Simulated};
 use crate::state;
 use slotlab::compose::server_choice::{self, ServerChoice};
@@ -22,6 +23,7 @@ use slotlab::what_if::{Host, mask_line, mask_remarks};
 use slotlab::words::{Time, quote};
 use std::collections::BTreeMap;
 use std::net::{SocketAddr, SocketAddrV4};
+use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 /// A port of this machine, and where it leads.
@@ -40,6 +42,7 @@ pub(crate) struct ServePlan {
     pub(crate) doorways: Vec<PortMap>,
     /// What joins the servers before anybody connects.
     pub(crate) create: Option<Action>,
+    pub(crate) setup: Option<Setup>,
     /// The hosts of a project, which lose power as a whole.
     pub(crate) hosts: Vec<Host>,
 }
@@ -47,22 +50,23 @@ pub(crate) struct ServePlan {
 /// What the options say. An error is a sentence.
 pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
     let mut hosts = Vec::new();
-    let (spec, create) = match &options.what {
+    let script = options.setup.as_deref();
+    let (spec, create, setup) = match &options.what {
         Simulated::Nodes { count, replicas, empty, port } => {
             let mut spec = loopback(options, *port, *count)?;
             spec.start = wall_time();
             let create = (!empty).then(|| create(*port, *count, *replicas));
-            (spec, create)
+            (spec, create, Setup::read(script, language())?)
         }
         Simulated::Lab(named) => {
-            let (spec, files) = lab(named, options.server, language())?;
+            let (spec, files, setup) = lab_with_setup(named, options.server, script, language())?;
             hosts = Host::of_project(&spec, &files);
-            (Spec { start: wall_time(), ..spec }, None)
+            (Spec { start: wall_time(), ..spec }, None, setup)
         }
         Simulated::State(paths) => {
             let mut spec = state::read(paths, options.server, language())?.0;
             report_ignored(&options.conf.configure(&mut spec, language())?);
-            (Spec { start: wall_time(), ..spec }, None)
+            (Spec { start: wall_time(), ..spec }, None, Setup::read(script, language())?)
         }
     };
     let doorways: Vec<PortMap> = ports(&spec)
@@ -76,7 +80,7 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
                 .into(),
         );
     }
-    Ok(ServePlan { spec, doorways, create, hosts })
+    Ok(ServePlan { spec, doorways, create, setup, hosts })
 }
 
 /// The servers of `--nodes`. A typed directive applies even if it would be left out of a file.
@@ -135,24 +139,39 @@ pub(crate) fn lab(
     server: Option<Profile>,
     lang: Lang,
 ) -> Result<(Spec, Files), String> {
+    lab_with_setup(lab, server, None, lang).map(|(spec, files, _)| (spec, files))
+}
+
+/// The same with the files that a setup script generates.
+pub(crate) fn lab_with_setup(
+    lab: &LabArgs,
+    server: Option<Profile>,
+    setup: Option<&Path>,
+    lang: Lang,
+) -> Result<(Spec, Files, Option<Setup>), String> {
     let Project { files, caller, warnings } = project::read(lab)?;
-    let files = match server {
+    let mut files = match server {
         Some(profile) => server_choice::write(&files, ServerChoice::Fixed(profile)),
         None => files,
     };
     for warning in warnings {
         eprintln!("slotlab: {warning}");
     }
+    let setup = Setup::read_for_project(setup, &mut files, &caller, lang)?;
     let mut reading = compose::read_for(&caller, &files);
     mask_remarks(&mut reading.remarks, reading.spec.as_ref());
     for remark in reading.remarks.iter().filter(|_| !lab.quiet || reading.spec.is_none()) {
         eprintln!("{}", told(remark, lang));
     }
+    if let (None, Some(setup)) = (&reading.spec, &setup) {
+        // The script may have failed before it generated the project.
+        setup.run_without_servers()?;
+    }
     let mut spec = reading.spec.ok_or("nothing in this project can be simulated")?;
     if lab.publish {
         publish(&mut spec);
     }
-    Ok((spec, files))
+    Ok((spec, files, setup))
 }
 
 /// `compose.yaml:12: warning: what is wrong. What it means. How to mend it.`

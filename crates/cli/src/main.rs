@@ -22,6 +22,7 @@ mod project;
 mod publish;
 mod record;
 mod serve;
+mod setup;
 mod source;
 mod split;
 mod state;

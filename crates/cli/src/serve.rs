@@ -14,7 +14,7 @@ use tokio::sync::mpsc::unbounded_channel;
 
 /// Serves until Ctrl-C.
 pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
-    let plan = boot::plan(options)?;
+    let mut plan = boot::plan(options)?;
     let (control_address, control) = open_control_port(&plan.doorways, options)?;
     let (port_changes, knocked) = unbounded_channel();
     let mut simulation =
@@ -29,6 +29,10 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     }
     if let Simulated::State(_) = options.what {
         simulation.start_servers();
+    }
+    if let Some(setup) = &plan.setup {
+        plan.doorways = simulation.set_up(setup)?;
+        plan.spec = simulation.world.spec().clone();
     }
     let (to_world, messages) = mpsc::channel();
     let world = thread::spawn(move || simulation.run(&messages));

@@ -18,6 +18,7 @@ mod picture;
 mod protocol;
 mod redis_cli;
 mod released;
+mod setup;
 mod sockets;
 mod state;
 mod support;

@@ -2,7 +2,9 @@
 //! create 600 containers.
 
 use super::{Collector, Simulation};
+use crate::boot::PortMap;
 use crate::clock::PacedClock;
+use crate::setup::Setup;
 use slotlab::shapes::spec::{Container, Program};
 use slotlab::sim::{Action, Entry, Log, What, World};
 use slotlab::words::{Millis, Time};
@@ -51,6 +53,16 @@ impl Simulation {
         });
         self.turn_doors();
         self.clock = PacedClock::start(self.world.now(), self.clock.speed());
+    }
+
+    /// Runs and records a setup script. Returns the ports, with those of the servers that it added.
+    pub(crate) fn set_up(&mut self, setup: &Setup) -> Result<Vec<PortMap>, String> {
+        setup.run(&mut self.world, &mut self.ears, |world, action, log| {
+            self.record.act(world, action, log)
+        })?;
+        self.turn_doors();
+        self.clock = PacedClock::start(self.world.now(), self.clock.speed());
+        Ok(self.doors.iter().map(|(port, _)| *port).collect())
     }
 
     /// Runs until `count` reaches `total`, and prints the progress if that takes a while.

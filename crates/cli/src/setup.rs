@@ -1,0 +1,125 @@
+//! `--setup`: a shell script that prepares a cluster before it is served or analysed.
+
+use crate::text_file;
+use slotlab::compose::{Caller, Files};
+use slotlab::say::Lang;
+use slotlab::shapes::spec::ContainerIx;
+use slotlab::sim::{Action, ContainerState, Done, Log, Refusal, World};
+use slotlab::what_if::Script;
+use slotlab::words::{Millis, Seed, Slot};
+use std::path::{Path, PathBuf};
+
+const MAX_FILE_BYTES: u64 = 1 << 20;
+const STEP: Millis = Millis(100);
+/// How long the cluster may take to settle, before the script and after it.
+const SETTLE_TIMEOUT: Millis = Millis::from_s(120);
+/// Long enough for a manual failover, and for a replica to acknowledge its first sync.
+const GRACE_PERIOD: Millis = Millis(1100);
+
+/// A setup script.
+#[derive(Debug)]
+pub(crate) struct Setup {
+    path: PathBuf,
+    script: Script,
+    lang: Lang,
+}
+
+impl Setup {
+    /// Reads the script of a cluster without project files, if there is one. An error is a sentence.
+    pub(crate) fn read(path: Option<&Path>, lang: Lang) -> Result<Option<Setup>, String> {
+        Setup::read_for_project(path, &mut Files::new(), &Caller::default(), lang)
+    }
+
+    /// The same for a project. `files` gets what the script generates before it starts the project.
+    pub(crate) fn read_for_project(
+        path: Option<&Path>,
+        files: &mut Files,
+        caller: &Caller,
+        lang: Lang,
+    ) -> Result<Option<Setup>, String> {
+        let Some(path) = path else { return Ok(None) };
+        let script = read_script(path, files, caller, lang)?;
+        if !files.is_empty() {
+            *files = script.prepare_files(files);
+        }
+        Ok(Some(Setup { path: path.into(), script, lang }))
+    }
+
+    /// Runs it without a log or a recording.
+    pub(crate) fn prepare(&self, world: &mut World) -> Result<(), String> {
+        self.run(world, &mut (), |world, action, log| world.apply(action, log))
+    }
+
+    /// Runs it only to find its errors.
+    pub(crate) fn run_without_servers(&self) -> Result<(), String> {
+        self.prepare(&mut World::new(&slotlab::script::loopback(0, 0, &[])?, Seed(1)))
+    }
+
+    /// Runs it once the cluster has started, and lets the cluster settle. `act` applies an action.
+    pub(crate) fn run(
+        &self,
+        world: &mut World,
+        log: &mut dyn Log,
+        mut act: impl FnMut(&mut World, &Action, &mut dyn Log) -> Result<Done, Refusal>,
+    ) -> Result<(), String> {
+        wait_for(world, log, has_started);
+        for action in self.script.actions() {
+            act(world, &action, log).map_err(|refusal| refusal.to_string())?;
+        }
+        let result = loop {
+            match Script::progress(world).end {
+                Some(result) => break result,
+                None => world.run_until(world.now() + STEP, log),
+            };
+        };
+        let (path, mask) = (self.path.display(), |text: &str| self.script.mask(world.spec(), text));
+        for (line, text) in Script::warnings(world) {
+            eprintln!("{path}:{line}: warning: {}", mask(&text));
+        }
+        result.map_err(|error| format!("{path}: {}", mask(&error.message(self.lang))))?;
+        world.run_until(world.now() + GRACE_PERIOD, log);
+        wait_for(world, log, |world| {
+            has_started(world) && (has_no_slots(world) || is_ready(world))
+        });
+        world.run_until(world.now() + GRACE_PERIOD, log);
+        Ok(())
+    }
+}
+
+/// Reads a script that runs among a project's files. An error is a sentence.
+pub(crate) fn read_script(
+    path: &Path,
+    files: &Files,
+    caller: &Caller,
+    lang: Lang,
+) -> Result<Script, String> {
+    let script = text_file::read(path, MAX_FILE_BYTES)
+        .and_then(|text| Script::new(&text, files).map_err(|error| error.message(lang)));
+    Ok(script.map_err(|reason| format!("{}: {reason}", path.display()))?.with_caller(caller))
+}
+
+fn wait_for(world: &mut World, log: &mut dyn Log, holds: fn(&World) -> bool) {
+    let deadline = world.now() + World::made_within(world.spec()) + SETTLE_TIMEOUT;
+    while !holds(world) && world.now() < deadline {
+        world.run_until(world.now() + STEP, log);
+    }
+}
+
+/// Whether the containers run, and the project has created its cluster if it does so itself.
+fn has_started(world: &World) -> bool {
+    use ContainerState::{Absent, Created, Loading, Starting};
+    let is_starting = |ix: ContainerIx| {
+        world.spec().container(ix).is_some_and(|container| !container.down)
+            && matches!(world.state(ix), Absent | Created | Starting | Loading)
+    };
+    !world.container_ixs().any(|ix| is_starting(ix) || world.job_of(ix).is_some())
+        && (!world.spec().is_fresh() || has_no_slots(world) || is_ready(world))
+}
+
+fn has_no_slots(world: &World) -> bool {
+    world.service().owners().is_empty()
+}
+
+fn is_ready(world: &World) -> bool {
+    world.service().served() == u32::from(Slot::COUNT) && world.is_settled()
+}
