@@ -47,8 +47,20 @@ fn local_ports(
     ports_to(namespace, server.config.port).into_iter().map(|(port, _)| port).collect()
 }
 
+/// The first port of this process that leads to each server.
+pub(crate) fn server_ports(spec: &Spec) -> BTreeMap<ContainerIx, u16> {
+    let bound = loopback_ports(spec);
+    spec.servers()
+        .filter_map(|(ix, _)| Some((ix, *local_ports(spec, &bound, ix).first()?)))
+        .collect()
+}
+
 /// One line per server: its simulated address, and the one that clients are given.
-pub(crate) fn describe(spec: &Spec, bind: IpAddr) -> Vec<String> {
+pub(crate) fn describe(
+    spec: &Spec,
+    bind: IpAddr,
+    kept_ports: &BTreeMap<ContainerIx, u16>,
+) -> Vec<String> {
     let bound = loopback_ports(spec);
     let line = |(ix, container): (u16, &Container)| {
         let Program::Server(server) = &container.program else { return None };
@@ -58,7 +70,10 @@ pub(crate) fn describe(spec: &Spec, bind: IpAddr) -> Vec<String> {
         let own_ip = own_ip.or(bound.get(&ContainerIx(ix)).map(|(_, it)| it.ip().to_string()));
         let host = config.announce_ip.clone().or(own_ip).unwrap_or_else(|| "127.0.0.1".into());
         let port = if config.announce_port == 0 { config.port } else { config.announce_port };
-        let local = match local_ports(spec, &bound, ContainerIx(ix)).first() {
+        let local = match local_ports(spec, &bound, ContainerIx(ix))
+            .first()
+            .or(kept_ports.get(&ContainerIx(ix)))
+        {
             Some(port) => SocketAddr::new(bind, *port).to_string(),
             None => "no port (--publish opens one)".into(),
         };
@@ -122,12 +137,19 @@ pub(crate) struct AddressMap<'a> {
 }
 
 impl AddressMap<'_> {
-    pub(crate) fn new(world: &World, local: SocketAddr, fallback_port: u16) -> AddressMap<'_> {
+    /// `kept_ports` lead to their servers even if the world does not publish them.
+    pub(crate) fn new<'a>(
+        world: &'a World,
+        local: SocketAddr,
+        fallback_port: u16,
+        kept_ports: &BTreeMap<ContainerIx, u16>,
+    ) -> AddressMap<'a> {
         let mut map =
             AddressMap { world, local, server: None, ports: BTreeMap::new(), fallback_port };
         let bound = loopback_ports(world.spec());
         for ix in world.container_ixs() {
-            let ports = local_ports(world.spec(), &bound, ix);
+            let mut ports = local_ports(world.spec(), &bound, ix);
+            ports.extend(kept_ports.get(&ix));
             if ports.contains(&local.port()) {
                 map.server = Some(ix);
             }

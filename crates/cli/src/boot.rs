@@ -4,6 +4,7 @@
 //! anybody can connect, as fast as this machine can. That is an action like any other: a recording
 //! begins with it.
 
+use crate::addresses::server_ports;
 use crate::args::ServeOptions;
 use crate::language;
 use crate::project::{self, Project};
@@ -40,6 +41,9 @@ pub(crate) struct PortMap {
 pub(crate) struct ServePlan {
     pub(crate) spec: Spec,
     pub(crate) doorways: Vec<PortMap>,
+    /// With `--publish`, the port of each server. A container that Compose creates again no longer
+    /// publishes it, and is then reached at its own address.
+    pub(crate) kept_ports: BTreeMap<ContainerIx, u16>,
     /// What joins the servers before anybody connects.
     pub(crate) create: Option<Action>,
     pub(crate) setup: Option<Setup>,
@@ -80,7 +84,9 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
                 .into(),
         );
     }
-    Ok(ServePlan { spec, doorways, create, setup, hosts })
+    let publishes = matches!(&options.what, Simulated::Lab(lab) if lab.publish);
+    let kept_ports = if publishes { server_ports(&spec) } else { BTreeMap::new() };
+    Ok(ServePlan { spec, doorways, kept_ports, create, setup, hosts })
 }
 
 /// The servers of `--nodes`. A typed directive applies even if it would be left out of a file.

@@ -79,7 +79,7 @@ fn open_control_port(
 fn tell(plan: &ServePlan, control: SocketAddr, options: &ServeOptions) {
     if options.translates_addresses() {
         eprintln!("slotlab: clients are given these addresses in place of the simulated ones:");
-        for line in addresses::describe(&plan.spec, options.bind) {
+        for line in addresses::describe(&plan.spec, options.bind, &plan.kept_ports) {
             eprintln!("slotlab:   {line}");
         }
     } else if options.announced_addresses {

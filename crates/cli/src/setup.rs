@@ -1,7 +1,7 @@
 //! `--setup`: a shell script that prepares a cluster before it is served or analysed.
 
 use crate::text_file;
-use slotlab::compose::{Caller, Files};
+use slotlab::compose::{Caller, Files, server_choice};
 use slotlab::say::Lang;
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, ContainerState, Done, Log, Refusal, World};
@@ -40,7 +40,7 @@ impl Setup {
         let Some(path) = path else { return Ok(None) };
         let script = read_script(path, files, caller, lang)?;
         if !files.is_empty() {
-            *files = script.prepare_files(files);
+            *files = server_choice::for_new_project(script.prepare_files(files), caller);
         }
         Ok(Some(Setup { path: path.into(), script, lang }))
     }

@@ -8,12 +8,13 @@
 
 mod control;
 mod orders;
+mod ports;
 mod startup;
 mod translation;
 
 use crate::addresses::has_address;
 use crate::args::Prints;
-use crate::boot::{self, PortMap, ServePlan};
+use crate::boot::{PortMap, ServePlan};
 use crate::clock::PacedClock;
 use crate::host::Host;
 use crate::programs::Programs;
@@ -21,6 +22,7 @@ use crate::record::Record;
 use crate::split::{RequestPiece, Splitter};
 use bytes::Bytes;
 use slotlab::script::{Catch, line};
+use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::service::Samples;
 use slotlab::sim::{Action, ClientId, Done, Entry, Log, OutsideReply, Refusal, What, World};
 use slotlab::story::Stories;
@@ -32,7 +34,7 @@ use std::io::{self, Write};
 use std::net::{SocketAddr, SocketAddrV4};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
-use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
+use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender};
 use std::time::{Duration, Instant};
 use tokio::sync::mpsc::UnboundedSender;
 use tokio::sync::{Notify, OwnedSemaphorePermit};
@@ -192,6 +194,8 @@ pub(crate) struct Simulation {
     talks: BTreeMap<SocketId, RealConnection>,
     sockets: BTreeMap<ClientId, SocketId>,
     doors: Vec<(PortMap, bool)>,
+    /// See [`ServePlan::kept_ports`].
+    kept_ports: BTreeMap<ContainerIx, u16>,
     port_changes: UnboundedSender<PortChange>,
     /// Who waits for which packet, and until when.
     catches: Vec<(ClientId, Catch, Time)>,
@@ -219,6 +223,7 @@ impl Simulation {
             talks: BTreeMap::new(),
             sockets: BTreeMap::new(),
             doors: plan.doorways.iter().map(|&doorway| (doorway, false)).collect(),
+            kept_ports: plan.kept_ports.clone(),
             port_changes,
             catches: Vec::new(),
         };
@@ -448,32 +453,6 @@ impl Simulation {
                 self.ears.prints = Prints::Nothing;
             }
         }
-    }
-
-    /// A server that was added to the running lab has a door of its own from now on.
-    fn add_doors(&mut self) {
-        let Some(ip) = self.doors.first().map(|(doorway, _)| doorway.here.ip()) else { return };
-        for (port, there) in boot::ports(self.world.spec()) {
-            if self.doors.iter().all(|(doorway, _)| doorway.here.port() != port) {
-                self.doors.push((PortMap { here: SocketAddr::new(ip, port), there }, false));
-            }
-        }
-    }
-
-    /// Asks for ports to be opened and closed. The returned channel disconnects when that is done.
-    fn turn_doors(&mut self) -> Receiver<()> {
-        let (pending, done) = channel();
-        self.add_doors();
-        for (doorway, open) in &mut self.doors {
-            let wanted =
-                self.world.is_served(doorway.there) && !self.world.rejects_host(doorway.there);
-            if wanted != *open {
-                *open = wanted;
-                // Without the sockets nothing is left to serve.
-                _ = self.port_changes.send((*doorway, wanted, pending.clone()));
-            }
-        }
-        done
     }
 }
 

@@ -1,8 +1,6 @@
 //! `--setup`: scripts that create a cluster by hand or generate its project.
 
 use crate::support::{Served, ask, ports, slotlab, temporary_file};
-use std::io::{BufRead, BufReader};
-use std::process::{Command, Stdio};
 
 /// A project without `redis.conf` and without slots: its Compose file and its setup script.
 fn project(folder: &str, port: u16) -> [String; 2] {
@@ -20,15 +18,8 @@ fn project(folder: &str, port: u16) -> [String; 2] {
 fn a_generated_project_is_ready_at_the_serving_line_and_its_recording_replays() {
     let port = ports::free("127.0.0.1", 1);
     let [compose, script] = project("setup-serve", port);
-    let mut process = Command::new(env!("CARGO_BIN_EXE_slotlab"))
-        .args(["serve", "--quiet", "--lab", &compose, "--setup", &script])
-        .stderr(Stdio::piped())
-        .spawn()
-        .expect("it starts");
-    let mut lines = BufReader::new(process.stderr.take().expect("a pipe")).lines();
-    assert!(lines.any(|line| line.expect("a text").contains("slotlab: serving")));
+    let _served = Served::project(port, &["--lab", &compose, "--setup", &script]);
     let (reply, recording) = (ask(port, "CLUSTER INFO"), ask(port, "SLOTLAB RECORD"));
-    _ = (process.kill(), process.wait());
     assert!(reply.contains("cluster_state:ok"), "{reply}");
     let (code, log, err) = slotlab(&["replay", &temporary_file("setup.json", recording)]);
     assert!(code == 0 && log.contains("addslotsrange"), "{log} {err}");
@@ -54,5 +45,31 @@ fn a_script_that_does_not_succeed_is_named_with_its_line() {
             assert!(code == expected && err.contains("failing.sh: "), "{line}: {code} {err}");
             assert!(err.to_lowercase().contains("line 2") && !err.contains("hunter"), "{err}");
         }
+    }
+}
+
+#[test]
+fn a_generated_compose_file_decides_the_version_and_added_ports_survive_down_and_up() {
+    let port = ports::free("127.0.0.1", 2);
+    let service = format!(
+        "{{image: 'redis:7.4', command: redis-server --port {port} --cluster-enabled yes}}"
+    );
+    let script =
+        format!("cat > compose.yaml <<END\nservices:\n  a: {service}\n  b: {service}\nEND\n");
+    let script = temporary_file("setup-publish/setup.sh", script);
+    let folder = script.trim_end_matches("setup.sh");
+    let _served =
+        Served::project(port, &["--lab", folder, "--publish", "--speed", "20", "--setup", &script]);
+    // In this order the containers exchange their addresses.
+    let line = "docker compose down; docker compose up -d b; docker compose up -d; sleep 1";
+    assert!(ask(port, &format!("SLOTLAB sh '{line}'")).contains("Started"));
+    for (name, local) in [("a", port), ("b", port + 1)] {
+        let id = ask(
+            local,
+            &format!("SLOTLAB docker compose exec -T {name} redis-cli -p {port} cluster myid"),
+        );
+        let nodes = ask(local, "CLUSTER NODES");
+        assert!(nodes.starts_with(&format!("{id} 127.0.0.1:{local}@")), "{id}\n{nodes}");
+        assert!(ask(local, "INFO server").contains("redis_version:7.4"));
     }
 }

@@ -34,7 +34,8 @@ impl Simulation {
     /// sees the bytes that translation removed.
     fn translate_for(&mut self, client: ClientId, pending: Vec<PendingReply>) -> Option<u64> {
         let talk = self.talks.get_mut(self.sockets.get(&client)?)?;
-        let map = AddressMap::new(&self.world, talk.local, self.ears.fallback_port?);
+        let map =
+            AddressMap::new(&self.world, talk.local, self.ears.fallback_port?, &self.kept_ports);
         let others = self.ears.answers.remove(&client).unwrap_or_default();
         let (mut output, mut copied) = (Vec::new(), 0);
         for PendingReply { offset, mut reply, protocol } in pending {

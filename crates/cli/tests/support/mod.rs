@@ -46,6 +46,18 @@ impl Served {
         let stdout = served.process.stdout.take().expect("it is piped");
         (served, stdout)
     }
+    /// Serves the project that these arguments name, and waits for the serving line.
+    pub(crate) fn project(port: u16, words: &[&str]) -> Served {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_slotlab"));
+        command.args(["serve", "--quiet"]).args(words).stderr(Stdio::piped());
+        let mut process = command.spawn().expect("slotlab starts");
+        let stderr = BufReader::new(process.stderr.take().expect("it is piped"));
+        let (mut served, mut printed) = (Served { process, stderr, port }, String::new());
+        while !printed.contains("slotlab: serving") {
+            assert!(0 < served.stderr.read_line(&mut printed).expect("it is text"), "{printed}");
+        }
+        served
+    }
     fn spawn(nodes: u16, more: &[&str], stdout: Stdio) -> Served {
         let port = ports::free("127.0.0.1", nodes);
         let mut process = Command::new(env!("CARGO_BIN_EXE_slotlab"))
