@@ -56,7 +56,7 @@ impl Lab {
             &host,
         ]);
         if folder.join(LISTING).exists() {
-            command.args(["--state", LISTING]);
+            command.args(["--state", LISTING, "--control-port", "0"]);
         } else {
             command.arg("--lab").arg(folder.join(string(&expect["open"])));
         }
@@ -106,18 +106,15 @@ impl Lab {
     }
 
     fn order(&self, words: &[&str]) -> String {
-        let words = [&["SLOTLAB"], words].concat();
-        self.ports
-            .iter()
-            .map(|port| self.ask(port, &words))
-            .find(|said| !said.is_empty())
-            .unwrap_or_default()
+        let control_port = self.ports.last().expect("it serves");
+        self.ask(control_port, &[&["SLOTLAB"], words].concat())
     }
 
     /// What a user reads after typing a line on the host.
     fn type_line(&self, line: &str) -> String {
         match line.split(' ').collect::<Vec<_>>()[..] {
             ["redis-cli", "-p", port, ref rest @ ..] => self.ask(port, rest),
+            // The argument of `SLOTLAB sh`, in quotes.
             ["sh", first, ..] if first.starts_with('"') => {
                 self.order(&["sh", line[3..].trim_matches('"')])
             }
