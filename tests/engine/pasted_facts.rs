@@ -1,7 +1,7 @@
 //! What a pasted project keeps of its listing: addresses, hosts, the version, and what the listing leaves open.
 
 use slotlab::compose::{self, Files, labs};
-use slotlab::paste::Listing;
+use slotlab::paste::{Listing, Summary};
 use slotlab::say::Lang;
 use slotlab::shapes::{Profile, Spec};
 use slotlab::what_if::Placement::{self, EntryNode, Known, OneProject, OwnAddress};
@@ -147,6 +147,34 @@ fn a_master_that_only_one_view_has_lost_is_running_and_has_its_replica() {
         assert_eq!(world.nodes().filter(|(_, it)| it.replication().link_is_up()).count(), 3);
         assert!(!notes(text).contains("stale"));
     }
+}
+
+#[test]
+fn every_node_that_answers_is_counted_and_has_not_failed() {
+    for name in ["lone-nodes", "all-suspected"] {
+        let summary = Summary::of(&Listing::read(&case(name)).pasted).expect("a cluster");
+        assert_eq!((summary.nodes, summary.failed.len()), (6, 0), "{name}");
+    }
+}
+
+#[test]
+fn a_spec_without_its_files_keeps_guesses_as_guesses() {
+    let mut spec = spec(&files(&case("pods.txt")));
+    let variables = [("SLOTLAB_HOST", "a"), ("SLOTLAB_PLACEMENT", EntryNode.name())];
+    spec.containers[0].variables.extend(variables.map(|(name, value)| (name.into(), value.into())));
+    let hosts = Host::of_project(&spec, &Files::new());
+    assert_eq!(summary(&hosts)[..2], [("a", 1, EntryNode), ("10.244.1.6", 1, OwnAddress)]);
+}
+
+#[test]
+fn a_lab_saved_without_listed_addresses_keeps_its_names_and_has_guessed_hosts() {
+    let mut older = Files::new();
+    for (path, text) in files(&case("pods.txt")).iter() {
+        older.insert(path, text.replace("SLOTLAB_ADDRESS", "OTHER").replace("placement", "other"));
+    }
+    assert_eq!(placements(&older), [OwnAddress; 6]);
+    let error = Host::declare(hosts(&older), &spec(&older), &["a=b".into()], &[], Lang::En);
+    assert!(error.expect_err("no such node").contains("are 10.244.1.5, 10.244.1.6"));
 }
 
 #[test]

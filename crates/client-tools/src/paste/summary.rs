@@ -37,13 +37,16 @@ impl Summary {
     pub fn of(pasted: &Pasted) -> Option<Summary> {
         let best = pasted.best()?;
         let nodes = &best.known.nodes;
-        let count = |holds: &dyn Fn(&NodeLine) -> bool| nodes.iter().filter(|it| holds(it)).count();
+        let answering = super::members::own_views(pasted);
+        let listed: BTreeSet<_> = nodes.iter().map(|node| node.id).gather();
+        // A server that has not joined is only in its own view.
+        let unjoined = answering.values().filter_map(|view| view.teller());
+        let all = nodes.iter().chain(unjoined.filter(|node| !listed.contains(&node.id)));
         let tells = |view: &PastedView| {
             view.known.nodes.iter().flat_map(|node| node.open.clone()).collect()
         };
         let open = pasted.views.iter().flat_map(|view| -> Vec<_> { tells(view) });
         let taken = nodes.iter().flat_map(|node| node.slots.ranges()).collect();
-        let answering = super::members::own_views(pasted);
         let is_well = |node: &NodeLine| {
             !node.flags.has(Flags::FAIL)
                 && (!node.flags.has(Flags::PFAIL) || answering.contains_key(&node.id))
@@ -65,8 +68,8 @@ impl Summary {
             alone: named(&|node| !copied.is_empty() && is_alone(node)),
             source: best.source,
             views: pasted.views.len(),
-            nodes: nodes.len(),
-            masters: count(&|node| !node.flags.has(Flags::REPLICA)),
+            nodes: all.clone().count(),
+            masters: all.filter(|node| !node.flags.has(Flags::REPLICA)).count(),
             failed: named(&|node| !is_well(node)),
             open: open
                 .filter(|open| {
