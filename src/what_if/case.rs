@@ -3,8 +3,8 @@
 use super::{Cluster, Error};
 use crate::hosts::{Host, network_owner};
 use crate::shapes::Spec;
-use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, Group, Rule, Verdict};
+use crate::shapes::spec::{ContainerIx, Restart};
+use crate::sim::{Action, Group, Rule, Verdict, World};
 use crate::words::Millis;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,7 +14,7 @@ const MAX_NODES_FOR_PAIRS: usize = 200;
 const MAX_LISTED: usize = 12;
 
 /// What happens to the nodes of a [`Case`].
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Fault {
     /// A node's process or a container is killed, or a host loses power. Nothing is restarted.
@@ -23,6 +23,16 @@ pub enum Fault {
     Isolate,
     /// The nodes are paused for this long, then resumed.
     Pause(Millis),
+    /// The process is killed and started again: by its restart policy, or else after a second.
+    Crash,
+    /// The node is paused and never resumed. Its connections stay open.
+    Freeze,
+    /// The nodes are killed and return at new addresses, as Kubernetes pods do.
+    #[non_exhaustive]
+    NewAddress {
+        /// Whether they still have their files.
+        keeps_disk: bool,
+    },
 }
 
 impl Fault {
@@ -30,13 +40,20 @@ impl Fault {
         match self {
             Fault::Lose => "lose",
             Fault::Isolate => "isolate",
-            Fault::Pause(_) => "pause",
+            Fault::Pause(_) | Fault::Freeze => "pause",
+            Fault::Crash => "crash",
+            Fault::NewAddress { .. } => "new-address",
         }
+    }
+
+    /// Whether its nodes never come back.
+    pub(crate) const fn is_permanent(self) -> bool {
+        matches!(self, Fault::Lose | Fault::Isolate | Fault::Freeze)
     }
 }
 
 /// The unit that fails in a [`Case`].
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Scope {
     /// All nodes of a host.
@@ -49,6 +66,8 @@ pub enum Scope {
     Pair,
     /// A container that several nodes run in, or whose network other nodes use.
     Container,
+    /// All nodes at once.
+    Cluster,
 }
 
 impl Scope {
@@ -59,6 +78,7 @@ impl Scope {
             Scope::Node => "node",
             Scope::Pair => "pair",
             Scope::Container => "container",
+            Scope::Cluster => "cluster",
         }
     }
 }
@@ -73,7 +93,7 @@ pub struct Case {
     /// The name of the host, zone, container or node. A pair is two names joined by `+`.
     pub target: String,
     pub(crate) nodes: Vec<ContainerIx>,
-    /// The container that is killed, for [`Scope::Container`].
+    /// The container that is killed, for [`Scope::Container`] and for a crash with a restart policy.
     container: Option<ContainerIx>,
 }
 
@@ -83,9 +103,11 @@ impl Case {
     }
 
     /// The case's identifier, `fault:scope:target`, such as `lose:host:10.0.0.1` or
-    /// `isolate:node:7001`.
+    /// `isolate:node:7001`. A case in which the disk is lost ends with `:no-disk`.
     pub fn id(&self) -> String {
-        format!("{}:{}:{}", self.fault.name(), self.scope.name(), self.target)
+        let disk =
+            if self.fault == (Fault::NewAddress { keeps_disk: false }) { ":no-disk" } else { "" };
+        format!("{}:{}:{}{disk}", self.fault.name(), self.scope.name(), self.target)
     }
 
     /// The loss of each host, zone, shared container and node.
@@ -151,6 +173,53 @@ impl Case {
         losses.iter().cloned().chain(isolations).collect()
     }
 
+    /// A crash of each container that has a restart policy; with `of_all` also of each other node.
+    pub(super) fn crashes(cluster: &Cluster, of_all: bool) -> Vec<Case> {
+        let mut cases: Vec<Case> = Vec::new();
+        for member in &cluster.members {
+            let outer = container_of(&cluster.spec, member.ix);
+            let restarted = cluster.spec.container(outer).filter(|it| it.restart != Restart::No);
+            let case = Case::new(Fault::Crash, Scope::Node, &member.name, vec![member.ix]);
+            match (restarted, cases.iter_mut().find(|it| it.container == Some(outer))) {
+                (Some(container), Some(shared)) => {
+                    (shared.scope, shared.target) = (Scope::Container, container.name.clone());
+                    shared.nodes.push(member.ix);
+                }
+                (Some(_), None) => cases.push(Case { container: Some(outer), ..case }),
+                (None, _) => cases.extend(of_all.then_some(case)),
+            }
+        }
+        cases
+    }
+
+    /// This fault on each node.
+    pub(super) fn of_each_node(cluster: &Cluster, fault: Fault) -> Vec<Case> {
+        cluster
+            .members
+            .iter()
+            .map(|it| Case::new(fault, Scope::Node, &it.name, vec![it.ix]))
+            .collect()
+    }
+
+    /// Each node and all nodes at a new address, with and without the disk.
+    pub(super) fn new_addresses(cluster: &Cluster) -> Result<Vec<Case>, Error> {
+        if let Some(ix) = cluster.fixed_address {
+            return Err(Error::FixedAddress(cluster.name(ix).into()));
+        }
+        let cases = |keeps_disk| {
+            let (fault, all) =
+                (Fault::NewAddress { keeps_disk }, cluster.members.iter().map(|it| it.ix));
+            let mut cases = Case::of_each_node(cluster, fault);
+            cases.push(Case::new(fault, Scope::Cluster, "all", all.collect()));
+            cases
+        };
+        Ok([true, false].map(cases).concat())
+    }
+
+    pub(super) fn has_restart_policy(&self) -> bool {
+        self.fault == Fault::Crash && self.container.is_some()
+    }
+
     /// The loss of every two nodes.
     pub(super) fn pairs(cluster: &Cluster) -> Result<Vec<Case>, Error> {
         if MAX_NODES_FOR_PAIRS < cluster.members.len() {
@@ -168,7 +237,9 @@ impl Case {
 
     /// The case with this id. Without one it is the isolation of the first master, which can also lose writes.
     pub(crate) fn find(cluster: &Cluster, id: &str) -> Result<Case, Error> {
-        let cases = Case::singles(cluster);
+        let mut cases = [Case::singles(cluster), Case::crashes(cluster, true)].concat();
+        cases.extend(Case::of_each_node(cluster, Fault::Freeze));
+        cases.extend(Case::new_addresses(cluster).unwrap_or_default());
         let first_master = cluster.masters().next().map(|master| master.ix);
         let is_wanted = |case: &&Case| match id.trim() {
             "" => {
@@ -195,7 +266,7 @@ impl Case {
         let lost_owners: Vec<ContainerIx> = match self.fault {
             _ if self.is_power_loss() => self.nodes.iter().filter_map(|ix| owner(*ix)).collect(),
             Fault::Lose => Vec::from_iter(self.container),
-            Fault::Isolate | Fault::Pause(_) => Vec::new(),
+            _ => Vec::new(),
         };
         let depends = |ix: &ContainerIx| {
             owner(*ix).is_some_and(|owner| lost_owners.contains(&owner)) && !self.nodes.contains(ix)
@@ -213,13 +284,15 @@ impl Case {
         match self.fault {
             Fault::Isolate => self.nodes.clone(),
             Fault::Lose if !self.is_power_loss() => self.dependents(cluster),
-            Fault::Lose | Fault::Pause(_) => Vec::new(),
+            _ => Vec::new(),
         }
     }
 
-    /// The actions that cause it.
-    pub(super) fn actions(&self, cluster: &Cluster) -> Vec<Action> {
-        let each = |action: fn(ContainerIx) -> Action| self.nodes.iter().copied().map(action);
+    /// The actions that cause it in a copy.
+    pub(super) fn actions(&self, cluster: &Cluster, copy: &World) -> Vec<Action> {
+        let exists = |ix: &ContainerIx| copy.spec().container(*ix).is_some();
+        let nodes: Vec<ContainerIx> = self.nodes.iter().copied().filter(exists).collect();
+        let each = |action: fn(ContainerIx) -> Action| nodes.iter().copied().map(action);
         let has_own_network = |ix: &ContainerIx| network_owner(&cluster.spec, *ix).is_some();
         match self.fault {
             Fault::Lose if !self.is_power_loss() => match self.container {
@@ -227,15 +300,21 @@ impl Case {
                 None => each(Action::KillProcess).collect(),
             },
             Fault::Lose if self.nodes.iter().all(has_own_network) => {
-                vec![Action::LosePower(self.nodes.clone())]
+                vec![Action::LosePower(
+                    nodes.iter().copied().filter(|ix| copy.is_up(*ix)).collect(),
+                )]
             }
             // Servers on one machine's loopback stand for several hosts. The rule makes their end silent.
-            Fault::Lose => [Action::Rule(isolation(&self.nodes))]
-                .into_iter()
-                .chain(each(Action::Kill))
-                .collect(),
-            Fault::Isolate => vec![Action::Rule(isolation(&self.nodes))],
-            Fault::Pause(_) => each(Action::Pause).collect(),
+            Fault::Lose => {
+                [Action::Rule(isolation(&nodes))].into_iter().chain(each(Action::Kill)).collect()
+            }
+            Fault::Isolate => vec![Action::Rule(isolation(&nodes))],
+            Fault::Pause(_) | Fault::Freeze => each(Action::Pause).collect(),
+            Fault::Crash => match self.container {
+                Some(container) => vec![Action::Crash(container)],
+                None => each(Action::KillProcess).collect(),
+            },
+            Fault::NewAddress { keeps_disk } => vec![Action::new_address(&nodes, keeps_disk)],
         }
     }
 }

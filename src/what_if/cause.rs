@@ -1,7 +1,11 @@
-//! Why a cluster stays down. Each cause but the last rules out a recovery, so a run ends when one is found.
+//! Why a cluster stays down or loses data. A run ends when a cause is found that rules out a recovery.
 
-use super::{Case, Cluster};
+use super::node_state::{flagged_peers, master_of, running_node};
+use super::service::{broken_migrations, lacks_replicas};
+use super::{Case, Cluster, Fault};
 use crate::node::Node;
+use crate::shapes::Config;
+use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::service::SlotAnswer;
@@ -27,6 +31,30 @@ pub(crate) enum Cause {
     TooFewReplicas(ContainerIx),
     /// The run ended before an election succeeded.
     NoElection,
+    /// This master's replicas do not have its password.
+    ReplicaAuth(ContainerIx),
+    /// This master's replicas cannot load its snapshots.
+    SnapshotVersion(ContainerIx),
+    /// This master has fewer replicas than its clients `WAIT` for.
+    WaitUnsatisfied(ContainerIx),
+    /// The first node has no address for the second.
+    NoAddress(ContainerIx, ContainerIx),
+    /// Too few reports reach this master's replicas for it to be marked FAIL.
+    NotDetected(ContainerIx),
+    /// This slot's migration has lost its source or its target.
+    OpenSlot(u16),
+    /// The nodes know each other only by their old addresses.
+    AddressesChanged,
+    /// The master of some slots has lost its identity, and no replica took over.
+    DiskLost,
+    UnassignedSlots,
+    WritesPaused,
+    /// A master returned without its data before it was replaced.
+    RestartedEmpty,
+    /// A replica without its master's data was promoted.
+    UnsyncedReplica,
+    /// Keys are missing after a script.
+    KeysMissing,
 }
 
 impl Cause {
@@ -39,50 +67,98 @@ impl Cause {
             Cause::FailoverDisabled(_) => "failover-disabled",
             Cause::TooFewReplicas(_) => "too-few-replicas",
             Cause::NoElection => "no-election",
+            Cause::ReplicaAuth(_) => "replica-password",
+            Cause::SnapshotVersion(_) => "snapshot-version",
+            Cause::WaitUnsatisfied(_) => "wait-unsatisfied",
+            Cause::NoAddress(..) => "no-address",
+            Cause::NotDetected(_) => "not-detected",
+            Cause::OpenSlot(_) => "open-slot",
+            Cause::AddressesChanged => "addresses-changed",
+            Cause::DiskLost => "disk-lost",
+            Cause::UnassignedSlots => "unassigned-slots",
+            Cause::WritesPaused => "writes-paused",
+            Cause::RestartedEmpty => "restarted-empty",
+            Cause::UnsyncedReplica => "unsynced-replica",
+            Cause::KeysMissing => "keys-missing",
+        }
+    }
+
+    /// The master that it is about.
+    pub(super) fn master_mut(&mut self) -> Option<&mut ContainerIx> {
+        match self {
+            Cause::NoReplica(ix)
+            | Cause::StaleReplica(ix)
+            | Cause::FailoverDisabled(ix)
+            | Cause::TooFewReplicas(ix)
+            | Cause::ReplicaAuth(ix)
+            | Cause::SnapshotVersion(ix)
+            | Cause::WaitUnsatisfied(ix)
+            | Cause::NotDetected(ix) => Some(ix),
+            _ => None,
         }
     }
 }
 
+/// What was done to a copy.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Impact {
+    pub(super) fault: Option<Fault>,
+    pub(super) has_script: bool,
+    /// The masters with slots before the run.
+    pub(super) masters: Vec<ContainerIx>,
+    /// The nodes that clients have lost for good.
+    pub(super) gone: Vec<ContainerIx>,
+    /// Those of them that were killed, and those that keep running.
+    pub(super) killed: Vec<ContainerIx>,
+    pub(super) unreachable: Vec<ContainerIx>,
+    /// How many of them only lack the network of a lost container.
+    pub(super) dependents: usize,
+}
+
+impl Impact {
+    pub(super) fn of(cluster: &Cluster, case: &Case) -> Impact {
+        Impact {
+            fault: Some(case.fault),
+            has_script: false,
+            masters: cluster.masters().map(|master| master.ix).collect(),
+            gone: if case.fault.is_permanent() { case.affected(cluster) } else { Vec::new() },
+            killed: if case.fault == Fault::Lose { case.nodes.clone() } else { Vec::new() },
+            unreachable: case.unreachable(cluster),
+            dependents: case.dependents(cluster).len(),
+        }
+    }
+
+    /// Whether nodes may stop and start again.
+    pub(super) fn may_restart(&self) -> bool {
+        self.has_script || matches!(self.fault, Some(Fault::Crash | Fault::NewAddress { .. }))
+    }
+
+    fn is_available(&self, world: &World, ix: ContainerIx) -> bool {
+        !self.gone.contains(&ix) && running_node(world, ix).is_some()
+    }
+}
+
 /// What prevents a failover now, each kind once; empty if one may still happen.
-pub(super) fn blocking(cluster: &Cluster, world: &World, case: &Case) -> Vec<Cause> {
-    let affected = case.affected(cluster);
-    let masters = cluster.masters().count();
-    let left = cluster.masters().filter(|master| !affected.contains(&master.ix)).count();
-    let dependents = affected.len() - case.nodes.len();
-    let unreachable = case.unreachable(cluster);
-    let running = cluster.masters().filter(|master| unreachable.contains(&master.ix)).count();
+pub(super) fn blocking(world: &World, impact: &Impact) -> Vec<Cause> {
+    let owners = world.service().owners();
+    // The far side of a partition may have elected masters, which clients know nothing of.
+    let all = if impact.has_script { &owners } else { &impact.masters };
+    let is_lost = |ix: &&ContainerIx| !impact.is_available(world, **ix);
+    let (masters, left) = (all.len(), all.len() - all.iter().filter(is_lost).count());
+    let offline = |ix: ContainerIx| impact.may_restart() && world.has_lost_network(ix);
+    let dependents = impact.dependents.max(world.nodes().filter(|(ix, _)| offline(*ix)).count());
+    let running = all.iter().filter(|ix| impact.unreachable.contains(ix) || offline(**ix)).count();
     // They keep their loopback and their majority, so they lack nothing but the network.
     if 0 < dependents && masters / 2 < running {
         return vec![Cause::SharedNetwork(dependents)];
     }
     let no_majority =
         if running == masters { Cause::ClientsCutOff } else { Cause::NoMajority { left, masters } };
-    let mut causes = Vec::from_iter((left <= masters / 2).then_some(no_majority));
-    let owners = world.service().owners();
-    for master in cluster
-        .masters()
-        .map(|master| master.ix)
-        .filter(|ix| affected.contains(ix) && owners.contains(ix))
-    {
-        // The copy's roles count: a node that was returning when it was captured is a replica by now.
-        let replicas: Vec<&Node> = world
-            .nodes()
-            .filter(|(ix, _)| !affected.contains(ix))
-            .map(|(_, node)| node)
-            .filter(|node| {
-                node.cluster().my_master().and_then(|id| world.had_id(id)) == Some(master)
-            })
-            .collect();
-        let willing = || replicas.iter().filter(|node| !node.config().replica_no_failover);
-        let cause = match willing().next() {
-            None if replicas.is_empty() => Cause::NoReplica(master),
-            None => Cause::FailoverDisabled(master),
-            Some(_) if willing().all(|node| is_stale(world, node)) => Cause::StaleReplica(master),
-            Some(_) => continue,
-        };
-        if causes.iter().all(|known| known.name() != cause.name()) {
-            causes.push(cause);
-        }
+    let has_majority = masters / 2 < left || masters == 0;
+    let mut causes = Vec::from_iter((!has_majority).then_some(no_majority));
+    for &master in all.iter().filter(is_lost).filter(|ix| owners.contains(ix)) {
+        let cause = of_shard(world, impact, master, has_majority);
+        causes.extend(cause.filter(|cause| causes.iter().all(|it| it.name() != cause.name())));
     }
     if !causes.is_empty() && 0 < dependents {
         causes.insert(0, Cause::SharedNetwork(dependents));
@@ -90,10 +166,105 @@ pub(super) fn blocking(cluster: &Cluster, world: &World, case: &Case) -> Vec<Cau
     causes
 }
 
-/// A master that answers NOREPLICAS.
-pub(super) fn refusing(world: &World) -> Option<Cause> {
-    let refuses = |ix: &ContainerIx| matches!(world.answer_beside(*ix), SlotAnswer::Refused(error) if error.starts_with("NOREPLICAS"));
-    world.service().owners().into_iter().find(refuses).map(Cause::TooFewReplicas)
+/// Why no replica can replace a lost master.
+fn of_shard(
+    world: &World,
+    impact: &Impact,
+    master: ContainerIx,
+    has_majority: bool,
+) -> Option<Cause> {
+    let available = world.nodes().filter(|(ix, _)| impact.is_available(world, *ix));
+    let replicas: Vec<&Node> = available
+        .map(|(_, node)| node)
+        .filter(|node| master_of(world, node) == Some(master))
+        .collect();
+    let willing = || replicas.iter().filter(|node| !node.config().replica_no_failover);
+    let Some(first) = willing().next() else {
+        return Some(if replicas.is_empty() {
+            Cause::NoReplica(master)
+        } else {
+            Cause::FailoverDisabled(master)
+        });
+    };
+    if !willing().all(|node| is_stale(world, node)) {
+        return None;
+    }
+    // Every replica that cannot take over becomes stale in the end, so that is the last explanation.
+    let source = &world.server(master)?.config;
+    if lacks_password(first.config(), source) {
+        Some(Cause::ReplicaAuth(master))
+    } else if !first.config().profile().can_load(source.profile()) {
+        Some(Cause::SnapshotVersion(master))
+    } else if !has_majority {
+        None
+    } else if flagged_peers(world, first, Flags::FAIL).contains(&master) {
+        missing_address(world, impact).or(Some(Cause::StaleReplica(master)))
+    } else {
+        missing_address(world, impact).or(Some(Cause::NotDetected(master)))
+    }
+}
+
+fn lacks_password(replica: &Config, master: &Config) -> bool {
+    replica.get("masteruser").is_none_or(|user| user.is_empty())
+        && replica.masterauth != master.requirepass
+}
+
+fn missing_address(world: &World, impact: &Impact) -> Option<Cause> {
+    let matters = |ix: &ContainerIx| impact.gone.contains(ix) || world.node(*ix).is_some();
+    world.nodes().filter(|(ix, _)| !impact.gone.contains(ix)).find_map(|(ix, node)| {
+        Some(Cause::NoAddress(
+            ix,
+            flagged_peers(world, node, Flags::NOADDR).into_iter().find(matters)?,
+        ))
+    })
+}
+
+/// Why writes fail although every slot has a running master.
+pub(super) fn refusing(world: &World, impact: &Impact, wait: u32) -> Option<Cause> {
+    let service = world.service();
+    if !service.spans.iter().all(|span| span.owner.is_some_and(|ix| impact.is_available(world, ix)))
+    {
+        return None;
+    }
+    let lacks_good_replicas = |ix: &ContainerIx| {
+        world.node(*ix).is_some_and(|node| {
+            let config = node.config();
+            0 < config.min_replicas_max_lag
+                && node.replication().good_replicas() < config.min_replicas_to_write
+        })
+    };
+    let owners = || service.owners().into_iter();
+    let open = broken_migrations(world, &service, &impact.gone).iter().next();
+    open.map(|slot| Cause::OpenSlot(slot.number()))
+        .or_else(|| owners().find(lacks_good_replicas).map(Cause::TooFewReplicas))
+        .or_else(|| {
+            owners()
+                .find(|ix| lacks_replicas(world, *ix, wait, &impact.gone))
+                .map(Cause::WaitUnsatisfied)
+        })
+}
+
+/// Why the cluster is still down when every election is over.
+pub(super) fn remaining(world: &World, impact: &Impact) -> Cause {
+    let service = world.service();
+    let has = |answer| service.spans.iter().any(|span| span.answer == answer);
+    match impact.fault {
+        Some(Fault::NewAddress { keeps_disk: false }) => Cause::DiskLost,
+        Some(Fault::NewAddress { keeps_disk: true }) => Cause::AddressesChanged,
+        _ if has(SlotAnswer::Unowned) => Cause::UnassignedSlots,
+        _ if service.spans.iter().any(|span| span.owner.is_none()) => Cause::DiskLost,
+        _ if has(SlotAnswer::HELD) => Cause::WritesPaused,
+        _ => missing_address(world, impact).unwrap_or(Cause::NoElection),
+    }
+}
+
+pub(super) fn of_data_loss(impact: &Impact, promotions: u32) -> Cause {
+    match promotions {
+        _ if impact.has_script => Cause::KeysMissing,
+        0 if impact.may_restart() => Cause::RestartedEmpty,
+        0 => Cause::KeysMissing,
+        _ => Cause::UnsyncedReplica,
+    }
 }
 
 /// In Redis: the check of the data's age in `clusterHandleSlaveFailover`.

@@ -1,22 +1,20 @@
 //! The clients of a run: commands, writers, and the count of acknowledged writes that are lost.
 
 use super::cluster::{Cluster, Member};
+use super::secrets::logins;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::writer::Writer;
 use crate::shapes::{Config, Fact};
 use crate::sim::history::{ClientKind, Operation, Outcome, Survival};
 use crate::sim::{Action, Entry, Log, Place, What, World};
+use crate::words::Millis;
+
+/// A connection's interval is whole milliseconds. From this length on, rounding changes the rate by 1% at most.
+const MIN_INTERVAL: Millis = Millis(50);
 
 /// The arguments of AUTH for a server, as far as its configuration shows them.
-fn credentials(config: &Config) -> Vec<String> {
-    match (&config.requirepass, &config.masterauth) {
-        (Some(password), _) => vec![password.clone()],
-        (None, Some(password)) => {
-            let user = config.get("masteruser").filter(|user| !user.is_empty());
-            user.into_iter().chain([password.clone()]).collect()
-        }
-        (None, None) => Vec::new(),
-    }
+pub(super) fn credentials(config: &Config) -> Vec<String> {
+    logins(config).into_iter().next().unwrap_or_default()
 }
 
 /// Sends a command to a server from its own container, with its password if it has one.
@@ -51,21 +49,43 @@ pub(super) fn outside(cluster: &Cluster, world: &World, affected: &[ContainerIx]
     survivor.filter(|_| !is_reached).map_or(Place::Host, |member| Place::Container(member.ix))
 }
 
-/// Starts a client at `place` that writes to the shard of `master`.
-pub(super) fn start_writer(cluster: &Cluster, master: &Member, place: Place) -> Action {
-    let writer = Writer {
-        tag: master.tag.clone().unwrap_or_default(),
-        nodes: [master.ix].into_iter().chain(cluster.replicas(master.ix)).collect(),
-        interval: cluster.write_interval(),
-        wait: cluster.wait,
-        credentials: cluster.config(master.ix).map(credentials).unwrap_or_default(),
+/// The longest time that a client needs to connect, log in and write.
+pub(super) fn connect_time(cluster: &Cluster) -> Millis {
+    Millis(10 + 10 * cluster.max_latency().0)
+}
+
+/// The actions that start a client for each of these shards at its place, in order, each with its delay.
+///
+/// A connection waits for each reply, so a client has as many as its rate needs, which take turns.
+pub(super) fn start_writers(
+    cluster: &Cluster,
+    clients: &[(&Member, Place)],
+) -> Vec<(Millis, Action)> {
+    let round_trips = if cluster.wait == 0 { 1 } else { 3 };
+    let shortest = MIN_INTERVAL.0.max(round_trips * 2 * (cluster.max_latency().0 + 1) + 1);
+    let rate = cluster.write_rate;
+    let connections = (rate * shortest).div_ceil(1000);
+    let start = |(master, place): &(&Member, Place)| {
+        let writer = Writer {
+            tag: master.tag.clone().unwrap_or_default(),
+            nodes: [master.ix].into_iter().chain(cluster.replicas(master.ix)).collect(),
+            interval: Millis((connections * 1000 + rate / 2) / rate),
+            wait: cluster.wait,
+            credentials: cluster.config(master.ix).map(credentials).unwrap_or_default(),
+        };
+        writer.start(*place)
     };
-    writer.start(place)
+    let actions: Vec<Action> = clients.iter().map(start).collect();
+    let delayed =
+        |nth: u64| actions.iter().map(move |action| (Millis(nth * 1000 / rate), action.clone()));
+    (0..connections).flat_map(delayed).collect()
 }
 
 /// What a run needs of its log.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct RunLog {
+    /// How many times a container was stopped, started or otherwise acted on.
+    pub(super) container_actions: u32,
     pub(super) promotions: u32,
     /// Whether any node was marked FAIL.
     pub(super) has_fail: bool,
@@ -78,6 +98,10 @@ impl Log for RunLog {
         match &entry.what {
             What::Fact(Fact::Promoted { .. }) => self.promotions += 1,
             What::Fact(Fact::Fail { .. }) => self.has_fail = true,
+            What::Action(
+                Action::OpenClient { .. } | Action::RunJob { .. } | Action::Shell { .. },
+            ) => {}
+            What::Action(_) => self.container_actions += 1,
             _ => {}
         }
         if let Some(entries) = &mut self.entries {
@@ -86,17 +110,15 @@ impl Log for RunLog {
     }
 }
 
-/// How many acknowledged writes of the run's writers are lost. None if that is unknown: nothing was acknowledged, the
+/// How many acknowledged writes are lost. None if that is unknown: nothing was acknowledged, the
 /// history is incomplete, or a writer's slot belongs to no running node, or to one that is `gone`.
 pub(super) fn lost_writes(world: &World, gone: &[ContainerIx]) -> Option<u32> {
     let (history, service) = (world.history(), world.service());
-    let is_counted = |write: &&Operation| {
-        write.kind == ClientKind::Application && write.outcome == Outcome::Acknowledged
-    };
+    let is_counted = |write: &&Operation| write.outcome == Outcome::Acknowledged;
     // A writer has one key, so its first write shows whether the fate of all is known.
     let mut writers = Vec::new();
     for write in history.writes().filter(is_counted) {
-        if !writers.contains(&write.client) {
+        if write.kind == ClientKind::Application && !writers.contains(&write.client) {
             writers.push(write.client);
             let owner = service.of(write.slot()?).owner?;
             if gone.contains(&owner) || world.survival(write)? == Survival::Unknown {

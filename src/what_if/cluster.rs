@@ -4,6 +4,8 @@
 //! Absent: keys, clients, jobs and clock errors.
 
 use super::Error;
+use super::listing;
+use super::node_state::{NodeState, unreachable_peer};
 use super::service::unserved;
 use crate::hosts::{HOST_VARIABLE, Host, ZONE_VARIABLE, network_owner};
 use crate::server_names;
@@ -20,6 +22,10 @@ use std::net::Ipv4Addr;
 /// More servers share one `nodes.conf`, since the size of all of them grows with the square of their number.
 const MAX_OWN_FILES: usize = 30;
 const DEFAULT_WRITE_RATE: u64 = 10;
+/// Clients time out on a slower link, so more need not be allowed for.
+const MAX_ADDED_LATENCY: Millis = Millis(1000);
+/// Every slot has a hash tag among the numbers below this.
+const ALL_TAGS: u32 = 200_000;
 
 /// A running member of the cluster.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
@@ -31,6 +37,12 @@ pub(crate) struct Member {
     pub(crate) master: Option<ContainerIx>,
     /// If it is a master with slots: a hash tag for one of them.
     pub(crate) tag: Option<String>,
+    /// Its state when it was captured, which a copy must reach.
+    #[serde(default)]
+    pub(super) state: NodeState,
+    /// A running node that it suspected then, or had no address for.
+    #[serde(default)]
+    pub(super) unreachable: Option<ContainerIx>,
 }
 
 impl Member {
@@ -53,6 +65,18 @@ pub struct Cluster {
     /// The names of the nodes that the cluster knows, but that do not run.
     #[serde(default)]
     pub(super) absent: Vec<String>,
+    /// The containers whose script or job was still running. A copy does not run them.
+    #[serde(default)]
+    pub(super) unfinished_jobs: Vec<String>,
+    /// A member that cannot get a new address.
+    #[serde(default)]
+    pub(super) fixed_address: Option<ContainerIx>,
+    /// [`Cluster::hash_sync_settings`] when it was captured.
+    #[serde(default)]
+    pub(super) sync_settings: u64,
+    /// Whether only its layout is asked about, as by a lesson check, so that there are no preconditions.
+    #[serde(default)]
+    pub(super) is_layout_only: bool,
     /// Each lists its members only.
     pub(crate) hosts: Vec<Host>,
     /// Containers whose server is down while others still use their network. In a copy they run without it.
@@ -82,31 +106,20 @@ impl Cluster {
     /// served.
     pub fn capture(world: &World, hosts: &[Host]) -> Result<Cluster, Error> {
         let service = world.service();
-        let first = *service.owners().first().ok_or(Error::NoCluster)?;
         match unserved(world, &service) {
-            0 => {}
-            slots => return Err(Error::Down(slots)),
+            slots if 0 < slots && !service.owners().is_empty() => Err(Error::Down(slots)),
+            _ => Cluster::capture_in_any_state(world, hosts),
         }
-        let mut tags = hash_tags(&service);
-        let view = world.node(first).ok_or(Error::NoCluster)?.cluster();
+    }
+
+    pub(super) fn capture_in_any_state(world: &World, hosts: &[Host]) -> Result<Cluster, Error> {
+        let service = world.service();
+        let owners = service.owners();
+        let error =
+            if owners.is_empty() { Error::NoCluster } else { Error::Down(Slot::COUNT.into()) };
+        let first = owners.into_iter().find(|ix| world.node(*ix).is_some()).ok_or(error)?;
         let servers: Vec<ContainerIx> = world.spec().servers().map(|(ix, _)| ix).collect();
-        let member = |(&ix, name): (&ContainerIx, String)| {
-            let cluster = world.node(ix).filter(|_| is_running(world, ix))?.cluster();
-            let (id, tag) = (cluster.myself(), tags.remove(&ix));
-            let master = cluster.my_master().and_then(|id| world.had_id(id));
-            (tag.is_some() || view.find(&id).is_some()).then_some(Member {
-                ix,
-                id,
-                name,
-                master,
-                tag,
-            })
-        };
-        let members: Vec<Member> = servers
-            .iter()
-            .zip(server_names::of(world.spec(), &servers))
-            .filter_map(member)
-            .collect();
+        let members = members(world, &service, &servers);
         let mut rules: Vec<Rule> = world.rules().cloned().collect();
         rules.reverse();
         let stopped_owners = stopped_owners(world);
@@ -114,6 +127,10 @@ impl Cluster {
             spec: copy_spec(world, first, hosts, &stopped_owners),
             stopped_owners,
             rules,
+            unfinished_jobs: unfinished_jobs(world),
+            fixed_address: members.iter().map(|it| it.ix).find(|ix| !world.can_change_address(*ix)),
+            sync_settings: 0,
+            is_layout_only: false,
             members,
             absent: absent_nodes(world, first, &servers),
             hosts: Vec::new(),
@@ -128,19 +145,71 @@ impl Cluster {
             (!servers.is_empty()).then(|| Host { servers, ..host.clone() })
         };
         cluster.hosts = hosts.iter().filter_map(with_members).collect();
-        // After a restart Redis moves a spare replica to a master without one, which would be another layout.
-        if cluster.would_migrate() {
-            cluster.assume("cluster-allow-replica-migration", "no")?;
-        }
+        cluster.sync_settings = cluster.hash_sync_settings();
+        cluster.keep_layout()?;
         Ok(cluster)
     }
 
-    fn would_migrate(&self) -> bool {
+    /// The last step before an analysis, after all settings are assumed.
+    pub(super) fn prepare(&mut self) -> Result<(), Error> {
+        self.check_timeout()?;
+        self.keep_layout()
+    }
+
+    /// After a restart Redis moves a spare replica to a master without one, which would be another layout.
+    pub(super) fn keep_layout(&mut self) -> Result<(), Error> {
+        if self.is_uneven() && self.configs().any(|config| config.allow_replica_migration) {
+            self.assume("cluster-allow-replica-migration", "no")?;
+        }
+        Ok(())
+    }
+
+    /// Whether one master has no replica and another has several.
+    pub(super) fn is_uneven(&self) -> bool {
         let counts: Vec<usize> =
             self.masters().map(|master| self.replicas(master.ix).count()).collect();
-        counts.contains(&0)
-            && counts.iter().any(|count| 1 < *count)
-            && self.configs().any(|config| config.allow_replica_migration)
+        counts.contains(&0) && counts.iter().any(|count| 1 < *count)
+    }
+
+    /// A hash of the settings that decide whether a replica can sync.
+    pub(super) fn hash_sync_settings(&self) -> u64 {
+        let mut hasher = DefaultHasher::new();
+        for config in self.configs() {
+            (config.profile(), &config.requirepass, &config.masterauth, config.get("masteruser"))
+                .hash(&mut hasher);
+        }
+        hasher.finish()
+    }
+
+    /// Whether it comes from a pasted listing, which shows no settings.
+    pub(crate) fn is_pasted(&self) -> bool {
+        self.members.iter().any(|member| listing::address(&self.spec, member.ix).is_some())
+    }
+
+    /// Names the nodes of a pasted listing `host:port`, as the listing does.
+    #[doc(hidden)]
+    pub fn use_listed_names(&mut self) {
+        for member in &mut self.members {
+            if let Some((host, port)) = listing::address(&self.spec, member.ix) {
+                member.name = format!("{host}:{port}");
+            }
+        }
+    }
+
+    /// This cluster with the nodes that have joined a copy of it, and their hosts. It only names failures.
+    pub(super) fn with_added_nodes(&self, copy: &World) -> Cluster {
+        let mut all = Cluster { spec: copy.spec().clone(), ..self.clone() };
+        let Ok(after) = self.recapture(copy) else { return all };
+        for member in after.members.into_iter().filter(|it| self.member(it.ix).is_none()) {
+            if let Some(host) = after.hosts.iter().find(|host| host.servers.contains(&member.ix)) {
+                match all.hosts.iter_mut().find(|known| known.name == host.name) {
+                    Some(known) => known.servers.push(member.ix),
+                    None => all.hosts.push(Host { servers: vec![member.ix], ..host.clone() }),
+                }
+            }
+            all.members.insert(all.members.partition_point(|it| it.ix < member.ix), member);
+        }
+        all
     }
 
     /// The cluster in a copy of this one that was changed. Names and assumptions stay.
@@ -234,17 +303,52 @@ impl Cluster {
 
     /// The longest time that a packet takes.
     pub(super) fn max_latency(&self) -> Millis {
-        Millis((self.spec.latency.base_us + self.spec.latency.jitter_us) / 1000)
+        let delay = |rule: &Rule| {
+            if let crate::sim::Verdict::Slow(micros) = rule.verdict { micros } else { 0 }
+        };
+        let added = self.rules.iter().map(delay).max().unwrap_or(0).min(MAX_ADDED_LATENCY.micros());
+        Millis((self.spec.latency.base_us + self.spec.latency.jitter_us + added) / 1000)
     }
 }
 
-/// For each master with slots, a hash tag of one of them.
-fn hash_tags(service: &Service) -> BTreeMap<ContainerIx, String> {
+/// The running servers that own slots, or that an owner knows.
+fn members(world: &World, service: &Service, servers: &[ContainerIx]) -> Vec<Member> {
+    let (mut tags, owners) = (hash_tags(world, service), service.owners());
+    let member = |(&ix, name): (&ContainerIx, String)| {
+        let (state, id) = (NodeState::of(world, ix)?, world.node(ix)?.cluster().myself());
+        owners.iter().find_map(|owner| world.node(*owner)?.cluster().find(&id))?;
+        let (tag, unreachable) = (tags.remove(&ix), unreachable_peer(world, ix));
+        Some(Member { ix, id, name, master: state.master, tag, state, unreachable })
+    };
+    servers.iter().zip(server_names::of(world.spec(), servers)).filter_map(member).collect()
+}
+
+/// The scripts that still run, other than those which only keep their servers running.
+fn unfinished_jobs(world: &World) -> Vec<String> {
+    let has_server = |ix| world.spec().containers.iter().any(|it| it.inside == Some(ix));
+    let is_shared = |ix| {
+        world.nodes().any(|(node, _)| crate::hosts::network_owner(world.spec(), node) == Some(ix))
+    };
+    let jobs = world
+        .container_ixs()
+        .filter(|ix| world.job_of(*ix).is_some() && !has_server(*ix) && !is_shared(*ix));
+    jobs.filter_map(|ix| Some(world.spec().container(ix)?.service.clone())).collect()
+}
+
+/// For each master with slots, a hash tag of one of them; if possible of one that is not migrating.
+fn hash_tags(world: &World, service: &Service) -> BTreeMap<ContainerIx, String> {
     let owners = service.owners();
     let mut tags = BTreeMap::new();
     for number in 0_u32.. {
         let tag = number.to_string();
-        service.of(Slot::of(tag.as_bytes())).owner.map(|owner| tags.entry(owner).or_insert(tag));
+        let slot = Slot::of(tag.as_bytes());
+        let is_stable = |ix: &ContainerIx| {
+            world.node(*ix).is_none_or(|it| it.cluster().migrating(slot).is_none())
+        };
+        if let Some(owner) = service.of(slot).owner.filter(|ix| is_stable(ix) || ALL_TAGS < number)
+        {
+            tags.entry(owner).or_insert(tag);
+        }
         if tags.len() == owners.len() {
             break;
         }

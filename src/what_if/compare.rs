@@ -52,7 +52,7 @@ impl Row {
     /// The runs of the fault.
     pub(crate) fn tally(&self) -> Tally {
         let mut tally = Tally::default();
-        self.runs.iter().for_each(|(seed, [outcome, _])| tally.add(*seed, outcome.clone()));
+        self.runs.iter().for_each(|(seed, [outcome, _])| _ = tally.add(*seed, outcome.clone()));
         tally
     }
 
@@ -83,7 +83,7 @@ impl Comparison {
     /// |---|---|---|---|
     /// | `setting` | A name that [`Cluster::assume`] accepts, or `replicas` (per master, 0 to 4) | `"cluster-node-timeout"` | An error |
     /// | `values` | One to eight values, separated by commas | `"2000, 5000"` | The current value, and typical ones for common settings |
-    /// | `case` | The [`Case::id`] of a loss or isolation, other than of a pair | `"lose:node:7001"` | The first master is isolated |
+    /// | `case` | The [`Case::id`] of any case but a pair | `"lose:node:7001"` | The first master is isolated |
     /// | `pause` | How long a master is paused, from 1 ms to 600 s; milliseconds if there is no unit | `"500"`, `"2 s"` | 4 s |
     ///
     /// The paused master is the first one that `case` targets, or else the cluster's first master.
@@ -91,7 +91,7 @@ impl Comparison {
     /// # Errors
     /// If an argument is invalid, or the node timeout is not between 1 ms and 600 s.
     pub fn new(
-        cluster: Cluster,
+        mut cluster: Cluster,
         seeds: Range<u64>,
         setting: &str,
         values: &str,
@@ -104,6 +104,7 @@ impl Comparison {
         {
             return Err(Error::UnknownSetting(setting));
         }
+        cluster.keep_layout()?;
         let values = if values.trim().is_empty() {
             default_values(&cluster, &setting)
         } else {
@@ -137,7 +138,12 @@ impl Comparison {
     /// The run of a row's fault or pause with this seed, for replay.
     pub(crate) fn recording(&self, row: usize, seed: u64, is_pause: bool) -> Option<Recording> {
         let Variant::Ready(cluster) = &self.rows.get(row)?.variant else { return None };
-        trial::record(cluster, &self.cases[usize::from(is_pause)], seed).ok()
+        Some(trial::record(cluster, &self.cases[usize::from(is_pause)], seed))
+    }
+
+    /// Whether any value has runs.
+    pub fn has_runs(&self) -> bool {
+        self.rows.iter().any(|row| !row.runs.is_empty())
     }
 
     fn seed_count(&self) -> u64 {

@@ -43,6 +43,17 @@ pub enum Error {
     InvalidCheck(Vec<String>),
     /// Pairs were requested for a cluster with more than this many nodes.
     TooManyPairs(usize),
+    /// The simulated cluster differs from its input before any fault. Holds the reason in each
+    /// language of `Lang::ALL`, as do the next two.
+    Differs(Vec<String>),
+    /// Writes are not acknowledged at the stated rate before any fault.
+    NoWrites(Vec<String>),
+    /// A script cannot be simulated to its end.
+    Script(Vec<String>),
+    /// A run has more writes than can be tracked.
+    TooManyWrites,
+    /// The named node cannot be given a new address.
+    FixedAddress(String),
 }
 
 impl Error {
@@ -52,10 +63,29 @@ impl Error {
         matches!(self, Error::Down(_) | Error::DownWithSettings(_))
     }
 
+    /// If the input is valid but allows no verdict: the name of the reason, as in the JSON output.
+    pub fn no_verdict_reason(&self) -> Option<&'static str> {
+        match self {
+            Error::Down(_) | Error::DownWithSettings(_) => Some("down"),
+            Error::Differs(_) => Some("copy-differs"),
+            Error::NoWrites(_) => Some("no-writes"),
+            Error::Script(_) => Some("script"),
+            Error::TooManyWrites => Some("too-many-writes"),
+            _ => None,
+        }
+    }
+
     /// The error message in `lang`. `Display` gives it in English.
     pub fn message(&self, lang: Lang) -> String {
         let quoted = |text: &str| text.chars().take(MAX_QUOTED).collect::<String>().into();
         let count = |id, count: u64| text(lang, id, &[("count", count.into())]);
+        let with_reason = |id, reasons: &[String]| {
+            text(
+                lang,
+                id,
+                &[("reason", reasons.get(lang as usize).map_or("", String::as_str).into())],
+            )
+        };
         match self {
             Error::NoCluster => word(lang, "what-if-no-cluster"),
             Error::Down(slots) => count("what-if-down", (*slots).into()),
@@ -103,11 +133,15 @@ impl Error {
                 text(lang, "what-if-invalid-seeds", &[("value", quoted(value))])
             }
             Error::ValueCount(max) => count("what-if-value-count", *max as u64),
-            Error::InvalidCheck(reasons) => {
-                let reason = reasons.get(lang as usize).map_or("", String::as_str);
-                text(lang, "what-if-invalid-check", &[("reason", reason.into())])
-            }
+            Error::InvalidCheck(reasons) => with_reason("what-if-invalid-check", reasons),
             Error::TooManyPairs(max) => count("what-if-too-many-pairs", *max as u64),
+            Error::Differs(reasons) | Error::NoWrites(reasons) | Error::Script(reasons) => {
+                with_reason("what-if-no-verdict", reasons)
+            }
+            Error::TooManyWrites => word(lang, "what-if-too-many-writes"),
+            Error::FixedAddress(node) => {
+                text(lang, "what-if-fixed-address", &[("node", quoted(node))])
+            }
         }
     }
 }

@@ -1,18 +1,19 @@
 //! The work of an analysis in pieces that any thread or worker can run.
 
 use super::fix::{self, Changed};
+use super::rehearsal::run::{Baseline, Moment, Undisturbed};
 use super::search::goal::Goal;
 use super::search::run::{self, Hit};
 use super::search::schedule::{FaultKind, Schedule};
 use super::simulation::Simulation;
 use super::trial::{self, Outcome};
-use super::{Case, Cluster, Error};
+use super::{Case, Cluster, Error, Script};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::time::Duration;
 
-/// The interface for running a [`Report`](super::Report), a [`Comparison`](super::Comparison) or a
-/// [`Search`](super::Search).
+/// The interface for running a [`Report`](super::Report), a [`Rehearsal`](super::Rehearsal), a
+/// [`Comparison`](super::Comparison) or a [`Search`](super::Search).
 ///
 /// Call [`run`](Self::run) to use the current thread. To work in parallel, give each thread a
 /// [`Runner`], hand out jobs from [`next_job`](Self::next_job), and pass their outputs to
@@ -61,6 +62,12 @@ pub(super) enum Work {
     Replicas(usize),
     Search(Goal, Vec<FaultKind>),
     Shrink(Goal, Schedule),
+    /// Runs a script undisturbed, or with a failure at each step.
+    Rehearse {
+        script: Arc<Script>,
+        case: Option<Case>,
+        waits_long: bool,
+    },
 }
 
 /// The result of a [`Job`], to be passed to [`Analysis::accept`].
@@ -79,6 +86,9 @@ pub(super) enum Product {
     /// The first schedule of a seed that reaches the goal, and its number.
     Found(Option<(u64, Schedule)>),
     Shrunk(Hit),
+    Undisturbed(Box<Undisturbed>),
+    /// The outcome at each step, with its index.
+    Disturbed(Vec<(usize, Moment, Outcome)>),
 }
 
 /// Runs [`Job`]s. Reuse one per thread: it caches the started cluster for the next job with the
@@ -86,6 +96,8 @@ pub(super) enum Product {
 #[derive(Debug, Default)]
 pub struct Runner {
     snapshot: Option<(Arc<Cluster>, u64, Simulation)>,
+    /// The undisturbed run of a script on that snapshot.
+    baseline: Option<Baseline>,
 }
 
 impl Runner {
@@ -99,19 +111,33 @@ impl Runner {
         let snapshot =
             match self.snapshot.take().filter(|(known, its, _)| its == seed && known == cluster) {
                 Some(snapshot) => snapshot,
-                None => (cluster.clone(), *seed, Simulation::boot(cluster, *seed)?),
+                None => {
+                    self.baseline = None;
+                    (cluster.clone(), *seed, Simulation::boot(cluster, *seed)?)
+                }
             };
         let (.., settled) = self.snapshot.insert(snapshot);
         Ok(match work {
             Work::Cases(cases) => Product::Outcomes(
-                cases.iter().map(|case| trial::run(cluster, &mut settled.clone(), case)).collect(),
+                cases.iter().map(|case| trial::run(cluster, settled.clone(), case).0).collect(),
             ),
             Work::Fix => Product::Changed(fix::find(cluster, settled)?.map(Box::new)),
             Work::Replicas(count) => {
                 Product::Changed(Some(Box::new(fix::with_replicas(cluster, settled, *count)?)))
             }
             Work::Search(goal, kinds) => {
-                Product::Found(run::first_hit(cluster, settled, goal, kinds))
+                Product::Found(run::first_hit(cluster, settled, goal, kinds)?)
+            }
+            Work::Rehearse { script, case, waits_long } => {
+                let baseline = match self.baseline.take().filter(|it| it.is_of(script)) {
+                    Some(baseline) => baseline,
+                    None => Baseline::new(cluster, settled, script)?,
+                };
+                let baseline = self.baseline.insert(baseline);
+                match case {
+                    Some(case) => Product::Disturbed(baseline.outcomes(case, *waits_long)?),
+                    None => Product::Undisturbed(Box::new(baseline.result.clone())),
+                }
             }
             Work::Shrink(goal, schedule) => {
                 Product::Shrunk(run::shrink(cluster, settled, goal, schedule.clone()))

@@ -3,6 +3,7 @@
 //! Capture a running cluster's layout and settings as a [`Cluster`], then choose an analysis:
 //!
 //! - A [`Report`] tries the failure of each host, zone and node.
+//! - A [`Rehearsal`] runs a shell script, undisturbed and with a failure at each of its steps.
 //! - A [`Comparison`] tries one failure with several values of a setting.
 //! - A [`Search`] tries random sequences of faults until one has a given result, such as a lost
 //!   write.
@@ -49,6 +50,11 @@ mod job;
 pub(crate) mod listing;
 pub(crate) mod output;
 mod procedure;
+mod data;
+mod equivalence;
+mod node_state;
+mod preconditions;
+pub(crate) mod rehearsal;
 mod report;
 mod search;
 mod secrets;
@@ -57,6 +63,7 @@ mod settings;
 mod simulation;
 pub(crate) mod survival;
 mod tally;
+mod thresholds;
 mod trial;
 
 pub use crate::hosts::{Host, Placement};
@@ -70,6 +77,8 @@ pub use output::estimate as estimate_text;
 #[doc(hidden)]
 pub use procedure::Progress;
 pub use procedure::{Script, ScriptError};
+pub use preconditions::check_listing;
+pub use rehearsal::Rehearsal;
 pub use report::Report;
 pub use search::Search;
 pub use settings::{parse_directives, parse_seeds};
@@ -80,6 +89,7 @@ pub use {
     secrets::{mask_line, mask_remarks},
     settings::{Configured, configure},
 };
+pub use thresholds::Thresholds;
 
 pub(crate) use compare::default_values;
 pub(crate) use fix::Step;

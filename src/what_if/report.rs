@@ -1,8 +1,11 @@
 //! The resilience report: every case with every seed, then a fix, which is verified by a second report.
 
+use super::cause::Cause;
+use super::equivalence::{self, Class};
 use super::fix::Step;
 use super::job::{Analysis, Job, Output, Product, Work, run_time, total_time};
-use super::{Case, Cluster, Error, Fault, Tally, trial};
+use super::trial::Outcome;
+use super::{Case, Cluster, Error, Fault, Tally, Thresholds, trial};
 use crate::timeline::Recording;
 use std::ops::Range;
 use std::sync::Arc;
@@ -10,6 +13,50 @@ use std::time::Duration;
 
 /// A job takes about this long, so that results arrive steadily and Cancel is prompt.
 const JOB_TIME: Duration = Duration::from_millis(100);
+/// All runs of a seed are one job if they take no longer.
+const MAX_SEED_TIME: Duration = Duration::from_secs(1);
+
+/// The faults that are tried on request.
+pub(crate) const OPTIONAL_FAULTS: [Fault; 3] =
+    [Fault::Crash, Fault::Freeze, Fault::NewAddress { keeps_disk: true }];
+
+/// Which cases a report has.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Selection {
+    has_pairs: bool,
+    skips_isolation: bool,
+    /// Those of [`OPTIONAL_FAULTS`] that were asked for.
+    also: Vec<Fault>,
+    /// If not empty, the ids of the only cases.
+    pub(super) only: Vec<String>,
+    /// Whether equivalent cases are simulated and listed one by one.
+    pub(super) is_exhaustive: bool,
+}
+
+impl Selection {
+    fn cases(&self, cluster: &Cluster) -> Result<Vec<Case>, Error> {
+        let pairs = if self.has_pairs { Case::pairs(cluster)? } else { Vec::new() };
+        if !self.only.is_empty() {
+            let pair = |id: &str| pairs.iter().find(|case| case.id() == id).cloned();
+            return self
+                .only
+                .iter()
+                .map(|id| pair(id).map_or_else(|| Case::find(cluster, id), Ok))
+                .collect();
+        }
+        let mut cases =
+            if self.skips_isolation { Case::losses(cluster) } else { Case::singles(cluster) };
+        cases.extend(pairs);
+        cases.extend(Case::crashes(cluster, self.also.contains(&Fault::Crash)));
+        if self.also.contains(&Fault::Freeze) {
+            cases.extend(Case::of_each_node(cluster, Fault::Freeze));
+        }
+        if self.also.contains(&Fault::NewAddress { keeps_disk: true }) {
+            cases.extend(Case::new_addresses(cluster)?);
+        }
+        Ok(cases)
+    }
+}
 
 /// How far the search for a fix is.
 #[derive(Debug)]
@@ -27,8 +74,11 @@ pub(crate) enum FixState {
 
 /// An [`Analysis`] that tries each single failure of a cluster.
 ///
-/// Its cases are the loss and the isolation of each host, zone and node, and the loss of each
-/// container that nodes share. Run it, then read [`Report::cases`] or [`Report::to_text`].
+/// Its cases are the loss and the isolation of each host, zone and node, the loss of each
+/// container that nodes share, and a crash of each node that has a restart policy. Run it, then
+/// read [`Report::passes`], [`Report::cases`] or [`Report::to_text`].
+///
+/// Above 12 nodes, cases that differ only in the names of their nodes share their runs.
 #[derive(Debug)]
 pub struct Report {
     pub(crate) cluster: Arc<Cluster>,
@@ -36,9 +86,10 @@ pub struct Report {
     pub(crate) tallies: Vec<Tally>,
     pub(crate) seeds: Range<u64>,
     pub(crate) fix: FixState,
-    has_pairs: bool,
-    has_isolation: bool,
-    /// The seed and the first case of the next job.
+    pub(crate) thresholds: Thresholds,
+    pub(super) selection: Selection,
+    pub(super) classes: Vec<Class>,
+    /// The seed and the first class of the next job.
     next: (u64, usize),
     runs: u64,
     error: Option<Error>,
@@ -52,27 +103,53 @@ impl Report {
     /// If `pairs` is set for more than 200 nodes, or the node timeout is not between 1 ms and 600
     /// s.
     pub fn new(cluster: Cluster, seeds: Range<u64>, pairs: bool) -> Result<Report, Error> {
-        cluster.check_timeout()?;
-        let mut cases = Case::singles(&cluster);
-        if pairs {
-            cases.extend(Case::pairs(&cluster)?);
-        }
-        Ok(Report { has_pairs: pairs, ..Report::of_cases(cluster, seeds, cases) })
+        Report::of_selection(cluster, seeds, Selection { has_pairs: pairs, ..Selection::default() })
+    }
+
+    fn of_selection(
+        mut cluster: Cluster,
+        seeds: Range<u64>,
+        selection: Selection,
+    ) -> Result<Report, Error> {
+        cluster.prepare()?;
+        Report { selection, ..Report::of_cases(cluster, seeds, Vec::new()) }.select()
+    }
+
+    /// The same report on another cluster, without a fix.
+    pub(super) fn repeat_on(&self, cluster: Cluster) -> Result<Report, Error> {
+        let report = Report::of_selection(cluster, self.seeds.clone(), self.selection.clone())?;
+        Ok(report.with_thresholds(self.thresholds))
+    }
+
+    fn select(mut self) -> Result<Report, Error> {
+        self.cases = self.selection.cases(&self.cluster)?;
+        Ok(self.plan())
+    }
+
+    fn plan(self) -> Report {
+        let classes = if self.selection.is_exhaustive {
+            equivalence::separate(&self.cases)
+        } else {
+            equivalence::classes(&self.cluster, &self.cases, &[])
+        };
+        Report { tallies: vec![Tally::default(); self.cases.len()], classes, ..self }
     }
 
     pub(super) fn of_cases(cluster: Cluster, seeds: Range<u64>, cases: Vec<Case>) -> Report {
-        Report {
+        let report = Report {
             cluster: Arc::new(cluster),
-            tallies: vec![Tally::default(); cases.len()],
+            tallies: Vec::new(),
             cases,
             next: (seeds.start, 0),
             seeds,
             fix: FixState::Off,
-            has_pairs: false,
-            has_isolation: true,
+            thresholds: Thresholds::default(),
+            selection: Selection::default(),
+            classes: Vec::new(),
             runs: 0,
             error: None,
-        }
+        };
+        report.plan()
     }
 
     /// Also looks for a fix if the cluster stays down in any run. Call it before the first job.
@@ -87,9 +164,63 @@ impl Report {
     /// Leaves out the [`Fault::Isolate`] cases. Call it before the first job.
     #[must_use]
     pub fn without_isolation(mut self) -> Report {
-        self.cases.retain(|case| case.fault == Fault::Lose);
-        self.tallies.truncate(self.cases.len());
-        Report { has_isolation: false, ..self }
+        self.cases.retain(|case| case.fault != Fault::Isolate);
+        self.selection.skips_isolation = true;
+        self.plan()
+    }
+
+    /// Adds the cases of these faults, separated by commas: `pause`, `new-address`, and `crash` for
+    /// the nodes without a restart policy. Call it before the first job.
+    ///
+    /// # Errors
+    /// If a name is unknown, or a node cannot get a new address.
+    pub fn with_faults(mut self, names: &str) -> Result<Report, Error> {
+        for name in names.split(',').map(str::trim).filter(|name| !name.is_empty()) {
+            let fault = OPTIONAL_FAULTS.into_iter().find(|fault| fault.name() == name);
+            self.selection.also.push(fault.ok_or_else(|| Error::UnknownChoice {
+                name: "also".into(),
+                value: name.into(),
+                known: OPTIONAL_FAULTS.map(Fault::name).join(", "),
+            })?);
+        }
+        self.select()
+    }
+
+    /// Runs only the cases with these [ids](Case::id), or all if there is none. Call it before the
+    /// first job.
+    ///
+    /// # Errors
+    /// If there is no such case.
+    pub fn with_only(mut self, ids: &[String]) -> Result<Report, Error> {
+        self.selection.only = ids.to_vec();
+        self.select()
+    }
+
+    /// Simulates and lists every case, also equivalent ones. Call it before the first job.
+    #[must_use]
+    pub fn without_sharing(mut self) -> Report {
+        self.selection.is_exhaustive = true;
+        self.plan()
+    }
+
+    /// Sets limits that [`Report::passes`] applies to every run.
+    #[must_use]
+    pub fn with_thresholds(self, thresholds: Thresholds) -> Report {
+        Report { thresholds, ..self }
+    }
+
+    /// Whether every case has all its runs, and none stays down, loses data or exceeds a limit.
+    pub fn passes(&self) -> bool {
+        let exceeds = |tally| self.thresholds.is_exceeded(tally);
+        0 < self.runs
+            && self.has_all_runs()
+            && !self.has_fatal_case()
+            && !self.tallies.iter().any(exceeds)
+    }
+
+    /// Whether the cluster stayed down or lost data in any run so far.
+    pub(crate) fn has_fatal_case(&self) -> bool {
+        self.tallies.iter().any(Tally::is_fatal)
     }
 
     /// Each case with the summary of its runs so far, which is empty until the report is run.
@@ -109,11 +240,11 @@ impl Report {
     /// no runs. The run is simulated again to record it.
     pub fn recording(&self, case: usize) -> Option<Recording> {
         let (seed, _) = self.tallies.get(case)?.worst()?;
-        trial::record(&self.cluster, &self.cases[case], *seed).ok()
+        Some(trial::record(&self.cluster, &self.cases[case], *seed))
     }
 
     fn planned_runs(&self) -> u64 {
-        self.cases.len() as u64 * self.seeds.end.saturating_sub(self.seeds.start)
+        self.classes.len() as u64 * self.seeds.end.saturating_sub(self.seeds.start)
     }
 
     /// Whether every case has all its runs. A fix may still be on its way.
@@ -130,15 +261,32 @@ impl Report {
             Some(self.next).filter(|(seed, _)| *seed < self.seeds.end && !self.cases.is_empty())?;
         let count =
             (JOB_TIME.as_micros() / run_time(&self.cluster).as_micros().max(1)).max(1) as usize;
-        let end = self.cases.len().min(first + count);
-        self.next = if end == self.cases.len() { (seed + 1, 0) } else { (seed, end) };
-        Some(self.job(seed, first, Work::Cases(self.cases[first..end].to_vec())))
+        // Each thread that gets a part of a seed starts its own copy, so a short seed stays whole.
+        let is_short = total_time(&self.cluster, self.classes.len() as u64) <= MAX_SEED_TIME;
+        let count = if is_short { self.classes.len() } else { count };
+        let end = self.classes.len().min(first + count);
+        self.next = if end == self.classes.len() { (seed + 1, 0) } else { (seed, end) };
+        let cases = self.classes[first..end].iter().map(|class| self.cases[class.first()].clone());
+        Some(self.job(seed, first, Work::Cases(cases.collect())))
+    }
+
+    /// Adds the outcomes of consecutive classes to all their cases.
+    fn add(&mut self, seed: u64, first: usize, outcomes: &[Outcome]) {
+        self.runs += outcomes.len() as u64;
+        for (class, outcome) in self.classes.iter().skip(first).zip(outcomes) {
+            for (index, nodes) in &class.cases {
+                let mut outcome = outcome.clone();
+                for master in outcome.causes.iter_mut().filter_map(Cause::master_mut) {
+                    *master = class.counterpart(*master, nodes);
+                }
+                self.tallies[*index].add(seed, outcome);
+            }
+        }
     }
 
     fn verify(&self, steps: Vec<Step>, fixed: Cluster) -> FixState {
-        match Report::new(fixed, self.seeds.clone(), self.has_pairs) {
-            Ok(report) if self.has_isolation => FixState::Found(steps, Box::new(report)),
-            Ok(report) => FixState::Found(steps, Box::new(report.without_isolation())),
+        match self.repeat_on(fixed) {
+            Ok(report) => FixState::Found(steps, Box::new(report)),
             Err(error) => FixState::NotFound(Some(error)),
         }
     }
@@ -150,7 +298,7 @@ impl Analysis for Report {
         match &mut self.fix {
             _ if self.error.is_some() => None,
             FixState::Found(_, report) => report.next_job(),
-            FixState::Wanted if is_complete => self.can_stay_down().then(|| {
+            FixState::Wanted if is_complete => self.has_fatal_case().then(|| {
                 self.fix = FixState::Planning;
                 // Always the same seed, so that CI jobs with different seeds propose the same fix.
                 self.job(0, 0, Work::Fix)
@@ -169,14 +317,7 @@ impl Analysis for Report {
         }
         match (output.result, &self.fix) {
             (_, FixState::NotFound(_)) => {}
-            (Ok(Product::Outcomes(outcomes)), _) => {
-                self.runs += outcomes.len() as u64;
-                self.tallies
-                    .iter_mut()
-                    .skip(output.index)
-                    .zip(outcomes)
-                    .for_each(|(tally, it)| tally.add(output.seed, it));
-            }
+            (Ok(Product::Outcomes(outcomes)), _) => self.add(output.seed, output.index, &outcomes),
             (Ok(Product::Changed(Some(changed))), _) => {
                 self.fix = self.verify(changed.steps, changed.cluster)
             }
@@ -190,7 +331,7 @@ impl Analysis for Report {
         match &self.fix {
             _ if self.error.is_some() => true,
             FixState::Off | FixState::NotFound(_) => self.has_all_runs(),
-            FixState::Wanted => self.has_all_runs() && !self.can_stay_down(),
+            FixState::Wanted => self.has_all_runs() && !self.has_fatal_case(),
             FixState::Planning => false,
             FixState::Found(_, report) => report.is_done(),
         }

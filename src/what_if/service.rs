@@ -1,8 +1,13 @@
 //! Which slots are served, and for how long they were not.
 
+use super::node_state::{NodeState, running_node};
+use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::service::{Service, Silence, SlotAnswer, SlotSpan};
-use crate::words::{Millis, Slot, Time};
+use crate::words::{Millis, Slot, SlotSet, Time};
+
+/// Writes that a master delays for longer count as downtime, since clients time out.
+const MAX_DELAY: Millis = Millis(1000);
 
 /// A port that is not published is no outage: such a cluster has its clients in its own network.
 pub(super) fn is_served(world: &World, span: &SlotSpan) -> bool {
@@ -17,34 +22,103 @@ pub(super) fn unserved(world: &World, service: &Service) -> u32 {
     service.spans.iter().filter(|span| !is_served(world, span)).map(SlotSpan::count).sum()
 }
 
-/// Measures downtime, if it is updated after every event.
-#[derive(Debug)]
+/// Whether `WAIT` for this many replicas times out on a master.
+pub(super) fn lacks_replicas(
+    world: &World,
+    master: ContainerIx,
+    wait: u32,
+    gone: &[ContainerIx],
+) -> bool {
+    let states = world
+        .container_ixs()
+        .filter(|ix| !gone.contains(ix))
+        .filter_map(|ix| NodeState::of(world, ix));
+    0 < wait
+        && states.filter(|it| it.is_synced && it.master == Some(master)).count() < wait as usize
+}
+
+/// The open slots whose moved keys clients cannot get: `ASK` leads to a lost node, or the new owner does not send it.
+pub(super) fn broken_migrations(world: &World, service: &Service, gone: &[ContainerIx]) -> SlotSet {
+    let is_master = |ix: ContainerIx| {
+        !gone.contains(&ix)
+            && running_node(world, ix).is_some_and(|node| node.cluster().me().is_master())
+    };
+    let mut slots = SlotSet::EMPTY;
+    for (ix, node) in world.nodes() {
+        let view = node.cluster();
+        let owns = |slot| service.of(slot).owner == Some(ix);
+        let migrating = view.all_migrating().filter(|(slot, _)| owns(*slot));
+        for (slot, peer) in migrating.chain(view.all_importing().filter(|(slot, _)| !owns(*slot))) {
+            let id = view.peer(peer).id();
+            let peer = world.had_id(id).filter(|peer| world.node_id(*peer) == Some(id));
+            if is_master(ix) && !peer.is_some_and(is_master) {
+                slots.insert(slot);
+            }
+        }
+    }
+    slots
+}
+
+/// Measures downtime, if it is told of every event and tick.
+#[derive(Clone, Debug, Default)]
 pub(super) struct DowntimeMeter {
     version: u64,
     since: Time,
+    /// How many replicas must confirm a write.
+    pub(super) wait: u32,
     pub(super) unserved: u32,
+    /// The slots whose writes are delayed.
+    pub(super) held: u32,
+    /// The most slots that were down at once.
+    pub(super) peak: u32,
+    /// The length of the current delay, and the part of it that is not counted yet.
+    delay_us: (u64, u64),
     any_down_us: u64,
     all_down_us: u64,
+    has_open_slots: bool,
 }
 
 impl DowntimeMeter {
-    pub(super) fn new(world: &World) -> DowntimeMeter {
-        let unserved = unserved(world, &world.service());
-        DowntimeMeter {
-            version: world.stirs(),
-            since: world.now(),
-            unserved,
-            any_down_us: 0,
-            all_down_us: 0,
-        }
+    pub(super) fn new(world: &World, wait: u32) -> DowntimeMeter {
+        let mut meter = DowntimeMeter { since: world.now(), wait, ..DowntimeMeter::default() };
+        meter.measure(world, &[]);
+        meter
+    }
+
+    pub(super) fn is_serving(&self) -> bool {
+        self.unserved + self.held == 0
     }
 
     #[inline]
-    pub(super) fn update(&mut self, world: &World) {
+    pub(super) fn after_event(&mut self, world: &World, gone: &[ContainerIx]) {
         if self.version != world.stirs() {
-            self.count_until(world.now());
-            (self.version, self.unserved) = (world.stirs(), unserved(world, &world.service()));
+            self.measure(world, gone);
         }
+    }
+
+    /// The world's counter does not follow replication links and open slots.
+    pub(super) fn after_tick(&mut self, world: &World, gone: &[ContainerIx]) {
+        if 0 < self.wait || self.has_open_slots {
+            self.measure(world, gone);
+        }
+    }
+
+    pub(super) fn measure(&mut self, world: &World, gone: &[ContainerIx]) {
+        self.count_until(world.now());
+        let (service, wait) = (world.service(), self.wait);
+        let is_down = |span: &SlotSpan| {
+            !is_served(world, span)
+                || span.owner.is_some_and(|ix| lacks_replicas(world, ix, wait, gone))
+        };
+        let broken = broken_migrations(world, &service, gone);
+        self.unserved =
+            service.spans.iter().filter(|it| is_down(it)).map(SlotSpan::count).sum::<u32>()
+                + broken.iter().filter(|slot| !is_down(service.of(*slot))).count() as u32;
+        self.held = if self.unserved == 0 { service.up() - service.served() } else { 0 };
+        if self.held == 0 {
+            self.delay_us = (0, 0);
+        }
+        (self.version, self.has_open_slots) = (world.stirs(), !broken.is_empty());
     }
 
     /// For how long any slot was not served, and for how long none was.
@@ -55,7 +129,17 @@ impl DowntimeMeter {
 
     fn count_until(&mut self, now: Time) {
         let span = now.micros_since(std::mem::replace(&mut self.since, now));
-        self.any_down_us += if self.unserved == 0 { 0 } else { span };
-        self.all_down_us += if self.unserved == u32::from(Slot::COUNT) { span } else { 0 };
+        if 0 < self.unserved && 0 < span {
+            self.any_down_us += span;
+            self.all_down_us += if self.unserved == u32::from(Slot::COUNT) { span } else { 0 };
+            self.peak = self.peak.max(self.unserved);
+        } else if 0 < self.held {
+            let (length, uncounted) = &mut self.delay_us;
+            (*length, *uncounted) = (*length + span, *uncounted + span);
+            if MAX_DELAY.micros() < *length {
+                self.any_down_us += std::mem::take(uncounted);
+                self.peak = self.peak.max(self.held);
+            }
+        }
     }
 }

@@ -1,13 +1,14 @@
 //! Starting a cluster, and recording what is done to a copy so that it can be watched.
 
-use super::service::unserved;
-use super::{Cluster, Error};
+use super::preconditions::{check_layout, check_writes};
+use super::service::DowntimeMeter;
+use super::{Cluster, Error, Host, clients, data};
 use crate::script::fingerprint;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Log, World};
 use crate::timeline::Recording;
-use crate::words::{Millis, Rng, Seed, Time};
+use crate::words::{Millis, Rng, Seed, Slot, Time};
 
 /// How often a condition is checked while time passes.
 pub(super) const TICK: Millis = Millis(100);
@@ -26,14 +27,30 @@ const HISTORY_BYTES: usize = 512 << 20;
 #[derive(Clone, Debug)]
 pub(super) struct Simulation {
     pub(super) world: World,
+    /// The keys that it had before the run.
+    pub(super) keys: Vec<String>,
     actions: Vec<(u64, Action)>,
 }
 
 impl Simulation {
-    /// A copy that has settled, at a random moment of its cycle of pings.
+    /// A settled copy that meets the preconditions of a verdict.
     pub(super) fn boot(cluster: &Cluster, seed: u64) -> Result<Simulation, Error> {
-        let mut copy =
-            Simulation { world: World::new(&cluster.spec, Seed(seed)), actions: Vec::new() };
+        let copy = Simulation::settled(cluster, seed);
+        match DowntimeMeter::new(&copy.world, 0).unserved {
+            0 => {}
+            slots => return Err(Error::DownWithSettings(slots)),
+        }
+        if !cluster.is_layout_only {
+            check_layout(cluster, &copy.world)?;
+            check_writes(cluster, copy.world.clone())?;
+        }
+        Ok(copy)
+    }
+
+    /// A copy that has settled, with a key in each shard, at a random moment of its cycle of pings.
+    pub(super) fn settled(cluster: &Cluster, seed: u64) -> Simulation {
+        let world = World::new(&cluster.spec, Seed(seed));
+        let mut copy = Simulation { world, keys: Vec::new(), actions: Vec::new() };
         for rule in &cluster.rules {
             copy.act(Action::Rule(rule.clone()), &mut ());
         }
@@ -42,11 +59,25 @@ impl Simulation {
         settle(world, &cluster.members.iter().map(|member| member.ix).collect::<Vec<_>>());
         let cycle = cluster.node_timeout().clamp(Millis::from_s(1), Millis::from_s(60));
         let phase = Rng::new(Seed(seed), PHASE_STREAM).below(cycle.micros());
-        world.run_until((world.now() + FIRST_ACK).plus_micros(phase), &mut ());
-        match unserved(world, &world.service()) {
-            0 => Ok(copy),
-            slots => Err(Error::DownWithSettings(slots)),
+        copy.advance(FIRST_ACK, &mut ());
+        copy.store(
+            cluster,
+            cluster.masters().filter_map(|it| it.tag.as_deref()).map(data::key).collect(),
+        );
+        copy.world.run_until(copy.world.now().plus_micros(phase), &mut ());
+        copy
+    }
+
+    /// Writes these keys. One in a migrating slot is redirected, and left out.
+    pub(super) fn store(&mut self, cluster: &Cluster, mut keys: Vec<String>) {
+        let service = self.world.service();
+        let owner = |key: &String| service.of(Slot::of(key.as_bytes())).owner;
+        for (key, ix) in keys.iter().filter_map(|key| Some((key, owner(key)?))) {
+            self.act(clients::command(&self.world, ix, &["RPUSH", key, "1"]), &mut ());
         }
+        self.advance(clients::connect_time(cluster), &mut ());
+        keys.retain(|key| owner(key).is_some_and(|ix| data::has_key(&self.world, ix, key)));
+        self.keys.extend(keys);
     }
 
     /// Applies an action as a replay will; false if the world refuses it.
@@ -73,6 +104,29 @@ impl Simulation {
             actions: self.actions,
             ..Recording::new(cluster.spec.clone(), self.world.seed())
         }
+    }
+}
+
+impl Cluster {
+    /// Captures a cluster as [`Cluster::capture`] does, and assumes these settings.
+    ///
+    /// # Errors
+    /// Those of [`Cluster::capture`] and [`Cluster::assume`]. [`Error::Down`] counts the slots that
+    /// are down with the settings.
+    pub fn capture_with(
+        world: &World,
+        hosts: &[Host],
+        settings: &[(String, String)],
+    ) -> Result<Cluster, Error> {
+        let mut cluster = Cluster::capture_in_any_state(world, hosts)?;
+        cluster.assume_all(settings)?;
+        let down = DowntimeMeter::new(world, 0).unserved;
+        if down == 0 {
+            return Ok(cluster);
+        }
+        let with_settings = (!settings.is_empty())
+            .then(|| DowntimeMeter::new(&Simulation::settled(&cluster, 0).world, 0).unserved);
+        Err(Error::Down(with_settings.filter(|slots| 0 < *slots).unwrap_or(down)))
     }
 }
 

@@ -46,8 +46,9 @@ pub(crate) fn survives(world: &World, scope: Scope) -> bool {
     *cache.entry((cluster.signature(), scope)).or_insert_with(|| {
         let mut cases = Case::losses(&cluster);
         cases.retain(|case| case.scope == scope);
-        let mut report = Report::of_cases(cluster, SEEDS, cases);
+        let mut report =
+            Report::of_cases(Cluster { is_layout_only: true, ..cluster }, SEEDS, cases);
         report.run();
-        !report.cases.is_empty() && report.error().is_none() && !report.can_stay_down()
+        report.passes()
     })
 }

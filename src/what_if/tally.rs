@@ -5,7 +5,7 @@ use crate::words::Millis;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// How a failure affects the cluster's availability. A slot is served if it accepts writes.
+/// How a failure affects the cluster's availability and data. A slot is served if it accepts writes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Verdict {
@@ -17,21 +17,32 @@ pub enum Verdict {
     StaysDown,
     /// Different seeds gave different verdicts. A single run never has this verdict.
     Mixed,
+    /// Every slot is served in the end, but data from before the failure is missing.
+    LosesData,
+    /// There are no runs.
+    Unknown,
 }
 
 impl Verdict {
+    /// Those that one run can have.
+    pub(super) const OF_RUNS: [Verdict; 4] =
+        [Verdict::StaysUp, Verdict::FailsOver, Verdict::StaysDown, Verdict::LosesData];
+
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Verdict::StaysUp => "stays-up",
             Verdict::FailsOver => "fails-over",
             Verdict::StaysDown => "stays-down",
             Verdict::Mixed => "mixed",
+            Verdict::LosesData => "loses-data",
+            Verdict::Unknown => "unknown",
         }
     }
 
     pub(super) const fn of(outcome: &Outcome) -> Verdict {
         match outcome.downtime {
             None => Verdict::StaysDown,
+            Some(_) if outcome.has_lost_data => Verdict::LosesData,
             Some(Millis(0)) => Verdict::StaysUp,
             Some(_) => Verdict::FailsOver,
         }
@@ -43,28 +54,61 @@ impl Verdict {
 pub struct Tally {
     /// How many runs had each downtime; None for those that stay down.
     downtimes: BTreeMap<Option<Millis>, u64>,
+    /// How many runs had each of [`Verdict::OF_RUNS`].
+    verdicts: [u64; 4],
     lost_writes: Option<(u32, u32)>,
-    /// The run that stays down, or else is down longest, with its seed.
+    /// Whether the number of lost writes is unknown in a run that recovers.
+    pub(super) has_unknown_loss: bool,
+    /// The most slots that are down in a run.
+    pub(super) slots_down: u32,
+    /// The run that loses data, or else stays down, or else is down longest, with its seed.
     worst: Option<(u64, Outcome)>,
 }
 
 impl Tally {
-    pub(super) fn add(&mut self, seed: u64, outcome: Outcome) {
-        *self.downtimes.entry(outcome.downtime).or_default() += 1;
-        if let Some(lost) = outcome.lost_writes {
-            let (min, max) = self.lost_writes.unwrap_or((lost, lost));
-            self.lost_writes = Some((min.min(lost), max.max(lost)));
+    /// Adds a run; true if it is the worst so far.
+    pub(super) fn add(&mut self, seed: u64, outcome: Outcome) -> bool {
+        self.merge(&Tally {
+            downtimes: [(outcome.downtime, 1)].into(),
+            verdicts: Verdict::OF_RUNS.map(|it| u64::from(it == Verdict::of(&outcome))),
+            lost_writes: outcome.lost_writes.map(|lost| (lost, lost)),
+            has_unknown_loss: outcome.lost_writes.is_none() && outcome.downtime.is_some(),
+            slots_down: outcome.slots_down,
+            worst: Some((seed, outcome)),
+        })
+    }
+
+    /// Adds the runs of another tally; true if the worst is among them.
+    pub(super) fn merge(&mut self, other: &Tally) -> bool {
+        for (downtime, count) in &other.downtimes {
+            *self.downtimes.entry(*downtime).or_default() += count;
         }
-        let rank = |seed: u64, run: &Outcome| {
-            (run.downtime.is_none(), run.downtime, run.lost_writes, Reverse(seed))
+        self.verdicts.iter_mut().zip(other.verdicts).for_each(|(own, count)| *own += count);
+        let ranges = self.lost_writes.into_iter().chain(other.lost_writes);
+        self.lost_writes = ranges.reduce(|a, b| (a.0.min(b.0), a.1.max(b.1)));
+        self.has_unknown_loss |= other.has_unknown_loss;
+        self.slots_down = self.slots_down.max(other.slots_down);
+        let rank = |(seed, run): &(u64, Outcome)| {
+            (
+                run.has_lost_data,
+                run.downtime.is_none(),
+                run.downtime,
+                run.lost_writes,
+                Reverse(*seed),
+            )
         };
-        if self
-            .worst
-            .as_ref()
-            .is_none_or(|(known, worst)| rank(*known, worst) < rank(seed, &outcome))
-        {
-            self.worst = Some((seed, outcome));
+        let is_worse = self.worst().map(rank) < other.worst().map(rank);
+        if is_worse {
+            self.worst.clone_from(&other.worst);
         }
+        is_worse
+    }
+
+    /// The runs of all these tallies.
+    pub(super) fn sum<'a>(all: impl IntoIterator<Item = &'a Tally>) -> Tally {
+        let mut sum = Tally::default();
+        all.into_iter().for_each(|tally| _ = sum.merge(tally));
+        sum
     }
 
     /// The number of runs so far.
@@ -74,24 +118,32 @@ impl Tally {
 
     /// The number of runs with this verdict. Always 0 for [`Verdict::Mixed`].
     pub fn count(&self, verdict: Verdict) -> u64 {
-        let with = |downtime| self.downtimes.get(&downtime).copied().unwrap_or(0);
-        match verdict {
-            Verdict::StaysUp => with(Some(Millis(0))),
-            Verdict::StaysDown => with(None),
-            Verdict::FailsOver => self.runs() - with(None) - with(Some(Millis(0))),
-            Verdict::Mixed => 0,
+        Verdict::OF_RUNS
+            .iter()
+            .position(|it| *it == verdict)
+            .map_or(0, |index| self.verdicts[index])
+    }
+
+    /// The verdict that all runs share: [`Verdict::Mixed`] if they differ, and [`Verdict::Unknown`]
+    /// if there are none.
+    pub fn verdict(&self) -> Verdict {
+        match self.runs() {
+            0 => Verdict::Unknown,
+            runs => Verdict::OF_RUNS
+                .into_iter()
+                .find(|it| self.count(*it) == runs)
+                .unwrap_or(Verdict::Mixed),
         }
     }
 
-    /// The verdict that all runs share, or [`Verdict::Mixed`] if they differ.
-    ///
-    /// **A tally without runs returns [`Verdict::StaysUp`].** Check [`Tally::runs`] if the report
-    /// may not have run, or may have stopped with an error.
-    pub fn verdict(&self) -> Verdict {
-        let all = [Verdict::StaysUp, Verdict::FailsOver, Verdict::StaysDown];
-        all.into_iter()
-            .find(|verdict| self.count(*verdict) == self.runs())
-            .unwrap_or(Verdict::Mixed)
+    /// Whether data from before the failure is known to be missing after any run.
+    pub fn can_lose_data(&self) -> bool {
+        self.worst().is_some_and(|(_, run)| run.has_lost_data)
+    }
+
+    /// Whether any run stays down or loses data.
+    pub(crate) fn is_fatal(&self) -> bool {
+        self.can_stay_down() || self.can_lose_data()
     }
 
     /// Whether the cluster stayed down in any run. False if there are no runs.
@@ -137,16 +189,7 @@ mod tests {
         let mut tally = Tally::default();
         for (seed, downtime) in runs {
             let downtime = downtime.map(Millis);
-            tally.add(
-                seed,
-                Outcome {
-                    downtime,
-                    full_outage: None,
-                    lost_writes: None,
-                    promotions: 0,
-                    causes: Vec::new(),
-                },
-            );
+            tally.add(seed, Outcome { downtime, ..Outcome::default() });
         }
         tally
     }

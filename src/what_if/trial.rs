@@ -1,13 +1,15 @@
 //! One run: clients write, a fault is injected, and time passes until the outcome is certain.
 
 use super::case::{Case, Fault, isolation};
-use super::cause::{self, Cause};
+use super::cause::{self, Cause, Impact};
 use super::clients::{self, RunLog};
+use super::cluster::Member;
+use super::secrets::Secrets;
 use super::service::DowntimeMeter;
 use super::simulation::{Simulation, TICK};
-use super::{Cluster, Error};
+use super::{Cluster, data};
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, Place};
+use crate::sim::{Action, Place, World};
 use crate::timeline::Recording;
 use crate::words::{Millis, Slot, Time};
 use serde::{Deserialize, Serialize};
@@ -16,156 +18,232 @@ use serde::{Deserialize, Serialize};
 const LEAD_IN: Millis = Millis(500);
 /// An election that was scheduled during a pause is over this long after it.
 const AFTER_PAUSE: Millis = Millis(3000);
+/// A crashed node without a restart policy is started again after this long.
+const RESTART_DELAY: Millis = Millis(1000);
+/// A node that restarts serves again within this time.
+const RESTART: Millis = Millis::from_s(10);
 /// A master that refuses writes may get a replica by migration, which takes no longer.
 const MIGRATION: Millis = Millis::from_s(20);
 /// How long a watched run goes on after its outcome, and after a partition is healed.
-const WATCHED_AFTER: Millis = Millis::from_s(2);
+pub(super) const WATCHED_AFTER: Millis = Millis::from_s(2);
 const WATCHED_AFTER_HEAL: Millis = Millis::from_s(20);
 
 /// The result of one run.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Outcome {
     /// For how long any slot was not served; None if the cluster stays down.
     pub(crate) downtime: Option<Millis>,
     /// For how long no slot was served; None if that lasts.
     pub(crate) full_outage: Option<Millis>,
+    /// The slots that stay down, or else the most that were down at once.
+    pub(crate) slots_down: u32,
     /// Acknowledged writes that are missing at the end; None if that cannot be known.
     pub(crate) lost_writes: Option<u32>,
+    /// Whether data from before the run is known to be missing.
+    pub(crate) has_lost_data: bool,
     pub(crate) promotions: u32,
-    /// Why it stays down.
+    /// Why it stays down or loses data.
     pub(crate) causes: Vec<Cause>,
 }
 
-/// Times since the fault.
-struct Limits {
+/// Times since the last disturbance.
+pub(super) struct Limits {
     /// Before this, slots that are served may still stop.
     stable: Millis,
-    /// By this, every node has noticed the fault.
-    detection: Millis,
+    /// By this, every node has noticed it.
+    pub(super) detection: Millis,
+    /// By this, a master that can get another replica has it.
+    migration: Millis,
     /// By this, every replica that could win an election has.
     end: Millis,
 }
 
 impl Limits {
-    fn new(cluster: &Cluster, fault: Fault) -> Limits {
-        let timeout = cluster.node_timeout().0;
-        let detection = 2 * timeout + 1500 + 4 * cluster.max_latency().0;
-        let limited = cluster.configs().filter(|config| 0 < config.min_replicas_to_write);
-        let lag = limited
-            .map(|config| config.min_replicas_max_lag.min(600) * 1000 + 2500)
-            .max()
-            .unwrap_or(0);
-        let stable = if let Fault::Pause(span) = fault { span.0 + AFTER_PAUSE.0 } else { lag };
+    pub(super) fn new(cluster: &Cluster, world: &World, impact: &Impact) -> Limits {
+        // A script may have changed the settings.
+        let configs = || world.nodes().map(|(_, node)| node.config());
+        let timeout = configs().map(|it| it.cluster_node_timeout.0.min(600_000)).max().unwrap_or(0);
+        let restart = if impact.may_restart() { RESTART.0 } else { 0 };
+        let detection = restart + 2 * timeout + 1500 + 4 * cluster.max_latency().0;
+        let limited = configs().filter(|config| 0 < config.min_replicas_to_write);
+        let lag =
+            limited.map(|it| it.min_replicas_max_lag.min(600) * 1000 + 2500).max().unwrap_or(0);
+        let sync =
+            configs().map(|it| it.repl_diskless_sync_delay.min(600) * 1000).max().unwrap_or(0);
+        let stable = match impact.fault {
+            Some(Fault::Pause(span)) => span.0 + AFTER_PAUSE.0,
+            // A master that reaches nobody serves until its node timeout.
+            None | Some(Fault::NewAddress { .. }) => detection.max(lag),
+            _ if impact.may_restart() => AFTER_PAUSE.0.max(lag),
+            _ => lag,
+        };
         // A failed election is repeated after four node timeouts, and a replica's data is valid for ten.
         Limits {
             stable: Millis(stable),
             detection: Millis(detection),
-            end: Millis(stable + detection + 12 * timeout + 30_000),
+            migration: Millis(stable + detection + sync + MIGRATION.0),
+            end: Millis(stable + detection + sync + 12 * timeout + 30_000),
         }
     }
 }
 
-struct Trial<'a> {
-    cluster: &'a Cluster,
-    case: &'a Case,
-    copy: &'a mut Simulation,
-    /// The nodes that clients cannot reach.
-    gone: Vec<ContainerIx>,
+/// A run in progress. A clone goes on separately.
+#[derive(Clone, Debug)]
+pub(super) struct Trial {
+    pub(super) copy: Simulation,
+    pub(super) impact: Impact,
+    meter: DowntimeMeter,
     log: RunLog,
 }
 
-/// Runs a case on a settled copy.
-pub(super) fn run(cluster: &Cluster, copy: &mut Simulation, case: &Case) -> Outcome {
-    let mut trial =
-        Trial { cluster, case, copy, gone: case.affected(cluster), log: RunLog::default() };
-    trial.start_writers();
-    trial.copy.advance(Millis(LEAD_IN.0 + 8 * cluster.max_latency().0), &mut trial.log);
-    for action in case.actions(cluster) {
-        trial.copy.act(action, &mut trial.log);
-    }
-    trial.finish()
+/// Runs a case on a settled copy, and returns the copy as it is afterwards.
+pub(super) fn run(cluster: &Cluster, copy: Simulation, case: &Case) -> (Outcome, Simulation) {
+    let writers = writers(cluster, &copy.world, case);
+    let mut trial = Trial::start(cluster, copy, &writers);
+    let start = trial.world().now();
+    trial.inject(cluster, case);
+    (trial.finish(cluster, start), trial.copy)
 }
 
 /// The same run for watching. A partition is healed at its end, so that the lost writes are seen to disappear.
-pub(super) fn record(cluster: &Cluster, case: &Case, seed: u64) -> Result<Recording, Error> {
-    let mut copy = Simulation::boot(cluster, seed)?;
+pub(super) fn record(cluster: &Cluster, case: &Case, seed: u64) -> Recording {
+    let cluster = &Secrets::of(cluster).cluster(cluster);
+    let copy = Simulation::settled(cluster, seed);
     let zero = copy.world.now();
-    let outcome = run(cluster, &mut copy, case);
+    let (outcome, mut copy) = run(cluster, copy, case);
     copy.advance(WATCHED_AFTER, &mut ());
     if case.fault == Fault::Isolate && outcome.lost_writes.is_some() {
         copy.act(Action::Lift(isolation(&case.nodes)), &mut ());
         copy.advance(Millis(WATCHED_AFTER_HEAL.0 + cluster.node_timeout().0 / 2), &mut ());
     }
-    Ok(copy.recording(cluster, zero))
+    copy.recording(cluster, zero)
 }
 
-impl Trial<'_> {
-    /// One client for each master that fails, or else for one shard. An isolated master has another beside it.
-    fn start_writers(&mut self) {
-        let cluster = self.cluster;
-        let outside = clients::outside(cluster, &self.copy.world, &self.gone);
-        let failing: Vec<_> =
-            cluster.masters().filter(|master| self.gone.contains(&master.ix)).collect();
-        let nearest =
-            self.gone.iter().find_map(|ix| cluster.master_of(*ix)).or(cluster.masters().next());
-        for master in failing.iter().copied().chain(nearest.filter(|_| failing.is_empty())) {
-            self.copy.act(clients::start_writer(cluster, master, outside), &mut self.log);
+/// One client for each master that fails, or else for one shard. An isolated master has another beside it.
+fn writers<'a>(cluster: &'a Cluster, world: &World, case: &Case) -> Vec<(&'a Member, Place)> {
+    let affected = case.affected(cluster);
+    let outside = clients::outside(cluster, world, &affected);
+    let failing = || cluster.masters().filter(|master| affected.contains(&master.ix));
+    let nearest =
+        affected.iter().find_map(|ix| cluster.master_of(*ix)).or(cluster.masters().next());
+    let written = failing().chain(nearest.filter(|_| failing().next().is_none()));
+    let beside = failing().filter(|_| case.fault == Fault::Isolate);
+    written.map(|it| (it, outside)).chain(beside.map(|it| (it, Place::Container(it.ix)))).collect()
+}
+
+impl Trial {
+    /// Starts clients that write to these masters from these places, and lets them connect.
+    pub(super) fn start(
+        cluster: &Cluster,
+        mut copy: Simulation,
+        writers: &[(&Member, Place)],
+    ) -> Trial {
+        let start = copy.world.now();
+        for (delay, action) in clients::start_writers(cluster, writers) {
+            copy.world.run_until(start + delay, &mut ());
+            copy.act(action, &mut ());
         }
-        for master in failing.into_iter().filter(|_| self.case.fault == Fault::Isolate) {
-            self.copy.act(
-                clients::start_writer(cluster, master, Place::Container(master.ix)),
-                &mut self.log,
-            );
-        }
+        copy.advance(Millis(LEAD_IN.0 + clients::connect_time(cluster).0), &mut ());
+        let meter = DowntimeMeter::new(&copy.world, cluster.wait);
+        Trial { copy, impact: Impact::default(), meter, log: RunLog::default() }
     }
 
-    fn finish(mut self) -> Outcome {
-        let (start, limits) = (self.copy.world.now(), Limits::new(self.cluster, self.case.fault));
-        let mut meter = DowntimeMeter::new(&self.copy.world);
-        if let Fault::Pause(span) = self.case.fault {
-            self.run_until(start + span, &mut meter);
-            for ix in std::mem::take(&mut self.gone) {
-                self.copy.act(Action::Resume(ix), &mut self.log);
-            }
-            meter.update(&self.copy.world);
+    pub(super) fn world(&self) -> &World {
+        &self.copy.world
+    }
+
+    pub(super) fn is_down(&self) -> bool {
+        0 < self.meter.unserved
+    }
+
+    /// How many times a container was stopped, started or otherwise acted on.
+    pub(super) fn container_actions(&self) -> u32 {
+        self.log.container_actions
+    }
+
+    /// Whether a node that was killed for good has been started.
+    #[inline]
+    pub(super) fn has_lost_node_returned(&self) -> bool {
+        self.impact.killed.iter().any(|ix| self.world().node(*ix).is_some())
+    }
+
+    pub(super) fn act(&mut self, action: Action) {
+        self.copy.act(action, &mut self.log);
+        self.meter.measure(&self.copy.world, &self.impact.gone);
+    }
+
+    /// Causes a failure. If an action ends it, time passes until then.
+    pub(super) fn inject(&mut self, cluster: &Cluster, case: &Case) {
+        self.impact = Impact { has_script: self.impact.has_script, ..Impact::of(cluster, case) };
+        self.log.has_fail = false;
+        case.actions(cluster, &self.copy.world).into_iter().for_each(|action| self.act(action));
+        let (span, end): (_, fn(ContainerIx) -> Action) = match case.fault {
+            Fault::Pause(span) => (span, Action::Resume),
+            Fault::Crash if !case.has_restart_policy() => (RESTART_DELAY, Action::Start),
+            _ => return,
+        };
+        let until = self.world().now() + span;
+        while self.step(until) {}
+        case.nodes.iter().for_each(|ix| self.act(end(*ix)));
+    }
+
+    /// Handles the next event. If there is none before `until`, time passes until then, and it returns false.
+    #[inline]
+    pub(super) fn step(&mut self, until: Time) -> bool {
+        let world = &mut self.copy.world;
+        if world.step_event(until, &mut self.log) {
+            self.meter.after_event(world, &self.impact.gone);
+            return true;
         }
-        let causes = loop {
-            self.run_until(self.copy.world.now() + TICK, &mut meter);
-            let elapsed = self.copy.world.now().since(start);
-            let decided = match meter.unserved {
-                0 => self.has_recovered(elapsed, &limits).then(Vec::new),
-                _ => self.causes(elapsed, &limits),
+        world.run_until(until, &mut self.log);
+        self.meter.after_tick(world, &self.impact.gone);
+        false
+    }
+
+    /// Runs until the outcome is certain. `since` is the time of the last disturbance.
+    pub(super) fn finish(&mut self, cluster: &Cluster, since: Time) -> Outcome {
+        let limits = Limits::new(cluster, self.world(), &self.impact);
+        let mut causes = loop {
+            let until = self.world().now() + TICK;
+            while self.step(until) {}
+            let elapsed = until.since(since);
+            let decided = if self.meter.is_serving() {
+                self.has_recovered(elapsed, &limits).then(Vec::new)
+            } else {
+                self.causes(elapsed, &limits)
             };
             if let Some(causes) = decided {
                 break causes;
             }
         };
-        let (downtime, full_outage) = meter.read(self.copy.world.now());
+        let (world, gone, is_up) = (&self.copy.world, &self.impact.gone, causes.is_empty());
+        let (downtime, full_outage) = self.meter.read(world.now());
+        let has_lost_data = data::is_any_lost(world, &self.copy.keys, gone);
+        if has_lost_data && !causes.contains(&Cause::DiskLost) {
+            causes.push(cause::of_data_loss(&self.impact, self.log.promotions));
+        }
         Outcome {
-            downtime: causes.is_empty().then_some(downtime),
-            full_outage: (meter.unserved < Slot::COUNT.into()).then_some(full_outage),
-            lost_writes: clients::lost_writes(&self.copy.world, &self.gone),
+            downtime: is_up.then_some(downtime),
+            full_outage: (self.meter.unserved < Slot::COUNT.into()).then_some(full_outage),
+            slots_down: if is_up { self.meter.peak } else { self.meter.unserved + self.meter.held },
+            lost_writes: clients::lost_writes(world, gone),
+            has_lost_data,
             promotions: self.log.promotions,
             causes,
         }
     }
 
-    fn run_until(&mut self, until: Time, meter: &mut DowntimeMeter) {
-        while self.copy.world.step_event(until, &mut self.log) {
-            meter.update(&self.copy.world);
-        }
-        self.copy.world.run_until(until, &mut self.log);
-    }
-
     /// Whether all slots stay served and no more writes can be lost, given that all are served now.
     fn has_recovered(&self, elapsed: Millis, limits: &Limits) -> bool {
-        let is_noticed = self.log.has_fail || self.gone.is_empty() || limits.detection <= elapsed;
-        let accepts_writes = |ix: &ContainerIx| {
-            self.cluster.member(*ix).is_some_and(|member| member.has_slots())
-                && self.copy.world.answer_beside(*ix).is_up()
-        };
+        let (world, Impact { gone, masters, .. }) = (self.world(), &self.impact);
+        let is_syncing = self.impact.may_restart() && world.is_copying();
+        let is_settled = (self.log.has_fail || gone.is_empty()) && !is_syncing;
+        let accepts_writes =
+            |ix: &ContainerIx| masters.contains(ix) && world.answer_beside(*ix).is_up();
         limits.end <= elapsed
-            || limits.stable <= elapsed && is_noticed && !self.gone.iter().any(accepts_writes)
+            || limits.stable <= elapsed
+                && (is_settled || limits.detection <= elapsed)
+                && !gone.iter().any(accepts_writes)
     }
 
     /// Why the cluster stays down, once that is certain.
@@ -173,17 +251,12 @@ impl Trial<'_> {
         if elapsed < limits.detection {
             return None;
         }
-        let world = &self.copy.world;
-        let mut causes = if self.gone.is_empty() {
-            Vec::new()
-        } else {
-            cause::blocking(self.cluster, world, self.case)
-        };
-        if causes.is_empty() && limits.detection.0 + limits.stable.0 + MIGRATION.0 <= elapsed.0 {
-            causes.extend(cause::refusing(world));
+        let mut causes = cause::blocking(self.world(), &self.impact);
+        if causes.is_empty() && limits.migration <= elapsed {
+            causes.extend(cause::refusing(self.world(), &self.impact, self.meter.wait));
         }
         if causes.is_empty() && limits.end <= elapsed {
-            causes.push(Cause::NoElection);
+            causes.push(cause::remaining(self.world(), &self.impact));
         }
         (!causes.is_empty()).then_some(causes)
     }

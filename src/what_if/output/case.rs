@@ -1,20 +1,27 @@
 //! One case and its runs as sentences and as JSON.
 
+use super::optional;
 use crate::say::{Arg, Lang, text, word};
 use crate::what_if::cause::Cause;
+use crate::what_if::trial::Outcome;
 use crate::what_if::{Case, Cluster, Fault, Scope, Tally, Verdict};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-pub(super) const RUN_VERDICTS: [Verdict; 3] =
-    [Verdict::StaysUp, Verdict::FailsOver, Verdict::StaysDown];
+pub(super) const CSV_HEAD: &str = "fault scope target verdict cause runs_up runs_failed_over runs_down \
+    downtime_min_ms downtime_median_ms downtime_max_ms lost_writes_min lost_writes_max \
+    runs_lost_data data_lost slots_down disk";
 
 /// The heading of the table that a case is in.
 pub(crate) fn group(lang: Lang, case: &Case) -> String {
     let id = match (case.fault, case.scope) {
         (_, Scope::Pair) => "what-if-group-pairs",
         (Fault::Lose, _) => "what-if-group-lose",
-        _ => "what-if-group-isolate",
+        (Fault::Isolate, _) => "what-if-group-isolate",
+        (Fault::Crash, _) => "what-if-group-crash",
+        (Fault::Pause(_) | Fault::Freeze, _) => "what-if-group-freeze",
+        (Fault::NewAddress { keeps_disk: true }, _) => "what-if-group-new-address",
+        (Fault::NewAddress { keeps_disk: false }, _) => "what-if-group-new-address-no-disk",
     };
     word(lang, id)
 }
@@ -45,8 +52,25 @@ pub(crate) fn verdict(lang: Lang, verdict: Verdict) -> String {
         Verdict::FailsOver => "what-if-fails-over",
         Verdict::StaysDown => "what-if-stays-down",
         Verdict::Mixed => "what-if-mixed",
+        Verdict::LosesData => "what-if-loses-data",
+        Verdict::Unknown => "what-if-unknown",
     };
     word(lang, id)
+}
+
+/// A recovery without a promotion is no failover.
+pub(super) fn run_verdict(lang: Lang, run: &Outcome) -> String {
+    match Verdict::of(run) {
+        Verdict::FailsOver if run.promotions == 0 => word(lang, "what-if-recovers"),
+        other => verdict(lang, other),
+    }
+}
+
+pub(crate) fn tally_verdict(lang: Lang, tally: &Tally) -> String {
+    match tally.worst() {
+        Some((_, worst)) if tally.verdict() != Verdict::Mixed => run_verdict(lang, worst),
+        _ => verdict(lang, tally.verdict()),
+    }
 }
 
 pub(super) fn causes(tally: &Tally) -> &[Cause] {
@@ -72,7 +96,27 @@ fn cause_text(cluster: &Cluster, cause: &Cause) -> (&'static str, Vec<(&'static 
         Cause::FailoverDisabled(ix) => ("what-if-failover-disabled", master(ix)),
         Cause::TooFewReplicas(ix) => ("what-if-too-few-replicas", master(ix)),
         Cause::NoElection => ("what-if-no-election", Vec::new()),
+        Cause::ReplicaAuth(ix) => ("what-if-replica-password", master(ix)),
+        Cause::SnapshotVersion(ix) => ("what-if-snapshot-version", master(ix)),
+        Cause::WaitUnsatisfied(ix) => ("what-if-wait-unsatisfied", master(ix)),
+        Cause::NoAddress(node, peer) => (
+            "what-if-no-address",
+            vec![("node", cluster.name(node).into()), ("peer", cluster.name(peer).into())],
+        ),
+        Cause::NotDetected(ix) => ("what-if-not-detected", master(ix)),
+        Cause::OpenSlot(slot) => ("what-if-open-slot", vec![("slot", slot.to_string().into())]),
+        Cause::AddressesChanged => ("what-if-addresses-changed", Vec::new()),
+        Cause::DiskLost => ("what-if-disk-lost", Vec::new()),
+        Cause::UnassignedSlots => ("what-if-unassigned-slots", Vec::new()),
+        Cause::WritesPaused => ("what-if-writes-paused", Vec::new()),
+        Cause::RestartedEmpty => ("what-if-restarted-empty", Vec::new()),
+        Cause::UnsyncedReplica => ("what-if-unsynced-replica", Vec::new()),
+        Cause::KeysMissing => ("what-if-keys-missing", Vec::new()),
     }
+}
+
+pub(super) fn cause_label(lang: Lang, cluster: &Cluster, cause: &Cause) -> String {
+    word(lang, cause_text(cluster, cause).0)
 }
 
 /// What stands beside the verdict: the split of runs that disagree, and the first cause.
@@ -86,14 +130,12 @@ pub(crate) fn reason(lang: Lang, cluster: &Cluster, tally: &Tally) -> String {
         (tally.verdict() == Verdict::Mixed && 0 < tally.count(it))
             .then(|| text(lang, "what-if-split", &args))
     };
-    let cause = causes(tally).first().map(|cause| word(lang, cause_text(cluster, cause).0));
-    RUN_VERDICTS.into_iter().filter_map(part).chain(cause).collect::<Vec<_>>().join(", ")
+    let cause = causes(tally).first().map(|cause| cause_label(lang, cluster, cause));
+    Verdict::OF_RUNS.into_iter().filter_map(part).chain(cause).collect::<Vec<_>>().join(", ")
 }
 
-/// Why the worst run of a case ends as it does.
-pub(crate) fn explanation(lang: Lang, cluster: &Cluster, case: &Case, tally: &Tally) -> String {
-    let Some((_, worst)) = tally.worst() else { return String::new() };
-    let is_split = !case.unreachable(cluster).is_empty();
+/// A sentence for each cause of a run. `is_split` says that the lost nodes still run.
+pub(super) fn why(lang: Lang, cluster: &Cluster, worst: &Outcome, is_split: bool) -> Vec<String> {
     let why = |cause: &Cause| {
         let (id, args) = cause_text(cluster, cause);
         let attribute = match cause {
@@ -103,11 +145,22 @@ pub(crate) fn explanation(lang: Lang, cluster: &Cluster, case: &Case, tally: &Ta
         };
         text(lang, &format!("{id}.{attribute}"), &args)
     };
-    let mut sentences: Vec<String> = worst.causes.iter().map(why).collect();
+    worst.causes.iter().map(why).collect()
+}
+
+/// Why the worst run of a case ends as it does.
+pub(crate) fn explanation(lang: Lang, cluster: &Cluster, case: &Case, tally: &Tally) -> String {
+    let Some((_, worst)) = tally.worst() else { return String::new() };
+    let mut sentences = why(lang, cluster, worst, !case.unreachable(cluster).is_empty());
     match Verdict::of(worst) {
         Verdict::StaysUp => sentences.push(word(lang, "what-if-stays-up.why")),
         Verdict::FailsOver if worst.promotions == 0 => {
-            sentences.push(word(lang, "what-if-recovers"))
+            let id = if case.fault.is_permanent() {
+                "what-if-recovers.why"
+            } else {
+                "what-if-recovers.why-restart"
+            };
+            sentences.push(word(lang, id))
         }
         Verdict::FailsOver => {
             sentences.push(word(lang, "what-if-fails-over.why"));
@@ -121,13 +174,18 @@ pub(crate) fn explanation(lang: Lang, cluster: &Cluster, case: &Case, tally: &Ta
         {
             sentences.push(word(lang, "what-if-promoted-in-vain"))
         }
-        Verdict::StaysDown | Verdict::Mixed => {}
+        Verdict::StaysDown | Verdict::LosesData | Verdict::Mixed | Verdict::Unknown => {}
     }
-    if tally.lost_writes().is_some_and(|(_, max)| 0 < max) {
+    if case.fault == (Fault::NewAddress { keeps_disk: false }) && !tally.is_fatal() {
+        sentences.push(word(lang, "what-if-does-not-rejoin"));
+    }
+    if tally.lost_writes().is_some_and(|(_, max)| 0 < max) && !worst.has_lost_data {
         sentences.push(word(
             lang,
             if case.fault == Fault::Isolate {
                 "what-if-lost-in-minority"
+            } else if worst.promotions == 0 {
+                "what-if-lost-unsaved"
             } else {
                 "what-if-lost-in-flight"
             },
@@ -149,13 +207,25 @@ pub(super) struct CaseJson<'a> {
     fault: &'static str,
     scope: &'static str,
     target: &'a str,
+    nodes: Vec<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    disk: Option<&'static str>,
+    #[serde(flatten)]
+    tally: TallyJson,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) shares_runs_with: Option<String>,
+}
+
+#[derive(Serialize)]
+pub(super) struct TallyJson {
     verdict: &'static str,
     cause: Option<&'static str>,
     causes: Vec<&'static str>,
-    nodes: Vec<&'a str>,
     runs: BTreeMap<&'static str, u64>,
     downtime_ms: Option<Spread>,
     lost_writes: Option<Spread>,
+    data_lost: Option<bool>,
+    slots_down: Option<u32>,
     worst_seed: Option<u64>,
 }
 
@@ -164,11 +234,48 @@ pub(super) fn case_json<'a>(cluster: &'a Cluster, case: &'a Case, tally: &Tally)
         fault: case.fault.name(),
         scope: case.scope.name(),
         target: &case.target,
+        nodes: case.nodes.iter().map(|ix| cluster.name(*ix)).collect(),
+        disk: disk(case),
+        tally: tally_json(tally),
+        shares_runs_with: None,
+    }
+}
+
+const fn disk(case: &Case) -> Option<&'static str> {
+    match case.fault {
+        Fault::NewAddress { keeps_disk } => Some(if keeps_disk { "kept" } else { "lost" }),
+        _ => None,
+    }
+}
+
+/// Unknown while the cluster is down, unless a loss was seen.
+fn data_lost(tally: &Tally) -> Option<bool> {
+    Some(tally.can_lose_data())
+        .filter(|is_lost| *is_lost || 0 < tally.runs() && !tally.can_stay_down())
+}
+
+/// The cells under [`CSV_HEAD`].
+pub(super) fn csv_cells(case: Option<&Case>, tally: &Tally) -> Vec<String> {
+    let names = case.map_or([""; 3], |case| [case.fault.name(), case.scope.name(), &case.target]);
+    let result = [tally.verdict().name(), causes(tally).first().map_or("", Cause::name)];
+    let [up, failed_over, down, lost_data] = Verdict::OF_RUNS.map(|it| tally.count(it).to_string());
+    let (min, max) = tally.lost_writes().unzip();
+    let mut cells: Vec<String> = names.into_iter().chain(result).map(String::from).collect();
+    cells.extend([up, failed_over, down]);
+    cells.extend([0, 1, 2].map(|nth| optional(tally.downtime().map(|all| all[nth].0))));
+    cells.extend([optional(min), optional(max), lost_data, optional(data_lost(tally))]);
+    cells.extend([tally.slots_down.to_string(), optional(case.and_then(disk))]);
+    cells
+}
+
+pub(super) fn tally_json(tally: &Tally) -> TallyJson {
+    TallyJson {
+        data_lost: data_lost(tally),
+        slots_down: tally.worst().map(|_| tally.slots_down),
         verdict: tally.verdict().name(),
         cause: causes(tally).first().map(Cause::name),
         causes: causes(tally).iter().map(Cause::name).collect(),
-        nodes: case.nodes.iter().map(|ix| cluster.name(*ix)).collect(),
-        runs: RUN_VERDICTS.map(|verdict| (verdict.name(), tally.count(verdict))).into(),
+        runs: Verdict::OF_RUNS.map(|verdict| (verdict.name(), tally.count(verdict))).into(),
         downtime_ms: tally.downtime().map(|[min, median, max]| Spread {
             min: min.0,
             median: Some(median.0),

@@ -1,9 +1,9 @@
 //! A comparison as sentences, text, JSON and CSV.
 
-use super::case::{CaseJson, case_json, reason, verdict};
+use super::case::{CaseJson, case_json, reason, tally_verdict};
 use super::{
     AssumptionsJson, assumptions_json, assumptions_text, case_title, downtime, exact_seconds, json,
-    lost_writes, optional,
+    lost_writes, optional, slots_down,
 };
 use crate::say::{Lang, text, word};
 use crate::table_text::{aligned, csv_of};
@@ -56,12 +56,18 @@ pub(super) fn needless_failovers(lang: Lang, row: &Row) -> String {
 
 /// The headings, and a line for each value that has runs.
 pub(crate) fn table(lang: Lang, comparison: &Comparison) -> Vec<Vec<String>> {
-    let columns = ["what-if-result", "what-if-downtime", "what-if-lost-writes", "what-if-needless"]
-        .map(|id| word(lang, id));
+    let columns = [
+        "what-if-result",
+        "what-if-downtime",
+        "what-if-lost-writes",
+        "what-if-needless",
+        "what-if-slots-down",
+    ]
+    .map(|id| word(lang, id));
     let line = |row: &Row| {
         let tally = row.tally();
         let result =
-            [verdict(lang, tally.verdict()), reason(lang, &comparison.cluster, &tally)].join(": ");
+            [tally_verdict(lang, &tally), reason(lang, &comparison.cluster, &tally)].join(": ");
         let result = result.trim_end_matches(": ").to_owned();
         vec![
             label(lang, comparison, row),
@@ -69,6 +75,7 @@ pub(crate) fn table(lang: Lang, comparison: &Comparison) -> Vec<Vec<String>> {
             downtime(lang, &tally),
             lost_writes(lang, &tally),
             needless_failovers(lang, row),
+            slots_down(lang, &tally),
         ]
     };
     let head = [comparison.setting.clone()].into_iter().chain(columns).collect();
@@ -124,7 +131,7 @@ impl Comparison {
         format!(
             "{head}\n{}{notes}{}",
             aligned(&table(lang, self)),
-            assumptions_text(lang, &self.cluster)
+            assumptions_text(lang, &self.cluster, &super::headline::guesses(lang, &self.cluster))
         )
     }
 
@@ -151,7 +158,7 @@ impl Comparison {
 
     /// The results as CSV, with a header and a row for each value and seed.
     pub fn to_csv(&self) -> String {
-        let head = "setting value seed case verdict downtime_ms full_outage_ms lost_writes needless_failover";
+        let head = "setting value seed case verdict downtime_ms full_outage_ms lost_writes needless_failover slots_down";
         let mut lines = vec![head.split(' ').map(str::to_owned).collect()];
         for row in &self.rows {
             lines.extend(row.runs.iter().map(|(seed, [outcome, paused])| {
@@ -165,6 +172,7 @@ impl Comparison {
                     optional(outcome.full_outage.map(|span| span.0)),
                     optional(outcome.lost_writes),
                     (0 < paused.promotions).to_string(),
+                    outcome.slots_down.to_string(),
                 ]
             }));
         }

@@ -3,14 +3,20 @@
 pub(crate) mod case;
 pub(crate) mod compare;
 pub(crate) mod fix;
+pub(crate) mod headline;
 pub(crate) mod plot;
+pub(crate) mod rehearsal;
 pub(crate) mod report;
 pub(crate) mod search;
+pub(crate) mod table;
 
+use super::cause::Cause;
 use super::settings::millis;
 use super::{Case, Cluster, Fault, Scope, Tally};
 use crate::say::{Lang, text, word};
-use crate::words::Millis;
+use crate::shapes::Profile;
+use crate::words::order::Arrange;
+use crate::words::{Millis, Slot};
 use serde::Serialize;
 use std::time::Duration;
 
@@ -20,8 +26,11 @@ fn tenths(span: Millis) -> String {
     format!("{}.{}", tenths / 10, tenths % 10)
 }
 
-/// A measured time: `7.5 s`.
+/// A measured time: `7.5 s`. A short one is not rounded to zero.
 pub(crate) fn seconds(lang: Lang, span: Millis) -> String {
+    if (1..50).contains(&span.0) {
+        return exact_seconds(lang, span);
+    }
     text(lang, "story-seconds", &[("n", tenths(span).into())])
 }
 
@@ -46,6 +55,7 @@ pub fn estimate(lang: Lang, time: Duration) -> String {
 /// The median and the range.
 pub(crate) fn downtime(lang: Lang, tally: &Tally) -> String {
     match tally.downtime() {
+        None if tally.runs() == 0 => word(lang, "what-if-unknown"),
         None => word(lang, "what-if-until-repaired"),
         Some([.., Millis(0)]) => word(lang, "what-if-no-downtime"),
         Some([min, median, max]) if tenths(min) == tenths(max) => seconds(lang, median),
@@ -57,10 +67,48 @@ pub(crate) fn downtime(lang: Lang, tally: &Tally) -> String {
 
 pub(crate) fn lost_writes(lang: Lang, tally: &Tally) -> String {
     match tally.lost_writes() {
+        _ if case::causes(tally).contains(&Cause::KeysMissing) => {
+            word(lang, "what-if-existing-data")
+        }
+        _ if tally.can_lose_data() => word(lang, "what-if-all-data"),
+        Some((_, 0)) if tally.has_unknown_loss || tally.can_stay_down() => {
+            word(lang, "what-if-unknown")
+        }
         None => word(lang, "what-if-unknown"),
         Some((min, max)) if min == max => min.to_string(),
         Some((min, max)) => format!("{min}–{max}"),
     }
+}
+
+/// The share of the slots that are down. It is rounded to neither 0% nor 100%.
+pub(crate) fn slots_down(lang: Lang, tally: &Tally) -> String {
+    let (down, all) = (tally.slots_down, u32::from(Slot::COUNT));
+    match (down * 100 + all / 2) / all {
+        _ if tally.runs() == 0 => word(lang, "what-if-unknown"),
+        0 | 100 if down % all != 0 => format!("{down}/{all}"),
+        percent => format!("{percent}%"),
+    }
+}
+
+/// `a, b and 3 more`
+fn list(lang: Lang, names: &[String], max: usize) -> String {
+    let shown = names[..names.len().min(max)].join(", ");
+    match names.len().saturating_sub(max) {
+        0 => shown,
+        more => text(lang, "what-if-and-more", &[("names", shown.into()), ("count", more.into())]),
+    }
+}
+
+fn profiles(cluster: &Cluster) -> Vec<Profile> {
+    let mut all: Vec<Profile> = cluster.configs().map(|config| config.profile()).collect();
+    all.arrange(Ord::cmp);
+    all.dedup();
+    all
+}
+
+/// The simulated versions.
+fn servers(cluster: &Cluster) -> String {
+    profiles(cluster).iter().map(Profile::to_string).collect::<Vec<_>>().join(", ")
 }
 
 pub(crate) fn scope(lang: Lang, scope: Scope) -> String {
@@ -68,7 +116,7 @@ pub(crate) fn scope(lang: Lang, scope: Scope) -> String {
         Scope::Host => "what-if-host",
         Scope::Zone => "what-if-zone",
         Scope::Node => "what-if-node",
-        Scope::Pair => "what-if-pair",
+        Scope::Pair | Scope::Cluster => "what-if-pair",
         Scope::Container => "what-if-container",
     };
     word(lang, id)
@@ -76,13 +124,24 @@ pub(crate) fn scope(lang: Lang, scope: Scope) -> String {
 
 /// `If host-1 fails`
 pub(crate) fn case_title(lang: Lang, case: &Case) -> String {
-    let target = ("target", case.target.as_str().into());
+    let name = if case.scope == Scope::Cluster {
+        word(lang, "what-if-every-node")
+    } else {
+        case.target.clone()
+    };
+    let target = ("target", name.into());
     match case.fault {
         Fault::Lose if case.scope == Scope::Container => {
             text(lang, "what-if-case-container", &[target])
         }
         Fault::Lose => text(lang, "what-if-case-lose", &[target]),
         Fault::Isolate => text(lang, "what-if-case-isolate", &[target]),
+        Fault::Crash => text(lang, "what-if-case-crash", &[target]),
+        Fault::Freeze => text(lang, "what-if-case-freeze", &[target]),
+        Fault::NewAddress { keeps_disk: true } => text(lang, "what-if-case-new-address", &[target]),
+        Fault::NewAddress { keeps_disk: false } => {
+            text(lang, "what-if-case-new-address-no-disk", &[target])
+        }
         Fault::Pause(span) => {
             text(lang, "what-if-case-pause", &[target, ("time", exact_seconds(lang, span).into())])
         }
@@ -92,6 +151,7 @@ pub(crate) fn case_title(lang: Lang, case: &Case) -> String {
 /// The settings that matter most, and those that were assumed.
 pub(crate) fn settings(lang: Lang, cluster: &Cluster) -> String {
     let args = [
+        ("server", servers(cluster).into()),
         ("timeout", exact_seconds(lang, cluster.node_timeout()).into()),
         ("latency", millis(cluster.spec.latency.base_us).into()),
         ("rate", cluster.write_rate.into()),
@@ -107,19 +167,23 @@ pub(crate) fn settings(lang: Lang, cluster: &Cluster) -> String {
 pub(crate) fn assumptions(lang: Lang, cluster: &Cluster) -> Vec<String> {
     let has_zones = cluster.hosts.iter().any(|host| !host.zone.is_empty());
     let ids = [
-        "what-if-assume-pasted",
         "what-if-assume-copy",
         "what-if-assume-clients",
         "what-if-assume-faults",
         "what-if-assume-terms",
     ];
     let ids = ids.into_iter().chain((!has_zones).then_some("what-if-assume-no-zones"));
-    ids.map(|id| word(lang, id)).collect()
+    let ids = ids.chain(cluster.is_uneven().then_some("what-if-assume-no-migration"));
+    let ignored = (!cluster.ignored.is_empty()).then(|| {
+        text(lang, "what-if-assume-ignored", &[("names", cluster.ignored.join(", ").into())])
+    });
+    ids.map(|id| word(lang, id)).chain(ignored).collect()
 }
 
 /// The end of a text report.
-fn assumptions_text(lang: Lang, cluster: &Cluster) -> String {
-    let lines = [settings(lang, cluster)].into_iter().chain(assumptions(lang, cluster));
+fn assumptions_text(lang: Lang, cluster: &Cluster, own: &[String]) -> String {
+    let lines =
+        [settings(lang, cluster)].into_iter().chain(own.to_vec()).chain(assumptions(lang, cluster));
     format!(
         "\n{}\n{}",
         word(lang, "what-if-assumptions"),
@@ -134,6 +198,9 @@ struct AssumptionsJson<'a> {
     writes_per_second: u64,
     wait: u32,
     directives: &'a [String],
+    ignored_directives: &'a [String],
+    servers: Vec<&'static str>,
+    guessed_hosts: Vec<&'a str>,
 }
 
 fn assumptions_json(cluster: &Cluster) -> AssumptionsJson<'_> {
@@ -143,6 +210,9 @@ fn assumptions_json(cluster: &Cluster) -> AssumptionsJson<'_> {
         writes_per_second: cluster.write_rate,
         wait: cluster.wait,
         directives: &cluster.assumed,
+        ignored_directives: &cluster.ignored,
+        servers: profiles(cluster).into_iter().map(Profile::name).collect(),
+        guessed_hosts: headline::guessed_hosts(cluster),
     }
 }
 

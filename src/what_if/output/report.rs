@@ -1,35 +1,105 @@
-//! A report as text, JSON and CSV.
+//! A report as sentences, tables, JSON and CSV.
 
-use super::case::{CaseJson, RUN_VERDICTS, case_json, causes, group, reason, roles, verdict};
-use super::{
-    AssumptionsJson, assumptions_json, assumptions_text, downtime, fix, json, lost_writes,
-    optional, scope,
-};
-use crate::say::{Lang, text, word};
-use crate::table_text::{aligned, csv_of};
-use crate::what_if::cause::Cause;
-use crate::what_if::{Case, Report, Scope, Tally};
+use super::case::{CSV_HEAD, CaseJson, case_json, csv_cells, group, roles};
+use super::headline::{Headline, cost, exceeded, guessed_hosts, guesses, qualified};
+use super::table::{self, Entry, Row, RowBuilder, Table};
+use super::{AssumptionsJson, assumptions_json, assumptions_text, fix, json, slots_down};
+use crate::say::{Lang, text};
+use crate::table_text::csv_of;
+use crate::what_if::{Report, Scope, Tally};
+use crate::words::order::Arrange;
 use serde::Serialize;
+use std::cmp::Reverse;
 use std::ops::Range;
 
-pub(crate) fn headline(lang: Lang, report: &Report) -> String {
-    let count = report.tallies.iter().filter(|tally| tally.can_stay_down()).count();
-    let id = if count == 0 { "what-if-all-survive" } else { "what-if-some-stay-down" };
-    text(lang, id, &[("count", count.into()), ("total", report.cases.len().into())])
+fn title(lang: Lang, report: &Report) -> String {
+    let count =
+        |holds: &dyn Fn(&Tally) -> bool| report.tallies.iter().filter(|it| holds(it)).count();
+    let (down, data) = (count(&Tally::can_stay_down), count(&Tally::can_lose_data));
+    let over = count(&|tally| report.thresholds.is_exceeded(tally));
+    let lossy = count(&|tally| tally.lost_writes().is_none_or(|(_, max)| 0 < max));
+    let is_partial =
+        !report.selection.only.is_empty() || !guessed_hosts(&report.cluster).is_empty();
+    let id = match (down, data, over) {
+        _ if !report.has_all_runs() || report.seeds.is_empty() => "what-if-incomplete",
+        (0, 0, 0) if is_partial => "what-if-tried-recover",
+        (0, 0, 0) => "what-if-all-survive",
+        (0, 0, _) => "what-if-some-over-limit",
+        (0, ..) => "what-if-some-lose-data",
+        (_, 0, _) => "what-if-some-stay-down",
+        _ => "what-if-some-down-and-lose-data",
+    };
+    let counts = [
+        ("count", down),
+        ("data", data),
+        ("over", over),
+        ("lossy", lossy),
+        ("total", report.cases.len()),
+    ];
+    qualified(
+        lang,
+        &report.cluster,
+        text(lang, id, &counts.map(|(name, count)| (name, count.into()))),
+    )
 }
 
-pub(crate) fn intro(lang: Lang, report: &Report) -> String {
-    let (runs, absent) = (report.seeds.end - report.seeds.start, &report.cluster.absent);
-    let method = text(lang, "what-if-report-intro", &[("runs", runs.into())]);
-    if absent.is_empty() {
-        return method;
+pub(crate) fn headline(lang: Lang, report: &Report) -> Headline {
+    let cluster = &*report.cluster;
+    let recovered = Tally::sum(report.tallies.iter().filter(|tally| !tally.is_fatal()));
+    let cost = cost(lang, cluster, &recovered);
+    let mut details =
+        Vec::from_iter(cost.map(|it| text(lang, "what-if-cost-recovered", &[("cost", it.into())])));
+    details.extend(exceeded(lang, report.thresholds, &Tally::sum(&report.tallies)));
+    if !cluster.absent.is_empty() {
+        let args =
+            [("nodes", cluster.absent.join(", ").into()), ("count", cluster.absent.len().into())];
+        details.push(text(lang, "what-if-absent", &args));
     }
-    let args = [("nodes", absent.join(", ").into()), ("count", absent.len().into())];
-    format!("{} {method}", text(lang, "what-if-absent", &args))
+    details.extend(guesses(lang, cluster));
+    Headline { title: title(lang, report), details }
+}
+
+/// What was run.
+pub(crate) fn intro(lang: Lang, report: &Report) -> String {
+    let args = [
+        ("runs", report.seeds.end.saturating_sub(report.seeds.start).into()),
+        ("count", report.classes.len().into()),
+        ("total", report.cases.len().into()),
+        ("rate", report.cluster.write_rate.into()),
+    ];
+    let ids = [
+        (true, "what-if-report-intro"),
+        (report.classes.len() < report.cases.len(), "what-if-shared-runs"),
+        (report.has_all_runs(), "what-if-preconditions"),
+    ];
+    ids.iter().filter(|it| it.0).map(|(_, id)| text(lang, id, &args)).collect::<Vec<_>>().join(" ")
+}
+
+/// A table for each fault. With `is_grouped`, cases with the same roles and result share a row.
+pub(crate) fn tables(lang: Lang, report: &Report, is_grouped: bool) -> Vec<Table> {
+    let builder = RowBuilder { lang, cluster: &report.cluster, thresholds: report.thresholds };
+    let key = |(index, case, tally): &Entry<'_>| {
+        if !is_grouped {
+            return index.to_string();
+        }
+        [roles(lang, &report.cluster, case), tally.verdict().name().into(), slots_down(lang, tally)]
+            .concat()
+    };
+    let entries: Vec<Entry<'_>> =
+        report.cases().enumerate().map(|(index, (case, tally))| (index, case, tally)).collect();
+    let kind = |(_, case, _): &Entry<'_>| (case.fault, case.scope == Scope::Pair);
+    let table =
+        |all: &[Entry<'_>]| Table { title: group(lang, all[0].1), rows: builder.rows(all, &key) };
+    let mut tables: Vec<Table> = entries.chunk_by(|a, b| kind(a) == kind(b)).map(table).collect();
+    tables.arrange_by(|table| Reverse(table.rows.first().map(Row::severity)));
+    tables
 }
 
 #[derive(Serialize)]
 struct ReportJson<'a> {
+    passed: bool,
+    headline: String,
+    notes: Vec<String>,
     cases: Vec<CaseJson<'a>>,
     fix: Option<fix::FixJson<'a>>,
     seeds: &'a Range<u64>,
@@ -37,43 +107,33 @@ struct ReportJson<'a> {
 }
 
 impl Report {
-    /// The results as plain text, with tables of the cases that have been run.
+    /// The verdict and the sentences that qualify it, one on each line.
+    pub fn headline(&self, lang: Lang) -> String {
+        headline(lang, self).to_text()
+    }
+
+    /// The results as plain text. Cases with equal results share a row, and the worst come first.
     pub fn to_text(&self, lang: Lang) -> String {
-        let mut out = format!("{}\n{}\n", headline(lang, self), intro(lang, self));
-        let all: Vec<(&Case, &Tally)> =
-            self.cases().filter(|(_, tally)| 0 < tally.runs()).collect();
-        for cases in all.chunk_by(|(a, _), (b, _)| {
-            (a.fault, a.scope == Scope::Pair) == (b.fault, b.scope == Scope::Pair)
-        }) {
-            let columns = ["what-if-result", "what-if-downtime", "what-if-lost-writes"]
-                .map(|id| word(lang, id));
-            let mut lines = vec![
-                [group(lang, cases[0].0), String::new()]
-                    .into_iter()
-                    .chain(columns)
-                    .collect::<Vec<_>>(),
-            ];
-            lines.extend(cases.iter().map(|(case, tally)| {
-                let result =
-                    [verdict(lang, tally.verdict()), reason(lang, &self.cluster, tally)].join(": ");
-                vec![
-                    format!("{} {}", scope(lang, case.scope), case.target),
-                    roles(lang, &self.cluster, case),
-                    result.trim_end_matches(": ").to_owned(),
-                    downtime(lang, tally),
-                    lost_writes(lang, tally),
-                ]
-            }));
-            out += &format!("\n{}", aligned(&lines));
-        }
-        out + &fix::to_text(lang, self) + &assumptions_text(lang, &self.cluster)
+        self.headline(lang)
+            + &table::to_text(lang, &tables(lang, self, !self.selection.is_exhaustive))
+            + &fix::to_text(lang, self)
+            + &assumptions_text(lang, &self.cluster, &[intro(lang, self)])
     }
 
     /// The results as one line of JSON, described in the repository's `docs/WHAT-IF.md`.
     pub fn to_json(&self) -> String {
-        let cases =
+        let mut cases: Vec<_> =
             self.cases().map(|(case, tally)| case_json(&self.cluster, case, tally)).collect();
+        for class in &self.classes {
+            for (index, _) in &class.cases[1..] {
+                cases[*index].shares_runs_with = Some(self.cases[class.first()].id());
+            }
+        }
+        let Headline { title, details } = headline(Lang::En, self);
         json(&ReportJson {
+            passed: self.passes(),
+            headline: title,
+            notes: details,
             cases,
             fix: fix::to_json(self),
             seeds: &self.seeds,
@@ -83,29 +143,9 @@ impl Report {
 
     /// The results as CSV, with a header and a row for each case.
     pub fn to_csv(&self) -> String {
-        let head = "fault scope target verdict cause runs_up runs_failed_over runs_down \
-                    downtime_min_ms downtime_median_ms downtime_max_ms lost_writes_min lost_writes_max";
-        let line = |(case, tally): (&Case, &Tally)| {
-            let cause = causes(tally).first().map_or("", Cause::name);
-            let names =
-                [case.fault.name(), case.scope.name(), &case.target, tally.verdict().name(), cause]
-                    .map(str::to_owned);
-            let downtime = [0, 1, 2].map(|nth| optional(tally.downtime().map(|all| all[nth].0)));
-            let (min, max) = tally.lost_writes().unzip();
-            let counts = RUN_VERDICTS.map(|verdict| tally.count(verdict).to_string());
-            names
-                .into_iter()
-                .chain(counts)
-                .chain(downtime)
-                .chain([optional(min), optional(max)])
-                .collect()
-        };
-        let lines = self.cases().filter(|(_, tally)| 0 < tally.runs()).map(line);
-        csv_of(
-            &[head.split(' ').map(str::to_owned).collect()]
-                .into_iter()
-                .chain(lines)
-                .collect::<Vec<_>>(),
-        )
+        let mut lines = vec![CSV_HEAD.split(' ').map(String::from).collect()];
+        let run = self.cases().filter(|(_, tally)| 0 < tally.runs());
+        lines.extend(run.map(|(case, tally)| csv_cells(Some(case), tally)));
+        csv_of(&lines)
     }
 }

@@ -81,6 +81,10 @@ fn finding_text(lang: Lang, search: &Search, finding: &Finding) -> String {
         Finding::LostWrites(count) => {
             text(lang, "what-if-finding-lost", &[("count", u64::from(count).into())])
         }
+        Finding::LostData(count) => {
+            let writes = finding_text(lang, search, &Finding::LostWrites(count));
+            format!("{writes} {}", word(lang, "what-if-finding-data"))
+        }
         Finding::TwoMasters { slot, nodes: [old, new] } => text(
             lang,
             "what-if-finding-two-masters",

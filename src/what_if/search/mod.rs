@@ -49,12 +49,12 @@ impl Search {
     /// # Errors
     /// If `goal` or `faults` is invalid, or the node timeout is not between 1 ms and 600 s.
     pub fn new(
-        cluster: Cluster,
+        mut cluster: Cluster,
         seeds: Range<u64>,
         goal: &str,
         faults: &str,
     ) -> Result<Search, Error> {
-        cluster.check_timeout()?;
+        cluster.prepare()?;
         Ok(Search {
             cluster: Arc::new(cluster),
             goal: Goal::parse(goal)?,
@@ -77,7 +77,7 @@ impl Search {
 
     /// A replayable recording of the run that reaches the goal, or `None` if none was found.
     pub fn recording(&self) -> Option<Recording> {
-        run::record(&self.cluster, self.seed()?, &self.goal, &self.hit.as_ref()?.schedule).ok()
+        Some(run::record(&self.cluster, self.seed()?, &self.goal, &self.hit.as_ref()?.schedule))
     }
 
     /// The seed of the hit.

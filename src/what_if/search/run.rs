@@ -8,9 +8,10 @@ use crate::sim::{ContainerState, World};
 use crate::teach::{Expression, Seen};
 use crate::timeline::Recording;
 use crate::what_if::clients::{RunLog, lost_writes};
+use crate::what_if::secrets::Secrets;
 use crate::what_if::service::unserved;
 use crate::what_if::simulation::{Simulation, TICK};
-use crate::what_if::{Cluster, Error, survival};
+use crate::what_if::{Cluster, Error, data, survival};
 use crate::words::{Millis, Rng, Time};
 use serde::{Deserialize, Serialize};
 
@@ -25,7 +26,12 @@ const CALM: Millis = Millis::from_s(3);
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) enum Finding {
     LostWrites(u32),
-    TwoMasters { slot: u16, nodes: [ContainerIx; 2] },
+    /// This many writes are lost, and the data from before the run with them.
+    LostData(u32),
+    TwoMasters {
+        slot: u16,
+        nodes: [ContainerIx; 2],
+    },
     CheckHolds,
 }
 
@@ -42,20 +48,18 @@ pub(in crate::what_if) fn first_hit(
     settled: &Simulation,
     goal: &Goal,
     kinds: &[FaultKind],
-) -> Option<(u64, Schedule)> {
-    let generate = |nth| {
-        (
-            nth,
-            schedule::generate(
-                cluster,
-                kinds,
-                &mut Rng::new(settled.world.seed(), SCHEDULE_STREAM + nth),
-            ),
-        )
-    };
-    (0..RUNS_PER_SEED)
-        .map(generate)
-        .find(|(_, schedule)| play(cluster, &mut settled.clone(), goal, schedule).is_some())
+) -> Result<Option<(u64, Schedule)>, Error> {
+    for nth in 0..RUNS_PER_SEED {
+        let rng = &mut Rng::new(settled.world.seed(), SCHEDULE_STREAM + nth);
+        let (schedule, mut copy) = (schedule::generate(cluster, kinds, rng), settled.clone());
+        if play(cluster, &mut copy, goal, &schedule).is_some() {
+            return Ok(Some((nth, schedule)));
+        }
+        if 0 < copy.world.history().dropped() {
+            return Err(Error::TooManyWrites);
+        }
+    }
+    Ok(None)
 }
 
 /// Removes events until the removal of any further one misses the goal.
@@ -75,16 +79,12 @@ pub(in crate::what_if) fn shrink(
 }
 
 /// The run of a schedule, for replay.
-pub(super) fn record(
-    cluster: &Cluster,
-    seed: u64,
-    goal: &Goal,
-    schedule: &Schedule,
-) -> Result<Recording, Error> {
-    let mut copy = Simulation::boot(cluster, seed)?;
+pub(super) fn record(cluster: &Cluster, seed: u64, goal: &Goal, schedule: &Schedule) -> Recording {
+    let cluster = &Secrets::of(cluster).cluster(cluster);
+    let mut copy = Simulation::settled(cluster, seed);
     let zero = copy.world.now();
     play(cluster, &mut copy, goal, schedule);
-    Ok(copy.recording(cluster, zero))
+    copy.recording(cluster, zero)
 }
 
 /// When and how the schedule reaches the goal, if it does.
@@ -123,7 +123,11 @@ fn play(
     }
     let lost = lost_writes(&watcher.copy.world, &[])
         .filter(|lost| *goal == Goal::LostWrite && 0 < *lost)?;
-    found(watcher.copy.world.now(), Finding::LostWrites(lost))
+    let has_lost_data = data::is_any_lost(&watcher.copy.world, &watcher.copy.keys, &[]);
+    found(
+        watcher.copy.world.now(),
+        if has_lost_data { Finding::LostData(lost) } else { Finding::LostWrites(lost) },
+    )
 }
 
 /// Lets time pass and looks for the goals that can be reached at any moment.

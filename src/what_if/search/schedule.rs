@@ -136,10 +136,10 @@ pub(super) fn actions(
                 } else {
                     clients::outside(cluster, world, &[*master])
                 };
-                cluster
-                    .member(*master)
-                    .into_iter()
-                    .for_each(|master| add(now, clients::start_writer(cluster, master, place)));
+                let client = Vec::from_iter(cluster.member(*master).map(|master| (master, place)));
+                for (delay, action) in clients::start_writers(cluster, &client) {
+                    add(delay, action);
+                }
             }
             Event::Kill(ix) => add(now, Action::KillProcess(*ix)),
             Event::Restart(ix, span) => {

@@ -30,7 +30,7 @@ pub(super) fn add<'a>(
     let lang = session.page.lang;
     view.intro = intro(lang, report);
     if report.has_all_runs() {
-        view.title = headline(lang, report);
+        view.title = headline(lang, report).title;
     }
     if report.error().is_some() {
         return &report.cluster;

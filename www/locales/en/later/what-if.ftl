@@ -19,6 +19,21 @@ what-if-invalid-seeds = seeds: “{ $value }” is not a count such as 20, or a 
 what-if-value-count = Give 1 to { $count } values, with commas between them.
 what-if-invalid-check = The goal is not lost-write, two-masters or a valid lesson check: { $reason }
 what-if-too-many-pairs = Pairs can be tried for at most { $count } nodes.
+what-if-fixed-address = new-address cannot be tried: { $node } cannot get an address of its own in this lab.
+what-if-no-verdict = No verdict. { $reason }
+what-if-incomplete = No verdict: the runs are not complete
+what-if-too-many-writes = No verdict. A run has too many writes to track. Lower the write rate or the node timeout.
+what-if-too-many-steps = The script changes the cluster in more than { $count } steps. Rehearse it in parts.
+what-if-differs-stopped = { $node } runs, but does not start in a copy of the cluster. Check its settings.
+what-if-differs-role = { $node } is about to change its role or its slots, so a copy would be another cluster. Wait until the cluster has settled.
+what-if-differs-open-slots = The open slots of { $node } cannot be copied. Finish the migration first.
+what-if-differs-syncing = The replica { $node } is not in sync with its master, so a copy would be healthier than this cluster. Wait until it has synced.
+what-if-differs-no-sync = The replica { $node } is in sync, but cannot complete a full sync in a copy. Check its version and its password.
+what-if-differs-reachability = { $node } considers the running node { $peer } unreachable, which a copy does not. Wait until the cluster has settled, or restore the link.
+what-if-no-writes = Even without a fault no write was acknowledged by { $node }: clients get no reply in time.
+what-if-no-writes-error = Even without a fault no write was acknowledged by { $node }. It answers: { $error }
+what-if-no-writes-wait = Even without a fault no write was acknowledged by { $node }: too few replicas confirm WAIT { $wait } within 500 ms.
+what-if-slow-writes = Even without a fault { $node } acknowledges only { $count } of { $rate } writes per second, so lost writes would be undercounted.
 
 ## Cases and results
 
@@ -54,7 +69,10 @@ what-if-needless = Needless failovers
 what-if-until-repaired = until repaired
 what-if-no-downtime = none
 what-if-unknown = unknown
-what-if-all-survive = The cluster survives all { $total } failure cases
+what-if-all-survive = The cluster survives all { $total } failure cases{ $lossy ->
+        [0] {""}
+       *[other] , but can lose writes in { $lossy }
+    }
 what-if-some-stay-down = The cluster stays down in { $count } of { $total } failure cases
 what-if-absent = { $count ->
         [one] { $nodes } is already down, and stays down in every case. Bring it back
@@ -65,6 +83,48 @@ what-if-report-intro = { $runs ->
        *[other] Each case is simulated { $runs } times
     } on a copy of this cluster. Downtime is the median, with the range in brackets.
 what-if-split = { $verdict } { $count }/{ $runs }
+what-if-case-crash = If { $target } crashes and restarts
+what-if-case-freeze = If { $target } stays frozen
+what-if-case-new-address = If { $target } returns at a new address
+what-if-case-new-address-no-disk = If { $target } returns at a new address without its disk
+what-if-every-node = every node
+what-if-group-crash = If this crashes and restarts
+what-if-group-freeze = If this stays frozen
+what-if-group-new-address = If this returns at a new address
+what-if-group-new-address-no-disk = If this returns at a new address without its disk
+what-if-slots-down = Slots down
+what-if-which = Which
+what-if-why = Why
+what-if-and-more = { $names } and { $count } more
+what-if-all-data = all of the shard’s data
+what-if-existing-data = existing data
+what-if-over-limit = over the limit
+what-if-tried-recover = The cluster recovers in { $total ->
+        [one] the one case
+       *[other] the { $total } cases
+    } tried{ $lossy ->
+        [0] {""}
+       *[other] , but can lose writes in { $lossy }
+    }
+what-if-some-over-limit = The cluster exceeds a limit in { $over } of { $total } failure cases
+what-if-some-lose-data = The cluster loses a shard’s data in { $data } of { $total } failure cases
+what-if-some-down-and-lose-data = The cluster stays down in { $count } of { $total } failure cases, and loses a shard’s data in { $data }
+what-if-title-guessed = { $title } (placement unknown: hosts are guessed)
+what-if-guess-entry-node = The host of { $hosts } is unknown: it may be any of the other hosts, and fail with it.
+what-if-guess-own-address = Each address ({ $hosts }) was taken for a host. Pods or virtual machines that share a machine fail together, which was not tried.
+what-if-guess-one-project = Each container was taken for a host. Compose runs them all on one machine, whose loss takes the cluster down.
+what-if-guess-declare = Declare the hosts (--host, or Hosts in the page), or paste kubectl get pods -o wide with a listing.
+what-if-guess-settings = A listing shows no settings or restart policy. It ran as { $server }, with defaults where you gave none. If crashed servers restart by themselves, also try crashes (--also crash).
+what-if-guess-jobs = Still running, and not part of this result: { $jobs }. If a job changes the cluster, rehearse its script.
+what-if-cost = downtime up to { $downtime }; acknowledged writes lost: up to { $count } ({ $time } of one client’s writes).
+what-if-cost-no-loss = downtime up to { $downtime }; no acknowledged write was lost.
+what-if-cost-unknown = downtime up to { $downtime }; the number of lost writes is unknown.
+what-if-cost-recovered = Failures that it recovers from: { $cost }
+what-if-cost-undisturbed = Undisturbed: { $cost }
+what-if-over-downtime = Downtime exceeds the limit of { $time }.
+what-if-over-lost-writes = Lost writes exceed the limit of { $count }.
+what-if-shared-runs = Equivalent cases (the same roles, slot counts and settings) share their runs: { $count } of the { $total } were simulated.
+what-if-preconditions = Before any fault, each copy was compared with the input, and every master acknowledged { $rate } writes per second.
 
 what-if-stays-up = Stays up
     .why = No master with slots is affected, so every slot is served throughout.
@@ -74,7 +134,9 @@ what-if-mostly-timeout = Most of the downtime is the node timeout.
 what-if-stays-down = Stays down
 what-if-promoted-in-vain = A replica is promoted, but clients still cannot write to every slot.
 what-if-mixed = Mixed
-what-if-recovers = Writes are refused for a while, until a replica has migrated or reconnected.
+what-if-recovers = Recovers
+    .why = Writes are refused for a while, until a replica has migrated or reconnected.
+    .why-restart = The node is back before a failover, and writes succeed again.
 what-if-lost-in-minority = The isolated master accepts writes until it notices that it is cut off. Those writes are lost.
 what-if-lost-in-flight = Writes that had not reached the promoted replica are lost.
 
@@ -103,18 +165,92 @@ what-if-too-few-replicas = too few replicas to write
 what-if-no-election = no recovery in time
     .why = No replica won an election within 14 node timeouts.
     .why-promoted = A replica was promoted, but some slots were still not served after 14 node timeouts.
+what-if-loses-data = Loses data
+what-if-lost-unsaved = Writes that were not on disk yet are lost.
+what-if-does-not-rejoin = Without its nodes.conf the server is a new node, and stays outside the cluster until somebody adds it.
+what-if-replica-password = replica has the wrong password
+    .why = The replicas of { $master } cannot sync, because their masterauth is not its requirepass.
+what-if-snapshot-version = replica cannot load the snapshot
+    .why = The replicas of { $master } run a version that refuses its RDB format, so they cannot sync.
+what-if-wait-unsatisfied = too few replicas for WAIT
+    .why = { $master } has fewer replicas than its clients WAIT for, so no write is acknowledged.
+what-if-no-address = a node has no address for another
+    .why = { $node } has no address for { $peer } (noaddr), so failure reports or votes are missing. CLUSTER MEET beforehand restores it.
+what-if-not-detected = failure not agreed on
+    .why = The replicas of { $master } never learn that it is FAIL, because some nodes do not know or reach each other.
+what-if-open-slot = open slot
+    .why = Slot { $slot } is being migrated, and a promoted replica does not continue that: the keys that have moved cannot be reached. Finish the migration (redis-cli --cluster fix).
+what-if-addresses-changed = only old addresses are known
+    .why = The nodes look for each other at the addresses in nodes.conf. Send CLUSTER MEET with the new ones.
+what-if-disk-lost = master returns as a new node
+    .why = A master has lost its identity and its data, and no replica took over its slots.
+what-if-unassigned-slots = unassigned slots
+    .why = Some slots belong to no master.
+what-if-writes-paused = writes are paused
+    .why = A master still delays writes, as after CLIENT PAUSE.
+what-if-restarted-empty = master restarts without its data
+    .why = The master is back before a failover, without the data since its last snapshot (all of it, if there is none), and its replicas copy that. appendonly yes prevents it.
+what-if-unsynced-replica = unsynced replica promoted
+    .why = A replica that does not have its master’s data wins the election.
+what-if-keys-missing = keys are missing
+    .why = Keys that existed before are not on the master of their slot afterwards. Watch the run to see where they are lost.
 
 ## Assumptions
 
 what-if-assumptions = Assumptions
-what-if-settings = Node timeout { $timeout }, latency { $latency } ms, { $rate } writes per second.
+what-if-settings = { $server }. Node timeout { $timeout }, latency { $latency } ms, { $rate } writes per second.
 what-if-assumed = Changed for this analysis: { $settings }.
-what-if-assume-pasted = A pasted listing carries no configuration, latency or load. Unless you set them, it gets Redis’s defaults and a fast network.
-what-if-assume-copy = The copy has the nodes, roles, settings and network rules of the cluster, but no keys. Its replicas are in sync if they can be, and stopped nodes stay stopped.
+what-if-assume-copy = The copy has the nodes, roles, settings and network rules of the cluster. A few unsaved keys stand for its data, so syncs and restarts are fast. Stopped nodes stay stopped.
 what-if-assume-clients = One client writes to each failing master. An isolated master has a second client on its own side.
-what-if-assume-faults = A node fails when its process is killed (Kill in its menu, or SLOTLAB KILL), and a host or zone when it loses power (poweroff -f). A container is killed (docker kill) in a case of its own if other nodes depend on it. Nothing is restarted. Nodes at one address share a host, unless hosts are declared.
+what-if-assume-faults = A node fails when its process is killed (Kill in its menu, or SLOTLAB KILL), and a host or zone when it loses power (poweroff -f). A container is killed (docker kill) in a case of its own if other nodes depend on it. These stay down; a crash follows the restart policy. Nodes at one address share a host, unless hosts are declared.
 what-if-assume-terms = Downtime lasts until all slots accept writes again. Lost writes were acknowledged but are missing after recovery.
 what-if-assume-no-zones = No zones are declared, so none is tried.
+what-if-assume-no-migration = One master has no replica while another has a spare one. Since that has not migrated, replica migration is off in the copy.
+what-if-assume-ignored = Each node keeps its own value of: { $names }.
+what-if-assume-script = A client writes to every shard. The script goes on after a failure, but cannot start what is lost; a wait is followed for at least { $time } with the first seed. To try a slow sync, raise repl-diskless-sync-delay.
+
+## Rehearsal
+
+what-if-script = Script
+what-if-undisturbed = Undisturbed
+what-if-crashes = crashes
+what-if-is-lost = fails
+what-if-in-runs = ({ $count } of { $runs } runs)
+what-if-moment-before = Already before the script
+what-if-moment-after = After the script
+what-if-moment-other = Other failures during the script
+what-if-moment-line = At line { $line }: { $text }
+what-if-moment-function = At line { $line }, called from line { $caller }: { $text }
+what-if-script-loses-data = The script loses data, even without a failure
+what-if-script-stays-down = The script leaves the cluster down, even without a failure
+what-if-script-fails = The script exits with an error, even without a failure
+what-if-script-loses-writes = The script can lose acknowledged writes, even without a failure
+what-if-script-exposes = The cluster is exposed at { $count ->
+        [one] line
+       *[other] lines
+    } { $lines }: one failure there keeps it down
+what-if-script-exposes-data = The cluster is exposed at { $count ->
+        [one] line
+       *[other] lines
+    } { $lines }: one failure can lose data
+what-if-script-weak-after = After the script, one failure can keep the cluster down or lose data
+what-if-script-over-limit = The script exceeds a limit
+what-if-script-no-change = The script changes nothing in the cluster
+what-if-script-ignores-errors = No risk was found, but the script goes past errors
+what-if-script-passes-undisturbed = The script finishes and the cluster is up; no failure was tried
+what-if-script-passes = The script finishes, and no line exposes the cluster to a single failure
+what-if-script-no-effect = The script changed nothing, and line { $line } failed: { $error }
+what-if-script-warning = Line { $line } failed, and the script went on: { $error }
+what-if-script-loss-line = Data is first missing after line { $lines }.
+what-if-script-outage-lines = Slots are down after { $count ->
+        [one] line
+       *[other] lines
+    } { $lines }.
+what-if-script-before-after = Single failures that keep the cluster down or lose data: { $before } before the script, { $after } after it.
+what-if-script-intro = The script takes { $time }. Steps that change the cluster: { $steps }. Seeds: { $runs }.
+what-if-script-failures = Each of { $cases } failures is injected before it, at each step, and after it.
+what-if-script-no-failures = No failure was injected.
+what-if-script-shared = Another { $count }, in shards that the script does not change, are equivalent to one of these.
 
 ## The fix
 
@@ -172,6 +308,7 @@ what-if-finding-lost = The cluster has recovered, and { $count ->
     } gone.
 what-if-finding-two-masters = { $old } and { $new } both consider themselves the master of slot { $slot }.
 what-if-finding-check = The check holds: { $check }
+what-if-finding-data = So is all of the data that the shard had before.
 
 ## The page
 

@@ -1,0 +1,93 @@
+//! The first lines of a result: availability, data, limits, and what was guessed.
+
+use super::{exact_seconds, list, seconds, servers};
+use crate::say::{Lang, text, word};
+use crate::what_if::{Cluster, Placement, Tally, Thresholds};
+use crate::words::Millis;
+
+/// So many guessed hosts are named.
+const MAX_HOSTS: usize = 4;
+
+/// A verdict in one line, and the sentences that belong with it.
+pub(crate) struct Headline {
+    pub(crate) title: String,
+    pub(crate) details: Vec<String>,
+}
+
+impl Headline {
+    pub(super) fn to_text(&self) -> String {
+        [&self.title].into_iter().chain(&self.details).map(|line| format!("{line}\n")).collect()
+    }
+}
+
+/// The names of the hosts that were not declared, and may not be machines of their own.
+pub(super) fn guessed_hosts(cluster: &Cluster) -> Vec<&str> {
+    let guessed = cluster.hosts.iter().filter(|host| host.placement != Placement::Known);
+    guessed.map(|host| host.name.as_str()).collect()
+}
+
+/// Marks a title if placement is guessed.
+pub(super) fn qualified(lang: Lang, cluster: &Cluster, title: String) -> String {
+    match guessed_hosts(cluster)[..] {
+        [] => title,
+        _ => text(lang, "what-if-title-guessed", &[("title", title.into())]),
+    }
+}
+
+/// What the input does not show.
+pub(super) fn guesses(lang: Lang, cluster: &Cluster) -> Vec<String> {
+    let placements = [
+        (Placement::EntryNode, "what-if-guess-entry-node"),
+        (Placement::OwnAddress, "what-if-guess-own-address"),
+        (Placement::OneProject, "what-if-guess-one-project"),
+    ];
+    let sentence = |(placement, id)| {
+        let hosts = cluster.hosts.iter().filter(|host| host.placement == placement);
+        let names: Vec<String> = hosts.map(|host| host.name.clone()).collect();
+        (!names.is_empty())
+            .then(|| text(lang, id, &[("hosts", list(lang, &names, MAX_HOSTS).into())]))
+    };
+    let mut all: Vec<String> = placements.into_iter().filter_map(sentence).collect();
+    if let Some(last) = all.last_mut() {
+        *last += &format!(" {}", word(lang, "what-if-guess-declare"));
+    }
+    if cluster.is_pasted() {
+        all.push(text(lang, "what-if-guess-settings", &[("server", servers(cluster).into())]));
+    }
+    if !cluster.unfinished_jobs.is_empty() {
+        all.push(text(
+            lang,
+            "what-if-guess-jobs",
+            &[("jobs", cluster.unfinished_jobs.join(", ").into())],
+        ));
+    }
+    all
+}
+
+/// The longest downtime and the most lost writes of these runs; None if none recovers.
+pub(super) fn cost(lang: Lang, cluster: &Cluster, runs: &Tally) -> Option<String> {
+    let [.., longest] = runs.downtime()?;
+    let lost = runs.lost_writes().map_or(0, |(_, max)| u64::from(max));
+    let id = match lost {
+        _ if runs.has_unknown_loss => "what-if-cost-unknown",
+        0 => "what-if-cost-no-loss",
+        _ => "what-if-cost",
+    };
+    let args = [
+        ("downtime", seconds(lang, longest).into()),
+        ("count", lost.into()),
+        ("time", seconds(lang, Millis(lost * 1000 / cluster.write_rate)).into()),
+    ];
+    Some(text(lang, id, &args))
+}
+
+/// The limits that these runs exceed.
+pub(super) fn exceeded(lang: Lang, thresholds: Thresholds, runs: &Tally) -> Vec<String> {
+    let downtime = thresholds.max_downtime.filter(|_| thresholds.exceeds_downtime(runs));
+    let lost = thresholds.max_lost_writes.filter(|_| thresholds.exceeds_lost_writes(runs));
+    let downtime = downtime
+        .map(|it| text(lang, "what-if-over-downtime", &[("time", exact_seconds(lang, it).into())]));
+    let lost =
+        lost.map(|it| text(lang, "what-if-over-lost-writes", &[("count", u64::from(it).into())]));
+    downtime.into_iter().chain(lost).collect()
+}

@@ -1,0 +1,105 @@
+//! What must hold before any fault, or there is no verdict: the copy equals its original, and it acknowledges writes.
+
+use super::cluster::Member;
+use super::node_state::{NodeState, unreachable_peer};
+use super::{Cluster, Error, clients, listing};
+use crate::say::{Lang, text};
+use crate::sim::World;
+use crate::sim::history::{ClientKind, Operation, Outcome};
+use crate::words::{Millis, Slot};
+
+/// For how long the write rate is measured.
+const MEASURED: Millis = Millis::from_s(2);
+/// The share of the stated rate that must be acknowledged, in percent.
+const MIN_RATE: u64 = 90;
+
+/// Checks that a world which was started from a pasted listing is the cluster that the listing describes.
+///
+/// # Errors
+/// [`Error::Differs`] if it is not. A world from another source always passes.
+pub fn check_listing(world: &World) -> Result<(), Error> {
+    if listing::differences(world, Lang::En).is_empty() {
+        return Ok(());
+    }
+    Err(Error::Differs(Lang::ALL.map(|lang| listing::differences(world, lang).join(" ")).into()))
+}
+
+/// Compares a settled copy with the cluster that was captured.
+pub(super) fn check_layout(cluster: &Cluster, copy: &World) -> Result<(), Error> {
+    // Assumed passwords or versions are meant to change which replicas sync.
+    let compares_sync = cluster.sync_settings == cluster.hash_sync_settings();
+    let difference = |member: &Member| {
+        let (before, now) = (member.state, NodeState::of(copy, member.ix));
+        Some(match now {
+            None => "what-if-differs-stopped",
+            Some(now) if (now.master, now.slots) != (before.master, before.slots) => {
+                "what-if-differs-role"
+            }
+            Some(now) if now.open_slots != before.open_slots => "what-if-differs-open-slots",
+            Some(now) if compares_sync && now.is_synced && !before.is_synced => {
+                "what-if-differs-syncing"
+            }
+            // A network rule takes a while to end the link of the original.
+            _ if !cluster.rules.is_empty() => return None,
+            Some(now) if compares_sync && !now.is_synced && before.is_synced => {
+                "what-if-differs-no-sync"
+            }
+            _ if member.unreachable.is_some() && unreachable_peer(copy, member.ix).is_none() => {
+                "what-if-differs-reachability"
+            }
+            _ => return None,
+        })
+    };
+    let Some((member, id)) = cluster.members.iter().find_map(|it| Some((it, difference(it)?)))
+    else {
+        return Ok(());
+    };
+    let peer = member.unreachable.map_or("", |ix| cluster.name(ix));
+    let args = [("node", member.name.as_str().into()), ("peer", peer.into())];
+    Err(Error::Differs(Lang::ALL.map(|lang| text(lang, id, &args)).into()))
+}
+
+/// Writes to every master of a settled copy, and checks the rate of the acknowledgements.
+pub(super) fn check_writes(cluster: &Cluster, mut copy: World) -> Result<(), Error> {
+    let (place, start) = (clients::outside(cluster, &copy, &[]), copy.now());
+    let writers: Vec<_> = cluster.masters().map(|master| (master, place)).collect();
+    for (delay, action) in clients::start_writers(cluster, &writers) {
+        copy.run_until(start + delay, &mut ());
+        // A writer that does not start has no acknowledged writes.
+        _ = copy.apply(&action, &mut ());
+    }
+    let from = copy.now() + clients::connect_time(cluster);
+    copy.run_until(from + MEASURED + clients::connect_time(cluster), &mut ());
+    let is_measured = |write: &&Operation| {
+        write.kind == ClientKind::Application && (from..from + MEASURED).contains(&write.started_at)
+    };
+    let writes: Vec<_> =
+        copy.history().writes().filter(is_measured).map(|it| (it.slot(), it)).collect();
+    for master in cluster.masters() {
+        let slot = master.tag.as_ref().map(|tag| Slot::of(tag.as_bytes()));
+        let own = || writes.iter().filter(|(it, _)| *it == slot).map(|(_, write)| *write);
+        let acknowledged = own().filter(|it| it.outcome == Outcome::Acknowledged).count() as u64;
+        if acknowledged < cluster.write_rate * MEASURED.0 / 1000 * MIN_RATE / 100 {
+            let error = own().find_map(|write| write.reply()?.as_error());
+            return Err(too_few_writes(cluster, master, acknowledged, error));
+        }
+    }
+    Ok(())
+}
+
+fn too_few_writes(cluster: &Cluster, master: &Member, count: u64, error: Option<&str>) -> Error {
+    let id = match (count, error) {
+        (0, Some(_)) => "what-if-no-writes-error",
+        (0, None) if 0 < cluster.wait => "what-if-no-writes-wait",
+        (0, None) => "what-if-no-writes",
+        _ => "what-if-slow-writes",
+    };
+    let args = [
+        ("node", master.name.as_str().into()),
+        ("error", error.unwrap_or_default().into()),
+        ("wait", u64::from(cluster.wait).into()),
+        ("count", (count * 1000 / MEASURED.0).into()),
+        ("rate", cluster.write_rate.into()),
+    ];
+    Error::NoWrites(Lang::ALL.map(|lang| text(lang, id, &args)).into())
+}

@@ -1,0 +1,275 @@
+//! The rehearsal of a procedure: a shell script under writing clients, undisturbed and with each single failure at each
+//! step that changes the cluster.
+
+pub(crate) mod changes;
+pub(crate) mod run;
+
+use super::job::{Analysis, Job, Output, Product, Work, total_time};
+use super::secrets::Secrets;
+use super::trial::Outcome;
+use super::{Case, Cluster, Error, Script, ScriptError, Tally, Thresholds, Verdict, equivalence};
+use crate::say::{Lang, text};
+use crate::timeline::Recording;
+use run::{Moment, Undisturbed};
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::Arc;
+use std::time::Duration;
+
+/// The runs of one failure at one line, or of the undisturbed script.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Runs {
+    pub(crate) tally: Tally,
+    /// Whether a run stays down or loses data in a way that the same failure without the script does not.
+    pub(crate) is_exposed: bool,
+    /// The index of the step of the worst run.
+    step: usize,
+}
+
+/// An [`Analysis`] that rehearses a shell script on copies of a cluster.
+///
+/// For each seed the script runs once undisturbed. Then each node, host and zone is lost, and each
+/// node with a restart policy crashes, at each step that changes the cluster, while the script goes
+/// on.
+#[derive(Debug)]
+pub struct Rehearsal {
+    pub(crate) cluster: Arc<Cluster>,
+    pub(crate) script: Arc<Script>,
+    pub(crate) seeds: Range<u64>,
+    pub(crate) thresholds: Thresholds,
+    /// The undisturbed run of the first seed, from which the failures are planned.
+    pub(crate) first: Option<Undisturbed>,
+    pub(crate) undisturbed: Tally,
+    /// The error with which the undisturbed script exits, for the lowest seed at which it does.
+    pub(crate) exit_error: Option<(u64, ScriptError)>,
+    pub(crate) cases: Vec<Case>,
+    /// How many failures are left out because an equivalent one is tried.
+    pub(crate) shared_cases: usize,
+    /// By moment and index of the case.
+    pub(crate) runs: BTreeMap<(Moment, usize), Runs>,
+    pub(crate) has_failures: bool,
+    shares_runs: bool,
+    started_jobs: u64,
+    finished_jobs: u64,
+    error: Option<Error>,
+}
+
+impl Rehearsal {
+    /// Prepares a rehearsal.
+    ///
+    /// # Errors
+    /// If the node timeout is not between 1 ms and 600 s, or there is no seed.
+    pub fn new(
+        mut cluster: Cluster,
+        seeds: Range<u64>,
+        script: Script,
+    ) -> Result<Rehearsal, Error> {
+        cluster.prepare()?;
+        if seeds.is_empty() {
+            return Err(Error::InvalidSeeds(format!("{seeds:?}")));
+        }
+        Ok(Rehearsal {
+            cluster: Arc::new(cluster),
+            script: Arc::new(script),
+            seeds,
+            thresholds: Thresholds::default(),
+            first: None,
+            undisturbed: Tally::default(),
+            exit_error: None,
+            cases: Vec::new(),
+            shared_cases: 0,
+            runs: BTreeMap::new(),
+            has_failures: true,
+            shares_runs: true,
+            started_jobs: 0,
+            finished_jobs: 0,
+            error: None,
+        })
+    }
+
+    /// Runs the script only undisturbed. Call it before the first job.
+    #[must_use]
+    pub fn without_failures(self) -> Rehearsal {
+        Rehearsal { has_failures: false, ..self }
+    }
+
+    /// Tries every failure of a large cluster, also equivalent ones. Call it before the first job.
+    #[must_use]
+    pub fn without_sharing(self) -> Rehearsal {
+        Rehearsal { shares_runs: false, ..self }
+    }
+
+    /// Sets limits that [`Rehearsal::passes`] applies to every run.
+    #[must_use]
+    pub fn with_thresholds(self, thresholds: Thresholds) -> Rehearsal {
+        Rehearsal { thresholds, ..self }
+    }
+
+    /// Whether the rehearsal is complete and found nothing: the undisturbed script succeeds and
+    /// loses nothing, no line exposes the cluster, no failure is fatal afterwards, and no limit is
+    /// exceeded.
+    pub fn passes(&self) -> bool {
+        self.is_done()
+            && self.error.is_none()
+            && !self.fails_undisturbed()
+            && !self.thresholds.is_exceeded(&self.undisturbed)
+            && !self.runs.iter().any(|((moment, _), runs)| self.is_finding(*moment, runs))
+    }
+
+    pub(crate) fn fails_undisturbed(&self) -> bool {
+        let max_lost_writes = self.thresholds.max_lost_writes.or(Some(0));
+        let limit = Thresholds { max_lost_writes, max_downtime: None };
+        self.exit_error.is_some()
+            || self.undisturbed.is_fatal()
+            || limit.is_exceeded(&self.undisturbed)
+    }
+
+    /// Whether these runs fail the rehearsal. A weakness that the script removes does not.
+    pub(crate) fn is_finding(&self, moment: Moment, runs: &Runs) -> bool {
+        match moment {
+            Moment::Before => false,
+            Moment::At(_) if runs.tally.is_fatal() => runs.is_exposed,
+            Moment::At(_) | Moment::After => {
+                runs.tally.is_fatal() || self.thresholds.is_exceeded(&runs.tally)
+            }
+        }
+    }
+
+    /// The key of `runs` with this index, counted from 1. Index 0 stands for the undisturbed runs.
+    pub(crate) fn key(&self, index: usize) -> Option<(Moment, usize)> {
+        self.runs.keys().nth(index.checked_sub(1)?).copied()
+    }
+
+    /// The worst of the runs with this index. None if it ends differently with other passwords.
+    pub(crate) fn recording(&self, index: usize) -> Option<Recording> {
+        let key = self.key(index);
+        let runs = key.and_then(|key| self.runs.get(&key));
+        let (seed, worst) = runs.map_or(&self.undisturbed, |runs| &runs.tally).worst()?;
+        let seed =
+            self.exit_error.as_ref().filter(|_| key.is_none()).map_or(*seed, |(seed, _)| *seed);
+        let failure = key
+            .zip(runs)
+            .map(|((_, case), runs)| (runs.step, &self.cases[case], seed == self.seeds.start));
+        let (outcome, recording) = run::record(&self.cluster, &self.script, seed, failure)?;
+        (Verdict::of(&outcome) == Verdict::of(worst) || self.exit_error.is_some())
+            .then_some(recording)
+    }
+
+    /// The cluster that knows the names of all nodes, also of those that the script adds.
+    pub(crate) fn named(&self) -> &Cluster {
+        self.first.as_ref().map_or(&self.cluster, |first| &first.cluster)
+    }
+
+    pub(crate) fn secrets(&self) -> Secrets {
+        Secrets::of(&self.cluster).with_script(&self.script.text)
+    }
+
+    fn jobs_per_seed(&self) -> u64 {
+        1 + self.cases.len() as u64
+    }
+
+    fn planned_jobs(&self) -> u64 {
+        self.jobs_per_seed() * (self.seeds.end - self.seeds.start)
+    }
+
+    fn plan(&mut self, first: Undisturbed) {
+        if let (0, Some((line, error)), None) = (first.steps, first.warnings.first(), &first.error)
+        {
+            let args =
+                [("line", u64::from(*line).into()), ("error", self.secrets().mask(error).into())];
+            let messages = Lang::ALL.map(|lang| text(lang, "what-if-script-no-effect", &args));
+            self.error = Some(Error::Script(messages.into()));
+        }
+        // If the script fails by itself, every run with a failure would only show that again.
+        self.has_failures &= first.error.is_none() && first.outcome.causes.is_empty();
+        if self.has_failures {
+            let all = [Case::losses(&first.cluster), Case::crashes(&first.cluster, false)].concat();
+            let classes = if self.shares_runs {
+                equivalence::classes(&first.cluster, &all, &first.changed)
+            } else {
+                equivalence::separate(&all)
+            };
+            self.cases = classes.iter().map(|class| all[class.first()].clone()).collect();
+            self.shared_cases = all.len() - self.cases.len();
+        }
+        self.first = Some(first);
+    }
+
+    fn add_undisturbed(&mut self, seed: u64, run: Undisturbed) {
+        self.undisturbed.add(seed, run.outcome.clone());
+        if let Some(error) = &run.error
+            && self.exit_error.as_ref().is_none_or(|(known, _)| seed < *known)
+        {
+            self.exit_error = Some((seed, error.clone()));
+        }
+        if self.first.is_none() {
+            self.plan(run);
+        }
+    }
+
+    fn add_disturbed(&mut self, seed: u64, case: usize, outcomes: Vec<(usize, Moment, Outcome)>) {
+        let before = outcomes.iter().find(|(_, moment, _)| *moment == Moment::Before);
+        let (was_down, lost_data) =
+            before.map_or((false, false), |(.., it)| (it.downtime.is_none(), it.has_lost_data));
+        for (step, moment, outcome) in outcomes {
+            let runs = self.runs.entry((moment, case)).or_default();
+            runs.is_exposed |=
+                outcome.downtime.is_none() && !was_down || outcome.has_lost_data && !lost_data;
+            if runs.tally.add(seed, outcome) {
+                runs.step = step;
+            }
+        }
+    }
+}
+
+impl Analysis for Rehearsal {
+    fn next_job(&mut self) -> Option<Job> {
+        let available = if self.first.is_some() { self.planned_jobs() } else { 1 };
+        if self.error.is_some() || available <= self.started_jobs {
+            return None;
+        }
+        let seed = self.seeds.start + self.started_jobs / self.jobs_per_seed();
+        let case = ((self.started_jobs % self.jobs_per_seed()) as usize).checked_sub(1);
+        self.started_jobs += 1;
+        let work = Work::Rehearse {
+            script: self.script.clone(),
+            case: case.map(|index| self.cases[index].clone()),
+            // Whether a wait times out hardly depends on the seed, and finding out takes long.
+            waits_long: seed == self.seeds.start,
+        };
+        Some(Job { cluster: self.cluster.clone(), seed, index: case.unwrap_or(0), work })
+    }
+
+    fn accept(&mut self, Output { seed, index, result }: Output) {
+        self.finished_jobs += 1;
+        match result {
+            Ok(Product::Undisturbed(run)) => self.add_undisturbed(seed, *run),
+            Ok(Product::Disturbed(outcomes)) => self.add_disturbed(seed, index, outcomes),
+            Ok(_) => {}
+            Err(error) => self.error = Some(error),
+        }
+    }
+
+    fn is_done(&self) -> bool {
+        self.error.is_some() || self.finished_jobs == self.planned_jobs()
+    }
+
+    fn error(&self) -> Option<&Error> {
+        self.error.as_ref()
+    }
+
+    fn progress(&self) -> (u64, u64) {
+        let steps = self.first.as_ref().map_or(0, |first| first.steps as u64 + 2);
+        let (seeds, undisturbed) = (self.seeds.end - self.seeds.start, self.undisturbed.runs());
+        let done = undisturbed + (self.finished_jobs - undisturbed) * steps;
+        (done, seeds * (1 + self.cases.len() as u64 * steps))
+    }
+
+    fn estimate(&self) -> Duration {
+        // Until the steps are known, a script is taken to restart each node.
+        let nodes = self.cluster.members.len() as u64;
+        let is_planned = self.first.is_some() || !self.has_failures;
+        let runs = self.progress().1 * if is_planned { 1 } else { 6 * nodes * nodes };
+        total_time(&self.cluster, 4 * runs)
+    }
+}

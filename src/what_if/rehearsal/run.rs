@@ -1,0 +1,274 @@
+//! The runs of a rehearsal: an undisturbed one with a snapshot at each step, and failures from those snapshots.
+
+use super::changes::{ChangeTracker, Line, StepKey};
+use crate::say::{Lang, text};
+use crate::shapes::spec::ContainerIx;
+use crate::timeline::Recording;
+use crate::what_if::procedure::MAX_DURATION;
+use crate::what_if::secrets::Secrets;
+use crate::what_if::simulation::{Simulation, TICK};
+use crate::what_if::trial::{Limits, Outcome, Trial, WATCHED_AFTER};
+use crate::what_if::{Case, Cluster, Error, Script, ScriptError, clients, data};
+use crate::words::{Millis, Slot, SlotSet};
+use serde::{Deserialize, Serialize};
+
+/// Each step keeps a snapshot.
+const MAX_STEPS: usize = 1000;
+/// Each range of slots has about this many keys, beside those in the slots that the script names.
+const KEYS_PER_RANGE: usize = 4;
+const MAX_KEYS: usize = 500;
+/// For how long a script that waits after a failure is followed, in case its wait times out and it goes on.
+pub(crate) const MAX_WAIT: Millis = Millis::from_s(330);
+
+/// When a failure is injected.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+pub(crate) enum Moment {
+    /// Without the script.
+    Before,
+    At(Line),
+    /// When the script has ended and the cluster has settled.
+    After,
+}
+
+/// A run of the script in progress.
+#[derive(Clone, Debug)]
+struct ScriptTrial {
+    trial: Trial,
+    changes: ChangeTracker,
+}
+
+/// What the run without a failure shows.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Undisturbed {
+    pub(crate) outcome: Outcome,
+    /// The cluster with the nodes and hosts that the script adds.
+    pub(crate) cluster: Cluster,
+    pub(crate) duration: Millis,
+    /// How many steps change the cluster.
+    pub(crate) steps: usize,
+    /// The nodes that they change.
+    pub(super) changed: Vec<ContainerIx>,
+    /// The lines after which slots are down, and the first after which data is missing.
+    pub(crate) outage_lines: Vec<Line>,
+    pub(crate) loss_line: Option<Line>,
+    /// Set if the script exits with an error.
+    pub(crate) error: Option<ScriptError>,
+    /// The errors that it went past, by line.
+    pub(crate) warnings: Vec<(u32, String)>,
+}
+
+/// The undisturbed run of one seed.
+#[derive(Debug)]
+pub(in crate::what_if) struct Baseline {
+    pub(in crate::what_if) result: Undisturbed,
+    steps: Vec<(Moment, ScriptTrial)>,
+    /// The longest time between two steps.
+    longest_gap: Millis,
+    script: Script,
+}
+
+impl Baseline {
+    pub(in crate::what_if) fn new(
+        cluster: &Cluster,
+        settled: &Simulation,
+        script: &Script,
+    ) -> Result<Baseline, Error> {
+        let mut run = ScriptTrial::new(cluster, settled.clone(), script);
+        let (start, mut steps) = (run.trial.world().now(), vec![(Moment::Before, run.clone())]);
+        let (mut outage_lines, mut loss_line) = (Vec::new(), None);
+        script.actions().into_iter().for_each(|action| run.trial.act(action));
+        let end = loop {
+            let (has_changed, world) = (run.changes.update(&run.trial), run.trial.world());
+            let key = &run.changes.key;
+            if has_changed && steps.iter().all(|(_, step)| step.changes.key != *key) {
+                steps.push((Moment::At(key.line), run.clone()));
+            }
+            if run.trial.is_down() && key.line.number != 0 && !outage_lines.contains(&key.line) {
+                outage_lines.push(key.line);
+            }
+            if has_changed
+                && loss_line.is_none()
+                && data::is_any_lost(world, &run.trial.copy.keys, &[])
+            {
+                loss_line = Some(key.line);
+            }
+            let progress = Script::progress(world);
+            match progress.end {
+                _ if MAX_STEPS < steps.len() => return Err(too_many_steps()),
+                Some(end) => break end,
+                None if MAX_DURATION < world.now().since(start) => {
+                    break Err(ScriptError::NeverEnds { line: progress.line });
+                }
+                None => run.advance(true),
+            }
+        };
+        let error = exit_error(cluster, script, end)?;
+        let ended = run.trial.world().now();
+        let times: Vec<_> =
+            steps.iter().map(|(_, it)| it.trial.world().now()).chain([ended]).collect();
+        let outcome = run.trial.finish(cluster, ended);
+        let result = Undisturbed {
+            cluster: cluster.with_added_nodes(run.trial.world()),
+            duration: ended.since(start),
+            steps: steps.len() - 1,
+            changed: changed_nodes(
+                &steps.iter().map(|(_, it)| &it.changes.key).collect::<Vec<_>>(),
+            ),
+            outage_lines,
+            loss_line: loss_line.filter(|_| outcome.has_lost_data),
+            error,
+            warnings: Script::warnings(run.trial.world()),
+            outcome,
+        };
+        steps.push((Moment::After, run));
+        let longest_gap =
+            times.windows(2).map(|two| two[1].since(two[0])).max().unwrap_or_default();
+        Ok(Baseline { result, steps, longest_gap, script: script.clone() })
+    }
+
+    pub(in crate::what_if) fn is_of(&self, script: &Script) -> bool {
+        self.script == *script
+    }
+
+    /// The outcome of a failure at each step, with the step's index. A step before the node exists is left out.
+    pub(in crate::what_if) fn outcomes(
+        &self,
+        case: &Case,
+        waits_long: bool,
+    ) -> Result<Vec<(usize, Moment, Outcome)>, Error> {
+        let exists = |step: &usize| {
+            let count = self.steps[*step].1.trial.world().spec().containers.len();
+            case.affected(&self.result.cluster).iter().any(|ix| usize::from(ix.0) < count)
+        };
+        let outcome =
+            |step| Ok((step, self.steps[step].0, self.disturb(step, case, waits_long)?.0));
+        (0..self.steps.len()).filter(exists).map(outcome).collect()
+    }
+
+    /// Injects a failure at a step. The script goes on until it ends, or waits without changing anything.
+    fn disturb(
+        &self,
+        step: usize,
+        case: &Case,
+        waits_long: bool,
+    ) -> Result<(Outcome, Trial), Error> {
+        let (cluster, (moment, mut run)) = (&self.result.cluster, self.steps[step].clone());
+        let start = run.trial.world().now();
+        run.changes.changed_at = start;
+        run.trial.inject(cluster, case);
+        let detection = Limits::new(cluster, run.trial.world(), &run.trial.impact).detection;
+        let max_wait = Millis(
+            self.longest_gap.0 + if waits_long { MAX_WAIT.max(detection).0 } else { detection.0 },
+        );
+        while matches!(moment, Moment::At(_)) {
+            // What is lost stays lost, even if the script starts it.
+            if run.trial.has_lost_node_returned() {
+                run.trial.inject(cluster, case);
+            }
+            let world = run.trial.world();
+            run.changes.update(&run.trial);
+            match Script::progress(world).end {
+                Some(Err(ScriptError::NeverEnds { .. })) => {}
+                Some(end) => _ = exit_error(cluster, &self.script, end)?,
+                None if max_wait < world.now().since(run.changes.changed_at) => {}
+                None if MAX_DURATION < world.now().since(start) => {}
+                None => {
+                    run.advance(false);
+                    continue;
+                }
+            }
+            break;
+        }
+        Ok((run.trial.finish(cluster, run.changes.changed_at), run.trial))
+    }
+}
+
+impl ScriptTrial {
+    /// A copy with keys, and a client that writes to each shard.
+    fn new(cluster: &Cluster, mut copy: Simulation, script: &Script) -> ScriptTrial {
+        let numbers = script.text.split(|it: char| !it.is_ascii_alphanumeric() && it != '.');
+        let named = numbers.filter_map(|word| word.parse().ok());
+        let spread = copy.world.service().spans.into_iter().flat_map(|span| {
+            let (first, last) = (span.first.number(), span.last.number());
+            (first..last)
+                .step_by((span.count() as usize).div_ceil(KEYS_PER_RANGE - 1))
+                .chain([last])
+        });
+        let slots = spread.take(MAX_KEYS).chain(named.take(MAX_KEYS)).filter_map(Slot::new);
+        copy.store(cluster, data::keys_in(SlotSet::of_ranges(slots.map(|it| (it, it)).collect())));
+        let place = clients::outside(cluster, &copy.world, &[]);
+        let writers: Vec<_> = cluster.masters().map(|master| (master, place)).collect();
+        let mut trial = Trial::start(cluster, copy, &writers);
+        trial.impact.has_script = true;
+        ScriptTrial { changes: ChangeTracker::new(trial.world()), trial }
+    }
+
+    /// Runs for a tick, or until a lost node returns. With `is_exact` it also stops at whatever may begin a step.
+    fn advance(&mut self, is_exact: bool) {
+        let (until, version) = (self.trial.world().now() + TICK, self.trial.world().stirs());
+        while self.trial.step(until) && !self.trial.has_lost_node_returned() {
+            let world = self.trial.world();
+            if is_exact && (world.stirs() != version || self.changes.is_outdated(&self.trial)) {
+                break;
+            }
+        }
+    }
+}
+
+/// An exit with an error is a result. Any other error means that the script was not simulated to its end.
+fn exit_error(
+    cluster: &Cluster,
+    script: &Script,
+    end: Result<(), ScriptError>,
+) -> Result<Option<ScriptError>, Error> {
+    match end {
+        Ok(()) | Err(ScriptError::Failed { .. }) => Ok(end.err()),
+        Err(error) => {
+            let secrets = Secrets::of(cluster).with_script(&script.text);
+            Err(Error::Script(Lang::ALL.map(|lang| secrets.mask(&error.message(lang))).into()))
+        }
+    }
+}
+
+fn too_many_steps() -> Error {
+    let args = [("count", MAX_STEPS.into())];
+    Error::Script(Lang::ALL.map(|lang| text(lang, "what-if-too-many-steps", &args)).into())
+}
+
+/// The nodes that any step changes, and their masters.
+fn changed_nodes(keys: &[&StepKey]) -> Vec<ContainerIx> {
+    let mut nodes: Vec<ContainerIx> = keys.iter().filter_map(|key| key.target).collect();
+    for (before, after) in keys.iter().zip(&keys[1..]) {
+        for index in 0..before.states.len().max(after.states.len()) {
+            let [old, new] = [before, after].map(|key| key.states.get(index).copied().flatten());
+            if old != new {
+                nodes.push(ContainerIx(index as u16));
+                nodes.extend(new.and_then(|state| state.master));
+            }
+        }
+    }
+    nodes
+}
+
+/// A run for watching, with other passwords, and its outcome. `failure` has the arguments of [`Baseline::disturb`].
+pub(super) fn record(
+    cluster: &Cluster,
+    script: &Script,
+    seed: u64,
+    failure: Option<(usize, &Case, bool)>,
+) -> Option<(Outcome, Recording)> {
+    let secrets = Secrets::of(cluster).with_script(&script.text);
+    let (cluster, mut script) = (&secrets.cluster(cluster), script.clone());
+    for text in script.files.values_mut().chain([&mut script.text]) {
+        *text = secrets.replace(text);
+    }
+    let mut baseline = Baseline::new(cluster, &Simulation::settled(cluster, seed), &script).ok()?;
+    let zero = baseline.steps[0].1.trial.world().now();
+    let (outcome, mut trial) = match failure {
+        Some((step, ..)) if baseline.steps.len() <= step => return None,
+        Some((step, case, waits_long)) => baseline.disturb(step, case, waits_long).ok()?,
+        None => (baseline.result.outcome, baseline.steps.pop()?.1.trial),
+    };
+    trial.copy.advance(WATCHED_AFTER, &mut ());
+    Some((outcome, trial.copy.recording(cluster, zero)))
+}
