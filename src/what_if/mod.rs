@@ -57,7 +57,7 @@ mod preconditions;
 pub(crate) mod rehearsal;
 mod report;
 mod search;
-mod secrets;
+pub(crate) mod secrets;
 mod service;
 mod settings;
 mod simulation;

@@ -10,7 +10,6 @@ use super::{Cluster, Error};
 
 use crate::shapes::profile::UnknownProfile;
 use crate::shapes::spec::Latency;
-use crate::words::Millis;
 use std::ops::{Range, RangeInclusive};
 
 pub(crate) const NODE_TIMEOUT: &str = "cluster-node-timeout";
@@ -160,10 +159,6 @@ impl Cluster {
     /// Refuses a node timeout that would take too long to simulate.
     pub(super) fn check_timeout(&self) -> Result<(), Error> {
         parse_number(NODE_TIMEOUT, &self.node_timeout().0.to_string(), NODE_TIMEOUTS).map(|_| ())
-    }
-
-    pub(super) fn write_interval(&self) -> Millis {
-        Millis(1000 / self.write_rate)
     }
 }
 

@@ -7,7 +7,7 @@ use slotlab::script::fingerprint;
 use slotlab::session::replay::Replay;
 use slotlab::sim::Action;
 use slotlab::timeline::Recording;
-use slotlab::what_if::{Analysis, Cluster, Comparison, Error, Report, Runner};
+use slotlab::what_if::{Analysis, Cluster, Comparison, Error, Report, Runner, Verdict};
 use slotlab::words::{Millis, Rng, Seed};
 
 pub(crate) const SPREAD: &str = "m0 r1 | m1 r2 | m2 r0";
@@ -177,10 +177,32 @@ fn settings_that_prevent_a_recovery_are_named_as_the_cause() {
 }
 
 #[test]
-fn a_replica_that_cannot_sync_is_too_stale_to_take_over() {
-    // Without masterauth the replicas are refused.
-    let report = report(Layout::parse(SPREAD).cluster(&[], &[("requirepass", "secret")]), 1);
-    assert_eq!(case(&report, "lose", "7000")["cause"], "replica-too-stale");
+fn shared_runs_give_the_verdicts_of_separate_ones() {
+    let layout = Layout::parse("m0 r1 | m1 r2 | m2 r3 | m3 r0 | m4 r4 | m5 r5 | m6 | m7");
+    let new = || Report::new(layout.cluster(&[], &[]), 0..1, false).expect("a report");
+    let [shared, separate] = [new(), new().without_sharing()].map(|mut report| {
+        report.run();
+        let json: Value = serde_json::from_str(&report.to_json()).expect("JSON");
+        let result = |case: &Value| json!(["target", "verdict", "causes", "slots_down"].map(|it| &case[it]));
+        (report.progress().0, list(&json["cases"]).iter().map(result).collect::<Vec<_>>())
+    });
+    assert_eq!(shared.1, separate.1);
+    assert!(3 * shared.0 < separate.0, "{} of {} runs", shared.0, separate.0);
+}
+
+#[test]
+fn a_replica_that_is_still_syncing_prevents_a_verdict() {
+    let layout = Layout::parse(SPREAD);
+    let mut world = layout.start();
+    let replica = container(&world, 1);
+    for action in [Action::KillProcess(replica), Action::Start(replica)] {
+        world.apply(&action, &mut ()).expect("it runs");
+        world.run_until(world.now() + Millis(500), &mut ());
+    }
+    let mut report = Report::new(layout.capture(&world, &[]), 0..1, false).expect("a report");
+    report.run();
+    assert!(report.error().is_some_and(|it| it.to_string().contains("7001 is not in sync")), "{:?}", report.error());
+    assert!(!report.passes() && report.cases().all(|(_, tally)| tally.verdict() == Verdict::Unknown));
 }
 
 #[test]

@@ -6,7 +6,8 @@
 use crate::text_file;
 use slotlab::say::Lang;
 use slotlab::shapes::Spec;
-use slotlab::what_if::{Cluster, Error, configure};
+use slotlab::sim::World;
+use slotlab::what_if::{Host, Cluster, Error, configure};
 use slotlab::words::{glob, quote};
 use std::path::{Path, PathBuf};
 
@@ -67,9 +68,14 @@ impl Conf {
             .map(|it| it.0)
     }
 
-    /// Assumes the settings for an analysis.
-    pub(crate) fn assume(&self, cluster: &mut Cluster) -> Result<(), Error> {
-        cluster.assume_indexed(&self.settings).map_err(|error| self.locate(error))
+    /// Captures a cluster for an analysis, with the settings assumed.
+    pub(crate) fn capture(&self, world: &World, hosts: &[Host]) -> Result<Cluster, Error> {
+        let Ok(mut cluster) = Cluster::capture(world, hosts) else {
+            // How many slots are down depends on the settings.
+            return Cluster::capture_with(world, hosts, &self.settings);
+        };
+        cluster.assume_indexed(&self.settings).map_err(|error| self.locate(error))?;
+        Ok(cluster)
     }
 
     /// Applies the settings to all servers, and returns the names of those that were left out.

@@ -7,7 +7,7 @@ mod threads;
 use crate::record;
 use args::{Format, Tool, WhatIfOptions};
 use slotlab::timeline::Recording;
-use slotlab::what_if::{Analysis, Cluster, Comparison, Error, Report, Search, parse_seeds};
+use slotlab::what_if::{Analysis, Cluster, Comparison, Error, Rehearsal, Report, Script, Search, Thresholds, parse_seeds};
 use std::fs;
 use std::ops::Range;
 use std::path::Path;
@@ -34,31 +34,57 @@ impl From<String> for Failure {
     }
 }
 
-/// What to print, and the exit code. An error is a sentence about bad input.
-pub(crate) fn run(options: &WhatIfOptions) -> Result<(String, ExitCode), String> {
-    match analyse(options) {
-        Ok((output, has_failure)) => Ok((output, ExitCode::from(u8::from(has_failure)))),
-        Err(Failure::Analysis(error)) if error.is_cluster_down() => {
-            eprintln!("slotlab: {}", error.message(options.lang));
-            let json = serde_json::json!({ "cases": [], "down": true, "error": error.to_string() });
-            Ok((
-                if options.format == Format::Json { format!("{json}\n") } else { String::new() },
-                ExitCode::FAILURE,
-            ))
-        }
-        Err(Failure::Analysis(error)) => Err(error.message(options.lang)),
-        Err(Failure::Other(message)) => Err(message),
+/// The exit status.
+#[derive(Clone, Copy)]
+enum Status {
+    Passed = 0,
+    Failed = 1,
+    NoVerdict = 2,
+}
+
+impl Status {
+    const fn of(has_passed: bool) -> Status {
+        if has_passed { Status::Passed } else { Status::Failed }
     }
 }
 
-/// What to print, and whether it shows a failure.
-fn analyse(options: &WhatIfOptions) -> Result<(String, bool), Failure> {
+/// What to print, and the exit code. An error is a sentence about bad input.
+pub(crate) fn run(options: &WhatIfOptions) -> Result<(String, ExitCode), String> {
+    let (output, status) = match analyse(options) {
+        Ok(result) => result,
+        Err(Failure::Analysis(error)) if error.no_verdict_reason().is_some() => {
+            eprintln!("slotlab: {}", error.message(options.lang));
+            let json = serde_json::json!({
+                "cases": [],
+                "passed": false,
+                "down": error.is_cluster_down().then_some(true),
+                "no_verdict": error.no_verdict_reason(),
+                "error": error.to_string(),
+            });
+            let output = if options.format == Format::Json { format!("{json}\n") } else { String::new() };
+            (output, if error.is_cluster_down() { Status::Failed } else { Status::NoVerdict })
+        }
+        Err(Failure::Analysis(error)) => return Err(error.message(options.lang)),
+        Err(Failure::Other(message)) => return Err(message),
+    };
+    Ok((output, ExitCode::from(status as u8)))
+}
+
+fn analyse(options: &WhatIfOptions) -> Result<(String, Status), Failure> {
     let seeds = parse_seeds(&options.seeds)?;
-    let cluster = cluster::read(options)??;
+    let mut thresholds = Thresholds::parse(options.max_downtime.as_deref().unwrap_or_default(), "")?;
+    thresholds.max_lost_writes = options.max_lost_writes;
+    let (cluster, files) = cluster::read(options)?;
+    let script = options.during.as_ref().map(|p| Script::new(&fs::read_to_string(p).unwrap(), &files).unwrap());
+    if let Some(script) = script {
+        return rehearse(Rehearsal::new(cluster, seeds, script)?.with_thresholds(thresholds), options);
+    }
     match &options.tool {
         &Tool::Check { pairs, isolates, fixes } => {
-            let report = Report::new(cluster, seeds, pairs)?;
+            let report = Report::new(cluster, seeds, pairs)?.with_thresholds(thresholds);
             let report = if isolates { report } else { report.without_isolation() };
+            let report = if options.every_case { report.without_sharing() } else { report };
+            let report = report.with_faults(&options.also.join(","))?.with_only(&options.cases)?;
             check(if fixes { report.with_fix() } else { report }, options)
         }
         Tool::Compare { vary, case, pause } => {
@@ -75,27 +101,62 @@ fn finish(analysis: &mut (impl Analysis + Send), options: &WhatIfOptions) -> Res
     analysis.error().map_or(Ok(()), |error| Err(error.clone().into()))
 }
 
-fn check(mut report: Report, options: &WhatIfOptions) -> Result<(String, bool), Failure> {
-    if let Some(folder) = &options.record {
-        fs::create_dir_all(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-    }
+fn check(mut report: Report, options: &WhatIfOptions) -> Result<(String, Status), Failure> {
+    let folder = record_folder(options)?;
     finish(&mut report, options)?;
-    for (folder, (index, (case, _))) in
-        options.record.iter().cycle().zip(report.cases().enumerate())
-    {
-        let name = case
-            .id()
-            .replace(|letter: char| !letter.is_alphanumeric() && !".+_".contains(letter), "-");
-        report
-            .recording(index)
-            .map_or(Ok(()), |recording| save(&recording, &folder.join(name + ".json")))?;
+    if let Some(folder) = folder {
+        save_all(folder, report.cases().enumerate().map(|(index, (case, _))| (case.id(), report.recording(index))))?;
     }
     let output = match options.format {
         Format::Json => report.to_json(),
         Format::Csv => report.to_csv(),
+        _ if options.quiet => report.headline(options.lang),
         Format::Text | Format::Svg => report.to_text(options.lang),
     };
-    Ok((output, report.can_stay_down()))
+    if options.format == Format::Csv {
+        eprint!("{}", report.headline(options.lang));
+    }
+    Ok((output, Status::of(report.passes())))
+}
+
+fn rehearse(rehearsal: Rehearsal, options: &WhatIfOptions) -> Result<(String, Status), Failure> {
+    let rehearsal = if options.undisturbed { rehearsal.without_failures() } else { rehearsal };
+    let mut rehearsal = if options.every_case { rehearsal.without_sharing() } else { rehearsal };
+    let folder = record_folder(options)?;
+    finish(&mut rehearsal, options)?;
+    match folder {
+        Some(folder) => save_all(folder, rehearsal.recordings())?,
+        None if options.quiet || rehearsal.passes() => {}
+        None => eprintln!("slotlab: --record FOLDER saves a run for each row; open it in the page to watch it"),
+    }
+    let output = match options.format {
+        Format::Json => rehearsal.to_json(),
+        Format::Csv => rehearsal.to_csv(),
+        _ if options.quiet => rehearsal.headline(options.lang),
+        Format::Text | Format::Svg => rehearsal.to_text(options.lang),
+    };
+    if options.format == Format::Csv {
+        eprint!("{}", rehearsal.headline(options.lang));
+    }
+    Ok((output, Status::of(rehearsal.passes())))
+}
+
+/// Creates the folder of `--record`, so that an error shows before the runs.
+fn record_folder(options: &WhatIfOptions) -> Result<Option<&Path>, String> {
+    let Some(folder) = options.record.as_deref() else { return Ok(None) };
+    fs::create_dir_all(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
+    Ok(Some(folder))
+}
+
+fn save_all(folder: &Path, runs: impl Iterator<Item = (String, Option<Recording>)>) -> Result<(), String> {
+    for (id, recording) in runs {
+        let name = id.replace(|letter: char| !letter.is_alphanumeric() && !".+_".contains(letter), "-");
+        match recording {
+            Some(recording) => save(&recording, &folder.join(name + ".json"))?,
+            None => eprintln!("slotlab: {id} is not saved: it ends differently without the real passwords"),
+        }
+    }
+    Ok(())
 }
 
 fn compare(
@@ -103,7 +164,7 @@ fn compare(
     seeds: Range<u64>,
     [vary, case, pause]: [&str; 3],
     options: &WhatIfOptions,
-) -> Result<(String, bool), Failure> {
+) -> Result<(String, Status), Failure> {
     let (setting, values) = vary.split_once('=').unwrap_or((vary, ""));
     let mut comparison = Comparison::new(cluster, seeds, setting, values, case, pause)?;
     finish(&mut comparison, options)?;
@@ -114,16 +175,17 @@ fn compare(
         Format::Json => comparison.to_json(),
         Format::Csv => comparison.to_csv(),
         Format::Svg => comparison.to_svg(options.lang),
+        Format::Text if options.quiet => comparison.to_table(options.lang),
         Format::Text => comparison.to_text(options.lang),
     };
-    Ok((output, false))
+    Ok((output, if comparison.has_runs() { Status::Passed } else { Status::NoVerdict }))
 }
 
 fn search(
     mut search: Search,
     page: &str,
     options: &WhatIfOptions,
-) -> Result<(String, bool), Failure> {
+) -> Result<(String, Status), Failure> {
     finish(&mut search, options)?;
     let recording = search.recording();
     if let Some((recording, path)) = recording.as_ref().zip(options.record.as_ref()) {
@@ -136,9 +198,10 @@ fn search(
     });
     let output = match options.format {
         Format::Json => search.to_json(link.as_deref()),
+        _ if options.quiet => search.headline(options.lang),
         _ => search.to_text(options.lang, link.as_deref()),
     };
-    Ok((output, search.has_hit()))
+    Ok((output, Status::of(!search.has_hit())))
 }
 
 fn save(recording: &Recording, path: &Path) -> Result<(), String> {

@@ -29,3 +29,5 @@ mod transcript;
 mod usage;
 mod versions;
 mod what_if;
+mod verdicts;
+mod rehearsal;

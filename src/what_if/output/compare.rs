@@ -123,14 +123,19 @@ impl Comparison {
             .collect()
     }
 
+    /// Only the table of the values and the notes, as plain text.
+    pub fn to_table(&self, lang: Lang) -> String {
+        let notes: String = self.notes(lang).into_iter().map(|note| note + "\n").collect();
+aligned(&table(lang, self)) + &notes
+}
+
     /// The results as plain text, with a table of the values.
     pub fn to_text(&self, lang: Lang) -> String {
-        let notes: String = self.notes(lang).into_iter().map(|note| note + "\n").collect();
         let head =
             format!("{}\n{}\n{}\n", headline(lang, self), intro(lang, self), caption(lang, self));
         format!(
-            "{head}\n{}{notes}{}",
-            aligned(&table(lang, self)),
+            "{head}\n{}{}",
+            self.to_table(lang),
             assumptions_text(lang, &self.cluster, &super::headline::guesses(lang, &self.cluster))
         )
     }

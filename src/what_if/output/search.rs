@@ -135,6 +135,11 @@ struct SearchJson<'a> {
 }
 
 impl Search {
+    /// The result in one line.
+    pub fn headline(&self, lang: Lang) -> String {
+headline(lang, self) + "\n"
+}
+
     /// The result as plain text, with the steps that reach the goal. `link` is an optional URL of
     /// the replay, which is printed at the end.
     pub fn to_text(&self, lang: Lang, link: Option<&str>) -> String {

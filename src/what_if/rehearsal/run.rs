@@ -141,7 +141,7 @@ impl Baseline {
             case.affected(&self.result.cluster).iter().any(|ix| usize::from(ix.0) < count)
         };
         let outcome =
-            |step| Ok((step, self.steps[step].0, self.disturb(step, case, waits_long)?.0));
+            |step: usize| Ok((step, self.steps[step].0, self.disturb(step, case, waits_long)?.0));
         (0..self.steps.len()).filter(exists).map(outcome).collect()
     }
 
