@@ -44,20 +44,20 @@ mod clients;
 mod cluster;
 mod compare;
 mod conf_text;
+mod data;
+mod equivalence;
 mod error;
 mod fix;
 mod job;
 pub(crate) mod listing;
-pub(crate) mod output;
-mod procedure;
-mod data;
-mod equivalence;
 mod node_state;
+pub(crate) mod output;
 mod preconditions;
+mod procedure;
 pub(crate) mod rehearsal;
 mod report;
 mod search;
-pub(crate) mod secrets;
+mod secrets;
 mod service;
 mod settings;
 mod simulation;
@@ -74,22 +74,22 @@ pub use error::Error;
 pub use job::{Analysis, Job, Output, Runner};
 #[doc(hidden)]
 pub use output::estimate as estimate_text;
+pub use preconditions::check_listing;
 #[doc(hidden)]
 pub use procedure::Progress;
 pub use procedure::{Script, ScriptError};
-pub use preconditions::check_listing;
 pub use rehearsal::Rehearsal;
 pub use report::Report;
 pub use search::Search;
 pub use settings::{parse_directives, parse_seeds};
 pub use simulation::start_cluster;
 pub use tally::{Tally, Verdict};
+pub use thresholds::Thresholds;
 #[doc(hidden)]
 pub use {
     secrets::{mask_line, mask_remarks},
     settings::{Configured, configure},
 };
-pub use thresholds::Thresholds;
 
 pub(crate) use compare::default_values;
 pub(crate) use fix::Step;

@@ -183,7 +183,8 @@ fn shared_runs_give_the_verdicts_of_separate_ones() {
     let [shared, separate] = [new(), new().without_sharing()].map(|mut report| {
         report.run();
         let json: Value = serde_json::from_str(&report.to_json()).expect("JSON");
-        let result = |case: &Value| json!(["target", "verdict", "causes", "slots_down"].map(|it| &case[it]));
+        let result =
+            |case: &Value| json!(["target", "verdict", "causes", "slots_down"].map(|it| &case[it]));
         (report.progress().0, list(&json["cases"]).iter().map(result).collect::<Vec<_>>())
     });
     assert_eq!(shared.1, separate.1);
@@ -201,8 +202,14 @@ fn a_replica_that_is_still_syncing_prevents_a_verdict() {
     }
     let mut report = Report::new(layout.capture(&world, &[]), 0..1, false).expect("a report");
     report.run();
-    assert!(report.error().is_some_and(|it| it.to_string().contains("7001 is not in sync")), "{:?}", report.error());
-    assert!(!report.passes() && report.cases().all(|(_, tally)| tally.verdict() == Verdict::Unknown));
+    assert!(
+        report.error().is_some_and(|it| it.to_string().contains("7001 is not in sync")),
+        "{:?}",
+        report.error()
+    );
+    assert!(
+        !report.passes() && report.cases().all(|(_, tally)| tally.verdict() == Verdict::Unknown)
+    );
 }
 
 #[test]

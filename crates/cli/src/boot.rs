@@ -63,7 +63,7 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
             (spec, create, Setup::read(script, language())?)
         }
         Simulated::Lab(named) => {
-            let (spec, files, setup) = lab_with_setup(named, options.server, script, language())?;
+            let Lab { spec, files, setup, .. } = lab(named, options.server, script, language())?;
             hosts = Host::of_project(&spec, &files);
             (Spec { start: wall_time(), ..spec }, None, setup)
         }
@@ -139,22 +139,22 @@ pub(crate) fn create(port: u16, count: u16, replicas: u16) -> Action {
     Action::RunJob { at: Place::Host, argv, stdin: None }
 }
 
+/// A project that has been read.
+pub(crate) struct Lab {
+    pub(crate) spec: Spec,
+    /// With those that the setup script generates.
+    pub(crate) files: Files,
+    pub(crate) caller: compose::Caller,
+    pub(crate) setup: Option<Setup>,
+}
+
 /// A ready project by its name, or the files of one on this machine. Its remarks are printed.
 pub(crate) fn lab(
     lab: &LabArgs,
     server: Option<Profile>,
-    lang: Lang,
-) -> Result<(Spec, Files), String> {
-    lab_with_setup(lab, server, None, lang).map(|(spec, files, _)| (spec, files))
-}
-
-/// The same with the files that a setup script generates.
-pub(crate) fn lab_with_setup(
-    lab: &LabArgs,
-    server: Option<Profile>,
     setup: Option<&Path>,
     lang: Lang,
-) -> Result<(Spec, Files, Option<Setup>), String> {
+) -> Result<Lab, String> {
     let Project { files, caller, warnings } = project::read(lab)?;
     let mut files = match server {
         Some(profile) => server_choice::write(&files, ServerChoice::Fixed(profile)),
@@ -177,7 +177,7 @@ pub(crate) fn lab_with_setup(
     if lab.publish {
         publish(&mut spec);
     }
-    Ok((spec, files, setup))
+    Ok(Lab { spec, files, caller, setup })
 }
 
 /// `compose.yaml:12: warning: what is wrong. What it means. How to mend it.`

@@ -7,7 +7,7 @@ use crate::text_file;
 use slotlab::say::Lang;
 use slotlab::shapes::Spec;
 use slotlab::sim::World;
-use slotlab::what_if::{Host, Cluster, Error, configure};
+use slotlab::what_if::{Cluster, Error, Host, configure};
 use slotlab::words::{glob, quote};
 use std::path::{Path, PathBuf};
 

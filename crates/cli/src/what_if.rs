@@ -7,7 +7,9 @@ mod threads;
 use crate::record;
 use args::{Format, Tool, WhatIfOptions};
 use slotlab::timeline::Recording;
-use slotlab::what_if::{Analysis, Cluster, Comparison, Error, Rehearsal, Report, Script, Search, Thresholds, parse_seeds};
+use slotlab::what_if::{
+    Analysis, Cluster, Comparison, Error, Rehearsal, Report, Search, Thresholds, parse_seeds,
+};
 use std::fs;
 use std::ops::Range;
 use std::path::Path;
@@ -61,7 +63,8 @@ pub(crate) fn run(options: &WhatIfOptions) -> Result<(String, ExitCode), String>
                 "no_verdict": error.no_verdict_reason(),
                 "error": error.to_string(),
             });
-            let output = if options.format == Format::Json { format!("{json}\n") } else { String::new() };
+            let output =
+                if options.format == Format::Json { format!("{json}\n") } else { String::new() };
             (output, if error.is_cluster_down() { Status::Failed } else { Status::NoVerdict })
         }
         Err(Failure::Analysis(error)) => return Err(error.message(options.lang)),
@@ -72,12 +75,15 @@ pub(crate) fn run(options: &WhatIfOptions) -> Result<(String, ExitCode), String>
 
 fn analyse(options: &WhatIfOptions) -> Result<(String, Status), Failure> {
     let seeds = parse_seeds(&options.seeds)?;
-    let mut thresholds = Thresholds::parse(options.max_downtime.as_deref().unwrap_or_default(), "")?;
+    let mut thresholds =
+        Thresholds::parse(options.max_downtime.as_deref().unwrap_or_default(), "")?;
     thresholds.max_lost_writes = options.max_lost_writes;
-    let (cluster, files) = cluster::read(options)?;
-    let script = options.during.as_ref().map(|p| Script::new(&fs::read_to_string(p).unwrap(), &files).unwrap());
+    let (cluster, script) = cluster::read(options)?;
     if let Some(script) = script {
-        return rehearse(Rehearsal::new(cluster, seeds, script)?.with_thresholds(thresholds), options);
+        return rehearse(
+            Rehearsal::new(cluster, seeds, script)?.with_thresholds(thresholds),
+            options,
+        );
     }
     match &options.tool {
         &Tool::Check { pairs, isolates, fixes } => {
@@ -105,7 +111,13 @@ fn check(mut report: Report, options: &WhatIfOptions) -> Result<(String, Status)
     let folder = record_folder(options)?;
     finish(&mut report, options)?;
     if let Some(folder) = folder {
-        save_all(folder, report.cases().enumerate().map(|(index, (case, _))| (case.id(), report.recording(index))))?;
+        save_all(
+            folder,
+            report
+                .cases()
+                .enumerate()
+                .map(|(index, (case, _))| (case.id(), report.recording(index))),
+        )?;
     }
     let output = match options.format {
         Format::Json => report.to_json(),
@@ -127,7 +139,9 @@ fn rehearse(rehearsal: Rehearsal, options: &WhatIfOptions) -> Result<(String, St
     match folder {
         Some(folder) => save_all(folder, rehearsal.recordings())?,
         None if options.quiet || rehearsal.passes() => {}
-        None => eprintln!("slotlab: --record FOLDER saves a run for each row; open it in the page to watch it"),
+        None => eprintln!(
+            "slotlab: --record FOLDER saves a run for each row; open it in the page to watch it"
+        ),
     }
     let output = match options.format {
         Format::Json => rehearsal.to_json(),
@@ -148,12 +162,18 @@ fn record_folder(options: &WhatIfOptions) -> Result<Option<&Path>, String> {
     Ok(Some(folder))
 }
 
-fn save_all(folder: &Path, runs: impl Iterator<Item = (String, Option<Recording>)>) -> Result<(), String> {
+fn save_all(
+    folder: &Path,
+    runs: impl Iterator<Item = (String, Option<Recording>)>,
+) -> Result<(), String> {
     for (id, recording) in runs {
-        let name = id.replace(|letter: char| !letter.is_alphanumeric() && !".+_".contains(letter), "-");
+        let name =
+            id.replace(|letter: char| !letter.is_alphanumeric() && !".+_".contains(letter), "-");
         match recording {
             Some(recording) => save(&recording, &folder.join(name + ".json"))?,
-            None => eprintln!("slotlab: {id} is not saved: it ends differently without the real passwords"),
+            None => eprintln!(
+                "slotlab: {id} is not saved: it ends differently without the real passwords"
+            ),
         }
     }
     Ok(())

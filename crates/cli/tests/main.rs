@@ -17,6 +17,7 @@ mod orders;
 mod picture;
 mod protocol;
 mod redis_cli;
+mod rehearsal;
 mod released;
 mod setup;
 mod sockets;
@@ -27,7 +28,6 @@ mod tracking;
 #[allow(dead_code, reason = "other tests use the rest")]
 mod transcript;
 mod usage;
+mod verdicts;
 mod versions;
 mod what_if;
-mod verdicts;
-mod rehearsal;

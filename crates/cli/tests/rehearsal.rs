@@ -19,11 +19,16 @@ fn moving_a_sole_replica_is_exposed_at_its_line() {
     let script = "# swap\nsleep 1\nredis-cli -h 10.0.0.2 -p 6380 cluster replicate c6867cf9b1b936c2ab8848b2ac946a28946e1bfd\n\
                   redis-cli -h 10.0.0.1 -p 6380 cluster replicate fc4d19105c1f9fa640b6068c973266b2102cc54b\nsleep 10\n";
     let (code, report) = rehearse("swap.sh", script, "--state swap.txt --record $TMP/swap");
-    assert_eq!(json!([code, report["undisturbed"]["verdict"], report["exposed_lines"]]), json!([1, "stays-up", [3, 4]]));
-    let loses_shard = |it: &&Value| it["line"] == 4 && it["target"] == "10.0.0.3:6379" && it["data_lost"] == true;
+    assert_eq!(
+        json!([code, report["undisturbed"]["verdict"], report["exposed_lines"]]),
+        json!([1, "stays-up", [3, 4]])
+    );
+    let loses_shard =
+        |it: &&Value| it["line"] == 4 && it["target"] == "10.0.0.3:6379" && it["data_lost"] == true;
     assert_eq!(cases(&report).filter(loses_shard).count(), 1, "{report}");
     let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("swap");
-    let files: Vec<_> = std::fs::read_dir(&folder).expect("a folder").flatten().map(|it| it.file_name()).collect();
+    let files: Vec<_> =
+        std::fs::read_dir(&folder).expect("a folder").flatten().map(|it| it.file_name()).collect();
     assert!(3 <= files.len());
     for file in files {
         assert_eq!(slotlab(&format!("replay $TMP/swap/{}", file.display())).0, 0, "{file:?}");
@@ -39,7 +44,10 @@ fn a_script_that_is_not_simulated_to_its_end_gets_no_verdict() {
         "sleep 1\ndocker restart misspelt\necho done",
     ] {
         let (code, report) = rehearse("unknown.sh", script, "--lab three-hosts --write-rate 1");
-        assert!(code == 2 && report["no_verdict"] == "script" && has(&report["error"], "ine 2"), "{report}");
+        assert!(
+            code == 2 && report["no_verdict"] == "script" && has(&report["error"], "ine 2"),
+            "{report}"
+        );
     }
 }
 
@@ -51,17 +59,29 @@ fn harm_without_a_failure_is_found() {
         ("redis-cli -h 10.0.0.1 client pause 8000 write", "exceeds a limit"),
         ("exit 3", "exits with an error"),
     ] {
-        let (code, report) = rehearse("harm.sh", script, "--state healthy.txt --undisturbed --max-downtime 5s");
+        let (code, report) =
+            rehearse("harm.sh", script, "--state healthy.txt --undisturbed --max-downtime 5s");
         assert!(code == 1 && has(&report["headline"], headline), "{script}: {report}");
     }
 }
 
 #[test]
 fn a_script_is_judged_by_the_layout_that_it_leaves() {
-    let (code, report) = rehearse("failover.sh", "redis-cli -h 10.0.0.2 -p 6380 cluster failover", "--state healthy.txt");
-    let after: Vec<_> = cases(&report).filter(|it| it["when"] == "after" && it["exposed"] == true).collect();
-    assert_eq!(json!([code, after.len(), after[0]["target"], after[0]["cause"]]), json!([1, 1, "10.0.0.2", "no-majority"]));
-    assert_eq!(rehearse("harmless.sh", "redis-cli -h 10.0.0.2 config set hz 20", "--state healthy.txt").0, 0);
+    let (code, report) = rehearse(
+        "failover.sh",
+        "redis-cli -h 10.0.0.2 -p 6380 cluster failover",
+        "--state healthy.txt",
+    );
+    let after: Vec<_> =
+        cases(&report).filter(|it| it["when"] == "after" && it["exposed"] == true).collect();
+    assert_eq!(
+        json!([code, after.len(), after[0]["target"], after[0]["cause"]]),
+        json!([1, 1, "10.0.0.2", "no-majority"])
+    );
+    assert_eq!(
+        rehearse("harmless.sh", "redis-cli -h 10.0.0.2 config set hz 20", "--state healthy.txt").0,
+        0
+    );
 }
 
 #[test]
@@ -77,8 +97,17 @@ fn a_wait_that_times_out_is_followed() {
 fn only_the_careless_example_has_downtime() {
     let flags = "--undisturbed --max-downtime 0";
     assert_eq!(example("rolling-restart-careless", flags).0, 1);
-    for (name, profile) in [("rolling-restart", ""), ("upgrade", ""), ("scale-in", " --profile four-shards")] {
+    for (name, profile) in
+        [("rolling-restart", ""), ("upgrade", ""), ("scale-in", " --profile four-shards")]
+    {
         let (code, report) = example(name, &format!("{flags}{profile}"));
         assert!(code == 0 && Some(3) < report["steps"].as_u64(), "{name}: {report}");
     }
+}
+
+#[test]
+fn a_setup_script_prepares_the_cluster_that_is_checked() {
+    write("create.sh", "redis-cli --cluster create 127.0.0.1:700{1..3} --cluster-yes");
+    let (code, report) = json_of("check --nodes 3 --empty --no-fix --setup $TMP/create.sh");
+    assert_eq!(json!([code, report["cases"][1]["cause"]]), json!([1, "no-replica"]));
 }

@@ -8,9 +8,12 @@ use std::process::Command;
 /// Runs a command line in `tests/cases/what-if`, with `+` for a space. Returns the exit code, stdout and stderr.
 pub(crate) fn slotlab(line: &str) -> (i32, String, String) {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/cases/what-if");
-    let words = line.split(' ').map(|word| word.replace('+', " ").replace("$TMP", env!("CARGO_TARGET_TMPDIR")));
+    let words = line
+        .split(' ')
+        .map(|word| word.replace('+', " ").replace("$TMP", env!("CARGO_TARGET_TMPDIR")));
     let mut command = Command::new(env!("CARGO_BIN_EXE_slotlab"));
-    let output = command.current_dir(folder).env("LANG", "C").args(words).output().expect("it runs");
+    let output =
+        command.current_dir(folder).env("LANG", "C").args(words).output().expect("it runs");
     (output.status.code().expect("an exit code"), text(&output.stdout), text(&output.stderr))
 }
 
@@ -47,8 +50,16 @@ fn a_cluster_that_stays_down_gets_the_true_cause() {
         ("--state open-slot-32.txt", "10.0.0.11:6379", "open-slot"),
         ("--state open-slot-6.txt", "10.0.0.11:6379", "open-slot"),
         ("--state open-slot-6.txt", "10.0.0.12:6379", "open-slot"),
-        ("--state open-slot-6.txt --conf cluster-require-full-coverage+no", "10.0.0.11:6379", "open-slot"),
-        ("--state uneven.txt --server redis:8.8 --conf cluster-allow-replica-migration+yes", "127.0.0.13:6379", "no-replica"),
+        (
+            "--state open-slot-6.txt --conf cluster-require-full-coverage+no",
+            "10.0.0.11:6379",
+            "open-slot",
+        ),
+        (
+            "--state uneven.txt --server redis:8.8 --conf cluster-allow-replica-migration+yes",
+            "127.0.0.13:6379",
+            "no-replica",
+        ),
         ("--state healthy.txt --wait 1", "10.0.0.1:6379", "wait-unsatisfied"),
         ("--state healthy.txt --wait 1", "10.0.0.1:6380", "wait-unsatisfied"),
         ("--state healthy.txt --conf requirepass+example", "10.0.0.1:6379", "replica-password"),
@@ -58,7 +69,11 @@ fn a_cluster_that_stays_down_gets_the_true_cause() {
     ] {
         let (code, report) = check(&format!("--no-isolate {flags}"));
         let case = case(&report, "lose", target);
-        assert_eq!(json!([code, case["verdict"], case["cause"]]), json!([1, "stays-down", cause]), "{flags}");
+        assert_eq!(
+            json!([code, case["verdict"], case["cause"]]),
+            json!([1, "stays-down", cause]),
+            "{flags}"
+        );
     }
     let (code, report) = check("--state ../pasted/lost-address/state.txt");
     assert!(code == 1 && has(&report, "no-address") && !has(&report, "stale"), "{report}");
@@ -66,7 +81,11 @@ fn a_cluster_that_stays_down_gets_the_true_cause() {
 
 #[test]
 fn clusters_that_recover_pass() {
-    for flags in ["healthy.txt", "open-slot-6.txt --server valkey:9.1", "../pasted/entry-localhost/state.txt"] {
+    for flags in [
+        "healthy.txt",
+        "open-slot-6.txt --server valkey:9.1",
+        "../pasted/entry-localhost/state.txt",
+    ] {
         let (code, report) = check(&format!("--state {flags}"));
         assert!(code == 0 && report["passed"] == true, "{flags}: {report}");
     }
@@ -77,7 +96,11 @@ fn a_crash_follows_the_restart_policy_and_can_lose_a_shard() {
     let (code, report) = check("--lab restart-always");
     let crash = case(&report, "crash", "redis-1");
     assert_eq!(json!([code, crash["verdict"], crash["data_lost"]]), json!([1, "loses-data", true]));
-    assert!(slotlab("check --lab restart-always --seeds 1 --no-fix").1.contains("all of the shard’s data"));
+    assert!(
+        slotlab("check --lab restart-always --seeds 1 --no-fix")
+            .1
+            .contains("all of the shard’s data")
+    );
     assert_eq!(check("--lab restart-always --conf appendonly+yes").0, 0);
     assert_eq!(check("--state healthy.txt --also crash").0, 1);
 }
@@ -92,7 +115,10 @@ fn without_its_preconditions_there_is_no_verdict() {
         ("check --state healthy.txt --conf maxmemory+1", "no-writes", "OOM"),
     ] {
         let (code, report) = json_of(line);
-        assert!(code == 2 && report["no_verdict"] == reason && has(&report["error"], part), "{line}: {report}");
+        assert!(
+            code == 2 && report["no_verdict"] == reason && has(&report["error"], part),
+            "{line}: {report}"
+        );
     }
     let (code, report) = check("--state ../pasted/all-suspected/state.txt");
     assert!(code != 0 && cases(&report).count() == 0, "{report}");
@@ -101,9 +127,14 @@ fn without_its_preconditions_there_is_no_verdict() {
 
 #[test]
 fn guessed_placement_is_in_the_headline() {
-    for flags in ["--state pods.txt", "--lab restart-always", "--state ../pasted/entry-loopback/state.txt"] {
+    for flags in
+        ["--state pods.txt", "--lab restart-always", "--state ../pasted/entry-loopback/state.txt"]
+    {
         let headline = &check(flags).1["headline"];
-        assert!(has(headline, "placement unknown") && !has(headline, "survives"), "{flags}: {headline}");
+        assert!(
+            has(headline, "placement unknown") && !has(headline, "survives"),
+            "{flags}: {headline}"
+        );
     }
     let headline = &check("--state healthy.txt").1["headline"];
     assert_eq!(headline, "The cluster survives all 18 failure cases, but can lose writes in 6");
@@ -136,10 +167,14 @@ fn the_share_of_slots_that_are_down_is_reported() {
 
 #[test]
 fn results_name_the_version_and_no_password() {
-    let flags = "--state healthy.txt --conf requirepass+hunter2 --conf masterauth+hunter2 --seeds 1";
+    let flags =
+        "--state healthy.txt --conf requirepass+hunter2 --conf masterauth+hunter2 --seeds 1";
     for (command, version) in [("check", "Redis 7.0"), ("check --json", "redis:7.0")] {
         let (code, out, err) = slotlab(&format!("{command} {flags}"));
-        assert!(code == 0 && out.contains(version) && !(out.clone() + &err).contains("hunter2"), "{out}");
+        assert!(
+            code == 0 && out.contains(version) && !(out.clone() + &err).contains("hunter2"),
+            "{out}"
+        );
     }
     let (_, found) = json_of(&format!("search {flags} --faults restart"));
     let recording = slotlab::timeline::Recording::read(found["link"].as_str().expect("a link"));
@@ -150,24 +185,40 @@ fn results_name_the_version_and_no_password() {
 #[test]
 fn frozen_nodes_and_new_addresses_are_tried_on_request() {
     let (code, report) = check("--state pods.txt --conf appendonly+yes --also pause,new-address");
-    assert_eq!(json!([code, case(&report, "pause", "10.244.1.5:6379")["verdict"]]), json!([1, "fails-over"]));
+    assert_eq!(
+        json!([code, case(&report, "pause", "10.244.1.5:6379")["verdict"]]),
+        json!([1, "fails-over"])
+    );
     let results = |target: &str| -> Value {
-        let moved = cases(&report).filter(|it| it["fault"] == "new-address" && it["target"] == target);
+        let moved =
+            cases(&report).filter(|it| it["fault"] == "new-address" && it["target"] == target);
         moved.map(|it| json!([it["disk"], it["cause"], it["data_lost"]])).collect()
     };
     assert_eq!(results("10.244.1.5:6379"), json!([["kept", null, false], ["lost", null, false]]));
-    assert_eq!(results("all"), json!([["kept", "addresses-changed", null], ["lost", "disk-lost", true]]));
+    assert_eq!(
+        results("all"),
+        json!([["kept", "addresses-changed", null], ["lost", "disk-lost", true]])
+    );
 }
 
 #[test]
 fn limits_decide_the_exit_code() {
-    let limits = ["--max-downtime 5s", "--max-downtime 20000", "--max-lost-writes 0", "--max-lost-writes 100"];
+    let limits = [
+        "--max-downtime 5s",
+        "--max-downtime 20000",
+        "--max-lost-writes 0",
+        "--max-lost-writes 100",
+    ];
     assert_eq!(limits.map(|limit| check(&format!("--lab three-hosts {limit}")).0), [1, 0, 1, 0]);
 }
 
 #[test]
 fn equal_rows_are_grouped_and_the_worst_comes_first() {
     let (_, out, _) = slotlab("check --state swap.txt --seeds 1 --no-fix --no-isolate");
-    let rows: Vec<&str> = out.lines().filter(|line| line.starts_with("  ") && line.contains('%')).collect();
-    assert!(rows.len() == 4 && rows[0].contains("Stays down") && rows[3].contains("Stays up"), "{out}");
+    let rows: Vec<&str> =
+        out.lines().filter(|line| line.starts_with("  ") && line.contains('%')).collect();
+    assert!(
+        rows.len() == 4 && rows[0].contains("Stays down") && rows[3].contains("Stays up"),
+        "{out}"
+    );
 }

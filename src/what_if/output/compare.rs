@@ -126,8 +126,8 @@ impl Comparison {
     /// Only the table of the values and the notes, as plain text.
     pub fn to_table(&self, lang: Lang) -> String {
         let notes: String = self.notes(lang).into_iter().map(|note| note + "\n").collect();
-aligned(&table(lang, self)) + &notes
-}
+        aligned(&table(lang, self)) + &notes
+    }
 
     /// The results as plain text, with a table of the values.
     pub fn to_text(&self, lang: Lang) -> String {

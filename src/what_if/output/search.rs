@@ -137,8 +137,8 @@ struct SearchJson<'a> {
 impl Search {
     /// The result in one line.
     pub fn headline(&self, lang: Lang) -> String {
-headline(lang, self) + "\n"
-}
+        headline(lang, self) + "\n"
+    }
 
     /// The result as plain text, with the steps that reach the goal. `link` is an optional URL of
     /// the replay, which is printed at the end.

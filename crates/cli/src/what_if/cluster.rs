@@ -2,32 +2,49 @@
 
 use super::Failure;
 use super::args::WhatIfOptions;
+use crate::boot::{self, Lab};
+use crate::setup::{Setup, read_script};
 use crate::source::Simulated;
-use crate::{boot, state};
-use slotlab::compose::Files;
+use crate::state;
+use slotlab::compose::{Caller, Files};
 use slotlab::script;
-use slotlab::what_if::{Cluster, Host, check_listing, start_cluster};
+use slotlab::what_if::{Cluster, Host, Script, check_listing, start_cluster};
 
-/// The cluster, and the files that a script finds beside it.
-pub(super) fn read(options: &WhatIfOptions) -> Result<(Cluster, Files), Failure> {
+/// The cluster, and the script of `--during`.
+pub(super) fn read(options: &WhatIfOptions) -> Result<(Cluster, Option<Script>), Failure> {
     let WhatIfOptions { server, lang, .. } = *options;
-    let ((spec, files), create) = match &options.source {
+    let setup = options.setup.as_deref();
+    let generated = |(spec, files)| {
+        Setup::read(setup, lang).map(|setup| Lab { spec, files, caller: Caller::default(), setup })
+    };
+    let (Lab { spec, mut files, caller, setup }, create) = match &options.source {
         Simulated::Nodes { count, replicas, empty, port } => {
             let spec = script::loopback_of(server.unwrap_or_default(), *port, *count, &[])?;
-            ((spec, Files::new()), (!empty).then(|| boot::create(*port, *count, *replicas)))
+            (
+                generated((spec, Files::new()))?,
+                (!empty).then(|| boot::create(*port, *count, *replicas)),
+            )
         }
-        Simulated::Lab(lab) => (boot::lab(lab, server, lang)?, None),
-        Simulated::State(paths) => (state::project(paths, server, lang)?, None),
+        Simulated::Lab(lab) => (boot::lab(lab, server, setup, lang)?, None),
+        Simulated::State(paths) => (generated(state::project(paths, server, lang)?)?, None),
     };
-    let world = start_cluster(&spec, create.as_ref());
+    let mut world = start_cluster(&spec, create.as_ref());
     check_listing(&world)?;
+    if let Some(setup) = setup {
+        setup.prepare(&mut world)?;
+        files = Script::files_after(&world, &files);
+    }
+    let during =
+        options.during.as_ref().map(|path| read_script(path, &files, &caller, lang)).transpose()?;
     let spec = world.spec();
     let hosts = match options.source {
-        Simulated::Nodes { .. } => vec![Host::new("127.0.0.1".into(), spec.servers().map(|(ix, _)| ix).collect())],
+        Simulated::Nodes { .. } => {
+            vec![Host::new("127.0.0.1".into(), spec.servers().map(|(ix, _)| ix).collect())]
+        }
         _ => Host::of_project(spec, &files),
     };
     let hosts = Host::declare(hosts, spec, &options.hosts, &options.zones, lang)?;
     let mut cluster = options.settings.capture(&world, &hosts)?;
     cluster.use_listed_names();
-    Ok((cluster, files))
+    Ok((cluster, during))
 }
