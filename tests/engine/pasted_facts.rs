@@ -293,3 +293,16 @@ fn the_version_that_a_text_shows_is_simulated_and_named() {
         assert_eq!(differences(&files(&text)), "");
     }
 }
+
+#[test]
+fn ipv4_addresses_stay_and_an_added_server_is_not_listed() {
+    for name in ["first-address", "several-ranges"] {
+        let mut spec = spec(&files(&case(name)));
+        for (ix, _) in spec.servers() {
+            let (host, _) = spec.container(ix).and_then(|it| it.listed_address()).expect("listed");
+            assert_eq!(spec.address_of(ix), host.parse().ok());
+        }
+        let added = spec.add_beside(Default::default()).expect("a free address");
+        assert_eq!(spec.container(added).and_then(|it| it.listed_address()), None);
+    }
+}

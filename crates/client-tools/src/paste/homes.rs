@@ -72,9 +72,6 @@ impl Homes {
         let parsed = addresses.iter().filter_map(|text| text.parse().ok());
         let mut fixed: Vec<Ipv4Addr> = parsed.filter(can_stay).collect();
         fixed.arrange(Ord::cmp);
-        // A Compose network has one range, whose first address is the gateway.
-        let range = fixed.first().map(|ip| ip.octets()[0]);
-        fixed.retain(|ip| Some(ip.octets()[0]) == range && ip.octets()[1..] != [0, 0, 1]);
         let ranges = fixed.chunk_by(|a, b| a.octets()[0] == b.octets()[0]);
         let mut subnets: Vec<Subnet> = ranges.map(|it| subnet(it, addresses.len())).collect();
         let first = subnets.first().copied().unwrap_or(ELSEWHERE);

@@ -26,7 +26,8 @@ impl Spec {
     ///
     /// Returns `None` if `like` is not a server, or if no port or address is free.
     pub fn add_beside(&mut self, like: ContainerIx) -> Option<ContainerIx> {
-        let model = self.container(like)?.clone();
+        let mut model = self.container(like)?.clone();
+        model.variables.remove(Container::LISTED_ADDRESS);
         let Program::Server(server) = &model.program else { return None };
         let ix = ContainerIx(u16::try_from(self.containers.len()).ok()?);
         let shared = self.is_shared(like);

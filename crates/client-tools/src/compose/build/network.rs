@@ -3,6 +3,7 @@
 //! Docker gives each network of a project the next free /16 from 172.18.0.0 on, its gateway the first
 //! address, and containers the following ones as they start.
 
+use crate::compose::model::fields::PlacedText;
 use crate::compose::model::{ComposeService, NetworkDef, Project};
 use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::shapes::Spec;
@@ -46,8 +47,9 @@ impl<'a> Networks<'a> {
         remarks: &mut Remarks,
     ) -> Networks<'a> {
         let used: BTreeSet<&str> = services.iter().flat_map(|service| keys(service)).gather();
-        let default = NetworkDef { key: DEFAULT.into(), name: None, subnet: None };
-        let bridge = NetworkDef { key: BRIDGE.into(), name: Some(BRIDGE.into()), subnet: None };
+        let default = NetworkDef { key: DEFAULT.into(), ..NetworkDef::default() };
+        let bridge =
+            NetworkDef { key: BRIDGE.into(), name: Some(BRIDGE.into()), ..NetworkDef::default() };
         let defined = |key: &str| project.networks.iter().find(|def| def.key == key);
         let others = project.networks.iter().filter(|def| def.key != DEFAULT);
         let needs_bridge = defined(BRIDGE).is_none()
@@ -76,7 +78,12 @@ impl<'a> Networks<'a> {
                 .find(|old| old.name == name(def))
                 .map(|old| (old.subnet, old.prefix));
             let docker = (name(def) == BRIDGE).then_some((Ipv4Addr::new(172, 17, 0, 0), 16));
-            subnet(def, remarks).or(old).or(docker).or_else(|| implied_subnet(def, services))
+            def.subnet
+                .as_ref()
+                .and_then(|text| subnet(text, remarks))
+                .or(old)
+                .or(docker)
+                .or_else(|| implied_subnet(def, services))
         };
         let fixed: Vec<Option<(Ipv4Addr, u8)>> = defs.iter().map(&mut fix).collect();
         let reserved = || {
@@ -89,9 +96,12 @@ impl<'a> Networks<'a> {
         let mut free = pools().filter(|&pool| !reserved().any(|other| overlap(other, pool)));
         for (def, fixed) in defs.iter().zip(&fixed) {
             let Some((subnet, bits)) = fixed.or_else(|| free.next()) else { continue };
+            let usual = Network { name: name(def), subnet, prefix: bits, gateway: next(subnet) };
+            // `docker run` names a running network without its gateway.
+            let old = existing.iter().find(|old| def.subnet.is_none() && old.name == usual.name);
             networks.add(
                 &def.key,
-                Network { name: name(def), subnet, prefix: bits, gateway: next(subnet) },
+                old.cloned().unwrap_or_else(|| configured(usual, def, services, remarks)),
             );
         }
         networks
@@ -261,9 +271,30 @@ fn twice(at: &FilePlace, ip: Ipv4Addr, first: &str, remarks: &mut Remarks) {
     remarks.add(at, Code::AddressTwice, [("address", ip.to_string()), ("first", first.into())]);
 }
 
+/// Applies `gateway:` if a container has the usual one's address, and widens the network to cover its routed subnets.
+fn configured(
+    mut network: Network,
+    def: &NetworkDef,
+    services: &[&ComposeService],
+    remarks: &mut Remarks,
+) -> Network {
+    let attachments = services.iter().flat_map(|service| &service.networks);
+    let mut fixed = attachments.filter_map(|own| own.address.as_ref());
+    if let Some(gateway) = def.gateway.filter(|ip| inside(&network, *ip))
+        && fixed.any(|address| address.value.parse() == Ok(network.gateway))
+    {
+        network.gateway = gateway;
+    }
+    for (other, bits) in def.routed.iter().filter_map(|text| subnet(text, remarks)) {
+        let common = (network.subnet.to_bits() ^ other.to_bits()).leading_zeros() as u8;
+        network.prefix = network.prefix.min(bits).min(common);
+        network.subnet = Ipv4Addr::from_bits(other.to_bits() & mask(network.prefix));
+    }
+    network
+}
+
 /// `172.20.0.0/16`.
-fn subnet(def: &NetworkDef, remarks: &mut Remarks) -> Option<(Ipv4Addr, u8)> {
-    let text = def.subnet.as_ref()?;
+fn subnet(text: &PlacedText, remarks: &mut Remarks) -> Option<(Ipv4Addr, u8)> {
     let parsed = text.value.split_once('/').and_then(|(ip, bits)| {
         let (ip, bits): (Ipv4Addr, u8) = (ip.parse().ok()?, bits.parse().ok()?);
         let masked = Ipv4Addr::from_bits(ip.to_bits() & mask(bits));

@@ -26,13 +26,17 @@ pub(super) struct Project {
 }
 
 /// An entry of the top-level `networks:`.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct NetworkDef {
     pub(super) key: String,
     /// `name:`, the name that Docker gives it instead of `project_key`.
     pub(super) name: Option<String>,
     /// The first `subnet:` of its `ipam:`.
     pub(super) subnet: Option<PlacedText>,
+    /// The further subnets of an ipvlan network in L3 mode, which routes between them.
+    pub(super) routed: Vec<PlacedText>,
+    /// The `gateway:` of the first subnet.
+    pub(super) gateway: Option<std::net::Ipv4Addr>,
 }
 
 /// An entry of the top-level `configs:`.
@@ -126,10 +130,15 @@ fn network(entry: &YamlEntry, remarks: &mut Remarks) -> NetworkDef {
     };
     let external = value.get("external").filter(|external| external.text() != Some("false"));
     let name = field(value, "name", remarks).or_else(|| field(external?, "name", remarks));
-    let mut subnets = pools.iter().filter_map(|pool| field(pool, "subnet", remarks));
+    let subnets = pools.iter().filter_map(|pool| Some((field(pool, "subnet", remarks)?, pool)));
+    let mut subnets = subnets.filter(|(subnet, _)| !subnet.value.contains(':'));
+    let (subnet, pool) = subnets.next().unzip();
+    let mode = value.get("driver_opts").and_then(|options| options.get("ipvlan_mode")?.text());
     NetworkDef {
         key: entry.key.to_string(),
         name: name.map(|text| text.value).or_else(|| external.map(|_| entry.key.to_string())),
-        subnet: subnets.find(|subnet| !subnet.value.contains(':')),
+        subnet,
+        routed: subnets.filter(|_| mode == Some("l3")).map(|(subnet, _)| subnet).collect(),
+        gateway: pool.and_then(|pool| pool.get("gateway")?.text()?.parse().ok()),
     }
 }
