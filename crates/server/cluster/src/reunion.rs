@@ -41,6 +41,7 @@ impl Cluster {
         // From now on there is one card of it for all, not one for each who knows it.
         roster.number(ix, cards);
         self.wires.opened(conn, ix);
+        self.rounds.has_restored_link = true;
     }
 
     /// The link of a node that it knows, as the end that accepted it: `ends` are the other's address and its own.
