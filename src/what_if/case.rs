@@ -310,6 +310,8 @@ impl Case {
             }
             Fault::Isolate => vec![Action::Rule(isolation(&nodes))],
             Fault::Pause(_) | Fault::Freeze => each(Action::Pause).collect(),
+            // A script may have stopped it.
+            Fault::Crash if nodes.iter().all(|ix| copy.node(*ix).is_none()) => Vec::new(),
             Fault::Crash => match self.container {
                 Some(container) => vec![Action::Crash(container)],
                 None => each(Action::KillProcess).collect(),

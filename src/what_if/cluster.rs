@@ -329,9 +329,9 @@ fn unfinished_jobs(world: &World) -> Vec<String> {
     let is_shared = |ix| {
         world.nodes().any(|(node, _)| crate::hosts::network_owner(world.spec(), node) == Some(ix))
     };
-    let jobs = world
-        .container_ixs()
-        .filter(|ix| world.job_of(*ix).is_some() && !has_server(*ix) && !is_shared(*ix));
+    let jobs = world.container_ixs().filter(|ix| {
+        world.is_up(*ix) && world.job_of(*ix).is_some() && !has_server(*ix) && !is_shared(*ix)
+    });
     jobs.filter_map(|ix| Some(world.spec().container(ix)?.service.clone())).collect()
 }
 

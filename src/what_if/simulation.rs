@@ -41,8 +41,8 @@ impl Simulation {
             slots => return Err(Error::DownWithSettings(slots)),
         }
         if !cluster.is_layout_only {
-            check_layout(cluster, &copy.world)?;
             check_writes(cluster, copy.world.clone())?;
+            check_layout(cluster, &copy.world)?;
         }
         Ok(copy)
     }

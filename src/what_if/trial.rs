@@ -61,7 +61,7 @@ pub(super) struct Limits {
 impl Limits {
     pub(super) fn new(cluster: &Cluster, world: &World, impact: &Impact) -> Limits {
         // A script may have changed the settings.
-        let configs = || world.nodes().map(|(_, node)| node.config());
+        let configs = || world.nodes().map(|(_, node)| node.config()).chain(cluster.configs());
         let timeout = configs().map(|it| it.cluster_node_timeout.0.min(600_000)).max().unwrap_or(0);
         let restart = if impact.may_restart() { RESTART.0 } else { 0 };
         let detection = restart + 2 * timeout + 1500 + 4 * cluster.max_latency().0;

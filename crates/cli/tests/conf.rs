@@ -52,7 +52,7 @@ fn an_error_names_the_file_and_the_line_but_no_password() {
         ("include invalid.conf", "include itself"),
     ] {
         let file = temporary_file("invalid.conf", format!("# A comment\n\n{line}\n"));
-        for (command, expected) in [("serve", 1)] {
+        for (command, expected) in [("serve", 1), ("check", 2)] {
             let (code, _, err) = slotlab(&[command, "--nodes", "3", "--conf-file", &file]);
             assert!(code == expected && err.contains("invalid.conf:3: "), "{line}: {code} {err}");
             assert!(err.contains(cause) && !err.contains("hunter"), "{line}: {err}");

@@ -39,7 +39,7 @@ fn a_script_that_does_not_succeed_is_named_with_its_line() {
     let port = ports::free("127.0.0.1", 1).to_string();
     for line in ["echo $PASS >&2; exit 3", "kubectl get pods", "while true; do sleep 60; done"] {
         let script = temporary_file("failing.sh", format!("PASS=hunter2\n{line}\n"));
-        for (command, expected) in [("serve", 1)] {
+        for (command, expected) in [("serve", 1), ("check", 2)] {
             let (code, _, err) =
                 slotlab(&[command, "--nodes", "1", "--empty", "--port", &port, "--setup", &script]);
             assert!(code == expected && err.contains("failing.sh: "), "{line}: {code} {err}");

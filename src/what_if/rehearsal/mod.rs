@@ -161,7 +161,7 @@ impl Rehearsal {
     }
 
     pub(crate) fn secrets(&self) -> Secrets {
-        Secrets::of(&self.cluster).with_script(&self.script.text)
+        run::secrets(&self.cluster, &self.script)
     }
 
     fn jobs_per_seed(&self) -> u64 {

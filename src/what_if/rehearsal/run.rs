@@ -224,10 +224,16 @@ fn exit_error(
     match end {
         Ok(()) | Err(ScriptError::Failed { .. }) => Ok(end.err()),
         Err(error) => {
-            let secrets = Secrets::of(cluster).with_script(&script.text);
+            let secrets = secrets(cluster, script);
             Err(Error::Script(Lang::ALL.map(|lang| secrets.mask(&error.message(lang))).into()))
         }
     }
+}
+
+/// The passwords of the cluster, the script and its files.
+pub(super) fn secrets(cluster: &Cluster, script: &Script) -> Secrets {
+    let texts = [&script.text].into_iter().chain(script.files.values());
+    texts.fold(Secrets::of(cluster), |secrets, text| secrets.with_script(text))
 }
 
 fn too_many_steps() -> Error {
@@ -257,7 +263,7 @@ pub(super) fn record(
     seed: u64,
     failure: Option<(usize, &Case, bool)>,
 ) -> Option<(Outcome, Recording)> {
-    let secrets = Secrets::of(cluster).with_script(&script.text);
+    let secrets = secrets(cluster, script);
     let (cluster, mut script) = (&secrets.cluster(cluster), script.clone());
     for text in script.files.values_mut().chain([&mut script.text]) {
         *text = secrets.replace(text);

@@ -156,8 +156,8 @@ what-if-no-majority = no majority of masters
 what-if-no-replica = no replica left
     .why = { $master } has no replica left that could take over its slots.
     .why-unreachable = { $master } has no replica on the clients’ side that could take over its slots.
-what-if-stale-replica = replica too stale
-    .why = The replicas of { $master } have been without their master for too long, or never synced, so they may not take over (cluster-replica-validity-factor).
+what-if-stale-replica = replica stale or not synced
+    .why = The replicas of { $master } have not synced since they started, or have been without their master for too long, so they may not take over (cluster-replica-validity-factor).
 what-if-failover-disabled = failover disabled
     .why = The replicas of { $master } have cluster-replica-no-failover yes.
 what-if-too-few-replicas = too few replicas to write
@@ -206,7 +206,7 @@ what-if-assume-faults = A node fails when its process is killed (Kill in its men
 what-if-assume-terms = Downtime lasts until all slots accept writes again. Lost writes were acknowledged but are missing after recovery.
 what-if-assume-no-zones = No zones are declared, so none is tried.
 what-if-assume-no-migration = One master has no replica while another has a spare one. Since that has not migrated, replica migration is off in the copy.
-what-if-assume-ignored = Each node keeps its own value of: { $names }.
+what-if-assume-ignored = Left out, because they differ by node or are not simulated: { $names }.
 what-if-assume-script = A client writes to every shard. The script goes on after a failure, but cannot start what is lost; a wait is followed for at least { $time } with the first seed. To try a slow sync, raise repl-diskless-sync-delay.
 
 ## Rehearsal

@@ -135,8 +135,8 @@ what-if-no-majority = 마스터 과반 부족
 what-if-no-replica = 남은 레플리카 없음
     .why = { $master }의 슬롯을 이어받을 레플리카가 남지 않습니다.
     .why-unreachable = 클라이언트 쪽에는 { $master }의 슬롯을 이어받을 레플리카가 없습니다.
-what-if-stale-replica = 레플리카 데이터가 오래됨
-    .why = { $master }의 레플리카는 마스터와 너무 오래 끊겨 있었거나 동기화한 적이 없어 승격될 수 없습니다(cluster-replica-validity-factor).
+what-if-stale-replica = 레플리카가 동기화되지 않음
+    .why = { $master }의 레플리카는 시작 후 아직 동기화하지 못했거나 마스터와 너무 오래 끊겨 있어 승격될 수 없습니다(cluster-replica-validity-factor).
 what-if-failover-disabled = 페일오버 꺼짐
     .why = { $master }의 레플리카에 cluster-replica-no-failover yes가 설정되어 있습니다.
 what-if-too-few-replicas = 쓰기에 필요한 레플리카 부족
@@ -185,7 +185,7 @@ what-if-assume-faults = 노드 장애는 프로세스 강제 종료(메뉴의 �
 what-if-assume-terms = 중단 시간은 모든 슬롯이 다시 쓰기를 받을 때까지입니다. 쓰기 유실은 성공 응답을 받았지만 복구 후에 없는 쓰기입니다.
 what-if-assume-no-zones = 선언된 가용 영역이 없어 가용 영역 장애는 시험하지 않습니다.
 what-if-assume-no-migration = 레플리카가 없는 마스터와 여분이 있는 마스터가 함께 있습니다. 아직 옮겨 가지 않았으므로 복사본에서는 레플리카 마이그레이션을 끕니다.
-what-if-assume-ignored = 다음 설정은 노드마다 원래 값을 유지합니다: { $names }.
+what-if-assume-ignored = 노드마다 다르거나 시뮬레이션하지 않아 제외한 설정: { $names }.
 what-if-assume-script = 모든 샤드에 클라이언트가 씁니다. 장애 후에도 스크립트는 계속되지만 잃은 노드를 다시 시작할 수는 없습니다. 첫 시드에서는 대기를 최소 { $time } 동안 따라갑니다. 느린 동기화를 시험하려면 repl-diskless-sync-delay를 늘리세요.
 
 ## Rehearsal
