@@ -134,6 +134,9 @@ fn if_all_nodes_move_the_cluster_is_down_until_they_meet() {
             call(&mut world, master, &meet);
         }
         wait(&mut world, 60);
+        // A Redis replica that hears of its master through gossip keeps trying the old address.
+        let servers: Vec<_> = spec.servers().map(|(ix, _)| ix).collect();
+        assert!(world.is_whole(&servers) || spec.profiles() == [Profile::Redis70], "{kind}");
         assert_eq!(served(&world), 16384, "{kind}");
     }
 }

@@ -22,6 +22,7 @@ const DIGESTS: &[(&str, &str)] = &[
     ("memory", "a1ef806c 0a0102fd"),
     ("minority", "6218ab41"),
     ("moved", "1cdd7bc3"),
+    ("new-address", "ddffa6c6"),
     ("new-node", "01f07fb3 43245194"),
     ("no-failback", "1e508cc2 0bfcee95"),
     ("one-node-view", "abed6b7b db51a997"),

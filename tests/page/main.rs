@@ -35,6 +35,7 @@ mod lessons;
 mod line;
 mod links;
 mod locales;
+mod new_address;
 mod operator;
 mod password;
 mod paste;

@@ -273,3 +273,15 @@ fn a_syntax_error_in_lab_json_is_not_blamed_on_yaml() {
     let says: Vec<String> = remarks.iter().map(|it| it.told(slotlab::say::Lang::En).says).collect();
     assert_has(&says.join("\n"), "Syntax error: trailing comma at line 3");
 }
+
+#[test]
+fn docker_ps_shows_the_tags_of_the_project() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Files(Change::Take(project(["redis:6.2.14", "redis:7.0-alpine"]))));
+    tab.play(3);
+    tab.say("docker ps");
+    tab.send(Msg::Console(slotlab::session::page::ConsoleTab::Cli));
+    let shown: String = tab.view().console.lines.iter().map(|line| line.text()).collect();
+    assert_has(&shown, "redis:6.2.14");
+    assert_has(&shown, "redis:7.0-alpine");
+}

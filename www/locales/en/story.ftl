@@ -143,6 +143,7 @@ story-outage-begins-many = { $count } slots are unavailable.
 story-all-were-refused = For { $span } no slot was served.
 story-all-refused = No slot is served now.
 story-others-refused = The cluster still rejects commands for all other slots.
+story-all-moved = All nodes get new addresses, and need CLUSTER MEET to find each other.
 story-returned = { $of } was back after { $span }, with no failover.
 story-returned-unnoticed = { $of } was back after { $span }, before any node noticed.
 story-returned-replica = { $of } has been a replica of { $by } since { $back }.

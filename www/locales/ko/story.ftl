@@ -81,6 +81,7 @@ story-outage-begins-many = 슬롯 { $count }개의 서비스가 중단됐습니�
 story-all-were-refused = { $span } 동안은 어떤 슬롯도 응답하지 않았습니다.
 story-all-refused = 지금은 어떤 슬롯도 응답하지 않습니다.
 story-others-refused = 나머지 슬롯의 명령도 아직 거부됩니다.
+story-all-moved = 모든 노드의 주소가 바뀌므로 CLUSTER MEET을 실행해야 서로를 찾을 수 있습니다.
 story-returned = { JOSA($of, "이", "가") } { $span } 만에 돌아왔고, 그동안 이어받은 노드는 없었습니다.
 story-returned-unnoticed = { JOSA($of, "이", "가") } { $span } 만에, 다른 노드가 알아채기 전에 돌아왔습니다.
 story-returned-replica = { JOSA($of, "은", "는") } { $back }부터 { $by }의 레플리카입니다.

@@ -138,6 +138,17 @@ impl World {
         self.address_changes.get(&ix).map_or(&[], Vec::as_slice)
     }
 
+    /// Whether a server announces a name, or an address that is not its own, which a move does not change.
+    pub(crate) fn announces_fixed_address(&self, ix: ContainerIx) -> bool {
+        let Some(config) = self.server(ix).map(|server| &server.config) else { return false };
+        let home = self.spec.containers[usize::from(ix.0)].namespace;
+        let is_own = |ip: Ipv4Addr| {
+            let mut holders = self.network.holders.get(&ip).into_iter().flatten();
+            ip.is_loopback() || config.bind.contains(&ip.into()) || holders.any(|it| it.1 == home)
+        };
+        config.announce_ip.as_ref().is_some_and(|text| !text.parse().is_ok_and(is_own))
+    }
+
     /// Where a server is now that was at `ip`.
     pub(in crate::sim) fn current_ip(&self, ix: ContainerIx, ip: Ipv4Addr) -> Ipv4Addr {
         self.address_changes(ix).iter().fold(ip, |ip, it| if ip == it.old { it.new } else { ip })

@@ -6,8 +6,8 @@ use crate::sim::service::{Service, SlotAnswer, SlotSpan};
 use crate::words::Time;
 
 impl Story {
-    /// What clients get from now on of its slots, and of all others.
-    pub(super) fn serve(&mut self, service: &Service, is_election_due: bool, sign: Sign) {
+    /// What clients get from now on of its slots, and of all others. `is_temporary`: service now would not last.
+    pub(super) fn serve(&mut self, service: &Service, is_temporary: bool, sign: Sign) {
         if self.first(|kind| kind == ChapterKind::ServedAgain).is_some() {
             return;
         }
@@ -37,7 +37,7 @@ impl Story {
             && self.down.is_none()
             && self.outcome == StoryOutcome::Open
             && others.iter().any(refuses);
-        if self.outage.is_some() && served && !refused && !is_flagged && !is_election_due {
+        if self.outage.is_some() && served && !refused && !is_flagged && !is_temporary {
             self.add(ChapterKind::ServedAgain, owner.unwrap_or(self.of), sign);
             // Who was replaced and has learnt it already is waited for no more.
             self.over = match self.outcome {

@@ -18,6 +18,8 @@ pub(super) struct StoryServer {
     pub(super) paused: bool,
     /// Docker will start it again by itself.
     pub(super) restarts: bool,
+    /// It moved together with all its peers, and has found none of them yet.
+    pub(super) has_stale_addresses: bool,
     /// Whose replica it is.
     pub(super) follows: Option<ContainerIx>,
     /// It has its master's data since it was started, or since it has this master: before, it may not take

@@ -257,6 +257,8 @@ pub struct Story {
     first_late_loss: Option<Time>,
     /// Whether some writes are not counted, because there were too many.
     is_partial: bool,
+    /// Whether the whole cluster restarted at addresses that its nodes do not know.
+    all_moved: bool,
 }
 
 impl Story {

@@ -26,6 +26,13 @@ impl Story {
         let why = match self.fault {
             Fault::Handover => return None,
             Fault::Unreached if house.takes_part(self.of) => Some(Hindrance::NotMissed),
+            _ if house.takes_part(self.of) && house.get(self.of).has_stale_addresses => {
+                Some(Hindrance::FewMasters {
+                    needed: self.masters / 2 + 1,
+                    of: self.masters,
+                    left: 1,
+                })
+            }
             _ if house.takes_part(self.of) || house.get(self.of).restarts => None,
             _ => hindrance(at, self.of, house, service, world),
         };

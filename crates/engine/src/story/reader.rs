@@ -7,6 +7,7 @@ use super::house::{House, Suspicion};
 use super::{ChapterKind, Fault, Story, StoryOutcome};
 use crate::shapes::fact::CannotWhy;
 use crate::shapes::fact::ReplicaWhy;
+use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Config, Fact};
 use crate::sim::history::History;
@@ -119,6 +120,12 @@ impl Stories {
                 self.ruled = Some((entry.at, entry.id));
                 return;
             }
+            (What::Action(action), _) => {
+                if let Some(fault) = NewAddress::of(action).filter(|fault| fault.keeps_disk) {
+                    self.note_new_addresses(world, &fault.nodes);
+                }
+                return;
+            }
             (What::Write(write), _) if write.came != WriteOutcome::Lost => {
                 self.wrote = Some(entry.at);
                 return;
@@ -141,8 +148,33 @@ impl Stories {
 
     fn serve(&mut self, world: &World, service: &Service, sign: Sign) {
         for story in self.list.iter_mut().filter(|story| !story.over && !story.slots.is_empty()) {
-            let is_election_due = story.is_election_due(sign.at, &self.house, service, world);
-            Arc::make_mut(story).serve(service, is_election_due, sign);
+            // A master that finds no peer serves only until the node timeout.
+            let is_temporary = self.house.get(story.of).has_stale_addresses
+                || story.is_election_due(sign.at, &self.house, service, world);
+            Arc::make_mut(story).serve(service, is_temporary, sign);
+        }
+    }
+
+    /// Nodes that move find each other through any member whose announced address stays.
+    #[inline(never)]
+    fn note_new_addresses(&mut self, world: &World, nodes: &[ContainerIx]) {
+        let seen = self.seen.as_ref().map(|seen| &seen.1).or(self.first.as_deref());
+        let masters = seen.map(Service::owners).unwrap_or_default();
+        let is_member = |ix: &ContainerIx| {
+            let server = self.house.get(*ix);
+            server.up && (masters.contains(ix) || server.follows.is_some())
+        };
+        let moves = |ix| nodes.contains(&ix) && !world.announces_fixed_address(ix);
+        if 1 < masters.len() && world.container_ixs().filter(is_member).all(moves) {
+            nodes.iter().for_each(|ix| self.house.get_mut(*ix).has_stale_addresses = true);
+        }
+    }
+
+    fn note_peer_found(&mut self, world: &World, ix: ContainerIx, sign: Sign) {
+        if std::mem::take(&mut self.house.get_mut(ix).has_stale_addresses)
+            && let Some(seen) = self.seen.clone()
+        {
+            self.serve(world, &seen.1, sign);
         }
     }
 
@@ -194,8 +226,8 @@ impl Stories {
                     story.over = story.slots.is_empty();
                 }
             }
-            Life::Created
-            | Life::NoNetworkToJoin
+            Life::Created => server.has_stale_addresses = false,
+            Life::NoNetworkToJoin
             | Life::AddressInUse
             | Life::PortAllocated { .. }
             | Life::LostItsNetwork
@@ -253,6 +285,9 @@ impl Stories {
                 self.house.get_mut(ix).too_old = true;
             }
             Fact::ManualRequested { mode } => self.asked_to_take_over(ix, *mode, sign),
+            Fact::AddressChanged { .. } | Fact::NodeJoined { .. } => {
+                self.note_peer_found(world, ix, sign)
+            }
             Fact::ManualTimedOut => self.gave_up(ix, sign),
             Fact::Promoted { .. } => {
                 if let Some(story) = self.about_master_of(ix) {

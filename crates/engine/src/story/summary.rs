@@ -37,6 +37,9 @@ impl Teller<'_> {
         let mut parts = self.parts(story);
         parts.push(("at", self.moment(story.began).into()));
         self.say(&mut pieces, began, &parts, &[("at", Some(story.began))]);
+        if story.all_moved {
+            self.say(&mut pieces, "story-all-moved", &parts, &[]);
+        }
         // Where not even that side can replace it, why is said instead.
         let stuck = story.was(|outcome| matches!(outcome, StoryOutcome::Stuck { .. }));
         if story.fault == Fault::CutOff && !story.slots.is_empty() && !stuck {

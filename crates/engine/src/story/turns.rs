@@ -73,6 +73,7 @@ impl Stories {
             recovered: Vec::new(),
             first_late_loss: None,
             is_partial: false,
+            all_moved: self.house.get(of).has_stale_addresses,
         }));
     }
 

@@ -103,13 +103,14 @@ impl Cluster {
             if is_well && said.pong_received_s <= latest_believed_s(turn.now) {
                 self.roster.hear_pong(node, said.pong_received_s);
             }
-            self.hear_address(node, said, turn.out);
+            self.hear_address(node, said, turn);
         }
     }
 
     /// A node that does not answer here, but answers somebody else at another address, has moved.
     #[inline]
-    fn hear_address(&mut self, node: PeerIx, said: &Gossip, out: &mut Outbox) {
+    fn hear_address(&mut self, node: PeerIx, said: &Gossip, turn: &mut BusTurn<'_>) {
+        let out = &mut *turn.out;
         let peer = self.roster.get(node);
         if !peer.flags().has(FAILING) || said.flags.has(Flags::NOADDR) {
             return;
@@ -120,6 +121,9 @@ impl Cluster {
         }
         self.free_link(node, out);
         self.set_address(node, ip, port, bus_port, out);
+        if let Some(ip) = ip.filter(|_| turn.config.profile().rules().follows_gossiped_address) {
+            self.follow_if_master(node, ip, port, turn);
+        }
     }
 
     /// A node that a trusted node knows is trusted: no handshake, its flags as they are told.

@@ -159,10 +159,21 @@ impl Cluster {
     fn move_to(&mut self, node: PeerIx, ip: Host, header: &Header, turn: &mut BusTurn<'_>) {
         self.free_link(node, turn.out);
         self.set_address(node, Some(ip), header.port, header.bus_port, turn.out);
+        self.follow_if_master(node, ip, header.port, turn);
+        self.save_and_update_state();
+    }
+
+    /// Replicates from a node's new address, if that node is this one's master.
+    pub(super) fn follow_if_master(
+        &self,
+        node: PeerIx,
+        ip: Host,
+        port: u16,
+        turn: &mut BusTurn<'_>,
+    ) {
         if self.me().is_replica() && self.me().master() == Some(node) {
-            let (master, at) = (self.peer(node).id(), HostPort::new(ip, header.port));
+            let (master, at) = (self.peer(node).id(), HostPort::new(ip, port));
             Consequence::Follow { master, at }.hand_over(turn);
         }
-        self.save_and_update_state();
     }
 }

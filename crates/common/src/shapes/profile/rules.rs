@@ -39,6 +39,8 @@ pub struct Rules {
     // The cluster bus
     /// Nodes announce a shard id and a name, and keep both in nodes.conf.
     pub shard_ids: bool,
+    /// A replica also reconnects when it learns its master's new address from gossip.
+    pub follows_gossiped_address: bool,
     /// CLUSTER FORGET on one node reaches the others by gossip.
     pub forget_spreads: bool,
     /// CLUSTER NODES shows 0 as the time of the node's own last pong.
@@ -198,6 +200,7 @@ const REDIS_7_0: Rules = Rules {
     saves_nodes_at_exit: false,
     saves_own_ports: false,
     shard_ids: false,
+    follows_gossiped_address: false,
     forget_spreads: false,
     own_pong_is_zero: false,
     announces_new_master: false,
@@ -327,6 +330,7 @@ const VALKEY_9_1: Rules = Rules {
     announces_new_master: true,
     logs_topology: true,
     logs_addresses: true,
+    follows_gossiped_address: true,
     counts_bus_bytes: true,
     only_voters_report: true,
     ranked_elections: true,

@@ -1,0 +1,38 @@
+//! Restarting nodes at a new address, from the menu and the console.
+
+use crate::tab::{Tab, assert_has};
+use slotlab::compose::Files;
+use slotlab::export;
+use slotlab::say::Lang;
+use slotlab::script::fingerprint;
+use slotlab::session::Msg;
+
+#[test]
+fn each_menu_item_does_what_its_command_does_and_survives_a_reload() {
+    for (label, sentence) in [
+        ("Restart at a new address", "You restarted 7001 at a new address"),
+        ("Restart at a new address, without the disk", "at a new address, without its disk"),
+        ("Restart all nodes at new addresses", "You restarted 6 nodes at new addresses"),
+    ] {
+        let (mut clicked, mut typed) = (Tab::new(), Tab::new());
+        clicked.send(Msg::Pick(clicked.node("7001")));
+        let items = clicked.view().menu.expect("its menu").deeds.more;
+        let item = items.into_iter().find(|it| it.label == label).expect(label);
+        clicked.send(item.msg.expect("it is enabled"));
+        assert_ne!(clicked.world().spec(), typed.world().spec());
+        typed.send(Msg::Say(item.command));
+        assert_eq!(clicked.world().spec(), typed.world().spec());
+        for tab in [&clicked, &typed] {
+            let shown = format!("{:?}", tab.view());
+            assert_has(&shown, sentence);
+            assert!(!shown.contains("redis-cli slotlab-new-address"));
+        }
+        let run = clicked.session.run.as_ref().expect("it runs");
+        let files = export::folder(&Files::new(), run.world(), run.log(), Lang::En);
+        let (_, script) = files.iter().find(|(name, _)| *name == "lab.sh").expect("a script");
+        assert_has(script, "skipped, Docker has no equivalent: new-address redis-master-1");
+        clicked.skip(20_000);
+        let before = fingerprint(clicked.world(), &[]);
+        assert_eq!(fingerprint(clicked.reopened().world(), &[]), before);
+    }
+}
