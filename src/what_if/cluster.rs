@@ -4,14 +4,15 @@
 //! Absent: keys, clients, jobs and clock errors.
 
 use super::Error;
+use super::copy::{copy_spec, is_running};
 use super::listing;
 use super::node_state::{NodeState, unreachable_peer};
 use super::service::unserved;
-use crate::hosts::{HOST_VARIABLE, Host, ZONE_VARIABLE, network_owner};
+use crate::hosts::{Host, network_owner};
 use crate::server_names;
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::shapes::{Config, Spec};
-use crate::sim::{ContainerState, Rule, Service, World};
+use crate::sim::{Rule, Service, World};
 use crate::words::order::Gather;
 use crate::words::{Millis, NodeId, Slot};
 use serde::{Deserialize, Serialize};
@@ -19,8 +20,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::net::Ipv4Addr;
 
-/// More servers share one `nodes.conf`, since the size of all of them grows with the square of their number.
-const MAX_OWN_FILES: usize = 30;
 const DEFAULT_WRITE_RATE: u64 = 10;
 /// Clients time out on a slower link, so more need not be allowed for.
 const MAX_ADDED_LATENCY: Millis = Millis(1000);
@@ -356,12 +355,6 @@ fn hash_tags(world: &World, service: &Service) -> BTreeMap<ContainerIx, String> 
     tags
 }
 
-/// A server that is paused, is still starting or has lost its network counts as stopped.
-fn is_running(world: &World, ix: ContainerIx) -> bool {
-    let has_started = world.server(ix).map_or(world.is_up(ix), |_| world.node(ix).is_some());
-    has_started && world.state(ix) != ContainerState::Paused && !world.has_lost_network(ix)
-}
-
 fn absent_nodes(world: &World, master: ContainerIx, servers: &[ContainerIx]) -> Vec<String> {
     let is_known = |ix| world.node(master)?.cluster().find(&world.node_id(ix)?);
     let named = servers.iter().zip(server_names::of(world.spec(), servers));
@@ -375,60 +368,4 @@ fn stopped_owners(world: &World) -> BTreeSet<ContainerIx> {
     let running = world.container_ixs().filter(|ix| is_running(world, *ix));
     let owners = running.filter_map(|ix| network_owner(world.spec(), ix));
     owners.filter(|owner| !is_running(world, *owner)).gather()
-}
-
-/// The world's spec, with each server as it is now and no job left to run.
-fn copy_spec(
-    world: &World,
-    master: ContainerIx,
-    hosts: &[Host],
-    stopped_owners: &BTreeSet<ContainerIx>,
-) -> Spec {
-    let conf_of = |ix| world.node(ix).and_then(|node| node.disk().nodes_conf);
-    let mut spec = Spec { latency: world.latency(), known: None, ..world.spec().clone() };
-    if MAX_OWN_FILES < spec.servers().count() {
-        spec.known = conf_of(master).map(|conf| shared_conf(&conf).into());
-    }
-    spec.namespaces.iter_mut().for_each(|namespace| namespace.drawn.clear());
-    let host_of: BTreeMap<ContainerIx, &Host> =
-        hosts.iter().flat_map(|host| host.servers.iter().map(move |ix| (*ix, host))).gather();
-    for (ix, container) in (0..).map(ContainerIx).zip(&mut spec.containers) {
-        container.depends_on.clear();
-        container.down = !is_running(world, ix) && !stopped_owners.contains(&ix);
-        if let Some(host) = host_of.get(&ix) {
-            container.variables.insert(HOST_VARIABLE.into(), host.name.clone());
-            container.variables.insert(ZONE_VARIABLE.into(), host.zone.clone());
-        }
-        match &mut container.program {
-            program if stopped_owners.contains(&ix) => {
-                *program = Program::Other { image: String::new() }
-            }
-            // A program inside another container would start with it.
-            Program::Server(server) if !container.down || container.inside.is_none() => {
-                if let Some(node) = world.node(ix) {
-                    server.config = node.config().clone();
-                }
-                let is_known = |id: &NodeId| {
-                    spec.known.as_ref().is_some_and(|known| known.contains(&id.to_string()))
-                };
-                server.node_id = world.node_id(ix).filter(is_known);
-                server.nodes_conf = server
-                    .node_id
-                    .is_none()
-                    .then(|| conf_of(ix))
-                    .flatten()
-                    .map(|conf| conf.to_string());
-            }
-            Program::Other { .. } => {}
-            program => *program = Program::Other { image: String::new() },
-        }
-    }
-    spec
-}
-
-/// A node's `nodes.conf` as one that all can read: nobody is `myself`, and no slot is open.
-fn shared_conf(conf: &str) -> String {
-    let line =
-        |line: &str| line.split(" [").next().unwrap_or(line).replacen("myself,", "", 1) + "\n";
-    conf.lines().map(line).collect()
 }

@@ -44,6 +44,7 @@ mod clients;
 mod cluster;
 mod compare;
 mod conf_text;
+mod copy;
 mod data;
 mod equivalence;
 mod error;

@@ -81,6 +81,7 @@ fn nothing_hides_what_is_not_simulated() {
         "command -v systemctl",
         "[ -f /etc/redis/redis.conf ]",
         "rm -f data/dump.rdb",
+        "rm -rf data",
         "docker exec a rm -rf /data/appendonlydir",
         "docker exec a sh -c 'echo port 1 >/etc/redis.conf'",
         "docker run -d gaiaadm/pumba kill a",

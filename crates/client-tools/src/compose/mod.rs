@@ -178,6 +178,36 @@ fn project(
     lab: &LabFile,
     remarks: &mut Remarks,
 ) -> Option<(Project, Env)> {
+    let (root, env) = merged(caller, files, lab, remarks)?;
+    Some((model::read(&root, &env, remarks)?, env))
+}
+
+/// Each service's settings as JSON, without those whose change does not make Compose recreate a container.
+#[doc(hidden)]
+#[inline(never)]
+pub fn service_definitions(caller: &Caller, files: &Files) -> BTreeMap<String, String> {
+    const IGNORED: [&str; 5] = ["build", "depends_on", "profiles", "pull_policy", "scale"];
+    let remarks = &mut Remarks::default();
+    let root = merged(caller, files, &lab(files, caller, remarks), remarks)
+        .map(|it| it.0.to_json())
+        .unwrap_or_default();
+    let mut definitions = BTreeMap::new();
+    for (name, service) in root["services"].as_object().into_iter().flatten() {
+        let mut fields = service.as_object().cloned().unwrap_or_default();
+        fields.retain(|key, _| !IGNORED.contains(&key.as_str()));
+        fields.insert("deploy".into(), service["deploy"]["resources"].clone());
+        definitions.insert(name.clone(), serde_json::Value::Object(fields).to_string());
+    }
+    definitions
+}
+
+/// The compose files as one tree.
+fn merged(
+    caller: &Caller,
+    files: &Files,
+    lab: &LabFile,
+    remarks: &mut Remarks,
+) -> Option<(yaml::YamlValue, Env)> {
     let name = build::normalized_name(&lab.project);
     let host = HostPaths::new(caller, &name);
     let mut env = caller.env(files, remarks);
@@ -185,7 +215,7 @@ fn project(
         env.set("PWD", host.root().to_owned());
     }
     let root = source::load(files, &name, &host, &mut env, remarks)?;
-    Some((model::read(&root, &env, remarks)?, env))
+    Some((root, env))
 }
 
 /// The files; one that is too large counts as empty. Only files that the project may use are remarked on.

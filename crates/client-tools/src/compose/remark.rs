@@ -223,7 +223,7 @@ codes! {
     UnknownKey = Error "unknown-key";
     /// `{key}` is valid in Compose, but is not simulated.
     KeyIgnored = Hint "key-ignored";
-    /// There is no `services:`.
+    /// There is no `services:`. `format` is `compose`, or `kubernetes` for a manifest.
     NoServices = Error "no-services";
     /// No service runs a Redis server.
     NoRedis = Error "no-redis";

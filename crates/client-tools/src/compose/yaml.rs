@@ -58,6 +58,20 @@ pub(super) enum YamlKind {
     Map(Arc<[YamlEntry]>),
 }
 
+impl YamlValue {
+    /// The value without its places and styles.
+    pub(super) fn to_json(&self) -> serde_json::Value {
+        match &self.kind {
+            YamlKind::Null => serde_json::Value::Null,
+            YamlKind::Scalar(text) => (**text).into(),
+            YamlKind::List(items) => items.iter().map(YamlValue::to_json).collect(),
+            YamlKind::Map(entries) => {
+                entries.iter().map(|it| (&*it.key, it.value.to_json())).collect()
+            }
+        }
+    }
+}
+
 /// One `key: value`.
 #[derive(Clone, Debug)]
 pub(super) struct YamlEntry {

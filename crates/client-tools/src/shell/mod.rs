@@ -219,6 +219,7 @@ impl ScriptRun {
             shell.tape.observation.position = shell.state.position;
         }
         self.steps = shell.state.steps;
+        shell.tape.observation.last_write = shell.state.last_write;
         let status = shell.state.status;
         self.last = ShellSession::of(&shell.state);
         match stop {

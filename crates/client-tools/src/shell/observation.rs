@@ -16,6 +16,8 @@ pub struct Position {
 pub struct Observation {
     /// Where it stopped.
     pub position: Position,
+    /// Where it last wrote or removed a file.
+    pub last_write: Position,
     /// Whether it tests the exit status of the program that it waits for.
     pub is_tested: bool,
     /// When `timeout` ends that program, in microseconds since the script began.

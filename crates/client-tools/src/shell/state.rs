@@ -105,6 +105,8 @@ pub(super) struct ShellState {
     pub(super) servers: u32,
     pub(super) options: ShellOptions,
     pub(super) position: Position,
+    /// Where a file was last written or removed.
+    pub(super) last_write: Position,
     /// The time since the script began, if its caller reports it.
     pub(super) elapsed_us: u64,
     /// `$PIPESTATUS`
@@ -151,6 +153,7 @@ impl ShellState {
             servers: 0,
             options: ShellOptions::default(),
             position: Position::default(),
+            last_write: Position::default(),
             elapsed_us: 0,
             pipe_status: Vec::new(),
         }
@@ -198,6 +201,7 @@ impl ShellState {
             None => Arc::from(text),
         };
         Arc::make_mut(&mut self.files).insert(path, text);
+        self.last_write = self.position;
     }
     pub(super) fn make_folder(&mut self, path: &str) {
         let path = self.whole(path);
@@ -210,6 +214,7 @@ impl ShellState {
         let gone = |other: &String| *other == path || other.starts_with(&inside);
         let there = self.files.keys().any(gone) || self.folders.iter().any(gone);
         if there {
+            self.last_write = self.position;
             Arc::make_mut(&mut self.files).retain(|path, _| !gone(path));
             Arc::make_mut(&mut self.folders).retain(|path| !gone(path));
         }

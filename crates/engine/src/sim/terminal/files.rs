@@ -282,6 +282,17 @@ impl World {
         files
     }
 
+    /// The files of a server, whether or not it runs.
+    #[doc(hidden)]
+    pub fn disk_of(&self, ix: ContainerIx) -> Option<crate::node::persistence::Disk> {
+        self.node(ix).map(|node| node.disk()).or_else(|| {
+            let server = self.server(ix)?;
+            let mut disk = self.disks.get(&server.disk)?.clone();
+            disk.nodes_conf = self.as_found(server, disk.nodes_conf);
+            Some(disk)
+        })
+    }
+
     /// Puts the `nodes.conf` files that can be seen at `at` into a session.
     pub(super) fn show_data_files(&self, at: Place, session: &mut ShellSession) -> Vec<DataFile> {
         let mut shown = Vec::new();
@@ -301,8 +312,7 @@ impl World {
                 }
                 _ => continue,
             };
-            let live = self.node(ix).and_then(|node| node.disk().nodes_conf);
-            if let Some(text) = live.or_else(|| self.disks.get(&server.disk)?.nodes_conf.clone()) {
+            if let Some(text) = self.disk_of(ix).and_then(|disk| disk.nodes_conf) {
                 session.set_file(&path, Some(text.clone()));
                 shown.push(DataFile { path, server: ix, text });
             }
@@ -337,7 +347,7 @@ impl World {
                 None => self.apply_for_script(&Action::LoseDisk(file.server), trace.log).is_ok(),
             };
             if !is_applied {
-                self.note_unsupported(client, &format!("> {}", file.path));
+                self.note_unsupported_write(client, &file.path);
                 self.print(
                     client,
                     true,

@@ -5,6 +5,7 @@
 //!
 //! Invariant: what is not simulated says so, in a line that begins with [`NOTE_PREFIX`](crate::shell::NOTE_PREFIX).
 
+mod baseline;
 mod container_id;
 pub mod docker;
 mod files;

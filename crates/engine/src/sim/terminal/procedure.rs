@@ -2,7 +2,9 @@
 //!
 //! Invariant: it ends at the first thing that is not simulated, however the script treats the error.
 
+use super::baseline::{Baseline, Source};
 use crate::cli::io::{CliAnswer, Output, OutputStream};
+use crate::compose::{Caller, Files, Reading};
 use crate::shapes::action::{Action, Place};
 use crate::shell::{Observation, Position};
 use crate::sim::World;
@@ -45,6 +47,9 @@ pub struct Procedure {
     pub warnings: BTreeMap<u32, String>,
     /// Whether it has tried to reach a server.
     pub has_connected: bool,
+    pub(super) baseline: Option<Arc<Baseline>>,
+    /// What the containers that it has created came from, by name.
+    pub(super) sources: BTreeMap<String, Arc<Source>>,
     client: ClientId,
     deadline: Time,
     end: Option<ProcedureEnd>,
@@ -91,6 +96,13 @@ impl Procedure {
         self.end.as_ref().or(is_over.then_some(&ProcedureEnd::LimitExceeded))
     }
 
+    /// What a container was created from.
+    pub(super) fn source(&self, name: &str) -> Option<&Arc<Source>> {
+        self.sources
+            .get(name)
+            .or_else(|| Some(&self.baseline.as_ref().filter(|it| it.defines(name))?.source))
+    }
+
     fn last_message(&self) -> Option<String> {
         [&self.output[1], &self.error, &self.output[0]].into_iter().find_map(Option::clone)
     }
@@ -111,8 +123,17 @@ impl World {
     /// The next client is a procedure.
     #[inline(never)]
     pub(super) fn begin_procedure(&mut self) {
+        let session = self.host_session();
+        let files = self.project_files(&session, &[], "");
+        let baseline =
+            Baseline::read(self.caller(session.environment()), files, &self.spec).map(Arc::new);
+        if let Some(baseline) = baseline.as_ref().filter(|it| it.running != *self.spec) {
+            self.replace_spec(baseline.running.clone());
+        }
         Arc::make_mut(&mut self.terminal).procedure = Some(Procedure {
             calls: 0,
+            baseline,
+            sources: BTreeMap::new(),
             position: Position::default(),
             warnings: BTreeMap::new(),
             has_connected: false,
@@ -123,6 +144,21 @@ impl World {
             error: None,
             redirection: None,
         });
+    }
+
+    /// Reads the project for a client's Docker command.
+    pub(super) fn read_for_client(
+        &self,
+        client: ClientId,
+        caller: &Caller,
+        files: &Files,
+    ) -> Reading {
+        let mut reading = crate::compose::read_beside(caller, files, &self.spec);
+        let baseline = self.procedure_of(client).and_then(|it| it.baseline.as_ref());
+        if let Some((baseline, spec)) = baseline.zip(reading.spec.as_mut()) {
+            baseline.merge_into(spec);
+        }
+        reading
     }
 
     /// A client and the scripts that started it.
@@ -155,6 +191,17 @@ impl World {
             client,
             ProcedureEnd::NotSimulated(last_line(&what).unwrap_or_default()),
         );
+    }
+
+    /// A script has changed a file in a way that no server sees.
+    pub(super) fn note_unsupported_write(&mut self, client: ClientId, path: &str) -> Option<()> {
+        let position = self.job(client)?.run.observation().last_write;
+        let procedure = self.running_procedure(client)?;
+        if procedure.client == client {
+            procedure.position = position;
+        }
+        self.note_unsupported(client, &format!("> {path}"));
+        Some(())
     }
 
     /// Whether one of these scripts tests the status of the program that it waits for.
@@ -243,9 +290,8 @@ impl World {
             let (before, after) = (job.before.files(), job.run.session().files());
             let mut paths =
                 before.keys().chain(after.keys()).filter(|path| !path.starts_with("/tmp/"));
-            let path = paths.find(|path| before.get(*path) != after.get(*path))?;
-            self.note_unsupported(client, &format!("> {path}"));
-            return Some(());
+            let path = paths.find(|path| before.get(*path) != after.get(*path))?.clone();
+            return self.note_unsupported_write(client, &path);
         }
         let procedure = self.running_procedure(client)?;
         // The script did not go past the error that ended it.

@@ -3,6 +3,7 @@
 //! Absent: registries, volumes as objects, swarm, and options that are not in the table of [`args`].
 
 pub mod args;
+mod changes;
 pub mod command;
 mod inspect;
 mod json;

@@ -1,10 +1,11 @@
 //! A server that is started again reads its mounted configuration file as it is now.
 
 use super::Context;
-use crate::compose::{self, Reading};
+use crate::compose::Reading;
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Program, Server};
 use crate::sim::World;
+use std::sync::Arc;
 
 impl World {
     /// What would become of the server in container `ix` if it read its file anew; None if that changes nothing.
@@ -25,17 +26,27 @@ impl World {
     pub(super) fn reload_configs(&mut self, targets: &[ContainerIx], cx: &Context) {
         let mut spec = Spec::clone(&self.spec);
         let mut last = None;
-        for &ix in targets.iter().filter(|_| self.has_project_files()) {
+        let has_files = self.has_project_files();
+        for &ix in targets.iter().filter(|_| has_files) {
             let origin = self.origin(ix, &cx.session);
             // Most containers share one reading.
-            let key = (origin.caller.files.clone(), origin.options.clone());
+            let source = self
+                .procedure_of(cx.client)
+                .and_then(|it| it.source(&self.spec.container(ix)?.name));
+            let key =
+                (origin.caller.files.clone(), origin.options.clone(), source.map(Arc::as_ptr));
             let (_, reading) = match last.take().filter(|(before, _)| *before == key) {
                 Some(same) => last.insert(same),
                 None => {
                     let files = self.project_files(&cx.session, &cx.data_files, &origin.options);
-                    last.insert((key, compose::read_beside(&origin.caller, &files, &self.spec)))
+                    let (caller, files) = match source {
+                        Some(source) => (&source.caller, source.files_at_restart(files)),
+                        None => (&origin.caller, files),
+                    };
+                    last.insert((key, self.read_for_client(cx.client, caller, &files)))
                 }
             };
+            self.check_new_remarks(cx.client, reading);
             if let Some(server) = self.reloaded_server(ix, reading) {
                 spec.containers[usize::from(ix.0)].program = Program::Server(Box::new(server));
             }

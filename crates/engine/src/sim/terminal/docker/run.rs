@@ -2,9 +2,10 @@
 //! that images, mounts and configuration files are read in one way.
 
 use super::args::Invocation;
+use super::changes::LIMITS;
 use super::json::{Json, object};
 use super::task::{Deployment, Then};
-use super::up::{LIMITS, notes, one_off, yaml};
+use super::up::{notes, one_off, yaml};
 use super::{Context, container_id};
 use crate::compose::print::daemon_refuses;
 use crate::compose::{self, Code, Files};
@@ -141,10 +142,25 @@ impl World {
         let argv = compose::service_start(&single.origin.caller, &single.files, &name)
             .map(|start| start.argv);
         let then = one_off(call, cx, &mut single.spec, ContainerIx(0), argv.unwrap_or_default());
-        if matches!(then, Then::Id) && !call.has("detach") {
-            single.notes += &note("shell-note-background", &[]);
+        Ok(self.start_single(call, cx, single.deployment(joins, then), log))
+    }
+
+    fn start_single(
+        &mut self,
+        call: &Invocation,
+        cx: &Context,
+        mut deployment: Deployment,
+        log: &mut dyn Log,
+    ) -> Outcome {
+        if matches!(deployment.then, Then::Id) {
+            if !call.has("detach") {
+                deployment.notes += &note("shell-note-background", &[]);
+            }
+            if matches!(deployment.spec.containers[0].program, Program::Other { .. }) {
+                self.note_unsupported(cx.client, &cx.call.argv.join(" "));
+            }
         }
-        Ok(self.deploy(single.deployment(joins, then), log))
+        self.deploy(deployment, log)
     }
 
     /// Starts a server on the host. It runs in the background, since there is only one terminal.

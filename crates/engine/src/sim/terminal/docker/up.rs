@@ -1,6 +1,7 @@
 //! `docker compose up`, `run`, `scale` and `config`: they read the host's files as they are now.
 
 use super::args::Invocation;
+use super::changes::LIMITS;
 use super::json::{Json, object};
 use super::task::{Deployment, Then};
 use super::{Context, containers, long_id};
@@ -14,17 +15,6 @@ use crate::sim::entry::Log;
 use crate::sim::terminal::files::{OPTIONS_FILE, absolute};
 use crate::sim::terminal::{Failure, Origin, Outcome, Spawn};
 use std::sync::Arc;
-
-/// Warnings that a terminal shows, because they say what is not simulated.
-pub(super) const LIMITS: [Code; 7] = [
-    Code::UnknownImage,
-    Code::CommandNotUnderstood,
-    Code::BuildUnknown,
-    Code::ScriptSpent,
-    Code::PathOutside,
-    Code::Tls,
-    Code::Sentinel,
-];
 
 /// A value for a generated compose file: JSON is YAML, and a dollar sign is doubled.
 pub(super) fn yaml(value: &Json) -> String {
@@ -151,7 +141,7 @@ impl World {
         );
         let files = self.with_server_choice(files, &caller);
         let images = compose::service_images(&caller, &files);
-        let reading = compose::read_beside(&caller, &files, &self.spec);
+        let reading = self.read_for_client(cx.client, &caller, &files);
         let project = reading.spec.as_ref().map(|spec| spec.project.clone());
         Some((Origin { caller, options, project, images }, files, reading))
     }
@@ -207,19 +197,11 @@ impl World {
                 .filter(|_| !scope.is_empty() && self.terminal.copied.is_empty());
             return Ok(self.start_errand(&errand.ok_or_else(no_file)??, log));
         };
-        let is_unknown = |name: &&&str| {
-            reading.remarks.iter().any(|it| it.code == Code::ImageMissing && it.args[0].1 == **name)
-        };
         let mut notes = notes(&reading, |remark| {
             call.verb != "run" || !remark.code.name().starts_with("create-")
         });
         let mut spec = reading.spec.clone().ok_or_else(|| Failure::Error(notes.clone()))?;
-        let is_missing = |name: &&&str| {
-            is_unknown(name) || spec.containers.iter().all(|own| own.service != **name)
-        };
-        if let Some(name) = named.iter().find(is_missing) {
-            return Err(Failure::Error(format!("no such service: {name}")));
-        }
+        check_services(&named, &reading, &spec)?;
         self.check_subnets(&spec)?;
         let chosen = choose(&spec, &named, !call.has("no-deps"));
         let mut then = Then::Report;
@@ -238,7 +220,8 @@ impl World {
         if call.verb == "up" && self.creates_again(&spec, &chosen) {
             notes += &note("shell-note-create-again", &[]);
         }
-        let replaced = self.to_replace(call, &origin, &spec, &chosen);
+        let redefined = self.redefined(cx.client, call, (&origin.caller, files), &reading, &chosen);
+        let replaced = self.to_replace(call, &redefined, &origin, &spec, &chosen);
         let (spec, origin) = (Arc::new(spec), Arc::new(origin));
         Ok(self
             .deploy(Deployment { spec, chosen, replaced, origin, joins: None, notes, then }, log))
@@ -283,12 +266,14 @@ impl World {
     fn to_replace(
         &self,
         call: &Invocation,
+        redefined: &[ContainerIx],
         origin: &Origin,
         spec: &Spec,
         chosen: &[ContainerIx],
     ) -> Vec<ContainerIx> {
         let is_changed = |ix: ContainerIx| {
             call.has("force-recreate")
+                || redefined.contains(&ix)
                 || self.is_outdated(spec, ix)
                 || self.deployed(spec, ix).is_some_and(|old| self.is_retagged(old, &origin.images))
         };
@@ -354,6 +339,19 @@ fn scales(call: &Invocation) -> Vec<(&str, &str)> {
 fn scaled(&(service, count): &(&str, &str)) -> String {
     let (service, count) = (yaml(&service.into()), yaml(&count.into()));
     format!("  {service}: {{scale: {count}, deploy: {{replicas: {count}}}}}\n")
+}
+
+/// Refuses a service that the project does not have.
+fn check_services(named: &[&str], reading: &Reading, spec: &Spec) -> Result<(), Failure> {
+    let is_unknown = |name: &&&str| {
+        reading.remarks.iter().any(|it| it.code == Code::ImageMissing && it.args[0].1 == **name)
+    };
+    let is_missing =
+        |name: &&&str| is_unknown(name) || spec.containers.iter().all(|own| own.service != **name);
+    if let Some(name) = named.iter().find(is_missing) {
+        return Err(Failure::Error(format!("no such service: {name}")));
+    }
+    Ok(())
 }
 
 fn no_file() -> Failure {

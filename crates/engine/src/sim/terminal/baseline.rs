@@ -1,0 +1,160 @@
+//! The project as a procedure found it.
+//!
+//! A procedure may run on a copy of a cluster, whose containers differ from the project's files: they have assumed
+//! settings, host labels and no jobs. Whenever Docker reads the files again, only what the script has changed since the
+//! baseline is applied, as in a three-way merge.
+
+use crate::compose::{self, Caller, Files, Reading, Remark};
+use crate::shapes::spec::{Container, Program};
+use crate::shapes::{Config, Spec};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// What a container was created from.
+#[derive(Debug)]
+pub(super) struct Source {
+    pub(super) caller: Caller,
+    files: Files,
+    /// By service.
+    definitions: BTreeMap<String, String>,
+}
+
+impl Source {
+    pub(super) fn new(mut caller: Caller, files: Files) -> Arc<Source> {
+        // The spelling of a Compose file's path shows in the paths of its mounts.
+        for path in &mut caller.files {
+            *path = path.trim_start_matches("./").to_owned();
+        }
+        Arc::new(Source {
+            definitions: compose::service_definitions(&caller, &files),
+            caller,
+            files,
+        })
+    }
+
+    /// The files that a restart sees: the present ones, but the Compose files and variables that created the container.
+    pub(super) fn files_at_restart(&self, mut present: Files) -> Files {
+        let defines = |path: &str| [".yml", ".yaml", ".env"].iter().any(|end| path.ends_with(end));
+        let replaced: Vec<String> =
+            present.iter().filter(|it| defines(it.0)).map(|it| it.0.to_owned()).collect();
+        replaced.iter().for_each(|path| _ = present.remove(path));
+        self.files
+            .iter()
+            .filter(|it| defines(it.0))
+            .fold(present, |all, (path, text)| all.with(path, text))
+    }
+
+    /// Whether both define a service, but differently.
+    pub(super) fn differs(&self, other: &Source, service: &str) -> bool {
+        self.definitions
+            .get(service)
+            .zip(other.definitions.get(service))
+            .is_some_and(|(old, new)| old != new)
+    }
+
+    pub(super) fn image(&self, service: &str) -> Option<String> {
+        compose::service_images(&self.caller, &self.files).remove(service)
+    }
+}
+
+/// What the files defined when the procedure began, and what was running.
+#[derive(Debug)]
+pub(super) struct Baseline {
+    pub(super) source: Arc<Source>,
+    defined: Spec,
+    remarks: Vec<Remark>,
+    pub(super) running: Spec,
+}
+
+fn named<'a>(spec: &'a Spec, name: &str) -> Option<&'a Container> {
+    spec.containers.iter().find(|it| it.name == name)
+}
+
+impl Baseline {
+    /// Reads the files with all their profiles; `None` if they define nothing.
+    pub(super) fn read(caller: Caller, files: Files, running: &Spec) -> Option<Baseline> {
+        let caller = Caller { profiles: vec!["*".into()], ..caller };
+        let Reading { spec, remarks, .. } = compose::read_beside(&caller, &files, running);
+        let defined = spec?;
+        Some(Baseline {
+            running: restored(running.clone(), &defined),
+            source: Source::new(caller, files),
+            defined,
+            remarks,
+        })
+    }
+
+    /// Whether the files defined a container of this name.
+    pub(super) fn defines(&self, name: &str) -> bool {
+        named(&self.defined, name).is_some()
+    }
+
+    pub(super) fn has_remark(&self, remark: &Remark) -> bool {
+        self.remarks.iter().any(|it| it.code == remark.code && it.args == remark.args)
+    }
+
+    /// Gives the containers of a new reading what the running ones had beyond the files.
+    pub(super) fn merge_into(&self, spec: &mut Spec) {
+        for new in &mut spec.containers {
+            let (Some(base), Some(running)) =
+                (named(&self.defined, &new.name), named(&self.running, &new.name))
+            else {
+                continue;
+            };
+            for (name, value) in &running.variables {
+                if new.variables.get(name) == base.variables.get(name) {
+                    new.variables.insert(name.clone(), value.clone());
+                }
+            }
+            if new.restart == base.restart {
+                new.restart = running.restart;
+            }
+            if let (Program::Server(new), Program::Server(base), Program::Server(running)) =
+                (&mut new.program, &base.program, &running.program)
+            {
+                new.config = merge_config(&base.config, &running.config, &new.config);
+            }
+        }
+    }
+}
+
+/// A copy's spec with the jobs and dynamic addresses of its project. They take effect when a container next starts.
+fn restored(mut spec: Spec, defined: &Spec) -> Spec {
+    for container in &mut spec.containers {
+        let Some(base) = named(defined, &container.name) else { continue };
+        if matches!(
+            (&container.program, &base.program),
+            (Program::Other { .. }, Program::Cli { .. } | Program::Shell(_))
+        ) {
+            container.program = base.program.clone();
+        }
+        let namespace = spec.namespaces.get_mut(usize::from(container.namespace.0));
+        let Some((namespace, base)) =
+            namespace.zip(defined.namespaces.get(usize::from(base.namespace.0)))
+        else {
+            continue;
+        };
+        let is_dynamic = |ip| {
+            base.addresses.iter().any(|(network, it)| *it == ip && base.drawn.contains(network))
+        };
+        namespace.drawn =
+            namespace.addresses.iter().filter(|it| is_dynamic(it.1)).map(|it| it.0).collect();
+    }
+    spec
+}
+
+/// `running` with the changes from `base` to `new`.
+fn merge_config(base: &Config, running: &Config, new: &Config) -> Config {
+    let profile = if new.profile() == base.profile() { running } else { new }.profile();
+    let [base, running, mut new] = [base, running, new].map(|it| it.clone().with_profile(profile));
+    if new == base {
+        return running;
+    }
+    for directive in profile.directives() {
+        let (before, value) = (base.read(directive), running.read(directive));
+        if value != before && new.read(directive) == before && new.set(directive, &value).is_err() {
+            let _valid_as_read = new.apply(directive.name, &[&value]);
+        }
+    }
+    new
+}

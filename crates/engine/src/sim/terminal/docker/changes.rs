@@ -1,0 +1,82 @@
+//! What a procedure has changed in its project: which containers Compose recreates, and which changes are not simulated.
+
+use super::args::Invocation;
+use crate::compose::{Caller, Code, Files, Reading, Remark};
+use crate::shapes::Profile;
+use crate::shapes::spec::{ContainerIx, Program};
+use crate::sim::terminal::baseline::Source;
+use crate::sim::{ClientId, World};
+
+/// Warnings that a terminal shows, because they say what is not simulated.
+pub(super) const LIMITS: [Code; 7] = [
+    Code::UnknownImage,
+    Code::CommandNotUnderstood,
+    Code::BuildUnknown,
+    Code::ScriptSpent,
+    Code::PathOutside,
+    Code::Tls,
+    Code::Sentinel,
+];
+
+impl World {
+    /// Ends a procedure that has added something to its project that is not simulated.
+    pub(super) fn check_new_remarks(&mut self, client: ClientId, reading: &Reading) -> Option<()> {
+        let baseline = self.procedure_of(client)?.baseline.as_ref();
+        let is_new_limit = |remark: &&Remark| {
+            (LIMITS.contains(&remark.code) || remark.code == Code::DirectiveNotSimulated)
+                && baseline.is_none_or(|it| !it.has_remark(remark))
+        };
+        let Remark { at, .. } = reading.remarks.iter().find(is_new_limit)?;
+        self.note_unsupported(client, &format!("{}:{}", at.file, at.line));
+        Some(())
+    }
+
+    /// The chosen containers whose service a procedure has changed, even in a setting that has no effect here. Records
+    /// what they are now created from.
+    #[inline(never)]
+    pub(super) fn redefined(
+        &mut self,
+        client: ClientId,
+        call: &Invocation,
+        (caller, files): (&Caller, Files),
+        reading: &Reading,
+        chosen: &[ContainerIx],
+    ) -> Vec<ContainerIx> {
+        self.check_new_remarks(client, reading);
+        let mut redefined = Vec::new();
+        let Some(spec) = self.procedure_of(client).and(reading.spec.as_ref()) else {
+            return redefined;
+        };
+        let new = Source::new(caller.clone(), files);
+        for &ix in chosen {
+            let container = &spec.containers[usize::from(ix.0)];
+            if call.has("no-recreate") && self.deployed(spec, ix).is_some() {
+                continue;
+            }
+            let Some(procedure) = self.running_procedure(client) else { break };
+            let service = &container.service;
+            let old =
+                procedure.source(&container.name).filter(|old| old.differs(&new, service)).cloned();
+            procedure.sources.insert(container.name.clone(), new.clone());
+            redefined.extend(old.is_some().then_some(ix));
+            let unsupported = match (&container.program, old) {
+                (Program::Other { image }, _)
+                    if call.names.contains(service)
+                        && (call.verb != "run" || Profile::of_image(image).is_none()) =>
+                {
+                    Some(image.clone())
+                }
+                // A version that was chosen for the whole project does not follow the tag.
+                (Program::Server(server), Some(old)) => new.image(service).filter(|image| {
+                    old.image(service).as_ref() != Some(image)
+                        && Profile::of_image(image) != Some(server.config.profile())
+                }),
+                _ => None,
+            };
+            if let Some(image) = unsupported {
+                self.note_unsupported(client, &format!("image: {image}"));
+            }
+        }
+        redefined
+    }
+}
