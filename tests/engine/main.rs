@@ -21,6 +21,7 @@ mod pasted;
 mod pasted_facts;
 mod pasted_forms;
 mod procedure;
+mod procedure_copy;
 mod projects;
 mod properties;
 mod protocol;

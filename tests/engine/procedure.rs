@@ -86,7 +86,7 @@ fn nothing_hides_what_is_not_simulated() {
         "docker exec a sh -c 'echo port 1 >/etc/redis.conf'",
         "docker run -d gaiaadm/pumba kill a",
         "declare -A x",
-        "read -u 3 x",
+        "read -u 3 x 3<compose.yaml",
         "source ./missing.sh",
         "./missing.sh",
         "eval 'if'",
