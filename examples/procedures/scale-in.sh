@@ -5,22 +5,21 @@ set -euo pipefail
 nodes=$(docker compose ps --services)
 
 cli() { timeout 5 docker compose exec -T "$1" redis-cli "${@:2}" | tr -d '\r'; }
-has() { [[ $(cli "$1" info replication) == *"$2"* ]]; }
+is() { [[ $(cli "$1" role) == "$2"* ]]; }
 id_of() { cli "$1" cluster myid; }
 master_id_of() { cli "$1" cluster nodes | awk '/myself/ { print $4 }'; }
 
 # Every node runs, serves and reaches all others, all agree on the roles, and every replica is in sync.
 healthy() {
-  local node state view roles agreed=
+  local node view roles agreed=
   for node in $nodes; do
-    state=$(cli "$node" <<<$'cluster info\ninfo replication\ncluster nodes') || return 1
-    [[ $state == *cluster_state:ok* ]] || return 1
-    [[ $state == *role:master* || $state == *master_link_status:up* ]] || return 1
-    view=$(grep -F @ <<<"$state")
-    if grep -qE ',fail|handshake|noaddr|disconnected|\[' <<<"$view"; then return 1; fi
+    view=$(cli "$node" cluster nodes) || return 1
     (($(wc -l <<<"$view") == $(wc -w <<<"$nodes"))) || return 1
+    case $(cut -d' ' -f3,8- <<<"$view") in *,fail* | *disconnected* | *'['*) return 1 ;; esac
     roles=$(cut -d' ' -f1,4 <<<"$view" | sort)
     [[ $roles == "${agreed:=$roles}" ]] || return 1
+    [[ $(cli "$node" cluster info) == cluster_state:ok* ]] || return 1
+    case $(cli "$node" role) in master* | *connected*) ;; *) return 1 ;; esac
   done
 }
 
@@ -47,7 +46,7 @@ replicas_of() {
 wait_until healthy
 masters=()
 for node in $nodes; do
-  if has "$node" role:master; then masters+=("$node"); fi
+  if is "$node" master; then masters+=("$node"); fi
 done
 
 if ((${#masters[@]} < 4)); then

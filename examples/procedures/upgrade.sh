@@ -6,22 +6,21 @@ set -euo pipefail
 nodes=$(docker compose ps --services)
 
 cli() { timeout 5 docker compose exec -T "$1" redis-cli "${@:2}" | tr -d '\r'; }
-has() { [[ $(cli "$1" info replication) == *"$2"* ]]; }
+is() { [[ $(cli "$1" role) == "$2"* ]]; }
 id_of() { cli "$1" cluster myid; }
 master_id_of() { cli "$1" cluster nodes | awk '/myself/ { print $4 }'; }
 
 # Every node runs, serves and reaches all others, all agree on the roles, and every replica is in sync.
 healthy() {
-  local node state view roles agreed=
+  local node view roles agreed=
   for node in $nodes; do
-    state=$(cli "$node" <<<$'cluster info\ninfo replication\ncluster nodes') || return 1
-    [[ $state == *cluster_state:ok* ]] || return 1
-    [[ $state == *role:master* || $state == *master_link_status:up* ]] || return 1
-    view=$(grep -F @ <<<"$state")
-    if grep -qE ',fail|handshake|noaddr|disconnected|\[' <<<"$view"; then return 1; fi
+    view=$(cli "$node" cluster nodes) || return 1
     (($(wc -l <<<"$view") == $(wc -w <<<"$nodes"))) || return 1
+    case $(cut -d' ' -f3,8- <<<"$view") in *,fail* | *disconnected* | *'['*) return 1 ;; esac
     roles=$(cut -d' ' -f1,4 <<<"$view" | sort)
     [[ $roles == "${agreed:=$roles}" ]] || return 1
+    [[ $(cli "$node" cluster info) == cluster_state:ok* ]] || return 1
+    case $(cli "$node" role) in master* | *connected*) ;; *) return 1 ;; esac
   done
 }
 
@@ -49,7 +48,7 @@ wait_until healthy
 masters=()
 replicas=()
 for node in $nodes; do
-  if has "$node" role:master; then masters+=("$node"); else replicas+=("$node"); fi
+  if is "$node" master; then masters+=("$node"); else replicas+=("$node"); fi
 done
 
 export TAG=${NEW_TAG:-8.8.0}
@@ -57,11 +56,11 @@ upgraded() { [[ $(cli "$1" info server) == *"redis_version:${TAG%.*}"* ]]; }
 
 for node in "${replicas[@]}" "${masters[@]}"; do
   was_master=false
-  if has "$node" role:master; then
+  if is "$node" master; then
     was_master=true
     successor=$(replicas_of "$node" | sed -n 1p)
     docker compose exec -T "${successor:?$node has no replica}" redis-cli -e cluster failover
-    wait_until has "$node" role:slave
+    wait_until is "$node" slave
     wait_until healthy
   fi
 
@@ -70,9 +69,9 @@ for node in "${replicas[@]}" "${masters[@]}"; do
   wait_until healthy
 
   # Fail back, so that the masters stay on different hosts.
-  if $was_master && has "$node" role:slave; then
+  if $was_master && is "$node" slave; then
     docker compose exec -T "$node" redis-cli -e cluster failover
-    wait_until has "$node" role:master
+    wait_until is "$node" master
     wait_until healthy
   fi
 done
