@@ -18,7 +18,6 @@ use crate::words::{Millis, NodeId, Slot};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
-use std::net::Ipv4Addr;
 
 const DEFAULT_WRITE_RATE: u64 = 10;
 /// Clients time out on a slower link, so more need not be allowed for.
@@ -78,6 +77,9 @@ pub struct Cluster {
     pub(super) is_layout_only: bool,
     /// Each lists its members only.
     pub(crate) hosts: Vec<Host>,
+    /// The hosts of the servers that a fix is going to start.
+    #[serde(default)]
+    pub(super) planned_hosts: Vec<Host>,
     /// Containers whose server is down while others still use their network. In a copy they run without it.
     #[serde(default)]
     pub(super) stopped_owners: BTreeSet<ContainerIx>,
@@ -133,6 +135,7 @@ impl Cluster {
             members,
             absent: absent_nodes(world, first, &servers),
             hosts: Vec::new(),
+            planned_hosts: Vec::new(),
             write_rate: DEFAULT_WRITE_RATE,
             wait: 0,
             assumed: Vec::new(),
@@ -209,35 +212,6 @@ impl Cluster {
             all.members.insert(all.members.partition_point(|it| it.ix < member.ix), member);
         }
         all
-    }
-
-    /// The cluster in a copy of this one that was changed. Names and assumptions stay.
-    pub(super) fn recapture(&self, world: &World) -> Result<Cluster, Error> {
-        let mut changed =
-            Cluster::capture(world, &crate::hosts::group(world.spec(), Some(&[]), &|_| None))?;
-        changed.name_after_hosts();
-        changed.rename(|id| self.members.iter().find(|it| it.id == id).map(|it| it.name.clone()));
-        Ok(Cluster {
-            write_rate: self.write_rate,
-            wait: self.wait,
-            stopped_owners: self.stopped_owners.clone(),
-            assumed: self.assumed.clone(),
-            ignored: self.ignored.clone(),
-            ..changed
-        })
-    }
-
-    /// Calls a node like its host if its name is only a simulated address, which means nothing to the user.
-    fn name_after_hosts(&mut self) {
-        for member in &mut self.members {
-            let address =
-                member.name.trim_start_matches("redis-").replace('-', ".").parse::<Ipv4Addr>();
-            if let (Ok(_), Some(host)) =
-                (address, self.hosts.iter().find(|host| host.servers == [member.ix]))
-            {
-                member.name.clone_from(&host.name);
-            }
-        }
     }
 
     /// Sets the node names used in reports and case IDs. A node keeps its name if `name` returns

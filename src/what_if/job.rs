@@ -1,5 +1,6 @@
 //! The work of an analysis in pieces that any thread or worker can run.
 
+use super::cause::Cause;
 use super::fix::{self, Changed};
 use super::rehearsal::run::{Baseline, Moment, Undisturbed};
 use super::search::goal::Goal;
@@ -57,7 +58,7 @@ pub struct Job {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) enum Work {
     Cases(Vec<Case>),
-    Fix,
+    Fix(Vec<Cause>),
     /// Changes the number of replicas of each master.
     Replicas(usize),
     Search(Goal, Vec<FaultKind>),
@@ -121,7 +122,9 @@ impl Runner {
             Work::Cases(cases) => Product::Outcomes(
                 cases.iter().map(|case| trial::run(cluster, settled.clone(), case).0).collect(),
             ),
-            Work::Fix => Product::Changed(fix::find(cluster, settled)?.map(Box::new)),
+            Work::Fix(causes) => {
+                Product::Changed(fix::find(cluster, settled, causes)?.map(Box::new))
+            }
             Work::Replicas(count) => {
                 Product::Changed(Some(Box::new(fix::with_replicas(cluster, settled, *count)?)))
             }

@@ -95,7 +95,7 @@ pub use {
 pub(crate) use compare::default_values;
 pub(crate) use fix::Step;
 pub(crate) use fix::apply::{Driver, apply};
-pub(crate) use report::FixState;
+pub(crate) use fix::state::FixState;
 pub(crate) use search::goal::Goal;
 pub(crate) use search::run::RUNS_PER_SEED;
 pub(crate) use search::schedule::FaultKind;

@@ -2,7 +2,7 @@
 
 use super::cause::Cause;
 use super::equivalence::{self, Class};
-use super::fix::Step;
+use super::fix::state::FixState;
 use super::job::{Analysis, Job, Output, Product, Work, run_time, total_time};
 use super::trial::Outcome;
 use super::{Case, Cluster, Error, Fault, Tally, Thresholds, trial};
@@ -56,20 +56,6 @@ impl Selection {
         }
         Ok(cases)
     }
-}
-
-/// How far the search for a fix is.
-#[derive(Debug)]
-pub(crate) enum FixState {
-    /// None is looked for.
-    Off,
-    /// One is looked for if a case can stay down.
-    Wanted,
-    Planning,
-    /// No change helps, or the planned one did not work.
-    NotFound(Option<Error>),
-    /// The steps, and the report on the cluster after them.
-    Found(Vec<Step>, Box<Report>),
 }
 
 /// An [`Analysis`] that tries each single failure of a cluster.
@@ -152,10 +138,10 @@ impl Report {
         report.plan()
     }
 
-    /// Also looks for a fix if the cluster stays down in any run. Call it before the first job.
+    /// Also looks for a fix if any run stays down or loses data. Call it before the first job.
     ///
-    /// A fix is a list of layout changes, such as failovers or added replicas. It is checked by
-    /// repeating the report on the changed cluster, and appears in the text and JSON output.
+    /// A fix is a [bash script](Report::fix_script) that changes settings or the layout. It is
+    /// rehearsed, and the report is repeated on the changed cluster.
     #[must_use]
     pub fn with_fix(self) -> Report {
         Report { fix: FixState::Wanted, ..self }
@@ -284,11 +270,10 @@ impl Report {
         }
     }
 
-    fn verify(&self, steps: Vec<Step>, fixed: Cluster) -> FixState {
-        match self.repeat_on(fixed) {
-            Ok(report) => FixState::Found(steps, Box::new(report)),
-            Err(error) => FixState::NotFound(Some(error)),
-        }
+    fn fix_job(&self) -> Job {
+        let worst = self.tallies.iter().filter_map(Tally::worst);
+        // Always the same seed, so that CI jobs with different seeds propose the same fix.
+        self.job(0, 0, Work::Fix(worst.flat_map(|(_, run)| run.causes.clone()).collect()))
     }
 }
 
@@ -297,20 +282,18 @@ impl Analysis for Report {
         let is_complete = self.has_all_runs();
         match &mut self.fix {
             _ if self.error.is_some() => None,
-            FixState::Found(_, report) => report.next_job(),
+            FixState::Found(fix) => fix.next_job(),
             FixState::Wanted if is_complete => self.has_fatal_case().then(|| {
                 self.fix = FixState::Planning;
-                // Always the same seed, so that CI jobs with different seeds propose the same fix.
-                self.job(0, 0, Work::Fix)
+                self.fix_job()
             }),
             _ => self.next_cases(),
         }
     }
 
     fn accept(&mut self, output: Output) {
-        if let FixState::Found(_, report) = &mut self.fix {
-            report.accept(output);
-            if let Some(error) = report.error.take() {
+        if let FixState::Found(fix) = &mut self.fix {
+            if let Err(error) = fix.accept(output) {
                 self.fix = FixState::NotFound(Some(error));
             }
             return;
@@ -319,7 +302,7 @@ impl Analysis for Report {
             (_, FixState::NotFound(_)) => {}
             (Ok(Product::Outcomes(outcomes)), _) => self.add(output.seed, output.index, &outcomes),
             (Ok(Product::Changed(Some(changed))), _) => {
-                self.fix = self.verify(changed.steps, changed.cluster)
+                self.fix = FixState::verifying(self, *changed)
             }
             (Ok(_), _) => self.fix = FixState::NotFound(None),
             (Err(error), FixState::Planning) => self.fix = FixState::NotFound(Some(error)),
@@ -333,7 +316,7 @@ impl Analysis for Report {
             FixState::Off | FixState::NotFound(_) => self.has_all_runs(),
             FixState::Wanted => self.has_all_runs() && !self.has_fatal_case(),
             FixState::Planning => false,
-            FixState::Found(_, report) => report.is_done(),
+            FixState::Found(fix) => fix.is_done(),
         }
     }
 
@@ -342,8 +325,7 @@ impl Analysis for Report {
     }
 
     fn progress(&self) -> (u64, u64) {
-        let (done, planned) =
-            if let FixState::Found(_, report) = &self.fix { report.progress() } else { (0, 0) };
+        let (done, planned) = self.fix.found().map_or((0, 0), |fix| fix.progress());
         (self.runs + done, self.planned_runs() + planned)
     }
 

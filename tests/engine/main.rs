@@ -29,4 +29,5 @@ mod shell;
 mod shell_text;
 mod stories;
 mod what_if;
+mod what_if_fix;
 mod what_if_search;

@@ -13,7 +13,7 @@ use slotlab::words::{Millis, Rng, Seed};
 pub(crate) const SPREAD: &str = "m0 r1 | m1 r2 | m2 r0";
 
 fn report(cluster: Cluster, seeds: u64) -> Value {
-    let mut report = Report::new(cluster, 0..seeds, false).expect("a report").with_fix();
+    let mut report = Report::new(cluster, 0..seeds, false).expect("a report");
     report.run();
     assert_eq!(report.error(), None);
     serde_json::from_str(&report.to_json()).expect("JSON")
@@ -31,7 +31,7 @@ fn case<'a>(report: &'a Value, fault: &str, target: &str) -> &'a Value {
 }
 
 /// Three to five shards with up to two replicas, on two to five hosts in up to three zones.
-fn random_layout(rng: &mut Rng) -> (Layout, Vec<usize>) {
+pub(crate) fn random_layout(rng: &mut Rng) -> (Layout, Vec<usize>) {
     let mut below = |end: usize| rng.below(end as u64) as usize;
     let (shards, hosts) = (3 + below(3), 2 + below(4));
     let mut nodes = Vec::new();
@@ -92,56 +92,6 @@ fn verdicts_of_random_layouts_follow_the_majority_and_replica_rules() {
     seen.sort_unstable();
     seen.dedup();
     assert_eq!(seen.len(), 5, "every verdict and combination of causes occurs: {seen:?}");
-}
-
-#[test]
-fn random_layouts_get_a_fix_after_which_nothing_stays_down() {
-    let mut fixed = 0;
-    for seed in 100..108 {
-        let (layout, _) = random_layout(&mut Rng::new(Seed(seed), 0));
-        let report = report(layout.cluster(&[], &[]), 1);
-        let stays_down =
-            |cases: &Value| list(cases).iter().any(|case| case["verdict"] == "stays-down");
-        assert_eq!(stays_down(&report["cases"]), !report["fix"].is_null(), "seed {seed}");
-        if !report["fix"].is_null() {
-            assert_eq!(
-                report["fix"]["complete"], true,
-                "seed {seed}: {layout:?}: {}",
-                report["fix"]
-            );
-            assert!(
-                list(&report["cases"]).len() <= list(&report["fix"]["after"]).len()
-                    && !stays_down(&report["fix"]["after"])
-            );
-            fixed += 1;
-        }
-    }
-    assert!(4 <= fixed);
-}
-
-#[test]
-fn a_fix_uses_commands_before_it_adds_a_host() {
-    let actions = |layout| {
-        let report = report(Layout::parse(layout).cluster(&[], &[]), 1);
-        list(&report["fix"]["steps"])
-            .iter()
-            .map(|step| step["action"].as_str().expect("a name").to_owned())
-            .collect::<Vec<_>>()
-    };
-    assert_eq!(actions("m0 m1 | m2 r0 | r1 r2"), ["failover"]);
-    assert_eq!(actions("m0 r0 | m1 r2 | m2 r1"), ["replicate", "replicate"]);
-    assert_eq!(actions("m0 m1 r2 | m2 r0 r1"), ["add-host", "failover"]);
-}
-
-#[test]
-fn without_a_fix_the_cases_that_remain_are_named() {
-    let report = report(Layout::parse("m0 r1 | m1 r0").cluster(&[], &[]), 1);
-    assert_eq!(report["fix"]["complete"], false);
-    assert!(
-        list(&report["fix"]["remaining"]).contains(&json!("lose:node:7000")),
-        "{}",
-        report["fix"]
-    );
 }
 
 #[test]

@@ -17,3 +17,4 @@ mod skipping;
 mod support;
 mod talk;
 mod what_if;
+mod what_if_fix;

@@ -110,6 +110,13 @@ fn finish(analysis: &mut (impl Analysis + Send), options: &WhatIfOptions) -> Res
 fn check(mut report: Report, options: &WhatIfOptions) -> Result<(String, Status), Failure> {
     let folder = record_folder(options)?;
     finish(&mut report, options)?;
+    match (&options.save_fix, report.fix_script()) {
+        (Some(path), Some(script)) => {
+            fs::write(path, script).map_err(|error| format!("{}: {error}", path.display()))?
+        }
+        (Some(path), None) => eprintln!("slotlab: no fix, so {} was not written", path.display()),
+        (None, _) => {}
+    }
     if let Some(folder) = folder {
         save_all(
             folder,

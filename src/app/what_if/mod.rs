@@ -257,10 +257,10 @@ impl WhatIf {
                 Some((report.recording(case)?, case_title(lang, &report.cases[case])))
             }
             (
-                ToolAnalysis::Report(report @ Report { fix: FixState::Found(_, fixed), .. }),
+                ToolAnalysis::Report(report),
                 WhatIfMsg::WatchFix,
             ) => {
-                let case = &report.cases[self.shown_case()?];
+                let (case, fixed) = (&report.cases[self.shown_case()?], report.fixed()?);
                 let index = fixed.cases.iter().position(|other| other.id() == case.id())?;
                 Some((
                     fixed.recording(index)?,
@@ -292,13 +292,13 @@ impl WhatIf {
         else {
             return;
         };
-        let FixState::Found(steps, fixed) = &report.fix else { return };
-        match what_if::apply(&report.cluster, steps, run) {
+        let FixState::Found(fix) = &report.fix else { return };
+        match what_if::apply(&report.cluster, &fix.plan, run) {
             Ok(()) => {
                 self.applied = Some(AppliedFix {
                     run: (run.life(), run.deeds()),
-                    steps: steps.clone(),
-                    cluster: fixed.cluster.clone(),
+                    steps: fix.plan.steps.clone(),
+                    cluster: fix.report.cluster.clone(),
                 })
             }
             Err(error) => *cx.notice = Some(Notice::Miscued(error.message(cx.page.lang))),

@@ -1,31 +1,56 @@
-//! Changes to a cluster's layout: a fix for the cases that stay down, or another number of replicas.
+//! Changes to a cluster: a fix for the cases that stay down or lose data, or another number of replicas.
 //!
-//! A change is planned on paper, carried out with real commands on a copy, and captured as a new [`Cluster`].
+//! A change is planned from rules and written as a bash script. That script runs on a copy, which is then captured as a
+//! new [`Cluster`].
 
-mod add_host;
 pub(super) mod apply;
+mod functions;
+mod layout;
+mod new_node;
 mod plan;
-pub(super) mod step;
+mod recapture;
+mod repairs;
+mod script;
+pub(super) mod state;
+mod step;
 
-pub(super) use add_host::can_add_host;
-pub(crate) use step::Step;
+pub(super) use new_node::{Launch, NewNode, can_add_host};
+pub(crate) use step::{Setting, Step};
 
+use super::cause::Cause;
+use super::conf_text::USER;
+use super::secrets::Secrets;
 use super::simulation::Simulation;
-use super::{Cluster, Error};
-use crate::hosts::{Host, free_name};
+use super::{Cluster, Error, Script, ScriptError};
+use crate::hosts::Host;
+use crate::say::{Lang, text, word};
+use crate::shapes::spec::{ContainerIx, Program};
+use plan::Plan;
 use serde::{Deserialize, Serialize};
 
-/// A cluster after some steps.
+/// The number of replicas is changed by scripts of so many steps, which keeps each within the limits of a script.
+const STEPS_PER_SCRIPT: usize = 10;
+
+/// A cluster after a plan.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Changed {
-    pub(super) steps: Vec<Step>,
     pub(super) cluster: Cluster,
+    plan: Plan,
+    /// The cluster on which the script started, and that script with its variables.
+    start: (Cluster, Script),
 }
 
-/// Steps after which fewer single failures take the cluster down; None if there are none.
-pub(super) fn find(cluster: &Cluster, settled: &Simulation) -> Result<Option<Changed>, Error> {
-    let steps = plan::plan(cluster, &settled.world);
-    (!steps.is_empty()).then(|| change(cluster, settled, steps)).transpose()
+/// A change that removes some of these causes; None if there is none.
+pub(super) fn find(
+    cluster: &Cluster,
+    settled: &Simulation,
+    causes: &[Cause],
+) -> Result<Option<Changed>, Error> {
+    let attempt = |may_add| {
+        let steps = repairs::steps(cluster, &settled.world, causes, may_add);
+        (!steps.is_empty()).then(|| change(cluster, &mut settled.clone(), steps)).transpose()
+    };
+    attempt(true).or_else(|error| attempt(false).ok().flatten().map(Some).ok_or(error))
 }
 
 /// The cluster with this many replicas for each master. New ones get hosts of their own where the network allows it.
@@ -35,20 +60,67 @@ pub(super) fn with_replicas(
     count: usize,
 ) -> Result<Changed, Error> {
     let (mut steps, mut hosts) = (Vec::new(), cluster.hosts.clone());
+    let mut indices = (cluster.spec.containers.len() as u16..).map(ContainerIx);
     let has_network = can_add_host(cluster);
-    for master in cluster.masters().map(|master| master.ix) {
-        steps.extend(cluster.replicas(master).skip(count).map(|node| Step::Remove { node }));
-        for _ in cluster.replicas(master).count()..count {
-            let host = Host::new(free_name(&hosts), Vec::new());
+    // Each master gets its first replica before any gets a second, so that Redis migrates none.
+    for nth in 0..count {
+        let masters = cluster.masters().map(|master| master.ix);
+        for (master, node) in
+            masters.filter(|ix| cluster.replicas(*ix).count() <= nth).zip(&mut indices)
+        {
+            let own = cluster.hosts.iter().find(|host| host.servers.contains(&master)).cloned();
+            let own = own.unwrap_or_else(|| Host::new(String::new(), vec![master]));
+            let host = if has_network { new_node::new_host(cluster, &hosts) } else { own };
             hosts.push(host.clone());
-            steps.push(Step::Add { host: has_network.then_some(host), master });
+            steps.push(Step::Add { node, master, host });
         }
     }
-    change(cluster, settled, steps)
+    for master in cluster.masters() {
+        steps.extend(cluster.replicas(master.ix).skip(count).map(|node| Step::Remove { node }));
+    }
+    let (mut copy, mut parts) = (settled.clone(), steps.chunks(STEPS_PER_SCRIPT));
+    let first = change(cluster, &mut copy, parts.next().unwrap_or_default().to_vec())?;
+    parts.try_fold(first, |changed, part| change(&changed.cluster, &mut copy, part.to_vec()))
 }
 
-fn change(cluster: &Cluster, settled: &Simulation, steps: Vec<Step>) -> Result<Changed, Error> {
-    let mut copy = settled.clone();
-    apply::apply(cluster, &steps, &mut copy)?;
-    Ok(Changed { cluster: cluster.recapture(&copy.world)?, steps })
+fn change(cluster: &Cluster, copy: &mut Simulation, steps: Vec<Step>) -> Result<Changed, Error> {
+    let plan =
+        Plan::new(cluster, &copy.world, steps).ok_or_else(|| rejection("what-if-fix-no-port"))?;
+    let failed = |error| script_failure(cluster, &error);
+    let mut start = cluster.clone();
+    if plan.needs_setup() {
+        apply::run(&plan, &plan.setup, copy).map_err(failed)?;
+        start = cluster.recapture(&copy.world)?;
+    }
+    start.planned_hosts = plan.new_nodes.iter().map(|node| node.host.clone()).collect();
+    let script = apply::run(&plan, &plan.text, copy).map_err(failed)?;
+    let mut changed = start.recapture(&copy.world)?;
+    plan.new_nodes.iter().for_each(|node| _ = restore_users(&mut changed, node));
+    Ok(Changed { cluster: changed, plan, start: (start, script) })
+}
+
+fn is_user((name, _): &(String, String)) -> bool {
+    name == USER
+}
+
+/// A new node gets its ACL users with hashed passwords, but the simulated clients need the plain ones.
+fn restore_users(cluster: &mut Cluster, node: &NewNode) -> Option<()> {
+    let users = cluster.config(node.model)?.others.clone().into_iter().filter(is_user);
+    let container = cluster.spec.containers.get_mut(usize::from(node.ix.0))?;
+    let Program::Server(server) = &mut container.program else { return None };
+    server.config.clear_users();
+    server.config.others.extend(users);
+    Some(())
+}
+
+fn rejection(id: &str) -> Error {
+    Error::Script(Lang::ALL.map(|lang| word(lang, id)).into())
+}
+
+fn script_failure(cluster: &Cluster, error: &ScriptError) -> Error {
+    let secrets = Secrets::of(cluster);
+    let message = |lang| {
+        text(lang, "what-if-fix-failed", &[("error", secrets.mask(&error.message(lang)).into())])
+    };
+    Error::Script(Lang::ALL.map(message).into())
 }

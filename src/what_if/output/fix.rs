@@ -1,67 +1,96 @@
 //! A report's fix as sentences and as JSON.
 
-use super::case::{CaseJson, case_json, reason};
-use super::{case_title, seconds};
+mod warnings;
+
+use super::case::{CaseJson, case_json, causes, reason};
+use super::headline::{exceeded, guessed_hosts};
+use super::{case_title, list, seconds};
 use crate::say::{Lang, text, word};
 use crate::shapes::spec::ContainerIx;
-use crate::what_if::fix::{Step, can_add_host};
-use crate::what_if::{Analysis, Cluster, FixState, Report, Scope};
+use crate::what_if::cause::Cause;
+use crate::what_if::fix::state::Fix;
+use crate::what_if::fix::{Setting, Step, can_add_host};
+use crate::what_if::{Cluster, Error, Fault, FixState, Report, Scope, Tally};
 use serde::Serialize;
+use warnings::{exposed_lines, warnings};
 
-/// So many of the cases that remain are named.
+/// So many cases or nodes are named in a sentence.
 const MAX_NAMED: usize = 6;
 
 /// A fix, or the lack of one.
+#[derive(Clone, Debug, Default)]
 pub(crate) struct FixText {
     pub(crate) title: String,
     /// What to do, and what it does.
     pub(crate) steps: Vec<(String, String)>,
-    /// What the second report showed, and what remains.
+    /// What the verification showed, and what remains.
     pub(crate) result: Vec<String>,
+    /// The prerequisites and the exposure, which belong above the script.
+    pub(crate) warnings: Vec<String>,
+    /// Empty until it is verified.
+    pub(crate) script: String,
 }
 
-/// None while nothing stays down, or no fix is looked for.
+/// None while no case is fatal, or no fix is looked for.
 pub(crate) fn describe(lang: Lang, report: &Report) -> Option<FixText> {
-    let without_steps =
-        |id, result| Some(FixText { title: word(lang, id), steps: Vec::new(), result });
-    match &report.fix {
-        FixState::Off | FixState::Wanted => None,
-        FixState::Planning => without_steps("what-if-fix-planning", Vec::new()),
+    let titled = |id, result| FixText { title: word(lang, id), result, ..FixText::default() };
+    let fix = match &report.fix {
+        FixState::Off | FixState::Wanted => return None,
+        FixState::Planning => return Some(titled("what-if-fix-planning", Vec::new())),
         FixState::NotFound(error) => {
-            let why = error.iter().map(|error| error.message(lang));
-            without_steps("what-if-fix-none", why.chain(remaining(lang, report)).collect())
+            let why = error.iter().map(|error| rejection(lang, error));
+            return Some(titled("what-if-fix-none", why.chain(remaining(lang, report)).collect()));
         }
-        FixState::Found(steps, fixed) => {
-            let steps = steps_text(lang, &fixed.cluster, steps);
-            let (title, result) = match fixed.is_done() {
-                false => ("what-if-fix", vec![word(lang, "what-if-fix-verifying")]),
-                true if fixed.can_stay_down() => ("what-if-fix-partial", remaining(lang, fixed)),
-                true => ("what-if-fix", vec![verified(lang, fixed)]),
-            };
-            Some(FixText { title: word(lang, title), steps, result })
-        }
+        FixState::Found(fix) => fix,
+    };
+    let steps = steps_text(lang, &fix.report.cluster, &fix.plan.steps);
+    if !fix.is_done() {
+        let result = vec![word(lang, "what-if-fix-verifying")];
+        return Some(FixText { steps, ..titled("what-if-fix", result) });
     }
+    let title = if fix.report.passes() { "what-if-fix" } else { "what-if-fix-partial" };
+    let (warnings, script) = (warnings(lang, fix), fix.plan.text.clone());
+    Some(FixText { steps, warnings, script, ..titled(title, verification(lang, fix)) })
 }
 
-fn verified(lang: Lang, fixed: &Report) -> String {
-    let longest = fixed
-        .tallies
-        .iter()
-        .filter_map(|tally| tally.downtime())
-        .map(|[.., max]| max)
-        .max()
-        .unwrap_or_default();
-    text(
-        lang,
-        "what-if-fix-verified",
-        &[("total", fixed.cases.len().into()), ("longest", seconds(lang, longest).into())],
-    )
+/// The report has its verdict, so the error does not say that there is none.
+fn rejection(lang: Lang, error: &Error) -> String {
+    let reason = match error {
+        Error::Script(all) | Error::Differs(all) | Error::NoWrites(all) => all.get(lang as usize),
+        _ => None,
+    };
+    let reason = reason.cloned().unwrap_or_else(|| error.message(lang));
+    text(lang, "what-if-fix-rejected", &[("reason", reason.into())])
 }
 
-/// The cases that can stay down, and what no step can change about them.
+fn verification(lang: Lang, Fix { plan, rehearsal, report, .. }: &Fix) -> Vec<String> {
+    let all = Tally::sum(&report.tallies);
+    let longest = |runs: &Tally| seconds(lang, runs.downtime().unwrap_or_default()[2]).into();
+    let args = [
+        ("total", report.cases.len().into()),
+        ("longest", longest(&all)),
+        ("downtime", longest(&rehearsal.undisturbed)),
+        ("runs", rehearsal.undisturbed.runs().into()),
+        ("cases", rehearsal.cases.len().into()),
+    ];
+    let is_exposed = rehearsal.runs.values().any(|runs| runs.is_exposed);
+    let ids = [
+        (!all.is_fatal(), "what-if-fix-verified"),
+        (!guessed_hosts(&report.cluster).is_empty(), "what-if-fix-guessed"),
+        (plan.steps.iter().any(|it| matches!(it, Step::Set { .. })), "what-if-fix-configured"),
+        (true, "what-if-fix-rehearsed"),
+        (rehearsal.has_failures && !is_exposed, "what-if-fix-not-exposed"),
+    ];
+    let mut result = if all.is_fatal() { remaining(lang, report) } else { Vec::new() };
+    result.extend(ids.into_iter().filter(|it| it.0).map(|(_, id)| text(lang, id, &args)));
+    let recovered = Tally::sum(report.tallies.iter().filter(|tally| !tally.is_fatal()));
+    [result, exceeded(lang, report.thresholds, &recovered)].concat()
+}
+
+/// The cases that are still fatal, and what no step can change about them.
 fn remaining(lang: Lang, report: &Report) -> Vec<String> {
     let cluster = &report.cluster;
-    let failing = || report.cases().filter(|(_, tally)| tally.can_stay_down());
+    let failing = || report.cases().filter(|(_, tally)| tally.is_fatal());
     let name =
         |(case, tally)| format!("{} ({})", case_title(lang, case), reason(lang, cluster, tally));
     let mut names: Vec<String> = failing().take(MAX_NAMED).map(name).collect();
@@ -71,40 +100,26 @@ fn remaining(lang: Lang, report: &Report) -> Vec<String> {
         ("total", report.cases.len().into()),
         ("cases", names.join("; ").into()),
     ];
-    let only_pairs = failing().all(|(case, _)| case.scope == Scope::Pair);
+    let has_scope = |scope| failing().any(|(case, _)| case.scope == scope);
+    let all_move = |keeps_disk| {
+        let kind = (Fault::NewAddress { keeps_disk }, Scope::Cluster);
+        failing().any(|(case, _)| (case.fault, case.scope) == kind)
+    };
+    let mut causes = failing().flat_map(|(_, tally)| causes(tally));
     let limits = [
         (cluster.masters().count() < 3, "what-if-fix-few-masters"),
-        (!only_pairs && !can_add_host(cluster), "what-if-fix-one-machine"),
-        (failing().any(|(case, _)| case.scope == Scope::Pair), "what-if-fix-pairs"),
+        (has_scope(Scope::Host) && !can_add_host(cluster), "what-if-fix-one-machine"),
+        (has_scope(Scope::Pair), "what-if-fix-pairs"),
+        (all_move(true), "what-if-fix-new-addresses"),
+        (all_move(false), "what-if-fix-no-disks"),
+        (causes.any(|it| matches!(it, Cause::SnapshotVersion(_))), "what-if-fix-versions"),
     ];
     let limits = limits.into_iter().filter(|(applies, _)| *applies).map(|(_, id)| word(lang, id));
     [text(lang, "what-if-fix-remains", &args)].into_iter().chain(limits).collect()
 }
 
-fn command(fixed: &Cluster, step: &Step) -> String {
-    let id = |ix: &ContainerIx| {
-        fixed.member(*ix).map(|member| member.id.to_string()).unwrap_or_default()
-    };
-    match step {
-        Step::Failover { .. } => "CLUSTER FAILOVER".into(),
-        Step::Replicate { master, .. } | Step::Add { master, .. } => {
-            format!("CLUSTER REPLICATE {}", id(master))
-        }
-        Step::Remove { node } => format!("CLUSTER FORGET {}", id(node)),
-    }
-}
-
-/// The node that a step changes, and the master that it concerns.
-fn nodes(step: &Step) -> (Option<ContainerIx>, Option<ContainerIx>) {
-    match step {
-        Step::Failover { node, master } | Step::Replicate { node, master } => {
-            (Some(*node), Some(*master))
-        }
-        Step::Add { host, master } => {
-            (host.iter().flat_map(|host| host.servers.first()).next().copied(), Some(*master))
-        }
-        Step::Remove { node } => (Some(*node), None),
-    }
+fn names(lang: Lang, cluster: &Cluster, nodes: &[ContainerIx]) -> String {
+    list(lang, &nodes.iter().map(|ix| cluster.name(*ix).into()).collect::<Vec<_>>(), MAX_NAMED)
 }
 
 /// What to do in each step, and what it does. `fixed` is the cluster after them.
@@ -113,39 +128,65 @@ pub(crate) fn steps_text(lang: Lang, fixed: &Cluster, steps: &[Step]) -> Vec<(St
 }
 
 fn step_text(lang: Lang, fixed: &Cluster, step: &Step) -> (String, String) {
-    let (node, master) = nodes(step);
-    let name = |ix: Option<ContainerIx>| ix.map_or("", |ix| fixed.name(ix));
-    let mut args = vec![
-        ("node", name(node).into()),
-        ("master", name(master).into()),
-        ("command", command(fixed, step).into()),
-    ];
+    let mut args = vec![("node", names(lang, fixed, step.nodes()).into())];
+    args.extend(step.master().map(|ix| ("master", fixed.name(ix).into())));
     let (what, effect) = match step {
-        Step::Add { host: Some(host), .. } => {
-            args.extend([("host", host.name.as_str().into()), ("zone", host.zone.as_str().into())]);
-            (
-                if host.zone.is_empty() { "what-if-step-add" } else { "what-if-step-add-in-zone" },
-                "what-if-step-joins",
-            )
+        Step::Set { setting, .. } => {
+            args.push(("setting", setting.label().into()));
+            let effect = match setting {
+                Setting::AllowFailover => "what-if-step-may-take-over",
+                Setting::MasterAuth => "what-if-step-can-sync",
+                Setting::AppendOnly => "what-if-step-keeps-data",
+            };
+            ("what-if-step-set", effect)
         }
-        Step::Failover { .. } => ("what-if-step-run", "what-if-step-promotes"),
-        _ => ("what-if-step-run", "what-if-step-replicates"),
+        Step::CloseSlots { .. } => ("what-if-step-close-slots", "what-if-step-closes-slots"),
+        Step::Meet { peer, .. } => {
+            args.push(("peer", fixed.name(*peer).into()));
+            ("what-if-step-meet", "what-if-step-meets")
+        }
+        Step::Add { host, .. } => {
+            args.extend([("host", host.name.as_str().into()), ("zone", host.zone.as_str().into())]);
+            let what = match (host.servers.is_empty(), host.zone.is_empty()) {
+                (false, _) => "what-if-step-add-node",
+                (true, true) => "what-if-step-add",
+                (true, false) => "what-if-step-add-in-zone",
+            };
+            (what, "what-if-step-replicates")
+        }
+        Step::Failover { .. } => ("what-if-step-promote", "what-if-step-promotes"),
+        Step::Replicate { .. } | Step::Remove { .. } => {
+            ("what-if-step-move", "what-if-step-replicates")
+        }
     };
     (text(lang, what, &args), text(lang, effect, &args))
 }
 
 pub(super) fn to_text(lang: Lang, report: &Report) -> String {
     let Some(fix) = describe(lang, report) else { return String::new() };
-    let steps = (1..)
-        .zip(&fix.steps)
-        .map(|(nth, (what, effect)): (usize, _)| format!("{nth}. {what}\n   {effect}\n"));
-    format!("\n{}\n{}{}\n", fix.title, steps.collect::<String>(), fix.result.join("\n"))
+    let mut lines = vec![fix.title];
+    for (index, (what, effect)) in fix.steps.iter().enumerate() {
+        lines.push(format!("{}. {what}\n   {effect}", index + 1));
+    }
+    lines.extend(fix.result);
+    if !fix.warnings.is_empty() {
+        lines.push(format!("\n{}", word(lang, "what-if-fix-read-first")));
+        lines.extend(fix.warnings.iter().map(|warning| format!("- {warning}")));
+    }
+    if !fix.script.is_empty() {
+        lines.push(format!(
+            "\n{}\n\n{}",
+            word(lang, "what-if-fix-how-to-run"),
+            fix.script.trim_end()
+        ));
+    }
+    format!("\n{}\n", lines.join("\n"))
 }
 
 #[derive(Serialize)]
 struct StepJson<'a> {
     action: &'static str,
-    node: Option<&'a str>,
+    node: &'a str,
     master: Option<&'a str>,
     command: String,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -157,46 +198,62 @@ struct StepJson<'a> {
 #[derive(Serialize)]
 pub(super) struct FixJson<'a> {
     steps: Vec<StepJson<'a>>,
-    /// Whether no case stays down after the steps.
+    /// Whether no case stays down or loses data after the steps.
     complete: bool,
-    /// The ids of the cases that can stay down after them.
+    /// The ids of the cases that do.
     remaining: Vec<String>,
     /// The report after them; empty if there are no steps.
     after: Vec<CaseJson<'a>>,
+    script: Option<&'a str>,
+    notes: Vec<String>,
+    warnings: Vec<String>,
+    /// None unless failures during the script were tried.
+    exposed_lines: Option<Vec<u32>>,
 }
 
 pub(super) fn to_json(report: &Report) -> Option<FixJson<'_>> {
     let (steps, last) = match &report.fix {
-        FixState::Found(steps, fixed) => (steps.as_slice(), &**fixed),
+        FixState::Found(fix) if fix.is_done() => (fix.plan.steps.as_slice(), &fix.report),
         FixState::NotFound(_) => (&[][..], report),
         _ => return None,
     };
+    let FixText { result, warnings, .. } = describe(Lang::En, report)?;
     let after = last.cases().filter(|_| !steps.is_empty());
+    let nodes = steps.iter().flat_map(|step| step.nodes().iter().map(move |ix| (step, *ix)));
+    let rehearsal = report.fix.found().map(|fix| &fix.rehearsal).filter(|it| it.has_failures);
     Some(FixJson {
-        steps: steps.iter().map(|step| step_json(&last.cluster, step)).collect(),
-        complete: !last.can_stay_down(),
-        remaining: last
-            .cases()
-            .filter(|(_, tally)| tally.can_stay_down())
-            .map(|(case, _)| case.id())
-            .collect(),
+        steps: nodes.map(|(step, node)| step_json(&last.cluster, step, node)).collect(),
+        complete: !last.has_fatal_case(),
+        remaining: last.cases().filter(|it| it.1.is_fatal()).map(|(case, _)| case.id()).collect(),
         after: after.map(|(case, tally)| case_json(&last.cluster, case, tally)).collect(),
+        script: report.fix_script(),
+        notes: result,
+        warnings,
+        exposed_lines: rehearsal.map(exposed_lines),
     })
 }
 
-fn step_json<'a>(fixed: &'a Cluster, step: &'a Step) -> StepJson<'a> {
-    let (node, master) = nodes(step);
-    let (action, host) = match step {
-        Step::Failover { .. } => ("failover", None),
-        Step::Replicate { .. } => ("replicate", None),
-        Step::Add { host, .. } => ("add-host", host.as_ref()),
-        Step::Remove { .. } => ("remove", None),
+fn step_json<'a>(fixed: &'a Cluster, step: &'a Step, node: ContainerIx) -> StepJson<'a> {
+    let id = |ix: &ContainerIx| fixed.member(*ix).map(|it| it.id.to_string()).unwrap_or_default();
+    let replicate = |master| format!("CLUSTER REPLICATE {}", id(master));
+    let (action, command) = match step {
+        Step::Set { setting, .. } => ("set", format!("CONFIG SET {}", setting.arguments())),
+        Step::CloseSlots { .. } => ("close-slots", "redis-cli --cluster fix".into()),
+        Step::Meet { .. } => ("meet", "CLUSTER MEET".into()),
+        Step::Failover { .. } => ("failover", "CLUSTER FAILOVER".into()),
+        Step::Replicate { master, .. } => ("replicate", replicate(master)),
+        Step::Add { master, host, .. } if host.servers.is_empty() => {
+            ("add-host", replicate(master))
+        }
+        Step::Add { master, .. } => ("add-node", replicate(master)),
+        Step::Remove { node } => ("remove", format!("CLUSTER FORGET {}", id(node))),
     };
+    let host = if let Step::Add { host, .. } = step { Some(host) } else { None };
     StepJson {
         action,
-        node: node.map(|ix| fixed.name(ix)),
-        master: master.map(|ix| fixed.name(ix)),
-        command: command(fixed, step),
+        node: fixed.name(node),
+        master: step.master().map(|ix| fixed.name(ix)),
+        command,
         host: host.map(|host| host.name.as_str()),
         zone: host.map(|host| host.zone.as_str()).filter(|zone| !zone.is_empty()),
     }

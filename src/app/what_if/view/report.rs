@@ -113,7 +113,7 @@ fn row(lang: Lang, report: &Report, index: usize, is_selected: bool) -> CaseRow 
 }
 
 fn fix(lang: Lang, report: &Report, has_builder: bool) -> Option<FixCard> {
-    let FixText { title, steps, result } = output::fix::describe(lang, report)?;
+    let FixText { title, steps, result, .. } = output::fix::describe(lang, report)?;
     let buttons = match &report.fix {
         FixState::Found(..) if report.is_done() => vec![
             Choice { on: true, ..button(lang, "what-if-apply", WhatIfMsg::ApplyFix) },
