@@ -89,11 +89,3 @@ fn difference(
         None
     }
 }
-
-impl super::Cluster {
-    /// The ways in which a world from [`start_cluster`](super::start_cluster) differs from its pasted listing.
-    #[doc(hidden)]
-    pub fn listing_differences(world: &World, lang: Lang) -> Vec<String> {
-        differences(world, lang)
-    }
-}

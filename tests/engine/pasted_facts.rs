@@ -5,7 +5,7 @@ use slotlab::paste::{Listing, Summary};
 use slotlab::say::Lang;
 use slotlab::shapes::{Profile, Spec};
 use slotlab::what_if::Placement::{self, EntryNode, Known, OneProject, OwnAddress};
-use slotlab::what_if::{Cluster, Host, start_cluster};
+use slotlab::what_if::{Host, check_listing, start_cluster};
 use std::fs;
 
 /// A file of `tests/cases/what-if`, or a folder of `tests/cases/pasted`.
@@ -43,7 +43,10 @@ fn placements(files: &Files) -> Vec<Placement> {
 }
 
 fn differences(files: &Files) -> String {
-    Cluster::listing_differences(&start_cluster(&spec(files), None), Lang::En).join("\n")
+    check_listing(&start_cluster(&spec(files), None))
+        .err()
+        .map(|it| it.to_string())
+        .unwrap_or_default()
 }
 
 /// Three masters and their replicas in turn; node `n`, from 1, is at `address(n)` and is asked if it is `me`.
@@ -131,7 +134,7 @@ fn a_copy_that_changes_by_itself_differs_from_its_listing() {
             files(&case(name)).with("redis.conf", format!("cluster-enabled yes\n{setting}\n"));
         let mut world = start_cluster(&compose::read(&files).spec.expect("a spec"), None);
         world.run_until(world.now() + slotlab::words::Millis::from_s(20), &mut ());
-        let said = Cluster::listing_differences(&world, Lang::En).join("\n");
+        let said = check_listing(&world).err().map(|it| it.to_string()).unwrap_or_default();
         assert!(said.contains(expected), "{name}: {said}");
     }
 }

@@ -68,7 +68,8 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
             (Spec { start: wall_time(), ..spec }, None, setup)
         }
         Simulated::State(paths) => {
-            let mut spec = state::read(paths, options.server, language())?.0;
+            let mut spec = state::project(paths, options.server, language())?.0;
+            publish(&mut spec);
             report_ignored(&options.conf.configure(&mut spec, language())?);
             (Spec { start: wall_time(), ..spec }, None, Setup::read(script, language())?)
         }

@@ -26,6 +26,8 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
         let fallback_port = addresses::open_fallback_port(options.bind);
         let fallback_port = fallback_port.map_err(|error| format!("{}: {error}", options.bind))?;
         simulation.translate_addresses(fallback_port);
+    } else {
+        simulation.translates_new_addresses = !options.announced_addresses;
     }
     if let Simulated::State(_) = options.what {
         simulation.start_servers();

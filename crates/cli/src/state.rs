@@ -3,26 +3,13 @@
 //! What was recognised is printed first, and what is otherwise here than in the text. Each server gets a port of this
 //! machine: its own, or the next one that is free.
 
-use crate::publish::publish;
 use slotlab::compose::{self, Files};
-use slotlab::paste::{self, Listing, Pasted, Summary};
+use slotlab::paste::{self, Listing, Summary};
 use slotlab::say::Lang;
 use slotlab::shapes::files::decode_text;
 use slotlab::shapes::{Profile, Spec};
 use std::fs;
 use std::io::{self, Read};
-
-/// The cluster for `serve`: as from [`project`], with a published port for each server.
-pub(crate) fn read(
-    paths: &[String],
-    server: Option<Profile>,
-    lang: Lang,
-) -> Result<(Spec, Pasted), String> {
-    let listing = listing(paths, server, lang)?;
-    let (mut spec, _) = build(&listing, lang)?;
-    publish(&mut spec);
-    Ok((spec, listing.pasted))
-}
 
 /// The cluster in these files, and its project, as the page has them; `-` is standard input. An error is a sentence.
 pub(crate) fn project(

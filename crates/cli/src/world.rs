@@ -196,6 +196,8 @@ pub(crate) struct Simulation {
     doors: Vec<(PortMap, bool)>,
     /// See [`ServePlan::kept_ports`].
     kept_ports: BTreeMap<ContainerIx, u16>,
+    /// Whether address translation begins when a node leaves the address that is served.
+    pub(crate) translates_new_addresses: bool,
     port_changes: UnboundedSender<PortChange>,
     /// Who waits for which packet, and until when.
     catches: Vec<(ClientId, Catch, Time)>,
@@ -224,6 +226,7 @@ impl Simulation {
             sockets: BTreeMap::new(),
             doors: plan.doorways.iter().map(|&doorway| (doorway, false)).collect(),
             kept_ports: plan.kept_ports.clone(),
+            translates_new_addresses: false,
             port_changes,
             catches: Vec::new(),
         };

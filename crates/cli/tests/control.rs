@@ -24,3 +24,14 @@ fn the_control_port_cannot_be_that_of_a_server() {
         slotlab(&["serve", "--nodes", "1", "--empty", "--port", &port, "--control-port", &port]);
     assert!(code == 1 && err.contains("is the port of a server"), "{err}");
 }
+
+#[test]
+fn a_node_at_a_new_address_keeps_its_real_port() {
+    let served = Served::start(3, &["--speed", "20"]);
+    let (first, last) = (served.port, served.port + 2);
+    assert_eq!(ask(first, &format!("SLOTLAB NEW-ADDRESS {last}")), "+OK");
+    let inside = ask(first, &format!("SLOTLAB sh 'sleep 10; redis-cli -p {first} get a'"));
+    assert!(inside.contains("MOVED 15495") && !inside.contains("127.0.0.1:"), "{inside}");
+    assert_eq!(ask(first, "GET a"), format!("-MOVED 15495 127.0.0.1:{last}"));
+    assert_eq!(ask(last, "SET a 1"), "+OK");
+}

@@ -175,7 +175,7 @@ pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<WhatIfOptions, Str
     }
     let during: Option<PathBuf> = flags.get("during");
     let seed = flags.get::<u32>("seed").map(|seed| format!("{seed}..={seed}"));
-    let default_seeds = if during.is_some() { "10" } else { "20" };
+    let default_seeds = if during.is_some() { "5" } else { "20" };
     let settings = flags.in_order(&["conf", "conf-file", "latency", "write-rate", "wait"]);
     Ok(WhatIfOptions {
         tool: tool(command, flags),

@@ -21,6 +21,15 @@ impl Simulation {
                 self.doors.push((PortMap { here: SocketAddr::new(ip, port), there }, false));
             }
         }
+        let has_moved =
+            |port: &PortMap| targets.get(&port.here.port()).is_some_and(|it| *it != port.there);
+        if self.translates_new_addresses && self.doors.iter().any(|(port, _)| has_moved(port)) {
+            self.translates_new_addresses = false;
+            match crate::addresses::open_fallback_port(ip) {
+                Ok(port) => self.translate_addresses(port),
+                Err(error) => eprintln!("slotlab: new addresses are not translated: {ip}: {error}"),
+            }
+        }
         for (port, is_open) in &mut self.doors {
             let there = targets.get(&port.here.port()).copied().unwrap_or(port.there);
             let wanted = self.world.is_served(there) && !self.world.rejects_host(there);
