@@ -30,6 +30,8 @@ pub(crate) const ALL: &[Work] = &[
     ("a pasted cluster, 1000 nodes", || page::pasted(1000)),
     ("what if, 6 nodes", what_if::six_nodes),
     ("what if, each loss of 100 nodes, 3 seeds", what_if::hundred_nodes),
+    ("what if, 60 nodes, 10 seeds", what_if::sixty_nodes),
+    ("what if, rolling restarts of 6 nodes, 5 seeds", what_if::rolling_restarts),
 ];
 
 const START: Time = Time::from_unix_s(1_726_896_968);

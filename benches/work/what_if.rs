@@ -1,9 +1,10 @@
-//! The resilience report beside a loop that starts a cluster for each run and simulates a fixed time.
+//! The resilience report, beside a loop that simulates a fixed time and beside unshared runs; and rehearsals.
 
 use super::{START, best, config, settled};
+use slotlab::compose::{self, Files};
 use slotlab::shapes::writer::Writer;
 use slotlab::sim::{Action, Place, World};
-use slotlab::what_if::{Analysis, Cluster, Host, Report};
+use slotlab::what_if::{Analysis, Cluster, Host, Rehearsal, Report, Script, start_cluster};
 use slotlab::words::{Millis, Seed};
 use std::hint::black_box;
 
@@ -47,7 +48,7 @@ fn rate(cluster: &Cluster, run: fn(&mut Report)) -> f64 {
 }
 
 #[cfg(not(target_arch = "wasm32"))]
-fn on_two_threads(report: &mut Report) {
+fn on_two_threads(report: &mut (impl Analysis + Send)) {
     let report = std::sync::Mutex::new(report);
     let next = || report.lock().expect("no thread panics").next_job();
     let work = || {
@@ -89,4 +90,56 @@ pub(super) fn hundred_nodes() -> String {
         report.progress().0,
         report.estimate().as_secs_f64()
     )
+}
+
+pub(super) fn sixty_nodes() -> String {
+    let cluster = cluster(30, 15_000);
+    let new = |seeds| Report::new(cluster.clone(), 0..seeds, false).expect("a report");
+    let (mut shared, mut separate) = (new(10), new(2).without_sharing());
+    let took = best(1, || shared.run());
+    let unshared = 5.0 * best(1, || separate.run());
+    let verdicts = |report: &Report| report.cases().map(|(_, it)| it.verdict()).collect::<Vec<_>>();
+    assert!(shared.passes() && verdicts(&shared) == verdicts(&separate));
+    let memory =
+        crate::memory_mib().map(|mib| format!(", {mib:.0} MiB in all")).unwrap_or_default();
+    let figures = format!(
+        "{took:.1} s on one thread, {:.1} times less than without sharing{memory}",
+        unshared / took
+    );
+    #[cfg(not(target_arch = "wasm32"))]
+    let figures = format!(
+        "{figures}; {:.2} times faster on two",
+        took / best(2, || on_two_threads(&mut new(10)))
+    );
+    figures
+}
+
+pub(super) fn rolling_restarts() -> String {
+    let files = Files::new()
+        .with("docker-compose.yml", include_str!("../../www/labs/three-hosts/docker-compose.yml"))
+        .with("redis.conf", include_str!("../../www/labs/three-hosts/redis.conf"))
+        .with("lab.json", include_str!("../../www/labs/three-hosts/lab.json"));
+    let spec = compose::read(&files).spec.expect("a spec");
+    let cluster = Cluster::capture(&start_cluster(&spec, None), &Host::of_project(&spec, &files))
+        .expect("it is up");
+    let scripts = [
+        ("careless", include_str!("../../examples/procedures/rolling-restart-careless.sh")),
+        ("safe", include_str!("../../examples/procedures/rolling-restart.sh")),
+    ];
+    let measure = |(name, text)| {
+        let script = Script::new(text, &files).expect("a script");
+        let mut rehearsal = Rehearsal::new(cluster.clone(), 0..5, script).expect("a rehearsal");
+        #[cfg(not(target_arch = "wasm32"))]
+        let took = best(1, || {
+            // The other jobs are planned from the first.
+            let first = rehearsal.next_job().expect("a job");
+            rehearsal.accept(slotlab::what_if::Runner::default().run(&first));
+            on_two_threads(&mut rehearsal);
+        });
+        #[cfg(target_arch = "wasm32")]
+        let took = best(1, || rehearsal.run());
+        assert_eq!(rehearsal.error(), None);
+        format!("{name}: {took:.1} s for {} runs", rehearsal.progress().0)
+    };
+    scripts.map(measure).join("; ")
 }
