@@ -56,6 +56,8 @@ impl Member {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Cluster {
     pub(super) spec: Spec,
+    #[serde(default)]
+    pub(super) runtime_settings: super::copy::RuntimeSettings,
     /// The network's rules, the oldest first.
     pub(super) rules: Vec<Rule>,
     /// In the order of their containers.
@@ -126,6 +128,7 @@ impl Cluster {
         let stopped_owners = stopped_owners(world);
         let mut cluster = Cluster {
             spec: copy_spec(world, first, hosts, &stopped_owners),
+            runtime_settings: super::copy::RuntimeSettings::of(world),
             stopped_owners,
             rules,
             unfinished_jobs: unfinished_jobs(world),

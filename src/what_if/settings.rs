@@ -127,6 +127,7 @@ impl Cluster {
     }
 
     fn list_assumed(&mut self, key: &str, line: String) {
+        self.runtime_settings.persist(key);
         self.assumed.retain(|earlier| {
             let (name, value) = name_and_value(earlier);
             directives::key(name, value) != key

@@ -49,10 +49,15 @@ impl Simulation {
 
     /// A copy that has settled, with a key in each shard, at a random moment of its cycle of pings.
     pub(super) fn settled(cluster: &Cluster, seed: u64) -> Simulation {
-        let world = World::new(&cluster.spec, Seed(seed));
+        let world = World::new(&cluster.runtime_settings.startup_spec(&cluster.spec), Seed(seed));
         let mut copy = Simulation { world, keys: Vec::new(), actions: Vec::new() };
         for rule in &cluster.rules {
             copy.act(Action::Rule(rule.clone()), &mut ());
+        }
+        for (ix, words) in cluster.runtime_settings.commands(&cluster.spec) {
+            wait_for_start(&mut copy.world, &[ix], RESTART_TIMEOUT);
+            let words: Vec<&str> = words.iter().map(String::as_str).collect();
+            copy.act(super::clients::command(&copy.world, ix, &words), &mut ());
         }
         let world = &mut copy.world;
         world.set_history_limit(HISTORY_BYTES);
@@ -102,7 +107,10 @@ impl Simulation {
             zero: zero.micros_since(start),
             fingerprint: Some(fingerprint(&self.world, &[])),
             actions: self.actions,
-            ..Recording::new(cluster.spec.clone(), self.world.seed())
+            ..Recording::new(
+                cluster.runtime_settings.startup_spec(&cluster.spec),
+                self.world.seed(),
+            )
         }
     }
 }

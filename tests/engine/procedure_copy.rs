@@ -206,3 +206,22 @@ fn the_safe_examples_leave_an_unhealthy_cluster_alone() {
         assert_eq!((restarted(&before, &after), after.service()), (0, before.service()));
     }
 }
+
+#[test]
+fn a_restart_on_a_copy_undoes_config_set() {
+    use slotlab::what_if::{Analysis, Report};
+    let files = three_hosts();
+    let mut world = original(&files);
+    let cli = "docker compose exec host-1b redis-cli config";
+    assert_eq!(run(&mut world, &files, &format!("{cli} set appendonly no")), Ok(()));
+    let cluster = Cluster::capture(&world, &[]).expect("a cluster");
+    let mut report = Report::new(cluster, 0..1, false).expect("a report");
+    report.run();
+    let mut replay = slotlab::session::replay::Replay::new(report.recording(0).expect("a run"));
+    let played = std::iter::repeat_with(|| replay.play().expect("it replays")).flatten().next();
+    let text = format!(
+        "set -e; {cli} get appendonly | grep -x no
+        docker compose restart host-1b; {cli} get appendonly | grep -x yes"
+    );
+    assert_eq!(run(&mut played.expect("a run").world().clone(), &files, &text), Ok(()));
+}

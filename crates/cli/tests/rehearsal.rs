@@ -111,3 +111,13 @@ fn a_setup_script_prepares_the_cluster_that_is_checked() {
     let (code, report) = json_of("check --nodes 3 --empty --no-fix --setup $TMP/create.sh");
     assert_eq!(json!([code, report["cases"][1]["cause"]]), json!([1, "no-replica"]));
 }
+
+#[test]
+fn failures_that_take_turns_over_the_seeds_are_each_tried_at_every_line() {
+    write("long.sh", &"redis-cli -h 10.0.0.2 config set hz 10\n".repeat(12));
+    let line = "check --state healthy.txt --conf cluster-node-timeout+1000 --during $TMP/long.sh --seeds 3 --json";
+    let (code, out, _) = slotlab(&format!("{line} --threads 3"));
+    let report: Value = serde_json::from_str(&out).expect("JSON");
+    assert_eq!((code, cases(&report).filter(|it| it["when"] == "during").count()), (0, 12 * 9));
+    assert_eq!(out, slotlab(&format!("{line} --threads 1")).1);
+}

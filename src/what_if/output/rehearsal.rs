@@ -139,6 +139,7 @@ pub(crate) fn intro(lang: Lang, rehearsal: &Rehearsal) -> String {
     let args = [
         ("runs", (rehearsal.seeds.end - rehearsal.seeds.start).into()),
         ("time", seconds(lang, first.duration).into()),
+        ("period", rehearsal.period.into()),
         ("steps", first.steps.into()),
         ("cases", rehearsal.cases.len().into()),
         ("count", rehearsal.shared_cases.into()),
@@ -148,6 +149,7 @@ pub(crate) fn intro(lang: Lang, rehearsal: &Rehearsal) -> String {
         (true, "what-if-script-intro"),
         (rehearsal.has_failures, "what-if-script-failures"),
         (!rehearsal.has_failures, "what-if-script-no-failures"),
+        (1 < rehearsal.period, "what-if-script-period"),
         (0 < rehearsal.shared_cases, "what-if-script-shared"),
         (true, "what-if-preconditions"),
     ];

@@ -16,6 +16,10 @@ use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
+/// If all failures at all steps are more runs than this, they are spread over up to [`MAX_PERIOD`] seeds.
+const RUNS_PER_SEED: usize = 100;
+const MAX_PERIOD: u64 = 5;
+
 /// The runs of one failure at one line, or of the undisturbed script.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Runs {
@@ -30,7 +34,7 @@ pub(crate) struct Runs {
 ///
 /// For each seed the script runs once undisturbed. Then each node, host and zone is lost, and each
 /// node with a restart policy crashes, at each step that changes the cluster, while the script goes
-/// on.
+/// on. For a long script the failures take turns over the seeds.
 #[derive(Debug)]
 pub struct Rehearsal {
     pub(crate) cluster: Arc<Cluster>,
@@ -49,7 +53,10 @@ pub struct Rehearsal {
     pub(crate) runs: BTreeMap<(Moment, usize), Runs>,
     pub(crate) has_failures: bool,
     shares_runs: bool,
-    started_jobs: u64,
+    /// Each failure is tried with one in this many seeds.
+    pub(crate) period: u64,
+    /// The seed of the next job, and its case.
+    next: (u64, Option<usize>),
     finished_jobs: u64,
     error: Option<Error>,
 }
@@ -71,6 +78,8 @@ impl Rehearsal {
         Ok(Rehearsal {
             cluster: Arc::new(cluster),
             script: Arc::new(script),
+            period: 1,
+            next: (seeds.start, None),
             seeds,
             thresholds: Thresholds::default(),
             first: None,
@@ -81,7 +90,6 @@ impl Rehearsal {
             runs: BTreeMap::new(),
             has_failures: true,
             shares_runs: true,
-            started_jobs: 0,
             finished_jobs: 0,
             error: None,
         })
@@ -93,7 +101,7 @@ impl Rehearsal {
         Rehearsal { has_failures: false, ..self }
     }
 
-    /// Tries every failure of a large cluster, also equivalent ones. Call it before the first job.
+    /// Tries every failure with every seed, also equivalent ones. Call it before the first job.
     #[must_use]
     pub fn without_sharing(self) -> Rehearsal {
         Rehearsal { shares_runs: false, ..self }
@@ -149,7 +157,7 @@ impl Rehearsal {
             self.exit_error.as_ref().filter(|_| key.is_none()).map_or(*seed, |(seed, _)| *seed);
         let failure = key
             .zip(runs)
-            .map(|((_, case), runs)| (runs.step, &self.cases[case], seed == self.seeds.start));
+            .map(|((_, case), runs)| (runs.step, &self.cases[case], self.waits_long(seed)));
         let (outcome, recording) = run::record(&self.cluster, &self.script, seed, failure)?;
         (Verdict::of(&outcome) == Verdict::of(worst) || self.exit_error.is_some())
             .then_some(recording)
@@ -164,12 +172,19 @@ impl Rehearsal {
         run::secrets(&self.cluster, &self.script)
     }
 
-    fn jobs_per_seed(&self) -> u64 {
-        1 + self.cases.len() as u64
+    fn seed_count(&self) -> u64 {
+        self.seeds.end - self.seeds.start
     }
 
-    fn planned_jobs(&self) -> u64 {
-        self.jobs_per_seed() * (self.seeds.end - self.seeds.start)
+    /// How many jobs inject a failure.
+    fn disturbed_jobs(&self) -> u64 {
+        let seeds = |case: u64| (self.seed_count() - case % self.period).div_ceil(self.period);
+        (0..self.cases.len() as u64).map(seeds).sum()
+    }
+
+    /// Whether a wait times out hardly depends on the seed, and finding out takes long, so each failure does it once.
+    fn waits_long(&self, seed: u64) -> bool {
+        seed - self.seeds.start < self.period
     }
 
     fn plan(&mut self, first: Undisturbed) {
@@ -191,6 +206,9 @@ impl Rehearsal {
             };
             self.cases = classes.iter().map(|class| all[class.first()].clone()).collect();
             self.shared_cases = all.len() - self.cases.len();
+            let period = (self.cases.len() * first.steps).div_ceil(RUNS_PER_SEED) as u64;
+            let max_period = if self.shares_runs { MAX_PERIOD.min(self.seed_count()) } else { 1 };
+            self.period = period.clamp(1, max_period);
         }
         self.first = Some(first);
     }
@@ -224,18 +242,20 @@ impl Rehearsal {
 
 impl Analysis for Rehearsal {
     fn next_job(&mut self) -> Option<Job> {
-        let available = if self.first.is_some() { self.planned_jobs() } else { 1 };
-        if self.error.is_some() || available <= self.started_jobs {
+        if self.first.is_some() && self.next.1.is_some_and(|case| self.cases.len() <= case) {
+            self.next = (self.next.0 + 1, None);
+        }
+        let (seed, case) = self.next;
+        if self.error.is_some() || self.seeds.end <= seed || case.is_some() && self.first.is_none()
+        {
             return None;
         }
-        let seed = self.seeds.start + self.started_jobs / self.jobs_per_seed();
-        let case = ((self.started_jobs % self.jobs_per_seed()) as usize).checked_sub(1);
-        self.started_jobs += 1;
+        let first_case = ((seed - self.seeds.start) % self.period) as usize;
+        self.next.1 = Some(case.map_or(first_case, |case| case + self.period as usize));
         let work = Work::Rehearse {
             script: self.script.clone(),
             case: case.map(|index| self.cases[index].clone()),
-            // Whether a wait times out hardly depends on the seed, and finding out takes long.
-            waits_long: seed == self.seeds.start,
+            waits_long: self.waits_long(seed),
         };
         Some(Job { cluster: self.cluster.clone(), seed, index: case.unwrap_or(0), work })
     }
@@ -251,7 +271,7 @@ impl Analysis for Rehearsal {
     }
 
     fn is_done(&self) -> bool {
-        self.error.is_some() || self.finished_jobs == self.planned_jobs()
+        self.error.is_some() || self.finished_jobs == self.seed_count() + self.disturbed_jobs()
     }
 
     fn error(&self) -> Option<&Error> {
@@ -260,16 +280,16 @@ impl Analysis for Rehearsal {
 
     fn progress(&self) -> (u64, u64) {
         let steps = self.first.as_ref().map_or(0, |first| first.steps as u64 + 2);
-        let (seeds, undisturbed) = (self.seeds.end - self.seeds.start, self.undisturbed.runs());
+        let undisturbed = self.undisturbed.runs();
         let done = undisturbed + (self.finished_jobs - undisturbed) * steps;
-        (done, seeds * (1 + self.cases.len() as u64 * steps))
+        (done, self.seed_count() + self.disturbed_jobs() * steps)
     }
 
     fn estimate(&self) -> Duration {
         // Until the steps are known, a script is taken to restart each node.
         let nodes = self.cluster.members.len() as u64;
         let is_planned = self.first.is_some() || !self.has_failures;
-        let runs = self.progress().1 * if is_planned { 1 } else { 6 * nodes * nodes };
-        total_time(&self.cluster, 4 * runs)
+        let runs = self.progress().1 * if is_planned { 1 } else { 2 * nodes * nodes };
+        total_time(&self.cluster, 12 * runs)
     }
 }

@@ -105,7 +105,7 @@ fn check() -> Command {
             "FOLDER",
             "Save the worst run of each case, for replay and the page",
         )),
-        option("seeds", "N|A..B", "The seeds to run [default: 20, with --during 10]"),
+        option("seeds", "N|A..B", "The seeds to run [default: 20, with --during 5]"),
         switch("csv", "Print CSV"),
     ])
 }

@@ -207,7 +207,7 @@ what-if-assume-terms = Downtime lasts until all slots accept writes again. Lost 
 what-if-assume-no-zones = No zones are declared, so none is tried.
 what-if-assume-no-migration = One master has no replica while another has a spare one. Since that has not migrated, replica migration is off in the copy.
 what-if-assume-ignored = Left out, because they differ by node or are not simulated: { $names }.
-what-if-assume-script = A client writes to every shard. The script goes on after a failure, but cannot start what is lost; a wait is followed for at least { $time } with the first seed. To try a slow sync, raise repl-diskless-sync-delay.
+what-if-assume-script = A client writes to every shard. The script goes on after a failure, but cannot start what is lost; a wait is followed for at least { $time } once for each failure. To try a slow sync, raise repl-diskless-sync-delay.
 
 ## Rehearsal
 
@@ -249,6 +249,7 @@ what-if-script-outage-lines = Slots are down after { $count ->
 what-if-script-before-after = Single failures that keep the cluster down or lose data: { $before } before the script, { $after } after it.
 what-if-script-intro = The script takes { $time }. Steps that change the cluster: { $steps }. Seeds: { $runs }.
 what-if-script-failures = Each of { $cases } failures is injected before it, at each step, and after it.
+what-if-script-period = Since that is many runs, each failure is tried with one seed in { $period }.
 what-if-script-no-failures = No failure was injected.
 what-if-script-shared = Another { $count }, in shards that the script does not change, are equivalent to one of these.
 

@@ -186,7 +186,7 @@ what-if-assume-terms = 중단 시간은 모든 슬롯이 다시 쓰기를 받을
 what-if-assume-no-zones = 선언된 가용 영역이 없어 가용 영역 장애는 시험하지 않습니다.
 what-if-assume-no-migration = 레플리카가 없는 마스터와 여분이 있는 마스터가 함께 있습니다. 아직 옮겨 가지 않았으므로 복사본에서는 레플리카 마이그레이션을 끕니다.
 what-if-assume-ignored = 노드마다 다르거나 시뮬레이션하지 않아 제외한 설정: { $names }.
-what-if-assume-script = 모든 샤드에 클라이언트가 씁니다. 장애 후에도 스크립트는 계속되지만 잃은 노드를 다시 시작할 수는 없습니다. 첫 시드에서는 대기를 최소 { $time } 동안 따라갑니다. 느린 동기화를 시험하려면 repl-diskless-sync-delay를 늘리세요.
+what-if-assume-script = 모든 샤드에 클라이언트가 씁니다. 장애 후에도 스크립트는 계속되지만 잃은 노드를 다시 시작할 수는 없습니다. 장애마다 한 번은 대기를 최소 { $time } 동안 따라갑니다. 느린 동기화를 시험하려면 repl-diskless-sync-delay를 늘리세요.
 
 ## Rehearsal
 
@@ -219,6 +219,7 @@ what-if-script-outage-lines = { $lines }번째 줄 이후 슬롯이 중단됩니
 what-if-script-before-after = 중단이 지속되거나 데이터를 잃는 단일 장애: 실행 전 { $before }가지, 실행 후 { $after }가지.
 what-if-script-intro = 스크립트는 { $time } 걸리고 { $steps }단계에서 클러스터를 바꿉니다. 시드는 { $runs }개입니다.
 what-if-script-failures = 장애 { $cases }가지를 실행 전, 각 단계, 실행 후에 넣습니다.
+what-if-script-period = 실행 횟수가 많아 각 장애는 시드 { $period }개 중 하나로 시험합니다.
 what-if-script-no-failures = 장애는 넣지 않았습니다.
 what-if-script-shared = 스크립트가 바꾸지 않는 샤드의 나머지 { $count }가지는 이 중 하나와 같습니다.
 
