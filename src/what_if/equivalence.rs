@@ -82,8 +82,10 @@ fn node_kind(cluster: &Cluster, member: &Member, distinct: &[ContainerIx]) -> u6
         _ = config.apply(name, &[value]);
     }
     let is_distinct = 0 < member.state.open_slots || distinct.contains(&member.ix);
+    let at_startup = cluster.runtime_settings.0.iter().filter(|(ix, ..)| *ix == member.ix);
     hash((
         config,
+        at_startup.map(|(_, name, value)| (name, value)).collect::<Vec<_>>(),
         (NodeState { master: None, ..member.state }, member.master.is_some()),
         cluster.spec.container(member.ix).map(|it| (it.restart, it.has_own_disk())),
         network_owner(&cluster.spec, member.ix).map(|owner| owner == member.ix),

@@ -39,7 +39,11 @@ pub(crate) struct Secrets {
 
 impl Secrets {
     pub(crate) fn of(cluster: &Cluster) -> Secrets {
-        Secrets::default().with_spec(&cluster.spec)
+        let mut secrets = Secrets::default().with_spec(&cluster.spec);
+        let at_startup =
+            cluster.runtime_settings.0.iter().filter(|(_, name, _)| is_password_directive(name));
+        at_startup.for_each(|(.., password)| secrets.add(password));
+        secrets
     }
 
     #[inline(never)]
@@ -124,6 +128,11 @@ impl Secrets {
             for text in server.fatal.iter_mut().chain(&mut server.aborts) {
                 *text =
                     text.split_inclusive('\n').map(|line| all.mask_startup_error(line)).collect();
+            }
+        }
+        for (_, name, value) in &mut copy.runtime_settings.0 {
+            if is_password_directive(name) {
+                *value = all.placeholder(value);
             }
         }
         copy
