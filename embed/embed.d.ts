@@ -26,7 +26,7 @@ export interface Options {
   /** `hash` shows how a key becomes a slot, in place of the story; `build` how a cluster is created; `what-if` which failures it survives. */
   topic?: 'hash' | 'build' | 'what-if';
   /** For `topic: 'what-if'`: the analysis that is open. Default: the report. */
-  tool?: 'report' | 'compare' | 'search';
+  tool?: 'report' | 'compare' | 'search' | 'rehearse';
   /** For `tool: 'compare'`: `replicas`, `latency` or a directive. */
   vary?: string;
   /** For `tool: 'compare'`: its values, with commas between them. */

@@ -96,6 +96,7 @@ pub(crate) use compare::default_values;
 pub(crate) use fix::Step;
 pub(crate) use fix::apply::{Driver, apply};
 pub(crate) use fix::state::FixState;
+pub(crate) use report::OPTIONAL_FAULTS;
 pub(crate) use search::goal::Goal;
 pub(crate) use search::run::RUNS_PER_SEED;
 pub(crate) use search::schedule::FaultKind;
@@ -103,3 +104,4 @@ pub(crate) use secrets::{Secrets, replace_in_directives};
 pub(crate) use settings::{
     LATENCY, NODE_TIMEOUT, REPLICAS, SERVER, WAIT, WRITE_RATE, parse_number,
 };
+pub(crate) use trial::record_idle;

@@ -261,3 +261,11 @@ impl Trial {
         (!causes.is_empty()).then_some(causes)
     }
 }
+
+/// A settled copy without a fault, with other passwords.
+pub(crate) fn record_idle(cluster: &Cluster) -> Recording {
+    let cluster = &Secrets::of(cluster).cluster(cluster);
+    let copy = Simulation::settled(cluster, 0);
+    let zero = copy.world.now();
+    copy.recording(cluster, zero)
+}

@@ -50,8 +50,12 @@ async function whatIfWorks(page) {
   const column = page.locator('.what-if');
   const report = column.getByRole('heading', { name: /\d+ failure cases/ });
   const refusal = column.getByText(/is down already|goes down even/);
-  await report.or(refusal).first().waitFor({ timeout: 2 * patience });
+  // A node that has just rejoined may still be syncing.
+  const wait = button(page, 'Let 10 seconds pass');
+  await report.or(refusal).or(wait).first().waitFor({ timeout: 2 * patience });
   expect(await refusal.allTextContents()).toEqual([]);
+  await wait.evaluateAll((all) => all.forEach((it) => it instanceof HTMLElement && it.click()));
+  await report.waitFor({ timeout: 2 * patience });
   await clusterIsOk(page);
   await page.locator('.topics').getByText('Fail over').click();
 }

@@ -1,4 +1,4 @@
-// The topic "What if": the pool of workers, a fix, watching a run, and the phone.
+// The topic "What if": the pool of workers, a fix, watching a run, a rehearsal, and the phone.
 
 import { deflateSync } from 'node:zlib';
 import { becomes, check, inFirefox, needsChromium, phone, screenshot, test } from './harness.mjs';
@@ -8,6 +8,7 @@ import { button, inFocus } from './learner.mjs';
 const RUN = `#run=2.${deflateSync(JSON.stringify({ lab: ['three-zones', 1], seed: 1, actions: [], at: 15e6, setting: { ready: 'three-zones' } })).toString('base64url')}`;
 const REPORT = `?topic=what-if&seeds=2${RUN}`;
 const STAYS_DOWN = 'The cluster stays down in 4 of 30 failure cases';
+const SCRIPT = 'docker compose stop redis-7004\nsleep 2\ndocker compose start redis-7004';
 const heading = (page, name) => page.getByRole('heading', { name }).waitFor();
 
 test('a report proposes a fix, which is applied and undone', async ({ open }) => {
@@ -17,6 +18,7 @@ test('a report proposes a fix, which is applied and undone', async ({ open }) =>
   await screenshot(page, 'what-if');
   await button(page, 'Show the fix').click();
   check(await inFocus(page.getByRole('heading', { name: 'Fix', exact: true })), 'the fix has no focus');
+  await page.locator('.proposed pre', { hasText: 'redis-cli' }).waitFor();
   await button(page, 'Apply fix').click();
   await heading(page, 'The cluster survives all 30 failure cases');
   await button(page, 'Undo the fix').click();
@@ -55,7 +57,7 @@ test('a long analysis is cancelled, and keeps its results so far', async ({ open
   check(await page.locator('.cases .verdict b').count() > 0, 'the results are gone');
 });
 
-test('on a phone in Korean all three tools fit the width', async ({ open }) => {
+test('on a phone in Korean all four tools fit the width', async ({ open }) => {
   needsChromium('touch');
   const page = await open({ path: REPORT, viewport: phone, locale: 'ko-KR', hasTouch: true });
   const fits = async (name) => {
@@ -72,6 +74,44 @@ test('on a phone in Korean all three tools fit the width', async ({ open }) => {
   await button(page, '찾기').tap();
   await page.locator('.found li').first().waitFor();
   await fits('search');
+  await tools.nth(3).tap();
+  await page.locator('textarea[name=script]').fill(SCRIPT);
+  await page.locator('.what-if').getByRole('checkbox').tap();
+  await page.locator('textarea[name=script]').press('Control+Enter');
+  await page.locator('.cases .verdict b').first().waitFor();
+  await fits('rehearse');
+});
+
+test('a script is rehearsed by keyboard and watched, and outlasts an example and a reload', async ({ open }) => {
+  const page = await open({ path: `?topic=what-if&tool=rehearse&seeds=1${RUN}` });
+  const script = page.getByRole('textbox', { name: 'Shell script' });
+  const procedure = page.getByRole('combobox', { name: 'Procedure' });
+  await page.getByText('Three zones').first().waitFor();
+  await script.fill(SCRIPT);
+  await script.press('Control+Enter');
+  await heading(page, 'The cluster is exposed at line');
+  await screenshot(page, 'what-if-rehearse');
+  await page.locator('.cases .fails .case').first().press('Enter');
+  await page.getByText('You are watching a copy').waitFor();
+  await button(page, 'Back to What if').click();
+  check(await becomes(() => inFocus(page.locator('#what-if-selected'))), 'the focus is elsewhere');
+
+  await procedure.selectOption({ label: 'Example: scale-in' });
+  check(await becomes(async () => (await script.inputValue()).includes('del-node')), 'the example is not shown');
+  await page.reload();
+  await procedure.selectOption({ label: 'My script' });
+  check(await becomes(async () => await script.inputValue() === SCRIPT), 'the script is lost');
+});
+
+test('a button leads from an error in the hosts to their field', async ({ open }) => {
+  const page = await open({ path: `?topic=what-if&seeds=1&host=rack%3D9${RUN}` });
+  await page.getByText('Three zones').first().waitFor();
+  await button(page, 'Declare hosts').click();
+  const hosts = page.getByRole('textbox', { name: 'Hosts, one per line' });
+  check(await inFocus(hosts), 'the field has no focus');
+  await hosts.fill('rack=7001,7002');
+  await button(page, 'Run with these').click();
+  await page.locator('.cases .fails', { hasText: 'rack' }).first().waitFor();
 });
 
 test('an embedded page opens on the comparison that its article names', async ({ open }) => {

@@ -1,6 +1,9 @@
 //! The topic "What if". Without a pool of workers, each frame runs one job.
 
 mod faults;
+mod options;
+mod rehearsal;
+mod verdicts;
 
 use crate::browser::Browser;
 use crate::layout::Layout;
@@ -12,7 +15,7 @@ use slotlab::seam::msg::what_if::WhatIfMsg;
 use slotlab::seam::page::NarrationPace;
 use slotlab::seam::page::Topic;
 use slotlab::seam::view::partition::Choice;
-use slotlab::seam::view::what_if::{CaseRow, Field, WhatIfView};
+use slotlab::seam::view::what_if::{CaseRow, Field, TextArea, WhatIfView};
 use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::page::Dialog;
@@ -49,8 +52,69 @@ fn press(tab: &mut Tab, buttons: &[Choice], label: &str) {
     tab.browser.settle(&mut tab.session);
 }
 
-fn row<'a>(view: &'a WhatIfView, group: usize, target: &str) -> &'a CaseRow {
-    view.groups[group].rows.iter().find(|row| row.target == target).expect("such a row")
+const FAILS: &str = "If this fails";
+
+fn row<'a>(view: &'a WhatIfView, table: &str, target: &str) -> &'a CaseRow {
+    let mut rows = view.groups.iter().filter(|it| it.title == table).flat_map(|it| &it.rows);
+    rows.find(|row| row.target == target).unwrap_or_else(|| panic!("no {target} in {view:?}"))
+}
+
+fn type_in(tab: &mut Tab, name: &str, text: &str) {
+    send(tab, WhatIfMsg::Type(name.into(), text.into()));
+}
+
+fn run(tab: &mut Tab) -> WhatIfView {
+    send(tab, WhatIfMsg::Run);
+    finish(tab)
+}
+
+fn report(tab: &mut Tab) -> WhatIfView {
+    follow(tab, "topic=what-if&seeds=1");
+    cases(tab)
+}
+
+/// The report once it has its headline, without waiting for a fix.
+fn cases(tab: &mut Tab) -> WhatIfView {
+    while column(tab).progress.is_some() && column(tab).title.ends_with('?') {
+        frame(tab);
+    }
+    column(tab)
+}
+
+fn text_area(tab: &Tab, name: &str) -> TextArea {
+    let view = column(tab);
+    let area = |field| match field {
+        Field::TextArea(area) if area.name == name => Some(area),
+        _ => None,
+    };
+    view.fields.into_iter().chain(view.assumption_fields).find_map(area).expect(name)
+}
+
+/// Presses a check box, a list entry or a button of the form.
+fn choose(tab: &mut Tab, label: &str) {
+    let choices = |field| match field {
+        Field::Select(_, all) | Field::Checks(_, all) | Field::Hint(_, all) => all,
+        _ => Vec::new(),
+    };
+    let all: Vec<Choice> = column(tab).fields.into_iter().flat_map(choices).collect();
+    press(tab, &all, label);
+}
+
+fn pasted(listing: &str) -> Tab {
+    let mut tab = Tab::new();
+    tab.send(Msg::Cluster(PasteMsg::Text(listing.into())));
+    tab.send(Msg::Cluster(PasteMsg::Open));
+    tab.browser.settle(&mut tab.session);
+    tab
+}
+
+fn decode(value: &str) -> String {
+    let mut parts = value.split('%');
+    let first = parts.next().unwrap_or_default().to_owned();
+    parts.fold(first, |text, part| {
+        let byte = u8::from_str_radix(&part[..2], 16).expect("two hex digits");
+        format!("{text}{}{}", char::from(byte), &part[2..])
+    })
 }
 
 fn three_zones() -> Tab {
@@ -61,8 +125,8 @@ fn three_zones() -> Tab {
 
 /// The topic with these options, as an address names them.
 fn follow(tab: &mut Tab, query: &str) {
-    let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
-    let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+    let pairs = query.trim_start_matches('?').split('&').filter_map(|pair| pair.split_once('='));
+    let pairs = pairs.map(|(name, value)| (name.to_owned(), decode(value))).collect();
     tab.navigate(NavigationMsg::Start(pairs, NarrationPace::Quick));
 }
 
@@ -76,14 +140,14 @@ fn open(options: &str) -> Tab {
 fn rows_fill_as_results_arrive_and_the_cluster_is_not_touched() {
     let mut tab = open("");
     let before = fingerprint(tab.world(), &[]);
-    assert_eq!(row(&column(&tab), 0, "zone-a").verdict, "");
+    assert_eq!(row(&column(&tab), FAILS, "zone-a").verdict, "");
     frame(&mut tab);
     let partial = column(&tab);
     assert!(partial.progress.is_some() && !partial.groups[0].rows[0].verdict.is_empty());
     let view = finish(&mut tab);
     assert_eq!(view.title, "The cluster stays down in 4 of 30 failure cases");
     let results = ["zone-a", "zone-b", "zone-c"]
-        .map(|zone| row(&view, 0, zone))
+        .map(|zone| row(&view, FAILS, zone))
         .map(|row| (&*row.verdict, &*row.reason));
     assert_eq!(
         results,
@@ -129,7 +193,7 @@ fn a_case_is_watched_on_a_copy_and_the_report_is_still_there() {
     let mut tab = open("");
     let view = finish(&mut tab);
     let (before, labs) = (fingerprint(tab.world(), &[]), tab.session.shelf.used().len());
-    send(&mut tab, WhatIfMsg::WatchCase(row(&view, 0, "zone-a").index));
+    send(&mut tab, WhatIfMsg::WatchCase(row(&view, FAILS, "zone-a").index));
     let (title, back) = tab.view().hints.watching.expect("a way back");
     assert_eq!(title, "You are watching a copy: If zone-a fails");
     tab.play(3);
@@ -248,11 +312,7 @@ fn a_reload_while_watching_returns_to_the_cluster_that_was_analysed() {
 
 #[test]
 fn the_hosts_of_a_pasted_cluster_keep_their_addresses_and_the_worst_cases_come_first() {
-    let mut tab = Tab::new();
-    let listing = Layout::parse("m2 r0 r1 | m0 m1 r2").listing();
-    tab.send(Msg::Cluster(PasteMsg::Text(listing)));
-    tab.send(Msg::Cluster(PasteMsg::Open));
-    tab.browser.settle(&mut tab.session);
+    let mut tab = pasted(&Layout::parse("m2 r0 r1 | m0 m1 r2").listing());
     follow(&mut tab, "topic=what-if&seeds=1");
     let view = finish(&mut tab);
     let first: Vec<_> =

@@ -81,9 +81,26 @@ const LOOKS: [&str; 4] = ["backup", "check", "help", "info"];
 
 /// Whether an action changes anything.
 pub(crate) fn changes(action: &Action) -> bool {
+    has_effect(action, writes)
+}
+
+/// Whether an action changes more than keys: a node, a setting or the network.
+pub(crate) fn changes_cluster(action: &Action) -> bool {
+    const ADMINISTRATIVE: [&str; 5] = ["acl", "cluster", "config", "debug", "shutdown"];
+    let administers = |words: &[String]| {
+        writes(words) && ADMINISTRATIVE.iter().any(|name| words[0].eq_ignore_ascii_case(name))
+    };
+    !matches!(action, Action::StartApplication { .. } | Action::StartLoad { .. })
+        && has_effect(action, administers)
+}
+
+/// Decides whether a Redis command counts as a change.
+type CommandFilter = fn(&[String]) -> bool;
+
+fn has_effect(action: &Action, counts: CommandFilter) -> bool {
     match action {
         _ if action.uses_terminal_shell() => {
-            action.as_script().is_some_and(|line| !only_looks(line))
+            action.as_script().is_some_and(|line| !only_looks(line, counts))
         }
         _ if NewAddress::of(action).is_some() => true,
         // What a shell's line does are actions of their own.
@@ -92,25 +109,26 @@ pub(crate) fn changes(action: &Action) -> bool {
         | Action::Dial { .. }
         | Action::Bytes { .. }
         | Action::Took { .. } => false,
-        Action::Type { line, .. } => typed(line),
-        Action::Command { argv, .. } => writes(argv),
-        Action::OpenClient { argv, .. } => starts(argv),
+        Action::Type { line, .. } => typed(line, counts),
+        Action::Command { argv, .. } => counts(argv),
+        Action::OpenClient { argv, .. } => starts(argv, counts),
         Action::RunJob { argv, stdin, .. } => {
-            starts(argv) || stdin.iter().flat_map(|lines| lines.lines()).any(typed)
+            starts(argv, counts)
+                || stdin.iter().flat_map(|lines| lines.lines()).any(|it| typed(it, counts))
         }
         _ => true,
     }
 }
 
 /// Whether a shell's line is a pipeline of programs that change nothing.
-fn only_looks(line: &str) -> bool {
+fn only_looks(line: &str, counts: CommandFilter) -> bool {
     const READERS: [&str; 13] = [
         "cat", "ls", "echo", "pwd", "grep", "awk", "cut", "sort", "uniq", "head", "tail", "wc",
         "ps",
     ];
     let looks = |words: &Vec<String>| match words.iter().position(|word| word == "redis-cli") {
         Some(at) => {
-            !starts(&words[at + 1..])
+            !starts(&words[at + 1..], counts)
                 && !args::reads_commands(&words[at + 1..])
                 && (at == 0 || words[1] == "exec")
         }
@@ -125,19 +143,19 @@ fn only_looks(line: &str) -> bool {
         && crate::compose::pipelines(line).iter().flatten().all(looks)
 }
 
-fn typed(line: &str) -> bool {
+fn typed(line: &str, counts: CommandFilter) -> bool {
     let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
     // `5 incr hits` does it five times.
     let repeats = words.first().is_some_and(|word| word.parse::<u32>().is_ok());
-    writes(&words[usize::from(repeats)..])
+    counts(&words[usize::from(repeats)..])
 }
 
 /// Whether a `redis-cli` with these words does more than look.
-fn starts(argv: &[String]) -> bool {
+fn starts(argv: &[String], counts: CommandFilter) -> bool {
     if let Some(at) = argv.iter().position(|word| word == "--cluster") {
         return argv.get(at + 1).is_some_and(|does| !LOOKS.contains(&does.as_str()));
     }
-    args::parse(argv).is_ok_and(|options| writes(&options.command))
+    args::parse(argv).is_ok_and(|options| counts(&options.command))
 }
 
 fn writes(words: &[String]) -> bool {
@@ -173,12 +191,13 @@ mod tests {
     #[test]
     fn who_only_looks_changes_nothing() {
         for line in ["get user:7", "INFO", "cluster nodes", "config get *", "gte x", "", "2 ping"] {
-            assert!(!typed(line), "{line}");
+            assert!(!typed(line, writes), "{line}");
         }
         for line in ["set a 1", "cluster failover", "CONFIG SET x y", "shutdown", "3 incr a"] {
-            assert!(typed(line), "{line}");
+            assert!(typed(line, writes), "{line}");
         }
-        let cli = |line: &str| starts(&line.split(' ').map(str::to_owned).collect::<Vec<_>>());
+        let cli =
+            |line: &str| starts(&line.split(' ').map(str::to_owned).collect::<Vec<_>>(), writes);
         assert!(!cli("-p 7001") && !cli("--cluster check 127.0.0.1:7001") && !cli("-p 7001 get a"));
         assert!(cli("--cluster fix 127.0.0.1:7001") && cli("-p 7001 set a 1"));
     }

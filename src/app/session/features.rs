@@ -13,6 +13,7 @@ use crate::app::lessons::query::LessonState;
 use crate::app::playback::handler::PlaybackHandler;
 use crate::app::storage::records::Records;
 use crate::app::what_if::WhatIf;
+use crate::compose::Files;
 
 /// A macro, because a method would borrow all of the session.
 macro_rules! context {
@@ -40,8 +41,8 @@ impl Session {
         (&mut self.builder, context!(self))
     }
 
-    pub(super) fn what_if(&mut self) -> (&mut WhatIf, Context<'_>) {
-        (&mut self.what_if, context!(self))
+    pub(super) fn what_if(&mut self) -> (&mut WhatIf, &Files, Context<'_>) {
+        (&mut self.what_if, self.bench.files(), context!(self))
     }
 
     pub(super) fn transport(&mut self) -> PlaybackHandler<'_> {

@@ -166,7 +166,7 @@ impl Session {
     }
 
     /// A new lab with this name, at the moment when its cluster is whole unless a run is given.
-    fn open_named(&mut self, files: Files, name: String, run: Option<Run>) {
+    pub(super) fn open_named(&mut self, files: Files, name: String, run: Option<Run>) {
         let before = self.leave();
         self.new_lab(files);
         self.make_hosts_explicit();

@@ -12,3 +12,4 @@ mod routing;
 mod saving;
 pub mod start;
 mod undo;
+mod what_if;

@@ -32,7 +32,6 @@ use crate::say::Lang;
 use crate::script::fingerprint;
 use crate::seam::msg::Msg;
 use crate::seam::msg::lab::EMPTY_LAB;
-use crate::seam::msg::what_if::WhatIfMsg;
 use crate::seam::page::{ConsoleTab, Panel, Topic};
 use crate::shapes::{Config, Spec};
 use crate::sim::{Action, Place};
@@ -385,17 +384,6 @@ impl Session {
         }
     }
 
-    pub(super) fn on_what_if(&mut self, msg: WhatIfMsg) {
-        let applies = msg == WhatIfMsg::ApplyFix;
-        self.navigation.open(Topic::WhatIf);
-        let (what_if, mut cx) = self.what_if();
-        if let Some((recording, title)) = what_if.update(msg, &mut cx) {
-            self.opening = Some(Opening::playing(recording, Whose::Copy(title)));
-        } else if applies {
-            self.transport().follow_cursor();
-        }
-    }
-
     /// Plays a run of the topic "What if" from its beginning, in a lab that is in no list.
     fn watch_copy(&mut self, mut run: Run, title: String) {
         let Some(back) = self.leave() else { return };
@@ -443,7 +431,8 @@ impl Session {
             }
         }
         let is_open = self.navigation.topic == Topic::WhatIf && self.what_if.watching.is_none();
-        self.what_if.follow(self.run.as_ref().filter(|_| is_open && self.opening.is_none()));
+        let run = self.run.as_ref().filter(|_| is_open && self.opening.is_none());
+        self.what_if.follow(run, self.bench.files());
     }
 
     /// A run that was opened to be watched begins.

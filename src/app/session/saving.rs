@@ -100,6 +100,7 @@ impl Session {
 
     /// Another tab wrote or removed a key.
     pub(super) fn hear_elsewhere(&mut self, key: &str, value: Option<&str>) {
+        self.what_if.scripts.load(key, value);
         let before = self.storage.lab_copies();
         if self.storage.apply_external(key, value).is_some() {
             self.load_records(&before);

@@ -1,9 +1,13 @@
-//! The topic "What if": a report, a comparison and a search on copies of the open cluster.
+//! The topic "What if": a report, a comparison, a search and a rehearsal on copies of the open cluster.
 //!
 //! Only the open tool gets work done, and only while the topic is open. Its jobs go to a pool of workers if the page
 //! has one, and are otherwise run here, one in each frame.
 
+mod error;
+mod link;
 mod options;
+mod scripts;
+pub(crate) mod source;
 mod task;
 pub(crate) mod view;
 
@@ -12,16 +16,19 @@ use crate::app::context::Context;
 use crate::app::effects::{Kept, Wish};
 use crate::app::labs::ids::{LabId, Spot};
 use crate::app::run::Run;
-use crate::say::{Lang, text};
+use crate::compose::Files;
+use crate::say::{Lang, text, word};
 use crate::seam::msg::what_if::WhatIfMsg;
 use crate::sim::{Action, World};
 use crate::timeline::Recording;
 use crate::what_if::output::{self, case_title};
 use crate::what_if::{
-    self, Analysis, Cluster, Driver, Error, FixState, Job, Output, Report, Runner, Step,
+    self, Analysis, Cluster, Driver, FixState, Job, Output, Report, Runner, Step,
 };
 use crate::words::{Millis, from_json};
 use options::{Options, Tool, ToolAnalysis};
+use scripts::{SCRIPT, ScriptChoice, Scripts};
+use source::capture;
 use std::sync::Arc;
 use std::time::Duration;
 use task::{Task, TaskState};
@@ -53,8 +60,11 @@ struct AppliedFix {
 pub(crate) struct WhatIf {
     options: Options,
     /// In the order of [`Tool::ALL`].
-    tasks: [Option<Task>; 3],
-    /// A case of the report.
+    tasks: [Option<Task>; 4],
+    pub(crate) scripts: Scripts,
+    /// The id of the message that answers the last press of a button.
+    feedback: Option<&'static str>,
+    /// A case of the open tool.
     selected: Option<usize>,
     pub(crate) watching: Option<Watching>,
     applied: Option<AppliedFix>,
@@ -67,12 +77,6 @@ pub(crate) struct WhatIf {
     runner: Runner,
     /// Grows with every output, so that the page is drawn again.
     pub(crate) revision: u64,
-}
-
-/// The cluster at the run's cursor.
-fn capture(run: Option<&Run>) -> Result<Cluster, Error> {
-    let run = run.ok_or(Error::NoCluster)?;
-    Cluster::capture(run.world(), &run.hosts())
 }
 
 impl Driver for Run {
@@ -89,11 +93,12 @@ impl Driver for Run {
 }
 
 impl WhatIf {
-    /// With the options that this browser has saved.
+    /// With the options and the scripts that this browser has saved.
     pub(crate) fn restore(kept: &Kept) -> WhatIf {
-        kept.always
-            .get(STORAGE_KEY)
-            .map_or_else(WhatIf::default, |stored| WhatIf::of_stored(stored))
+        let stored = kept.always.get(STORAGE_KEY);
+        let mut state = stored.map_or_else(WhatIf::default, |stored| WhatIf::of_stored(stored));
+        kept.always.iter().for_each(|(key, text)| state.scripts.load(key, Some(text)));
+        state
     }
 
     #[inline(never)] // As all below: keeps the topic out of the page's first download.
@@ -107,13 +112,28 @@ impl WhatIf {
     /// An address shows what its sender saw, so its options replace the saved ones.
     #[inline(never)]
     pub(crate) fn follow_address(&mut self, pairs: &[(String, String)]) {
-        self.options = Options::of_pairs(pairs);
+        let options = Options::of_pairs(pairs);
+        // After a reload it is this page's own address, which lacks passwords and long texts.
+        if options != link::shareable(&self.options).0 {
+            (self.options, self.selected) = (options, None);
+        }
+        self.refresh();
     }
 
     /// The options that the page's address names.
     #[inline(never)]
     pub(crate) fn address(&self) -> Vec<(&'static str, String)> {
-        self.options.relevant().pairs()
+        link::shareable(&self.options).0.pairs()
+    }
+
+    fn script<'a>(&'a self, files: &'a Files) -> &'a str {
+        self.scripts.text(ScriptChoice::of(&self.options), files)
+    }
+
+    /// The project of the chosen example script.
+    pub(crate) fn example_project(&self) -> Option<Files> {
+        let ScriptChoice::Example(example) = ScriptChoice::of(&self.options) else { return None };
+        Some(example.project())
     }
 
     fn task(&self) -> Option<&Task> {
@@ -132,24 +152,22 @@ impl WhatIf {
         if let ToolAnalysis::Report(report) = self.analysis()? { Some(report) } else { None }
     }
 
-    /// The selected case, or else the first that can stay down.
+    /// The selected case, or else the first of the worst that fail.
     fn shown_case(&self) -> Option<usize> {
         let report = self.report()?;
         self.selected
             .filter(|case| *case < report.cases.len())
+            .or_else(|| report.cases().position(|(_, tally)| tally.can_lose_data()))
             .or_else(|| report.cases().position(|(_, tally)| tally.can_stay_down()))
+            .or_else(|| report.cases().position(|(_, tally)| report.thresholds.is_exceeded(tally)))
     }
 
     /// The id of the element that gets the focus after a run was watched.
     pub(crate) fn focus(&self) -> &'static str {
-        if self.selected.is_some() && self.report().is_some() {
-            "what-if-selected"
-        } else {
-            "what-if-title"
-        }
+        if self.selected.is_some() { "what-if-selected" } else { "what-if-title" }
     }
 
-    /// Whether the open tool waits for a cluster that is up.
+    /// Whether the open tool waits for a cluster that is up and has settled.
     pub(crate) fn lacks_cluster(&self) -> bool {
         self.task().is_some_and(Task::lacks_cluster)
     }
@@ -160,24 +178,32 @@ impl WhatIf {
     }
 
     /// After every message. `run` is None while another topic is open.
-    pub(crate) fn follow(&mut self, run: Option<&Run>) {
+    pub(crate) fn follow(&mut self, run: Option<&Run>, files: &Files) {
         let open_on = run.map(Run::life);
         self.should_refresh |= std::mem::replace(&mut self.open_on, open_on) != open_on;
         if run.is_some() && (self.should_refresh || self.lacks_cluster()) {
-            self.replace_outdated(run);
+            self.replace_outdated(run, files);
         }
     }
 
     #[inline(never)]
-    fn replace_outdated(&mut self, run: Option<&Run>) {
-        self.should_refresh = false;
-        let cluster = capture(run);
-        if self.task().is_some_and(|task| task.is_for(&cluster, &self.options)) {
+    fn replace_outdated(&mut self, run: Option<&Run>, files: &Files) {
+        let (cluster, tool) = (capture(run), self.options.tool());
+        // A rehearsal takes long, so its results stay, marked as out of date, while its script is edited.
+        let follows_options = std::mem::take(&mut self.should_refresh) && tool != Tool::Rehearse;
+        let stays = |task: &Task| {
+            if follows_options {
+                task.is_for(&cluster, &self.options)
+            } else {
+                task.is_for_cluster(&cluster)
+            }
+        };
+        if self.task().is_some_and(stays) {
             return;
         }
-        // A search begins with a choice of its goal.
-        let mut task =
-            (self.options.tool() != Tool::Search).then(|| Task::new(cluster, &self.options));
+        // The others begin with the choice of a goal or a script.
+        let starts = matches!(tool, Tool::Report | Tool::Compare);
+        let mut task = starts.then(|| Task::new(run, &self.options, "", files));
         if let Some(task) = task
             .as_mut()
             .filter(|it| it.analysis.as_ref().is_ok_and(|it| MAX_AUTO_START < it.get().estimate()))
@@ -188,7 +214,7 @@ impl WhatIf {
     }
 
     fn replace_task(&mut self, task: Option<Task>) {
-        self.selected = self.selected.filter(|_| self.options.tool() != Tool::Report);
+        (self.selected, self.feedback) = (None, None);
         *self.task_mut() = task;
         self.revision += 1;
     }
@@ -198,33 +224,81 @@ impl WhatIf {
     pub(crate) fn update(
         &mut self,
         msg: WhatIfMsg,
+        files: &Files,
         cx: &mut Context<'_>,
     ) -> Option<(Recording, String)> {
         let lang = cx.page.lang;
+        self.feedback = None;
         match msg {
-            WhatIfMsg::Type(name, value) => self.set(&name, &value, cx),
-            WhatIfMsg::Choose(name, value) => {
-                if name == "vary" {
-                    self.options.set("values", "");
-                }
-                self.set(&name, &value, cx);
-                self.refresh();
+            WhatIfMsg::Type(name, text) if name == SCRIPT => {
+                self.scripts.save(ScriptChoice::of(&self.options), Some(&text), cx.effects)
             }
+            WhatIfMsg::RestoreExample => {
+                if let example @ ScriptChoice::Example(_) = ScriptChoice::of(&self.options) {
+                    self.scripts.save(example, None, cx.effects);
+                    cx.effects.push(Wish::Focus("what-if-field-script"));
+                }
+            }
+            WhatIfMsg::Type(name, value) => self.set(&name, &value, cx),
+            WhatIfMsg::Choose(name, value) => self.choose(&name, &value, cx),
             WhatIfMsg::Run => {
-                self.replace_task(Some(Task::new(capture(cx.run.as_ref()), &self.options)))
+                let task = Task::new(cx.run.as_ref(), &self.options, self.script(files), files);
+                self.replace_task(Some(task));
             }
             WhatIfMsg::Cancel => self.task_mut().iter_mut().for_each(Task::cancel),
             WhatIfMsg::Select(case) => self.selected = Some(case),
             WhatIfMsg::ApplyFix => self.apply_fix(cx),
+            WhatIfMsg::SaveFix(text) => {
+                cx.effects.push(Wish::Save { name: "slotlab-fix.sh".into(), text })
+            }
             WhatIfMsg::SaveCsv | WhatIfMsg::SaveSvg => {
                 cx.effects.push(self.download(lang, msg == WhatIfMsg::SaveSvg)?)
             }
-            watch => return self.recording(lang, &watch),
+            watch => {
+                let recording = self.recording(lang, &watch);
+                if recording.is_none() {
+                    *cx.notice = Some(Notice::Miscued(word(lang, "what-if-cannot-watch")));
+                }
+                return recording;
+            }
         }
         None
     }
 
+    fn choose(&mut self, name: &str, value: &str, cx: &mut Context<'_>) {
+        match name {
+            "tool" => self.selected = None,
+            "vary" => self.options.set("values", ""),
+            "example" | "file" => {
+                self.options.set("example", "");
+                self.options.set("file", "");
+                self.tasks[Tool::Rehearse as usize] = None;
+            }
+            _ => {}
+        }
+        self.set(name, value, cx);
+        self.refresh();
+    }
+
+    /// If the lab has passwords, copies a link without them and returns true.
+    #[inline(never)]
+    pub(crate) fn share_without_passwords(&mut self, files: &Files, cx: &mut Context<'_>) -> bool {
+        let cluster = capture(cx.run.as_ref()).ok().filter(|it| link::lab_has_password(it, files));
+        let Some(cluster) = cluster else { return false };
+        self.feedback = Some(match link::without_passwords(cluster, &self.options) {
+            Some(link) => {
+                cx.effects.push(Wish::Copy(format!("{}{link}", cx.page.address)));
+                "what-if-link-without-passwords"
+            }
+            None => "what-if-link-impossible",
+        });
+        true
+    }
+
     fn set(&mut self, name: &str, value: &str, cx: &mut Context<'_>) {
+        let mut omitted = self.options.list(link::OMITTED);
+        omitted.retain(|other| *other != name);
+        self.options.set(link::OMITTED, &omitted.join(","));
         self.options.set(name, value);
         if self.options.is_empty() {
             cx.effects.push(Wish::Forget(STORAGE_KEY.into()));
@@ -243,6 +317,7 @@ impl WhatIf {
                 ("slotlab-compare.svg", comparison.to_svg(lang))
             }
             ToolAnalysis::Compare(comparison) => ("slotlab-compare.csv", comparison.to_csv()),
+            ToolAnalysis::Rehearse(rehearsal) => ("slotlab-rehearsal.csv", rehearsal.to_csv()),
             ToolAnalysis::Search(_) => return None,
         };
         Some(Wish::Save { name: name.into(), text })
@@ -276,6 +351,10 @@ impl WhatIf {
                 );
                 Some((comparison.recording(row, seed, is_pause)?, title))
             }
+            (ToolAnalysis::Rehearse(rehearsal), &WhatIfMsg::WatchCase(index)) => Some((
+                rehearsal.recording(index)?,
+                output::rehearsal::run_title(lang, rehearsal, index),
+            )),
             (ToolAnalysis::Search(search), WhatIfMsg::WatchHit) => {
                 Some((search.recording()?, output::search::goal_label(lang, search.goal.name())))
             }

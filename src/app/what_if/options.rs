@@ -1,17 +1,25 @@
 //! The options of the topic as texts, under their names in the page's address, and the analyses that they describe.
 
-use crate::seam::view::navigation::WHAT_IF_NAMES;
+use super::error::TaskError;
+use crate::app::run::Run;
+use crate::compose::Files;
+use crate::say::Lang;
+use crate::seam::view::navigation::what_if_option;
 use crate::what_if::{
-    Analysis, Cluster, Comparison, Error, FaultKind, Goal, LATENCY, NODE_TIMEOUT, RUNS_PER_SEED,
-    Report, Search, WAIT, WRITE_RATE, parse_directives, parse_number,
+    Analysis, Cluster, Comparison, FaultKind, Goal, Host, LATENCY, NODE_TIMEOUT,
+    RUNS_PER_SEED, Rehearsal, Report, Script, Search, Thresholds, WAIT, WRITE_RATE,
+    parse_directives, parse_number,
 };
 use std::collections::BTreeMap;
 
 const MAX_SEEDS: u64 = 200;
 const MAX_SEARCH_RUNS: u64 = 100_000;
 pub(super) const DEFAULT_SEARCH_RUNS: u64 = 500;
-/// A longer text is cut, in characters.
+const DEFAULT_REHEARSAL_SEEDS: u64 = 5;
+/// The most characters that a field of one line accepts.
 const MAX_LENGTH: usize = 1000;
+/// The options of several lines. Every tool depends on them, and they have no limit.
+const MULTILINE: [&str; 3] = ["conf", "host", "zone"];
 /// The value of `vary` and of `goal` that stands for the text in `directive` or `check`.
 pub(super) const OTHER: &str = "other";
 /// The value of `faults` while none is allowed.
@@ -26,25 +34,30 @@ pub(crate) enum Tool {
     Report,
     Compare,
     Search,
+    Rehearse,
 }
 
 impl Tool {
-    pub(super) const ALL: [Tool; 3] = [Tool::Report, Tool::Compare, Tool::Search];
+    pub(super) const ALL: [Tool; 4] = [Tool::Report, Tool::Compare, Tool::Search, Tool::Rehearse];
 
     pub(super) const fn name(self) -> &'static str {
         match self {
             Tool::Report => "report",
             Tool::Compare => "compare",
             Tool::Search => "search",
+            Tool::Rehearse => "rehearse",
         }
     }
 
     /// The options that only this tool reads.
     const fn own_options(self) -> &'static [&'static str] {
         match self {
-            Tool::Report => &["seeds", "pairs"],
+            Tool::Report => &["seeds", "pairs", "also", "max-downtime", "max-lost-writes"],
             Tool::Compare => &["seeds", "vary", "directive", "values", "case", "pause"],
             Tool::Search => &["goal", "check", "faults", "runs"],
+            Tool::Rehearse => {
+                &["seeds", "example", "file", "no-failures", "max-downtime", "max-lost-writes"]
+            }
         }
     }
 }
@@ -55,6 +68,7 @@ pub(super) enum ToolAnalysis {
     Report(Report),
     Compare(Comparison),
     Search(Search),
+    Rehearse(Box<Rehearsal>),
 }
 
 impl ToolAnalysis {
@@ -63,6 +77,7 @@ impl ToolAnalysis {
             ToolAnalysis::Report(it) => it,
             ToolAnalysis::Compare(it) => it,
             ToolAnalysis::Search(it) => it,
+            ToolAnalysis::Rehearse(it) => &**it,
         }
     }
 
@@ -71,6 +86,7 @@ impl ToolAnalysis {
             ToolAnalysis::Report(it) => it,
             ToolAnalysis::Compare(it) => it,
             ToolAnalysis::Search(it) => it,
+            ToolAnalysis::Rehearse(it) => &mut **it,
         }
     }
 }
@@ -99,9 +115,21 @@ impl Options {
         Some(self.get(name).trim()).filter(|value| !value.is_empty()).unwrap_or(default)
     }
 
+    /// The entries of a list with commas.
+    pub(super) fn list(&self, name: &str) -> Vec<&str> {
+        self.get(name).split(',').map(str::trim).filter(|entry| !entry.is_empty()).collect()
+    }
+
+    /// The lines that are not blank.
+    pub(super) fn lines(&self, name: &str) -> Vec<String> {
+        let lines = self.get(name).trim_start_matches('\u{feff}').lines().map(str::trim);
+        lines.filter(|line| !line.is_empty()).map(String::from).collect()
+    }
+
     pub(super) fn set(&mut self, name: &str, value: &str) {
-        match WHAT_IF_NAMES.into_iter().find(|known| *known == name) {
+        match what_if_option(name) {
             Some(name) if value.is_empty() => _ = self.0.remove(name),
+            Some(name) if MULTILINE.contains(&name) => _ = self.0.insert(name, value.into()),
             Some(name) => _ = self.0.insert(name, value.chars().take(MAX_LENGTH).collect()),
             None => {}
         }
@@ -118,7 +146,9 @@ impl Options {
     /// Those that the open tool's results depend on.
     pub(super) fn relevant(&self) -> Options {
         let is_shared = |name: &str| {
-            ["tool", "conf"].contains(&name) || ASSUMPTIONS.iter().any(|(it, _)| *it == name)
+            ["tool", "omitted"].contains(&name)
+                || MULTILINE.contains(&name)
+                || ASSUMPTIONS.iter().any(|(it, _)| *it == name)
         };
         let mut relevant = self.clone();
         relevant.0.retain(|name, _| is_shared(name) || self.tool().own_options().contains(name));
@@ -147,29 +177,68 @@ impl Options {
         }
     }
 
-    /// The cluster with the assumed settings.
-    pub(super) fn assume(&self, mut cluster: Cluster) -> Result<Cluster, Error> {
+    /// The assumed settings. A field of its own overrides a line of a pasted `redis.conf`.
+    fn settings(&self) -> Vec<(String, String)> {
         let fields =
             ASSUMPTIONS.into_iter().map(|(name, setting)| (setting, self.get(name).trim()));
-        for (setting, value) in
-            fields.filter(|(_, value)| !value.is_empty()).chain(parse_directives(self.get("conf")))
-        {
-            cluster.assume(setting, value)?;
-        }
-        Ok(cluster)
+        let mut all = parse_directives(self.get("conf"));
+        all.extend(fields.filter(|(_, value)| !value.is_empty()));
+        all.into_iter().map(|(name, value)| (name.into(), value.into())).collect()
     }
 
-    /// The open tool's analysis of a cluster.
-    pub(super) fn analysis(&self, cluster: Cluster) -> Result<ToolAnalysis, Error> {
-        let cluster = self.assume(cluster)?;
+    /// The run's hosts with the declared ones.
+    pub(super) fn hosts(&self, run: &Run) -> Result<Vec<Host>, TaskError> {
+        let (spec, hosts, zones) = (run.world().spec(), self.lines("host"), self.lines("zone"));
+        let declare = |lang| Host::declare(run.hosts(), spec, &hosts, &zones, lang);
+        let message = |lang| declare(lang).err().unwrap_or_default();
+        declare(Lang::En).map_err(|_| TaskError::Hosts(Lang::ALL.map(message).into()))
+    }
+
+    /// The run's cluster with the declared hosts and the assumed settings.
+    pub(super) fn capture(&self, run: &Run) -> Result<Cluster, TaskError> {
+        Ok(Cluster::capture_with(run.world(), &self.hosts(run)?, &self.settings())?)
+    }
+
+    /// A larger cluster has more cases, and each run takes longer.
+    pub(super) fn default_seeds(&self, cluster: &Cluster) -> u64 {
+        match cluster.members.len() {
+            _ if self.tool() == Tool::Rehearse => DEFAULT_REHEARSAL_SEEDS,
+            ..=12 => 20,
+            13..=30 => 5,
+            _ => 3,
+        }
+    }
+
+    /// The open tool's analysis of a run. Only a rehearsal reads `script` and `files`.
+    pub(super) fn analysis(
+        &self,
+        run: &Run,
+        script: &str,
+        files: &Files,
+    ) -> Result<ToolAnalysis, TaskError> {
+        let cluster = self.capture(run)?;
+        let limits = Thresholds::parse(self.get("max-downtime"), self.get("max-lost-writes"));
         let number = |name, default: u64, range| {
             parse_number(name, self.get_or(name, &default.to_string()), range)
         };
-        let seeds = number("seeds", default_seeds(&cluster), 1..=MAX_SEEDS);
+        let seeds = number("seeds", self.default_seeds(&cluster), 1..=MAX_SEEDS);
         Ok(match self.tool() {
             Tool::Report => ToolAnalysis::Report(
-                Report::new(cluster, 0..seeds?, !self.get("pairs").is_empty())?.with_fix(),
+                Report::new(cluster, 0..seeds?, !self.get("pairs").is_empty())?
+                    .with_faults(self.get("also"))?
+                    .with_thresholds(limits?)
+                    .with_fix(),
             ),
+            Tool::Rehearse => {
+                let script = Script::new(script, files).map_err(TaskError::Script)?;
+                let all = Rehearsal::new(cluster, 0..seeds?, script)?.with_thresholds(limits?);
+                let has_failures = self.get("no-failures").is_empty();
+                ToolAnalysis::Rehearse(Box::new(if has_failures {
+                    all
+                } else {
+                    all.without_failures()
+                }))
+            }
             Tool::Compare => {
                 let [values, case, pause] = ["values", "case", "pause"].map(|name| self.get(name));
                 ToolAnalysis::Compare(Comparison::new(
@@ -200,12 +269,3 @@ impl Options {
 
 pub(super) const DEFAULT_DIRECTIVE: &str = "cluster-replica-no-failover";
 pub(super) const DEFAULT_CHECK: &str = "promotions >= 2";
-
-/// A larger cluster has more cases, and each run takes longer.
-pub(super) fn default_seeds(cluster: &Cluster) -> u64 {
-    match cluster.members.len() {
-        ..=12 => 20,
-        13..=30 => 5,
-        _ => 3,
-    }
-}

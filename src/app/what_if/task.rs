@@ -1,6 +1,10 @@
 //! One analysis on the page, and its jobs that other workers are running.
 
-use super::options::{Options, ToolAnalysis};
+use super::error::TaskError;
+use super::options::{Options, Tool, ToolAnalysis};
+use super::source::capture;
+use crate::app::run::Run;
+use crate::compose::Files;
 use crate::what_if::{Cluster, Error, Job, Output};
 use std::collections::BTreeMap;
 
@@ -14,12 +18,14 @@ pub(super) enum TaskState {
 
 #[derive(Debug)]
 pub(super) struct Task {
-    pub(super) analysis: Result<ToolAnalysis, Error>,
+    pub(super) analysis: Result<ToolAnalysis, TaskError>,
     pub(super) state: TaskState,
     /// The link to the run that a search has found, from its `#` on.
     pub(super) link: Option<String>,
     /// The signature of the cluster, or why there was none, and the options that it was made with.
     source: (Result<u64, Error>, Options),
+    /// For a rehearsal, the script and the lab's files that it was made with.
+    script: Option<(String, Files)>,
     /// By id: the jobs that are running elsewhere.
     lent: BTreeMap<u64, Job>,
     /// Jobs whose workers have failed.
@@ -27,10 +33,18 @@ pub(super) struct Task {
 }
 
 impl Task {
-    pub(super) fn new(cluster: Result<Cluster, Error>, options: &Options) -> Task {
+    pub(super) fn new(run: Option<&Run>, options: &Options, script: &str, files: &Files) -> Task {
+        let source = signature(&capture(run));
+        let analysis = match (&source, run) {
+            // How many slots are down depends on the assumed settings.
+            (Ok(_) | Err(Error::Down(_)), Some(run)) => options.analysis(run, script, files),
+            (Err(error), _) => Err(error.clone().into()),
+            (Ok(_), None) => Err(Error::NoCluster.into()),
+        };
         Task {
-            source: (signature(&cluster), options.relevant()),
-            analysis: cluster.and_then(|cluster| options.analysis(cluster)),
+            source: (source, options.relevant()),
+            script: (options.tool() == Tool::Rehearse).then(|| (script.into(), files.clone())),
+            analysis,
             state: TaskState::Started,
             link: None,
             lent: BTreeMap::new(),
@@ -43,13 +57,29 @@ impl Task {
         self.source == (signature(cluster), options.relevant())
     }
 
-    /// Whether there was no cluster to analyse, or it was down.
-    pub(super) fn lacks_cluster(&self) -> bool {
-        self.source.0.is_err()
+    pub(super) fn is_for_cluster(&self, cluster: &Result<Cluster, Error>) -> bool {
+        self.source.0 == signature(cluster)
     }
 
-    pub(super) fn error(&self) -> Option<&Error> {
-        self.analysis.as_ref().map_or_else(Some, |analysis| analysis.get().error())
+    pub(super) fn is_for_script(&self, script: &str, files: &Files) -> bool {
+        self.script.as_ref().is_none_or(|own| own.0 == script && own.1 == *files)
+    }
+
+    /// Whether there was no cluster to analyse, or its state allowed no verdict.
+    pub(super) fn lacks_cluster(&self) -> bool {
+        let error = self.analysis.as_ref().ok().and_then(|it| it.get().error());
+        self.source.0.is_err()
+            || matches!(
+                error,
+                Some(Error::Differs(_) | Error::NoWrites(_) | Error::DownWithSettings(_))
+            )
+    }
+
+    pub(super) fn error(&self) -> Option<TaskError> {
+        match &self.analysis {
+            Ok(analysis) => analysis.get().error().cloned().map(TaskError::from),
+            Err(error) => Some(error.clone()),
+        }
     }
 
     pub(super) fn is_done(&self) -> bool {

@@ -91,7 +91,7 @@ pub(crate) fn slots_down(lang: Lang, tally: &Tally) -> String {
 }
 
 /// `a, b and 3 more`
-fn list(lang: Lang, names: &[String], max: usize) -> String {
+pub(crate) fn list(lang: Lang, names: &[String], max: usize) -> String {
     let shown = names[..names.len().min(max)].join(", ");
     match names.len().saturating_sub(max) {
         0 => shown,

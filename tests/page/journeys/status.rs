@@ -113,7 +113,8 @@ fn what_if(view: &View, cluster: &Cluster, findings: &mut Findings) {
     let Some(report) = &view.what_if else { return };
     let (status, unserved) = (&report.status, ALL_SLOTS - cluster.served());
     if unserved == 0 {
-        let works = !report.groups.is_empty() && !status.contains("is down");
+        let is_settling = report.buttons.iter().any(|it| it.label == "Let 10 seconds pass");
+        let works = (is_settling || !report.groups.is_empty()) && !status.contains("is down");
         findings.require(works, "What if: the cluster serves", status, &cluster.answers);
     } else {
         let holds =

@@ -1,6 +1,6 @@
 //! Each fault means the same in the menu, the console, directives and the report.
 
-use super::{finish, follow, row, send};
+use super::{FAILS, finish, follow, report, row, send};
 use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
 use slotlab::export;
@@ -8,18 +8,12 @@ use slotlab::say::Lang;
 use slotlab::script::{ScriptRequest, live};
 use slotlab::seam::msg::what_if::WhatIfMsg;
 use slotlab::seam::view::deeds::NodeButton;
-use slotlab::seam::view::what_if::WhatIfView;
 use slotlab::session::Msg;
 use slotlab::sim::Action;
-use slotlab::what_if::{Analysis, Cluster, Report, Verdict};
+use slotlab::what_if::{Analysis, Cluster, Error, Report, Verdict};
 use slotlab::words::Millis;
 
-fn report(tab: &mut Tab) -> WhatIfView {
-    follow(tab, "topic=what-if&seeds=1");
-    finish(tab)
-}
-
-fn explanation(tab: &mut Tab, group: usize, target: &str) -> String {
+fn explanation(tab: &mut Tab, group: &str, target: &str) -> String {
     let index = row(&finish(tab), group, target).index;
     send(tab, WhatIfMsg::Select(index));
     row(&finish(tab), group, target).explanation.clone().expect("it is selected")
@@ -41,7 +35,7 @@ fn containers(tab: &Tab) -> Vec<(bool, bool)> {
 #[test]
 fn a_node_fails_over_as_in_the_tour_and_its_container_has_its_own_row() {
     let view = report(&mut Tab::new());
-    assert_eq!(row(&view, 0, "7001").verdict, "Fails over");
+    assert_eq!(row(&view, FAILS, "7001").verdict, "Fails over");
     let rows = view.groups.iter().flat_map(|group| &group.rows);
     let containers: Vec<_> =
         rows.filter(|row| row.scope == "Container").map(|it| (&*it.target, &*it.reason)).collect();
@@ -52,9 +46,12 @@ fn a_node_fails_over_as_in_the_tour_and_its_container_has_its_own_row() {
 fn masters_that_still_run_are_not_said_to_be_gone() {
     let mut tab = Tab::new();
     report(&mut tab);
-    assert_has(&explanation(&mut tab, 0, "host-1"), "0 of 3 masters remain");
-    assert_has(&explanation(&mut tab, 1, "host-1"), "The masters still reach each other");
-    let container = explanation(&mut tab, 0, "redis-master-1");
+    assert_has(&explanation(&mut tab, FAILS, "host-1"), "0 of 3 masters remain");
+    assert_has(
+        &explanation(&mut tab, "If this is cut off", "host-1"),
+        "The masters still reach each other",
+    );
+    let container = explanation(&mut tab, FAILS, "redis-master-1");
     assert_has(&container, "A replica is promoted");
     assert!(!container.contains("masters remain"), "{container}");
 }
@@ -66,11 +63,11 @@ fn the_report_and_the_comparison_work_after_the_tour() {
     tab.skip(20_000);
     let view = report(&mut tab);
     assert_has(&view.title, "failure cases");
-    assert_eq!(row(&view, 0, "7002").verdict, "Fails over");
-    assert_eq!(row(&view, 0, "7004").reason, "no replica left");
-    assert_eq!(row(&view, 0, "redis-master-1").verdict, "Stays down");
+    assert_eq!(row(&view, FAILS, "7002").verdict, "Fails over");
+    assert_eq!(row(&view, FAILS, "7004").reason, "no replica left");
+    assert_eq!(row(&view, FAILS, "redis-master-1").verdict, "Stays down");
 
-    send(&mut tab, WhatIfMsg::WatchCase(row(&view, 0, "7002").index));
+    send(&mut tab, WhatIfMsg::WatchCase(row(&view, FAILS, "7002").index));
     tab.play(3);
     assert!(tab.view().hints.watching.is_some() && !tab.world().is_up(tab.node("7002")));
 
@@ -80,7 +77,7 @@ fn the_report_and_the_comparison_work_after_the_tour() {
 }
 
 #[test]
-fn a_report_runs_from_the_first_moment_at_which_the_cluster_serves_again() {
+fn a_report_is_right_or_withheld_from_the_first_moment_at_which_the_cluster_serves_again() {
     // In the tutorial, all nodes use the network of this one.
     let ix = Tab::new().node("7001");
     let journeys = [
@@ -102,11 +99,16 @@ fn a_report_runs_from_the_first_moment_at_which_the_cluster_serves_again() {
             let mut report =
                 Report::new(cluster, 0..1, false).expect("a report").without_isolation();
             report.run();
+            tab.skip(15_000);
+            if matches!(report.error(), Some(Error::Differs(_))) {
+                let settled = Cluster::capture(tab.world(), &[]).expect("it is up");
+                report = Report::new(settled, 0..1, false).expect("a report").without_isolation();
+                report.run();
+            }
             assert_eq!(report.error(), None, "{msg:?}");
             let (_, tally) =
                 report.cases().find(|(case, _)| case.target == "7002").expect("a case");
             assert_eq!(tally.verdict(), Verdict::FailsOver, "{msg:?}");
-            tab.skip(15_000);
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// Only [`WhatIfMsg::ApplyFix`] changes the open cluster.
+/// Analyses run on copies, and do not change the open cluster.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum WhatIfMsg {
@@ -14,7 +14,7 @@ pub enum WhatIfMsg {
     Run,
     /// Stops it, and keeps its results so far.
     Cancel,
-    /// Selects a case of the report by its index.
+    /// Selects a case of the report or the rehearsal by its index.
     Select(usize),
     /// Plays the worst run of a case.
     WatchCase(usize),
@@ -37,4 +37,14 @@ pub enum WhatIfMsg {
     SaveCsv,
     /// Downloads the plots as SVG.
     SaveSvg,
+    /// Downloads this script of a fix.
+    SaveFix(String),
+    /// Lets ten seconds pass in the open cluster.
+    Wait,
+    /// Opens the project that the example scripts are written for, as a new lab.
+    OpenExampleProject,
+    /// Discards the edits to the chosen example script.
+    RestoreExample,
+    /// Opens the Share dialog. If the lab has passwords, it copies a link without them instead.
+    Share,
 }

@@ -28,6 +28,25 @@ pub const WHAT_IF_NAMES: [&str; 17] = [
     "conf",
 ];
 
+/// Further options of that topic. The length of [`WHAT_IF_NAMES`] is part of its public type.
+const MORE_WHAT_IF_NAMES: [&str; 9] = [
+    "also",
+    "max-downtime",
+    "max-lost-writes",
+    "host",
+    "zone",
+    "example",
+    "file",
+    "no-failures",
+    "omitted",
+];
+
+/// The option of the topic "What if" with this name, if there is one.
+#[doc(hidden)]
+pub fn what_if_option(name: &str) -> Option<&'static str> {
+    WHAT_IF_NAMES.iter().chain(&MORE_WHAT_IF_NAMES).copied().find(|known| *known == name)
+}
+
 /// What the bar above the stage shows, and which parts of the page are visible.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct NavigationView {

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct WhatIfView {
-    /// Report, Compare and Search.
+    /// Report, Compare, Search and Rehearse.
     pub tools: Vec<Choice>,
     /// The question, or its answer once that is complete.
     pub title: String,
@@ -47,6 +47,22 @@ pub struct WhatIfView {
     pub assumptions: Vec<String>,
     /// The options that change them.
     pub assumption_fields: Vec<Field>,
+    /// The heading above a long form. The answer in `title` is then shown below the form.
+    pub question: Option<String>,
+    /// The sentences that qualify the answer.
+    pub details: Vec<String>,
+    /// Whether a button leads to the field for hosts, because they are guessed or invalid.
+    pub offers_hosts: bool,
+    /// The risks of the proposed fix.
+    pub fix_warnings: Vec<String>,
+    /// The proposed fix as a shell script.
+    pub fix_script: String,
+    /// The applied fix as a shell script.
+    pub applied_script: String,
+    /// The risks of that script.
+    pub applied_warnings: Vec<String>,
+    /// The result of the last press on one of `buttons`.
+    pub feedback: String,
 }
 
 /// An option.
@@ -68,6 +84,26 @@ pub enum Field {
     Select(String, Vec<Choice>),
     /// Check boxes, and the label of their group.
     Checks(String, Vec<Choice>),
+    /// Several lines of text.
+    TextArea(TextArea),
+    /// A sentence about the field before it, with buttons.
+    Hint(String, Vec<Choice>),
+}
+
+/// A field for several lines of code or configuration.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct TextArea {
+    /// The name with which its text is sent.
+    pub name: String,
+    /// Its label.
+    pub label: String,
+    /// Its text.
+    pub value: String,
+    /// An example, shown while it is empty.
+    pub placeholder: String,
+    /// Whether it cannot be edited.
+    pub is_read_only: bool,
 }
 
 /// The cases of one kind of fault.
@@ -81,7 +117,7 @@ pub struct CaseGroup {
     pub more: String,
 }
 
-/// A case. Its results are empty until it has a run.
+/// A case, or several with the same result. Its results are empty until it has a run.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct CaseRow {
@@ -107,6 +143,10 @@ pub struct CaseRow {
     pub explanation: Option<String>,
     /// The name of its Watch button, and what that does.
     pub watch: Option<(String, Msg)>,
+    /// The share of the slots that are down; empty if the cluster stays up.
+    pub slots_down: String,
+    /// Whether it stays down, loses data or exceeds a limit.
+    pub fails: bool,
 }
 
 /// A fix, or why there is none.

@@ -15,12 +15,15 @@ use crate::seam::view::diagram::Diagram;
 use crate::seam::view::partition::Choice;
 use crate::words::order::Arrange;
 
+/// `assumed` hosts are shown in place of those of the lab, and cannot be changed here.
 pub(super) fn draw(
     cluster: &LiveCluster<'_>,
     is_editable: bool,
+    assumed: Option<Vec<Host>>,
     preview: Option<Preview>,
 ) -> Diagram {
-    let (lang, hosts) = (cluster.frame.lang, cluster.run.hosts());
+    let (is_own, is_editable) = (assumed.is_none(), is_editable && assumed.is_none());
+    let (lang, hosts) = (cluster.frame.lang, assumed.unwrap_or_else(|| cluster.run.hosts()));
     let mut grid = grid(cluster, &hosts, is_editable);
     preview.iter().for_each(|preview| mark_failed(cluster, &mut grid, preview));
     let args = [("nodes", cluster.len().into()), ("hosts", hosts.len().into())];
@@ -40,7 +43,7 @@ pub(super) fn draw(
     if grid.is_aggregated() || cluster.frame.is_text {
         diagram.menus.push(node_menu(lang, &grid));
     }
-    if let Some(node) = cluster.selected {
+    if let Some(node) = cluster.selected.filter(|_| is_own) {
         let host = grid.nodes[node].host;
         let is_on = hosts[host].servers.iter().any(|ix| cluster.run.world().is_up(*ix));
         let id = if is_on { "hosts-power-off" } else { "hosts-power-on" };
@@ -60,11 +63,10 @@ pub(super) fn draw(
     diagram
 }
 
-/// Shows the nodes of a case as stopped or cut off.
+/// Shows the nodes of a case as stopped, paused or cut off.
 fn mark_failed(cluster: &LiveCluster<'_>, grid: &mut Grid, preview: &Preview) {
     let failed: Vec<usize> = preview.nodes.iter().filter_map(|ix| cluster.index(*ix)).collect();
-    let (state, note) =
-        if preview.is_isolated { ("cutoff", "cut-off") } else { ("off", "tag-off") };
+    let (state, note) = preview.mark;
     for (index, node) in grid.nodes.iter_mut().enumerate() {
         if failed.contains(&index) {
             (node.mark.state, node.mark.note) = (state, word(cluster.frame.lang, note));
@@ -77,11 +79,12 @@ fn mark_failed(cluster: &LiveCluster<'_>, grid: &mut Grid, preview: &Preview) {
         }
     }
     for (index, host) in grid.hosts.iter_mut().enumerate() {
-        host.is_down |= grid
-            .nodes
-            .iter()
-            .enumerate()
-            .all(|(node, it)| it.host != index || failed.contains(&node));
+        host.is_down |= preview.marks_hosts
+            && grid
+                .nodes
+                .iter()
+                .enumerate()
+                .all(|(node, it)| it.host != index || failed.contains(&node));
     }
 }
 

@@ -16,7 +16,7 @@ use crate::app::Session;
 use crate::app::hashing::view::list_counts;
 use crate::app::run::Run;
 use crate::app::run::view::server_state::Members;
-use crate::app::what_if::view::preview;
+use crate::app::what_if::view::{declared_hosts, preview};
 use crate::say::word;
 use crate::seam::page::{StageKind, Topic};
 use crate::seam::view::diagram::Diagram;
@@ -56,7 +56,12 @@ fn of_run(session: &Session, run: &Run, members: &Members) -> Diagram {
             let marks: Vec<_> = nodes.into_iter().map(|node| cluster.mark(node)).collect();
             slot_map::bar(frame, &cluster.ranges(), &marks)
         }
-        StageKind::Hosts => hosts::draw(&cluster, session.can_edit_hosts(), preview(session)),
+        StageKind::Hosts => hosts::draw(
+            &cluster,
+            session.can_edit_hosts(),
+            declared_hosts(session),
+            preview(session),
+        ),
         StageKind::Slots => {
             let hashed = (state.topic == Topic::Hash).then(|| session.hashing.key());
             let slot =

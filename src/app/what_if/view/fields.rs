@@ -2,17 +2,18 @@
 
 use crate::app::what_if::options::{
     ASSUMPTIONS, DEFAULT_CHECK, DEFAULT_DIRECTIVE, DEFAULT_SEARCH_RUNS, NO_FAULTS, OTHER, Options,
-    Tool, default_seeds,
+    Tool,
 };
 use crate::say::{Lang, word};
 use crate::seam::msg::Msg;
 use crate::seam::msg::what_if::WhatIfMsg;
 use crate::seam::view::partition::Choice;
-use crate::seam::view::what_if::{Field, WhatIfView};
+use crate::seam::view::what_if::{Field, TextArea, WhatIfView};
 use crate::what_if::output::search::goal_label;
 use crate::what_if::output::{case_title, scope};
 use crate::what_if::{
-    Case, Cluster, FaultKind, Goal, LATENCY, NODE_TIMEOUT, REPLICAS, default_values,
+    Case, Cluster, Fault, FaultKind, Goal, LATENCY, NODE_TIMEOUT, OPTIONAL_FAULTS, REPLICAS,
+    default_values,
 };
 
 const ASSUMPTION_LABELS: [&str; 4] = [
@@ -21,11 +22,16 @@ const ASSUMPTION_LABELS: [&str; 4] = [
     "what-if-field-rate",
     "what-if-field-wait",
 ];
+const TEXT_AREAS: [(&str, &str); 3] = [
+    ("host", "what-if-field-hosts"),
+    ("zone", "what-if-field-zones"),
+    ("conf", "what-if-field-conf"),
+];
 
 struct Form<'a> {
     lang: Lang,
     options: &'a Options,
-    /// None while there is no cluster that is up.
+    /// With the assumptions. None while there is no cluster that is up.
     cluster: Option<&'a Cluster>,
 }
 
@@ -36,23 +42,25 @@ pub(super) fn add(view: &mut WhatIfView, lang: Lang, options: &Options, cluster:
     };
     let mut assumptions: Vec<Field> =
         ASSUMPTIONS.into_iter().zip(ASSUMPTION_LABELS).map(assumption).collect();
-    assumptions.push(form.text("conf", "what-if-field-conf", String::new()));
     let seeds = form.text(
         "seeds",
         "what-if-field-seeds",
-        cluster.map(|it| default_seeds(it).to_string()).unwrap_or_default(),
+        cluster.map(|it| options.default_seeds(it).to_string()).unwrap_or_default(),
     );
+    let limits = [
+        ("max-downtime", "what-if-field-max-downtime"),
+        ("max-lost-writes", "what-if-field-max-lost-writes"),
+    ]
+    .map(|(name, label)| form.text(name, label, word(lang, "what-if-no-limit")));
     match options.tool() {
         Tool::Report => {
-            let has_pairs = !options.get("pairs").is_empty();
-            let pairs = choice(
-                word(lang, "what-if-field-pairs"),
-                "pairs",
-                if has_pairs { "" } else { "yes" },
-                has_pairs,
-            );
-            view.fields = vec![Field::Checks(String::new(), vec![pairs])];
-            assumptions.push(seeds);
+            view.fields = vec![form.further_cases()];
+            assumptions.extend([seeds].into_iter().chain(limits));
+        }
+        Tool::Rehearse => {
+            let switch = form.switch("no-failures", "what-if-field-no-failures");
+            view.fields = vec![Field::Checks(String::new(), vec![switch])];
+            assumptions.extend([seeds].into_iter().chain(limits));
         }
         Tool::Compare => {
             view.fields = form.comparison();
@@ -67,11 +75,27 @@ pub(super) fn add(view: &mut WhatIfView, lang: Lang, options: &Options, cluster:
             ));
         }
     }
+    let area = |(name, label)| Field::TextArea(text_area(lang, name, label, options.get(name)));
+    assumptions.extend(TEXT_AREAS.map(area));
     view.assumption_fields = assumptions;
 }
 
-fn choice(label: String, name: &str, value: &str, on: bool) -> Choice {
+/// The message `label` has the placeholder as its attribute `example`.
+pub(super) fn text_area(lang: Lang, name: &str, label: &str, value: &str) -> TextArea {
+    let mut area = TextArea::default();
+    (area.name, area.label, area.value) = (name.into(), word(lang, label), value.into());
+    area.placeholder = word(lang, &format!("{label}.example"));
+    area
+}
+
+pub(super) fn choice(label: String, name: &str, value: &str, on: bool) -> Choice {
     Choice { label, msg: Some(Msg::WhatIf(WhatIfMsg::Choose(name.into(), value.into()))), on }
+}
+
+/// The list of the chosen names after one of them was added or removed.
+fn toggled(all: &[&str], chosen: &[&str], name: &str) -> String {
+    let after = all.iter().copied().filter(|it| chosen.contains(it) != (*it == name));
+    after.collect::<Vec<_>>().join(",")
 }
 
 impl Form<'_> {
@@ -102,6 +126,23 @@ impl Form<'_> {
         Field::Select(word(self.lang, label), entries.into_iter().map(entry).collect())
     }
 
+    fn switch(&self, name: &str, label: &str) -> Choice {
+        let is_on = !self.options.get(name).is_empty();
+        choice(word(self.lang, label), name, if is_on { "" } else { "yes" }, is_on)
+    }
+
+    /// The cases that a report has only on request.
+    fn further_cases(&self) -> Field {
+        let (all, chosen) = (OPTIONAL_FAULTS.map(Fault::name), self.options.list("also"));
+        let toggle = |name: &str| {
+            let label = word(self.lang, &["what-if-field-also", name].join("."));
+            choice(label, "also", &toggled(&all, &chosen, name), chosen.contains(&name))
+        };
+        let mut checks = vec![self.switch("pairs", "what-if-field-pairs")];
+        checks.extend(all.map(toggle));
+        Field::Checks(word(self.lang, "what-if-field-also"), checks)
+    }
+
     fn comparison(&self) -> Vec<Field> {
         let lang = self.lang;
         let settings = [
@@ -126,8 +167,7 @@ impl Form<'_> {
                 DEFAULT_DIRECTIVE.into(),
             ));
         }
-        let assumed = self.cluster.and_then(|cluster| self.options.assume(cluster.clone()).ok());
-        let values = assumed.map(|cluster| default_values(&cluster, self.options.setting()));
+        let values = self.cluster.map(|cluster| default_values(cluster, self.options.setting()));
         let is_time = [NODE_TIMEOUT, LATENCY].contains(&self.options.setting());
         let label = if is_time { "what-if-field-values-ms" } else { "what-if-field-values" };
         fields.push(self.text("values", label, values.unwrap_or_default()));
@@ -158,9 +198,8 @@ impl Form<'_> {
         }
         let (all, allowed) = (FaultKind::ALL.map(FaultKind::name), self.options.faults());
         let toggle = |name: &str| {
-            let after: Vec<&str> =
-                all.into_iter().filter(|it| allowed.contains(it) != (*it == name)).collect();
-            let value = if after.is_empty() { NO_FAULTS.into() } else { after.join(",") };
+            let after = toggled(&all, &allowed, name);
+            let value = if after.is_empty() { NO_FAULTS.into() } else { after };
             choice(
                 word(lang, &["what-if-fault", name].join(".")),
                 "faults",

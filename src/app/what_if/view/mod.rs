@@ -1,36 +1,39 @@
 //! View data for the topic "What if".
 
 mod fields;
+mod rehearsal;
 mod report;
+mod rows;
+mod status;
 
-use super::capture;
+use super::link::{OMITTED, shareable};
 use super::options::{Tool, ToolAnalysis};
-use super::task::{Task, TaskState};
+use super::source::{capture, is_as_pasted};
+use super::task::Task;
 use crate::app::Session;
 use crate::app::sharing::view::share_dialog::length_warning;
 use crate::say::{Lang, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::msg::what_if::WhatIfMsg;
-use crate::seam::page::{Dialog, Topic};
+use crate::seam::page::Topic;
 use crate::seam::view::diagram::{Diagram, Shape, Table, Target};
 use crate::seam::view::partition::Choice;
-use crate::seam::view::what_if::WhatIfView;
+use crate::seam::view::what_if::{Field, WhatIfView};
 use crate::shapes::spec::ContainerIx;
 use crate::timeline::link::LONGEST_LINK;
 use crate::what_if::output::plot::{Dot, Plot, RADIUS, circle};
 use crate::what_if::output::{self, case_title};
-use crate::what_if::{Analysis, Cluster, Comparison, Error, Fault, Search};
-use std::time::Duration;
-
-/// While an analysis runs, a longer estimate is shown.
-const MAX_SILENT: Duration = Duration::from_secs(10);
+use crate::what_if::{Analysis, Cluster, Comparison, Fault, Host, Placement, Search};
 
 /// A case as the view Hosts shows it.
 pub(crate) struct Preview {
     pub(crate) title: String,
     pub(crate) status: String,
     pub(crate) nodes: Vec<ContainerIx>,
-    pub(crate) is_isolated: bool,
+    /// The state that these nodes are drawn in, and the id of their label.
+    pub(crate) mark: (&'static str, &'static str),
+    /// Whether a host is drawn as down if all its nodes are affected.
+    pub(crate) marks_hosts: bool,
 }
 
 /// None in another topic.
@@ -42,7 +45,7 @@ pub(crate) fn draw(session: &Session) -> Option<WhatIfView> {
 pub(crate) fn preview(session: &Session) -> Option<Preview> {
     let (state, lang) = (&session.what_if, session.page.lang);
     let report = state.report().filter(|_| session.navigation.topic == Topic::WhatIf)?;
-    let index = state.shown_case()?;
+    let index = state.shown_case().filter(|_| report.error().is_none())?;
     let (case, tally) = (&report.cases[index], &report.tallies[index]);
     state.task()?.is_for(&capture(session.run.as_ref()), &state.options).then(|| Preview {
         title: case_title(lang, case),
@@ -52,8 +55,21 @@ pub(crate) fn preview(session: &Session) -> Option<Preview> {
             word(lang, "what-if-preview")
         ),
         nodes: case.affected(&report.cluster),
-        is_isolated: case.fault == Fault::Isolate,
+        mark: match case.fault {
+            Fault::Lose => ("off", "tag-off"),
+            Fault::Isolate => ("cutoff", "cut-off"),
+            Fault::Pause(_) | Fault::Freeze => ("paused", "tag-paused"),
+            Fault::Crash => ("off", "what-if-tag-restarts"),
+            Fault::NewAddress { .. } => ("off", "what-if-tag-new-address"),
+        },
+        marks_hosts: matches!(case.fault, Fault::Lose | Fault::Isolate),
     })
+}
+
+/// The hosts of the analysis, if the topic is open and its options change those of the lab.
+pub(crate) fn declared_hosts(session: &Session) -> Option<Vec<Host>> {
+    let run = session.run.as_ref().filter(|_| session.navigation.topic == Topic::WhatIf)?;
+    session.what_if.options.hosts(run).ok().filter(|hosts| *hosts != run.hosts())
 }
 
 /// While a run of the topic is watched: which, and the way back.
@@ -76,6 +92,7 @@ const fn label(tool: Tool) -> &'static str {
         Tool::Report => "what-if-tool-report",
         Tool::Compare => "what-if-tool-compare",
         Tool::Search => "what-if-tool-search",
+        Tool::Rehearse => "what-if-tool-rehearse",
     }
 }
 
@@ -84,7 +101,10 @@ const fn label(tool: Tool) -> &'static str {
 fn column(session: &Session) -> WhatIfView {
     let (state, lang) = (&session.what_if, session.page.lang);
     let (open, cluster) = (state.options.tool(), capture(session.run.as_ref()));
-    let is_current = state.task().is_some_and(|task| task.is_for(&cluster, &state.options));
+    let files = session.bench.files();
+    let is_current = state.task().is_some_and(|task| {
+        task.is_for(&cluster, &state.options) && task.is_for_script(state.script(files), files)
+    });
     let tab = |tool: Tool| Choice {
         on: tool == open,
         ..button(
@@ -99,79 +119,60 @@ fn column(session: &Session) -> WhatIfView {
     let mut view = WhatIfView::default();
     view.tools = Tool::ALL.map(tab).into();
     view.title = word(lang, &format!("{}.title", label(open)));
-    fields::add(&mut view, lang, &state.options, cluster.as_ref().ok());
-    add_status(&mut view, session, cluster.as_ref().err(), is_current);
-    let analysed: Option<&Cluster> = match state.analysis() {
-        Some(ToolAnalysis::Report(it)) => Some(report::add(&mut view, session, it, is_current)),
-        Some(ToolAnalysis::Compare(it)) => Some(add_comparison(&mut view, session, it)),
-        Some(ToolAnalysis::Search(it)) => Some(add_search(&mut view, session, it)),
-        None => None,
-    };
+    let run = session.run.as_ref().filter(|_| cluster.is_ok());
+    let assumed = run.and_then(|run| state.options.capture(run).ok());
+    let assumed = assumed.as_ref().or(cluster.as_ref().ok());
+    fields::add(&mut view, lang, &state.options, assumed);
+    match open {
+        Tool::Rehearse => rehearsal::add_form(&mut view, session),
+        Tool::Search => view.intro = word(lang, "what-if-search-intro"),
+        Tool::Report | Tool::Compare => {}
+    }
+    status::add(&mut view, session, cluster.as_ref().err(), is_current);
+    let has_results = cluster.is_ok() && state.task().and_then(Task::error).is_none();
+    let analysed = state.analysis().filter(|_| has_results).map(|analysis| match analysis {
+        ToolAnalysis::Report(it) => report::add(&mut view, session, it, is_current),
+        ToolAnalysis::Compare(it) => add_comparison(&mut view, session, it),
+        ToolAnalysis::Search(it) => add_search(&mut view, session, it),
+        ToolAnalysis::Rehearse(it) => rehearsal::add(&mut view, session, it),
+    });
     if open != Tool::Search && analysed.is_some() {
-        view.buttons.push(link(lang, "what-if-share-results", Msg::Dialog(Some(Dialog::Share))));
+        view.buttons.push(button(lang, "what-if-share-results", WhatIfMsg::Share));
     }
-    if open == Tool::Search && view.intro.is_empty() {
-        view.intro = word(lang, "what-if-search-intro");
+    if let Some(cluster) = analysed.or(assumed) {
+        add_assumptions(&mut view, session, cluster);
     }
-    let assumed = cluster.ok().map(|it| state.options.assume(it.clone()).unwrap_or(it));
-    if let Some(cluster) = analysed.or(assumed.as_ref()) {
-        (view.settings, view.assumptions) =
-            (output::settings(lang, cluster), output::assumptions(lang, cluster));
-        let lacks_zones =
-            session.can_edit_hosts() && cluster.hosts.iter().all(|host| host.zone.is_empty());
-        view.assumptions.extend(lacks_zones.then(|| word(lang, "what-if-zones-hint")));
-    }
+    add_link_notes(&mut view, session);
     view
 }
 
-fn add_status(
-    view: &mut WhatIfView,
-    session: &Session,
-    unusable: Option<&Error>,
-    is_current: bool,
-) {
+fn add_assumptions(view: &mut WhatIfView, session: &Session, cluster: &Cluster) {
+    let lang = session.page.lang;
+    view.settings = output::settings(lang, cluster);
+    view.assumptions.extend(output::assumptions(lang, cluster));
+    if declared_hosts(session).is_some() {
+        view.settings.extend([" ", &word(lang, "what-if-hosts-declared")]);
+    } else if session.can_edit_hosts() && cluster.hosts.iter().all(|host| host.zone.is_empty()) {
+        view.assumptions.push(word(lang, "what-if-zones-hint"));
+    }
+    view.offers_hosts |= cluster.hosts.iter().any(|host| host.placement != Placement::Known);
+    if cluster.is_pasted() && session.run.as_ref().is_some_and(|run| !is_as_pasted(run)) {
+        view.details.push(word(lang, "what-if-changed-since-pasted"));
+    }
+}
+
+/// What this page's links leave out, and what the link that opened it did.
+fn add_link_notes(view: &mut WhatIfView, session: &Session) {
     let (state, lang) = (&session.what_if, session.page.lang);
-    let (task, is_search) = (state.task(), state.options.tool() == Tool::Search);
-    let analysis = state.analysis().map(ToolAnalysis::get);
-    let (done, total) = analysis.map_or((0, 0), Analysis::progress);
-    let estimate = analysis.map(Analysis::estimate).unwrap_or_default();
-    let args = [
-        ("done", done.into()),
-        ("total", total.into()),
-        ("time", output::estimate(lang, estimate).into()),
-    ];
-    let (is_running, task_state) =
-        (task.is_some_and(Task::is_running), task.map(|task| task.state));
-    let has_no_faults = is_search && state.options.faults().is_empty();
-    (view.status, view.is_warning) = match unusable
-        .or(task.and_then(Task::error).filter(|_| is_current))
-    {
-        _ if has_no_faults => (word(lang, "what-if-no-faults"), true),
-        Some(error) => (error.message(lang), true),
-        None if task.is_some() && !is_current => (word(lang, "what-if-outdated"), true),
-        None if task_state == Some(TaskState::Waiting) || is_running && MAX_SILENT < estimate => {
-            (text(lang, "what-if-large", &args), false)
-        }
-        None if task_state == Some(TaskState::Cancelled) => {
-            (text(lang, "what-if-cancelled", &args), true)
-        }
-        None if is_running => (word(lang, "what-if-running"), false),
-        None => (String::new(), false),
+    let note = |id, names: Vec<&str>| {
+        (!names.is_empty()).then(|| text(lang, id, &[("names", names.join(", ").into())]))
     };
-    view.progress = is_running.then(|| (done, total, text(lang, "what-if-progress", &args)));
-    let is_needed = !is_current || task_state != Some(TaskState::Started);
-    view.run = vec![match (is_running, is_search) {
-        (true, _) => button(lang, "what-if-cancel", WhatIfMsg::Cancel),
-        (_, true) => Choice { on: is_needed, ..button(lang, "what-if-search", WhatIfMsg::Run) },
-        _ => Choice {
-            on: is_needed,
-            ..button(
-                lang,
-                if done == 0 { "what-if-run" } else { "what-if-run-again" },
-                WhatIfMsg::Run,
-            )
-        },
-    }];
+    view.details.extend(note("what-if-link-lacked", state.options.list(OMITTED)));
+    if let Some(note) = note("what-if-link-omits", shareable(&state.options).1) {
+        view.assumption_fields.push(Field::Hint(note.clone(), Vec::new()));
+        view.notes.push(note);
+    }
+    view.feedback = state.feedback.map(|id| word(lang, id)).unwrap_or_default();
 }
 
 /// The width of the text column, as in `www/css/what-if.css`.

@@ -3,7 +3,7 @@
 use js_sys::Array;
 use slotlab_seam::msg::class::{ASSIGNMENT, EXERCISE, HAND_IN};
 use slotlab_seam::shapes::history::MARK;
-use slotlab_seam::view::navigation::{QUERY_NAMES, WHAT_IF_NAMES};
+use slotlab_seam::view::navigation::{QUERY_NAMES, what_if_option};
 use slotlab_seam::wish::Visit;
 use wasm_bindgen::JsValue;
 use web_sys::{Location, UrlSearchParams};
@@ -72,7 +72,7 @@ fn navigation_query() -> String {
     let is_ours = |pair: &&str| {
         pair.split('=')
             .next()
-            .is_some_and(|name| QUERY_NAMES.contains(&name) || WHAT_IF_NAMES.contains(&name))
+            .is_some_and(|name| QUERY_NAMES.contains(&name) || what_if_option(name).is_some())
     };
     let pairs: Vec<&str> = query.trim_start_matches('?').split('&').filter(is_ours).collect();
     if pairs.is_empty() { String::new() } else { format!("?{}", pairs.join("&")) }

@@ -1,4 +1,4 @@
-//! A table of the report. The arrow keys select a case, and Enter watches it.
+//! A table of a report or a rehearsal. The arrow keys select a case, and Enter watches it.
 
 use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::what_if::WhatIfMsg;
@@ -9,15 +9,22 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::sometimes;
 use yew::prelude::*;
 
-pub(super) fn table(group: &CaseGroup, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+/// With `has_heading` the title stands above the table, where a line of a script has room.
+pub(super) fn table(
+    group: &CaseGroup,
+    has_heading: bool,
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+) -> Html {
     let tab_stop = group.rows.iter().position(|row| row.explanation.is_some()).unwrap_or(0);
     let column = |id| html! { <th scope="col">{ word(lang, id) }</th> };
     // A narrow window changes the table's layout, which would take its roles away.
     html! {
         <>
+            if has_heading { <h3>{ &group.title }</h3> }
             <table class="cases" role="table" aria-label={group.title.clone()}>
                 <thead><tr>
-                    <th scope="col">{ &group.title }</th>
+                    <th scope="col"><span class={classes!(has_heading.then_some("vh"))}>{ &group.title }</span></th>
                     { for ["what-if-result", "what-if-downtime", "what-if-lost-writes"].map(column) }
                     <th scope="col"><span class="vh">{ word(lang, "what-if-watch") }</span></th>
                 </tr></thead>
@@ -46,14 +53,14 @@ fn row(row: &CaseRow, is_tab_stop: bool, lang: Lang, on_msg: &Callback<Msg>) -> 
         event.key().starts_with("Arrow").then(select)
     });
     let icon = match row.class.as_str() {
-        "stays-down" => Icon::Warning,
+        _ if row.fails => Icon::Warning,
         "stays-up" => Icon::Check,
         _ => Icon::Redo,
     };
     let (tabindex, onclick) =
         (if is_tab_stop { "0" } else { "-1" }, on_msg.reform(move |_: MouseEvent| select()));
     html! {
-        <tbody key={index} class={classes!(row.class.clone(), is_selected.then_some("selected"))}>
+        <tbody key={index} class={classes!(row.class.clone(), row.fails.then_some("fails"), is_selected.then_some("selected"))}>
             <tr role="row">
                 <th scope="row" role="rowheader" onclick={&onclick}>
                     <button class="case" id={is_selected.then_some("what-if-selected")} aria-expanded={is_selected.to_string()} {tabindex} {onkeydown} {onkeyup}>
@@ -63,7 +70,9 @@ fn row(row: &CaseRow, is_tab_stop: bool, lang: Lang, on_msg: &Callback<Msg>) -> 
                 <td role="cell" class="verdict" onclick={&onclick}>
                     if !row.verdict.is_empty() { <IconView {icon} /><b>{ &row.verdict }</b>{ " " }<small>{ &row.reason }</small> }
                 </td>
-                <td role="cell" class="downtime" data-label={word(lang, "what-if-downtime")} onclick={&onclick}>{ &row.downtime }</td>
+                <td role="cell" class="downtime" data-label={word(lang, "what-if-downtime")} onclick={&onclick}>
+                    if !row.downtime.is_empty() { { &row.downtime }{ " " }<small>{ &row.slots_down }</small> }
+                </td>
                 <td role="cell" class="lost" data-label={word(lang, "what-if-lost-writes")} onclick={&onclick}>{ &row.lost_writes }</td>
                 <td role="cell" class="watch">
                     if let Some((name, msg)) = row.watch.clone() {
@@ -73,7 +82,7 @@ fn row(row: &CaseRow, is_tab_stop: bool, lang: Lang, on_msg: &Callback<Msg>) -> 
                     }
                 </td>
             </tr>
-            if let Some(why) = &row.explanation { <tr role="row" class="why-row"><td role="cell" colspan="5">{ why }</td></tr> }
+            if let Some(why) = row.explanation.as_ref().filter(|it| !it.is_empty()) { <tr role="row" class="why-row"><td role="cell" colspan="5">{ why }</td></tr> }
         </tbody>
     }
 }

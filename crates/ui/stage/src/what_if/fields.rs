@@ -1,10 +1,10 @@
-//! The options of an analysis. Enter in a text field runs it.
+//! The options of an analysis. Enter in a text field runs it, and Ctrl+Enter in a text area.
 
 use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::what_if::WhatIfMsg;
 use slotlab_seam::view::partition::Choice;
-use slotlab_seam::view::what_if::Field;
-use slotlab_ui_kit::choice::ChoiceSelect;
+use slotlab_seam::view::what_if::{Field, TextArea};
+use slotlab_ui_kit::choice::{ChoiceSelect, button};
 use slotlab_ui_kit::input::{sometimes, value};
 use yew::prelude::*;
 
@@ -40,7 +40,34 @@ fn field(field: &Field, on_msg: &Callback<Msg>) -> Html {
                 { for choices.iter().map(|it| check(it, on_msg)) }
             </fieldset>
         },
+        Field::TextArea(area) => text_area(area, on_msg),
+        Field::Hint(text, choices) => html! {
+            <div key="hint" class="field-hint">
+                <small role="status">{ text }</small>
+                { for choices.iter().map(|it| button(it, on_msg)) }
+            </div>
+        },
         _ => html! {},
+    }
+}
+
+fn text_area(area: &TextArea, on_msg: &Callback<Msg>) -> Html {
+    let name = area.name.clone();
+    let oninput = on_msg
+        .reform(move |event: InputEvent| Msg::WhatIf(WhatIfMsg::Type(name.clone(), value(&event))));
+    let onkeydown = sometimes(on_msg, |event: KeyboardEvent| {
+        (event.key() == "Enter" && (event.ctrl_key() || event.meta_key())).then(|| {
+            event.prevent_default();
+            Msg::WhatIf(WhatIfMsg::Run)
+        })
+    });
+    html! {
+        <label key={area.name.clone()} class="multiline">
+            <span>{ &area.label }</span>
+            <textarea class="field" id={format!("what-if-field-{}", area.name)} name={area.name.clone()} value={area.value.clone()}
+                placeholder={area.placeholder.clone()} readonly={area.is_read_only} wrap="off"
+                autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" {oninput} {onkeydown} />
+        </label>
     }
 }
 

@@ -11,6 +11,7 @@ use slotlab_seam::view::diagram::Diagram;
 use slotlab_seam::view::what_if::{FixCard, WhatIfView};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::choice::{button, buttons, segment};
+use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
 
@@ -30,6 +31,7 @@ pub struct WhatIfProps {
 /// The column.
 #[component]
 pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Html {
+    let details = use_node_ref();
     let copied = use_state_eq(|| false);
     let on_msg = &*use_memo(on_msg.clone(), |on_msg| {
         let copied = copied.setter();
@@ -43,8 +45,8 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
     let group = |(index, group)| {
         html! {
             <key={index}>
-                { cases::table(group, lang, on_msg) }
-                if index == 0 { <div class="proposed">{ for view.fix.iter().map(|fix| card(fix, on_msg)) }</div> }
+                { cases::table(group, view.question.is_some(), lang, on_msg) }
+                if index == 0 { <div class="proposed">{ for view.fix.iter().map(|fix| card(fix, &view.fix_warnings, &view.fix_script, lang, on_msg)) }</div> }
             </>
         }
     };
@@ -52,35 +54,60 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
         <section class="lead what-if" aria-label={word(lang, "topic-what-if")}>
             { for task.iter().filter(|it| !it.is_empty()).map(|task| html! { <p class="task">{ task }</p> }) }
             <div class="seg" role="group" aria-label={word(lang, "what-if-tools")}>{ for view.tools.iter().map(|it| segment(it, on_msg)) }</div>
-            <h2 id="what-if-title" tabindex="-1" aria-live="polite">{ &view.title }</h2>
+            <h2 id="what-if-title" tabindex="-1" aria-live="polite">{ view.question.as_ref().unwrap_or(&view.title) }</h2>
+            <div>if view.question.is_none() { { qualifiers(view) } }</div>
             <p class="sec intro">{ &view.intro }</p>
-            { assumptions(view, lang, on_msg) }
-            <div class="controls">
-                { fields::all(&view.fields, on_msg) }
-                <span>
-                    if view.fix.as_ref().is_some_and(|fix| !fix.steps.is_empty()) {
-                        <button class="btn pri" onclick={|_| browser::focus_on(".what-if .proposed h3")}>{ word(lang, "what-if-show-fix") }</button>
-                    }
-                </span>
-                { for view.run.iter().map(|it| button(it, on_msg)) }
-            </div>
+            { assumptions(view, &details, lang, on_msg) }
+            { controls(view, &details, lang, on_msg) }
             { status(view) }
-            <div>{ for view.applied.iter().map(|it| card(it, on_msg)) }</div>
+            <div aria-live="polite">if view.question.as_ref().is_some_and(|it| *it != view.title) { <h2>{ &view.title }</h2> }</div>
+            <div>if view.question.is_some() { { qualifiers(view) } }</div>
+            <div>{ for view.applied.iter().map(|it| card(it, &view.applied_warnings, &view.applied_script, lang, on_msg)) }</div>
             <div>{ for view.groups.iter().enumerate().map(group) }</div>
             <div class="plot">{ for view.plot.iter().map(|it| plot(it, lang, on_msg)) }</div>
             <div class="plot">{ for view.table.iter().map(table) }</div>
             if !view.story.is_empty() { <ol class="found">{ for view.story.iter().map(|(at, step)| html! { <li><b>{ at }</b>{ " " }<span>{ step }</span></li> }) }</ol> }
             <div>{ for view.notes.iter().map(|note| html! { <p class="note">{ note }</p> }) }</div>
             { buttons(&view.buttons, on_msg) }
-            <p role="status">{ copied.then(|| word(lang, "what-if-copied")) }</p>
+            <p role="status" class="feedback">{ if *copied { word(lang, "what-if-copied") } else { view.feedback.clone() } }</p>
         </section>
     }
 }
 
-/// The settings that the results rest on, which unfold into their fields.
-fn assumptions(view: &WhatIfView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn qualifiers(view: &WhatIfView) -> Html {
+    html! { <>{ for view.details.iter().map(|line| html! { <p class="qualifier">{ line }</p> }) }</> }
+}
+
+/// `details` is the element with the assumptions.
+fn controls(view: &WhatIfView, details: &NodeRef, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let details = details.clone();
+    let show_hosts = move |_: MouseEvent| {
+        if let Some(details) = details.cast::<web_sys::Element>() {
+            // Only an invalid name is refused.
+            _ = details.set_attribute("open", "");
+        }
+        browser::focus("what-if-field-host");
+    };
     html! {
-        <details>
+        <div class="controls">
+            { fields::all(&view.fields, on_msg) }
+            <span>
+                if view.offers_hosts { <button class="btn" onclick={show_hosts}>{ word(lang, "what-if-declare-hosts") }</button> }
+            </span>
+            <span>
+                if view.fix.as_ref().is_some_and(|fix| !fix.steps.is_empty()) {
+                    <button class="btn pri" onclick={|_| browser::focus_on(".what-if .proposed h3")}>{ word(lang, "what-if-show-fix") }</button>
+                }
+            </span>
+            { for view.run.iter().map(|it| button(it, on_msg)) }
+        </div>
+    }
+}
+
+/// The settings that the results rest on, which unfold into their fields.
+fn assumptions(view: &WhatIfView, details: &NodeRef, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        <details ref={details}>
             <summary><b>{ word(lang, "what-if-assumptions") }</b>{ " " }{ &view.settings }</summary>
             <div class="controls">
                 { fields::all(&view.assumption_fields, on_msg) }
@@ -112,15 +139,37 @@ fn plot(diagram: &Diagram, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn card(fix: &FixCard, on_msg: &Callback<Msg>) -> Html {
+fn card(
+    fix: &FixCard,
+    warnings: &[String],
+    script: &str,
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+) -> Html {
     html! {
         <section class="fix">
             <h3 tabindex="-1">{ &fix.title }</h3>
+            <div role="status">{ for warnings.iter().map(|line| html! { <p class="risk"><IconView icon={Icon::Warning} />{ line }</p> }) }</div>
             if !fix.steps.is_empty() {
                 <ol>{ for fix.steps.iter().map(|(what, effect)| html! { <li>{ what }<small>{ effect }</small></li> }) }</ol>
             }
             <div role="status">{ for fix.result.iter().map(|line| html! { <p>{ line }</p> }) }</div>
             { buttons(&fix.buttons, on_msg) }
+            if !script.is_empty() { { script_block(script, lang, on_msg) } }
         </section>
+    }
+}
+
+fn script_block(script: &str, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let on_press = |msg: Msg| on_msg.reform(move |_: MouseEvent| msg.clone());
+    let (copy, save) = (Msg::Copy(script.into()), Msg::WhatIf(WhatIfMsg::SaveFix(script.into())));
+    html! {
+        <>
+            <pre role="group" tabindex="0" aria-label={word(lang, "what-if-fix-script-label")}>{ script }</pre>
+            <p class="row-of">
+                <button class="btn" onclick={on_press(copy)}>{ word(lang, "what-if-copy-script") }</button>
+                <button class="btn" onclick={on_press(save)}>{ word(lang, "what-if-save-script") }</button>
+            </p>
+        </>
     }
 }

@@ -1,0 +1,66 @@
+//! The tables of a report or a rehearsal, as the page shows them.
+
+use crate::app::Session;
+use crate::say::{Lang, text};
+use crate::seam::msg::Msg;
+use crate::seam::msg::what_if::WhatIfMsg;
+use crate::seam::view::what_if::{CaseGroup, CaseRow};
+use crate::what_if::output::table::{Row, Table};
+use crate::what_if::{Verdict, output};
+
+/// A table shows no more rows.
+const MAX_ROWS: usize = 40;
+/// A row names so many targets, and more when it is selected.
+const MAX_TARGETS: usize = 3;
+const MAX_SELECTED_TARGETS: usize = 100;
+
+/// `run_title` names the run with an index.
+pub(super) fn groups(
+    session: &Session,
+    tables: Vec<Table>,
+    run_title: &dyn Fn(usize) -> String,
+) -> Vec<CaseGroup> {
+    let (lang, selected) = (session.page.lang, session.what_if.selected);
+    let group = |Table { title, rows }| {
+        let hidden: usize = rows.iter().skip(MAX_ROWS).map(|row| row.targets.len()).sum();
+        let more =
+            (0 < hidden).then(|| text(lang, "what-if-more-cases", &[("count", hidden.into())]));
+        let rows = rows.into_iter().take(MAX_ROWS).map(|it| row(lang, it, selected, run_title));
+        CaseGroup { title, rows: rows.collect(), more: more.unwrap_or_default() }
+    };
+    tables.into_iter().map(group).collect()
+}
+
+fn row(
+    lang: Lang,
+    row: Row,
+    selected: Option<usize>,
+    run_title: &dyn Fn(usize) -> String,
+) -> CaseRow {
+    let (mut view, tally) = (CaseRow::default(), &row.tally);
+    (view.index, view.scope, view.roles) = (row.index, row.scope, row.roles);
+    view.target = output::list(lang, &row.targets, MAX_TARGETS);
+    if selected == Some(row.index) {
+        let all = (MAX_TARGETS < row.targets.len()).then(|| {
+            let names = output::list(lang, &row.targets, MAX_SELECTED_TARGETS);
+            text(lang, "what-if-same-result", &[("names", names.into())])
+        });
+        view.explanation =
+            Some(format!("{} {}", row.explanation, all.unwrap_or_default()).trim().into());
+    }
+    if tally.runs() == 0 {
+        return view;
+    }
+    (view.verdict, view.reason, view.fails) = (row.verdict, row.reason, row.fails);
+    let worst =
+        [Verdict::LosesData, Verdict::StaysDown].into_iter().find(|it| 0 < tally.count(*it));
+    view.class = worst.unwrap_or(tally.verdict()).name().into();
+    (view.downtime, view.lost_writes) = (row.downtime, output::lost_writes(lang, tally));
+    if tally.verdict() != Verdict::StaysUp {
+        let share = output::slots_down(lang, tally);
+        view.slots_down = text(lang, "what-if-share-of-slots", &[("share", share.into())]);
+    }
+    let name = text(lang, "what-if-watch-case", &[("case", run_title(row.index).into())]);
+    view.watch = Some((name, Msg::WhatIf(WhatIfMsg::WatchCase(row.index))));
+    view
+}
