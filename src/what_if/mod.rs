@@ -93,7 +93,6 @@ pub use {
 };
 
 pub(crate) use compare::default_values;
-pub(crate) use fix::Step;
 pub(crate) use fix::apply::{Driver, apply};
 pub(crate) use fix::state::FixState;
 pub(crate) use report::OPTIONAL_FAULTS;

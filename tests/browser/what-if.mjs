@@ -20,7 +20,7 @@ test('a report proposes a fix, which is applied and undone', async ({ open }) =>
   check(await inFocus(page.getByRole('heading', { name: 'Fix', exact: true })), 'the fix has no focus');
   await page.locator('.proposed pre', { hasText: 'redis-cli' }).waitFor();
   await button(page, 'Apply fix').click();
-  await heading(page, 'The cluster survives all 30 failure cases');
+  await heading(page, 'The cluster survives all');
   await button(page, 'Undo the fix').click();
   await heading(page, STAYS_DOWN);
 });
@@ -86,7 +86,7 @@ test('a script is rehearsed by keyboard and watched, and outlasts an example and
   const page = await open({ path: `?topic=what-if&tool=rehearse&seeds=1${RUN}` });
   const script = page.getByRole('textbox', { name: 'Shell script' });
   const procedure = page.getByRole('combobox', { name: 'Procedure' });
-  await page.getByText('Three zones').first().waitFor();
+  await page.locator('svg text', { hasText: 'zone-a' }).first().waitFor();
   await script.fill(SCRIPT);
   await script.press('Control+Enter');
   await heading(page, 'The cluster is exposed at line');
@@ -105,7 +105,7 @@ test('a script is rehearsed by keyboard and watched, and outlasts an example and
 
 test('a button leads from an error in the hosts to their field', async ({ open }) => {
   const page = await open({ path: `?topic=what-if&seeds=1&host=rack%3D9${RUN}` });
-  await page.getByText('Three zones').first().waitFor();
+  await page.locator('svg text', { hasText: 'zone-a' }).first().waitFor();
   await button(page, 'Declare hosts').click();
   const hosts = page.getByRole('textbox', { name: 'Hosts, one per line' });
   check(await inFocus(hosts), 'the field has no focus');

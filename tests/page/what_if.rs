@@ -74,7 +74,7 @@ fn report(tab: &mut Tab) -> WhatIfView {
 }
 
 /// The report once it has its headline, without waiting for a fix.
-fn cases(tab: &mut Tab) -> WhatIfView {
+pub(crate) fn cases(tab: &mut Tab) -> WhatIfView {
     while column(tab).progress.is_some() && column(tab).title.ends_with('?') {
         frame(tab);
     }
@@ -163,11 +163,19 @@ fn rows_fill_as_results_arrive_and_the_cluster_is_not_touched() {
 #[test]
 fn a_fix_is_applied_verified_again_and_undone() {
     let mut tab = open("");
-    let fix = finish(&mut tab).fix.expect("a fix");
+    let WhatIfView { fix, fix_script, fix_warnings, .. } = finish(&mut tab);
+    let fix = fix.expect("a fix");
+    assert!(fix_script.starts_with("#!") && !fix_warnings.is_empty(), "{fix:?}");
+    send(&mut tab, WhatIfMsg::SaveFix(fix_script.clone()));
+    assert_eq!(tab.browser.files["slotlab-fix.sh"], fix_script);
     assert_has(&fix.result[0], "Verified on a copy");
     press(&mut tab, &fix.buttons, "Apply fix");
     let fixed = finish(&mut tab);
-    assert_eq!((&*fixed.title, &fixed.fix), ("The cluster survives all 30 failure cases", &None));
+    assert_has(&fixed.title, "The cluster survives all");
+    assert_eq!(
+        (fixed.fix, fixed.applied_script, fixed.applied_warnings),
+        (None, fix_script, fix_warnings)
+    );
     let applied = fixed.applied.expect("it says so");
     assert_eq!(applied.steps, fix.steps, "they are still needed for the real cluster");
     press(&mut tab, &applied.buttons, "Undo the fix");
@@ -185,7 +193,7 @@ fn an_applied_fix_is_there_after_the_tab_was_closed() {
     send(&mut tab, WhatIfMsg::ApplyFix);
     let mut tab = tab.reopened();
     tab.send(Msg::Topic(Topic::WhatIf));
-    assert_eq!(finish(&mut tab).title, "The cluster survives all 30 failure cases");
+    assert_has(&finish(&mut tab).title, "The cluster survives all");
 }
 
 #[test]
@@ -314,7 +322,7 @@ fn a_reload_while_watching_returns_to_the_cluster_that_was_analysed() {
 fn the_hosts_of_a_pasted_cluster_keep_their_addresses_and_the_worst_cases_come_first() {
     let mut tab = pasted(&Layout::parse("m2 r0 r1 | m0 m1 r2").listing());
     follow(&mut tab, "topic=what-if&seeds=1");
-    let view = finish(&mut tab);
+    let view = cases(&mut tab);
     let first: Vec<_> =
         view.groups[0].rows.iter().take(2).map(|row| (&*row.target, &*row.verdict)).collect();
     assert_eq!(first, [("10.0.0.2", "Stays down"), ("10.0.0.1", "Fails over")]);

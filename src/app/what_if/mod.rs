@@ -21,15 +21,13 @@ use crate::say::{Lang, text, word};
 use crate::seam::msg::what_if::WhatIfMsg;
 use crate::sim::{Action, World};
 use crate::timeline::Recording;
+use crate::what_if::output::fix::FixText;
 use crate::what_if::output::{self, case_title};
-use crate::what_if::{
-    self, Analysis, Cluster, Driver, FixState, Job, Output, Report, Runner, Step,
-};
+use crate::what_if::{self, Analysis, Driver, FixState, Job, Output, Report, Runner};
 use crate::words::{Millis, from_json};
 use options::{Options, Tool, ToolAnalysis};
 use scripts::{SCRIPT, ScriptChoice, Scripts};
 use source::capture;
-use std::sync::Arc;
 use std::time::Duration;
 use task::{Task, TaskState};
 
@@ -51,9 +49,8 @@ pub(crate) struct Watching {
 struct AppliedFix {
     /// The run, and how many actions it had afterwards.
     run: (u64, usize),
-    steps: Vec<Step>,
-    /// The cluster after the steps.
-    cluster: Arc<Cluster>,
+    /// In each language of [`Lang::ALL`]. It is still needed for the real cluster.
+    texts: Vec<FixText>,
 }
 
 #[derive(Debug, Default)]
@@ -331,10 +328,7 @@ impl WhatIf {
             (ToolAnalysis::Report(report), &WhatIfMsg::WatchCase(case)) => {
                 Some((report.recording(case)?, case_title(lang, &report.cases[case])))
             }
-            (
-                ToolAnalysis::Report(report),
-                WhatIfMsg::WatchFix,
-            ) => {
+            (ToolAnalysis::Report(report), WhatIfMsg::WatchFix) => {
                 let (case, fixed) = (&report.cases[self.shown_case()?], report.fixed()?);
                 let index = fixed.cases.iter().position(|other| other.id() == case.id())?;
                 Some((
@@ -376,8 +370,10 @@ impl WhatIf {
             Ok(()) => {
                 self.applied = Some(AppliedFix {
                     run: (run.life(), run.deeds()),
-                    steps: fix.plan.steps.clone(),
-                    cluster: fix.report.cluster.clone(),
+                    texts: Lang::ALL
+                        .iter()
+                        .filter_map(|it| output::fix::describe(*it, report))
+                        .collect(),
                 })
             }
             Err(error) => *cx.notice = Some(Notice::Miscued(error.message(cx.page.lang))),

@@ -6,9 +6,9 @@ use crate::compose::Files;
 use crate::say::Lang;
 use crate::seam::view::navigation::what_if_option;
 use crate::what_if::{
-    Analysis, Cluster, Comparison, FaultKind, Goal, Host, LATENCY, NODE_TIMEOUT,
-    RUNS_PER_SEED, Rehearsal, Report, Script, Search, Thresholds, WAIT, WRITE_RATE,
-    parse_directives, parse_number,
+    Analysis, Cluster, Comparison, FaultKind, Goal, Host, LATENCY, NODE_TIMEOUT, RUNS_PER_SEED,
+    Rehearsal, Report, Script, Search, Thresholds, WAIT, WRITE_RATE, parse_directives,
+    parse_number,
 };
 use std::collections::BTreeMap;
 

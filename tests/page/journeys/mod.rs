@@ -41,8 +41,8 @@ fn what_if_works_after_the_tour() {
     let mut journey = check(&[Tour, Wait(1000), Tour, Summary, WhatIf]);
     assert!(journey.tab.world().node(journey.tab.node("7001")).is_none(), "the tour kills 7001");
     WhatIf.take(&mut journey.tab, 0);
-    let report = journey.tab.view().what_if.expect("the topic is open");
-    assert!(report.intro.starts_with("7001 is already down"), "{}", report.intro);
+    let report = crate::what_if::cases(&mut journey.tab);
+    assert!(report.details.concat().contains("7001 is already down"), "{:?}", report.details);
     assert!(report.groups.iter().flat_map(|group| &group.rows).any(|row| !row.verdict.is_empty()));
 }
 

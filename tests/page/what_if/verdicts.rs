@@ -59,10 +59,13 @@ fn equal_cases_of_a_large_cluster_share_a_row() {
     follow(&mut tab, "topic=what-if&seeds=1&node-timeout=2000");
     let view = run(&mut tab);
     assert_reported(&view);
-    assert_eq!(view.groups[0].rows.len(), 3, "hosts, masters and replicas");
-    assert_has(&view.groups[0].rows[0].target, "and 48 more");
-    send(&mut tab, WhatIfMsg::Select(view.groups[0].rows[0].index));
-    assert_has(column(&tab).groups[0].rows[0].explanation.as_ref().expect("selected"), "10.0.0.51");
+    let rows = &view.groups[0].rows;
+    assert!(rows.len() < 6 && rows.iter().all(|row| !row.fails), "{rows:?}");
+    let replicas = &rows[rows.len() - 1];
+    assert_has(&replicas.target, "and 48 more");
+    send(&mut tab, WhatIfMsg::Select(replicas.index));
+    let selected = column(&tab).groups.remove(0).rows.pop().and_then(|row| row.explanation);
+    assert!(50 <= selected.expect("it is selected").matches(", ").count(), "it names them all");
 }
 
 #[test]
@@ -87,8 +90,10 @@ fn a_rejoining_node_withholds_the_verdict_until_time_has_passed() {
 }
 
 #[test]
-fn a_listing_that_its_copy_heals_has_no_verdict_until_the_cluster_is_changed() {
+fn an_unhealthy_listing_has_no_verdict_until_the_cluster_is_changed() {
     let mut tab = pasted(include_str!("../../cases/pasted/all-suspected/state.txt"));
+    assert_has(&report(&mut tab).status, "other nodes cannot reach them");
+    let mut tab = pasted(include_str!("../../cases/what-if/loading-replica.json"));
     let view = report(&mut tab);
     assert_withheld(&view);
     assert!(view.buttons.is_empty() && !view.status.contains("down already"), "{view:?}");

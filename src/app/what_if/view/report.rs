@@ -37,20 +37,24 @@ pub(super) fn add<'a>(
     // The fix would be the answer to an exercise.
     let is_exercise = session.class.at.is_some();
     let is_abandoned = !report.is_done() && !session.what_if.is_running();
-    view.fix = fix(lang, report, session.article.is_none())
-        .filter(|_| is_current && !is_exercise && !is_abandoned);
+    if is_current && !is_exercise && !is_abandoned {
+        add_fix(view, lang, report, session.article.is_none());
+    }
     let now = session.run.as_ref().map(|run| (run.life(), run.deeds()));
     let applied = session
         .what_if
         .applied
         .as_ref()
         .filter(|it| Some(it.run) == now && session.past.undone.is_empty());
-    view.applied = applied.map(|it| FixCard {
-        title: word(lang, "what-if-applied"),
-        steps: output::fix::steps_text(lang, &it.cluster, &it.steps),
-        result: Vec::new(),
-        buttons: vec![link(lang, "what-if-undo", Msg::Undo)],
-    });
+    if let Some(fix) = applied.and_then(|it| it.texts.get(lang as usize)).cloned() {
+        (view.applied_warnings, view.applied_script) = (fix.warnings, fix.script);
+        view.applied = Some(FixCard {
+            title: word(lang, "what-if-applied"),
+            steps: fix.steps,
+            result: Vec::new(),
+            buttons: vec![link(lang, "what-if-undo", Msg::Undo)],
+        });
+    }
     if report.is_done() && report.cases.len() <= MAX_COPIED_CASES {
         view.buttons.push(link(lang, "what-if-copy-report", Msg::Copy(report.to_text(lang))));
     }
@@ -60,8 +64,12 @@ pub(super) fn add<'a>(
     &report.cluster
 }
 
-fn fix(lang: Lang, report: &Report, has_builder: bool) -> Option<FixCard> {
-    let FixText { title, steps, result, .. } = output::fix::describe(lang, report)?;
+fn add_fix(view: &mut WhatIfView, lang: Lang, report: &Report, has_builder: bool) {
+    let Some(FixText { title, steps, result, warnings, script }) =
+        output::fix::describe(lang, report)
+    else {
+        return;
+    };
     let buttons = match &report.fix {
         FixState::Found(..) if report.is_done() => vec![
             Choice { on: true, ..button(lang, "what-if-apply", WhatIfMsg::ApplyFix) },
@@ -72,5 +80,6 @@ fn fix(lang: Lang, report: &Report, has_builder: bool) -> Option<FixCard> {
         }
         _ => Vec::new(),
     };
-    Some(FixCard { title, steps, result, buttons })
+    view.fix = Some(FixCard { title, steps, result, buttons });
+    (view.fix_warnings, view.fix_script) = (warnings, script);
 }
