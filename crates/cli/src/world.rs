@@ -22,6 +22,7 @@ use crate::record::Record;
 use crate::split::{RequestPiece, Splitter};
 use bytes::Bytes;
 use slotlab::script::{Catch, line};
+use slotlab::shapes::new_address::NewAddress;
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::service::Samples;
 use slotlab::sim::{Action, ClientId, Done, Entry, Log, OutsideReply, Refusal, What, World};
@@ -394,6 +395,9 @@ impl Simulation {
     pub(crate) fn act(&mut self, action: &Action) -> Result<Done, Refusal> {
         let done = self.record.act(&mut self.world, action, &mut self.ears);
         self.services.look(&self.world);
+        if done.is_ok() && NewAddress::of(action).is_some() {
+            self.translate_new_addresses();
+        }
         done
     }
 

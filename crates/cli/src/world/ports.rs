@@ -7,6 +7,17 @@ use std::net::SocketAddr;
 use std::sync::mpsc::{Receiver, channel};
 
 impl Simulation {
+    /// A node is about to get an address on which no real port listens.
+    pub(super) fn translate_new_addresses(&mut self) {
+        let Some(ip) = self.doors.first().map(|(port, _)| port.here.ip()) else { return };
+        if std::mem::take(&mut self.translates_new_addresses) {
+            match crate::addresses::open_fallback_port(ip) {
+                Ok(port) => self.translate_addresses(port),
+                Err(error) => eprintln!("slotlab: new addresses are not translated: {ip}: {error}"),
+            }
+        }
+    }
+
     /// Asks for ports to be opened and closed. The returned channel disconnects when that is done.
     pub(super) fn turn_doors(&mut self) -> Receiver<()> {
         let (pending, done) = channel();
@@ -19,15 +30,6 @@ impl Simulation {
         for (&port, &there) in &targets {
             if self.doors.iter().all(|(known, _)| known.here.port() != port) {
                 self.doors.push((PortMap { here: SocketAddr::new(ip, port), there }, false));
-            }
-        }
-        let has_moved =
-            |port: &PortMap| targets.get(&port.here.port()).is_some_and(|it| *it != port.there);
-        if self.translates_new_addresses && self.doors.iter().any(|(port, _)| has_moved(port)) {
-            self.translates_new_addresses = false;
-            match crate::addresses::open_fallback_port(ip) {
-                Ok(port) => self.translate_addresses(port),
-                Err(error) => eprintln!("slotlab: new addresses are not translated: {ip}: {error}"),
             }
         }
         for (port, is_open) in &mut self.doors {
