@@ -49,6 +49,8 @@ pub(crate) enum Cause {
     DiskLost,
     UnassignedSlots,
     WritesPaused,
+    /// This master answers a write with this error.
+    WritesRejected(ContainerIx, String),
     /// A master returned without its data before it was replaced.
     RestartedEmpty,
     /// A replica without its master's data was promoted.
@@ -77,6 +79,7 @@ impl Cause {
             Cause::DiskLost => "disk-lost",
             Cause::UnassignedSlots => "unassigned-slots",
             Cause::WritesPaused => "writes-paused",
+            Cause::WritesRejected(..) => "writes-rejected",
             Cause::RestartedEmpty => "restarted-empty",
             Cause::UnsyncedReplica => "unsynced-replica",
             Cause::KeysMissing => "keys-missing",

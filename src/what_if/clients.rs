@@ -7,7 +7,7 @@ use crate::shapes::writer::Writer;
 use crate::shapes::{Config, Fact};
 use crate::sim::history::{ClientKind, Operation, Outcome, Survival};
 use crate::sim::{Action, Entry, Log, Place, What, World};
-use crate::words::Millis;
+use crate::words::{Argv, Millis, Slot};
 
 /// A connection's interval is whole milliseconds. From this length on, rounding changes the rate by 1% at most.
 const MIN_INTERVAL: Millis = Millis(50);
@@ -79,6 +79,50 @@ pub(super) fn start_writers(
     let delayed =
         |nth: u64| actions.iter().map(move |action| (Millis(nth * 1000 / rate), action.clone()));
     (0..connections).flat_map(delayed).collect()
+}
+
+/// The masters that serve their slots but reject a new client's write to one of `keys`, each with its error.
+pub(super) fn rejecting_masters(
+    cluster: &Cluster,
+    world: &World,
+    keys: &[String],
+) -> Vec<(ContainerIx, String)> {
+    let (service, mut probe) = (world.service(), world.clone());
+    let argv = |words: &[String]| Argv::new(words.iter().cloned().map(bytes::Bytes::from));
+    let rejection = |ix: ContainerIx| {
+        let key = keys.iter().find(|key| service.of(Slot::of(key.as_bytes())).owner == Some(ix))?;
+        let mut error = String::new();
+        // A script may have changed the password, or started a node that has only its hash.
+        for config in [world.node(ix)?.config()].into_iter().chain(cluster.configs().next()) {
+            let (client, login) = (probe.open(ix), credentials(config));
+            if !login.is_empty() {
+                probe.call(client, argv(&[vec!["AUTH".into()], login].concat()));
+            }
+            let reply = probe.call(client, argv(&["RPUSH".into(), key.clone(), "1".into()]))?;
+            error = reply
+                .as_error()
+                .filter(|it| it.split(' ').next().is_some_and(is_rejection))?
+                .into();
+        }
+        Some((ix, error))
+    };
+    service.owners().into_iter().filter_map(rejection).collect()
+}
+
+/// The error codes that do not depend on the state of the cluster.
+fn is_rejection(code: &str) -> bool {
+    ["NOAUTH", "NOPERM", "OOM", "MISCONF"].contains(&code)
+}
+
+/// The time from the first to the last write that a client was denied. An old password does not count.
+pub(super) fn time_rejected(world: &World) -> Millis {
+    let writes = world.history().writes().filter(|it| it.kind == ClientKind::Application);
+    let rejected = writes
+        .filter(|it| it.error_code().is_some_and(|code| is_rejection(code) && code != "NOAUTH"));
+    let mut times = rejected.map(|it| it.started_at);
+    times
+        .next()
+        .map_or(Millis(0), |first| times.next_back().unwrap_or(first).since(first).max(Millis(1)))
 }
 
 /// What a run needs of its log.

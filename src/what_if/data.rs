@@ -20,8 +20,11 @@ pub(super) fn keys_in(mut slots: SlotSet) -> Vec<String> {
         .collect()
 }
 
+/// A key that was given an expiry time is as good as gone.
 pub(super) fn has_key(world: &World, ix: ContainerIx, key: &str) -> bool {
-    world.node(ix).is_some_and(|node| node.keyspace().get(key.as_bytes()).is_some())
+    world.node(ix).is_some_and(|node| {
+        node.keyspace().get(key.as_bytes()).is_some_and(|it| it.expires.is_none())
+    })
 }
 
 /// Whether any of these keys is known to be lost. That is not known while the master of its slot is down or `gone`.

@@ -70,6 +70,7 @@ impl Error {
             Error::Differs(_) => Some("copy-differs"),
             Error::NoWrites(_) => Some("no-writes"),
             Error::Script(_) => Some("script"),
+            Error::InFile { error, .. } => error.no_verdict_reason(),
             Error::TooManyWrites => Some("too-many-writes"),
             _ => None,
         }
@@ -78,6 +79,7 @@ impl Error {
     /// The error message in `lang`. `Display` gives it in English.
     pub fn message(&self, lang: Lang) -> String {
         let quoted = |text: &str| text.chars().take(MAX_QUOTED).collect::<String>().into();
+        let with = |id, name, value: &str| text(lang, id, &[(name, quoted(value))]);
         let count = |id, count: u64| text(lang, id, &[("count", count.into())]);
         let with_reason = |id, reasons: &[String]| {
             text(
@@ -90,17 +92,13 @@ impl Error {
             Error::NoCluster => word(lang, "what-if-no-cluster"),
             Error::Down(slots) => count("what-if-down", (*slots).into()),
             Error::DownWithSettings(slots) => count("what-if-down-with-settings", (*slots).into()),
-            Error::StepTimeout(node) => {
-                text(lang, "what-if-step-timeout", &[("node", quoted(node))])
-            }
-            Error::UnknownSetting(name) => {
-                text(lang, "what-if-unknown-setting", &[("name", quoted(name))])
-            }
+            Error::StepTimeout(node) => with("what-if-step-timeout", "node", node),
+            Error::UnknownSetting(name) => with("what-if-unknown-setting", "name", name),
             Error::OtherVersion { name, version, known } => {
                 let args = [("name", name), ("version", version), ("known", known)];
                 text(lang, "what-if-other-version", &args.map(|(key, it)| (key, quoted(it))))
             }
-            Error::NeedsFile(name) => text(lang, "what-if-needs-file", &[("name", quoted(name))]),
+            Error::NeedsFile(name) => with("what-if-needs-file", "name", name),
             Error::InFile { file, line, error } => {
                 format!("{file}:{line}: {}", error.message(lang))
             }
@@ -129,9 +127,7 @@ impl Error {
                 ];
                 text(lang, "what-if-unknown-choice", &args)
             }
-            Error::InvalidSeeds(value) => {
-                text(lang, "what-if-invalid-seeds", &[("value", quoted(value))])
-            }
+            Error::InvalidSeeds(value) => with("what-if-invalid-seeds", "value", value),
             Error::ValueCount(max) => count("what-if-value-count", *max as u64),
             Error::InvalidCheck(reasons) => with_reason("what-if-invalid-check", reasons),
             Error::TooManyPairs(max) => count("what-if-too-many-pairs", *max as u64),
@@ -139,9 +135,7 @@ impl Error {
                 with_reason("what-if-no-verdict", reasons)
             }
             Error::TooManyWrites => word(lang, "what-if-too-many-writes"),
-            Error::FixedAddress(node) => {
-                text(lang, "what-if-fixed-address", &[("node", quoted(node))])
-            }
+            Error::FixedAddress(node) => with("what-if-fixed-address", "node", node),
         }
     }
 }

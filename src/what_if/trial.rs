@@ -203,7 +203,7 @@ impl Trial {
     /// Runs until the outcome is certain. `since` is the time of the last disturbance.
     pub(super) fn finish(&mut self, cluster: &Cluster, since: Time) -> Outcome {
         let limits = Limits::new(cluster, self.world(), &self.impact);
-        let mut causes = loop {
+        let causes = loop {
             let until = self.world().now() + TICK;
             while self.step(until) {}
             let elapsed = until.since(since);
@@ -216,8 +216,25 @@ impl Trial {
                 break causes;
             }
         };
-        let (world, gone, is_up) = (&self.copy.world, &self.impact.gone, causes.is_empty());
-        let (downtime, full_outage) = self.meter.read(world.now());
+        self.outcome(cluster, causes)
+    }
+
+    fn outcome(&mut self, cluster: &Cluster, mut causes: Vec<Cause>) -> Outcome {
+        let (world, gone) = (&self.copy.world, &self.impact.gone);
+        let (mut downtime, full_outage) = self.meter.read(world.now());
+        let mut slots_down =
+            if causes.is_empty() { self.meter.peak } else { self.meter.unserved + self.meter.held };
+        // Permissions and memory limits change only with a script or a restart, and the meter does not see them.
+        if causes.is_empty() && self.impact.may_restart() {
+            downtime = downtime.max(clients::time_rejected(world));
+            let rejecting = clients::rejecting_masters(cluster, world, &self.copy.keys);
+            if let Some((master, error)) = rejecting.first() {
+                causes.push(Cause::WritesRejected(*master, error.clone()));
+                let nodes = rejecting.iter().filter_map(|(ix, _)| world.node(*ix));
+                slots_down = nodes.map(|node| u32::from(node.cluster().me().slots().len())).sum();
+            }
+        }
+        let is_up = causes.is_empty();
         let has_lost_data = data::is_any_lost(world, &self.copy.keys, gone);
         if has_lost_data && !causes.contains(&Cause::DiskLost) {
             causes.push(cause::of_data_loss(&self.impact, self.log.promotions));
@@ -225,7 +242,7 @@ impl Trial {
         Outcome {
             downtime: is_up.then_some(downtime),
             full_outage: (self.meter.unserved < Slot::COUNT.into()).then_some(full_outage),
-            slots_down: if is_up { self.meter.peak } else { self.meter.unserved + self.meter.held },
+            slots_down,
             lost_writes: clients::lost_writes(world, gone),
             has_lost_data,
             promotions: self.log.promotions,

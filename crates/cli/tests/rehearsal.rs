@@ -57,6 +57,16 @@ fn harm_without_a_failure_is_found() {
         ("redis-cli -h 10.0.0.1 flushall", "loses data"),
         ("redis-cli -h 10.0.0.1 cluster delslots 77", "leaves the cluster down"),
         ("redis-cli -h 10.0.0.1 client pause 8000 write", "exceeds a limit"),
+        ("redis-cli -h 10.0.0.1 acl setuser default off", "leaves the cluster down"),
+        ("redis-cli -h 10.0.0.1 config set maxmemory 1", "leaves the cluster down"),
+        (
+            "for rule in - +; do redis-cli -h 10.0.0.1 acl setuser default $rule@write; sleep 8; done",
+            "exceeds a limit",
+        ),
+        (
+            "for k in $(redis-cli -h 10.0.0.1 --scan); do redis-cli -h 10.0.0.1 expire $k 600; done",
+            "loses data",
+        ),
         ("exit 3", "exits with an error"),
     ] {
         let (code, report) =

@@ -109,6 +109,7 @@ fn a_crash_follows_the_restart_policy_and_can_lose_a_shard() {
 fn without_its_preconditions_there_is_no_verdict() {
     for (line, reason, part) in [
         ("check --state loading-replica.json", "copy-differs", "127.0.0.12:6380"),
+        ("check --state healthy.txt --conf rename-command+psync+x", "copy-differs", "PSYNC"),
         ("check --state healthy.txt --wait 2", "no-writes", "no write was acknowledged"),
         ("search --state healthy.txt --wait 2", "no-writes", "WAIT 2"),
         ("search --state healthy.txt --conf user+default+off", "no-writes", "NOAUTH"),

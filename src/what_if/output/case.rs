@@ -109,6 +109,10 @@ fn cause_text(cluster: &Cluster, cause: &Cause) -> (&'static str, Vec<(&'static 
         Cause::DiskLost => ("what-if-disk-lost", Vec::new()),
         Cause::UnassignedSlots => ("what-if-unassigned-slots", Vec::new()),
         Cause::WritesPaused => ("what-if-writes-paused", Vec::new()),
+        Cause::WritesRejected(ix, ref error) => (
+            "what-if-writes-rejected",
+            vec![("master", cluster.name(ix).into()), ("error", error.as_str().into())],
+        ),
         Cause::RestartedEmpty => ("what-if-restarted-empty", Vec::new()),
         Cause::UnsyncedReplica => ("what-if-unsynced-replica", Vec::new()),
         Cause::KeysMissing => ("what-if-keys-missing", Vec::new()),

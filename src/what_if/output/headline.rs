@@ -70,6 +70,7 @@ pub(super) fn cost(lang: Lang, cluster: &Cluster, runs: &Tally) -> Option<String
     let lost = runs.lost_writes().map_or(0, |(_, max)| u64::from(max));
     let id = match lost {
         _ if runs.has_unknown_loss => "what-if-cost-unknown",
+        0 if longest == Millis(0) => "what-if-cost-none",
         0 => "what-if-cost-no-loss",
         _ => "what-if-cost",
     };

@@ -84,7 +84,7 @@ pub(crate) fn lost_writes(lang: Lang, tally: &Tally) -> String {
 pub(crate) fn slots_down(lang: Lang, tally: &Tally) -> String {
     let (down, all) = (tally.slots_down, u32::from(Slot::COUNT));
     match (down * 100 + all / 2) / all {
-        _ if tally.runs() == 0 => word(lang, "what-if-unknown"),
+        _ if down == 0 && tally.downtime() != Some([Millis(0); 3]) => word(lang, "what-if-unknown"),
         0 | 100 if down % all != 0 => format!("{down}/{all}"),
         percent => format!("{percent}%"),
     }

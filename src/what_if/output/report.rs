@@ -82,8 +82,8 @@ pub(crate) fn tables(lang: Lang, report: &Report, is_grouped: bool) -> Vec<Table
         if !is_grouped {
             return index.to_string();
         }
-        [roles(lang, &report.cluster, case), tally.verdict().name().into(), slots_down(lang, tally)]
-            .concat()
+        let slots = if tally.is_fatal() { slots_down(lang, tally) } else { String::new() };
+        [roles(lang, &report.cluster, case), tally.verdict().name().into(), slots].concat()
     };
     let entries: Vec<Entry<'_>> =
         report.cases().enumerate().map(|(index, (case, tally))| (index, case, tally)).collect();

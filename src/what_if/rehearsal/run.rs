@@ -4,7 +4,6 @@ use super::changes::{ChangeTracker, Line, StepKey};
 use crate::say::{Lang, text};
 use crate::shapes::spec::ContainerIx;
 use crate::timeline::Recording;
-use crate::what_if::procedure::MAX_DURATION;
 use crate::what_if::secrets::Secrets;
 use crate::what_if::simulation::{Simulation, TICK};
 use crate::what_if::trial::{Limits, Outcome, Trial, WATCHED_AFTER};
@@ -92,13 +91,9 @@ impl Baseline {
             {
                 loss_line = Some(key.line);
             }
-            let progress = Script::progress(world);
-            match progress.end {
+            match Script::progress(world).end {
                 _ if MAX_STEPS < steps.len() => return Err(too_many_steps()),
                 Some(end) => break end,
-                None if MAX_DURATION < world.now().since(start) => {
-                    break Err(ScriptError::NeverEnds { line: progress.line });
-                }
                 None => run.advance(true),
             }
         };
@@ -156,11 +151,14 @@ impl Baseline {
         let start = run.trial.world().now();
         run.changes.changed_at = start;
         run.trial.inject(cluster, case);
+        if !matches!(moment, Moment::At(_)) {
+            return Ok((run.trial.finish(cluster, start), run.trial));
+        }
         let detection = Limits::new(cluster, run.trial.world(), &run.trial.impact).detection;
         let max_wait = Millis(
             self.longest_gap.0 + if waits_long { MAX_WAIT.max(detection).0 } else { detection.0 },
         );
-        while matches!(moment, Moment::At(_)) {
+        loop {
             // What is lost stays lost, even if the script starts it.
             if run.trial.has_lost_node_returned() {
                 run.trial.inject(cluster, case);
@@ -168,16 +166,14 @@ impl Baseline {
             let world = run.trial.world();
             run.changes.update(&run.trial);
             match Script::progress(world).end {
-                Some(Err(ScriptError::NeverEnds { .. })) => {}
-                Some(end) => _ = exit_error(cluster, &self.script, end)?,
-                None if max_wait < world.now().since(run.changes.changed_at) => {}
-                None if MAX_DURATION < world.now().since(start) => {}
-                None => {
-                    run.advance(false);
-                    continue;
+                Some(Err(ScriptError::NeverEnds { .. })) => break,
+                Some(end) => {
+                    exit_error(cluster, &self.script, end)?;
+                    break;
                 }
+                None if max_wait < world.now().since(run.changes.changed_at) => break,
+                None => run.advance(false),
             }
-            break;
         }
         Ok((run.trial.finish(cluster, run.changes.changed_at), run.trial))
     }

@@ -289,15 +289,17 @@ impl Stories {
                 self.note_peer_found(world, ix, sign)
             }
             Fact::ManualTimedOut => self.gave_up(ix, sign),
-            Fact::Promoted { .. } => {
-                if let Some(story) = self.about_master_of(ix) {
-                    story.ends(StoryOutcome::TookOver { by: ix, at: sign.at }, sign.at);
-                    story.add(ChapterKind::Promoted, ix, sign);
-                }
-                self.house.follow(world, ix, None);
-            }
+            Fact::Promoted { .. } => self.note_promotion(world, ix, sign),
             _ => self.vote(world, ix, fact, sign),
         }
+    }
+
+    fn note_promotion(&mut self, world: &World, ix: ContainerIx, sign: Sign) {
+        if let Some(story) = self.about_master_of(ix) {
+            story.ends(StoryOutcome::TookOver { by: ix, at: sign.at }, sign.at);
+            story.add(ChapterKind::Promoted, ix, sign);
+        }
+        self.house.follow(world, ix, None);
     }
 }
 

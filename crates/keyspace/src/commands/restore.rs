@@ -55,9 +55,8 @@ fn restore(db: &mut Db<'_>, argv: &Argv) -> Answer {
     let Ok(ttl) = u64::try_from(ttl) else {
         return Err(Refused::text("ERR Invalid TTL value, must be >= 0"));
     };
-    if !dump::is_readable(&argv[3], |version| {
-        db.reads_any_rdb_version || db.rules.reads_rdb_version(version)
-    }) {
+    let reads = |version| db.reads_any_rdb_version || db.rules.reads_rdb_version(version);
+    if !dump::is_readable(&argv[3], reads) {
         return Err(Refused::text("ERR DUMP payload version or checksum are wrong"));
     }
     let Some(value) = dump::restore(&argv[3]) else {

@@ -28,7 +28,8 @@ what-if-differs-stopped = { $node } runs, but does not start in a copy of the cl
 what-if-differs-role = { $node } is about to change its role or its slots, so a copy would be another cluster. Wait until the cluster has settled.
 what-if-differs-open-slots = The open slots of { $node } cannot be copied. Finish the migration first.
 what-if-differs-syncing = The replica { $node } is not in sync with its master, so a copy would be healthier than this cluster. Wait until it has synced.
-what-if-differs-no-sync = The replica { $node } is in sync, but cannot complete a full sync in a copy. Check its version and its password.
+what-if-differs-no-sync = The replica { $node } is in sync, but cannot complete a full sync in a copy. Check its version, its password and its ACL permissions.
+what-if-differs-renamed = rename-command is not simulated, and replication needs { $command }.
 what-if-differs-reachability = { $node } considers the running node { $peer } unreachable, which a copy does not. Wait until the cluster has settled, or restore the link.
 what-if-no-writes = Even without a fault no write was acknowledged by { $node }: clients get no reply in time.
 what-if-no-writes-error = Even without a fault no write was acknowledged by { $node }. It answers: { $error }
@@ -117,6 +118,7 @@ what-if-guess-declare = Declare the hosts (--host, or Hosts in the page), or pas
 what-if-guess-settings = A listing shows no settings or restart policy. It ran as { $server }, with defaults where you gave none. If crashed servers restart by themselves, also try crashes (--also crash).
 what-if-guess-jobs = Still running, and not part of this result: { $jobs }. If a job changes the cluster, rehearse its script.
 what-if-cost = downtime up to { $downtime }; acknowledged writes lost: up to { $count } ({ $time } of one client’s writes).
+what-if-cost-none = no downtime, and no acknowledged write was lost.
 what-if-cost-no-loss = downtime up to { $downtime }; no acknowledged write was lost.
 what-if-cost-unknown = downtime up to { $downtime }; the number of lost writes is unknown.
 what-if-cost-recovered = Failures that it recovers from: { $cost }
@@ -188,12 +190,14 @@ what-if-unassigned-slots = unassigned slots
     .why = Some slots belong to no master.
 what-if-writes-paused = writes are paused
     .why = A master still delays writes, as after CLIENT PAUSE.
+what-if-writes-rejected = writes are rejected
+    .why = { $master } answers a new client: { $error }
 what-if-restarted-empty = master restarts without its data
     .why = The master is back before a failover, without the data since its last snapshot (all of it, if there is none), and its replicas copy that. appendonly yes prevents it.
 what-if-unsynced-replica = unsynced replica promoted
     .why = A replica that does not have its master’s data wins the election.
 what-if-keys-missing = keys are missing
-    .why = Keys that existed before are not on the master of their slot afterwards. Watch the run to see where they are lost.
+    .why = Keys that existed before are not on the master of their slot afterwards, or will expire. Usual causes are a restart without persistence and the promotion of an unsynced replica; the run shows which.
 
 ## Assumptions
 

@@ -28,7 +28,8 @@ what-if-differs-stopped = { $node } 노드는 실행 중이지만 클러스터 �
 what-if-differs-role = { $node }의 역할이나 슬롯이 곧 바뀌므로 복사본이 원본과 달라집니다. 클러스터가 안정될 때까지 기다리세요.
 what-if-differs-open-slots = { $node }에서 이동 중인 슬롯을 복사할 수 없습니다. 슬롯 이동을 먼저 마치세요.
 what-if-differs-syncing = 레플리카 { $node }의 동기화가 끝나지 않아 복사본이 실제보다 안전해 보입니다. 동기화가 끝날 때까지 기다리세요.
-what-if-differs-no-sync = 레플리카 { $node }의 동기화는 유지되고 있지만 복사본에서는 전체 동기화에 실패합니다. 버전과 비밀번호를 확인하세요.
+what-if-differs-no-sync = 레플리카 { $node }의 동기화는 유지되고 있지만 복사본에서는 전체 동기화에 실패합니다. 버전, 비밀번호, ACL 권한을 확인하세요.
+what-if-differs-renamed = rename-command는 시뮬레이션하지 않으며, 복제에는 { $command } 명령이 필요합니다.
 what-if-differs-reachability = { $node } 노드는 실행 중인 { $peer }에 연결할 수 없다고 보지만 복사본에서는 연결됩니다. 클러스터가 안정될 때까지 기다리거나 연결을 복구하세요.
 what-if-no-writes = 장애가 없어도 { $node }에서 성공한 쓰기가 없습니다. 클라이언트가 제때 응답을 받지 못합니다.
 what-if-no-writes-error = 장애가 없어도 { $node }에서 성공한 쓰기가 없습니다. 응답: { $error }
@@ -102,6 +103,7 @@ what-if-guess-declare = 호스트를 지정하거나(--host 또는 페이지의 
 what-if-guess-settings = 노드 목록에는 설정과 재시작 정책이 없습니다. { $server } 버전으로 실행했고, 지정하지 않은 설정은 기본값입니다. 서버가 자동으로 재시작된다면 비정상 종료(--also crash)도 시험하세요.
 what-if-guess-jobs = 아직 실행 중이어서 결과에 반영되지 않은 작업: { $jobs }. 클러스터를 바꾸는 작업이라면 그 스크립트를 리허설하세요.
 what-if-cost = 중단 최대 { $downtime }, 쓰기 유실 최대 { $count }건(클라이언트 하나의 { $time } 분량).
+what-if-cost-none = 중단과 쓰기 유실 모두 없음.
 what-if-cost-no-loss = 중단 최대 { $downtime }, 유실된 쓰기 없음.
 what-if-cost-unknown = 중단 최대 { $downtime }, 쓰기 유실은 알 수 없음.
 what-if-cost-recovered = 복구되는 장애: { $cost }
@@ -167,12 +169,14 @@ what-if-unassigned-slots = 할당되지 않은 슬롯
     .why = 어느 마스터에도 속하지 않은 슬롯이 있습니다.
 what-if-writes-paused = 쓰기 일시 정지
     .why = CLIENT PAUSE 등으로 마스터가 계속 쓰기를 지연합니다.
+what-if-writes-rejected = 쓰기 거부
+    .why = { $master }에 새로 접속한 클라이언트가 받는 응답: { $error }
 what-if-restarted-empty = 마스터가 데이터 없이 재시작
     .why = 마스터가 페일오버 전에 돌아오지만 마지막 스냅샷 이후의 데이터(스냅샷이 없으면 전부)가 없고, 레플리카도 그 상태를 복제합니다. appendonly yes로 막을 수 있습니다.
 what-if-unsynced-replica = 동기화되지 않은 레플리카 승격
     .why = 마스터의 데이터가 없는 레플리카가 선출됩니다.
 what-if-keys-missing = 키가 사라짐
-    .why = 원래 있던 키가 해당 슬롯의 마스터에 없습니다. 어디서 사라지는지는 실행을 재생해 확인하세요.
+    .why = 원래 있던 키가 해당 슬롯의 마스터에 없거나 만료될 예정입니다. 영속화 없는 재시작이나 동기화되지 않은 레플리카의 승격이 흔한 원인이며, 실행을 재생해 확인할 수 있습니다.
 
 ## Assumptions
 
