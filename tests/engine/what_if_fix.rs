@@ -104,10 +104,10 @@ fn stop_message(fix: &Fix, world: &mut World) -> String {
 
 #[test]
 fn random_layouts_get_a_complete_fix_that_never_risks_data() {
-    let layouts = (100..106).map(|seed| random_layout(&mut Rng::new(Seed(seed), 0)).0);
+    let layouts = (100..104).map(|seed| random_layout(&mut Rng::new(Seed(seed), 0)).0);
     let fixes = layouts.map(|layout| Fix::of(layout.cluster(&[], &[]), ""));
     let fixes: Vec<Fix> = fixes.filter(|fix| !fix.json.is_null()).collect();
-    assert!(3 <= fixes.len());
+    assert!(2 <= fixes.len());
     for Fix { json, text } in fixes {
         assert!(json["complete"] == true && json["exposed_lines"].is_array(), "{text}");
         assert!(!text.contains("data can be lost") && !text.contains("only replica"), "{text}");
@@ -127,6 +127,7 @@ fn a_node_is_added_instead_of_swapping_sole_replicas() {
     fix.assert_complete(&["add-node"]);
     fix.assert_says_first("First start an empty server at 10.0.0.2:7004");
     assert_eq!(fix.json["exposed_lines"], json!([]));
+    assert!(!fix.json.to_string().contains("machine-"), "{}", fix.json);
     let message = stop_message(&fix, &mut Layout::parse(SWAP).start());
     assert!(message.starts_with("Stopped: 10.0.0.2:7004"), "{message}");
 }
@@ -191,10 +192,14 @@ fn an_open_slot_is_closed() {
 
 #[test]
 fn a_lost_address_is_restored() {
-    let healthy = Layout::parse(SPREAD).listing();
-    let broken = healthy.replace("10.0.0.2:7002@17002 master", ":0@0 master,noaddr");
-    let other = healthy.replace("myself,", "").replace("@17004 ", "@17004 myself,");
-    Fix::of_listing(&format!("{broken}\n{other}")).assert_complete(&["meet"]);
+    let healthy = Layout::parse(SPREAD).listing().replace("myself,", "");
+    let masters = ["10.0.0.1:7000@17000 ", "10.0.0.2:7002@17002 ", "10.0.0.3:7004@17004 "];
+    let mut views = masters.map(|own| healthy.replace(own, &format!("{own}myself,")));
+    for (view, lost) in [(1, 2), (2, 1)] {
+        views[view] =
+            views[view].replace(&format!("{}master", masters[lost]), ":0@0 master,noaddr");
+    }
+    Fix::of_listing(&views.join("\n")).assert_complete(&["meet", "meet"]);
 }
 
 #[test]

@@ -31,6 +31,7 @@ stop() { echo "Stopped: $*" >&2; exit 1; }
 run() { cli "$@" >/dev/null || stop "$1 did not accept: ${*:2:3}"; }
 has() { [[ $(cli "$1" "${@:3}" 2>/dev/null) == *"$2"* ]]; }
 field() { cli "$1" info "$2" | tr -d '\r' | sed -n "s/^$3://p"; }
+check_nodes() { for node in "${nodes[@]}"; do run "$node" role; done; }
 id_of() { cli "$1" cluster myid; }
 follows() { has "$1" master_link_status:up info replication && has "$1" myself cluster replicas "$(id_of "$2")"; }
 
@@ -79,6 +80,7 @@ sees_no_flag() { cli "$1" cluster nodes | grep "^$(id_of "$2")" | grep -v nofail
 pub(super) const REPLICATE: &str = r#"
 # Makes $1 a replica of $2. Until it has synced, it must not win an election.
 replicate() {
+  check_nodes
   echo "Syncing $1 from $2. Until that is done, it has cluster-replica-no-failover yes."
   run "$1" config set cluster-replica-no-failover yes
   run "$1" cluster replicate "$(id_of "$2")"

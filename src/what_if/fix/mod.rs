@@ -96,6 +96,12 @@ fn change(cluster: &Cluster, copy: &mut Simulation, steps: Vec<Step>) -> Result<
     let script = apply::run(&plan, &plan.text, copy).map_err(failed)?;
     let mut changed = start.recapture(&copy.world)?;
     plan.new_nodes.iter().for_each(|node| _ = restore_users(&mut changed, node));
+    // The report says that it assumes them in the configuration.
+    for step in &plan.steps {
+        if let Step::Set { setting, .. } = step {
+            changed.runtime_settings.persist(setting.name());
+        }
+    }
     Ok(Changed { cluster: changed, plan, start: (start, script) })
 }
 

@@ -78,14 +78,10 @@ impl NewNode {
             _ => listed(beside)
                 .filter(|_| !is_new_host && members().all(|it| listed(it) == listed(beside))),
         };
+        // A pasted machine with several nodes is a container without a server.
+        let is_machine = ip.is_some() && !spec.servers().any(|(ix, _)| Some(ix) == owner);
         let network = match owner {
-            Some(owner) if is_loopback => {
-                Some(format!("container:{}", spec.container(owner)?.name))
-            }
-            Some(_) => {
-                let (network, _) = home(spec, beside)?.addresses.first()?;
-                Some(spec.networks.get(usize::from(network.0))?.name.clone())
-            }
+            Some(owner) => Some(network_of(spec, owner, is_loopback || is_machine)?),
             None => None,
         };
         let announced = cluster.config(beside)?.announce_ip.clone();
@@ -100,14 +96,12 @@ impl NewNode {
         };
         let names = (1..u16::MAX).map(|number| format!("redis-new-{number}"));
         let container = names.filter(|name| spec.find(name).is_none()).nth(earlier.len())?;
-        let variable = format!("NEW_NODE_{}", earlier.len() + 1);
-        let host = Host { servers: vec![ix], ..host.clone() };
         Some(NewNode {
             ix,
             model,
-            host,
+            host: Host { servers: vec![ix], ..host.clone() },
             launch,
-            variable,
+            variable: format!("NEW_NODE_{}", earlier.len() + 1),
             ip,
             port,
             container,
@@ -145,6 +139,15 @@ impl NewNode {
         }
         [docker, server]
     }
+}
+
+/// The `--network` of a container that shares the address of `owner`, or has its own beside it.
+fn network_of(spec: &Spec, owner: ContainerIx, is_shared: bool) -> Option<String> {
+    if is_shared {
+        return Some(format!("container:{}", spec.container(owner)?.name));
+    }
+    let (network, _) = home(spec, owner)?.addresses.first()?;
+    Some(spec.networks.get(usize::from(network.0))?.name.clone())
 }
 
 /// The next port above those of these servers that is free, as is its bus port.

@@ -118,8 +118,7 @@ impl<'a> ScriptBuilder<'a> {
         }
         text += &format!("nodes=({})\n{}", self.list(&members), self.functions(steps));
         text.extend((!pinned.is_empty()).then_some(bash::PAUSE_MIGRATION));
-        text += "\n# The cluster must still be as it was analysed.\n";
-        text += "for node in \"${nodes[@]}\"; do run \"$node\" role; done\n";
+        text += "\n# The cluster must still be as it was analysed.\ncheck_nodes\n";
         text += &self.check(&shards);
         text.extend(self.new_nodes.iter().map(|node| self.start(node)));
         if !pinned.is_empty() {

@@ -2,7 +2,7 @@
 
 use super::plan::Plan;
 use super::{Changed, Step, rejection, script_failure};
-use crate::what_if::job::total_time;
+use crate::what_if::job::{Work, total_time};
 use crate::what_if::{Analysis, Case, Cluster, Error, Job, Output, Rehearsal, Report, equivalence};
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use std::time::Duration;
 const MAX_SEEDS: u128 = 3;
 const USUAL_TIME: Duration = Duration::from_secs(2);
 /// If one seed would take longer, the script is rehearsed only undisturbed.
-const MAX_TIME: Duration = Duration::from_secs(60);
+const MAX_TIME: Duration = Duration::from_secs(30);
 /// About so many times a step changes the state of a node.
 const CHANGES_PER_STEP: usize = 5;
 
@@ -61,7 +61,15 @@ impl Fix {
     }
 
     pub(in crate::what_if) fn next_job(&mut self) -> Option<Job> {
-        if self.rehearsal.is_done() { self.report.next_job() } else { self.rehearsal.next_job() }
+        if self.rehearsal.is_done() {
+            return self.report.next_job();
+        }
+        let mut job = self.rehearsal.next_job()?;
+        // A wait that times out ends the script, so none has to be followed that far.
+        if let Work::Rehearse { waits_long, .. } = &mut job.work {
+            *waits_long = false;
+        }
+        Some(job)
     }
 
     /// An error says why the fix is not offered.

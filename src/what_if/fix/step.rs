@@ -60,6 +60,14 @@ pub(crate) enum Setting {
 }
 
 impl Setting {
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Setting::AllowFailover => "cluster-replica-no-failover",
+            Setting::MasterAuth => "masterauth",
+            Setting::AppendOnly => "appendonly",
+        }
+    }
+
     /// The name and the value, as a shell reads them.
     pub(crate) const fn arguments(self) -> &'static str {
         match self {
@@ -71,7 +79,7 @@ impl Setting {
 
     /// The directive, without a password.
     pub(crate) const fn label(self) -> &'static str {
-        if matches!(self, Setting::MasterAuth) { "masterauth" } else { self.arguments() }
+        if matches!(self, Setting::MasterAuth) { self.name() } else { self.arguments() }
     }
 }
 
