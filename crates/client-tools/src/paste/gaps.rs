@@ -8,6 +8,7 @@ use super::members::{Member, own_views};
 use super::note::{self, PasteNote, list};
 use super::status::Status;
 use super::{PasteSource, Pasted, PastedView};
+use crate::compose::hosts::DeclaredHost;
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::shapes::{Profile, Spec};
@@ -37,6 +38,8 @@ enum Gap {
     Down,
     PodStopped,
     MixedVersions,
+    Settings,
+    Zones,
 }
 
 impl Gap {
@@ -55,6 +58,8 @@ impl Gap {
             Gap::Down => "listing-down",
             Gap::PodStopped => "listing-pod-stopped",
             Gap::MixedVersions => "listing-mixed-versions",
+            Gap::Settings => "listing-settings",
+            Gap::Zones => "listing-zones",
         };
         PasteNote::new(0, id, [("names", detail)])
     }
@@ -79,7 +84,7 @@ pub(super) struct Gaps {
 }
 
 impl Gaps {
-    pub(super) fn find(listing: &Listing, members: &[Member<'_>]) -> Gaps {
+    pub(super) fn find(listing: &Listing, members: &[Member<'_>], hosts: &[DeclaredHost]) -> Gaps {
         let pasted = &listing.pasted;
         let lines = || pasted.views.iter().flat_map(|view| &view.known.nodes);
         let listed = lines().filter(|node| node.address.port != 0);
@@ -92,6 +97,9 @@ impl Gaps {
             gaps.check_members(listing, best, members);
             gaps.check_agreement(pasted, best);
             gaps.check_status(listing, best);
+            for host in hosts.iter().filter(|it| it.zone.is_empty() && !listing.zones.is_empty()) {
+                gaps.add(Gap::Zones, &host.name);
+            }
         }
         gaps
     }
@@ -251,6 +259,12 @@ impl Gaps {
                 Status::Unreachable(node) if !failed.contains(node) => {
                     self.add(Gap::Suspected, node)
                 }
+                Status::Setting(name) => self.add(Gap::Settings, name),
+                Status::Replicas { count, is_master, address } => {
+                    if *count < fewest_replicas(best, *is_master, address.as_deref()) {
+                        self.add(Gap::NotSynced, &format!("connected_slaves:{count}"));
+                    }
+                }
                 Status::Disagreement => self.add(Gap::Disagreement, "--cluster check"),
                 Status::Down | Status::KnownNodes(_) | Status::Unreachable(_) => {}
                 Status::Version(_) | Status::ValkeyCli => {}
@@ -262,6 +276,18 @@ impl Gaps {
             versions.iter().for_each(|version| self.add(Gap::MixedVersions, version));
         }
     }
+}
+
+/// The fewest listed replicas of the nodes that an `INFO` may be from.
+fn fewest_replicas(view: &PastedView, is_master: bool, address: Option<&str>) -> usize {
+    let nodes = working(view);
+    let mut counts: BTreeMap<NodeId, usize> = BTreeMap::new();
+    nodes.values().filter_map(|it| it.master).for_each(|id| *counts.entry(id).or_default() += 1);
+    let asked = nodes.values().find(|it| address == Some(listed_address(it).as_str()));
+    let possible = nodes
+        .values()
+        .filter(|it| asked.map_or(!is_master || it.master.is_none(), |asked| asked.id == it.id));
+    possible.map(|it| counts.get(&it.id).copied().unwrap_or(0)).min().unwrap_or(0)
 }
 
 fn working(view: &PastedView) -> BTreeMap<NodeId, &NodeLine> {

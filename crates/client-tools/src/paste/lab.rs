@@ -61,10 +61,10 @@ impl Listing {
         }
         let homes =
             Homes::new(&nodes.iter().map(|(node, _)| *node).collect::<Vec<_>>(), &mut notes);
-        let mut members = members(&nodes, &homes);
+        let mut members = members(pasted, &nodes, &homes);
         missing(pasted, best, &members, &mut notes);
         let declared = placement::hosts(self, best, &members, &mut notes);
-        let gaps = Gaps::find(self, &members);
+        let gaps = Gaps::find(self, &members, &declared);
         notes.extend(gaps.notes().into_iter().chain(self.version_note()));
         let common = common_view(best, &members);
         write_confs(pasted, &common, &homes, &mut members, &mut notes);
@@ -351,7 +351,8 @@ fn service(
     network: &str,
     gaps: Option<String>,
 ) {
-    let Member { line, service, home, bus_port, is_down, awaits_failover, conf } = member;
+    let Member { line, service, home, bus_port, is_down, awaits_failover, no_failover, conf } =
+        member;
     let address = &line.address;
     let mut command = format!("redis-server /etc/redis.conf --port {}", address.port);
     if Some(*bus_port) != address.port.checked_add(10_000) {
@@ -363,7 +364,7 @@ fn service(
     if *awaits_failover {
         command += " --cluster-replica-validity-factor 0";
     }
-    if line.flags.has(Flags::NOFAILOVER) {
+    if *no_failover {
         command += " --cluster-replica-no-failover yes";
     }
     if let MachineAddress::Name(name) = home {

@@ -3,7 +3,7 @@
 use super::homes::is_local;
 use super::pods::{self, Pod};
 use super::status::{self, Status};
-use super::{PasteSource, Pasted, cleaned, read_views, shards, values};
+use super::{PasteSource, Pasted, cleaned, read_views, settings, shards, values, zones};
 use crate::shapes::Profile;
 use crate::shapes::topology::NodeLine;
 use crate::words::NodeId;
@@ -18,6 +18,8 @@ pub struct Listing {
     /// The version to simulate, instead of the one that the text shows.
     pub server: Option<Profile>,
     pub(super) pods: Vec<Pod>,
+    /// The zone of each worker, by its name and addresses.
+    pub(super) zones: BTreeMap<String, String>,
     pub(super) status: BTreeSet<Status>,
     /// For a node that was asked with `kubectl exec`, the arguments of that command.
     exec_args: BTreeMap<NodeId, Vec<String>>,
@@ -36,18 +38,21 @@ impl Listing {
         let (text, notes) = cleaned(text);
         let mut lines: Vec<&str> = text.lines().collect();
         let (pods, mut status) = (pods::take(&mut lines), status::take(&mut lines));
+        let zones = zones::take(&mut lines);
+        status.extend(settings::changed(&lines).into_iter().map(Status::Setting));
         let (pasted, unwrapped) = read_views(lines.join("\n"), notes);
         if unwrapped.contains("loading") {
             let loading = shards::loading(&values::of(&unwrapped));
             status.extend(loading.into_iter().map(Status::Loading));
         }
-        Listing { exec_args: exec_args(&pasted, &lines), pasted, server: None, pods, status }
+        Listing { exec_args: exec_args(&pasted, &lines), pasted, server: None, pods, zones, status }
     }
 
     /// Adds another text about the same cluster.
     pub fn join(&mut self, other: Listing) {
         self.pasted.join(other.pasted);
         self.pods.extend(other.pods);
+        self.zones.extend(other.zones);
         self.status.extend(other.status);
         self.exec_args.extend(other.exec_args);
     }

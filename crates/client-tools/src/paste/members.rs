@@ -19,6 +19,8 @@ pub(super) struct Member<'a> {
     /// Whether it is a replica whose master is down and not yet marked as failed. It was running when the master
     /// stopped, so it has the data to take over.
     pub(super) awaits_failover: bool,
+    /// Whether it has the flag `nofailover`: in its own view, or without that in any.
+    pub(super) no_failover: bool,
     /// The `nodes.conf` that it alone has.
     pub(super) conf: Option<String>,
 }
@@ -80,9 +82,20 @@ pub(super) fn playable<'a>(
     places.into_values().map(|node| (node, is_down(node))).collect()
 }
 
-pub(super) fn members<'a>(nodes: &[(&'a NodeLine, bool)], homes: &Homes) -> Vec<Member<'a>> {
+pub(super) fn members<'a>(
+    pasted: &Pasted,
+    nodes: &[(&'a NodeLine, bool)],
+    homes: &Homes,
+) -> Vec<Member<'a>> {
     let ports: BTreeSet<u16> = nodes.iter().map(|(node, _)| node.address.port).gather();
     let by_port = ports.len() == nodes.len();
+    let own = own_views(pasted);
+    let lines = pasted.views.iter().flat_map(|view| &view.known.nodes);
+    let flagged: BTreeSet<NodeId> = lines
+        .filter(|it| it.flags.has(Flags::NOFAILOVER))
+        .filter(|it| it.flags.has(Flags::MYSELF) || !own.contains_key(&it.id))
+        .map(|it| it.id)
+        .gather();
     let mut used = BTreeSet::new();
     let is_suspected = |id| {
         let is_it =
@@ -109,10 +122,11 @@ pub(super) fn members<'a>(nodes: &[(&'a NodeLine, bool)], homes: &Homes) -> Vec<
                 service.push('b');
             }
         }
-        let may_take_over = !is_down && !line.flags.has(Flags::NOFAILOVER);
+        let no_failover = flagged.contains(&line.id);
+        let may_take_over = !is_down && !no_failover;
         let awaits_failover = may_take_over && line.master.is_some_and(is_suspected);
         let bus_port = homes.bus_port(line);
-        Member { line, service, home, bus_port, is_down, awaits_failover, conf: None }
+        Member { line, service, home, bus_port, is_down, awaits_failover, no_failover, conf: None }
     };
     nodes.iter().map(member).collect()
 }

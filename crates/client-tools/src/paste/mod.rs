@@ -25,6 +25,7 @@ mod note;
 mod placement;
 mod pods;
 mod quarrel;
+mod settings;
 mod shards;
 mod slots;
 mod status;
@@ -32,6 +33,7 @@ mod summary;
 mod values;
 mod words;
 mod wrap;
+mod zones;
 
 #[doc(hidden)]
 pub use gaps::gaps;

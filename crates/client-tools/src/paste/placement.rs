@@ -40,7 +40,8 @@ pub(super) fn hosts(
         }
         let at = hosts.iter().position(|host| host.name == name).unwrap_or(hosts.len());
         if at == hosts.len() {
-            hosts.push(DeclaredHost::new(name.into(), String::new(), Vec::new()));
+            let zone = listing.zones.get(name).cloned().unwrap_or_default();
+            hosts.push(DeclaredHost::new(name.into(), zone, Vec::new()));
             workers.extend(worker.map(str::to_owned));
         }
         hosts[at].services.push(member.service.clone());

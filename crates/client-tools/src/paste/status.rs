@@ -25,6 +25,10 @@ pub(super) enum Status {
     Unreachable(String),
     /// `--cluster check` found that the nodes disagree.
     Disagreement,
+    /// A directive that does not have its default value.
+    Setting(&'static str),
+    /// `connected_slaves`, with what the text shows of the node that was asked.
+    Replicas { count: usize, is_master: bool, address: Option<String> },
 }
 
 /// Reads the statements, and empties the lines of `INFO`.
@@ -44,6 +48,7 @@ pub(super) fn take(lines: &mut [&str]) -> BTreeSet<Status> {
             all.extend(address.map(|address| Status::Unreachable(address.into())));
         }
     }
+    all.extend(replica_counts(lines));
     let is_valkey = |status: &Status| match status {
         Status::Version(image) => image.starts_with("valkey:"),
         other => *other == Status::ValkeyCli,
@@ -53,6 +58,33 @@ pub(super) fn take(lines: &mut [&str]) -> BTreeSet<Status> {
     }
     lines.iter_mut().filter(|line| has_info && is_info(line.trim())).for_each(|line| *line = "");
     all
+}
+
+fn replica_counts(lines: &[&str]) -> Vec<Status> {
+    let (mut counts, mut is_master, mut address) = (Vec::new(), false, None);
+    for line in lines {
+        if let Some((_, args)) = line.split_once("-cli ") {
+            let option = |name: &str| args.split_whitespace().skip_while(|it| *it != name).nth(1);
+            let (host, port) =
+                (option("-h").unwrap_or("127.0.0.1"), option("-p").unwrap_or("6379"));
+            address = args.to_ascii_lowercase().contains("info").then(|| format!("{host}:{port}"));
+        }
+        for word in words::of(line) {
+            match word.text.trim_end_matches("\\r").split_once(':') {
+                Some(("role", role)) => is_master = role == "master",
+                Some(("connected_slaves", count)) => {
+                    let (is_master, address) = (std::mem::take(&mut is_master), address.take());
+                    counts.extend(count.parse().ok().map(|count| Status::Replicas {
+                        count,
+                        is_master,
+                        address,
+                    }));
+                }
+                _ => {}
+            }
+        }
+    }
+    counts
 }
 
 fn field(word: &str) -> Option<Status> {
