@@ -88,19 +88,7 @@ pub(crate) fn group(
 ) -> Vec<Host> {
     let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
     let mut host_of: Vec<Option<usize>> = vec![None; spec.containers.len()];
-    let mut hosts: Vec<Host> = Vec::new();
-    for declared in declared.into_iter().flatten() {
-        let listed = declared.services.iter().filter_map(|name| spec.find(name));
-        let is_first = |ix: &ContainerIx| {
-            servers.binary_search(ix).is_ok()
-                && *host_of[usize::from(ix.0)].get_or_insert(hosts.len()) == hosts.len()
-        };
-        let servers: Vec<ContainerIx> = listed.filter(is_first).collect();
-        if !servers.is_empty() {
-            let (name, zone) = (declared.name.clone(), declared.zone.clone());
-            hosts.push(Host { name, zone, servers, placement: declared.placement });
-        }
-    }
+    let mut hosts = declared_hosts(spec, declared.unwrap_or_default(), &servers, &mut host_of);
     if is_older_listing(spec, &hosts) {
         hosts.iter_mut().for_each(|host| host.placement = Placement::OwnAddress);
     }
@@ -146,6 +134,46 @@ pub(crate) fn group(
         hosts[host].servers.push(ix);
     }
     hosts
+}
+
+/// The declared hosts that have servers. Sets `host_of` for those servers.
+fn declared_hosts(
+    spec: &Spec,
+    declared: &[DeclaredHost],
+    servers: &[ContainerIx],
+    host_of: &mut [Option<usize>],
+) -> Vec<Host> {
+    let mut hosts: Vec<Host> = Vec::new();
+    let names = declared.iter().flat_map(|host| &host.services);
+    let named: Vec<ContainerIx> = names.filter_map(|name| spec.find(name)).collect();
+    for declared in declared {
+        let listed = declared.services.iter().flat_map(|name| programs_of(spec, name, &named));
+        let is_first = |ix: &ContainerIx| {
+            servers.binary_search(ix).is_ok()
+                && *host_of[usize::from(ix.0)].get_or_insert(hosts.len()) == hosts.len()
+        };
+        let servers: Vec<ContainerIx> = listed.filter(is_first).collect();
+        if !servers.is_empty() {
+            let (name, zone) = (declared.name.clone(), declared.zone.clone());
+            hosts.push(Host { name, zone, servers, placement: declared.placement });
+        }
+    }
+    hosts
+}
+
+/// The container with this name, or else all of this service, and the programs inside them, except those that are
+/// `named` themselves.
+fn programs_of(spec: &Spec, name: &str, named: &[ContainerIx]) -> Vec<ContainerIx> {
+    let Some(first) = spec.find(name) else { return Vec::new() };
+    let is_service = spec.container(first).is_some_and(|it| it.name != name);
+    let is_named = |ix: ContainerIx| {
+        ix == first || is_service && spec.container(ix).is_some_and(|it| it.service == name)
+    };
+    let all = (0..).map(ContainerIx).zip(&spec.containers);
+    all.filter(|(ix, it)| is_named(*ix) || it.inside.is_some_and(is_named))
+        .map(|it| it.0)
+        .filter(|ix| *ix == first || !named.contains(ix))
+        .collect()
 }
 
 fn listed_host(spec: &Spec, ix: ContainerIx) -> Option<&str> {

@@ -1,6 +1,6 @@
 //! The failures that are tried: what happens, and to which nodes.
 
-use super::{Cluster, Error};
+use super::{Cluster, Error, gaps};
 use crate::hosts::{Host, network_owner};
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Restart};
@@ -173,7 +173,7 @@ impl Case {
         losses.iter().cloned().chain(isolations).collect()
     }
 
-    /// A crash of each container that has a restart policy; with `of_all` also of each other node.
+    /// A crash of each container that has a restart policy and of each supervised node; with `of_all` also of each other node.
     pub(super) fn crashes(cluster: &Cluster, of_all: bool) -> Vec<Case> {
         let mut cases: Vec<Case> = Vec::new();
         for member in &cluster.members {
@@ -187,6 +187,12 @@ impl Case {
                 }
                 (Some(_), None) => cases.push(Case { container: Some(outer), ..case }),
                 (None, _) => cases.extend(of_all.then_some(case)),
+            }
+        }
+        for member in cluster.members.iter().filter(|it| gaps::is_supervised(&cluster.spec, it.ix))
+        {
+            if cases.iter().all(|case| case.nodes != [member.ix]) {
+                cases.push(Case::new(Fault::Crash, Scope::Node, &member.name, vec![member.ix]));
             }
         }
         cases
@@ -213,7 +219,18 @@ impl Case {
             cases.push(Case::new(fault, Scope::Cluster, "all", all.collect()));
             cases
         };
-        Ok([true, false].map(cases).concat())
+        [true, false].map(cases).concat().into_iter().map(|case| case.checked(cluster)).collect()
+    }
+
+    /// This case, unless it restarts a node whose restart is not simulated.
+    pub(super) fn checked(self, cluster: &Cluster) -> Result<Case, Error> {
+        let kinds = match self.fault {
+            Fault::Crash => gaps::AT_RESTART,
+            Fault::NewAddress { .. } => gaps::AT_REPLACEMENT,
+            Fault::Lose | Fault::Isolate | Fault::Pause(_) | Fault::Freeze => return Ok(self),
+        };
+        self.nodes.iter().try_for_each(|ix| gaps::check(&cluster.spec, *ix, kinds))?;
+        Ok(self)
     }
 
     pub(super) fn has_restart_policy(&self) -> bool {
@@ -239,7 +256,15 @@ impl Case {
     pub(crate) fn find(cluster: &Cluster, id: &str) -> Result<Case, Error> {
         let mut cases = [Case::singles(cluster), Case::crashes(cluster, true)].concat();
         cases.extend(Case::of_each_node(cluster, Fault::Freeze));
-        cases.extend(Case::new_addresses(cluster).unwrap_or_default());
+        match Case::new_addresses(cluster) {
+            Err(error @ Error::Differs(_))
+                if id.trim().split(':').next()
+                    == Some(Fault::NewAddress { keeps_disk: true }.name()) =>
+            {
+                return Err(error);
+            }
+            found => cases.extend(found.unwrap_or_default()),
+        }
         let first_master = cluster.masters().next().map(|master| master.ix);
         let is_wanted = |case: &&Case| match id.trim() {
             "" => {
@@ -248,11 +273,16 @@ impl Case {
             }
             id => case.id() == id,
         };
-        cases.iter().find(is_wanted).cloned().ok_or_else(|| {
+        let case = cases.iter().find(is_wanted).cloned().ok_or_else(|| {
             let mut known: Vec<String> = cases.iter().take(MAX_LISTED).map(Case::id).collect();
             known.extend((MAX_LISTED < cases.len()).then(|| "…".into()));
             Error::UnknownChoice { name: "case".into(), value: id.into(), known: known.join(", ") }
-        })
+        })?;
+        cluster
+            .members
+            .iter()
+            .try_for_each(|it| gaps::check(&cluster.spec, it.ix, gaps::ALWAYS))?;
+        case.checked(cluster)
     }
 
     /// Whether whole machines lose power.

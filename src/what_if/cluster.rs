@@ -5,9 +5,9 @@
 
 use super::Error;
 use super::copy::{copy_spec, is_running};
-use super::listing;
 use super::node_state::{NodeState, unreachable_peer};
 use super::service::unserved;
+use super::{gaps, listing};
 use crate::hosts::{Host, network_owner};
 use crate::server_names;
 use crate::shapes::spec::{ContainerIx, Program};
@@ -158,6 +158,12 @@ impl Cluster {
     /// The last step before an analysis, after all settings are assumed.
     pub(super) fn prepare(&mut self) -> Result<(), Error> {
         self.check_timeout()?;
+        for ix in self.members.iter().map(|it| it.ix).filter(|_| !self.is_layout_only) {
+            gaps::check(&self.spec, ix, gaps::ALWAYS)?;
+            if gaps::restarts_after_crash(&self.spec, ix) {
+                gaps::check(&self.spec, ix, gaps::AT_RESTART)?;
+            }
+        }
         self.keep_layout()
     }
 

@@ -49,6 +49,7 @@ mod data;
 mod equivalence;
 mod error;
 mod fix;
+mod gaps;
 mod job;
 pub(crate) mod listing;
 mod node_state;

@@ -9,6 +9,7 @@ mod conf;
 mod control;
 mod encodings;
 mod exported;
+mod gaps;
 mod grade;
 mod hostile;
 mod limits;

@@ -40,6 +40,8 @@ pub(super) struct Loaded {
     newer: Vec<(String, FilePlace)>,
     /// What 7.0.15 knows, and has no effect here.
     unsimulated: Vec<(String, FilePlace)>,
+    /// The commands that `rename-command` names, in upper case.
+    pub(super) renamed: Vec<(String, FilePlace)>,
     /// Where each directive was set last.
     directives: BTreeMap<String, FilePlace>,
     /// How many lines were read.
@@ -140,7 +142,11 @@ impl Loaded {
                 _ => self.refuse(line, &Complaint::Unknown.to_string(), at, remarks),
             },
             "user" if !args.is_empty() => self.read_user(line, &words, at, remarks),
-            "rename-command" | "loadmodule" => self.unsimulated.push((name.clone(), at.clone())),
+            "rename-command" => {
+                self.renamed.extend(args.first().map(|it| (it.to_ascii_uppercase(), at.clone())));
+                self.unsimulated.push((name.clone(), at.clone()));
+            }
+            "loadmodule" => self.unsimulated.push((name.clone(), at.clone())),
             // A module's own setting.
             _ if name.contains('.') && !args.is_empty() && self.place("loadmodule").is_some() => {}
             _ => {

@@ -4,6 +4,7 @@ use super::contents::split;
 use super::model::fields::PlacedText;
 use super::remark::{Code, Remarks};
 use super::server_choice::ServerChoice;
+use crate::shapes::Profile;
 
 /// Whose configuration a server accepts. It behaves as its profile in any case.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
@@ -72,4 +73,40 @@ pub(super) fn read(text: &PlacedText, choice: Option<ServerChoice>, remarks: &mu
 fn version(tag: &str) -> Option<&str> {
     let version = tag.split_once('-').map_or(tag, |(version, _)| version);
     version.starts_with(|c: char| c.is_ascii_digit()).then_some(version)
+}
+
+/// Whether two servers, each with its image and simulated version, read each other's snapshots as the real ones do.
+#[inline(never)]
+pub fn is_compatibility_simulated(one: (&str, Profile), other: (&str, Profile)) -> bool {
+    let reads = |reader: &str, writer: &str| {
+        let (own, written) = (rdb_version(reader)?, rdb_version(writer)?);
+        Some(written == own || written <= if own == VALKEY_9_RDB { VALKEY_8_RDB } else { own })
+    };
+    [(one, other), (other, one)].into_iter().all(|(reader, writer)| {
+        let real = reads(reader.0, writer.0);
+        real.is_none() || real == reads(reader.1.image(), writer.1.image())
+    })
+}
+
+/// The last RDB version that Redis and Valkey share.
+const VALKEY_8_RDB: u16 = 11;
+const VALKEY_9_RDB: u16 = 80;
+
+/// The RDB version that the release in an image writes. A missing number in the tag means the newest.
+fn rdb_version(image: &str) -> Option<u16> {
+    let is_valkey = Profile::of_image(image)? == Profile::Valkey91;
+    let mut numbers = version(split(image).1).unwrap_or_default().split('.');
+    let mut next = || numbers.next().and_then(|it| it.parse().ok()).unwrap_or(u32::MAX);
+    Some(match (next(), next()) {
+        (..=8, _) if is_valkey => VALKEY_8_RDB,
+        _ if is_valkey => VALKEY_9_RDB,
+        (..=3, _) => 7,
+        (4, _) => 8,
+        (5 | 6, _) => 9,
+        (7, 0) => 10,
+        (7, 1 | 2) => 11,
+        (7, _) | (8, ..=4) => 12,
+        (8, 5 | 6) => 13,
+        _ => 14,
+    })
 }

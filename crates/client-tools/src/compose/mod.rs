@@ -13,6 +13,8 @@ mod conf;
 mod contents;
 mod dockerfile;
 mod env;
+#[doc(hidden)]
+pub mod gaps;
 mod host_paths;
 pub mod hosts;
 mod image;

@@ -48,8 +48,10 @@ impl Shell<'_> {
         let text = included.fold(main.to_string(), |all, (_, text)| all + "\n" + text);
         self.spend(text.len() / 64)?;
         let commands = supervised_commands(&text);
-        for command in &commands {
+        for (command, restarts) in &commands {
+            let servers = self.state.servers;
             self.here(command)?;
+            self.tape.has_supervisor |= *restarts && servers < self.state.servers;
         }
         let stays = words.iter().any(|word| word == "-n" || word == "--nodaemon")
             || text.replace(' ', "").contains("\nnodaemon=true");
@@ -60,8 +62,8 @@ impl Shell<'_> {
     }
 }
 
-/// The `command` of each `[program:NAME]`, as a shell line for the background.
-fn supervised_commands(text: &str) -> Vec<String> {
+/// The `command` of each `[program:NAME]`, as a shell line for the background, and whether it is restarted after a crash.
+fn supervised_commands(text: &str) -> Vec<(String, bool)> {
     let command = |section: &str| {
         let value = |key: &str| {
             let mut pairs = section.lines().filter_map(|line| line.split_once('='));
@@ -71,7 +73,9 @@ fn supervised_commands(text: &str) -> Vec<String> {
         };
         let command = value("command")
             .filter(|_| section.starts_with("program:") && value("autostart") != Some("false"))?;
-        Some(format!("(cd {}; {command}) &", value("directory").unwrap_or(".")))
+        let autorestart = value("autorestart").unwrap_or_default().to_ascii_lowercase();
+        let restarts = !["false", "no", "off", "0"].contains(&autorestart.as_str());
+        Some((format!("(cd {}; {command}) &", value("directory").unwrap_or(".")), restarts))
     };
     format!("\n{text}").split("\n[").filter_map(command).collect()
 }

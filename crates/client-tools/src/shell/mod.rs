@@ -185,6 +185,11 @@ impl ScriptRun {
         };
     }
 
+    /// Whether supervisord would restart a server that it has started.
+    pub(crate) fn has_supervisor(&self) -> bool {
+        self.tape.has_supervisor
+    }
+
     /// The scripts with CRLF line ends that it has run.
     pub(crate) fn crlf_scripts(&self) -> &[String] {
         &self.tape.crlf_scripts

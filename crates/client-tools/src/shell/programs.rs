@@ -402,7 +402,7 @@ impl Shell<'_> {
         let flag = argv.windows(2).any(|two| two[0] == "--daemonize" && two[1] == "yes");
         let background = self.state.background || flag || file.lines().any(set);
         let folder = self.state.folder.clone();
-        self.ask(Syscall::Serve { argv, folder, background })?;
+        let answer = self.ask(Syscall::Serve { argv, folder, background })?;
         // A real one listens before the next program has connected; with `&` it does not.
         if background
             && !self.state.background
@@ -411,7 +411,7 @@ impl Shell<'_> {
             self.ask(Syscall::Sleep(DAEMON_START))?;
         }
         self.state.servers += 1;
-        self.state.status = 0;
+        self.state.status = if let SyscallResult::Ended { code, .. } = answer { code } else { 0 };
         Ok(())
     }
 }

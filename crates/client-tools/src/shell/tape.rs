@@ -136,6 +136,8 @@ pub(super) struct ShellTape {
     pub(super) call: ProgramCall,
     /// The paths of the scripts with CRLF line ends that were run.
     pub(super) crlf_scripts: Vec<String>,
+    /// Whether supervisord has started a server with `autorestart`.
+    pub(super) has_supervisor: bool,
     pub(super) observation: Observation,
     /// What comes with the next answer.
     pub(super) effects: SideEffects,

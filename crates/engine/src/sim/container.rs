@@ -93,6 +93,9 @@ impl World {
             return;
         }
         self.forget_old_connections(ix);
+        if self.procedure().is_some() {
+            self.check_start(ix);
+        }
         let now = self.now;
         self.runtime_mut(ix).started_at = now;
         self.life_entry(ix, Life::Started, &mut Trace::of(None, log));
@@ -149,6 +152,9 @@ impl World {
     ) {
         let ix = pid.ix;
         let Some(exited) = self.end_process(pid, code, because, log) else { return };
+        if code == 0 && self.procedure().is_some() && !self.runtime(ix).stopped {
+            self.check_shutdown(ix);
+        }
         self.end_inside(ix, exited, log);
         self.end_clients_in(Place::Container(ix), log);
         self.tear_down_namespace(ix, exited, log);

@@ -5,6 +5,7 @@
 use super::network::{NamespaceState, configured, holders};
 use super::runtime::{Runtime, RuntimeState};
 use super::{LANE_CONTAINERS, World};
+use crate::compose::gaps::visible_variables;
 use crate::node::persistence::Disk;
 use crate::shapes::Spec;
 use crate::shapes::spec::{
@@ -84,7 +85,7 @@ impl World {
             && same_network
             && same_owner
             && old.restart == own.restart
-            && old.variables == own.variables)
+            && visible_variables(old).eq(visible_variables(own)))
     }
 
     /// Defines the `chosen` containers of `new`, and returns their indices here. Those that run stay as they are.

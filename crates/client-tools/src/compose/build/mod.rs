@@ -4,6 +4,7 @@
 //! they start. What cannot be built is left out and remarked on; the rest still boots.
 
 mod checks;
+mod gaps;
 mod images;
 mod job;
 mod launch;
@@ -113,8 +114,9 @@ pub(super) fn build(
         nothing_runs(project, &planned, remarks);
         return None;
     }
-    let containers =
+    let mut containers: Vec<Container> =
         (0..planned.len()).map(|ix| container(ix, &planned, &spaces, &order)).collect();
+    gaps::record(&planned, project, around, &mut containers);
     let config = |(ix, planned): (usize, &Planned<'_>)| {
         let file = planned.server.as_ref()?.file.as_ref()?;
         Some((ContainerIx(ix as u16), file.to_string()))

@@ -18,7 +18,7 @@ pub(super) enum SeenPath<'a> {
 }
 
 /// Where the processes of the official image start.
-const WORKING_DIR: &str = "/data";
+pub(super) const WORKING_DIR: &str = "/data";
 
 /// `path` of a container, made absolute and clean.
 pub(super) fn absolute(service: &ComposeService, dir: Option<&str>, path: &str) -> String {
@@ -29,7 +29,10 @@ pub(super) fn absolute(service: &ComposeService, dir: Option<&str>, path: &str) 
 }
 
 /// The mount that covers `path`, and what of the path is left behind its target.
-fn covering<'a, 'p>(service: &'a ComposeService, path: &'p str) -> Option<(&'a Mount, &'p str)> {
+pub(super) fn covering<'a, 'p>(
+    service: &'a ComposeService,
+    path: &'p str,
+) -> Option<(&'a Mount, &'p str)> {
     let rest = |mount: &Mount| -> Option<&'p str> {
         let rest = path.strip_prefix(mount.target.trim_end_matches('/'))?;
         (rest.is_empty() || rest.starts_with('/')).then_some(rest)
@@ -55,7 +58,7 @@ pub(super) fn seen<'a>(
                 None => SeenPath::Nothing,
             },
             MountSource::Config(name) => config(files, configs, name),
-            MountSource::Volume(_) | MountSource::Own => SeenPath::Nothing,
+            MountSource::Volume(_) | MountSource::Own | MountSource::Tmpfs => SeenPath::Nothing,
         },
         None => SeenPath::Nothing,
     }
@@ -98,7 +101,7 @@ pub(super) fn mounted(
                     add(target.to_owned(), text);
                 }
             }
-            MountSource::Volume(_) | MountSource::Own => {}
+            MountSource::Volume(_) | MountSource::Own | MountSource::Tmpfs => {}
         }
     }
     found
@@ -121,7 +124,7 @@ pub(super) fn disk(service: &ComposeService, container: &str, path: &str) -> Arc
     let place = match covering(service, path) {
         None => own(),
         Some((mount, rest)) => match &mount.source {
-            MountSource::Own | MountSource::Config(_) => own(),
+            MountSource::Own | MountSource::Tmpfs | MountSource::Config(_) => own(),
             MountSource::Volume(name) => format!("volume {name}:{rest}"),
             MountSource::Host(source) => {
                 let whole = format!("{source}{rest}");

@@ -51,10 +51,24 @@ pub(super) struct Rehearsal {
     pub(super) ends: bool,
     /// Whether it does more than is followed.
     pub(super) spent: bool,
+    /// A command that deletes files in a way that is not simulated.
+    deletion: Option<String>,
     /// The scripts with CRLF line ends that it runs.
     pub(super) crlf_scripts: Vec<String>,
 }
 
+/// What a script does when its container starts again and its server is then killed.
+pub(super) struct SecondStart {
+    /// The files that are left.
+    pub(super) files: ContainerFiles,
+    /// A command that deletes data without changing `files`.
+    pub(super) deletion: Option<String>,
+    /// Whether the server is started again.
+    pub(super) is_supervised: bool,
+}
+
+/// Words that make a command delete files, as in `find -exec rm`.
+const DELETING: [&str; 6] = ["rm", "mv", "unlink", "shred", "truncate", "-delete"];
 /// The most questions of a script.
 const MOST: usize = 2000;
 /// The longest sleep that is believed: a day.
@@ -65,6 +79,27 @@ pub(super) fn rehearse(start: Start, resolve: &dyn Fn(&str) -> Option<String>) -
     let mut run = ScriptRun::new(start).guessing();
     let found = answer_all(&mut run, resolve);
     Rehearsal { crlf_scripts: run.crlf_scripts().to_vec(), ..found }
+}
+
+/// Runs a script on the files that its first start has left.
+pub(super) fn rehearse_restart(start: Start) -> SecondStart {
+    let resolve = |_: &str| Some("127.0.0.1".to_owned());
+    let mut run = ScriptRun::new(start).guessing();
+    let found = answer_all(&mut run, &resolve);
+    let mut is_repeated = found.servers.windows(2).any(|two| two[0] == two[1]);
+    if found.last.is_some() {
+        run.hear(SyscallResult::Ended { code: 137, out: String::new(), err: String::new() });
+        is_repeated |= answer_all(&mut run, &resolve).last.is_some();
+    }
+    let reset = found.calls.iter().find_map(|call| {
+        let command = parse(&call.argv).ok()?.command.join(" ").to_ascii_uppercase();
+        ["FLUSHALL", "FLUSHDB", "CLUSTER RESET"].into_iter().find(|it| command.starts_with(*it))
+    });
+    SecondStart {
+        files: run.files().clone(),
+        deletion: found.deletion.or(reset.map(str::to_owned)),
+        is_supervised: is_repeated || run.has_supervisor(),
+    }
 }
 
 #[expect(clippy::too_many_lines, reason = "a table: what each question is answered")]
@@ -123,6 +158,14 @@ fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> 
             }
             Syscall::Unknown(name) => {
                 found.is_more = true;
+                if run
+                    .call()
+                    .argv
+                    .iter()
+                    .any(|word| DELETING.contains(&crate::shell::program(word)))
+                {
+                    found.deletion = Some(name.clone());
+                }
                 if !found.unknown.contains(&name) {
                     found.unknown.push(name);
                 }

@@ -27,6 +27,8 @@ pub(super) struct Built {
     pub(super) file: Option<Arc<str>>,
     /// The place of its data folder on some disk.
     pub(super) folder: String,
+    /// The paths of its data folder and its `nodes.conf` in the container.
+    pub(super) paths: [String; 2],
     /// Whether it finds nothing in place of its file. What follows from that was said with it.
     pub(super) is_bare: bool,
 }
@@ -134,8 +136,9 @@ impl Planned<'_> {
             aborts: loaded.aborts.clone(),
             config,
         };
+        let paths = [folder.clone(), file];
         let folder = paths::disk(self.service, &self.name, &folder).to_string();
-        self.server = Some(Built { server, loaded, at, file: read, folder, is_bare });
+        self.server = Some(Built { server, loaded, at, file: read, folder, paths, is_bare });
     }
 }
 

@@ -21,6 +21,8 @@ pub(super) struct Project {
     pub(super) services: Vec<ComposeService>,
     pub(super) networks: Vec<NetworkDef>,
     pub(super) configs: Vec<ConfigDef>,
+    /// The named volumes of type `tmpfs`.
+    pub(super) tmpfs_volumes: Vec<String>,
     /// Where `services:` stands.
     pub(super) at: FilePlace,
 }
@@ -84,7 +86,21 @@ pub(super) fn read(root: &YamlValue, env: &Env, remarks: &mut Remarks) -> Option
         let at = at.clone().unwrap_or_else(|| root.at.clone());
         remarks.add(&at, Code::NoServices, [("format", "compose".into())]);
     }
-    Some(Project { name, services, networks, configs, at: at.unwrap_or_else(|| root.at.clone()) })
+    let volumes = root.get("volumes").and_then(YamlValue::map).into_iter().flatten();
+    let tmpfs_volumes = volumes
+        .filter_map(|entry| {
+            let kind = entry.value.get("driver_opts")?.get("type")?.text()?;
+            (kind == "tmpfs").then(|| entry.key.to_string())
+        })
+        .collect();
+    Some(Project {
+        name,
+        services,
+        networks,
+        configs,
+        tmpfs_volumes,
+        at: at.unwrap_or_else(|| root.at.clone()),
+    })
 }
 
 /// The top-level `configs:` or `secrets:`. Their keys begin with the section, since both may use one name.

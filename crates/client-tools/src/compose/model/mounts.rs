@@ -23,6 +23,8 @@ pub(in crate::compose) enum MountSource {
     Volume(String),
     /// A volume of this container only.
     Own,
+    /// Memory, which is emptied when the container stops.
+    Tmpfs,
     /// An entry of the top-level `configs:`.
     Config(String),
 }
@@ -62,7 +64,10 @@ pub(super) fn configs(value: &YamlValue, section: &str, remarks: &mut Remarks) -
 pub(super) fn tmpfs(value: &YamlValue, remarks: &mut Remarks) -> Vec<Mount> {
     texts(value, "tmpfs", remarks)
         .into_iter()
-        .map(|PlacedText { value, at }| Mount { at, source: MountSource::Own, target: value })
+        .map(|PlacedText { value, at }| {
+            let target = value.split(':').next().unwrap_or_default().to_owned();
+            Mount { at, source: MountSource::Tmpfs, target }
+        })
         .collect()
 }
 
@@ -122,6 +127,7 @@ fn long_volume(item: &YamlValue, remarks: &mut Remarks) -> Option<Mount> {
     let source = match (kind.as_deref(), source) {
         (Some("bind"), Some(path)) => MountSource::Host(path),
         (Some("volume"), Some(name)) => MountSource::Volume(name),
+        (Some("tmpfs"), _) => MountSource::Tmpfs,
         (None, Some(text)) => source_of(&text),
         (Some(_), Some(_)) | (_, None) => MountSource::Own,
     };

@@ -37,6 +37,8 @@ pub(in crate::compose) struct ComposeService {
     pub(in crate::compose) depends_on: Vec<DependsOn>,
     pub(in crate::compose) restart: Restart,
     pub(in crate::compose) restart_at: FilePlace,
+    /// A key that changes what a stop or start does, and is not followed.
+    pub(in crate::compose) lifecycle_key: Option<PlacedText>,
     pub(in crate::compose) replicas: usize,
     pub(in crate::compose) profiles: Vec<String>,
     /// `interval:` of its health check, if it has one.
@@ -136,7 +138,7 @@ impl ComposeService {
             mounts.extend(list(value, section, remarks, |v, r| mounts::configs(v, section, r)));
         }
         mounts.extend(list(value, "tmpfs", remarks, mounts::tmpfs));
-        let restart = field(value, "restart", remarks);
+        let restart = deploy_policy(value, remarks).or_else(|| field(value, "restart", remarks));
         let restart_at = restart.as_ref().map_or(&entry.at, |text| &text.at).clone();
         Some(ComposeService {
             name: entry.key.to_string(),
@@ -164,6 +166,7 @@ impl ComposeService {
             depends_on: dependencies(value, remarks),
             restart: restart.map(|text| policy(&text, remarks)).unwrap_or_default(),
             restart_at,
+            lifecycle_key: entries.iter().find_map(lifecycle_key),
             replicas: replicas(value, remarks),
             profiles: list(value, "profiles", remarks, |v, r| texts(v, "profiles", r))
                 .into_iter()
@@ -306,6 +309,27 @@ fn env_files(value: &YamlValue, remarks: &mut Remarks) -> Vec<EnvFile> {
             }),
         })
         .collect()
+}
+
+fn lifecycle_key(entry: &YamlEntry) -> Option<PlacedText> {
+    let matters = match &*entry.key {
+        "stop_signal" => !matches!(entry.value.text()?.trim_start_matches("SIG"), "TERM" | "INT"),
+        key => ["post_start", "pre_stop", "volumes_from"].contains(&key),
+    };
+    matters.then(|| PlacedText { value: entry.key.to_string(), at: entry.at.clone() })
+}
+
+/// `deploy.restart_policy` as a value of `restart:`, which it overrides. Compose ignores its delay and window.
+fn deploy_policy(service: &YamlValue, remarks: &mut Remarks) -> Option<PlacedText> {
+    let policy = service.get("deploy")?.get("restart_policy")?;
+    let mut part = |key: &str| field(policy, key, remarks).map(|text| text.value);
+    let value = match (part("condition").as_deref(), part("max_attempts")) {
+        (None | Some("any"), _) => "always".to_owned(),
+        (Some("none"), _) => "no".to_owned(),
+        (Some("on-failure"), Some(attempts)) => format!("on-failure:{attempts}"),
+        (Some(other), _) => other.to_owned(),
+    };
+    Some(PlacedText { value, at: policy.at.clone() })
 }
 
 fn policy(text: &PlacedText, remarks: &mut Remarks) -> Restart {

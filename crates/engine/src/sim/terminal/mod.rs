@@ -9,6 +9,7 @@ mod baseline;
 mod container_id;
 pub mod docker;
 mod files;
+mod gaps;
 mod image_tags;
 mod job;
 pub mod procedure;

@@ -50,7 +50,7 @@ pub struct Procedure {
     pub(super) baseline: Option<Arc<Baseline>>,
     /// What the containers that it has created came from, by name.
     pub(super) sources: BTreeMap<String, Arc<Source>>,
-    client: ClientId,
+    pub(super) client: ClientId,
     deadline: Time,
     end: Option<ProcedureEnd>,
     /// The last lines of standard output and standard error since the last call began.

@@ -219,6 +219,7 @@ impl World {
         let addresses = namespace.iter().flat_map(|space| &space.addresses);
         start.addresses = addresses.map(|(_, ip)| ip.to_string()).collect();
         start.hostname = own.name;
+        start.variables.remove(crate::compose::gaps::VARIABLE);
         (start.argv, start.input) = (argv.to_vec(), stdin.unwrap_or_default().to_owned());
         if let Some(conf) = self.node(ix).and_then(|node| node.disk().nodes_conf) {
             start.files.insert(format!("{}/nodes.conf", start.folder), conf.to_string());

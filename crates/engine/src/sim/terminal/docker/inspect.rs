@@ -142,8 +142,7 @@ impl World {
             (
                 "Env",
                 Json::List(
-                    own.variables
-                        .iter()
+                    crate::compose::gaps::visible_variables(own)
                         .map(|(name, value)| format!("{name}={value}").into())
                         .collect(),
                 ),

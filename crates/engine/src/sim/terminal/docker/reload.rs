@@ -47,6 +47,9 @@ impl World {
                 }
             };
             self.check_new_remarks(cx.client, reading);
+            if self.procedure_of(cx.client).is_some() {
+                self.check_reload(ix, reading);
+            }
             if let Some(server) = self.reloaded_server(ix, reading) {
                 spec.containers[usize::from(ix.0)].program = Program::Server(Box::new(server));
             }

@@ -140,6 +140,7 @@ impl World {
             .filter(is_new)
             .map(|own| format!("Network {}", own.name))
             .collect();
+        let before = self.procedure().map(|_| self.servers_before_deployment());
         let to = self.install(&spec, &chosen);
         for &ix in &to {
             Arc::make_mut(&mut self.terminal).origins.insert(ix, origin.clone());
@@ -148,6 +149,9 @@ impl World {
                 let own = &mut Arc::make_mut(&mut self.spec).containers[usize::from(program.0)];
                 own.namespace = home.unwrap_or(own.namespace);
             }
+        }
+        if let Some(before) = before {
+            self.check_deployment(&before, &to);
         }
         let errand = Errand {
             verb: Verb::Up,

@@ -1,0 +1,197 @@
+//! What a project or a pasted text shows is either simulated, or there is no verdict.
+
+use crate::verdicts::{cases, has, json_of, write};
+use serde_json::Value;
+use std::path::Path;
+
+const SERVER: &str = "redis-server /etc/redis/redis.conf";
+const SUPERVISOR: &str = "command: supervisord -c /etc/redis/supervisord.conf";
+const RESTART: &str = "docker compose restart a2";
+const RECREATE: &str = "docker compose up -d --force-recreate a2";
+
+fn input(name: &str) -> String {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/cases/what-if");
+    std::fs::read_to_string(folder.join(name)).expect("a file")
+}
+
+/// Writes the template project with these keys for each node and these replacements. Returns its flag.
+fn project(name: &str, keys: &str, edits: &[(&str, &str)]) -> String {
+    std::fs::create_dir_all(Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("gaps-{name}")))
+        .expect("a folder");
+    for file in ["compose.yaml", "redis.conf", "supervisord.conf", "lab.json"] {
+        let text = input(&format!("template/{file}"))
+            .replace("init: false # varies", &keys.replace('\n', "\n  "));
+        write(
+            &format!("gaps-{name}/{file}"),
+            &edits.iter().fold(text, |text, (old, new)| text.replace(old, new)),
+        );
+    }
+    format!("--lab $TMP/gaps-{name}")
+}
+
+fn during(name: &str, keys: &str, script: &str) -> String {
+    write(&format!("gaps-{name}.sh"), script);
+    format!("{} --undisturbed --during $TMP/gaps-{name}.sh", project(name, keys, &[]))
+}
+
+fn listing(name: &str, text: &str) -> String {
+    write(&format!("gaps-{name}.txt"), text);
+    format!("--state $TMP/gaps-{name}.txt")
+}
+
+fn wrapper(step: &str) -> String {
+    format!("command: sh -c '{step}; exec {SERVER}'")
+}
+
+#[track_caller]
+fn verdict(flags: &str) -> Value {
+    let (code, report) = json_of(&format!("check --no-fix {flags}"));
+    assert!(code < 2 && report["no_verdict"].is_null(), "{flags}: {report}");
+    report
+}
+
+#[track_caller]
+fn assert_withheld(flags: &str, cause: &str) {
+    let (code, report) = json_of(&format!("check --no-fix {flags}"));
+    assert!(code == 2 && has(&report["error"], cause), "{cause}: {report}");
+}
+
+#[test]
+fn files_that_a_restart_loses_withhold_the_verdict_only_if_something_restarts() {
+    for (keys, cause) in [
+        (wrapper("rm -f /data/nodes.conf"), "rm /data/nodes.conf"),
+        (wrapper("rm -rf /data/*"), "compose.yaml:8"),
+        (wrapper("if [ -f dump.rdb ]; then mv dump.rdb old; fi"), "dump.rdb"),
+        (wrapper("find /data -name \"*.aof*\" -delete"), "appendonlydir"),
+        (wrapper("find . -type f -exec rm {} +"), "find"),
+        (wrapper("true > nodes.conf"), "> /data/nodes.conf"),
+        ("tmpfs: ['/data:size=1g']".into(), "tmpfs /data"),
+        ("volumes: ['.:/etc/redis', {type: tmpfs, target: /data}]".into(), "tmpfs /data"),
+    ] {
+        let lab = project("lost", &keys, &[]);
+        verdict(&lab);
+        assert_withheld(&format!("{lab} --also new-address"), cause);
+        assert_withheld(&during("lost", &keys, RESTART), cause);
+        assert_withheld(&project("lost", &format!("{keys}\nrestart: always"), &[]), cause);
+    }
+}
+
+#[test]
+fn a_wrapper_that_keeps_the_data_keeps_the_verdict() {
+    for step in ["rm -f /data/*.pid", "[ -f ready ] || { rm -f nodes.conf; touch ready; }"] {
+        verdict(&project("kept", &(wrapper(step) + "\nrestart: always"), &[]));
+    }
+}
+
+#[test]
+fn whatever_restarts_a_server_adds_crash_cases() {
+    let crashes = |report: &Value| cases(report).filter(|it| it["fault"] == "crash").count();
+    for (keys, count) in [
+        ("deploy: {restart_policy: {condition: on-failure}}".into(), 6),
+        ("deploy: {restart_policy: {condition: none}}".into(), 0),
+        (format!("command: sh -c 'while true; do {SERVER}; sleep 1; done'"), 6),
+        (format!("command: sh -c 'until {SERVER}; do sleep 1; done'"), 6),
+        (wrapper("true"), 0),
+        (SUPERVISOR.into(), 6),
+    ] {
+        let report = verdict(&project("crash", &keys, &[]));
+        assert!(crashes(&report) == count && report["passed"] == (count == 0), "{keys}: {report}");
+        assert!(cases(&report).any(|it| it["target"] == "rack"), "{keys}: {report}");
+    }
+    let once = project("crash", SUPERVISOR, &[("command=", "autorestart=false\ncommand=")]);
+    assert_eq!(crashes(&verdict(&once)), 0);
+    let shutdown = "docker compose exec -T a2 redis-cli shutdown";
+    assert_withheld(&during("crash", SUPERVISOR, shutdown), "autorestart");
+}
+
+#[test]
+fn a_script_that_moves_a_servers_files_gets_no_verdict() {
+    for name in ["dir", "dbfilename", "appenddirname", "appendfilename", "cluster-config-file"] {
+        for start in [RESTART, RECREATE] {
+            assert_withheld(
+                &during("moved", "", &format!("echo {name} other >> redis.conf\n{start}")),
+                name,
+            );
+        }
+    }
+    verdict(&during("moved", "", RECREATE));
+}
+
+#[test]
+fn data_outside_the_volume_matters_only_when_the_container_is_recreated() {
+    for conf in ["/data/nodes.conf", "nodes.conf"] {
+        let keys = format!("command: {SERVER} --dir /tmp --cluster-config-file {conf}");
+        verdict(&during("outside", &keys, RESTART));
+        assert_withheld(&during("outside", &keys, RECREATE), "dir /tmp");
+    }
+}
+
+#[test]
+fn releases_whose_compatibility_is_not_simulated_get_no_verdict() {
+    let mixed = |most: &str, one: &str| {
+        let node = format!("a2: {{ image: '{one}',");
+        project("mixed", &format!("image: {most}"), &[("a2: {", &node)])
+    };
+    for (most, one) in [
+        ("redis:7.4", "redis:7.2"),
+        ("redis:7.0", "redis:6.2"),
+        ("redis:8.8", "redis:8.0"),
+        ("valkey/valkey:9", "valkey/valkey:8"),
+    ] {
+        assert_withheld(&mixed(most, one), one);
+        let script = format!("sed -i 's,{most}$,{one},' compose.yaml\ndocker compose up -d a2");
+        assert_withheld(&during("mixed", &format!("image: {most}"), &script), one);
+    }
+    verdict(&mixed("redis:7.2.4", "redis:7.2.5"));
+    verdict(&mixed("redis:7.0", "redis:7.2"));
+}
+
+#[test]
+fn ignored_settings_that_matter_get_no_verdict() {
+    let renamed = |name: &str| {
+        project("ignored", &format!("command: {SERVER} --rename-command {name} x"), &[])
+    };
+    assert_withheld(&renamed("psync"), "rename-command PSYNC");
+    verdict(&renamed("flushall"));
+    assert_withheld(&during("ignored", "stop_signal: SIGKILL", RESTART), "stop_signal");
+    let mounts =
+        "volumes: ['.:/etc/redis', './redis.conf:/opt/bitnami/redis/mounted-etc/overrides.conf']";
+    let keys = format!("{mounts}\ncommand: redis-server --cluster-enabled yes");
+    assert_withheld(&project("ignored", &keys, &[]), "overrides.conf");
+}
+
+#[test]
+fn missing_replicas_and_settings_beside_a_listing_get_no_verdict() {
+    let with = |text: &str| listing("beside", &(input("healthy.txt") + text));
+    assert_withheld(&with("role:master\nconnected_slaves:0\n"), "connected_slaves:0");
+    assert_withheld(&with("$ redis-cli -h 10.0.0.2 info\nconnected_slaves:0\n"), "not in sync");
+    assert_withheld(&with("1) \"min-replicas-to-write\"\n2) \"1\"\n"), "--conf");
+    assert_withheld(&with("cluster-node-timeout 60000\n"), "cluster-node-timeout");
+    verdict(&with("role:master\nconnected_slaves:1\nrole:slave\nconnected_slaves:0\n"));
+    verdict(&with("min-replicas-to-write\n0\n"));
+}
+
+#[test]
+fn a_nodes_own_nofailover_flag_counts_in_any_order() {
+    let first = input("healthy.txt");
+    let own = first.replace("myself,", "").replacen("slave", "myself,slave,nofailover", 1);
+    for text in [format!("{first}\n{own}"), format!("{own}\n{first}")] {
+        assert_eq!(verdict(&listing("nofailover", &text))["passed"], false);
+    }
+}
+
+#[test]
+fn a_table_of_workers_gives_the_zones() {
+    let table = "NAME STATUS ROLES AGE VERSION ZONE\nw1 Ready <none> 3d v1.29.1 a\n\
+                 w2 Ready <none> 3d v1.29.1 a\nw3 Ready <none> 3d v1.29.1 b\n";
+    let pod = |(worker, n): (u8, u8)| {
+        format!("redis-{worker}{n} 1/1 Running 0 3d 10.244.{worker}.{n} w{worker}\n")
+    };
+    let pods = [(1, 5), (1, 6), (2, 5), (2, 6), (3, 5), (3, 6)].map(pod).concat();
+    let report = verdict(&listing("zones", &(input("pods.txt") + &pods + table)));
+    assert!(
+        cases(&report).any(|it| it["target"] == "a" && it["verdict"] == "stays-down"),
+        "{report}"
+    );
+    assert_withheld(&listing("zones", &(input("pods.txt") + table)), "--zone");
+}

@@ -1,0 +1,173 @@
+//! Finds the gaps of a project's servers, and records them in their containers.
+
+use super::launch::{Launch, command_place};
+use super::rehearse::{SecondStart, rehearse_restart};
+use super::server::Built;
+use super::{Planned, Surroundings, paths};
+use crate::compose::gaps::{GapKind, ServerGap, VARIABLE, is_compatibility_simulated};
+use crate::compose::model::Project;
+use crate::compose::model::mounts::MountSource;
+use crate::compose::server_choice::ServerChoice;
+use crate::shapes::Profile;
+use crate::shapes::spec::Container;
+use std::collections::BTreeMap;
+
+/// The commands that replication and cluster clients depend on.
+const REQUIRED_COMMANDS: [&str; 9] =
+    ["PSYNC", "SYNC", "REPLCONF", "PING", "AUTH", "MULTI", "EXEC", "CLUSTER", "ASKING"];
+/// The text of a server's files while its start-up script is tried on them.
+const PLACEHOLDER: &str = "data\n";
+
+#[inline(never)]
+pub(super) fn record(
+    planned: &[Planned],
+    project: &Project,
+    around: &Surroundings,
+    containers: &mut [Container],
+) {
+    // A script's Docker commands compare the releases of the containers that they start.
+    let compares_releases =
+        around.running.is_none() && !matches!(around.server, Some(ServerChoice::Fixed(_)));
+    let mut releases: Vec<(&str, Profile)> =
+        planned.iter().filter(|_| compares_releases).filter_map(release).collect();
+    releases.dedup();
+    let mut restarts = BTreeMap::new();
+    for (ix, (it, container)) in planned.iter().zip(containers).enumerate() {
+        let Some(built) = it.server.as_ref().filter(|it| it.server.config.cluster_enabled) else {
+            continue;
+        };
+        let key = it.service.lifecycle_key.as_ref();
+        let mut gaps = vec![
+            renamed_command(built),
+            unread_config(it, built),
+            mixed_versions(it, &releases),
+            tmpfs(it, built, project),
+            storage(it, built),
+            key.map(|key| ServerGap::new(GapKind::Lifecycle, &key.at, &key.value)),
+        ];
+        if it.recipe.direct().is_none() {
+            let outer = it.inside.unwrap_or(ix);
+            let restart = restarts
+                .entry(outer)
+                .or_insert_with(|| second_start(planned, outer, project, around));
+            gaps.extend(script_gaps(it, built, restart));
+        }
+        let gaps: Vec<ServerGap> = gaps.into_iter().flatten().collect();
+        let stored = serde_json::to_string(&gaps).ok().filter(|_| !gaps.is_empty());
+        container.variables.extend(stored.map(|text| (VARIABLE.to_owned(), text)));
+    }
+}
+
+/// A cluster node's image and simulated version.
+fn release<'a>(it: &'a Planned<'_>) -> Option<(&'a str, Profile)> {
+    let config = &it.server()?.config;
+    config.cluster_enabled.then(|| (it.recipe.image.name.as_str(), config.profile()))
+}
+
+fn mixed_versions(it: &Planned, releases: &[(&str, Profile)]) -> Option<ServerGap> {
+    let own = release(it)?;
+    let other = releases.iter().find(|other| !is_compatibility_simulated(own, **other))?;
+    let at = it.service.image.as_ref().map_or(&it.service.at, |image| &image.at);
+    Some(ServerGap::new(GapKind::Versions, at, &format!("{}, {}", own.0, other.0)))
+}
+
+fn renamed_command(built: &Built) -> Option<ServerGap> {
+    let (name, at) =
+        built.loaded.renamed.iter().find(|it| REQUIRED_COMMANDS.contains(&it.0.as_str()))?;
+    Some(ServerGap::new(GapKind::Setting, at, &format!("rename-command {name}")))
+}
+
+/// A configuration that is mounted where only the real Bitnami image looks for it.
+fn unread_config(it: &Planned, built: &Built) -> Option<ServerGap> {
+    let is_config = |path: &str| {
+        path.starts_with("/opt/bitnami/")
+            && (path.ends_with(".conf") || path.trim_end_matches('/').ends_with("etc"))
+    };
+    let mount = it.service.mounts.iter().find(|mount| is_config(&mount.target))?;
+    let is_unread = built.file.is_none() && built.loaded.place("include").is_none();
+    is_unread.then(|| ServerGap::new(GapKind::Setting, &mount.at, &mount.target))
+}
+
+fn is_inside(path: &str, folder: &str) -> bool {
+    path.strip_prefix(folder).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+fn tmpfs(it: &Planned, built: &Built, project: &Project) -> Option<ServerGap> {
+    data_files(built).iter().find_map(|path| {
+        let Some((mount, _)) = paths::covering(it.service, path) else {
+            return is_inside(path, "/dev/shm").then(|| ServerGap::new(GapKind::Tmpfs, built.place("dir"), "/dev/shm"));
+        };
+        let is_tmpfs = mount.source == MountSource::Tmpfs
+            || matches!(&mount.source, MountSource::Volume(name) if project.tmpfs_volumes.contains(name));
+        is_tmpfs.then(|| ServerGap::new(GapKind::Tmpfs, &mount.at, &format!("tmpfs {}", mount.target)))
+    })
+}
+
+fn storage(it: &Planned, built: &Built) -> Option<ServerGap> {
+    let [data, conf] = built.paths.each_ref().map(|path| {
+        // Bitnami's Valkey images are simulated with the folder of its Redis images.
+        let in_valkey = path.replace("/bitnami/redis/", "/bitnami/valkey/");
+        let mount =
+            paths::covering(it.service, path).or_else(|| paths::covering(it.service, &in_valkey));
+        let image_volume = is_inside(path, paths::WORKING_DIR).then_some(paths::WORKING_DIR);
+        mount.map(|(mount, _)| mount.target.as_str()).or(image_volume)
+    });
+    let kind = if data == conf {
+        data.is_none().then_some(GapKind::NoVolume)?
+    } else {
+        GapKind::SplitStorage
+    };
+    Some(ServerGap::new(kind, built.place("dir"), &format!("dir {}", built.paths[0])))
+}
+
+/// The paths of the files that a server may read at its start.
+fn data_files(built: &Built) -> [String; 6] {
+    let [rdb, folder, aof] = ["dbfilename", "appenddirname", "appendfilename"]
+        .map(|name| built.server.config.get(name).unwrap_or_default());
+    let dir = built.paths[0].trim_end_matches('/');
+    [
+        built.paths[1].clone(),
+        format!("{dir}/{rdb}"),
+        format!("{dir}/{folder}/{aof}.manifest"),
+        format!("{dir}/{folder}/{aof}.1.base.rdb"),
+        format!("{dir}/{folder}/{aof}.1.incr.aof"),
+        // Before Redis 7.
+        format!("{dir}/{aof}"),
+    ]
+}
+
+/// Tries the script of the container `outer` on the files of all its servers.
+fn second_start(
+    planned: &[Planned],
+    outer: usize,
+    project: &Project,
+    around: &Surroundings,
+) -> SecondStart {
+    let it = &planned[outer];
+    let mut start = it.recipe.start(paths::mounted(around.files, &project.configs, it.service));
+    start.hostname = it.service.hostname.clone().unwrap_or_else(|| it.name.clone());
+    start.addresses = vec!["127.0.0.1".into()];
+    let programs = || planned.iter().filter(|other| other.inside == Some(outer)).chain([it]);
+    for program in programs() {
+        if let Launch::Server { files, .. } = &program.launch {
+            start.files.extend(files.iter().map(|(path, text)| (path.clone(), text.to_string())));
+        }
+    }
+    let data = programs().filter_map(|program| program.server.as_ref()).flat_map(data_files);
+    start.files.extend(data.map(|path| (path, PLACEHOLDER.to_owned())));
+    rehearse_restart(start)
+}
+
+fn script_gaps(it: &Planned, built: &Built, restart: &SecondStart) -> [Option<ServerGap>; 2] {
+    let at = command_place(it.service);
+    let lost = data_files(built).into_iter().find_map(|path| match restart.files.get(&path) {
+        None => Some(format!("rm {path}")),
+        Some(text) => (**text != *PLACEHOLDER).then(|| format!("> {path}")),
+    });
+    [
+        lost.as_ref()
+            .or(restart.deletion.as_ref())
+            .map(|what| ServerGap::new(GapKind::Deletes, at, what)),
+        restart.is_supervised.then(|| ServerGap::new(GapKind::Supervised, at, "autorestart")),
+    ]
+}

@@ -1,0 +1,122 @@
+//! Ends a procedure that restarts or recreates a server whose real files or release would give another result.
+
+use crate::compose::Reading;
+use crate::compose::gaps::{GapKind, ServerGap, is_compatibility_simulated};
+use crate::shapes::Profile;
+use crate::shapes::spec::{Container, ContainerIx, Program, Server};
+use crate::sim::World;
+
+/// The directives that say where a server's files are. A simulated disk has no paths.
+const FILE_DIRECTIVES: [&str; 5] =
+    ["dir", "dbfilename", "appenddirname", "appendfilename", "cluster-config-file"];
+const AT_RESTART: [GapKind; 3] = [GapKind::Deletes, GapKind::Tmpfs, GapKind::Lifecycle];
+
+/// The servers as they were before containers were created.
+pub(super) struct PreviousServers {
+    /// The removed containers whose files remain.
+    removed: Vec<Container>,
+    releases: Vec<(String, Profile)>,
+}
+
+impl World {
+    /// A container has started.
+    #[inline(never)]
+    pub(in crate::sim) fn check_start(&mut self, ix: ContainerIx) -> Option<()> {
+        let container = self.spec.container(ix).filter(|_| self.has_stored_files(ix))?;
+        self.stop_at_gap(&describe(container, &AT_RESTART)?)
+    }
+
+    /// A process has exited without being stopped by Docker.
+    #[inline(never)]
+    pub(in crate::sim) fn check_shutdown(&mut self, ix: ContainerIx) -> Option<()> {
+        self.stop_at_gap(&describe(self.spec.container(ix)?, &[GapKind::Supervised])?)
+    }
+
+    /// A container is about to start with its mounted files as they are now.
+    #[inline(never)]
+    pub(super) fn check_reload(&mut self, ix: ContainerIx, reading: &Reading) -> Option<()> {
+        let what = self.inside(ix).into_iter().chain([ix]).find_map(|ix| {
+            let old = self.server(ix).filter(|_| self.is_up(ix) || self.has_stored_files(ix))?;
+            let name = &self.spec.container(ix)?.name;
+            let new = reading.spec.as_ref()?.containers.iter().find(|it| it.name == *name)?;
+            describe(new, &AT_RESTART)
+                .or_else(|| moved_file(old, &self.reloaded_server(ix, reading)?))
+        })?;
+        self.stop_at_gap(&what)
+    }
+
+    #[inline(never)]
+    pub(super) fn servers_before_deployment(&self) -> PreviousServers {
+        let removed =
+            self.container_ixs().filter(|ix| self.is_to_be_made(*ix) && self.has_stored_files(*ix));
+        let existing =
+            self.container_ixs().filter(|ix| self.is_up(*ix) || self.has_stored_files(*ix));
+        PreviousServers {
+            removed: removed.filter_map(|ix| self.spec.container(ix).cloned()).collect(),
+            releases: existing.filter_map(|ix| self.node_release(ix)).collect(),
+        }
+    }
+
+    /// The containers `created` have been defined, and are about to start.
+    #[inline(never)]
+    pub(super) fn check_deployment(
+        &mut self,
+        before: &PreviousServers,
+        created: &[ContainerIx],
+    ) -> Option<()> {
+        let programs: Vec<ContainerIx> =
+            created.iter().flat_map(|ix| self.inside(*ix).into_iter().chain([*ix])).collect();
+        let releases: Vec<_> = programs.iter().filter_map(|ix| self.node_release(*ix)).collect();
+        let mixed = releases.iter().find_map(|new| {
+            let mut others = before.releases.iter().chain(&releases);
+            let old =
+                others.find(|old| !is_compatibility_simulated((&old.0, old.1), (&new.0, new.1)))?;
+            Some(format!("image: {} → {}", old.0, new.0))
+        });
+        let lost = programs.iter().find_map(|ix| {
+            let new = self.spec.container(*ix)?;
+            before.removed.iter().find_map(|old| lost_files(old, new))
+        });
+        self.stop_at_gap(&mixed.or(lost)?)
+    }
+
+    fn has_stored_files(&self, ix: ContainerIx) -> bool {
+        self.server(ix).is_some_and(|server| self.disks.contains_key(&server.disk))
+    }
+
+    /// A cluster node's image and simulated version.
+    fn node_release(&self, ix: ContainerIx) -> Option<(String, Profile)> {
+        let server = self.server(ix).filter(|it| it.config.cluster_enabled)?;
+        let outer = self.spec.container(ix)?.inside.unwrap_or(ix);
+        Some((self.image_tag(outer)?.clone(), server.config.profile()))
+    }
+
+    fn stop_at_gap(&mut self, what: &str) -> Option<()> {
+        self.note_unsupported(self.procedure()?.client, what);
+        Some(())
+    }
+}
+
+fn describe(container: &Container, kinds: &[GapKind]) -> Option<String> {
+    ServerGap::find(container, kinds).map(|gap| format!("{} ({})", gap.what, gap.place))
+}
+
+/// Why a real container would find other files of its predecessor than the simulated one.
+fn lost_files(old: &Container, new: &Container) -> Option<String> {
+    let (Program::Server(before), Program::Server(after)) = (&old.program, &new.program) else {
+        return None;
+    };
+    if old.name != new.name && before.disk != after.disk {
+        return None;
+    }
+    let kinds = [GapKind::SplitStorage, GapKind::NoVolume];
+    moved_file(before, after).or_else(|| describe(old, &kinds)).or_else(|| describe(new, &kinds))
+}
+
+fn moved_file(old: &Server, new: &Server) -> Option<String> {
+    // A server with an invalid configuration reads no data.
+    FILE_DIRECTIVES.iter().filter(|_| old.fatal.is_none() && new.fatal.is_none()).find_map(|name| {
+        let (before, after) = (old.config.get(name)?, new.config.get(name)?);
+        (before != after).then(|| format!("{name} {before} → {after}"))
+    })
+}

@@ -1,0 +1,43 @@
+//! Withholds a verdict that depends on something in a Compose project that is not simulated.
+
+use super::Error;
+use crate::compose::gaps::{GapKind, ServerGap};
+use crate::say::{Lang, text};
+use crate::shapes::Spec;
+use crate::shapes::spec::{ContainerIx, Restart};
+
+/// The gaps that matter in any case, when a server restarts, and when its container is replaced.
+pub(super) const ALWAYS: &[GapKind] = &[GapKind::Setting, GapKind::Versions];
+pub(super) const AT_RESTART: &[GapKind] = &[GapKind::Deletes, GapKind::Tmpfs];
+pub(super) const AT_REPLACEMENT: &[GapKind] =
+    &[GapKind::Deletes, GapKind::Tmpfs, GapKind::SplitStorage];
+
+/// Whether a loop or supervisord restarts the server inside its container.
+pub(super) fn is_supervised(spec: &Spec, ix: ContainerIx) -> bool {
+    spec.container(ix).is_some_and(|it| ServerGap::find(it, &[GapKind::Supervised]).is_some())
+}
+
+pub(super) fn restarts_after_crash(spec: &Spec, ix: ContainerIx) -> bool {
+    let outer = spec.container(ix).and_then(|it| spec.container(it.inside.unwrap_or(ix)));
+    outer.is_some_and(|it| it.restart != Restart::No) || is_supervised(spec, ix)
+}
+
+/// Fails if the server has a gap of one of these kinds.
+#[inline(never)]
+pub(super) fn check(spec: &Spec, ix: ContainerIx, kinds: &[GapKind]) -> Result<(), Error> {
+    let found = spec.container(ix).and_then(|it| Some((it, ServerGap::find(it, kinds)?)));
+    let Some((container, gap)) = found else { return Ok(()) };
+    let id = match gap.kind {
+        GapKind::Versions => "procedure-gap-versions",
+        GapKind::Deletes => "procedure-gap-deletes",
+        GapKind::Tmpfs => "procedure-gap-tmpfs",
+        GapKind::SplitStorage => "procedure-gap-storage",
+        _ => "procedure-gap-setting",
+    };
+    let args = [
+        ("place", gap.place.as_str().into()),
+        ("node", container.service.as_str().into()),
+        ("what", gap.what.as_str().into()),
+    ];
+    Err(Error::Differs(Lang::ALL.map(|lang| text(lang, id, &args)).into()))
+}
