@@ -223,3 +223,10 @@ fn equal_rows_are_grouped_and_the_worst_comes_first() {
         "{out}"
     );
 }
+
+#[test]
+fn a_node_that_starts_before_the_others_does_not_delay_failovers_in_a_large_copy() {
+    let line = "check --state lone-host-61.txt --no-fix --seeds 2 --case lose:node:10.0.0.13:6379 --max-downtime 25s";
+    let (code, out, _) = slotlab(line);
+    assert_eq!(code, 0, "{out}");
+}

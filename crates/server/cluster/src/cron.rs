@@ -161,9 +161,7 @@ impl Cluster {
         let is_fine = |peer: Peer<'_>| {
             !peer.link_stalls(now, timeout) && peer.need(now, timeout, false) == Need::Nothing
         };
-        64 < self.roster.len()
-            || self.rounds.has_restored_link
-            || self.roster.iter().all(|(ix, peer)| is_fine(peer) || is_due(ix))
+        64 < self.roster.len() || self.roster.iter().all(|(ix, peer)| is_fine(peer) || is_due(ix))
     }
 
     /// 5: a replica whose replication is off turns it on as soon as its master's address is known.

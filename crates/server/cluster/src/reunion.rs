@@ -32,6 +32,11 @@ impl Cluster {
         cards: &mut Cards,
     ) {
         let Some(ix) = self.find(peer) else { return };
+        // A node that came up earlier is already connecting. The end of that attempt must not end this link.
+        if let Some(attempt) = self.peer(ix).link() {
+            self.wires.forget(attempt.conn);
+        }
+        self.rounds.wake();
         let silent = rng.below((timeout.0 / 2).max(1));
         let heard = Stamp::new(now.unix_ms().saturating_sub(silent));
         let roster = &mut self.roster;
@@ -41,7 +46,6 @@ impl Cluster {
         // From now on there is one card of it for all, not one for each who knows it.
         roster.number(ix, cards);
         self.wires.opened(conn, ix);
-        self.rounds.has_restored_link = true;
     }
 
     /// The link of a node that it knows, as the end that accepted it: `ends` are the other's address and its own.

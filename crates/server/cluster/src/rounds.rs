@@ -49,9 +49,6 @@ pub(super) struct Rounds {
     twice_until: Stamp,
     /// Whether everybody has a link and nobody is in handshake or suspected.
     pub(super) settled: bool,
-    /// Whether a link was restored since the list was made. The time of its last pong is random, so its first ping may
-    /// wait for the next list, as it does in stored runs.
-    pub(super) has_restored_link: bool,
 }
 
 impl Rounds {
@@ -99,7 +96,6 @@ impl Rounds {
         let lately = roster.bits_table().surely_since(lately);
         self.soon.clear();
         self.earliest = 0;
-        self.has_restored_link = false;
         warm(roster.all_bits());
         for seats in roster.directory().seats().chunks(Picks::MOST) {
             let is_listed = |&word: &u16| {

@@ -131,7 +131,7 @@ impl Wires {
             self.strangers -= 1;
         }
     }
-    fn forget(&mut self, conn: ConnId) {
+    pub(super) fn forget(&mut self, conn: ConnId) {
         let was = self.by_conn.get(conn);
         self.strangers -= usize::from(was.is_some_and(|wire| wire.peer.is_none()));
         Arc::make_mut(&mut self.by_conn).remove(conn);
