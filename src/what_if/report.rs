@@ -54,7 +54,7 @@ impl Selection {
         if self.also.contains(&Fault::NewAddress { keeps_disk: true }) {
             cases.extend(Case::new_addresses(cluster)?);
         }
-        Ok(cases)
+        cases.into_iter().map(|case| case.checked(cluster)).collect()
     }
 }
 

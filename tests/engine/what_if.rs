@@ -145,11 +145,10 @@ fn shared_runs_give_the_verdicts_of_separate_ones() {
 fn a_replica_that_is_still_syncing_prevents_a_verdict() {
     let layout = Layout::parse(SPREAD);
     let mut world = layout.start();
-    let replica = container(&world, 1);
-    for action in [Action::KillProcess(replica), Action::Start(replica)] {
-        world.apply(&action, &mut ()).expect("it runs");
-        world.run_until(world.now() + Millis(500), &mut ());
-    }
+    let master = world.node_id(container(&world, 4)).expect("an id").to_string();
+    let argv = ["CLUSTER", "REPLICATE", &master].map(String::from).into();
+    world.apply(&Action::Command { node: container(&world, 1), argv }, &mut ()).expect("it runs");
+    world.run_until(world.now() + Millis(500), &mut ());
     let mut report = Report::new(layout.capture(&world, &[]), 0..1, false).expect("a report");
     report.run();
     assert!(

@@ -71,6 +71,8 @@ fn files_that_a_restart_loses_withhold_the_verdict_only_if_something_restarts() 
         let lab = project("lost", &keys, &[]);
         verdict(&lab);
         assert_withheld(&format!("{lab} --also new-address"), cause);
+        assert_withheld(&format!("{lab} --also crash"), cause);
+        assert_eq!(json_of(&format!("search {lab}")).0, 2);
         assert_withheld(&during("lost", &keys, RESTART), cause);
         assert_withheld(&project("lost", &format!("{keys}\nrestart: always"), &[]), cause);
     }

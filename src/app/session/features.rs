@@ -1,4 +1,4 @@
-//! Lends each feature its own state and the shared context.
+//! Lends each feature its own state and the shared context, and does for What if what the context cannot.
 
 use crate::app::Session;
 use crate::app::builder::Builder;
@@ -7,13 +7,21 @@ use crate::app::console::input::ConsoleHandler;
 use crate::app::console::prompt::Prompt;
 use crate::app::context::Context;
 use crate::app::controls::handler::ControlsHandler;
+use crate::app::effects::Wish;
 use crate::app::hashing::Hashing;
+use crate::app::labs::opening::{Opening, Whose};
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::app::playback::handler::PlaybackHandler;
 use crate::app::storage::records::Records;
 use crate::app::what_if::WhatIf;
+use crate::app::what_if::source::finish_creation;
 use crate::compose::Files;
+use crate::say::word;
+use crate::seam::msg::Msg;
+use crate::seam::msg::what_if::WhatIfMsg;
+use crate::seam::page::{Dialog, Topic};
+use crate::words::Millis;
 
 /// A macro, because a method would borrow all of the session.
 macro_rules! context {
@@ -122,5 +130,49 @@ impl Session {
             storage: &mut self.storage,
             cx: context!(self),
         }
+    }
+}
+
+/// The time of [`WhatIfMsg::Wait`].
+const WAIT: Millis = Millis::from_s(10);
+
+// The messages of "What if" that reach beyond it: time, labs and dialogs.
+impl Session {
+    #[inline(never)]
+    pub(super) fn on_what_if(&mut self, msg: WhatIfMsg) {
+        self.navigation.open(Topic::WhatIf);
+        let (what_if, files, mut cx) = self.what_if();
+        match msg {
+            WhatIfMsg::Wait => self.wait_for_cluster(),
+            WhatIfMsg::OpenExampleProject => self.open_example_project(),
+            WhatIfMsg::Share => {
+                if !what_if.share_without_passwords(files, &mut cx) {
+                    self.show(Some(Dialog::Share));
+                }
+            }
+            msg => {
+                let applies = msg == WhatIfMsg::ApplyFix;
+                if let Some((recording, title)) = what_if.update(msg, files, &mut cx) {
+                    self.opening = Some(Opening::playing(recording, Whose::Copy(title)));
+                } else if applies {
+                    self.transport().follow_cursor();
+                }
+            }
+        }
+    }
+
+    fn wait_for_cluster(&mut self) {
+        let Some(run) = &self.run else { return };
+        self.take(Msg::Seek(run.world().now() + WAIT));
+        self.what_if.refresh();
+        self.effects.push(Wish::Focus("what-if-title"));
+    }
+
+    fn open_example_project(&mut self) {
+        let Some(files) = self.what_if.example_project() else { return };
+        self.open_named(files, word(self.page.lang, "what-if-example-project"), None);
+        self.run.iter_mut().for_each(finish_creation);
+        self.transport().follow_cursor();
+        self.effects.push(Wish::Focus("what-if-title"));
     }
 }

@@ -12,4 +12,3 @@ mod routing;
 mod saving;
 pub mod start;
 mod undo;
-mod what_if;

@@ -5,7 +5,7 @@ pub(crate) mod run;
 pub(crate) mod schedule;
 
 use super::job::{Analysis, Job, Output, Product, Work, total_time};
-use super::{Cluster, Error};
+use super::{Cluster, Error, gaps};
 use crate::timeline::Recording;
 use goal::Goal;
 use run::{Hit, RUNS_PER_SEED};
@@ -55,10 +55,16 @@ impl Search {
         faults: &str,
     ) -> Result<Search, Error> {
         cluster.prepare()?;
+        let kinds = FaultKind::parse(faults)?;
+        if kinds.contains(&FaultKind::Restart) {
+            for member in &cluster.members {
+                gaps::check(&cluster.spec, member.ix, gaps::AT_RESTART)?;
+            }
+        }
         Ok(Search {
             cluster: Arc::new(cluster),
             goal: Goal::parse(goal)?,
-            kinds: FaultKind::parse(faults)?,
+            kinds,
             next_seed: seeds.start,
             seeds,
             hit: None,
