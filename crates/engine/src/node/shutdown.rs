@@ -84,13 +84,13 @@ impl Node {
         match self.shutdown {
             None => {}
             Some(Shutdown::Signalled) => {
-                let failover = self
-                    .config
-                    .get("shutdown-on-sigterm")
-                    .is_some_and(|it| it.contains("failover"));
+                let words = self.config.get("shutdown-on-sigterm").unwrap_or_default();
+                let [save, nosave, at_once, force, failover] =
+                    ["save", "nosave", "now", "force", "failover"]
+                        .map(|flag| words.split(' ').any(|it| it == flag));
                 self.prepare_shutdown(
                     now,
-                    ShutdownFlags { failover, ..ShutdownFlags::default() },
+                    ShutdownFlags { save, nosave, now: at_once, force, failover },
                     None,
                     out,
                 )
