@@ -95,10 +95,12 @@ pub(super) fn rejecting_masters(
         // A script may have changed the password, or started a node that has only its hash.
         for config in [world.node(ix)?.config()].into_iter().chain(cluster.configs().next()) {
             let (client, login) = (probe.open(ix), credentials(config));
-            if !login.is_empty() {
-                probe.call(client, argv(&[vec!["AUTH".into()], login].concat()));
-            }
-            let reply = probe.call(client, argv(&["RPUSH".into(), key.clone(), "1".into()]))?;
+            let auth = (!login.is_empty()).then(|| argv(&[vec!["AUTH".into()], login].concat()));
+            let greeting = auth.and_then(|auth| probe.call(client, auth));
+            // A server with too many clients answers once and closes the connection.
+            let reply = probe
+                .call(client, argv(&["RPUSH".into(), key.clone(), "1".into()]))
+                .or(greeting)?;
             error = reply
                 .as_error()
                 .filter(|it| it.split(' ').next().is_some_and(is_rejection))?
@@ -111,7 +113,7 @@ pub(super) fn rejecting_masters(
 
 /// The error codes that do not depend on the state of the cluster.
 fn is_rejection(code: &str) -> bool {
-    ["NOAUTH", "NOPERM", "OOM", "MISCONF"].contains(&code)
+    ["NOAUTH", "NOPERM", "OOM", "MISCONF", "ERR"].contains(&code)
 }
 
 /// The time from the first to the last write that a client was denied. An old password does not count.

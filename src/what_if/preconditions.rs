@@ -2,7 +2,7 @@
 
 use super::cluster::Member;
 use super::node_state::{NodeState, unreachable_peer};
-use super::{Cluster, Error, clients, listing};
+use super::{Cluster, Error, clients, data, listing};
 use crate::say::{Lang, text};
 use crate::sim::World;
 use crate::sim::history::{ClientKind, Operation, Outcome};
@@ -44,6 +44,9 @@ pub(super) fn check_layout(cluster: &Cluster, copy: &World) -> Result<(), Error>
             Some(now) if compares_sync && !now.is_synced && before.is_synced => {
                 "what-if-differs-no-sync"
             }
+            Some(now) if now.is_synced && !has_data(cluster, copy, member) => {
+                "what-if-differs-no-sync"
+            }
             _ if member.unreachable.is_some() && unreachable_peer(copy, member.ix).is_none() => {
                 "what-if-differs-reachability"
             }
@@ -57,6 +60,12 @@ pub(super) fn check_layout(cluster: &Cluster, copy: &World) -> Result<(), Error>
     let peer = member.unreachable.map_or("", |ix| cluster.name(ix));
     let args = [("node", member.name.as_str().into()), ("peer", peer.into())];
     Err(Error::Differs(Lang::ALL.map(|lang| text(lang, id, &args)).into()))
+}
+
+/// Whether a replica has what was written to its master.
+fn has_data(cluster: &Cluster, copy: &World, replica: &Member) -> bool {
+    let tag = cluster.master_of(replica.ix).and_then(|master| master.tag.as_deref());
+    tag.is_none_or(|tag| data::has_key(copy, replica.ix, &data::key(tag)))
 }
 
 /// Writes to every master of a settled copy, and checks the rate of the acknowledgements.

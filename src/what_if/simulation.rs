@@ -139,7 +139,7 @@ impl Cluster {
 }
 
 /// Runs until `holds` or the timeout; whether it holds.
-fn wait_for(world: &mut World, timeout: Millis, holds: impl Fn(&World) -> bool) -> bool {
+pub(super) fn wait_for(world: &mut World, timeout: Millis, holds: impl Fn(&World) -> bool) -> bool {
     let deadline = world.now() + timeout;
     while !holds(world) && world.now() < deadline {
         world.run_until(world.now() + TICK, &mut ());

@@ -40,6 +40,7 @@ fn moving_a_sole_replica_is_exposed_at_its_line() {
 fn a_script_that_is_not_simulated_to_its_end_gets_no_verdict() {
     for script in [
         "sleep 1\nssh 10.0.0.1 reboot || true",
+        "echo 'logfile /var/log/redis/redis.log' >> redis.conf\ndocker compose restart host-1a",
         "sleep 1\nwhile true; do sleep 60; done",
         "sleep 1\ndocker restart misspelt\necho done",
     ] {
@@ -65,6 +66,12 @@ fn harm_without_a_failure_is_found() {
         ),
         (
             "for k in $(redis-cli -h 10.0.0.1 --scan); do redis-cli -h 10.0.0.1 expire $k 600; done",
+            "loses data",
+        ),
+        ("redis-cli -h 10.0.0.1 config set maxclients 10", "leaves the cluster down"),
+        ("redis-cli -h 10.0.0.1 config set requirepass new", "replication stops"),
+        (
+            "redis-cli -h 10.0.0.1 config set shutdown-on-sigterm nosave; docker compose restart redis-10-0-0-1",
             "loses data",
         ),
         ("exit 3", "exits with an error"),
@@ -130,4 +137,39 @@ fn failures_that_take_turns_over_the_seeds_are_each_tried_at_every_line() {
     let report: Value = serde_json::from_str(&out).expect("JSON");
     assert_eq!((code, cases(&report).filter(|it| it["when"] == "during").count()), (0, 12 * 9));
     assert_eq!(out, slotlab(&format!("{line} --threads 1")).1);
+}
+
+#[test]
+fn an_outage_is_in_the_headline_and_belongs_to_the_line_that_causes_it() {
+    let script = "redis-cli -h 10.0.0.1 -p 6380 shutdown nosave\nsleep 5\nredis-cli -h 10.0.0.1 shutdown nosave\n\
+                  redis-cli -h 10.0.0.2 config set hz 20";
+    let (_, report) = rehearse("outage.sh", script, "--state healthy.txt --undisturbed");
+    assert!(
+        has(&report["headline"], "of downtime") && has(&report["notes"], "begins at line 3."),
+        "{report}"
+    );
+}
+
+#[test]
+fn a_pasted_node_is_restarted_under_the_name_that_the_error_gives() {
+    let flags = "--state healthy.txt --undisturbed";
+    let error =
+        rehearse("ssh.sh", "ssh 10.0.0.1 systemctl restart redis", flags).1["error"].to_string();
+    let name = error
+        .split(" (10.0.0.1:6380)")
+        .next()
+        .and_then(|it| it.rsplit(' ').next())
+        .expect("a name");
+    let (code, report) = rehearse("ssh.sh", &format!("docker restart {name}"), flags);
+    assert!(code == 0 && Some(0) < report["steps"].as_u64(), "{error} {report}");
+}
+
+#[test]
+fn a_server_that_no_longer_starts_is_named_with_its_error() {
+    let script = "echo 'maxmemory 1.5gb' >> redis.conf; docker compose restart host-1b";
+    let (code, report) = rehearse("invalid.sh", script, "--lab three-hosts --undisturbed");
+    assert!(
+        code == 1 && has(&report["notes"], "host-1b refuses its configuration: argument must be"),
+        "{report}"
+    );
 }

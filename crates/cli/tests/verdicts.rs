@@ -107,7 +107,12 @@ fn a_crash_follows_the_restart_policy_and_can_lose_a_shard() {
 
 #[test]
 fn without_its_preconditions_there_is_no_verdict() {
+    write(
+        "no-replconf.conf",
+        "user repl on >secret +psync +ping\nmasteruser repl\nmasterauth secret",
+    );
     for (line, reason, part) in [
+        ("check --state healthy.txt --conf $TMP/no-replconf.conf", "copy-differs", "ACL"),
         ("check --state loading-replica.json", "copy-differs", "127.0.0.12:6380"),
         ("check --state healthy.txt --conf rename-command+psync+x", "copy-differs", "PSYNC"),
         ("check --state healthy.txt --wait 2", "no-writes", "no write was acknowledged"),

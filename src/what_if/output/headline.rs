@@ -4,6 +4,7 @@ use super::{exact_seconds, list, seconds, servers};
 use crate::say::{Lang, text, word};
 use crate::what_if::{Cluster, Placement, Tally, Thresholds};
 use crate::words::Millis;
+use crate::words::order::Arrange;
 
 /// So many guessed hosts are named.
 const MAX_HOSTS: usize = 4;
@@ -34,7 +35,7 @@ pub(super) fn qualified(lang: Lang, cluster: &Cluster, title: String) -> String 
     }
 }
 
-/// What the input does not show.
+/// What the input does not show, and what in it does not last.
 pub(super) fn guesses(lang: Lang, cluster: &Cluster) -> Vec<String> {
     let placements = [
         (Placement::EntryNode, "what-if-guess-entry-node"),
@@ -53,6 +54,13 @@ pub(super) fn guesses(lang: Lang, cluster: &Cluster) -> Vec<String> {
     }
     if cluster.is_pasted() {
         all.push(text(lang, "what-if-guess-settings", &[("server", servers(cluster).into())]));
+    }
+    let mut unsaved: Vec<String> =
+        cluster.runtime_settings.0.iter().map(|(_, name, _)| name.clone()).collect();
+    unsaved.arrange(Ord::cmp);
+    unsaved.dedup();
+    if !unsaved.is_empty() {
+        all.push(text(lang, "what-if-unsaved-settings", &[("names", unsaved.join(", ").into())]));
     }
     if !cluster.unfinished_jobs.is_empty() {
         all.push(text(

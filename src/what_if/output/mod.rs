@@ -122,14 +122,17 @@ pub(crate) fn scope(lang: Lang, scope: Scope) -> String {
     word(lang, id)
 }
 
-/// `If host-1 fails`
-pub(crate) fn case_title(lang: Lang, case: &Case) -> String {
-    let name = if case.scope == Scope::Cluster {
+fn target_name(lang: Lang, case: &Case) -> String {
+    if case.scope == Scope::Cluster {
         word(lang, "what-if-every-node")
     } else {
         case.target.clone()
-    };
-    let target = ("target", name.into());
+    }
+}
+
+/// `If host-1 fails`
+pub(crate) fn case_title(lang: Lang, case: &Case) -> String {
+    let target = ("target", target_name(lang, case).into());
     match case.fault {
         Fault::Lose if case.scope == Scope::Container => {
             text(lang, "what-if-case-container", &[target])

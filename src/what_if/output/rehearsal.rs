@@ -10,8 +10,10 @@ use super::{
 use crate::say::{Lang, text, word};
 use crate::table_text::csv_of;
 use crate::timeline::Recording;
+use crate::what_if::cause::Cause;
 use crate::what_if::rehearsal::changes::Line;
-use crate::what_if::rehearsal::run::{MAX_WAIT, Moment};
+use crate::what_if::rehearsal::run::{MAX_WAIT, Moment, Undisturbed, restart_hint};
+use crate::what_if::secrets::Secrets;
 use crate::what_if::{Analysis, Fault, Rehearsal, Tally, Verdict};
 use crate::words::order::Arrange;
 use serde::Serialize;
@@ -70,6 +72,8 @@ fn title(lang: Lang, rehearsal: &Rehearsal) -> String {
         (undisturbed.can_lose_data(), "what-if-script-loses-data"),
         (undisturbed.can_stay_down(), "what-if-script-stays-down"),
         (rehearsal.exit_error.is_some(), "what-if-script-fails"),
+        (first.is_some_and(|it| it.startup_error.is_some()), "what-if-script-breaks-start"),
+        (first.is_some_and(|it| it.broken_replica.is_some()), "what-if-script-breaks-sync"),
         (rehearsal.fails_undisturbed(), "what-if-script-loses-writes"),
         (!exposed.is_empty() && loses_data, "what-if-script-exposes-data"),
         (!exposed.is_empty(), "what-if-script-exposes"),
@@ -83,34 +87,32 @@ fn title(lang: Lang, rehearsal: &Rehearsal) -> String {
         .into_iter()
         .find(|(holds, _)| *holds)
         .map_or("what-if-script-passes", |(_, id)| id);
-    qualified(lang, &rehearsal.cluster, with_lines(lang, id, &exposed))
+    let mut title = with_lines(lang, id, &exposed);
+    if let Some([.., longest]) =
+        undisturbed.downtime().filter(|it| 0 < it[2].0 && !rehearsal.fails_undisturbed())
+    {
+        title = text(
+            lang,
+            "what-if-script-downtime",
+            &[("time", seconds(lang, longest).into()), ("title", title.into())],
+        );
+    }
+    qualified(lang, &rehearsal.cluster, title)
 }
 
 pub(crate) fn headline(lang: Lang, rehearsal: &Rehearsal) -> Headline {
     let (cluster, secrets, undisturbed) =
         (&*rehearsal.cluster, rehearsal.secrets(), &rehearsal.undisturbed);
     let mut details = Vec::from_iter(
-        rehearsal.exit_error.as_ref().map(|(_, it)| secrets.mask(&it.message(lang))),
+        rehearsal
+            .exit_error
+            .as_ref()
+            .map(|(_, it)| secrets.mask(&it.message(lang)) + &restart_hint(lang, cluster)),
     );
     let own_cost = cost(lang, cluster, undisturbed).filter(|_| !undisturbed.is_fatal());
     details
         .extend(own_cost.map(|it| text(lang, "what-if-cost-undisturbed", &[("cost", it.into())])));
-    if let Some(first) = &rehearsal.first {
-        details.extend(
-            first
-                .loss_line
-                .map(|line| with_lines(lang, "what-if-script-loss-line", &[line.number])),
-        );
-        let outages = numbers(first.outage_lines.iter().copied());
-        details.extend(
-            (!outages.is_empty())
-                .then(|| with_lines(lang, "what-if-script-outage-lines", &outages)),
-        );
-        details.extend(first.warnings.iter().map(|(line, error)| {
-            let args = [("line", u64::from(*line).into()), ("error", secrets.mask(error).into())];
-            text(lang, "what-if-script-warning", &args)
-        }));
-    }
+    details.extend(rehearsal.first.iter().flat_map(|first| observations(lang, first, &secrets)));
     let during = rehearsal
         .runs
         .iter()
@@ -129,8 +131,56 @@ pub(crate) fn headline(lang: Lang, rehearsal: &Rehearsal) -> Headline {
             &[("before", before.into()), ("after", after.into())],
         ));
     }
+    details.extend(advice(lang, rehearsal));
     details.extend(guesses(lang, cluster));
     Headline { title: title(lang, rehearsal), details }
+}
+
+/// What went wrong in the undisturbed run, and where.
+fn observations(lang: Lang, first: &Undisturbed, secrets: &Secrets) -> Vec<String> {
+    let mut details = Vec::new();
+    let about = |id, ix, error: &str| {
+        text(
+            lang,
+            id,
+            &[("node", first.cluster.name(ix).into()), ("error", secrets.mask(error).into())],
+        )
+    };
+    details.extend(
+        first
+            .startup_error
+            .iter()
+            .map(|(ix, it)| about("what-if-script-breaks-start.why", *ix, it)),
+    );
+    details.extend(first.broken_replica.map(|ix| about("what-if-script-breaks-sync.why", ix, "")));
+    details.extend(
+        first.loss_line.map(|line| with_lines(lang, "what-if-script-loss-line", &[line.number])),
+    );
+    let outages = numbers(first.outage_lines.iter().copied());
+    details.extend(
+        (!outages.is_empty()).then(|| with_lines(lang, "what-if-script-outage-lines", &outages)),
+    );
+    details.extend(first.warnings.iter().map(|(line, error)| {
+        let args = [("line", u64::from(*line).into()), ("error", secrets.mask(error).into())];
+        text(lang, "what-if-script-warning", &args)
+    }));
+    details
+}
+
+/// What removes the usual exposures.
+fn advice(lang: Lang, rehearsal: &Rehearsal) -> Vec<String> {
+    let (cluster, exposed) =
+        (&rehearsal.cluster, rehearsal.runs.values().filter(|runs| runs.is_exposed));
+    let causes: Vec<&Cause> = exposed.flat_map(|runs| case::causes(&runs.tally)).collect();
+    let lacks_replica =
+        causes.iter().any(|it| matches!(it, Cause::NoReplica(_) | Cause::StaleReplica(_)))
+            && cluster.masters().any(|master| cluster.replicas(master.ix).count() == 1);
+    let lacks_majority = causes.iter().any(|it| matches!(it, Cause::NoMajority { .. }));
+    let ids = [
+        (lacks_replica, "what-if-script-advice-replica"),
+        (lacks_majority, "what-if-script-advice-majority"),
+    ];
+    ids.iter().filter(|it| it.0).map(|(_, id)| word(lang, id)).collect()
 }
 
 /// What was run.

@@ -1,7 +1,7 @@
 //! The tables of a report or a rehearsal: cases with equal results share a row, and the worst come first.
 
 use super::case::{causes, explanation, reason, roles, tally_verdict};
-use super::{downtime, list, lost_writes, scope, slots_down};
+use super::{downtime, list, lost_writes, scope, slots_down, target_name};
 use crate::say::{Lang, word};
 use crate::table_text::aligned;
 use crate::what_if::cause::Cause;
@@ -71,7 +71,7 @@ impl RowBuilder<'_> {
         for entry @ (_, case, tally) in group {
             worst = if sum.merge(tally) { *entry } else { worst };
             if !targets.contains(&case.target) {
-                targets.push(case.target.clone());
+                targets.push(target_name(self.lang, case));
             }
         }
         let (index, case, _) = worst;

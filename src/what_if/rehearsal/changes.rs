@@ -99,7 +99,8 @@ impl ChangeTracker {
         }
         let actions = std::mem::replace(&mut self.container_actions, trial.container_actions());
         if actions != self.container_actions
-            || key.line.number == 0 && key.states != self.key.states
+            || key.states != self.key.states
+                && (key.line.number == 0 || self.has_pending_command(world))
         {
             (key.line, key.target) = (current, None);
         }
@@ -110,17 +111,23 @@ impl ChangeTracker {
         has_changed
     }
 
+    /// Whether a changing command awaits its reply. A server that shuts down is gone before its client learns of it.
+    fn has_pending_command(&self, world: &World) -> bool {
+        let mut recent =
+            world.history().operations().rev().take_while(|it| self.last_operation < Some(it.id));
+        recent.any(|it| it.ended_at.is_none() && is_changing(it))
+    }
+
     /// The latest changing command that has ended since the last update.
     fn changing_operation<'a>(&mut self, world: &'a World) -> Option<&'a Operation> {
-        let known = self.last_operation;
-        let recent = world.history().operations().rev().take_while(|it| known < Some(it.id));
-        let mut ended = recent.skip_while(|it| it.ended_at.is_none());
-        let is_pending = |it: &Operation| it.ended_at.is_none() && is_changing(it);
-        if ended.clone().any(is_pending) {
+        if self.has_pending_command(world) {
             return None;
         }
-        self.last_operation = ended.clone().next().map(|it| it.id).or(known);
-        ended.find(|it| is_changing(it) && it.error_code().is_none() && it.node().is_some())
+        let operations = world.history().operations().rev();
+        let known =
+            std::mem::replace(&mut self.last_operation, operations.clone().next().map(|it| it.id));
+        let mut recent = operations.take_while(|it| known < Some(it.id));
+        recent.find(|it| is_changing(it) && it.error_code().is_none() && it.node().is_some())
     }
 }
 

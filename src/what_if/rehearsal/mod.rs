@@ -2,6 +2,7 @@
 //! step that changes the cluster.
 
 pub(crate) mod changes;
+mod final_state;
 pub(crate) mod run;
 
 use super::job::{Analysis, Job, Output, Product, Work, total_time};
@@ -128,6 +129,10 @@ impl Rehearsal {
         let max_lost_writes = self.thresholds.max_lost_writes.or(Some(0));
         let limit = Thresholds { max_lost_writes, max_downtime: None };
         self.exit_error.is_some()
+            || self
+                .first
+                .as_ref()
+                .is_some_and(|it| it.broken_replica.is_some() || it.startup_error.is_some())
             || self.undisturbed.is_fatal()
             || limit.is_exceeded(&self.undisturbed)
     }
@@ -192,7 +197,10 @@ impl Rehearsal {
         {
             let args =
                 [("line", u64::from(*line).into()), ("error", self.secrets().mask(error).into())];
-            let messages = Lang::ALL.map(|lang| text(lang, "what-if-script-no-effect", &args));
+            let messages = Lang::ALL.map(|lang| {
+                text(lang, "what-if-script-no-effect", &args)
+                    + &run::restart_hint(lang, &self.cluster)
+            });
             self.error = Some(Error::Script(messages.into()));
         }
         // If the script fails by itself, every run with a failure would only show that again.

@@ -1,6 +1,7 @@
 //! The runs of a rehearsal: an undisturbed one with a snapshot at each step, and failures from those snapshots.
 
 use super::changes::{ChangeTracker, Line, StepKey};
+use super::final_state::{replica_that_cannot_reconnect, startup_error};
 use crate::say::{Lang, text};
 use crate::shapes::spec::ContainerIx;
 use crate::timeline::Recording;
@@ -16,6 +17,8 @@ const MAX_STEPS: usize = 1000;
 /// Each range of slots has about this many keys, beside those in the slots that the script names.
 const KEYS_PER_RANGE: usize = 4;
 const MAX_KEYS: usize = 500;
+/// So many containers are named in a hint.
+const MAX_CONTAINERS: usize = 9;
 /// For how long a script that waits after a failure is followed, in case its wait times out and it goes on.
 pub(crate) const MAX_WAIT: Millis = Millis::from_s(330);
 
@@ -47,9 +50,13 @@ pub(crate) struct Undisturbed {
     pub(crate) steps: usize,
     /// The nodes that they change.
     pub(super) changed: Vec<ContainerIx>,
-    /// The lines after which slots are down, and the first after which data is missing.
+    /// The lines at which an outage begins, and the first after which data is missing.
     pub(crate) outage_lines: Vec<Line>,
     pub(crate) loss_line: Option<Line>,
+    /// A replica that could not sync again afterwards.
+    pub(crate) broken_replica: Option<ContainerIx>,
+    /// A node that no longer starts, and why.
+    pub(crate) startup_error: Option<(ContainerIx, String)>,
     /// Set if the script exits with an error.
     pub(crate) error: Option<ScriptError>,
     /// The errors that it went past, by line.
@@ -74,7 +81,7 @@ impl Baseline {
     ) -> Result<Baseline, Error> {
         let mut run = ScriptTrial::new(cluster, settled.clone(), script);
         let (start, mut steps) = (run.trial.world().now(), vec![(Moment::Before, run.clone())]);
-        let (mut outage_lines, mut loss_line) = (Vec::new(), None);
+        let (mut outage_lines, mut loss_line, mut is_down) = (Vec::new(), None, false);
         script.actions().into_iter().for_each(|action| run.trial.act(action));
         let end = loop {
             let (has_changed, world) = (run.changes.update(&run.trial), run.trial.world());
@@ -82,7 +89,8 @@ impl Baseline {
             if has_changed && steps.iter().all(|(_, step)| step.changes.key != *key) {
                 steps.push((Moment::At(key.line), run.clone()));
             }
-            if run.trial.is_down() && key.line.number != 0 && !outage_lines.contains(&key.line) {
+            let was_down = std::mem::replace(&mut is_down, run.trial.is_down());
+            if is_down && !was_down && key.line.number != 0 && !outage_lines.contains(&key.line) {
                 outage_lines.push(key.line);
             }
             if has_changed
@@ -112,6 +120,8 @@ impl Baseline {
             outage_lines,
             loss_line: loss_line.filter(|_| outcome.has_lost_data),
             error,
+            broken_replica: replica_that_cannot_reconnect(run.trial.world()),
+            startup_error: startup_error(run.trial.world(), cluster.members.iter().map(|it| it.ix)),
             warnings: Script::warnings(run.trial.world()),
             outcome,
         };
@@ -221,7 +231,11 @@ fn exit_error(
         Ok(()) | Err(ScriptError::Failed { .. }) => Ok(end.err()),
         Err(error) => {
             let secrets = secrets(cluster, script);
-            Err(Error::Script(Lang::ALL.map(|lang| secrets.mask(&error.message(lang))).into()))
+            Err(Error::Script(
+                Lang::ALL
+                    .map(|lang| secrets.mask(&error.message(lang)) + &restart_hint(lang, cluster))
+                    .into(),
+            ))
         }
     }
 }
@@ -230,6 +244,20 @@ fn exit_error(
 pub(super) fn secrets(cluster: &Cluster, script: &Script) -> Secrets {
     let texts = [&script.text].into_iter().chain(script.files.values());
     texts.fold(Secrets::of(cluster), |secrets, text| secrets.with_script(text))
+}
+
+/// A sentence, after a space, on how a script restarts a pasted node, whose container the user cannot know.
+pub(in crate::what_if) fn restart_hint(lang: Lang, cluster: &Cluster) -> String {
+    if !cluster.is_pasted() {
+        return String::new();
+    }
+    let named = cluster
+        .members
+        .iter()
+        .filter_map(|it| Some(format!("{} ({})", cluster.spec.container(it.ix)?.name, it.name)));
+    let mut names: Vec<String> = named.take(MAX_CONTAINERS).collect();
+    names.extend((MAX_CONTAINERS < cluster.members.len()).then(|| "…".into()));
+    format!(" {}", text(lang, "what-if-script-containers", &[("names", names.join(", ").into())]))
 }
 
 fn too_many_steps() -> Error {

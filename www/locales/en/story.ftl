@@ -213,9 +213,8 @@ stuck-data-too-old = the data of { $replica } is too old
 stuck-forbidden = { $replica } has cluster-replica-no-failover set
 stuck-few-masters =
     { $needed } of { $of } masters must agree, and { $left ->
-        [0] none is left
-        [one] 1 is left
-       *[other] { $left } are left
+        [0] none can take part
+       *[other] only { $left } can take part
     }
 stuck-not-missed = the other nodes can still reach it
 stuck-timed-out = it took longer than 5 seconds

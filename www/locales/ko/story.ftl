@@ -132,8 +132,8 @@ stuck-data-too-old = { $replica }의 데이터가 너무 오래됐습니다
 stuck-forbidden = { JOSA($replica, "은", "는") } 이어받을 수 없게 설정돼 있습니다 (cluster-replica-no-failover)
 stuck-few-masters =
     마스터 { $of }개 중 { $needed }개가 동의해야 하는데 { $left ->
-        [0] 남은 마스터가 없습니다
-       *[other] { $left }개만 남았습니다
+        [0] 참여할 수 있는 마스터가 없습니다
+       *[other] { $left }개만 참여할 수 있습니다
     }
 stuck-not-missed = 다른 노드들은 여전히 응답을 받습니다
 stuck-timed-out = 5초 안에 끝나지 않았습니다

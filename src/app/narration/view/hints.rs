@@ -42,7 +42,7 @@ pub(crate) fn draw(session: &Session) -> Hints {
     let Some(run) = &session.run else { return Hints::default() };
     let lang = session.page.lang;
     let mut hints = Hints {
-        lost_writes: super::lost_writes::note(lang, run),
+        lost_writes: super::lost_writes::note(lang, run, session.what_if.watching.is_some()),
         notes: stopped_network(lang, run)
             .into_iter()
             .chain(rebalanced(lang, run))

@@ -14,8 +14,10 @@ const MAX_NAMED: usize = 6;
 /// A longer command is cut, in characters.
 const MAX_CHARS: usize = 40;
 
-/// The writes that were lost since the last fault, and those that a replaced master still has.
-pub(super) fn note(lang: Lang, run: &Run) -> Option<Rich> {
+/// The writes that were lost since the last fault, and those that a replaced master still has. In a copy that
+/// is watched none is the user's, so one example is enough.
+pub(super) fn note(lang: Lang, run: &Run, is_copy: bool) -> Option<Rich> {
+    let max_named = if is_copy { 1 } else { MAX_NAMED };
     let world = run.world();
     let loss = world.history().lost_writes().next_back()?.loss()?;
     let major = until(run.index().at_least(Weight::Major), run.log().len()).iter().rev();
@@ -32,8 +34,8 @@ pub(super) fn note(lang: Lang, run: &Run) -> Option<Rich> {
             && write.loss().is_some_and(|it| (it.node, it.owner) == (loss.node, loss.owner))
     });
     let is_takeover = has_one_cause && loss.node != loss.owner && is_held(writes.first()?);
-    let mut names: Vec<String> = writes.iter().take(MAX_NAMED).map(|it| command(it)).collect();
-    names.extend((MAX_NAMED < writes.len()).then(|| "…".to_owned()));
+    let mut names: Vec<String> = writes.iter().take(max_named).map(|it| command(it)).collect();
+    names.extend((max_named < writes.len()).then(|| "…".to_owned()));
     let args = [
         ("writes", names.join(", ").into()),
         ("count", writes.len().into()),

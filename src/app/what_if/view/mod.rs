@@ -15,7 +15,7 @@ use crate::app::sharing::view::share_dialog::length_warning;
 use crate::say::{Lang, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::msg::what_if::WhatIfMsg;
-use crate::seam::page::Topic;
+use crate::seam::page::{Dialog, Topic};
 use crate::seam::view::diagram::{Diagram, Shape, Table, Target};
 use crate::seam::view::partition::Choice;
 use crate::seam::view::what_if::{Field, WhatIfView};
@@ -141,6 +141,9 @@ fn column(session: &Session) -> WhatIfView {
     }
     if let Some(cluster) = analysed.or(assumed) {
         add_assumptions(&mut view, session, cluster);
+    }
+    if open == Tool::Report && session.article.is_none() && session.class.at.is_none() {
+        view.run.push(link(lang, "paste-door", Msg::Dialog(Some(Dialog::Paste))));
     }
     add_link_notes(&mut view, session);
     view

@@ -6,9 +6,17 @@ use crate::shapes::Profile;
 use crate::shapes::spec::{Container, ContainerIx, Program, Server};
 use crate::sim::World;
 
-/// The directives that say where a server's files are. A simulated disk has no paths.
-const FILE_DIRECTIVES: [&str; 5] =
-    ["dir", "dbfilename", "appenddirname", "appendfilename", "cluster-config-file"];
+/// The directives whose change is not simulated: a simulated disk has no paths, and no client is refused as remote.
+const UNCHANGEABLE: [&str; 8] = [
+    "dir",
+    "dbfilename",
+    "appenddirname",
+    "appendfilename",
+    "cluster-config-file",
+    "logfile",
+    "unixsocket",
+    "protected-mode",
+];
 const AT_RESTART: [GapKind; 3] = [GapKind::Deletes, GapKind::Tmpfs, GapKind::Lifecycle];
 
 /// The servers as they were before containers were created.
@@ -40,7 +48,7 @@ impl World {
             let name = &self.spec.container(ix)?.name;
             let new = reading.spec.as_ref()?.containers.iter().find(|it| it.name == *name)?;
             describe(new, &AT_RESTART)
-                .or_else(|| moved_file(old, &self.reloaded_server(ix, reading)?))
+                .or_else(|| unsimulated_change(old, &self.reloaded_server(ix, reading)?))
         })?;
         self.stop_at_gap(&what)
     }
@@ -110,12 +118,14 @@ fn lost_files(old: &Container, new: &Container) -> Option<String> {
         return None;
     }
     let kinds = [GapKind::SplitStorage, GapKind::NoVolume];
-    moved_file(before, after).or_else(|| describe(old, &kinds)).or_else(|| describe(new, &kinds))
+    unsimulated_change(before, after)
+        .or_else(|| describe(old, &kinds))
+        .or_else(|| describe(new, &kinds))
 }
 
-fn moved_file(old: &Server, new: &Server) -> Option<String> {
+fn unsimulated_change(old: &Server, new: &Server) -> Option<String> {
     // A server with an invalid configuration reads no data.
-    FILE_DIRECTIVES.iter().filter(|_| old.fatal.is_none() && new.fatal.is_none()).find_map(|name| {
+    UNCHANGEABLE.iter().filter(|_| old.fatal.is_none() && new.fatal.is_none()).find_map(|name| {
         let (before, after) = (old.config.get(name)?, new.config.get(name)?);
         (before != after).then(|| format!("{name} {before} → {after}"))
     })
