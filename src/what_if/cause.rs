@@ -1,5 +1,6 @@
 //! Why a cluster stays down or loses data. A run ends when a cause is found that rules out a recovery.
 
+use super::conf_text::USER;
 use super::node_state::{flagged_peers, master_of, running_node};
 use super::service::{broken_migrations, lacks_replicas};
 use super::{Case, Cluster, Fault};
@@ -184,7 +185,7 @@ fn of_shard(
     let willing = || replicas.iter().filter(|node| !node.config().replica_no_failover);
     let Some(first) = willing().next() else {
         return Some(if replicas.is_empty() {
-            Cause::NoReplica(master)
+            interrupted_import(world, impact, master).unwrap_or(Cause::NoReplica(master))
         } else {
             Cause::FailoverDisabled(master)
         });
@@ -207,8 +208,22 @@ fn of_shard(
     }
 }
 
+/// A slot that a lost master had just taken over, which neither its source nor its promoted replica has learnt.
+fn interrupted_import(world: &World, impact: &Impact, master: ContainerIx) -> Option<Cause> {
+    let service = world.service();
+    let sources =
+        world.nodes().filter(|(ix, _)| impact.has_script && impact.is_available(world, *ix));
+    let mut slots =
+        sources.flat_map(|(_, node)| node.cluster().all_migrating()).map(|(slot, _)| slot);
+    slots
+        .find(|slot| service.of(*slot).owner == Some(master))
+        .map(|slot| Cause::OpenSlot(slot.number()))
+}
+
+/// With ACL users, `requirepass` does not show what a replica needs.
 fn lacks_password(replica: &Config, master: &Config) -> bool {
-    replica.get("masteruser").is_none_or(|user| user.is_empty())
+    master.others.iter().all(|(name, _)| name != USER)
+        && replica.get("masteruser").is_none_or(|user| user.is_empty())
         && replica.masterauth != master.requirepass
 }
 

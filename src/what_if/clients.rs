@@ -81,11 +81,12 @@ pub(super) fn start_writers(
     (0..connections).flat_map(delayed).collect()
 }
 
-/// The masters that serve their slots but reject a new client's write to one of `keys`, each with its error.
+/// The masters that serve their slots but reject a new client's command on one of `keys`, each with its error.
 pub(super) fn rejecting_masters(
     cluster: &Cluster,
     world: &World,
     keys: &[String],
+    also_reads: bool,
 ) -> Vec<(ContainerIx, String)> {
     let (service, mut probe) = (world.service(), world.clone());
     let argv = |words: &[String]| Argv::new(words.iter().cloned().map(bytes::Bytes::from));
@@ -101,6 +102,12 @@ pub(super) fn rejecting_masters(
             let reply = probe
                 .call(client, argv(&["RPUSH".into(), key.clone(), "1".into()]))
                 .or(greeting)?;
+            let is_written = reply.as_error().is_none();
+            let reply = if is_written && also_reads {
+                probe.call(client, argv(&["LLEN".into(), key.clone()]))?
+            } else {
+                reply
+            };
             error = reply
                 .as_error()
                 .filter(|it| it.split(' ').next().is_some_and(is_rejection))?

@@ -76,6 +76,7 @@ impl Script {
     pub fn new(text: &str, files: &Files) -> Result<Script, ScriptError> {
         let text = crate::shapes::files::split_encoding(text).1;
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+        let text = if text.contains('\n') { text } else { text.replace('\r', "\n") };
         if MAX_BYTES < text.len() {
             return Err(ScriptError::TooLarge { max: MAX_BYTES });
         }

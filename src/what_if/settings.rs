@@ -3,6 +3,7 @@
 mod directives;
 
 pub use super::conf_text::parse_directives;
+pub(super) use directives::is_per_node;
 pub use directives::{Configured, configure};
 
 use super::conf_text::{MASK, is_password_directive, name_and_value};

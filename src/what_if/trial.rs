@@ -227,7 +227,8 @@ impl Trial {
         // Permissions and memory limits change only with a script or a restart, and the meter does not see them.
         if causes.is_empty() && self.impact.may_restart() {
             downtime = downtime.max(clients::time_rejected(world));
-            let rejecting = clients::rejecting_masters(cluster, world, &self.copy.keys);
+            let rejecting =
+                clients::rejecting_masters(cluster, world, &self.copy.keys, self.impact.has_script);
             if let Some((master, error)) = rejecting.first() {
                 causes.push(Cause::WritesRejected(*master, error.clone()));
                 let nodes = rejecting.iter().filter_map(|(ix, _)| world.node(*ix));

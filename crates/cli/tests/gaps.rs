@@ -170,6 +170,11 @@ fn missing_replicas_and_settings_beside_a_listing_get_no_verdict() {
     assert_withheld(&with("1) \"min-replicas-to-write\"\n2) \"1\"\n"), "--conf");
     assert_withheld(&with("cluster-node-timeout 60000\n"), "cluster-node-timeout");
     verdict(&with("role:master\nconnected_slaves:1\nrole:slave\nconnected_slaves:0\n"));
+    assert_withheld(&with("/etc/redis/a.conf:12:min-replicas-to-write 1\n"), "--conf");
+    assert_withheld(&with("redis 7 redis-server --cluster-replica-no-failover yes\n"), "--conf");
+    assert_withheld(&with("rdb_last_bgsave_status:err\n"), "bgsave_status");
+    assert_withheld(&with("(error) MISCONF Errors writing to the AOF file\n"), "MISCONF");
+    verdict(&with("Please save this.\na.conf:# min-replicas-to-write 3\n"));
     verdict(&with("min-replicas-to-write\n0\n"));
 }
 

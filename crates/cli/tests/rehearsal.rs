@@ -69,12 +69,13 @@ fn harm_without_a_failure_is_found() {
             "loses data",
         ),
         ("redis-cli -h 10.0.0.1 config set maxclients 10", "leaves the cluster down"),
-        ("redis-cli -h 10.0.0.1 config set requirepass new", "replication stops"),
+        ("redis-cli -h 10.0.0.1 config set requirepass new", "breaks replication"),
         (
             "redis-cli -h 10.0.0.1 config set shutdown-on-sigterm nosave; docker compose restart redis-10-0-0-1",
             "loses data",
         ),
-        ("exit 3", "exits with an error"),
+        ("redis-cli -h 10.0.0.1 acl setuser default -@read", "leaves the cluster down"),
+        ("sleep 1\rexit 3", "exits with an error"),
     ] {
         let (code, report) =
             rehearse("harm.sh", script, "--state healthy.txt --undisturbed --max-downtime 5s");
@@ -172,4 +173,13 @@ fn a_server_that_no_longer_starts_is_named_with_its_error() {
         code == 1 && has(&report["notes"], "host-1b refuses its configuration: argument must be"),
         "{report}"
     );
+}
+
+#[test]
+fn a_change_of_a_servers_address_gets_no_verdict() {
+    for (name, value) in [("bind", "127.0.0.1"), ("cluster-announce-port", "1234")] {
+        let script = format!("redis-cli -h 10.0.0.1 config set {name} {value}");
+        let (code, report) = rehearse("address.sh", &script, "--state healthy.txt");
+        assert!(code == 2 && has(&report["error"], name), "{report}");
+    }
 }

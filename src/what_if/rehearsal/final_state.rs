@@ -1,9 +1,12 @@
 //! Harm that a script leaves behind, and that clients do not notice yet.
 
+use crate::say::{Lang, text};
 use crate::shapes::spec::{ContainerIx, Port};
 use crate::sim::{Action, Group, Rule, Verdict, World};
 use crate::what_if::node_state::NodeState;
+use crate::what_if::settings::is_per_node;
 use crate::what_if::simulation::wait_for;
+use crate::what_if::{Cluster, Error};
 use crate::words::Millis;
 
 /// A replica sends an acknowledgement each second, which then meets the reset.
@@ -11,15 +14,19 @@ const RESET_TIME: Millis = Millis(1200);
 /// How long a replica may take to sync again, beside its master's delay.
 const SYNC_TIMEOUT: Millis = Millis::from_s(20);
 
-/// A synced replica that would not sync again if its connection ended, as after a change of the password.
-pub(super) fn replica_that_cannot_reconnect(world: &World) -> Option<ContainerIx> {
+/// A replica that would not sync again if its connection ended, as after a change of the password. One that was not in
+/// sync `before` does not count.
+pub(super) fn replica_that_cannot_reconnect(before: &World, world: &World) -> Option<ContainerIx> {
     let is_synced =
         |world: &World, ix: &ContainerIx| NodeState::of(world, *ix).is_some_and(|it| it.is_synced);
     let has_master = |ix: &ContainerIx| {
         NodeState::of(world, *ix).and_then(|it| NodeState::of(world, it.master?)).is_some()
     };
+    let was_broken = |ix: &ContainerIx| {
+        NodeState::of(before, *ix).is_some_and(|it| it.master.is_some() && !it.is_synced)
+    };
     let replicas: Vec<_> =
-        world.container_ixs().filter(|ix| is_synced(world, ix) && has_master(ix)).collect();
+        world.container_ixs().filter(|ix| has_master(ix) && !was_broken(ix)).collect();
     let (mut probe, port) = (world.clone(), Some(Port::Client));
     let reset = Rule {
         from: Group::Everyone,
@@ -50,4 +57,19 @@ pub(super) fn startup_error(
             server.fatal.as_ref().or(server.aborts.as_ref())?.trim().lines().last()?.to_owned(),
         ))
     })
+}
+
+/// Fails if a server's addresses or paths have changed. What that does depends on the real network and file system.
+pub(super) fn check_addresses(cluster: &Cluster, world: &World) -> Result<(), Error> {
+    let changed = cluster.members.iter().find_map(|member| {
+        let (old, new) = (cluster.config(member.ix)?, world.node(member.ix)?.config());
+        let mut names = (old != new).then(|| old.profile().directives())?.map(|it| it.name);
+        let differs = |name| old.get(name).zip(new.get(name)).is_some_and(|(old, new)| old != new);
+        Some((member, names.find(|name| is_per_node(name) && differs(*name))?))
+    });
+    let Some((member, name)) = changed else { return Ok(()) };
+    let args = [("node", member.name.as_str().into()), ("name", name.into())];
+    Err(Error::Script(
+        Lang::ALL.map(|lang| text(lang, "what-if-script-changes-address", &args)).into(),
+    ))
 }

@@ -1,7 +1,7 @@
 //! The runs of a rehearsal: an undisturbed one with a snapshot at each step, and failures from those snapshots.
 
 use super::changes::{ChangeTracker, Line, StepKey};
-use super::final_state::{replica_that_cannot_reconnect, startup_error};
+use super::final_state::{check_addresses, replica_that_cannot_reconnect, startup_error};
 use crate::say::{Lang, text};
 use crate::shapes::spec::ContainerIx;
 use crate::timeline::Recording;
@@ -9,7 +9,7 @@ use crate::what_if::secrets::Secrets;
 use crate::what_if::simulation::{Simulation, TICK};
 use crate::what_if::trial::{Limits, Outcome, Trial, WATCHED_AFTER};
 use crate::what_if::{Case, Cluster, Error, Script, ScriptError, clients, data};
-use crate::words::{Millis, Slot, SlotSet};
+use crate::words::{Millis, Slot, SlotSet, Time};
 use serde::{Deserialize, Serialize};
 
 /// Each step keeps a snapshot.
@@ -87,6 +87,7 @@ impl Baseline {
             let (has_changed, world) = (run.changes.update(&run.trial), run.trial.world());
             let key = &run.changes.key;
             if has_changed && steps.iter().all(|(_, step)| step.changes.key != *key) {
+                check_addresses(cluster, world)?;
                 steps.push((Moment::At(key.line), run.clone()));
             }
             let was_down = std::mem::replace(&mut is_down, run.trial.is_down());
@@ -107,9 +108,8 @@ impl Baseline {
         };
         let error = exit_error(cluster, script, end)?;
         let ended = run.trial.world().now();
-        let times: Vec<_> =
-            steps.iter().map(|(_, it)| it.trial.world().now()).chain([ended]).collect();
         let outcome = run.trial.finish(cluster, ended);
+        check_addresses(cluster, run.trial.world())?;
         let result = Undisturbed {
             cluster: cluster.with_added_nodes(run.trial.world()),
             duration: ended.since(start),
@@ -120,14 +120,13 @@ impl Baseline {
             outage_lines,
             loss_line: loss_line.filter(|_| outcome.has_lost_data),
             error,
-            broken_replica: replica_that_cannot_reconnect(run.trial.world()),
+            broken_replica: replica_that_cannot_reconnect(&settled.world, run.trial.world()),
             startup_error: startup_error(run.trial.world(), cluster.members.iter().map(|it| it.ix)),
             warnings: Script::warnings(run.trial.world()),
             outcome,
         };
+        let longest_gap = longest_gap(&steps, ended);
         steps.push((Moment::After, run));
-        let longest_gap =
-            times.windows(2).map(|two| two[1].since(two[0])).max().unwrap_or_default();
         Ok(Baseline { result, steps, longest_gap, script: script.clone() })
     }
 
@@ -258,6 +257,11 @@ pub(in crate::what_if) fn restart_hint(lang: Lang, cluster: &Cluster) -> String 
     let mut names: Vec<String> = named.take(MAX_CONTAINERS).collect();
     names.extend((MAX_CONTAINERS < cluster.members.len()).then(|| "…".into()));
     format!(" {}", text(lang, "what-if-script-containers", &[("names", names.join(", ").into())]))
+}
+
+fn longest_gap(steps: &[(Moment, ScriptTrial)], end: Time) -> Millis {
+    let times: Vec<_> = steps.iter().map(|(_, it)| it.trial.world().now()).chain([end]).collect();
+    times.windows(2).map(|two| two[1].since(two[0])).max().unwrap_or_default()
 }
 
 fn too_many_steps() -> Error {

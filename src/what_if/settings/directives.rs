@@ -41,9 +41,8 @@ pub fn configure(
     for (index, (name, value)) in lines.iter().enumerate() {
         let (name, value) = (name.trim().to_ascii_lowercase(), value.trim());
         let key = key(&name, value);
-        let is_per_node = PER_NODE.split(' ').any(|it| matches(it.as_bytes(), key.as_bytes()));
         let is_left_out =
-            is_per_node || key.starts_with("tls-") || has_module && name.contains('.');
+            is_per_node(&key) || key.starts_with("tls-") || has_module && name.contains('.');
         let is_repeated = result.changed.iter().any(|(known, _)| *known == key);
         let is_simulated = !is_left_out
             && apply_if_simulated(spec, &name, value, is_repeated)
@@ -61,6 +60,10 @@ pub fn configure(
         configs(spec).zip(&before).any(|(now, before)| differs(now, before, key))
     });
     Ok(result)
+}
+
+pub(in crate::what_if) fn is_per_node(name: &str) -> bool {
+    PER_NODE.split(' ').any(|it| matches(it.as_bytes(), name.as_bytes()))
 }
 
 /// False if a real server accepts the directive, but it has no effect here.

@@ -40,6 +40,7 @@ enum Gap {
     MixedVersions,
     Settings,
     Zones,
+    Refuses,
 }
 
 impl Gap {
@@ -60,6 +61,7 @@ impl Gap {
             Gap::MixedVersions => "listing-mixed-versions",
             Gap::Settings => "listing-settings",
             Gap::Zones => "listing-zones",
+            Gap::Refuses => "listing-refuses",
         };
         PasteNote::new(0, id, [("names", detail)])
     }
@@ -249,6 +251,7 @@ impl Gaps {
         for status in &listing.status {
             match status {
                 Status::Down if looks_up => self.add(Gap::Down, ""),
+                Status::Refuses(what) if looks_up => self.add(Gap::Refuses, what),
                 Status::KnownNodes(count)
                     if best.source == PasteSource::Nodes && nodes.len() < *count =>
                 {
@@ -267,7 +270,7 @@ impl Gaps {
                 }
                 Status::Disagreement => self.add(Gap::Disagreement, "--cluster check"),
                 Status::Down | Status::KnownNodes(_) | Status::Unreachable(_) => {}
-                Status::Version(_) | Status::ValkeyCli => {}
+                Status::Refuses(_) | Status::Version(_) | Status::ValkeyCli => {}
             }
         }
         let versions = listing.versions();

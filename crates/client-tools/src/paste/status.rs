@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 /// The `redis_version` that every Valkey reports.
 const VALKEY_AS_REDIS: &str = "redis:7.2.4";
+const WRITE_ERRORS: [&str; 5] = ["CLUSTERDOWN", "LOADING", "MISCONF", "NOREPLICAS", "OOM"];
 
 /// One statement about the cluster.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -15,6 +16,8 @@ pub(super) enum Status {
     ValkeyCli,
     /// `cluster_state:fail`.
     Down,
+    /// An error code, or a field of `INFO`, that shows a server refusing writes.
+    Refuses(String),
     /// `cluster_known_nodes`.
     KnownNodes(usize),
     /// A field of `INFO` that shows a replica out of sync.
@@ -38,6 +41,11 @@ pub(super) fn take(lines: &mut [&str]) -> BTreeSet<Status> {
         for word in words::of(line) {
             let word = word.text.trim_end_matches("\\r");
             has_info |= word.starts_with("cluster_state:") || word.starts_with("role:");
+            all.extend(
+                WRITE_ERRORS
+                    .contains(&word.trim_start_matches('-'))
+                    .then(|| Status::Refuses(word.into())),
+            );
             all.extend(field(word).inspect(|_| has_info = true));
         }
         all.extend(line.contains("valkey-cli ").then_some(Status::ValkeyCli));
@@ -94,6 +102,7 @@ fn field(word: &str) -> Option<Status> {
         ("redis_version", it) if is_version(it) => Status::Version(format!("redis:{it}")),
         ("valkey_version", it) if is_version(it) => Status::Version(format!("valkey:{it}")),
         ("cluster_state", "fail") => Status::Down,
+        (name, "err") if name.ends_with("_status") => Status::Refuses(word.into()),
         ("cluster_known_nodes", count) => Status::KnownNodes(count.parse().ok()?),
         ("master_link_status", "down") | ("master_sync_in_progress" | "loading", "1") => {
             Status::NotSynced(word.into())

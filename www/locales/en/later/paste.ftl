@@ -99,6 +99,7 @@ listing-disagreement = The nodes disagree about members, roles or slots ({ $name
 listing-half-open = The listing shows only one side of a slot migration ({ $names }). Paste CLUSTER NODES from every master, or first run redis-cli --cluster fix.
 listing-not-synced = A replica is not in sync ({ $names }) and may be unable to take over, but it would sync here. Paste a new listing once every replica is online and shows master_link_status:up.
 listing-down = The text shows cluster_state:fail, but every slot has a master that is not marked fail. Paste a new listing once every node shows cluster_state:ok.
+listing-refuses = The text shows errors ({ $names }) that a copy would not have. Resolve them, and paste a new listing.
 listing-pod-stopped = The listing shows { $names } as up, but the pod table does not say Running. Paste both again, taken at the same time.
 listing-mixed-versions = The servers run different versions ({ $names }), but a pasted cluster is simulated with one. Describe it as a Compose project, or paste it again after the upgrade.
 listing-settings = The text shows settings that are not read from a listing ({ $names }). Remove them from the text, and pass them with --conf or put them in the lab’s redis.conf.

@@ -72,6 +72,7 @@ listing-disagreement = 노드 구성, 역할 또는 슬롯 정보가 서로 맞�
 listing-half-open = 출력에 슬롯 이동의 한쪽 노드만 나와 있습니다({ $names }). 모든 마스터의 CLUSTER NODES를 붙여 넣거나, 먼저 redis-cli --cluster fix를 실행하세요.
 listing-not-synced = 동기화되지 않은 레플리카가 있습니다({ $names }). 실제로는 승격하지 못할 수 있지만 여기서는 동기화됩니다. 모든 레플리카가 online이고 master_link_status:up이 된 뒤 새 출력을 붙여 넣으세요.
 listing-down = 텍스트에는 cluster_state:fail이 있지만, 모든 슬롯에 fail로 표시되지 않은 마스터가 있습니다. 모든 노드가 cluster_state:ok가 된 뒤 새 출력을 붙여 넣으세요.
+listing-refuses = 텍스트에 복사본에서는 재현되지 않는 오류({ $names })가 있습니다. 오류를 해결한 뒤 새 출력을 붙여 넣으세요.
 listing-pod-stopped = { $names } 노드는 출력에서는 정상이지만 파드 목록에서는 Running이 아닙니다. 두 출력을 같은 시점에 다시 받아 붙여 넣으세요.
 listing-mixed-versions = 서버마다 버전이 다르지만({ $names }) 붙여 넣은 클러스터는 한 버전으로만 시뮬레이션합니다. Compose 프로젝트로 작성하거나, 업그레이드를 마친 뒤 다시 붙여 넣으세요.
 listing-settings = 텍스트에 있는 설정은 읽지 않습니다({ $names }). 텍스트에서 지운 뒤 --conf로 지정하거나 redis.conf에 적으세요.
