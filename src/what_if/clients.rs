@@ -99,15 +99,14 @@ pub(super) fn rejecting_masters(
             let auth = (!login.is_empty()).then(|| argv(&[vec!["AUTH".into()], login].concat()));
             let greeting = auth.and_then(|auth| probe.call(client, auth));
             // A server with too many clients answers once and closes the connection.
-            let reply = probe
+            let mut reply = probe
                 .call(client, argv(&["RPUSH".into(), key.clone(), "1".into()]))
                 .or(greeting)?;
-            let is_written = reply.as_error().is_none();
-            let reply = if is_written && also_reads {
-                probe.call(client, argv(&["LLEN".into(), key.clone()]))?
-            } else {
-                reply
-            };
+            for read in [["LLEN", key.as_str()], ["CLUSTER", "SLOTS"]] {
+                if also_reads && reply.as_error().is_none() {
+                    reply = probe.call(client, argv(&read.map(String::from)))?;
+                }
+            }
             error = reply
                 .as_error()
                 .filter(|it| it.split(' ').next().is_some_and(is_rejection))?

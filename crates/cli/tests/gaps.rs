@@ -172,6 +172,8 @@ fn missing_replicas_and_settings_beside_a_listing_get_no_verdict() {
     verdict(&with("role:master\nconnected_slaves:1\nrole:slave\nconnected_slaves:0\n"));
     assert_withheld(&with("/etc/redis/a.conf:12:min-replicas-to-write 1\n"), "--conf");
     assert_withheld(&with("redis 7 redis-server --cluster-replica-no-failover yes\n"), "--conf");
+    assert_withheld(&with("role:master\nmin_slaves_good_slaves:1\n"), "min-replicas-to-write");
+    assert_withheld(&with("slave\n10.0.0.1\n6379\nconnect\n-1\n"), "ROLE: connect");
     assert_withheld(&with("rdb_last_bgsave_status:err\n"), "bgsave_status");
     assert_withheld(&with("(error) MISCONF Errors writing to the AOF file\n"), "MISCONF");
     verdict(&with("Please save this.\na.conf:# min-replicas-to-write 3\n"));
@@ -201,4 +203,16 @@ fn a_table_of_workers_gives_the_zones() {
         "{report}"
     );
     assert_withheld(&listing("zones", &(input("pods.txt") + table)), "--zone");
+}
+
+#[test]
+fn skipped_lines_and_tls_are_in_the_headline() {
+    let skipped = listing("skipped", &(input("healthy.txt") + "yes\n"));
+    let tls = project("tls", &format!("command: {SERVER} --tls-replication yes"), &[]);
+    for (flags, part) in [(skipped, "may change this: 7"), (tls, "TLS")] {
+        let headline = &verdict(&flags)["headline"];
+        assert!(has(headline, part) && !has(headline, "survives"), "{headline}");
+    }
+    let script = format!("echo 'tls-replication yes' >> redis.conf; {RESTART}");
+    assert_withheld(&during("tls", "", &script), "tls-replication");
 }

@@ -75,6 +75,8 @@ fn harm_without_a_failure_is_found() {
             "loses data",
         ),
         ("redis-cli -h 10.0.0.1 acl setuser default -@read", "leaves the cluster down"),
+        ("redis-cli -h 10.0.0.1 acl setuser default -cluster", "leaves the cluster down"),
+        ("redis-cli -h 10.0.0.1 -p 6380 config set requirepass new", "different passwords"),
         ("sleep 1\rexit 3", "exits with an error"),
     ] {
         let (code, report) =

@@ -1,6 +1,7 @@
 //! The first lines of a result: availability, data, limits, and what was guessed.
 
 use super::{exact_seconds, list, seconds, servers};
+use crate::paste::skipped_lines;
 use crate::say::{Lang, text, word};
 use crate::what_if::{Cluster, Placement, Tally, Thresholds};
 use crate::words::Millis;
@@ -8,6 +9,7 @@ use crate::words::order::Arrange;
 
 /// So many guessed hosts are named.
 const MAX_HOSTS: usize = 4;
+const TLS: [&str; 3] = ["tls-port", "tls-cluster", "tls-replication"];
 
 /// A verdict in one line, and the sentences that belong with it.
 pub(crate) struct Headline {
@@ -27,11 +29,22 @@ pub(super) fn guessed_hosts(cluster: &Cluster) -> Vec<&str> {
     guessed.map(|host| host.name.as_str()).collect()
 }
 
-/// Marks a title if placement is guessed.
+/// What a title must say of the input: guessed placement, lines that were not read, and TLS.
+pub(super) fn reservations(lang: Lang, cluster: &Cluster) -> Vec<String> {
+    let guessed = (!guessed_hosts(cluster).is_empty()).then(|| word(lang, "what-if-title-guessed"));
+    let skipped = skipped_lines(&cluster.spec)
+        .map(|it| text(lang, "what-if-title-skipped", &[("lines", it.into())]));
+    let has_tls =
+        cluster.configs().any(|config| config.unsimulated().any(|name| TLS.contains(&name)));
+    let tls = has_tls.then(|| word(lang, "what-if-title-tls"));
+    guessed.into_iter().chain(skipped).chain(tls).collect()
+}
+
+/// A title with its [`reservations`].
 pub(super) fn qualified(lang: Lang, cluster: &Cluster, title: String) -> String {
-    match guessed_hosts(cluster)[..] {
+    match &reservations(lang, cluster)[..] {
         [] => title,
-        _ => text(lang, "what-if-title-guessed", &[("title", title.into())]),
+        all => format!("{title} ({})", all.join("; ")),
     }
 }
 

@@ -74,6 +74,7 @@ fn title(lang: Lang, rehearsal: &Rehearsal) -> String {
         (rehearsal.exit_error.is_some(), "what-if-script-fails"),
         (first.is_some_and(|it| it.startup_error.is_some()), "what-if-script-breaks-start"),
         (first.is_some_and(|it| it.broken_replica.is_some()), "what-if-script-breaks-sync"),
+        (first.is_some_and(|it| it.has_split_passwords), "what-if-script-splits-passwords"),
         (rehearsal.fails_undisturbed(), "what-if-script-loses-writes"),
         (!exposed.is_empty() && loses_data, "what-if-script-exposes-data"),
         (!exposed.is_empty(), "what-if-script-exposes"),

@@ -1,7 +1,7 @@
 //! A report as sentences, tables, JSON and CSV.
 
 use super::case::{CSV_HEAD, CaseJson, case_json, csv_cells, group, roles};
-use super::headline::{Headline, cost, exceeded, guessed_hosts, guesses, qualified};
+use super::headline::{Headline, cost, exceeded, guesses, qualified, reservations};
 use super::table::{self, Entry, Row, RowBuilder, Table};
 use super::{AssumptionsJson, assumptions_json, assumptions_text, fix, json, slots_down};
 use crate::say::{Lang, text};
@@ -19,7 +19,7 @@ fn title(lang: Lang, report: &Report) -> String {
     let over = count(&|tally| report.thresholds.is_exceeded(tally));
     let lossy = count(&|tally| tally.lost_writes().is_none_or(|(_, max)| 0 < max));
     let is_partial =
-        !report.selection.only.is_empty() || !guessed_hosts(&report.cluster).is_empty();
+        !report.selection.only.is_empty() || !reservations(lang, &report.cluster).is_empty();
     let id = match (down, data, over) {
         _ if !report.has_all_runs() || report.seeds.is_empty() => "what-if-incomplete",
         (0, 0, 0) if is_partial => "what-if-tried-recover",

@@ -1,6 +1,7 @@
 //! Harm that a script leaves behind, and that clients do not notice yet.
 
 use crate::say::{Lang, text};
+use crate::shapes::Config;
 use crate::shapes::spec::{ContainerIx, Port};
 use crate::sim::{Action, Group, Rule, Verdict, World};
 use crate::what_if::node_state::NodeState;
@@ -59,17 +60,30 @@ pub(super) fn startup_error(
     })
 }
 
-/// Fails if a server's addresses or paths have changed. What that does depends on the real network and file system.
-pub(super) fn check_addresses(cluster: &Cluster, world: &World) -> Result<(), Error> {
+/// Fails if a server's addresses or paths have changed, or a setting that is not simulated.
+pub(super) fn check_settings(cluster: &Cluster, world: &World) -> Result<(), Error> {
     let changed = cluster.members.iter().find_map(|member| {
         let (old, new) = (cluster.config(member.ix)?, world.node(member.ix)?.config());
         let mut names = (old != new).then(|| old.profile().directives())?.map(|it| it.name);
         let differs = |name| old.get(name).zip(new.get(name)).is_some_and(|(old, new)| old != new);
-        Some((member, names.find(|name| is_per_node(name) && differs(*name))?))
+        Some((
+            member,
+            names.find(|name| {
+                differs(*name) && (is_per_node(name) || new.unsimulated().any(|it| it == *name))
+            })?,
+        ))
     });
     let Some((member, name)) = changed else { return Ok(()) };
     let args = [("node", member.name.as_str().into()), ("name", name.into())];
     Err(Error::Script(
         Lang::ALL.map(|lang| text(lang, "what-if-script-changes-address", &args)).into(),
     ))
+}
+
+/// Whether the nodes had one password and now have several, so that no client can log in to all.
+pub(super) fn has_split_passwords(cluster: &Cluster, world: &World) -> bool {
+    let differ =
+        |all: Vec<&Config>| all.windows(2).any(|two| two[0].requirepass != two[1].requirepass);
+    let now = cluster.members.iter().filter_map(|member| Some(world.node(member.ix)?.config()));
+    !differ(cluster.configs().collect()) && differ(now.collect())
 }

@@ -129,10 +129,9 @@ impl Rehearsal {
         let max_lost_writes = self.thresholds.max_lost_writes.or(Some(0));
         let limit = Thresholds { max_lost_writes, max_downtime: None };
         self.exit_error.is_some()
-            || self
-                .first
-                .as_ref()
-                .is_some_and(|it| it.broken_replica.is_some() || it.startup_error.is_some())
+            || self.first.as_ref().is_some_and(|it| {
+                it.broken_replica.is_some() || it.startup_error.is_some() || it.has_split_passwords
+            })
             || self.undisturbed.is_fatal()
             || limit.is_exceeded(&self.undisturbed)
     }

@@ -1,7 +1,9 @@
 //! The runs of a rehearsal: an undisturbed one with a snapshot at each step, and failures from those snapshots.
 
 use super::changes::{ChangeTracker, Line, StepKey};
-use super::final_state::{check_addresses, replica_that_cannot_reconnect, startup_error};
+use super::final_state::{
+    check_settings, has_split_passwords, replica_that_cannot_reconnect, startup_error,
+};
 use crate::say::{Lang, text};
 use crate::shapes::spec::ContainerIx;
 use crate::timeline::Recording;
@@ -57,6 +59,7 @@ pub(crate) struct Undisturbed {
     pub(crate) broken_replica: Option<ContainerIx>,
     /// A node that no longer starts, and why.
     pub(crate) startup_error: Option<(ContainerIx, String)>,
+    pub(crate) has_split_passwords: bool,
     /// Set if the script exits with an error.
     pub(crate) error: Option<ScriptError>,
     /// The errors that it went past, by line.
@@ -87,7 +90,7 @@ impl Baseline {
             let (has_changed, world) = (run.changes.update(&run.trial), run.trial.world());
             let key = &run.changes.key;
             if has_changed && steps.iter().all(|(_, step)| step.changes.key != *key) {
-                check_addresses(cluster, world)?;
+                check_settings(cluster, world)?;
                 steps.push((Moment::At(key.line), run.clone()));
             }
             let was_down = std::mem::replace(&mut is_down, run.trial.is_down());
@@ -109,7 +112,7 @@ impl Baseline {
         let error = exit_error(cluster, script, end)?;
         let ended = run.trial.world().now();
         let outcome = run.trial.finish(cluster, ended);
-        check_addresses(cluster, run.trial.world())?;
+        check_settings(cluster, run.trial.world())?;
         let result = Undisturbed {
             cluster: cluster.with_added_nodes(run.trial.world()),
             duration: ended.since(start),
@@ -120,6 +123,7 @@ impl Baseline {
             outage_lines,
             loss_line: loss_line.filter(|_| outcome.has_lost_data),
             error,
+            has_split_passwords: has_split_passwords(cluster, run.trial.world()),
             broken_replica: replica_that_cannot_reconnect(&settled.world, run.trial.world()),
             startup_error: startup_error(run.trial.world(), cluster.members.iter().map(|it| it.ix)),
             warnings: Script::warnings(run.trial.world()),

@@ -41,12 +41,14 @@ enum Gap {
     Settings,
     Zones,
     Refuses,
+    /// Lines that are no part of a listing. They qualify a verdict, and do not withhold it.
+    Skipped,
 }
 
 impl Gap {
     fn note(self, detail: String) -> PasteNote {
         let id = match self {
-            Gap::UnreadLines => "listing-unread",
+            Gap::UnreadLines | Gap::Skipped => "listing-unread",
             Gap::Incomplete => "listing-incomplete",
             Gap::Partitioned => "listing-partitioned",
             Gap::Suspected => "listing-suspected",
@@ -70,10 +72,20 @@ impl Gap {
 /// The gaps of the listing that a spec was made from; empty if it was not pasted.
 #[inline(never)]
 pub fn gaps(spec: &Spec) -> Vec<PasteNote> {
+    let gaps = read(spec).into_iter().filter(|(gap, _)| *gap != Gap::Skipped);
+    gaps.map(|(gap, detail)| gap.note(detail)).collect()
+}
+
+/// The numbers of the pasted lines that were not understood, if there are any.
+#[inline(never)]
+pub fn skipped_lines(spec: &Spec) -> Option<String> {
+    read(spec).into_iter().find(|(gap, _)| *gap == Gap::Skipped).map(|(_, lines)| lines)
+}
+
+fn read(spec: &Spec) -> Vec<(Gap, String)> {
     let stored = spec.containers.iter().find_map(|it| it.variables.get(VARIABLE));
-    let gaps: Vec<(Gap, String)> = from_json(stored.map_or("[]", String::as_str))
-        .unwrap_or_else(|_| vec![(Gap::Incomplete, String::new())]);
-    gaps.into_iter().map(|(gap, detail)| gap.note(detail)).collect()
+    from_json(stored.map_or("[]", String::as_str))
+        .unwrap_or_else(|_| vec![(Gap::Incomplete, String::new())])
 }
 
 /// The gaps of a listing, each with the nodes, lines or slots that it is about.
@@ -114,7 +126,9 @@ impl Gaps {
 
     /// The remarks for whoever opens the lab, except those that reading the text has made.
     pub(super) fn notes(&self) -> Vec<PasteNote> {
-        let new = self.details().filter(|it| !matches!(it.0, Gap::UnreadLines | Gap::HalfOpen));
+        let new = self
+            .details()
+            .filter(|it| !matches!(it.0, Gap::UnreadLines | Gap::Skipped | Gap::HalfOpen));
         let mut notes: Vec<PasteNote> = new.map(|(gap, detail)| gap.note(detail)).collect();
         if !self.lost_addresses.is_empty() {
             let names = list(self.lost_addresses.iter().cloned());
@@ -142,6 +156,9 @@ impl Gaps {
     }
 
     fn check_note(&mut self, note: &PasteNote) {
+        let skipped =
+            note.args.iter().filter(|(name, _)| note.id == note::SKIPPED && *name == "lines");
+        skipped.for_each(|(_, lines)| self.add(Gap::Skipped, lines));
         let (gap, arg) = match note.id {
             note::BROKEN => (Gap::UnreadLines, "lines"),
             note::SKIPPED => (Gap::UnreadLines, note::ENTRY_LINES),

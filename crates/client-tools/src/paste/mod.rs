@@ -36,7 +36,7 @@ mod wrap;
 mod zones;
 
 #[doc(hidden)]
-pub use gaps::gaps;
+pub use gaps::{gaps, skipped_lines};
 pub use listing::Listing;
 pub use note::PasteNote;
 #[doc(hidden)]

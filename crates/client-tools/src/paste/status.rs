@@ -57,6 +57,7 @@ pub(super) fn take(lines: &mut [&str]) -> BTreeSet<Status> {
         }
     }
     all.extend(replica_counts(lines));
+    all.extend(lines.windows(4).filter_map(unsynced_role));
     let is_valkey = |status: &Status| match status {
         Status::Version(image) => image.starts_with("valkey:"),
         other => *other == Status::ValkeyCli,
@@ -66,6 +67,14 @@ pub(super) fn take(lines: &mut [&str]) -> BTreeSet<Status> {
     }
     lines.iter_mut().filter(|line| has_info && is_info(line.trim())).for_each(|line| *line = "");
     all
+}
+
+/// The first four lines of a reply to `ROLE`, from a replica that is not in sync.
+fn unsynced_role(lines: &[&str]) -> Option<Status> {
+    let value = |nth: usize| Some(lines[nth].split_whitespace().next_back()?.trim_matches('"'));
+    let state =
+        value(3).filter(|it| ["connect", "connecting", "handshake", "sync"].contains(it))?;
+    (value(0)? == "slave").then(|| Status::NotSynced(format!("ROLE: {state}")))
 }
 
 fn replica_counts(lines: &[&str]) -> Vec<Status> {
@@ -103,6 +112,8 @@ fn field(word: &str) -> Option<Status> {
         ("valkey_version", it) if is_version(it) => Status::Version(format!("valkey:{it}")),
         ("cluster_state", "fail") => Status::Down,
         (name, "err") if name.ends_with("_status") => Status::Refuses(word.into()),
+        // A server prints it only if that setting is on.
+        ("min_slaves_good_slaves", _) => Status::Setting("min-replicas-to-write"),
         ("cluster_known_nodes", count) => Status::KnownNodes(count.parse().ok()?),
         ("master_link_status", "down") | ("master_sync_in_progress" | "loading", "1") => {
             Status::NotSynced(word.into())
