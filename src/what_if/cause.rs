@@ -222,9 +222,10 @@ fn interrupted_import(world: &World, impact: &Impact, master: ContainerIx) -> Op
 
 /// With ACL users, `requirepass` does not show what a replica needs.
 fn lacks_password(replica: &Config, master: &Config) -> bool {
+    let names_user =
+        replica.get("masteruser").is_some_and(|user| !["", "default"].contains(&&*user));
     master.others.iter().all(|(name, _)| name != USER)
-        && replica.get("masteruser").is_none_or(|user| user.is_empty())
-        && replica.masterauth != master.requirepass
+        && (names_user || replica.masterauth != master.requirepass)
 }
 
 fn missing_address(world: &World, impact: &Impact) -> Option<Cause> {

@@ -82,11 +82,12 @@ pub(super) fn start_writers(
 }
 
 /// The masters that serve their slots but reject a new client's command on one of `keys`, each with its error.
+/// With `tries_more` it also sends the commands that nearly every application needs.
 pub(super) fn rejecting_masters(
     cluster: &Cluster,
     world: &World,
     keys: &[String],
-    also_reads: bool,
+    tries_more: bool,
 ) -> Vec<(ContainerIx, String)> {
     let (service, mut probe) = (world.service(), world.clone());
     let argv = |words: &[String]| Argv::new(words.iter().cloned().map(bytes::Bytes::from));
@@ -102,9 +103,11 @@ pub(super) fn rejecting_masters(
             let mut reply = probe
                 .call(client, argv(&["RPUSH".into(), key.clone(), "1".into()]))
                 .or(greeting)?;
-            for read in [["LLEN", key.as_str()], ["CLUSTER", "SLOTS"]] {
-                if also_reads && reply.as_error().is_none() {
-                    reply = probe.call(client, argv(&read.map(String::from)))?;
+            for command in
+                [format!("SET {key}:text 1"), format!("GET {key}:text"), "CLUSTER SLOTS".into()]
+            {
+                if tries_more && reply.as_error().is_none() {
+                    reply = probe.call(client, command.as_str())?;
                 }
             }
             error = reply

@@ -216,3 +216,17 @@ fn skipped_lines_and_tls_are_in_the_headline() {
     let script = format!("echo 'tls-replication yes' >> redis.conf; {RESTART}");
     assert_withheld(&during("tls", "", &script), "tls-replication");
 }
+
+#[test]
+fn shared_data_files_and_a_read_only_directory_get_no_verdict() {
+    let own_file = ["a1", "b1", "c1", "a2", "b2", "c2"].map(|node| {
+        let old = format!("{node}: {{ <<: *node");
+        (format!("{old}, command: {SERVER} --cluster-config-file {node}.conf"), old)
+    });
+    let edits = own_file.each_ref().map(|(new, old)| (old.as_str(), new.as_str()));
+    let keys = "volumes: ['.:/etc/redis', './data:/data']\nrestart: always";
+    assert_withheld(&project("shared", keys, &edits), "shares its data files");
+    let keys = format!("read_only: true\ncommand: {SERVER} --dir /tmp");
+    assert_withheld(&project("shared", &keys, &[]), "read_only");
+    verdict(&project("shared", "read_only: true", &[]));
+}

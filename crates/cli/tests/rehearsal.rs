@@ -77,6 +77,7 @@ fn harm_without_a_failure_is_found() {
         ("redis-cli -h 10.0.0.1 acl setuser default -@read", "leaves the cluster down"),
         ("redis-cli -h 10.0.0.1 acl setuser default -cluster", "leaves the cluster down"),
         ("redis-cli -h 10.0.0.1 -p 6380 config set requirepass new", "different passwords"),
+        ("redis-cli -h 10.0.0.1 acl setuser default -@string", "leaves the cluster down"),
         ("sleep 1\rexit 3", "exits with an error"),
     ] {
         let (code, report) =

@@ -33,6 +33,8 @@ pub enum GapKind {
     Lifecycle,
     /// A loop or supervisord starts it again when it exits.
     Supervised,
+    /// Another server writes the data file that it would load.
+    SharedFiles,
 }
 
 /// One gap of a server.

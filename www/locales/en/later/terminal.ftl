@@ -46,5 +46,6 @@ procedure-failed-with = The script exited with code { $code } at line { $line }:
 procedure-gap-deletes = { $place }: The start-up command of { $node } deletes or replaces its data or cluster state ({ $what }). A restart would lose them, which is not simulated. Remove that step.
 procedure-gap-tmpfs = { $place }: { $node } keeps its files in memory ({ $what }). A restart would lose them, which is not simulated. Use a volume.
 procedure-gap-storage = { $place }: The data and the nodes.conf of { $node } are not on the same volume ({ $what }). Losing only one of them is not simulated. Put both on one volume.
+procedure-gap-shared = { $place }: { $node } shares its data files with another server ({ $what }). After a restart it can load the data of another shard, which is not simulated. Give each node its own directory.
 procedure-gap-setting = { $place }: { $node } uses “{ $what }”, which is not simulated and can change the result.
 procedure-gap-versions = { $place }: The snapshot compatibility of these releases is not simulated ({ $what }), and it decides whether a replica can sync. Use one release for all nodes.

@@ -31,6 +31,10 @@ pub(super) fn record(
     let mut releases: Vec<(&str, Profile)> =
         planned.iter().filter(|_| compares_releases).filter_map(release).collect();
     releases.dedup();
+    let mut writers: BTreeMap<String, usize> = BTreeMap::new();
+    for built in planned.iter().filter_map(|it| it.server.as_ref()) {
+        *writers.entry(loaded_file(built)).or_default() += 1;
+    }
     let mut restarts = BTreeMap::new();
     for (ix, (it, container)) in planned.iter().zip(containers).enumerate() {
         let Some(built) = it.server.as_ref().filter(|it| it.server.config.cluster_enabled) else {
@@ -43,6 +47,8 @@ pub(super) fn record(
             mixed_versions(it, &releases),
             tmpfs(it, built, project),
             storage(it, built),
+            (1 < writers[&loaded_file(built)])
+                .then(|| ServerGap::new(GapKind::SharedFiles, &it.service.at, &built.folder)),
             key.map(|key| ServerGap::new(GapKind::Lifecycle, &key.at, &key.value)),
         ];
         if it.recipe.direct().is_none() {
@@ -112,12 +118,26 @@ fn storage(it: &Planned, built: &Built) -> Option<ServerGap> {
         let image_volume = is_inside(path, paths::WORKING_DIR).then_some(paths::WORKING_DIR);
         mount.map(|(mount, _)| mount.target.as_str()).or(image_volume)
     });
+    if it.service.is_read_only && data.and(conf).is_none() {
+        return Some(ServerGap::new(GapKind::Setting, &it.service.at, "read_only"));
+    }
     let kind = if data == conf {
         data.is_none().then_some(GapKind::NoVolume)?
     } else {
         GapKind::SplitStorage
     };
     Some(ServerGap::new(kind, built.place("dir"), &format!("dir {}", built.paths[0])))
+}
+
+/// The place on some disk from which a server loads its data.
+fn loaded_file(built: &Built) -> String {
+    let config = &built.server.config;
+    let names: &[&str] =
+        if config.appendonly { &["appenddirname", "appendfilename"] } else { &["dbfilename"] };
+    names
+        .iter()
+        .filter_map(|name| config.get(name))
+        .fold(built.folder.clone(), |path, name| path + "/" + &name)
 }
 
 /// The paths of the files that a server may read at its start.

@@ -39,6 +39,8 @@ pub(in crate::compose) struct ComposeService {
     pub(in crate::compose) restart_at: FilePlace,
     /// A key that changes what a stop or start does, and is not followed.
     pub(in crate::compose) lifecycle_key: Option<PlacedText>,
+    /// `read_only: true`.
+    pub(in crate::compose) is_read_only: bool,
     pub(in crate::compose) replicas: usize,
     pub(in crate::compose) profiles: Vec<String>,
     /// `interval:` of its health check, if it has one.
@@ -167,6 +169,7 @@ impl ComposeService {
             restart: restart.map(|text| policy(&text, remarks)).unwrap_or_default(),
             restart_at,
             lifecycle_key: entries.iter().find_map(lifecycle_key),
+            is_read_only: entries.iter().any(is_read_only),
             replicas: replicas(value, remarks),
             profiles: list(value, "profiles", remarks, |v, r| texts(v, "profiles", r))
                 .into_iter()
@@ -309,6 +312,11 @@ fn env_files(value: &YamlValue, remarks: &mut Remarks) -> Vec<EnvFile> {
             }),
         })
         .collect()
+}
+
+fn is_read_only(entry: &YamlEntry) -> bool {
+    &*entry.key == "read_only"
+        && entry.value.text().is_some_and(|it| it.eq_ignore_ascii_case("true"))
 }
 
 fn lifecycle_key(entry: &YamlEntry) -> Option<PlacedText> {

@@ -17,7 +17,8 @@ const UNCHANGEABLE: [&str; 8] = [
     "unixsocket",
     "protected-mode",
 ];
-const AT_RESTART: [GapKind; 3] = [GapKind::Deletes, GapKind::Tmpfs, GapKind::Lifecycle];
+const AT_RESTART: [GapKind; 4] =
+    [GapKind::SharedFiles, GapKind::Deletes, GapKind::Tmpfs, GapKind::Lifecycle];
 
 /// The servers as they were before containers were created.
 pub(super) struct PreviousServers {
