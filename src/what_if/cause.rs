@@ -238,6 +238,23 @@ fn missing_address(world: &World, impact: &Impact) -> Option<Cause> {
     })
 }
 
+/// A node that has lost the address of a master, and so redirects its clients to `:0`; and that master's slots.
+pub(super) fn lost_redirection(
+    cluster: &Cluster,
+    world: &World,
+    impact: &Impact,
+) -> Option<(Cause, u32)> {
+    let had_addresses = |ix| cluster.member(ix).is_none_or(|it| it.unreachable.is_none());
+    let mut nodes =
+        world.nodes().filter(|(ix, _)| impact.is_available(world, *ix) && had_addresses(*ix));
+    nodes.find_map(|(ix, node)| {
+        flagged_peers(world, node, Flags::NOADDR).into_iter().find_map(|peer| {
+            let slots = running_node(world, peer)?.cluster().me().slots().len();
+            (0 < slots).then_some((Cause::NoAddress(ix, peer), slots.into()))
+        })
+    })
+}
+
 /// Why writes fail although every slot has a running master.
 pub(super) fn refusing(world: &World, impact: &Impact, wait: u32) -> Option<Cause> {
     let service = world.service();

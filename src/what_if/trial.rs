@@ -224,7 +224,7 @@ impl Trial {
         let (mut downtime, full_outage) = self.meter.read(world.now());
         let mut slots_down =
             if causes.is_empty() { self.meter.peak } else { self.meter.unserved + self.meter.held };
-        // Permissions and memory limits change only with a script or a restart, and the meter does not see them.
+        // Permissions, limits and addresses change only with a script or a restart, and the meter does not see them.
         if causes.is_empty() && self.impact.may_restart() {
             downtime = downtime.max(clients::time_rejected(world));
             let rejecting =
@@ -233,6 +233,10 @@ impl Trial {
                 causes.push(Cause::WritesRejected(*master, error.clone()));
                 let nodes = rejecting.iter().filter_map(|(ix, _)| world.node(*ix));
                 slots_down = nodes.map(|node| u32::from(node.cluster().me().slots().len())).sum();
+            } else if let Some((cause, slots)) =
+                cause::lost_redirection(cluster, world, &self.impact)
+            {
+                (causes, slots_down) = (vec![cause], slots);
             }
         }
         let is_up = causes.is_empty();

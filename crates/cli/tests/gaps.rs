@@ -230,3 +230,15 @@ fn shared_data_files_and_a_read_only_directory_get_no_verdict() {
     assert_withheld(&project("shared", &keys, &[]), "read_only");
     verdict(&project("shared", "read_only: true", &[]));
 }
+
+#[test]
+fn masters_that_exchange_their_addresses_leave_clients_without_a_route() {
+    let script =
+        "docker compose stop a1 b1; docker compose start b1; docker compose start a1; sleep 10";
+    let swapped =
+        script.replace("start b1; docker compose start a1", "start a1; docker compose start b1");
+    let cause = |script| verdict(&during("exchange", "", script))["undisturbed"]["cause"].clone();
+    // Docker gives the lower address to the one that starts first, so exactly one order exchanges them.
+    let causes = [cause(script), cause(&swapped)];
+    assert!(causes.contains(&"no-address".into()) && causes.contains(&Value::Null), "{causes:?}");
+}
