@@ -62,6 +62,27 @@ pub(super) fn check_layout(cluster: &Cluster, copy: &World) -> Result<(), Error>
     Err(Error::Differs(Lang::ALL.map(|lang| text(lang, id, &args)).into()))
 }
 
+/// Fails if a node redirects clients to a hostname that another does not announce. The writers are never redirected.
+pub(super) fn check_endpoints(cluster: &Cluster, world: &World) -> Result<(), Error> {
+    const DIRECTIVE: &str = "cluster-preferred-endpoint-type";
+    let with = |name, value| {
+        let has = |it: &&Member| {
+            world.node(it.ix).and_then(|node| node.config().get(name)).as_deref() == Some(value)
+        };
+        cluster.members.iter().find(has)
+    };
+    let Some(member) = with("cluster-announce-hostname", "").and(with(DIRECTIVE, "hostname"))
+    else {
+        return Ok(());
+    };
+    let args = [
+        ("place", "redis.conf".into()),
+        ("node", member.name.as_str().into()),
+        ("what", format!("{DIRECTIVE} hostname; cluster-announce-hostname \"\"").into()),
+    ];
+    Err(Error::Differs(Lang::ALL.map(|lang| text(lang, "procedure-gap-setting", &args)).into()))
+}
+
 /// Whether a replica has what was written to its master.
 fn has_data(cluster: &Cluster, copy: &World, replica: &Member) -> bool {
     let tag = cluster.master_of(replica.ix).and_then(|master| master.tag.as_deref());

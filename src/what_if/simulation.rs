@@ -1,6 +1,6 @@
 //! Starting a cluster, and recording what is done to a copy so that it can be watched.
 
-use super::preconditions::{check_layout, check_writes};
+use super::preconditions::{check_endpoints, check_layout, check_writes};
 use super::service::DowntimeMeter;
 use super::{Cluster, Error, Host, clients, data};
 use crate::script::fingerprint;
@@ -43,6 +43,7 @@ impl Simulation {
         if !cluster.is_layout_only {
             check_writes(cluster, copy.world.clone())?;
             check_layout(cluster, &copy.world)?;
+            check_endpoints(cluster, &copy.world)?;
         }
         Ok(copy)
     }

@@ -180,7 +180,11 @@ fn a_server_that_no_longer_starts_is_named_with_its_error() {
 
 #[test]
 fn a_change_of_a_servers_address_gets_no_verdict() {
-    for (name, value) in [("bind", "127.0.0.1"), ("cluster-announce-port", "1234")] {
+    for (name, value) in [
+        ("bind", "127.0.0.1"),
+        ("cluster-announce-port", "1234"),
+        ("cluster-preferred-endpoint-type", "hostname"),
+    ] {
         let script = format!("redis-cli -h 10.0.0.1 config set {name} {value}");
         let (code, report) = rehearse("address.sh", &script, "--state healthy.txt");
         assert!(code == 2 && has(&report["error"], name), "{report}");

@@ -115,6 +115,11 @@ fn without_its_preconditions_there_is_no_verdict() {
         ("check --state healthy.txt --conf $TMP/no-replconf.conf", "copy-differs", "ACL"),
         ("check --state loading-replica.json", "copy-differs", "127.0.0.12:6380"),
         ("check --state healthy.txt --conf rename-command+psync+x", "copy-differs", "PSYNC"),
+        (
+            "check --state healthy.txt --conf cluster-preferred-endpoint-type+hostname",
+            "copy-differs",
+            "announce-hostname",
+        ),
         ("check --state healthy.txt --wait 2", "no-writes", "no write was acknowledged"),
         ("search --state healthy.txt --wait 2", "no-writes", "WAIT 2"),
         ("search --state healthy.txt --conf user+default+off", "no-writes", "NOAUTH"),

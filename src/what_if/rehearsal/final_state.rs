@@ -5,6 +5,7 @@ use crate::shapes::Config;
 use crate::shapes::spec::{ContainerIx, Port};
 use crate::sim::{Action, Group, Rule, Verdict, World};
 use crate::what_if::node_state::NodeState;
+use crate::what_if::preconditions::check_endpoints;
 use crate::what_if::settings::is_per_node;
 use crate::what_if::simulation::wait_for;
 use crate::what_if::{Cluster, Error};
@@ -73,7 +74,7 @@ pub(super) fn check_settings(cluster: &Cluster, world: &World) -> Result<(), Err
             })?,
         ))
     });
-    let Some((member, name)) = changed else { return Ok(()) };
+    let Some((member, name)) = changed else { return check_endpoints(cluster, world) };
     let args = [("node", member.name.as_str().into()), ("name", name.into())];
     Err(Error::Script(
         Lang::ALL.map(|lang| text(lang, "what-if-script-changes-address", &args)).into(),
