@@ -50,7 +50,7 @@ pub(crate) enum Cause {
     DiskLost,
     UnassignedSlots,
     WritesPaused,
-    /// This master answers a write with this error.
+    /// This master answers a new client with this error.
     WritesRejected(ContainerIx, String),
     /// A master returned without its data before it was replaced.
     RestartedEmpty,

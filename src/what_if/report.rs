@@ -219,8 +219,8 @@ impl Report {
         self.tallies.iter().any(Tally::can_stay_down)
     }
 
-    /// A replayable recording of a case's worst run: one that stays down, or else the one with the
-    /// longest downtime.
+    /// A replayable recording of a case's worst run: one that loses data, or else stays down, or
+    /// else has the longest downtime.
     ///
     /// `case` is an index into [`Report::cases`]. Returns `None` if there is no such case or it has
     /// no runs. The run is simulated again to record it.

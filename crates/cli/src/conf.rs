@@ -27,13 +27,6 @@ pub(crate) struct Conf {
     files_read: usize,
 }
 
-impl std::ops::Deref for Conf {
-    type Target = [(String, String)];
-    fn deref(&self) -> &Self::Target {
-        &self.settings
-    }
-}
-
 impl Conf {
     /// Reads flags with their values. `split` finds the directives in a `--conf` that is no file.
     pub(crate) fn read(
