@@ -190,6 +190,12 @@ impl Persistence {
         Disk { nodes_conf: None, aof, aof_files: self.aof, rdb, redis_conf }
     }
 
+    /// Keeps the append-only file as it is now. In Redis: `stopAppendOnly`.
+    #[doc(hidden)]
+    pub fn stop_aof(&mut self, turn: &DiskTurn<'_>) {
+        self.old_aof = self.disk(turn.config, turn.beside).aof;
+    }
+
     /// Writes the configuration into its file. In Redis: `rewriteConfig`.
     #[doc(hidden)]
     pub fn rewrite_config(&mut self, config: &Config) {

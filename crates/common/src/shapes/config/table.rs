@@ -201,7 +201,7 @@ pub static DIRECTIVES: &[ConfigDirective] = &[
         Kept("ignore"),
         OneOf(&["ignore", "panic", "panic-on-replicas"]),
     ),
-    row("protected-mode", Kept("yes"), TEXT).protected(),
+    row("protected-mode", Kept("yes"), BOOL),
     row("proto-max-bulk-len", field!(max_bulk_len), LARGE),
     row("rdb-del-sync-files", Kept("no"), BOOL),
     row("rdb-save-incremental-fsync", Kept("yes"), BOOL),

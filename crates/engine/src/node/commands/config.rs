@@ -67,6 +67,11 @@ fn set(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     match changed(node, words) {
         Ok(config) => {
             let restarts_aof = config.appendonly && !node.config.appendonly;
+            if node.config.appendonly && !config.appendonly {
+                node.in_persistence(call.now, call.out, |persistence, turn| {
+                    persistence.stop_aof(turn)
+                });
+            }
             node.config = config;
             let is_set = |name| words.iter().step_by(2).any(|word| is(word, name));
             if is_set("requirepass") {
@@ -152,7 +157,9 @@ fn changed(node: &Node, words: &[Bytes]) -> Result<crate::shapes::Config, Refuse
     for (directive, name, value) in asked {
         config.set(directive, &value).map_err(|why| failed(&name, &why.to_string()))?;
         let is_new = config.read(directive) != node.config.read(directive);
-        if is_new && config.unsimulated().any(|absent| absent == directive.name) {
+        // No simulated client is refused for being remote.
+        let protects = directive.name == "protected-mode" && value.eq_ignore_ascii_case("yes");
+        if protects || is_new && config.unsimulated().any(|absent| absent == directive.name) {
             return Err(Refused::text(format!("ERR CONFIG SET {name} {value} is not simulated")));
         }
     }
