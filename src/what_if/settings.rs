@@ -1,6 +1,7 @@
 //! What the user can assume or vary: directives, latency and the clients' load.
 
 mod directives;
+mod left_out;
 
 pub use super::conf_text::parse_directives;
 pub(super) use directives::is_per_node;
@@ -9,7 +10,6 @@ pub use directives::{Configured, configure};
 use super::conf_text::{MASK, is_password_directive, name_and_value};
 use super::{Cluster, Error};
 
-use crate::say::{Lang, text};
 use crate::shapes::profile::UnknownProfile;
 use crate::shapes::spec::Latency;
 use std::ops::{Range, RangeInclusive};
@@ -89,9 +89,6 @@ impl Cluster {
     #[doc(hidden)]
     #[inline(never)]
     pub fn assume_indexed(&mut self, settings: &[(String, String)]) -> Result<(), (usize, Error)> {
-        for (index, (name, value)) in settings.iter().enumerate() {
-            check_renamed(name, value).map_err(|error| (index, error))?;
-        }
         let (mut indices, mut lines) = (Vec::new(), Vec::new());
         for (index, (name, value)) in settings.iter().enumerate() {
             let name = name.trim().to_ascii_lowercase();
@@ -107,7 +104,7 @@ impl Cluster {
         changed.into_iter().for_each(|(key, line)| self.list_assumed(&key, line));
         self.ignored.retain(|name| !ignored.contains(name));
         self.ignored.extend(ignored);
-        Ok(())
+        self.check_left_out(settings)
     }
 
     /// Whether the version of each server has this directive.
@@ -166,22 +163,6 @@ impl Cluster {
     pub(super) fn check_timeout(&self) -> Result<(), Error> {
         parse_number(NODE_TIMEOUT, &self.node_timeout().0.to_string(), NODE_TIMEOUTS).map(|_| ())
     }
-}
-
-/// A copy would replicate although the real servers cannot.
-fn check_renamed(name: &str, value: &str) -> Result<(), Error> {
-    let command = value
-        .split_whitespace()
-        .next()
-        .unwrap_or_default()
-        .trim_matches(['"', '\''])
-        .to_ascii_uppercase();
-    let is_needed = ["PSYNC", "REPLCONF", "PING", "SELECT"].contains(&&*command);
-    if !is_needed || !name.trim().eq_ignore_ascii_case("rename-command") {
-        return Ok(());
-    }
-    let args = [("command", command.into())];
-    Err(Error::Differs(Lang::ALL.map(|lang| text(lang, "what-if-differs-renamed", &args)).into()))
 }
 
 /// Microseconds as milliseconds, with as many decimals as it takes.

@@ -242,3 +242,37 @@ fn masters_that_exchange_their_addresses_leave_clients_without_a_route() {
     let causes = [cause(script), cause(&swapped)];
     assert!(causes.contains(&"no-address".into()) && causes.contains(&Value::Null), "{causes:?}");
 }
+
+#[test]
+fn a_directive_that_is_left_out_withholds_the_verdict_or_is_in_the_headline() {
+    let flags = |line: &str| format!("--state healthy.txt --conf {}", line.replace(' ', "+"));
+    for line in [
+        "bind 127.0.0.1 -::1",
+        "bind localhost",
+        "cluster-announce-ip 127.0.0.1",
+        "slaveof 10.0.0.9 6379",
+        "cluster-enabled no",
+        "protected-mode yes",
+        "port 0",
+    ] {
+        assert_withheld(&flags(line), line);
+    }
+    assert_withheld(&flags("rename-command cluster x"), "CLUSTER");
+    for name in ["bind", "cluster-announce-ip", "loadmodule"] {
+        let headline = &verdict(&flags(&format!("{name} 10.0.0.1")))["headline"];
+        assert!(has(headline, name) && !has(headline, "survives"), "{headline}");
+    }
+    verdict(&(flags("protected-mode yes") + " --conf requirepass+a --conf masterauth+a"));
+    verdict(&(flags("bind 127.0.0.1") + " --conf bind+0.0.0.0"));
+    assert!(!has(&verdict(&flags("logfile a.log"))["headline"], "logfile"));
+}
+
+#[test]
+fn a_script_may_turn_protected_mode_off_but_not_on() {
+    let set =
+        |value| format!("docker compose exec a1 redis-cli -e config set protected-mode {value}");
+    verdict(&during("protected", "", &format!("set -e; {}; {RESTART}", set("no"))));
+    assert_withheld(&during("protected", "", &set("yes")), "protected-mode yes");
+    let script = format!("echo 'loadmodule a.so' >> redis.conf; {RESTART}");
+    assert_withheld(&during("protected", "", &script), "loadmodule");
+}

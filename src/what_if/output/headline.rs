@@ -29,7 +29,7 @@ pub(super) fn guessed_hosts(cluster: &Cluster) -> Vec<&str> {
     guessed.map(|host| host.name.as_str()).collect()
 }
 
-/// What a title must say of the input: guessed placement, lines that were not read, and TLS.
+/// What a title must say of the input: guessed placement, and lines and directives that were left out.
 pub(super) fn reservations(lang: Lang, cluster: &Cluster) -> Vec<String> {
     let guessed = (!guessed_hosts(cluster).is_empty()).then(|| word(lang, "what-if-title-guessed"));
     let skipped = skipped_lines(&cluster.spec)
@@ -37,7 +37,10 @@ pub(super) fn reservations(lang: Lang, cluster: &Cluster) -> Vec<String> {
     let has_tls =
         cluster.configs().any(|config| config.unsimulated().any(|name| TLS.contains(&name)));
     let tls = has_tls.then(|| word(lang, "what-if-title-tls"));
-    guessed.into_iter().chain(skipped).chain(tls).collect()
+    let names = cluster.unchecked_directives().join(", ");
+    let unchecked = (!names.is_empty())
+        .then(|| text(lang, "what-if-title-unchecked", &[("names", names.into())]));
+    guessed.into_iter().chain(skipped).chain(tls).chain(unchecked).collect()
 }
 
 /// A title with its [`reservations`].

@@ -4,9 +4,9 @@ use super::case::{CSV_HEAD, CaseJson, case_json, csv_cells, group, roles};
 use super::headline::{Headline, cost, exceeded, guesses, qualified, reservations};
 use super::table::{self, Entry, Row, RowBuilder, Table};
 use super::{AssumptionsJson, assumptions_json, assumptions_text, fix, json, slots_down};
-use crate::say::{Lang, text};
+use crate::say::{Lang, text, word};
 use crate::table_text::csv_of;
-use crate::what_if::{Report, Scope, Tally};
+use crate::what_if::{Fault, Report, Scope, Tally};
 use crate::words::order::Arrange;
 use serde::Serialize;
 use std::cmp::Reverse;
@@ -56,6 +56,9 @@ pub(crate) fn headline(lang: Lang, report: &Report) -> Headline {
         details.push(text(lang, "what-if-absent", &args));
     }
     details.extend(guesses(lang, cluster));
+    if cluster.is_pasted() && report.cases.iter().all(|case| case.fault != Fault::Crash) {
+        details.push(word(lang, "what-if-guess-crash"));
+    }
     Headline { title: title(lang, report), details }
 }
 

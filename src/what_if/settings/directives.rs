@@ -63,7 +63,11 @@ pub fn configure(
 }
 
 pub(in crate::what_if) fn is_per_node(name: &str) -> bool {
-    PER_NODE.split(' ').any(|it| matches(it.as_bytes(), name.as_bytes()))
+    is_listed(PER_NODE, name)
+}
+
+pub(super) fn is_listed(patterns: &str, name: &str) -> bool {
+    patterns.split(' ').any(|it| matches(it.as_bytes(), name.as_bytes()))
 }
 
 /// False if a real server accepts the directive, but it has no effect here.

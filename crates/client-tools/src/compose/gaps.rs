@@ -12,6 +12,10 @@ pub use super::image::is_compatibility_simulated;
 /// The variable that holds a server's gaps, if it has any.
 pub const VARIABLE: &str = "SLOTLAB_SERVER_GAPS";
 
+/// The commands that replication and cluster clients depend on, and so must not be renamed.
+pub const REQUIRED_COMMANDS: &[&str] =
+    &["PSYNC", "SYNC", "REPLCONF", "PING", "SELECT", "AUTH", "MULTI", "EXEC", "CLUSTER", "ASKING"];
+
 /// The kind of a gap. The names are stored in recordings.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]

@@ -4,7 +4,9 @@ use super::launch::{Launch, command_place};
 use super::rehearse::{SecondStart, rehearse_restart};
 use super::server::Built;
 use super::{Planned, Surroundings, paths};
-use crate::compose::gaps::{GapKind, ServerGap, VARIABLE, is_compatibility_simulated};
+use crate::compose::gaps::{
+    GapKind, REQUIRED_COMMANDS, ServerGap, VARIABLE, is_compatibility_simulated,
+};
 use crate::compose::model::Project;
 use crate::compose::model::mounts::MountSource;
 use crate::compose::server_choice::ServerChoice;
@@ -12,9 +14,6 @@ use crate::shapes::Profile;
 use crate::shapes::spec::Container;
 use std::collections::BTreeMap;
 
-/// The commands that replication and cluster clients depend on.
-const REQUIRED_COMMANDS: [&str; 9] =
-    ["PSYNC", "SYNC", "REPLCONF", "PING", "AUTH", "MULTI", "EXEC", "CLUSTER", "ASKING"];
 /// The text of a server's files while its start-up script is tried on them.
 const PLACEHOLDER: &str = "data\n";
 

@@ -26,8 +26,11 @@ impl World {
             (LIMITS.contains(&remark.code) || remark.code == Code::DirectiveNotSimulated)
                 && baseline.is_none_or(|it| !it.has_remark(remark))
         };
-        let Remark { at, .. } = reading.remarks.iter().find(is_new_limit)?;
-        self.note_unsupported(client, &format!("{}:{}", at.file, at.line));
+        let Remark { at, args, .. } = reading.remarks.iter().find(is_new_limit)?;
+        let place = format!("{}:{}", at.file, at.line);
+        // The directive's arguments may hold a password.
+        let name = args.iter().find(|it| it.0 == "line").and_then(|it| it.1.split(' ').next());
+        self.note_unsupported(client, &name.map_or(place.clone(), |it| format!("{it} ({place})")));
         Some(())
     }
 
