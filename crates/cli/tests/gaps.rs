@@ -276,3 +276,17 @@ fn a_script_may_turn_protected_mode_off_but_not_on() {
     let script = format!("echo 'loadmodule a.so' >> redis.conf; {RESTART}");
     assert_withheld(&during("protected", "", &script), "loadmodule");
 }
+
+#[test]
+fn a_replica_that_lags_behind_withholds_the_verdict() {
+    let with = |info: &str| listing("lag", &format!("{}{info}\n", input("healthy.txt")));
+    let replica = |rest| format!("role:master\nslave0:ip=10.0.0.2,port=6380,state=online,{rest}");
+    assert_withheld(&with(&replica("offset=100,lag=55")), "lag=55");
+    assert_withheld(
+        &with(&replica("offset=100,lag=0\nmaster_repl_offset:900000000")),
+        "offset=100",
+    );
+    assert_withheld(&with("role:slave\nmaster_last_io_seconds_ago:45"), "seconds_ago:45");
+    verdict(&with(&replica("offset=899990000,lag=1\nmaster_repl_offset:900000000")));
+    verdict(&with("role:slave\nmaster_last_io_seconds_ago:9"));
+}

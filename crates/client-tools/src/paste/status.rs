@@ -6,6 +6,11 @@ use std::collections::BTreeSet;
 /// The `redis_version` that every Valkey reports.
 const VALKEY_AS_REDIS: &str = "redis:7.2.4";
 const WRITE_ERRORS: [&str; 5] = ["CLUSTERDOWN", "LOADING", "MISCONF", "NOREPLICAS", "OOM"];
+/// A replica acknowledges every second, and a master pings it every 10 s by default.
+const MAX_LAG_S: u64 = 2;
+const MAX_IDLE_S: u64 = 12;
+/// What a busy master may write between two acknowledgements.
+const MAX_LAG_BYTES: u64 = 16 << 20;
 
 /// One statement about the cluster.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -57,6 +62,7 @@ pub(super) fn take(lines: &mut [&str]) -> BTreeSet<Status> {
         }
     }
     all.extend(replica_counts(lines));
+    all.extend(lagging_replicas(lines));
     all.extend(lines.windows(4).filter_map(unsynced_role));
     let is_valkey = |status: &Status| match status {
         Status::Version(image) => image.starts_with("valkey:"),
@@ -75,6 +81,28 @@ fn unsynced_role(lines: &[&str]) -> Option<Status> {
     let state =
         value(3).filter(|it| ["connect", "connecting", "handshake", "sync"].contains(it))?;
     (value(0)? == "slave").then(|| Status::NotSynced(format!("ROLE: {state}")))
+}
+
+/// The fields of `INFO replication` that show a connected replica far behind its master.
+fn lagging_replicas(lines: &[&str]) -> Vec<Status> {
+    let number = |text: &str, name: &str| -> Option<u64> {
+        text.split(',').find_map(|part| part.strip_prefix(name))?.parse().ok()
+    };
+    let (mut lagging, mut offsets) = (Vec::new(), Vec::new());
+    for word in lines.iter().flat_map(|line| words::of(line)) {
+        let word = word.text.trim_end_matches("\\r");
+        if Some(MAX_LAG_S) < number(word, "lag=")
+            || Some(MAX_IDLE_S) < number(word, "master_last_io_seconds_ago:")
+        {
+            lagging.push(word);
+        }
+        offsets.extend(number(word, "offset=").map(|offset| (word, offset)));
+        if let Some(master) = number(word, "master_repl_offset:") {
+            let behind = offsets.drain(..).filter(|it| MAX_LAG_BYTES < master.saturating_sub(it.1));
+            lagging.extend(behind.map(|it| it.0));
+        }
+    }
+    lagging.into_iter().map(|word| Status::NotSynced(word.into())).collect()
 }
 
 fn replica_counts(lines: &[&str]) -> Vec<Status> {
