@@ -290,3 +290,20 @@ fn a_replica_that_lags_behind_withholds_the_verdict() {
     verdict(&with(&replica("offset=899990000,lag=1\nmaster_repl_offset:900000000")));
     verdict(&with("role:slave\nmaster_last_io_seconds_ago:9"));
 }
+
+#[test]
+fn a_script_that_depends_on_the_users_keys_says_so_in_the_headline() {
+    for (args, is_named) in
+        [("--scan --pattern 'user:*'", true), ("-c del user:1", true), ("ping", false)]
+    {
+        let script = format!("docker compose exec a1 redis-cli {args}");
+        let headline = &verdict(&during("keys", "", &script))["headline"];
+        assert_eq!(has(headline, "your own keys"), is_named, "{headline}");
+        assert_ne!(has(headline, "changes nothing"), is_named, "{headline}");
+    }
+}
+
+#[test]
+fn a_volume_named_like_a_drive_gets_no_verdict() {
+    assert_withheld(&project("drive", "volumes: ['.:/etc/redis', 'd:/data']", &[]), "d:/data");
+}

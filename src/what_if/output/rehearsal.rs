@@ -80,6 +80,7 @@ fn title(lang: Lang, rehearsal: &Rehearsal) -> String {
         (!exposed.is_empty(), "what-if-script-exposes"),
         (0 < fatal_at(rehearsal, Moment::After), "what-if-script-weak-after"),
         (!rehearsal.passes(), "what-if-script-over-limit"),
+        (first.is_some_and(|it| it.depends_on_keys), "what-if-script-needs-keys"),
         (first.is_some_and(|it| it.steps == 0), "what-if-script-no-change"),
         (first.is_some_and(|it| !it.warnings.is_empty()), "what-if-script-ignores-errors"),
         (!rehearsal.has_failures, "what-if-script-passes-undisturbed"),

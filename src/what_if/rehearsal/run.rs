@@ -1,6 +1,6 @@
 //! The runs of a rehearsal: an undisturbed one with a snapshot at each step, and failures from those snapshots.
 
-use super::changes::{ChangeTracker, Line, StepKey};
+use super::changes::{ChangeTracker, Line, StepKey, depends_on_keys};
 use super::final_state::{
     check_settings, has_split_passwords, replica_that_cannot_reconnect, startup_error,
 };
@@ -60,6 +60,7 @@ pub(crate) struct Undisturbed {
     /// A node that no longer starts, and why.
     pub(crate) startup_error: Option<(ContainerIx, String)>,
     pub(crate) has_split_passwords: bool,
+    pub(crate) depends_on_keys: bool,
     /// Set if the script exits with an error.
     pub(crate) error: Option<ScriptError>,
     /// The errors that it went past, by line.
@@ -123,6 +124,7 @@ impl Baseline {
             outage_lines,
             loss_line: loss_line.filter(|_| outcome.has_lost_data),
             error,
+            depends_on_keys: depends_on_keys(run.trial.world()),
             has_split_passwords: has_split_passwords(cluster, run.trial.world()),
             broken_replica: replica_that_cannot_reconnect(&settled.world, run.trial.world()),
             startup_error: startup_error(run.trial.world(), cluster.members.iter().map(|it| it.ix)),

@@ -253,6 +253,7 @@ what-if-script-exposes-data = The cluster is exposed at { $count ->
 what-if-script-weak-after = After the script, one failure can keep the cluster down or lose data
 what-if-script-over-limit = The script exceeds a limit
 what-if-script-no-change = The script changes nothing in the cluster
+what-if-script-needs-keys = The script finishes, but what it does to your own keys is unknown: the copy does not have them
 what-if-script-ignores-errors = No risk was found, but the script goes past errors
 what-if-script-passes-undisturbed = The script finishes and the cluster is up; no failure was tried
 what-if-script-passes = The script finishes, and no line exposes the cluster to a single failure

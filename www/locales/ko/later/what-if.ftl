@@ -226,6 +226,7 @@ what-if-script-exposes-data = { $lines }번째 줄이 위험합니다. 장애가
 what-if-script-weak-after = 스크립트가 끝난 뒤 장애가 하나만 나도 중단이 지속되거나 데이터를 잃을 수 있습니다
 what-if-script-over-limit = 스크립트 실행 중 한도를 넘습니다
 what-if-script-no-change = 스크립트가 클러스터를 바꾸지 않습니다
+what-if-script-needs-keys = 스크립트는 끝나지만, 복사본에는 실제 키가 없어 실제 키에 미치는 영향은 알 수 없습니다
 what-if-script-ignores-errors = 위험은 찾지 못했지만 스크립트가 오류를 무시하고 진행합니다
 what-if-script-passes-undisturbed = 스크립트가 끝나고 클러스터는 정상입니다. 장애는 시험하지 않았습니다
 what-if-script-passes = 스크립트가 정상 종료되며, 단일 장애에 취약해지는 줄은 없습니다

@@ -42,6 +42,7 @@ pub(super) fn record(
         let key = it.service.lifecycle_key.as_ref();
         let mut gaps = vec![
             renamed_command(built),
+            drive_target(it),
             unread_config(it, built),
             mixed_versions(it, &releases),
             tmpfs(it, built, project),
@@ -80,6 +81,12 @@ fn renamed_command(built: &Built) -> Option<ServerGap> {
     let (name, at) =
         built.loaded.renamed.iter().find(|it| REQUIRED_COMMANDS.contains(&it.0.as_str()))?;
     Some(ServerGap::new(GapKind::Setting, at, &format!("rename-command {name}")))
+}
+
+/// `d:/data` is read as one Windows path, and not as the volume `d` that it was meant to be.
+fn drive_target(it: &Planned) -> Option<ServerGap> {
+    let mount = it.service.mounts.iter().find(|mount| mount.target.contains(':'))?;
+    Some(ServerGap::new(GapKind::Setting, &mount.at, mount.target.trim_start_matches('/')))
 }
 
 /// A configuration that is mounted where only the real Bitnami image looks for it.
