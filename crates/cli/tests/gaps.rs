@@ -293,9 +293,12 @@ fn a_replica_that_lags_behind_withholds_the_verdict() {
 
 #[test]
 fn a_script_that_depends_on_the_users_keys_says_so_in_the_headline() {
-    for (args, is_named) in
-        [("--scan --pattern 'user:*'", true), ("-c del user:1", true), ("ping", false)]
-    {
+    for (args, is_named) in [
+        ("--scan --pattern 'user:*'", true),
+        ("-c del user:1", true),
+        ("function flush", true),
+        ("ping", false),
+    ] {
         let script = format!("docker compose exec a1 redis-cli {args}");
         let headline = &verdict(&during("keys", "", &script))["headline"];
         assert_eq!(has(headline, "your own keys"), is_named, "{headline}");
@@ -306,4 +309,10 @@ fn a_script_that_depends_on_the_users_keys_says_so_in_the_headline() {
 #[test]
 fn a_volume_named_like_a_drive_gets_no_verdict() {
     assert_withheld(&project("drive", "volumes: ['.:/etc/redis', 'd:/data']", &[]), "d:/data");
+}
+
+#[test]
+fn a_low_limit_of_open_files_gets_no_verdict() {
+    assert_withheld(&project("nofile", "ulimits: { nofile: 40 }", &[]), "nofile: 40");
+    verdict(&project("nofile", "ulimits: { nofile: { soft: 40, hard: 65535 } }", &[]));
 }

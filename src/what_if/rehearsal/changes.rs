@@ -131,15 +131,16 @@ impl ChangeTracker {
     }
 }
 
-/// Whether a script has searched the keys, or written to one that a copy lacks.
+/// Whether a script has searched the keys, used scripts or functions, or written to a key that a copy lacks.
 pub(super) fn depends_on_keys(world: &World) -> bool {
-    const SEARCHING: [&str; 5] = ["scan", "keys", "randomkey", "eval", "evalsha"];
+    const NEED_DATA: [&str; 7] =
+        ["scan", "keys", "randomkey", "eval", "evalsha", "function", "script"];
     let mut sent = world.history().operations().filter(|it| it.kind != ClientKind::Application);
     sent.any(|it| {
         let is = |name: &&str| {
             it.command.first().is_some_and(|it| it.eq_ignore_ascii_case(name.as_bytes()))
         };
-        SEARCHING.iter().any(is)
+        NEED_DATA.iter().any(is)
             || it.is_write() && it.times_applied() == 0 && it.error_code().is_none()
     })
 }

@@ -43,6 +43,10 @@ pub(super) fn record(
         let mut gaps = vec![
             renamed_command(built),
             drive_target(it),
+            it.service
+                .file_limit
+                .as_ref()
+                .map(|it| ServerGap::new(GapKind::Setting, &it.at, &it.value)),
             unread_config(it, built),
             mixed_versions(it, &releases),
             tmpfs(it, built, project),

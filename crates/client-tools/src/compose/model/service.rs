@@ -39,6 +39,8 @@ pub(in crate::compose) struct ComposeService {
     pub(in crate::compose) restart_at: FilePlace,
     /// A key that changes what a stop or start does, and is not followed.
     pub(in crate::compose) lifecycle_key: Option<PlacedText>,
+    /// A limit of open files so low that it may refuse clients.
+    pub(in crate::compose) file_limit: Option<PlacedText>,
     /// `read_only: true`.
     pub(in crate::compose) is_read_only: bool,
     pub(in crate::compose) replicas: usize,
@@ -169,6 +171,7 @@ impl ComposeService {
             restart: restart.map(|text| policy(&text, remarks)).unwrap_or_default(),
             restart_at,
             lifecycle_key: entries.iter().find_map(lifecycle_key),
+            file_limit: entries.iter().find_map(low_file_limit),
             is_read_only: entries.iter().any(is_read_only),
             replicas: replicas(value, remarks),
             profiles: list(value, "profiles", remarks, |v, r| texts(v, "profiles", r))
@@ -317,6 +320,13 @@ fn env_files(value: &YamlValue, remarks: &mut Remarks) -> Vec<EnvFile> {
 fn is_read_only(entry: &YamlEntry) -> bool {
     &*entry.key == "read_only"
         && entry.value.text().is_some_and(|it| it.eq_ignore_ascii_case("true"))
+}
+
+/// Redis raises its soft limit to the hard one. The usual 1024 is enough for 400 nodes.
+fn low_file_limit(entry: &YamlEntry) -> Option<PlacedText> {
+    let limit = entry.value.get("nofile").filter(|_| &*entry.key == "ulimits")?;
+    let limit: u64 = limit.get("hard").unwrap_or(limit).text()?.parse().ok()?;
+    (limit < 1024).then(|| PlacedText { value: format!("nofile: {limit}"), at: entry.at.clone() })
 }
 
 fn lifecycle_key(entry: &YamlEntry) -> Option<PlacedText> {
