@@ -16,7 +16,8 @@ macro_rules! files {
     ($tag:literal later) => {
         files!($tag: "later/class" "later/grade" "later/embed" "later/embed-source"
             "later/paste" "later/assignment" "later/gradebook" "later/formats" "later/uploads" "later/terminal"
-            "later/hashing" "later/views" "later/builder" "later/create" "later/explain" "later/what-if")
+            "later/hashing" "later/views" "later/builder" "later/create" "later/explain" "later/what-if"
+            "later/requests" "later/clients" "later/replay")
     };
     ($tag:literal: $($name:literal)*) => {
         concat!($(include_str!(concat!(

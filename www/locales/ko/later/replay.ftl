@@ -1,0 +1,1 @@
+# The application's panel, and Replay with one change.
