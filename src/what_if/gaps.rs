@@ -8,9 +8,15 @@ use crate::shapes::spec::{ContainerIx, Restart};
 
 /// The gaps that matter in any case, when a server restarts, and when its container is replaced.
 pub(super) const ALWAYS: &[GapKind] = &[GapKind::Setting, GapKind::Versions];
-pub(super) const AT_RESTART: &[GapKind] = &[GapKind::Deletes, GapKind::Tmpfs, GapKind::SharedFiles];
-pub(super) const AT_REPLACEMENT: &[GapKind] =
-    &[GapKind::Deletes, GapKind::Tmpfs, GapKind::SharedFiles, GapKind::SplitStorage];
+pub(super) const AT_RESTART: &[GapKind] =
+    &[GapKind::Deletes, GapKind::Tmpfs, GapKind::StartsOnce, GapKind::SharedFiles];
+pub(super) const AT_REPLACEMENT: &[GapKind] = &[
+    GapKind::Deletes,
+    GapKind::Tmpfs,
+    GapKind::StartsOnce,
+    GapKind::SharedFiles,
+    GapKind::SplitStorage,
+];
 
 /// Whether a loop or supervisord restarts the server inside its container.
 pub(super) fn is_supervised(spec: &Spec, ix: ContainerIx) -> bool {
@@ -33,6 +39,7 @@ pub(super) fn check(spec: &Spec, ix: ContainerIx, kinds: &[GapKind]) -> Result<(
         GapKind::Tmpfs => "procedure-gap-tmpfs",
         GapKind::SplitStorage => "procedure-gap-storage",
         GapKind::SharedFiles => "procedure-gap-shared",
+        GapKind::StartsOnce => "procedure-gap-starts-once",
         _ => "procedure-gap-setting",
     };
     let args = [

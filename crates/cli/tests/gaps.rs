@@ -316,3 +316,30 @@ fn a_low_limit_of_open_files_gets_no_verdict() {
     assert_withheld(&project("nofile", "ulimits: { nofile: 40 }", &[]), "nofile: 40");
     verdict(&project("nofile", "ulimits: { nofile: { soft: 40, hard: 65535 } }", &[]));
 }
+
+#[test]
+fn a_server_that_cannot_write_or_start_again_gets_no_verdict() {
+    for mount in ["'./data:/data:z,ro'", "{ type: volume, target: /data, read_only: true }"] {
+        let keys = format!(
+            "volumes: ['.:/etc/redis', {mount}]\n{}",
+            wrapper("mkdir -p $$HOSTNAME; cd $$HOSTNAME")
+        );
+        assert_withheld(&project("start", &keys, &[]), "/data:ro");
+    }
+    let start = |step| project("start", &format!("restart: always\n{}", wrapper(step)), &[]);
+    assert_withheld(&start("mkdir /data/logs || exit 1"), "only the first time");
+    verdict(&start("mkdir -p /data/logs || exit 1"));
+    verdict(&start("mkdir /data/logs"));
+}
+
+#[test]
+fn a_slot_that_is_reassigned_without_being_found_empty_may_have_the_users_keys() {
+    for (check, is_named) in [("", true), ("cli a1 countkeysinslot $s", false)] {
+        let script = format!(
+            "cli() {{ n=$1; shift; docker compose exec -T $n redis-cli cluster \"$@\"; }}\ns=$((40*50))\n{check}\n\
+             for m in b1 a1 c1; do cli $m setslot $s node $(cli b1 myid); done; cli b1 bumpepoch"
+        );
+        let headline = &verdict(&during("reassign", "", &script))["headline"];
+        assert_eq!(has(headline, "your own keys"), is_named, "{headline}");
+    }
+}

@@ -6,8 +6,9 @@ use crate::sim::history::{ClientKind, Operation, OperationId};
 use crate::what_if::Script;
 use crate::what_if::node_state::NodeState;
 use crate::what_if::trial::Trial;
-use crate::words::Time;
+use crate::words::{Reply, Time};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// The commands that change a node, each with the subcommands that do; all if none is listed.
 const CHANGING: [(&str, &[&str]); 8] = [
@@ -131,24 +132,32 @@ impl ChangeTracker {
     }
 }
 
-/// Whether a script has searched the keys, used scripts or functions, or written to a key that a copy lacks.
+/// Whether a script has searched the keys, used scripts or functions, written to a key that a copy lacks, or
+/// reassigned a slot that it has not found empty.
 pub(super) fn depends_on_keys(world: &World) -> bool {
     const NEED_DATA: [&str; 7] =
         ["scan", "keys", "randomkey", "eval", "evalsha", "function", "script"];
+    let mut empty_slots = BTreeSet::new();
     let mut sent = world.history().operations().filter(|it| it.kind != ClientKind::Application);
     sent.any(|it| {
-        let is = |name: &&str| {
-            it.command.first().is_some_and(|it| it.eq_ignore_ascii_case(name.as_bytes()))
-        };
-        NEED_DATA.iter().any(is)
+        let is = |index, word| has_word(it, index, word);
+        let is_empty =
+            it.reply().is_some_and(|it| [Reply::Int(0), Reply::Array(Vec::new())].contains(it));
+        if is_empty && (is(1, "getkeysinslot") || is(1, "countkeysinslot")) {
+            empty_slots.insert(it.command.get(2));
+        }
+        NEED_DATA.into_iter().any(|name| is(0, name))
             || it.is_write() && it.times_applied() == 0 && it.error_code().is_none()
+            || is(1, "setslot") && is(3, "node") && !empty_slots.contains(&it.command.get(2))
     })
 }
 
+fn has_word(operation: &Operation, index: usize, word: &str) -> bool {
+    operation.command.get(index).is_some_and(|it| it.eq_ignore_ascii_case(word.as_bytes()))
+}
+
 fn is_changing(operation: &Operation) -> bool {
-    let is = |index: usize, word: &str| {
-        operation.command.get(index).is_some_and(|it| it.eq_ignore_ascii_case(word.as_bytes()))
-    };
+    let is = |index: usize, word: &str| has_word(operation, index, word);
     operation.kind != ClientKind::Application
         && CHANGING.iter().any(|(name, subcommands)| {
             is(0, name) && (subcommands.is_empty() || subcommands.iter().any(|it| is(1, it)))

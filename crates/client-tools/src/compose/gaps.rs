@@ -39,6 +39,8 @@ pub enum GapKind {
     Supervised,
     /// Another server writes the data file that it would load.
     SharedFiles,
+    /// Its start-up command fails on the files that the first start has left.
+    StartsOnce,
 }
 
 /// One gap of a server.

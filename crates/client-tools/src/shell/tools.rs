@@ -112,6 +112,7 @@ impl Shell<'_> {
             "nc" | "ncat" => return self.knock(words),
             "ping" => self.ping(words)?,
             "cp" | "mv" | "install" if !has('d') => self.copy(name, &others)?,
+            "mkdir" if options.is_empty() => self.make_new_folders(&others)?,
             "mkdir" | "install" => {
                 others.iter().for_each(|path| self.state.make_folder(path));
                 0
@@ -269,6 +270,20 @@ impl Shell<'_> {
     pub(super) fn is_open(&mut self, host: &str, port: u16) -> ShellFlow<bool> {
         let answer = self.ask(Syscall::Knock { host: host.to_owned(), port })?;
         Ok(answer == SyscallResult::Done(true))
+    }
+
+    /// `mkdir` without options. Which empty folders an image has is not known, so only one with files is an error.
+    fn make_new_folders(&mut self, paths: &[&str]) -> ShellFlow<i32> {
+        let mut code = 0;
+        for path in paths {
+            let inside = format!("{}/", self.state.whole(path));
+            if self.state.files.keys().any(|file| file.starts_with(&inside)) {
+                self.err(&format!("mkdir: cannot create directory '{path}': File exists\n"))?;
+                code = 1;
+            }
+            self.state.make_folder(path);
+        }
+        Ok(code)
     }
 
     fn copy(&mut self, name: &str, paths: &[&str]) -> ShellFlow<i32> {

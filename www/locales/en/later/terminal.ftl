@@ -44,6 +44,7 @@ procedure-never-ends = The script does not end: it was stopped at line { $line }
 procedure-failed = The script exited with code { $code } at line { $line }.
 procedure-failed-with = The script exited with code { $code } at line { $line }: { $output }
 procedure-gap-deletes = { $place }: The start-up command of { $node } deletes or replaces its data or cluster state ({ $what }). A restart would lose them, which is not simulated. Remove that step.
+procedure-gap-starts-once = { $place }: The start-up command of { $node } works only the first time, so a restart would fail. Make it repeatable, for example with mkdir -p.
 procedure-gap-tmpfs = { $place }: { $node } keeps its files in memory ({ $what }). A restart would lose them, which is not simulated. Use a volume.
 procedure-gap-storage = { $place }: The data and the nodes.conf of { $node } are not on the same volume ({ $what }). Losing only one of them is not simulated. Put both on one volume.
 procedure-gap-shared = { $place }: { $node } shares its data files with another server ({ $what }). After a restart it can load the data of another shard, which is not simulated. Give each node its own directory.

@@ -38,6 +38,7 @@ procedure-never-ends = 스크립트가 끝나지 않아 { $line }번째 줄에�
 procedure-failed = 스크립트가 { $line }번째 줄에서 종료되었습니다(종료 코드 { $code }).
 procedure-failed-with = 스크립트가 { $line }번째 줄에서 종료되었습니다(종료 코드 { $code }): { $output }
 procedure-gap-deletes = { $place }: { $node } 노드의 시작 명령이 데이터나 클러스터 상태를 지우거나 덮어씁니다({ $what }). 재시작할 때 생기는 이 손실은 시뮬레이션하지 않습니다. 해당 단계를 빼세요.
+procedure-gap-starts-once = { $place }: { $node }의 시작 명령은 처음에만 동작하므로 재시작하면 실패합니다. mkdir -p처럼 다시 실행해도 되는 명령을 쓰세요.
 procedure-gap-tmpfs = { $place }: { $node } 노드는 파일을 메모리에 저장합니다({ $what }). 재시작할 때 생기는 파일 손실은 시뮬레이션하지 않습니다. 볼륨을 사용하세요.
 procedure-gap-storage = { $place }: { $node } 노드의 데이터와 nodes.conf가 같은 볼륨에 있지 않습니다({ $what }). 둘 중 하나만 사라지는 경우는 시뮬레이션하지 않습니다. 한 볼륨에 두세요.
 procedure-gap-shared = { $place }: { $node } 노드가 다른 서버와 데이터 파일을 공유합니다({ $what }). 재시작하면 다른 샤드의 데이터를 읽을 수 있으며 이는 시뮬레이션하지 않습니다. 노드마다 별도의 디렉터리를 쓰세요.

@@ -43,6 +43,7 @@ pub(super) fn record(
         let mut gaps = vec![
             renamed_command(built),
             drive_target(it),
+            read_only_mount(it, built),
             it.service
                 .file_limit
                 .as_ref()
@@ -119,6 +120,12 @@ fn tmpfs(it: &Planned, built: &Built, project: &Project) -> Option<ServerGap> {
     })
 }
 
+fn read_only_mount(it: &Planned, built: &Built) -> Option<ServerGap> {
+    let mut mounts = built.paths.iter().filter_map(|path| paths::covering(it.service, path));
+    let (mount, _) = mounts.find(|(mount, _)| mount.is_read_only)?;
+    Some(ServerGap::new(GapKind::Setting, &mount.at, &format!("{}:ro", mount.target)))
+}
+
 fn storage(it: &Planned, built: &Built) -> Option<ServerGap> {
     let [data, conf] = built.paths.each_ref().map(|path| {
         // Bitnami's Valkey images are simulated with the folder of its Redis images.
@@ -188,7 +195,7 @@ fn second_start(
     rehearse_restart(start)
 }
 
-fn script_gaps(it: &Planned, built: &Built, restart: &SecondStart) -> [Option<ServerGap>; 2] {
+fn script_gaps(it: &Planned, built: &Built, restart: &SecondStart) -> [Option<ServerGap>; 3] {
     let at = command_place(it.service);
     let lost = data_files(built).into_iter().find_map(|path| match restart.files.get(&path) {
         None => Some(format!("rm {path}")),
@@ -198,6 +205,7 @@ fn script_gaps(it: &Planned, built: &Built, restart: &SecondStart) -> [Option<Se
         lost.as_ref()
             .or(restart.deletion.as_ref())
             .map(|what| ServerGap::new(GapKind::Deletes, at, what)),
+        restart.fails.then(|| ServerGap::new(GapKind::StartsOnce, at, "command")),
         restart.is_supervised.then(|| ServerGap::new(GapKind::Supervised, at, "autorestart")),
     ]
 }

@@ -65,6 +65,8 @@ pub(super) struct SecondStart {
     pub(super) deletion: Option<String>,
     /// Whether the server is started again.
     pub(super) is_supervised: bool,
+    /// Whether it ends without starting a server.
+    pub(super) fails: bool,
 }
 
 /// Words that make a command delete files, as in `find -exec rm`.
@@ -82,10 +84,15 @@ pub(super) fn rehearse(start: Start, resolve: &dyn Fn(&str) -> Option<String>) -
 }
 
 /// Runs a script on the files that its first start has left.
-pub(super) fn rehearse_restart(start: Start) -> SecondStart {
+pub(super) fn rehearse_restart(mut start: Start) -> SecondStart {
     let resolve = |_: &str| Some("127.0.0.1".to_owned());
-    let mut run = ScriptRun::new(start).guessing();
+    let mut run = ScriptRun::new(start.clone()).guessing();
     let found = answer_all(&mut run, &resolve);
+    // A start has no empty folders, so each that the script made gets a file.
+    start
+        .files
+        .extend(run.session().folders().iter().map(|it| (format!("{it}/.keep"), String::new())));
+    let again = answer_all(&mut ScriptRun::new(start).guessing(), &resolve);
     let mut is_repeated = found.servers.windows(2).any(|two| two[0] == two[1]);
     if found.last.is_some() {
         run.hear(SyscallResult::Ended { code: 137, out: String::new(), err: String::new() });
@@ -98,6 +105,7 @@ pub(super) fn rehearse_restart(start: Start) -> SecondStart {
     SecondStart {
         files: run.files().clone(),
         deletion: found.deletion.or(reset.map(str::to_owned)),
+        fails: again.ends && again.servers.is_empty() && again.last.is_none(),
         is_supervised: is_repeated || run.has_supervisor(),
     }
 }

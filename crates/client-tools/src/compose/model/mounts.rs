@@ -12,6 +12,7 @@ pub(in crate::compose) struct Mount {
     pub(in crate::compose) source: MountSource,
     /// Where, as an absolute path in the container.
     pub(in crate::compose) target: String,
+    pub(in crate::compose) is_read_only: bool,
 }
 
 /// What is mounted.
@@ -55,7 +56,7 @@ pub(super) fn configs(value: &YamlValue, section: &str, remarks: &mut Remarks) -
             let target =
                 if target.starts_with('/') { target } else { format!("{folder}/{target}") };
             let source = MountSource::Config(format!("{section}/{}", name.value));
-            Some(Mount { at: item.at.clone(), source, target })
+            Some(Mount { at: item.at.clone(), source, target, is_read_only: false })
         })
         .collect()
 }
@@ -66,7 +67,7 @@ pub(super) fn tmpfs(value: &YamlValue, remarks: &mut Remarks) -> Vec<Mount> {
         .into_iter()
         .map(|PlacedText { value, at }| {
             let target = value.split(':').next().unwrap_or_default().to_owned();
-            Mount { at, source: MountSource::Tmpfs, target }
+            Mount { at, source: MountSource::Tmpfs, target, is_read_only: false }
         })
         .collect()
 }
@@ -84,7 +85,9 @@ fn items<'a>(value: &'a YamlValue, key: &str, remarks: &mut Remarks) -> Vec<&'a 
 
 fn short_volume(text: &PlacedText) -> Mount {
     let (source, target) = halves(&text.value);
-    Mount { at: text.at.clone(), source: source_of(source), target: target.into() }
+    let mode = text.value.rsplit(':').next().unwrap_or_default();
+    let is_read_only = mode.split(',').any(|it| it == "ro");
+    Mount { at: text.at.clone(), source: source_of(source), target: target.into(), is_read_only }
 }
 
 /// Where a volume in its short form is mounted.
@@ -131,5 +134,6 @@ fn long_volume(item: &YamlValue, remarks: &mut Remarks) -> Option<Mount> {
         (None, Some(text)) => source_of(&text),
         (Some(_), Some(_)) | (_, None) => MountSource::Own,
     };
-    Some(Mount { at: item.at.clone(), source, target })
+    let is_read_only = field(item, "read_only", remarks).is_some_and(|it| it.value == "true");
+    Some(Mount { at: item.at.clone(), source, target, is_read_only })
 }

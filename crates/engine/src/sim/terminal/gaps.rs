@@ -17,8 +17,13 @@ const UNCHANGEABLE: [&str; 8] = [
     "unixsocket",
     "protected-mode",
 ];
-const AT_RESTART: [GapKind; 4] =
-    [GapKind::SharedFiles, GapKind::Deletes, GapKind::Tmpfs, GapKind::Lifecycle];
+const AT_RESTART: [GapKind; 5] = [
+    GapKind::SharedFiles,
+    GapKind::Deletes,
+    GapKind::Tmpfs,
+    GapKind::Lifecycle,
+    GapKind::StartsOnce,
+];
 
 /// The servers as they were before containers were created.
 pub(super) struct PreviousServers {
