@@ -112,7 +112,8 @@ impl Shell<'_> {
             "nc" | "ncat" => return self.knock(words),
             "ping" => self.ping(words)?,
             "cp" | "mv" | "install" if !has('d') => self.copy(name, &others)?,
-            "mkdir" if options.is_empty() => self.make_new_folders(&others)?,
+            // A setup script runs a second time, on the files that it has generated.
+            "mkdir" if options.is_empty() && !self.interactive => self.make_new_folders(&others)?,
             "mkdir" | "install" => {
                 others.iter().for_each(|path| self.state.make_folder(path));
                 0
