@@ -118,7 +118,7 @@
 // they have there.
 #[doc(hidden)]
 pub use slotlab_engine::{cli, export, manager, paste, say, shell, story, timeline};
-pub use slotlab_engine::{compose, node, script, shapes, sim, words};
+pub use slotlab_engine::{client, compose, node, script, shapes, sim, words};
 
 // So is all that the page knows of it. Its messages and views are also named where they are handled and made.
 #[doc(hidden)]

@@ -22,6 +22,7 @@ const LAYERS: &[&[&str]] = &[
     &["cli"],
     &["manager"],
     &["shell"],
+    &["client"],
     &["workload"],
     &["compose"],
     &["paste"],

@@ -8,6 +8,7 @@ use slotlab_common::{say, shapes, words};
 
 // The programs that talk to a server.
 pub mod cli;
+pub mod client;
 pub mod manager;
 pub mod shell;
 pub mod workload;

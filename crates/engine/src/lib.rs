@@ -20,6 +20,7 @@ mod compat;
 pub use compat::compose;
 #[doc(hidden)]
 pub use compat::{cli, manager};
+pub use slotlab_tools::client;
 use slotlab_tools::recording;
 #[doc(hidden)]
 pub use slotlab_tools::{paste, shell};

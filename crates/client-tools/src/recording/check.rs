@@ -3,6 +3,7 @@
 //! Limits are named here; [`crate::recording::link`] has those of the text. What cannot be known
 //! beforehand (an action that the world refuses, memory) comes out when it is played.
 
+use crate::client::ApplicationSpec;
 use crate::recording::Recording;
 use crate::shapes::action::{Action, ClockChange, Verdict};
 use crate::shapes::flaw::Flaw;
@@ -50,6 +51,11 @@ impl Recording {
         self.spec.check().map_err(Flaw::Impossible)?;
         self.setting.as_ref().map_or(Ok(()), |setting| setting.check())?;
         self.check_order()?;
+        for (index, (_, action)) in self.actions.iter().enumerate() {
+            if let Some(Err(error)) = ApplicationSpec::of_job(action) {
+                return Err(Flaw::Impossible(format!("actions[{index}]: {error}")));
+            }
+        }
         match self.actions.iter().position(|(_, action)| !is_bounded(action)) {
             Some(at) => Err(Flaw::Impossible(format!("actions[{at}]"))),
             None => Ok(()),

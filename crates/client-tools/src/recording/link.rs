@@ -4,12 +4,14 @@
 //! is never sent to a server, and zlib's checksum finds a link that lost or changed a letter. The number
 //! is the link's version. In version 2, `"lab": [name, revision]` stands for the spec of a built-in lab.
 //! The JSON has a version of its own, `"version"`, which is 1 when absent. Version 2 has shell scripts or
-//! writers among its actions, and version 3 a server that is not Redis 7.0.15.
+//! writers among its actions, version 3 a server that is not Redis 7.0.15, and version 4 a restart at a
+//! new address or an application with a client library.
 //!
 //! Invariant: reading is total. Whatever the text, the answer is a recording that has passed
 //! [`Recording::check`], or a [`Flaw`]; what it takes is bounded by [`MOST_JSON`] and [`MOST_ACTIONS`].
 //! Absent: the page's own address.
 
+use crate::client::ApplicationSpec;
 use crate::compose::server_choice::has_later_version;
 use crate::recording::check::MOST_ACTIONS;
 use crate::recording::{Recording, Setting, revisions};
@@ -45,7 +47,7 @@ impl Recording {
     pub fn to_json(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
         match json.strip_suffix('}') {
-            Some(fields) if self.actions.iter().any(|(_, it)| NewAddress::of(it).is_some()) => {
+            Some(fields) if self.actions.iter().any(|(_, action)| needs_version_4(action)) => {
                 format!(r#"{fields},"version":4}}"#)
             }
             Some(fields) if has_later_version(&self.spec) => {
@@ -85,6 +87,10 @@ impl Recording {
         recording.check()?;
         Ok(recording)
     }
+}
+
+fn needs_version_4(action: &Action) -> bool {
+    NewAddress::of(action).is_some() || ApplicationSpec::of_job(action).is_some()
 }
 
 fn needs_version_2(action: &Action) -> bool {

@@ -1,90 +1,68 @@
-//! An application that keeps writing, as the one behind a real cluster does, and tells of every write.
+//! An application that makes one call at a time through a client, and reports every write.
 //!
-//! It pushes a number to one of its lists, rests, and goes on with the next list. It has a client library's
-//! manners: it follows a few redirections, waits for an answer as long as its patience lasts, and then tells
-//! its user that it did not work; it does not try the same write again. Each push is answered with the
-//! list's length. Where that is not the expected one, or an answer was missed, it reads the end of the list.
-//! Stored runs depend on these reads, but whether a write is lost is decided by the world's history of operations.
-//!
-//! Invariant: every write has one entry of its own; only one that is lost later has a second. What it does
-//! depends on its seed and on the answers it hears. Absent: reads, pipelines, more than one write at a time.
+//! With Slotlab's own client, it reads the end of a list whose length is not the expected one.
+//! Stored runs depend on these reads, but the history of operations decides what is lost.
 
-use super::guide::{Guide, Tried};
-use crate::cli::io::{CliStep, Request, Then};
-use crate::cli::tape::{Flow, Stop, Tape};
-use crate::shapes::workload::Application;
-use crate::words::{Argv, Millis, Reply, Rng, Slot, Time};
+use super::write::{Write, WriteOutcome};
+use crate::client::machine::{
+    CallId, CallResult, ClientEffect, ClientInput, ClusterClient, NodeLookup,
+};
+use crate::client::presets::built_in;
+use crate::client::{ApplicationSpec, ClientConfig, ClientState, Library, Policy, WorkloadKind};
+use crate::shapes::ContainerIx;
+use crate::shapes::action::{ClientId, Place};
+use crate::shapes::writer::Writer;
+use crate::words::{Argv, Millis, Reply, Rng, Seed, Slot, Time};
 use bytes::Bytes;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddrV4;
 
-/// One write of an [`Application`] and its outcome.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Write {
-    /// The write's sequence number, from 1, which is also the value pushed.
-    pub nth: u32,
-    /// The key of the list.
-    pub key: String,
-    /// The key's hash slot.
-    pub slot: Slot,
-    /// The time at which the application began the write.
-    pub sent_at: Time,
-    /// The outcome.
-    pub came: WriteOutcome,
-}
-
-impl Write {
-    /// The report for an application's `RPUSH` that was lost.
-    #[doc(hidden)]
-    pub fn lost(command: &Argv, sent_at: Time) -> Option<Write> {
-        let [_, key, value] = &command[..] else { return None };
-        let (slot, nth) = (Slot::of(key), str::from_utf8(value).ok()?.parse().ok()?);
-        let key = String::from_utf8_lossy(key).into_owned();
-        Some(Write { nth, key, slot, sent_at, came: WriteOutcome::Lost })
-    }
-}
-
-/// The outcome of a [`Write`].
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum WriteOutcome {
-    /// The write was acknowledged without a redirection.
-    Fine,
-    /// The write was acknowledged after one or more redirections.
-    Redirected {
-        /// The number of `MOVED` replies.
-        moved: u32,
-        /// The number of `ASK` replies.
-        asked: u32,
-    },
-    /// The write failed with this error reply or connection error, such as `CLUSTERDOWN ...`.
-    Refused(String),
-    /// No reply came, or `WAIT` did not confirm the write. It may have been applied.
-    NoAnswer,
-    /// The write was acknowledged and later lost. An earlier log entry reported its success.
-    Lost,
-}
-
-/// An application ends by itself after so many writes: what is kept of them has to end somewhere. At its
-/// usual pace these are three and a half hours.
-const MOST_WRITES: u32 = 50_000;
-/// So many values at the end of a list are read when one may be missing.
+/// An application ends after this many writes, which bounds its memory.
+const MAX_LIST_WRITES: u32 = 50_000;
+const MAX_KEY_WRITES: u32 = 1_000_000;
+/// This many values at the end of a list are read when one may be missing.
 const READ_LEN: u32 = 64;
+/// The least pause of a [`Writer`] after a failed write.
+const WRITER_BACKOFF: Millis = Millis(250);
+/// The timer for the pause between calls. The client never uses this number.
+const PAUSE_TIMER: u32 = 0;
+/// The RNG stream of client 0, far from those of containers.
+const FIRST_RNG_STREAM: u64 = 1 << 32;
+
+/// An output of an [`ApplicationProcess`].
+#[derive(Clone, Debug)]
+pub enum ApplicationEffect {
+    /// An output of its client.
+    Client(ClientEffect),
+    /// A call begins. A write has a sequence number.
+    Called(CallId, Argv, Option<u32>),
+    /// The call has returned. A write has a report, and a failure the client's error message.
+    Returned(Option<Write>, Option<String>),
+    /// The application ends.
+    Exit,
+}
 
 /// A running application.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
-pub struct RunningApplication {
-    application: Application,
-    /// Its lists have this in front, so that two applications never share one.
-    prefix: String,
+pub struct ApplicationProcess {
+    spec: ApplicationSpec,
+    /// The number in the names of its lists, so that two applications never share one.
+    number: u32,
+    /// Whether the interval includes the call, so that latency does not lower the rate.
+    has_fixed_rate: bool,
+    client: ClusterClient,
+    /// The sequence number of the current or last write.
     nth: u32,
-    lists: BTreeMap<u32, ListState>,
-    guide: Guide,
     stage: Stage,
-    tape: Tape,
-    now: Time,
-    /// What was told and not taken yet.
-    told: Vec<Write>,
+    lists: BTreeMap<String, ListState>,
+    effects: VecDeque<ApplicationEffect>,
+}
+
+#[derive(Clone, Debug)]
+enum Stage {
+    Idle,
+    Writing { key: String, sent_at: Time },
+    Reading { key: String },
 }
 
 /// What the replies said of a list.
@@ -95,149 +73,187 @@ struct ListState {
     uncertain_for: u32,
 }
 
-/// What it does next.
-#[derive(Clone, Debug)]
-enum Stage {
-    NextWrite,
-    Push {
-        key: u32,
-        command: Argv,
-    },
-    /// Reads the end of a list in which something may be missing.
-    Read {
-        key: u32,
-    },
-    Rest,
-}
+impl ApplicationProcess {
+    /// `number` is its client ID, and `seeds` are the addresses of the spec's seed nodes.
+    pub fn new(spec: ApplicationSpec, number: u32, seeds: &[SocketAddrV4], seed: Seed) -> Self {
+        Self::with_policy(&spec.config.policy(), spec, number, seeds, seed)
+    }
 
-impl RunningApplication {
-    /// One that begins at a server it was told of.
-    pub fn new(application: &Application, number: u32, door: SocketAddrV4) -> RunningApplication {
-        RunningApplication {
-            application: application.clone(),
-            prefix: format!("app{number}"),
-            nth: 1,
+    /// The same for a [`Writer`].
+    #[inline(never)]
+    pub fn of_writer(writer: Writer, number: u32, seeds: &[SocketAddrV4]) -> Self {
+        let spec = ApplicationSpec {
+            config: ClientConfig::default_with_timeout(built_in::WRITER_TIMEOUT),
+            seeds: writer.nodes,
+            workload: WorkloadKind::Push(format!("app{number}:{{{}}}", writer.tag)),
+            count: None,
+            interval: writer.interval,
+            wait: writer.wait,
+            credentials: writer.credentials,
+        };
+        let process = Self::with_policy(&built_in::WRITER, spec, number, seeds, Seed::default());
+        ApplicationProcess { has_fixed_rate: true, ..process }
+    }
+
+    fn with_policy(
+        policy: &Policy,
+        spec: ApplicationSpec,
+        number: u32,
+        seeds: &[SocketAddrV4],
+        seed: Seed,
+    ) -> Self {
+        let rng = Rng::new(seed, FIRST_RNG_STREAM + u64::from(number));
+        let seeds = seeds.iter().map(|address| (*address).into()).collect();
+        ApplicationProcess {
+            client: ClusterClient::new(policy, seeds, &spec.credentials, rng),
+            spec,
+            number,
+            has_fixed_rate: false,
+            nth: 0,
+            stage: Stage::Idle,
             lists: BTreeMap::new(),
-            guide: Guide::new(door),
-            stage: Stage::NextWrite,
-            tape: Tape::default(),
-            now: Time::default(),
-            told: Vec::new(),
+            effects: VecDeque::new(),
         }
     }
-    /// How long it waits for a connection or an answer.
-    pub fn patience(&self) -> Millis {
-        self.application.patience
-    }
-    /// Runs until the first request.
-    pub fn start(&mut self, now: Time) -> CliStep {
-        self.now = now;
-        self.tape = Tape::new(now);
-        self.advance(now)
-    }
-    /// Takes the answer to the last request and runs until the next one.
-    pub fn resume(&mut self, now: Time, answer: crate::cli::io::CliAnswer) -> CliStep {
-        self.tape.record(now, answer);
-        self.advance(now)
-    }
-    /// The write that it is carrying out.
-    #[doc(hidden)]
-    pub fn command(&self) -> Option<&Argv> {
-        if let Stage::Push { command, .. } = &self.stage { Some(command) } else { None }
-    }
-    /// Takes what it has to tell.
-    pub fn take_writes(&mut self) -> Vec<Write> {
-        std::mem::take(&mut self.told)
-    }
 
-    fn advance(&mut self, now: Time) -> CliStep {
-        let then = loop {
-            self.tape.rewind();
-            match self.step() {
-                Ok(stage) => {
-                    self.stage = stage;
-                    self.now = now;
-                    self.tape.forget();
-                }
-                Err(Stop::Ask(request)) => break Then::Ask(request),
-                Err(Stop::Exit(code)) => break Then::Exit(code),
-            }
-        };
-        CliStep { printed: Vec::new(), then }
-    }
+    /// The input that starts it.
+    pub const START: ClientInput = ClientInput::Timer(PAUSE_TIMER);
 
-    /// Does the stage to its end; its books change only then.
-    fn step(&mut self) -> Flow<Stage> {
-        match self.stage.clone() {
-            Stage::NextWrite if MOST_WRITES < self.nth => Err(Stop::Exit(0)),
-            Stage::NextWrite => Ok(self.next_write()),
-            Stage::Push { key, command } => self.push(key, &command),
-            Stage::Read { key } => self.read(key),
-            Stage::Rest => {
-                self.tape.ask(Request::Sleep(self.application.every))?;
-                Ok(Stage::NextWrite)
+    /// Reacts to an event. Its outputs follow from [`ApplicationProcess::next_effect`].
+    pub fn handle(&mut self, now: Time, input: ClientInput) {
+        match input {
+            ClientInput::Timer(PAUSE_TIMER) => self.write(now),
+            input => self.client.handle(now, input),
+        }
+        loop {
+            self.effects.extend(self.client.effects.drain(..).map(ApplicationEffect::Client));
+            let Some(result) = self.client.result.take() else { return };
+            match std::mem::replace(&mut self.stage, Stage::Idle) {
+                Stage::Writing { key, sent_at } => self.on_written(now, key, sent_at, result),
+                Stage::Reading { key } => self.on_read(key, &result),
+                Stage::Idle => {}
             }
         }
     }
 
-    fn next_write(&self) -> Stage {
-        let turn = u64::from(self.nth) + Rng::new(self.application.seed, 0).next_u64() % 1024;
-        let key = (turn % u64::from(self.application.keys)) as u32;
-        Stage::Push { key, command: words(["RPUSH", &self.name(key), &self.nth.to_string()]) }
+    /// Takes the oldest output.
+    pub fn next_effect(&mut self) -> Option<ApplicationEffect> {
+        self.effects.pop_front()
     }
 
-    fn push(&mut self, key: u32, command: &Argv) -> Flow<Stage> {
-        let slot = Slot::of(&command[1]);
-        let mut guide = self.guide.clone();
-        let before = guide.detours;
-        let tried = guide.attempt(&mut self.tape, slot, command)?;
-        let detours = [guide.detours.moved - before.moved, guide.detours.asked - before.asked];
-        self.guide = guide;
-        let (came, next) = match tried {
-            Tried::Answer(Reply::Int(length)) => (fine(detours), self.note_length(key, length)),
-            Tried::Answer(reply) => {
-                (WriteOutcome::Refused(reply.as_error().unwrap_or("?").into()), Stage::Rest)
-            }
-            Tried::Refused(why) => (WriteOutcome::Refused(why), Stage::Rest),
-            Tried::NoAnswer => {
-                self.lists.entry(key).or_default().uncertain_for = READ_LEN;
-                (WriteOutcome::NoAnswer, Stage::Rest)
-            }
-        };
-        self.told.push(Write { nth: self.nth, key: self.name(key), slot, sent_at: self.now, came });
+    /// Whether the client may still send a call's command, even if the call has returned.
+    pub fn has_call(&self, call: CallId) -> bool {
+        self.client.has_call(call)
+    }
+
+    /// Whether it has made all its calls.
+    pub fn is_finished(&self) -> bool {
+        matches!(self.stage, Stage::Idle) && self.spec.count.is_some_and(|count| count <= self.nth)
+    }
+
+    /// Changes the address of a seed node, as DNS would.
+    pub fn set_address(&mut self, node: ContainerIx, address: SocketAddrV4) {
+        if let Some(index) = self.spec.seeds.iter().position(|seed| *seed == node) {
+            self.client.seeds[index] = address.into();
+        }
+    }
+
+    /// What it believes and waits for.
+    #[inline(never)]
+    pub fn state(&self, place: Place, node_at: NodeLookup<'_>) -> ClientState {
+        let (loads, loaded_at) = self.client.loads();
+        ClientState {
+            id: ClientId(self.number),
+            place,
+            spec: self.spec.clone(),
+            has_slot_map: self.client.policy().has_slot_map(),
+            map: self.client.cached_map(node_at),
+            loaded_at,
+            loads,
+            next_reload: self.client.next_reload(),
+            waiting: self.client.pending_call(node_at),
+            is_finished: self.is_finished(),
+        }
+    }
+
+    fn write(&mut self, now: Time) {
+        if self.is_finished() {
+            return;
+        }
+        if self.nth == self.spec.workload.key().map_or(MAX_LIST_WRITES, |_| MAX_KEY_WRITES) {
+            return self.effects.push_back(ApplicationEffect::Exit);
+        }
         self.nth += 1;
-        Ok(next)
+        let (name, key, value) = match &self.spec.workload {
+            WorkloadKind::Lists { keys, seed } => {
+                let turn = u64::from(self.nth) + Rng::new(*seed, 0).next_u64() % 1024;
+                ("RPUSH", format!("app{}:{}", self.number, turn % u64::from(*keys)), Some(self.nth))
+            }
+            WorkloadKind::Push(key) => ("RPUSH", key.clone(), Some(self.nth)),
+            WorkloadKind::Set(key) => ("SET", key.clone(), Some(self.nth)),
+            WorkloadKind::Incr(key) => ("INCR", key.clone(), None),
+        };
+        let words = [Bytes::from(name), key.clone().into()].into_iter();
+        let command = Argv::new(words.chain(value.map(|value| value.to_string().into())));
+        self.stage = Stage::Writing { key, sent_at: now };
+        self.call(now, command, Some(self.nth));
     }
 
-    /// The list is read unless it has the expected length and no recent push went unanswered.
-    fn note_length(&mut self, key: u32, length: i64) -> Stage {
-        let list = self.lists.entry(key).or_default();
+    fn call(&mut self, now: Time, command: Argv, nth: Option<u32>) {
+        let wait = nth.map_or(0, |_| self.spec.wait);
+        let id = self.client.call(now, command.clone(), Slot::of(&command[1]), wait);
+        self.effects.push_back(ApplicationEffect::Called(id, command, nth));
+    }
+
+    fn on_written(&mut self, now: Time, key: String, sent_at: Time, result: CallResult) {
+        let read = self.needs_read(&key, &result).then(|| key.clone());
+        let interval = self.spec.interval;
+        let pause = match result {
+            _ if !self.has_fixed_rate => interval,
+            CallResult::Ok { .. } => Millis(interval.0.saturating_sub(now.since(sent_at).0).max(1)),
+            CallResult::Rejected(_) | CallResult::Unknown(_) => interval.max(WRITER_BACKOFF),
+        };
+        let (came, error) = match result {
+            CallResult::Ok { moved: 0, asked: 0, .. } => (WriteOutcome::Fine, None),
+            CallResult::Ok { moved, asked, .. } => {
+                (WriteOutcome::Redirected { moved, asked }, None)
+            }
+            CallResult::Rejected(error) => (WriteOutcome::Refused(error.clone()), Some(error)),
+            CallResult::Unknown(error) => (WriteOutcome::NoAnswer, error),
+        };
+        let write = Write { nth: self.nth, slot: Slot::of(key.as_bytes()), key, sent_at, came };
+        self.effects.push_back(ApplicationEffect::Returned(Some(write), error));
+        let Some(key) = read else { return self.pause(pause) };
+        self.call(now, format!("LRANGE {key} -{READ_LEN} -1").as_str().into(), None);
+        self.stage = Stage::Reading { key };
+    }
+
+    /// A list is read unless it has the expected length and no recent push went unanswered.
+    fn needs_read(&mut self, key: &str, result: &CallResult) -> bool {
+        if self.spec.workload.key().is_some()
+            || self.spec.config.preset().library != Library::Slotlab
+        {
+            return false;
+        }
+        let list = self.lists.entry(key.to_owned()).or_default();
+        if let CallResult::Unknown(_) = result {
+            list.uncertain_for = READ_LEN;
+        }
+        let CallResult::Ok { reply: Reply::Int(length), .. } = *result else { return false };
         list.uncertain_for = list.uncertain_for.saturating_sub(1);
         let is_expected = list.length.replace(length).is_none_or(|before| before + 1 == length);
-        if is_expected && list.uncertain_for == 0 { Stage::Rest } else { Stage::Read { key } }
+        !is_expected || 0 < list.uncertain_for
     }
 
-    fn read(&mut self, key: u32) -> Flow<Stage> {
-        let name = self.name(key);
-        let mut guide = self.guide.clone();
-        let question = words(["LRANGE", &name, &format!("-{READ_LEN}"), "-1"]);
-        let tried = guide.attempt(&mut self.tape, Slot::of(name.as_bytes()), &question)?;
-        self.guide = guide;
-        if let Tried::Answer(Reply::Array(_)) = tried {
+    fn on_read(&mut self, key: String, result: &CallResult) {
+        if let CallResult::Ok { .. } = result {
             self.lists.entry(key).or_default().uncertain_for = 0;
         }
-        Ok(Stage::Rest)
+        self.effects.push_back(ApplicationEffect::Returned(None, None));
+        self.pause(self.spec.interval);
     }
 
-    fn name(&self, key: u32) -> String {
-        format!("{}:{key}", self.prefix)
+    fn pause(&mut self, pause: Millis) {
+        self.effects.push_back(ApplicationEffect::Client(ClientEffect::Timer(PAUSE_TIMER, pause)));
     }
-}
-
-fn fine([moved, asked]: [u32; 2]) -> WriteOutcome {
-    if moved + asked == 0 { WriteOutcome::Fine } else { WriteOutcome::Redirected { moved, asked } }
-}
-
-fn words<const N: usize>(words: [&str; N]) -> Argv {
-    Argv::new(words.map(|word| Bytes::from(word.to_owned())))
 }

@@ -1,7 +1,8 @@
 //! Simulated clients that write to the cluster, and their reports.
 //!
 //! Both kinds push numbers to lists, one write at a time, and follow `MOVED` and `ASK`. What they
-//! do depends only on their seed and the replies that they get.
+//! do depends only on their seed and the replies that they get. Both use the state machine that
+//! also simulates [client libraries](crate::client).
 //!
 //! - An [`Application`] keeps writing and logs each result as a [`Write`]. It has a timeout and
 //!   does not retry a failed write.
@@ -15,23 +16,25 @@
 //! `Action::Type`.
 
 mod application;
-mod guide;
+mod blocking;
 mod ledger;
-mod writer;
+mod write;
 
+pub use crate::client::machine::Detours;
 pub use crate::shapes::workload::{Application, Load};
-pub use application::RunningApplication;
-pub use application::{Write, WriteOutcome};
-pub use guide::Detours;
-pub use ledger::{Findings, Loss};
 #[doc(hidden)]
-pub use writer::RunningWriter;
+pub use application::{ApplicationEffect, ApplicationProcess};
+#[doc(hidden)]
+pub use blocking::{RunningApplication, RunningWriter};
+pub use ledger::{Findings, Loss};
+pub use write::{Write, WriteOutcome};
 
 use crate::cli::io::{CliAnswer, CliStep, Request, Then};
-use crate::cli::tape::{Flow, Stop, Tape};
+use crate::client::machine::{CallResult, ClusterClient};
+use crate::client::presets::built_in;
 use crate::words::{Argv, Reply, Rng, Slot, Time};
+use blocking::Awaited;
 use bytes::Bytes;
-use guide::{Guide, RoutedOutcome};
 use ledger::WriteLedger;
 use std::net::SocketAddrV4;
 
@@ -65,9 +68,10 @@ pub struct Workload {
     pushed: u32,
     refused: u32,
     ledger: WriteLedger,
-    guide: Guide,
+    client: ClusterClient,
     stage: Stage,
-    tape: Tape,
+    /// What the client waits for, during a call.
+    awaited: Option<Awaited>,
     /// What was reported and not taken yet.
     reports: Vec<Report>,
 }
@@ -82,36 +86,51 @@ enum Stage {
     /// Waits for the word `check`.
     Wait,
     /// Reads the list of this place among those it wrote to.
-    Read { place: usize, findings: Findings },
+    Read { place: usize, tries: u32, findings: Findings },
 }
 
 impl Workload {
     /// One that begins at a server it was told of.
     pub fn new(load: &Load, number: u32, door: SocketAddrV4) -> Workload {
-        let mut workload = Workload {
+        let rng = Rng::new(load.seed, LANE_WORKLOAD);
+        Workload {
             load: load.clone(),
-            luck: Rng::new(load.seed, LANE_WORKLOAD),
+            luck: rng.clone(),
             prefix: format!("load{number}"),
             pushed: 0,
             refused: 0,
             ledger: WriteLedger::default(),
-            guide: Guide::new(door),
-            stage: Stage::Wait,
-            tape: Tape::default(),
+            client: ClusterClient::new(&built_in::LOAD, vec![door.into()], &[], rng),
+            stage: Stage::Rest,
+            awaited: None,
             reports: Vec::new(),
-        };
-        workload.stage = workload.next_push();
-        workload
+        }
     }
     /// Runs until the first request.
     pub fn start(&mut self, now: Time) -> CliStep {
-        self.tape = Tape::new(now);
-        self.advance()
+        self.resume(now, CliAnswer::Done)
     }
     /// Takes the answer to the last request and runs until the next one.
     pub fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
-        self.tape.record(now, answer);
-        self.advance()
+        match (self.awaited.take(), &self.stage, answer) {
+            (Some(awaited), _, answer) => self.client.handle(now, awaited.input(answer)),
+            (None, Stage::Rest, _) => self.stage = self.next_push(now),
+            (None, _, CliAnswer::Line(Some(line))) if &line[..] == CHECK => {
+                self.stage = self.read(now, 0, 1, Findings::default());
+            }
+            (None, _, CliAnswer::Line(Some(_))) => {}
+            (None, ..) => return CliStep { printed: Vec::new(), then: Then::Exit(0) },
+        }
+        while let Some(result) = self.client.result.take() {
+            self.stage = self.on_result(now, result);
+        }
+        let (awaited, request) = self.client.effects.drain(..).find_map(Awaited::request).unzip();
+        self.awaited = awaited;
+        let request = request.unwrap_or_else(|| match self.stage {
+            Stage::Rest => Request::Sleep(self.load.every),
+            _ => Request::ReadLine { prompt: PROMPT.into() },
+        });
+        CliStep { printed: Vec::new(), then: Then::Ask(request) }
     }
     /// The write that it is carrying out.
     #[doc(hidden)]
@@ -123,103 +142,60 @@ impl Workload {
         std::mem::take(&mut self.reports)
     }
 
-    fn advance(&mut self) -> CliStep {
-        loop {
-            self.tape.rewind();
-            match self.step() {
-                Ok(stage) => {
-                    self.stage = stage;
-                    self.tape.forget();
-                }
-                Err(Stop::Ask(request)) => {
-                    return CliStep { printed: Vec::new(), then: Then::Ask(request) };
-                }
-                Err(Stop::Exit(code)) => {
-                    return CliStep { printed: Vec::new(), then: Then::Exit(code) };
-                }
-            }
-        }
-    }
-
-    /// Does the stage to its end; its books change only then.
-    fn step(&mut self) -> Flow<Stage> {
-        match &self.stage {
-            Stage::Push { key, value, command } => self.push(*key, *value, &command.clone()),
-            Stage::Rest => {
-                self.tape.ask(Request::Sleep(self.load.every))?;
-                Ok(self.next_push())
-            }
-            Stage::Wait => self.listen(),
-            Stage::Read { place, findings } => {
-                let (place, findings) = (*place, findings.clone());
-                self.read(place, findings)
-            }
-        }
-    }
-
-    fn next_push(&mut self) -> Stage {
+    fn next_push(&mut self, now: Time) -> Stage {
         if self.pushed == self.load.writes {
             return Stage::Wait;
         }
         let key = self.luck.below(u64::from(self.load.keys)) as u32;
-        Stage::Push { key, value: self.pushed, command: push(&self.name(key), key, self.pushed) }
+        let name = self.name(key);
+        let command = push(&name, key, self.pushed);
+        self.client.call(now, command.clone(), Slot::of(name.as_bytes()), 0);
+        Stage::Push { key, value: self.pushed, command }
     }
 
-    fn push(&mut self, key: u32, value: u32, command: &Argv) -> Flow<Stage> {
-        let name = self.name(key);
-        let mut guide = self.guide.clone();
-        let outcome = guide.ask(&mut self.tape, Slot::of(name.as_bytes()), command)?;
-        self.guide = guide;
-        match outcome {
-            RoutedOutcome::Answer(Reply::Int(_)) => self.ledger.note(key, value, true),
-            RoutedOutcome::Answer(_) | RoutedOutcome::GaveUp => self.refused += 1,
-            RoutedOutcome::Unknown => self.ledger.note(key, value, false),
+    fn on_result(&mut self, now: Time, result: CallResult) -> Stage {
+        match std::mem::replace(&mut self.stage, Stage::Wait) {
+            Stage::Push { key, value, .. } => self.on_pushed(key, value, &result),
+            Stage::Read { place, tries, mut findings } => {
+                match (result, self.ledger.list(place)) {
+                    (CallResult::Unknown(_), _) if tries < READ_ATTEMPTS => {
+                        return self.read(now, place, tries + 1, findings);
+                    }
+                    (CallResult::Ok { reply: Reply::Array(values), .. }, Some((key, written))) => {
+                        findings.compare(&self.name(key), written, &values);
+                    }
+                    _ => findings.unreadable += 1,
+                }
+                self.read(now, place + 1, 1, findings)
+            }
+            stage @ (Stage::Rest | Stage::Wait) => stage,
+        }
+    }
+
+    fn on_pushed(&mut self, key: u32, value: u32, result: &CallResult) -> Stage {
+        match result {
+            CallResult::Ok { .. } => self.ledger.note(key, value, true),
+            CallResult::Rejected(_) => self.refused += 1,
+            CallResult::Unknown(_) => self.ledger.note(key, value, false),
         }
         self.pushed += 1;
         if self.pushed == self.load.writes {
             let (acknowledged, unsure) = self.ledger.counts();
-            let detours = self.guide.detours;
-            let refused = self.refused;
+            let (refused, detours) = (self.refused, self.client.detours);
             self.reports.push(Report::Written { acknowledged, unsure, refused, detours });
         }
-        Ok(Stage::Rest)
+        Stage::Rest
     }
 
-    fn listen(&mut self) -> Flow<Stage> {
-        match self.tape.ask(Request::ReadLine { prompt: PROMPT.into() })? {
-            CliAnswer::Line(Some(line)) if &line[..] == CHECK => {
-                Ok(Stage::Read { place: 0, findings: Findings::default() })
-            }
-            CliAnswer::Line(Some(_)) => Ok(Stage::Wait),
-            _ => Err(Stop::Exit(0)),
-        }
-    }
-
-    fn read(&mut self, place: usize, mut findings: Findings) -> Flow<Stage> {
-        let Some((key, written)) = self.ledger.list(place) else {
+    fn read(&mut self, now: Time, place: usize, tries: u32, findings: Findings) -> Stage {
+        let Some((key, _)) = self.ledger.list(place) else {
             self.reports.push(Report::Checked(findings));
-            return Ok(Stage::Wait);
+            return Stage::Wait;
         };
         let name = self.name(key);
-        let words = ["LRANGE", &name, "0", "-1"].map(|word| Bytes::from(word.to_owned()));
-        let mut guide = self.guide.clone();
-        let question = Argv::new(words);
-        let mut outcome = RoutedOutcome::Unknown;
-        for _ in 0..READ_ATTEMPTS {
-            if outcome == RoutedOutcome::Unknown {
-                outcome = guide.ask(&mut self.tape, Slot::of(name.as_bytes()), &question)?;
-            }
-        }
-        match outcome {
-            RoutedOutcome::Answer(Reply::Array(values)) => {
-                findings.compare(&name, written, &values)
-            }
-            RoutedOutcome::Answer(_) | RoutedOutcome::GaveUp | RoutedOutcome::Unknown => {
-                findings.unreadable += 1
-            }
-        }
-        self.guide = guide;
-        Ok(Stage::Read { place: place + 1, findings })
+        let command = Argv::from(format!("LRANGE {name} 0 -1").as_str());
+        self.client.call(now, command, Slot::of(name.as_bytes()), 0);
+        Stage::Read { place, tries, findings }
     }
 
     fn name(&self, key: u32) -> String {

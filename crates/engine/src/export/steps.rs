@@ -5,6 +5,7 @@
 
 use super::typed::TypedLines;
 use crate::cli::args::reads_commands;
+use crate::client::ApplicationSpec;
 use crate::say::{Lang, word};
 use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::{ContainerIx, Program};
@@ -193,7 +194,9 @@ fn lines(world: &World, action: &Action) -> Vec<Line> {
             words.extend(argv.clone());
             vec![Line::Do(cli(world, Place::Container(*node), &words))]
         }
-        Action::RunJob { argv, .. } if Writer::of(action).is_some() => {
+        Action::RunJob { argv, .. }
+            if Writer::of(action).is_some() || ApplicationSpec::of_job(action).is_some() =>
+        {
             vec![Line::Says(argv.join(" "))]
         }
         Action::RunJob { at, argv, stdin } => {

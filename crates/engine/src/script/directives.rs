@@ -1,7 +1,7 @@
 //! The table of directives.
 
 use crate::script::words::Words;
-use crate::script::{Runner, ScriptError, catch, faults, show, story, terminal};
+use crate::script::{Runner, ScriptError, application, catch, faults, show, story, terminal};
 use crate::sim::{Action, World};
 
 /// The name and help text of a directive.
@@ -317,9 +317,9 @@ pub const DIRECTIVES: &[Directive] = &[
     },
     Directive {
         name: "application",
-        args: "[every <span>] [keys <n>] [seed <n>] [at <node>] [via <node>]",
+        args: "[client <name>] [option <name>=<value>]... [set|incr|push <key>] [count <n>] [every <span>] [keys <n>] [seed <n>] [wait <n>] [user <name>] [password <text>] [at <node>] [via <node>]...",
         says: "Starts an application that keeps writing, and reports every write.",
-        does: Runs(Runner::begin_application),
+        does: Acts(application::start),
     },
     // -- views
     Directive {

@@ -5,30 +5,13 @@ use crate::script::marks::load_report;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, Application, ClientId, Load, Report, What, Who};
+use crate::sim::{Action, ClientId, Load, Report, What, Who};
 use crate::words::{Millis, Seed};
 
 /// A workload that takes longer than this is left alone.
 const PATIENCE: Millis = Millis(600_000);
 
 impl Runner {
-    pub(super) fn begin_application(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let mut application = Application::default();
-        if words.eat("every") {
-            application.every = Millis((words.span_us()? / 1000).max(1));
-        }
-        if words.eat("keys") {
-            application.keys = short(words.number()?)?;
-        }
-        if words.eat("seed") {
-            application.seed = Seed(words.number()?);
-        }
-        let at = self.place(words)?;
-        let door = self.door(words)?;
-        words.done()?;
-        self.act(Action::StartApplication { at, door, application })
-    }
-
     /// The server that a client is told of: the one behind `via`, or the first that runs.
     fn door(&mut self, words: &mut Words) -> Result<ContainerIx, ScriptError> {
         let via = words.eat("via");
@@ -95,7 +78,7 @@ impl Runner {
     }
 }
 
-fn short(number: u64) -> Result<u32, ScriptError> {
+pub(super) fn short(number: u64) -> Result<u32, ScriptError> {
     const MOST: u64 = 1_000_000;
     if MOST < number {
         return Err(format!("at most {MOST}"));

@@ -33,6 +33,7 @@
 //! The output ends at a blank line. Output that contains blank lines has two `----` lines before it
 //! and two after it.
 
+mod application;
 mod blocks;
 mod boot;
 mod catch;
@@ -49,6 +50,8 @@ mod story;
 mod terminal;
 mod words;
 
+#[doc(hidden)]
+pub use application::parse_application;
 pub use blocks::{Block, blocks, rewritten};
 pub use boot::{loopback, loopback_of};
 pub use catch::{Catch, PATIENCE};

@@ -3,6 +3,7 @@
 //! [`World::open`] opens a direct connection, and an [`Action`](super::Action) starts a program
 //! such as `redis-cli`. The client's end of each connection belongs to exactly one client.
 
+mod application;
 mod outside;
 mod program;
 
@@ -20,10 +21,11 @@ use crate::shapes::spec::ContainerIx;
 use crate::shapes::stream::ClientData;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Millis, Reply};
+use application::ApplicationClient;
 use outside::Outside;
 use program::ClientProgram;
 use std::collections::{BTreeMap, VecDeque};
-use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddrV4};
 
 /// What a client hears on a connection.
 #[derive(Clone, Debug)]
@@ -64,6 +66,7 @@ pub(in crate::sim) struct Plain {
 pub(in crate::sim) enum ClientKind {
     Plain(Plain),
     Program(Box<ClientProgram>),
+    Application(Box<ApplicationClient>),
     Outside(Outside),
     Script(Box<ScriptJob>),
 }
@@ -91,7 +94,10 @@ impl PlacedClients {
     pub(in crate::sim) fn owner(&self, client: ClientId) -> Option<ContainerIx> {
         match &self.all.get(&client)?.kind {
             ClientKind::Program(program) => program.owner,
-            ClientKind::Plain(_) | ClientKind::Outside(_) | ClientKind::Script(_) => None,
+            ClientKind::Plain(_)
+            | ClientKind::Outside(_)
+            | ClientKind::Script(_)
+            | ClientKind::Application(_) => None,
         }
     }
 
@@ -183,7 +189,10 @@ impl World {
     fn plain_mut(&mut self, client: ClientId) -> Option<&mut Plain> {
         match &mut self.clients.all.get_mut(&client)?.kind {
             ClientKind::Plain(plain) => Some(plain),
-            ClientKind::Program(_) | ClientKind::Outside(_) | ClientKind::Script(_) => None,
+            ClientKind::Program(_)
+            | ClientKind::Outside(_)
+            | ClientKind::Script(_)
+            | ClientKind::Application(_) => None,
         }
     }
 
@@ -246,6 +255,34 @@ impl World {
         }
     }
 
+    /// The address behind a host, or the system's error message.
+    fn resolve_for_client(
+        &self,
+        place: Place,
+        host: &str,
+        port: u16,
+    ) -> Result<SocketAddrV4, &'static str> {
+        match self.resolve(place, host) {
+            Some(ip) => Ok(SocketAddrV4::new(ip, port)),
+            // Nobody listens on IPv6 here.
+            None if host.parse::<Ipv6Addr>().is_ok() => Err("Connection refused"),
+            None => Err("Name or service not known"),
+        }
+    }
+
+    fn dial_for_client(
+        &mut self,
+        client: ClientId,
+        place: Place,
+        to: SocketAddrV4,
+        because: Option<EntryId>,
+        log: &mut dyn Log,
+    ) -> ConnId {
+        let (conn, end) = (self.connections.fresh(), End::Client(client));
+        self.dial(&Dial { conn, end, place, source: None, to, port: Port::Client }, because, log);
+        conn
+    }
+
     fn send_plain(
         &mut self,
         client: ClientId,
@@ -303,6 +340,9 @@ impl World {
         }
         match self.clients.all.get(&client).map(|client| &client.kind) {
             Some(ClientKind::Program(_)) => self.program_hears(client, conn, heard, trace),
+            Some(ClientKind::Application(_)) => {
+                _ = self.application_hears(client, conn, heard, trace)
+            }
             Some(ClientKind::Plain(_)) => self.plain_hears(client, heard, trace),
             Some(ClientKind::Outside(_)) => self.outside_hears(client, heard, trace),
             Some(ClientKind::Script(_)) | None => self.close(conn, None, trace.log),
@@ -346,6 +386,7 @@ impl World {
         self.end_script(client, log);
         self.clients.parents.remove(&client);
         self.record_program_end(client);
+        self.record_application_end(client);
         let client_was = self.clients.all.remove(&client);
         if let Some(
             ClientKind::Plain(Plain { conn, .. }) | ClientKind::Outside(Outside { conn, .. }),
@@ -366,8 +407,9 @@ impl World {
         let there = self.clients.all.iter().filter(|(_, client)| client.place == place);
         let gone: Vec<ClientId> = there.map(|(id, _)| *id).collect();
         for client in gone {
-            if let Some(ClientKind::Program(_) | ClientKind::Script(_)) =
-                self.clients.all.get(&client).map(|c| &c.kind)
+            if let Some(
+                ClientKind::Program(_) | ClientKind::Script(_) | ClientKind::Application(_),
+            ) = self.clients.all.get(&client).map(|c| &c.kind)
             {
                 self.report_exit(client, 137, &mut Trace::of(None, log));
             }

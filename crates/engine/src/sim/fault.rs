@@ -9,6 +9,7 @@ use super::ids::{EntryId, PacketId};
 use super::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_AGAIN_US};
 use super::runtime::{Mode, RuntimeState};
 use super::workload::{Application, Load};
+use crate::client::ApplicationSpec;
 use crate::shapes::action::{Action, Place, Refusal};
 use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::ContainerIx;
@@ -56,18 +57,20 @@ impl World {
             Action::OpenClient { at, argv } => {
                 Some(self.open_terminal(*at, argv, Some(entry), log))
             }
-            Action::RunJob { at, argv, stdin } => Some(match Writer::of(action) {
-                Some(writer) => self.start_writer(*at, writer, entry, log),
-                None => self.start_job(*at, argv, stdin.as_deref(), None, Some(entry), log),
-            }),
+            Action::RunJob { at, argv, stdin } => {
+                Some(match (Writer::of(action), ApplicationSpec::of(action)) {
+                    (Some(writer), _) => self.start_writer(*at, writer, entry, log),
+                    (_, Some(spec)) => self.start_application(*at, spec, entry, log),
+                    _ => self.start_job(*at, argv, stdin.as_deref(), None, Some(entry), log),
+                })
+            }
             Action::Command { node, argv } => Some(self.send_command(*node, argv, entry, log)),
             Action::Dial { to } => Some(self.dial_from_outside(*to, entry, log)),
             Action::StartLoad { at, door, load } => {
                 Some(self.start_load(*at, *door, load, entry, log))
             }
-            Action::StartApplication { at, door, application } => {
-                Some(self.start_application(*at, *door, application, entry, log))
-            }
+            Action::StartApplication { at, .. } => ApplicationSpec::of(action)
+                .map(|spec| self.start_application(*at, spec, entry, log)),
             _ => {
                 self.act(action, entry, log);
                 None
@@ -81,6 +84,9 @@ impl World {
     fn check(&self, action: &Action) -> Result<(), Refusal> {
         if let Some(fault) = NewAddress::of(action) {
             return self.check_new_address(&fault.nodes);
+        }
+        for seed in ApplicationSpec::of(action).into_iter().flat_map(|spec| spec.seeds) {
+            self.server(seed).ok_or(Refusal::NotAServer(seed))?;
         }
         match action {
             Action::Kill(ix)

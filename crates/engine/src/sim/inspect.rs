@@ -216,6 +216,9 @@ impl World {
             };
             match &client.kind {
                 ClientKind::Plain(_) | ClientKind::Outside(_) => view,
+                ClientKind::Application(it) => {
+                    ClientView { is_program: true, writes: !it.process.is_finished(), ..view }
+                }
                 ClientKind::Script(job) => ClientView { prompt: job.prompt(), ..view },
                 ClientKind::Program(program) => ClientView {
                     prompt: match &program.waiting {
@@ -225,7 +228,6 @@ impl World {
                         _ => None,
                     },
                     listens: matches!(program.waiting, Some(Request::Listen { .. })),
-                    writes: World::is_application(program),
                     cut: program.is_cut(),
                     address: program.address(),
                     ..view

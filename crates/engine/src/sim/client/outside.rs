@@ -105,10 +105,12 @@ impl World {
         }
     }
 
-    /// If a program outside opened this connection, it sees the end as a reset. Simulated clients treat both ends alike.
+    /// An external client or an application sees the end of this connection as a reset. Other clients cannot tell.
     pub(in crate::sim) fn end_with_reset(&mut self, conn: ConnId) {
         if let Some(outside) = self.outside_at(conn) {
             outside.is_reset = true;
+        } else if let Some(End::Client(client)) = self.connections.get(conn).map(|it| it.ends[0]) {
+            self.reset_socket(client, conn);
         }
     }
 
@@ -168,7 +170,10 @@ impl World {
     fn outside_mut(&mut self, client: ClientId) -> Option<&mut Outside> {
         match &mut self.clients.all.get_mut(&client)?.kind {
             ClientKind::Outside(outside) => Some(outside),
-            ClientKind::Plain(_) | ClientKind::Program(_) | ClientKind::Script(_) => None,
+            ClientKind::Plain(_)
+            | ClientKind::Program(_)
+            | ClientKind::Script(_)
+            | ClientKind::Application(_) => None,
         }
     }
 

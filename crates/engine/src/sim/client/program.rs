@@ -10,24 +10,22 @@ mod stdin;
 
 use super::{ClientEvent, ClientKind};
 use crate::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, Then};
+use crate::client::machine::ClientInput;
 use crate::manager::Process;
-use crate::node::io::{ConnId, Port};
+use crate::node::io::ConnId;
 use crate::shapes::action::Place;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::agenda::Event;
-use crate::sim::connection::End;
 use crate::sim::entry::{Cause, Log, Trace, What, Who};
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::terminal::procedure::ProcedureEnd;
-use crate::sim::transport::Dial;
-use crate::sim::workload::{RunningApplication, RunningWriter, Workload};
+use crate::sim::workload::Workload;
 use crate::words::{Millis, Reply, Time};
 use bytes::Bytes;
 use commands::Commands;
 use operations::OpenOperations;
 use std::collections::{BTreeMap, VecDeque};
-use std::net::{Ipv6Addr, SocketAddrV4};
 
 /// How long a read takes once the input has ended. A real one takes no time, and a program that goes on
 /// asking spins; here it lets the world go on.
@@ -49,8 +47,6 @@ enum ProgramKind {
     RedisCli(Box<Process>),
     Shell(Box<Commands>),
     Workload(Box<Workload>),
-    Application(Box<RunningApplication>),
-    Writer(Box<RunningWriter>),
 }
 
 impl ProgramKind {
@@ -59,8 +55,6 @@ impl ProgramKind {
             ProgramKind::RedisCli(process) => process.start(now),
             ProgramKind::Shell(commands) => commands.start(now),
             ProgramKind::Workload(workload) => workload.start(now),
-            ProgramKind::Application(writer) => writer.start(now),
-            ProgramKind::Writer(writer) => writer.start(now),
         }
     }
     fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
@@ -68,8 +62,6 @@ impl ProgramKind {
             ProgramKind::RedisCli(process) => process.resume(now, answer),
             ProgramKind::Shell(commands) => commands.resume(now, answer),
             ProgramKind::Workload(workload) => workload.resume(now, answer),
-            ProgramKind::Application(writer) => writer.resume(now, answer),
-            ProgramKind::Writer(writer) => writer.resume(now, answer),
         }
     }
     fn take_reports(&mut self) -> Vec<What> {
@@ -78,20 +70,6 @@ impl ProgramKind {
             ProgramKind::Workload(workload) => {
                 workload.take_reports().into_iter().map(What::Load).collect()
             }
-            ProgramKind::Application(writer) => {
-                writer.take_writes().into_iter().map(What::Write).collect()
-            }
-            ProgramKind::Writer(writer) => {
-                writer.take_writes().into_iter().map(What::Write).collect()
-            }
-        }
-    }
-    /// How long it waits for a connection or an answer; None: as long as it takes.
-    fn patience(&self) -> Option<Millis> {
-        match self {
-            ProgramKind::RedisCli(_) | ProgramKind::Shell(_) | ProgramKind::Workload(_) => None,
-            ProgramKind::Application(writer) => Some(writer.patience()),
-            ProgramKind::Writer(_) => Some(RunningWriter::TIMEOUT),
         }
     }
 }
@@ -166,23 +144,13 @@ impl World {
         client
     }
 
-    /// Gives the writers a server's new address, as DNS would.
-    pub(in crate::sim) fn redirect_writers(&mut self, node: ContainerIx) {
-        let clients: Vec<_> = self.clients.all.iter().map(|(id, it)| (*id, it.place)).collect();
-        for (client, place) in clients {
-            let address = self.door_from(place, node);
-            if let Some(ProgramKind::Writer(writer)) =
-                self.program_mut(client).map(|it| &mut it.run)
-            {
-                writer.set_address(node, address);
-            }
-        }
-    }
-
     fn program_mut(&mut self, client: ClientId) -> Option<&mut ClientProgram> {
         match &mut self.clients.all.get_mut(&client)?.kind {
             ClientKind::Program(program) => Some(program),
-            ClientKind::Plain(_) | ClientKind::Outside(_) | ClientKind::Script(_) => None,
+            ClientKind::Plain(_)
+            | ClientKind::Outside(_)
+            | ClientKind::Script(_)
+            | ClientKind::Application(_) => None,
         }
     }
 
@@ -205,7 +173,7 @@ impl World {
             }
             let reports = self.program_mut(client).map(|program| program.run.take_reports());
             let reports = reports.unwrap_or_default();
-            self.record_step(client, &step.then, &reports);
+            self.record_step(client, &step.then);
             for report in reports {
                 self.note(Who::Client(client), report, trace);
             }
@@ -224,19 +192,13 @@ impl World {
         }
     }
 
-    /// A program waits for an answer, perhaps not for ever.
+    /// A program waits for an answer.
     fn wait_for(&mut self, client: ClientId, request: Request) {
         if matches!(request, Request::ReadLine { .. } | Request::ReadBytes { .. }) {
             self.end_procedure(client, ProcedureEnd::WaitsForInput);
         }
         let Some(program) = self.program_mut(client) else { return };
-        let (turn, patience) = (program.turn, program.run.patience());
-        let may_take_long = matches!(request, Request::Connect { .. } | Request::Call { .. });
         program.waiting = Some(request);
-        if let Some(patience) = patience.filter(|_| may_take_long) {
-            let at = self.now + patience;
-            self.agenda.add(at, Event::ProgramWakes { client, turn });
-        }
     }
 
     fn program_exits(&mut self, client: ClientId, code: i32, trace: &mut Trace<'_>) {
@@ -327,22 +289,15 @@ impl World {
         if port < 0 {
             return Some(CliAnswer::NotConnected("Servname not supported for ai_socktype".into()));
         }
-        let Some(ip) = self.resolve(place, host) else {
-            // Nobody listens on IPv6 here.
-            let why = match host.parse::<Ipv6Addr>() {
-                Ok(_) => "Connection refused",
-                Err(_) => "Name or service not known",
-            };
-            return Some(CliAnswer::NotConnected(why.into()));
-        };
         // A port of more than 16 bits loses the rest, as in C.
-        let conn = self.connections.fresh();
+        let to = match self.resolve_for_client(place, host, port as u16) {
+            Ok(to) => to,
+            Err(error) => return Some(CliAnswer::NotConnected(error.into())),
+        };
+        let conn = self.dial_for_client(client, place, to, because, log);
         let new = Link { conn, node: None, open: false, replies: VecDeque::new() };
         self.program_mut(client)?.links.insert(link, new);
-        let to = SocketAddrV4::new(ip, port as u16);
         self.program_mut(client)?.operations.dialed.1 = Some(to);
-        let end = End::Client(client);
-        self.dial(&Dial { conn, end, place, source: None, to, port: Port::Client }, because, log);
         None
     }
 
@@ -390,26 +345,12 @@ impl World {
 
     pub(in crate::sim) fn program_wakes(&mut self, client: ClientId, turn: u32, log: &mut dyn Log) {
         self.script_wakes(client, turn, log);
-        let Some(program) = self.program_mut(client).filter(|program| program.turn == turn) else {
-            return;
-        };
-        // It has waited long enough: a client library gives such a connection up.
-        let (link, answer) = match program.waiting {
-            Some(Request::Connect { link, .. }) => {
-                (Some(link), CliAnswer::NotConnected("Connection timed out".into()))
-            }
-            Some(Request::Call { link, .. }) => (Some(link), CliAnswer::Closed),
-            _ => (None, CliAnswer::Done),
-        };
-        if let Some(link) = link.and_then(|link| program.links.remove(&link)) {
-            self.close(link.conn, None, log);
+        let trace = &mut Trace::of(Some(Cause::Tick), log);
+        if self.application_mut(client).is_some() {
+            self.step_application(client, ClientInput::Timer(turn), trace);
+        } else if self.program_mut(client).is_some_and(|program| program.turn == turn) {
+            self.resume_program(client, CliAnswer::Done, trace);
         }
-        self.resume_program(client, answer, &mut Trace::of(Some(Cause::Tick), log));
-    }
-
-    /// Whether a client is an application that keeps writing.
-    pub(in crate::sim) fn is_application(program: &ClientProgram) -> bool {
-        matches!(program.run, ProgramKind::Application(_) | ProgramKind::Writer(_))
     }
 
     pub(in crate::sim) fn type_line(
@@ -438,10 +379,12 @@ impl World {
         entry: EntryId,
         log: &mut dyn Log,
     ) {
-        let Some(program) = self.program_mut(client) else { return };
         let trace = &mut Trace::after(entry, log);
-        if let Some(Request::Listen { .. }) = program.waiting {
-            return self.resume_program(client, CliAnswer::Interrupted, trace);
+        if self.application_mut(client).is_none() {
+            let Some(program) = self.program_mut(client) else { return };
+            if let Some(Request::Listen { .. }) = program.waiting {
+                return self.resume_program(client, CliAnswer::Interrupted, trace);
+            }
         }
         let output = Output { stream: OutputStream::Stdout, bytes: Bytes::from_static(b"^C\n") };
         self.note(Who::Client(client), What::Output(output), trace);

@@ -28,8 +28,8 @@ struct ClientConnection {
     client: ClientId,
     is_external: bool,
     is_closed: bool,
-    /// The requests of a direct client that the node has not read.
-    unread: VecDeque<AttemptId>,
+    /// The requests of a direct client or an application that the node has not read.
+    unread: VecDeque<Option<AttemptId>>,
     /// The request that the node processes, or processed last.
     executing: Option<AttemptId>,
     /// The requests of a direct or external client that wait for a reply.
@@ -47,6 +47,13 @@ impl ClientConnections {
     fn get_mut(&mut self, conn: ConnId) -> Option<&mut ClientConnection> {
         let index = self.all.binary_search_by_key(&conn, |it| it.conn).ok()?;
         Arc::make_mut(&mut self.all).get_mut(index)
+    }
+
+    /// An application sends a request, which is None if it is not recorded.
+    pub(in crate::sim) fn add_unread(&mut self, conn: ConnId, attempt: Option<AttemptId>) {
+        if let Some(connection) = self.get_mut(conn) {
+            connection.unread.push_back(attempt);
+        }
     }
 
     /// A program sends a request, which is None if it is not recorded.
@@ -94,7 +101,7 @@ impl World {
         let operation = self.begin_operation((client, ClientKind::Direct), argv, false)?;
         let attempt = self.begin_attempt(operation, Some(node), self.now)?;
         let connection = self.client_connections.get_mut(conn)?;
-        connection.unread.push_back(attempt);
+        connection.unread.push_back(Some(attempt));
         connection.unanswered.push_back(attempt);
         Some(())
     }
@@ -178,7 +185,7 @@ impl World {
     fn record_read(&mut self, node: ContainerIx, conn: ConnId, argv: Argv) -> Option<AttemptId> {
         let connection = self.client_connections.get_mut(conn).filter(|_| !argv.is_empty())?;
         if !connection.is_external {
-            connection.executing = connection.unread.pop_front().or(connection.executing);
+            connection.executing = connection.unread.pop_front().unwrap_or(connection.executing);
             return connection.executing;
         }
         let client = connection.client;

@@ -21,10 +21,12 @@
 //! assert_eq!(world.survival(write), Some(Survival::Kept));
 //! ```
 //!
-//! Not recorded: the commands with which `redis-cli --cluster` manages a cluster, and the requests
-//! of an external client that its node has not read yet.
+//! Not recorded: the commands with which `redis-cli --cluster` manages a cluster, an application's
+//! handshakes and loads of the slot map, and the requests of an external client that
+//! its node has not read yet.
 
 mod connections;
+mod downtime;
 mod key_index;
 mod operation;
 mod paged;
@@ -32,6 +34,7 @@ mod record;
 mod survival;
 
 pub(in crate::sim) use connections::ClientConnections;
+pub use downtime::ApplicationOutage;
 pub use operation::{
     Applied, Attempt, ClientKind, Loss, Operation, OperationId, Outcome, Push, Response, Survival,
 };

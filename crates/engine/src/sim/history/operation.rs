@@ -51,11 +51,16 @@ pub struct Operation {
     pub after: EntryId,
     /// When the client had a result; None while it waits.
     pub ended_at: Option<Time>,
-    /// Every try, in order. A simulated client adds one for each redirection that it follows.
+    /// Every try, in order. A simulated client adds one for each redirection, retry and failed
+    /// connection. A library may add some after its call has ended.
     pub attempts: Vec<Attempt>,
     /// The result, as the client knows it.
     pub outcome: Outcome,
     pub(super) access: Access,
+    /// The number of an application's write.
+    pub(super) nth: Option<u32>,
+    pub(super) mapped_node: Option<ContainerIx>,
+    pub(super) caller_error: Option<Box<str>>,
 }
 
 /// The result of an operation, as its client knows it.
@@ -199,9 +204,26 @@ impl Operation {
     pub fn slot(&self) -> Option<Slot> {
         self.keys().first().map(|key| Slot::of(key))
     }
-    /// The node of the last attempt.
+    /// The node of the last attempt or, before the first, the node that it is queued for.
     pub fn node(&self) -> Option<ContainerIx> {
-        self.attempts.last()?.node
+        self.attempts.last().map_or(self.mapped_node, |attempt| attempt.node)
+    }
+    /// The node that an application's slot map named for the first try. For an application
+    /// without a map, this is the node that it talks to.
+    pub fn mapped_node(&self) -> Option<ContainerIx> {
+        self.mapped_node
+    }
+    /// The error that an application's call ended with, in the words of its client library.
+    pub fn caller_error(&self) -> Option<&str> {
+        self.caller_error.as_deref()
+    }
+    /// Whether the command took effect more than once. An execution that is lost does not count.
+    pub fn is_duplicated(&self) -> bool {
+        1 < self.times_kept()
+    }
+    /// Whether the command failed for its caller, yet took effect then or later and is not lost.
+    pub fn is_failed_but_applied(&self) -> bool {
+        matches!(self.outcome, Outcome::Rejected | Outcome::Unknown) && 0 < self.times_kept()
     }
     /// The reply to the last attempt.
     pub fn reply(&self) -> Option<&Reply> {
@@ -236,6 +258,9 @@ impl Operation {
         Some(self.loss()?.at.max(acknowledged_at))
     }
 
+    fn times_kept(&self) -> usize {
+        self.applied().filter(|applied| applied.loss.is_none()).count()
+    }
     pub(super) fn applied(&self) -> impl Iterator<Item = &Applied> {
         self.attempts.iter().filter_map(|attempt| attempt.applied.as_ref())
     }

@@ -11,10 +11,10 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::entry::{Log, Trace, What, Who};
 use crate::sim::ids::{ClientId, EntryId};
-use crate::sim::workload::Write;
+use crate::sim::workload::{Write, WriteOutcome};
 use crate::words::resp::Protocol;
 use crate::words::write_id::WriteId;
-use crate::words::{Argv, Reply, Time};
+use crate::words::{Argv, Reply, Slot, Time};
 use std::collections::BTreeSet;
 
 const MAX_REPLY_BYTES: usize = 16 << 10;
@@ -93,9 +93,59 @@ impl World {
             attempts: Vec::with_capacity(1),
             outcome: Outcome::Waiting,
             access,
+            nth: None,
+            mapped_node: None,
+            caller_error: None,
         };
         self.history.operations.push(operation, bytes, self.history.limit_bytes);
         Some(id)
+    }
+
+    /// Begins an application's call: its nth write, or else an auxiliary read.
+    pub(in crate::sim) fn begin_call(
+        &mut self,
+        client: ClientId,
+        command: Argv,
+        nth: Option<u32>,
+    ) -> Option<OperationId> {
+        let id = self.begin_operation((client, ClientKind::Application), command, nth.is_none())?;
+        self.history.operations.get_mut(id.0, 0)?.nth = nth;
+        Some(id)
+    }
+
+    pub(in crate::sim) fn record_mapped_node(
+        &mut self,
+        id: OperationId,
+        node: Option<ContainerIx>,
+    ) {
+        if let Some(operation) = self.history.operations.get_mut(id.0, 0) {
+            operation.mapped_node = node;
+        }
+    }
+
+    pub(in crate::sim) fn end_call(
+        &mut self,
+        id: OperationId,
+        outcome: Option<Outcome>,
+        error: Option<String>,
+    ) {
+        if let Some(error) = error
+            && let Some(operation) = self.history.operations.get_mut(id.0, error.len())
+        {
+            operation.caller_error = Some(error.into());
+        }
+        self.end_operation(id, outcome);
+    }
+
+    /// Ends the operation of a client that was stopped.
+    pub(in crate::sim) fn end_interrupted(&mut self, id: OperationId) -> Option<()> {
+        let is_rejected = |attempt: &Attempt| {
+            attempt.error_code().is_some()
+                || matches!(attempt.response, Some((_, Response::ConnectionFailed(_))))
+        };
+        let is_unsent = self.history.get(id)?.attempts.iter().all(is_rejected);
+        self.end_operation(id, Some(if is_unsent { Outcome::Cancelled } else { Outcome::Unknown }));
+        Some(())
     }
 
     pub(in crate::sim) fn begin_attempt(
@@ -185,9 +235,10 @@ impl World {
         let (mut entries, mut keys) = (Vec::new(), BTreeSet::new());
         for write in lost.iter().filter_map(|id| self.history.get(*id)) {
             let Some(loss) = write.loss() else { continue };
-            if write.kind == ClientKind::Application
-                && let Some(report) = Write::lost(&write.command, write.started_at)
-            {
+            if let Some((nth, key)) = write.nth.zip(write.command.get(1)) {
+                let (slot, key) = (Slot::of(key), String::from_utf8_lossy(key).into_owned());
+                let report =
+                    Write { nth, key, slot, sent_at: write.started_at, came: WriteOutcome::Lost };
                 entries.push((Who::Client(write.client), What::Write(report)));
             }
             let changed = write.applied().flat_map(Applied::keys);

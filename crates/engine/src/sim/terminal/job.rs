@@ -92,14 +92,20 @@ impl World {
     pub(super) fn job(&self, client: ClientId) -> Option<&ScriptJob> {
         match &self.clients.all.get(&client)?.kind {
             ClientKind::Script(job) => Some(job),
-            ClientKind::Plain(_) | ClientKind::Program(_) | ClientKind::Outside(_) => None,
+            ClientKind::Plain(_)
+            | ClientKind::Program(_)
+            | ClientKind::Outside(_)
+            | ClientKind::Application(_) => None,
         }
     }
 
     pub(super) fn job_mut(&mut self, client: ClientId) -> Option<&mut ScriptJob> {
         match &mut self.clients.all.get_mut(&client)?.kind {
             ClientKind::Script(job) => Some(job),
-            ClientKind::Plain(_) | ClientKind::Program(_) | ClientKind::Outside(_) => None,
+            ClientKind::Plain(_)
+            | ClientKind::Program(_)
+            | ClientKind::Outside(_)
+            | ClientKind::Application(_) => None,
         }
     }
 

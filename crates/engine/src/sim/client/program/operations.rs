@@ -9,10 +9,8 @@ use crate::manager::Process;
 use crate::shapes::action::Place;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
-use crate::sim::entry::What;
-use crate::sim::history::{AttemptId, ClientKind, OperationId, Outcome, Response};
+use crate::sim::history::{AttemptId, ClientKind, OperationId, Response};
 use crate::sim::ids::ClientId;
-use crate::sim::workload::WriteOutcome;
 use crate::words::{Argv, Time};
 use std::net::SocketAddrV4;
 
@@ -34,7 +32,7 @@ impl ProgramKind {
         match self {
             ProgramKind::RedisCli(process) => Some(process),
             ProgramKind::Shell(commands) => commands.cli(),
-            ProgramKind::Workload(_) | ProgramKind::Application(_) | ProgramKind::Writer(_) => None,
+            ProgramKind::Workload(_) => None,
         }
     }
 
@@ -43,7 +41,6 @@ impl ProgramKind {
             (_, Some(Process::Manager(_))) => ClientKind::ClusterManager,
             (ProgramKind::RedisCli(_) | ProgramKind::Shell(_), _) => ClientKind::RedisCli,
             (ProgramKind::Workload(_), _) => ClientKind::Load,
-            (ProgramKind::Application(_) | ProgramKind::Writer(_), _) => ClientKind::Application,
         }
     }
 
@@ -53,21 +50,14 @@ impl ProgramKind {
             (_, Some(Process::Session(session))) => return session.command(),
             (ProgramKind::RedisCli(_) | ProgramKind::Shell(_), _) => None,
             (ProgramKind::Workload(workload), _) => workload.command(),
-            (ProgramKind::Application(application), _) => application.command(),
-            (ProgramKind::Writer(writer), _) => writer.command(),
         };
         Some((command?.clone(), true))
     }
 }
 
 impl World {
-    /// A program has run until its next request or its end, and made these reports on the way.
-    pub(super) fn record_step(
-        &mut self,
-        client: ClientId,
-        then: &Then,
-        reports: &[What],
-    ) -> Option<()> {
+    /// A program has run until its next request or its end.
+    pub(super) fn record_step(&mut self, client: ClientId, then: &Then) -> Option<()> {
         let ClientProgram { run, operations, links, .. } = self.program_mut(client)?;
         let request = if let Then::Ask(request) = then { Some(request) } else { None };
         let (sender, command) = ((client, run.client_kind()), request.and_then(|_| run.command()));
@@ -85,9 +75,7 @@ impl World {
             _ => None,
         };
         if let Some((id, _)) = ended {
-            let is_unconfirmed =
-                |what: &What| matches!(what, What::Write(it) if it.came == WriteOutcome::NoAnswer);
-            self.end_operation(id, reports.iter().any(is_unconfirmed).then_some(Outcome::Unknown));
+            self.end_operation(id, None);
         }
         if current.is_none()
             && let Some((argv, _)) = &command
@@ -144,16 +132,15 @@ impl World {
     pub(in crate::sim) fn record_program_end(&mut self, client: ClientId) -> Option<()> {
         self.record_answer(client, &CliAnswer::Closed);
         let (id, _) = self.program_mut(client)?.operations.current.take()?;
-        let outcome = match self.history.get(id)?.last_outcome() {
-            Outcome::Rejected => Outcome::Cancelled,
-            _ => Outcome::Unknown,
-        };
-        self.end_operation(id, Some(outcome));
-        Some(())
+        self.end_interrupted(id)
     }
 
     /// The server that a client at `place` means by an address, whether or not it runs.
-    fn server_at(&self, place: Place, address: SocketAddrV4) -> Option<ContainerIx> {
+    pub(in crate::sim) fn server_at(
+        &self,
+        place: Place,
+        address: SocketAddrV4,
+    ) -> Option<ContainerIx> {
         let has_ip = |ix: ContainerIx| {
             let namespace = self.spec.containers[usize::from(ix.0)].namespace;
             let namespace = self.spec.namespaces.get(usize::from(namespace.0));

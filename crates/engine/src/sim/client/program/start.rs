@@ -7,12 +7,11 @@ use crate::manager::Process;
 use crate::shapes::action::Place;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::start::Start;
-use crate::shapes::writer::Writer;
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::terminal::Spawn;
-use crate::sim::workload::{Application, Load, RunningApplication, RunningWriter, Workload};
+use crate::sim::workload::{Load, Workload};
 
 impl World {
     /// Opens a terminal, whose TERM is `xterm` or begins with it: a desktop's is, and so is that of
@@ -74,37 +73,6 @@ impl World {
     ) -> ClientId {
         let workload = Workload::new(load, self.clients.number(), self.front_door(door));
         let run = ProgramKind::Workload(Box::new(workload));
-        self.start_program(at, Command { run, stdin: None, owner: None }, Some(entry), log)
-    }
-
-    /// Starts an application.
-    pub(in crate::sim) fn start_application(
-        &mut self,
-        at: Place,
-        door: ContainerIx,
-        application: &Application,
-        entry: EntryId,
-        log: &mut dyn Log,
-    ) -> ClientId {
-        let writer =
-            RunningApplication::new(application, self.clients.number(), self.door_from(at, door));
-        let run = ProgramKind::Application(Box::new(writer));
-        self.start_program(at, Command { run, stdin: None, owner: None }, Some(entry), log)
-    }
-
-    pub(in crate::sim) fn start_writer(
-        &mut self,
-        at: Place,
-        writer: Writer,
-        entry: EntryId,
-        log: &mut dyn Log,
-    ) -> ClientId {
-        let addresses = writer.nodes.iter().map(|node| self.door_from(at, *node)).collect();
-        let run = ProgramKind::Writer(Box::new(RunningWriter::new(
-            writer,
-            self.clients.number(),
-            addresses,
-        )));
         self.start_program(at, Command { run, stdin: None, owner: None }, Some(entry), log)
     }
 

@@ -8,10 +8,7 @@ impl ClientProgram {
     pub(in crate::sim) fn address(&self) -> Option<(&str, i32)> {
         match &self.run {
             ProgramKind::RedisCli(process) => process.address(),
-            ProgramKind::Shell(_)
-            | ProgramKind::Workload(_)
-            | ProgramKind::Application(_)
-            | ProgramKind::Writer(_) => None,
+            ProgramKind::Shell(_) | ProgramKind::Workload(_) => None,
         }
     }
     /// Whether its server closed the connection, and it has not noticed.

@@ -1,0 +1,127 @@
+//! A library version together with the user's options.
+
+use super::error::ClientError;
+use super::option::{ClientOption, OptionKind, OptionValue};
+use super::policy::Policy;
+use super::presets::Preset;
+use crate::words::Millis;
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+use std::fmt;
+
+/// A [`Preset`] and the values of its options. The default is Slotlab's own client.
+///
+/// It is displayed and serialized as text that [`ClientConfig::parse`] reads, such as
+/// `lettuce:6.8 RedisURI.timeout=1s`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ClientConfig {
+    preset: &'static Preset,
+    /// One for each of the preset's options.
+    values: Vec<OptionValue>,
+}
+
+impl Default for ClientConfig {
+    fn default() -> ClientConfig {
+        ClientConfig::new(Preset::DEFAULT)
+    }
+}
+
+impl ClientConfig {
+    /// A preset with its default options.
+    pub fn new(preset: &'static Preset) -> ClientConfig {
+        ClientConfig { preset, values: preset.options.iter().map(|it| it.default).collect() }
+    }
+
+    /// Slotlab's own client. Stored runs may have a timeout outside the option's range.
+    pub(crate) fn default_with_timeout(timeout: Millis) -> ClientConfig {
+        ClientConfig { preset: Preset::DEFAULT, values: vec![OptionValue::Duration(timeout)] }
+    }
+
+    /// Reads `lettuce:6.8`, `lettuce:6.8.2`, `lettuce:6`, or `lettuce` for the newest version.
+    /// Options may follow as `NAME=VALUE`, separated by spaces.
+    ///
+    /// # Errors
+    /// If the library, the version or an option is unknown, or a value is invalid.
+    #[inline(never)]
+    pub fn parse(text: &str) -> Result<ClientConfig, ClientError> {
+        let words: Vec<&str> = text.split_whitespace().collect();
+        let (name, options) =
+            words.split_at(words.iter().position(|it| it.contains('=')).unwrap_or(words.len()));
+        let mut config = ClientConfig::new(Preset::find(&name.join(" "))?);
+        options.iter().try_for_each(|option| config.assign(option))?;
+        Ok(config)
+    }
+
+    /// Sets an option by its name or an alias, ignoring case.
+    ///
+    /// # Errors
+    /// If the option is unknown or the value is invalid. Nothing changes then.
+    #[inline(never)]
+    pub fn set(&mut self, name: &str, value: &str) -> Result<(), ClientError> {
+        let option = self.preset.option(name)?;
+        let invalid = || ClientError::InvalidValue { option, value: value.trim().to_owned() };
+        let value = option.parse(value).ok_or_else(invalid)?;
+        if let Some(index) = self.index_of(option.meaning) {
+            self.values[index] = value;
+        }
+        Ok(())
+    }
+
+    /// Sets an option that is given as `NAME=VALUE`.
+    ///
+    /// # Errors
+    /// If there is no `=`, or [`ClientConfig::set`] fails.
+    pub fn assign(&mut self, assignment: &str) -> Result<(), ClientError> {
+        let missing = || ClientError::MissingValue { name: assignment.to_owned() };
+        let (name, value) = assignment.split_once('=').ok_or_else(missing)?;
+        self.set(name, value)
+    }
+
+    /// The library version.
+    pub fn preset(&self) -> &'static Preset {
+        self.preset
+    }
+    /// The value of one of the preset's options.
+    pub fn value(&self, option: &ClientOption) -> OptionValue {
+        self.value_of(option.meaning).unwrap_or(option.default)
+    }
+    /// The value of the option with this meaning, if the preset has one.
+    pub fn value_of(&self, meaning: OptionKind) -> Option<OptionValue> {
+        Some(self.values[self.index_of(meaning)?])
+    }
+    /// The options that differ from their defaults, in the preset's order.
+    pub fn changed(&self) -> Vec<(&'static ClientOption, OptionValue)> {
+        self.options().filter(|(option, value)| option.default != *value).collect()
+    }
+    /// The behaviour that results from the preset and the options.
+    pub fn policy(&self) -> Policy {
+        let mut policy = *self.preset.policy;
+        self.options().for_each(|(option, value)| policy.apply(option.meaning, value));
+        policy
+    }
+
+    fn options(&self) -> impl Iterator<Item = (&'static ClientOption, OptionValue)> {
+        self.preset.options.iter().zip(self.values.iter().copied())
+    }
+    fn index_of(&self, meaning: OptionKind) -> Option<usize> {
+        self.preset.options.iter().position(|option| option.meaning == meaning)
+    }
+}
+
+impl fmt::Display for ClientConfig {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.preset.name())?;
+        self.changed().iter().try_for_each(|(option, value)| write!(f, " {}={value}", option.name))
+    }
+}
+
+impl Serialize for ClientConfig {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(&self.to_string())
+    }
+}
+
+impl<'de> Deserialize<'de> for ClientConfig {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<ClientConfig, D::Error> {
+        ClientConfig::parse(&String::deserialize(deserializer)?).map_err(de::Error::custom)
+    }
+}

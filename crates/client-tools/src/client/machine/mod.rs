@@ -1,0 +1,259 @@
+//! The state machine of a cluster client. It does no I/O, and knows libraries only by their policy.
+//!
+//! `calls` routes a command, `retry` decides what follows a failure, `links` keeps the connections
+//! with their queues, and `refresh` loads the slot map.
+//!
+//! Invariants: the caller waits for at most one call, which gets at most one result. Every loop
+//! either uses up a call's budget or waits for a timer.
+//! Absent: concurrent callers, pipelines, reads from replicas, TCP keepalive.
+
+mod calls;
+mod io;
+mod links;
+mod refresh;
+mod retry;
+
+pub(crate) use io::CallResult;
+pub use io::{CallId, ClientEffect, ClientInput, Detours, SendPurpose};
+
+use super::address::NodeAddress;
+use super::failure::Failure;
+use super::policy::{Order, Policy, Reload};
+use super::slot_map::SlotMap;
+use super::state::{CachedRange, PendingCall, WaitReason};
+use crate::cli::io::LinkId;
+use crate::shapes::spec::ContainerIx;
+use crate::words::{Argv, Millis, Reply, Rng, Slot, Time};
+use std::collections::{BTreeMap, VecDeque};
+
+#[derive(Clone, Debug)]
+pub(crate) struct ClusterClient {
+    policy: Policy,
+    pub(crate) seeds: Vec<NodeAddress>,
+    /// The seed that a client without a slot map connects to.
+    seed_index: usize,
+    auth: Option<Argv>,
+    rng: Rng,
+    now: Time,
+    map: SlotMap,
+    refresh: refresh::RefreshState,
+    links: BTreeMap<LinkId, Link>,
+    /// The connection that carries the commands for each node.
+    pool: BTreeMap<NodeAddress, LinkId>,
+    /// How many connections to a node have failed in a row.
+    failures: BTreeMap<NodeAddress, u32>,
+    /// The current call, and those that go on after their timeout.
+    calls: BTreeMap<CallId, Call>,
+    /// The call that the caller waits for.
+    current: Option<CallId>,
+    timers: BTreeMap<u32, Timer>,
+    /// Calls share one timer, so that long timeouts do not pile up.
+    has_call_timer: bool,
+    next_link: u32,
+    next_call: u32,
+    last_timer: u32,
+    pub(crate) detours: Detours,
+    pub(crate) effects: Vec<ClientEffect>,
+    pub(crate) result: Option<CallResult>,
+}
+
+#[derive(Clone, Debug)]
+struct Call {
+    command: Argv,
+    slot: Slot,
+    /// The number of replicas that `WAIT` must confirm.
+    wait: u32,
+    started_at: Time,
+    stage: Stage,
+    /// The node of the current or last try.
+    node: Option<NodeAddress>,
+    /// Whether that node was picked although nothing says that it has the slot.
+    is_guess: bool,
+    is_asking: bool,
+    /// Whether a try got no reply.
+    may_be_applied: bool,
+    counts: Counts,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Counts {
+    retries: u32,
+    redirects: u32,
+    /// Consecutive connection errors since the last reload.
+    errors: u32,
+    moved: u32,
+    asked: u32,
+}
+
+#[derive(Clone, Debug)]
+enum Stage {
+    Backoff(Reload, Next),
+    Refresh(Next),
+    Queued(LinkId),
+    Sent,
+}
+
+/// What a call does when its wait is over.
+#[derive(Clone, Debug)]
+enum Next {
+    Mapped,
+    RandomMaster,
+    Node(NodeAddress),
+    Asking(NodeAddress),
+    Fail(String),
+}
+
+/// A connection, including its later reconnects.
+#[derive(Clone, Debug)]
+struct Link {
+    address: NodeAddress,
+    phase: Phase,
+    /// Whether it was opened only to load the slot map.
+    is_dedicated: bool,
+    was_ready: bool,
+    dialed_at: Time,
+    /// The number of failures since it was last ready.
+    failures: u32,
+    /// The time of the first of them, or of the last reload that they caused.
+    failing_since: Time,
+    timer: Option<u32>,
+    /// Who waits until it is ready.
+    queue: Vec<Waiter>,
+    /// Who waits for each outstanding reply.
+    pending: VecDeque<Waiter>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Phase {
+    Connecting,
+    Handshake,
+    Ready,
+    /// The server has closed it, and the client has not noticed.
+    Broken,
+    /// The pause before the next connection attempt.
+    Paused,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+enum Waiter {
+    Call(CallId),
+    /// A call that is sent after the reply to `ASKING`.
+    Asking(CallId),
+    /// A call that has this reply, and has sent `WAIT`.
+    Wait(CallId, Reply),
+    Handshake,
+    Refresh,
+    Nobody,
+}
+
+#[derive(Clone, Debug)]
+enum Timer {
+    /// Closes a connection for this reason.
+    Abort(LinkId, Failure),
+    Redial(LinkId),
+    Backoff(CallId),
+    CallTimeout,
+    Period,
+}
+
+impl ClusterClient {
+    /// `seeds` must not be empty.
+    pub(crate) fn new(
+        policy: &Policy,
+        seeds: Vec<NodeAddress>,
+        credentials: &[String],
+        rng: Rng,
+    ) -> ClusterClient {
+        let mut map = SlotMap::default();
+        if policy.discovery.order == Order::Rotating {
+            map.nodes.extend(seeds.iter().cloned());
+        }
+        let auth = ["AUTH".to_owned()].into_iter().chain(credentials.iter().cloned());
+        ClusterClient {
+            policy: *policy,
+            seeds,
+            seed_index: 0,
+            auth: (!credentials.is_empty()).then(|| Argv::new(auth)),
+            rng,
+            now: Time::default(),
+            map,
+            refresh: refresh::RefreshState::default(),
+            links: BTreeMap::new(),
+            pool: BTreeMap::new(),
+            failures: BTreeMap::new(),
+            calls: BTreeMap::new(),
+            current: None,
+            timers: BTreeMap::new(),
+            has_call_timer: false,
+            next_link: 0,
+            next_call: 0,
+            last_timer: 0,
+            detours: Detours::default(),
+            effects: Vec::new(),
+            result: None,
+        }
+    }
+
+    pub(crate) fn handle(&mut self, now: Time, input: ClientInput) {
+        self.now = now;
+        match input {
+            ClientInput::Connected(link) => self.on_connected(link),
+            ClientInput::ConnectFailed(link, error) => {
+                self.fail_link(link, &Failure::Connect(error));
+            }
+            ClientInput::Reply(link, reply) => self.on_reply(link, reply),
+            ClientInput::Closed(link) => self.on_closed(link, &Failure::Closed),
+            ClientInput::Reset(link) => self.on_closed(link, &Failure::Reset),
+            ClientInput::Timer(id) => match self.timers.remove(&id) {
+                Some(Timer::Abort(link, failure)) => self.abort(link, &failure),
+                Some(Timer::Redial(link)) => self.redial(link),
+                Some(Timer::Backoff(call)) => self.after_backoff(call),
+                Some(Timer::CallTimeout) => self.on_call_timer(),
+                Some(Timer::Period) => self.on_period(),
+                None => {}
+            },
+        }
+    }
+
+    pub(crate) fn policy(&self) -> &Policy {
+        &self.policy
+    }
+
+    /// Whether a call may still be sent.
+    pub(crate) fn has_call(&self, call: CallId) -> bool {
+        self.calls.contains_key(&call)
+    }
+
+    pub(crate) fn cached_map(&self, node_at: NodeLookup<'_>) -> Vec<CachedRange> {
+        let range = |(first, last, address): (Slot, Slot, NodeAddress)| CachedRange {
+            first,
+            last,
+            node: node_at(&address),
+            address,
+        };
+        self.map.ranges.iter().cloned().map(range).collect()
+    }
+
+    pub(crate) fn pending_call(&self, node_at: NodeLookup<'_>) -> Option<PendingCall> {
+        let call = self.calls.get(&self.current?)?;
+        let reason = match &call.stage {
+            Stage::Backoff(..) => WaitReason::Backoff,
+            Stage::Refresh(_) => WaitReason::Refresh,
+            Stage::Queued(link) if self.is_reconnecting(*link) => WaitReason::Queued,
+            Stage::Queued(_) => WaitReason::Connecting,
+            Stage::Sent => WaitReason::Reply,
+        };
+        let node = call.node.as_ref().and_then(node_at);
+        Some(PendingCall { since: call.started_at, reason, node })
+    }
+
+    fn start_timer(&mut self, after: Millis, timer: Timer) -> u32 {
+        self.last_timer = self.last_timer.checked_add(1).unwrap_or(1);
+        self.timers.insert(self.last_timer, timer);
+        self.effects.push(ClientEffect::Timer(self.last_timer, after));
+        self.last_timer
+    }
+}
+
+/// Finds the server that has an address.
+pub type NodeLookup<'a> = &'a dyn Fn(&NodeAddress) -> Option<ContainerIx>;

@@ -1,0 +1,272 @@
+//! Loading the slot map. At most one load runs at a time.
+
+use super::io::{CallId, SendPurpose};
+use super::{ClusterClient, Next, Stage, Timer, Waiter};
+use crate::cli::io::LinkId;
+use crate::client::address::NodeAddress;
+use crate::client::failure::Failure;
+use crate::client::policy::{Disconnected, Order, Reload};
+use crate::client::slot_map::SlotMap;
+use crate::words::{Millis, Reply, Time};
+use std::collections::BTreeSet;
+use std::mem::take;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct RefreshState {
+    running: Option<Load>,
+    /// The calls that wait for the running load.
+    waiting: Vec<CallId>,
+    is_deferred: bool,
+    /// When the last background or deferred load began.
+    triggered_at: Option<Time>,
+    pub(super) failed_node: Option<NodeAddress>,
+    /// Where [`Order::Rotating`] begins.
+    rotation: usize,
+    loaded_at: Option<Time>,
+    loads: u32,
+    next_period: Option<Time>,
+}
+
+#[derive(Clone, Debug, Default)]
+struct Load {
+    /// The nodes that were not tried yet, the next one last.
+    remaining: Vec<NodeAddress>,
+    /// The connections that have neither replied nor failed.
+    sources: Vec<LinkId>,
+    /// Those of them that are ready and were not asked yet.
+    ready: Vec<LinkId>,
+    best: Option<SlotMap>,
+    error: Option<(NodeAddress, Failure)>,
+}
+
+impl ClusterClient {
+    /// How often the map was loaded, and when last.
+    pub(crate) fn loads(&self) -> (u32, Option<Time>) {
+        (self.refresh.loads, self.refresh.loaded_at)
+    }
+
+    pub(crate) fn next_reload(&self) -> Option<Time> {
+        self.refresh.next_period.or(self.expiry())
+    }
+
+    fn expiry(&self) -> Option<Time> {
+        Some(self.refresh.loaded_at? + self.policy.triggers.max_age?)
+    }
+
+    pub(super) fn reload_if_expired(&mut self) {
+        if self.expiry().is_some_and(|expiry| expiry < self.now) {
+            self.reload_in_background();
+        }
+    }
+
+    pub(super) fn reload_in_background(&mut self) {
+        if self.policy.triggers.is_adaptive && self.is_gap_over() {
+            self.refresh.triggered_at = Some(self.now);
+            self.start_load(None);
+        }
+    }
+
+    pub(super) fn defer_reload(&mut self) {
+        self.refresh.is_deferred = true;
+    }
+
+    pub(super) fn is_reload_due(&self) -> bool {
+        self.refresh.is_deferred && self.is_gap_over()
+    }
+
+    fn is_gap_over(&self) -> bool {
+        self.refresh.triggered_at.is_none_or(|at| at + self.policy.triggers.gap <= self.now)
+    }
+
+    pub(super) fn note_failed_node(&mut self, node: Option<NodeAddress>, reload: Reload) {
+        if reload == Reload::Deferred {
+            let position = self.map.nodes.iter().position(|it| Some(it) == node.as_ref());
+            self.refresh.rotation = position.map_or(0, |position| position + 1);
+        }
+        self.refresh.failed_node = node;
+    }
+
+    #[inline(never)]
+    pub(super) fn on_period(&mut self) {
+        self.schedule_period();
+        self.start_load(None);
+    }
+
+    fn schedule_period(&mut self) {
+        if let Some(period) = self.policy.triggers.period {
+            self.refresh.next_period = Some(self.now + period);
+            self.start_timer(period, Timer::Period);
+        }
+    }
+
+    /// Suspends a call until the map is loaded, preferably from `first`.
+    pub(super) fn wait_for_refresh(&mut self, id: CallId, next: Next, first: Option<NodeAddress>) {
+        self.set_stage(id, Stage::Refresh(next));
+        self.refresh.waiting.push(id);
+        if take(&mut self.refresh.is_deferred) {
+            self.refresh.triggered_at = Some(self.now);
+        }
+        self.start_load(first);
+    }
+
+    #[inline(never)]
+    fn start_load(&mut self, first: Option<NodeAddress>) {
+        if self.refresh.running.is_none() {
+            let mut seen = BTreeSet::new();
+            let all = first.into_iter().chain(self.candidates());
+            let mut remaining: Vec<_> = all.filter(|it| seen.insert(it.clone())).collect();
+            remaining.reverse();
+            self.refresh.running = Some(Load { remaining, ..Load::default() });
+            self.advance_load();
+        }
+    }
+
+    /// The nodes to ask, in order. A node may occur twice.
+    fn candidates(&mut self) -> Vec<NodeAddress> {
+        let discovery = self.policy.discovery;
+        let mut nodes: Vec<NodeAddress> = self.map.nodes.iter().cloned().collect();
+        if nodes.is_empty() {
+            nodes.clone_from(&self.seeds);
+        }
+        let count = nodes.len();
+        match discovery.order {
+            Order::Rotating => nodes.rotate_left(self.refresh.rotation % count),
+            Order::SeedsFirst => nodes = self.seeds.iter().cloned().chain(nodes).collect(),
+            Order::Shuffled => {
+                (1..count).for_each(|it| nodes.swap(it, self.rng.below(it as u64 + 1) as usize));
+            }
+            Order::Sorted | Order::All => {}
+        }
+        if discovery.keeps_seeds {
+            nodes.extend_from_slice(&self.seeds);
+        }
+        if let Some(failed) = self.refresh.failed_node.take().filter(|_| discovery.avoids_failed) {
+            nodes.retain(|node| *node != failed);
+            nodes.push(failed);
+        }
+        nodes
+    }
+
+    /// Asks the nodes once all their connections are ready, or connects to further ones, or ends.
+    fn advance_load(&mut self) {
+        let order = self.policy.discovery.order;
+        let Some(load) = &mut self.refresh.running else { return };
+        if !load.sources.is_empty() {
+            if load.ready.len() == load.sources.len() {
+                let command = if order == Order::All { "CLUSTER NODES" } else { "CLUSTER SLOTS" };
+                for link in take(&mut load.ready) {
+                    self.send(link, command.into(), SendPurpose::Internal, Waiter::Refresh);
+                }
+            }
+            return;
+        }
+        // A node that lost its nodes.conf replies with an empty map, so the next one is asked too.
+        let is_usable = |map: &SlotMap| map.is_loaded || order == Order::Rotating;
+        if load.best.as_ref().is_some_and(is_usable) || load.remaining.is_empty() {
+            return self.finish_load();
+        }
+        let kept = if order == Order::All { 0 } else { load.remaining.len() - 1 };
+        for node in load.remaining.split_off(kept).into_iter().rev() {
+            let link =
+                if order == Order::Rotating { self.link_to(&node) } else { self.open(node, true) };
+            if let Some(load) = &mut self.refresh.running {
+                load.sources.push(link);
+            }
+            self.enqueue(link, Waiter::Refresh);
+        }
+    }
+
+    pub(super) fn on_source_ready(&mut self, link: LinkId) {
+        let Some(load) = &mut self.refresh.running else { return };
+        load.ready.push(link);
+        self.advance_load();
+    }
+
+    #[inline(never)]
+    pub(super) fn on_source_reply(&mut self, id: LinkId, reply: &Reply) {
+        let Some(link) = self.links.get(&id) else { return };
+        let node = link.address.clone();
+        if link.is_dedicated {
+            self.close(id);
+        }
+        let Some(map) = SlotMap::read(reply, &node, self.policy.endpoints) else {
+            let error = reply.as_error().unwrap_or_default().into();
+            return self.on_source_failed(id, &node, &Failure::Reply(error));
+        };
+        let Some(load) = &mut self.refresh.running else { return };
+        load.sources.retain(|source| *source != id);
+        let rank = |map: &SlotMap| (map.is_loaded, map.healthy);
+        if load.best.as_ref().is_none_or(|best| rank(best) < rank(&map)) {
+            load.best = Some(map);
+        }
+        self.advance_load();
+    }
+
+    /// Does nothing unless the running load uses this connection.
+    pub(super) fn on_source_failed(&mut self, id: LinkId, node: &NodeAddress, failure: &Failure) {
+        let Some(load) = self.refresh.running.as_mut().filter(|it| it.sources.contains(&id)) else {
+            return;
+        };
+        load.sources.retain(|source| *source != id);
+        load.ready.retain(|source| *source != id);
+        load.error = Some((node.clone(), failure.clone()));
+        self.advance_load();
+    }
+
+    fn finish_load(&mut self) {
+        let Some(load) = self.refresh.running.take() else { return };
+        let (waiting, messages) = (take(&mut self.refresh.waiting), self.policy.messages);
+        let mut error = None;
+        if let Some(map) = load.best {
+            self.install(map);
+        } else if let Some(((node, failure), template)) = load.error.zip(messages.no_map)
+            && !self.map.is_loaded
+        {
+            // A server's own error, such as WRONGPASS, is the cause that a stack trace shows.
+            let template = if matches!(failure, Failure::Reply(_)) { "{last}" } else { template };
+            error = Some(template.replace("{last}", &messages.describe(&failure, Some(&node))));
+        }
+        for id in waiting {
+            if let Some(Stage::Refresh(next)) = self.calls.get(&id).map(|it| it.stage.clone()) {
+                self.proceed(id, error.clone().map_or(next, Next::Fail));
+            }
+        }
+    }
+
+    fn install(&mut self, mut map: SlotMap) {
+        if self.policy.discovery.order == Order::Rotating {
+            map.nodes.extend(take(&mut self.map.nodes));
+        }
+        self.map = map;
+        self.refresh.loaded_at = Some(self.now);
+        self.refresh.loads += 1;
+        if self.refresh.loads == 1 {
+            self.schedule_period();
+        }
+        match self.policy.connections.when_disconnected {
+            Disconnected::Avoid => self.failures.clear(),
+            Disconnected::Reconnect(reconnect) if reconnect.is_eager => {
+                let masters: Vec<_> = self.map.masters().cloned().collect();
+                masters.iter().for_each(|master| _ = self.link_to(master));
+            }
+            Disconnected::Fail | Disconnected::Redial { .. } | Disconnected::Reconnect(_) => {}
+        }
+        if let Some(delay) = self.policy.connections.close_removed_after {
+            self.close_removed(delay);
+        }
+    }
+
+    #[inline(never)]
+    fn close_removed(&mut self, delay: Millis) {
+        let removed = self.pool.iter().filter(|(node, _)| !self.map.nodes.contains(node));
+        let removed: Vec<_> = removed.map(|(node, link)| (node.clone(), *link)).collect();
+        for (node, link) in removed {
+            self.pool.remove(&node);
+            if delay == Millis(0) {
+                self.abort(link, &Failure::Removed);
+            } else {
+                self.start_timer(delay, Timer::Abort(link, Failure::Removed));
+            }
+        }
+    }
+}

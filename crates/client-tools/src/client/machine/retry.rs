@@ -1,0 +1,162 @@
+//! What follows a failed try: a pause, a reload of the slot map, and another try or an error.
+
+use super::io::CallId;
+use super::{Call, ClusterClient, Next, Stage, Timer};
+use crate::client::address::NodeAddress;
+use crate::client::failure::Failure;
+use crate::client::policy::{Budget, Delay, Limit, Reaction, Reload, Target};
+use crate::words::{Millis, Time};
+
+impl ClusterClient {
+    #[inline(never)]
+    pub(super) fn on_failure(&mut self, id: CallId, failure: &Failure) {
+        let Some((mut reaction, redirection)) = self.classify(id, failure) else { return };
+        let (budget, messages) = (self.policy.budget, self.policy.messages);
+        let Some(call) = self.calls.get_mut(&id) else { return };
+        let nth = reaction.limit.and_then(|limit| call.spend(limit, &budget));
+        let error = match (reaction.limit, nth) {
+            (None, _) => Some("{last}"),
+            _ if call.time_left(&budget, self.now) == Some(Millis(0)) => Some(messages.deadline),
+            (Some(Limit::Retries), None) => Some(messages.no_retries),
+            (Some(Limit::Redirects), None) => Some(messages.no_redirects),
+            (Some(_), Some(_)) => None,
+        };
+        let last = || messages.describe(failure, call.node.as_ref());
+        let error = error.map(|template| template.replace("{last}", &last()));
+        if let Some(error) = &error {
+            if reaction.limit.is_some() && !budget.learns_from_last {
+                return self.fail(id, error.clone());
+            }
+            // A backoff precedes a try, whereas a fixed pause belongs to the reload.
+            if !matches!(reaction.delay, Delay::Fixed(_)) {
+                reaction.delay = Delay::Fixed(0);
+            }
+        }
+        let share = call.share_of_time(&budget, self.now);
+        let pause = reaction.delay.draw(nth.unwrap_or(1), share, &mut self.rng);
+        let (slot, node) = (call.slot, call.node.clone().filter(|_| !call.is_guess));
+        match &redirection {
+            Some(next @ (Next::Node(target) | Next::Asking(target))) => {
+                if self.policy.patches_on_moved && matches!(next, Next::Node(_)) {
+                    self.map.patch(slot, target);
+                }
+                self.learn_node(target, error.is_none());
+            }
+            _ => self.note_failed_node(node.clone(), reaction.reload),
+        }
+        let next = error.map(Next::Fail).or(redirection).unwrap_or(match (reaction.target, node) {
+            (Target::SameOnce, Some(node)) if nth == Some(1) => Next::Node(node),
+            (Target::SameOnce | Target::Mapped, _) => Next::Mapped,
+            (Target::RandomMaster, _) => Next::RandomMaster,
+        });
+        self.set_stage(id, Stage::Backoff(reaction.reload, next));
+        if pause == Millis(0) {
+            self.after_backoff(id);
+        } else {
+            self.start_timer(pause, Timer::Backoff(id));
+        }
+    }
+
+    /// Counts a failure. Returns the policy's reaction to it, and where a redirection leads.
+    fn classify(&mut self, id: CallId, failure: &Failure) -> Option<(Reaction, Option<Next>)> {
+        let (policy, call) = (&self.policy, self.calls.get_mut(&id)?);
+        let reaction = match failure {
+            Failure::Reply(error) => return self.classify_reply(id, error),
+            Failure::Connect(_) | Failure::ConnectTimeout => policy.on_refused,
+            Failure::Closed | Failure::Reset | Failure::ReadTimeout(_) => {
+                call.may_be_applied = true;
+                policy.on_closed
+            }
+            Failure::Removed => {
+                call.may_be_applied |= matches!(call.stage, Stage::Sent);
+                policy.on_removed
+            }
+            Failure::Uncovered(_) => policy.on_uncovered.unwrap_or(Reaction::FAIL),
+            Failure::Offline | Failure::CallTimeout(_) | Failure::QueueTimeout(_) => Reaction::FAIL,
+        };
+        call.counts.errors += 1;
+        if call.counts.errors < policy.triggers.error_count.min(policy.budget.retries + 1) {
+            return Some((reaction.after(Delay::Fixed(0)).reloading(Reload::No), None));
+        }
+        call.counts.errors = 0;
+        Some((reaction, None))
+    }
+
+    fn classify_reply(&mut self, id: CallId, error: &str) -> Option<(Reaction, Option<Next>)> {
+        let (policy, call) = (&self.policy, self.calls.get_mut(&id)?);
+        call.counts.errors = 0;
+        let code = error.split(' ').next().unwrap_or_default();
+        let target = call.node.as_ref().and_then(|from| policy.endpoints.redirection(error, from));
+        Some(match (code, target) {
+            ("MOVED", Some(target)) => {
+                call.counts.moved += 1;
+                self.detours.moved += 1;
+                let reloads = self.detours.moved.is_multiple_of(policy.triggers.moved_count);
+                let reload = if reloads { policy.on_moved.reload } else { Reload::No };
+                (policy.on_moved.reloading(reload), Some(Next::Node(target)))
+            }
+            ("ASK", Some(target)) => {
+                call.counts.asked += 1;
+                self.detours.asked += 1;
+                (policy.on_ask, Some(Next::Asking(target)))
+            }
+            _ => {
+                let temporary = policy.on_error.iter().find(|(codes, _)| codes.contains(&code));
+                self.detours.waited += u32::from(temporary.is_some());
+                (temporary.map_or(Reaction::FAIL, |(_, reaction)| *reaction), None)
+            }
+        })
+    }
+
+    /// A redirection has named a node.
+    fn learn_node(&mut self, node: &NodeAddress, is_followed: bool) {
+        self.map.nodes.insert(node.clone());
+        self.failures.remove(node);
+        if is_followed && !self.policy.has_slot_map() {
+            self.pool.clear();
+        }
+    }
+
+    pub(super) fn after_backoff(&mut self, id: CallId) {
+        let Some(call) = self.calls.get(&id) else { return };
+        let Stage::Backoff(reload, next) = call.stage.clone() else { return };
+        match reload {
+            Reload::No => {}
+            Reload::Background => self.reload_in_background(),
+            Reload::Deferred => self.defer_reload(),
+            Reload::Blocking => {
+                let redirector = call.node.clone().filter(|_| matches!(next, Next::Node(_)));
+                return self.wait_for_refresh(id, next, redirector);
+            }
+        }
+        if matches!(next, Next::Mapped) && self.is_reload_due() {
+            self.wait_for_refresh(id, next, None);
+        } else {
+            self.proceed(id, next);
+        }
+    }
+}
+
+impl Call {
+    /// Counts another try against a limit, and returns its number. `None` if none is left.
+    fn spend(&mut self, limit: Limit, budget: &Budget) -> Option<u32> {
+        let (used, allowed) = match limit {
+            Limit::Redirects => (&mut self.counts.redirects, budget.redirects),
+            Limit::Retries => {
+                self.counts.redirects = 0;
+                (&mut self.counts.retries, budget.retries)
+            }
+        };
+        *used += 1;
+        (*used <= allowed).then_some(*used)
+    }
+
+    fn time_left(&self, budget: &Budget, now: Time) -> Option<Millis> {
+        Some((self.started_at + budget.deadline?).since(now))
+    }
+
+    fn share_of_time(&self, budget: &Budget, now: Time) -> Millis {
+        let tries_left = u64::from(budget.retries.saturating_sub(self.counts.retries)) + 1;
+        Millis(self.time_left(budget, now).unwrap_or_default().0 / tries_left.pow(2))
+    }
+}

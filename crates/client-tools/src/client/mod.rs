@@ -1,0 +1,27 @@
+//! Models of cluster client libraries.
+//!
+//! One state machine simulates every library. A [`Preset`] holds the [`Policy`] of one library
+//! version, a [`ClientConfig`] adds the user's options, and an [`ApplicationSpec`] starts an
+//! application that writes through it.
+
+mod address;
+mod config;
+mod error;
+mod failure;
+#[doc(hidden)]
+pub mod machine;
+mod option;
+mod policy;
+pub(crate) mod presets;
+mod slot_map;
+mod spec;
+mod state;
+
+pub use address::NodeAddress;
+pub use config::ClientConfig;
+pub use error::ClientError;
+pub use option::{ClientOption, OptionKind, OptionValue};
+pub use policy::Policy;
+pub use presets::{Library, Preset};
+pub use spec::{ApplicationSpec, WorkloadKind};
+pub use state::{CachedRange, ClientState, PendingCall, WaitReason};

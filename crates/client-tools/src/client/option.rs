@@ -1,0 +1,194 @@
+//! The options of client libraries, and their values.
+
+use crate::words::Millis;
+use std::fmt;
+
+const MAX_DURATION: Millis = Millis::from_s(3600);
+const MIN_TIMEOUT: Millis = Millis(10);
+const MIN_REFRESH_INTERVAL: Millis = Millis(100);
+const MAX_COUNT: u32 = 100;
+
+/// What an option controls, whatever its library calls it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[non_exhaustive]
+pub enum OptionKind {
+    /// The time after which a call fails. Its connection stays open.
+    CommandTimeout,
+    /// The time after which a call fails if it has not been sent.
+    QueueTimeout,
+    /// Whether the queue timeout also covers commands that were sent.
+    RejectInFlight,
+    /// The time without a reply after which a connection is closed.
+    SocketTimeout,
+    /// The time allowed for opening a connection.
+    ConnectTimeout,
+    /// The interval at which the slot map is reloaded.
+    RefreshPeriod,
+    /// The age of the slot map at which a command starts a reload.
+    MaxMapAge,
+    /// Whether redirections and repeated reconnects reload the slot map.
+    AdaptiveRefresh,
+    /// The time spent reconnecting after which the slot map is reloaded.
+    RefreshAfterReconnecting,
+    /// The number of redirections that a call follows.
+    MaxRedirects,
+    /// The number of retries after the first try. In ioredis and go-redis, redirections count too.
+    MaxRetries,
+    /// The number of tries, including the first one and redirections.
+    MaxAttempts,
+    /// The time after which a call is no longer retried.
+    RetryDeadline,
+    /// The pause before a command is resent after a connection error. Off: it is not resent.
+    RetryDelay,
+    /// Whether unanswered commands fail instead of being resent after a reconnect.
+    DisableReplay,
+    /// Whether commands for a disconnected node fail instead of being queued.
+    DisableOfflineQueue,
+}
+
+/// The value of an option. Its `Display` text is accepted by [`ClientOption::parse`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum OptionValue {
+    /// Disabled, or no limit.
+    Off,
+    /// Enabled.
+    On,
+    /// A timeout or an interval.
+    Duration(Millis),
+    /// A number of tries or redirections.
+    Count(u32),
+}
+
+/// One option of a library version.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct ClientOption {
+    /// The library's own name for it.
+    pub name: &'static str,
+    /// Other accepted names.
+    pub aliases: &'static [&'static str],
+    /// What it controls. No preset has two options with the same meaning.
+    pub meaning: OptionKind,
+    /// The library's default.
+    pub default: OptionValue,
+    /// A few typical values, including the default. `Off` is valid only if it is among them.
+    pub choices: &'static [OptionValue],
+    /// The unit of a duration that is given as a bare number.
+    pub(super) unit: Millis,
+    /// What `true` means.
+    pub(super) enabled: OptionValue,
+}
+
+impl OptionValue {
+    /// The duration, if it is one.
+    pub fn duration(self) -> Option<Millis> {
+        if let OptionValue::Duration(duration) = self { Some(duration) } else { None }
+    }
+    /// The count, if it is one.
+    pub fn count(self) -> Option<u32> {
+        if let OptionValue::Count(count) = self { Some(count) } else { None }
+    }
+}
+
+impl fmt::Display for OptionValue {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            OptionValue::Off => f.write_str("off"),
+            OptionValue::On => f.write_str("on"),
+            OptionValue::Duration(Millis(ms)) if ms % 1000 == 0 => write!(f, "{}s", ms / 1000),
+            OptionValue::Duration(Millis(ms)) => write!(f, "{ms}ms"),
+            OptionValue::Count(count) => write!(f, "{count}"),
+        }
+    }
+}
+
+impl ClientOption {
+    pub(super) const fn new(
+        name: &'static str,
+        aliases: &'static [&'static str],
+        meaning: OptionKind,
+        default: OptionValue,
+        choices: &'static [OptionValue],
+    ) -> ClientOption {
+        let (unit, enabled) = (Millis(1), OptionValue::On);
+        ClientOption { name, aliases, meaning, default, choices, unit, enabled }
+    }
+    pub(super) const fn in_seconds(self) -> ClientOption {
+        ClientOption { unit: Millis::from_s(1), ..self }
+    }
+    pub(super) const fn enabled_as(self, enabled: OptionValue) -> ClientOption {
+        ClientOption { enabled, ..self }
+    }
+    pub(super) const fn with_default(self, default: OptionValue) -> ClientOption {
+        ClientOption { default, ..self }
+    }
+
+    /// The smallest and the largest value; `Off` and `On` for a switch.
+    pub fn range(&self) -> (OptionValue, OptionValue) {
+        use OptionKind as Kind;
+        use OptionValue::{Count, Duration, Off, On};
+        match self.meaning {
+            Kind::CommandTimeout
+            | Kind::QueueTimeout
+            | Kind::SocketTimeout
+            | Kind::ConnectTimeout
+            | Kind::RetryDeadline
+            | Kind::RetryDelay => (Duration(MIN_TIMEOUT), Duration(MAX_DURATION)),
+            Kind::RefreshPeriod | Kind::MaxMapAge | Kind::RefreshAfterReconnecting => {
+                (Duration(MIN_REFRESH_INTERVAL), Duration(MAX_DURATION))
+            }
+            Kind::MaxRedirects | Kind::MaxRetries | Kind::MaxAttempts => {
+                (Count(u32::from(!self.choices.contains(&Count(0)))), Count(MAX_COUNT))
+            }
+            Kind::RejectInFlight
+            | Kind::AdaptiveRefresh
+            | Kind::DisableReplay
+            | Kind::DisableOfflineQueue => (Off, On),
+        }
+    }
+
+    /// Reads a value such as `1s`, `500ms`, `off`, `true` or `5`. `None` if it is not valid here.
+    #[inline(never)]
+    pub fn parse(&self, text: &str) -> Option<OptionValue> {
+        use OptionValue::{Count, Duration, Off, On};
+        let (text, range) = (text.trim().to_ascii_lowercase(), self.range());
+        let is_off = ["off", "false", "no", "none", "null", "0", "-1"].contains(&text.as_str());
+        let value = match (text.as_str(), range.1) {
+            (_, Count(_)) if is_off => Count(0),
+            _ if is_off => Off,
+            ("on" | "true" | "yes", _) | ("1", On) => self.enabled,
+            (_, Count(_)) => Count(text.parse().ok()?),
+            _ => Duration(parse_duration(&text, self.unit)?),
+        };
+        let is_valid = match (value, range) {
+            (Duration(it), (Duration(min), Duration(max))) => (min..=max).contains(&it),
+            (Count(it), (Count(min), Count(max))) => (min..=max).contains(&it),
+            _ => self.choices.contains(&value),
+        };
+        is_valid.then_some(value)
+    }
+}
+
+/// Whether two names are equal apart from case and word separators.
+pub(super) fn is_same_name(a: &str, b: &str) -> bool {
+    let letters = |name: &str| name.trim().replace(['-', '_', ' '], "").to_ascii_lowercase();
+    letters(a) == letters(b)
+}
+
+/// A decimal number with an optional unit, if it is a whole number of milliseconds.
+fn parse_duration(text: &str, default_unit: Millis) -> Option<Millis> {
+    let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
+    let unit = match text[end..].trim_start() {
+        "" => default_unit.0,
+        "ms" => 1,
+        "s" | "sec" => 1000,
+        "m" | "min" => 60_000,
+        "h" => 3_600_000,
+        _ => return None,
+    };
+    let (whole, fraction) = text[..end].split_once('.').unwrap_or((&text[..end], ""));
+    let scaled = format!("{whole}{fraction}").parse::<u64>().ok()?.checked_mul(unit)?;
+    let scale = 10_u64.checked_pow(u32::try_from(fraction.len()).ok()?)?;
+    scaled.is_multiple_of(scale).then_some(Millis(scaled / scale))
+}

@@ -1,0 +1,87 @@
+//! Slotlab's own clients, and one without cluster support.
+
+use super::{Library, Preset, millis, seconds};
+use crate::client::option::{ClientOption, OptionKind};
+use crate::client::policy::{
+    BASE, Budget, Connections, Delay, Discovery, Endpoints, Order, Policy, Reaction, Reload,
+    Routing, Timeouts,
+};
+use crate::words::Millis;
+
+pub(super) const DEFAULT: Preset = Preset {
+    name: "default",
+    title: "Slotlab",
+    library: Library::Slotlab,
+    measured_version: None,
+    options: &[TIMEOUT],
+    policy: &APPLICATION,
+};
+
+pub(super) const STANDALONE: Preset = Preset {
+    name: "standalone",
+    title: "Standalone",
+    library: Library::Standalone,
+    measured_version: None,
+    options: &[TIMEOUT.with_default(seconds(2))],
+    policy: &Policy {
+        routing: Routing::FirstSeed,
+        on_moved: Reaction::FAIL,
+        on_ask: Reaction::FAIL,
+        ..BASE
+    },
+};
+
+const TIMEOUT: ClientOption = ClientOption::new(
+    "timeout",
+    &["socketTimeout"],
+    OptionKind::SocketTimeout,
+    millis(500),
+    &[millis(500), seconds(1), seconds(2), seconds(5), seconds(10)],
+);
+
+const TEMPORARY_ERRORS: &[&str] =
+    &["TRYAGAIN", "CLUSTERDOWN", "LOADING", "MASTERDOWN", "NOREPLICAS", "READONLY"];
+const FAIL_AND_RELOAD: Reaction = Reaction::FAIL.reloading(Reload::Deferred);
+const RETRY_SOON: Reaction = Reaction::RETRY.after(Delay::Fixed(50));
+
+/// Never resends, and reloads the map before the call that follows a failure.
+const APPLICATION: Policy = Policy {
+    endpoints: Endpoints::IpOnly,
+    discovery: Discovery { order: Order::Rotating, keeps_seeds: false, ..BASE.discovery },
+    connections: Connections {
+        has_handshake: false,
+        notices_close: false,
+        pipelines_asking: false,
+        ..BASE.connections
+    },
+    budget: Budget { redirects: 5, ..BASE.budget },
+    patches_on_moved: true,
+    on_refused: FAIL_AND_RELOAD,
+    on_closed: FAIL_AND_RELOAD,
+    on_error: &[(TEMPORARY_ERRORS, FAIL_AND_RELOAD)],
+    ..BASE
+};
+
+/// Has no timeout, and retries for half a minute whatever was certainly not applied.
+pub(crate) const LOAD: Policy = Policy {
+    budget: Budget { retries: 599, ..BASE.budget },
+    on_moved: Reaction::RETRY,
+    on_ask: Reaction::RETRY,
+    on_refused: RETRY_SOON.reloading(Reload::Blocking),
+    on_closed: Reaction::FAIL,
+    on_error: &[(TEMPORARY_ERRORS, RETRY_SOON)],
+    ..APPLICATION
+};
+
+pub(crate) const WRITER_TIMEOUT: Millis = Millis(1000);
+
+/// Tries the nodes of one shard in turn, so that it never waits for another shard.
+pub(crate) const WRITER: Policy = Policy {
+    routing: Routing::EachSeed,
+    endpoints: Endpoints::Named,
+    timeouts: Timeouts { read: Some(WRITER_TIMEOUT), ..BASE.timeouts },
+    connections: APPLICATION.connections,
+    budget: Budget { redirects: 3, ..BASE.budget },
+    on_ask: Reaction::FAIL,
+    ..BASE
+};

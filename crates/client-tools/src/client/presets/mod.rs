@@ -1,0 +1,153 @@
+//! The library versions that can be simulated.
+//!
+//! Each file has one library's options, policy and error messages. An option's default is applied
+//! to the policy, which therefore does not repeat it. Stored runs depend on all of these values.
+
+pub(crate) mod built_in;
+mod go_redis;
+mod ioredis;
+mod jedis;
+mod lettuce;
+mod node_redis;
+mod redis_py;
+
+use super::error::ClientError;
+use super::option::OptionValue::{self, Off, On};
+use super::option::{ClientOption, is_same_name};
+use super::policy::Policy;
+use crate::words::Millis;
+use std::fmt;
+
+/// A client library.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Library {
+    /// Slotlab's own client: it reloads the slot map after each failure and never resends.
+    Slotlab,
+    /// Lettuce, for Java. Spring Boot uses it by default.
+    Lettuce,
+    /// Jedis, for Java.
+    Jedis,
+    /// redis-py's synchronous client, for Python.
+    RedisPy,
+    /// ioredis, for Node.js.
+    Ioredis,
+    /// node-redis, for Node.js.
+    NodeRedis,
+    /// go-redis, for Go.
+    GoRedis,
+    /// A client without cluster support: it talks to one node, and `MOVED` reaches the caller.
+    Standalone,
+}
+
+/// One version of a library.
+#[non_exhaustive]
+pub struct Preset {
+    name: &'static str,
+    title: &'static str,
+    /// The library.
+    pub library: Library,
+    /// The release that was measured against real servers; `None` if it is no real library.
+    pub measured_version: Option<&'static str>,
+    /// The options that can be changed, most important first.
+    pub options: &'static [ClientOption],
+    pub(super) policy: &'static Policy,
+}
+
+impl Preset {
+    /// Slotlab's own client.
+    pub const DEFAULT: &'static Preset = &built_in::DEFAULT;
+    /// Every preset. The versions of a library are in ascending order.
+    pub const ALL: &'static [Preset] = &[
+        built_in::DEFAULT,
+        lettuce::V6,
+        lettuce::V7,
+        jedis::V7,
+        redis_py::V5,
+        redis_py::V8,
+        ioredis::V5,
+        ioredis::V6,
+        node_redis::V4,
+        node_redis::V5,
+        node_redis::V6,
+        go_redis::V9_21,
+        go_redis::V9_22,
+        built_in::STANDALONE,
+    ];
+
+    /// The name on the command line and in stored runs: `lettuce:6.8`, `default`, `standalone`.
+    pub fn name(&self) -> &'static str {
+        self.name
+    }
+    /// The name for display, such as `Lettuce 6.8`. It is not translated.
+    pub fn title(&self) -> &'static str {
+        self.title
+    }
+
+    /// The option with this name or alias, ignoring case, `-` and `_`.
+    ///
+    /// # Errors
+    /// If there is none.
+    pub fn option(&self, name: &str) -> Result<&'static ClientOption, ClientError> {
+        let matches = |option: &&ClientOption| {
+            option.aliases.iter().chain([&option.name]).any(|it| is_same_name(it, name))
+        };
+        self.options.iter().find(matches).ok_or_else(|| ClientError::UnknownOption {
+            client: self.name,
+            name: name.trim().to_owned(),
+            known: self.options.iter().map(|option| option.name).collect(),
+        })
+    }
+
+    pub(super) fn find(name: &str) -> Result<&'static Preset, ClientError> {
+        let (library, version) =
+            name.split_once([':', '@']).or_else(|| name.split_once(' ')).unwrap_or((name, ""));
+        let versions = Preset::ALL.iter().filter(|preset| {
+            is_same_name(preset.name.split(':').next().unwrap_or_default(), library)
+        });
+        let Some(newest) = versions.clone().next_back() else {
+            let known = Preset::ALL.iter().map(Preset::name).collect();
+            return Err(ClientError::UnknownLibrary { name: library.to_owned(), known });
+        };
+        if library == name {
+            return Ok(newest);
+        }
+        let mut matching = versions.clone().filter(|preset| {
+            let version = version.trim().trim_start_matches('v');
+            let rest = preset.measured_version.and_then(|it| it.strip_prefix(version));
+            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+        });
+        matching.next().filter(|_| matching.next().is_none()).ok_or_else(|| {
+            let known = versions.map(Preset::name).collect();
+            ClientError::UnknownVersion { name: name.to_owned(), known }
+        })
+    }
+}
+
+impl PartialEq for Preset {
+    fn eq(&self, other: &Preset) -> bool {
+        self.name == other.name
+    }
+}
+
+impl Eq for Preset {}
+
+impl fmt::Debug for Preset {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.name)
+    }
+}
+
+const SWITCH: &[OptionValue] = &[Off, On];
+const TIMEOUTS: &[OptionValue] =
+    &[Off, millis(500), seconds(1), seconds(2), seconds(5), seconds(10)];
+const PERIODS: &[OptionValue] =
+    &[Off, seconds(1), seconds(5), seconds(10), seconds(30), seconds(60)];
+
+const fn millis(ms: u64) -> OptionValue {
+    OptionValue::Duration(Millis(ms))
+}
+
+const fn seconds(seconds: u64) -> OptionValue {
+    millis(seconds * 1000)
+}

@@ -1,0 +1,83 @@
+//! The directive that starts an application.
+
+use crate::client::{ApplicationSpec, ClientConfig, WorkloadKind};
+use crate::script::ScriptError;
+use crate::script::load::short;
+use crate::script::words::{Words, container};
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Action, Application, Place, World};
+use crate::words::{Millis, Seed};
+
+struct Arguments {
+    spec: ApplicationSpec,
+    at: Option<String>,
+    via: Vec<String>,
+}
+
+/// Reads the arguments of `application` without a world, so the result has no seed nodes.
+///
+/// # Errors
+/// If an argument is unknown or invalid.
+pub fn parse_application(arguments: &str) -> Result<ApplicationSpec, ScriptError> {
+    Ok(parse(&mut Words::of(arguments, "")?)?.spec)
+}
+
+#[inline(never)]
+pub(super) fn start(world: &World, words: &mut Words) -> Result<Vec<Action>, ScriptError> {
+    let Arguments { mut spec, at, via } = parse(words)?;
+    let at = at.map(|name| container(world, &name)).transpose()?;
+    spec.seeds = via.iter().map(|name| container(world, name)).collect::<Result<_, _>>()?;
+    if via.is_empty() && spec.config.preset().measured_version.is_some() {
+        spec.seeds = world.service().owners();
+    }
+    if spec.seeds.is_empty() {
+        spec.seeds.push(world.nodes().next().ok_or("no server runs")?.0);
+    }
+    Ok(vec![spec.start(at.map_or(Place::Host, Place::Container))])
+}
+
+#[inline(never)]
+fn parse(words: &mut Words) -> Result<Arguments, ScriptError> {
+    let mut spec = ApplicationSpec::new(ClientConfig::default(), vec![ContainerIx(0)]);
+    let Application { mut keys, mut seed, .. } = Application::default();
+    let (mut at, mut via, mut options, mut workloads) = (None, Vec::new(), Vec::new(), Vec::new());
+    let (mut user, mut password, mut has_lists) = (None, None, false);
+    while let Some(word) = words.next() {
+        let mut read = || -> Result<(), ScriptError> {
+            match word.as_str() {
+                "client" => {
+                    spec.config =
+                        ClientConfig::parse(&words.need()?).map_err(|it| it.to_string())?;
+                }
+                "option" => options.push(words.need()?),
+                "set" => workloads.push(WorkloadKind::Set(words.need()?)),
+                "incr" => workloads.push(WorkloadKind::Incr(words.need()?)),
+                "push" => workloads.push(WorkloadKind::Push(words.need()?)),
+                "count" => spec.count = Some(short(words.number()?)?),
+                "every" => spec.interval = Millis((words.span_us()? / 1000).max(1)),
+                "keys" => (keys, has_lists) = (short(words.number()?)?, true),
+                "seed" => (seed, has_lists) = (Seed(words.number()?), true),
+                "wait" => spec.wait = short(words.number()?)?,
+                "user" => user = Some(words.need()?),
+                "password" => password = Some(words.need()?),
+                "at" => at = Some(words.need()?),
+                "via" => via.push(words.need()?),
+                _ => return Err(format!("what is {word:?}?")),
+            }
+            Ok(())
+        };
+        read().map_err(|it| if it.is_empty() { format!("{word} needs a value") } else { it })?;
+    }
+    if 1 < workloads.len() + usize::from(has_lists) {
+        return Err("use only one of set, incr, push, or keys and seed".into());
+    }
+    if user.is_some() && password.is_none() {
+        return Err("user needs a password".into());
+    }
+    options.iter().try_for_each(|it| spec.config.assign(it)).map_err(|it| it.to_string())?;
+    spec.workload = workloads.pop().unwrap_or(WorkloadKind::Lists { keys, seed });
+    spec.credentials = user.into_iter().chain(password).collect();
+    ApplicationSpec::of_job(&spec.start(Place::Host)).transpose()?;
+    spec.seeds.clear();
+    Ok(Arguments { spec, at, via })
+}

@@ -1,0 +1,375 @@
+//! Applications in the world: their connections and timers, and their calls in the history.
+
+use super::{ClientEvent, ClientKind};
+use crate::cli::io::LinkId;
+use crate::client::machine::{CallId, ClientEffect, ClientInput, SendPurpose};
+use crate::client::{ApplicationSpec, ClientState, NodeAddress};
+use crate::node::io::ConnId;
+use crate::shapes::action::Place;
+use crate::shapes::spec::ContainerIx;
+use crate::shapes::writer::Writer;
+use crate::sim::World;
+use crate::sim::agenda::Event;
+use crate::sim::entry::{Log, Trace, What, Who};
+use crate::sim::history::{self, AttemptId, OperationId, Outcome, Response};
+use crate::sim::ids::{ClientId, EntryId};
+use crate::sim::workload::{ApplicationEffect, ApplicationProcess, Write, WriteOutcome};
+use crate::words::{Argv, Time};
+use std::collections::{BTreeMap, VecDeque};
+use std::net::SocketAddrV4;
+
+/// A call that waits for ever records no more failed connection attempts than this.
+const MAX_ATTEMPTS: usize = 1000;
+
+#[derive(Clone, Debug)]
+pub(in crate::sim) struct ApplicationClient {
+    pub(in crate::sim) process: ApplicationProcess,
+    sockets: Vec<Socket>,
+    /// The operations of the calls that may still be sent, oldest first.
+    operations: VecDeque<(CallId, OperationId)>,
+    /// The operation of the call that has not returned.
+    current: Option<OperationId>,
+    /// The server that last accepted a connection to each address.
+    nodes: BTreeMap<NodeAddress, ContainerIx>,
+}
+
+#[derive(Clone, Debug)]
+struct Socket {
+    link: LinkId,
+    conn: ConnId,
+    address: NodeAddress,
+    node: Option<ContainerIx>,
+    /// Whether its end will be a TCP reset.
+    is_reset: bool,
+    /// The commands that wait for a reply, with their attempts if they are recorded.
+    unanswered: VecDeque<(SendPurpose, Option<AttemptId>)>,
+}
+
+impl ApplicationClient {
+    fn operation(&self, call: CallId) -> Option<OperationId> {
+        let index = self.operations.binary_search_by_key(&call, |(call, _)| *call).ok()?;
+        Some(self.operations[index].1)
+    }
+}
+
+impl World {
+    /// The state of an application; `None` if it has ended or is another kind of client.
+    pub fn application(&self, id: ClientId) -> Option<ClientState> {
+        let client = self.clients.all.get(&id)?;
+        let ClientKind::Application(application) = &client.kind else { return None };
+        Some(application.process.state(client.place, &|address| self.node_at(id, address)))
+    }
+
+    /// The applications that have not ended, oldest first. Some may have made all their calls.
+    pub fn applications(&self) -> impl DoubleEndedIterator<Item = ClientState> {
+        self.clients.all.keys().filter_map(|id| self.application(*id))
+    }
+
+    #[inline(never)]
+    pub(in crate::sim) fn start_application(
+        &mut self,
+        at: Place,
+        spec: ApplicationSpec,
+        entry: EntryId,
+        log: &mut dyn Log,
+    ) -> ClientId {
+        let seeds: Vec<_> = spec.seeds.iter().map(|node| self.door_from(at, *node)).collect();
+        let process = ApplicationProcess::new(spec, self.clients.number(), &seeds, self.seed);
+        self.add_application(at, process, &mut Trace::after(entry, log))
+    }
+
+    #[inline(never)]
+    pub(in crate::sim) fn start_writer(
+        &mut self,
+        at: Place,
+        writer: Writer,
+        entry: EntryId,
+        log: &mut dyn Log,
+    ) -> ClientId {
+        let seeds: Vec<_> = writer.nodes.iter().map(|node| self.door_from(at, *node)).collect();
+        let process = ApplicationProcess::of_writer(writer, self.clients.number(), &seeds);
+        self.add_application(at, process, &mut Trace::after(entry, log))
+    }
+
+    fn add_application(
+        &mut self,
+        at: Place,
+        process: ApplicationProcess,
+        trace: &mut Trace<'_>,
+    ) -> ClientId {
+        let application = ApplicationClient {
+            process,
+            sockets: Vec::new(),
+            operations: VecDeque::new(),
+            current: None,
+            nodes: BTreeMap::new(),
+        };
+        let client = self.clients.add(at, ClientKind::Application(Box::new(application)));
+        self.step_application(client, ApplicationProcess::START, trace);
+        client
+    }
+
+    /// Gives applications the new address of a seed node, as DNS would.
+    pub(in crate::sim) fn redirect_writers(&mut self, node: ContainerIx) {
+        let clients: Vec<_> = self.clients.all.iter().map(|(id, it)| (*id, it.place)).collect();
+        for (client, place) in clients {
+            let address = self.door_from(place, node);
+            if let Some(application) = self.application_mut(client) {
+                application.process.set_address(node, address);
+                application.nodes.retain(|_, known| *known != node);
+            }
+        }
+    }
+
+    pub(super) fn application_mut(&mut self, client: ClientId) -> Option<&mut ApplicationClient> {
+        let kind = &mut self.clients.all.get_mut(&client)?.kind;
+        if let ClientKind::Application(application) = kind { Some(application) } else { None }
+    }
+
+    /// Makes an application see the end of this connection as a reset.
+    pub(super) fn reset_socket(&mut self, client: ClientId, conn: ConnId) -> Option<()> {
+        let mut sockets = self.application_mut(client)?.sockets.iter_mut();
+        sockets.find(|it| it.conn.connection() == conn.connection())?.is_reset = true;
+        Some(())
+    }
+
+    #[inline(never)]
+    pub(super) fn application_hears(
+        &mut self,
+        client: ClientId,
+        conn: ConnId,
+        event: ClientEvent<'_>,
+        trace: &mut Trace<'_>,
+    ) -> Option<()> {
+        let node = self.accepting_node(conn);
+        let is_gone = self.connections.get(conn).is_none();
+        let ApplicationClient { sockets, nodes, .. } = self.application_mut(client)?;
+        let index = sockets.iter().position(|socket| socket.conn == conn)?;
+        let socket = &mut sockets[index];
+        let link = socket.link;
+        let input = match event {
+            ClientEvent::Stream => return None,
+            ClientEvent::Connected => {
+                socket.node = node;
+                nodes.extend(node.map(|node| (socket.address.clone(), node)));
+                ClientInput::Connected(link)
+            }
+            ClientEvent::Failed(error) => {
+                sockets.remove(index);
+                ClientInput::ConnectFailed(link, error.to_owned())
+            }
+            ClientEvent::Reply(reply, _) => {
+                if let Some((purpose, Some(attempt))) = socket.unanswered.pop_front() {
+                    self.record_response(purpose, attempt, Response::of(&reply));
+                }
+                ClientInput::Reply(link, reply)
+            }
+            ClientEvent::Closed => {
+                let (is_reset, unanswered) =
+                    (socket.is_reset, std::mem::take(&mut socket.unanswered));
+                // While the server still has its end, closing ours sends a packet.
+                if is_gone {
+                    sockets.remove(index);
+                }
+                self.record_no_reply(unanswered);
+                if is_reset { ClientInput::Reset(link) } else { ClientInput::Closed(link) }
+            }
+        };
+        self.step_application(client, input, trace)
+    }
+
+    /// Gives an application an input and carries out its outputs. `None` if there is none, or it ends.
+    #[inline(never)]
+    pub(super) fn step_application(
+        &mut self,
+        client: ClientId,
+        input: ClientInput,
+        trace: &mut Trace<'_>,
+    ) -> Option<()> {
+        let now = self.now;
+        self.application_mut(client)?.process.handle(now, input);
+        while let Some(effect) = self.application_mut(client)?.process.next_effect() {
+            match effect {
+                ApplicationEffect::Client(effect) => {
+                    _ = self.perform_for_client(client, effect, trace)
+                }
+                ApplicationEffect::Called(call, command, nth) => {
+                    let id = self.begin_call(client, command, nth);
+                    let application = self.application_mut(client)?;
+                    application.operations.extend(id.map(|id| (call, id)));
+                    application.current = id;
+                }
+                ApplicationEffect::Returned(write, error) => {
+                    if let Some(id) = self.application_mut(client)?.current.take() {
+                        self.end_call(id, write.as_ref().map(outcome), error);
+                    }
+                    if let Some(write) = write {
+                        self.note(Who::Client(client), What::Write(write), trace);
+                    }
+                }
+                ApplicationEffect::Exit => {
+                    self.report_exit(client, 0, trace);
+                    self.end_client(client, trace.log);
+                }
+            }
+        }
+        let ApplicationClient { process, operations, .. } = self.application_mut(client)?;
+        while operations.front().is_some_and(|(call, _)| !process.has_call(*call)) {
+            operations.pop_front();
+        }
+        Some(())
+    }
+
+    fn perform_for_client(
+        &mut self,
+        client: ClientId,
+        effect: ClientEffect,
+        trace: &mut Trace<'_>,
+    ) -> Option<()> {
+        match effect {
+            ClientEffect::Connect(link, address) => {
+                self.open_socket(client, link, address, trace)?
+            }
+            ClientEffect::Send(link, argv, purpose) => {
+                let conn = self.record_send(client, link, &argv, purpose)?;
+                self.transmit_request(conn, argv, trace.because(), trace.log);
+            }
+            ClientEffect::Close(link) => {
+                let sockets = &mut self.application_mut(client)?.sockets;
+                let socket = sockets.remove(sockets.iter().position(|it| it.link == link)?);
+                self.record_no_reply(socket.unanswered);
+                self.close(socket.conn, trace.because(), trace.log);
+            }
+            ClientEffect::Timer(turn, after) => {
+                self.agenda.add(self.now + after, Event::ProgramWakes { client, turn });
+            }
+            ClientEffect::Routed(call, address) => {
+                let operation = self.application_mut(client)?.operation(call)?;
+                self.record_mapped_node(operation, self.node_at(client, &address));
+            }
+            ClientEffect::NotSent { call, address, since, error } => {
+                let operation = self.application_mut(client)?.operation(call)?;
+                self.record_unsent(operation, self.node_at(client, &address), since, error)?;
+            }
+        }
+        Some(())
+    }
+
+    fn open_socket(
+        &mut self,
+        client: ClientId,
+        link: LinkId,
+        address: NodeAddress,
+        trace: &mut Trace<'_>,
+    ) -> Option<()> {
+        let (now, place) = (self.now, self.clients.all.get(&client)?.place);
+        let dialed = self
+            .resolve_for_client(place, &address.host(), address.port())
+            .map(|to| self.dial_for_client(client, place, to, trace.because(), trace.log));
+        let ApplicationClient { process, sockets, .. } = self.application_mut(client)?;
+        sockets.retain(|socket| socket.link != link);
+        match dialed {
+            Ok(conn) => {
+                let unanswered = VecDeque::new();
+                sockets.push(Socket {
+                    link,
+                    conn,
+                    address,
+                    node: None,
+                    is_reset: false,
+                    unanswered,
+                });
+            }
+            Err(error) => process.handle(now, ClientInput::ConnectFailed(link, error.into())),
+        }
+        Some(())
+    }
+
+    /// Records a command, and returns its connection.
+    fn record_send(
+        &mut self,
+        client: ClientId,
+        link: LinkId,
+        argv: &Argv,
+        purpose: SendPurpose,
+    ) -> Option<ConnId> {
+        let application = self.application_mut(client)?;
+        let index = application.sockets.iter().position(|socket| socket.link == link)?;
+        let Socket { conn, node, .. } = application.sockets[index];
+        let operation = match purpose {
+            SendPurpose::Call(call) => application.operation(call),
+            SendPurpose::Auxiliary => {
+                self.begin_operation((client, history::ClientKind::Application), argv.clone(), true)
+            }
+            SendPurpose::Internal => None,
+        };
+        let attempt = operation.and_then(|id| self.begin_attempt(id, node, self.now));
+        self.application_mut(client)?.sockets[index].unanswered.push_back((purpose, attempt));
+        self.client_connections.add_unread(conn, attempt);
+        Some(conn)
+    }
+
+    fn record_unsent(
+        &mut self,
+        id: OperationId,
+        node: Option<ContainerIx>,
+        since: Time,
+        error: Option<String>,
+    ) -> Option<()> {
+        let operation = self.history.get(id).filter(|it| it.attempts.len() < MAX_ATTEMPTS)?;
+        let attempt = self.begin_attempt(id, node, since.max(operation.started_at))?;
+        self.end_attempt(attempt, error.map_or(Response::NoReply, Response::ConnectionFailed));
+        Some(())
+    }
+
+    fn record_response(&mut self, purpose: SendPurpose, attempt: AttemptId, response: Response) {
+        match purpose {
+            SendPurpose::Call(_) => self.end_attempt(attempt, response),
+            SendPurpose::Auxiliary | SendPurpose::Internal => {
+                self.end_only_attempt(attempt, response);
+            }
+        }
+    }
+
+    fn record_no_reply(&mut self, unanswered: VecDeque<(SendPurpose, Option<AttemptId>)>) {
+        for (purpose, attempt) in unanswered {
+            if let Some(attempt) = attempt {
+                self.record_response(purpose, attempt, Response::NoReply);
+            }
+        }
+    }
+
+    /// An application is stopped, perhaps in the middle of a call.
+    pub(super) fn record_application_end(&mut self, client: ClientId) -> Option<()> {
+        for socket in std::mem::take(&mut self.application_mut(client)?.sockets) {
+            self.record_no_reply(socket.unanswered);
+        }
+        let id = self.application_mut(client)?.current.take()?;
+        self.end_interrupted(id)
+    }
+
+    /// The server that an application means by an address, whether or not it runs.
+    fn node_at(&self, client: ClientId, address: &NodeAddress) -> Option<ContainerIx> {
+        let client = self.clients.all.get(&client)?;
+        let ClientKind::Application(application) = &client.kind else { return None };
+        application.nodes.get(address).copied().or_else(|| {
+            let host = address.host();
+            // The name of a stopped container does not resolve.
+            let ip = self.resolve(client.place, &host).or_else(|| {
+                let named = self.spec.namespaces.iter().find(|it| it.names.contains(&host))?;
+                Some(named.addresses.first()?.1)
+            })?;
+            self.server_at(client.place, SocketAddrV4::new(ip, address.port()))
+        })
+    }
+}
+
+fn outcome(write: &Write) -> Outcome {
+    match write.came {
+        WriteOutcome::Refused(_) => Outcome::Rejected,
+        WriteOutcome::NoAnswer => Outcome::Unknown,
+        WriteOutcome::Fine | WriteOutcome::Redirected { .. } | WriteOutcome::Lost => {
+            Outcome::Acknowledged
+        }
+    }
+}
