@@ -14,6 +14,7 @@ mod option;
 mod policy;
 pub(crate) mod presets;
 mod slot_map;
+pub mod snippet;
 mod spec;
 mod state;
 
