@@ -199,7 +199,7 @@ impl Case {
     }
 
     /// This fault on each node.
-    pub(super) fn of_each_node(cluster: &Cluster, fault: Fault) -> Vec<Case> {
+    pub(crate) fn of_each_node(cluster: &Cluster, fault: Fault) -> Vec<Case> {
         cluster
             .members
             .iter()

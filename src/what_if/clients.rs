@@ -1,5 +1,6 @@
 //! The clients of a run: commands, writers, and the count of acknowledged writes that are lost.
 
+use super::application;
 use super::cluster::{Cluster, Member};
 use super::secrets::logins;
 use crate::shapes::spec::ContainerIx;
@@ -13,21 +14,34 @@ use crate::words::{Argv, Millis, Slot};
 const MIN_INTERVAL: Millis = Millis(50);
 
 /// The arguments of AUTH for a server, as far as its configuration shows them.
-pub(super) fn credentials(config: &Config) -> Vec<String> {
+pub(crate) fn credentials(config: &Config) -> Vec<String> {
     logins(config).into_iter().next().unwrap_or_default()
 }
 
 /// Sends a command to a server from its own container, with its password if it has one.
-pub(super) fn command(world: &World, node: ContainerIx, words: &[&str]) -> Action {
+pub(crate) fn command(world: &World, node: ContainerIx, words: &[&str]) -> Action {
     let argv = words.iter().map(|word| (*word).to_owned());
+    let at = Place::Container(node);
+    if world.node(node).is_none_or(|it| credentials(it.config()).is_empty()) {
+        return Action::Command { node, argv: argv.collect() };
+    }
+    Action::RunJob {
+        at,
+        argv: cli_options(world, at, node).into_iter().chain(argv).collect(),
+        stdin: None,
+    }
+}
+
+/// The options with which redis-cli connects to a server from `at`, and logs in.
+pub(super) fn cli_options(world: &World, at: Place, node: ContainerIx) -> Vec<String> {
     let login = match world.node(node).map(|it| credentials(it.config())).as_deref() {
         Some([password]) => vec!["-a".to_owned(), password.clone()],
         Some([user, password]) => {
             vec!["--user".to_owned(), user.clone(), "-a".into(), password.clone()]
         }
-        _ => return Action::Command { node, argv: argv.collect() },
+        _ => Vec::new(),
     };
-    let door = world.front_door(node);
+    let door = world.door_from(at, node);
     let options = [
         "--no-auth-warning".into(),
         "-h".into(),
@@ -35,11 +49,7 @@ pub(super) fn command(world: &World, node: ContainerIx, words: &[&str]) -> Actio
         "-p".into(),
         door.port().to_string(),
     ];
-    Action::RunJob {
-        at: Place::Container(node),
-        argv: options.into_iter().chain(login).chain(argv).collect(),
-        stdin: None,
-    }
+    options.into_iter().chain(login).collect()
 }
 
 /// Where clients run that do not fail with `affected`: on the user's machine, if it reaches the cluster.
@@ -55,6 +65,13 @@ pub(super) fn connect_time(cluster: &Cluster) -> Millis {
 }
 
 /// The actions that start a client for each of these shards at its place, in order, each with its delay.
+pub(super) fn start(cluster: &Cluster, clients: &[(&Member, Place)]) -> Vec<(Millis, Action)> {
+    let Some(library) = &cluster.client else { return start_writers(cluster, clients) };
+    let start = |(master, at): &(&Member, Place)| application::start(cluster, library, master, *at);
+    clients.iter().map(|client| (Millis(0), start(client))).collect()
+}
+
+/// The same without a library.
 ///
 /// A connection waits for each reply, so a client has as many as its rate needs, which take turns.
 pub(super) fn start_writers(

@@ -8,6 +8,7 @@ use super::copy::{copy_spec, is_running};
 use super::node_state::{NodeState, unreachable_peer};
 use super::service::unserved;
 use super::{gaps, listing};
+use crate::client::ClientConfig;
 use crate::hosts::{Host, network_owner};
 use crate::server_names;
 use crate::shapes::spec::{ContainerIx, Program};
@@ -89,6 +90,15 @@ pub struct Cluster {
     pub(super) write_rate: u64,
     /// How many replicas a client waits for after each write.
     pub(super) wait: u32,
+    /// The library that clients use. Without one they find the current master at once.
+    #[serde(default)]
+    pub(crate) client: Option<ClientConfig>,
+    /// The assumed options of the library, which also apply to one that is chosen later.
+    #[serde(default)]
+    pub(super) client_options: Vec<(String, String)>,
+    /// The master that `CLUSTER SLOTS` lists first.
+    #[serde(default)]
+    pub(super) first_listed: Option<ContainerIx>,
     /// The directives that were assumed, as lines of `redis.conf`.
     pub(super) assumed: Vec<String>,
     /// The names of the directives that were left out: they differ by node, or are not simulated.
@@ -141,6 +151,9 @@ impl Cluster {
             planned_hosts: Vec::new(),
             write_rate: DEFAULT_WRITE_RATE,
             wait: 0,
+            client: None,
+            client_options: Vec::new(),
+            first_listed: service.spans.iter().find_map(|span| span.owner),
             assumed: Vec::new(),
             ignored: Vec::new(),
         };
@@ -158,6 +171,7 @@ impl Cluster {
     /// The last step before an analysis, after all settings are assumed.
     pub(super) fn prepare(&mut self) -> Result<(), Error> {
         self.check_timeout()?;
+        self.check_client_options(self.client.as_ref().as_slice())?;
         for ix in self.members.iter().map(|it| it.ix).filter(|_| !self.is_layout_only) {
             gaps::check(&self.spec, ix, gaps::ALWAYS)?;
             if gaps::restarts_after_crash(&self.spec, ix) {

@@ -2,11 +2,15 @@
 
 use super::job::{Analysis, Job, Output, Product, Work, total_time};
 use super::settings::SERVER;
+use super::settings::client::{
+    CLIENT, CLIENT_OPTION, cluster_clients, is_client_setting, option_setting,
+};
 use super::settings::{
     LATENCY, NODE_TIMEOUT, REPLICAS, WAIT, WRITE_RATE, parse_micros, parse_number,
 };
 use super::trial::{self, Outcome};
 use super::{Case, Cluster, Error, Fault, Scope, Tally};
+use crate::client::{ClientConfig, Preset};
 use crate::shapes::Profile;
 
 use crate::timeline::Recording;
@@ -49,10 +53,22 @@ impl Row {
         if let Variant::Failed(error) = &self.variant { Some(error) } else { None }
     }
 
+    pub(crate) fn client(&self) -> Option<&ClientConfig> {
+        if let Variant::Ready(cluster) = &self.variant { cluster.client.as_ref() } else { None }
+    }
+
     /// The runs of the fault.
     pub(crate) fn tally(&self) -> Tally {
+        self.tally_of(0)
+    }
+
+    pub(crate) fn pause_tally(&self) -> Tally {
+        self.tally_of(1)
+    }
+
+    fn tally_of(&self, case: usize) -> Tally {
         let mut tally = Tally::default();
-        self.runs.iter().for_each(|(seed, [outcome, _])| _ = tally.add(*seed, outcome.clone()));
+        self.runs.iter().for_each(|(seed, both)| _ = tally.add(*seed, both[case].clone()));
         tally
     }
 
@@ -98,12 +114,7 @@ impl Comparison {
         case: &str,
         pause: &str,
     ) -> Result<Comparison, Error> {
-        let setting = setting.trim().to_ascii_lowercase();
-        if ![LATENCY, WRITE_RATE, WAIT, REPLICAS, SERVER].contains(&&*setting)
-            && !cluster.has_directive(&setting)
-        {
-            return Err(Error::UnknownSetting(setting));
-        }
+        let setting = setting_name(&cluster, setting)?;
         cluster.keep_layout()?;
         let values = if values.trim().is_empty() {
             default_values(&cluster, &setting)
@@ -112,13 +123,18 @@ impl Comparison {
         };
         let values: Vec<&str> =
             values.split(',').map(str::trim).filter(|value| !value.is_empty()).collect();
-        if !(1..=MAX_VALUES).contains(&values.len()) {
-            return Err(Error::ValueCount(MAX_VALUES));
+        let max = if setting == CLIENT { Preset::ALL.len() } else { MAX_VALUES };
+        if !(1..=max).contains(&values.len()) {
+            return Err(Error::ValueCount(max));
         }
-        let rows = values
+        let rows: Vec<Row> = values
             .into_iter()
             .map(|value| row(&cluster, &setting, value, seeds.start))
             .collect::<Result<_, _>>()?;
+        let assumed = cluster.client.iter().filter(|_| setting != CLIENT);
+        cluster.check_client_options(
+            &rows.iter().filter_map(Row::client).chain(assumed).collect::<Vec<_>>(),
+        )?;
         let case = Case::find(&cluster, case)?;
         let pause = parse_micros(
             "pause",
@@ -146,22 +162,51 @@ impl Comparison {
         self.rows.iter().any(|row| !row.runs.is_empty())
     }
 
+    /// Whether a client library has not recovered from the fault in any run.
+    pub fn has_unrecovered_client(&self) -> bool {
+        self.rows.iter().any(|row| row.tally().has_unrecovered_client())
+    }
+
+    pub(crate) fn has_client(&self) -> bool {
+        self.cluster.client.is_some() || self.setting == CLIENT
+    }
+
     fn seed_count(&self) -> u64 {
         self.seeds.end.saturating_sub(self.seeds.start)
+    }
+}
+
+/// The name under which a setting is assumed. An option of the client hides a directive of the same name.
+fn setting_name(cluster: &Cluster, text: &str) -> Result<String, Error> {
+    let name = text.trim().to_ascii_lowercase();
+    let has_client = cluster.client.is_some();
+    if [LATENCY, WRITE_RATE, WAIT, REPLICAS, SERVER, CLIENT].contains(&&*name)
+        || name == CLIENT_OPTION && has_client
+    {
+        return Ok(name);
+    }
+    match cluster.client_option(&name) {
+        Ok(option) => Ok(option_setting(option)),
+        Err(_) if cluster.has_directive(&name) => Ok(name),
+        Err(error) if has_client || is_client_setting(&name) => Err(error),
+        Err(_) => Err(Error::UnknownSetting(name)),
     }
 }
 
 /// The usual values of a setting, and the present one.
 pub(crate) fn default_values(cluster: &Cluster, setting: &str) -> String {
     let current = cluster.setting(setting);
+    let choices = cluster.client_option(setting).map_or(&[][..], |option| option.choices);
+    let choices: Vec<String> = choices.iter().map(ToString::to_string).collect();
     let mut values: Vec<&str> = match setting {
         NODE_TIMEOUT => vec!["2000", "5000", "15000"],
         SERVER => Profile::ALL.iter().map(|profile| profile.name()).collect(),
+        CLIENT => return cluster_clients().collect::<Vec<_>>().join(", "),
         REPLICAS => vec!["0", "1", "2"],
         LATENCY => vec!["0", "20", "100"],
         WAIT | "min-replicas-to-write" => vec!["0", "1"],
         _ if matches!(current.as_deref(), Some("yes" | "no")) => vec!["no", "yes"],
-        _ => Vec::new(),
+        _ => choices.iter().map(String::as_str).collect(),
     };
     values.extend(current.as_deref().filter(|current| !values.contains(current)));
     values.arrange_by(|value| parse_micros("", value, 0..=u64::from(u32::MAX)).ok());

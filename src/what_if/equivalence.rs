@@ -54,6 +54,10 @@ pub(super) fn classes(cluster: &Cluster, cases: &[Case], distinct: &[ContainerIx
     if cluster.members.len() <= MAX_UNSHARED_NODES || !is_connected {
         return separate(cases);
     }
+    // Some libraries ask their seeds, or the nodes of their map, in order.
+    let asked_first = cluster.masters().take(2).map(|it| it.ix).chain(cluster.first_listed);
+    let distinct =
+        &[distinct.to_vec(), asked_first.filter(|_| cluster.client.is_some()).collect()].concat();
     let kinds: BTreeMap<ContainerIx, u64> =
         cluster.members.iter().map(|it| (it.ix, node_kind(cluster, it, distinct))).gather();
     let (mut classes, mut positions) = (Vec::<Class>::new(), BTreeMap::new());

@@ -54,6 +54,9 @@ pub enum Error {
     TooManyWrites,
     /// The named node cannot be given a new address.
     FixedAddress(String),
+    /// The client library, its version or an option is unknown or invalid. Holds the reason in
+    /// each language of `Lang::ALL`.
+    Client(Vec<String>),
 }
 
 impl Error {
@@ -134,6 +137,7 @@ impl Error {
             Error::Differs(reasons) | Error::NoWrites(reasons) | Error::Script(reasons) => {
                 with_reason("what-if-no-verdict", reasons)
             }
+            Error::Client(reasons) => reasons.get(lang as usize).cloned().unwrap_or_default(),
             Error::TooManyWrites => word(lang, "what-if-too-many-writes"),
             Error::FixedAddress(node) => with("what-if-fixed-address", "node", node),
         }

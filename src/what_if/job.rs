@@ -1,5 +1,6 @@
 //! The work of an analysis in pieces that any thread or worker can run.
 
+use super::advice::candidates;
 use super::cause::Cause;
 use super::fix::{self, Changed};
 use super::rehearsal::run::{Baseline, Moment, Undisturbed};
@@ -9,6 +10,8 @@ use super::search::schedule::{FaultKind, Schedule};
 use super::simulation::Simulation;
 use super::trial::{self, Outcome};
 use super::{Case, Cluster, Error, Script};
+use crate::client::ClientConfig;
+use crate::words::Millis;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::time::Duration;
@@ -69,6 +72,8 @@ pub(super) enum Work {
         case: Option<Case>,
         waits_long: bool,
     },
+    /// Chooses client options for these seeds and cases, given the limit on downtime.
+    Advise(Vec<(u64, Case)>, Option<Millis>),
 }
 
 /// The result of a [`Job`], to be passed to [`Analysis::accept`].
@@ -90,6 +95,8 @@ pub(super) enum Product {
     Undisturbed(Box<Undisturbed>),
     /// The outcome at each step, with its index.
     Disturbed(Vec<(usize, Moment, Outcome)>),
+    /// None if no option helps.
+    Advised(Option<ClientConfig>),
 }
 
 /// Runs [`Job`]s. Reuse one per thread: it caches the started cluster for the next job with the
@@ -122,6 +129,7 @@ impl Runner {
             Work::Cases(cases) => Product::Outcomes(
                 cases.iter().map(|case| trial::run(cluster, settled.clone(), case).0).collect(),
             ),
+            Work::Advise(runs, limit) => Product::Advised(candidates::best(cluster, runs, *limit)),
             Work::Fix(causes) => {
                 Product::Changed(fix::find(cluster, settled, causes)?.map(Box::new))
             }
@@ -155,7 +163,9 @@ pub(super) fn run_time(cluster: &Cluster) -> Duration {
     let simulated_ms = cluster.node_timeout().0 * 3 / 2 + 2000;
     let micros = simulated_ms * (nodes * 8 + cluster.write_rate * 12) / 1000
         + nodes * nodes * (9 + nodes / 100);
-    Duration::from_micros(micros)
+    // A run goes on until the library has recovered too.
+    let factor = if cluster.client.is_some() { 1 + 30_000 / simulated_ms } else { 1 };
+    Duration::from_micros(micros * factor)
 }
 
 /// The time of so many runs.

@@ -38,6 +38,8 @@
 //! Methods that produce text take a language: `slotlab::say::Lang::En` for English or `Lang::Ko`
 //! for Korean. `docs/WHAT-IF.md` in the repository describes the method and the output.
 
+mod advice;
+mod application;
 mod case;
 mod cause;
 mod clients;
@@ -93,6 +95,7 @@ pub use {
     settings::{Configured, configure},
 };
 
+pub(crate) use clients::{command, credentials};
 pub(crate) use compare::default_values;
 pub(crate) use fix::apply::{Driver, apply};
 pub(crate) use fix::state::FixState;
@@ -101,6 +104,7 @@ pub(crate) use search::goal::Goal;
 pub(crate) use search::run::RUNS_PER_SEED;
 pub(crate) use search::schedule::FaultKind;
 pub(crate) use secrets::{Secrets, replace_in_directives};
+pub(crate) use settings::client::{CLIENT, CLIENT_OPTION, option_setting};
 pub(crate) use settings::{
     LATENCY, NODE_TIMEOUT, REPLICAS, SERVER, WAIT, WRITE_RATE, parse_number,
 };

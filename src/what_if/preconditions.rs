@@ -2,7 +2,8 @@
 
 use super::cluster::Member;
 use super::node_state::{NodeState, unreachable_peer};
-use super::{Cluster, Error, clients, data, listing};
+use super::{Cluster, Error, application, clients, data, listing};
+use crate::client::Library;
 use crate::say::{Lang, text};
 use crate::sim::World;
 use crate::sim::history::{ClientKind, Operation, Outcome};
@@ -113,6 +114,41 @@ pub(super) fn check_writes(cluster: &Cluster, mut copy: World) -> Result<(), Err
             let error = own().find_map(|write| write.reply()?.as_error());
             return Err(too_few_writes(cluster, master, acknowledged, error));
         }
+    }
+    Ok(())
+}
+
+/// Checks that the chosen library writes to every master of a settled copy without an error.
+pub(super) fn check_client(cluster: &Cluster, settled: &World) -> Result<(), Error> {
+    let Some(client) = &cluster.client else { return Ok(()) };
+    let (mut copy, place) = (settled.clone(), clients::outside(cluster, settled, &[]));
+    for master in cluster.masters() {
+        // An application that does not start has no acknowledged writes.
+        _ = copy.apply(&application::start(cluster, client, master, place), &mut ());
+    }
+    copy.run_until(copy.now() + application::MAP_AGE + clients::connect_time(cluster), &mut ());
+    let ended = application::calls(&copy).filter(|call| call.ended_at.is_some());
+    let calls: Vec<_> = ended.map(|call| (call.slot(), call)).collect();
+    for master in cluster.masters() {
+        let slot = master.tag.as_ref().map(|tag| Slot::of(tag.as_bytes()));
+        let last = calls.iter().rfind(|(it, _)| *it == slot).map(|(_, call)| *call);
+        let error = last.and_then(Operation::caller_error);
+        let id = match last {
+            Some(call) if call.outcome == Outcome::Acknowledged => continue,
+            Some(call)
+                if call.was_redirected() && client.preset().library == Library::Standalone =>
+            {
+                "what-if-client-no-writes.redirected"
+            }
+            _ if error.is_some() => "what-if-client-no-writes.error",
+            _ => "what-if-client-no-writes",
+        };
+        let args = [
+            ("client", client.preset().title().into()),
+            ("node", master.name.as_str().into()),
+            ("error", error.unwrap_or_default().into()),
+        ];
+        return Err(Error::NoWrites(Lang::ALL.map(|lang| text(lang, id, &args)).into()));
     }
     Ok(())
 }

@@ -1,5 +1,6 @@
 //! The resilience report: every case with every seed, then a fix, which is verified by a second report.
 
+use super::advice::Advice;
 use super::cause::Cause;
 use super::equivalence::{self, Class};
 use super::fix::state::FixState;
@@ -72,6 +73,8 @@ pub struct Report {
     pub(crate) tallies: Vec<Tally>,
     pub(crate) seeds: Range<u64>,
     pub(crate) fix: FixState,
+    /// Client options that help. They are looked for after all runs, and before the fix.
+    pub(crate) advice: Option<Box<Advice>>,
     pub(crate) thresholds: Thresholds,
     pub(super) selection: Selection,
     pub(super) classes: Vec<Class>,
@@ -129,6 +132,7 @@ impl Report {
             next: (seeds.start, 0),
             seeds,
             fix: FixState::Off,
+            advice: None,
             thresholds: Thresholds::default(),
             selection: Selection::default(),
             classes: Vec::new(),
@@ -141,7 +145,8 @@ impl Report {
     /// Also looks for a fix if any run stays down or loses data. Call it before the first job.
     ///
     /// A fix is a [bash script](Report::fix_script) that changes settings or the layout. It is
-    /// rehearsed, and the report is repeated on the changed cluster.
+    /// rehearsed, and the report is repeated on the changed cluster. For a client library that is
+    /// slow or does not recover, it also looks for options that help.
     #[must_use]
     pub fn with_fix(self) -> Report {
         Report { fix: FixState::Wanted, ..self }
@@ -196,11 +201,13 @@ impl Report {
     }
 
     /// Whether every case has all its runs, and none stays down, loses data or exceeds a limit.
+    /// A chosen client library must recover too.
     pub fn passes(&self) -> bool {
         let exceeds = |tally| self.thresholds.is_exceeded(tally);
         0 < self.runs
             && self.has_all_runs()
             && !self.has_fatal_case()
+            && !self.tallies.iter().any(Tally::has_unrecovered_client)
             && !self.tallies.iter().any(exceeds)
     }
 
@@ -268,6 +275,17 @@ impl Report {
                 self.tallies[*index].add(seed, outcome);
             }
         }
+        if self.cluster.client.is_some()
+            && self.has_all_runs()
+            && matches!(self.fix, FixState::Wanted)
+        {
+            let cases = self
+                .classes
+                .iter()
+                .map(|it| (&self.cases[it.first()], it.cases.len(), &self.tallies[it.first()]));
+            self.advice =
+                Advice::new(cases, self.seeds.clone(), self.thresholds.max_downtime).map(Box::new);
+        }
     }
 
     fn fix_job(&self) -> Job {
@@ -279,6 +297,9 @@ impl Report {
 
 impl Analysis for Report {
     fn next_job(&mut self) -> Option<Job> {
+        if let Some(advice) = self.advice.as_mut().filter(|it| !it.is_done()) {
+            return advice.next_job(&self.cluster);
+        }
         let is_complete = self.has_all_runs();
         match &mut self.fix {
             _ if self.error.is_some() => None,
@@ -292,6 +313,10 @@ impl Analysis for Report {
     }
 
     fn accept(&mut self, output: Output) {
+        if let Some(advice) = self.advice.as_mut().filter(|it| !it.is_done()) {
+            return advice.accept(&self.cluster, output);
+        }
+
         if let FixState::Found(fix) = &mut self.fix {
             if let Err(error) = fix.accept(output) {
                 self.fix = FixState::NotFound(Some(error));
@@ -313,6 +338,7 @@ impl Analysis for Report {
     fn is_done(&self) -> bool {
         match &self.fix {
             _ if self.error.is_some() => true,
+            _ if self.advice.as_ref().is_some_and(|it| !it.is_done()) => false,
             FixState::Off | FixState::NotFound(_) => self.has_all_runs(),
             FixState::Wanted => self.has_all_runs() && !self.has_fatal_case(),
             FixState::Planning => false,
@@ -326,7 +352,8 @@ impl Analysis for Report {
 
     fn progress(&self) -> (u64, u64) {
         let (done, planned) = self.fix.found().map_or((0, 0), |fix| fix.progress());
-        (self.runs + done, self.planned_runs() + planned)
+        let advice = self.advice.as_ref().map_or((0, 0), |it| it.progress());
+        (self.runs + advice.0 + done, self.planned_runs() + advice.1 + planned)
     }
 
     fn estimate(&self) -> Duration {

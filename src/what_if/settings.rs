@@ -1,5 +1,6 @@
 //! What the user can assume or vary: directives, latency and the clients' load.
 
+pub(super) mod client;
 mod directives;
 mod left_out;
 
@@ -9,6 +10,7 @@ pub use directives::{Configured, configure};
 
 use super::conf_text::{MASK, is_password_directive, name_and_value};
 use super::{Cluster, Error};
+use client::is_client_setting;
 
 use crate::shapes::profile::UnknownProfile;
 use crate::shapes::spec::Latency;
@@ -39,6 +41,9 @@ impl Cluster {
     /// | `write-rate` | Writes per second of each client, 1 to 1000; the default is 10 |
     /// | `wait` | Replicas that a client waits for with `WAIT` after each write, 0 (the default) to 9 |
     /// | `server` | The version of all servers, such as `valkey:9.1` |
+    /// | `client` | The library that clients use, such as `lettuce:6.8` |
+    /// | `client-option` | An option of that library, as `NAME=VALUE` |
+    /// | `client.NAME` | The value of its option `NAME` |
     /// | A `redis.conf` directive | Its arguments, applied to all servers |
     ///
     /// # Errors
@@ -69,6 +74,7 @@ impl Cluster {
                     parse_micros(&name, value.trim_matches(['"', '\'']), NODE_TIMEOUTS)? / 1000;
                 self.set_directive(&name, &millis.to_string())?;
             }
+            _ if is_client_setting(&name) => self.assume_client(&name, value)?,
             _ => self.set_directive(&name, value)?,
         }
         Ok(())
@@ -92,7 +98,9 @@ impl Cluster {
         let (mut indices, mut lines) = (Vec::new(), Vec::new());
         for (index, (name, value)) in settings.iter().enumerate() {
             let name = name.trim().to_ascii_lowercase();
-            if [LATENCY, SERVER, WRITE_RATE, WAIT, NODE_TIMEOUT].contains(&name.as_str()) {
+            if [LATENCY, SERVER, WRITE_RATE, WAIT, NODE_TIMEOUT].contains(&name.as_str())
+                || is_client_setting(&name)
+            {
                 self.assume(&name, value).map_err(|error| (index, error))?;
             } else {
                 indices.push(index);
@@ -149,6 +157,7 @@ impl Cluster {
             REPLICAS => {
                 self.masters().map(|master| self.replicas(master.ix).count().to_string()).collect()
             }
+            _ if is_client_setting(name) => return self.client_setting(name),
             _ => self.configs().filter_map(|config| config.get(name)).collect(),
         };
         let value = values.first().filter(|first| values.iter().all(|value| value == *first))?;

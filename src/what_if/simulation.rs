@@ -1,12 +1,12 @@
 //! Starting a cluster, and recording what is done to a copy so that it can be watched.
 
-use super::preconditions::{check_endpoints, check_layout, check_writes};
+use super::preconditions::{check_client, check_endpoints, check_layout, check_writes};
 use super::service::DowntimeMeter;
 use super::{Cluster, Error, Host, clients, data};
 use crate::script::fingerprint;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, Log, World};
+use crate::sim::{Action, Done, Log, World};
 use crate::timeline::Recording;
 use crate::words::{Millis, Rng, Seed, Slot, Time};
 
@@ -44,6 +44,7 @@ impl Simulation {
             check_writes(cluster, copy.world.clone())?;
             check_layout(cluster, &copy.world)?;
             check_endpoints(cluster, &copy.world)?;
+            check_client(cluster, &copy.world)?;
         }
         Ok(copy)
     }
@@ -86,14 +87,15 @@ impl Simulation {
         self.keys.extend(keys);
     }
 
-    /// Applies an action as a replay will; false if the world refuses it.
-    pub(super) fn act(&mut self, action: Action, log: &mut dyn Log) -> bool {
+    /// Applies an action as a replay will; None if the world refuses it.
+    pub(super) fn act(&mut self, action: Action, log: &mut dyn Log) -> Option<Done> {
         let now = self.world.now();
         self.world.run_until(now, log);
-        let is_done = self.world.apply(&action, log).is_ok();
+        let done = self.world.apply(&action, log).ok();
         self.world.run_until(now, log);
-        self.actions.extend(is_done.then(|| (now.micros_since(self.world.spec().start), action)));
-        is_done
+        self.actions
+            .extend(done.is_some().then(|| (now.micros_since(self.world.spec().start), action)));
+        done
     }
 
     pub(super) fn advance(&mut self, span: Millis, log: &mut dyn Log) {

@@ -1,5 +1,6 @@
 //! The runs of one case, summed up. Its size does not depend on their number, nor its contents on their order.
 
+use super::application::{ClientCause, ClientOutcome};
 use super::trial::Outcome;
 use crate::words::Millis;
 use std::cmp::Reverse;
@@ -49,6 +50,55 @@ impl Verdict {
     }
 }
 
+/// The runs of a case, as the chosen client library saw them.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(super) struct ClientTally {
+    /// How many runs had each downtime; None for those in which it has not recovered.
+    downtimes: BTreeMap<Option<Millis>, u64>,
+    duplicated: Option<(u32, u32)>,
+    failed_but_applied: Option<(u32, u32)>,
+}
+
+impl ClientTally {
+    fn of(run: &ClientOutcome) -> ClientTally {
+        ClientTally {
+            downtimes: [(run.downtime.ok(), 1)].into(),
+            duplicated: run.duplicated.map(|count| (count, count)),
+            failed_but_applied: run.failed_but_applied.map(|count| (count, count)),
+        }
+    }
+
+    fn merge(&mut self, other: &ClientTally) {
+        for (downtime, count) in &other.downtimes {
+            *self.downtimes.entry(*downtime).or_default() += count;
+        }
+        self.duplicated = union(self.duplicated, other.duplicated);
+        self.failed_but_applied = union(self.failed_but_applied, other.failed_but_applied);
+    }
+
+    pub(super) fn unrecovered_runs(&self) -> u64 {
+        self.downtimes.get(&None).copied().unwrap_or(0)
+    }
+}
+
+/// The smallest range that contains both.
+fn union(a: Option<(u32, u32)>, b: Option<(u32, u32)>) -> Option<(u32, u32)> {
+    a.into_iter().chain(b).reduce(|a, b| (a.0.min(b.0), a.1.max(b.1)))
+}
+
+/// The minimum, median and maximum of the runs that recover.
+fn spread(downtimes: &BTreeMap<Option<Millis>, u64>) -> Option<[Millis; 3]> {
+    let counts = || downtimes.iter().filter_map(|(downtime, count)| Some(((*downtime)?, *count)));
+    let recovered: u64 = counts().map(|(_, count)| count).sum();
+    let nth = |mut rank: u64| {
+        counts()
+            .find(|(_, count)| rank.checked_sub(*count).map(|left| rank = left).is_none())
+            .map(|(downtime, _)| downtime)
+    };
+    let last = recovered.checked_sub(1)?;
+    Some([nth(0)?, Millis(nth(last / 2)?.0.midpoint(nth(recovered / 2)?.0)), nth(last)?])
+}
+
 /// A summary of the runs of one [`Case`](super::Case), one run per seed.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Tally {
@@ -61,7 +111,9 @@ pub struct Tally {
     pub(super) has_unknown_loss: bool,
     /// The most slots that are down in a run.
     pub(super) slots_down: u32,
+    pub(super) client: ClientTally,
     /// The run that loses data, or else stays down, or else is down longest, with its seed.
+    /// With a client library, its downtime counts before that of the cluster.
     worst: Option<(u64, Outcome)>,
 }
 
@@ -74,6 +126,7 @@ impl Tally {
             lost_writes: outcome.lost_writes.map(|lost| (lost, lost)),
             has_unknown_loss: outcome.lost_writes.is_none() && outcome.downtime.is_some(),
             slots_down: outcome.slots_down,
+            client: outcome.client.as_ref().map(ClientTally::of).unwrap_or_default(),
             worst: Some((seed, outcome)),
         })
     }
@@ -84,14 +137,15 @@ impl Tally {
             *self.downtimes.entry(*downtime).or_default() += count;
         }
         self.verdicts.iter_mut().zip(other.verdicts).for_each(|(own, count)| *own += count);
-        let ranges = self.lost_writes.into_iter().chain(other.lost_writes);
-        self.lost_writes = ranges.reduce(|a, b| (a.0.min(b.0), a.1.max(b.1)));
+        self.lost_writes = union(self.lost_writes, other.lost_writes);
+        self.client.merge(&other.client);
         self.has_unknown_loss |= other.has_unknown_loss;
         self.slots_down = self.slots_down.max(other.slots_down);
         let rank = |(seed, run): &(u64, Outcome)| {
             (
                 run.has_lost_data,
                 run.downtime.is_none(),
+                run.client.as_ref().map(|client| client.downtime),
                 run.downtime,
                 run.lost_writes,
                 Reverse(*seed),
@@ -156,16 +210,44 @@ impl Tally {
     /// Runs that stay up count as zero, and runs that stay down are left out. Returns `None` if
     /// that leaves no runs.
     pub fn downtime(&self) -> Option<[Millis; 3]> {
-        let recovered = self.runs() - self.count(Verdict::StaysDown);
-        let nth = |mut rank: u64| {
-            let mut counts =
-                self.downtimes.iter().filter_map(|(downtime, count)| Some(((*downtime)?, *count)));
-            counts
-                .find(|(_, count)| rank.checked_sub(*count).map(|left| rank = left).is_none())
-                .map(|(downtime, _)| downtime)
-        };
-        let last = recovered.checked_sub(1)?;
-        Some([nth(0)?, Millis(nth(last / 2)?.0.midpoint(nth(recovered / 2)?.0)), nth(last)?])
+        spread(&self.downtimes)
+    }
+
+    /// The minimum, median and maximum time for which the chosen client library could not write.
+    ///
+    /// Returns `None` if none is chosen, or if in any run it has not recovered after 120 s.
+    pub fn client_downtime(&self) -> Option<[Millis; 3]> {
+        spread(&self.client.downtimes).filter(|_| !self.has_unrecovered_client())
+    }
+
+    /// Whether in any run the chosen client library has not recovered after 120 s.
+    pub fn has_unrecovered_client(&self) -> bool {
+        0 < self.client.unrecovered_runs()
+    }
+
+    /// The same, although the cluster recovers in every run.
+    pub(crate) fn has_stuck_client(&self) -> bool {
+        self.has_unrecovered_client() && !self.can_stay_down()
+    }
+
+    pub(crate) fn has_client(&self) -> bool {
+        !self.client.downtimes.is_empty()
+    }
+
+    /// Why the client has not recovered in the worst run.
+    pub(crate) fn client_cause(&self) -> Option<ClientCause> {
+        self.worst()?.1.client.as_ref()?.downtime.err()
+    }
+
+    /// The minimum and maximum number of writes in a run that were applied more than once.
+    /// Returns `None` if no client library is chosen, or the number is unknown.
+    pub fn duplicated_writes(&self) -> Option<(u32, u32)> {
+        self.client.duplicated
+    }
+
+    /// The same for the writes that were applied although their caller got an error.
+    pub fn failed_but_applied_writes(&self) -> Option<(u32, u32)> {
+        self.client.failed_but_applied
     }
 
     /// The minimum and maximum number of acknowledged writes lost in a run.

@@ -8,7 +8,7 @@ use crate::words::Millis;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Thresholds {
-    /// The longest downtime.
+    /// The longest downtime, of the cluster and of the chosen client library.
     pub max_downtime: Option<Millis>,
     /// The most acknowledged writes that may be lost. An unknown number exceeds it.
     pub max_lost_writes: Option<u32>,
@@ -38,6 +38,12 @@ impl Thresholds {
         })
     }
 
+    pub(super) fn exceeds_client_downtime(self, tally: &Tally) -> bool {
+        self.max_downtime.is_some_and(|limit| {
+            tally.has_stuck_client() || tally.client_downtime().is_some_and(|[.., max]| limit < max)
+        })
+    }
+
     pub(super) fn exceeds_lost_writes(self, tally: &Tally) -> bool {
         self.max_lost_writes.is_some_and(|limit| {
             tally.has_unknown_loss
@@ -47,6 +53,8 @@ impl Thresholds {
     }
 
     pub(crate) fn is_exceeded(self, tally: &Tally) -> bool {
-        self.exceeds_downtime(tally) || self.exceeds_lost_writes(tally)
+        self.exceeds_downtime(tally)
+            || self.exceeds_client_downtime(tally)
+            || self.exceeds_lost_writes(tally)
     }
 }

@@ -1,5 +1,6 @@
 //! One run: clients write, a fault is injected, and time passes until the outcome is certain.
 
+use super::application::{Applications, ClientCause, ClientOutcome, MAP_AGE, RECOVERY_LIMIT};
 use super::case::{Case, Fault, isolation};
 use super::cause::{self, Cause, Impact};
 use super::clients::{self, RunLog};
@@ -16,6 +17,8 @@ use serde::{Deserialize, Serialize};
 
 /// How long the clients write before the fault.
 const LEAD_IN: Millis = Millis(500);
+/// How often a client library is checked for its recovery. Commands that it still has queued arrive within this time.
+const CLIENT_TICK: Millis = Millis(1000);
 /// An election that was scheduled during a pause is over this long after it.
 const AFTER_PAUSE: Millis = Millis(3000);
 /// A crashed node without a restart policy is started again after this long.
@@ -44,6 +47,9 @@ pub(crate) struct Outcome {
     pub(crate) promotions: u32,
     /// Why it stays down or loses data.
     pub(crate) causes: Vec<Cause>,
+    /// Set if a client library is chosen.
+    #[serde(default)]
+    pub(crate) client: Option<ClientOutcome>,
 }
 
 /// Times since the last disturbance.
@@ -94,6 +100,8 @@ pub(super) struct Trial {
     pub(super) impact: Impact,
     meter: DowntimeMeter,
     log: RunLog,
+    /// Set if a client library is chosen.
+    applications: Option<Applications>,
 }
 
 /// Runs a case on a settled copy, and returns the copy as it is afterwards.
@@ -133,19 +141,23 @@ fn writers<'a>(cluster: &'a Cluster, world: &World, case: &Case) -> Vec<(&'a Mem
 
 impl Trial {
     /// Starts clients that write to these masters from these places, and lets them connect.
+    /// The first place is outside the fault.
     pub(super) fn start(
         cluster: &Cluster,
         mut copy: Simulation,
         writers: &[(&Member, Place)],
     ) -> Trial {
         let start = copy.world.now();
-        for (delay, action) in clients::start_writers(cluster, writers) {
+        for (delay, action) in clients::start(cluster, writers) {
             copy.world.run_until(start + delay, &mut ());
             copy.act(action, &mut ());
         }
-        copy.advance(Millis(LEAD_IN.0 + clients::connect_time(cluster).0), &mut ());
+        let lead_in = if cluster.client.is_some() { MAP_AGE } else { LEAD_IN };
+        copy.advance(Millis(lead_in.0 + clients::connect_time(cluster).0), &mut ());
         let meter = DowntimeMeter::new(&copy.world, cluster.wait);
-        Trial { copy, impact: Impact::default(), meter, log: RunLog::default() }
+        let outside = writers.first().filter(|_| cluster.client.is_some());
+        let applications = outside.map(|(_, place)| Applications::at(&copy.world, *place));
+        Trial { copy, impact: Impact::default(), meter, log: RunLog::default(), applications }
     }
 
     pub(super) fn world(&self) -> &World {
@@ -216,7 +228,31 @@ impl Trial {
                 break causes;
             }
         };
-        self.outcome(cluster, causes)
+        let mut outcome = self.outcome(cluster, causes);
+        if let Some(applications) = self.applications.clone() {
+            let downtime = match outcome.downtime {
+                Some(own) if RECOVERY_LIMIT < own && !self.impact.has_script => {
+                    Err(ClientCause::ClusterDown)
+                }
+                Some(_) => self.wait_for(&applications),
+                None => Err(ClientCause::ClusterDown),
+            };
+            outcome.client = Some(applications.outcome(self.world(), downtime));
+        }
+        outcome
+    }
+
+    /// Goes on after the cluster has recovered, until the applications have too or their time is up.
+    fn wait_for(&mut self, applications: &Applications) -> Result<Millis, ClientCause> {
+        let settled = self.world().now();
+        loop {
+            let downtime = applications.downtime(self.world(), settled);
+            let until = self.world().now() + CLIENT_TICK;
+            while self.step(until) {}
+            if let Some(downtime) = downtime {
+                return downtime;
+            }
+        }
     }
 
     fn outcome(&mut self, cluster: &Cluster, mut causes: Vec<Cause>) -> Outcome {
@@ -252,6 +288,7 @@ impl Trial {
             has_lost_data,
             promotions: self.log.promotions,
             causes,
+            client: None,
         }
     }
 

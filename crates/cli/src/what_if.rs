@@ -205,7 +205,8 @@ fn compare(
         Format::Text if options.quiet => comparison.to_table(options.lang),
         Format::Text => comparison.to_text(options.lang),
     };
-    Ok((output, if comparison.has_runs() { Status::Passed } else { Status::NoVerdict }))
+    let status = Status::of(!comparison.has_unrecovered_client());
+    Ok((output, if comparison.has_runs() { status } else { Status::NoVerdict }))
 }
 
 fn search(

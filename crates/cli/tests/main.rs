@@ -32,3 +32,4 @@ mod usage;
 mod verdicts;
 mod versions;
 mod what_if;
+mod what_if_clients;

@@ -156,12 +156,19 @@ impl WhatIf {
             .filter(|case| *case < report.cases.len())
             .or_else(|| report.cases().position(|(_, tally)| tally.can_lose_data()))
             .or_else(|| report.cases().position(|(_, tally)| tally.can_stay_down()))
+            .or_else(|| report.cases().position(|(_, tally)| tally.has_stuck_client()))
             .or_else(|| report.cases().position(|(_, tally)| report.thresholds.is_exceeded(tally)))
     }
 
     /// The id of the element that gets the focus after a run was watched.
     pub(crate) fn focus(&self) -> &'static str {
         if self.selected.is_some() { "what-if-selected" } else { "what-if-title" }
+    }
+
+    /// The client options that the report has confirmed, as a value of the option `client-option`.
+    fn advised_options(&self) -> Option<String> {
+        let found = self.report()?.advice.as_ref()?.confirmed()?;
+        Some(output::client::changed_options(found.client).join(","))
     }
 
     /// Whether the open tool waits for a cluster that is up and has settled.
@@ -266,6 +273,7 @@ impl WhatIf {
         match name {
             "tool" => self.selected = None,
             "vary" => self.options.set("values", ""),
+            what_if::CLIENT => self.options.clear_client_options(),
             "example" | "file" => {
                 self.options.set("example", "");
                 self.options.set("file", "");

@@ -2,13 +2,14 @@
 
 use super::error::TaskError;
 use crate::app::run::Run;
+use crate::client::ClientConfig;
 use crate::compose::Files;
 use crate::say::Lang;
 use crate::seam::view::navigation::what_if_option;
 use crate::what_if::{
-    Analysis, Cluster, Comparison, FaultKind, Goal, Host, LATENCY, NODE_TIMEOUT, RUNS_PER_SEED,
-    Rehearsal, Report, Script, Search, Thresholds, WAIT, WRITE_RATE, parse_directives,
-    parse_number,
+    Analysis, CLIENT, CLIENT_OPTION, Cluster, Comparison, Goal, Host, LATENCY, NODE_TIMEOUT,
+    RUNS_PER_SEED, Rehearsal, Report, Script, Search, Thresholds, WAIT, WRITE_RATE, option_setting,
+    parse_directives, parse_number,
 };
 use std::collections::BTreeMap;
 
@@ -98,7 +99,15 @@ pub(crate) struct Options(BTreeMap<&'static str, String>);
 impl Options {
     pub(super) fn of_pairs(pairs: &[(String, String)]) -> Options {
         let mut options = Options::default();
-        pairs.iter().for_each(|(name, value)| options.set(name, value));
+        for (name, value) in pairs {
+            match options.get(name) {
+                earlier if name == CLIENT_OPTION && !earlier.is_empty() => {
+                    let both = format!("{earlier},{value}");
+                    options.set(name, &both);
+                }
+                _ => options.set(name, value),
+            }
+        }
         options
     }
 
@@ -146,7 +155,7 @@ impl Options {
     /// Those that the open tool's results depend on.
     pub(super) fn relevant(&self) -> Options {
         let is_shared = |name: &str| {
-            ["tool", "omitted"].contains(&name)
+            ["tool", "omitted", CLIENT, CLIENT_OPTION].contains(&name)
                 || MULTILINE.contains(&name)
                 || ASSUMPTIONS.iter().any(|(it, _)| *it == name)
         };
@@ -163,15 +172,28 @@ impl Options {
         }
     }
 
+    /// The chosen client library with those of its options that are valid.
+    pub(super) fn client(&self) -> Option<ClientConfig> {
+        let mut client = ClientConfig::parse(self.0.get(CLIENT)?).ok()?;
+        // The analysis reports the others.
+        self.list(CLIENT_OPTION).into_iter().for_each(|option| _ = client.assign(option));
+        Some(client)
+    }
+
+    /// Removes what belongs to the chosen library, before another is chosen.
+    pub(super) fn clear_client_options(&mut self) {
+        let options = self.client().map_or(&[][..], |client| client.preset().options);
+        if options.iter().any(|option| option_setting(option) == self.get("vary")) {
+            self.set("vary", "");
+            self.set("values", "");
+        }
+        self.set(CLIENT_OPTION, "");
+    }
+
     /// The names of the faults that a search may use.
     pub(super) fn faults(&self) -> Vec<&str> {
         match self.get("faults") {
-            // A forced failover is an operator's choice, and would often be the first hit.
-            "" => FaultKind::ALL
-                .into_iter()
-                .filter(|kind| *kind != FaultKind::Failover)
-                .map(FaultKind::name)
-                .collect(),
+            "" => Search::default_faults(self.get("goal")).split(',').collect(),
             NO_FAULTS => Vec::new(),
             names => names.split(',').collect(),
         }
@@ -183,6 +205,8 @@ impl Options {
             ASSUMPTIONS.into_iter().map(|(name, setting)| (setting, self.get(name).trim()));
         let mut all = parse_directives(self.get("conf"));
         all.extend(fields.filter(|(_, value)| !value.is_empty()));
+        all.extend(Some((CLIENT, self.get(CLIENT).trim())).filter(|(_, name)| !name.is_empty()));
+        all.extend(self.list(CLIENT_OPTION).into_iter().map(|option| (CLIENT_OPTION, option)));
         all.into_iter().map(|(name, value)| (name.into(), value.into())).collect()
     }
 

@@ -19,6 +19,7 @@ impl Cluster {
         Ok(Cluster {
             write_rate: self.write_rate,
             wait: self.wait,
+            client: self.client.clone(),
             stopped_owners: self.stopped_owners.clone(),
             assumed: self.assumed.clone(),
             ignored: self.ignored.clone(),

@@ -54,7 +54,9 @@ impl Fix {
     fn new(original: &Report, Changed { cluster, plan, start }: Changed) -> Result<Fix, Error> {
         let time = time_per_seed(&cluster, &plan.steps);
         let seeds = (USUAL_TIME.as_millis() / time.as_millis().max(1)).clamp(1, MAX_SEEDS);
-        let rehearsal = Rehearsal::new(start.0, 0..seeds as u64, start.1)?;
+        // The script is judged by what it does to the cluster.
+        let before = Cluster { client: None, client_options: Vec::new(), ..start.0 };
+        let rehearsal = Rehearsal::new(before, 0..seeds as u64, start.1)?;
         let rehearsal = if time <= MAX_TIME { rehearsal } else { rehearsal.without_failures() };
         let (report, fatal_before) = (original.repeat_on(cluster)?, fatal_cases(original));
         Ok(Fix { plan, rehearsal, report, fatal_before })

@@ -1,6 +1,7 @@
 //! One case and its runs as sentences and as JSON.
 
-use super::optional;
+use super::client::{self, ClientJson};
+use super::{Spread, optional};
 use crate::say::{Arg, Lang, text, word};
 use crate::what_if::cause::Cause;
 use crate::what_if::trial::Outcome;
@@ -195,15 +196,8 @@ pub(crate) fn explanation(lang: Lang, cluster: &Cluster, case: &Case, tally: &Ta
             },
         ));
     }
+    sentences.extend(client::explanation(lang, tally));
     sentences.join(" ")
-}
-
-#[derive(Serialize)]
-struct Spread {
-    min: u64,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    median: Option<u64>,
-    max: u64,
 }
 
 #[derive(Serialize)]
@@ -231,6 +225,8 @@ pub(super) struct TallyJson {
     data_lost: Option<bool>,
     slots_down: Option<u32>,
     worst_seed: Option<u64>,
+    #[serde(flatten)]
+    client: Option<ClientJson>,
 }
 
 pub(super) fn case_json<'a>(cluster: &'a Cluster, case: &'a Case, tally: &Tally) -> CaseJson<'a> {
@@ -269,6 +265,7 @@ pub(super) fn csv_cells(case: Option<&Case>, tally: &Tally) -> Vec<String> {
     cells.extend([0, 1, 2].map(|nth| optional(tally.downtime().map(|all| all[nth].0))));
     cells.extend([optional(min), optional(max), lost_data, optional(data_lost(tally))]);
     cells.extend([tally.slots_down.to_string(), optional(case.and_then(disk))]);
+    cells.extend(client::csv_cells(tally));
     cells
 }
 
@@ -280,16 +277,9 @@ pub(super) fn tally_json(tally: &Tally) -> TallyJson {
         cause: causes(tally).first().map(Cause::name),
         causes: causes(tally).iter().map(Cause::name).collect(),
         runs: Verdict::OF_RUNS.map(|verdict| (verdict.name(), tally.count(verdict))).into(),
-        downtime_ms: tally.downtime().map(|[min, median, max]| Spread {
-            min: min.0,
-            median: Some(median.0),
-            max: max.0,
-        }),
-        lost_writes: tally.lost_writes().map(|(min, max)| Spread {
-            min: min.into(),
-            median: None,
-            max: max.into(),
-        }),
+        downtime_ms: tally.downtime().map(Spread::of_times),
+        lost_writes: tally.lost_writes().map(Spread::of_counts),
+        client: client::tally_json(tally),
         worst_seed: tally.worst().map(|(seed, _)| *seed),
     }
 }

@@ -2,13 +2,14 @@
 
 use super::case::{CaseJson, case_json, reason, tally_verdict};
 use super::{
-    AssumptionsJson, assumptions_json, assumptions_text, case_title, downtime, exact_seconds, json,
-    lost_writes, optional, slots_down,
+    AssumptionsJson, assumptions_json, assumptions_text, case_title, client, downtime,
+    exact_seconds, json, lost_writes, optional, slots_down,
 };
 use crate::say::{Lang, text, word};
 use crate::table_text::{aligned, csv_of};
+use crate::what_if::application::{ClientCause, ClientOutcome};
 use crate::what_if::compare::Row;
-use crate::what_if::{Analysis, Comparison, LATENCY, NODE_TIMEOUT, Verdict};
+use crate::what_if::{Analysis, CLIENT, Comparison, LATENCY, NODE_TIMEOUT, Verdict};
 use crate::words::Millis;
 use serde::Serialize;
 use std::ops::Range;
@@ -33,6 +34,7 @@ pub(crate) fn value(lang: Lang, comparison: &Comparison, row: &Row) -> String {
             .value
             .parse::<crate::shapes::Profile>()
             .map_or_else(|_| row.value.clone(), |it| it.to_string()),
+        (CLIENT, _) => row.client().map_or_else(|| row.value.clone(), client::label),
         (LATENCY, _) => format!("{} ms", row.value),
         _ if row.value.is_empty() => "\"\"".into(),
         _ => row.value.clone(),
@@ -56,27 +58,24 @@ pub(super) fn needless_failovers(lang: Lang, row: &Row) -> String {
 
 /// The headings, and a line for each value that has runs.
 pub(crate) fn table(lang: Lang, comparison: &Comparison) -> Vec<Vec<String>> {
-    let columns = [
-        "what-if-result",
-        "what-if-downtime",
-        "what-if-lost-writes",
-        "what-if-needless",
-        "what-if-slots-down",
-    ]
-    .map(|id| word(lang, id));
+    let has_client = comparison.has_client();
+    let mut columns = vec!["what-if-result", "what-if-downtime"];
+    columns.extend(has_client.then_some("what-if-client-downtime"));
+    columns.extend(["what-if-lost-writes", "what-if-needless", "what-if-slots-down"]);
+    let columns = columns.into_iter().map(|id| word(lang, id));
     let line = |row: &Row| {
         let tally = row.tally();
         let result =
             [tally_verdict(lang, &tally), reason(lang, &comparison.cluster, &tally)].join(": ");
         let result = result.trim_end_matches(": ").to_owned();
-        vec![
-            label(lang, comparison, row),
-            result,
-            downtime(lang, &tally),
+        let mut cells = vec![label(lang, comparison, row), result, downtime(lang, &tally)];
+        cells.extend(has_client.then(|| client::cell(lang, &tally)));
+        cells.extend([
             lost_writes(lang, &tally),
             needless_failovers(lang, row),
             slots_down(lang, &tally),
-        ]
+        ]);
+        cells
     };
     let head = [comparison.setting.clone()].into_iter().chain(columns).collect();
     [head]
@@ -91,6 +90,42 @@ pub(crate) fn caption(lang: Lang, comparison: &Comparison) -> String {
     text(lang, "what-if-compare-caption", &[("fault", fault.into()), ("pause", pause.into())])
 }
 
+/// What the comparison assumes about its clients, unless its cluster says that already.
+pub(crate) fn client_assumption(lang: Lang, comparison: &Comparison) -> Option<String> {
+    (comparison.has_client() && comparison.cluster.client.is_none())
+        .then(|| client::assumption(lang, &comparison.cluster))
+}
+
+/// Why clients do not recover, and what the pause does to their writes. Values with the same note share it.
+fn client_notes(lang: Lang, comparison: &Comparison) -> Vec<String> {
+    let mut notes: Vec<(String, Vec<String>)> = Vec::new();
+    for row in comparison.rows.iter().filter(|row| row.client().is_some()) {
+        let (tally, pause) = (row.tally(), case_title(lang, &comparison.cases[1]));
+        let stuck = tally.has_stuck_client().then(|| client::explanation(lang, &tally).join(" "));
+        let paused = client::wrong_writes(lang, &row.pause_tally());
+        for note in stuck.into_iter().chain(paused.iter().map(|it| format!("{it} ({pause})"))) {
+            let name = value(lang, comparison, row);
+            match notes.iter_mut().find(|(known, _)| *known == note) {
+                Some((_, names)) => names.push(name),
+                None => notes.push((note, vec![name])),
+            }
+        }
+    }
+    notes.iter().map(|(note, names)| format!("{}: {note}", names.join(", "))).collect()
+}
+
+const CLIENT_CSV_HEAD: [&str; 4] =
+    ["client_downtime_ms", "client_cause", "duplicated_writes", "failed_but_applied_writes"];
+
+fn client_cells(run: &ClientOutcome) -> [String; 4] {
+    [
+        optional(run.downtime.ok().map(|span| span.0)),
+        optional(run.downtime.err().map(ClientCause::name)),
+        optional(run.duplicated),
+        optional(run.failed_but_applied),
+    ]
+}
+
 #[derive(Serialize)]
 struct ValueJson<'a> {
     value: &'a str,
@@ -98,6 +133,8 @@ struct ValueJson<'a> {
     error: Option<String>,
     case: Option<CaseJson<'a>>,
     needless_failovers: usize,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pause: Option<client::ClientJson>,
 }
 
 #[derive(Serialize)]
@@ -109,7 +146,8 @@ struct ComparisonJson<'a> {
 }
 
 impl Comparison {
-    /// Sentences about the values that could not be tried, and about a setting that made no difference.
+    /// Sentences about the values that could not be tried, about client libraries, and about a
+    /// setting that made no difference.
     pub fn notes(&self, lang: Lang) -> Vec<String> {
         let rows = &self.rows;
         let failed =
@@ -119,6 +157,7 @@ impl Comparison {
             && rows.iter().all(|row| !row.runs.is_empty() && row.runs == rows[0].runs);
         rows.iter()
             .filter_map(failed)
+            .chain(client_notes(lang, self))
             .chain(is_same.then(|| word(lang, "what-if-no-effect")))
             .collect()
     }
@@ -133,11 +172,9 @@ impl Comparison {
     pub fn to_text(&self, lang: Lang) -> String {
         let head =
             format!("{}\n{}\n{}\n", headline(lang, self), intro(lang, self), caption(lang, self));
-        format!(
-            "{head}\n{}{}",
-            self.to_table(lang),
-            assumptions_text(lang, &self.cluster, &super::headline::guesses(lang, &self.cluster))
-        )
+        let mut own = super::headline::guesses(lang, &self.cluster);
+        own.extend(client_assumption(lang, self));
+        format!("{head}\n{}{}", self.to_table(lang), assumptions_text(lang, &self.cluster, &own))
     }
 
     /// The results as one line of JSON, with a summary for each value.
@@ -151,6 +188,7 @@ impl Comparison {
                 .is_none()
                 .then(|| case_json(&self.cluster, &self.cases[0], &row.tally())),
             needless_failovers: row.needless_failovers(),
+            pause: client::tally_json(&row.pause_tally()),
         });
         let assumptions = assumptions_json(&self.cluster);
         json(&ComparisonJson {
@@ -164,10 +202,11 @@ impl Comparison {
     /// The results as CSV, with a header and a row for each value and seed.
     pub fn to_csv(&self) -> String {
         let head = "setting value seed case verdict downtime_ms full_outage_ms lost_writes needless_failover slots_down";
-        let mut lines = vec![head.split(' ').map(str::to_owned).collect()];
+        let client_head = CLIENT_CSV_HEAD.into_iter().filter(|_| self.has_client());
+        let mut lines = vec![head.split(' ').chain(client_head).map(str::to_owned).collect()];
         for row in &self.rows {
             lines.extend(row.runs.iter().map(|(seed, [outcome, paused])| {
-                vec![
+                let cells = [
                     self.setting.clone(),
                     row.value.clone(),
                     seed.to_string(),
@@ -178,7 +217,8 @@ impl Comparison {
                     optional(outcome.lost_writes),
                     (0 < paused.promotions).to_string(),
                     outcome.slots_down.to_string(),
-                ]
+                ];
+                cells.into_iter().chain(outcome.client.iter().flat_map(client_cells)).collect()
             }));
         }
         csv_of(&lines)

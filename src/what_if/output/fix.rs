@@ -83,6 +83,10 @@ fn verification(lang: Lang, Fix { plan, rehearsal, report, .. }: &Fix) -> Vec<St
     ];
     let mut result = if all.is_fatal() { remaining(lang, report) } else { Vec::new() };
     result.extend(ids.into_iter().filter(|it| it.0).map(|(_, id)| text(lang, id, &args)));
+    let stuck = report.tallies.iter().filter(|tally| tally.has_stuck_client()).count();
+    result.extend(
+        (0 < stuck).then(|| text(lang, "what-if-fix-client-remains", &[("count", stuck.into())])),
+    );
     let recovered = Tally::sum(report.tallies.iter().filter(|tally| !tally.is_fatal()));
     [result, exceeded(lang, report.thresholds, &recovered)].concat()
 }
@@ -116,6 +120,10 @@ fn remaining(lang: Lang, report: &Report) -> Vec<String> {
     ];
     let limits = limits.into_iter().filter(|(applies, _)| *applies).map(|(_, id)| word(lang, id));
     [text(lang, "what-if-fix-remains", &args)].into_iter().chain(limits).collect()
+}
+
+fn remains(tally: &Tally) -> bool {
+    tally.is_fatal() || tally.has_unrecovered_client()
 }
 
 fn names(lang: Lang, cluster: &Cluster, nodes: &[ContainerIx]) -> String {
@@ -223,8 +231,8 @@ pub(super) fn to_json(report: &Report) -> Option<FixJson<'_>> {
     let rehearsal = report.fix.found().map(|fix| &fix.rehearsal).filter(|it| it.has_failures);
     Some(FixJson {
         steps: nodes.map(|(step, node)| step_json(&last.cluster, step, node)).collect(),
-        complete: !last.has_fatal_case(),
-        remaining: last.cases().filter(|it| it.1.is_fatal()).map(|(case, _)| case.id()).collect(),
+        complete: !last.tallies.iter().any(remains),
+        remaining: last.cases().filter(|it| remains(it.1)).map(|(case, _)| case.id()).collect(),
         after: after.map(|(case, tally)| case_json(&last.cluster, case, tally)).collect(),
         script: report.fix_script(),
         notes: result,

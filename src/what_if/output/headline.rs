@@ -106,6 +106,13 @@ pub(super) fn cost(lang: Lang, cluster: &Cluster, runs: &Tally) -> Option<String
     Some(text(lang, id, &args))
 }
 
+/// The sentence about the [`cost`] of the failures that the cluster recovers from.
+pub(super) fn recovered_cost(lang: Lang, cluster: &Cluster, cost: String) -> String {
+    let id =
+        if cluster.client.is_some() { "what-if-cost-cluster" } else { "what-if-cost-recovered" };
+    text(lang, id, &[("cost", cost.into())])
+}
+
 /// The limits that these runs exceed.
 pub(super) fn exceeded(lang: Lang, thresholds: Thresholds, runs: &Tally) -> Vec<String> {
     let downtime = thresholds.max_downtime.filter(|_| thresholds.exceeds_downtime(runs));
@@ -114,5 +121,11 @@ pub(super) fn exceeded(lang: Lang, thresholds: Thresholds, runs: &Tally) -> Vec<
         .map(|it| text(lang, "what-if-over-downtime", &[("time", exact_seconds(lang, it).into())]));
     let lost =
         lost.map(|it| text(lang, "what-if-over-lost-writes", &[("count", u64::from(it).into())]));
-    downtime.into_iter().chain(lost).collect()
+    let client = thresholds
+        .max_downtime
+        .filter(|_| downtime.is_none() && thresholds.exceeds_client_downtime(runs))
+        .map(|it| {
+            text(lang, "what-if-over-client-downtime", &[("time", exact_seconds(lang, it).into())])
+        });
+    downtime.into_iter().chain(client).chain(lost).collect()
 }

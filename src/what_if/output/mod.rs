@@ -1,6 +1,7 @@
 //! Results as sentences and tables for the page and the command line, and as JSON, CSV and SVG.
 
 pub(crate) mod case;
+pub(crate) mod client;
 pub(crate) mod compare;
 pub(crate) mod fix;
 pub(crate) mod headline;
@@ -13,6 +14,7 @@ pub(crate) mod table;
 use super::cause::Cause;
 use super::settings::millis;
 use super::{Case, Cluster, Fault, Scope, Tally};
+
 use crate::say::{Lang, text, word};
 use crate::shapes::Profile;
 use crate::words::order::Arrange;
@@ -57,12 +59,20 @@ pub(crate) fn downtime(lang: Lang, tally: &Tally) -> String {
     match tally.downtime() {
         None if tally.runs() == 0 => word(lang, "what-if-unknown"),
         None => word(lang, "what-if-until-repaired"),
-        Some([.., Millis(0)]) => word(lang, "what-if-no-downtime"),
-        Some([min, median, max]) if tenths(min) == tenths(max) => seconds(lang, median),
-        Some([min, median, max]) => {
-            format!("{} ({}–{})", seconds(lang, median), tenths(min), tenths(max))
-        }
+        Some(range) => time_range(lang, range),
     }
+}
+
+fn time_range(lang: Lang, [min, median, max]: [Millis; 3]) -> String {
+    match max {
+        Millis(0) => word(lang, "what-if-no-downtime"),
+        _ if tenths(min) == tenths(max) => seconds(lang, median),
+        _ => format!("{} ({}–{})", seconds(lang, median), tenths(min), tenths(max)),
+    }
+}
+
+fn count_range((min, max): (u32, u32)) -> String {
+    if min == max { min.to_string() } else { format!("{min}–{max}") }
 }
 
 pub(crate) fn lost_writes(lang: Lang, tally: &Tally) -> String {
@@ -75,8 +85,7 @@ pub(crate) fn lost_writes(lang: Lang, tally: &Tally) -> String {
             word(lang, "what-if-unknown")
         }
         None => word(lang, "what-if-unknown"),
-        Some((min, max)) if min == max => min.to_string(),
-        Some((min, max)) => format!("{min}–{max}"),
+        Some(range) => count_range(range),
     }
 }
 
@@ -163,7 +172,16 @@ pub(crate) fn settings(lang: Lang, cluster: &Cluster) -> String {
     let assumed: Vec<String> = cluster.assumed.iter().cloned().chain(wait).collect();
     let assumed = (!assumed.is_empty())
         .then(|| text(lang, "what-if-assumed", &[("settings", assumed.join("; ").into())]));
-    [text(lang, "what-if-settings", &args)].into_iter().chain(assumed).collect::<Vec<_>>().join(" ")
+    let client = cluster
+        .client
+        .iter()
+        .map(|it| text(lang, "what-if-settings-client", &[("client", client::label(it).into())]));
+    [text(lang, "what-if-settings", &args)]
+        .into_iter()
+        .chain(client)
+        .chain(assumed)
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// What every result rests on.
@@ -180,7 +198,8 @@ pub(crate) fn assumptions(lang: Lang, cluster: &Cluster) -> Vec<String> {
     let ignored = (!cluster.ignored.is_empty()).then(|| {
         text(lang, "what-if-assume-ignored", &[("names", cluster.ignored.join(", ").into())])
     });
-    ids.map(|id| word(lang, id)).chain(ignored).collect()
+    let library = cluster.client.iter().flat_map(|_| [client::assumption(lang, cluster)]);
+    ids.map(|id| word(lang, id)).chain(library).chain(ignored).collect()
 }
 
 /// The end of a text report.
@@ -204,6 +223,8 @@ struct AssumptionsJson<'a> {
     ignored_directives: &'a [String],
     servers: Vec<&'static str>,
     guessed_hosts: Vec<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    client: Option<client::ConfigJson>,
 }
 
 fn assumptions_json(cluster: &Cluster) -> AssumptionsJson<'_> {
@@ -216,6 +237,25 @@ fn assumptions_json(cluster: &Cluster) -> AssumptionsJson<'_> {
         ignored_directives: &cluster.ignored,
         servers: profiles(cluster).into_iter().map(Profile::name).collect(),
         guessed_hosts: headline::guessed_hosts(cluster),
+        client: cluster.client.as_ref().map(client::config_json),
+    }
+}
+
+#[derive(Serialize)]
+struct Spread {
+    min: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    median: Option<u64>,
+    max: u64,
+}
+
+impl Spread {
+    fn of_times([min, median, max]: [Millis; 3]) -> Spread {
+        Spread { min: min.0, median: Some(median.0), max: max.0 }
+    }
+
+    fn of_counts((min, max): (u32, u32)) -> Spread {
+        Spread { min: min.into(), median: None, max: max.into() }
     }
 }
 

@@ -1,7 +1,7 @@
 //! A comparison's dot plots, as shapes for the page and as an SVG file. Lengths are in pixels.
 
 use super::compare::{headline, label, needless_failovers, value};
-use super::{case_title, downtime, lost_writes, seconds};
+use super::{case_title, client, downtime, lost_writes, seconds};
 use crate::say::{Lang, text, word};
 use crate::seam::view::curve::Point;
 use crate::seam::view::diagram::Shape;
@@ -42,6 +42,7 @@ pub(crate) struct Plot {
 /// What one plot shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Measure {
+    ClientDowntime,
     Downtime,
     FullOutage,
     LostWrites,
@@ -52,6 +53,7 @@ impl Measure {
     /// In milliseconds, writes or promotions.
     fn of(self, [outcome, paused]: &[Outcome; 2]) -> Option<u64> {
         match self {
+            Measure::ClientDowntime => outcome.client.as_ref()?.downtime.ok().map(|span| span.0),
             Measure::Downtime => outcome.downtime.map(|span| span.0),
             Measure::FullOutage => outcome.full_outage.map(|span| span.0),
             Measure::LostWrites => outcome.lost_writes.map(u64::from),
@@ -61,6 +63,7 @@ impl Measure {
 
     fn title(self, lang: Lang, comparison: &Comparison) -> String {
         let (id, case) = match self {
+            Measure::ClientDowntime => ("what-if-client-downtime", 0),
             Measure::Downtime => ("what-if-downtime", 0),
             Measure::FullOutage => ("what-if-full-outage", 0),
             Measure::LostWrites => ("what-if-lost-writes", 0),
@@ -73,6 +76,7 @@ impl Measure {
         match self {
             _ if row.error().is_some() => word(lang, "what-if-not-tried"),
             _ if row.runs.is_empty() => String::new(),
+            Measure::ClientDowntime => client::downtime(lang, &row.tally()),
             Measure::Downtime => downtime(lang, &row.tally()),
             Measure::FullOutage => String::new(),
             Measure::LostWrites => lost_writes(lang, &row.tally()),
@@ -83,6 +87,7 @@ impl Measure {
     fn describe(self, lang: Lang, value: Option<u64>) -> String {
         match (self, value) {
             (Measure::LostWrites, None) => word(lang, "what-if-unknown"),
+            (Measure::ClientDowntime, None) => word(lang, "what-if-client-stuck"),
             (_, None) => word(lang, "what-if-stays-down"),
             (Measure::LostWrites, Some(count)) => {
                 text(lang, "what-if-dot-lost", &[("count", count.into())])
@@ -117,6 +122,7 @@ impl Plot {
         let full_outage =
             (comparison.setting == "cluster-require-full-coverage").then_some(Measure::FullOutage);
         for measure in [
+            comparison.has_client().then_some(Measure::ClientDowntime),
             Some(Measure::Downtime),
             full_outage,
             Some(Measure::LostWrites),

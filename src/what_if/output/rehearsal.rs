@@ -1,11 +1,11 @@
 //! A rehearsal as sentences, tables, JSON and CSV.
 
 use super::case::{self, CSV_HEAD, CaseJson, TallyJson, case_json, csv_cells, tally_json};
-use super::headline::{Headline, cost, exceeded, guesses, qualified};
+use super::headline::{Headline, cost, exceeded, guesses, qualified, recovered_cost};
 use super::table::{self, Entry, Row, RowBuilder, Table, joined};
 use super::{
-    AssumptionsJson, assumptions_json, assumptions_text, case_title, exact_seconds, json, list,
-    optional, seconds,
+    AssumptionsJson, assumptions_json, assumptions_text, case_title, client, exact_seconds, json,
+    list, optional, seconds,
 };
 use crate::say::{Lang, text, word};
 use crate::table_text::csv_of;
@@ -76,9 +76,11 @@ fn title(lang: Lang, rehearsal: &Rehearsal) -> String {
         (first.is_some_and(|it| it.broken_replica.is_some()), "what-if-script-breaks-sync"),
         (first.is_some_and(|it| it.has_split_passwords), "what-if-script-splits-passwords"),
         (rehearsal.fails_undisturbed(), "what-if-script-loses-writes"),
+        (undisturbed.has_stuck_client(), "what-if-script-client-stuck"),
         (!exposed.is_empty() && loses_data, "what-if-script-exposes-data"),
         (!exposed.is_empty(), "what-if-script-exposes"),
         (0 < fatal_at(rehearsal, Moment::After), "what-if-script-weak-after"),
+        (rehearsal.has_stuck_client(), "what-if-script-client-stuck.after-failure"),
         (!rehearsal.passes(), "what-if-script-over-limit"),
         (first.is_some_and(|it| it.depends_on_keys), "what-if-script-needs-keys"),
         (first.is_some_and(|it| it.steps == 0), "what-if-script-no-change"),
@@ -120,10 +122,7 @@ pub(crate) fn headline(lang: Lang, rehearsal: &Rehearsal) -> Headline {
         .iter()
         .filter(|(key, runs)| key.0 != Moment::Before && !runs.tally.is_fatal());
     let recovered = Tally::sum(during.map(|(_, runs)| &runs.tally));
-    details.extend(
-        cost(lang, cluster, &recovered)
-            .map(|it| text(lang, "what-if-cost-recovered", &[("cost", it.into())])),
-    );
+    details.extend(cost(lang, cluster, &recovered).map(|it| recovered_cost(lang, cluster, it)));
     details.extend(exceeded(lang, rehearsal.thresholds, &Tally::sum([undisturbed, &recovered])));
     let [before, after] = [Moment::Before, Moment::After].map(|moment| fatal_at(rehearsal, moment));
     if 0 < before + after {
@@ -133,6 +132,7 @@ pub(crate) fn headline(lang: Lang, rehearsal: &Rehearsal) -> Headline {
             &[("before", before.into()), ("after", after.into())],
         ));
     }
+    details.extend(client::summary(lang, cluster, &rehearsal.tallies().collect::<Vec<_>>()));
     details.extend(advice(lang, rehearsal));
     details.extend(guesses(lang, cluster));
     Headline { title: title(lang, rehearsal), details }
@@ -245,10 +245,13 @@ fn worst_of(lang: Lang, rehearsal: &Rehearsal, mut row: Row) -> Row {
     row.verdict = case::run_verdict(lang, worst);
     row.reason = match worst.causes.first() {
         Some(cause) => joined(&[&case::cause_label(lang, cluster, cause), &share], " "),
-        None if row.fails => word(lang, "what-if-over-limit"),
+        None if row.fails && !row.tally.has_stuck_client() => word(lang, "what-if-over-limit"),
         None => String::new(),
     };
-    row.explanation = case::why(lang, cluster, worst, false).join(" ");
+    row.explanation =
+        [case::why(lang, cluster, worst, false), client::explanation(lang, &row.tally)]
+            .concat()
+            .join(" ");
     if verdict == Verdict::StaysDown {
         row.downtime = word(lang, "what-if-until-repaired");
     }
@@ -272,6 +275,7 @@ pub(crate) fn tables(lang: Lang, rehearsal: &Rehearsal) -> Vec<Table> {
         match (moment, runs.tally.is_fatal()) {
             _ if rehearsal.is_finding(moment, runs) => findings.push((moment, entry)),
             (Moment::Before, true) => before.push(entry),
+            (Moment::Before, false) if runs.tally.has_stuck_client() => before.push(entry),
             (Moment::At(_) | Moment::After, false) => rest.push(entry),
             _ => {}
         }
@@ -391,8 +395,10 @@ impl Rehearsal {
 
     /// The results as CSV, with a row for the undisturbed runs and for each failure at each line.
     pub fn to_csv(&self) -> String {
-        let head =
-            ["when", "line", "called_from", "exposed"].into_iter().chain(CSV_HEAD.split(' '));
+        let head = ["when", "line", "called_from", "exposed"]
+            .into_iter()
+            .chain(CSV_HEAD.split(' '))
+            .chain(client::csv_head(&self.cluster));
         let own = [
             ["undisturbed", "", "", ""].map(String::from).into(),
             csv_cells(None, &self.undisturbed),

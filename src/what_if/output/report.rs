@@ -1,9 +1,9 @@
 //! A report as sentences, tables, JSON and CSV.
 
 use super::case::{CSV_HEAD, CaseJson, case_json, csv_cells, group, roles};
-use super::headline::{Headline, cost, exceeded, guesses, qualified, reservations};
+use super::headline::{Headline, cost, exceeded, guesses, qualified, recovered_cost, reservations};
 use super::table::{self, Entry, Row, RowBuilder, Table};
-use super::{AssumptionsJson, assumptions_json, assumptions_text, fix, json, slots_down};
+use super::{AssumptionsJson, assumptions_json, assumptions_text, client, fix, json, slots_down};
 use crate::say::{Lang, text, word};
 use crate::table_text::csv_of;
 use crate::what_if::{Fault, Report, Scope, Tally};
@@ -17,11 +17,15 @@ fn title(lang: Lang, report: &Report) -> String {
         |holds: &dyn Fn(&Tally) -> bool| report.tallies.iter().filter(|it| holds(it)).count();
     let (down, data) = (count(&Tally::can_stay_down), count(&Tally::can_lose_data));
     let over = count(&|tally| report.thresholds.is_exceeded(tally));
+    let stuck = count(&Tally::has_stuck_client);
+    let is_client_over = 0 < count(&|it| report.thresholds.exceeds_client_downtime(it));
     let lossy = count(&|tally| tally.lost_writes().is_none_or(|(_, max)| 0 < max));
     let is_partial =
         !report.selection.only.is_empty() || !reservations(lang, &report.cluster).is_empty();
     let id = match (down, data, over) {
         _ if !report.has_all_runs() || report.seeds.is_empty() => "what-if-incomplete",
+        (0, 0, _) if 0 < stuck => "what-if-client-stays-down",
+        (0, 0, _) if is_client_over => "what-if-client-over-limit",
         (0, 0, 0) if is_partial => "what-if-tried-recover",
         (0, 0, 0) => "what-if-all-survive",
         (0, 0, _) => "what-if-some-over-limit",
@@ -34,21 +38,25 @@ fn title(lang: Lang, report: &Report) -> String {
         ("data", data),
         ("over", over),
         ("lossy", lossy),
+        ("stuck", stuck),
         ("total", report.cases.len()),
     ];
-    qualified(
-        lang,
-        &report.cluster,
-        text(lang, id, &counts.map(|(name, count)| (name, count.into()))),
-    )
+    let mut args = Vec::from(counts.map(|(name, count)| (name, count.into())));
+    args.push(("client", client::title(&report.cluster).into()));
+    let mut title = text(lang, id, &args);
+    if 0 < stuck && 0 < down + data && report.has_all_runs() {
+        title = format!("{title}. {}", text(lang, "what-if-client-stays-down.also", &args));
+    }
+    qualified(lang, &report.cluster, title)
 }
 
 pub(crate) fn headline(lang: Lang, report: &Report) -> Headline {
     let cluster = &*report.cluster;
     let recovered = Tally::sum(report.tallies.iter().filter(|tally| !tally.is_fatal()));
     let cost = cost(lang, cluster, &recovered);
-    let mut details =
-        Vec::from_iter(cost.map(|it| text(lang, "what-if-cost-recovered", &[("cost", it.into())])));
+    let mut details = client::summary(lang, cluster, &Vec::from_iter(&report.tallies));
+    details.extend(report.advice.iter().map(|it| client::advice(lang, cluster, it)));
+    details.extend(cost.map(|it| recovered_cost(lang, cluster, it)));
     details.extend(exceeded(lang, report.thresholds, &Tally::sum(&report.tallies)));
     if !cluster.absent.is_empty() {
         let args =
@@ -105,6 +113,8 @@ struct ReportJson<'a> {
     notes: Vec<String>,
     cases: Vec<CaseJson<'a>>,
     fix: Option<fix::FixJson<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    client_fix: Option<client::AdviceJson>,
     seeds: &'a Range<u64>,
     assumptions: AssumptionsJson<'a>,
 }
@@ -139,6 +149,7 @@ impl Report {
             notes: details,
             cases,
             fix: fix::to_json(self),
+            client_fix: self.advice.as_deref().and_then(client::advice_json),
             seeds: &self.seeds,
             assumptions: assumptions_json(&self.cluster),
         })
@@ -146,7 +157,9 @@ impl Report {
 
     /// The results as CSV, with a header and a row for each case.
     pub fn to_csv(&self) -> String {
-        let mut lines = vec![CSV_HEAD.split(' ').map(String::from).collect()];
+        let mut lines = vec![
+            CSV_HEAD.split(' ').chain(client::csv_head(&self.cluster)).map(String::from).collect(),
+        ];
         let run = self.cases().filter(|(_, tally)| 0 < tally.runs());
         lines.extend(run.map(|(case, tally)| csv_cells(Some(case), tally)));
         csv_of(&lines)

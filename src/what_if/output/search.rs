@@ -23,7 +23,13 @@ pub(crate) fn headline(lang: Lang, search: &Search) -> String {
 
 /// What the result does and does not show.
 pub(crate) fn intro(lang: Lang, search: &Search) -> String {
-    word(lang, if search.has_hit() { "what-if-found.note" } else { "what-if-not-found.note" })
+    let id = match (&search.goal, &search.cluster.client) {
+        _ if search.has_hit() => "what-if-found.note",
+        (Goal::DuplicateWrite, None) => "what-if-no-resend.default",
+        (Goal::DuplicateWrite, Some(client)) if !client.policy().resends() => "what-if-no-resend",
+        _ => "what-if-not-found.note",
+    };
+    word(lang, id)
 }
 
 /// A goal's name in words; a check stays as it is.
@@ -31,6 +37,7 @@ pub(crate) fn goal_label(lang: Lang, name: &str) -> String {
     match name {
         Goal::LOST_WRITE => word(lang, "what-if-goal-lost-write"),
         Goal::TWO_MASTERS => word(lang, "what-if-goal-two-masters"),
+        Goal::DUPLICATE_WRITE => word(lang, "what-if-goal-duplicate-write"),
         check => check.into(),
     }
 }
@@ -45,6 +52,7 @@ fn parts(event: &Event) -> (&'static str, &[ContainerIx], Option<Millis>) {
         Event::Restart(ix, span) => (FaultKind::Restart.name(), from_ref(ix), Some(*span)),
         Event::Pause(ix, span) => (FaultKind::Pause.name(), from_ref(ix), Some(*span)),
         Event::Partition(nodes, span) => (FaultKind::Partition.name(), nodes, Some(*span)),
+        Event::Disconnect(ix) => (FaultKind::Disconnect.name(), from_ref(ix), None),
         Event::Failover(ix) => (FaultKind::Failover.name(), from_ref(ix), None),
     }
 }
@@ -90,6 +98,9 @@ fn finding_text(lang: Lang, search: &Search, finding: &Finding) -> String {
             "what-if-finding-two-masters",
             &[("slot", u64::from(slot).into()), ("old", name(old)), ("new", name(new))],
         ),
+        Finding::Duplicates(count) => {
+            text(lang, "what-if-finding-duplicates", &[("count", u64::from(count).into())])
+        }
         Finding::CheckHolds => {
             text(lang, "what-if-finding-check", &[("check", search.goal.name().into())])
         }
@@ -128,6 +139,8 @@ struct SearchJson<'a> {
     seed: Option<u64>,
     steps: Vec<StepJson<'a>>,
     result: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    note: Option<String>,
     link: Option<&'a str>,
     faults: Vec<&'static str>,
     seeds: &'a Range<u64>,
@@ -172,6 +185,7 @@ impl Search {
             seed: self.seed(),
             steps: self.hit.iter().flat_map(|hit| &hit.schedule).map(step).collect(),
             result: finding.map(|(_, finding)| finding_text(Lang::En, self, finding)),
+            note: (self.goal == Goal::DuplicateWrite).then(|| intro(Lang::En, self)),
             link,
             faults: self.kinds.iter().map(|kind| kind.name()).collect(),
             seeds: &self.seeds,

@@ -1,7 +1,7 @@
 //! The tables of a report or a rehearsal: cases with equal results share a row, and the worst come first.
 
 use super::case::{causes, explanation, reason, roles, tally_verdict};
-use super::{downtime, list, lost_writes, scope, slots_down, target_name};
+use super::{client, downtime, list, lost_writes, scope, slots_down, target_name};
 use crate::say::{Lang, word};
 use crate::table_text::aligned;
 use crate::what_if::cause::Cause;
@@ -25,7 +25,7 @@ pub(crate) struct Row {
     pub(crate) roles: String,
     pub(crate) targets: Vec<String>,
     pub(crate) tally: Tally,
-    /// Whether it stays down, loses data or exceeds a limit.
+    /// Whether it stays down, loses data, exceeds a limit or leaves the client stuck.
     pub(crate) fails: bool,
     pub(crate) verdict: String,
     pub(crate) reason: String,
@@ -54,8 +54,14 @@ impl RowBuilder<'_> {
         let mut groups: Vec<(_, Vec<Entry<'_>>)> = Vec::new();
         for entry @ (_, case, tally) in entries {
             let causes: Vec<_> = causes(tally).iter().map(Cause::name).collect();
-            let key =
-                (case.fault, case.scope, causes, self.thresholds.is_exceeded(tally), key(entry));
+            let key = (
+                case.fault,
+                case.scope,
+                causes,
+                tally.client_cause(),
+                self.thresholds.is_exceeded(tally),
+                key(entry),
+            );
             match groups.iter_mut().rfind(|(known, _)| *known == key) {
                 Some((_, group)) => group.push(*entry),
                 None => groups.push((key, vec![*entry])),
@@ -95,7 +101,7 @@ impl RowBuilder<'_> {
             scope: String::new(),
             roles: String::new(),
             targets: Vec::new(),
-            fails: tally.is_fatal() || is_over,
+            fails: tally.is_fatal() || is_over || tally.has_unrecovered_client(),
             verdict: tally_verdict(lang, &tally),
             reason: joined(&[&reason(lang, cluster, &tally), &limit], ", "),
             downtime: downtime(lang, &tally),
@@ -125,25 +131,23 @@ pub(super) fn joined(parts: &[&str], separator: &str) -> String {
 
 /// The tables under one row of headings, and then why each fatal row is fatal.
 pub(super) fn to_text(lang: Lang, tables: &[Table]) -> String {
-    let columns = [
-        "what-if-result",
-        "what-if-slots-down",
-        "what-if-downtime",
-        "what-if-lost-writes",
-        "what-if-which",
-    ];
+    let rows = || tables.iter().flat_map(|table| &table.rows);
+    let has_client = rows().any(|row| row.tally.has_client());
+    let mut columns = vec!["what-if-result", "what-if-slots-down", "what-if-downtime"];
+    columns.extend(has_client.then_some("what-if-client-downtime"));
+    columns.extend(["what-if-lost-writes", "what-if-which"]);
     let cells = |row: &Row| {
-        vec![
+        let mut cells = vec![
             format!("  {}", joined(&[&row.scope, &row.roles], ": ")),
             joined(&[&row.verdict, &row.reason], ": "),
             slots_down(lang, &row.tally),
             row.downtime.clone(),
-            lost_writes(lang, &row.tally),
-            row.target_list(lang),
-        ]
+        ];
+        cells.extend(has_client.then(|| client::cell(lang, &row.tally)));
+        cells.extend([lost_writes(lang, &row.tally), row.target_list(lang)]);
+        cells
     };
-    let rows = || tables.iter().flat_map(|table| &table.rows);
-    let head = [String::new()].into_iter().chain(columns.map(|id| word(lang, id))).collect();
+    let head = [String::new()].into_iter().chain(columns.iter().map(|id| word(lang, id))).collect();
     let all = aligned(&[head].into_iter().chain(rows().map(cells)).collect::<Vec<_>>());
     let mut lines = all.split_inclusive('\n');
     let mut out = format!("\n{}", lines.next().unwrap_or_default());

@@ -116,13 +116,23 @@ impl Rehearsal {
 
     /// Whether the rehearsal is complete and found nothing: the undisturbed script succeeds and
     /// loses nothing, no line exposes the cluster, no failure is fatal afterwards, and no limit is
-    /// exceeded.
+    /// exceeded. A chosen client library must recover whenever the cluster does.
     pub fn passes(&self) -> bool {
         self.is_done()
             && self.error.is_none()
             && !self.fails_undisturbed()
+            && !self.has_stuck_client()
             && !self.thresholds.is_exceeded(&self.undisturbed)
             && !self.runs.iter().any(|((moment, _), runs)| self.is_finding(*moment, runs))
+    }
+
+    /// The undisturbed runs, and those of each failure at each moment.
+    pub(crate) fn tallies(&self) -> impl Iterator<Item = &Tally> {
+        [&self.undisturbed].into_iter().chain(self.runs.values().map(|runs| &runs.tally))
+    }
+
+    pub(crate) fn has_stuck_client(&self) -> bool {
+        self.tallies().any(Tally::has_stuck_client)
     }
 
     pub(crate) fn fails_undisturbed(&self) -> bool {
@@ -203,7 +213,9 @@ impl Rehearsal {
             self.error = Some(Error::Script(messages.into()));
         }
         // If the script fails by itself, every run with a failure would only show that again.
-        self.has_failures &= first.error.is_none() && first.outcome.causes.is_empty();
+        self.has_failures &= first.error.is_none()
+            && first.outcome.causes.is_empty()
+            && !self.undisturbed.has_unrecovered_client();
         if self.has_failures {
             let all = [Case::losses(&first.cluster), Case::crashes(&first.cluster, false)].concat();
             let classes = if self.shares_runs {

@@ -13,17 +13,21 @@ pub(crate) enum Goal {
     TwoMasters,
     /// A valid lesson check becomes true.
     Check(String),
+    /// One call of an application is applied more than once.
+    DuplicateWrite,
 }
 
 impl Goal {
     pub(crate) const LOST_WRITE: &str = "lost-write";
     pub(crate) const TWO_MASTERS: &str = "two-masters";
+    pub(crate) const DUPLICATE_WRITE: &str = "duplicate-write";
 
-    /// One of the two names, or a lesson check.
+    /// One of these names, or a lesson check.
     pub(super) fn parse(text: &str) -> Result<Goal, Error> {
         match text.trim() {
             Goal::LOST_WRITE => Ok(Goal::LostWrite),
             Goal::TWO_MASTERS => Ok(Goal::TwoMasters),
+            Goal::DUPLICATE_WRITE => Ok(Goal::DuplicateWrite),
             check => match Expression::read(check, 1) {
                 Ok(_) => Ok(Goal::Check(check.into())),
                 Err(flaw) => Err(Error::InvalidCheck(Lang::ALL.map(|lang| flaw.why(lang)).into())),
@@ -35,6 +39,7 @@ impl Goal {
         match self {
             Goal::LostWrite => Goal::LOST_WRITE,
             Goal::TwoMasters => Goal::TWO_MASTERS,
+            Goal::DuplicateWrite => Goal::DUPLICATE_WRITE,
             Goal::Check(check) => check,
         }
     }

@@ -41,10 +41,11 @@ impl Search {
     ///
     /// - `lost-write`: an acknowledged write is missing after the cluster has recovered.
     /// - `two-masters`: two running nodes both consider themselves the master of one slot.
+    /// - `duplicate-write`: the chosen client library resends a write that was applied already.
     /// - A lesson check that is to become true; `docs/LESSONS.md` in the repository has the syntax.
     ///
-    /// `faults` lists one or more of `kill`, `restart`, `pause`, `partition` and `failover`,
-    /// separated by commas.
+    /// `faults` lists one or more of `kill`, `restart`, `pause`, `partition`, `failover` and
+    /// `disconnect`, separated by commas.
     ///
     /// # Errors
     /// If `goal` or `faults` is invalid, or the node timeout is not between 1 ms and 600 s.
@@ -73,6 +74,15 @@ impl Search {
             is_shrinking: false,
             error: None,
         })
+    }
+
+    /// The faults that suit a goal, in the form that [`Search::new`] takes.
+    pub fn default_faults(goal: &str) -> &'static str {
+        // A forced failover is an operator's choice, and would often be the first hit.
+        match goal.trim() {
+            Goal::DUPLICATE_WRITE => "kill,restart,pause,partition,disconnect",
+            _ => "kill,restart,pause,partition",
+        }
     }
 
     /// Whether a sequence that reaches the goal has been found and shrunk. Finding none does not

@@ -1,17 +1,17 @@
 //! Plays schedules on a copy until one reaches the goal, and shrinks that one.
 
 use super::goal::Goal;
-use super::schedule::{self, FaultKind, Schedule};
+use super::schedule::{self, FaultKind, Schedule, Step};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::Samples;
-use crate::sim::{ContainerState, World};
+use crate::sim::{Action, ClientId, ContainerState, World};
 use crate::teach::{Expression, Seen};
 use crate::timeline::Recording;
 use crate::what_if::clients::{RunLog, lost_writes};
 use crate::what_if::secrets::Secrets;
 use crate::what_if::service::unserved;
 use crate::what_if::simulation::{Simulation, TICK};
-use crate::what_if::{Cluster, Error, data, survival};
+use crate::what_if::{Cluster, Error, application, data, survival};
 use crate::words::{Millis, Rng, Time};
 use serde::{Deserialize, Serialize};
 
@@ -33,6 +33,8 @@ pub(crate) enum Finding {
         nodes: [ContainerIx; 2],
     },
     CheckHolds,
+    /// So many writes were applied more than once.
+    Duplicates(u32),
 }
 
 /// A schedule from which nothing can be removed, and what it leads to when.
@@ -97,7 +99,7 @@ fn play(
     let start = copy.world.now();
     let mut watcher = Watcher::new(cluster, copy, goal);
     let found = |at: Time, finding| Some((at.since(start), finding));
-    for (at, action) in schedule::actions(cluster, &watcher.copy.world, schedule) {
+    for (at, step) in schedule::steps(cluster, &watcher.copy.world, schedule) {
         while watcher.copy.world.now() < start + at {
             if let Some(finding) =
                 watcher.advance((start + at).min(watcher.copy.world.now() + TICK))
@@ -105,7 +107,7 @@ fn play(
                 return found(watcher.copy.world.now(), finding);
             }
         }
-        watcher.copy.act(action, &mut watcher.log);
+        watcher.take(step);
     }
     let mut calm_since = watcher.copy.world.now();
     let deadline = calm_since + Millis(3 * cluster.node_timeout().0 + 20_000);
@@ -120,6 +122,11 @@ fn play(
         {
             calm_since = world.now();
         }
+    }
+    if *goal == Goal::DuplicateWrite {
+        let world = &watcher.copy.world;
+        let count = application::calls(world).filter(|call| call.is_duplicated()).count();
+        return found(world.now(), Finding::Duplicates(count as u32)).filter(|_| 0 < count);
     }
     let lost = lost_writes(&watcher.copy.world, &[])
         .filter(|lost| *goal == Goal::LostWrite && 0 < *lost)?;
@@ -139,6 +146,8 @@ struct Watcher<'a> {
     log: RunLog,
     /// The goal's check, and the history that it needs.
     check: Option<(Expression, Samples)>,
+    /// The operator's terminals, each with its node.
+    terminals: Vec<(ContainerIx, ClientId)>,
 }
 
 impl<'a> Watcher<'a> {
@@ -160,6 +169,23 @@ impl<'a> Watcher<'a> {
             goal,
             log,
             check: check.map(|check| (check, Samples::default())),
+            terminals: Vec::new(),
+        }
+    }
+
+    fn take(&mut self, step: Step) {
+        match step {
+            Step::Act(action) => _ = self.copy.act(action, &mut self.log),
+            Step::Connect(node, action) => {
+                let client = self.copy.act(action, &mut self.log).and_then(|done| done.client);
+                self.terminals.extend(client.map(|client| (node, client)));
+            }
+            Step::KillClients(node) => {
+                if let Some(&(_, client)) = self.terminals.iter().rfind(|it| it.0 == node) {
+                    let line = "CLIENT KILL TYPE normal".into();
+                    self.copy.act(Action::Type { client, line }, &mut self.log);
+                }
+            }
         }
     }
 

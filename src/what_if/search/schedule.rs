@@ -3,7 +3,7 @@
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place, World};
 use crate::what_if::case::isolation;
-use crate::what_if::{Cluster, Error, clients};
+use crate::what_if::{Cluster, Error, application, clients};
 use crate::words::order::Arrange;
 use crate::words::{Millis, Rng};
 use serde::{Deserialize, Serialize};
@@ -20,15 +20,17 @@ pub(crate) enum FaultKind {
     Pause,
     Partition,
     Failover,
+    Disconnect,
 }
 
 impl FaultKind {
-    pub(crate) const ALL: [FaultKind; 5] = [
+    pub(crate) const ALL: [FaultKind; 6] = [
         FaultKind::Kill,
         FaultKind::Restart,
         FaultKind::Pause,
         FaultKind::Partition,
         FaultKind::Failover,
+        FaultKind::Disconnect,
     ];
 
     pub(crate) const fn name(self) -> &'static str {
@@ -38,6 +40,7 @@ impl FaultKind {
             FaultKind::Pause => "pause",
             FaultKind::Partition => "partition",
             FaultKind::Failover => "failover",
+            FaultKind::Disconnect => "disconnect",
         }
     }
 
@@ -74,6 +77,17 @@ pub(crate) enum Event {
     Partition(Vec<ContainerIx>, Millis),
     /// `CLUSTER FAILOVER FORCE` on a node.
     Failover(ContainerIx),
+    /// A node executes its clients' commands, and closes their connections before it replies.
+    Disconnect(ContainerIx),
+}
+
+/// What is done to a copy at one moment.
+pub(super) enum Step {
+    Act(Action),
+    /// Opens an operator's redis-cli with this action.
+    Connect(ContainerIx, Action),
+    /// Types `CLIENT KILL` into the operator's redis-cli for this node.
+    KillClients(ContainerIx),
 }
 
 /// Events with their times since the start of the run, in order.
@@ -95,13 +109,14 @@ pub(super) fn generate(cluster: &Cluster, kinds: &[FaultKind], rng: &mut Rng) ->
     };
     let mut schedule: Schedule =
         [false, true].map(|is_beside| (Millis(0), Event::Write { master, is_beside })).into();
-    let mut at = LEAD_IN;
+    let mut at = if cluster.client.is_some() { application::MAP_AGE.0 } else { LEAD_IN };
     for _ in 0..=rng.below(MAX_FAULTS) {
         let event = match pick(kinds, rng) {
             FaultKind::Kill => Event::Kill(node(rng)),
             FaultKind::Restart => Event::Restart(node(rng), span(rng)),
             FaultKind::Pause => Event::Pause(node(rng), span(rng)),
             FaultKind::Failover => Event::Failover(node(rng)),
+            FaultKind::Disconnect => Event::Disconnect(node(rng)),
             FaultKind::Partition => {
                 let mut nodes: Vec<ContainerIx> = (0..=rng.below(3)).map(|_| node(rng)).collect();
                 nodes.arrange(Ord::cmp);
@@ -119,15 +134,12 @@ fn pick<T: Copy>(all: &[T], rng: &mut Rng) -> T {
     all[rng.below(all.len() as u64) as usize]
 }
 
-/// The actions of a schedule with their times, in order.
-pub(super) fn actions(
-    cluster: &Cluster,
-    world: &World,
-    schedule: &Schedule,
-) -> Vec<(Millis, Action)> {
-    let mut actions = Vec::new();
+/// The steps of a schedule with their times, in order.
+pub(super) fn steps(cluster: &Cluster, world: &World, schedule: &Schedule) -> Vec<(Millis, Step)> {
+    let mut steps = Vec::new();
     for (at, event) in schedule {
-        let mut add = |after: Millis, action| actions.push((Millis(at.0 + after.0), action));
+        let mut add =
+            |after: Millis, action| steps.push((Millis(at.0 + after.0), Step::Act(action)));
         let now = Millis(0);
         match event {
             Event::Write { master, is_beside } => {
@@ -137,7 +149,7 @@ pub(super) fn actions(
                     clients::outside(cluster, world, &[*master])
                 };
                 let client = Vec::from_iter(cluster.member(*master).map(|master| (master, place)));
-                for (delay, action) in clients::start_writers(cluster, &client) {
+                for (delay, action) in clients::start(cluster, &client) {
                     add(delay, action);
                 }
             }
@@ -154,13 +166,33 @@ pub(super) fn actions(
                 add(now, Action::Rule(isolation(nodes)));
                 add(*span, Action::Lift(isolation(nodes)));
             }
+            Event::Disconnect(ix) => steps.extend(disconnect(cluster, world, *ix, *at)),
             Event::Failover(ix) => {
                 add(now, clients::command(world, *ix, &["CLUSTER", "FAILOVER", "FORCE"]))
             }
         }
     }
-    actions.arrange_by(|(at, _)| *at);
-    actions
+    steps.arrange_by(|(at, _)| *at);
+    steps
+}
+
+/// The node is paused until the clients' next commands and `CLIENT KILL` have arrived, so it reads them together.
+fn disconnect(
+    cluster: &Cluster,
+    world: &World,
+    ix: ContainerIx,
+    at: Millis,
+) -> [(Millis, Step); 4] {
+    let (place, margin) =
+        (clients::outside(cluster, world, &[ix]), clients::connect_time(cluster).0);
+    let open = Action::OpenClient { at: place, argv: clients::cli_options(world, place, ix) };
+    let killed_at = at.0 + 2 * margin + application::interval(cluster).0;
+    [
+        (at, Step::Connect(ix, open)),
+        (Millis(at.0 + margin), Step::Act(Action::Pause(ix))),
+        (Millis(killed_at), Step::KillClients(ix)),
+        (Millis(killed_at + margin), Step::Act(Action::Resume(ix))),
+    ]
 }
 
 /// The schedules that lack one event, or one node of a partition.

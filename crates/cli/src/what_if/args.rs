@@ -5,9 +5,12 @@ use crate::flags::{Flags, command, number, option, path, repeated, switch};
 use crate::language;
 use crate::record::PAGE;
 use crate::source::{self, Simulated};
+use clap::builder::{PossibleValue, StringValueParser, TypedValueParser};
 use clap::{Arg, Command};
+use slotlab::client::Preset;
 use slotlab::say::Lang;
-use slotlab::what_if::parse_directives;
+use slotlab::what_if::{Search, parse_directives};
+use std::ffi::OsStr;
 use std::num::NonZeroU8;
 use std::path::PathBuf;
 
@@ -36,7 +39,7 @@ pub(crate) struct WhatIfOptions {
     pub(super) server: Option<slotlab::shapes::Profile>,
     pub(super) seeds: String,
     pub(super) threads: Option<NonZeroU8>,
-    /// What is assumed: directives, latency and the clients' load.
+    /// What is assumed: directives, latency, and the clients' load and library.
     pub(super) settings: Conf,
     /// `NAME=ADDRESS,ADDRESS`
     pub(super) hosts: Vec<String>,
@@ -66,6 +69,27 @@ pub(crate) struct WhatIfOptions {
     pub(super) save_fix: Option<PathBuf>,
 }
 
+/// Offers the known clients for completion. The analysis checks the value, and accepts other spellings too.
+#[derive(Clone)]
+struct ClientName;
+
+impl TypedValueParser for ClientName {
+    type Value = String;
+
+    fn parse_ref(
+        &self,
+        command: &Command,
+        arg: Option<&Arg>,
+        value: &OsStr,
+    ) -> Result<String, clap::Error> {
+        StringValueParser::new().parse_ref(command, arg, value)
+    }
+
+    fn possible_values(&self) -> Option<Box<dyn Iterator<Item = PossibleValue> + '_>> {
+        Some(Box::new(Preset::ALL.iter().map(|preset| PossibleValue::new(preset.name()))))
+    }
+}
+
 /// `check`, `compare` and `search`.
 pub(crate) fn commands() -> [Command; 3] {
     [check(), compare(), search()].map(|command| command.args(source::args()).args(shared()))
@@ -75,11 +99,12 @@ fn check() -> Command {
     command(
         "check",
         "Find the failures that a cluster or a procedure does not survive",
-        "Exits with 1 if the cluster can stay down, lose data or exceed a limit,\n\
+        "Exits with 1 if the cluster can stay down, lose data or exceed a limit, or the client does not recover,\n\
          and with 2 if the input is invalid or there is no verdict.",
         &[
             "check --state nodes.txt --conf redis.conf --max-downtime 20s",
             "check --lab . --during rolling-restart.sh",
+            "check --lab three-zones --also pause --client lettuce:6.8",
         ],
     )
     .args([
@@ -114,13 +139,25 @@ fn compare() -> Command {
     command(
         "compare",
         "Try the values of one setting against the same fault",
-        "Exits with 1 if the cluster is down already, and with 2 if the input is invalid or there is no result.",
-        &["compare --state nodes.txt --vary cluster-node-timeout=2000,5000,15000"],
+        "Exits with 1 if the cluster is down already or a client does not recover,\n\
+         and with 2 if the input is invalid or there is no result.",
+        &[
+            "compare --state nodes.txt --vary cluster-node-timeout=2000,5000,15000",
+            "compare --nodes 6 --replicas 1 --case lose:node:7001 --vary client=lettuce,jedis",
+        ],
     )
     .args([
-        option("vary", "NAME[=A,B]", "server, replicas, latency, wait, write-rate or a directive")
-            .default_value("cluster-node-timeout"),
-        option("case", "ID", "The fault, such as lose:host:10.0.0.1 [default: isolate the first master]"),
+        option(
+            "vary",
+            "NAME[=A,B]",
+            "server, replicas, latency, wait, write-rate, client, client.OPTION or a directive",
+        )
+        .default_value("cluster-node-timeout"),
+        option(
+            "case",
+            "ID",
+            "The fault, such as lose:host:10.0.0.1 [default: isolate the first master]",
+        ),
         option("pause", "MS", "A pause that should not cause a failover [default: 4000]"),
         option("seeds", "N|A..B", "The seeds to run [default: 20]"),
         switch("csv", "Print CSV"),
@@ -133,13 +170,24 @@ fn search() -> Command {
         "search",
         "Find a short sequence of faults that loses a write, or reaches another goal",
         "Exits with 1 if it finds one, and with 2 if the input is invalid or there is no result.",
-        &["search --lab three-hosts --goal two-masters --record found.json"],
+        &[
+            "search --lab three-hosts --goal two-masters --record found.json",
+            "search --lab three-hosts --goal duplicate-write --client jedis",
+        ],
     )
     .args([
-        option("goal", "GOAL", "lost-write, two-masters, or a check such as 'promotions >= 2'")
-            .default_value("lost-write"),
-        option("faults", "A,B", "The allowed faults; there is also failover")
-            .default_value("kill,restart,pause,partition"),
+        option(
+            "goal",
+            "GOAL",
+            "lost-write, duplicate-write, two-masters, or a check such as 'promotions >= 2'",
+        )
+        .default_value("lost-write"),
+        option(
+            "faults",
+            "A,B",
+            "Of kill, restart, pause, partition, failover, disconnect [default: the first \
+             four, and disconnect for duplicate-write]",
+        ),
         path(option("record", "FILE", "Save the run that was found")),
         option("page", "ADDRESS", "The page's URL, for the link to that run").default_value(PAGE),
         option("seeds", "N|A..B", "The seeds to run, each with ten sequences").default_value("100"),
@@ -163,6 +211,10 @@ fn shared() -> impl Iterator<Item = Arg> {
         option("latency", "MS", "The one-way network latency [default: 0.03]"),
         option("write-rate", "N", "Writes per second of each client [default: 10]"),
         option("wait", "N", "A write counts as acknowledged only after WAIT N"),
+        option("client", "NAME", "Write through a model of this library, such as lettuce:6.8")
+            .value_parser(ClientName)
+            .hide_possible_values(true),
+        repeated("client-option", "NAME=VALUE", "Set an option of that library; repeatable"),
     ];
     general.into_iter().chain(assumptions.map(|arg| arg.help_heading("Assumptions")))
 }
@@ -176,7 +228,15 @@ pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<WhatIfOptions, Str
     let during: Option<PathBuf> = flags.get("during");
     let seed = flags.get::<u32>("seed").map(|seed| format!("{seed}..={seed}"));
     let default_seeds = if during.is_some() { "5" } else { "20" };
-    let settings = flags.in_order(&["conf", "conf-file", "latency", "write-rate", "wait"]);
+    let settings = flags.in_order(&[
+        "conf",
+        "conf-file",
+        "latency",
+        "write-rate",
+        "wait",
+        "client",
+        "client-option",
+    ]);
     Ok(WhatIfOptions {
         tool: tool(command, flags),
         source,
@@ -211,7 +271,12 @@ fn tool(command: &str, flags: Flags<'_>) -> Tool {
             fixes: !is_set("no-fix"),
         },
         "compare" => Tool::Compare { vary: text("vary"), case: text("case"), pause: text("pause") },
-        _ => Tool::Search { goal: text("goal"), faults: text("faults"), page: text("page") },
+        _ => {
+            let goal = text("goal");
+            let faults =
+                flags.get("faults").unwrap_or_else(|| Search::default_faults(&goal).into());
+            Tool::Search { goal, faults, page: text("page") }
+        }
     }
 }
 

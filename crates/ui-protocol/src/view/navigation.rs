@@ -29,7 +29,7 @@ pub const WHAT_IF_NAMES: [&str; 17] = [
 ];
 
 /// Further options of that topic. The length of [`WHAT_IF_NAMES`] is part of its public type.
-const MORE_WHAT_IF_NAMES: [&str; 9] = [
+const MORE_WHAT_IF_NAMES: [&str; 11] = [
     "also",
     "max-downtime",
     "max-lost-writes",
@@ -39,6 +39,8 @@ const MORE_WHAT_IF_NAMES: [&str; 9] = [
     "file",
     "no-failures",
     "omitted",
+    "client",
+    "client-option",
 ];
 
 /// The option of the topic "What if" with this name, if there is one.

@@ -147,6 +147,12 @@ pub struct CaseRow {
     pub slots_down: String,
     /// Whether it stays down, loses data or exceeds a limit.
     pub fails: bool,
+    /// The downtime of the chosen client library; empty without one.
+    pub client_downtime: String,
+    /// Why that library does not recover, and its duplicated and failed but applied writes.
+    pub client_remarks: String,
+    /// Whether it does not recover.
+    pub client_fails: bool,
 }
 
 /// A fix, or why there is none.

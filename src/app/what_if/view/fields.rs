@@ -4,16 +4,18 @@ use crate::app::what_if::options::{
     ASSUMPTIONS, DEFAULT_CHECK, DEFAULT_DIRECTIVE, DEFAULT_SEARCH_RUNS, NO_FAULTS, OTHER, Options,
     Tool,
 };
+use crate::client::{ClientConfig, ClientOption, Library, OptionValue, Preset};
 use crate::say::{Lang, word};
 use crate::seam::msg::Msg;
 use crate::seam::msg::what_if::WhatIfMsg;
 use crate::seam::view::partition::Choice;
 use crate::seam::view::what_if::{Field, TextArea, WhatIfView};
+use crate::what_if::output::client::changed_options;
 use crate::what_if::output::search::goal_label;
 use crate::what_if::output::{case_title, scope};
 use crate::what_if::{
-    Case, Cluster, Fault, FaultKind, Goal, LATENCY, NODE_TIMEOUT, OPTIONAL_FAULTS, REPLICAS,
-    default_values,
+    CLIENT, CLIENT_OPTION, Case, Cluster, Fault, FaultKind, Goal, LATENCY, NODE_TIMEOUT,
+    OPTIONAL_FAULTS, REPLICAS, default_values, option_setting,
 };
 
 const ASSUMPTION_LABELS: [&str; 4] = [
@@ -75,6 +77,8 @@ pub(super) fn add(view: &mut WhatIfView, lang: Lang, options: &Options, cluster:
             ));
         }
     }
+    view.fields.extend(form.client());
+    assumptions.extend(form.client_options());
     let area = |(name, label)| Field::TextArea(text_area(lang, name, label, options.get(name)));
     assumptions.extend(TEXT_AREAS.map(area));
     view.assumption_fields = assumptions;
@@ -90,6 +94,24 @@ pub(super) fn text_area(lang: Lang, name: &str, label: &str, value: &str) -> Tex
 
 pub(super) fn choice(label: String, name: &str, value: &str, on: bool) -> Choice {
     Choice { label, msg: Some(Msg::WhatIf(WhatIfMsg::Choose(name.into(), value.into()))), on }
+}
+
+/// The usual values of a client's option, and its present one.
+fn option_select(client: &ClientConfig, option: &ClientOption) -> Field {
+    let present = client.value(option);
+    let entry = |value: OptionValue| {
+        let mut changed = client.clone();
+        changed.set(option.name, &value.to_string()).ok()?;
+        Some(choice(
+            value.to_string(),
+            CLIENT_OPTION,
+            &changed_options(&changed).join(","),
+            value == present,
+        ))
+    };
+    let unusual = Some(present).filter(|it| !option.choices.contains(it));
+    let values = option.choices.iter().copied().chain(unusual);
+    Field::Select(option.name.into(), values.filter_map(entry).collect())
 }
 
 /// The list of the chosen names after one of them was added or removed.
@@ -131,6 +153,35 @@ impl Form<'_> {
         choice(word(self.lang, label), name, if is_on { "" } else { "yes" }, is_on)
     }
 
+    fn varies_client(&self) -> bool {
+        self.options.tool() == Tool::Compare && self.options.setting() == CLIENT
+    }
+
+    fn client(&self) -> Option<Field> {
+        let mut entries = vec![(String::new(), word(self.lang, "what-if-field-client.none"))];
+        let presets = Preset::ALL.iter().filter(|it| it.library != Library::Slotlab);
+        entries.extend(presets.map(|it| (it.name().into(), it.title().into())));
+        (!self.varies_client() || !self.options.get(CLIENT).is_empty())
+            .then(|| self.select(CLIENT, "what-if-field-client", "", entries))
+    }
+
+    /// A list for each option of the client, and a field for other values.
+    fn client_options(&self) -> Vec<Field> {
+        let mut fields = Vec::new();
+        if let Some(client) = self.options.client() {
+            fields.extend(client.preset().options.iter().map(|it| option_select(&client, it)));
+        }
+        if !fields.is_empty() || self.varies_client() || !self.options.get(CLIENT_OPTION).is_empty()
+        {
+            fields.push(self.text(
+                CLIENT_OPTION,
+                "what-if-field-client-options",
+                "NAME=VALUE, …".into(),
+            ));
+        }
+        fields
+    }
+
     /// The cases that a report has only on request.
     fn further_cases(&self) -> Field {
         let (all, chosen) = (OPTIONAL_FAULTS.map(Fault::name), self.options.list("also"));
@@ -152,14 +203,13 @@ impl Form<'_> {
             ("min-replicas-to-write", "min-replicas-to-write".into()),
             (LATENCY, word(lang, "what-if-vary-latency")),
             (crate::what_if::SERVER, word(lang, "server-version")),
-            (OTHER, word(lang, "what-if-vary-other")),
+            (CLIENT, word(lang, "what-if-field-client")),
         ];
-        let mut fields = vec![self.select(
-            "vary",
-            "what-if-field-vary",
-            NODE_TIMEOUT,
-            settings.map(|(it, label)| (it.into(), label)).into(),
-        )];
+        let mut settings = Vec::from(settings.map(|(it, label)| (it.to_owned(), label)));
+        let options = self.options.client().map_or(&[][..], |client| client.preset().options);
+        settings.extend(options.iter().map(|it| (option_setting(it), it.name.into())));
+        settings.push((OTHER.into(), word(lang, "what-if-vary-other")));
+        let mut fields = vec![self.select("vary", "what-if-field-vary", NODE_TIMEOUT, settings)];
         if self.options.get("vary") == OTHER {
             fields.push(self.text(
                 "directive",
@@ -176,11 +226,15 @@ impl Form<'_> {
                 (case.id(), format!("{}: {}", scope(lang, case.scope), case_title(lang, &case)))
             };
             let default = Case::find(cluster, "").map(|case| case.id()).unwrap_or_default();
+            let mut cases = Case::singles(cluster);
+            if cluster.client.is_some() || self.varies_client() {
+                cases.extend(Case::of_each_node(cluster, Fault::Freeze));
+            }
             fields.push(self.select(
                 "case",
                 "what-if-field-case",
                 &default,
-                Case::singles(cluster).into_iter().map(entry).collect(),
+                cases.into_iter().map(entry).collect(),
             ));
         }
         fields
@@ -188,7 +242,7 @@ impl Form<'_> {
 
     fn search(&self) -> Vec<Field> {
         let lang = self.lang;
-        let mut goals: Vec<_> = [Goal::LOST_WRITE, Goal::TWO_MASTERS]
+        let mut goals: Vec<_> = [Goal::LOST_WRITE, Goal::DUPLICATE_WRITE, Goal::TWO_MASTERS]
             .map(|name| (name.into(), goal_label(lang, name)))
             .into();
         goals.push((OTHER.into(), word(lang, "what-if-goal-check")));

@@ -196,6 +196,7 @@ fn add_comparison<'a>(
 ) -> &'a Cluster {
     let lang = session.page.lang;
     (view.intro, view.notes) = (output::compare::intro(lang, comparison), comparison.notes(lang));
+    view.assumptions.extend(output::compare::client_assumption(lang, comparison));
     let mut rows = output::compare::table(lang, comparison);
     let columns = rows.remove(0);
     if !rows.is_empty() {

@@ -12,7 +12,7 @@ use crate::what_if::output::fix::FixText;
 use crate::what_if::output::headline::Headline;
 use crate::what_if::output::report::{headline, intro, tables};
 use crate::what_if::output::{self, case_title};
-use crate::what_if::{Analysis, Cluster, FixState, Report};
+use crate::what_if::{Analysis, CLIENT_OPTION, Cluster, FixState, Report};
 
 /// With more nodes, cases with the same result share a row.
 const MAX_UNGROUPED_NODES: usize = 12;
@@ -39,6 +39,10 @@ pub(super) fn add<'a>(
     let is_abandoned = !report.is_done() && !session.what_if.is_running();
     if is_current && !is_exercise && !is_abandoned {
         add_fix(view, lang, report, session.article.is_none());
+        view.run.extend(session.what_if.advised_options().map(|options| Choice {
+            on: true,
+            ..button(lang, "what-if-use-advice", WhatIfMsg::Choose(CLIENT_OPTION.into(), options))
+        }));
     }
     let now = session.run.as_ref().map(|run| (run.life(), run.deeds()));
     let applied = session

@@ -17,7 +17,7 @@ what-if-out-of-range = { $name }: “{ $value }” is not a number from { $min }
 what-if-unknown-choice = { $name }: “{ $value }” is none of { $known }.
 what-if-invalid-seeds = seeds: “{ $value }” is not a count such as 20, or a range such as 20..40 (without its end) of at most a million seeds.
 what-if-value-count = Give 1 to { $count } values, with commas between them.
-what-if-invalid-check = The goal is not lost-write, two-masters or a valid lesson check: { $reason }
+what-if-invalid-check = The goal is not lost-write, duplicate-write, two-masters or a valid lesson check: { $reason }
 what-if-too-many-pairs = Pairs can be tried for at most { $count } nodes.
 what-if-fixed-address = new-address cannot be tried: { $node } cannot get an address of its own in this lab.
 what-if-no-verdict = No verdict. { $reason }
@@ -362,6 +362,7 @@ what-if-event =
     .pause = { $nodes } is paused for { $time }.
     .partition = A partition cuts off { $nodes } for { $time }.
     .failover = { $nodes } gets CLUSTER FAILOVER FORCE.
+    .disconnect = { $nodes } stalls briefly, executes its clients’ commands, and closes their connections before it replies (CLIENT KILL).
 what-if-event-wait = It counts a write only after WAIT { $count } has confirmed it.
 what-if-finding-lost = The cluster has recovered, and { $count ->
         [one] 1 acknowledged write is
@@ -370,6 +371,65 @@ what-if-finding-lost = The cluster has recovered, and { $count ->
 what-if-finding-two-masters = { $old } and { $new } both consider themselves the master of slot { $slot }.
 what-if-finding-check = The check holds: { $check }
 what-if-finding-data = So is all of the data that the shard had before.
+
+## Client libraries
+
+what-if-option-without-client = A client option needs a client library. Choose one first (--client on the command line).
+what-if-client-no-writes = Even without a fault { $client } cannot write to { $node }: its calls get no reply. Check that clients can reach the addresses that the nodes announce.
+    .error = Even without a fault { $client } cannot write to { $node }. The caller gets: { $error }
+    .redirected = A client without cluster support cannot use this cluster, even without a fault: it does not follow redirections, so every write to { $node } fails with “{ $error }”. Choose a cluster client.
+what-if-client-downtime = Client downtime
+what-if-client-stuck = no recovery
+    .sometimes = no recovery in { $count } of { $runs } runs
+what-if-client-stays-down = { $client } does not recover in { $stuck } of { $total } failure cases, although the cluster does
+    .also = { $client } does not recover in { $stuck } of those in which the cluster does
+what-if-client-over-limit = With { $client }, { $over } of { $total } failure cases exceed a limit
+what-if-script-client-stuck = The client does not recover from the script, even without a failure
+    .after-failure = The script finishes, but after some failures the client does not recover with the cluster
+what-if-client-cause =
+    .cluster-down = cluster down too long
+    .no-timeout = call waits for a reply
+    .queued = call stays queued
+    .connecting = call waits to connect
+    .stale-map = stale slot map
+    .errors = calls keep failing
+    .too-late = too late
+    .unknown = not measured
+what-if-client-why =
+    .cluster-down = The cluster itself needs more than { $time } to recover.
+    .no-timeout = After { $time } a call still waits for a node that does not answer: the connection stays open, and no timeout ends the call.
+    .queued = After { $time } a call is still queued for the failed node: the client keeps reconnecting instead of sending it to the new master.
+    .connecting = After { $time } a call still waits for a connection or a new slot map, which the client cannot get from the nodes it asks.
+    .stale-map = After { $time } the client’s slot map still has the old master’s address. A failed node sends no MOVED, and nothing else has updated the map.
+    .errors = After { $time } the client’s calls still fail, although the cluster accepts writes.
+    .too-late = The client recovers only after more than { $time }.
+    .unknown = The client’s downtime is unknown: it ran in a container that was stopped, or made too many calls to track.
+what-if-client-error = The caller’s last error: “{ $error }”
+what-if-client-cost = Where { $client } recovers, it cannot write for up to { $time }.
+what-if-cost-cluster = Failures that the cluster recovers from: { $cost }
+what-if-over-client-downtime = The client’s downtime exceeds the limit of { $time }.
+what-if-duplicated = { $count } applied twice
+    .summary = Writes that were resent and applied twice: up to { $count } per run.
+what-if-failed-but-applied = { $count } failed but applied
+    .summary = Writes that were applied although the caller got an error: up to { $count } per run.
+what-if-advice = Client options that help: { $options }. Simulated with them, the client recovers within { $time } in { $count } of { $total } cases in which it was stuck or slow.
+    .caveat = A write that times out may still be applied.
+what-if-advice-none = Shorter timeouts and more frequent refreshes, as far as this library has them, did not help in simulation. Compare other versions and libraries.
+what-if-advice-running = The search for client options that help has not finished.
+what-if-use-advice = Use these client options
+what-if-fix-client-remains = The fix does not change the client. Cases in which it does not recover afterwards: { $count }.
+what-if-settings-client = Client: { $client }.
+what-if-assume-library = Each client is a model of its library. It has the masters as seeds, makes one call at a time, { $interval } ms apart, and loads its slot map about { $age } before the fault. Client downtime lasts until its next acknowledged write; after { $limit } it has not recovered. A client that is cut off with its master counts only for the writes.
+what-if-goal-duplicate-write = Apply a write twice
+what-if-finding-duplicates = { $count ->
+        [one] 1 write was
+       *[other] { $count } writes were
+    } applied twice: the client got no reply, and resent a command that the node had already received.
+what-if-no-resend = With these options this client never resends a command that a node may have received, so it cannot apply one twice. The caller gets an error or keeps waiting, and a retry in your own code can still duplicate the write.
+    .default = No client library is chosen, and the built-in client never resends a command, so it cannot apply one twice. Choose a library (--client on the command line).
+what-if-field-client = Client library
+    .none = None (cluster only)
+what-if-field-client-options = Client options
 
 ## The page
 
@@ -448,6 +508,7 @@ what-if-fault =
     .pause = Pause
     .partition = Partition
     .failover = Forced failover
+    .disconnect = Closed connection
 what-if-no-faults = Allow at least one fault.
 what-if-tool-rehearse = Rehearse
     .title = Is this procedure safe?

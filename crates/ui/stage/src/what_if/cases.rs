@@ -18,24 +18,33 @@ pub(super) fn table(
 ) -> Html {
     let tab_stop = group.rows.iter().position(|row| row.explanation.is_some()).unwrap_or(0);
     let column = |id| html! { <th scope="col">{ word(lang, id) }</th> };
+    let has_client = group.rows.iter().any(|row| !row.client_downtime.is_empty());
     // A narrow window changes the table's layout, which would take its roles away.
     html! {
         <>
             if has_heading { <h3>{ &group.title }</h3> }
-            <table class="cases" role="table" aria-label={group.title.clone()}>
+            <table class={classes!("cases", has_client.then_some("with-client"))} role="table" aria-label={group.title.clone()}>
                 <thead><tr>
                     <th scope="col"><span class={classes!(has_heading.then_some("vh"))}>{ &group.title }</span></th>
-                    { for ["what-if-result", "what-if-downtime", "what-if-lost-writes"].map(column) }
+                    { for ["what-if-result", "what-if-downtime"].map(column) }
+                    if has_client { { column("what-if-client-downtime") } }
+                    { column("what-if-lost-writes") }
                     <th scope="col"><span class="vh">{ word(lang, "what-if-watch") }</span></th>
                 </tr></thead>
-                { for group.rows.iter().enumerate().map(|(nth, it)| row(it, nth == tab_stop, lang, on_msg)) }
+                { for group.rows.iter().enumerate().map(|(nth, it)| row(it, nth == tab_stop, has_client, lang, on_msg)) }
             </table>
             if !group.more.is_empty() { <p class="mut">{ &group.more }</p> }
         </>
     }
 }
 
-fn row(row: &CaseRow, is_tab_stop: bool, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn row(
+    row: &CaseRow,
+    is_tab_stop: bool,
+    has_client: bool,
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+) -> Html {
     let (index, is_selected) = (row.index, row.explanation.is_some());
     let select = move || Msg::WhatIf(WhatIfMsg::Select(index));
     let watch = row.watch.as_ref().map(|(_, msg)| msg.clone());
@@ -73,6 +82,7 @@ fn row(row: &CaseRow, is_tab_stop: bool, lang: Lang, on_msg: &Callback<Msg>) -> 
                 <td role="cell" class="downtime" data-label={word(lang, "what-if-downtime")} onclick={&onclick}>
                     if !row.downtime.is_empty() { { &row.downtime }{ " " }<small>{ &row.slots_down }</small> }
                 </td>
+                if has_client { { client_cell(row, lang, &onclick) } }
                 <td role="cell" class="lost" data-label={word(lang, "what-if-lost-writes")} onclick={&onclick}>{ &row.lost_writes }</td>
                 <td role="cell" class="watch">
                     if let Some((name, msg)) = row.watch.clone() {
@@ -82,7 +92,16 @@ fn row(row: &CaseRow, is_tab_stop: bool, lang: Lang, on_msg: &Callback<Msg>) -> 
                     }
                 </td>
             </tr>
-            if let Some(why) = row.explanation.as_ref().filter(|it| !it.is_empty()) { <tr role="row" class="why-row"><td role="cell" colspan="5">{ why }</td></tr> }
+            if let Some(why) = row.explanation.as_ref().filter(|it| !it.is_empty()) { <tr role="row" class="why-row"><td role="cell" colspan={if has_client { "6" } else { "5" }}>{ why }</td></tr> }
         </tbody>
+    }
+}
+
+fn client_cell(row: &CaseRow, lang: Lang, onclick: &Callback<MouseEvent>) -> Html {
+    html! {
+        <td role="cell" class={classes!("downtime", "of-client", row.client_fails.then_some("unrecovered"))}
+            data-label={word(lang, "what-if-client-downtime")} {onclick}>
+            if !row.client_downtime.is_empty() { { &row.client_downtime }{ " " }<small>{ &row.client_remarks }</small> }
+        </td>
     }
 }
