@@ -17,7 +17,7 @@
   /** A reader's comment may hold a block, too: it chooses no other site. */
   const OPTIONS = ['lab', 'run', 'script', 'at', 'view', 'controls', 'lang', 'theme', 'panels', 'task', 'steps', 'height', 'title',
     'cluster', 'src', 'files', 'topic', 'key', 'masters', 'replicas', 'hosts', 'zones',
-    'tool', 'vary', 'values', 'goal', 'faults'];
+    'tool', 'vary', 'values', 'goal', 'faults', 'client', 'client-option'];
   const PROMPT = /^(\$|[\w.:-]*>) +/;
   const WORDS = { en: ['Run', 'in the cluster below'], ko: ['실행', '아래 클러스터에서'] };
   const STYLE = `:host{display:block;margin:1em 0;font:14px/1.5 ui-monospace,monospace;border:1px solid #8886;

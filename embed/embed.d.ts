@@ -21,8 +21,8 @@ export interface Options {
   script?: string;
   /** The moment to stand at, in seconds since the beginning; `replay` plays from just before the first failure. */
   at?: number | 'replay';
-  /** `ring` leaves out the explanations beside it. `hosts`, `slots`, `beliefs` and `sequence` choose the stage's view. */
-  view?: 'story' | 'ring' | 'hosts' | 'slots' | 'beliefs' | 'sequence';
+  /** `ring` leaves out the explanations beside it. `hosts`, `slots`, `beliefs`, `sequence` and `requests` choose the stage's view. */
+  view?: 'story' | 'ring' | 'hosts' | 'slots' | 'beliefs' | 'sequence' | 'requests';
   /** `hash` shows how a key becomes a slot, in place of the story; `build` how a cluster is created; `what-if` which failures it survives. */
   topic?: 'hash' | 'build' | 'what-if';
   /** For `topic: 'what-if'`: the analysis that is open. Default: the report. */
@@ -35,6 +35,10 @@ export interface Options {
   goal?: string;
   /** For `tool: 'search'`: those allowed of `kill,restart,pause,partition,failover`. Default: all but `failover`. */
   faults?: string;
+  /** For `topic: 'what-if'`: the application's client library, such as `lettuce:6.8`. */
+  client?: string;
+  /** For `client`: a setting of that library, as `NAME=VALUE`. */
+  'client-option'?: string;
   /** For `topic: 'build'`: the number of masters. */
   masters?: number;
   /** For `topic: 'build'`: the number of replicas of each master. */

@@ -6,7 +6,7 @@
   const parts = globalThis.slotlabParts ?? {};
   delete globalThis.slotlabParts;
   const here = globalThis.document?.currentScript?.src;
-  const OPTIONS = 'lab server lesson script at view panels controls task steps lang theme start sketch topic key masters replicas hosts zones tool vary values goal faults'.split(' ');
+  const OPTIONS = 'lab server lesson script at view panels controls task steps lang theme start sketch topic key masters replicas hosts zones tool vary values goal faults client client-option'.split(' ');
   const EVENTS = 'ready step change lost predicted passed work save error'.split(' ');
   const NO_HOME = "Slotlab's address is unknown: set `home`, or call setHome('https://YOUR-SLOTLAB/').";
   /** How long requests wait for a frame that has shown no sign of Slotlab, and for one that is loading it. */

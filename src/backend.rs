@@ -41,6 +41,8 @@ struct Heard {
     owed: usize,
     /// Whether the teacher's desk knows its exercise, and has all marks: a few take less than a frame.
     graded: bool,
+    /// The hop that the view Requests shows, which may be playing.
+    hop: Option<(usize, bool)>,
     /// The step of `--cluster create` on the screen, which may be playing.
     create_step: Option<Step>,
     /// The results of the topic "What if", which other workers bring.
@@ -270,6 +272,7 @@ impl Backstage {
             chapters: playback.director.told(),
             owed,
             graded,
+            hop: self.session.navigation.requests.position(),
             create_step,
             what_if: self.session.what_if.revision,
         }

@@ -19,6 +19,7 @@ pub(crate) mod lessons;
 pub(crate) mod narration;
 pub(crate) mod navigation;
 pub(crate) mod playback;
+pub(crate) mod requests;
 pub(crate) mod run;
 pub(crate) mod session;
 pub(crate) mod sharing;
@@ -119,7 +120,7 @@ pub struct Session {
     pub wiped: Option<EntryId>,
     /// What of the page is open, its language and theme.
     pub page: Page,
-    navigation: navigation::Navigation,
+    pub(crate) navigation: navigation::Navigation,
     hashing: hashing::Hashing,
     pub(crate) builder: builder::Builder,
     pub(crate) what_if: what_if::WhatIf,

@@ -67,7 +67,7 @@ test('a screen reader finds its way in every topic and view', async ({ open: ope
   const found = [];
   await press(page, '7001', 'k');
   await told(page);
-  for (const name of ['Hosts', 'Slots', 'Beliefs', 'Sequence', 'Show as a table', 'Show as a table', 'Hash a key', 'Build a cluster', 'Create step by step']) {
+  for (const name of ['Hosts', 'Slots', 'Beliefs', 'Sequence', 'Requests', 'Show as a table', 'Show as a table', 'Hash a key', 'Build a cluster', 'Create step by step']) {
     await button(page, name).click();
     found.push(...await wrong(page, name));
   }

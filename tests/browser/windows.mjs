@@ -77,7 +77,7 @@ for (const [language, locale] of [['en', 'en-US'], ['ko', 'ko-KR']]) {
   });
 
   test(`in every window the topics and views can be read and used: ${language}`, async ({ open }) => {
-    for (const query of ['view=hosts', 'view=slots', 'view=beliefs', 'view=sequence', 'topic=hash', 'topic=build']) {
+    for (const query of ['view=hosts', 'view=slots', 'view=beliefs', 'view=sequence', 'view=requests', 'topic=hash', 'topic=build']) {
       const page = await open({ locale, path: `?${query}` });
       await page.locator('.navigated').waitFor();
       await inEvery(page, language, (look) => look(query));

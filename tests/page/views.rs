@@ -1,6 +1,7 @@
-//! The five views, the hosts of a lab, and where the panels go.
+//! The views, the hosts of a lab, and where the panels go.
 
 mod drawings;
+mod requests;
 
 use crate::tab::{Tab, assert_has};
 use slotlab::seam::msg::builder::{BuildMsg, HostMsg};

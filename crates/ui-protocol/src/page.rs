@@ -82,6 +82,8 @@ pub enum StageKind {
     Beliefs,
     /// Messages between the nodes.
     Sequence,
+    /// A client, the keys on the nodes, and one request between them.
+    Requests,
 }
 
 impl StageKind {
@@ -92,6 +94,7 @@ impl StageKind {
         StageKind::Slots,
         StageKind::Beliefs,
         StageKind::Sequence,
+        StageKind::Requests,
     ];
 
     /// As the page's address and lesson files name it.
@@ -102,6 +105,7 @@ impl StageKind {
             StageKind::Slots => "slots",
             StageKind::Beliefs => "beliefs",
             StageKind::Sequence => "sequence",
+            StageKind::Requests => "requests",
         }
     }
     /// The view with this name.
@@ -116,6 +120,7 @@ impl StageKind {
             StageKind::Slots => "view-slots",
             StageKind::Beliefs => "view-beliefs",
             StageKind::Sequence => "view-sequence",
+            StageKind::Requests => "view-requests",
         }
     }
 }

@@ -2,6 +2,10 @@
 
 pub(crate) mod view;
 
+use crate::app::lessons::{Class, PartPhase};
+use crate::app::playback::state::Playback;
+use crate::app::requests::{Clock, Requests};
+use crate::app::run::Run;
 use crate::seam::page::{Page, StageKind, Topic};
 use crate::seam::view::navigation::{PanelLayout, SideTab};
 use crate::sim::EntryId;
@@ -28,6 +32,7 @@ pub(crate) struct Navigation {
     pub(crate) front: SideTab,
     pub(crate) slot: Option<Slot>,
     pub(crate) event: Option<EntryId>,
+    pub(crate) requests: Requests,
 }
 
 impl Default for Navigation {
@@ -41,6 +46,7 @@ impl Default for Navigation {
             front: SideTab::Text,
             slot: None,
             event: None,
+            requests: Requests::default(),
         }
     }
 }
@@ -69,6 +75,29 @@ impl Navigation {
         self.open(Topic::Failover);
         self.set_view(view);
         self.is_text = false;
+        self.requests.follow_key(None);
+    }
+    /// Brings the view Requests up to date with the run, if it is open.
+    pub(crate) fn sync(
+        &mut self,
+        run: Option<&Run>,
+        playback: &Playback,
+        page: &Page,
+        class: &Class,
+    ) {
+        match run.filter(|_| self.view() == StageKind::Requests) {
+            Some(run) => {
+                let may_animate = !page.still && !self.is_text;
+                let clock =
+                    Clock { wall: playback.wall, is_running: playback.playing, may_animate };
+                let part = class.at.as_ref();
+                self.requests.index.since = part.and_then(|it| it.begin()).map(|it| it.at);
+                self.requests.is_question_open =
+                    part.is_some_and(|it| matches!(it.stage, PartPhase::Ask { .. }));
+                self.requests.sync(run, clock);
+            }
+            None => self.requests.close(),
+        }
     }
 }
 

@@ -52,6 +52,7 @@ impl Session {
         self.look_at_class();
         self.classroom().sync_desk();
         self.console().keep_detour(is_frame);
+        self.navigation.sync(self.run.as_ref(), &self.playback, &self.page, &self.class);
     }
 
     /// A panel that has just opened comes to the front, and edited hosts apply without a restart.
@@ -365,6 +366,7 @@ impl Session {
             NavigationMsg::Start(pairs, pace) => self.follow_address(&pairs, pace),
             NavigationMsg::View(view) => state.set_view(view),
             NavigationMsg::AsText(is_text) => state.is_text = is_text,
+            NavigationMsg::Requests(msg) => state.requests.update(msg, self.run.as_ref()),
             NavigationMsg::Tab(tab) => state.front = tab,
             NavigationMsg::Slot(slot) => state.slot = Slot::new(slot),
             NavigationMsg::Event(id) => state.event = id.map(EntryId),

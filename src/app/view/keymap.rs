@@ -47,6 +47,11 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
     if session.navigation.topic == Topic::Build && !matches!(key, "?" | "[" | "Escape") {
         return create_step(session, key).or_else(|| view(session, key));
     }
+    if session.stage_kind() == StageKind::Requests
+        && let Some(msg) = session.navigation.requests.shortcut(key)
+    {
+        return Some(msg.into());
+    }
     Some(match key {
         // Time stands still while a line is drawn: these two go on with the line.
         " " if session.drawing.is_some() => Msg::Nodes,

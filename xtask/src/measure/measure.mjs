@@ -9,7 +9,7 @@ import { desktop, findChromium, flags, phone } from '../../../tests/browser/harn
 import { read, written } from '../../../tests/browser/hand-in.mjs';
 import { speed } from '../../../tests/browser/learner.mjs';
 import { host } from './host.mjs';
-import { topics } from './topics.mjs';
+import { requests, topics } from './topics.mjs';
 
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
 const named = process.argv.slice(2).filter((word) => !word.startsWith('--'));
@@ -221,6 +221,7 @@ async function round(line) {
     '100 nodes: those with a new moment': run.moments,
     'the same at 0.1×, where packets fly': run.slowed,
     ...await topics(await browser.newPage({ viewport: desktop }), line.address, frames),
+    ...await requestsRound(line),
     '1,000 nodes: there after, s': large.ready,
     '1,000 nodes: simulated seconds a second at 1×': large.pace,
     '1,000 nodes: frames a second': large.drawn,
@@ -232,6 +233,12 @@ async function round(line) {
   };
 }
 
+/** @param {{ address: string }} line the served page */
+async function requestsRound(line) {
+  return requests(await browser.newPage({ viewport: desktop }), line.address, frames);
+}
+
+const measure = process.argv.includes('--requests') ? requestsRound : round;
 const lines = await Promise.all(folders.map(host));
 // A browser that has just started looks for its fonts first, which is no page's doing.
 const warm = await browser.newPage();
@@ -240,7 +247,7 @@ await warm.locator('[data-node]').first().waitFor();
 await warm.close();
 const rounds = lines.map(() => []);
 for (let turn = 0; turn < ROUNDS; turn += 1) {
-  for (const [nth, line] of lines.entries()) rounds[nth].push(await round(line));
+  for (const [nth, line] of lines.entries()) rounds[nth].push(await measure(line));
 }
 await browser.close();
 const median = (all, name) => Number(all.map((one) => one[name]).sort((a, b) => a - b)[all.length >> 1].toPrecision(3));

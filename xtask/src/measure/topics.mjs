@@ -64,3 +64,37 @@ export async function topics(page, address, frames) {
   await page.close();
   return figures;
 }
+
+/**
+ * The view Requests with 100 nodes and 5,000 keys, while an application writes.
+ * @param {Page} page
+ * @param {string} address where the built page is served
+ * @param {(page: Page) => Promise<number[]>} frames gives the frames per second, and those with a new moment
+ * @returns {Promise<Record<string, number>>} the figures by their descriptions
+ */
+export async function requests(page, address, frames) {
+  /** @param {string} name */
+  const press = (name) => page.getByRole('button', { name, exact: true }).first().click();
+  page.setDefaultTimeout(300_000);
+  await page.goto(`${address}?topic=build&masters=50&replicas=1&hosts=10`);
+  await page.getByRole('heading', { name: '100 nodes on 10 hosts' }).waitFor();
+  await press('Create cluster');
+  await page.locator('.builder').waitFor({ state: 'detached' });
+  await press('Requests');
+  await page.locator('.speed > button').click();
+  await page.getByRole('menuitemradio', { name: '1×', exact: true }).click();
+  await page.locator('#cli').fill('for i in $(seq 5000); do echo "SET key:$i $i"; done | redis-cli -c -p 7001 > /dev/null');
+  await page.locator('#cli').press('Enter');
+  await page.getByRole('button', { name: 'SET key:5000 5000: done' }).waitFor();
+  await press('Keep writing');
+  await page.locator('.diagram-svg', { hasText: 'Cached map' }).waitFor();
+  const [drawn, moments] = await frames(page);
+  await press('Again');
+  const [playing] = await frames(page);
+  await page.close();
+  return {
+    'Requests, 100 nodes and 5,000 keys: frames a second': drawn,
+    'Requests: those with a new moment': moments,
+    'Requests: frames a second while hops play': playing,
+  };
+}

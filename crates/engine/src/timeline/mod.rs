@@ -10,6 +10,7 @@
 pub mod branches;
 mod heard;
 mod lane;
+mod past;
 mod told;
 
 pub use crate::recording::{Recording, Setting, check, link, setting};

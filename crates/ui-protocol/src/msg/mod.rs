@@ -16,6 +16,8 @@ pub mod navigation;
 mod page;
 pub mod partition;
 pub mod paste;
+#[doc(hidden)]
+pub mod requests;
 pub mod shelf;
 pub mod speed;
 pub mod storage;

@@ -1,5 +1,7 @@
 //! Switching between views and panel tabs, and selecting something in a view.
 
+use super::Msg;
+use super::requests::RequestsMsg;
 use crate::page::{NarrationPace, StageKind};
 use crate::view::navigation::SideTab;
 use serde::{Deserialize, Serialize};
@@ -20,4 +22,12 @@ pub enum NavigationMsg {
     Slot(u16),
     /// Selects a log entry in the view Sequence, by its id, to highlight its causes.
     Event(Option<u64>),
+    /// Selects something in the view Requests.
+    Requests(RequestsMsg),
+}
+
+impl From<RequestsMsg> for Msg {
+    fn from(msg: RequestsMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Requests(msg))
+    }
 }

@@ -44,6 +44,42 @@ pub enum Shape {
     Path(String, String),
     /// Classes, the start of the baseline, and the text.
     Text(String, Point, String),
+    /// A row of steps below the picture. The diagram's title and status are then the caption of the selected step.
+    Steps(Box<StepStrip>),
+    /// A list that covers the picture.
+    List(Box<SearchList>),
+}
+
+/// The numbered steps of a diagram.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct StepStrip {
+    /// The button that plays them; it is on while they play.
+    pub play: Option<Choice>,
+    /// A button for each step.
+    pub steps: Vec<Choice>,
+    /// Whether a screen reader announces the caption. It does not while that changes many times a second.
+    pub is_announced: bool,
+}
+
+/// One page of a searchable list.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct SearchList {
+    /// What it lists.
+    pub title: String,
+    /// The label of the search field.
+    pub label: String,
+    /// The text in that field.
+    pub query: String,
+    /// Buttons beside the field.
+    pub filters: Vec<Choice>,
+    /// Each row's cells, and what pressing it does.
+    pub rows: Vec<([String; 3], Option<Msg>)>,
+    /// Which rows these are, and of how many.
+    pub summary: String,
+    /// Buttons that lead to other pages.
+    pub pages: Vec<Choice>,
 }
 
 /// A group of shapes that is a button.
@@ -93,4 +129,15 @@ pub struct Table {
     pub columns: Vec<String>,
     /// Its rows.
     pub rows: Vec<Vec<String>>,
+}
+
+impl Diagram {
+    /// Its row of steps, if it has one.
+    pub fn steps(&self) -> Option<&StepStrip> {
+        self.shapes.iter().find_map(|it| if let Shape::Steps(it) = it { Some(&**it) } else { None })
+    }
+    /// The list that covers it, if one is open.
+    pub fn list(&self) -> Option<&SearchList> {
+        self.shapes.iter().find_map(|it| if let Shape::List(it) = it { Some(&**it) } else { None })
+    }
 }

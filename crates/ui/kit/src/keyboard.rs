@@ -18,7 +18,7 @@ pub const TABLE: &[(&[&str], &str)] = &[
     (&["End"], "key-now"),
     (&["B"], "key-lane"),
     (&["-", "="], "key-speed"),
-    (&["1–5"], "key-views"),
+    (&["1–6"], "key-views"),
     (&["Tab"], "key-tab"),
     (&["←", "→"], "key-arrows"),
     (&["Enter"], "key-select"),

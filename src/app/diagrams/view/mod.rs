@@ -7,6 +7,7 @@ pub(crate) mod grid;
 pub(crate) mod hosts;
 mod live;
 mod migration_rows;
+mod requests;
 mod sequence;
 pub(crate) mod slot_map;
 mod slots;
@@ -71,6 +72,7 @@ fn of_run(session: &Session, run: &Run, members: &Members) -> Diagram {
         StageKind::Beliefs | StageKind::Sequence if !cluster.is_created() => {
             not_created(frame, kind)
         }
+        StageKind::Requests => requests::draw(&cluster, &state.requests),
         StageKind::Beliefs => beliefs::draw(&cluster),
         StageKind::Sequence => sequence::draw(&cluster, state.event),
         _ => {

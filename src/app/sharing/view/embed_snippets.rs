@@ -10,6 +10,7 @@ use crate::app::stage::view::drawing::Stage;
 use crate::compose::labs;
 use crate::say::word;
 use crate::seam::article::Control;
+use crate::seam::page::{StageKind, Topic};
 
 /// What a place lets in.
 #[derive(Clone, Copy, Debug)]
@@ -88,7 +89,7 @@ impl<'a> Embedded<'a> {
             ("lab", ready),
             ("lesson", Some(&article.lesson)),
             ("at", ready.is_none().then_some(&article.at)),
-            ("view", (free && article.ring_alone).then_some("ring")),
+            ("view", view(session, article.ring_alone).filter(|_| free)),
             ("controls", (!article.without.is_empty()).then_some(controls)),
             ("steps", (free && !article.steps).then_some("no")),
             ("task", free.then_some(article.task.trim())),
@@ -145,6 +146,15 @@ impl<'a> Embedded<'a> {
              <slotlab-lab home=\"{home}/\" height=\"{height}\" start=\"{start}\"{options}></slotlab-lab>"
         )
     }
+}
+
+/// The reader starts in the author's view.
+fn view(session: &Session, is_ring_alone: bool) -> Option<&'static str> {
+    let (topic, open) = (session.navigation.topic, session.navigation.view());
+    if is_ring_alone {
+        return Some(StageKind::Ring.name());
+    }
+    (topic == Topic::Failover && open != StageKind::Ring).then_some(open.name())
 }
 
 fn in_address(text: &str) -> String {

@@ -1,1 +1,243 @@
-# The Requests view.
+### The view Requests.
+
+requests-empty = Send a command to follow it.
+    .says = Try SET user:1 ada at the prompt.
+requests-hops = Hops
+requests-hop = Hop
+requests-again = Again
+requests-play = Play hops
+requests-pause = Pause hops
+requests-present = Present
+requests-history = History
+requests-rewound = (Cluster at { $time })
+requests-omitted = The table has { $count } more { $count ->
+        [one] attempt
+       *[other] attempts
+    }.
+
+## The client
+
+requests-client = Client
+requests-application = Application
+requests-hashes = hashes to slot { $slot }
+requests-map = Slot map
+requests-column-slots = Slots
+requests-cached = Cached map
+requests-true = True map
+requests-stale = stale
+requests-current = up to date
+requests-stale-says = The cached map still says { $cached }, but { $owner } owns the slot.
+requests-more-ranges = +{ $count } { $count ->
+        [one] range
+       *[other] ranges
+    }, { $stale } stale
+requests-no-map = No slot map
+    .says = It asks the node that it is connected to.
+requests-unknown-map = Slot map unknown
+    .says = Only its requests are recorded.
+requests-stopped = Stopped
+    .says = Select a hop to see its slot map at that time.
+requests-not-loaded = Slot map not loaded yet
+requests-loaded-once = Loaded at startup
+requests-loaded = Loaded at { $time }
+requests-next-reload = Next reload: { $time }
+requests-no-reload = No periodic reload
+
+## Outcomes
+
+requests-result = Result
+requests-succeeded = done
+requests-failed = failed
+requests-cancelled = cancelled
+requests-lost = lost
+requests-duplicated = applied { $count ->
+        [2] twice
+       *[other] { $count } times
+    }
+requests-failed-applied = failed but applied
+requests-waiting = { $count ->
+        [0] waiting
+       *[other] waiting for { $count } s
+    }
+requests-queued = { $count ->
+        [0] queued
+       *[other] queued for { $count } s
+    }
+requests-no-reply = no reply
+requests-large-reply = a reply over 16 KiB
+requests-duplicate-caption = { $command } was applied { $count ->
+        [2] twice
+       *[other] { $count } times
+    }.
+    .says = The client sent it again, but an earlier attempt was executed too.
+requests-applied-caption = The call failed, but { $command } was applied.
+    .says = An error does not prove that nothing was written.
+requests-queued-caption = { $command } is queued.
+    .says = The client keeps reconnecting to the same node.
+requests-connecting-caption = { $command } waits for a connection.
+    .says = The node has not answered yet.
+requests-backoff-caption = { $command } waits for a retry.
+    .says = The client pauses between attempts.
+requests-refresh-caption = { $command } waits for the slot map.
+    .says = The client is loading it.
+requests-waiting-caption = { $command } waits for a reply.
+    .says = The caller has no result yet.
+
+## Hops: the heading, the button’s name, the remark below the arrow, and the explanation
+
+hop-send = The client sends { $command } to { $node }.
+    .name = { $command } to { $node }
+    .note = at { $time }
+    .says = { $key } hashes to slot { $slot }.
+hop-mapped = The client sends { $command } to { $node }.
+    .name = { $command } to { $node }
+    .note = the map says { $node }
+    .says = { $key } hashes to slot { $slot }, which its map assigns to { $node }.
+hop-keyless = The client sends { $command } to { $node }.
+    .name = { $command } to { $node }
+    .note = at { $time }
+    .says = The command names no key, so there is nothing to hash.
+hop-redirected = The client sends { $command } again, to { $node }.
+    .name = { $command } to { $node }
+    .note = after MOVED
+    .says = Nodes do not forward commands.
+hop-asking = The client sends ASKING and { $command } to { $node }.
+    .name = ASKING + { $command }
+    .note = after ASK
+    .says = Without ASKING, a node that is still importing the slot would send it back.
+hop-retry = The client retries { $command } on { $node }.
+    .name = Retry on { $node }
+    .note = retry at { $time }
+    .says = The caller does not see this retry.
+hop-connect = The client tries to connect to { $node }.
+    .name = Connect to { $node }
+    .note = to send { $command }
+    .says = It needs a connection to send { $command }.
+hop-unsent = { $command } is still in the client.
+    .name = Not sent
+    .note = not sent
+    .says = No connection is ready for it.
+hop-moved = { $node } replies MOVED.
+    .name = MOVED
+    .note = “that node owns the slot”
+    .says = It does not own slot { $slot }, and names the owner that it knows.
+hop-ask = { $node } replies ASK.
+    .name = ASK
+    .note = “try there, just this once”
+    .says = Slot { $slot } is migrating, and the key is not on this node.
+hop-reply = { $node } replies.
+    .name = Reply
+    .note = at { $time }
+    .says = The command changed no data.
+hop-asked-reply = { $node } replies.
+    .name = Reply
+    .note = at { $time }
+    .says = ASK redirects one command. The slot keeps its owner until the migration ends.
+hop-written = { $node } applies the write and replies.
+    .name = Reply
+    .note = at { $time }
+    .says = It does not wait for a replica.
+hop-error = { $node } replies with an error.
+    .name = Error
+    .note = at { $time }
+    .says = “{ $response }”
+hop-not-connected = The connection to { $node } fails.
+    .name = No connection
+    .note = at { $time }
+    .says = A node that cannot be reached sends no MOVED.
+hop-no-reply = No reply comes from { $node }.
+    .name = No reply
+    .note = ended at { $time }
+    .says = The client cannot tell whether the command ran.
+hop-give-up = The caller gets an error.
+    .name = Call fails
+    .says = “{ $response }”
+hop-late-write = { $node } executes { $command } after all.
+    .name = Applied late
+    .says = The client had stopped waiting for this attempt.
+hop-replicate = The write is replicated to { $replicas }.
+    .name = Replication
+    .says = Replication is asynchronous: { $node } did not wait for it.
+hop-not-replicated = The write is missing on { $replicas }.
+    .name = No copy
+    .says = It is lost if a node without it takes over.
+hop-lost = The write is lost.
+    .name = Lost
+    .says = At { $time }, { $node } owned slot { $slot } without having this write.
+
+## Nodes
+
+requests-shard = Shard
+requests-slots = Slots { $ranges }
+requests-slot = slot { $slot }
+requests-no-slots = No slots
+requests-more-shards = +{ $count } { $count ->
+        [one] shard
+       *[other] shards
+    }
+requests-unavailable = { $count } { $count ->
+        [one] node
+       *[other] nodes
+    } unavailable
+requests-replica = replica
+requests-with-replicas = { $count ->
+        [one] replica
+       *[other] replicas
+    } { $names }
+requests-old-master = old master
+requests-new-master = new master
+requests-since = since { $time }
+requests-no-process = No process, so no MOVED reply
+requests-unknown-node = an unknown node
+requests-no-node = Unknown node
+requests-migrating = still owns { $slot }
+requests-importing = importing { $slot }
+requests-migration = Slot { $slot } is migrating
+requests-keys-moved = keys moved: { $count } of { $total }
+requests-network = Network
+requests-reaches = Partition: the client reaches only { $names }
+requests-misses = Partition: the client cannot reach { $names }
+
+## Keys
+
+requests-keys = Keys and values
+requests-key-count = { $count } { $count ->
+        [one] key
+       *[other] keys
+    }
+requests-more-keys = +{ $count } { $count ->
+        [one] key
+       *[other] keys
+    }
+requests-items = { $type }, { $count } { $count ->
+        [one] item
+       *[other] items
+    }
+requests-expired = expired
+requests-moved-out = moved out
+requests-not-moved = not yet
+requests-no-such-key = not set
+requests-differs = differs from the master
+
+## Tables and lists
+
+requests-subject = Item
+requests-attempts = Attempts
+requests-started = Started
+requests-applied-at = Applied
+requests-list = Choose a request to follow
+    .search = Search by command, reply or time
+requests-key-list = Keys on { $node }
+    .search = Search keys
+requests-value = { $key } on { $node }
+    .search = Search the value
+requests-all-keys = All keys
+requests-filter-all = All
+requests-filter-typed = Typed
+requests-filter-problems = Problems
+requests-rows = { $first }–{ $last } of { $total }, as of { $time }.
+requests-none-found = Nothing found.
+requests-dropped = The oldest requests are no longer kept.
+requests-previous = Previous
+requests-next = Next
+requests-last = Last

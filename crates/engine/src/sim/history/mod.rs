@@ -28,6 +28,7 @@
 mod connections;
 mod downtime;
 mod key_index;
+mod lookup;
 mod operation;
 mod paged;
 mod record;

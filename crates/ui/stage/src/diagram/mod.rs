@@ -1,7 +1,9 @@
 //! A diagram on the stage: its title, its picture or tables, and the status line with its controls.
 
+mod list;
 mod picture;
 mod slot_grid;
+mod steps;
 
 pub(crate) use picture::Picture;
 use slotlab_seam::msg::Msg;
@@ -40,19 +42,26 @@ pub fn DiagramView(DiagramProps { diagram: shared, tools, lang, on_msg }: &Diagr
     let menu = |(label, choices): &(String, Vec<_>)| {
         html! { <ChoiceSelect key={label.clone()} label={label.clone()} choices={choices.clone()} {on_msg} /> }
     };
+    let body = html! {
+        <div class="diagram-scroll" ref={scroller} {onscroll} tabindex={diagram.targets.is_empty().then_some("0")}>
+            if 0.0 < diagram.size.0 { <Picture diagram={shared} lang={*lang} {on_msg} /> }
+            { for diagram.tables.iter().map(table) }
+        </div>
+    };
+    let tools = html! { <span class="diagram-tools">{ for tools.iter().map(|it| tool(it, on_msg)) }</span> };
+    if let Some(strip) = diagram.steps() {
+        return steps::view(diagram, strip, [body, tools], *lang, on_msg);
+    }
     html! {
         <div class="diagram">
             if !diagram.title.is_empty() { <h2>{ &diagram.title }</h2> }
-            <div class="diagram-scroll" ref={scroller} {onscroll} tabindex={diagram.targets.is_empty().then_some("0")}>
-                if 0.0 < diagram.size.0 { <Picture diagram={shared} lang={*lang} {on_msg} /> }
-                { for diagram.tables.iter().map(table) }
-            </div>
+            { body }
             if !diagram.title.is_empty() {
                 <div class="diagram-foot">
                     <p role="status">{ &diagram.status }</p>
                     <>{ for diagram.menus.iter().map(menu) }</>
                     { for diagram.buttons.iter().map(|it| choice::button(it, on_msg)) }
-                    <span class="diagram-tools">{ for tools.iter().map(|it| tool(it, on_msg)) }</span>
+                    { tools }
                 </div>
             }
         </div>

@@ -48,7 +48,9 @@ pub(crate) fn Picture(DiagramProps { diagram, lang, on_msg, .. }: &DiagramProps)
         let tab_stop = targets.iter().position(|it| it.is_pressed).unwrap_or(0);
         let draw =
             |(index, it): (usize, &&Target)| target(it, index == tab_stop, &dragging, on_msg);
-        html! { <g>{ for targets.iter().enumerate().map(draw) }</g> }
+        // Without keys, Yew matches a list from its end, and a new target would move the focus.
+        let keyed = |it: (usize, &&Target)| html! { <key={it.0}>{ draw(it) }</> };
+        html! { <g>{ for targets.iter().enumerate().map(keyed) }</g> }
     };
     html! {
         <>

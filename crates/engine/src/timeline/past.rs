@@ -1,0 +1,43 @@
+//! Earlier states of the world, replayed from a snapshot without moving the cursor.
+
+use super::Timeline;
+use super::lane::LanePoint;
+use crate::sim::World;
+use crate::words::Time;
+
+impl Timeline {
+    /// The first state in a period for which `holds` is true, unless it is false again by the next snapshot. The period
+    /// includes both ends, and stops at the cursor.
+    #[doc(hidden)]
+    pub fn find_world(
+        &self,
+        from: Time,
+        to: Time,
+        holds: &dyn Fn(&World) -> bool,
+    ) -> Option<World> {
+        let (lane, to) = (self.lane(), to.min(self.now()));
+        let is_before = |world: &World| world.now() < from || world.now() <= to && !holds(world);
+        let start = lane.snapshots.iter().take_while(|point| is_before(&point.world)).last();
+        let LanePoint { mut world, played } = start.map_or(lane.origin(), |it| &**it).clone();
+        let mut actions = self.actions_played().iter().skip(played).peekable();
+        let mut next = from.max(world.now());
+        while next <= to {
+            while let Some((at, action)) = actions.next_if(|(at, _)| *at <= next) {
+                world.run_until(*at, &mut ());
+                // A later action at the same time is not part of the first such state.
+                if from <= *at && holds(&world) {
+                    return Some(world);
+                }
+                world.apply(action, &mut ()).ok()?;
+            }
+            world.run_until(next, &mut ());
+            if holds(&world) {
+                return Some(world);
+            }
+            let action = actions.peek().map(|(at, _)| *at);
+            next =
+                world.next_event_time().into_iter().chain(action).min()?.max(next.plus_micros(1));
+        }
+        None
+    }
+}

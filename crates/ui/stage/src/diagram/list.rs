@@ -1,0 +1,73 @@
+//! A searchable list over a diagram: requests, the keys of a node, or the items of a value.
+
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::requests::RequestsMsg;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::diagram::SearchList;
+use slotlab_seam::view::partition::Choice;
+use slotlab_ui_kit::browser::focus_on;
+use slotlab_ui_kit::choice::segment;
+use slotlab_ui_kit::focus::{keep_inside, step_among, use_start};
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::input::{sometimes, value};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct ListProps {
+    pub(super) list: SearchList,
+    pub(super) lang: Lang,
+    pub(super) on_msg: Callback<Msg>,
+}
+
+#[component]
+pub(super) fn ListPanel(ListProps { list, lang, on_msg }: &ListProps) -> Html {
+    let (field, close, is_first) = (use_node_ref(), use_node_ref(), use_mut_ref(|| true));
+    use_start(&field, &close);
+    // The button that led to another list is gone.
+    use_effect_with(list.title.clone(), move |_| {
+        if !is_first.replace(false) {
+            focus_on(".search-list header .ib");
+        }
+    });
+    let onkeydown = Callback::from(|event: KeyboardEvent| {
+        keep_inside(&event);
+        step_among(&event, ".search-row", false);
+    });
+    let oninput = on_msg.reform(|event: InputEvent| RequestsMsg::Search(value(&event)).into());
+    let onclick = on_msg.reform(|_: MouseEvent| RequestsMsg::CloseList.into());
+    let is_text = list.rows.iter().all(|(_, msg)| msg.is_none());
+    html! {
+        <section class="search-list" role="dialog" aria-modal="true" aria-label={list.title.clone()} {onkeydown}>
+            <header role="presentation">
+                <h3>{ &list.title }</h3>
+                <button class="ib" ref={close} aria-label={word(*lang, "close")} {onclick}><IconView icon={Icon::Cross} /></button>
+            </header>
+            <div class="search-bar">
+                <input class="field" type="search" ref={field} value={list.query.clone()} aria-label={list.label.clone()}
+                    placeholder={list.label.clone()} autocapitalize="off" spellcheck="false" {oninput} />
+                <div class="seg">{ for list.filters.iter().map(|it| segment(it, on_msg)) }</div>
+            </div>
+            // Its key makes each page begin at the top.
+            <><div key={list.summary.clone()} class="search-rows" tabindex={is_text.then_some("0")}>
+                { for list.rows.iter().enumerate().map(|(index, it)| row(it, index == 0, on_msg)) }
+            </div></>
+            <div class="search-bar">
+                <p role="status">{ &list.summary }</p>
+                { for list.pages.iter().map(|it| page(it, on_msg)) }
+            </div>
+        </section>
+    }
+}
+
+fn row((cells, msg): &([String; 3], Option<Msg>), is_first: bool, on_msg: &Callback<Msg>) -> Html {
+    let cells = html! { <><span>{ &cells[0] }</span><code>{ &cells[1] }</code><span>{ &cells[2] }</span></> };
+    let Some(msg) = msg.clone() else { return html! { <p class="search-row">{ cells }</p> } };
+    let onclick = on_msg.reform(move |_: MouseEvent| msg.clone());
+    html! { <button class="search-row" tabindex={if is_first { "0" } else { "-1" }} {onclick}>{ cells }</button> }
+}
+
+fn page(choice: &Choice, on_msg: &Callback<Msg>) -> Html {
+    let msg = choice.msg.clone();
+    let onclick = sometimes(on_msg, move |_: MouseEvent| msg.clone());
+    html! { <button class="btn" aria-disabled={choice.msg.is_none().to_string()} {onclick}>{ &choice.label }</button> }
+}

@@ -1,0 +1,55 @@
+//! A diagram with numbered steps: the caption above the picture, and a button for each step below it.
+
+use super::list::ListPanel;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::diagram::{Diagram, StepStrip};
+use slotlab_seam::view::partition::Choice;
+use slotlab_ui_kit::choice;
+use slotlab_ui_kit::focus::step_among;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::input::sometimes;
+use yew::prelude::*;
+
+#[inline(never)]
+pub(super) fn view(
+    diagram: &Diagram,
+    strip: &StepStrip,
+    [body, tools]: [Html; 2],
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+) -> Html {
+    let press = |choice: &Choice| {
+        let msg = choice.msg.clone();
+        sometimes(on_msg, move |_: MouseEvent| msg.clone())
+    };
+    let step = |(index, step): (usize, &Choice)| {
+        html! {
+            <button key={index} class="btn hop" aria-pressed={step.on.to_string()} title={step.label.clone()} onclick={press(step)}>
+                <b>{ index + 1 }</b><span>{ &step.label }</span>
+            </button>
+        }
+    };
+    let onkeydown = Callback::from(|event: KeyboardEvent| step_among(&event, ".hop", false));
+    html! {
+        <div class="diagram requests">
+            <div class="hop-caption" aria-live={if strip.is_announced { "polite" } else { "off" }} aria-atomic="true">
+                <h2>{ &diagram.title }</h2>{ " " }<span>{ &diagram.status }</span>
+            </div>
+            { tools }
+            { body }
+            <div class="hop-strip">
+                if let Some(play) = &strip.play {
+                    <button class="btn hop-play" aria-label={play.label.clone()} onclick={press(play)}>
+                        <IconView icon={if play.on { Icon::Pause } else { Icon::Play }} /><span>{ &play.label }</span>
+                    </button>
+                }
+                <div class="hops" role="group" aria-label={word(lang, "requests-hops")} {onkeydown}>
+                    { for strip.steps.iter().enumerate().map(step) }
+                </div>
+                <>{ for diagram.buttons.iter().map(|it| choice::button(it, on_msg)) }</>
+            </div>
+            if let Some(list) = diagram.list() { <ListPanel list={list.clone()} {lang} {on_msg} /> }
+        </div>
+    }
+}

@@ -1,0 +1,305 @@
+//! A node as a card with its keys or as a disc, and a folded shard as one line.
+
+use super::drawing::{CODE, Drawing, HEADING, NOTE, Rect, STRONG, STRONG_CODE, WARNING, wrapped};
+use super::keys::{self, KeyRow, MAX_KEYS};
+use super::scene::Scene;
+use super::shards::Shard;
+use crate::app::diagrams::view::canvas::{NodeMark, at, line};
+use crate::app::requests::text;
+use crate::app::view::text_width::{Typeface, fit, width};
+use crate::seam::msg::Msg;
+use crate::seam::msg::requests::RequestsMsg;
+use crate::shapes::Fact;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::What;
+use crate::sim::service::{Silence, SlotAnswer};
+use crate::words::Time;
+
+/// The heights of a card's header and of a key, in pixels.
+pub(super) const HEADER: f64 = 48.0;
+pub(super) const KEY_ROW: f64 = 26.0;
+/// More replicas than this are counted.
+const MAX_DISCS: usize = 2;
+/// So many of a node's latest log entries are searched for its promotion.
+const RECENT_ENTRIES: usize = 256;
+
+/// When a node was promoted, unless it has restarted or changed its role since.
+fn promoted_at(scene: &Scene, node: ContainerIx) -> Option<Time> {
+    let (log, entries) = (scene.cluster.run.log(), scene.cluster.run.index().of(node));
+    let end =
+        entries.partition_point(|it| log.get(*it).is_some_and(|it| it.at <= scene.world.now()));
+    let latest = entries[..end].iter().rev().take(RECENT_ENTRIES).map(|it| &log[*it]);
+    latest
+        .take_while(|it| !matches!(it.what, What::Life(_) | What::Fact(Fact::BecameReplica { .. })))
+        .find(|it| matches!(it.fact(), Some(Fact::Promoted { .. })))
+        .map(|it| it.at)
+}
+
+/// The id of what keeps a node from working, and its disc's class.
+fn trouble(scene: &Scene, node: ContainerIx) -> Option<(&'static str, &'static str)> {
+    match scene.world.answer_beside(node) {
+        SlotAnswer::Silent(Silence::Gone) => Some(("tag-off", "off")),
+        SlotAnswer::Silent(Silence::Loading) => Some(("tag-loading", "paused")),
+        _ if scene.is_frozen(node) => Some(("tag-paused", "paused")),
+        _ if scene.service.cut_off.contains(&node) => Some(("cut-off", "cutoff")),
+        _ => None,
+    }
+}
+
+/// A node's role, a remark on it, and whether that is bad news.
+pub(super) fn describe(scene: &Scene, node: ContainerIx) -> (String, String, bool) {
+    let (master, claim) = scene.role(node);
+    let promoted = promoted_at(scene, node);
+    let role = scene.word(match master {
+        Some(_) => "requests-replica",
+        None if claim.is_some() && !scene.owns_slots(node) => "requests-old-master",
+        None if promoted.is_some() => "requests-new-master",
+        None => "master",
+    });
+    if let Some((id, _)) = trouble(scene, node) {
+        return (role, scene.word(id), true);
+    }
+    if claim.is_some() && matches!(scene.world.answer_beside(node), SlotAnswer::Refused(_)) {
+        return (role, scene.word("master-read-only"), true);
+    }
+    let cluster = scene.world.node(node).map(|it| it.cluster());
+    let open_slot = cluster.zip(scene.slot).and_then(|(cluster, slot)| {
+        let id = cluster.migrating(slot).map(|_| "requests-migrating");
+        let id = id.or(cluster.importing(slot).map(|_| "requests-importing"))?;
+        Some(scene.text(id, &[("slot", slot.to_string().into())]))
+    });
+    let remark = open_slot.or_else(|| promoted.map(|at| scene.timed("requests-since", at)));
+    (role, remark.unwrap_or_else(|| key_count(scene, node)), false)
+}
+
+fn key_count(scene: &Scene, node: ContainerIx) -> String {
+    scene.keyspace(node).map(|it| scene.counted("requests-key-count", it.len())).unwrap_or_default()
+}
+
+/// A name that fits. Its end is kept, where the names of containers differ.
+pub(super) fn short_name(name: &str, max: f64) -> String {
+    let reversed = |text: &str| text.chars().rev().collect::<String>();
+    reversed(&fit(&reversed(name), Typeface::MonoSmall, max))
+}
+
+/// Draws a node's disc at the left of a row, and returns the rest of the row.
+fn disc(scene: &Scene, out: &mut Drawing, node: ContainerIx, row: Rect, size: f64) -> Rect {
+    let (name, (role, remark, _)) = (scene.name(node), describe(scene, node));
+    let mark = NodeMark {
+        name: short_name(&name, (0.4 * row.w).clamp(44.0, 110.0)),
+        role: if scene.role(node).0.is_some() { "replica" } else { "master" },
+        hue: scene.hue(node),
+        state: trouble(scene, node).map_or("", |(_, class)| class),
+        note: String::new(),
+        spoken: format!("{name}: {role}, {remark}"),
+        msg: Msg::Pick(node),
+        is_selected: scene.cluster.selected.is_some()
+            && scene.cluster.selected == scene.cluster.index(node),
+        is_live: true,
+    };
+    let w = mark.width(size);
+    let mut target = mark.target(at(row.x + w / 2.0, row.center().y), size);
+    target.node = Some(name);
+    out.targets.push(target);
+    row.starting_at(row.x + w + 7.0)
+}
+
+/// The height at which a card shows all that it can.
+pub(super) fn full_height(scene: &Scene, node: ContainerIx) -> f64 {
+    // The playhead's count, so that the card keeps its size from hop to hop.
+    let count = scene.cluster.run.world().node(node).map_or(0, |it| it.keyspace().len());
+    HEADER + 4.0 + KEY_ROW * (count + 1).clamp(2, MAX_KEYS + 1) as f64
+}
+
+pub(super) fn card(scene: &Scene, out: &mut Drawing, node: ContainerIx, area: Rect) {
+    let is_down = scene.world.answer_beside(node) == SlotAnswer::Silent(Silence::Gone);
+    let state = if is_down {
+        "down"
+    } else if scene.is_frozen(node) {
+        "dashed"
+    } else {
+        ""
+    };
+    out.rect(&format!("node-card {} {state}", scene.hue(node)), area, 12.0);
+    out.cards.push((node, area));
+    let mut body = area.inset(12.0, 2.0);
+    let mut header = disc(scene, out, node, body.take(HEADER), 39.0).inset(0.0, 7.0);
+    header.w += 8.0;
+    let (role, remark, is_bad) = describe(scene, node);
+    out.left(STRONG, header.take(17.0), &role);
+    if is_down {
+        for part in wrapped(&scene.word("requests-no-process"), NOTE.0, body.w + 16.0) {
+            out.centered(NOTE, body.take(14.0).inset(-8.0, 0.0), part);
+        }
+    } else if let Some(hidden) = key_rows(scene, out, node, body) {
+        return more_keys(scene, out, node, header, (hidden, is_bad.then_some(&*remark)));
+    }
+    out.left(if is_bad { WARNING } else { NOTE }, header, &remark);
+}
+
+/// Returns the number of hidden keys if no row is left to say so.
+fn key_rows(scene: &Scene, out: &mut Drawing, node: ContainerIx, mut body: Rect) -> Option<usize> {
+    let total = scene.keyspace(node)?.len();
+    let lost = keys::lost_value(scene, node);
+    let room = ((body.h / KEY_ROW) as usize).saturating_sub(usize::from(lost.is_some())).max(1);
+    let mut rows = keys::rows(scene, node, room.min(MAX_KEYS));
+    let hidden = |rows: &[KeyRow]| total - rows.iter().filter(|row| row.exists).count();
+    if 0 < hidden(&rows) && rows.len() == room && 1 < room {
+        rows.pop();
+    }
+    // The only key of a card gets the space of two.
+    let is_large = rows.len() == 1
+        && hidden(&rows) == 0
+        && 1 < room
+        && Some(&rows[0].key) == scene.key.as_ref();
+    for row in &rows {
+        let area = body.take(if is_large { 2.0 * KEY_ROW } else { KEY_ROW });
+        key_row(scene, out, node, row, area);
+    }
+    if let Some(value) = lost.filter(|_| KEY_ROW <= body.h) {
+        let row = body.take(KEY_ROW).inset(6.0, 0.0);
+        let (value, y) = (fit(&value, CODE.0, row.w - 40.0), row.center().y);
+        out.pair(row, (CODE, &value), (WARNING, &scene.word("requests-lost")));
+        out.shapes.push(line("strike", at(row.x, y), at(row.x + width(&value, CODE.0), y)));
+    }
+    let hidden = Some(hidden(&rows)).filter(|count| 0 < *count)?;
+    if body.h < KEY_ROW {
+        return Some(hidden);
+    }
+    more_keys(scene, out, node, body.take(KEY_ROW).inset(6.0, 0.0), (hidden, None));
+    None
+}
+
+/// The button that opens a node's key list. A warning takes the place of its text.
+fn more_keys(
+    scene: &Scene,
+    out: &mut Drawing,
+    node: ContainerIx,
+    row: Rect,
+    (count, warning): (usize, Option<&str>),
+) {
+    let more = scene.counted("requests-more-keys", count);
+    out.left(
+        if warning.is_some() { WARNING } else { (NOTE.0, "sec underlined") },
+        row,
+        warning.unwrap_or(&more),
+    );
+    let area = Rect { y: row.bottom() - KEY_ROW, h: KEY_ROW, ..row };
+    out.button(area, format!("{}: {more}", scene.name(node)), RequestsMsg::ListKeys(node));
+}
+
+fn key_row(scene: &Scene, out: &mut Drawing, node: ContainerIx, row: &KeyRow, area: Rect) {
+    let is_followed = Some(&row.key) == scene.key.as_ref();
+    let kind = match (row.exists, is_followed) {
+        (false, _) => "absent",
+        (true, true) => "followed",
+        (true, false) => "",
+    };
+    let (sign, class) = if row.differs { ("≠ ", "differs") } else { ("", "") };
+    let frame = Rect { h: area.h - 4.0, ..area };
+    out.rect(&format!("key-row {kind} {class}"), frame, 5.0);
+    let (key, value) = (text::argument(&row.key), format!("{sign}{}", row.value));
+    let style = if is_followed && row.exists { STRONG_CODE } else { CODE };
+    let mut inner = frame.inset(6.0, 2.0);
+    if KEY_ROW < area.h {
+        out.centered((CODE.0, "sec"), inner.take(20.0), &key);
+        let is_short = 1.6 * width(&value, CODE.0) <= inner.w;
+        let large = (CODE.0, if is_short { "b large" } else { "b" });
+        out.centered(if row.exists { large } else { NOTE }, inner, &value);
+    } else {
+        out.pair(inner, (style, &key), (if row.exists { style } else { NOTE }, &value));
+    }
+    if row.exists {
+        let mut name = format!("{}: {key} {}", scene.name(node), row.value);
+        if row.differs {
+            name = format!("{name}, {}", scene.word("requests-differs"));
+        }
+        out.button(frame.inset(0.0, -2.0), name, RequestsMsg::ShowValue(node, row.key.to_vec()));
+    }
+}
+
+/// A master that the request does not involve, with its newest key.
+pub(super) fn small_card(scene: &Scene, out: &mut Drawing, node: ContainerIx, area: Rect) {
+    out.rect("node-card idle", area, 12.0);
+    let mut rest = disc(scene, out, node, area.inset(8.0, 1.0), 39.0);
+    let (role, remark, is_bad) = describe(scene, node);
+    let (header, rows) = (rest.take(21.0), keys::rows(scene, node, 1));
+    let hidden = scene.keyspace(node).map_or(0, |it| it.len()).saturating_sub(1);
+    if 0 < hidden {
+        more_keys(scene, out, node, header, (hidden, is_bad.then_some(&*remark)));
+    } else {
+        out.pair(header, (NOTE, &role), (WARNING, if is_bad { &remark } else { "" }));
+    }
+    match rows.first() {
+        Some(row) => key_row(scene, out, node, row, rest.take(KEY_ROW)),
+        None => out.left(NOTE, rest.take(18.0), &key_count(scene, node)),
+    }
+}
+
+/// Nodes without a card, with their key counts: one below the other, or side by side in a low area.
+pub(super) fn discs(scene: &Scene, out: &mut Drawing, nodes: &[ContainerIx], mut area: Rect) {
+    let is_low = area.h < HEADER;
+    let shown = nodes.len().min(if is_low && area.w < 240.0 { 1 } else { MAX_DISCS });
+    if shown < nodes.len() {
+        out.right(HEADING, area, &format!("+{}", nodes.len() - shown));
+        area.w -= 24.0;
+    }
+    for (index, &node) in nodes[..shown].iter().enumerate() {
+        let (index, w, h) = (index as f64, area.w / shown as f64, area.h / shown as f64);
+        let row = if is_low {
+            Rect { x: area.x + index * w, w, ..area }
+        } else {
+            Rect { y: area.y + index * h, h, ..area }
+        };
+        let (role, remark, is_bad) = describe(scene, node);
+        let differs = scene.has_diverged(node, scene.shard_of(node));
+        let remark = if differs { format!("≠ {remark}") } else { remark };
+        let mut rest = disc(scene, out, node, row, if row.h < HEADER { 18.0 } else { 39.0 });
+        if HEADER <= row.h {
+            rest = rest.inset(0.0, (row.h - 32.0) / 2.0);
+            out.left(NOTE, rest.take(16.0), &role);
+        }
+        out.left(if is_bad || differs { WARNING } else { NOTE }, rest, &remark);
+    }
+}
+
+/// A folded shard on one line.
+pub(super) fn shard_line(scene: &Scene, out: &mut Drawing, shard: &Shard, row: Rect) {
+    let rest = disc(scene, out, shard.master, row.inset(10.0, 0.0), 18.0);
+    let troubled = shard.nodes().find_map(|it| Some((it, trouble(scene, it)?.0)));
+    let (title, count) = (shard.title(scene), key_count(scene, shard.master));
+    let remark = match troubled {
+        Some((node, id)) => format!("{} {}", scene.name(node), scene.word(id)),
+        None if shard.replicas.is_empty() => count.clone(),
+        None => format!(
+            "{count} · {}",
+            scene.text(
+                "requests-with-replicas",
+                &[
+                    ("names", scene.names(&shard.replicas).into()),
+                    ("count", shard.replicas.len().into())
+                ]
+            )
+        ),
+    };
+    let fits = width(&title, HEADING.0) + width(&remark, NOTE.0) + 4.0 <= rest.w;
+    let remark = if fits || troubled.is_some() { remark } else { count };
+    out.pair(rest, (HEADING, &title), (if troubled.is_some() { WARNING } else { NOTE }, &remark));
+    if scene.keyspace(shard.master).is_some_and(|it| !it.is_empty()) {
+        out.button(rest, format!("{title}: {remark}"), RequestsMsg::ListKeys(shard.master));
+    }
+}
+
+/// All folded shards as one count.
+pub(super) fn shard_count(scene: &Scene, out: &mut Drawing, folded: &[&Shard], row: Rect) {
+    let troubled =
+        folded.iter().flat_map(|it| it.nodes()).filter(|it| trouble(scene, *it).is_some()).count();
+    let warning =
+        if troubled == 0 { String::new() } else { scene.counted("requests-unavailable", troubled) };
+    out.rect("shard-band sh-none", row, 10.0);
+    out.pair(
+        row.inset(12.0, 0.0),
+        (HEADING, &scene.counted("requests-more-shards", folded.len())),
+        (WARNING, &warning),
+    );
+}
