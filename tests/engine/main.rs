@@ -27,6 +27,7 @@ mod properties;
 mod protocol;
 mod shell;
 mod shell_text;
+mod snippets;
 mod stories;
 mod what_if;
 mod what_if_fix;

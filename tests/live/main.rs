@@ -4,6 +4,7 @@
 //! random runs. `support::programs` finds the server, and `support::needs` says when a test is skipped.
 
 mod asked;
+mod cluster;
 mod commands;
 mod create;
 mod dial;
@@ -13,6 +14,7 @@ mod manager;
 mod pair;
 mod server;
 mod skipping;
+mod snippets;
 #[path = "../support/mod.rs"]
 mod support;
 mod talk;

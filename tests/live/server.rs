@@ -6,7 +6,7 @@ use slotlab::words::NodeId;
 use std::io::{self, Read, Write};
 use std::net::TcpStream;
 use std::path::PathBuf;
-use std::process::{Child, Output, Stdio};
+use std::process::{Child, Command, Output, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
@@ -69,6 +69,11 @@ impl Server {
     /// `127.0.0.1:40123`
     pub(crate) fn address(&self) -> String {
         format!("{}:{}", self.host, self.port)
+    }
+    /// Sends it a signal, such as `STOP`.
+    pub(crate) fn signal(&self, name: &str) {
+        let line = format!("kill -s {name} {}", self.process.id());
+        assert!(Command::new("sh").args(["-c", &line]).status().expect("a shell").success());
     }
     /// The same server for the engine.
     pub(crate) fn planned(&self) -> Result<Planned, String> {

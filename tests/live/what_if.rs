@@ -3,15 +3,14 @@
 //! Each loss gets a cluster of its own. Three layouts are tried, and all ten with `SLOTLAB_ALL=1`.
 
 use crate::asked;
-use crate::server::{Server, ask, say};
-use crate::support::layout::{FIRST_PORT, Layout};
+use crate::cluster::{RealCluster, TIMEOUT, holds_within};
+use crate::server::{ask, say};
+use crate::support::layout::Layout;
 use crate::support::needs::{Need, skipped};
 use crate::support::{programs, side};
 use serde_json::Value;
 use slotlab::what_if::{Analysis, Report};
-use std::collections::BTreeMap;
-use std::thread::sleep;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 const LAYOUTS: [&str; 10] = [
     "m0 m1 r2 | m2 r0 r1",
@@ -26,92 +25,10 @@ const LAYOUTS: [&str; 10] = [
     "m0 r1 r2 | m1 r0 | m2",
 ];
 const CLUSTERS_AT_ONCE: usize = 12;
-/// For what is expected to happen.
-const TIMEOUT: Duration = Duration::from_secs(90);
 /// A cluster that is expected to stay down is watched for six node timeouts, in which a failed election is repeated.
 const WATCHED: Duration = Duration::from_secs(12);
 
-fn holds_within(timeout: Duration, mut holds: impl FnMut() -> bool) -> bool {
-    let deadline = Instant::now() + timeout;
-    while !holds() {
-        if deadline < Instant::now() {
-            return false;
-        }
-        sleep(Duration::from_millis(250));
-    }
-    true
-}
-
-/// Real servers under the names that the report gives them.
-#[derive(Default)]
-struct RealCluster(BTreeMap<String, (Server, String)>);
-
 impl RealCluster {
-    fn new(layout: &Layout) -> RealCluster {
-        let (mut cluster, name) =
-            (RealCluster::default(), |index: usize| (FIRST_PORT + index).to_string());
-        for (index, node) in layout.0.iter().enumerate() {
-            let (server, _) = cluster.start(&name(index), node.host);
-            ask(server, &format!("CLUSTER SET-CONFIG-EPOCH {}", index + 1));
-            if let (true, [first, last]) = (node.is_master, layout.slots(node.shard)) {
-                ask(server, &format!("CLUSTER ADDSLOTSRANGE {first} {last}"));
-            }
-        }
-        cluster.meet();
-        let replicas: Vec<_> =
-            layout.0.iter().enumerate().filter(|(_, node)| !node.is_master).collect();
-        side::map_on(replicas.len(), &replicas, |(index, node)| {
-            cluster.replicate(&name(*index), &name(layout.master(node.shard)));
-        });
-        cluster
-    }
-
-    fn start(&mut self, name: &str, host: usize) -> &(Server, String) {
-        let server = Server::start(40 + host as u8);
-        let id = server.id().expect("it answers").to_string();
-        // Protected mode refuses replicas from other loopback addresses. The server listens on loopback only.
-        ask(&server, "CONFIG SET protected-mode no");
-        // The steps are paced here, which would give a replica the time to migrate back.
-        ask(&server, "CONFIG SET cluster-allow-replica-migration no");
-        self.0.entry(name.into()).or_insert((server, id))
-    }
-
-    /// Waits until this holds for every server's `CLUSTER NODES`.
-    fn wait_for(&self, what: &str, holds: impl Fn(&str) -> bool) {
-        let everywhere = || self.0.values().all(|(server, _)| holds(&ask(server, "CLUSTER NODES")));
-        assert!(holds_within(TIMEOUT, everywhere), "{what}");
-    }
-
-    fn meet(&self) {
-        let (first, _) = self.0.values().next().expect("a server");
-        for (server, _) in self.0.values().skip(1) {
-            ask(first, &format!("CLUSTER MEET {}", server.address().replace(':', " ")));
-        }
-        self.wait_for("all meet", |nodes| {
-            self.0.values().all(|(_, id)| nodes.contains(id)) && !nodes.contains("handshake")
-        });
-    }
-
-    fn replicate(&self, replica: &str, master: &str) {
-        assert_eq!(
-            ask(&self.0[replica].0, &format!("CLUSTER REPLICATE {}", self.0[master].1)).trim(),
-            "+OK"
-        );
-        self.wait_for_replica(replica, master);
-    }
-
-    fn wait_for_replica(&self, replica: &str, master: &str) {
-        let ((server, id), (_, master_id)) = (&self.0[replica], &self.0[master]);
-        self.wait_for("all know the replica", |nodes| {
-            nodes.lines().any(|line| line.starts_with(id) && line.contains(master_id))
-        });
-        assert!(
-            holds_within(TIMEOUT, || ask(server, "INFO replication")
-                .contains("master_link_status:up")),
-            "{replica} syncs"
-        );
-    }
-
     fn apply(&mut self, step: &Value) {
         let [action, node, master] =
             ["action", "node", "master"].map(|field| step[field].as_str().expect("a name"));
@@ -135,10 +52,6 @@ impl RealCluster {
                 self.replicate(node, master);
             }
         }
-    }
-
-    fn is_ok(&self) -> bool {
-        self.0.values().all(|(server, _)| ask(server, "CLUSTER INFO").contains("cluster_state:ok"))
     }
 
     /// Kills these nodes, and tells what the others make of it.

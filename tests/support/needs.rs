@@ -5,6 +5,7 @@
 //! it fails instead. Only the test targets `live` and `serve` have needs.
 
 use super::programs::{self, BENCHMARK, CLI, Program, SERVER, output};
+use slotlab::client::Preset;
 use slotlab::shapes::Profile;
 use std::env::{self, consts::OS};
 use std::io::{Write, stdout};
@@ -36,6 +37,8 @@ pub(crate) enum Need {
     RedisPy,
     /// Node with this package.
     NodePackage(&'static str),
+    /// The measured release of a client library.
+    Library(&'static Preset),
 }
 
 /// A need that is not met.
@@ -99,6 +102,11 @@ impl Need {
                 &install(["docker-compose", "docker-compose", "Docker.DockerCompose"]),
             ),
             Need::RedisPy => check_redis_py(),
+            Need::Library(preset) => require(
+                programs::library_folder(preset).join(".slotlab-lock").is_file(),
+                &format!("no {}", preset.title()),
+                "cargo xtask test --only live",
+            ),
             Need::NodePackage(name) => {
                 let node = install(["nodejs npm", "node", "OpenJS.NodeJS.LTS"]);
                 require(runs("node", &["--version"]), "no Node", &node)?;

@@ -3,6 +3,7 @@
 //! The server is `SLOTLAB_SERVER`, or else the first `redis-server` or `valkey-server` on the PATH. Its tools are
 //! looked for beside it, then on the PATH.
 
+use slotlab::client::Preset;
 use slotlab::shapes::Profile;
 use std::env::{self, consts::EXE_SUFFIX};
 use std::path::{Path, PathBuf};
@@ -85,6 +86,13 @@ pub(crate) fn python() -> Option<Command> {
 
 pub(crate) fn python_packages() -> PathBuf {
     root().join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into())).join("python")
+}
+
+/// Where `cargo xtask test` installs the measured release of a library: `target/clients/ioredis-6.2.0`.
+pub(crate) fn library_folder(preset: &Preset) -> PathBuf {
+    let (name, _) = preset.name().split_once(':').expect("a real library");
+    let version = preset.measured_version.expect("a real library");
+    python_packages().with_file_name("clients").join(format!("{name}-{version}"))
 }
 
 /// The root of the repository.

@@ -131,6 +131,9 @@ fn oracle() -> Result<Tally> {
 }
 
 fn live() -> Result<Tally> {
+    if let Err(error) = setup::client_libraries() {
+        say::note(format_args!("the test of the client snippets will be skipped: {error:#}"));
+    }
     tests(&[], &[LIVE.to_owned()], &[WAITING_THREADS])
 }
 
