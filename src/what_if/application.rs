@@ -6,13 +6,16 @@ use super::secrets::logins;
 use crate::client::{ApplicationSpec, ClientConfig, WaitReason, WorkloadKind};
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::sim::{Action, ClientId, Place, World};
-use crate::words::{Millis, Time};
+use crate::words::{Millis, Rng, Seed, Time};
 use serde::{Deserialize, Serialize};
 
 /// An application that cannot write for this long has not recovered.
 pub(crate) const RECOVERY_LIMIT: Millis = Millis::from_s(120);
-/// The time from an application's start to the fault, as in the measurements of the real libraries.
+/// The least time from an application's start to the fault, and how much it varies, as in the measurements of the real libraries.
 pub(super) const MAP_AGE: Millis = Millis::from_s(3);
+const MAP_AGE_SPREAD: Millis = Millis(500);
+/// The RNG stream of that time.
+const MAP_AGE_STREAM: u64 = 102;
 
 /// Why an application has not recovered.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
@@ -59,6 +62,11 @@ pub(crate) struct ClientOutcome {
     /// This and the next count are None if the history is incomplete.
     pub(crate) duplicated: Option<u32>,
     pub(crate) failed_but_applied: Option<u32>,
+}
+
+/// How long applications write before the fault. A fixed time would hit the same point of their timers in every run.
+pub(super) fn lead_in(seed: Seed) -> Millis {
+    Millis(MAP_AGE.0 + Rng::new(seed, MAP_AGE_STREAM).below(MAP_AGE_SPREAD.0))
 }
 
 /// The pause after each call.

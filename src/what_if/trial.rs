@@ -1,6 +1,6 @@
 //! One run: clients write, a fault is injected, and time passes until the outcome is certain.
 
-use super::application::{Applications, ClientCause, ClientOutcome, MAP_AGE, RECOVERY_LIMIT};
+use super::application::{Applications, ClientCause, ClientOutcome, RECOVERY_LIMIT, lead_in};
 use super::case::{Case, Fault, isolation};
 use super::cause::{self, Cause, Impact};
 use super::clients::{self, RunLog};
@@ -152,7 +152,7 @@ impl Trial {
             copy.world.run_until(start + delay, &mut ());
             copy.act(action, &mut ());
         }
-        let lead_in = if cluster.client.is_some() { MAP_AGE } else { LEAD_IN };
+        let lead_in = if cluster.client.is_some() { lead_in(copy.world.seed()) } else { LEAD_IN };
         copy.advance(Millis(lead_in.0 + clients::connect_time(cluster).0), &mut ());
         let meter = DowntimeMeter::new(&copy.world, cluster.wait);
         let outside = writers.first().filter(|_| cluster.client.is_some());

@@ -1,5 +1,6 @@
 //! The topic "What if". Without a pool of workers, each frame runs one job.
 
+mod clients;
 mod faults;
 mod options;
 mod rehearsal;

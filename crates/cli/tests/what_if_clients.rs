@@ -30,12 +30,12 @@ fn killed_and_frozen_masters_take_as_long_as_with_the_real_libraries() {
     for (client, killed, frozen) in [
         ("lettuce:6.8", None, None),
         ("lettuce:7.7", Some((59_500, 60_500)), None),
-        ("jedis:7.5", Some((4100, 9400)), Some((4100, 4600))),
+        ("jedis:7.5", Some((4100, 9400)), Some((4400, 4600))),
         ("redis-py:5.2", Some((3500, 4400)), None),
         ("redis-py:5.2 --client-option socket_timeout=1", Some((3500, 4400)), Some((4200, 5300))),
         ("ioredis:6.2", Some((3600, 7200)), None),
         ("node-redis:5.12", None, None),
-        ("go-redis:9.22", Some((55_500, 57_500)), Some((70_500, 71_500))),
+        ("go-redis:9.22", Some((56_400, 56_900)), Some((70_700, 70_900))),
     ] {
         for (id, real) in [("lose:node:7002", killed), ("pause:node:7002", frozen)] {
             let (code, case) = case(id, &format!("--client {client}"));
@@ -44,7 +44,7 @@ fn killed_and_frozen_masters_take_as_long_as_with_the_real_libraries() {
                 own["min"].as_u64() <= Some(max) && Some(min) <= own["max"].as_u64()
             });
             assert!(agrees && code == i32::from(real.is_none()), "{client}: {code} {case}");
-            assert!(case["downtime_ms"]["max"].as_u64().is_some_and(|it| it < 5000), "{case}");
+            assert!(case["downtime_ms"]["max"].as_u64().is_some_and(|it| it < 6000), "{case}");
         }
     }
 }
@@ -61,8 +61,7 @@ fn a_failure_that_does_not_touch_the_client_costs_it_nothing() {
 
 #[test]
 fn the_headline_has_the_cause_and_options_that_work_as_printed() {
-    let line = "check --lab three-zones --conf cluster-node-timeout~2000 --seeds 1 --no-isolate \
-                --client lettuce:6.8";
+    let line = "check --seeds 2 --case lose:node:7001 --case pause:node:7002 --client lettuce:6.8";
     let (code, report) = result(line);
     assert!(code == 1 && report["headline"].to_string().contains("Lettuce 6.8 does not recover"));
     assert!(report["notes"][0].to_string().contains("slot map"), "{report}");

@@ -93,7 +93,7 @@ pub(super) fn summary(lang: Lang, cluster: &Cluster, tallies: &[&Tally]) -> Vec<
         return Vec::new();
     }
     let (mut sentences, mut causes) = (Vec::new(), Vec::new());
-    for tally in tallies.iter().filter(|it| it.has_stuck_client()) {
+    for tally in tallies.iter().filter(|it| it.has_stuck_client() && it.client_cause().is_some()) {
         if !causes.contains(&tally.client_cause()) {
             causes.push(tally.client_cause());
             sentences.push(explanation(lang, tally).join(" "));

@@ -198,7 +198,7 @@ pub(crate) fn assumptions(lang: Lang, cluster: &Cluster) -> Vec<String> {
     let ignored = (!cluster.ignored.is_empty()).then(|| {
         text(lang, "what-if-assume-ignored", &[("names", cluster.ignored.join(", ").into())])
     });
-    let library = cluster.client.iter().flat_map(|_| [client::assumption(lang, cluster)]);
+    let library = cluster.client.is_some().then(|| client::assumption(lang, cluster));
     ids.map(|id| word(lang, id)).chain(library).chain(ignored).collect()
 }
 

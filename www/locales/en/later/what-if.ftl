@@ -419,7 +419,7 @@ what-if-advice-running = The search for client options that help has not finishe
 what-if-use-advice = Use these client options
 what-if-fix-client-remains = The fix does not change the client. Cases in which it does not recover afterwards: { $count }.
 what-if-settings-client = Client: { $client }.
-what-if-assume-library = Each client is a model of its library. It has the masters as seeds, makes one call at a time, { $interval } ms apart, and loads its slot map about { $age } before the fault. Client downtime lasts until its next acknowledged write; after { $limit } it has not recovered. A client that is cut off with its master counts only for the writes.
+what-if-assume-library = Each client is a model of its library. It has the masters as seeds, makes one call at a time, { $interval } ms apart, and loads its slot map about { $age } before the fault. Client downtime lasts until its next acknowledged write; after { $limit } it has not recovered. A client that is cut off with its master counts only for the writes. The real libraries were measured with killed and frozen masters, but not with partitions or lost hosts.
 what-if-goal-duplicate-write = Apply a write twice
 what-if-finding-duplicates = { $count ->
         [one] 1 write was
