@@ -5,6 +5,7 @@ mod support;
 
 mod atomic_migration;
 mod cli;
+mod clients;
 mod compose;
 mod compose_config;
 mod compose_output;

@@ -1,0 +1,104 @@
+//! Names, options and stored forms of client configurations.
+
+use super::{Lab, MASTER};
+use slotlab::client::{ApplicationSpec, ClientConfig, Preset};
+use slotlab::script::{Runner, fingerprint, parse_application};
+use slotlab::sim::{Action, Application, Place, World};
+use slotlab::timeline::Recording;
+
+#[test]
+fn names_and_values_have_several_spellings() {
+    for (text, canonical) in [
+        ("Lettuce", "lettuce:7.7"),
+        (" lettuce:6.8.2\r\n", "lettuce:6.8"),
+        ("Lettuce 6 TIMEOUT=1500", "lettuce:6.8 RedisURI.timeout=1500ms"),
+        ("lettuce:7 period=true adaptive=on", "lettuce:7.7 enablePeriodicRefresh=60s"),
+        ("redis_py:5 timeout=0.5", "redis-py:5.2 socket_timeout=500ms"),
+        ("redis-py socket-timeout=None", "redis-py:8.2 socket_timeout=off"),
+    ] {
+        assert_eq!(ClientConfig::parse(text).expect(text).to_string(), canonical);
+    }
+}
+
+#[test]
+fn an_error_names_what_is_accepted() {
+    for (arguments, hint) in [
+        ("client predis", "jedis:7.5"),
+        ("client go-redis:9", "go-redis:9.21, go-redis:9.22"),
+        ("client go-redis:9.2", "go-redis:9.21, go-redis:9.22"),
+        ("client jedis option speed=1", "maxAttempts"),
+        ("client jedis option maxAttempts=0", "100"),
+        ("client jedis option period=1", "100ms"),
+        ("client jedis option timeout=99999999999999999999h", "3600s"),
+        ("client jedis every 7200s", "interval"),
+        ("set a incr b", "only one"),
+        ("client", "needs a value"),
+    ] {
+        let error = parse_application(arguments).expect_err(arguments);
+        assert!(error.contains(hint), "{arguments}: {error}");
+    }
+}
+
+#[test]
+fn every_choice_survives_being_stored() {
+    for preset in Preset::ALL {
+        for option in preset.options {
+            assert!(option.choices.contains(&option.default), "{option:?}");
+            for choice in option.choices {
+                let mut config = ClientConfig::new(preset);
+                config.set(option.name, &choice.to_string()).expect(option.name);
+                assert_eq!(config.value(option), *choice);
+                let spec = ApplicationSpec::new(config, vec![MASTER]);
+                assert_eq!(ApplicationSpec::of(&spec.start(Place::Host)), Some(spec));
+            }
+        }
+    }
+    let (at, application) = (Place::Host, Application::default());
+    let start = ApplicationSpec::new(ClientConfig::default(), vec![MASTER]).start(at);
+    assert_eq!(start, Action::StartApplication { at, door: MASTER, application });
+}
+
+#[test]
+fn extreme_options_take_a_bounded_number_of_events() {
+    let start = Lab::new(500);
+    for preset in Preset::ALL {
+        let options = preset.options.iter().map(|option| {
+            let (min, max) = option.range();
+            format!(" option {}={}", option.name, if max.count().is_some() { max } else { min })
+        });
+        let mut lab = start.with(&(preset.name().to_owned() + &options.collect::<String>()));
+        lab.act("pause 7002", 500);
+        lab.act("kill 7001 7002 7003 7004 7005 7006", 2000);
+        assert!(lab.world.events_handled() < 100_000, "{preset:?}");
+    }
+}
+
+#[test]
+fn a_recording_with_libraries_is_checked_and_replays() {
+    let mut runner = Runner::default();
+    runner.run("ready 3+3 cluster-node-timeout 2000");
+    runner.run("run 10s quiet");
+    for preset in Preset::ALL {
+        assert_eq!(runner.run(&format!("application client {}", preset.name())), "ok\n");
+    }
+    for directive in ["run 3s quiet", "kill 7002", "run 10s quiet"] {
+        runner.run(directive);
+    }
+    let timeline = runner.timeline().expect("it runs");
+    let mut recording = timeline.recording();
+    recording.fingerprint = Some(fingerprint(timeline.world(), &[]));
+    let json = recording.to_json();
+    assert!(json.ends_with(r#""version":4}"#));
+    let read = Recording::read(&json).expect("it is valid");
+    let mut world = World::new(&read.spec, read.seed);
+    for (at, action) in &read.actions {
+        world.run_until(read.spec.start.plus_micros(*at), &mut ());
+        world.apply(action, &mut ()).expect("it is possible");
+    }
+    world.run_until(timeline.now(), &mut ());
+    assert_eq!(Some(fingerprint(&world, &[])), read.fingerprint);
+    for (from, to) in [("jedis:7.5", "jedis:1"), (r#"interval\":250"#, r#"interval\":0"#)] {
+        let error = Recording::read(&json.replace(from, to)).expect_err(to);
+        assert!(format!("{error:?}").contains("actions["), "{error:?}");
+    }
+}
