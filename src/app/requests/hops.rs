@@ -72,9 +72,10 @@ impl Hop {
 
     /// The cluster at this hop.
     pub(super) fn world(&self, run: &Run, operation: &Operation) -> Option<World> {
+        let write = execution(operation, self.attempt);
         let has_happened = |world: &World| match (self.kind, world.history().get(operation.id)) {
             (HopKind::Replicate, _) => {
-                self.replicas.iter().all(|it| world.node_has_write(*it, operation))
+                self.replicas.iter().all(|it| world.node_has_write(*it, &write))
             }
             (HopKind::Lost, Some(then)) => then.loss().is_some(),
             (_, then) => then.is_some(),
@@ -113,13 +114,21 @@ fn response_kind(attempt: &Attempt) -> Option<HopKind> {
     })
 }
 
+fn request_kind(attempt: &Attempt) -> HopKind {
+    let is_unsent = response_kind(attempt) == Some(HopKind::ConnectionFailed);
+    if is_unsent { HopKind::Connect } else { HopKind::Send }
+}
+
+/// What equal attempts have in common.
+fn signature(attempt: &Attempt) -> impl PartialEq {
+    let kinds = (request_kind(attempt), response_kind(attempt));
+    (attempt.node, kinds, attempt.error_code(), attempt.applied.is_some())
+}
+
 /// One attempt of each group of equal ones, and the group's size. Of too many groups, the last is kept, then those that
 /// were applied, then the first ones.
 fn retry_groups(attempts: &[Attempt], max: usize) -> Vec<(usize, usize)> {
-    let signature = |index: usize| {
-        let attempt = &attempts[index];
-        (attempt.node, response_kind(attempt), attempt.error_code(), attempt.applied.is_some())
-    };
+    let signature = |index: usize| signature(&attempts[index]);
     let is_last = |index: usize| index + 1 == attempts.len();
     let mut groups: Vec<(usize, usize)> = Vec::new();
     for index in 0..attempts.len() {
@@ -138,9 +147,11 @@ fn of_attempt(operation: &Operation, index: usize, count: usize) -> Vec<Hop> {
     let attempt = &operation.attempts[index];
     let hop = |kind, at| Hop { count, ..Hop::new(kind, at, attempt.node, index) };
     let response = response_kind(attempt);
-    let request =
-        if response == Some(HopKind::ConnectionFailed) { HopKind::Connect } else { HopKind::Send };
-    let mut hops = vec![hop(request, attempt.started_at)];
+    // An unbroken series of equal attempts is shown from its beginning.
+    let is_equal = |other: &usize| signature(&operation.attempts[*other]) == signature(attempt);
+    let first = (0..index).rev().take_while(is_equal).last().unwrap_or(index);
+    let request = hop(request_kind(attempt), operation.attempts[first].started_at);
+    let mut hops = vec![Hop { attempt: first, ..request }];
     if let Some((kind, (arrived, _))) = response.zip(attempt.response.as_ref()) {
         // The reply to a write is shown as it leaves the master, when no replica has the write yet.
         let applied = attempt.applied.as_ref().filter(|_| kind == HopKind::Reply);
@@ -177,22 +188,21 @@ fn in_cluster(world: &World, operation: &Operation, copies: &[ContainerIx]) -> V
         let attempts = operation.attempts.iter().enumerate();
         attempts.filter_map(|(index, it)| Some((index, it, it.applied.as_ref()?.at)))
     };
-    let Some((index, attempt, at)) = executions().max_by_key(|(.., at)| *at) else {
-        return Vec::new();
-    };
+    let Some((index, at)) = main_execution(operation) else { return Vec::new() };
+    let (attempt, write) = (&operation.attempts[index], execution(operation, index));
     let late =
         executions().find(|(_, it, at)| it.response.as_ref().is_some_and(|(ended, _)| ended < at));
     let mut hops: Vec<Hop> = late
         .map(|(index, it, at)| Hop::new(HopKind::LateWrite, at, it.node, index))
         .into_iter()
         .collect();
-    let (loss, mut holders) = (operation.loss(), holders(world, operation));
+    let (loss, mut holders) = (operation.loss(), holders(world, &write));
     if holders.is_empty() {
         holders = copies.to_vec();
     }
     let (kind, replicas) = if holders.is_empty() {
         let successor = loss.map(|it| it.owner).filter(|it| Some(*it) != attempt.node);
-        let lacking = attempt.node.map(|master| replicas_of(world, master, operation));
+        let lacking = attempt.node.map(|master| replicas_of(world, master, &write));
         (HopKind::NotReplicated, successor.map(|it| vec![it]).or(lacking).unwrap_or_default())
     } else {
         (HopKind::Replicate, holders)
@@ -202,6 +212,20 @@ fn in_cluster(world: &World, operation: &Operation, copies: &[ContainerIx]) -> V
     }
     hops.extend(loss.map(|loss| Hop::new(HopKind::Lost, loss.at, Some(loss.owner), index)));
     hops
+}
+
+/// The attempt whose replication is drawn, and when it was applied: the last one that is not lost, or else the last.
+fn main_execution(operation: &Operation) -> Option<(usize, Time)> {
+    let attempts = operation.attempts.iter().enumerate();
+    let applied = attempts.filter_map(|(index, it)| Some((index, it.applied.as_ref()?)));
+    applied.max_by_key(|(_, it)| (it.loss.is_none(), it.at)).map(|(index, it)| (index, it.at))
+}
+
+/// The operation with only this attempt. Of a write that was applied twice, a node may have just one execution.
+fn execution(operation: &Operation, attempt: usize) -> Operation {
+    let mut write = operation.clone();
+    write.attempts = operation.attempts.get(attempt).cloned().into_iter().collect();
+    write
 }
 
 /// The running nodes that have the write without having executed it.
@@ -230,10 +254,12 @@ pub(crate) fn master_of(world: &World, replica: &Node) -> Option<ContainerIx> {
 
 /// The first replicas that got a write which no running replica has any more.
 pub(super) fn first_copies(run: &Run, operation: &Operation) -> Vec<ContainerIx> {
-    let has_copy = |world: &World| !holders(world, operation).is_empty();
-    let applied =
-        operation.attempts.iter().filter_map(|it| it.applied.as_ref()).map(|it| it.at).max();
-    let applied = applied.filter(|_| !has_copy(run.world()));
-    let world = applied.and_then(|at| run.timeline().find_world(at, at + COPY_SEARCH, &has_copy));
-    world.map(|world| holders(&world, operation)).unwrap_or_default()
+    let Some((index, at)) = main_execution(operation) else { return Vec::new() };
+    let write = execution(operation, index);
+    let has_copy = |world: &World| !holders(world, &write).is_empty();
+    if has_copy(run.world()) {
+        return Vec::new();
+    }
+    let world = run.timeline().find_world(at, at + COPY_SEARCH, &has_copy);
+    world.map(|world| holders(&world, &write)).unwrap_or_default()
 }

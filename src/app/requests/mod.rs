@@ -15,7 +15,7 @@ use crate::sim::World;
 use crate::sim::history::Operation;
 use crate::timeline::HistoryMark;
 use bytes::Bytes;
-use hops::Hop;
+use hops::{Hop, HopKind};
 use index::{RequestIndex, is_typed};
 use list::{List, Subject};
 
@@ -82,7 +82,10 @@ impl Requests {
     }
 
     pub(crate) fn hops(&self, run: &Run) -> Vec<Hop> {
-        self.operation(run).map(|it| hops::of(run.world(), it, &self.copies)).unwrap_or_default()
+        let Some(operation) = self.operation(run) else { return Vec::new() };
+        let mut hops = hops::of(run.world(), operation, &self.copies);
+        hops.retain(|hop| hop.kind != HopKind::Lost || !self.is_question_open);
+        hops
     }
 
     /// The cluster at the selected hop, or else at the playhead.

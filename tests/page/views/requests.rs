@@ -240,6 +240,8 @@ fn a_retry_after_a_freeze_is_applied_twice() {
     tab.send(Msg::Act(Action::Resume(tab.node("7002"))));
     tab.skip(1000);
     click(&mut tab, "applied twice");
+    assert_eq!(tab.diagram().title, "INCR was applied twice.");
+    assert!(!picture(&tab).contains("differs"), "the replica has both executions");
     assert_complete(&mut tab);
     assert_eq!(
         hops(&tab),
@@ -252,7 +254,7 @@ fn every_hop_of_every_library_s_failed_calls_can_be_selected() {
     for preset in slotlab::client::Preset::ALL {
         for fault in [Action::KillProcess, Action::Pause] {
             let mut tab = open();
-            start(&mut tab, &preset.name().to_string(), WorkloadKind::Incr("user:1".into()));
+            start(&mut tab, preset.name(), WorkloadKind::Incr("user:1".into()));
             tab.send(Msg::Act(fault(tab.node("7002"))));
             tab.skip(15_000);
             send(&mut tab, RequestsMsg::ListRequests(RequestFilter::Problems));
@@ -261,6 +263,8 @@ fn every_hop_of_every_library_s_failed_calls_can_be_selected() {
             for hop in 0..hops(&tab).len() {
                 send(&mut tab, RequestsMsg::Hop(hop));
                 assert_has(&tab.diagram().status, "Cluster at");
+                let picture = picture(&tab);
+                assert!(!picture.contains("the map says") || !picture.contains("No slot map"));
             }
         }
     }

@@ -137,7 +137,7 @@ pub(super) fn others(scene: &Scene, out: &mut Drawing, client: Rect) {
             (_, Some((from, _))) => from,
             (HopKind::GiveUp, _) => at(card.right() - 2.0, card.bottom() - 6.0),
             (HopKind::Lost, _) => at(card.right() - 6.0, card.y + 4.0),
-            _ => at(card.right() - 30.0, card.y),
+            _ => at(card.center().x, card.bottom()),
         };
         badge(out, center, (index + 1).to_string(), is_bad(hop));
     }

@@ -28,7 +28,9 @@ fn message(scene: &Scene, hop: &Hop) -> &'static str {
             Some("MOVED") => "hop-redirected",
             _ if 0 < hop.attempt => "hop-retry",
             _ if scene.key.is_none() => "hop-keyless",
-            _ if is_mapped => "hop-mapped",
+            _ if is_mapped && scene.client.as_ref().is_some_and(|it| it.has_slot_map) => {
+                "hop-mapped"
+            }
             _ => "hop-send",
         },
         HopKind::Connect => "hop-connect",
@@ -95,7 +97,9 @@ pub(super) fn caption(scene: &Scene) -> (String, String) {
         return (scene.word("requests-empty"), scene.word("requests-empty.says"));
     };
     let is_present = scene.state.position().is_none();
-    let summary = summary(scene, operation).filter(|_| is_present && hop.kind != HopKind::Lost);
+    let is_final = operation.ended_at.is_some() && scene.shown_hops().len() == scene.hops.len();
+    let summary =
+        summary(scene, operation).filter(|_| (is_present || is_final) && hop.kind != HopKind::Lost);
     let (title, says) =
         summary.unwrap_or_else(|| (phrase(scene, hop, ""), phrase(scene, hop, ".says")));
     let mut sentences = vec![says];
@@ -152,7 +156,9 @@ pub(super) fn outcome(scene: &Scene, world: &World, operation: &Operation) -> (S
         );
     }
     let (id, is_bad) = match operation.outcome {
-        _ if operation.lost_at().is_some() => ("requests-lost", true),
+        _ if operation.lost_at().is_some() && !scene.state.is_question_open => {
+            ("requests-lost", true)
+        }
         _ if operation.is_duplicated() => ("requests-duplicated", true),
         _ if operation.is_failed_but_applied() => ("requests-failed-applied", true),
         Outcome::Acknowledged => ("requests-succeeded", false),

@@ -92,7 +92,7 @@ fn calls(scene: &Scene) -> Vec<Call> {
 pub(super) fn title(scene: &Scene) -> (String, String) {
     let is_application = scene.client.is_some() || scene.operation.is_some_and(|it| !is_typed(it));
     let name = match (&scene.client, scene.operation.map(|it| it.kind)) {
-        (Some(client), _) => client.spec.config.preset().title().to_string(),
+        (Some(client), _) => client.spec.config.preset().title().to_owned(),
         (None, None | Some(ClientKind::RedisCli | ClientKind::ClusterManager)) => {
             "redis-cli".into()
         }

@@ -55,6 +55,8 @@ pub(super) const STRONG_CODE: Style = (Typeface::MonoSmall, "");
 
 #[derive(Default)]
 pub(super) struct Drawing {
+    /// What lies below all other shapes.
+    pub(super) background: Vec<Shape>,
     pub(super) shapes: Vec<Shape>,
     pub(super) targets: Vec<Target>,
     /// Where the nodes' cards are.
@@ -62,8 +64,9 @@ pub(super) struct Drawing {
 }
 
 impl Drawing {
-    pub(super) fn finish(self) -> (Vec<Shape>, Vec<Target>) {
-        (self.shapes, self.targets)
+    pub(super) fn finish(mut self) -> (Vec<Shape>, Vec<Target>) {
+        self.background.append(&mut self.shapes);
+        (self.background, self.targets)
     }
 
     pub(super) fn card(&self, node: ContainerIx) -> Option<Rect> {

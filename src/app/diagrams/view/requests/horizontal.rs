@@ -44,7 +44,8 @@ impl<'a> Layout<'a> {
     /// The most detailed layout that fits.
     fn new(scene: &'a Scene<'a>, height: f64) -> Layout<'a> {
         use Folding::{Cards, Count, Lines};
-        let idle = ((height / 116.0) as usize).clamp(1, MAX_OPEN);
+        let lowest = TITLE + HEADER + 4.0 + KEY_ROW + PADDING + GAP;
+        let idle = if MAX_OPEN as f64 * lowest <= height + GAP { MAX_OPEN } else { 1 };
         let mut layout =
             Layout { scene, shards: shards::of(scene, idle), folding: Count, extra_rows: 0 };
         let candidates = [
@@ -146,7 +147,7 @@ impl<'a> Layout<'a> {
 
     fn draw_shard(&self, out: &mut Drawing, shard: &Shard, band: Rect) {
         let (scene, w) = (self.scene, self.card_width(band));
-        out.rect(&format!("shard-band {}", scene.hue(shard.master)), band, 12.0);
+        out.background.push(band.shape(&format!("shard-band {}", scene.hue(shard.master)), 12.0));
         if !shard.is_open() && self.folding == Folding::Lines {
             return node_card::shard_line(scene, out, shard, band);
         }

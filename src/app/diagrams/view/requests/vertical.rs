@@ -80,7 +80,7 @@ fn draw_row(
             draw_arrows(scene, out, None, client, band);
             continue;
         };
-        let (layer, is_beside) = (out.shapes.len(), groups.len() == 1 && group.partner.is_some());
+        let is_beside = groups.len() == 1 && group.partner.is_some();
         let card = Rect { w: if is_beside { (w - GAP) / 2.0 } else { w }, ..band };
         node_card::card(scene, out, group.node, card);
         match group.partner {
@@ -106,8 +106,7 @@ fn draw_row(
             node_card::discs(scene, out, &group.others, line.inset(10.0, 0.0));
             band.h += line.h;
         }
-        out.shapes
-            .insert(layer, band.shape(&format!("shard-band {}", scene.hue(group.node)), 12.0));
+        out.background.push(band.shape(&format!("shard-band {}", scene.hue(group.node)), 12.0));
         draw_arrows(scene, out, Some(group.node), client, card);
         bottom = bottom.max(band.bottom());
     }
