@@ -18,7 +18,10 @@ use crate::app::{Session, view};
 use crate::export;
 use crate::say::Lang;
 use crate::seam::msg::Msg;
-use crate::seam::{Cadence, Changes, Down, Farewell, Hello, Packed, Parting, Up, pack};
+use crate::seam::{
+    Cadence, Changes, Down, ExtraChanges, ExtraView, Farewell, Hello, Packed, Parting, Response,
+    Up, pack,
+};
 use crate::timeline::Flaw;
 use crate::what_if::{Job, Output};
 use std::mem::take;
@@ -63,6 +66,9 @@ pub struct Backstage {
     /// For which state of the files, in which language, the rail was drawn.
     edited: Option<(u64, Lang)>,
     sent: Changes,
+    /// The extra parts of the last view, until they are sent.
+    extra: Option<ExtraView>,
+    sent_extra: ExtraChanges,
     /// Until when on the session's wall every frame of the screen is wanted.
     lively: u64,
     /// What the page's farewell does not know yet.
@@ -117,6 +123,8 @@ impl Backstage {
             drawing_took: 0,
             edited: None,
             sent: Changes::default(),
+            extra: None,
+            sent_extra: ExtraChanges::default(),
             lively: 0,
             behind: Behind::Act,
             farewell: (0, 0),
@@ -194,6 +202,15 @@ impl Backstage {
         self.answer(true)
     }
 
+    /// Adds to an answer the extra parts that have changed since the last call.
+    pub fn complete(&mut self, up: Up) -> Response {
+        let mut response = Response::from(up);
+        if let Some(extra) = self.extra.take() {
+            response.extra = ExtraChanges::since(&extra, &mut self.sent_extra);
+        }
+        response
+    }
+
     /// Lets time pass; whether more than the moment may look different.
     fn frame(&mut self, elapsed: u64) -> bool {
         // Also the frame in which work ends is drawn; what was watched may be over, however short it was; and a
@@ -242,6 +259,7 @@ impl Backstage {
     fn works(&self) -> bool {
         self.session.is_opening()
             || self.session.desk.is_busy()
+            || self.session.replays.is_computing()
             || self.session.what_if.needs_frames()
     }
 
@@ -294,6 +312,7 @@ impl Backstage {
     fn draw(&mut self) -> Changes {
         let (session, began) = (&self.session, (self.gauges.wall)());
         let view = view::of(session);
+        self.extra = Some(view::extra(session, &view));
         let mut changes = parts_of(&view);
         changes.reel = Packed::of(&None);
         self.drawing_took = (self.gauges.wall)().saturating_sub(began);
@@ -347,6 +366,8 @@ impl Backstage {
     fn farewell(&mut self) -> Option<Farewell> {
         let from = match self.behind {
             Behind::Nothing => return None,
+            // Half a branch is not saved.
+            _ if self.session.replays.branch.is_some() => return None,
             Behind::Act => self.farewell.0,
             Behind::Time => self.farewell.1,
         };

@@ -5,6 +5,7 @@
 //! holds the operations that involve several. There is no clock and no browser here: a frame message brings the
 //! elapsed time, and whatever the browser has to do is returned as an effect.
 
+pub(crate) mod application;
 pub(crate) mod builder;
 pub(crate) mod classroom;
 pub(crate) mod console;
@@ -20,6 +21,7 @@ pub(crate) mod narration;
 pub(crate) mod navigation;
 pub(crate) mod playback;
 pub(crate) mod requests;
+pub(crate) mod replay;
 pub(crate) mod run;
 pub(crate) mod session;
 pub(crate) mod sharing;
@@ -124,6 +126,8 @@ pub struct Session {
     hashing: hashing::Hashing,
     pub(crate) builder: builder::Builder,
     pub(crate) what_if: what_if::WhatIf,
+    application: application::ApplicationPanel,
+    pub(crate) replays: replay::Replays,
     /// The "Why?" that is open.
     question: Option<Question>,
     /// The node that is being drained.

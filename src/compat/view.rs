@@ -1,6 +1,6 @@
 //! What the page shows, as data: texts, geometry and buttons.
 
-pub use crate::app::view::{View, notice, of};
+pub use crate::app::view::{View, extra, notice, of};
 
 #[doc(hidden)]
 pub use slotlab_seam::view::{beside, rich, stroke};

@@ -10,6 +10,7 @@ mod layout;
 #[path = "../support/side.rs"]
 mod side;
 
+mod application;
 mod article;
 mod assignment;
 mod attempts;
@@ -43,6 +44,7 @@ mod plain_driver;
 mod presented;
 mod released;
 mod reloaded;
+mod replay;
 mod resume;
 mod samples;
 mod seam;

@@ -1,6 +1,6 @@
 //! The seam: all that crosses between the page and the engine, which are two programs.
 //!
-//! [`Down`] goes to the engine; each is answered by exactly one [`Up`], in order. Both cross as one array of
+//! [`Down`] goes to the engine; each is answered by exactly one [`Response`], in order. Both cross as one array of
 //! bytes. They come from the same build, so the bytes have no version and are trusted: what comes from outside is a
 //! text within them. The page knows this package and nothing of the engine. Absent: who carries them (`www/wire.js`; in
 //! tests, a call), and who answers (`slotlab::backstage`).
@@ -19,7 +19,7 @@ pub mod wish;
 
 pub use crossing::{Crossing, pack, unpack};
 pub use farewell::{Farewell, Parting};
-pub use parts::{Changes, Packed};
+pub use parts::{Changes, ExtraChanges, ExtraView, Packed};
 pub use slotlab_common::{say, shapes, words};
 
 use crate::msg::Msg;
@@ -83,4 +83,20 @@ pub enum Cadence {
     Works,
 }
 
-crossing::crossing!(Hello, Down, Up);
+/// An [`Up`] with the parts that [`Changes`] has no field for. Its bytes begin with those of the `Up`.
+#[derive(Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Response {
+    /// The answer.
+    pub up: Up,
+    /// The extra parts that are new.
+    pub extra: ExtraChanges,
+}
+
+impl From<Up> for Response {
+    fn from(up: Up) -> Response {
+        Response { up, extra: ExtraChanges::default() }
+    }
+}
+
+crossing::crossing!(Hello, Down, Up, Response);

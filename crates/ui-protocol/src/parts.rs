@@ -119,3 +119,49 @@ macro_rules! changes {
 }
 
 with_parts!(changes);
+
+/// Like [`with_parts`], for the list that can grow: every type made from it is `non_exhaustive`.
+/// A part needs a `Default`, which is what the page shows without it.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! with_extra_parts {
+    ($make:ident) => {
+        $make! {
+            application: Option<view::application::ApplicationView>,
+            offers: view::application::ApplicationOffers,
+            replay: Option<view::replay::ReplayView>,
+            flagged_writes: view::writes::FlaggedWrites
+        }
+    };
+}
+
+macro_rules! extra_changes {
+    ($($name:ident: $part:ty),*) => {
+        /// The parts of the page that `View` has no field for.
+        #[derive(Clone, PartialEq, Debug, Default)]
+        #[non_exhaustive]
+        pub struct ExtraView {
+            $(#[doc = "See its type."] pub $name: $part,)*
+        }
+
+        /// The parts of an [`ExtraView`] that are new.
+        #[derive(Debug, Default, Serialize, Deserialize)]
+        #[non_exhaustive]
+        pub struct ExtraChanges {
+            $(#[doc = "As in [`ExtraView`]."] pub $name: Packed<$part>,)*
+        }
+
+        crossing!($($part),*);
+
+        impl ExtraChanges {
+            /// The parts of `view` that were not `sent` yet, which are then noted there.
+            pub fn since(view: &ExtraView, sent: &mut ExtraChanges) -> ExtraChanges {
+                let mut changes = ExtraChanges { $($name: Packed::of(&view.$name),)* };
+                $(sift(&mut changes.$name.0, &mut sent.$name.0);)*
+                changes
+            }
+        }
+    };
+}
+
+with_extra_parts!(extra_changes);

@@ -1,7 +1,7 @@
 //! The page: the one component that talks with the engine, and does what that wants from the browser.
 
 use crate::events::{self, PageEvent};
-use crate::parts::Parts;
+use crate::parts::{ExtraParts, Parts};
 use crate::port::{ArticlePort, Bell};
 use crate::screen::{PIECES, Screen, ScreenRefs};
 use crate::traffic::Painter;
@@ -21,6 +21,7 @@ pub(super) struct App {
     wire: EngineLink,
     /// None until the engine has answered.
     parts: Option<Parts>,
+    extra: ExtraParts,
     /// What the browser has kept, or would have if it could.
     kept: Kept,
     farewell: Farewell,
@@ -55,6 +56,7 @@ impl Component for App {
             wire: greet(ctx, &kept),
             pieces,
             parts: None,
+            extra: ExtraParts::default(),
             kept,
             farewell: Farewell::default(),
             on_msg: ctx.link().callback(PageEvent::Msg),
@@ -83,13 +85,14 @@ impl Component for App {
 
     fn update(&mut self, ctx: &Context<Self>, input: PageEvent) -> bool {
         match input {
-            PageEvent::Answer(up) => {
+            PageEvent::Answer(response) => {
                 if self.parts.is_none() && self.pieces.is_some() {
                     next_piece(ctx);
                 }
                 let (acts, mut differs) = (self.wire.acts, false);
-                for up in self.wire.hear(*up) {
-                    differs |= self.show(up) || acts != self.wire.acts;
+                for response in self.wire.receive(*response) {
+                    differs |= self.extra.renew(&response.extra);
+                    differs |= self.show(response.up) || acts != self.wire.acts;
                 }
                 self.paint();
                 return differs || self.focus.is_some();
@@ -133,7 +136,11 @@ impl Component for App {
 
     fn view(&self, _: &Context<Self>) -> Html {
         let Some(parts) = self.parts.clone() else { return html! {} };
-        html! { <Screen {parts} acts={self.wire.acts} pieces={self.pieces} places={self.places.clone()} on_msg={&self.on_msg} /> }
+        html! {
+            <ContextProvider<ExtraParts> context={self.extra.clone()}>
+                <Screen {parts} acts={self.wire.acts} pieces={self.pieces} places={self.places.clone()} on_msg={&self.on_msg} />
+            </ContextProvider<ExtraParts>>
+        }
     }
 }
 
@@ -146,7 +153,7 @@ fn greet(ctx: &Context<App>, kept: &Kept) -> EngineLink {
     let hello = Hello { page: browser::page(kept), kept: kept.clone() };
     // The language is read now, while the page has nothing else to do.
     browser::dress(hello.page.lang, hello.page.theme);
-    EngineLink::open(
+    EngineLink::connect(
         &hello,
         ctx.link().callback(PageEvent::Answer),
         ctx.link().callback(|()| PageEvent::Frame),

@@ -2,7 +2,7 @@
 
 use crate::port::ArticlePort;
 use crate::{browser, carry};
-use slotlab_seam::Up;
+use slotlab_seam::Response;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::shelf::{LabId, ShelfMsg};
 use wasm_bindgen::JsCast;
@@ -16,7 +16,7 @@ pub(super) enum PageEvent {
     /// From a component, or from the browser.
     Msg(Msg),
     /// From the engine.
-    Answer(Box<Up>),
+    Answer(Box<Response>),
     /// It is time for a frame.
     Frame,
     /// A key, wherever the focus is.

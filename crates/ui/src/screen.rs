@@ -41,6 +41,7 @@ use slotlab_seam::view::navigation::{NavigationView, SideTab};
 use slotlab_seam::view::outline::Outline;
 use slotlab_seam::view::steps::StepStatus;
 use slotlab_ui_stage::what_if::WhatIfPanel;
+use slotlab_ui_story::replay::ReplayPanel;
 use yew::prelude::*;
 
 /// The elements that are measured or painted on.
@@ -81,7 +82,7 @@ pub fn Screen(props: &ScreenProps) -> Html {
 }
 
 /// How many components it has while no dialog is open.
-pub(super) const PIECES: usize = 12;
+pub(super) const PIECES: usize = 13;
 
 /// Within it, terms explain themselves.
 pub(super) fn with_terms(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner: Html) -> Html {
@@ -128,6 +129,7 @@ pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenPro
                     { for parts.hashing.iter().map(|it| key_marks::layer(&it.marks)) }
                     <NodeMenu menu={&parts.menu} {lang} {on_msg} />
                 </main>
+                <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} {lang} {on_msg} />
             </div></div>
             <InspectorView open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
             if let Some(list) = &*parts.key_list { <KeyListPanel list={list.clone()} {lang} {on_msg} /> }

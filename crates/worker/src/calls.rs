@@ -19,22 +19,24 @@ thread_local! {
     static RUNNER: RefCell<Runner> = RefCell::default();
 }
 
-/// The `Up` that answers a `Hello`, and after that a `Down`.
+/// The `Response` that answers a `Hello`, and after that a `Down`.
 #[unsafe(no_mangle)]
 extern "C" fn hear() {
     let said = take();
-    let up = BACKSTAGE.with_borrow_mut(|backstage| match backstage {
-        Some(backstage) => backstage.hear(Down::from_bytes(&said)),
+    let response = BACKSTAGE.with_borrow_mut(|backstage| match backstage {
+        Some(backstage) => {
+            let up = backstage.hear(Down::from_bytes(&said));
+            backstage.complete(up)
+        }
         None => {
             let Hello { kept, page } = Hello::from_bytes(&said);
             let mut session = Session::start(&kept, page);
             session.enable_atomic_writes();
             let (started, up) = Backstage::with_session(session, GAUGES);
-            *backstage = Some(started);
-            up
+            backstage.insert(started).complete(up)
         }
     });
-    give(&up.to_bytes());
+    give(&response.to_bytes());
 }
 
 /// A hand-in for another worker to [`grade`], if many wait.

@@ -2,6 +2,7 @@
 //! as a lesson's file names them.
 
 use crate::app::run::{Run, action_impact};
+use crate::client::ApplicationSpec;
 use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::ClientKind;
@@ -30,6 +31,7 @@ pub(crate) fn deed(run: &Run, action: &Action) -> Option<String> {
     match action {
         Action::Shell { line, .. } => Some(line.clone()),
         _ if !action_impact::changes(action) => None,
+        _ if ApplicationSpec::of(action).is_some() => Some("application".into()),
         _ if action.uses_terminal_shell() => action.as_script().map(str::to_owned),
         Action::Type { line, .. } => Some(line.clone()),
         Action::Command { argv, .. } => Some(argv.join(" ")),
@@ -54,7 +56,6 @@ pub(crate) fn deed(run: &Run, action: &Action) -> Option<String> {
         Action::Latency(_) => Some("latency".into()),
         Action::DropPacket(_) => Some("drop".into()),
         Action::DelayPacket(..) => Some("delay".into()),
-        Action::StartApplication { .. } => Some("application".into()),
         _ => None,
     }
 }

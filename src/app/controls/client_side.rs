@@ -1,11 +1,12 @@
 //! On which side of a partition the client is. Behind it, the prompt and the application run in a cut-off container.
 
 use super::partition::{Cut, Harm, Scope};
+use crate::app::application::setup;
 use crate::app::console::terminal::Foreground;
 use crate::app::context::Context;
 use crate::app::run::Run;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, Application, ClientId, Place};
+use crate::sim::{Action, ClientId, Place};
 
 /// The applications that write now.
 pub(crate) fn applications(run: &Run) -> Vec<ClientId> {
@@ -46,11 +47,12 @@ pub(crate) fn move_client(cx: &mut Context<'_>, is_behind: bool) -> Option<Conta
     if let Some(password) = run.given_password(node) {
         argv.extend(["--no-auth-warning", "-a", password].map(str::to_owned));
     }
+    let start = setup::restarted_at(run, node).start(at);
     for &client in &running {
         cx.act(Action::CloseClient(client));
     }
     if !running.is_empty() {
-        cx.act(Action::StartApplication { at, door: node, application: Application::default() });
+        cx.act(start);
     }
     if is_behind {
         cx.act(Action::OpenClient { at, argv });

@@ -8,6 +8,7 @@ use super::client_side::{self, applications};
 use super::key_form;
 use super::key_form::KeysMsg;
 use super::slot_migration::{MoveStep, Moving};
+use crate::app::application::setup;
 use crate::app::console::terminal::Foreground;
 use crate::app::controls::handler::{ControlsHandler, ControlsRequest};
 use crate::app::effects::Wish;
@@ -15,7 +16,7 @@ use crate::node::Node;
 use crate::seam::msg::Msg;
 use crate::seam::page::InspectorTab;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, Application, Place};
+use crate::sim::{Action, Place};
 
 impl ControlsHandler<'_> {
     pub(crate) fn control(&mut self, msg: Msg) -> Option<ControlsRequest> {
@@ -92,12 +93,9 @@ impl ControlsHandler<'_> {
         let cut = client_side::partition(run).filter(|cut| client_side::is_behind(run, cut, front));
         let behind = cut.and_then(|cut| client_side::entry_node(run, &cut, true));
         let Some(door) = behind.or(door) else { return };
-        let application = Application::default();
-        self.cx.act(Action::StartApplication {
-            at: behind.map_or(Place::Host, Place::Container),
-            door,
-            application,
-        });
+        let start =
+            setup::restarted_at(run, door).start(behind.map_or(Place::Host, Place::Container));
+        self.cx.act(start);
     }
 
     /// Does the next step of a slot migration once its moment has come.

@@ -47,7 +47,7 @@ pub(crate) fn address(session: &Session) -> String {
         Topic::Hash => pairs.push(("key", session.hashing.key().to_owned())),
         Topic::Build => pairs.extend(session.builder.layout().to_pairs()),
         Topic::WhatIf => pairs.extend(session.what_if.address()),
-        _ => {}
+        _ => pairs.extend(session.application_address()),
     }
     if state.view() != default_view(state.topic) {
         pairs.push(("view", state.view().name().to_owned()));

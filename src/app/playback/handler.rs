@@ -5,12 +5,15 @@
 use crate::app::Notice;
 use crate::app::context::Context;
 use crate::app::narration::current_story::{Beside, ToldStory};
+use crate::app::playback::auto_speed::Next;
 use crate::app::playback::lookahead::Scout;
 use crate::app::playback::state::Playback;
 use crate::app::playback::zoom::Lens;
 use crate::app::run::Run;
+use crate::app::run::incident::{Downtime, Incident, RECOVERY_LIMIT};
 use crate::app::run::log_importance::Weight;
 use crate::app::run::story_steps::{Beat, view_of};
+use crate::client::{ApplicationSpec, Library};
 use crate::seam::msg::Msg;
 use crate::seam::msg::speed::{LADDER, Tempo};
 use crate::seam::page::NarrationPace;
@@ -25,6 +28,9 @@ const HORIZON: Millis = Millis::from_s(120);
 /// At 1× so much time that was lost to work is made up for, in microseconds: nodes that began together ping in waves,
 /// and between two of them the engine has time to spare. After a longer frame nobody was looking.
 const MOST_BEHIND_US: u64 = 4_000_000;
+
+/// At the speed Auto, time passes this much faster while only the application is still down.
+const CLIENT_WAIT_SPEED: u64 = 20;
 
 /// Handles the messages about time.
 pub(crate) struct PlaybackHandler<'a> {
@@ -278,13 +284,31 @@ fn direct(run: &mut Run, playback: &mut Playback, elapsed: u64, still: bool) {
     if run.beats().iter().rev().take_while(since).any(|beat| beat.begins) {
         director.answer_in_turn();
     }
-    let target = director.frame(elapsed, run.world().now(), run.beats(), next, still);
+    let now = run.world().now();
+    let mut target = director.frame(elapsed, now, run.beats(), next, still);
+    if next == Next::Far
+        && now < target
+        && director.is_done()
+        && let Some(limit) = client_wait_limit(run)
+    {
+        target = target.max(now.plus_micros(elapsed * CLIENT_WAIT_SPEED).min(limit));
+    }
     run.advance_to_beat(target, playback.wall, playback.budget)
+}
+
+/// While the cluster has recovered and a client library has not: until when that is waited for.
+fn client_wait_limit(run: &Run) -> Option<Time> {
+    let incident = Incident::latest(run)?;
+    let limit = Some(incident.at + RECOVERY_LIMIT).filter(|limit| run.world().now() < *limit)?;
+    incident.application(run).filter(|it| it.spec.config.preset().library != Library::Slotlab)?;
+    incident.story(run)?.settled()?;
+    matches!(incident.impact(run)?.downtime, Downtime::Ongoing(_)).then_some(limit)
 }
 
 /// Whether somebody waits for an answer to it.
 fn is_asked(action: &Action) -> bool {
     Writer::of(action).is_none()
+        && ApplicationSpec::of(action).is_none()
         && NewAddress::of(action).is_none()
         && matches!(
             action,

@@ -38,6 +38,7 @@ impl Playback {
             |beat: Beat| Some(run.stories().all().nth(beat.of.0)?.chapters.get(beat.of.1)?.kind);
         match self.pace {
             NarrationPace::Quick => {}
+            _ if self.hides_chapters => {}
             // A second vote has the text of the first.
             _ if before.and_then(kind) == kind(beat) => {}
             NarrationPace::Step if can_wait => self.pause(),

@@ -27,6 +27,8 @@ pub struct Playback {
     pub(crate) pace: NarrationPace,
     /// Something is being read that holds time: an explained word, the menu of speeds.
     pub(crate) held: bool,
+    /// Whether a panel covers the chapters' text, which then needs no reading time.
+    pub(crate) hides_chapters: bool,
     /// Time stood still when the learner left the last moment.
     pub(super) rests: bool,
     pub(super) scout: Option<Scout>,
@@ -57,6 +59,7 @@ impl Playback {
             director: Director::default(),
             pace: NarrationPace::default(),
             held: false,
+            hides_chapters: false,
             rests: false,
             scout: None,
             done: 0,

@@ -5,6 +5,7 @@
 
 use super::log_importance::{Weight, weight};
 use crate::cli::args;
+use crate::client::ApplicationSpec;
 use crate::node::commands::find;
 use crate::node::commands::table::CommandFlags;
 use crate::shapes::new_address::NewAddress;
@@ -90,7 +91,8 @@ pub(crate) fn changes_cluster(action: &Action) -> bool {
     let administers = |words: &[String]| {
         writes(words) && ADMINISTRATIVE.iter().any(|name| words[0].eq_ignore_ascii_case(name))
     };
-    !matches!(action, Action::StartApplication { .. } | Action::StartLoad { .. })
+    ApplicationSpec::of(action).is_none()
+        && !matches!(action, Action::StartLoad { .. })
         && has_effect(action, administers)
 }
 
@@ -102,7 +104,7 @@ fn has_effect(action: &Action, counts: CommandFilter) -> bool {
         _ if action.uses_terminal_shell() => {
             action.as_script().is_some_and(|line| !only_looks(line, counts))
         }
-        _ if NewAddress::of(action).is_some() => true,
+        _ if NewAddress::of(action).is_some() || ApplicationSpec::of(action).is_some() => true,
         // What a shell's line does are actions of their own.
         Action::Shell { .. }
         | Action::Interrupt(_)

@@ -23,7 +23,12 @@ impl Run {
     /// are up and have the slots that they get.
     pub fn whole(spec: &Spec, seed: Seed, warnings: Vec<String>) -> Run {
         let mut run = Run::new(spec, seed, warnings);
-        let zero = beginning(run.world(), run.servers());
+        let mut search = BeginningSearch::new(&run);
+        let zero = loop {
+            if let Some(zero) = search.advance() {
+                break zero;
+            }
+        };
         run.seek(Time(zero.0.saturating_sub(1)));
         run.timeline.anchor(zero);
         run.seek(zero);
@@ -51,17 +56,31 @@ impl Run {
 }
 
 /// Looks ahead in a copy of the world, which is thrown away.
-fn beginning(origin: &World, servers: &[ContainerIx]) -> Time {
-    let mut world = origin.clone();
-    world.watch_packets(false);
-    let mut find = Finding::new(&world);
-    while let Some(next) = find.next(&world, servers) {
-        world.run_until(next, &mut ());
+#[derive(Debug)]
+pub(crate) struct BeginningSearch {
+    world: World,
+    servers: Vec<ContainerIx>,
+    find: Finding,
+}
+
+impl BeginningSearch {
+    pub(crate) fn new(run: &Run) -> BeginningSearch {
+        let mut world = run.world().clone();
+        world.watch_packets(false);
+        BeginningSearch { find: Finding::new(&world), servers: run.servers().to_vec(), world }
     }
-    find.made
+    /// Simulates one step; the beginning once it is known.
+    pub(crate) fn advance(&mut self) -> Option<Time> {
+        let Some(next) = self.find.next(&self.world, &self.servers) else {
+            return Some(self.find.made);
+        };
+        self.world.run_until(next, &mut ());
+        None
+    }
 }
 
 /// The beginning, as far as it is known.
+#[derive(Debug)]
 struct Finding {
     made: Time,
     most: (usize, usize),

@@ -25,6 +25,8 @@ pub(crate) struct Book {
     /// in beats.
     pub(crate) beats: Vec<Beat>,
     pub(crate) seats: Seats,
+    /// The client that each action started, by the index of the action.
+    pub(crate) started_clients: Vec<Option<ClientId>>,
     /// The prompts at which lines were typed, by the entry of the line.
     prompts: BTreeMap<EntryId, (Option<ClientId>, String)>,
     /// What a shell answered, by the entry of the line: it follows from the line and its moment.
@@ -43,6 +45,7 @@ impl Book {
             seats,
             stories: Stories::default(),
             beats: Vec::new(),
+            started_clients: Vec::new(),
             prompts: BTreeMap::new(),
             replies: BTreeMap::new(),
         }
@@ -53,6 +56,7 @@ impl Book {
         let mut book = Book {
             terminals: self.terminals.clone(),
             prompts: self.prompts.clone(),
+            started_clients: self.started_clients.clone(),
             replies: self.replies.clone(),
             ..Book::new(spec, seats)
         };

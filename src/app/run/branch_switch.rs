@@ -48,6 +48,16 @@ impl Run {
             life: self.life(),
         }
     }
+    /// The place before everything that was done at this time.
+    pub(crate) fn mark_before(&self, at: Time) -> RunMark {
+        let played = self.timeline.actions().partition_point(|(time, _)| *time < at);
+        let last = self.timeline.whole_log().iter().rfind(|entry| entry.at < at);
+        RunMark {
+            place: timeline::HistoryMark { lane: self.timeline.current_lane(), at, played },
+            last: last.map_or(EntryId(0), |entry| entry.id),
+            ..self.mark()
+        }
+    }
     /// What was done after `mark`, which was at this moment; None if the cursor's lane does not come from there.
     pub(crate) fn acts_since(&self, mark: &RunMark, at: Time) -> Option<&[(Time, Action)]> {
         let parted = self.timeline.parting(mark.lane(), self.timeline.current_lane());

@@ -7,6 +7,7 @@ pub(crate) mod branch_switch;
 pub(crate) mod forecast;
 pub mod host_access;
 pub(crate) mod hosts;
+pub(crate) mod incident;
 pub mod log_importance;
 pub mod log_index;
 pub(crate) mod log_limit;
@@ -334,6 +335,10 @@ impl Run {
             self.books.push(book);
             self.numbers.push(self.next_number());
         }
+        let index = self.timeline.actions_played().len() - 1;
+        let started = &mut self.book_mut().started_clients;
+        started.resize(index, None);
+        started.push(done.client);
         self.note_keys(keys, done);
         Ok(done)
     }

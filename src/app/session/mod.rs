@@ -8,6 +8,7 @@ mod lesson_lab;
 mod lessons;
 mod opening;
 mod queries;
+mod replay;
 mod routing;
 mod saving;
 pub mod start;

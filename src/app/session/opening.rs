@@ -32,7 +32,7 @@ use crate::say::Lang;
 use crate::script::fingerprint;
 use crate::seam::msg::Msg;
 use crate::seam::msg::lab::EMPTY_LAB;
-use crate::seam::page::{ConsoleTab, Panel, Topic};
+use crate::seam::page::{ConsoleTab, Panel, StageKind, Topic};
 use crate::shapes::{Config, Spec};
 use crate::sim::{Action, Place};
 
@@ -45,6 +45,7 @@ impl Session {
     /// Builds what the files say and starts it; the run before is kept. Without files the run that is open
     /// begins anew.
     pub(super) fn boot(&mut self) {
+        super::replay::close(self);
         let (spec, warnings) = match self.bench.spec() {
             Some(spec) => (Some(spec.clone()), print::warnings(self.bench.reading(), &spec)),
             None if self.bench.is_blank() => (self.own_spec(), Vec::new()),
@@ -212,6 +213,7 @@ impl Session {
 
     /// What is open is written down, and kept whole for a while.
     pub(crate) fn leave(&mut self) -> Option<Spot> {
+        super::replay::close(self);
         self.lessons().keep_given();
         self.write_down();
         let spot = self.shelf.open();
@@ -226,16 +228,24 @@ impl Session {
     pub(super) fn enter(&mut self, spot: Spot, mut run: Run) {
         run.begin_life(|| self.shelf.number().0);
         run.declare_hosts(self.bench.files());
-        (self.drain, self.question, self.navigation.event) = (None, None, None);
+        self.application.is_open &=
+            self.shelf.away.last().is_some_and(|it| it.spot.lab == spot.lab);
         self.shelf.spot = spot;
         self.shelf.listed = false;
-        self.controls().reset_controls();
-        (self.notice, self.asked, self.queue) = (None, None, CommandQueue::default());
-        (self.guest, self.waits, self.page.logs_of, self.wiped) = (None, false, None, None);
-        (self.card, self.lens) = (ToldStory::default(), Lens::default());
-        self.playback.renew();
+        (self.guest, self.replays) = (None, Default::default());
+        self.reset_for_run();
         self.run = Some(run);
         self.shelf.touch();
+    }
+
+    /// Forgets what refers to the run that was on the stage.
+    pub(super) fn reset_for_run(&mut self) {
+        (self.drain, self.question, self.navigation.event) = (None, None, None);
+        self.controls().reset_controls();
+        (self.notice, self.asked, self.queue) = (None, None, CommandQueue::default());
+        (self.waits, self.page.logs_of, self.wiped) = (false, None, None);
+        (self.card, self.lens) = (ToldStory::default(), Lens::default());
+        self.playback.renew();
     }
 
     /// Goes to a run of a lab, as it was left.
@@ -392,6 +402,7 @@ impl Session {
         self.shelf.christen(spot.lab, title.clone());
         self.shelf.get_mut(spot.lab).into_iter().for_each(|lab| lab.is_hand_in = true);
         let (actions, at) = (run.timeline().actions_played().len(), run.world().now());
+        let has_client = run.last_application(at).is_some();
         run.seek(run.zero());
         self.enter(spot, run);
 
@@ -405,6 +416,11 @@ impl Session {
         });
         self.what_if.watching = Some(Watching { title, copy: spot.lab, back });
         self.navigation.open(Topic::Failover);
+        if has_client {
+            StageKind::named("requests")
+                .into_iter()
+                .for_each(|it| self.navigation.show_cluster(it));
+        }
         self.effects.push(Wish::Address(Visit::Step, spot.lab.0));
         self.play_from_cursor();
     }

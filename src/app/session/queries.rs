@@ -16,12 +16,18 @@ use crate::app::lessons::lab_tours::Tour;
 use crate::app::lessons::resume::WorkRevision;
 use crate::app::lessons::{LessonVisit, When, lab_tours};
 use crate::app::narration::current_story::Beside;
-use crate::app::navigation;
+use crate::app::run::Run;
+use crate::app::run::incident::Incident;
 use crate::app::sharing::recording;
 use crate::app::storage::last_moment;
+use crate::app::undo::history::Transition;
+use crate::app::undo::user_action::Deed;
+use crate::app::{application, navigation};
+use crate::client::ClientConfig;
 use crate::seam::msg::speed::Tempo;
 use crate::seam::page::{NarrationPace, StageKind, Topic};
 use crate::seam::view::navigation::SideTab;
+use crate::shapes::Profile;
 use crate::shapes::spec::ContainerIx;
 use crate::teach::{Lesson, LessonLine, PartError, Seen, Submission, Work};
 use crate::timeline::Recording;
@@ -42,12 +48,12 @@ impl Session {
     }
     /// Notes the moment at the cursor; None if nothing runs, and in an article, which keeps nothing.
     pub fn note_shown(&self) -> Option<Wish> {
-        let run = self.run.as_ref().filter(|_| self.article.is_none())?;
+        let run = self.original_run().filter(|_| self.article.is_none())?;
         Some(last_moment::note(run, self.shelf.open()))
     }
     /// Whether the files say something else than what runs. A comment says nothing.
     pub fn is_changed(&self) -> bool {
-        let built = self.run.as_ref().map(|run| run.built());
+        let built = self.original_run().map(Run::built);
         built.is_some_and(|built| Some(built) != self.bench.reading().spec.as_ref())
             && !self.bench.is_blank()
     }
@@ -58,7 +64,7 @@ impl Session {
     /// This moment, as it can be told to others.
     pub fn recording(&self) -> Option<Recording> {
         let name = self.shelf.get(self.shelf.open().lab).map_or("", |lab| &lab.name);
-        Some(recording::of(self.run.as_ref()?, name, self.bench.files(), &self.page))
+        Some(recording::of(self.original_run()?, name, self.bench.files(), &self.page))
     }
     /// This moment as a link, for a report; None if nothing runs, or too much was done.
     pub fn report(&self) -> Option<String> {
@@ -241,6 +247,7 @@ impl Session {
     pub(crate) fn has_next_button(&self) -> bool {
         self.class.at.is_none()
             && self.article.is_none()
+            && !self.application.is_open
             && self.navigation.topic == Topic::Failover
     }
 
@@ -294,5 +301,81 @@ impl Session {
     /// Whether the open lab is a lesson's, and which.
     pub(super) fn visit(&self) -> Option<&LessonVisit> {
         self.shelf.get(self.shelf.open().lab)?.lesson.as_ref()
+    }
+}
+
+// The application panel and replays.
+impl Session {
+    /// The run that is saved and shared, also while a replay is on the stage.
+    pub(crate) fn original_run(&self) -> Option<&Run> {
+        self.replays.hidden_original().or(self.run.as_ref())
+    }
+
+    /// Whether the topic "Fail over" is open, outside a lesson.
+    pub(crate) fn offers_replay(&self) -> bool {
+        self.navigation.topic == Topic::Failover && self.class.at.is_none()
+    }
+
+    pub(crate) fn shows_application(&self) -> bool {
+        self.application.is_open && self.offers_replay()
+    }
+
+    /// The incident whose summary is open.
+    pub(crate) fn summarized_incident(&self) -> Option<Incident> {
+        let (Beside::Card(index), run) = (self.beside()?, self.run.as_ref()?) else { return None };
+        Some(Incident::of(run, run.stories().all().nth(index)?))
+    }
+
+    /// The incident of the original run that is replayed, or would be.
+    pub(crate) fn incident(&self) -> Option<Incident> {
+        let compared = self.replays.comparison.as_ref().map(|it| it.incident);
+        let is_summary_meant = !self.application.is_open || self.card.is_chosen();
+        compared
+            .or_else(|| self.summarized_incident().filter(|_| is_summary_meant))
+            .or_else(|| Incident::latest(self.run.as_ref()?))
+    }
+
+    /// The incident that another client is tried on. An application that was started after it waits for the next.
+    pub(crate) fn client_incident(&self) -> Option<Incident> {
+        let run = self.original_run()?;
+        self.incident().filter(|incident| {
+            self.replays.comparison.is_some()
+                || !self.is_writing()
+                || incident.application(run).is_some()
+        })
+    }
+
+    /// The client of the original run.
+    pub(crate) fn client(&self) -> Option<ClientConfig> {
+        if let Some(branch) = &self.replays.branch {
+            return Some(branch.config.clone());
+        }
+        let run = self.original_run()?;
+        match self.client_incident() {
+            Some(incident) => incident.application(run).map(|start| start.spec.config),
+            None => run.world().applications().last().map(|state| state.spec.config),
+        }
+    }
+
+    /// The client whose options the panel edits.
+    pub(crate) fn edited_client(&self) -> Option<ClientConfig> {
+        self.replays.change().and_then(|it| it.client().cloned()).or_else(|| self.client())
+    }
+
+    /// The version that the lab was just switched to, if the run before had an incident.
+    pub(crate) fn version_to_replay(&self) -> Option<Profile> {
+        let (Deed::Server(_), Transition::Spot(spot)) = (self.past.last()?, self.past.way_back()?)
+        else {
+            return None;
+        };
+        Incident::latest(&self.shelf.away.iter().find(|away| away.spot == *spot)?.run)?;
+        self.run.as_ref()?.built().profiles().first().copied()
+    }
+
+    /// The open panel's client and the replay's change, for the page's address.
+    pub(crate) fn application_address(&self) -> Vec<(&'static str, String)> {
+        let client = self.shows_application().then(|| self.client()).flatten();
+        let replay = self.replays.change().map(|change| ("replay", change.to_string()));
+        client.iter().flat_map(application::address_of).chain(replay).collect()
     }
 }

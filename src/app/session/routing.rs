@@ -1,5 +1,6 @@
 //! Sends each message to the feature that handles it, and hands the effects to the browser.
 
+use super::replay;
 use crate::app::console::input;
 use crate::app::console::queue::CommandQueue;
 use crate::app::controls::client_side;
@@ -29,6 +30,7 @@ use crate::words::Slot;
 impl Session {
     /// The next state.
     pub fn update(&mut self, msg: Msg) {
+        replay::before(self, &msg);
         let (before, is_frame) = (self.mark(&msg), matches!(msg, Msg::Frame { .. }));
         // It was an answer to the last press; the next one is about something else.
         if before.is_some() && self.notice == Some(Notice::NothingAhead) {
@@ -42,8 +44,10 @@ impl Session {
         self.follow_changes(&panels, files);
         self.console().curb(seeks);
         self.console().unfold();
+        replay::after(self);
         self.note(before);
         self.take_cue();
+        replay::follow_address(self);
         self.follow_what_if();
         if let Some(run) = &self.run {
             self.playback.director.check(run.beats());
@@ -264,6 +268,9 @@ impl Session {
         if self.opening.is_some() {
             return self.play_on(elapsed);
         }
+        if self.replays.is_computing() {
+            return replay::advance(self);
+        }
         self.catch_up(pending_branches::PIECE);
         self.classroom().grade_on();
         if self.what_if.needs_frames() {
@@ -275,6 +282,7 @@ impl Session {
         self.lessons().spend(elapsed);
         self.builder.pass(elapsed);
         let can_wait = self.has_next_button();
+        self.playback.hides_chapters = self.shows_application();
         if self.is_held() {
             self.playback.wall += elapsed;
         } else {
@@ -364,6 +372,8 @@ impl Session {
         let state = &mut self.navigation;
         match msg {
             NavigationMsg::Start(pairs, pace) => self.follow_address(&pairs, pace),
+            NavigationMsg::Application(msg) => replay::on_application(self, msg),
+            NavigationMsg::Replay(msg) => replay::on_replay(self, msg),
             NavigationMsg::View(view) => state.set_view(view),
             NavigationMsg::AsText(is_text) => state.is_text = is_text,
             NavigationMsg::Requests(msg) => state.requests.update(msg, self.run.as_ref()),

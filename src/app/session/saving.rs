@@ -26,8 +26,9 @@ impl Session {
     pub(super) fn write_down(&mut self) {
         self.set_bookmark();
         let (spot, date) = (self.shelf.open(), self.shelf.date());
-        let told = self.run.as_ref().and_then(|run| told(run, spot.run, date));
-        if let Some(run) = &self.run {
+        let run = self.replays.hidden_original().or(self.run.as_ref());
+        let told = run.and_then(|run| told(run, spot.run, date));
+        if let Some(run) = run {
             let lost_lanes =
                 |told: &KeptRun| told.lanes.is_empty() && 1 < run.timeline().lanes().count();
             self.storage.long_runs.retain(|other| *other != spot);

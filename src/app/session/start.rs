@@ -64,6 +64,8 @@ impl Session {
             hashing: Hashing::default(),
             builder: Builder::default(),
             what_if: WhatIf::default(),
+            application: Default::default(),
+            replays: Default::default(),
             question: None,
             drain: None,
             class: Class::default(),
@@ -164,7 +166,7 @@ impl Session {
                 self.builder = Builder::of_pairs(pairs);
             }
             (Some(Topic::WhatIf), _) => self.what_if.follow_address(pairs),
-            _ => {}
+            _ => self.application.follow_address(pairs),
         }
         if let Some(name) = value("server").filter(|_| topic != Some(Topic::Build)) {
             self.start_on(name);

@@ -51,6 +51,9 @@ impl Session {
     /// Notes a deed, and the way back.
     pub(super) fn did(&mut self, deed: Deed, way: Transition) {
         self.later = None;
+        // Undo takes a replay back first, so no later step may lie on top of one.
+        super::replay::close(self);
+        self.replays.undone.clear();
         if let Some(guest) = self.guest.as_mut().filter(|_| deed != Deed::Opened) {
             guest.greets = false;
         }
@@ -102,6 +105,9 @@ impl Session {
     }
 
     pub(super) fn undo(&mut self) {
+        if super::replay::undo(self) {
+            return;
+        }
         let Some(UndoStep { deed, way }) = self.past.done.pop() else { return };
         let ran = self.playback.playing;
         let Some((way, stays)) = self.go(way) else { return self.past.done.clear() };
@@ -112,6 +118,9 @@ impl Session {
     }
 
     pub(super) fn redo(&mut self) {
+        if super::replay::redo(self) {
+            return;
+        }
         let Some(UndoStep { deed, way }) = self.past.undone.pop() else { return };
         let ran = self.playback.playing;
         let Some((way, _)) = self.go(way) else { return self.past.undone.clear() };

@@ -18,7 +18,10 @@ pub fn draw(session: &Session) -> Undo {
     let said = |deed: Option<&Deed>| deed.map(|deed| deed_said(session, deed));
     let (undo, redo) = (said(session.past.last()), said(session.past.next()));
     let toast = toast(session, undo.as_deref(), redo.as_deref());
-    Undo { undo, redo, toast }
+    let replay = || word(session.page.lang, "card-replay");
+    let is_open = session.replays.comparison.is_some();
+    let redo = session.replays.undone.last().map(|_| replay()).or(redo.filter(|_| !is_open));
+    Undo { undo: is_open.then(replay).or(undo), redo, toast }
 }
 
 /// What was done, in a sentence.

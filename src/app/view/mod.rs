@@ -4,6 +4,7 @@
 //! decision about the cluster.
 
 pub(crate) mod alerts;
+pub(crate) mod build;
 pub mod help;
 pub mod keymap;
 pub(crate) mod numbers;
@@ -53,8 +54,10 @@ use crate::app::stage::view::ring::gossip_legend;
 use crate::app::stage::view::scene::Scene;
 use crate::app::undo::view::Undo;
 use crate::app::{Notice, Session, console, undo};
+use crate::app::{application, replay};
 use crate::app::{builder, diagrams, explanation, hashing, navigation, what_if};
 use crate::say::word;
+use crate::seam::ExtraView;
 use crate::seam::page::Topic;
 use crate::seam::view::builder::BuildView;
 use crate::seam::view::diagram::Diagram;
@@ -213,6 +216,20 @@ pub fn of(session: &Session) -> View {
         console: console::view::draw(session),
         notice: alerts::after(notice(session), session),
     }
+}
+
+/// The parts of the page that `view`, the session's [`View`], has no field for.
+pub fn extra(session: &Session, view: &View) -> ExtraView {
+    let Some(run) = &session.run else { return ExtraView::default() };
+    let comparison = session.replays.comparison.as_ref().filter(|_| session.offers_replay());
+    build::build!(ExtraView {
+        application: session
+            .shows_application()
+            .then(|| application::view::panel::draw(session, run)),
+        offers: application::view::panel::offers(session),
+        replay: comparison.and_then(|it| replay::view::draw(session, it)),
+        flagged_writes: timeline::writes::flagged(&view.timeline, session.page.lang, run),
+    })
 }
 
 /// What did not work, in a sentence.

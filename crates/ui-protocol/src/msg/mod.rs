@@ -1,5 +1,6 @@
 //! All that can be told to the session: what the learner did, and what the browser reported.
 
+pub mod application;
 pub mod author;
 pub mod builder;
 pub mod class;

@@ -6,12 +6,16 @@ use crate::page::{NarrationPace, StageKind};
 use crate::view::navigation::SideTab;
 use serde::{Deserialize, Serialize};
 
-/// None of these changes the cluster, the time or the selected node.
+/// What the page's address names, and selections. Only a client or a replay changes the run.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum NavigationMsg {
     /// The page has started, with these pairs behind the `?` of its address and this stored pace.
     Start(Vec<(String, String)>, NarrationPace),
+    /// Chooses the client library or its options.
+    Application(super::application::ApplicationMsg),
+    /// Opens or controls a replay.
+    Replay(super::application::ReplayMsg),
     /// Shows another view.
     View(StageKind),
     /// Shows the view as tables, or as a picture again.

@@ -3,6 +3,7 @@
 //! Data, and the little that the page has to work out by itself: what lies under a pointer, what a key means. Absent:
 //! how it comes about; each feature's `view` in `src/app/` makes it from a session.
 
+pub mod application;
 pub mod article;
 pub mod author;
 pub mod beside;
@@ -48,6 +49,7 @@ pub mod qr;
 pub mod rail;
 pub mod rails;
 pub mod reel;
+pub mod replay;
 pub mod rich;
 pub mod ring;
 pub mod share;

@@ -41,3 +41,25 @@ pub struct WritesLane {
     /// `17 fine`, and so on; empty if nothing was written.
     pub legend: Vec<(Fate, String)>,
 }
+
+/// What is notable about a write besides its [`Fate`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum WriteFlag {
+    /// Its caller has been waiting for a second or more.
+    Waiting,
+    /// It was applied more than once.
+    AppliedTwice,
+    /// It was applied, but its caller got an error.
+    FailedButApplied,
+}
+
+/// The flagged writes of the lane.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct FlaggedWrites {
+    /// The position of each, in pixels.
+    pub ticks: Vec<(f64, WriteFlag)>,
+    /// The count of each flag that occurs.
+    pub legend: Vec<(WriteFlag, String)>,
+}

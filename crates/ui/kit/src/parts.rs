@@ -1,7 +1,7 @@
 //! The view in parts, each shared and kept until the engine sends another.
 
 use crate::shared::Shared;
-use slotlab_seam::{Changes, view};
+use slotlab_seam::{Changes, ExtraChanges, view};
 
 macro_rules! parts {
     ($($($name:ident: $part:ty),*);*) => {
@@ -25,3 +25,29 @@ macro_rules! parts {
 }
 
 slotlab_seam::with_parts!(parts);
+
+macro_rules! extra_parts {
+    ($($name:ident: $part:ty),*) => {
+        /// The parts of the growable list. Components get them with [`use_extra_parts`].
+        #[derive(Clone, PartialEq, Debug, Default)]
+        #[non_exhaustive]
+        pub struct ExtraParts {
+            $(#[doc = "As in [`ExtraChanges`]."] pub $name: Shared<$part>,)*
+        }
+
+        impl ExtraParts {
+            /// Takes over what is new; whether anything was.
+            pub fn renew(&mut self, changes: &ExtraChanges) -> bool {
+                $(self.$name.renew(changes.$name.open()))|*
+            }
+        }
+    };
+}
+
+slotlab_seam::with_extra_parts!(extra_parts);
+
+/// The extra parts from the context, or their defaults if nothing provides them.
+#[yew::hook]
+pub fn use_extra_parts() -> ExtraParts {
+    yew::use_context::<ExtraParts>().unwrap_or_default()
+}

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use yew::html::ImplicitClone;
 
 /// A shared part of the view.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct Shared<T>(Rc<T>);
 
 impl<T> Shared<T> {

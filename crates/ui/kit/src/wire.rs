@@ -5,7 +5,7 @@
 
 use crate::browser;
 use slotlab_seam::msg::Msg;
-use slotlab_seam::{Cadence, Crossing, Down, Hello, Up};
+use slotlab_seam::{Cadence, Crossing, Down, Hello, Response, Up};
 use std::collections::VecDeque;
 use wasm_bindgen::prelude::*;
 use yew::Callback;
@@ -43,7 +43,7 @@ enum Sent {
 pub struct EngineLink {
     sent: VecDeque<Sent>,
     /// Answers that are older than what a field has.
-    held: Vec<Up>,
+    held: Vec<Response>,
     cadence: Cadence,
     /// When the last frame was, in wall microseconds.
     framed: Option<u64>,
@@ -56,8 +56,18 @@ pub struct EngineLink {
 impl EngineLink {
     /// Greets an engine that has just started.
     pub fn open(hello: &Hello, answered: Callback<Box<Up>>, frame: Callback<()>) -> EngineLink {
+        let answered = Callback::from(move |it: Box<Response>| answered.emit(Box::new(it.up)));
+        EngineLink::connect(hello, answered, frame)
+    }
+
+    /// Like [`EngineLink::open`], with the extra parts of each answer.
+    pub fn connect(
+        hello: &Hello,
+        answered: Callback<Box<Response>>,
+        frame: Callback<()>,
+    ) -> EngineLink {
         let answered = Closure::<dyn Fn(Vec<u8>)>::new(move |up: Vec<u8>| {
-            answered.emit(Box::new(Up::from_bytes(&up)))
+            answered.emit(Box::new(Response::from_bytes(&up)))
         });
         let frame = Closure::<dyn Fn()>::new(move || frame.emit(()));
         connect(&answered.into_js_value(), &frame.into_js_value());
@@ -99,6 +109,12 @@ impl EngineLink {
 
     /// Takes an answer; those that are to be shown now, in their order.
     pub fn hear(&mut self, up: Up) -> Vec<Up> {
+        self.receive(up.into()).into_iter().map(|response| response.up).collect()
+    }
+
+    /// Like [`EngineLink::hear`], with the extra parts of each answer.
+    pub fn receive(&mut self, response: Response) -> Vec<Response> {
+        let up = &response.up;
         self.acts += u64::from(self.sent.pop_front() != Some(Sent::Routine));
         if self.cadence == Cadence::Rests && up.cadence != Cadence::Rests {
             // The rest before it is no time of the run's.
@@ -111,7 +127,7 @@ impl EngineLink {
             Cadence::Plays => ask_for_frame(0, false),
             Cadence::Works => ask_for_frame(1, true),
         }
-        self.held.push(up);
+        self.held.push(response);
         self.report();
         let typed_since = self.waits_for(&[Sent::Letter, Sent::Entry]);
         if typed_since { Vec::new() } else { std::mem::take(&mut self.held) }

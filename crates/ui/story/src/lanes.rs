@@ -51,6 +51,7 @@ pub fn LaneView(LaneProps { timeline, on_msg }: &LaneProps) -> Html {
                 <text class="mid empty halo" x="50%" y={(THIS_RUN + 4.0).to_string()}>{ &timeline.empty }</text>
             }
             { writes::ticks(&timeline.writes, timeline.width) }
+            <writes::FlaggedTicks width={timeline.width} />
             { for timeline.lanes.iter().map(|lane| html! {
                 <OtherLaneView key={lane.id.0} lane={lane.clone()} width={timeline.width} {on_msg} />
             }) }

@@ -1,6 +1,5 @@
 //! The text beside the stage. It says one thing at a time: what matters most now.
 
-use crate::browser;
 use crate::builder::Builder;
 use crate::class::ClassPanel;
 use crate::deeds::Rows;
@@ -13,6 +12,7 @@ use crate::status::Status;
 use crate::steps::{NextStep, StepsList};
 use crate::story_card::StoryCardView;
 use crate::telling::TellingView;
+use crate::{application, browser};
 use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::author::Draw;
 use slotlab_seam::msg::class::{AssignmentMsg, ClassMsg};
@@ -29,6 +29,8 @@ use slotlab_seam::view::share::GuestCard;
 use slotlab_seam::view::steps::StepsView;
 use slotlab_seam::view::story_card::StoryCard;
 use slotlab_seam::view::telling::Telling;
+use slotlab_ui_kit::choice::button;
+use slotlab_ui_kit::parts::{ExtraParts, use_extra_parts};
 use yew::prelude::*;
 
 /// Properties of [`Lead`].
@@ -79,9 +81,9 @@ pub struct LeadProps {
 /// The text column.
 #[component]
 pub fn Lead(props: &LeadProps) -> Html {
-    let LeadProps { guest, advice, telling, card, steps, partition, caption, .. } = props;
-    let LeadProps { task, lang, on_msg, .. } = props;
-    use_effect_with(subject(props), |_| browser::to_top());
+    let LeadProps { telling, task, lang, on_msg, .. } = props;
+    let extra = use_extra_parts();
+    use_effect_with(extra.application.is_none().then(|| subject(props)), |_| browser::to_top());
     let hashing = props.hashing.as_deref().and_then(Option::as_ref);
     if let Some(builder) = props.builder.as_ref().filter(|it| it.is_some()) {
         return html! {
@@ -99,8 +101,18 @@ pub fn Lead(props: &LeadProps) -> Html {
             </section>
         };
     }
+    narration(props, &extra)
+}
+
+/// The column outside lessons and the builder.
+fn narration(props: &LeadProps, extra: &ExtraParts) -> Html {
+    let LeadProps { guest, advice, telling, card, steps, partition, caption, .. } = props;
+    let LeadProps { task, lang, on_msg, .. } = props;
+    let hashing = props.hashing.as_deref().and_then(Option::as_ref);
     let draws = (**partition).as_ref().filter(|note| note.drawing);
-    let told = draws.is_some() || hashing.is_none() && (telling.is_some() || card.is_some());
+    let told = draws.is_some()
+        || extra.application.is_some()
+        || hashing.is_none() && (telling.is_some() || card.is_some());
     let hints = props.hints.as_deref().filter(|_| hashing.is_none());
     html! {
         <section class={classes!("lead", told.then_some("told"))} tabindex="-1" aria-label={word(*lang, "lead")}>
@@ -121,10 +133,14 @@ pub fn Lead(props: &LeadProps) -> Html {
             }
             { for hints.filter(|_| draws.is_none()).map(notes) }
             { for hints.map(|hints| client_side(hints, *lang, on_msg)) }
+            if let Some(offer) = &extra.offers.on_new_version { <p class="version-offer">{ button(offer, on_msg) }</p> }
+            if draws.is_none() && !extra.offers.libraries.is_empty() { { application::picker(&extra.offers.libraries, *lang, on_msg) } }
             if let Some(note) = draws {
                 <PartitionNoteView note={note.clone()} {on_msg} />
             } else if let Some(view) = hashing {
                 <HashSteps view={view.clone()} lang={*lang} {on_msg} />
+            } else if let Some(view) = &*extra.application {
+                { application::panel(view, *lang, on_msg) }
             } else if telling.is_some() {
                 <TellingView {telling} lang={*lang} on_msg={on_msg.clone()} />
                 { for props.pace.map(|pace| pace_buttons(pace, *lang, on_msg)) }

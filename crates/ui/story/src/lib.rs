@@ -4,6 +4,7 @@
 
 use slotlab_ui_kit::{browser, deeds, focus, icon, input, partition, shared, term};
 
+mod application;
 mod builder;
 pub mod chapters;
 pub mod class;
@@ -15,6 +16,8 @@ pub mod lead;
 pub mod loupe;
 pub mod navigation;
 pub mod picker;
+#[doc(hidden)]
+pub mod replay;
 pub mod runs;
 pub mod speed;
 pub mod status;

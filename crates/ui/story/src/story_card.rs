@@ -7,6 +7,8 @@ use slotlab_seam::say::{Lang, StoryPiece, word};
 use slotlab_seam::view::story_card::{Besides, FigureRow, StoryCard};
 use slotlab_seam::view::telling::Help;
 use slotlab_seam::words::Time;
+use slotlab_ui_kit::choice::buttons;
+use slotlab_ui_kit::parts::use_extra_parts;
 use yew::prelude::*;
 
 /// Properties of [`StoryCardView`].
@@ -23,6 +25,7 @@ pub struct StoryCardProps {
 /// The card.
 #[component]
 pub fn StoryCardView(StoryCardProps { card, lang, on_msg }: &StoryCardProps) -> Html {
+    let extra = use_extra_parts();
     let Some(card) = &**card else { return html! {} };
     let (story, plain) = (card.story, card.plain.clone());
     let copy = on_msg.reform(move |_: MouseEvent| Msg::Copy(plain.clone()));
@@ -44,6 +47,7 @@ pub fn StoryCardView(StoryCardProps { card, lang, on_msg }: &StoryCardProps) -> 
                 <p class="besides">{ word(*lang, "card-besides") }{ for card.besides.iter().map(|other| besides(other, on_msg)) }</p>
             }
             <dl>{ for card.rows.iter().map(|row| number(row, on_msg)) }</dl>
+            if !extra.offers.in_summary.is_empty() { { buttons(&extra.offers.in_summary, on_msg) } }
             if !is_stuck { { help(card.help.as_ref(), on_msg) } }
             <div class="row-of">
                 <button class="btn" onclick={copy}><IconView icon={Icon::Copy} />{ word(*lang, "card-copy") }</button>

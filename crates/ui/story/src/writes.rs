@@ -1,7 +1,8 @@
 //! The application's writes: a lane of small marks below the track, and what they mean beside it.
 
 use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::writes::{Fate, WritesLane};
+use slotlab_seam::view::writes::{Fate, WriteFlag, WritesLane};
+use slotlab_ui_kit::parts::use_extra_parts;
 use yew::prelude::*;
 
 /// Where the lane lies, in pixels from the top of the track.
@@ -32,6 +33,31 @@ fn shape(fate: Fate) -> Html {
     }
 }
 
+#[derive(Properties, PartialEq)]
+pub(super) struct FlaggedTicksProps {
+    pub(super) width: f64,
+}
+
+/// The marks of flagged writes, which cover those of their fates.
+#[component]
+pub(super) fn FlaggedTicks(FlaggedTicksProps { width }: &FlaggedTicksProps) -> Html {
+    let extra = use_extra_parts();
+    let tick = |(x, flag): &(f64, WriteFlag)| {
+        let x = format!("{:.3}%", x / width.max(1.0) * 100.0);
+        html! { <svg {x} y={LANE.to_string()} overflow="visible">{ flag_shape(*flag) }</svg> }
+    };
+    extra.flagged_writes.ticks.iter().map(tick).collect()
+}
+
+fn flag_shape(flag: WriteFlag) -> Html {
+    let d = match flag {
+        WriteFlag::AppliedTwice => "M-2-6H6V2H-2ZM-6-2H2V6H-6Z",
+        WriteFlag::FailedButApplied => "M0-7 7 0 0 7-7 0ZM0-3V0M0 3v.1",
+        _ => "M-4-5H4L-4 5H4Z",
+    };
+    html! { <path class="w flagged" {d} /> }
+}
+
 /// Properties of [`WritesLegend`].
 #[derive(Properties, PartialEq)]
 pub struct WritesLegendProps {
@@ -44,11 +70,15 @@ pub struct WritesLegendProps {
 /// How many writes came to what.
 #[component]
 pub fn WritesLegend(WritesLegendProps { writes, lang }: &WritesLegendProps) -> Html {
+    let extra = use_extra_parts();
     html! {
         <div class="legend-of-writes">
             <b>{ word(*lang, "writes") }</b>
             { for writes.legend.iter().map(|(fate, text)| html! {
                 <span><svg viewBox="-6 -7 12 14" aria-hidden="true">{ shape(*fate) }</svg>{ text }</span>
+            }) }
+            { for extra.flagged_writes.legend.iter().map(|(flag, text)| html! {
+                <span><svg viewBox="-6 -7 12 14" aria-hidden="true">{ flag_shape(*flag) }</svg>{ text }</span>
             }) }
         </div>
     }

@@ -1,11 +1,13 @@
 //! The log: one plain sentence for each fact that matters.
 
 use super::{ConsoleLine, first_of_last, line};
+use crate::app::application::view::outcomes;
 use crate::app::narration::view::log_sentence;
 use crate::app::run::Run;
 use crate::app::run::log_importance::Weight;
 use crate::app::run::log_index::until;
 use crate::say::Lang;
+use crate::words::order::Arrange;
 
 /// Each sentence is made anew with every look: as many as one reads.
 const MOST_SENTENCES: usize = 500;
@@ -18,5 +20,10 @@ pub(super) fn lines(lang: Lang, run: &Run) -> Vec<ConsoleLine> {
         let entry = &log[place];
         Some(line(run, entry.at, log_sentence::of(lang, run, entry)?, "say"))
     };
-    places[first_of_last(places.len(), MOST_SENTENCES)..].iter().filter_map(said).collect()
+    let mut lines: Vec<ConsoleLine> =
+        places[first_of_last(places.len(), MOST_SENTENCES)..].iter().filter_map(said).collect();
+    let calls = outcomes::log_lines(lang, run, MOST_SENTENCES);
+    lines.extend(calls.into_iter().map(|(at, text)| line(run, at, text, "say")));
+    lines.arrange_by(|line| line.at);
+    lines.split_off(first_of_last(lines.len(), MOST_SENTENCES))
 }

@@ -11,6 +11,7 @@ use crate::app::run::log_importance::{Weight, weight};
 use crate::app::run::log_index::until;
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::format;
+use crate::client::ApplicationSpec;
 use crate::say::{Lang, text, word};
 use crate::seam::page::Page;
 use crate::shapes::new_address::NewAddress;
@@ -97,7 +98,9 @@ impl Paper {
                 }
             }
             (What::Action(action), _)
-                if Writer::of(action).is_some() || NewAddress::of(action).is_some() => {}
+                if Writer::of(action).is_some()
+                    || ApplicationSpec::of(action).is_some()
+                    || NewAddress::of(action).is_some() => {}
             (What::Action(Action::RunJob { argv, stdin, .. }), _)
                 if self.typed != Some(entry.at) =>
             {

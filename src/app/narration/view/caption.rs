@@ -10,6 +10,7 @@ use super::chapter_text::{Reach, reach};
 use super::narrator::with_teller;
 use super::{initial_caption, log_sentence};
 use crate::app::Session;
+use crate::app::application::view::outcomes;
 use crate::app::narration::current_story::Beside;
 use crate::app::playback::view::time_format::moment;
 use crate::app::run::Run;
@@ -49,7 +50,10 @@ fn of_story(session: &Session, run: &Run) -> Option<(Time, String)> {
         }
         Beside::Card(place) => Some(match reach(run, place)? {
             Reach::Chapter(story, chapter) => (chapter.at, teller.chapter(&story, &chapter).line),
-            Reach::Whole(story) => (story.began, teller.plain(&story)),
+            Reach::Whole(story) => (
+                story.began,
+                teller.plain(&story) + &outcomes::summary_text(teller.lang, run, &story),
+            ),
         }),
     })
 }

@@ -1,7 +1,9 @@
 //! An entry of the log in one plain sentence: the log line, the caption, the timeline's mark.
 
+use crate::app::application::view::wording;
 use crate::app::controls::partition::{Cut, CutDirection, Harm, Scope};
 use crate::app::run::Run;
+use crate::client::{ApplicationSpec, ClientConfig};
 use crate::say::{self, Arg, Lang, text, word};
 use crate::script::{load_report, write_told};
 use crate::shapes::new_address::NewAddress;
@@ -18,9 +20,7 @@ pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
     match &entry.what {
         What::Fact(fact) => Some(say::fact(lang, &who, fact, &|id| run.node_name(id))),
         What::Life(life) => Some(of_life(lang, &who, *life)),
-        What::Action(action) => NewAddress::of(action)
-            .map(|fault| of_new_address(lang, run, &fault))
-            .or_else(|| of_action(lang, run, action)),
+        What::Action(action) => of_action(lang, run, action),
         What::Load(report) => Some(load_report(lang, report)),
         What::Write(write) => Some(write_told(lang, write)),
         What::Logged(_) | What::Output(_) | What::Reply(_) | What::NoReply(_) | What::Ended(_) => {
@@ -58,7 +58,23 @@ fn of_new_address(lang: Lang, run: &Run, fault: &NewAddress) -> String {
     text(lang, id, &[("who", first.into()), ("count", fault.nodes.len().into())])
 }
 
-fn of_action(lang: Lang, run: &Run, action: &Action) -> Option<String> {
+/// The sentence of an action; None for a client's connection or keystroke.
+pub(crate) fn of_action(lang: Lang, run: &Run, action: &Action) -> Option<String> {
+    match (NewAddress::of(action), ApplicationSpec::of(action)) {
+        (Some(fault), _) => Some(of_new_address(lang, run, &fault)),
+        (_, Some(spec)) if spec.config == ClientConfig::default() => {
+            Some(word(lang, "did-start-application"))
+        }
+        (_, Some(spec)) => Some(text(
+            lang,
+            "application-started",
+            &[("client", wording::client(lang, &spec.config).into())],
+        )),
+        (None, None) => of_variant(lang, run, action),
+    }
+}
+
+fn of_variant(lang: Lang, run: &Run, action: &Action) -> Option<String> {
     let on = |id: &str, ix: ContainerIx| {
         let container = run.world().spec().container(ix).map(|c| c.name.as_str()).unwrap_or("");
         let args = [("who", Arg::from(run.name_of(ix))), ("container", container.into())];

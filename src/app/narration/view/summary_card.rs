@@ -7,6 +7,7 @@ use super::chapter_text::{Reach, help, reach};
 use super::last_command::{known_keys, lost_a_write_to, pinned_keys, writes_since};
 use super::narrator::with_teller;
 use crate::app::Session;
+use crate::app::application::view::outcomes;
 use crate::app::narration::current_story::Beside;
 use crate::app::playback::view::time_format::seconds;
 use crate::app::run::Run;
@@ -43,6 +44,15 @@ pub fn draw(session: &Session) -> Option<StoryCard> {
             .collect();
         add_up(&mut rows, &numbers);
         rows.extend(loss_unknown(session.page.lang, &numbers));
+        let mut application = outcomes::summary_rows(teller.lang, run, story)
+            .into_iter()
+            .map(|(label, value)| plain_row(label, value));
+        let is_count = |it: &Number| {
+            matches!(it.measure, Measure::Refused | Measure::Unanswered | Measure::Lost)
+        };
+        let after_downtimes = numbers.iter().position(is_count).unwrap_or(numbers.len());
+        rows.splice(after_downtimes..after_downtimes, application.next());
+        rows.extend(application);
         rows.extend(keys_kept(session.page.lang, run, story, teller.now));
         Some(StoryCard {
             story: place,
@@ -54,7 +64,8 @@ pub fn draw(session: &Session) -> Option<StoryCard> {
             stuck: teller.stuck(story),
             help: help(session, run, story),
             besides: besides(run, teller, place),
-            plain: Teller { now: until, ..*teller }.plain(story),
+            plain: Teller { now: until, ..*teller }.plain(story)
+                + &outcomes::summary_text(teller.lang, run, story),
             key: key_in(run, story),
         })
     })

@@ -70,9 +70,11 @@ pub fn show_query(query: &str) -> Option<()> {
 fn navigation_query() -> String {
     let query = location().and_then(|location| location.search().ok()).unwrap_or_default();
     let is_ours = |pair: &&str| {
-        pair.split('=')
-            .next()
-            .is_some_and(|name| QUERY_NAMES.contains(&name) || what_if_option(name).is_some())
+        pair.split('=').next().is_some_and(|name| {
+            QUERY_NAMES.contains(&name)
+                || ["client", "client-option", "replay"].contains(&name)
+                || what_if_option(name).is_some()
+        })
     };
     let pairs: Vec<&str> = query.trim_start_matches('?').split('&').filter(is_ours).collect();
     if pairs.is_empty() { String::new() } else { format!("?{}", pairs.join("&")) }

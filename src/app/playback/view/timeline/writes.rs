@@ -6,9 +6,12 @@ pub use slotlab_seam::view::writes::{Fate, WritesLane};
 
 use super::TimelineView;
 use crate::app::Session;
+use crate::app::application::view::wording;
 use crate::app::run::Run;
+use crate::app::run::incident::{count_flags, has_flag};
 use crate::app::run::log_index::until;
 use crate::say::{Arg, Lang, text};
+use crate::seam::view::writes::FlaggedWrites;
 use crate::sim::history::{Operation, Outcome};
 
 /// None while the client waits, or if it was stopped before sending.
@@ -28,7 +31,9 @@ const APART: f64 = 6.0;
 
 /// The writes of a run up to its cursor.
 pub(super) fn draw(view: &TimelineView, session: &Session, run: &Run) -> WritesLane {
-    if until(run.index().writes(), run.log().len()).is_empty() {
+    if until(run.index().writes(), run.log().len()).is_empty()
+        && count_flags(&run.application_calls(), run.world().now()).is_empty()
+    {
         return WritesLane::default();
     }
     let history = run.world().history();
@@ -46,6 +51,21 @@ pub(super) fn draw(view: &TimelineView, session: &Session, run: &Run) -> WritesL
         legend.iter_mut().for_each(|(_, count)| count.insert_str(0, "≥ "));
     }
     WritesLane { ticks, legend }
+}
+
+/// The applications' writes that are waiting, were applied twice, or failed but were applied.
+pub(crate) fn flagged(view: &TimelineView, lang: Lang, run: &Run) -> FlaggedWrites {
+    let (calls, now) = (run.application_calls(), run.world().now());
+    let bound = if 0 < run.world().history().dropped() { "≥ " } else { "" };
+    let mut flagged = FlaggedWrites::default();
+    for (flag, count) in count_flags(&calls, now) {
+        let shown = calls.clone().filter(|it| has_flag(it, flag, now) && view.shows(it.started_at));
+        flagged.ticks.extend(shown.map(|call| (view.x(call.started_at), flag)));
+        let count = wording::flag(lang, "application-flag-count", (flag, count));
+        flagged.legend.push((flag, format!("{bound}{count}")));
+    }
+    flagged.ticks.dedup_by(|next, kept| next.1 == kept.1 && next.0 - kept.0 < APART);
+    flagged
 }
 
 fn add(ticks: &mut Vec<(f64, Fate)>, x: f64, fate: Fate) {

@@ -1,0 +1,54 @@
+//! What the user does in the application panel, and with a replay.
+
+use super::Msg;
+use super::navigation::NavigationMsg;
+use serde::{Deserialize, Serialize};
+
+/// A client is written as `lettuce:6.8`, optionally followed by `NAME=VALUE` options.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum ApplicationMsg {
+    /// Opens or closes the panel.
+    Show(bool),
+    /// Opens the panel and runs the application with this client. After a fault, the run is
+    /// simulated again from before the fault, in a new branch.
+    Start(String),
+    /// Sets an option to a value: in the running application, or after a fault in the replay.
+    SetOption(String, String),
+    /// Shows the snippet with this index.
+    Snippet(usize),
+}
+
+/// A replay is a second run of the same incident with one change.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum ReplayMsg {
+    /// Replays with `client:CLIENT`, `node-timeout:MILLISECONDS`, `server:VERSION` or `other-side`.
+    Change(String),
+    /// Undoes a switch of the server version, and replays the incident on that version instead.
+    OnNewVersion,
+    /// Puts the replay (true) or the original on the stage, at the same moment.
+    Stage(bool),
+    /// Moves the playhead to this many thousandths of the time axis.
+    Seek(u32),
+    /// Plays the replay from the fault.
+    Watch,
+    /// Continues in the replay, as a new run of the lab.
+    Keep,
+    /// Opens What if's comparison of the same values.
+    Compare,
+    /// Discards the replay.
+    Close,
+}
+
+impl From<ApplicationMsg> for Msg {
+    fn from(msg: ApplicationMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Application(msg))
+    }
+}
+
+impl From<ReplayMsg> for Msg {
+    fn from(msg: ReplayMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Replay(msg))
+    }
+}

@@ -1,0 +1,103 @@
+//! The application panel: its state, the client library, the options and the code to copy.
+
+use crate::icon::{Icon, IconView};
+use crate::term::RichText;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::application::ApplicationMsg;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::application::{ApplicationView, OptionRow, SnippetView};
+use slotlab_seam::view::partition::Choice;
+use slotlab_ui_kit::choice::{ChoiceSelect, buttons, segment};
+use yew::prelude::*;
+
+/// The library picker beside the narration, while the panel is closed.
+#[inline(never)]
+pub(crate) fn picker(libraries: &[Choice], lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let onclick = on_msg.reform(|_| ApplicationMsg::Show(true).into());
+    html! {
+        <div class="library compact">
+            <ChoiceSelect label={word(lang, "application-library")} choices={libraries.to_vec()} {on_msg} />
+            <button class="link" {onclick}>{ word(lang, "application-settings") }</button>
+        </div>
+    }
+}
+
+#[inline(never)]
+pub(crate) fn panel(view: &ApplicationView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let close = word(lang, "application-close");
+    html! {
+        <article class="application" aria-label={word(lang, "application")}>
+            <div class="head">
+                <h2 id="application-title" tabindex="-1" aria-live="polite">{ &view.title }</h2>
+                <button class="ib" aria-label={close.clone()} title={close}
+                    onclick={on_msg.reform(|_| ApplicationMsg::Show(false).into())}><IconView icon={Icon::Cross} /></button>
+            </div>
+            <p class="cause"><RichText text={view.explanation.clone()} /></p>
+            <div class="library">
+                <ChoiceSelect label={word(lang, "application-library")} choices={view.libraries.clone()} {on_msg} />
+            </div>
+            if !view.options.is_empty() { { options(view, lang, on_msg) } }
+            if !view.errors.is_empty() {
+                <h3>{ word(lang, "application-errors") }</h3>
+                <ul class="caller-errors">
+                    { for view.errors.iter().map(|(error, count)| html! { <li><b>{ count }</b><samp>{ error }</samp></li> }) }
+                </ul>
+            }
+            <div>{ for view.notes.iter().map(|note| html! { <p class="warning-note">{ note }</p> }) }</div>
+            if let Some(view) = &view.snippet { <Snippet view={view.clone()} {lang} {on_msg} /> }
+            <div class="model">{ for view.model.iter().map(|text| html! { <p><RichText text={text.clone()} /></p> }) }</div>
+            { buttons(&view.actions, on_msg) }
+        </article>
+    }
+}
+
+fn options(view: &ApplicationView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let row = |row: &OptionRow| {
+        html! {
+            <tr key={row.name.clone()} class={classes!(row.is_changed.then_some("changed"))}>
+                <th scope="row"><code>{ &row.name }</code>{ &row.help }</th>
+                if view.has_replay_column { <td>{ &row.current }</td> }
+                <td><ChoiceSelect label={row.name.clone()} choices={row.choices.clone()} {on_msg} /></td>
+            </tr>
+        }
+    };
+    html! {
+        <table class="client-options">
+            <thead><tr>
+                <th scope="col">{ word(lang, "application-option") }</th>
+                <th scope="col">{ word(lang, "replay-original") }</th>
+                if view.has_replay_column { <th scope="col">{ word(lang, "replay-replay") }</th> }
+            </tr></thead>
+            <tbody>{ for view.options.iter().map(row) }</tbody>
+        </table>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SnippetProps {
+    view: SnippetView,
+    lang: Lang,
+    on_msg: Callback<Msg>,
+}
+
+#[component]
+fn Snippet(SnippetProps { view, lang, on_msg }: &SnippetProps) -> Html {
+    let copied = use_state(String::new);
+    let label = if *copied == view.code { "application-copied" } else { "application-copy" };
+    let code = view.code.clone();
+    let onclick = on_msg.reform(move |_| {
+        copied.set(code.clone());
+        Msg::Copy(code.clone())
+    });
+    html! {
+        <div class="client-snippet">
+            <div class="head">
+                <h3>{ &view.title }</h3>
+                <button class="btn" aria-live="polite" {onclick}><IconView icon={Icon::Copy} />{ word(*lang, label) }</button>
+            </div>
+            if 1 < view.formats.len() { <div class="seg">{ for view.formats.iter().map(|it| segment(it, on_msg)) }</div> }
+            <pre tabindex="0" role="group" aria-label={view.title.clone()}>{ &view.code }</pre>
+            <p>{ &view.status }</p>
+        </div>
+    }
+}

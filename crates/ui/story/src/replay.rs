@@ -1,0 +1,111 @@
+//! Replay with one change: two runs on one time axis, with one playhead.
+
+use crate::icon::{Icon, IconView};
+use crate::input::{sometimes, value};
+use crate::shared::Shared;
+use crate::transport::Transport;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::application::ReplayMsg;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::moment::Moment;
+use slotlab_seam::view::replay::{ComparedRun, DowntimeRow, ReplayView};
+use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
+use slotlab_ui_kit::parts::use_extra_parts;
+use yew::prelude::*;
+
+/// Properties of [`ReplayPanel`].
+#[derive(Properties, PartialEq)]
+#[non_exhaustive]
+pub struct ReplayPanelProps {
+    /// Whether time runs.
+    pub playing: bool,
+    /// The clock.
+    pub moment: Shared<Moment>,
+    /// The language.
+    pub lang: Lang,
+    /// Receives the user's actions.
+    pub on_msg: Callback<Msg>,
+}
+
+/// The comparison, if one is open.
+#[component]
+pub fn ReplayPanel(props: &ReplayPanelProps) -> Html {
+    let extra = use_extra_parts();
+    html! { if let Some(view) = &*extra.replay { { panel(view, props) } } }
+}
+
+fn percent(fraction: f64) -> String {
+    format!("{:.2}%", fraction * 100.0)
+}
+
+#[inline(never)]
+fn panel(view: &ReplayView, props: &ReplayPanelProps) -> Html {
+    let (lang, on_msg) = (props.lang, &props.on_msg);
+    let close = word(lang, "replay-close");
+    let oninput = sometimes(on_msg, |event: InputEvent| {
+        Some(ReplayMsg::Seek(value(&event).parse().ok()?).into())
+    });
+    html! {
+        <section class="replay" aria-labelledby="replay-title" aria-busy={view.is_computing.to_string()}>
+            <div class="replay-head">
+                <h2 id="replay-title" tabindex="-1">{ word(lang, "card-replay") }</h2>
+                <ChoiceSelect label={word(lang, "replay-kind")} choices={view.kinds.clone()} {on_msg} />
+                if !view.values.is_empty() { <ChoiceSelect label={word(lang, "replay-value")} choices={view.values.clone()} {on_msg} /> }
+                <Transport playing={props.playing} {lang} {on_msg} />
+                <b role="timer" aria-label={word(lang, "virtual-time")}>{ &props.moment.clock }</b>
+                <button class="ib" aria-label={close.clone()} title={close}
+                    onclick={on_msg.reform(|_| ReplayMsg::Close.into())}><IconView icon={Icon::Cross} /></button>
+            </div>
+            <p class="replay-legend">
+                <span>{ if view.is_computing { word(lang, "replay-computing") } else { view.fault.clone() } }</span>
+                <b>{ word(lang, "replay-downtime") }</b>
+            </p>
+            <div class="replay-chart">
+                <div role="radiogroup" aria-label={word(lang, "replay-staged")} aria-live="polite">
+                    { for view.runs.iter().enumerate().map(|(index, it)| run(it, index == 1, on_msg)) }
+                </div>
+                <div class="replay-axis">
+                    <svg aria-hidden="true">
+                        { for view.ticks.iter().map(|(x, label)| html! { <text x={percent(*x)} y="100%">{ label }</text> }) }
+                    </svg>
+                    <svg class="playhead" aria-hidden="true"><line x1={percent(view.playhead)} x2={percent(view.playhead)} y2="100%" /></svg>
+                    <input type="range" min="0" max="1000" step="5" value={format!("{:.0}", view.playhead * 1000.0)}
+                        aria-label={word(lang, "scrubber")} aria-valuetext={props.moment.clock.clone()} {oninput} />
+                </div>
+            </div>
+            <div role="status">{ for view.notes.iter().map(|note| html! { <p class="warning-note">{ note }</p> }) }</div>
+            { buttons(&view.actions, on_msg) }
+        </section>
+    }
+}
+
+fn run(run: &ComparedRun, is_replay: bool, on_msg: &Callback<Msg>) -> Html {
+    let oninput = on_msg.reform(move |_| ReplayMsg::Stage(is_replay).into());
+    html! {
+        <label class="compared-run">
+            <input type="radio" name="staged-run" checked={run.is_staged} {oninput} />
+            <span class="run-name"><b>{ &run.name }</b><small title={run.setting.clone()}>{ &run.setting }</small></span>
+            <span>{ for run.rows.iter().map(row) }</span>
+        </label>
+    }
+}
+
+fn row(row: &DowntimeRow) -> Html {
+    let end = row.outages.last().map_or(0.0, |(_, to)| *to);
+    // After a long outage there is no room, so the text lies on the bar.
+    let text_at = if end < 0.4 { end } else { 0.0 };
+    html! {
+        <span class={classes!("downtime-row", row.is_ongoing.then_some("ongoing"))}>
+            <span>{ &row.label }</span>
+            <svg role="img" aria-label={row.outcome.clone()}>
+                <line x2="100%" y1="50%" y2="50%" />
+                { for row.outages.iter().map(|(from, to)| html! {
+                    <foreignObject x={percent(*from)} width={percent(to - from)} height="100%"><i /></foreignObject>
+                }) }
+                { for row.errors.iter().map(|x| html! { <circle cx={percent(*x)} cy="100%" r="2.5" /> }) }
+                <foreignObject x={percent(text_at)} width={percent(1.0 - text_at)} height="100%"><small>{ &row.outcome }</small></foreignObject>
+            </svg>
+            <b>{ &row.downtime }</b>
+        </span>
+    }
+}

@@ -1,0 +1,193 @@
+//! The application panel: choosing a client library, and what the page says about it.
+
+use crate::browser::Browser;
+use crate::tab::{Tab, assert_has};
+use slotlab::client::Preset;
+use slotlab::seam::ExtraView;
+use slotlab::seam::msg::application::ApplicationMsg;
+use slotlab::seam::page::ConsoleTab;
+use slotlab::seam::view::application::ApplicationView;
+use slotlab::seam::view::partition::Choice;
+use slotlab::session::Msg;
+use slotlab::session::partition::PartitionMsg;
+use slotlab::sim::{Action, Place};
+use slotlab::view;
+
+const STUCK: &str = "The cluster has recovered.\nYour application has not.";
+
+impl Tab {
+    /// An application that has been writing with this client for four seconds.
+    pub(crate) fn writing(client: &str) -> Tab {
+        let mut tab = Tab::at(&format!("client={client}"));
+        tab.skip(4000);
+        tab
+    }
+    pub(crate) fn extra(&self) -> ExtraView {
+        view::extra(&self.session, &self.view())
+    }
+    pub(crate) fn panel(&self) -> ApplicationView {
+        self.extra().application.expect("the panel is open")
+    }
+    /// Chooses the entry with this label, and lets the page finish what that starts.
+    #[track_caller]
+    pub(crate) fn choose_entry(&mut self, choices: &[Choice], label: &str) {
+        let Some(choice) = choices.iter().find(|it| it.label == label) else {
+            panic!("{label:?} is not in {choices:?}");
+        };
+        self.send(choice.msg.clone().expect("it is enabled"));
+        self.finish_replay();
+    }
+    pub(crate) fn finish_replay(&mut self) {
+        (0..1000).for_each(|_| self.send(Msg::Frame { elapsed: 0 }));
+        assert!(self.extra().replay.is_none_or(|it| !it.is_computing));
+    }
+    pub(crate) fn set_client_option(&mut self, name: &str, value: &str) {
+        let row = self.panel().options.into_iter().find(|it| it.name == name).expect(name);
+        self.choose_entry(&row.choices, value);
+    }
+    pub(crate) fn running_clients(&self) -> Vec<String> {
+        self.world().applications().map(|it| it.spec.config.to_string()).collect()
+    }
+}
+
+#[test]
+fn keep_writing_offers_the_libraries_and_a_choice_can_be_undone() {
+    let mut tab = Tab::new();
+    assert_eq!(tab.extra(), ExtraView::default());
+    tab.send(Msg::Application(true));
+    assert_eq!(tab.running_clients(), ["default"]);
+    tab.choose_entry(&tab.extra().offers.libraries, "Lettuce 6.8");
+    tab.set_client_option("RedisURI.timeout", "1 s");
+    assert_eq!(tab.running_clients(), ["lettuce:6.8 RedisURI.timeout=1s"]);
+    assert_has(
+        &tab.view().navigation.query,
+        "client=lettuce:6.8&client-option=RedisURI.timeout%3D1s",
+    );
+    tab.send(Msg::Undo);
+    assert_eq!(tab.running_clients(), ["lettuce:6.8"]);
+    assert_has(&tab.view().undo.undo.expect("a step"), "starts writing (Lettuce 6.8)");
+}
+
+#[test]
+fn the_client_survives_a_restart_a_partition_a_link_and_a_reload() {
+    let mut tab = Tab::writing("lettuce:6.8&client-option=RedisURI.timeout=3s");
+    let client = ["lettuce:6.8 RedisURI.timeout=3s"];
+    assert!(tab.panel().options[0].choices.iter().any(|it| it.on && it.label == "3 s"));
+    tab.send(Msg::Application(false));
+    assert!(tab.running_clients().is_empty());
+    tab.send(Msg::Application(true));
+    tab.mark(&["7001"]);
+    tab.send(Msg::Partition(PartitionMsg::Cut));
+    tab.send(Msg::ClientBehind(true));
+    let places: Vec<_> = tab.world().applications().map(|it| it.place).collect();
+    assert_eq!(places, [Place::Container(tab.node("7001"))]);
+    let mut guest = Tab::of(Browser::new());
+    guest.send(Msg::Open(tab.session.recording().expect("a run").to_link()));
+    guest.browser.settle(&mut guest.session);
+    assert_eq!(guest.running_clients(), client);
+    assert_eq!(tab.reopened().running_clients(), client);
+}
+
+#[test]
+fn a_bad_address_gets_the_known_names() {
+    for (query, known) in [
+        ("client=letuce", "go-redis:9.22"),
+        ("client=lettuce:1", "lettuce:6.8"),
+        ("client=lettuce&client-option=speed=1", "enablePeriodicRefresh"),
+        ("replay=faster", "other-side"),
+        ("replay=node-timeout:0", "100 to 600000"),
+        ("replay=server:redis:1", "valkey:9.1"),
+        ("replay=node-timeout:2000", "no failure to replay"),
+    ] {
+        let tab = Tab::at(query);
+        assert_has(&tab.view().notice.expect(query), known);
+        assert!(tab.running_clients().is_empty());
+    }
+}
+
+#[test]
+fn playback_hurries_to_the_timeout_whichever_master_fails() {
+    for node in ["7001", "7002", "7003"] {
+        let mut tab = Tab::writing("lettuce:6.8");
+        let ix = tab.node(node);
+        let is_frozen = node == "7003";
+        tab.send(Msg::Act(if is_frozen { Action::Pause(ix) } else { Action::KillProcess(ix) }));
+        assert_eq!(tab.panel().title, "The cluster has not recovered yet.");
+        tab.play(25);
+        let panel = tab.panel();
+        assert_eq!(panel.title, STUCK);
+        assert_has(&panel.explanation.to_text(), &format!("still points to {node}"));
+        assert_has(&panel.explanation.to_text(), if is_frozen { "A frozen" } else { "A dead" });
+        assert_has(&panel.errors[0].0, "Command timed out after 1 minute(s)");
+    }
+}
+
+#[test]
+fn a_summary_leads_to_the_same_failure_with_a_library() {
+    let mut tab = Tab::at("");
+    tab.kill("7002");
+    tab.say("set b 1");
+    tab.play(25);
+    tab.choose_entry(&tab.extra().offers.in_summary, "Try your client library");
+    tab.choose_entry(&tab.panel().libraries, "Lettuce 6.8");
+    assert_eq!((tab.panel().title, tab.panel().notes), (STUCK.into(), vec![]));
+    // The prompt has another client ID now.
+    let sets = tab.world().history().writes().filter(|it| it.command[0] == "set");
+    assert_eq!(sets.count(), 1);
+    let mut tab = tab.reopened();
+    assert_eq!(tab.running_clients(), ["lettuce:6.8"]);
+    tab.send(Msg::Undo);
+    tab.finish_replay();
+    assert!(tab.running_clients().is_empty() && tab.world().node(tab.node("7002")).is_none());
+}
+
+#[test]
+fn the_panel_and_the_summary_agree_with_the_keys_for_every_library() {
+    for preset in Preset::ALL.iter().filter(|it| it.measured_version.is_some()) {
+        let mut tab = Tab::writing(preset.name());
+        tab.kill("7001");
+        tab.skip(20_000);
+        tab.send(Msg::Card(0));
+        let mut writes = tab.world().history().writes();
+        let is_back =
+            writes.any(|it| it.node() == Some(tab.node("7004")) && 0 < it.times_applied());
+        assert_eq!(tab.panel().title != STUCK, is_back, "{preset:?}");
+        assert!(tab.panel().snippet.is_some());
+        tab.send(ApplicationMsg::Show(false).into());
+        let (card, caption) = (tab.view().card.expect("a summary"), tab.view().caption.text);
+        let row = card.rows.iter().find(|it| it.label == "Application downtime").expect("a row");
+        assert_eq!(row.value.starts_with("over"), !is_back);
+        let sentence = if is_back {
+            format!("was down for {}.", row.value)
+        } else {
+            "has not recovered".into()
+        };
+        assert_has(&card.plain, &sentence);
+        assert_has(&caption, &sentence);
+    }
+}
+
+#[test]
+fn flagged_writes_are_on_the_timeline_in_the_log_and_in_the_summary() {
+    for (client, flag, logged) in [
+        ("jedis", "applied twice", "was applied twice"),
+        ("lettuce&client-option=RedisURI.timeout=2s", "failed but applied", "but was applied"),
+    ] {
+        let mut tab = Tab::writing(client);
+        let legend = |tab: &Tab| format!("{:?}", tab.extra().flagged_writes.legend);
+        tab.send(Msg::Act(Action::Pause(tab.node("7002"))));
+        tab.skip(1950);
+        assert_has(&legend(&tab), "1 waiting");
+        tab.skip(1500);
+        tab.send(Msg::Act(Action::Resume(tab.node("7002"))));
+        tab.skip(4000);
+        assert_has(&legend(&tab), &format!("1 {flag}"));
+        tab.send(Msg::Card(0));
+        let rows = tab.view().card.expect("a summary").rows;
+        assert!(rows.iter().any(|it| it.label.ends_with(flag) && it.value == "1"), "{rows:?}");
+        tab.send(Msg::Console(ConsoleTab::Log));
+        let log = format!("{:?}", tab.view().console);
+        assert_has(&log, logged);
+        assert_has(&log, "has been waiting");
+    }
+}
