@@ -148,9 +148,11 @@ fn the_panel_and_the_summary_agree_with_the_keys_for_every_library() {
         tab.kill("7001");
         tab.skip(20_000);
         tab.send(Msg::Card(0));
-        let mut writes = tab.world().history().writes();
-        let is_back =
-            writes.any(|it| it.node() == Some(tab.node("7004")) && 0 < it.times_applied());
+        let is_back = tab
+            .world()
+            .history()
+            .writes()
+            .any(|it| it.node() == Some(tab.node("7004")) && 0 < it.times_applied());
         assert_eq!(tab.panel().title != STUCK, is_back, "{preset:?}");
         assert!(tab.panel().snippet.is_some());
         tab.send(ApplicationMsg::Show(false).into());

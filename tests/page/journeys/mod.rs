@@ -96,6 +96,26 @@ fn it_is_told_as_replaced_without_full_coverage_too() {
 }
 
 #[test]
+fn client_libraries_and_replays_are_counted_alike_everywhere() {
+    for client in
+        ["lettuce:6.8 RedisURI.timeout=1s", "jedis", "redis-py:5", "ioredis:6", "go-redis"]
+    {
+        for fault in [KillProcess(2), Pause(2)] {
+            let journey = check(&[
+                Client(client),
+                Wait(1000),
+                fault,
+                Summary,
+                Wait(8000),
+                Replay("node-timeout:2000"),
+            ]);
+            assert!(journey.tab.extra().replay.is_some_and(|it| it.runs[1].is_staged));
+        }
+    }
+    check(&[Set("c"), KillProcess(2), Summary, Client("go-redis"), Wait(3000), Undo, Redo]);
+}
+
+#[test]
 fn a_starting_container_counts_as_down() {
     check(&[Lab("three-hosts"), KillProcess(1), KillProcess(2), Summary, Start(2)]);
 }

@@ -1,6 +1,7 @@
 //! What a user does in one step of a journey.
 
 use crate::tab::Tab;
+use slotlab::seam::msg::application::{ApplicationMsg, ReplayMsg};
 use slotlab::seam::msg::partition::{CutDirection, Harm, PartitionMsg};
 use slotlab::seam::msg::what_if::WhatIfMsg;
 use slotlab::seam::page::{NarrationPace, Topic};
@@ -25,6 +26,10 @@ pub(super) enum Step {
     /// Presses the button of the tour's current step.
     Tour,
     KeepWriting(bool),
+    /// Chooses a client library, and closes its panel.
+    Client(&'static str),
+    /// Replays the last failure with this change, and shows the replay.
+    Replay(&'static str),
     /// Types `set` for a new key with this hash tag.
     Set(&'static str),
     /// Types `rpush` with a new value for this list.
@@ -85,6 +90,7 @@ impl Step {
             tab.browser.settle(&mut tab.session);
         }
         match self {
+            Step::Replay(_) => tab.finish_replay(),
             Step::Wait(ms) => play(tab, ms),
             Step::Set(_) | Step::Push(_) => play(tab, FRAME_MS),
             Step::Next | Step::Summary => play_chapter(tab),
@@ -103,6 +109,12 @@ impl Step {
             Step::Version(name) => vec![Msg::Server(name.into())],
             Step::Tour => Vec::from_iter(tour_button(tab)),
             Step::KeepWriting(is_on) => vec![Msg::Application(is_on)],
+            Step::Client(name) => {
+                vec![ApplicationMsg::Start(name.into()).into(), ApplicationMsg::Show(false).into()]
+            }
+            Step::Replay(change) => {
+                vec![ReplayMsg::Change(change.into()).into(), ReplayMsg::Stage(true).into()]
+            }
             Step::Set(tag) => vec![Msg::Say(format!("set {{{tag}}}{serial} 99"))],
             Step::Push(list) => vec![Msg::Say(format!("rpush {list} {serial}"))],
             Step::Type(line) => vec![Msg::Say(line.into())],

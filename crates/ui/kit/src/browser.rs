@@ -329,9 +329,9 @@ pub fn is_writing() -> bool {
     let active = document().and_then(|document| document.active_element());
     active.is_some_and(|element| match element.dyn_ref::<web_sys::HtmlTextAreaElement>() {
         Some(field) => !field.value().is_empty(),
-        None => element
-            .dyn_ref::<web_sys::HtmlInputElement>()
-            .is_some_and(|field| field.type_() != "range" && !field.value().is_empty()),
+        None => element.dyn_ref::<web_sys::HtmlInputElement>().is_some_and(|field| {
+            !matches!(&*field.type_(), "range" | "radio") && !field.value().is_empty()
+        }),
     })
 }
 
