@@ -417,9 +417,7 @@ impl Session {
         self.what_if.watching = Some(Watching { title, copy: spot.lab, back });
         self.navigation.open(Topic::Failover);
         if has_client {
-            StageKind::named("requests")
-                .into_iter()
-                .for_each(|it| self.navigation.show_cluster(it));
+            self.navigation.show_cluster(StageKind::Requests);
         }
         self.effects.push(Wish::Address(Visit::Step, spot.lab.0));
         self.play_from_cursor();

@@ -53,7 +53,7 @@ pub(super) fn on_application(session: &mut Session, msg: ApplicationMsg) {
 fn open_panel(session: &mut Session) {
     session.navigation.open(Topic::Failover);
     if !std::mem::replace(&mut session.application.is_open, true) {
-        StageKind::named("requests").into_iter().for_each(|it| session.navigation.set_view(it));
+        session.navigation.set_view(StageKind::Requests);
         if session.article.is_none() {
             session.effects.push(Wish::Focus("application-title"));
         }

@@ -1,7 +1,5 @@
 //! What the user does in the application panel, and with a replay.
 
-use super::Msg;
-use super::navigation::NavigationMsg;
 use serde::{Deserialize, Serialize};
 
 /// A client is written as `lettuce:6.8`, optionally followed by `NAME=VALUE` options.
@@ -39,16 +37,4 @@ pub enum ReplayMsg {
     Compare,
     /// Discards the replay.
     Close,
-}
-
-impl From<ApplicationMsg> for Msg {
-    fn from(msg: ApplicationMsg) -> Msg {
-        Msg::Navigate(NavigationMsg::Application(msg))
-    }
-}
-
-impl From<ReplayMsg> for Msg {
-    fn from(msg: ReplayMsg) -> Msg {
-        Msg::Navigate(NavigationMsg::Replay(msg))
-    }
 }

@@ -1,6 +1,7 @@
 //! Switching between views and panel tabs, and selecting something in a view.
 
 use super::Msg;
+use super::application::{ApplicationMsg, ReplayMsg};
 use super::requests::RequestsMsg;
 use crate::page::{NarrationPace, StageKind};
 use crate::view::navigation::SideTab;
@@ -13,9 +14,9 @@ pub enum NavigationMsg {
     /// The page has started, with these pairs behind the `?` of its address and this stored pace.
     Start(Vec<(String, String)>, NarrationPace),
     /// Chooses the client library or its options.
-    Application(super::application::ApplicationMsg),
+    Application(ApplicationMsg),
     /// Opens or controls a replay.
-    Replay(super::application::ReplayMsg),
+    Replay(ReplayMsg),
     /// Shows another view.
     View(StageKind),
     /// Shows the view as tables, or as a picture again.
@@ -33,5 +34,17 @@ pub enum NavigationMsg {
 impl From<RequestsMsg> for Msg {
     fn from(msg: RequestsMsg) -> Msg {
         Msg::Navigate(NavigationMsg::Requests(msg))
+    }
+}
+
+impl From<ApplicationMsg> for Msg {
+    fn from(msg: ApplicationMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Application(msg))
+    }
+}
+
+impl From<ReplayMsg> for Msg {
+    fn from(msg: ReplayMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Replay(msg))
     }
 }
