@@ -95,6 +95,17 @@ term-full-coverage = full coverage
 term-partition = partition
     .says = The network is split: nodes on one side cannot reach those on the other. The side with a majority of masters keeps serving; after the node timeout, the minority side rejects commands.
 
+## Client libraries
+
+term-slot-map = slot map
+    .says = A client's cached copy of which master serves each slot. After a failover it is stale until the client gets MOVED or reloads it.
+term-topology-refresh = topology refresh
+    .says = A client asks a node for the current slot map. Depending on the library and its settings, it does so periodically, after errors, or never.
+term-command-timeout = command timeout
+    .says = How long a client waits for a reply before it gives up; a socket timeout also closes the connection. The server may still run the command.
+term-idempotent = idempotent
+    .says = Running the command twice leaves the same data as running it once. SET and SADD are idempotent; INCR and RPUSH are not.
+
 ## Slots on their way
 
 term-reshard = resharding

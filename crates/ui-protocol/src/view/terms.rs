@@ -88,6 +88,11 @@ pub const TERMS: &[Term] = &[
     spoken("clusterdown", "CLUSTERDOWN"),
     term("full-coverage"),
     term("partition"),
+    // -- client libraries
+    term("slot-map"),
+    term("topology-refresh"),
+    term("command-timeout"),
+    term("idempotent"),
     // -- slots on their way
     term("migrating"),
     term("importing"),

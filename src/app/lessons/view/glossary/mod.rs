@@ -106,6 +106,11 @@ const SIGHTS: &[TermSight] = &[
         Try::Type("config get cluster-require-full-coverage"),
     ),
     shown("partition", occurrences::is_cut, Try::Cut),
+    // -- client libraries
+    shown("slot-map", never, Try::Type("cluster slots")),
+    shown("topology-refresh", never, Try::Type("cluster slots")),
+    shown("command-timeout", never, Try::Cut),
+    shown("idempotent", never, Try::Type("sadd orders order-7")),
     // -- slots on their way
     shown("migrating", |e| fact(e, |f| matches!(f, Fact::SlotsMoved { .. })), Try::Reshard),
     shown("importing", |e| fact(e, |f| matches!(f, Fact::SlotHeldForOther { .. })), Try::Reshard),
