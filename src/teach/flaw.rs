@@ -1,5 +1,6 @@
 //! What is wrong with a lesson's file, or with a check: data, of which the locale files make a sentence.
 
+use crate::client::ClientError;
 use crate::say::{Arg, Lang, text};
 use std::fmt;
 
@@ -13,11 +14,16 @@ pub struct LessonFlaw {
     args: Vec<(&'static str, Arg)>,
     /// The nearest right word, if one is near.
     near: Option<String>,
+    /// An error in a client library or its options, which has its own sentence.
+    client: Option<Box<ClientError>>,
 }
 
 impl LessonFlaw {
     pub(super) fn new(line: usize, id: &'static str) -> LessonFlaw {
-        LessonFlaw { line, id, args: Vec::new(), near: None }
+        LessonFlaw { line, id, args: Vec::new(), near: None, client: None }
+    }
+    pub(super) fn of_client(line: usize, error: ClientError) -> LessonFlaw {
+        LessonFlaw { client: Some(Box::new(error)), ..LessonFlaw::new(line, "wrong-directive") }
     }
     /// A newer Slotlab made it, in this format.
     pub(super) fn newer(line: usize, format: String) -> LessonFlaw {
@@ -43,6 +49,9 @@ impl LessonFlaw {
 
     /// What is wrong and what was probably meant, for somebody who sees where.
     pub fn why(&self, lang: Lang) -> String {
+        if let Some(error) = &self.client {
+            return error.message(lang);
+        }
         let why = text(lang, self.id, &self.args);
         match self.near.as_deref() {
             Some(near) => text(lang, "wrong-near", &[("why", why.into()), ("near", near.into())]),

@@ -8,9 +8,11 @@
 //! nobody writes the answer to a prediction down: it is looked up in the run. Absent: running anything
 //! (`app::lessons`), and how it looks (`app::lessons::view`).
 
+mod application;
 pub mod ask;
 pub mod assignment;
 mod blocks;
+mod client_line;
 mod digest;
 pub mod drill;
 pub mod evaluated;
@@ -21,6 +23,7 @@ mod handout;
 pub(crate) mod limits;
 mod near;
 mod operations;
+mod part_view;
 mod read;
 mod replies;
 mod revision;
@@ -37,6 +40,7 @@ pub use slotlab_seam::msg::class::LessonLine;
 pub use ask::Expression;
 pub use assignment::Homework;
 pub use blocks::bundle;
+pub(crate) use client_line::ClientLine;
 pub use digest::seed_of;
 pub use evaluated::Evaluated;
 pub use fill::fill;
@@ -50,7 +54,6 @@ pub use seen::Seen;
 pub use submission::Submission;
 pub use table::{ANSWERS, DEEDS, ExpressionType, Predicate, TABLE};
 
-use crate::seam::page::StageKind;
 use crate::timeline::Recording;
 
 /// The chapters, in their order: what a lesson's file calls them.
@@ -97,9 +100,9 @@ impl Lesson {
         fields.find(|(own, _)| own.trim() == name).map(|(_, value)| value.trim())
     }
 
-    /// The view that it opens in.
-    pub(crate) fn view(&self) -> StageKind {
-        self.front_matter("view").and_then(StageKind::named).unwrap_or_default()
+    /// Search terms that count less than its symptoms, such as the names of libraries.
+    pub(crate) fn keywords(&self) -> impl Iterator<Item = &str> {
+        self.front_matter("keywords").into_iter().flat_map(|list| list.split('|')).map(str::trim)
     }
 
     /// The server version that its lab starts on, if it names one.

@@ -62,9 +62,21 @@ impl<'a> Seen<'a> {
         Evaluated::Truth(false)
     }
 
+    /// Whether the last two acknowledged writes to a key are the same command.
+    pub(super) fn repeated_write(&self, args: &[Evaluated]) -> Evaluated {
+        let key = text(args, 0).as_bytes();
+        let writes: Vec<&Operation> = self
+            .operations()
+            .filter(|it| it.outcome == Outcome::Acknowledged && it.is_write())
+            .filter(|it| it.keys().iter().any(|name| name == key))
+            .collect();
+        let [.., first, second] = writes[..] else { return Evaluated::Truth(false) };
+        let (first, second) = (&first.command, &second.command);
+        Evaluated::Truth(first[0].eq_ignore_ascii_case(&second[0]) && first[1..] == second[1..])
+    }
+
     fn application_writes(&self, outcomes: &[Outcome]) -> Evaluated {
-        let writes = self.operations().filter(|it| it.kind == ClientKind::Application);
-        Evaluated::Number(writes.filter(|it| outcomes.contains(&it.outcome)).count() as i64)
+        Evaluated::Number(self.calls().filter(|it| outcomes.contains(&it.outcome)).count() as i64)
     }
     pub(super) fn acknowledged(&self) -> Evaluated {
         self.application_writes(&[Outcome::Acknowledged])

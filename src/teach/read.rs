@@ -2,26 +2,27 @@
 
 use super::ask::Expression;
 use super::blocks::{BlockKind, LessonBlock, blocks};
+use super::client_line::ClientLine;
 use super::digest::digest;
 use super::fill::fill;
 use super::flaw::LessonFlaw;
+use super::part_view::PartView;
 use super::tokens::span;
 use super::whitespace::{trimmed, with_plain_spaces};
 use super::{CHAPTERS, Exercise, Lesson, LessonLine, Part, Piece, Predict, Task, Why};
 use crate::compose::labs::LABS;
 use crate::node::commands;
 use crate::script::DIRECTIVES;
-use crate::seam::page::StageKind;
 use crate::shapes::Profile;
 use crate::timeline::{Flaw, Recording};
 
 /// What stands between two fences, by name.
-const FENCES: [&str; 9] =
-    ["begin", "do", "output", "predict", "check", "hint", "solution", "wrong", "why"];
+const FENCES: [&str; 10] =
+    ["begin", "do", "output", "predict", "check", "hint", "solution", "wrong", "why", "view"];
 /// What the lines at the top say.
-const HEAD: [&str; 14] = [
+const HEAD: [&str; 16] = [
     "version", "title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed", "run",
-    "replaces", "formerly", "view", "server",
+    "replaces", "formerly", "view", "server", "follow", "keywords",
 ];
 /// The newest version of lesson files that this build reads. A file without a `version` line has version 1.
 const VERSION: u32 = 1;
@@ -106,14 +107,10 @@ fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> 
             };
             lesson.run = Some(Box::new(Recording::read(value).map_err(why)?));
         }
-        // Read from the text when it is needed: see `revision`.
-        "replaces" => {}
+        // Read from the text when it is needed.
+        "replaces" | "keywords" => {}
         "formerly" => _ = Expression::read(value, line)?,
-        "view" if StageKind::named(value).is_some() => {}
-        "view" => {
-            let names = StageKind::ALL.iter().map(|kind| kind.name());
-            return Err(LessonFlaw::unknown(line, "wrong-view", value, names));
-        }
+        "view" | "follow" => _ = PartView::default().with(&[(line, text)])?,
         "server" if value.parse::<Profile>().is_ok() => {}
         "server" => {
             let names = Profile::ALL.iter().map(|profile| profile.name());
@@ -162,7 +159,7 @@ fn fence(
     lines: &Lines<'_>,
 ) -> Result<(), LessonFlaw> {
     let piece = match name {
-        "do" => Some(Piece::Do(script(lines)?)),
+        "do" => Some(Piece::Do(buttons(lines)?)),
         "output" => {
             Some(Piece::Output(lines.iter().map(|(_, text)| text.trim().to_owned()).collect()))
         }
@@ -188,6 +185,7 @@ fn fence(
     }
     match (name, &mut part.task) {
         ("begin", _) => part.begin = script(lines)?,
+        ("view", _) => _ = PartView::default().with(lines)?,
         ("hint", Task::Exercise(own)) => own.hints.push(paragraph(lines)),
         ("solution", Task::Exercise(own)) => own.solution = script(lines)?,
         ("wrong", Task::Exercise(own)) => own.wrong = script(lines)?,
@@ -283,6 +281,17 @@ fn script(lines: &Lines<'_>) -> Result<Vec<LessonLine>, LessonFlaw> {
     lines.iter().map(|&(line, text)| one(line, text.trim())).collect()
 }
 
+/// The lines of a `do` block. Only they may show settings or leave the lesson.
+fn buttons(lines: &Lines<'_>) -> Result<Vec<LessonLine>, LessonFlaw> {
+    let button = |line: usize, text: &str| match ClientLine::parse(line, text)? {
+        Some(ClientLine::Settings(_) | ClientLine::Playground(_)) => {
+            Ok(LessonLine::Do(text.to_owned()))
+        }
+        Some(ClientLine::Application(_)) | None => one(line, text),
+    };
+    lines.iter().map(|&(line, text)| button(line, text.trim())).collect()
+}
+
 fn one(line: usize, text: &str) -> Result<LessonLine, LessonFlaw> {
     if let Some(typed) = text.strip_prefix("$ ") {
         return Ok(LessonLine::Type(typed.trim().to_owned()));
@@ -290,7 +299,11 @@ fn one(line: usize, text: &str) -> Result<LessonLine, LessonFlaw> {
     let (name, rest) = text.split_once(' ').unwrap_or((text, ""));
     match name {
         "again" => Ok(LessonLine::Again),
-        "application" => Ok(LessonLine::Application),
+        "application" if rest.trim().is_empty() => Ok(LessonLine::Application),
+        "application" => ClientLine::parse(line, text).map(|_| LessonLine::Do(text.to_owned())),
+        "settings" | "playground" => {
+            Err(LessonFlaw::new(line, "wrong-outside-do").with("name", name))
+        }
         WHAT_IF if ["", "compare", "search"].contains(&rest) => Ok(LessonLine::Do(text.to_owned())),
         "wait" => {
             let why = || LessonFlaw::new(line, "wrong-no-span").with("name", name);
@@ -305,14 +318,7 @@ fn one(line: usize, text: &str) -> Result<LessonLine, LessonFlaw> {
                 line,
                 "wrong-directive",
                 name,
-                live.chain([
-                    "again",
-                    "application",
-                    "wait",
-                    "what-if compare",
-                    "what-if search",
-                    WHAT_IF,
-                ]),
+                live.chain(["again", "wait", "what-if compare", "what-if search", WHAT_IF]),
             ))
         }
     }
@@ -334,6 +340,8 @@ pub fn loose_line(text: &str) -> LessonLine {
     };
     one(1, text)
         .ok()
+        // Running it reports what is wrong with its arguments.
+        .or_else(|| (name == "application").then(|| LessonLine::Do(text.to_owned())))
         .filter(|line| !for_redis(line))
         .unwrap_or_else(|| LessonLine::Type(text.to_owned()))
 }

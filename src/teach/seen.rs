@@ -67,7 +67,7 @@ impl<'a> Seen<'a> {
         let changes = self.services.iter().map(|(at, _)| *at);
         changes.filter(move |at| since < *at && *at < end).chain([since, end])
     }
-    fn entries(&self) -> impl DoubleEndedIterator<Item = &'a Entry> {
+    pub(super) fn entries(&self) -> impl DoubleEndedIterator<Item = &'a Entry> {
         self.log[..self.log.partition_point(|entry| entry.at <= self.now)].iter()
     }
     fn facts(&self) -> impl Iterator<Item = (ContainerIx, &'a Fact)> {
@@ -93,7 +93,7 @@ impl<'a> Seen<'a> {
     pub(super) fn node(&self, args: &[Evaluated]) -> Option<&'a Node> {
         self.world.node(self.find(text(args, 0))?)
     }
-    fn named(&self, ix: Option<ContainerIx>) -> Evaluated {
+    pub(super) fn named(&self, ix: Option<ContainerIx>) -> Evaluated {
         Evaluated::Text(ix.map(|ix| (self.name)(ix)).unwrap_or_default())
     }
 
@@ -200,11 +200,17 @@ impl<'a> Seen<'a> {
         let key = text(args, 1).as_bytes();
         Evaluated::Truth(self.node(args).is_some_and(|node| node.keyspace().get(key).is_some()))
     }
+    /// The value of a key on its master.
+    fn stored(&self, args: &[Evaluated]) -> Option<&'a Stored> {
+        let node = self.world.node(self.service_at(self.now)?.of(place(args)).owner?)?;
+        Some(&node.keyspace().get(text(args, 0).as_bytes())?.value)
+    }
+    pub(super) fn elements(&self, args: &[Evaluated]) -> Evaluated {
+        let is_counted = |value: &&Stored| !matches!(value, Stored::Text(_) | Stored::Stream(_));
+        number(self.stored(args).filter(is_counted).map_or(0, Stored::parts))
+    }
     pub(super) fn value_of(&self, args: &[Evaluated]) -> Evaluated {
-        let owner = self.service_at(self.now).and_then(|own| own.of(place(args)).owner);
-        let node = owner.and_then(|ix| self.world.node(ix));
-        let entry = node.and_then(|node| node.keyspace().get(text(args, 0).as_bytes()));
-        Evaluated::Text(match entry.map(|entry| &entry.value) {
+        Evaluated::Text(match self.stored(args) {
             Some(Stored::Text(text)) => String::from_utf8_lossy(&text.bytes).into_owned(),
             _ => String::new(),
         })

@@ -295,6 +295,34 @@ pub const TABLE: &[Predicate] = &[
         "Whether the What if report shows a recovery from the loss of each zone; no if there are no zones.",
         |s, _| s.survives(Scope::Zone),
     )),
+    now(word(
+        "elements",
+        &[Text],
+        Number,
+        "How many elements this list, set, hash or sorted set has; 0 for any other key.",
+        |s, a| s.elements(a),
+    )),
+    now(word(
+        "application_client",
+        &[],
+        Text,
+        "The running application's library, such as \"lettuce:6.8\"; \"\" if none runs.",
+        |s, _| s.application_client(),
+    )),
+    now(word(
+        "mapped_master",
+        &[Place],
+        Text,
+        "The master that the application's cached slot map names; \"\" if none.",
+        |s, a| s.mapped_master(a),
+    )),
+    now(word(
+        "application_waiting",
+        &[],
+        Span,
+        "How long the application's current call has been waiting.",
+        |s, _| s.application_waiting(),
+    )),
     // -- what happened since the part began
     word("suspected", &[Text], Truth, "Whether a server suspected this one (PFAIL).", |s, a| {
         s.suspected(a)
@@ -385,6 +413,55 @@ pub const TABLE: &[Predicate] = &[
         Number,
         "How many sharded pub/sub messages subscribers received.",
         |s, _| s.shard_messages(),
+    )),
+    of_history(word(
+        "application_downtime",
+        &[],
+        Span,
+        "How long the application could not write so far. Combine it with application_recovered.",
+        |s, _| s.application_downtime(),
+    )),
+    of_history(word(
+        "application_recovered",
+        &[],
+        Truth,
+        "Whether the application was unable to write, and writes again.",
+        |s, _| s.application_recovered(),
+    )),
+    word(
+        "application_restarted",
+        &[],
+        Truth,
+        "Whether an application was started after a slot became unavailable.",
+        |s, _| s.application_restarted(),
+    ),
+    of_history(word(
+        "application_error",
+        &[],
+        Text,
+        "The last error that the client library gave the application; \"\" if none.",
+        |s, _| s.application_error(),
+    )),
+    now(of_history(word(
+        "duplicated_writes",
+        &[],
+        Number,
+        "How many writes of the application were applied more than once.",
+        |s, _| s.duplicated(),
+    ))),
+    now(of_history(word(
+        "failed_but_applied_writes",
+        &[],
+        Number,
+        "How many writes of the application were applied although the call failed.",
+        |s, _| s.failed_but_applied(),
+    ))),
+    of_history(word(
+        "repeated_write",
+        &[Text],
+        Truth,
+        "Whether the last two acknowledged writes to this key were the same command.",
+        |s, a| s.repeated_write(a),
     )),
     word("printed", &[Text], Truth, "Whether any program printed this text, even echo.", |s, a| {
         s.printed(a)

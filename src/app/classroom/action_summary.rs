@@ -2,7 +2,7 @@
 //! as a lesson's file names them.
 
 use crate::app::run::{Run, action_impact};
-use crate::client::ApplicationSpec;
+use crate::client::{ApplicationSpec, ClientConfig, WorkloadKind};
 use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::ClientKind;
@@ -28,10 +28,12 @@ pub(crate) fn deed(run: &Run, action: &Action) -> Option<String> {
     if let Some(fault) = NewAddress::of(action) {
         return Some(fault.directive(|ix| run.name_of(ix)));
     }
+    if let Some(spec) = ApplicationSpec::of(action) {
+        return Some(application(&spec));
+    }
     match action {
         Action::Shell { line, .. } => Some(line.clone()),
         _ if !action_impact::changes(action) => None,
-        _ if ApplicationSpec::of(action).is_some() => Some("application".into()),
         _ if action.uses_terminal_shell() => action.as_script().map(str::to_owned),
         Action::Type { line, .. } => Some(line.clone()),
         Action::Command { argv, .. } => Some(argv.join(" ")),
@@ -58,6 +60,25 @@ pub(crate) fn deed(run: &Run, action: &Action) -> Option<String> {
         Action::DelayPacket(..) => Some("delay".into()),
         _ => None,
     }
+}
+
+/// The `application` directive with the client, its options and its command.
+fn application(spec: &ApplicationSpec) -> String {
+    let mut words = vec!["application".to_owned()];
+    if spec.config != ClientConfig::default() {
+        words.push(format!("client {}", spec.config.preset().name()));
+    }
+    words.extend(
+        spec.config.changed().iter().map(|(it, value)| format!("option {}={value}", it.name)),
+    );
+    words.extend(match &spec.workload {
+        WorkloadKind::Push(key) => Some(format!("push {key}")),
+        WorkloadKind::Set(key) => Some(format!("set {key}")),
+        WorkloadKind::Incr(key) => Some(format!("incr {key}")),
+        _ => None,
+    });
+    words.extend(spec.count.map(|count| format!("count {count}")));
+    words.join(" ")
 }
 
 fn group(run: &Run, group: &Group) -> String {

@@ -97,7 +97,8 @@ impl LessonHandler<'_> {
     pub(crate) fn check_work(&mut self) {
         let (Some(run), Some(at)) = (&self.cx.run, &self.class.at) else { return };
         let now = (run.timeline().current_lane(), run.log().len(), run.timeline().services().len());
-        if at.looked == now {
+        // A waiting call logs nothing, while the application's downtime grows.
+        if at.looked == now && run.world().applications().all(|it| it.waiting.is_none()) {
             return;
         }
         let solved = self

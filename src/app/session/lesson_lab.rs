@@ -8,7 +8,7 @@ use crate::timeline::Recording;
 /// Opens a lesson in its unfinished part, or else at the start of its next part.
 pub(super) fn open(session: &mut Session, id: &str) {
     let Some(lesson) = session.class.find(id) else { return };
-    let (view, title) = (lesson.view(), lesson.title.clone());
+    let (view, title) = (lesson.view_of(0).kind, lesson.title.clone());
     session.write_down();
     let furthest = |session: &Session| session.shelf.last_run(session.shelf.unfinished(id).pop()?);
     let Some(spot) = furthest(session) else { return session.attend_as(id, None, None) };

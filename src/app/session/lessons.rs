@@ -1,6 +1,6 @@
 //! Opening a lesson, going through its parts and leaving it. A lesson's lines act through the console and the controls.
 
-use super::lesson_lab;
+use super::{lesson_lab, lesson_stage};
 use crate::app::console::shell::suggest::Suggestion;
 use crate::app::effects::Wish;
 use crate::app::labs::ids::Spot;
@@ -12,12 +12,11 @@ use crate::app::undo::history::Past;
 use crate::app::{Notice, Session, effects};
 use crate::compose::labs::LABS;
 use crate::compose::print;
-use crate::script::ScriptRequest;
 use crate::seam::msg::Msg;
 use crate::seam::msg::speed::Tempo;
 use crate::seam::msg::what_if::WhatIfMsg;
 use crate::seam::page::{Dialog, StageKind};
-use crate::teach::{Handout, Lesson, LessonLine, OWN, Seen, Task, what_if_tool};
+use crate::teach::{ClientLine, Handout, Lesson, LessonLine, OWN, Seen, Task, what_if_tool};
 use crate::timeline::Setting;
 use crate::words::{Seed, Time};
 use slotlab_seam::msg::class::ClassMsg;
@@ -63,6 +62,9 @@ impl Session {
                 self.effects.push(Wish::See("why-says"));
             }
             ClassMsg::Do(line) => {
+                if let Some(ClientLine::Playground(config)) = ClientLine::of(&line) {
+                    return lesson_stage::open_playground(self, &config);
+                }
                 let trouble = self.perform(&line);
                 self.class.trouble = trouble;
                 self.playback.play();
@@ -129,7 +131,7 @@ impl Session {
         self.enter(Spot { lab, run: 0 }, run);
         self.effects.push(effects::Wish::Address(effects::Visit::Step, lab.0));
         self.class.trouble = None;
-        self.navigation.show_cluster(lesson.view());
+        self.navigation.show_cluster(lesson.view_of(0).kind);
         let life = self.run.as_ref().map_or(0, Run::life);
         self.class.at = Some(Attended::new(id, lab, life, back, presents.is_some()));
         if own_seed.is_some() {
@@ -192,6 +194,7 @@ impl Session {
             }
             self.perform_all(&lesson.parts[part].begin);
         }
+        lesson_stage::show_part(self, lesson, part);
         let Some(stage) = self.lessons().begin_part(lesson, part) else { return };
         self.transport().follow_cursor();
         self.card.leave();
@@ -320,12 +323,17 @@ impl Session {
     fn open_at_bookmark(&mut self) -> Option<()> {
         let Bookmark { digest, at, asked } = *self.visit()?.bookmark.clone()?;
         let run = self.run.as_ref().filter(|run| run.life() == at.life)?;
-        self.class.find(&at.id).filter(|lesson| lesson.digest == digest)?;
+        let lesson = self.class.find(&at.id).filter(|lesson| lesson.digest == digest)?;
         // Earlier parts began in other lanes: it is looked again when they are there.
         if run.owes() == 0 {
             self.playback.set_playing(matches!(at.stage, PartPhase::Watch(_)));
             self.waits = matches!(at.stage, PartPhase::Work | PartPhase::Solved);
             self.asked = asked;
+            let view = lesson.view_of(at.part);
+            if view.kind != lesson.view_of(0).kind {
+                self.navigation.set_view(view.kind);
+            }
+            self.navigation.requests.follow_key(view.followed_key);
             self.class.at = Some(Attended { lab: self.shelf.open().lab, ..at });
         }
         Some(())
@@ -350,15 +358,11 @@ impl Session {
             LessonLine::Do(directive) if what_if_tool(directive).is_some() => {
                 self.on_what_if(WhatIfMsg::Choose("tool".into(), what_if_tool(directive)?.into()));
             }
-            LessonLine::Do(directive) => match self.run.as_ref()?.directive(directive) {
-                Ok(ScriptRequest::Act(actions)) => {
-                    for action in actions {
-                        self.context().act(action);
-                    }
+            LessonLine::Do(directive) => {
+                if let Err(trouble) = lesson_stage::run_directive(self, directive) {
+                    return Some(format!("{directive}: {trouble}"));
                 }
-                Ok(ScriptRequest::Catch(_) | ScriptRequest::Said(_)) => {}
-                Err(trouble) => return Some(format!("{directive}: {trouble}")),
-            },
+            }
         }
         match &self.notice {
             Some(Notice::Refused(refusal)) => Some(format!("{line:?}: {refusal}")),

@@ -5,6 +5,7 @@ pub(crate) mod embed_source;
 mod features;
 mod files;
 mod lesson_lab;
+mod lesson_stage;
 mod lessons;
 mod opening;
 mod queries;

@@ -268,6 +268,11 @@ fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
         PieceView::Output(lines) => html! { <pre tabindex="0">{ lines.join("\n") }</pre> },
         PieceView::Do(lines) => html! {
             <ul class="do">{ for lines.iter().map(|(line, msg)| match msg.clone() {
+                Some(msg @ Msg::Copy(_)) => html! {
+                    <li><button onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>
+                        { line }<IconView icon={Icon::Copy} />
+                    </button></li>
+                },
                 Some(msg) => html! {
                     <li><button onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>
                         <code>{ line }</code><small>{ word(lang, "step-run") }</small>

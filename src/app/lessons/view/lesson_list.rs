@@ -6,8 +6,9 @@ use super::lesson_panel::{chapter, chapter_id};
 use crate::app::Session;
 use crate::say::{Arg, Lang, text, word};
 use crate::seam::page::Dialog;
-use crate::teach::{CHAPTERS, Lesson, Part, Piece};
+use crate::teach::{ANSWERS, CHAPTERS, Lesson, Part, Piece};
 use crate::words::order::Arrange;
+use std::collections::BTreeSet;
 
 /// So many lessons are offered to who looks for something.
 const MOST_FOUND: usize = 3;
@@ -108,23 +109,39 @@ fn prose(lesson: &Lesson) -> String {
     lesson.parts.iter().map(said).collect::<Vec<String>>().join(" ")
 }
 
+/// How well a lesson's keywords fit. One within a longer text counts little: every stack trace names its library.
+fn keyword_score(lesson: &Lesson, wanted: &str) -> usize {
+    let score = |keyword: String| match wanted.strip_prefix(&keyword) {
+        // At most a version follows.
+        Some(rest) if !rest.contains(char::is_alphabetic) => 100,
+        _ => 15 * usize::from(wanted.contains(&keyword)),
+    };
+    lesson.keywords().map(str::to_lowercase).map(score).max().unwrap_or(0)
+}
+
 /// The lessons that fit what was pasted: whose error message is in it counts most.
 fn find<'a>(lang: Lang, lessons: &'a [Lesson], wanted: &str) -> Vec<&'a Lesson> {
+    // A server's error is known by its code, whichever slot and address follow.
+    let codes: Vec<&str> =
+        wanted.split_whitespace().filter(|word| ANSWERS.contains(word)).collect();
     let wanted = wanted.trim().to_lowercase();
     if wanted.is_empty() {
         return Vec::new();
     }
-    let words: Vec<&str> = wanted
+    let words: BTreeSet<&str> = wanted
         .split(|c: char| !c.is_alphanumeric())
         .filter(|word| 2 < word.len() && !["the", "error", "redis", "err"].contains(word))
         .collect();
     let weigh = |lesson: &Lesson| {
         let whole = |symptom: &String| {
+            let has_code = symptom.split(' ').next().is_some_and(|it| codes.contains(&it));
             let symptom = symptom.to_lowercase();
             let fits = wanted.contains(&symptom) || symptom.contains(&wanted);
-            if fits { 100 + symptom.len().min(wanted.len()) } else { 0 }
+            let score = 100 + symptom.len().min(wanted.len()) + 20 * usize::from(symptom == wanted);
+            if fits { score } else { 60 * usize::from(has_code) }
         };
         let whole = lesson.symptoms.iter().map(whole).max().unwrap_or(0);
+        let whole = whole.max(keyword_score(lesson, &wanted));
         let parts = lesson.parts.iter().map(|part| part.title.as_str());
         let own = [lesson.title.as_str(), &chapter(lang, lesson.chapter)];
         let symptoms = lesson.symptoms.iter().map(String::as_str);

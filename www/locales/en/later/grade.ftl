@@ -139,6 +139,8 @@ wrong-name = there is no name "{ $found }"
 wrong-view = there is no view "{ $found }"
 wrong-server = there is no simulated server "{ $found }"
 wrong-block = there is no block "{ $found }"
+wrong-application = invalid arguments of application: { $why }
+wrong-outside-do = { $name } is allowed only in a do block
 wrong-directive = there is no directive "{ $found }"
 wrong-run = run must be a link that starts with #run=
 wrong-no-heading = a part heading must come first: ## Title

@@ -136,6 +136,8 @@ wrong-name = 알 수 없는 항목입니다: "{ $found }"
 wrong-view = 알 수 없는 보기입니다: "{ $found }"
 wrong-server = 시뮬레이션하지 않는 서버입니다: "{ $found }"
 wrong-block = 알 수 없는 블록입니다: "{ $found }"
+wrong-application = application의 인자가 잘못되었습니다: { $why }
+wrong-outside-do = { $name } 줄은 do 블록에만 쓸 수 있습니다
 wrong-directive = 알 수 없는 지시어입니다: "{ $found }"
 wrong-run = run에는 #run=으로 시작하는 링크를 씁니다
 wrong-no-heading = 이 앞에 파트 제목이 있어야 합니다: ## 제목

@@ -3,6 +3,7 @@
 //! Values in its sentences are looked up in the run, so that no file says a number that is not so. Absent: what
 //! counts as right (`lessons`).
 
+mod clients;
 mod moments;
 pub mod presentation;
 mod prose;
@@ -20,7 +21,7 @@ use crate::seam::msg::Msg;
 use crate::seam::page::Dialog;
 use crate::seam::view::rich::Rich;
 use crate::teach::what_if_tool;
-use crate::teach::{CHAPTERS, Exercise, Lesson, LessonLine, Part, Piece, Task};
+use crate::teach::{CHAPTERS, ClientLine, Exercise, Lesson, LessonLine, Part, Piece, Task};
 use prose::Prose;
 
 /// The part of a lesson that is on the screen, if one is.
@@ -327,6 +328,9 @@ pub(crate) fn chapter_id(place: usize) -> &'static str {
 
 /// What a line of a lesson says to whoever may press it; None if there is nothing to press.
 pub(crate) fn line(lang: Lang, line: &LessonLine) -> (String, bool) {
+    if let Some(label) = ClientLine::of(line).and_then(|line| clients::label(lang, &line)) {
+        return (label, true);
+    }
     match line {
         LessonLine::Do(line) if what_if_tool(line).is_some() => (word(lang, "what-if-open"), true),
         LessonLine::Type(line) | LessonLine::Do(line) => (line.clone(), true),

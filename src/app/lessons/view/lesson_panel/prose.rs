@@ -8,7 +8,7 @@ use crate::say::{Lang, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::view::rich::Rich;
 use crate::sim::What;
-use crate::teach::{Evaluated, Expression, LessonLine, Piece, Seen, Why, fill};
+use crate::teach::{ClientLine, Evaluated, Expression, LessonLine, Piece, Seen, Why, fill};
 use std::convert::Infallible;
 
 /// Sentences about a run at one of its moments.
@@ -23,12 +23,27 @@ const MOST_LINES: usize = 14;
 impl Prose<'_> {
     pub(super) fn pieces(&self, pieces: &[Piece], answer: Option<usize>) -> Vec<PieceView> {
         let piece = |piece: &Piece| match piece {
-            Piece::Text(text) => PieceView::Text(self.rich(text)),
-            Piece::Do(lines) => self.lines(lines),
-            Piece::Output(words) => PieceView::Output(self.output(words)),
-            Piece::Why(why) => self.why(why, answer),
+            Piece::Text(text) => vec![PieceView::Text(self.rich(text))],
+            Piece::Do(lines) => self.do_block(lines),
+            Piece::Output(words) => vec![PieceView::Output(self.output(words))],
+            Piece::Why(why) => vec![self.why(why, answer)],
         };
-        pieces.iter().map(piece).collect()
+        pieces.iter().flat_map(piece).collect()
+    }
+    /// A list of buttons, interrupted by the code of each `settings` line.
+    fn do_block(&self, lines: &[LessonLine]) -> Vec<PieceView> {
+        let settings = |line: &LessonLine| match ClientLine::of(line)? {
+            ClientLine::Settings(config) => Some(config),
+            ClientLine::Application(_) | ClientLine::Playground(_) => None,
+        };
+        let pieces = |group: &[LessonLine]| match settings(&group[0]) {
+            Some(config) => super::clients::settings(self.session, &config),
+            None => vec![self.lines(group)],
+        };
+        lines
+            .chunk_by(|a, b| settings(a).is_none() && settings(b).is_none())
+            .flat_map(pieces)
+            .collect()
     }
     pub(super) fn lines(&self, lines: &[LessonLine]) -> PieceView {
         let line = |line: &LessonLine| {

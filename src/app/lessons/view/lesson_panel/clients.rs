@@ -1,0 +1,48 @@
+//! Client libraries in a lesson: the labels of their buttons, and their settings as code to copy.
+
+use crate::app::Session;
+use crate::client::ClientConfig;
+use crate::client::snippet::snippets;
+use crate::say::{Lang, text};
+use crate::seam::msg::Msg;
+use crate::seam::view::class::PieceView;
+use crate::seam::view::rich::Rich;
+use crate::sim::Place;
+use crate::teach::ClientLine;
+
+/// The number of seed nodes in a snippet.
+const SEEDS: usize = 3;
+
+/// The label of a line's button; `None` if the line itself says more.
+#[inline(never)]
+pub(super) fn label(lang: Lang, line: &ClientLine) -> Option<String> {
+    match line {
+        ClientLine::Application(config) if !config.changed().is_empty() => {
+            let options: Vec<String> =
+                config.changed().iter().map(|(it, value)| format!("{}={value}", it.name)).collect();
+            Some(format!("{}: {}", config.preset().title(), options.join(", ")))
+        }
+        ClientLine::Playground(config) => {
+            Some(text(lang, "lesson-playground", &[("client", config.preset().title().into())]))
+        }
+        ClientLine::Application(_) | ClientLine::Settings(_) => None,
+    }
+}
+
+/// Each snippet of a configuration, with a caption and a button that copies it.
+#[inline(never)]
+pub(super) fn settings(session: &Session, config: &ClientConfig) -> Vec<PieceView> {
+    let (lang, Some(run)) = (session.page.lang, &session.run) else { return Vec::new() };
+    let address = |ix| run.world().door_from(Place::Host, ix).to_string();
+    let seeds: Vec<String> = run.servers().iter().take(SEEDS).map(|ix| address(*ix)).collect();
+    let mut pieces = Vec::new();
+    for snippet in snippets(config, &seeds) {
+        let args = [("title", snippet.title.into())];
+        let caption = if snippet.was_run { "lesson-snippet" } else { "lesson-snippet-not-run" };
+        pieces.push(PieceView::Text(Rich::marked(&text(lang, caption, &args))));
+        pieces.push(PieceView::Output(snippet.code.lines().map(str::to_owned).collect()));
+        let copy = (text(lang, "lesson-snippet-copy", &args), Some(Msg::Copy(snippet.code)));
+        pieces.push(PieceView::Do(vec![copy]));
+    }
+    pieces
+}

@@ -1,0 +1,43 @@
+//! The view that a lesson's part asks for, and what its lines do to the cluster and the application.
+
+use crate::app::Session;
+use crate::app::controls::client_side::applications;
+use crate::client::{ApplicationSpec, ClientConfig};
+use crate::script::{ScriptError, ScriptRequest};
+use crate::seam::msg::Msg;
+use crate::seam::msg::application::ApplicationMsg;
+use crate::sim::Action;
+use crate::teach::Lesson;
+
+/// Shows the view of the part that is about to begin. A view that the learner chose stays until a part asks for another.
+pub(super) fn show_part(session: &mut Session, lesson: &Lesson, part: usize) {
+    let view = lesson.view_of(part);
+    if session.class.at.as_ref().is_some_and(|at| lesson.view_of(at.part).kind != view.kind) {
+        session.navigation.set_view(view.kind);
+    }
+    session.navigation.requests.follow_key(view.followed_key);
+}
+
+/// Runs a directive. An application that it starts replaces the running ones.
+pub(super) fn run_directive(session: &mut Session, directive: &str) -> Result<(), ScriptError> {
+    let Some(run) = &session.run else { return Ok(()) };
+    let ScriptRequest::Act(actions) = run.directive(directive)? else { return Ok(()) };
+    let starts_application = actions.iter().any(|action| ApplicationSpec::of(action).is_some());
+    let replaced = if starts_application { applications(run) } else { Vec::new() };
+    for action in replaced.into_iter().map(Action::CloseClient).chain(actions) {
+        session.context().act(action);
+    }
+    Ok(())
+}
+
+/// Leaves the lesson and starts a client in the learner's own lab. In the last part this completes the lesson.
+#[inline(never)]
+pub(super) fn open_playground(session: &mut Session, config: &ClientConfig) {
+    let last = session.class.lesson().filter(|(lesson, at)| at.part + 1 == lesson.parts.len());
+    if let Some(parts) = last.map(|(lesson, _)| lesson.parts.len()) {
+        session.lessons().note_progress(parts);
+    }
+    session.dismiss();
+    session.play_at_once();
+    session.take(Msg::from(ApplicationMsg::Start(config.to_string())));
+}

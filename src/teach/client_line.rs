@@ -1,0 +1,40 @@
+//! The lines of a lesson that name a client library. They are stored as [`LessonLine::Do`].
+
+use super::{LessonFlaw, LessonLine};
+use crate::client::ClientConfig;
+use crate::script::parse_application;
+
+/// A line that names a client library and its options.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum ClientLine {
+    /// `application ...` starts an application in place of the running one.
+    Application(ClientConfig),
+    /// `settings ...` shows the configuration as code to copy.
+    Settings(ClientConfig),
+    /// `playground ...` leaves the lesson and starts this client in the learner's own lab.
+    Playground(ClientConfig),
+}
+
+impl ClientLine {
+    /// Returns `None` for any other line.
+    #[inline(never)]
+    pub(super) fn parse(line: usize, text: &str) -> Result<Option<ClientLine>, LessonFlaw> {
+        let (name, args) = text.split_once(' ').unwrap_or((text, ""));
+        let config =
+            || ClientConfig::parse(args).map_err(|error| LessonFlaw::of_client(line, error));
+        let invalid = |why: String| LessonFlaw::new(line, "wrong-application").with("why", why);
+        Ok(Some(match name {
+            "application" => {
+                ClientLine::Application(parse_application(args).map_err(invalid)?.config)
+            }
+            "settings" => ClientLine::Settings(config()?),
+            "playground" => ClientLine::Playground(config()?),
+            _ => return Ok(None),
+        }))
+    }
+
+    pub(crate) fn of(line: &LessonLine) -> Option<ClientLine> {
+        let LessonLine::Do(text) = line else { return None };
+        ClientLine::parse(0, text).ok()?
+    }
+}
