@@ -3,7 +3,10 @@
 //! `SHOW=1 cargo test --test page -- lessons:: --nocapture` prints what one reads, with the numbers of the engine.
 
 mod answers;
+mod clients;
 mod corrections;
+mod part_views;
+mod search;
 mod truncated_history;
 mod unfinished;
 
@@ -112,7 +115,12 @@ fn predict(browser: &mut Browser, session: &mut Session, at: &str) {
 fn press(browser: &mut Browser, session: &mut Session, pieces: &[Piece], at: &str) {
     for piece in pieces {
         if let Piece::Do(lines) = piece {
-            does(browser, session, lines, at);
+            // These show code or leave the lesson: see `clients`.
+            let mut lines = lines.clone();
+            lines.retain(|line| {
+                !matches!(line, LessonLine::Do(it) if it.starts_with("settings ") || it.starts_with("playground "))
+            });
+            does(browser, session, &lines, at);
         }
     }
 }
@@ -126,11 +134,17 @@ fn go_through(lang: Lang, lesson: &Lesson) {
         match &part.task {
             Task::Read => {}
             Task::Predict(_) => predict(&mut browser, &mut session, &at),
-            Task::Exercise(own) => work(&mut browser, &mut session, own, nth, &at),
+            Task::Exercise(own) => {
+                press(&mut browser, &mut session, &part.before, &at);
+                browser.send(&mut session, Msg::Class(ClassMsg::Part(nth)));
+                work(&mut browser, &mut session, own, nth, &at);
+            }
         }
         show(&session, lang);
         if lang == Lang::En {
-            press(&mut browser, &mut session, &part.before, &at);
+            if !matches!(part.task, Task::Exercise(_)) {
+                press(&mut browser, &mut session, &part.before, &at);
+            }
             press(&mut browser, &mut session, &part.after, &at);
         }
         browser.send(&mut session, Msg::Class(ClassMsg::Next));
