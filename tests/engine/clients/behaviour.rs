@@ -128,6 +128,26 @@ fn a_reset_fails_the_command_that_a_close_would_replay() {
 }
 
 #[test]
+fn new_commands_postpone_an_idle_timeout_but_not_a_read_timeout() {
+    for (client, recovers) in [("node-redis option rejectInFlight=on", false), ("ioredis", true)] {
+        let mut lab =
+            Lab::new(2000).with(&format!("{client} option socketTimeout=2s option timeout=1s"));
+        let at = lab.act("pause 7002", 0);
+        assert_eq!(lab.downtime(at, 30_000).is_some(), recovers, "{client}");
+        assert_eq!(lab.state().spec.config.policy().reloads_after_timeout(), recovers);
+    }
+}
+
+#[test]
+fn a_stalled_handshake_is_a_failed_connection() {
+    let mut lab = Lab::new(15_000).with("jedis");
+    lab.act("pause 7002", 4500);
+    let attempts = &lab.calls().next_back().expect("a call").attempts;
+    let responses: Vec<_> = attempts.iter().filter_map(|it| Some(it.response.clone()?.1)).collect();
+    assert_eq!(responses, [Response::NoReply, Response::ConnectionFailed("Read timed out".into())]);
+}
+
+#[test]
 fn a_client_without_cluster_support_passes_moved_on() {
     let lab = Lab::new(2000).with("standalone count 1");
     assert_eq!(lab.errors(), ["MOVED 7365 127.0.0.1:7002"]);

@@ -96,6 +96,8 @@ pub(super) struct Timeouts {
     pub(super) connect: Option<Millis>,
     /// Closes the connection.
     pub(super) read: Option<Millis>,
+    /// Whether each command that is sent restarts `read`, as with an idle timeout.
+    pub(super) restarts_on_send: bool,
     /// Fails the call and keeps the connection.
     pub(super) call: Option<Millis>,
     /// Whether `call` also covers commands that were sent.
@@ -283,6 +285,7 @@ pub(super) const BASE: Policy = Policy {
     timeouts: Timeouts {
         connect: None,
         read: None,
+        restarts_on_send: false,
         call: None,
         covers_sent: true,
         keeps_command: false,
@@ -319,7 +322,10 @@ impl Policy {
     }
     /// Whether a node that does not reply leads to a reload of the slot map.
     pub fn reloads_after_timeout(&self) -> bool {
-        self.timeouts.read.is_some() && self.reloads_after_disconnect()
+        let Timeouts { read, restarts_on_send, .. } = self.timeouts;
+        // Calls that time out sooner are followed by new ones, so the connection is never idle.
+        let is_postponed = restarts_on_send && self.reply_timeout() < read;
+        read.is_some() && !is_postponed && self.reloads_after_disconnect()
     }
     /// Whether `MOVED` updates the slot map.
     pub fn reloads_on_moved(&self) -> bool {

@@ -113,7 +113,7 @@ impl ClusterClient {
         let Some(link) = self.links.get_mut(&id) else { return };
         self.effects.push(ClientEffect::Send(id, argv, purpose));
         link.pending.push_back(waiter);
-        if link.pending.len() == 1 {
+        if link.pending.len() == 1 || self.policy.timeouts.restarts_on_send {
             self.restart_read_timer(id);
         }
     }

@@ -90,6 +90,7 @@ const fn policy(delay: Delay, messages: &'static Messages) -> Policy {
         discovery: Discovery { avoids_failed: true, ..BASE.discovery },
         timeouts: Timeouts {
             connect: Some(Millis::from_s(5)),
+            restarts_on_send: true,
             covers_sent: false,
             ..BASE.timeouts
         },
