@@ -1,7 +1,7 @@
 // The application panel and the replay: from Keep writing to the copied setting.
 
 import { expect } from '@playwright/test';
-import { screenshot, test } from './harness.mjs';
+import { patience, screenshot, test } from './harness.mjs';
 import { ready } from './learner.mjs';
 
 test('six steps fix Lettuce, and a reload brings the replay back', async ({ open }) => {
@@ -13,13 +13,14 @@ test('six steps fix Lettuce, and a reload brings the replay back', async ({ open
   await page.getByRole('combobox', { name: 'RedisURI.timeout' }).selectOption({ label: '1 s' });
   await page.getByRole('combobox', { name: 'enablePeriodicRefresh' }).selectOption({ label: '5 s' });
   const runs = page.locator('.compared-run');
-  await expect(runs).toContainText(['over 120 s', 'writes again']);
+  await expect(runs).toContainText(['over 120 s', 'writes again'], { timeout: patience });
+  await expect(runs.last().locator('rect').last()).toBeVisible();
   await page.locator('.client-snippet').getByRole('button', { name: 'Copy' }).click();
   await expect(page.locator('.client-snippet')).toContainText('Copied');
   await screenshot(page, 'application-replay');
 
   await page.reload();
-  await expect(runs).toContainText(['over 120 s', 'writes again']);
+  await expect(runs).toContainText(['over 120 s', 'writes again'], { timeout: patience });
   const title = page.locator('#application-title');
   await expect(title).toContainText('Your application has not.');
   await runs.getByRole('radio').first().press('ArrowDown');

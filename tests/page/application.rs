@@ -113,9 +113,18 @@ fn playback_hurries_to_the_timeout_whichever_master_fails() {
         let is_frozen = node == "7003";
         tab.send(Msg::Act(if is_frozen { Action::Pause(ix) } else { Action::KillProcess(ix) }));
         assert_eq!(tab.panel().title, "The cluster has not recovered yet.");
-        tab.play(25);
+        let is_stuck = |_| {
+            tab.play(1);
+            tab.panel().title == STUCK
+        };
+        assert!((0..30).any(is_stuck));
+        let recovered = tab.world().now();
+        // Eight seconds at 50 frames a second. Slower frames simulate less.
+        (0..400).for_each(|_| tab.send(Msg::Frame { elapsed: 20_000 }));
+        let passed = tab.world().now().since(recovered);
+        assert!(60_000 < passed.0, "{node}: {passed}");
         let panel = tab.panel();
-        assert_eq!(panel.title, STUCK);
+        assert_eq!((panel.title.as_str(), panel.errors.len()), (STUCK, 1), "{node}");
         assert_has(&panel.explanation.to_text(), &format!("still points to {node}"));
         assert_has(&panel.explanation.to_text(), if is_frozen { "A frozen" } else { "A dead" });
         assert_has(&panel.errors[0].0, "Command timed out after 1 minute(s)");

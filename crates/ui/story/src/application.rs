@@ -37,6 +37,7 @@ pub(crate) fn panel(view: &ApplicationView, lang: Lang, on_msg: &Callback<Msg>) 
                 <ChoiceSelect label={word(lang, "application-library")} choices={view.libraries.clone()} {on_msg} />
             </div>
             if !view.options.is_empty() { { options(view, lang, on_msg) } }
+            if let Some(text) = view.model.first() { <div class="model"><p><RichText text={text.clone()} /></p></div> }
             if !view.errors.is_empty() {
                 <h3>{ word(lang, "application-errors") }</h3>
                 <ul class="caller-errors">
@@ -45,7 +46,7 @@ pub(crate) fn panel(view: &ApplicationView, lang: Lang, on_msg: &Callback<Msg>) 
             }
             <div>{ for view.notes.iter().map(|note| html! { <p class="warning-note">{ note }</p> }) }</div>
             if let Some(view) = &view.snippet { <Snippet view={view.clone()} {lang} {on_msg} /> }
-            <div class="model">{ for view.model.iter().map(|text| html! { <p><RichText text={text.clone()} /></p> }) }</div>
+            <div class="model">{ for view.model.iter().skip(1).map(|text| html! { <p><RichText text={text.clone()} /></p> }) }</div>
             { buttons(&view.actions, on_msg) }
         </article>
     }

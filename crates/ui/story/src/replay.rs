@@ -66,6 +66,10 @@ fn panel(view: &ReplayView, props: &ReplayPanelProps) -> Html {
                 </div>
                 <div class="replay-axis">
                     <svg aria-hidden="true">
+                        <pattern id="outage" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+                            <rect width="6" height="6" /><path d="M1 0V6" />
+                        </pattern>
+                        <filter id="text-background" x="-.03" y=".05" width="1.06" height=".9"><feFlood /><feComposite in="SourceGraphic" /></filter>
                         { for view.ticks.iter().map(|(x, label)| html! { <text x={percent(*x)} y="100%">{ label }</text> }) }
                     </svg>
                     <svg class="playhead" aria-hidden="true"><line x1={percent(view.playhead)} x2={percent(view.playhead)} y2="100%" /></svg>
@@ -93,19 +97,20 @@ fn run(run: &ComparedRun, is_replay: bool, on_msg: &Callback<Msg>) -> Html {
 fn row(row: &DowntimeRow) -> Html {
     let end = row.outages.last().map_or(0.0, |(_, to)| *to);
     // After a long outage there is no room, so the text lies on the bar.
-    let text_at = if end < 0.4 { end } else { 0.0 };
+    let text_at = if end < 0.25 { end } else { 0.0 };
     html! {
         <span class={classes!("downtime-row", row.is_ongoing.then_some("ongoing"))}>
             <span>{ &row.label }</span>
-            <svg role="img" aria-label={row.outcome.clone()}>
+            <svg aria-hidden="true">
                 <line x2="100%" y1="50%" y2="50%" />
                 { for row.outages.iter().map(|(from, to)| html! {
-                    <foreignObject x={percent(*from)} width={percent(to - from)} height="100%"><i /></foreignObject>
+                    <rect x={percent(*from)} width={percent(to - from)} height="100%" rx="2" fill="url(#outage)" />
                 }) }
                 { for row.errors.iter().map(|x| html! { <circle cx={percent(*x)} cy="100%" r="2.5" /> }) }
-                <foreignObject x={percent(text_at)} width={percent(1.0 - text_at)} height="100%"><small>{ &row.outcome }</small></foreignObject>
+                <text x={percent(text_at)} dx="10" y="14" filter="url(#text-background)">{ &row.outcome }</text>
             </svg>
             <b>{ &row.downtime }</b>
+            <small>{ &row.outcome }</small>
         </span>
     }
 }

@@ -46,8 +46,8 @@ pub fn StoryCardView(StoryCardProps { card, lang, on_msg }: &StoryCardProps) -> 
             if !card.besides.is_empty() {
                 <p class="besides">{ word(*lang, "card-besides") }{ for card.besides.iter().map(|other| besides(other, on_msg)) }</p>
             }
-            <dl>{ for card.rows.iter().map(|row| number(row, on_msg)) }</dl>
             if !extra.offers.in_summary.is_empty() { { buttons(&extra.offers.in_summary, on_msg) } }
+            <dl>{ for card.rows.iter().map(|row| number(row, on_msg)) }</dl>
             if !is_stuck { { help(card.help.as_ref(), on_msg) } }
             <div class="row-of">
                 <button class="btn" onclick={copy}><IconView icon={Icon::Copy} />{ word(*lang, "card-copy") }</button>
