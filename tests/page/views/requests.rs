@@ -196,6 +196,9 @@ fn a_write_behind_a_partition_is_never_drawn_as_replicated() {
         assert_eq!(selected(&tab), Some(hop));
         assert!(!picture(&tab).contains("hop-line replication"));
     }
+    tab.say("redis-cli -p 7005 get user:1");
+    assert_eq!(hops(&tab), ["GET to 7005", "Reply"]);
+    assert_has(&picture(&tab), "\"new\"\nlost\nstrike");
 }
 
 #[test]

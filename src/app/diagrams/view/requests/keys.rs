@@ -86,9 +86,18 @@ fn row(scene: &Scene, node: ContainerIx, master: ContainerIx, key: Bytes) -> Key
     }
 }
 
-/// What the followed request wrote on this node, if that is lost and gone from the node too.
+/// The followed write, or else the followed key's last one, if it is lost and gone from this node too.
 pub(super) fn lost_value(scene: &Scene, node: ContainerIx) -> Option<String> {
-    let write = scene.operation_then()?;
+    let key = scene.key.as_ref().filter(|_| !scene.state.is_question_open)?;
+    let last_write = || {
+        let writes = [node, scene.shard_of(node)].into_iter().filter_map(|it| {
+            let mut recent =
+                scene.state.index.writes_of(it, scene.world.history()).take(RECENT_WRITES);
+            recent.find(|write| write.keys().contains(key))
+        });
+        writes.max_by_key(|write| write.id)
+    };
+    let write = scene.operation_then().filter(|it| it.is_write()).or_else(last_write)?;
     write.loss().filter(|loss| loss.node == node && !scene.world.node_has_write(node, write))?;
     Some(match &write.command[..] {
         [name, _, value, ..] if name.eq_ignore_ascii_case(b"set") => text::quoted(value),

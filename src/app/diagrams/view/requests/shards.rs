@@ -1,5 +1,6 @@
 //! The nodes by shard, and which of them are drawn as cards.
 
+use super::keys::lost_value;
 use super::scene::Scene;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::Operation;
@@ -65,8 +66,13 @@ impl Shard {
             scene.owner() == Some(self.master) && scene.operation.is_some_and(Operation::is_write);
         let expected =
             self.replicas.iter().copied().filter(|it| is_written && scene.keyspace(*it).is_some());
-        let mut candidates =
-            [self.master].into_iter().chain(receivers).chain(self.diverged(scene)).chain(expected);
+        let lost = self.nodes().find(|it| lost_value(scene, *it).is_some());
+        let mut candidates = [self.master]
+            .into_iter()
+            .chain(receivers)
+            .chain(self.diverged(scene))
+            .chain(expected)
+            .chain(lost);
         let partner = candidates.find(|it| has(it) && !cards.contains(it));
         let mut others: Vec<_> =
             self.nodes().filter(|it| !cards.contains(it) && Some(*it) != partner).collect();

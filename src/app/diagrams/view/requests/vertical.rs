@@ -36,7 +36,10 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
     }
     let most = groups.iter().map(|it| arrows::between(scene, it.map(|it| it.node)).len()).max();
     area.take(most.filter(|it| 0 < *it).map_or(10.0, |it| 20.0 + LABEL * it.max(2) as f64));
-    let key_rows = ((area.h - HEADER - 2.0 * LINE) / KEY_ROW).floor().clamp(2.0, 4.0);
+    let is_stacked = 1 < groups.len() && groups.iter().flatten().any(|it| it.partner.is_some());
+    let (below, min_rows) =
+        if is_stacked { (GAP + HEADER + KEY_ROW, 1.0) } else { (2.0 * LINE, 2.0) };
+    let key_rows = ((area.h - HEADER - below) / KEY_ROW).floor().clamp(min_rows, 4.0);
     for row in groups.chunks((addressed.len() + usize::from(has_unknown)).max(2)) {
         let full = row
             .iter()
