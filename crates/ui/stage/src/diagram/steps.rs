@@ -30,10 +30,11 @@ pub(super) fn view(
             </button>
         }
     };
+    let live = if strip.is_announced { "polite" } else { "off" };
     let onkeydown = Callback::from(|event: KeyboardEvent| step_among(&event, ".hop", false));
     html! {
         <div class="diagram requests">
-            <div class="hop-caption" aria-live={if strip.is_announced { "polite" } else { "off" }} aria-atomic="true">
+            <div class="hop-caption" aria-live={live} aria-atomic="true">
                 <h2>{ &diagram.title }</h2>{ " " }<span>{ &diagram.status }</span>
             </div>
             { tools }
