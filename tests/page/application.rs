@@ -10,6 +10,7 @@ use slotlab::seam::view::application::ApplicationView;
 use slotlab::seam::view::partition::Choice;
 use slotlab::session::Msg;
 use slotlab::session::partition::PartitionMsg;
+use slotlab::session::speed::Tempo;
 use slotlab::sim::{Action, Place};
 use slotlab::view;
 
@@ -109,6 +110,7 @@ fn a_bad_address_gets_the_known_names() {
 fn playback_hurries_to_the_timeout_whichever_master_fails() {
     for node in ["7001", "7002", "7003"] {
         let mut tab = Tab::writing("lettuce:6.8");
+        tab.send(Msg::Tempo(Tempo::Auto));
         let ix = tab.node(node);
         let is_frozen = node == "7003";
         tab.send(Msg::Act(if is_frozen { Action::Pause(ix) } else { Action::KillProcess(ix) }));
