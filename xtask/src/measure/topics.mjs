@@ -83,8 +83,8 @@ export async function requests(page, address, frames) {
   await press('Requests');
   await page.locator('.speed > button').click();
   await page.getByRole('menuitemradio', { name: '1×', exact: true }).click();
-  const [, host, port] = /([\d.]+):(\d+)>/.exec(await page.locator('.type').textContent() ?? '') ?? [];
-  await page.locator('#cli').fill(`for i in $(seq 5000); do echo "SET key:$i $i"; done | redis-cli -c -h ${host} -p ${port} > /dev/null`);
+  const commands = 'for i in $(seq 5000); do echo "SET key:$i $i"; done';
+  await page.locator('#cli').fill(`${commands} | docker compose exec -T redis-7001 redis-cli -c -p 7001 > /dev/null`);
   await page.locator('#cli').press('Enter');
   await page.getByRole('button', { name: 'SET key:5000 5000: done' }).waitFor();
   await press('Keep writing');
