@@ -85,10 +85,10 @@ test('the script tags and the API example run, and docs/FAULTS.md has every faul
   const page = await open({ path: await serve({ 'index.html': html(body) }) });
   const help = await page.evaluate(`(async () => { ${example}\n return lab.act('help'); })()`);
   const names = help.filter((line) => !line.startsWith(' ')).map((line) => line.split(' ')[0]);
-  const queries = ['nodes', 'info', 'truth', 'service', 'packets', 'begin'];
+  const notFaults = ['nodes', 'info', 'truth', 'service', 'packets', 'begin', 'application'];
   const table = readFileSync(join(root, 'docs/FAULTS.md'), 'utf8').replaceAll('\\|', '/');
   const examples = table.match(/(?<=^\| `)[^`]+/gm);
-  expect(examples.map((it) => it.split(' ')[0]).sort()).toEqual(names.filter((name) => !queries.includes(name)).sort());
+  expect(examples.map((it) => it.split(' ')[0]).sort()).toEqual(names.filter((name) => !notFaults.includes(name)).sort());
   const lines = examples.map((it) => it.replace(/NODE(\.\.\.)?/, '7002').replace('A / B', '7002 | rest'));
   await page.evaluate(async (faults) => {
     const lab = globalThis.slotlab.embed(document.getElementById('lab'));

@@ -48,7 +48,7 @@ fn the_address_opens_a_view_and_each_topic_remembers_its_own() {
 fn a_lesson_opens_in_its_view() {
     let mut tab = Tab::new();
     tab.send(Msg::Dialog(Some(Dialog::Lessons)));
-    for (lesson, view) in [("machines", StageKind::Hosts), ("moved", StageKind::Ring)] {
+    for (lesson, view) in [("machines", StageKind::Hosts), ("moved", StageKind::Requests)] {
         tab.send(Msg::Class(ClassMsg::Enter(lesson.into())));
         assert_eq!(tab.view().navigation.view, view, "{lesson}");
     }
