@@ -24,9 +24,14 @@ impl ClientLine {
             || ClientConfig::parse(args).map_err(|error| LessonFlaw::of_client(line, error));
         let invalid = |why: String| LessonFlaw::new(line, "wrong-application").with("why", why);
         Ok(Some(match name {
-            "application" => {
-                ClientLine::Application(parse_application(args).map_err(invalid)?.config)
-            }
+            "application" => match parse_application(args) {
+                Ok(spec) => ClientLine::Application(spec.config),
+                Err(why) if args.split(' ').any(|it| matches!(it, "client" | "option")) => {
+                    return Err(invalid(why));
+                }
+                // Released exercises may have any text after the word.
+                Err(_) => return Ok(None),
+            },
             "settings" => ClientLine::Settings(config()?),
             "playground" => ClientLine::Playground(config()?),
             _ => return Ok(None),

@@ -299,8 +299,10 @@ fn one(line: usize, text: &str) -> Result<LessonLine, LessonFlaw> {
     let (name, rest) = text.split_once(' ').unwrap_or((text, ""));
     match name {
         "again" => Ok(LessonLine::Again),
-        "application" if rest.trim().is_empty() => Ok(LessonLine::Application),
-        "application" => ClientLine::parse(line, text).map(|_| LessonLine::Do(text.to_owned())),
+        "application" => Ok(match ClientLine::parse(line, text)? {
+            Some(_) if !rest.trim().is_empty() => LessonLine::Do(text.to_owned()),
+            _ => LessonLine::Application,
+        }),
         "settings" | "playground" => {
             Err(LessonFlaw::new(line, "wrong-outside-do").with("name", name))
         }
@@ -367,6 +369,14 @@ mod tests {
         let Task::Predict(predict) = &part.task else { panic!("it asks") };
         assert_eq!(predict.run, [LessonLine::Do("kill 7001".into()), LessonLine::Wait(20_000_000)]);
         assert_eq!(predict.choices[1].0, "nobody");
+    }
+
+    #[test]
+    fn a_comment_after_application_is_still_accepted() {
+        let begin = |line: &str| format!("```begin\napplication {line}\n```\n");
+        let lesson = read("one", &format!("{HEAD}{}", begin("keeps writing"))).expect("it parses");
+        assert_eq!(lesson.parts[0].begin, [LessonLine::Application]);
+        assert!(wrong(&begin("client letuce")).contains("lettuce:6.8"));
     }
 
     #[test]
