@@ -6,16 +6,13 @@ use super::change::Change;
 use super::script::{Script, piece_end};
 use crate::app::run::Run;
 use crate::app::run::bootstrap::BeginningSearch;
-use crate::app::run::incident::{ApplicationImpact, Downtime, Incident, RECOVERY_LIMIT};
+use crate::app::run::incident::{ApplicationImpact, Downtime, Incident, RECOVERY_LIMIT, STABLE};
 use crate::app::run::replay::Replay;
 use crate::shapes::spec::ContainerIx;
 use crate::story::Story;
 use crate::timeline::{LaneId, Recording};
 use crate::what_if::{NODE_TIMEOUT, command};
-use crate::words::{Millis, Time};
-
-/// A recovery counts once it has lasted for a round of the application's writes.
-const STABLE: Millis = Millis::from_s(4);
+use crate::words::Time;
 
 /// What an incident cost in one run.
 #[derive(Debug)]
@@ -73,6 +70,8 @@ pub(crate) struct Comparison {
     /// How much later the replay's cluster is complete, in microseconds. All actions wait as long.
     pub(crate) delay: u64,
     phase: Phase,
+    /// Where the cursor was. The comparison may move it forward, but does not leave it further back.
+    cursor: Time,
     /// The state of the staged run that the comparison is valid for.
     revision: (u64, LaneId, usize),
 }
@@ -94,6 +93,7 @@ impl Comparison {
             results: None,
             unchanged: Vec::new(),
             delay: 0,
+            cursor: original.world().now(),
             phase: Phase::Placing(Box::new(start)),
             revision: revision(original),
         }
@@ -187,6 +187,7 @@ impl Comparison {
         if is_full || cursor == limit || now == target && results.iter().all(RunResult::is_final) {
             self.unchanged = self.unchanged_servers(replay);
             (self.results, self.phase) = (Some(results), Phase::Finishing);
+            original.seek(cursor.max(self.cursor));
         } else {
             original.seek(piece_end(original).min(limit));
         }

@@ -13,6 +13,8 @@ use crate::words::{Millis, Time};
 pub(crate) const RECOVERY_LIMIT: Millis = Millis::from_s(120);
 /// A call counts as waiting after this time.
 pub(crate) const LONG_WAIT: Millis = Millis::from_s(1);
+/// A recovery counts once it has lasted for a round of the application's writes.
+pub(crate) const STABLE: Millis = Millis::from_s(4);
 /// In a replay, a shutdown or a command may take effect this much earlier.
 const TOLERANCE: Millis = Millis(250);
 
@@ -39,7 +41,7 @@ pub(crate) struct ApplicationStart {
 pub(crate) enum Downtime {
     Ended(u64),
     Ongoing(u64),
-    /// The application has not made a call yet, was stopped, or is no longer in the history.
+    /// The application has not made a call yet, was stopped, has no cluster support, or is no longer in the history.
     Unknown,
 }
 
@@ -94,6 +96,23 @@ impl Incident {
         masters.map(|story| story.began).find(|at| began + TOLERANCE < *at)
     }
 
+    /// From when on failed calls have another cause: the next fault, or a lasting recovery.
+    fn end(self, run: &Run) -> Option<Time> {
+        let next_fault = self.next_fault(run);
+        let settled = self.story(run).and_then(|story| {
+            Some(story.chapters.iter().map(|it| it.at).fold(story.settled()?, Time::max))
+        });
+        let Some(mut recovered) = settled else { return next_fault };
+        for outage in run.world().application_outages(self.client(run), self.at, next_fault) {
+            if recovered + STABLE < outage.from {
+                return Some(outage.from);
+            }
+            let Some(to) = outage.to else { break };
+            recovered = recovered.max(to);
+        }
+        next_fault
+    }
+
     /// The application's calls from the fault until the next one.
     pub(crate) fn calls(self, run: &Run) -> impl Iterator<Item = &Operation> + Clone {
         let (client, until) = (self.client(run), self.next_fault(run));
@@ -115,18 +134,20 @@ impl Incident {
     pub(crate) fn impact(self, run: &Run) -> Option<ApplicationImpact> {
         self.application(run)?;
         let (world, now) = (run.world(), run.world().now());
-        let (client, until) = (self.client(run), self.next_fault(run));
+        let (client, until) = (self.client(run), self.end(run));
         let outages = world.application_outages(client, self.at, until);
         let so_far = outages.iter().map(|it| it.to.unwrap_or(now).micros_since(it.from)).sum();
         let is_writing = world.applications().any(|state| !state.is_finished);
         let downtime = match world.application_downtime(client, self.at, until) {
+            // Most of its calls fail with MOVED, with or without a fault.
+            _ if world.applications().any(|state| !state.has_slot_map) => Downtime::Unknown,
             Some(length) => Downtime::Ended(length.micros()),
             None if is_writing && outages.iter().any(|it| it.to.is_none()) => {
                 Downtime::Ongoing(so_far)
             }
             None => Downtime::Unknown,
         };
-        let calls = self.calls(run);
+        let calls = self.calls(run).filter(|call| until.is_none_or(|at| call.started_at < at));
         let waiting = calls.clone().find(|call| has_flag(call, WriteFlag::Waiting, now));
         Some(ApplicationImpact {
             downtime,

@@ -6,7 +6,9 @@ use crate::app::run::incident::{Downtime, Incident, LONG_WAIT, cluster_downtime,
 use crate::client::{ClientState, WaitReason};
 use crate::say::{Arg, Lang, word};
 use crate::seam::view::rich::{self, Rich, RichPiece};
+use crate::shapes::spec::ContainerIx;
 use crate::story::{ChapterKind, Fault, Story, StoryOutcome};
+use crate::words::Time;
 
 /// One round of the application's keys.
 const RECENT_CALLS: usize = 12;
@@ -21,6 +23,13 @@ pub(super) fn draw(lang: Lang, run: &Run, incident: Option<Incident>) -> (String
     let mut explanation = Explanation { lang, run, text: Rich::default() };
     let title = explanation.write(incident.filter(|it| it.at <= run.world().now()));
     (word(lang, title), explanation.text)
+}
+
+/// The last master to fail of those whose slots are still unavailable.
+fn unavailable_master(run: &Run) -> Option<ContainerIx> {
+    let stories = run.stories().all().filter_map(|story| story.until(run.world().now()));
+    let ongoing = stories.filter(|story| story.outage.is_some_and(|it| it.to.is_none()));
+    ongoing.max_by_key(|story| story.began).map(|story| story.of)
 }
 
 impl Explanation<'_> {
@@ -50,17 +59,21 @@ impl Explanation<'_> {
         };
         let story = incident.story(run);
         let cluster = cluster_downtime(story.as_ref(), run.world().now());
+        let unavailable = unavailable_master(run);
         let args = [
-            ("old", run.name_of(incident.node).into()),
+            ("old", run.name_of(unavailable.unwrap_or(incident.node)).into()),
             ("cluster", wording::downtime(lang, cluster).into()),
             ("application", wording::downtime(lang, impact.downtime).into()),
         ];
         let (title, sentence) = match (cluster, impact.downtime) {
-            (Downtime::Ongoing(_), _) => {
+            _ if unavailable.is_some() => {
                 ("application-cluster-down", Some("application-no-master"))
             }
             (Downtime::Ended(0), Downtime::Ongoing(_)) => ("application-failing", None),
             (_, Downtime::Ongoing(_)) => ("application-stuck", None),
+            _ if self.has_errors_since(&state, impact.outages.last().and_then(|it| it.1)) => {
+                ("application-failing", None)
+            }
             (_, Downtime::Ended(0)) => ("application-unaffected", Some("application-downtimes")),
             (_, Downtime::Ended(_)) => ("application-recovered", Some("application-downtimes")),
             (_, Downtime::Unknown) => ("application-none", Some("application-not-measured")),
@@ -71,9 +84,14 @@ impl Explanation<'_> {
         title
     }
 
-    fn without_fault(&mut self, state: &ClientState) -> &'static str {
+    /// Whether one of the latest calls failed, of those after this time.
+    fn has_errors_since(&self, state: &ClientState, since: Option<Time>) -> bool {
         let calls = self.run.application_calls().rev().take(RECENT_CALLS);
-        if self.pending_call(state) || calls.filter(|it| it.client == state.id).any(has_failed) {
+        calls.filter(|it| it.client == state.id && since < Some(it.started_at)).any(has_failed)
+    }
+
+    fn without_fault(&mut self, state: &ClientState) -> &'static str {
+        if self.pending_call(state) || self.has_errors_since(state, None) {
             return "application-failing";
         }
         self.say("application-try", &[]);

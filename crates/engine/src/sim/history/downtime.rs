@@ -9,6 +9,7 @@ use crate::sim::World;
 use crate::sim::ids::ClientId;
 use crate::words::order::Arrange;
 use crate::words::{Millis, Time};
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 /// A call has stalled if it takes this much longer than its packets can.
@@ -64,8 +65,10 @@ impl World {
         until: Option<Time>,
     ) -> Vec<ApplicationOutage> {
         let (mut outages, mut shard_of) = (Vec::new(), BTreeMap::new());
-        // For each shard: its last acknowledged write, and whether an outage has begun since.
-        let mut shards: BTreeMap<Option<ContainerIx>, (Time, bool)> = BTreeMap::new();
+        // For each shard: its last acknowledged write, and the first affected call since.
+        let mut shards: BTreeMap<Option<ContainerIx>, (Time, Option<&Operation>)> = BTreeMap::new();
+        let service = LazyCell::new(|| self.service());
+        let owner = |call: &Operation| service.of(call.slot()?).owner;
         let mut first_call = None;
         for call in self.calls_of(client) {
             let start = since.max(*first_call.get_or_insert(call.started_at));
@@ -76,17 +79,25 @@ impl World {
                 }
                 continue;
             }
-            let shard = *shard_of.entry(key).or_insert(call.mapped_node());
-            let (from, is_down) = shards.entry(shard).or_insert((start, false));
-            *is_down |= until.is_none_or(|it| call.started_at < it) && self.is_affected(call);
+            // A restarted application has other keys, and its map may name another master.
+            let is_earlier = |it: &Operation| it.client < call.client && owner(it) == owner(call);
+            let shard = *shard_of.entry(key).or_insert_with(|| {
+                let down =
+                    shards.iter().find(|(_, (_, affected))| affected.is_some_and(is_earlier));
+                down.map_or(call.mapped_node(), |(shard, _)| *shard)
+            });
+            let (from, affected) = shards.entry(shard).or_insert((start, None));
+            if until.is_none_or(|it| call.started_at < it) && self.is_affected(call) {
+                affected.get_or_insert(call);
+            }
             if call.outcome == Outcome::Acknowledged {
-                if std::mem::take(is_down) {
+                if affected.take().is_some() {
                     outages.push(ApplicationOutage { from: *from, to: Some(end) });
                 }
                 *from = end;
             }
         }
-        let open = shards.into_values().filter(|(_, is_down)| *is_down);
+        let open = shards.into_values().filter(|(_, affected)| affected.is_some());
         outages.extend(open.map(|(from, _)| ApplicationOutage { from, to: None }));
         merge(outages)
     }
