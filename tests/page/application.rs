@@ -5,7 +5,7 @@ use crate::tab::{Tab, assert_has};
 use slotlab::client::Preset;
 use slotlab::seam::ExtraView;
 use slotlab::seam::msg::application::ApplicationMsg;
-use slotlab::seam::page::ConsoleTab;
+use slotlab::seam::page::{ConsoleTab, Topic};
 use slotlab::seam::view::application::ApplicationView;
 use slotlab::seam::view::partition::Choice;
 use slotlab::session::Msg;
@@ -203,4 +203,74 @@ fn flagged_writes_are_on_the_timeline_in_the_log_and_in_the_summary() {
         assert_has(&log, logged);
         assert_has(&log, "has been waiting");
     }
+}
+
+#[test]
+fn a_restarted_application_has_recovered() {
+    for (node, warm_up) in [("7001", 4000), ("7002", 100), ("7003", 100)] {
+        let mut tab = Tab::at("client=lettuce:6.8");
+        tab.skip(warm_up);
+        tab.kill(node);
+        tab.skip(20_000);
+        assert_eq!(tab.panel().title, STUCK);
+        tab.send(Msg::Application(false));
+        tab.send(Msg::Application(true));
+        tab.skip(5000);
+        assert_eq!(tab.panel().title, "Your application is writing again.", "{node}");
+    }
+}
+
+#[test]
+fn the_cluster_has_not_recovered_while_an_earlier_failure_lasts() {
+    let mut tab = Tab::writing("jedis");
+    tab.say("redis-cli --cluster call 127.0.0.1:7001 config set cluster-require-full-coverage no");
+    tab.kill("7004");
+    tab.kill("7001");
+    tab.skip(15_000);
+    tab.send(Msg::Act(Action::Pause(tab.node("7002"))));
+    tab.skip(1000);
+    tab.send(Msg::Act(Action::Resume(tab.node("7002"))));
+    tab.skip(20_000);
+    assert_eq!(tab.panel().title, "The cluster has not recovered yet.");
+    assert_has(&tab.panel().explanation.to_text(), "The slots of 7001");
+}
+
+#[test]
+fn errors_with_another_cause_are_not_the_downtime_of_a_failure() {
+    const FAILING: &str = "Some of your application’s writes do not succeed.";
+    let downtime = |tab: &mut Tab| {
+        tab.send(Msg::Card(0));
+        tab.send(ApplicationMsg::Show(false).into());
+        let rows = tab.view().card.expect("a summary").rows;
+        tab.send(ApplicationMsg::Show(true).into());
+        rows.into_iter().find(|it| it.label == "Application downtime").expect("a row").value
+    };
+    let mut tab = Tab::writing("jedis");
+    tab.kill("7001");
+    tab.skip(40_000);
+    let before = downtime(&mut tab);
+    tab.say("redis-cli -p 7002 config set maxmemory 1");
+    tab.skip(10_000);
+    assert_eq!((tab.panel().title, downtime(&mut tab)), (FAILING.into(), before));
+
+    let mut tab = Tab::writing("standalone");
+    tab.kill("7002");
+    tab.skip(20_000);
+    assert_eq!((tab.panel().title, downtime(&mut tab)), (FAILING.into(), "not known".into()));
+}
+
+#[test]
+fn one_button_freezes_a_master_long_enough_for_a_duplicate() {
+    let mut tab = Tab::writing("jedis");
+    tab.choose_entry(&tab.panel().actions, "Freeze 7001 for 3 s");
+    tab.skip(4000);
+    assert_eq!(tab.panel().notes, ["Applied twice: 1 write."]);
+}
+
+#[test]
+fn what_if_begins_with_the_client_of_the_lab() {
+    let mut tab = Tab::writing("lettuce:6.8&client-option=RedisURI.timeout=3s");
+    tab.send(Msg::Topic(Topic::WhatIf));
+    assert_has(&tab.view().navigation.query, "client=lettuce:6.8");
+    assert_has(&tab.view().navigation.query, "client-option=RedisURI.timeout%3D3s");
 }

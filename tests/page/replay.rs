@@ -2,7 +2,7 @@
 
 use crate::tab::{Tab, assert_has};
 use slotlab::script::fingerprint;
-use slotlab::seam::msg::application::ReplayMsg;
+use slotlab::seam::msg::application::{ApplicationMsg, ReplayMsg};
 use slotlab::seam::msg::navigation::NavigationMsg;
 use slotlab::seam::page::NarrationPace;
 use slotlab::seam::view::replay::ReplayView;
@@ -169,4 +169,26 @@ fn what_if_compares_the_same_values() {
         assert_has(&tab.view().navigation.query, "case=lose:node:7002");
         assert!(tab.world().node(tab.node("7002")).is_some(), "it copies the healthy cluster");
     }
+}
+
+#[test]
+fn a_replay_does_not_rewind_the_original() {
+    let mut tab = failed_over(Tab::writing("jedis"));
+    tab.skip(150_000);
+    let now = tab.world().now();
+    replay(&mut tab, "node-timeout:2000");
+    tab.send(ReplayMsg::Close.into());
+    assert_eq!(tab.world().now(), now);
+}
+
+#[test]
+fn the_options_of_a_replay_survive_a_closed_tab() {
+    let mut tab = failed_over(Tab::writing("lettuce:6.8"));
+    tab.set_client_option("RedisURI.timeout", "1 s");
+    let (code, runs) = (tab.panel().snippet.expect("a snippet").code, shown(&tab).runs);
+    let mut tab = tab.reopened();
+    tab.send(ApplicationMsg::Show(true).into());
+    assert_eq!(tab.panel().snippet.expect("a snippet").code, code);
+    tab.choose_entry(&tab.panel().actions, "Replay with one change");
+    assert_eq!(shown(&tab).runs, runs);
 }

@@ -8,8 +8,16 @@ pub(crate) mod view;
 
 use crate::app::context::Context;
 use crate::app::controls::client_side;
+use crate::app::effects::Kept;
 use crate::client::ClientConfig;
+use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place};
+use crate::words::Millis;
+
+/// The storage key of the last replay's client.
+pub(crate) const REPLAY_CLIENT_KEY: &str = "replay-client";
+/// Longer than the default timeout of some libraries, and shorter than the usual node timeouts.
+pub(crate) const SHORT_FREEZE: Millis = Millis::from_s(3);
 
 #[derive(Debug, Default)]
 pub(crate) struct ApplicationPanel {
@@ -22,9 +30,17 @@ pub(crate) struct ApplicationPanel {
     pub(crate) requested_replay: Option<String>,
     /// Whether the address also names a view, which opening the panel then leaves alone.
     pub(crate) keeps_view: bool,
+    /// The client of an earlier visit's last replay, until another replay is started.
+    pub(crate) saved_replay: Option<ClientConfig>,
 }
 
 impl ApplicationPanel {
+    pub(crate) fn restore(kept: &Kept) -> ApplicationPanel {
+        let saved = kept.always.get(REPLAY_CLIENT_KEY);
+        let saved_replay = saved.and_then(|text| ClientConfig::parse(text).ok());
+        ApplicationPanel { saved_replay, ..ApplicationPanel::default() }
+    }
+
     pub(crate) fn follow_address(&mut self, pairs: &[(String, String)]) {
         let values = |name: &'static str| {
             let given = pairs.iter().filter(move |it| it.0 == name && !it.1.trim().is_empty());
@@ -61,4 +77,11 @@ pub(crate) fn restart(cx: &mut Context<'_>, config: &ClientConfig) {
         cx.act(Action::CloseClient(client));
     }
     cx.act(start);
+}
+
+/// Freezes a node, advances by [`SHORT_FREEZE`] and resumes it.
+pub(crate) fn freeze_briefly(cx: &mut Context<'_>, node: ContainerIx) {
+    cx.act(Action::Pause(node));
+    cx.run.iter_mut().for_each(|run| run.seek(run.world().now() + SHORT_FREEZE));
+    cx.act(Action::Resume(node));
 }

@@ -359,7 +359,15 @@ impl Session {
 
     /// The client whose options the panel edits.
     pub(crate) fn edited_client(&self) -> Option<ClientConfig> {
-        self.replays.change().and_then(|it| it.client().cloned()).or_else(|| self.client())
+        let replayed = self.replays.change().and_then(|it| it.client());
+        replayed.or_else(|| self.saved_replay_client()).cloned().or_else(|| self.client())
+    }
+
+    /// The options of an earlier visit's replay, if they apply to the incident's library.
+    pub(crate) fn saved_replay_client(&self) -> Option<&ClientConfig> {
+        let saved = self.application.saved_replay.as_ref()?;
+        let own = self.client_incident().and(self.client())?;
+        (own.preset() == saved.preset() && own != *saved).then_some(saved)
     }
 
     /// The version that the lab was just switched to, if the run before had an incident.

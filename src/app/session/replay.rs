@@ -33,6 +33,9 @@ pub(super) fn on_application(session: &mut Session, msg: ApplicationMsg) {
             session.application.snippet = index;
             return;
         }
+        ApplicationMsg::FreezeBriefly(node) => {
+            return application::freeze_briefly(&mut session.context(), node);
+        }
         ApplicationMsg::Start(client) => {
             ClientConfig::parse(&client).map(|config| choose_client(session, config))
         }
@@ -139,7 +142,11 @@ fn compute(session: &mut Session, change: Change) {
         stage(session, false);
         session.replays.deferred = Some(ReplayMsg::Stage(true));
     }
-    if change.client().is_some() {
+    session.application.saved_replay = None;
+    if let Some(client) = change.client() {
+        if session.article.is_none() {
+            session.effects.persist(application::REPLAY_CLIENT_KEY, client.to_string());
+        }
         open_panel(session);
     }
     let (Some(incident), Some(run)) = (session.incident(), &session.run) else { return };

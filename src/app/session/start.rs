@@ -1,5 +1,6 @@
 //! What the page starts with: a first visit, the last lab, a link, or what an article asks for.
 
+use crate::app::application::ApplicationPanel;
 use crate::app::builder::Builder;
 use crate::app::builder::layout::FIELDS;
 use crate::app::classroom::Desk;
@@ -123,6 +124,7 @@ impl Session {
         session.hashing = Hashing::restore(kept);
         session.builder = Builder::restore(kept);
         session.what_if = WhatIf::restore(kept);
+        session.application = ApplicationPanel::restore(kept);
         session.desk = Desk::of(kept);
         session.draft = ExerciseDraft::of(kept);
         session.load_records(&BTreeMap::new());

@@ -12,10 +12,12 @@ mod task;
 pub(crate) mod view;
 
 use crate::app::Notice;
+use crate::app::application::address_of;
 use crate::app::context::Context;
 use crate::app::effects::{Kept, Wish};
 use crate::app::labs::ids::{LabId, Spot};
 use crate::app::run::Run;
+use crate::client::ClientConfig;
 use crate::compose::Files;
 use crate::say::{Lang, text, word};
 use crate::seam::msg::what_if::WhatIfMsg;
@@ -69,6 +71,10 @@ pub(crate) struct WhatIf {
     open_on: Option<u64>,
     /// Whether results that are out of date are replaced without being asked for.
     should_refresh: bool,
+    /// The lab's client when the topic was last opened.
+    lab_client: Option<ClientConfig>,
+    /// Whether an address has just set the options, so that the lab's client does not replace them.
+    has_given_options: bool,
     has_pool: bool,
     last_job: u64,
     runner: Runner,
@@ -114,6 +120,7 @@ impl WhatIf {
         if options != link::shareable(&self.options).0 {
             (self.options, self.selected) = (options, None);
         }
+        self.has_given_options = true;
         self.refresh();
     }
 
@@ -184,9 +191,26 @@ impl WhatIf {
     /// After every message. `run` is None while another topic is open.
     pub(crate) fn follow(&mut self, run: Option<&Run>, files: &Files) {
         let open_on = run.map(Run::life);
-        self.should_refresh |= std::mem::replace(&mut self.open_on, open_on) != open_on;
+        if std::mem::replace(&mut self.open_on, open_on) != open_on {
+            self.refresh();
+            run.into_iter().for_each(|run| self.adopt_client(run));
+        }
         if run.is_some() && (self.should_refresh || self.lacks_cluster()) {
             self.replace_outdated(run, files);
+        }
+    }
+
+    /// Chooses the library of the lab's application, if that has changed since the topic was last open.
+    #[inline(never)]
+    fn adopt_client(&mut self, run: &Run) {
+        let client = run.world().applications().last().map(|state| state.spec.config);
+        let client = client.filter(|it| it.preset().measured_version.is_some());
+        let is_new = std::mem::replace(&mut self.lab_client, client.clone()) != client;
+        let is_chosen = std::mem::take(&mut self.has_given_options)
+            || self.options.get("vary") == what_if::CLIENT;
+        if let Some(client) = client.filter(|_| is_new && !is_chosen) {
+            self.options.clear_client_options();
+            address_of(&client).iter().for_each(|(name, value)| self.options.set(name, value));
         }
     }
 

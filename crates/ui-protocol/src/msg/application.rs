@@ -1,5 +1,6 @@
 //! What the user does in the application panel, and with a replay.
 
+use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 /// A client is written as `lettuce:6.8`, optionally followed by `NAME=VALUE` options.
@@ -15,6 +16,8 @@ pub enum ApplicationMsg {
     SetOption(String, String),
     /// Shows the snippet with this index.
     Snippet(usize),
+    /// Freezes this node and resumes it a few seconds later.
+    FreezeBriefly(ContainerIx),
 }
 
 /// A replay is a second run of the same incident with one change.

@@ -2,7 +2,9 @@
 
 use super::{headline, wording};
 use crate::app::Session;
+use crate::app::application::SHORT_FREEZE;
 use crate::app::labs::server_version;
+use crate::app::replay::change::Change;
 use crate::app::replay::view::{choices, skipped_note};
 use crate::app::run::incident::{Incident, count_flags};
 use crate::app::run::{Run, host_access};
@@ -58,7 +60,9 @@ pub(crate) fn offers(session: &Session) -> ApplicationOffers {
 
 fn replay_button(session: &Session) -> Option<Choice> {
     let run = session.run.as_ref().filter(|_| session.replays.comparison.is_none())?;
-    Some(choice(word(session.page.lang, "card-replay"), choices::other_timeout(run).msg(), false))
+    let saved = session.saved_replay_client().cloned().map(Change::Client);
+    let change = saved.unwrap_or_else(|| choices::other_timeout(run));
+    Some(choice(word(session.page.lang, "card-replay"), change.msg(), false))
 }
 
 #[inline(never)]
@@ -183,9 +187,12 @@ fn actions(session: &Session, run: &Run, incident: Option<Incident>) -> Vec<Choi
     masters.retain(|ix| session.is_writing() && run.world().node(*ix).is_some());
     masters.arrange_by(|ix| run.replica_of(*ix).is_none());
     let Some(&master) = masters.first() else { return Vec::new() };
-    let label = |id| text(lang, id, &[("node", run.name_of(master).into())]);
+    let span = wording::whole_seconds(lang, SHORT_FREEZE.micros());
+    let args = [("node", run.name_of(master).into()), ("span", span.into())];
+    let label = |id| text(lang, id, &args);
     vec![
         choice(label("application-kill"), Msg::Act(Action::KillProcess(master)), true),
         choice(label("application-freeze"), Msg::Act(Action::Pause(master)), false),
+        choice(label("application-freeze-briefly"), ApplicationMsg::FreezeBriefly(master), false),
     ]
 }

@@ -18,6 +18,7 @@ application-errors = Errors that the caller saw
 application-other-errors = Other errors
 application-kill = Kill { $node }
 application-freeze = Freeze { $node }
+application-freeze-briefly = Freeze { $node } for { $span }
 application-started = An application starts writing ({ $client })
 application-none = What does your application see?
 application-stopped = Your application has stopped.

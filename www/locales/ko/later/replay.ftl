@@ -18,6 +18,7 @@ application-errors = 호출한 코드가 받은 오류
 application-other-errors = 그 밖의 오류
 application-kill = { $node } 강제 종료
 application-freeze = { $node } 일시 정지
+application-freeze-briefly = { $node } { $span } 동안 정지
 application-started = 애플리케이션이 쓰기를 시작합니다 ({ $client })
 application-none = 애플리케이션에서는 어떻게 보일까요?
 application-stopped = 애플리케이션이 종료되었습니다.
