@@ -23,7 +23,7 @@ mod handout;
 pub(crate) mod limits;
 mod near;
 mod operations;
-mod part_view;
+pub(crate) mod part_view;
 mod read;
 mod replies;
 mod revision;

@@ -1,56 +1,226 @@
-//! What the stage shows in each part: a view, and the key that the Requests view follows.
+//! What the stage shows in each part: the picture, what is highlighted or hidden in it, and the controls.
 //!
-//! The front matter sets both for the lesson, and a `view` block overrides them for one part. Neither changes a run, so
-//! neither is in the lesson's digest.
+//! The front matter sets defaults for the lesson. A `view` block above the task overrides them for one part, and one below
+//! the task changes them for its result. None of this changes a run, so it is not in the lesson's digest.
 
 use super::blocks::{BlockKind, blocks};
-use super::{Lesson, LessonFlaw};
+use super::{Lesson, LessonFlaw, Task};
 use crate::seam::page::StageKind;
+use crate::words::Slot;
 
-/// The view of one part.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+/// A picture that only lessons have.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum LessonPicture {
+    /// The steps from a key to its slot.
+    Hash,
+    /// A step of `--cluster create`.
+    Create,
+}
+
+/// The steps of `--cluster create`, in order.
+const CREATE_STEPS: [&str; 8] =
+    ["masters", "slots", "draft", "final", "epochs", "meet", "replicate", "check"];
+
+/// A group of controls that a part can offer.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Control {
+    Nodes,
+    Prompt,
+    Timeline,
+    Partition,
+    Slots,
+    Add,
+    Files,
+    Application,
+    Views,
+}
+
+const CONTROLS: [(&str, Control); 9] = [
+    ("nodes", Control::Nodes),
+    ("prompt", Control::Prompt),
+    ("timeline", Control::Timeline),
+    ("partition", Control::Partition),
+    ("slots", Control::Slots),
+    ("add", Control::Add),
+    ("files", Control::Files),
+    ("application", Control::Application),
+    ("views", Control::Views),
+];
+
+/// Something that a part can leave out of its picture.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Detail {
+    /// Slot numbers, ranges and slot maps.
+    Slots,
+    /// Which replica copies which master.
+    Replication,
+    /// The replicas themselves.
+    Replicas,
+    /// The words "master" and "replica".
+    Roles,
+    /// The hashed part, checksum, slot and owner of the followed key.
+    Result,
+}
+
+const DETAILS: [(&str, Detail); 5] = [
+    ("slots", Detail::Slots),
+    ("replication", Detail::Replication),
+    ("replicas", Detail::Replicas),
+    ("roles", Detail::Roles),
+    ("result", Detail::Result),
+];
+
+/// The picture and the controls of one part.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct PartView<'a> {
+    /// The ring if there is a `picture`, which takes its place.
     pub(crate) kind: StageKind,
+    pub(crate) picture: Option<LessonPicture>,
     pub(crate) followed_key: Option<&'a str>,
+    /// The keys that are named on the ring.
+    pub(crate) keys: Vec<&'a str>,
+    /// The index of the step of `--cluster create`.
+    pub(crate) create_step: usize,
+    /// The names of the highlighted nodes, hosts and zones.
+    pub(crate) highlighted_names: Vec<&'a str>,
+    pub(crate) highlighted_slots: Vec<Slot>,
+    pub(crate) hidden: Vec<Detail>,
+    /// The names of the nodes that are drawn; empty for all.
+    pub(crate) only: Vec<&'a str>,
+    pub(crate) controls: Vec<Control>,
+    /// The label of the button that runs the prediction.
+    pub(crate) action: Option<&'a str>,
+    /// The labels of the `do` lines, in order.
+    pub(crate) buttons: Vec<&'a str>,
 }
 
 impl<'a> PartView<'a> {
-    /// This view, changed by lines of the form `view: NAME` or `follow: KEY`.
-    pub(super) fn with(mut self, lines: &[(usize, &'a str)]) -> Result<Self, LessonFlaw> {
-        for &(line, text) in lines {
+    /// The names that a `view` block and the front matter accept.
+    pub(super) const FIELDS: [&'static str; 10] = [
+        "view",
+        "follow",
+        "keys",
+        "step",
+        "highlight",
+        "hide",
+        "only",
+        "controls",
+        "action",
+        "buttons",
+    ];
+
+    pub(crate) fn offers(&self, control: Control) -> bool {
+        self.controls.contains(&control)
+    }
+
+    pub(crate) fn hides(&self, detail: Detail) -> bool {
+        self.hidden.contains(&detail)
+    }
+
+    /// Applies lines of the form `name: value`.
+    pub(super) fn apply(&mut self, lines: &[(usize, &'a str)]) -> Result<(), LessonFlaw> {
+        lines.iter().try_for_each(|&(line, text)| {
             let (name, value) =
                 text.split_once(':').ok_or_else(|| LessonFlaw::new(line, "wrong-head-line"))?;
-            match (name.trim(), value.trim()) {
-                ("view", value) => {
-                    let names = StageKind::ALL.iter().map(|kind| kind.name());
-                    self.kind = StageKind::named(value)
-                        .ok_or_else(|| LessonFlaw::unknown(line, "wrong-view", value, names))?;
-                }
-                ("follow", key) => self.followed_key = Some(key).filter(|key| !key.is_empty()),
-                (name, _) => {
-                    return Err(LessonFlaw::unknown(line, "wrong-name", name, ["view", "follow"]));
-                }
+            self.set(line, name.trim(), value.trim())
+        })
+    }
+
+    fn set(&mut self, line: usize, name: &str, value: &'a str) -> Result<(), LessonFlaw> {
+        match name {
+            "view" => (self.kind, self.picture) = picture(line, value)?,
+            "follow" => self.followed_key = Some(value).filter(|key| !key.is_empty()),
+            "keys" => self.keys = list(value).collect(),
+            "only" => self.only = list(value).collect(),
+            "action" => self.action = Some(value).filter(|label| !label.is_empty()),
+            "buttons" => self.buttons = value.split_terminator('|').map(str::trim).collect(),
+            "step" => self.create_step = position(line, name, value, &CREATE_STEPS)?,
+            "highlight" => self.set_highlights(line, value)?,
+            "hide" => self.hidden = choices(line, name, value, &DETAILS)?,
+            "controls" => self.controls = choices(line, name, value, &CONTROLS)?,
+            _ => return Err(LessonFlaw::unknown(line, "wrong-name", name, Self::FIELDS)),
+        }
+        Ok(())
+    }
+
+    fn set_highlights(&mut self, line: usize, value: &'a str) -> Result<(), LessonFlaw> {
+        (self.highlighted_names, self.highlighted_slots) = (Vec::new(), Vec::new());
+        let mut words = list(value).map(|word| word.trim_end_matches(','));
+        while let Some(word) = words.next() {
+            if word == "slot" {
+                let number = words.next().unwrap_or_default();
+                let flaw = || LessonFlaw::new(line, "wrong-view-slot").with("found", number);
+                let slot = number.parse().ok().and_then(Slot::new).ok_or_else(flaw)?;
+                self.highlighted_slots.push(slot);
+            } else {
+                self.highlighted_names.push(word);
             }
         }
-        Ok(self)
+        Ok(())
     }
 }
 
+/// The words of a list. `none` is the empty list.
+fn list(value: &str) -> impl Iterator<Item = &str> {
+    value.split_whitespace().filter(move |_| value != "none")
+}
+
+fn picture(line: usize, value: &str) -> Result<(StageKind, Option<LessonPicture>), LessonFlaw> {
+    match value {
+        "hash" => Ok((StageKind::Ring, Some(LessonPicture::Hash))),
+        "create" => Ok((StageKind::Ring, Some(LessonPicture::Create))),
+        _ => StageKind::named(value).map(|kind| (kind, None)).ok_or_else(|| {
+            let names = StageKind::ALL.iter().map(|kind| kind.name()).chain(["hash", "create"]);
+            LessonFlaw::unknown(line, "wrong-view", value, names)
+        }),
+    }
+}
+
+/// The index of `word` among the values that the field `name` accepts.
+fn position(line: usize, name: &str, word: &str, known: &[&str]) -> Result<usize, LessonFlaw> {
+    known.iter().position(|it| *it == word).ok_or_else(|| {
+        LessonFlaw::unknown(line, "wrong-view-value", word, known.iter().copied())
+            .with("name", name)
+            .with("known", known.join(", "))
+    })
+}
+
+fn choices<T: Copy>(
+    line: usize,
+    name: &str,
+    value: &str,
+    known: &[(&str, T)],
+) -> Result<Vec<T>, LessonFlaw> {
+    let names: Vec<&str> = known.iter().map(|(name, _)| *name).collect();
+    list(value)
+        .map(|word| Ok(known[position(line, name, word.trim_end_matches(','), &names)?].1))
+        .collect()
+}
+
 impl Lesson {
-    /// The view of a part. It is read from the text, because `Part` cannot get another field.
-    #[inline(never)]
+    /// The view in which a part begins.
     pub(crate) fn view_of(&self, part: usize) -> PartView<'_> {
-        let mut view = PartView {
-            kind: self.front_matter("view").and_then(StageKind::named).unwrap_or_default(),
-            followed_key: self.front_matter("follow").filter(|key| !key.is_empty()),
-        };
+        self.view_at(part, false)
+    }
+
+    /// The view of a part before or after its answer. It is read from the text, because `Part` cannot get another field.
+    #[inline(never)]
+    pub(crate) fn view_at(&self, part: usize, is_answered: bool) -> PartView<'_> {
+        let mut view = PartView::default();
+        if self.parts.get(part).is_some_and(|part| matches!(part.task, Task::Exercise(_))) {
+            view.controls = CONTROLS.map(|(_, control)| control).to_vec();
+        }
+        // Errors were reported when the lesson was read.
+        for name in PartView::FIELDS {
+            _ = self.front_matter(name).map(|value| view.set(0, name, value));
+        }
         let mut headings = 0;
         for block in blocks(&self.text, 1).unwrap_or_default() {
             match block.kind {
                 BlockKind::Heading(_) => headings += 1,
-                BlockKind::Fence("view", lines) if headings == part + 1 => {
-                    view = view.with(&lines).unwrap_or(view);
-                }
+                _ if headings != part + 1 => {}
+                BlockKind::Fence("predict" | "check", _) if !is_answered => break,
+                BlockKind::Fence("view", lines) => _ = view.apply(&lines),
                 BlockKind::Fence(..) | BlockKind::Paragraph(_) => {}
             }
         }

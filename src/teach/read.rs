@@ -20,9 +20,9 @@ use crate::timeline::{Flaw, Recording};
 const FENCES: [&str; 10] =
     ["begin", "do", "output", "predict", "check", "hint", "solution", "wrong", "why", "view"];
 /// What the lines at the top say.
-const HEAD: [&str; 16] = [
+const HEAD: [&str; 14] = [
     "version", "title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed", "run",
-    "replaces", "formerly", "view", "server", "follow", "keywords",
+    "replaces", "formerly", "server", "keywords",
 ];
 /// The newest version of lesson files that this build reads. A file without a `version` line has version 1.
 const VERSION: u32 = 1;
@@ -110,13 +110,20 @@ fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> 
         // Read from the text when it is needed.
         "replaces" | "keywords" => {}
         "formerly" => _ = Expression::read(value, line)?,
-        "view" | "follow" => _ = PartView::default().with(&[(line, text)])?,
+        name if PartView::FIELDS.contains(&name) => PartView::default().apply(&[(line, text)])?,
         "server" if value.parse::<Profile>().is_ok() => {}
         "server" => {
             let names = Profile::ALL.iter().map(|profile| profile.name());
             return Err(LessonFlaw::unknown(line, "wrong-server", value, names));
         }
-        other => return Err(LessonFlaw::unknown(line, "wrong-name", other, HEAD)),
+        other => {
+            return Err(LessonFlaw::unknown(
+                line,
+                "wrong-name",
+                other,
+                HEAD.into_iter().chain(PartView::FIELDS),
+            ));
+        }
     }
     Ok(())
 }
@@ -185,7 +192,7 @@ fn fence(
     }
     match (name, &mut part.task) {
         ("begin", _) => part.begin = script(lines)?,
-        ("view", _) => _ = PartView::default().with(lines)?,
+        ("view", _) => PartView::default().apply(lines)?,
         ("hint", Task::Exercise(own)) => own.hints.push(paragraph(lines)),
         ("solution", Task::Exercise(own)) => own.solution = script(lines)?,
         ("wrong", Task::Exercise(own)) => own.wrong = script(lines)?,

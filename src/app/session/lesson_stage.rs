@@ -2,12 +2,23 @@
 
 use crate::app::Session;
 use crate::app::controls::client_side::applications;
+use crate::app::lessons::{Class, PartPhase};
 use crate::client::{ApplicationSpec, ClientConfig};
 use crate::script::{ScriptError, ScriptRequest};
 use crate::seam::msg::Msg;
 use crate::seam::msg::application::ApplicationMsg;
 use crate::sim::Action;
 use crate::teach::Lesson;
+use crate::teach::part_view::PartView;
+
+impl Class {
+    /// The picture and the controls of the open part, at its current phase.
+    pub(crate) fn part_view(&self) -> Option<PartView<'_>> {
+        let (lesson, at) = self.lesson()?;
+        let is_open = matches!(at.stage, PartPhase::Ask { .. } | PartPhase::Work);
+        Some(lesson.view_at(at.part, !is_open))
+    }
+}
 
 /// Shows the view of the part that is about to begin. A view that the learner chose stays until a part asks for another.
 pub(super) fn show_part(session: &mut Session, lesson: &Lesson, part: usize) {
