@@ -162,9 +162,11 @@ impl Comparison {
         self.rows.iter().any(|row| !row.runs.is_empty())
     }
 
-    /// Whether a client library has not recovered from the fault in any run.
+    /// Whether a client library has not recovered from the fault or the pause in any run.
     pub fn has_unrecovered_client(&self) -> bool {
-        self.rows.iter().any(|row| row.tally().has_unrecovered_client())
+        self.rows
+            .iter()
+            .any(|row| row.tally().has_unrecovered_client() || row.pause_tally().has_stuck_client())
     }
 
     pub(crate) fn has_client(&self) -> bool {

@@ -6,6 +6,9 @@ use crate::words::Millis;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+/// A client that needs this much longer than the cluster is slow.
+const MAX_LAG: Millis = Millis::from_s(20);
+
 /// How a failure affects the cluster's availability and data. A slot is served if it accepts writes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -228,6 +231,17 @@ impl Tally {
     /// The same, although the cluster recovers in every run.
     pub(crate) fn has_stuck_client(&self) -> bool {
         self.has_unrecovered_client() && !self.can_stay_down()
+    }
+
+    /// Whether the client has not recovered only because the cluster needs more than 120 s.
+    pub(super) fn has_slow_cluster(&self) -> bool {
+        self.has_stuck_client() && self.client_cause() == Some(ClientCause::ClusterDown)
+    }
+
+    /// The client's longest downtime, if it recovers much later than the cluster.
+    pub(super) fn slow_client_downtime(&self) -> Option<Millis> {
+        let ([.., cluster], [.., client]) = self.downtime().zip(self.client_downtime())?;
+        (cluster.0 + MAX_LAG.0 < client.0).then_some(client)
     }
 
     pub(crate) fn has_client(&self) -> bool {

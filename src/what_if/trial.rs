@@ -1,6 +1,8 @@
 //! One run: clients write, a fault is injected, and time passes until the outcome is certain.
 
-use super::application::{Applications, ClientCause, ClientOutcome, RECOVERY_LIMIT, lead_in};
+use super::application::{
+    Applications, ClientCause, ClientOutcome, RECOVERY_LIMIT, calls, lead_in,
+};
 use super::case::{Case, Fault, isolation};
 use super::cause::{self, Cause, Impact};
 use super::clients::{self, RunLog};
@@ -17,8 +19,10 @@ use serde::{Deserialize, Serialize};
 
 /// How long the clients write before the fault.
 const LEAD_IN: Millis = Millis(500);
-/// How often a client library is checked for its recovery. Commands that it still has queued arrive within this time.
+/// How often a client library is checked for its recovery.
 const CLIENT_TICK: Millis = Millis(1000);
+/// How long a run then goes on if a call has failed, since the library may still send its command.
+const LATE_WRITES: Millis = Millis::from_s(5);
 /// An election that was scheduled during a pause is over this long after it.
 const AFTER_PAUSE: Millis = Millis(3000);
 /// A crashed node without a restart policy is started again after this long.
@@ -247,7 +251,9 @@ impl Trial {
         let settled = self.world().now();
         loop {
             let downtime = applications.downtime(self.world(), settled);
-            let until = self.world().now() + CLIENT_TICK;
+            let may_send =
+                downtime.is_some() && calls(self.world()).any(|it| it.caller_error().is_some());
+            let until = self.world().now() + if may_send { LATE_WRITES } else { CLIENT_TICK };
             while self.step(until) {}
             if let Some(downtime) = downtime {
                 return downtime;

@@ -192,3 +192,113 @@ fn a_client_that_cannot_be_used_exits_with_2_and_says_what_can() {
     }
     assert!(support::slotlab(&["completions", "bash"]).1.contains("lettuce:6.8"));
 }
+
+/// The exit code of a report with one seed, its headline and its notes.
+fn sentences(flags: &str) -> (i32, String, String) {
+    let (code, report) = result(&format!("check --seeds 1 {flags}"));
+    (code, report["headline"].to_string(), report["notes"].to_string())
+}
+
+/// The flags that rehearse this script without failures.
+fn during(name: &str, script: &str) -> String {
+    format!("--undisturbed --during {}", support::temporary_file(name, script).replace(' ', "~"))
+}
+
+#[test]
+fn a_slow_cluster_is_not_blamed_on_the_client() {
+    let (code, title, notes) = sentences(
+        "--nodes 6 --replicas 1 --conf cluster-node-timeout~130000 \
+         --case lose:node:7002 --client jedis",
+    );
+    assert!(code == 1 && title.contains("The cluster needs more than 120 s"), "{title}");
+    assert!(!title.contains("Jedis") && !notes.contains("libraries"), "{title} {notes}");
+}
+
+#[test]
+fn a_limit_that_no_option_meets_does_not_worsen_the_advice() {
+    for client in ["lettuce:6", "lettuce:7"] {
+        let line = format!("check --seeds 1 --case lose:node:7002 --client {client}");
+        let (_, report) = result(&format!("{line} --max-downtime 5s"));
+        let downtime = report["client_fix"]["client_downtime_ms"]["max"].as_u64();
+        assert!(downtime.is_some_and(|it| it < 15_000), "{report}");
+        assert!(report["notes"].to_string().contains("still exceeds the limit"), "{report}");
+    }
+}
+
+#[test]
+fn advice_warns_if_its_timeout_duplicates_writes() {
+    for (client, duplicates) in [("redis-py:5", true), ("ioredis", true), ("lettuce", false)] {
+        let flags =
+            format!("--nodes 6 --replicas 1 --seeds 1 --case pause:node:7002 --client {client}");
+        let (_, report) = result(&format!("check {flags}"));
+        let mut advised = format!("compare --vary wait=0 {flags}");
+        for (name, value) in report["client_fix"]["options"].as_object().expect("options") {
+            advised.extend([" --client-option ", name, "=", value.as_str().expect("a text")]);
+        }
+        let count = result(&advised).1["values"][0]["pause"]["duplicated_writes"]["max"].as_u64();
+        let warns = report["notes"].to_string().contains("twice");
+        assert_eq!([Some(0) < count, warns], [duplicates; 2], "{report}");
+    }
+}
+
+#[test]
+fn lost_writes_are_not_converted_to_time_at_a_rate_that_the_client_does_not_reach() {
+    let (.., notes) =
+        sentences("--case isolate:node:7002 --client jedis --latency 80 --write-rate 100");
+    assert!(notes.contains("writes lost: up to") && !notes.contains("of one client"), "{notes}");
+}
+
+#[test]
+fn the_headline_names_a_client_that_is_much_slower_than_the_cluster() {
+    let script = during("slow-client.sh", "redis-cli -p 7002 shutdown nosave\n");
+    for flags in ["--no-fix --case lose:node:7002", &script] {
+        let (code, title, _) = sentences(&format!("{flags} --client lettuce:7"));
+        assert!(code == 0 && title.contains("Lettuce 7.7 cannot write for up to 60"), "{title}");
+        assert!(!sentences(&format!("{flags} --client jedis")).1.contains("Jedis"));
+    }
+}
+
+#[test]
+fn compare_fails_if_the_client_does_not_recover_from_the_pause() {
+    let (code, out, _) =
+        slotlab("compare --seeds 1 --case lose:node:7002 --vary client=ioredis --pause 130s");
+    assert!(code == 1 && out.contains("recovers only after more than 120 s"), "{code} {out}");
+}
+
+#[test]
+fn a_compared_client_keeps_its_own_option_even_at_the_default_value() {
+    let (_, all) = result(
+        "compare --seeds 1 --case pause:node:7002 --client-option socket_timeout=1 \
+         --vary client=redis-py:5~timeout=off,redis-py:5",
+    );
+    let recovers = [0, 1].map(|nth| all["values"][nth]["case"]["client_downtime_ms"].is_object());
+    assert_eq!(recovers, [false, true], "{all}");
+}
+
+#[test]
+fn a_value_that_the_real_library_reads_differently_gets_a_note() {
+    for command in [
+        "check --no-fix --case lose:node:7002",
+        "compare --vary wait=0",
+        "search --goal duplicate-write --faults kill",
+    ] {
+        for (client, note, is_expected) in [
+            ("go-redis~MaxRedirects=0", "MaxRedirects: -1", true),
+            ("go-redis~ReadTimeout=0", "ReadTimeout: -1", true),
+            ("go-redis~ReadTimeout=1", ": -1", false),
+            ("jedis~timeout=10s", "maxTotalRetriesDuration=50s", true),
+            ("jedis~timeout=1s~maxAttempts=10", "maxTotalRetriesDuration", false),
+        ] {
+            let (_, out, err) = slotlab(&format!("{command} --seeds 1 --client {client}"));
+            assert_eq!(out.contains(note), is_expected, "{command} {client}: {out} {err}");
+        }
+    }
+}
+
+#[test]
+fn writes_that_arrive_soon_after_the_client_has_recovered_are_counted() {
+    // A call times out every 1.1 s for over 6 s, and ioredis later delivers each of them.
+    let (_, case) = case("pause:node:7002", "--client ioredis~timeout=1s~period=5s");
+    assert!(Some(6000) < case["client_downtime_ms"]["min"].as_u64(), "{case}");
+    assert!(Some(5) <= case["failed_but_applied_writes"]["min"].as_u64(), "{case}");
+}

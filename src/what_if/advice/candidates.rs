@@ -7,24 +7,23 @@ use crate::words::Millis;
 
 const TIMEOUT: Millis = Millis::from_s(1);
 const REFRESH_PERIOD: Millis = Millis::from_s(5);
-/// A client that needs this much longer than the cluster is slow.
-const MAX_LAG: Millis = Millis::from_s(20);
 
 /// Whether the cluster recovers, but the client does not, is slow, or alone exceeds the limit.
 pub(super) fn needs_advice(tally: &Tally, max_downtime: Option<Millis>) -> bool {
-    let Some([.., cluster]) = tally.downtime().filter(|_| !tally.can_stay_down()) else {
+    if tally.can_stay_down() || tally.has_slow_cluster() {
         return false;
-    };
+    }
     let limit = Thresholds { max_downtime, max_lost_writes: None };
     tally.has_stuck_client()
-        || tally.client_downtime().is_some_and(|[.., client]| cluster.0 + MAX_LAG.0 < client.0)
+        || tally.slow_client_downtime().is_some()
         || limit.exceeds_client_downtime(tally) && !limit.exceeds_downtime(tally)
 }
 
-/// The numbers of cases in which the client does not recover, and in which it needs advice.
-pub(super) fn problems(tallies: &[Tally], max_downtime: Option<Millis>) -> (usize, usize) {
+/// The numbers of cases in which the client does not recover, is stuck or slow, and needs advice.
+pub(super) fn problems(tallies: &[Tally], max_downtime: Option<Millis>) -> (usize, usize, usize) {
     (
         tallies.iter().filter(|it| it.has_unrecovered_client()).count(),
+        tallies.iter().filter(|it| needs_advice(it, None)).count(),
         tallies.iter().filter(|it| needs_advice(it, max_downtime)).count(),
     )
 }

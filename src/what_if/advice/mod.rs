@@ -40,6 +40,8 @@ pub(crate) struct Confirmed<'a> {
     pub(crate) recovered: usize,
     /// The runs of the latter.
     pub(crate) runs: Tally,
+    /// The limit on downtime, if the client still exceeds it in those runs.
+    pub(crate) exceeded_limit: Option<Millis>,
 }
 
 impl Advice {
@@ -131,11 +133,14 @@ impl Advice {
             problems(&self.after, self.max_downtime) < problems(&self.before, self.max_downtime);
         let recovered =
             self.cases.iter().zip(&self.after).filter(|(_, it)| !it.has_unrecovered_client());
+        let runs = Tally::sum(recovered.clone().map(|(_, tally)| tally));
+        let [.., longest] = runs.client_downtime().unwrap_or_default();
         Some(Confirmed {
             client: cluster.client.as_ref().filter(|_| is_complete && helps)?,
             cases: self.cases.iter().map(|(_, count)| count).sum(),
-            recovered: recovered.clone().map(|((_, count), _)| count).sum(),
-            runs: Tally::sum(recovered.map(|(_, tally)| tally)),
+            recovered: recovered.map(|((_, count), _)| count).sum(),
+            runs,
+            exceeded_limit: self.max_downtime.filter(|limit| *limit < longest),
         })
     }
 }

@@ -1,11 +1,12 @@
 //! The results for the chosen client library as sentences, cells, JSON and CSV. All are empty without one.
 
 use super::{Spread, count_range, exact_seconds, optional, seconds, time_range};
-use crate::client::ClientConfig;
+use crate::client::{ClientConfig, ClientOption, Library, OptionKind, OptionValue};
 use crate::say::{Lang, text, word};
 use crate::what_if::advice::Advice;
 use crate::what_if::application::{ClientCause, MAP_AGE, RECOVERY_LIMIT, interval};
 use crate::what_if::{Cluster, Tally};
+use crate::words::Millis;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -89,9 +90,7 @@ pub(super) fn explanation(lang: Lang, tally: &Tally) -> Vec<String> {
 
 /// The sentences under a headline: each cause once, the longest recovery, and the writes that went wrong.
 pub(super) fn summary(lang: Lang, cluster: &Cluster, tallies: &[&Tally]) -> Vec<String> {
-    if cluster.client.is_none() {
-        return Vec::new();
-    }
+    let Some(client) = &cluster.client else { return Vec::new() };
     let (mut sentences, mut causes) = (Vec::new(), Vec::new());
     for tally in tallies.iter().filter(|it| it.has_stuck_client() && it.client_cause().is_some()) {
         if !causes.contains(&tally.client_cause()) {
@@ -99,12 +98,13 @@ pub(super) fn summary(lang: Lang, cluster: &Cluster, tallies: &[&Tally]) -> Vec<
             sentences.push(explanation(lang, tally).join(" "));
         }
     }
-    let longest = tallies.iter().filter_map(|it| Some(it.client_downtime()?[2])).max();
+    let longest = longest_downtime(tallies);
     sentences.extend(longest.filter(|it| 0 < it.0).map(|longest| {
         let args = [("client", title(cluster).into()), ("time", seconds(lang, longest).into())];
         text(lang, "what-if-client-cost", &args)
     }));
     sentences.extend(wrong_writes(lang, &Tally::sum(tallies.iter().copied())));
+    sentences.extend(option_notes(lang, client));
     sentences
 }
 
@@ -134,7 +134,61 @@ pub(super) fn advice(lang: Lang, cluster: &Cluster, advice: &Advice) -> String {
         ("total", found.cases.into()),
         ("time", seconds(lang, found.runs.client_downtime().unwrap_or_default()[2]).into()),
     ];
-    format!("{} {}", text(lang, "what-if-advice", &args), word(lang, "what-if-advice.caveat"))
+    let mut sentences = vec![text(lang, "what-if-advice", &args)];
+    sentences.extend(found.exceeded_limit.map(|limit| {
+        text(lang, "what-if-advice.over-limit", &[("time", exact_seconds(lang, limit).into())])
+    }));
+    sentences.push(word(lang, "what-if-advice.caveat"));
+    let [old, new] = [present, found.client].map(|it| it.value_of(OptionKind::SocketTimeout));
+    if old != new && found.client.policy().resends() {
+        sentences.push(word(lang, "what-if-advice.duplicates"));
+    }
+    sentences.join(" ")
+}
+
+/// A title, followed by the client's downtime if it recovers much later than the cluster.
+pub(super) fn with_slow_client<'a>(
+    lang: Lang,
+    cluster: &Cluster,
+    verdict: String,
+    tallies: impl Iterator<Item = &'a Tally>,
+) -> String {
+    let runs = Vec::from_iter(tallies);
+    if runs.iter().all(|it| it.slow_client_downtime().is_none()) {
+        return verdict;
+    }
+    let longest = longest_downtime(&runs).unwrap_or_default();
+    let args = [("client", title(cluster).into()), ("time", seconds(lang, longest).into())];
+    format!("{verdict}. {}", text(lang, "what-if-client-slow", &args))
+}
+
+fn longest_downtime(tallies: &[&Tally]) -> Option<Millis> {
+    tallies.iter().filter_map(|it| Some(it.client_downtime()?[2])).max()
+}
+
+/// Where the real library would behave differently if it were given just these values.
+pub(super) fn option_notes(lang: Lang, client: &ClientConfig) -> Vec<String> {
+    let note = |(option, value): (&ClientOption, _)| {
+        matches!(value, OptionValue::Off | OptionValue::Count(0))
+            .then(|| text(lang, "what-if-option-zero", &[("name", option.name.into())]))
+    };
+    match client.preset().library {
+        Library::GoRedis => client.changed().into_iter().filter_map(note).collect(),
+        Library::Jedis => Vec::from_iter(deadline_note(lang, client)),
+        _ => Vec::new(),
+    }
+}
+
+/// Jedis derives a deadline that is not set from the timeout and the attempts; its model does not.
+fn deadline_note(lang: Lang, client: &ClientConfig) -> Option<String> {
+    let timeout = client.value_of(OptionKind::SocketTimeout)?.duration()?;
+    let attempts = client.value_of(OptionKind::MaxAttempts)?.count()?;
+    let derived = OptionValue::Duration(Millis(timeout.0 * u64::from(attempts)));
+    let simulated = client.value_of(OptionKind::RetryDeadline)?;
+    let is_set = client.changed().iter().any(|(it, _)| it.meaning == OptionKind::RetryDeadline);
+    let args =
+        [("simulated", simulated.to_string().into()), ("derived", derived.to_string().into())];
+    (!is_set && derived != simulated).then(|| text(lang, "what-if-option-deadline", &args))
 }
 
 /// How the applications write, and how their downtime is measured.

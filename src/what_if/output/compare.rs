@@ -9,7 +9,7 @@ use crate::say::{Lang, text, word};
 use crate::table_text::{aligned, csv_of};
 use crate::what_if::application::{ClientCause, ClientOutcome};
 use crate::what_if::compare::Row;
-use crate::what_if::{Analysis, CLIENT, Comparison, LATENCY, NODE_TIMEOUT, Verdict};
+use crate::what_if::{Analysis, CLIENT, Comparison, LATENCY, NODE_TIMEOUT, Tally, Verdict};
 use crate::words::Millis;
 use serde::Serialize;
 use std::ops::Range;
@@ -101,9 +101,13 @@ fn client_notes(lang: Lang, comparison: &Comparison) -> Vec<String> {
     let mut notes: Vec<(String, Vec<String>)> = Vec::new();
     for row in comparison.rows.iter().filter(|row| row.client().is_some()) {
         let (tally, pause) = (row.tally(), case_title(lang, &comparison.cases[1]));
-        let stuck = tally.has_stuck_client().then(|| client::explanation(lang, &tally).join(" "));
-        let paused = client::wrong_writes(lang, &row.pause_tally());
-        for note in stuck.into_iter().chain(paused.iter().map(|it| format!("{it} ({pause})"))) {
+        let stuck =
+            |it: &Tally| it.has_stuck_client().then(|| client::explanation(lang, it).join(" "));
+        let paused = row.pause_tally();
+        let paused = stuck(&paused).into_iter().chain(client::wrong_writes(lang, &paused));
+        let paused = paused.map(|it| format!("{it} ({pause})"));
+        let options = row.client().into_iter().flat_map(|it| client::option_notes(lang, it));
+        for note in stuck(&tally).into_iter().chain(paused).chain(options) {
             let name = value(lang, comparison, row);
             match notes.iter_mut().find(|(known, _)| *known == note) {
                 Some((_, names)) => names.push(name),

@@ -96,6 +96,8 @@ pub(super) fn cost(lang: Lang, cluster: &Cluster, runs: &Tally) -> Option<String
         _ if runs.has_unknown_loss => "what-if-cost-unknown",
         0 if longest == Millis(0) => "what-if-cost-none",
         0 => "what-if-cost-no-loss",
+        // A library waits for each reply, so its rate is not the stated one.
+        _ if cluster.client.is_some() => "what-if-cost.count-only",
         _ => "what-if-cost",
     };
     let args = [

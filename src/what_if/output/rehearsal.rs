@@ -101,6 +101,9 @@ fn title(lang: Lang, rehearsal: &Rehearsal) -> String {
             &[("time", seconds(lang, longest).into()), ("title", title.into())],
         );
     }
+    if rehearsal.passes() {
+        title = client::with_slow_client(lang, &rehearsal.cluster, title, rehearsal.tallies());
+    }
     qualified(lang, &rehearsal.cluster, title)
 }
 

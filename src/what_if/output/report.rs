@@ -6,6 +6,7 @@ use super::table::{self, Entry, Row, RowBuilder, Table};
 use super::{AssumptionsJson, assumptions_json, assumptions_text, client, fix, json, slots_down};
 use crate::say::{Lang, text, word};
 use crate::table_text::csv_of;
+use crate::what_if::application::RECOVERY_LIMIT;
 use crate::what_if::{Fault, Report, Scope, Tally};
 use crate::words::order::Arrange;
 use serde::Serialize;
@@ -17,7 +18,8 @@ fn title(lang: Lang, report: &Report) -> String {
         |holds: &dyn Fn(&Tally) -> bool| report.tallies.iter().filter(|it| holds(it)).count();
     let (down, data) = (count(&Tally::can_stay_down), count(&Tally::can_lose_data));
     let over = count(&|tally| report.thresholds.is_exceeded(tally));
-    let stuck = count(&Tally::has_stuck_client);
+    let slow = count(&Tally::has_slow_cluster);
+    let stuck = count(&Tally::has_stuck_client) - slow;
     let is_client_over = 0 < count(&|it| report.thresholds.exceeds_client_downtime(it));
     let lossy = count(&|tally| tally.lost_writes().is_none_or(|(_, max)| 0 < max));
     let is_partial =
@@ -25,6 +27,7 @@ fn title(lang: Lang, report: &Report) -> String {
     let id = match (down, data, over) {
         _ if !report.has_all_runs() || report.seeds.is_empty() => "what-if-incomplete",
         (0, 0, _) if 0 < stuck => "what-if-client-stays-down",
+        (0, 0, _) if 0 < slow => "what-if-cluster-slow",
         (0, 0, _) if is_client_over => "what-if-client-over-limit",
         (0, 0, 0) if is_partial => "what-if-tried-recover",
         (0, 0, 0) => "what-if-all-survive",
@@ -39,13 +42,18 @@ fn title(lang: Lang, report: &Report) -> String {
         ("over", over),
         ("lossy", lossy),
         ("stuck", stuck),
+        ("slow", slow),
         ("total", report.cases.len()),
     ];
     let mut args = Vec::from(counts.map(|(name, count)| (name, count.into())));
     args.push(("client", client::title(&report.cluster).into()));
+    args.push(("time", super::exact_seconds(lang, RECOVERY_LIMIT).into()));
     let mut title = text(lang, id, &args);
     if 0 < stuck && 0 < down + data && report.has_all_runs() {
         title = format!("{title}. {}", text(lang, "what-if-client-stays-down.also", &args));
+    }
+    if report.passes() {
+        title = client::with_slow_client(lang, &report.cluster, title, report.tallies.iter());
     }
     qualified(lang, &report.cluster, title)
 }

@@ -1,6 +1,6 @@
 //! A search's result as a story, as text and as JSON.
 
-use super::{AssumptionsJson, assumptions_json, exact_seconds, json, seconds, settings};
+use super::{AssumptionsJson, assumptions_json, client, exact_seconds, json, seconds, settings};
 use crate::say::{Arg, Lang, text, word};
 use crate::shapes::spec::ContainerIx;
 use crate::what_if::search::run::{Finding, Hit};
@@ -29,7 +29,8 @@ pub(crate) fn intro(lang: Lang, search: &Search) -> String {
         (Goal::DuplicateWrite, Some(client)) if !client.policy().resends() => "what-if-no-resend",
         _ => "what-if-not-found.note",
     };
-    word(lang, id)
+    let notes = search.cluster.client.iter().flat_map(|it| client::option_notes(lang, it));
+    [word(lang, id)].into_iter().chain(notes).collect::<Vec<_>>().join(" ")
 }
 
 /// A goal's name in words; a check stays as it is.

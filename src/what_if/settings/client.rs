@@ -53,12 +53,13 @@ impl Cluster {
         Ok(())
     }
 
-    /// The client gets those of the assumed options that it has, unless `text` changes them itself.
+    /// The client gets those of the assumed options that it has, unless `text` sets them itself.
     fn choose_client(&mut self, text: &str) -> Result<(), Error> {
         let mut client = ClientConfig::parse(text)?;
-        let own = client.changed();
+        let assignments = text.split_whitespace().filter_map(|word| word.split_once('='));
+        let own: Vec<_> = assignments.flat_map(|(name, _)| client.preset().option(name)).collect();
         for (name, value) in &self.client_options {
-            if client.preset().option(name).is_ok_and(|it| own.iter().all(|own| own.0 != it)) {
+            if client.preset().option(name).is_ok_and(|it| !own.contains(&it)) {
                 client.set(name, value)?;
             }
         }

@@ -125,6 +125,7 @@ what-if-guess-crash = If crashed servers restart by themselves, add crashes to t
 what-if-guess-jobs = Still running, and not part of this result: { $jobs }. If a job changes the cluster, rehearse its script.
 what-if-unsaved-settings = A restart undoes these settings, because they were only changed with CONFIG SET: { $names }. Put them into the configuration file, or assume them.
 what-if-cost = downtime up to { $downtime }; acknowledged writes lost: up to { $count } ({ $time } of one client’s writes).
+    .count-only = downtime up to { $downtime }; acknowledged writes lost: up to { $count }.
 what-if-cost-none = no downtime, and no acknowledged write was lost.
 what-if-cost-no-loss = downtime up to { $downtime }; no acknowledged write was lost.
 what-if-cost-unknown = downtime up to { $downtime }; the number of lost writes is unknown.
@@ -375,6 +376,8 @@ what-if-finding-data = So is all of the data that the shard had before.
 ## Client libraries
 
 what-if-option-without-client = A client option needs a client library. Choose one first (--client on the command line).
+what-if-option-zero = This result is for “{ $name }: -1” in Go. In go-redis 0 selects the default; if your code has 0, leave the option out here.
+what-if-option-deadline = This result is for maxTotalRetriesDuration={ $simulated }. If your code does not set it, Jedis uses the timeout times the attempts: add the option maxTotalRetriesDuration={ $derived } here.
 what-if-client-no-writes = Even without a fault { $client } cannot write to { $node }: its calls get no reply. Check that clients can reach the addresses that the nodes announce.
     .error = Even without a fault { $client } cannot write to { $node }. The caller gets: { $error }
     .redirected = A client without cluster support cannot use this cluster, even without a fault: it does not follow redirections, so every write to { $node } fails with “{ $error }”. Choose a cluster client.
@@ -383,6 +386,8 @@ what-if-client-stuck = no recovery
     .sometimes = no recovery in { $count } of { $runs } runs
 what-if-client-stays-down = { $client } does not recover in { $stuck } of { $total } failure cases, although the cluster does
     .also = { $client } does not recover in { $stuck } of those in which the cluster does
+what-if-cluster-slow = The cluster needs more than { $time } to recover in { $slow } of { $total } failure cases
+what-if-client-slow = { $client } cannot write for up to { $time }
 what-if-client-over-limit = With { $client }, { $over } of { $total } failure cases exceed a limit
 what-if-script-client-stuck = The client does not recover from the script, even without a failure
     .after-failure = The script finishes, but after some failures the client does not recover with the cluster
@@ -414,7 +419,9 @@ what-if-failed-but-applied = { $count } failed but applied
     .summary = Writes that were applied although the caller got an error: up to { $count } per run.
 what-if-advice = Client options that help: { $options }. Simulated with them, the client recovers within { $time } in { $count } of { $total } cases in which it was stuck or slow.
     .caveat = A write that times out may still be applied.
-what-if-advice-none = Shorter timeouts and more frequent refreshes, as far as this library has them, did not help in simulation. Compare other versions and libraries.
+    .over-limit = That still exceeds the limit of { $time }.
+    .duplicates = This library resends a command after that timeout, so a short pause of a master can apply an INCR or RPUSH twice.
+what-if-advice-none = Shorter timeouts and more frequent refreshes, as far as this library has them, did not help enough in simulation. Compare other versions and libraries.
 what-if-advice-running = The search for client options that help has not finished.
 what-if-use-advice = Use these client options
 what-if-fix-client-remains = The fix does not change the client. Cases in which it does not recover afterwards: { $count }.

@@ -110,6 +110,7 @@ what-if-guess-crash = 서버가 자동으로 재시작된다면 보고서에 비
 what-if-guess-jobs = 아직 실행 중이어서 결과에 반영되지 않은 작업: { $jobs }. 클러스터를 바꾸는 작업이라면 그 스크립트를 리허설하세요.
 what-if-unsaved-settings = CONFIG SET으로만 바꿔 재시작하면 되돌아가는 설정: { $names }. 설정 파일에 넣거나 가정에 입력하세요.
 what-if-cost = 중단 최대 { $downtime }, 쓰기 유실 최대 { $count }건(클라이언트 하나의 { $time } 분량).
+    .count-only = 중단 최대 { $downtime }, 쓰기 유실 최대 { $count }건.
 what-if-cost-none = 중단과 쓰기 유실 모두 없음.
 what-if-cost-no-loss = 중단 최대 { $downtime }, 유실된 쓰기 없음.
 what-if-cost-unknown = 중단 최대 { $downtime }, 쓰기 유실은 알 수 없음.
@@ -472,6 +473,8 @@ what-if-link-impossible = 클러스터가 너무 크거나 지시어가 잘못�
 ## Client libraries
 
 what-if-option-without-client = 클라이언트 옵션을 쓰려면 먼저 클라이언트 라이브러리를 고르세요(명령줄에서는 --client).
+what-if-option-zero = Go 코드의 “{ $name }: -1”에 해당하는 결과입니다. go-redis에서 0은 기본값을 뜻하므로, 코드의 값이 0이라면 여기서는 이 옵션을 빼세요.
+what-if-option-deadline = maxTotalRetriesDuration={ $simulated } 기준의 결과입니다. 코드에서 이 값을 설정하지 않았다면 Jedis는 타임아웃에 시도 횟수를 곱한 값을 쓰므로, 여기에 maxTotalRetriesDuration={ $derived } 옵션을 추가하세요.
 what-if-client-no-writes = 장애가 없어도 { $client } 클라이언트가 { $node }에 쓰지 못합니다. 호출에 응답이 없습니다. 노드가 알리는 주소에 클라이언트가 접속할 수 있는지 확인하세요.
     .error = 장애가 없어도 { $client } 클라이언트가 { $node }에 쓰지 못합니다. 호출한 쪽이 받는 오류: { $error }
     .redirected = 클러스터를 지원하지 않는 클라이언트는 장애가 없어도 이 클러스터를 쓸 수 없습니다. 리다이렉션을 따르지 않아 { $node }에 대한 쓰기가 모두 “{ $error }” 오류로 실패합니다. 클러스터 클라이언트를 고르세요.
@@ -480,6 +483,8 @@ what-if-client-stuck = 복구 안 됨
     .sometimes = { $runs }회 중 { $count }회 복구 안 됨
 what-if-client-stays-down = 장애 { $total }가지 중 { $stuck }가지는 클러스터가 복구돼도 { $client } 클라이언트가 복구되지 않습니다
     .also = { $stuck }가지는 클러스터가 복구돼도 { $client } 클라이언트가 복구되지 않습니다
+what-if-cluster-slow = 장애 { $total }가지 중 { $slow }가지는 클러스터 복구에 { $time } 넘게 걸립니다
+what-if-client-slow = { $client } 클라이언트는 최대 { $time } 동안 쓰지 못합니다
 what-if-client-over-limit = { $client } 사용 시 장애 { $total }가지 중 { $over }가지가 한도를 넘습니다
 what-if-script-client-stuck = 장애가 없어도 스크립트 실행 후 클라이언트가 복구되지 않습니다
     .after-failure = 스크립트는 끝나지만, 일부 장애에서는 클러스터가 복구돼도 클라이언트가 복구되지 않습니다
@@ -511,7 +516,9 @@ what-if-failed-but-applied = 실패했지만 적용 { $count }건
     .summary = 호출한 쪽은 오류를 받았지만 적용된 쓰기: 실행당 최대 { $count }건.
 what-if-advice = 도움이 되는 클라이언트 옵션: { $options }. 이 옵션으로 시뮬레이션하면 복구되지 않거나 느렸던 { $total }가지 중 { $count }가지에서 { $time } 안에 복구됩니다.
     .caveat = 타임아웃된 쓰기도 적용됐을 수 있습니다.
-what-if-advice-none = 이 라이브러리에서 설정할 수 있는 타임아웃과 갱신 주기를 줄여도 시뮬레이션 결과가 나아지지 않았습니다. 다른 버전이나 라이브러리와 비교해 보세요.
+    .over-limit = 그래도 한도({ $time })는 넘습니다.
+    .duplicates = 이 라이브러리는 타임아웃 후 명령을 다시 보내므로, 마스터가 잠깐만 멈춰도 INCR이나 RPUSH가 두 번 적용될 수 있습니다.
+what-if-advice-none = 이 라이브러리에서 설정할 수 있는 타임아웃과 갱신 주기를 줄여도 시뮬레이션 결과가 충분히 나아지지 않았습니다. 다른 버전이나 라이브러리와 비교해 보세요.
 what-if-advice-running = 도움이 되는 클라이언트 옵션 찾기가 아직 끝나지 않았습니다.
 what-if-use-advice = 이 클라이언트 옵션 사용
 what-if-fix-client-remains = 클라이언트는 바뀌지 않으므로, 적용 후에도 { $count }가지 경우에는 클라이언트가 복구되지 않습니다.
