@@ -184,6 +184,7 @@ pub struct Session {
     pub past: Past,
     /// and the same for the other labs.
     histories: Histories,
+    recorder: undo::page_steps::Recorder,
     /// What leads to a lane that is not there yet.
     later: Option<Msg>,
     /// The question of a drill, while somebody practises.

@@ -27,6 +27,7 @@ mod geometry;
 mod gradable;
 mod gradebook;
 mod hashing;
+mod history;
 mod journeys;
 mod kept;
 mod labs;

@@ -42,6 +42,8 @@ pub(super) struct App {
     has_saved: bool,
     /// The query that was last put into the address.
     query: String,
+    /// Whether Back or Forward waits for its answer. Until then, the view is that of another entry.
+    is_returning: bool,
 }
 
 impl Component for App {
@@ -68,6 +70,7 @@ impl Component for App {
             bell: None,
             has_saved: false,
             query: String::new(),
+            is_returning: false,
         }
     }
 
@@ -190,6 +193,7 @@ impl App {
         match &msg {
             // Safari opens the clipboard and the keyboard only while the press is being handled.
             Msg::Copy(text) => return carry::copy_text(text),
+            Msg::Navigate(NavigationMsg::Return(..)) => self.is_returning = true,
             Msg::Prompt => browser::focus("cli"),
             Msg::Leave => self.farewell.take().into_iter().for_each(|wish| self.carry_out(wish)),
             Msg::Elsewhere { key, value } => {
@@ -233,7 +237,10 @@ impl App {
         let Some(parts) = self.parts.as_ref().filter(|_| self.kept.article.is_none()) else {
             return;
         };
-        if parts.navigation.query != self.query {
+        if self.is_returning && self.wire.is_waiting() {
+            return;
+        }
+        if std::mem::take(&mut self.is_returning) || parts.navigation.query != self.query {
             self.query.clone_from(&parts.navigation.query);
             carry::show_query(&self.query);
         }

@@ -4,7 +4,8 @@ use crate::port::ArticlePort;
 use crate::{browser, carry};
 use slotlab_seam::Response;
 use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::shelf::{LabId, ShelfMsg};
+use slotlab_seam::msg::navigation::NavigationMsg;
+use slotlab_seam::msg::shelf::LabId;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{DragEvent, Element, Event, KeyboardEvent, ResizeObserver};
@@ -44,7 +45,10 @@ const EVENTS: [(&str, Meaning); 9] = [
     }),
     ("pagehide", |_| Some(PageEvent::Msg(Msg::Leave))),
     ("visibilitychange", |_| browser::is_hidden().then_some(PageEvent::Msg(Msg::Leave))),
-    ("popstate", |_| Some(PageEvent::Msg(Msg::Shelf(ShelfMsg::Return(LabId(carry::lab()?)))))),
+    ("popstate", |_| {
+        let entry = NavigationMsg::Return(LabId(carry::lab()?), carry::asked());
+        Some(PageEvent::Msg(Msg::Navigate(entry)))
+    }),
     ("hashchange", |_| {
         // A step of the browser's history that was made here knows its lab.
         let link = carry::link().filter(|_| carry::lab().is_none())?;

@@ -6,6 +6,7 @@ pub(crate) mod layout;
 mod plan;
 mod project;
 mod simulation;
+mod snapshot;
 pub(crate) mod steps;
 mod transcript;
 pub(crate) mod view;

@@ -2,6 +2,7 @@
 
 mod growth;
 mod key_list;
+pub(crate) mod snapshot;
 pub(crate) mod view;
 
 use crate::app::context::Context;
@@ -33,6 +34,8 @@ pub(crate) struct Hashing {
     pub(crate) is_list_open: bool,
     /// The list's text; None if it is longer than [`MAX_SAVED_LIST`].
     text: Option<String>,
+    /// The text of a longer list, for Undo.
+    long_text: std::sync::Arc<str>,
     /// Parsed on first use, so that a saved list does not delay the first lab.
     list: std::cell::OnceCell<KeyList>,
 }
@@ -44,6 +47,7 @@ impl Default for Hashing {
             selected: 0,
             is_list_open: false,
             text: Some(String::new()),
+            long_text: Default::default(),
             list: Default::default(),
         }
     }
@@ -130,6 +134,7 @@ impl Hashing {
 
     fn set_list(&mut self, text: String, cx: &mut Context<'_>) {
         self.list = KeyList::parse(&text).into();
+        self.long_text = if MAX_SAVED_LIST < text.len() { text.as_str() } else { "" }.into();
         self.text = Some(text).filter(|text| text.len() <= MAX_SAVED_LIST);
         match self.text.as_deref() {
             None | Some("") => cx.effects.push(Wish::Forget(STORAGE_KEY.into())),

@@ -45,7 +45,10 @@ pub(crate) fn address(session: &Session) -> String {
     }
     match state.topic {
         Topic::Hash => pairs.push(("key", session.hashing.key().to_owned())),
-        Topic::Build => pairs.extend(session.builder.layout().to_pairs()),
+        Topic::Build => {
+            pairs.extend(session.builder.layout().to_pairs());
+            pairs.extend(session.builder.steps().map(|_| ("create", "steps".to_owned())));
+        }
         Topic::WhatIf => pairs.extend(session.what_if.address()),
         _ => pairs.extend(session.application_address()),
     }

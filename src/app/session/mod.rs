@@ -4,6 +4,7 @@ mod course;
 pub(crate) mod embed_source;
 mod features;
 mod files;
+mod history;
 mod lesson_lab;
 mod lesson_stage;
 mod lessons;

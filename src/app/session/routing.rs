@@ -30,6 +30,10 @@ use crate::words::Slot;
 impl Session {
     /// The next state.
     pub fn update(&mut self, msg: Msg) {
+        super::history::record(self, msg, Session::handle);
+    }
+
+    fn handle(&mut self, msg: Msg) {
         replay::before(self, &msg);
         let (before, is_frame) = (self.mark(&msg), matches!(msg, Msg::Frame { .. }));
         // It was an answer to the last press; the next one is about something else.
@@ -77,15 +81,7 @@ impl Session {
             return self.on_partition(step);
         }
         // These show the running cluster, which the builder's preview hides.
-        if matches!(
-            msg,
-            Msg::Console(_)
-                | Msg::Submit
-                | Msg::Say(_)
-                | Msg::Panel(Panel::Node)
-                | Msg::Undo
-                | Msg::Redo
-        ) {
+        if matches!(msg, Msg::Console(_) | Msg::Submit | Msg::Say(_) | Msg::Panel(Panel::Node)) {
             self.leave_builder();
         }
         match msg {
@@ -146,8 +142,8 @@ impl Session {
             Msg::Save => self.save(),
             Msg::Export => self.export(),
             Msg::Transcript => self.effects.push(Wish::Transcript),
-            Msg::Undo => self.undo(),
-            Msg::Redo => self.redo(),
+            Msg::Undo => super::history::undo(self),
+            Msg::Redo => super::history::redo(self),
             Msg::Act(action) => {
                 self.context().act(action);
             }
@@ -373,6 +369,8 @@ impl Session {
         match msg {
             NavigationMsg::Start(pairs, pace) => self.follow_address(&pairs, pace),
             NavigationMsg::Application(msg) => replay::on_application(self, msg),
+            NavigationMsg::Return(lab, pairs) => super::history::on_return(self, lab, &pairs),
+            NavigationMsg::UndoAction => super::history::undo_action(self),
             NavigationMsg::Replay(msg) => replay::on_replay(self, msg),
             NavigationMsg::View(view) => state.set_view(view),
             NavigationMsg::AsText(is_text) => state.is_text = is_text,

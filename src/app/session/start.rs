@@ -94,6 +94,7 @@ impl Session {
             moving: None,
             unfolded: None,
             past: Past::default(),
+            recorder: Default::default(),
             histories: Histories::default(),
             practice: None,
             drilled: 0,
@@ -169,6 +170,10 @@ impl Session {
             }
             (Some(Topic::WhatIf), _) => self.what_if.follow_address(pairs),
             _ => self.application.follow_address(pairs),
+        }
+        if topic == Some(Topic::Build) && value("create").is_some() {
+            use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
+            self.take(Msg::Build(BuildMsg::Steps(CreateStepsMsg::OfLayout)));
         }
         if let Some(name) = value("server").filter(|_| topic != Some(Topic::Build)) {
             self.start_on(name);

@@ -10,12 +10,15 @@ use crate::app::undo::history::{Transition, UndoStep, UndoToast};
 use crate::app::undo::user_action::Deed;
 use crate::compose::labs::LABS;
 use crate::seam::msg::Msg;
+use crate::seam::msg::navigation::NavigationMsg;
 use crate::timeline::LaneId;
 
 impl Session {
     /// What runs, before a message; frames are no deed.
     pub(crate) fn mark(&self, msg: &Msg) -> Option<RunMark> {
         let may = !matches!(msg, Msg::Frame { .. } | Msg::Resized { .. } | Msg::Undo | Msg::Redo);
+        let may = may
+            && !matches!(msg, Msg::Navigate(NavigationMsg::UndoAction | NavigationMsg::Return(..)));
         let may = may && !matches!(msg, Msg::Class(step) if !step.is_deed());
         self.run.as_ref().filter(|_| may).map(|run| run.mark())
     }
@@ -76,7 +79,7 @@ impl Session {
     fn switched(&mut self, to: LaneId, from: LaneId, life: u64) {
         let before = match self.past.done.last() {
             Some(UndoStep { deed: Deed::Switched(_), way: Transition::Lane { to, .. } })
-                if self.past.undone.is_empty() =>
+                if self.past.can_extend() =>
             {
                 Some(*to)
             }
@@ -98,7 +101,7 @@ impl Session {
     /// Notes that the files are no longer `before`. What is written into one file in one go is one deed.
     pub(super) fn changed_files(&mut self, deed: Deed, before: Workbench) {
         let goes_on = matches!(deed, Deed::Edited(_)) && self.past.last() == Some(&deed);
-        if goes_on && self.past.undone.is_empty() {
+        if goes_on && self.past.can_extend() {
             return self.shelf.touch();
         }
         self.did(deed, Transition::Files(Box::new(before.desk())));
@@ -191,6 +194,7 @@ impl Session {
     pub(super) fn came_from(&mut self, before: Spot) {
         if !self.past.has_work() {
             self.past.done.clear();
+            self.past.page.done.clear();
             self.did(Deed::Opened, Transition::Spot(before));
         }
     }
@@ -218,7 +222,9 @@ impl Session {
     pub(super) fn must_wait(&mut self, msg: &Msg) -> bool {
         let lane = match msg {
             Msg::Lane(lane) => Some(*lane),
-            Msg::Undo => self.past.way_back().and_then(Transition::lane),
+            Msg::Undo | Msg::Navigate(NavigationMsg::UndoAction) => {
+                self.past.way_back().and_then(Transition::lane)
+            }
             Msg::Redo => self.past.way_forth().and_then(Transition::lane),
             _ => return false,
         };

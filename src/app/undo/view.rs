@@ -3,6 +3,7 @@
 pub use slotlab_seam::view::undo::{Toast, Undo};
 
 use super::history::UndoToast;
+use super::page_steps::{Depth, PageStep};
 use super::user_action::Deed;
 use crate::app::Session;
 use crate::app::controls::slot_migration::Arrival;
@@ -21,7 +22,31 @@ pub fn draw(session: &Session) -> Undo {
     let replay = || word(session.page.lang, "card-replay");
     let is_open = session.replays.comparison.is_some();
     let redo = session.replays.undone.last().map(|_| replay()).or(redo.filter(|_| !is_open));
-    Undo { undo: is_open.then(replay).or(undo), redo, toast }
+    let (steps, depth) = (&session.past.page, depth(session));
+    let named = |step| page_step(session.page.lang, step);
+    Undo {
+        undo: steps.last(depth).map(named).or(is_open.then(replay)).or(undo),
+        redo: steps.next(depth).map(named).or(redo),
+        toast,
+    }
+}
+
+/// How many steps of the lab and of its replay can be undone.
+pub(crate) fn depth(session: &Session) -> Depth {
+    let replays = &session.replays;
+    (session.past.done.len(), replays.earlier.len() + usize::from(replays.comparison.is_some()))
+}
+
+fn page_step(lang: Lang, step: &PageStep) -> String {
+    let (before, after) = (step.before.location, step.after.location);
+    let (id, name) = if before.topic != after.topic {
+        ("deed-navigated", after.topic.label())
+    } else if before.view != after.view {
+        ("deed-navigated", after.view.label())
+    } else {
+        ("deed-changed-topic", after.topic.label())
+    };
+    text(lang, id, &[("name", word(lang, name).into())])
 }
 
 /// What was done, in a sentence.
@@ -141,7 +166,7 @@ fn arrived(session: &Session, Arrival { slots, from, to, keys }: &Arrival) -> To
     let says = text(session.page.lang, "toast-arrived", &args);
     let is_last =
         matches!(session.past.last(), Some(Deed::Slots { slots: own, .. }) if own == slots);
-    if is_last {
+    if is_last && session.past.can_extend() {
         undo(session.page.lang, says)
     } else {
         Toast { says, button: String::new(), keys: "", msg: Msg::Undo }

@@ -7,6 +7,7 @@ mod error;
 mod link;
 mod options;
 mod scripts;
+pub(crate) mod snapshot;
 pub(crate) mod source;
 mod task;
 pub(crate) mod view;
@@ -329,6 +330,10 @@ impl WhatIf {
         omitted.retain(|other| *other != name);
         self.options.set(link::OMITTED, &omitted.join(","));
         self.options.set(name, value);
+        self.save_options(cx);
+    }
+
+    fn save_options(&self, cx: &mut Context<'_>) {
         if self.options.is_empty() {
             cx.effects.push(Wish::Forget(STORAGE_KEY.into()));
         } else {

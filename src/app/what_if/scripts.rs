@@ -85,7 +85,7 @@ impl ScriptChoice<'_> {
 }
 
 /// What the user has typed, by storage key.
-#[derive(Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct Scripts(BTreeMap<String, String>);
 
 impl Scripts {
@@ -96,6 +96,17 @@ impl Scripts {
             Some(text) => _ = self.0.insert(key.into(), text.into()),
             None => _ = self.0.remove(key),
         }
+    }
+
+    /// Takes over all scripts, and stores those that differ.
+    pub(super) fn replace(&mut self, other: &Scripts, effects: &mut Effects) {
+        for key in self.0.keys().filter(|key| !other.0.contains_key(*key)) {
+            effects.push(Wish::Forget(key.clone()));
+        }
+        for (key, text) in other.0.iter().filter(|(key, text)| self.0.get(*key) != Some(text)) {
+            effects.persist(key, text);
+        }
+        self.clone_from(other);
     }
 
     pub(super) fn edited(&self, choice: ScriptChoice<'_>) -> Option<&str> {

@@ -13,6 +13,12 @@ use serde::{Deserialize, Serialize};
 pub enum NavigationMsg {
     /// The page has started, with these pairs behind the `?` of its address and this stored pace.
     Start(Vec<(String, String)>, NarrationPace),
+    /// The browser's Back or Forward has led to this lab, with these pairs behind the `?`.
+    Return(super::shelf::LabId, Vec<(String, String)>),
+    /// Undoes the last change of the lab, even if the topic or the view has changed since.
+    UndoAction,
+    /// Creates the missing configuration files as copies of an existing one, each with its own port.
+    CopyConf,
     /// Chooses the client library or its options.
     Application(ApplicationMsg),
     /// Opens or controls a replay.

@@ -133,6 +133,11 @@ impl EngineLink {
         if typed_since { Vec::new() } else { std::mem::take(&mut self.held) }
     }
 
+    /// Whether something that the user did has no answer yet.
+    pub fn is_waiting(&self) -> bool {
+        self.waits_for(&[Sent::Letter, Sent::Entry, Sent::Act])
+    }
+
     fn waits_for(&self, kinds: &[Sent]) -> bool {
         self.sent.iter().any(|sent| kinds.contains(sent))
     }

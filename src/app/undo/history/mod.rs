@@ -6,6 +6,7 @@
 
 pub(crate) mod saved;
 
+use super::page_steps::PageSteps;
 use super::user_action::Deed;
 use crate::app::controls::slot_migration::Arrival;
 use crate::app::labs::editor::BenchSnapshot;
@@ -85,6 +86,8 @@ pub enum UndoToast {
 pub struct Past {
     pub(crate) done: Vec<UndoStep>,
     pub(crate) undone: Vec<UndoStep>,
+    /// The changes of topic, view and settings between those steps.
+    pub(crate) page: PageSteps,
     /// What is said of it, since when, in milliseconds on the wall.
     pub(crate) said: Option<(UndoToast, u64)>,
     /// Where that is kept which was undone when the last deed was done.
@@ -96,7 +99,7 @@ const SAID_MS: u64 = 12_000;
 /// and where it takes room from what is told. The button for it stays in sight.
 const SAID_SHORT_MS: u64 = 5_000;
 /// So many steps can be taken back.
-const MOST_STEPS: usize = 200;
+pub(crate) const MOST_STEPS: usize = 200;
 
 impl Past {
     pub(crate) fn of(done: Vec<UndoStep>, undone: Vec<UndoStep>) -> Past {
@@ -122,6 +125,10 @@ impl Past {
     /// The lane of what had been taken back before the deed that was just done.
     pub fn kept(&self) -> Option<LaneId> {
         self.kept.filter(|_| self.said() == Some(UndoToast::Done))
+    }
+    /// Whether the last step may still grow: nothing was undone, and the page has not changed since.
+    pub(crate) fn can_extend(&self) -> bool {
+        self.undone.is_empty() && self.page.last((self.done.len(), 0)).is_none()
     }
     pub(crate) fn way_back(&self) -> Option<&Transition> {
         self.done.last().map(|step| &step.way)
@@ -196,6 +203,8 @@ impl Past {
         self.done.push(step);
         let extra = self.done.len().saturating_sub(MOST_STEPS);
         self.done.drain(..extra);
+        self.page.undone.clear();
+        self.page.done.iter_mut().for_each(|it| it.depth.0 = it.depth.0.saturating_sub(extra));
         self.said = Some((UndoToast::Done, date));
     }
 
