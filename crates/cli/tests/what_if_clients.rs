@@ -302,3 +302,11 @@ fn writes_that_arrive_soon_after_the_client_has_recovered_are_counted() {
     assert!(Some(6000) < case["client_downtime_ms"]["min"].as_u64(), "{case}");
     assert!(Some(5) <= case["failed_but_applied_writes"]["min"].as_u64(), "{case}");
 }
+
+#[test]
+fn latency_does_not_hide_a_stalled_call() {
+    let script = during("pause-writes.sh", "redis-cli -p 7002 client pause 3000 write\nsleep 4\n");
+    let (_, all) = result(&format!("check --seeds 1 {script} --client lettuce --latency 150"));
+    let downtime = all["undisturbed"]["client_downtime_ms"]["max"].as_u64();
+    assert!(downtime.is_some_and(|it| (3000..4000).contains(&it)), "{downtime:?}");
+}

@@ -16,6 +16,8 @@ use std::collections::BTreeMap;
 const STALL: Millis = Millis(250);
 /// The one-way trips of a call that loads the slot map, connects and is redirected.
 const MAX_TRIPS: u64 = 20;
+/// Those of one attempt that connects.
+const MAX_ATTEMPT_TRIPS: u64 = 4;
 /// The writes of this period before a fault show which keys share a shard.
 const LOOKBACK: Millis = Millis::from_s(60);
 
@@ -112,10 +114,14 @@ impl World {
 
     fn is_affected(&self, call: &Operation) -> bool {
         let latency = self.latency();
-        let limit = STALL.micros() + MAX_TRIPS * (latency.base_us + latency.jitter_us);
+        let limit = |trips: u64| STALL.micros() + trips * (latency.base_us + latency.jitter_us);
+        let has_stalled = |attempt: &Attempt| {
+            let end = attempt.response.as_ref().map_or(self.now, |(at, _)| *at);
+            limit(MAX_ATTEMPT_TRIPS) < end.micros_since(attempt.started_at)
+        };
         matches!(call.outcome, Outcome::Rejected | Outcome::Unknown)
-            || call.attempts.iter().any(has_failed)
-            || limit < call.ended_at.unwrap_or(self.now).micros_since(call.started_at)
+            || call.attempts.iter().any(|it| has_failed(it) || has_stalled(it))
+            || limit(MAX_TRIPS) < call.ended_at.unwrap_or(self.now).micros_since(call.started_at)
     }
 }
 
