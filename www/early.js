@@ -60,7 +60,7 @@ function type(line) {
 export function handOver() {
   const { activeElement } = document;
   // What was pressed decides for itself where the focus goes.
-  const focused = first.contains(activeElement) && !activeElement.matches('.noted') && activeElement;
+  const focused = first.contains(activeElement) && !activeElement.matches(field ? '.noted, #first' : '.noted') && activeElement;
   first.remove();
   if (first.owed.length) ignoreDrumming();
   inTurn([...first.owed.map((act) => () => makeUpFor(act)), () => {

@@ -18,7 +18,8 @@
   root.lang = (chosen('lang') ?? navigator.language).startsWith('ko') ? 'ko' : 'en';
   root.dataset.theme = chosen('theme') ?? (matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
 
-  const isNew = !framed && !location.hash && !asked.has('topic') && !asked.has('view') && !Object.keys(kept).some((key) => /^slotlab\.(saved\.lab\.|lab\.|open|files)/.test(key));
+  const isNew = !framed && !location.hash && !['topic', 'view', 'client', 'server', 'course'].some((name) => asked.has(name))
+    && !Object.keys(kept).some((key) => /^slotlab\.(saved\.lab\.|lab\.|open|files|tools)/.test(key));
   const screen = document.getElementById(`screen-${root.lang}`);
   first.classList.toggle('other', !isNew);
   // Noted here, since modules come later than the screen; www/early.js does them in this order.
@@ -54,13 +55,7 @@
     stage.append(drawn.content);
     // The policy allows no style attribute, but a script may set a style.
     for (const placed of first.querySelectorAll('[data-style]')) placed.style.cssText = placed.dataset.style;
-    // What stands at the far edge stays there.
-    const shift = (at, room, now) => (room / 2 < at ? now - room : 0);
-    for (const { style } of stage.querySelectorAll('.stage-tool')) {
-      const { e, f } = new DOMMatrix(style.transform);
-      style.translate = `${shift(e, drawn.dataset.width, width)}px ${shift(f, drawn.dataset.height, height)}px`;
-    }
-    // As the living page does (`has_a_desk` in ui/kit/src/browser.rs): one may type at once.
-    if (top === self && matchMedia('(pointer: fine)').matches) first.querySelector('input').focus({ preventScroll: true });
+    // So that a letter can start a command.
+    if (top === self) first.focus({ preventScroll: true });
   }
 }

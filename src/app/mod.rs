@@ -20,6 +20,7 @@ pub(crate) mod lessons;
 pub(crate) mod narration;
 pub(crate) mod navigation;
 pub(crate) mod playback;
+pub(crate) mod playground;
 pub(crate) mod replay;
 pub(crate) mod requests;
 pub(crate) mod run;
@@ -123,6 +124,7 @@ pub struct Session {
     /// What of the page is open, its language and theme.
     pub page: Page,
     pub(crate) navigation: navigation::Navigation,
+    tools: playground::Tools,
     hashing: hashing::Hashing,
     pub(crate) builder: builder::Builder,
     pub(crate) what_if: what_if::WhatIf,

@@ -17,14 +17,14 @@ async function waiting(open, options) {
   let come;
   const coming = new Promise((resolve) => { come = resolve; });
   const prepare = (context) => context.route(/\.wasm$|\/early\./, (route) => coming.then(() => route.continue()));
-  const page = await open({ ...options, prepare, waitUntil: 'commit' });
+  const page = await open({ allTools: false, ...options, prepare, waitUntil: 'commit' });
   await page.locator('html[data-theme]').waitFor({ state: 'attached' });
   return [page, () => { come(); return page.locator('#first').waitFor({ state: 'detached' }); }];
 }
 
 const looks = (page) => page.evaluate(() => [
   document.querySelector('.app').innerText.split('\n').filter((line) => line.length > 25),
-  ...[...document.querySelectorAll('.stage .node, .steps .btn, .stage-tool, .line input')].map((part) => {
+  ...[...document.querySelectorAll('.stage .node, .tour-button, .course-offer, .line input')].map((part) => {
     const { x, y, width } = part.getBoundingClientRect();
     return [x, y, width];
   }),
@@ -46,10 +46,10 @@ for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
 test('the first screen waits for no text that comes later', async ({ open }) => {
   for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
     const prepare = (context) => context.route('**/*-later.*', () => {});
-    const page = await open({ viewport, locale, prepare, waitUntil: 'commit' });
+    const page = await open({ viewport, locale, prepare, allTools: false, waitUntil: 'commit' });
     await page.locator('#app .stage .node').first().waitFor();
     await page.locator('#first').waitFor({ state: 'detached' });
-    await page.locator('.steps .btn').first().click();
+    await page.locator('.tour-button').first().click();
     await page.locator('.answer', { hasText: 'OK' }).waitFor();
   }
 });
@@ -118,6 +118,14 @@ test('who comes for another cluster is not shown the first one meanwhile', async
   check(await page.getByText('7001').isHidden() && await page.getByRole('progressbar').isVisible(), 'it is');
   check(await page.getByText('Loading the cluster').isVisible(), 'nothing says what one waits for');
   await arrive();
+});
+
+test('a visitor with All tools is not shown a layout that would then shift', async ({ open }) => {
+  const [page, arrive] = await waiting(open, { allTools: true });
+  await page.getByText('Loading the cluster').waitFor();
+  check(await page.locator('#first .app').count() === 0, 'the screen without tools is shown');
+  await arrive();
+  await page.locator('.transport').waitFor();
 });
 
 test('a frame shows the true picture of its lab before it is wanted', async ({ open }) => {

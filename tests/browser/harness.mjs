@@ -35,7 +35,8 @@ export function needsChromium(what) {
 /**
  * Playwright's `test` with the fixture `open`. `open(options)` gives a new page in a context of
  * its own: `path` after the address, `init` to run in the page first, `prepare(context)`, `waitUntil`, whether it `installs`,
- * the narration's stored `pace` (null for a first visit, which waits for Next), and what Playwright's newContext takes.
+ * the narration's stored `pace` (null for a first visit, which waits for Next), whether `allTools` is stored (false for a
+ * first visit), and what Playwright's newContext takes.
  */
 export const test = base.extend({
   open: openFixture,
@@ -87,7 +88,7 @@ async function firefoxFixture({}, use) {
 async function openFixture({ browser, actionTimeout }, use, testInfo) {
   const contexts = [];
   const complaints = [];
-  const open = async ({ init, prepare, path = '', waitUntil = 'load', installs = false, pace = 'quick', ...options } = {}) => {
+  const open = async ({ init, prepare, path = '', waitUntil = 'load', installs = false, pace = 'quick', allTools = true, ...options } = {}) => {
     ['hasTouch', 'reducedMotion'].filter((name) => options[name]).forEach(needsChromium);
     const context = await browser.newContext({ viewport: desktop, locale: 'en-US', ...options });
     contexts.push(context);
@@ -101,6 +102,7 @@ async function openFixture({ browser, actionTimeout }, use, testInfo) {
         try { if (window === top) localStorage['slotlab.pace'] ??= name; } catch { /* The page then goes step by step. */ }
       }, pace);
     }
+    if (allTools) await context.addInitScript(rememberAllTools);
     if (init) {
       await context.addInitScript(init);
     }
@@ -120,6 +122,11 @@ async function openFixture({ browser, actionTimeout }, use, testInfo) {
   if (logged.length || testInfo.status !== testInfo.expectedStatus) await keepEvidence(contexts, testInfo.title);
   await Promise.all(contexts.map((context) => context.close()));
   check(logged.length === 0, `the page complained:\n${logged.join('\n')}`);
+}
+
+/** Runs in the page before it starts, as if "All tools" had been pressed on an earlier visit. */
+export function rememberAllTools() {
+  try { if (window === top) localStorage['slotlab.tools'] = 'all'; } catch { /* Without storage the tools stay hidden. */ }
 }
 
 /** Runs in the page. Without a font, two syllables are drawn as the same box. macOS and Windows always have one. */

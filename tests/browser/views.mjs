@@ -45,7 +45,7 @@ test('on a first visit the failover advances by Next', async ({ open }) => {
   const page = await open({ pace: null });
   await ready(page);
   await press(page, '7001', 'k');
-  const isWaiting = async () => await page.locator('.pace .btn').isVisible() && await button(page, 'Play (Space)').isVisible();
+  const isWaiting = async () => await button(page, 'Next').isVisible() && await button(page, 'Play (Space)').isVisible();
   const titles = new Set();
   while (await becomes(async () => await story(page).isVisible() || await isWaiting()) && !await story(page).isVisible()) {
     titles.add(await page.locator('.telling h2').textContent());

@@ -5,7 +5,7 @@ import { check, desktop, phone, screenshot, test } from './harness.mjs';
 import { button, checkPace, clock, inFocus, nodeIs, ready, story, watchChapters } from './learner.mjs';
 
 const frame = { width: 720, height: 480 };
-const step = (page) => page.locator('.steps .cur button');
+const step = (page) => page.locator('.tour-button');
 
 /** One goes on with Tab until it has the focus. */
 async function tabTo(page, selector) {
@@ -31,14 +31,14 @@ const walks = {
     options: { viewport: desktop, locale: 'en-US' },
     write: (page) => step(page).click(),
     kill: (page) => step(page).click(),
-    read: (page) => story(page).locator('.still button').click(),
+    read: (page) => step(page).click(),
     other: '한국어',
   },
   'a finger on a phone': {
     options: { viewport: phone, locale: 'ko-KR', hasTouch: true, isMobile: true },
     write: (page) => step(page).tap(),
     kill: (page) => step(page).tap(),
-    read: (page) => story(page).locator('.still button').tap(),
+    read: (page) => step(page).tap(),
     other: 'English',
   },
   'a keyboard in a frame': {

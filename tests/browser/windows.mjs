@@ -123,7 +123,7 @@ for (const [name, viewport] of Object.entries({ desktop, phone })) {
     const page = await open({ viewport, init: count });
     await ready(page);
     const before = await places(page);
-    await page.locator('.steps .cur button').click();
+    await page.locator('.tour-button').click();
     await page.locator('.steps .done').waitFor({ state: 'attached' });
     check(await places(page) === before, `after a write:\n${before}\n${await places(page)}`);
     await press(page, '7001', 'k');

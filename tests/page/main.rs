@@ -42,6 +42,7 @@ mod operator;
 mod password;
 mod paste;
 mod plain_driver;
+mod playground;
 mod presented;
 mod released;
 mod reloaded;

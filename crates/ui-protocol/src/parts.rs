@@ -128,6 +128,7 @@ macro_rules! with_extra_parts {
     ($make:ident) => {
         $make! {
             application: Option<view::application::ApplicationView>,
+            playground: Option<view::playground::PlaygroundView>,
             offers: view::application::ApplicationOffers,
             replay: Option<view::replay::ReplayView>,
             flagged_writes: view::writes::FlaggedWrites

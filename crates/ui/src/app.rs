@@ -175,7 +175,7 @@ impl App {
         let is_free = self.parts.iter().all(|it| it.outline.dialog.is_none());
         // Who is busy on the first screen stays there until it is handed over (www/early.js).
         if is_free && browser::has_a_desk() && !browser::is_on("#first *, .dialog *") {
-            browser::focus("cli");
+            browser::focus_on("#cli:not(.hides-console *)");
         }
         if self.kept.article.is_some() {
             let (opened, heard) = (link.callback(PageEvent::Door), link.callback(PageEvent::Asked));

@@ -22,7 +22,7 @@ use crate::menu::NodeMenu;
 use crate::more::More;
 use crate::navigation::NavigationBar;
 use crate::opening::OpeningDialog;
-use crate::parts::Parts;
+use crate::parts::{Parts, use_extra_parts};
 use crate::paste::PasteDialog;
 use crate::pieces::take_after;
 use crate::rail::RailView;
@@ -39,9 +39,11 @@ use slotlab_seam::page::{Dialog, Panel, Panels, Topic};
 use slotlab_seam::say::word;
 use slotlab_seam::view::navigation::{NavigationView, SideTab};
 use slotlab_seam::view::outline::Outline;
+use slotlab_seam::view::playground::PlaygroundView;
 use slotlab_seam::view::steps::StepStatus;
 use slotlab_ui_stage::what_if::WhatIfPanel;
 use slotlab_ui_story::replay::ReplayPanel;
+use slotlab_ui_story::tour_bar::TourBar;
 use yew::prelude::*;
 
 /// The elements that are measured or painted on.
@@ -74,7 +76,8 @@ pub struct ScreenProps {
 /// The screen.
 #[component]
 pub fn Screen(props: &ScreenProps) -> Html {
-    let mut all = layout(props);
+    let extra = use_extra_parts();
+    let mut all = layout(props, (*extra.playground).as_ref());
     if let Some(mut kept) = props.pieces {
         take_after(&mut all, &mut kept);
     }
@@ -82,7 +85,7 @@ pub fn Screen(props: &ScreenProps) -> Html {
 }
 
 /// How many components it has while no dialog is open.
-pub(super) const PIECES: usize = 13;
+pub(super) const PIECES: usize = 14;
 
 /// Within it, terms explain themselves.
 pub(super) fn with_terms(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner: Html) -> Html {
@@ -91,12 +94,16 @@ pub(super) fn with_terms(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner:
     html! { <ContextProvider<Glossary> {context}>{ inner }</ContextProvider<Glossary>> }
 }
 
-pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps) -> Html {
+pub(super) fn layout(
+    ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps,
+    playground: Option<&PlaygroundView>,
+) -> Html {
     let Outline { lang, theme, open, ref article, .. } = *parts.outline;
     let navigation = &parts.navigation;
     let class = classes!(
         classes(&parts.outline),
         layout_classes(navigation),
+        playground.map(playground_classes),
         parts.diagram.is_some().then_some("has-diagram")
     );
     html! {
@@ -110,14 +117,7 @@ pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenPro
             if !navigation.tabs.is_empty() { <SideTabs {navigation} {lang} {on_msg} /> }
             <RailView open={open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} />
             <div class="scene"><div class="set">
-                if parts.what_if.is_some() {
-                    <WhatIfPanel view={&parts.what_if} task={article.as_ref().map(|article| article.task.clone())} {lang} {on_msg} />
-                } else {
-                    <Lead drafting={parts.outline.drafting} has_assignment={parts.outline.has_assignment} class={&parts.class} hashing={parts.hashing.clone()}
-                    builder={parts.builder.clone()} hints={parts.hints.clone()} pace={navigation.pace.filter(|_| article.is_none())}
-                    task={article.as_ref().map(|article| article.task.clone())} guest={&parts.guest} advice={&parts.advice} telling={&parts.telling} card={&parts.card} steps={&parts.steps} partition={&parts.partition} caption={&parts.caption} {lang} {on_msg} />
-                }
-                <ToastView undo={&parts.undo} {on_msg} />
+                { text_column(parts, on_msg) }
                 if !navigation.shows(SideTab::Text) { <p class="step-line" role="status">{ current_step(parts) }</p> }
                 <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
                     if parts.diagram.is_some() {
@@ -134,8 +134,8 @@ pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenPro
             <InspectorView open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
             if let Some(list) = &*parts.key_list { <KeyListPanel list={list.clone()} {lang} {on_msg} /> }
             <ChapterRow chapters={&parts.chapters} bar={parts.moment.bar} {lang} {on_msg} />
-            <TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={&parts.moment} {lang}
-                track={places.track.clone()} {on_msg} />
+            <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={&parts.moment} {lang}
+                track={places.track.clone()} {on_msg} /></div>
             if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} {on_msg} /> }
             <ConsoleView console={&parts.console} {lang} {on_msg} />
             <Notice notice={&parts.notice} {lang} {on_msg} />
@@ -145,6 +145,29 @@ pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenPro
             }
         </div>
     }
+}
+
+fn text_column(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+    let (Outline { lang, article, .. }, navigation) = (&*parts.outline, &parts.navigation);
+    let lang = *lang;
+    html! {
+        <div class="text-column">
+            if parts.what_if.is_some() {
+                <WhatIfPanel view={&parts.what_if} task={article.as_ref().map(|article| article.task.clone())} {lang} {on_msg} />
+            } else {
+                <Lead drafting={parts.outline.drafting} has_assignment={parts.outline.has_assignment} class={&parts.class} hashing={parts.hashing.clone()}
+                builder={parts.builder.clone()} hints={parts.hints.clone()} pace={navigation.pace.filter(|_| article.is_none())}
+                task={article.as_ref().map(|article| article.task.clone())} guest={&parts.guest} advice={&parts.advice} telling={&parts.telling} card={&parts.card} steps={&parts.steps} partition={&parts.partition} caption={&parts.caption} {lang} {on_msg} />
+            }
+            <ToastView undo={&parts.undo} {on_msg} />
+            <TourBar is_narrating={parts.telling.is_some()} {lang} {on_msg} />
+        </div>
+    }
+}
+
+fn playground_classes(view: &PlaygroundView) -> Classes {
+    let hidden: Classes = view.hidden.iter().map(|group| group.hidden_class()).collect();
+    classes!("playground", (!view.has_all_tools).then_some("few-tools"), hidden)
 }
 
 /// The dialog that is open.
@@ -208,7 +231,9 @@ fn dialog(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
 /// To the button of the first steps or of a lesson that is next. Where there is none, the style sheet hides the link.
 fn to_next_step(event: MouseEvent) {
     event.prevent_default();
-    browser::focus_on(".first .cur .btn, .next-step .btn, .class .on .pri, .pace .btn");
+    browser::focus_on(
+        ".tour-button, .first .cur .btn, .next-step .btn, .class .on .pri, .pace .btn",
+    );
 }
 
 fn classes(outline: &Outline) -> Classes {

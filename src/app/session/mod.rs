@@ -14,4 +14,5 @@ mod replay;
 mod routing;
 mod saving;
 pub mod start;
+mod tools;
 mod undo;

@@ -35,6 +35,7 @@ impl Session {
 
     fn handle(&mut self, msg: Msg) {
         replay::before(self, &msg);
+        super::tools::before(self, &msg);
         let (before, is_frame) = (self.mark(&msg), matches!(msg, Msg::Frame { .. }));
         // It was an answer to the last press; the next one is about something else.
         if before.is_some() && self.notice == Some(Notice::NothingAhead) {
@@ -59,6 +60,7 @@ impl Session {
         self.steps.look(self.run.as_ref());
         self.look_at_class();
         self.classroom().sync_desk();
+        super::tools::after(self);
         self.console().keep_detour(is_frame);
         self.navigation.sync(self.run.as_ref(), &self.playback, &self.page, &self.class);
     }
@@ -375,6 +377,7 @@ impl Session {
             NavigationMsg::View(view) => state.set_view(view),
             NavigationMsg::AsText(is_text) => state.is_text = is_text,
             NavigationMsg::Requests(msg) => state.requests.update(msg, self.run.as_ref()),
+            NavigationMsg::AllTools(is_on) => self.tools.show_all(is_on, &mut self.effects),
             NavigationMsg::Tab(tab) => state.front = tab,
             NavigationMsg::Slot(slot) => state.slot = Slot::new(slot),
             NavigationMsg::Event(id) => state.event = id.map(EntryId),

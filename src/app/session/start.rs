@@ -22,6 +22,7 @@ use crate::app::lessons::{Class, ClassMsg};
 use crate::app::narration::current_story::ToldStory;
 use crate::app::playback::state::Playback;
 use crate::app::playback::zoom::Lens;
+use crate::app::playground::Tools;
 use crate::app::sharing::article_script;
 use crate::app::sharing::article_script::{ANSWER_US, CALM_US, REPLAY};
 use crate::app::storage::open_lab::Open;
@@ -62,6 +63,7 @@ impl Session {
             wiped: None,
             page,
             navigation: Default::default(),
+            tools: Tools::default(),
             hashing: Hashing::default(),
             builder: Builder::default(),
             what_if: WhatIf::default(),
@@ -122,6 +124,7 @@ impl Session {
         }
         let mut session = Session::empty(page, Shelf::new(kept));
         session.storage = Storage::new(&kept.always, kept.luck);
+        session.tools = Tools::restore(kept);
         session.hashing = Hashing::restore(kept);
         session.builder = Builder::restore(kept);
         session.what_if = WhatIf::restore(kept);

@@ -220,12 +220,14 @@ pub fn of(session: &Session) -> View {
 
 /// The parts of the page that `view`, the session's [`View`], has no field for.
 pub fn extra(session: &Session, view: &View) -> ExtraView {
-    let Some(run) = &session.run else { return ExtraView::default() };
+    let playground = crate::app::playground::view::draw(session, view);
+    let Some(run) = &session.run else { return build::build!(ExtraView { playground }) };
     let comparison = session.replays.comparison.as_ref().filter(|_| session.offers_replay());
     build::build!(ExtraView {
         application: session
             .shows_application()
             .then(|| application::view::panel::draw(session, run)),
+        playground,
         offers: application::view::panel::offers(session),
         replay: comparison.and_then(|it| replay::view::draw(session, it)),
         flagged_writes: timeline::writes::flagged(&view.timeline, session.page.lang, run),

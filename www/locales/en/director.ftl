@@ -84,7 +84,7 @@ card-client = Try your client library
 card-replay = Replay with one change
 card-copy = Copy text
 card-again = Watch again
-card-still-there = Still there?
+card-still-there = Did your key survive?
 card-run = Run
 
 ## What interrupts a screen reader

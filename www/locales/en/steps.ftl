@@ -25,7 +25,7 @@ step-kill-says = { $replicas ->
   }
 step-see = See who takes over
 step-see-waits = The other nodes detect the failure, agree and vote.
-step-see-reads = { $successor } took over. Is the key still there?
+step-see-reads = { $successor } took over. Did your key survive?
 step-run = Run
 step-kill-button = Kill { $master }
 step-done = done
@@ -34,3 +34,16 @@ step-connect = First connect from a container that resolves the hostnames
 step-log-in = First connect with the password
 steps-more = What else to try
 steps-lessons = Continue with a lesson
+steps-course = Continue with the course
+steps-next = Next step
+steps-welcome =
+    A Redis Cluster,
+    simulated in your browser
+steps-cluster =
+    { $masters ->
+        [3] Three
+       *[other] { $masters }
+    } [masters](master) share all keys, and each has a [replica](replica) ready to take over.
+all-tools = All tools
+type-a-command = Type a command
+application-to-options = Options

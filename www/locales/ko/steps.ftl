@@ -30,3 +30,12 @@ step-connect = 먼저 서버 이름을 아는 컨테이너 안에서 접속하�
 step-log-in = 먼저 비밀번호로 접속하기
 steps-more = 더 해 볼 것
 steps-lessons = 학습으로 이어 가기
+steps-course = 코스로 이어서 배우기
+steps-next = 다음 단계
+steps-welcome =
+    브라우저에서 다뤄 보는
+    Redis Cluster 시뮬레이터
+steps-cluster = [마스터](master) { $masters }개가 모든 키를 나누어 맡고, 마스터마다 장애 시 역할을 이어받을 [레플리카](replica)가 있습니다.
+all-tools = 모든 도구
+type-a-command = 명령 입력
+application-to-options = 옵션

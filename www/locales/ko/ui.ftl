@@ -6,7 +6,7 @@ brand = Slotlab
 server-version = 서버 버전
     .hint = 버전을 바꾸면 랩을 처음부터 다시 시작합니다. 지금의 실행은 보관됩니다.
 server-mixed = 여러 버전
-server-by-tag = 이미지 태그대로
+server-by-tag = 이미지 태그의 버전
 server-unknown = “{ $name }” 서버는 시뮬레이션하지 않습니다. { $all } 중에서 고르세요.
 page-title = Slotlab: 브라우저에서 실행하는 Redis Cluster
 skip-to-stage = 클러스터 화면으로 건너뛰기
@@ -16,7 +16,7 @@ virtual-time = 가상 시간
 transport = 재생 조작
 go-start = 처음으로 (Home)
 go-play = 재생 (Space)
-go-pause = 멈춤 (Space)
+go-pause = 일시 정지 (Space)
 go-next = 다음 단계 (.)
 go-now = 현재로 이동
 speed = 속도
@@ -224,7 +224,7 @@ sheet-node = 노드
 ## 도움말
 
 help-note = 한 글자 단축키는 입력란 밖에서만 작동합니다.
-key-play = 재생, 멈춤
+key-play = 재생, 일시 정지
 key-step = 이전 단계, 다음 단계
 key-event = 이벤트 하나 뒤로, 앞으로
 key-now = 현재로

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { chromium } from 'playwright-core';
-import { desktop, findChromium, flags, phone } from '../../../tests/browser/harness.mjs';
+import { desktop, findChromium, flags, phone, rememberAllTools } from '../../../tests/browser/harness.mjs';
 import { read, written } from '../../../tests/browser/hand-in.mjs';
 import { speed } from '../../../tests/browser/learner.mjs';
 import { host } from './host.mjs';
@@ -19,6 +19,13 @@ for (const folder of folders.filter((one) => !existsSync(`${one}/index.html`))) 
   process.exit(1);
 }
 const browser = await chromium.launch({ executablePath: findChromium(), args: flags });
+
+/** A desktop page on which every control can be pressed at once. */
+async function pageWithAllTools() {
+  const page = await browser.newPage({ viewport: desktop });
+  await page.addInitScript(rememberAllTools);
+  return page;
+}
 
 /** Notes in the page when things first are as a reader wants them, and presses the first step as soon as it lives. */
 function watch() {
@@ -37,7 +44,7 @@ function watch() {
     if (seen.content && document.querySelector('.stage .node')) seen.ring ??= performance.now();
     if (!seen.lives && document.querySelector('[data-node]') && !document.getElementById('first')) {
       seen.lives = performance.now();
-      document.querySelector('.steps .btn').click();
+      document.querySelector('.tour-button').click();
     }
     if (!seen.answers && document.querySelector('.answer')?.textContent.includes('OK')) {
       seen.answers = performance.now();
@@ -142,7 +149,7 @@ async function paste(page, masters) {
 
 /** How soon a thousand nodes are there, and how they run at 1×: simulated seconds a second, and frames. */
 async function thousand(line) {
-  const page = await browser.newPage({ viewport: desktop });
+  const page = await pageWithAllTools();
   await page.goto(line.address);
   await page.locator('#first').waitFor({ state: 'detached' });
   const ready = await paste(page, 500);
@@ -157,7 +164,7 @@ async function thousand(line) {
 }
 
 async function running(line) {
-  const page = await browser.newPage({ viewport: desktop });
+  const page = await pageWithAllTools();
   await page.goto(line.address);
   await page.locator('#first').waitFor({ state: 'detached' });
   const waits = await busy(page);
@@ -181,7 +188,7 @@ async function grading(line) {
   const sample = (name) => readFileSync(`tests/released/741d0831/${name}`, 'utf8');
   const hands = ['two-masters-korean', 'crossslot', 'own'].map((name) => read(sample(`handin-${name}.txt`).trim()));
   const all = Array.from({ length: 300 }, (_, seed) => hands.map((hand) => written({ ...hand, name: `Student ${seed}`, seed, works: hand.works.map((work) => ({ ...work, acts: work.acts.map(([at, act]) => [at + seed, act]), at: work.at + seed })) })));
-  const page = await browser.newPage({ viewport: desktop });
+  const page = await pageWithAllTools();
   await page.goto(line.address);
   await page.getByRole('button', { name: 'For teachers' }).click();
   await page.locator('option', { hasText: 'Two masters down at once' }).waitFor({ state: 'attached' });
@@ -220,7 +227,7 @@ async function round(line) {
     '100 nodes: frames a second': run.drawn,
     '100 nodes: those with a new moment': run.moments,
     'the same at 0.1×, where packets fly': run.slowed,
-    ...await topics(await browser.newPage({ viewport: desktop }), line.address, frames),
+    ...await topics(await pageWithAllTools(), line.address, frames),
     ...await requestsRound(line),
     '1,000 nodes: there after, s': large.ready,
     '1,000 nodes: simulated seconds a second at 1×': large.pace,
@@ -235,7 +242,7 @@ async function round(line) {
 
 /** @param {{ address: string }} line the served page */
 async function requestsRound(line) {
-  return requests(await browser.newPage({ viewport: desktop }), line.address, frames);
+  return requests(await pageWithAllTools(), line.address, frames);
 }
 
 const measure = process.argv.includes('--requests') ? requestsRound : round;

@@ -23,6 +23,8 @@ pub enum NavigationMsg {
     Application(ApplicationMsg),
     /// Opens or controls a replay.
     Replay(ReplayMsg),
+    /// Shows all of the playground's tools, or only those in use.
+    AllTools(bool),
     /// Shows another view.
     View(StageKind),
     /// Shows the view as tables, or as a picture again.

@@ -45,6 +45,7 @@ pub mod packets;
 pub mod part;
 pub mod partition;
 pub mod paste;
+pub mod playground;
 pub mod qr;
 pub mod rail;
 pub mod rails;

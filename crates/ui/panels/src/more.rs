@@ -1,5 +1,6 @@
 //! What a narrow window's top bar has no room for: topics, panels, views, sharing, help, theme, language.
 
+use crate::browser;
 use crate::carry;
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
@@ -10,6 +11,7 @@ use slotlab_seam::msg::navigation::NavigationMsg;
 use slotlab_seam::page::{ConsoleTab, Dialog, Panel, StageKind, Theme, Topic};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::navigation::NavigationView;
+use slotlab_ui_kit::parts::use_extra_parts;
 use yew::prelude::*;
 
 /// Properties of [`More`].
@@ -63,6 +65,7 @@ pub fn More(MoreProps { framed, navigation, lang, theme, on_msg }: &MoreProps) -
                     if !navigation.is_text { <button class="btn" onclick={save(navigation.view)}>{ word(*lang, "view-save") }</button> }
                 </div>
             }
+            <AllTools lang={*lang} {on_msg} />
             { row(icon, id, Msg::Theme(other)) }
             <Languages lang={*lang} {on_msg} />
         </DialogFrame>
@@ -78,6 +81,32 @@ fn leave(on_msg: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
         }
         on_msg.emit(msg.clone());
     })
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct AllToolsProps {
+    pub(super) lang: Lang,
+    pub(super) on_msg: Callback<Msg>,
+}
+
+/// Shows every tool of the playground, or only those in use.
+#[component]
+pub(super) fn AllTools(AllToolsProps { lang, on_msg }: &AllToolsProps) -> Html {
+    let extra = use_extra_parts();
+    let Some(view) = &*extra.playground else { return html! {} };
+    let (is_on, label) = (view.has_all_tools, word(*lang, "all-tools"));
+    let onclick = on_msg.reform(move |_: MouseEvent| {
+        // A narrow top bar has this button only while it is off.
+        if browser::is_on(".top .all-tools") {
+            browser::focus_on(".top .narrow-only");
+        }
+        Msg::Navigate(NavigationMsg::AllTools(!is_on))
+    });
+    html! {
+        <button class="btn all-tools" aria-pressed={is_on.to_string()} title={label.clone()} {onclick}>
+            <IconView icon={Icon::Panel} /><span>{ label }</span>
+        </button>
+    }
 }
 
 /// The theme that the switch leads to, with its icon and its words.

@@ -17,6 +17,8 @@ use slotlab_seam::msg::why::error_of;
 use slotlab_seam::page::{ConsoleTab, Panel};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::console::{Console, Entering, WayOn};
+use slotlab_seam::view::playground::ToolGroup;
+use slotlab_ui_kit::parts::use_extra_parts;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::HtmlInputElement;
@@ -109,16 +111,10 @@ fn hint((key, does): &(&'static str, String)) -> Html {
 #[component]
 fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     let entry = &console.entry;
-    let press = {
-        let (on_msg, console) = (on_msg.clone(), console.clone());
-        Callback::from(move |event: KeyboardEvent| {
-            if let Some(msg) = pressed(&event, &console.entry) {
-                event.prevent_default();
-                event.stop_propagation();
-                on_msg.emit(msg);
-            }
-        })
-    };
+    let extra = use_extra_parts();
+    let is_collapsed = extra.playground.iter().any(|it| it.hidden.contains(&ToolGroup::Console));
+    let label = word(*lang, if is_collapsed { "type-a-command" } else { "command-line" });
+    let press = on_key(console.clone(), on_msg.clone());
     let field = use_node_ref();
     use_effect_with((field.clone(), entry.line.clone()), |(field, line)| {
         // A browser follows the cursor only while somebody types, not when a line is put there.
@@ -150,19 +146,30 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     });
     html! {
         <label class="line">
+            if is_collapsed { <span class="invitation"><IconView icon={Icon::Terminal} />{ &label }</span> }
             if !entry.node.is_empty() { <b>{ &entry.node }</b> }
             <span class="prompt">{ prompt(&entry.prompt) }</span>
             <span class="typed">
                 if !entry.hint.is_empty() {
                     <span class="hint" aria-hidden="true"><i>{ &entry.line }</i>{ &entry.hint }</span>
                 }
-                <input id="cli" ref={field} aria-label={word(*lang, "command-line")} aria-describedby="cli-does" autocomplete="off" autocapitalize="off"
+                <input id="cli" ref={field} aria-label={label.clone()} aria-describedby="cli-does" autocomplete="off" autocapitalize="off"
                     autocorrect="off" spellcheck="false" enterkeyhint="send" disabled={!entry.works}
                     placeholder={entry.empty.clone()} value={entry.line.clone()} oninput={typed} onpaste={paste} onkeydown={press} />
             </span>
             <span class="does" id="cli-does">{ &entry.does }</span>
         </label>
     }
+}
+
+fn on_key(console: Shared<Console>, on_msg: Callback<Msg>) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        if let Some(msg) = pressed(&event, &console.entry) {
+            event.prevent_default();
+            event.stop_propagation();
+            on_msg.emit(msg);
+        }
+    })
 }
 
 /// A prompt, of which a narrow page leaves out the host. A question is no address.

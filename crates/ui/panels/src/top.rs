@@ -1,7 +1,7 @@
 //! The top bar: the lab, the state of the cluster, undo, panels, sharing, language, help.
 
 use crate::icon::{Icon, IconView};
-use crate::more::{Languages, theme_switch};
+use crate::more::{AllTools, Languages, theme_switch};
 use crate::shared::Shared;
 use crate::shelf::LabButton;
 use crate::toast::UndoButton;
@@ -75,7 +75,7 @@ pub fn TopBar(props: &TopBarProps) -> Html {
                     { panel(open.has(Panel::Node), Msg::Panel(Panel::Node), Icon::Eye, say("sheet-node"), on_msg) }
                 </div>
                 if !*framed {
-                    <button class="btn bare wide-only" title={say("lesson-title")} onclick={dialog(Dialog::Lessons)}>
+                    <button class="btn bare wide-only to-lessons" title={say("lesson-title")} onclick={dialog(Dialog::Lessons)}>
                         <IconView icon={Icon::Book} /><span>{ say("lesson-title") }</span>
                     </button>
                     <button class="ib wide-only" aria-label={say("desk-open")} title={say("desk-open")}
@@ -92,6 +92,7 @@ pub fn TopBar(props: &TopBarProps) -> Html {
                 <ThemeSwitch theme={*theme} lang={*lang} {on_msg} />
                 <button class="ib wide-only" aria-label={say("help-open")} title={say("help-open")}
                     onclick={dialog(Dialog::Help)}><IconView icon={Icon::Help} /></button>
+                <AllTools lang={*lang} {on_msg} />
                 <button class="ib narrow-only" aria-label={say("more-open")} title={say("more-open")}
                     onclick={dialog(Dialog::More)}><IconView icon={Icon::Menu} /></button>
             </nav>

@@ -1,5 +1,6 @@
 //! The application panel: its state, the client library, the options and the code to copy.
 
+use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
 use slotlab_seam::msg::Msg;
@@ -7,6 +8,7 @@ use slotlab_seam::msg::application::ApplicationMsg;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::application::{ApplicationView, OptionRow, SnippetView};
 use slotlab_seam::view::partition::Choice;
+use slotlab_seam::wish::Wish;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons, segment};
 use yew::prelude::*;
 
@@ -33,10 +35,11 @@ pub(crate) fn panel(view: &ApplicationView, lang: Lang, on_msg: &Callback<Msg>) 
                     onclick={on_msg.reform(|_| ApplicationMsg::Show(false).into())}><IconView icon={Icon::Cross} /></button>
             </div>
             <p class="cause"><RichText text={view.explanation.clone()} /></p>
-            <div class="library">
+            <div class="library" id="client-options" tabindex="-1">
                 <ChoiceSelect label={word(lang, "application-library")} choices={view.libraries.clone()} {on_msg} />
             </div>
             if !view.options.is_empty() { { options(view, lang, on_msg) } }
+            if let Some(view) = &view.snippet { <Snippet view={view.clone()} {lang} {on_msg} /> }
             if let Some(text) = view.model.first() { <div class="model"><p><RichText text={text.clone()} /></p></div> }
             if !view.errors.is_empty() {
                 <h3>{ word(lang, "application-errors") }</h3>
@@ -45,11 +48,19 @@ pub(crate) fn panel(view: &ApplicationView, lang: Lang, on_msg: &Callback<Msg>) 
                 </ul>
             }
             <div>{ for view.notes.iter().map(|note| html! { <p class="warning-note">{ note }</p> }) }</div>
-            if let Some(view) = &view.snippet { <Snippet view={view.clone()} {lang} {on_msg} /> }
             <div class="model">{ for view.model.iter().skip(1).map(|text| html! { <p><RichText text={text.clone()} /></p> }) }</div>
-            { buttons(&view.actions, on_msg) }
+            <div class="application-actions">
+                <button class="btn to-options" onclick={show_options}>{ word(lang, "application-to-options") }</button>
+                <div onclick={|_| browser::go_to(&Wish::See("stage"))}>{ buttons(&view.actions, on_msg) }</div>
+            </div>
         </article>
     }
+}
+
+/// In one column the options are below the picture and the replay.
+fn show_options(_: MouseEvent) {
+    browser::focus("client-options");
+    browser::go_to(&Wish::Read("client-options"));
 }
 
 fn options(view: &ApplicationView, lang: Lang, on_msg: &Callback<Msg>) -> Html {

@@ -38,8 +38,13 @@ pub(crate) fn client_side(hints: &Hints, lang: Lang, on_msg: &Callback<Msg>) -> 
     }
 }
 
-/// Next, and a link to the following pace.
-pub(crate) fn pace_buttons(pace: NarrationPace, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+/// A link to the following pace, and Next where there is no main button.
+pub(crate) fn pace_buttons(
+    pace: NarrationPace,
+    has_next: bool,
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+) -> Html {
     let (other, label) = match pace {
         NarrationPace::Step => (NarrationPace::Read, "pace-read"),
         NarrationPace::Read => (NarrationPace::Quick, "pace-quick"),
@@ -47,7 +52,7 @@ pub(crate) fn pace_buttons(pace: NarrationPace, lang: Lang, on_msg: &Callback<Ms
     };
     html! {
         <p class="pace">
-            if pace != NarrationPace::Quick {
+            if has_next && pace != NarrationPace::Quick {
                 <button class={classes!("btn", (pace == NarrationPace::Step).then_some("pri"))}
                     onclick={on_msg.reform(|_| Msg::Continue)}>{ word(lang, "pace-next") }</button>
             }

@@ -143,7 +143,7 @@ fn narration(props: &LeadProps, extra: &ExtraParts) -> Html {
                 { application::panel(view, *lang, on_msg) }
             } else if telling.is_some() {
                 <TellingView {telling} lang={*lang} on_msg={on_msg.clone()} />
-                { for props.pace.map(|pace| pace_buttons(pace, *lang, on_msg)) }
+                { for props.pace.map(|pace| pace_buttons(pace, extra.playground.is_none(), *lang, on_msg)) }
             } else if card.is_some() {
                 <StoryCardView {card} lang={*lang} {on_msg} />
                 { next_step(steps, *lang, on_msg) }

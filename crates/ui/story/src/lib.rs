@@ -26,6 +26,7 @@ pub mod story_card;
 pub mod symbol;
 pub mod telling;
 pub mod timeline;
+pub mod tour_bar;
 pub mod track;
 pub mod transport;
 pub mod writes;

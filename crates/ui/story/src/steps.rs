@@ -7,6 +7,7 @@ use slotlab_seam::msg::Msg;
 use slotlab_seam::page::Dialog;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::steps::{Step, StepButton, StepStatus, StepsView};
+use slotlab_ui_kit::parts::use_extra_parts;
 use yew::prelude::*;
 
 /// Properties of [`StepsList`].
@@ -24,19 +25,34 @@ pub struct StepsListProps {
 #[component]
 pub fn StepsList(StepsListProps { steps, lang, on_msg }: &StepsListProps) -> Html {
     let say = |id: &str| word(*lang, id);
+    let extra = use_extra_parts();
+    // The playground has the step's button below the text.
+    let inline = extra.playground.is_none().then_some(on_msg);
+    let is_welcome = !steps.news && extra.playground.iter().any(|it| it.is_first_tour);
+    let close = on_msg.reform(|_| {
+        browser::focus_on(".lead");
+        Msg::Steps(false)
+    });
     html! {
         <section class="first" id="next-step" aria-label={say("steps-title")}>
             <p class="nth">{ &steps.nth }</p>
-            <h2 class={classes!("says", steps.news.then_some("news"))}><RichText text={steps.says.clone()} /></h2>
+            if is_welcome {
+                <h2 class="says welcome">{ say("steps-welcome") }</h2>
+                <p class="intro"><RichText text={steps.says.clone()} /></p>
+            } else {
+                <h2 class={classes!("says", steps.news.then_some("news"))}><RichText text={steps.says.clone()} /></h2>
+            }
             <ol class="steps">
-                { for steps.steps.iter().zip(1..).map(|(step, nth)| step_view(step, nth, *lang, on_msg)) }
+                { for steps.steps.iter().zip(1..).map(|(step, nth)| step_view(step, nth, *lang, inline)) }
             </ol>
             <p class="ways">
-                if steps.done {
+                if steps.done && inline.is_some() {
                     <button class="link" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Lessons)))}>{ say("steps-lessons") }</button>
+                }
+                if steps.done {
                     <button class="link" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Help)))}>{ say("steps-more") }</button>
                 }
-                <button class="link quiet" onclick={on_msg.reform(|_| Msg::Steps(false))}>{ say("steps-close") }</button>
+                <button class="link quiet" onclick={close}>{ say("steps-close") }</button>
             </p>
         </section>
     }
@@ -56,6 +72,7 @@ pub struct NextStepProps {
 /// The next step alone, below something that has the room of the others; or what came of the last one.
 #[component]
 pub fn NextStep(NextStepProps { steps, lang, on_msg }: &NextStepProps) -> Html {
+    let inline = use_extra_parts().playground.is_none().then_some(on_msg);
     let next = steps.steps.iter().find(|step| step.stands == StepStatus::Current);
     html! {
         <section class="next-step" id="next-step" aria-label={steps.nth.clone()}>
@@ -63,16 +80,18 @@ pub fn NextStep(NextStepProps { steps, lang, on_msg }: &NextStepProps) -> Html {
                 <p class="mut">{ &steps.nth }</p>
                 <b>{ &step.title }</b>
                 if !step.says.is_empty() { <p class="more">{ &step.says }</p> }
-                if let Some(button) = &step.button { { button_view(button, on_msg) } }
+                if let (Some(button), Some(on_msg)) = (&step.button, inline) { { button_view(button, on_msg) } }
             } else {
                 <p><IconView icon={Icon::Check} /><RichText text={steps.says.clone()} /></p>
-                <button class="link" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Lessons)))}>{ word(*lang, "steps-lessons") }</button>
+                if inline.is_some() {
+                    <button class="link" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Lessons)))}>{ word(*lang, "steps-lessons") }</button>
+                }
             }
         </section>
     }
 }
 
-fn step_view(step: &Step, nth: usize, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn step_view(step: &Step, nth: usize, lang: Lang, inline: Option<&Callback<Msg>>) -> Html {
     let class = match step.stands {
         StepStatus::Done => "done",
         StepStatus::Current => "cur",
@@ -90,7 +109,7 @@ fn step_view(step: &Step, nth: usize, lang: Lang, on_msg: &Callback<Msg>) -> Htm
             <div>
                 <b>{ &step.title }</b>
                 if !step.says.is_empty() { <p>{ &step.says }</p> }
-                if let Some(button) = &step.button { { button_view(button, on_msg) } }
+                if let (Some(button), Some(on_msg)) = (&step.button, inline) { { button_view(button, on_msg) } }
             </div>
         </li>
     }
@@ -115,10 +134,16 @@ fn button_view(button: &StepButton, on_msg: &Callback<Msg>) -> Html {
     };
     html! {
         // It goes once it is pressed: whoever was at the prompt stays there.
-        <button {class} onmousedown={|event: MouseEvent| event.prevent_default()} onclick={press}>
+        <button {class} onmousedown={|event: MouseEvent| event.prevent_default()} onclick={press}>{ button_content(button) }</button>
+    }
+}
+
+pub(crate) fn button_content(button: &StepButton) -> Html {
+    html! {
+        <>
             if button.danger { <IconView icon={Icon::Power} /> }
             { &button.label }
             if !button.code.is_empty() { { " " }<code>{ &button.code }</code> }
-        </button>
+        </>
     }
 }

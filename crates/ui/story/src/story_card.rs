@@ -1,5 +1,6 @@
 //! The card of a failure that was told. It stays until it is closed.
 
+use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
 use slotlab_seam::msg::Msg;
@@ -30,6 +31,10 @@ pub fn StoryCardView(StoryCardProps { card, lang, on_msg }: &StoryCardProps) -> 
     let (story, plain) = (card.story, card.plain.clone());
     let copy = on_msg.reform(move |_: MouseEvent| Msg::Copy(plain.clone()));
     let again = on_msg.reform(move |_: MouseEvent| Msg::Watch(story));
+    let close = on_msg.reform(|_: MouseEvent| {
+        browser::focus_on(".lead");
+        Msg::CloseCard
+    });
     // Where nobody can take over, what helps comes first; else why somebody could, for a phone shows few lines.
     let is_stuck = !card.stuck.is_empty();
     html! {
@@ -37,7 +42,7 @@ pub fn StoryCardView(StoryCardProps { card, lang, on_msg }: &StoryCardProps) -> 
             <div class="head">
                 <h2>{ &card.title }</h2>
                 <button class="ib" aria-label={word(*lang, "close")} title={word(*lang, "close")}
-                    onclick={on_msg.reform(|_: MouseEvent| Msg::CloseCard)}><IconView icon={Icon::Cross} /></button>
+                    onclick={close}><IconView icon={Icon::Cross} /></button>
             </div>
             <p>{ for card.began.iter().map(|piece| part(piece, on_msg)) }</p>
             if !card.reason.is_empty() { <p class="reason">{ &card.reason }</p> }

@@ -6,8 +6,8 @@ import { browser, visit } from '../visit.mjs';
 
 const [folder] = process.argv.slice(2);
 const LANGUAGES = ['en', 'ko'];
-/** A phone, the same with a browser's bars, a low window, a laptop, a desk. */
-const WINDOWS = [[390, 844], [390, 664], [720, 480], [1366, 650], [1440, 900]];
+/** A phone, the same with a browser's bars, a low window, two laptops, a desk. */
+const WINDOWS = [[390, 844], [390, 664], [720, 480], [1366, 650], [1280, 720], [1440, 900]];
 const labs = readdirSync(new URL('../../../../www/labs', import.meta.url), { withFileTypes: true });
 
 /** The screen without its stage, and the stage. */
@@ -19,7 +19,7 @@ async function copy(page) {
   return page.evaluate(() => {
     const app = document.querySelector('.app').cloneNode(true);
     // What is closed is not sent, and only the living page has what is looked for by name.
-    app.querySelectorAll('.rail, .insp, .skip, canvas, pattern').forEach((closed) => closed.remove());
+    app.querySelectorAll('.rail, .insp, .skip, .time-area, .views, .stage-tool, canvas, pattern').forEach((closed) => closed.remove());
     for (const element of app.querySelectorAll('*')) {
       if (element.style.length) element.dataset.style = element.getAttribute('style');
       for (const name of ['style', 'data-node', 'aria-describedby']) element.removeAttribute(name);

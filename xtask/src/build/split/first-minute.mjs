@@ -23,22 +23,24 @@ async function play(options) {
   };
   const press = (which) => page.locator(which).first().click();
   // By its button, or by hand: two of three keys are redirected. A pointer comes across much on its way.
-  if (options.hasTouch) await page.locator('.steps .btn').tap();
+  if (options.hasTouch) await page.locator('.tour-button').tap();
   else await run('set user:1 alice');
-  await page.locator('.steps .btn.danger').waitFor();
+  await page.locator('.tour-button.danger').waitFor();
   if (options.hasTouch) await run('set 이름 철수');
-  for (const which of ['[data-node]', '.client', '.track', '.lead .term']) {
+  for (const which of ['[data-node]', '.client', '.lead .term']) {
     for (const x of [8, 10]) await page.locator(which).first().hover({ position: { x, y: 8 }, force: true, timeout: 2000 }).catch(() => {});
   }
   // The master that has the key; then whoever took over tells it.
-  await press(':is(.first, .next-step) .btn.danger');
+  await press('.tour-button.danger');
   const card = page.locator('dl .link').first();
-  // The button goes when the card comes, also between finding and pressing it.
-  while (!(await card.isVisible())) await page.locator('.pace .btn').click({ timeout: 2000 }).catch(() => {});
+  // The narration ends when the card comes, also between finding and pressing the button.
+  while (!(await card.isVisible())) await page.locator('.app:has(.telling) .tour-button').click({ timeout: 2000 }).catch(() => {});
+  await page.locator('.track').hover({ force: true });
   await run('get score');
   await press('dl .link');
   await press('[data-node]');
   await page.keyboard.press('Escape');
+  if (!options.hasTouch) await press('.all-tools');
   // A page that is being left cannot wait for anything, and has work to keep.
   await page.evaluate(leave);
   return called(page);

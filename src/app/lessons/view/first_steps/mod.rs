@@ -41,7 +41,7 @@ pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
         steps[0] = words.step(id, StepStatus::Current, String::new(), || button);
     }
     Some(StepsView {
-        says: words.headline(&progress, masters),
+        says: words.headline(&progress, masters, session.article.is_some()),
         news: progress != StepsProgress::Write,
         nth: nth(session.page.lang, &steps),
         done: steps.iter().all(|step| step.stands == StepStatus::Done),
@@ -49,6 +49,11 @@ pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
         goes_on: false,
         steps,
     })
+}
+
+/// Whether the lab has steps of its own in place of the first tour.
+pub(crate) fn has_own_tour(session: &Session) -> bool {
+    lab_tours::draw(session).is_some()
 }
 
 /// `Step 2 of 3`
@@ -65,14 +70,16 @@ struct Words<'a> {
 }
 
 impl Words<'_> {
-    fn headline(&self, progress: &StepsProgress, masters: usize) -> Rich {
+    fn headline(&self, progress: &StepsProgress, masters: usize, is_embedded: bool) -> Rich {
         let with = |id: &str, key: &str, name: &str, ix| {
             let args = [("key", Arg::from(key)), (name, self.run.name_of(ix).into())];
             rich::text(self.lang, id, &args)
         };
         match progress {
             StepsProgress::Write => {
-                rich::text(self.lang, "steps-intro", &[("masters", masters.into())])
+                // The playground says in a heading what this is.
+                let id = if is_embedded { "steps-intro" } else { "steps-cluster" };
+                rich::text(self.lang, id, &[("masters", masters.into())])
             }
             StepsProgress::Kill { key, master } => {
                 let replicas = self.replicas_of(*master);
