@@ -48,7 +48,7 @@ pub use flaw::LessonFlaw;
 pub use hand_in::{HandIn, Work};
 pub use handout::{EXERCISE, Handout, OWN, exercise};
 pub use limits::PartError;
-pub(crate) use read::what_if_tool;
+pub(crate) use read::{EXPORT_LINE, what_if_tool};
 pub use read::{loose_line, read};
 pub use seen::Seen;
 pub use submission::Submission;

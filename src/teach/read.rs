@@ -294,6 +294,7 @@ fn buttons(lines: &Lines<'_>) -> Result<Vec<LessonLine>, LessonFlaw> {
         Some(ClientLine::Settings(_) | ClientLine::Playground(_)) => {
             Ok(LessonLine::Do(text.to_owned()))
         }
+        None if text == EXPORT_LINE => Ok(LessonLine::Do(text.to_owned())),
         Some(ClientLine::Application(_)) | None => one(line, text),
     };
     lines.iter().map(|&(line, text)| button(line, text.trim())).collect()
@@ -332,6 +333,9 @@ fn one(line: usize, text: &str) -> Result<LessonLine, LessonFlaw> {
         }
     }
 }
+
+/// The line of a `do` block that downloads the lab as a Compose project.
+pub(crate) const EXPORT_LINE: &str = "export";
 
 /// The line that opens the topic "What if".
 const WHAT_IF: &str = "what-if";

@@ -1,11 +1,38 @@
 //! Corrected exercises. `replaces:` in the front matter lists the digests of earlier versions, and hand-ins for those
-//! are graded with this version's checks.
+//! are graded with this version's checks. If a built-in lesson now runs other lines, they are graded with its archived
+//! version instead.
 
-use super::{Expression, Lesson, Part, Task};
+use super::{Expression, Lesson, Part, Task, read};
 
 const KEY: &str = "replaces:";
 
+/// Versions of built-in lessons that ran other lines, by digest. They have only what grading needs.
+const ARCHIVED: [(&str, &str); 4] = [
+    ("0c7a7f21", include_str!("archived/ask.md")),
+    ("7ba8dfc1", include_str!("archived/hashing.md")),
+    ("6218ab41", include_str!("archived/minority.md")),
+    ("260c8f11", include_str!("archived/replica-placement.md")),
+];
+
 impl Lesson {
+    /// The version that replays work on the earlier version `digest`, if this one cannot.
+    #[inline(never)]
+    pub(crate) fn archived(&self, digest: &str) -> Option<Lesson> {
+        // `replaces` is in order, and an archived version also grades those before it.
+        let mut since = self.replaces().skip_while(|it| *it != digest);
+        let (_, text) = since.find_map(|it| ARCHIVED.iter().find(|(own, _)| *own == it))?;
+        let archived = read(&self.id, text).ok().filter(|it| !it.starts_like(self))?;
+        Some(Lesson { title: self.title.clone(), ..archived })
+    }
+
+    /// Whether a run that is at `part` of the earlier version `digest` can go on in this version.
+    pub(crate) fn continues_run(&self, digest: &str, part: usize) -> bool {
+        self.archived(digest).is_none_or(|archived| {
+            let parts = archived.parts.get(part).zip(self.parts.get(part));
+            archived.begin == self.begin && parts.is_some_and(runs_same_lines)
+        })
+    }
+
     /// The digests of the earlier versions.
     pub(crate) fn replaces(&self) -> impl Iterator<Item = &str> {
         let front_matter = self.text.lines().skip(1).take_while(|line| line.trim() != "---");
@@ -25,17 +52,10 @@ impl Lesson {
 
     /// Whether what a student did in `other` replays the same way here: only checks and wording differ.
     pub(crate) fn starts_like(&self, other: &Lesson) -> bool {
-        let is_same = |(a, b): (&Part, &Part)| {
-            a.begin == b.begin
-                && match (&a.task, &b.task) {
-                    (Task::Predict(a), Task::Predict(b)) => a.run == b.run,
-                    (a, b) => std::mem::discriminant(a) == std::mem::discriminant(b),
-                }
-        };
         (&self.lab, self.from_boot, self.seed) == (&other.lab, other.from_boot, other.seed)
             && (&self.begin, &self.run, self.server()) == (&other.begin, &other.run, other.server())
             && self.parts.len() == other.parts.len()
-            && self.parts.iter().zip(&other.parts).all(is_same)
+            && self.parts.iter().zip(&other.parts).all(runs_same_lines)
     }
 
     /// This exercise's file, marked as the successor of `earlier` and of all that it replaces.
@@ -65,4 +85,12 @@ impl Lesson {
         }
         text
     }
+}
+
+fn runs_same_lines((a, b): (&Part, &Part)) -> bool {
+    a.begin == b.begin
+        && match (&a.task, &b.task) {
+            (Task::Predict(a), Task::Predict(b)) => a.run == b.run,
+            (a, b) => std::mem::discriminant(a) == std::mem::discriminant(b),
+        }
 }

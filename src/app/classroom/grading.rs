@@ -117,6 +117,8 @@ pub struct Grading {
     /// Which part comes next; None before the beginning.
     next: Option<usize>,
     playing: Option<Playing>,
+    /// The grade with the current version, while work that was carried over is replayed in the archived one.
+    current_grade: Option<Grade>,
 }
 
 /// A part that is played again.
@@ -135,13 +137,14 @@ impl Grading {
     /// Begins with a hand-in for this exercise.
     pub fn new(exercise: &Lesson, hand: HandIn) -> Grading {
         let mut session = Session::empty(Page::default(), Shelf::default());
-        let exercise = Lesson { id: OWN.into(), ..exercise.clone() };
+        let version = exercise.archived(&hand.exercise).unwrap_or_else(|| exercise.clone());
+        let exercise = Lesson { id: OWN.into(), ..version };
         (session.class.own, session.class.unseen) = (Some(exercise.clone()), true);
         // Work that began in an earlier version keeps that version's seed.
         let seed = |digest| exercise.seed.unwrap_or_else(|| seed_of(&hand.name, digest));
         let is_borrowed = exercise.versions().all(|digest| seed(digest) != hand.seed);
         let grade = Grade { hand, is_borrowed, ..Grade::default() };
-        Grading { exercise, session, grade, next: None, playing: None }
+        Grading { exercise, session, grade, next: None, playing: None, current_grade: None }
     }
 
     /// Plays it to its end, in pieces of so many events, where nobody waits for a frame.
@@ -173,7 +176,7 @@ impl Grading {
             return self.session.class.at.is_none().then_some(Err(Trouble::Impossible));
         };
         let Some(own) = self.exercise.parts.get(part).cloned() else {
-            return Some(Ok(std::mem::take(&mut self.grade)));
+            return self.conclude().map(Ok);
         };
         self.next = Some(part + 1);
         match &own.task {
@@ -198,12 +201,33 @@ impl Grading {
         None
     }
 
-    /// Work that was carried over to this version has its digest, but still the earlier seed.
-    fn began_in_earlier_version(&self) -> bool {
+    /// The grade after the last part, or None if another replay begins. Work that was carried over from an archived
+    /// version may have been done in either version, so each part gets the better of the two results.
+    fn conclude(&mut self) -> Option<Grade> {
+        let archived = self.earlier_version().and_then(|digest| self.exercise.archived(digest));
+        let grade = std::mem::take(&mut self.grade);
+        if let Some(mut current) = self.current_grade.take() {
+            let rank = |task: &Judged| (task.is_solved(), task.same);
+            for (task, earlier) in current.tasks.iter_mut().zip(grade.tasks) {
+                if rank(task) < rank(&earlier) {
+                    *task = earlier;
+                }
+            }
+            return Some(current);
+        }
+        let Some(archived) = archived else { return Some(grade) };
+        let hand = HandIn { exercise: archived.digest.clone(), ..grade.hand.clone() };
+        *self = Grading { current_grade: Some(grade), ..Grading::new(&archived, hand) };
+        None
+    }
+
+    /// The earlier version that the work began in. Work that was carried over has this version's digest, but still the
+    /// earlier seed.
+    fn earlier_version(&self) -> Option<&str> {
         let hand = &self.grade.hand;
         self.exercise
             .replaces()
-            .any(|old| old == hand.exercise || seed_of(&hand.name, old) == hand.seed)
+            .find(|old| *old == hand.exercise || seed_of(&hand.name, old) == hand.seed)
     }
 
     fn refuse(&mut self, part: usize, error: PartError) {
@@ -238,7 +262,7 @@ impl Grading {
         else {
             return Err(PartError::Impossible);
         };
-        let former = self.exercise.former_goal().filter(|_| self.began_in_earlier_version());
+        let former = self.exercise.former_goal().filter(|_| self.earlier_version().is_some());
         let Some(run) = &mut self.session.run else { return Err(PartError::Impossible) };
         // A caller's piece may be larger than the whole budget.
         events = events.min(MAX_PART_EVENTS);

@@ -96,7 +96,10 @@ impl Session {
         if let Some(given) = visit.given.as_deref_mut().filter(|it| is_earlier(&it.hand.exercise)) {
             *given = regraded(given.clone(), lesson)?;
         }
-        let bookmark = visit.bookmark.as_mut().filter(|it| is_earlier(&it.digest))?;
+        let bookmark = visit
+            .bookmark
+            .as_mut()
+            .filter(|it| is_earlier(&it.digest) && lesson.continues_run(&it.digest, it.at.part))?;
         bookmark.digest.clone_from(&lesson.digest);
         let is_unsolved = visit.given.as_ref().is_some_and(|it| !it.has_solved(bookmark.at.part));
         if is_unsolved && bookmark.at.stage == PartPhase::Solved {

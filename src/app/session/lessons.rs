@@ -358,6 +358,7 @@ impl Session {
             LessonLine::Do(directive) if what_if_tool(directive).is_some() => {
                 self.on_what_if(WhatIfMsg::Choose("tool".into(), what_if_tool(directive)?.into()));
             }
+            LessonLine::Do(line) if line == crate::teach::EXPORT_LINE => self.take(Msg::Export),
             LessonLine::Do(directive) => {
                 if let Err(trouble) = lesson_stage::run_directive(self, directive) {
                     return Some(format!("{directive}: {trouble}"));

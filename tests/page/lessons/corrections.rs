@@ -27,9 +27,15 @@ fn hashing() -> Lesson {
     all(Lang::En).into_iter().find(|lesson| lesson.id == "hashing").expect("it is built in")
 }
 
-/// The lessons with the earlier check of `hashing`.
+/// A bundle with only the archived version of a lesson.
+fn archived_bundle(id: &str) -> String {
+    let text = std::fs::read_to_string(format!("src/teach/archived/{id}.md")).expect("a file");
+    format!("=== {id}\n{text}")
+}
+
+/// `hashing` with its first check.
 fn earlier_lessons() -> String {
-    let text = lessons("en").replace("replaces: 27e1a07a\n", "");
+    let text = archived_bundle("hashing").replace("replaces: 27e1a07a\n", "");
     text.replace("keys_together_on(\"7003\") >= 3", "keys_together >= 3")
 }
 
@@ -168,5 +174,58 @@ fn what_an_earlier_text_allowed_is_solved_only_in_work_on_that_version() {
         let earlier = grade(HandIn { exercise: "ecef1af4".into(), ..hand });
         assert_eq!(earlier.is_solved(), was_honest, "{lines:?}");
         assert_eq!(earlier.tasks[0].wrong, None, "no command was refused");
+    }
+}
+
+/// The checks that hold in each exercise, and whether each guess was right.
+fn summary(lesson: &Lesson, hand: HandIn) -> String {
+    let grade = Grading::new(lesson, hand).finish(5_000).expect("a grade");
+    assert!(!grade.is_borrowed);
+    let checks: Vec<_> = grade.tasks.iter().map(|it| (it.part, &it.goals, &it.rules)).collect();
+    let guessed = grade.guesses.iter().filter(|it| it.guess.is_some());
+    let guesses: Vec<_> = guessed.map(|it| it.guess == it.happened).collect();
+    format!("{checks:?} {guesses:?}")
+}
+
+#[test]
+fn a_hand_in_keeps_its_grade_when_its_lesson_runs_other_lines() {
+    let text = std::fs::read_to_string("tests/page/lessons/earlier_grades.txt").expect("a file");
+    let cases: Vec<_> = text.lines().filter_map(|line| line.split_once(" => ")).collect();
+    let archived = std::fs::read_dir("src/teach/archived").expect("a folder");
+    assert_eq!(cases.len(), 2 * archived.count(), "a solved and an unsolved hand-in for each");
+    let lessons = all(Lang::En);
+    side::map(&cases, |(link, expected)| {
+        let hand = HandIn::read(link).expect("a hand-in");
+        let lesson = lessons.iter().find(|it| it.text.contains(&hand.exercise)).expect("a lesson");
+        assert_eq!(summary(lesson, hand.clone()), *expected, "{}", hand.name);
+        let carried_over = HandIn { exercise: lesson.digest.clone(), ..hand.clone() };
+        let is_solved = |hand| Grading::new(lesson, hand).finish(5_000).map(|it| it.is_solved());
+        assert_eq!(is_solved(carried_over), is_solved(hand), "{}", lesson.id);
+    });
+}
+
+#[test]
+fn an_open_exercise_with_another_setup_stays_solved_or_begins_anew() {
+    const FIX: &[&str] = &["$ redis-cli --cluster fix 127.0.0.1:7003"];
+    for was_solved in [true, false] {
+        let mut browser = Browser::new();
+        let mut session = browser.load_at(Some("#exercise=ask".into()));
+        browser.wait(&mut session, 1);
+        let book = ClassMsg::Book(Lang::En, Some(archived_bundle("ask")));
+        for msg in [book, as_ada(), ClassMsg::Next] {
+            browser.send(&mut session, Msg::Class(msg));
+        }
+        does(&mut browser, &mut session, if was_solved { FIX } else { &["$ ping"] });
+        browser.wait(&mut session, 20);
+        browser.send(&mut session, Msg::Leave);
+        let mut session = reload(&mut browser);
+        assert_eq!(session.given().expect("it is open").has_solved(1), was_solved);
+        does(&mut browser, &mut session, FIX);
+        browser.wait(&mut session, 20);
+        assert_eq!(stage(&session), PartPhase::Solved);
+        let hand = session.given().expect("it is open").hand.clone();
+        let lesson = session.class.find("ask").expect("it is built in");
+        let grade = Grading::new(lesson, hand).finish(5_000).expect("a grade");
+        assert!(grade.is_solved() && grade.tasks[0].same == Some(true), "{grade:?}");
     }
 }

@@ -333,6 +333,9 @@ pub(crate) fn line(lang: Lang, line: &LessonLine) -> (String, bool) {
     }
     match line {
         LessonLine::Do(line) if what_if_tool(line).is_some() => (word(lang, "what-if-open"), true),
+        LessonLine::Do(line) if line == crate::teach::EXPORT_LINE => {
+            (word(lang, "build-download"), true)
+        }
         LessonLine::Type(line) | LessonLine::Do(line) => (line.clone(), true),
         LessonLine::Wait(span) => {
             let seconds = format!("{}", span.div_ceil(1_000_000));
