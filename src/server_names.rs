@@ -36,6 +36,17 @@ pub(crate) fn of(spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
     shortest(if differ(&bare) { &bare } else { &names })
 }
 
+/// The names during a run that began with `first`. A server that is named by its address gets its new one.
+pub(crate) fn current(first: &Spec, spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
+    let renamed = |name: &str, ix: ContainerIx| {
+        let (old, new) = (first.address_of(ix)?, spec.address_of(ix)?);
+        let port = name.strip_prefix(&old.to_string())?;
+        (port.is_empty() || port.starts_with(':')).then(|| format!("{new}{port}"))
+    };
+    let names = of(spec, servers).into_iter().zip(servers);
+    names.map(|(name, ix)| renamed(&name, *ix).unwrap_or(name)).collect()
+}
+
 /// The addresses of a cluster that was listed by IP address, with the port where several servers share one.
 #[inline(never)]
 fn listed_names(spec: &Spec, servers: &[ContainerIx], ports: &[String]) -> Option<Vec<String>> {

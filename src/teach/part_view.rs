@@ -117,6 +117,15 @@ impl<'a> PartView<'a> {
         self.hidden.contains(&detail)
     }
 
+    /// Whether `only` lets this node be drawn.
+    pub(crate) fn includes(&self, name: &str) -> bool {
+        self.only.is_empty() || self.only.contains(&name)
+    }
+
+    pub(crate) fn highlights(&self, name: &str) -> bool {
+        self.highlighted_names.contains(&name)
+    }
+
     /// Applies lines of the form `name: value`.
     pub(super) fn apply(&mut self, lines: &[(usize, &'a str)]) -> Result<(), LessonFlaw> {
         lines.iter().try_for_each(|&(line, text)| {

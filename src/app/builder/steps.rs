@@ -109,7 +109,7 @@ impl CreateSteps {
     }
 
     /// The last create of a run; if it has none, the one that its servers would get.
-    pub(super) fn of_run(run: &Run) -> Option<CreateSteps> {
+    pub(crate) fn of_run(run: &Run) -> Option<CreateSteps> {
         if let Some(output) = CreateOutput::find(run.timeline().whole_log()) {
             return CreateSteps::of_output(&output, Source::Lab, run.built());
         }

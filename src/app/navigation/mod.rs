@@ -2,6 +2,7 @@
 
 pub(crate) mod view;
 
+use crate::app::diagrams::part_picture::PartPicture;
 use crate::app::lessons::{Class, PartPhase};
 use crate::app::playback::state::Playback;
 use crate::app::requests::{Clock, Requests};
@@ -9,6 +10,7 @@ use crate::app::run::Run;
 use crate::seam::page::{Page, StageKind, Topic};
 use crate::seam::view::navigation::{PanelLayout, SideTab};
 use crate::sim::EntryId;
+use crate::teach::part_view::{Detail, PartView};
 use crate::words::Slot;
 
 /// The stage's least width, with the narrowest text column beside it. In pixels, like the others.
@@ -33,6 +35,7 @@ pub(crate) struct Navigation {
     pub(crate) slot: Option<Slot>,
     pub(crate) event: Option<EntryId>,
     pub(crate) requests: Requests,
+    pub(crate) picture: PartPicture,
 }
 
 impl Default for Navigation {
@@ -47,6 +50,7 @@ impl Default for Navigation {
             slot: None,
             event: None,
             requests: Requests::default(),
+            picture: PartPicture::default(),
         }
     }
 }
@@ -76,8 +80,24 @@ impl Navigation {
         self.set_view(view);
         self.is_text = false;
         self.requests.follow_key(None);
+        self.picture = PartPicture::default();
     }
-    /// Brings the view Requests up to date with the run, if it is open.
+    /// Applies what a part's current view changes in its first one.
+    fn show_part(&mut self, [first, current]: [PartView<'_>; 2]) {
+        if (first.kind, first.picture) != (current.kind, current.picture) {
+            let topic = std::mem::replace(&mut self.topic, Topic::Failover);
+            self.set_view(current.kind);
+            self.topic = topic;
+        }
+        if first.followed_key != current.followed_key {
+            self.requests.follow_key(current.followed_key);
+        }
+        self.requests.hides_redirects = current.hides(Detail::Slots);
+        self.requests.hides_replication =
+            [Detail::Replicas, Detail::Replication].iter().any(|it| current.hides(*it));
+        self.requests.only = current.only.iter().map(|name| (*name).to_owned()).collect();
+    }
+    /// Brings a lesson's picture and the view Requests up to date with the run.
     pub(crate) fn sync(
         &mut self,
         run: Option<&Run>,
@@ -85,6 +105,11 @@ impl Navigation {
         page: &Page,
         class: &Class,
     ) {
+        if let Some(run) = run.filter(|_| class.at.is_some())
+            && let Some(views) = self.picture.sync(run, class)
+        {
+            self.show_part(views);
+        }
         match run.filter(|_| self.view() == StageKind::Requests) {
             Some(run) => {
                 let may_animate = !page.still && !self.is_text;

@@ -18,7 +18,7 @@ const NOTICEABLE: Millis = Millis(50);
 pub(crate) struct RequestIndex {
     /// The key that followed requests have to name.
     pub(crate) key: Option<Bytes>,
-    /// Commands that were typed before this time, as the setup of a lesson, are not followed.
+    /// Commands that were typed before this time, as the setup of a lesson, are not followed unless they are lost writes.
     pub(crate) since: Option<Time>,
     /// The run and the branch that were read.
     source: Option<(u64, LaneId)>,
@@ -136,7 +136,10 @@ impl RequestIndex {
         let (history, now) = (run.world().history(), run.world().now());
         let typed =
             newest(&self.typed, history).next().filter(|it| self.since <= Some(it.started_at));
-        let Some(latest) = self.calls(history).next() else { return typed };
+        let Some(latest) = self.calls(history).next() else {
+            let last_write = || newest(&self.typed, history).find(|it| 0 < it.times_applied());
+            return typed.or_else(|| last_write().filter(|it| it.loss().is_some()));
+        };
         let is_current = |typed: &&Operation| {
             let acted = run.timeline().actions_played().last().map(|(at, _)| *at);
             let is_active = typed.id < latest.id || latest.outcome == Outcome::Waiting;

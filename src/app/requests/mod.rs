@@ -51,6 +51,11 @@ pub(crate) struct Requests {
     pub(crate) clock: Clock,
     /// Whether a lesson asks for a prediction, which the picture must not give away.
     pub(crate) is_question_open: bool,
+    /// Whether a lesson leaves out the attempts that ended in MOVED, and the hops to replicas.
+    pub(crate) hides_redirects: bool,
+    pub(crate) hides_replication: bool,
+    /// The names of the nodes that a lesson draws; empty for all.
+    pub(crate) only: Vec<String>,
     /// The number of the followed operation.
     followed: Option<u64>,
     /// Whether the user chose it.
@@ -85,6 +90,17 @@ impl Requests {
         let Some(operation) = self.operation(run) else { return Vec::new() };
         let mut hops = hops::of(run.world(), operation, &self.copies);
         hops.retain(|hop| hop.kind != HopKind::Lost || !self.is_question_open);
+        let is_shown = |node: &ContainerIx| {
+            !self.hides_replication
+                && (self.only.is_empty() || self.only.contains(&run.name_of(*node)))
+        };
+        hops.retain(|hop| hop.replicas.is_empty() || hop.replicas.iter().any(is_shown));
+        if self.hides_redirects {
+            let earlier = operation.attempts.split_last().map_or(&[][..], |(_, earlier)| earlier);
+            hops.retain(|hop| {
+                earlier.get(hop.attempt).is_none_or(|it| it.error_code() != Some("MOVED"))
+            });
+        }
         hops
     }
 

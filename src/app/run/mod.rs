@@ -435,7 +435,7 @@ impl Run {
             return;
         }
         self.servers = spec.servers().map(|(ix, _)| ix).collect();
-        self.names = server_names::of(spec, &self.servers);
+        self.names = server_names::current(self.built(), spec, &self.servers);
         self.looked_up = here;
     }
     /// How much is known of this lane.

@@ -2,28 +2,21 @@
 
 use crate::app::Session;
 use crate::app::controls::client_side::applications;
-use crate::app::lessons::{Class, PartPhase};
+use crate::app::diagrams::part_picture::PartPicture;
 use crate::client::{ApplicationSpec, ClientConfig};
 use crate::script::{ScriptError, ScriptRequest};
 use crate::seam::msg::Msg;
 use crate::seam::msg::application::ApplicationMsg;
 use crate::sim::Action;
 use crate::teach::Lesson;
-use crate::teach::part_view::PartView;
+use crate::teach::part_view::Control;
 
-impl Class {
-    /// The picture and the controls of the open part, at its current phase.
-    pub(crate) fn part_view(&self) -> Option<PartView<'_>> {
-        let (lesson, at) = self.lesson()?;
-        let is_open = matches!(at.stage, PartPhase::Ask { .. } | PartPhase::Work);
-        Some(lesson.view_at(at.part, !is_open))
-    }
-}
-
-/// Shows the view of the part that is about to begin. A view that the learner chose stays until a part asks for another.
+/// Shows the view of the part that is about to begin. A view that the learner chose stays while views can be chosen.
 pub(super) fn show_part(session: &mut Session, lesson: &Lesson, part: usize) {
     let view = lesson.view_of(part);
-    if session.class.at.as_ref().is_some_and(|at| lesson.view_of(at.part).kind != view.kind) {
+    let can_choose = view.offers(Control::Views) || session.navigation.was_requested;
+    session.navigation.picture = PartPicture::default();
+    if !can_choose || session.class.part_view().is_some_and(|last| last.kind != view.kind) {
         session.navigation.set_view(view.kind);
     }
     session.navigation.requests.follow_key(view.followed_key);

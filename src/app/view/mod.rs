@@ -46,10 +46,10 @@ use crate::app::run::view::slot_owners;
 use crate::app::sharing::view::share_dialog::{GuestCard, OpeningView, Share};
 use crate::app::sharing::view::{embed_dialog, share_dialog};
 use crate::app::stage::view::current_roles;
-use crate::app::stage::view::drawing;
 use crate::app::stage::view::drawing::Stage;
 use crate::app::stage::view::label_layout::LabelLayout;
 use crate::app::stage::view::layout::Layout;
+use crate::app::stage::view::lesson_ring;
 use crate::app::stage::view::ring::gossip_legend;
 use crate::app::stage::view::scene::Scene;
 use crate::app::undo::view::Undo;
@@ -258,14 +258,15 @@ fn draw_stage(session: &Session, members: &Members) -> (Stage, LabelLayout) {
     };
     let service = run.world().service();
     let shards = slot_owners::of_shards(run, members, &service);
-    let parts = &current_roles::of(run, members, &service, &shards);
+    let parts =
+        &lesson_ring::roles(session, members, current_roles::of(run, members, &service, &shards));
     let shown = session.unfolded.and_then(|ix| members.0.iter().position(|own| own.ix == ix));
     let layout = Layout::new(size.0, size.1, parts, &[]);
     let layout = match shown {
         Some(place) => layout.unfolded(place),
         None => layout,
     };
-    let (mut stage, mut taken) = drawing::draw(&Scene {
+    let scene = Scene {
         members,
         parts,
         layout: &layout,
@@ -282,10 +283,12 @@ fn draw_stage(session: &Session, members: &Members) -> (Stage, LabelLayout) {
         trips: &slot_owners::trips(run, members),
         writing: session.is_writing(),
         lang: session.page.lang,
-    });
+    };
+    let (mut stage, mut taken) = lesson_ring::draw(session, &scene);
     // The topic "Hash a key" has its slot in the middle, and a failure its own messages.
     let is_calm = stage.walls.is_empty() && service.spans.iter().all(|span| span.answer.is_up());
-    if is_calm && !stage.keys.is_empty() && session.navigation.topic != Topic::Hash {
+    let has_lines = session.playback.playing && session.class.at.is_none();
+    if is_calm && has_lines && !stage.keys.is_empty() && session.navigation.topic != Topic::Hash {
         stage.labels.extend(gossip_legend(session.page.lang, &stage.ring, &mut taken));
     }
     (stage, taken)

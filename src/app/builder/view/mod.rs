@@ -2,6 +2,7 @@
 
 mod checks;
 mod form;
+pub(crate) mod lesson;
 mod pairs;
 mod planned;
 mod preview;
@@ -49,7 +50,7 @@ fn stage(session: &Session) -> Diagram {
     let planned = Planned::new(frame, plan, builder.selected);
     match (session.stage_kind(), builder.steps()) {
         _ if is_bar(session) => slot_map::bar(frame, &planned.ranges(), &planned.marks_by_shard()),
-        (StageKind::Hosts, Some(steps)) => step_picture::draw(&planned, steps),
+        (StageKind::Hosts, Some(steps)) => step_picture::draw(&planned, steps, steps.step),
         (StageKind::Hosts, None) => preview::hosts(&planned, builder.layout()),
         (StageKind::Slots, _) => preview::slots(&planned, session.navigation.slot),
         (StageKind::Ring, _) => preview::ring(&planned),

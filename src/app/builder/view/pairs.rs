@@ -111,8 +111,9 @@ pub(super) fn draw(planned: &Planned<'_>, sides: [Side<'_>; 2], focus: Option<us
         diagram.shapes.extend([
             rounded("machine", at(left, 1.0), panel.size, 10.0),
             label("t13 b", at(left + 10.0, 19.0), word(lang, title)),
-            label("t16 b mid", at(left + width / 2.0, height + 22.0), score),
         ]);
+        let score = label("t16 b mid", at(left + width / 2.0, height + 22.0), score);
+        diagram.shapes.extend((!planned.frame.is_lesson).then_some(score));
         for &node in panel.masters.iter().chain(&panel.replicas) {
             let (mut mark, Some(center)) = (planned.mark(pairs, node), panel.center(left, node))
             else {

@@ -52,7 +52,7 @@ impl<'a> Planned<'a> {
             spoken: format!("{}: {says}", self.names[node]),
             msg: Msg::Build(BuildMsg::Select(node)),
             is_selected: self.selected == Some(node),
-            is_live: false,
+            is_live: self.frame.is_lesson,
         }
     }
 

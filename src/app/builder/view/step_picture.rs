@@ -9,14 +9,14 @@ use crate::app::run::view::slot_owners::hue;
 use crate::say::{text, word};
 use crate::seam::view::diagram::Diagram;
 
-pub(super) fn draw(planned: &Planned<'_>, steps: &CreateSteps) -> Diagram {
+pub(super) fn draw(planned: &Planned<'_>, steps: &CreateSteps, step: Step) -> Diagram {
     let (frame, plan) = (planned.frame, planned.plan);
-    let title = word(frame.lang, steps.step.label());
+    let title = word(frame.lang, step.label());
     if plan.nodes.is_empty() || !steps.is_reached() {
         return empty(title, word(frame.lang, "create-no-picture"));
     }
     let (draft, result) = (plan.draft(), plan.result());
-    let diagram = match steps.step {
+    let diagram = match step {
         Step::Masters => rounds(planned).draw(frame),
         Step::Slots => slots(planned).draw(frame),
         Step::Affinity if steps.transcript.has_result && draft.iter().any(Option::is_some) => {
@@ -39,7 +39,7 @@ pub(super) fn draw(planned: &Planned<'_>, steps: &CreateSteps) -> Diagram {
         }
         Step::Replicate | Step::Check => planned.grid(&result, Link::Replicating).draw(frame),
     };
-    let pairs = if steps.step == Step::Draft { draft } else { result };
+    let pairs = if step == Step::Draft { draft } else { result };
     let hint = if MAX_DETAILED_NODES < pairs.len() { "create-hint-large" } else { "create-hint" };
     let status = planned
         .selected

@@ -21,6 +21,8 @@ pub(crate) struct Frame {
     pub(crate) width: f64,
     pub(crate) height: f64,
     pub(crate) is_text: bool,
+    /// Whether it is the picture of a lesson.
+    pub(crate) is_lesson: bool,
 }
 
 impl Frame {
@@ -31,6 +33,7 @@ impl Frame {
             width: (width - MARGIN).max(240.0),
             height: (height - CHROME).max(96.0),
             is_text,
+            is_lesson: false,
         }
     }
 

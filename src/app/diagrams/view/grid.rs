@@ -9,10 +9,12 @@ use crate::seam::view::curve::Point;
 use crate::seam::view::diagram::{Diagram, Shape, Target};
 use crate::words::order::Arrange;
 
-const GAP: f64 = 10.0;
+pub(super) const GAP: f64 = 10.0;
 /// The height of a host's name, and of a zone's.
-const HEADER: f64 = 26.0;
-const ZONE_HEADER: f64 = 20.0;
+pub(super) const HEADER: f64 = 26.0;
+pub(super) const ZONE_HEADER: f64 = 20.0;
+/// The widths of row headings: with a note, with the range alone, and without text.
+const HEADINGS: [f64; 3] = [120.0, 60.0, 10.0];
 /// The space of one node in a tile.
 const DOT: f64 = 14.0;
 
@@ -68,6 +70,8 @@ struct Geometry {
     top: f64,
     row: f64,
     disc: f64,
+    /// The width of the row headings.
+    headings: f64,
 }
 
 impl Grid {
@@ -91,13 +95,13 @@ impl Grid {
     }
 
     /// The hosts of one zone stand side by side.
-    fn order(&self) -> Vec<usize> {
+    pub(super) fn order(&self) -> Vec<usize> {
         let mut order: Vec<usize> = (0..self.hosts.len()).collect();
         order.arrange_by(|host| &self.hosts[*host].zone);
         order
     }
 
-    fn cell(&self, host: usize, row: usize) -> impl Iterator<Item = (usize, &GridNode)> {
+    pub(super) fn cell(&self, host: usize, row: usize) -> impl Iterator<Item = (usize, &GridNode)> {
         self.nodes.iter().enumerate().filter(move |(_, node)| (node.host, node.row) == (host, row))
     }
 
@@ -115,22 +119,33 @@ impl Grid {
             };
             (0..self.rows.len()).map(cell).fold(64.0, f64::max) + GAP
         };
-        let mut x = MARGIN + if frame.is_narrow() { 60.0 } else { 120.0 };
         let taken: f64 = (0..self.hosts.len()).map(needed).sum();
+        // The row headings give way to the hosts, down to their colour.
+        let widths = if frame.is_narrow() { &HEADINGS[1..] } else { &HEADINGS[..] };
+        let fitting =
+            widths.iter().find(|width| MARGIN + **width + taken <= frame.width + GAP / 2.0);
+        let headings = *fitting.unwrap_or(&widths[0]);
+        let mut x = MARGIN + headings;
         let extra = ((frame.width - x - taken) / self.hosts.len().max(1) as f64).clamp(0.0, 240.0);
         let column = |host: usize| {
             let left = x;
             x += needed(host) + extra;
             (host, left, x - left - GAP)
         };
-        Geometry { columns: self.order().into_iter().map(column).collect(), top, row, disc }
+        Geometry {
+            columns: self.order().into_iter().map(column).collect(),
+            top,
+            row,
+            disc,
+            headings,
+        }
     }
 
     fn detailed(&self, frame: Frame) -> Diagram {
         let geometry = self.geometry(frame);
         let Geometry { top, row: row_height, disc, .. } = geometry;
         let bottom = top + HEADER + row_height * self.rows.len() as f64;
-        let mut shapes = self.zones(&geometry, bottom);
+        let mut shapes = self.zones(&geometry.columns, bottom);
         let mut centers = vec![Point::default(); self.nodes.len()];
         for &(host, left, width) in &geometry.columns {
             shapes.extend(host_frame(&self.hosts[host], at(left, top), (width, bottom - top)));
@@ -145,7 +160,7 @@ impl Grid {
         }
         for (nth, row) in self.rows.iter().enumerate() {
             shapes.extend(row_heading(
-                frame,
+                geometry.headings,
                 row,
                 top + HEADER + row_height * nth as f64,
                 row_height,
@@ -168,7 +183,10 @@ impl Grid {
             .map(|&(host, left, width)| (left, left + width + GAP, host))
             .collect();
         Diagram {
-            size: (drop_zones.last().map_or(0.0, |zone| zone.1), bottom + GAP / 2.0 + 1.0),
+            size: (
+                drop_zones.last().map_or(0.0, |zone| zone.1 - GAP / 2.0),
+                bottom + GAP / 2.0 + 1.0,
+            ),
             shapes,
             targets: self.nodes.iter().enumerate().map(target).collect(),
             drop_zones,
@@ -176,9 +194,9 @@ impl Grid {
         }
     }
 
-    fn zones(&self, geometry: &Geometry, bottom: f64) -> Vec<Shape> {
+    pub(super) fn zones(&self, columns: &[(usize, f64, f64)], bottom: f64) -> Vec<Shape> {
         let zone = |column: &(usize, f64, f64)| &self.hosts[column.0].zone;
-        let groups = geometry.columns.chunk_by(|a, b| zone(a) == zone(b));
+        let groups = columns.chunk_by(|a, b| zone(a) == zone(b));
         let frame = |columns: &[(usize, f64, f64)]| {
             let (left, (_, x, width)) = (columns[0].1, columns[columns.len() - 1]);
             let size = (x + width - left + 6.0, bottom + 3.0);
@@ -240,7 +258,7 @@ impl Grid {
     }
 }
 
-fn host_frame(host: &GridHost, corner: Point, size: (f64, f64)) -> Vec<Shape> {
+pub(super) fn host_frame(host: &GridHost, corner: Point, size: (f64, f64)) -> Vec<Shape> {
     let (y, right) = (corner.y + 18.0, corner.x + size.0);
     let class = if host.is_down { "machine down" } else { "machine" };
     let has_address = 176.0 < size.0 && !host.address.is_empty();
@@ -255,14 +273,14 @@ fn host_frame(host: &GridHost, corner: Point, size: (f64, f64)) -> Vec<Shape> {
     shapes
 }
 
-fn row_heading(frame: Frame, row: &GridRow, top: f64, height: f64) -> [Shape; 3] {
+fn row_heading(width: f64, row: &GridRow, top: f64, height: f64) -> [Shape; 3] {
+    let is_narrow = width < HEADINGS[0];
     let (first, second) = match row.title.split_once('–') {
-        Some((first, last)) if frame.is_narrow() => (format!("{first}–"), last),
-        _ if frame.is_narrow() => (row.title.clone(), ""),
+        Some((first, last)) if is_narrow => (format!("{first}–"), last),
+        _ if is_narrow => (row.title.clone(), ""),
         _ => (row.title.clone(), row.note.as_str()),
     };
-    let (x, y, room) =
-        (MARGIN + 10.0, top + height / 2.0, if frame.is_narrow() { 50.0 } else { 108.0 });
+    let (x, y, room) = (MARGIN + 10.0, top + height / 2.0, width - 10.0);
     [
         rounded(&format!("solid {}", row.hue), at(MARGIN, top + 2.0), (6.0, height - 4.0), 3.0),
         label("b", at(x, y - 3.0), fit(&first, Typeface::SmallBold, room)),

@@ -2,7 +2,9 @@
 
 use super::canvas::{Frame, NodeMark};
 use super::slot_map::SlotRange;
+use crate::app::Session;
 use crate::app::controls::view::node_menu::what_it_is;
+use crate::app::diagrams::part_picture::{self, PartPicture};
 use crate::app::run::Run;
 use crate::app::run::view::observers::Observers;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
@@ -12,6 +14,7 @@ use crate::seam::msg::Msg;
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Service;
+use crate::teach::part_view::{Detail, PartView};
 
 /// Nodes are given by their index in `members`.
 pub(super) struct LiveCluster<'a> {
@@ -22,20 +25,28 @@ pub(super) struct LiveCluster<'a> {
     pub(super) shards: Vec<Option<usize>>,
     pub(super) spans: Vec<OwnedSlots>,
     pub(super) selected: Option<usize>,
+    /// What a lesson highlights and hides; nothing outside a lesson.
+    pub(super) part: &'a PartView<'a>,
+    /// What the nodes were when the lesson's part began.
+    pub(super) first: &'a PartPicture,
 }
 
 impl<'a> LiveCluster<'a> {
+    #[inline(never)]
     pub(super) fn new(
         frame: Frame,
+        session: &'a Session,
         run: &'a Run,
         members: &'a Members<'a>,
-        selected: Option<ContainerIx>,
+        part: &'a PartView<'a>,
     ) -> LiveCluster<'a> {
         let service = run.world().service();
         let own = slot_owners::of_shards(run, members, &service);
         // A replica that is down stays with the master that it had last.
         let shard = |(node, member): (usize, &Member)| {
-            members.master_of(member).and_then(|master| own[master]).or(own[node])
+            let master = members.master_of(member);
+            let is_hidden = master.is_some() && part.hides(Detail::Replication);
+            master.and_then(|master| own[master]).or(own[node]).filter(|_| !is_hidden)
         };
         LiveCluster {
             frame,
@@ -43,7 +54,9 @@ impl<'a> LiveCluster<'a> {
             members,
             shards: members.0.iter().enumerate().map(shard).collect(),
             spans: slot_owners::runs(members, &service),
-            selected: members.0.iter().position(|member| Some(member.ix) == selected),
+            selected: members.0.iter().position(|member| Some(member.ix) == session.selected),
+            part,
+            first: &session.navigation.picture,
             service,
         }
     }
@@ -54,6 +67,29 @@ impl<'a> LiveCluster<'a> {
 
     pub(super) fn index(&self, ix: ContainerIx) -> Option<usize> {
         self.members.0.iter().position(|member| member.ix == ix)
+    }
+
+    pub(super) fn is_shown(&self, node: usize) -> bool {
+        part_picture::is_shown(self.part, self.members, node)
+    }
+
+    /// A node's role and state, without what a lesson hides.
+    fn description(&self, node: usize, role: &str, note: Option<&str>) -> String {
+        let (lang, member) = (self.frame.lang, &self.members.0[node]);
+        let id = match role {
+            _ if self.part.hides(Detail::Roles) => "picture-server",
+            "replica" if self.part.hides(Detail::Replication) => "role-replica",
+            "master" if self.part.hides(Detail::Slots) => "role-master",
+            _ => {
+                return what_it_is(
+                    lang,
+                    self.members,
+                    member,
+                    self.service.cut_off.contains(&member.ix),
+                );
+            }
+        };
+        [id].into_iter().chain(note).map(|id| word(lang, id)).collect::<Vec<_>>().join(", ")
     }
 
     /// Whether the nodes have met.
@@ -87,11 +123,7 @@ impl<'a> LiveCluster<'a> {
             hue: hue(self.shards[node].filter(|_| role != "none" || !member.is_alone())),
             state,
             note: note.map(|id| word(lang, id)).or(badge).unwrap_or_default(),
-            spoken: format!(
-                "{}: {}{fail}",
-                member.name,
-                what_it_is(lang, self.members, member, is_cut_off)
-            ),
+            spoken: format!("{}: {}{fail}", member.name, self.description(node, role, note)),
             msg: Msg::Pick(member.ix),
             is_selected: self.selected == Some(node),
             is_live: true,

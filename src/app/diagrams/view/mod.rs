@@ -4,23 +4,27 @@ mod beliefs;
 pub(crate) mod canvas;
 mod events;
 pub(crate) mod grid;
+mod hash_steps;
 pub(crate) mod hosts;
+pub(crate) mod lesson;
 mod live;
 mod migration_rows;
 mod requests;
+pub(crate) mod role_grid;
 mod sequence;
 pub(crate) mod slot_map;
+pub(crate) mod slot_ring;
 mod slots;
 mod spread;
 
 use crate::app::Session;
 use crate::app::hashing::view::list_counts;
-use crate::app::run::Run;
 use crate::app::run::view::server_state::Members;
 use crate::app::what_if::view::{declared_hosts, preview};
 use crate::say::word;
 use crate::seam::page::{StageKind, Topic};
 use crate::seam::view::diagram::Diagram;
+use crate::teach::part_view::PartView;
 use crate::words::Slot;
 use crate::words::order::Arrange;
 use canvas::Frame;
@@ -42,14 +46,21 @@ pub(crate) fn frame(session: &Session) -> Frame {
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<Diagram> {
     let is_text = session.navigation.is_text && session.drawing.is_none();
     let is_wanted = session.stage_kind() != StageKind::Ring || is_text || is_bar(session);
-    session.run.as_ref().filter(|_| is_wanted).map(|run| of_run(session, run, members))
+    let run = session.run.as_ref()?;
+    match lesson::part(session).filter(|_| !is_bar(session) && session.drawing.is_none()) {
+        Some(part) => (is_wanted || part.picture.is_some())
+            .then(|| lesson::draw(session, run, members, &part)),
+        None => is_wanted.then(|| {
+            let all = PartView::default();
+            of_cluster(session, &LiveCluster::new(frame(session), session, run, members, &all))
+        }),
+    }
 }
 
 /// Not inlined, so that it stays out of the code that the first lab needs.
 #[inline(never)]
-fn of_run(session: &Session, run: &Run, members: &Members) -> Diagram {
-    let (frame, state, kind) = (frame(session), &session.navigation, session.stage_kind());
-    let cluster = LiveCluster::new(frame, run, members, session.selected);
+fn of_cluster(session: &Session, cluster: &LiveCluster<'_>) -> Diagram {
+    let (frame, state, kind) = (cluster.frame, &session.navigation, session.stage_kind());
     match kind {
         _ if is_bar(session) => {
             let mut nodes: Vec<usize> = (0..cluster.len()).collect();
@@ -58,7 +69,7 @@ fn of_run(session: &Session, run: &Run, members: &Members) -> Diagram {
             slot_map::bar(frame, &cluster.ranges(), &marks)
         }
         StageKind::Hosts => hosts::draw(
-            &cluster,
+            cluster,
             session.can_edit_hosts(),
             declared_hosts(session),
             preview(session),
@@ -67,18 +78,18 @@ fn of_run(session: &Session, run: &Run, members: &Members) -> Diagram {
             let hashed = (state.topic == Topic::Hash).then(|| session.hashing.key());
             let slot =
                 state.slot.unwrap_or_else(|| Slot::of(hashed.unwrap_or_default().as_bytes()));
-            slots::draw(&cluster, slot, list_counts(session))
+            slots::draw(cluster, slot, list_counts(session))
         }
         StageKind::Beliefs | StageKind::Sequence if !cluster.is_created() => {
             not_created(frame, kind)
         }
-        StageKind::Requests => requests::draw(&cluster, &state.requests),
-        StageKind::Beliefs => beliefs::draw(&cluster),
-        StageKind::Sequence => sequence::draw(&cluster, state.event),
+        StageKind::Requests => requests::draw(cluster, &state.requests),
+        StageKind::Beliefs => beliefs::draw(cluster),
+        StageKind::Sequence => sequence::draw(cluster, state.event),
         _ => {
-            let grid = hosts::grid(&cluster, &run.hosts(), false);
+            let grid = hosts::grid(cluster, &cluster.run.hosts(), false);
             let tables =
-                [slots::map(&cluster, None).tables(frame).tables, grid.draw(frame).tables].concat();
+                [slots::map(cluster, None).tables(frame).tables, grid.draw(frame).tables].concat();
             Diagram { title: word(frame.lang, kind.label()), tables, ..Diagram::default() }
         }
     }

@@ -37,6 +37,7 @@ pub(crate) struct SlotMap {
     /// The slots that are migrating or importing, each with a sentence.
     pub(crate) open: Vec<(u16, String)>,
     pub(crate) selected: u16,
+    pub(crate) has_no_cursor: bool,
 }
 
 impl SlotMap {
@@ -114,7 +115,9 @@ impl SlotMap {
         let open: String =
             open.map(|center| rect_path(at(center.x - 4.0, center.y - 4.0), 8.0, 8.0)).collect();
         shapes.push(Shape::Path("open-slot".into(), open));
-        shapes.push(pill("cursor", center(self.selected), cell + 10.0, cell + 10.0));
+        if !self.has_no_cursor {
+            shapes.push(pill("cursor", center(self.selected), cell + 10.0, cell + 10.0));
+        }
         shapes.extend(legend(frame, left + side + MARGIN, most));
         Diagram {
             size: (left + side + LEGEND, side.max(132.0) + 8.0),

@@ -31,7 +31,7 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Slot, listed: Option<&[u
 
 pub(super) fn map(cluster: &LiveCluster<'_>, listed: Option<&[usize]>) -> SlotMap {
     let counts = listed.map_or_else(|| stored_keys(cluster), <[usize]>::to_vec);
-    SlotMap { ranges: cluster.ranges(), counts, open: open_slots(cluster), selected: 0 }
+    SlotMap { ranges: cluster.ranges(), counts, open: open_slots(cluster), ..SlotMap::default() }
 }
 
 /// The keys of each slot on its running master.

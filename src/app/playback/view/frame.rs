@@ -5,6 +5,7 @@ pub use slotlab_seam::view::moment::Moment;
 use super::{buttons, magnifier};
 use crate::app::Session;
 use crate::app::controls::view::partition_card::Choice;
+use crate::app::lessons::PartPhase;
 use crate::app::narration::view::chapter_row;
 use crate::app::run::{GHOST_US, LOUD_GHOST_US, Run};
 use crate::app::stage::view::drawing::Stage;
@@ -45,6 +46,13 @@ impl Map<'_> {
     fn is_server(&self, place: Place) -> bool {
         matches!(place, Place::Container(ix) if self.run.servers().contains(&ix))
     }
+    /// Whether it is a server that a lesson leaves out.
+    fn is_hidden(&self, place: Place) -> bool {
+        let seats = &self.stage.seats;
+        seats.len() < self.run.servers().len()
+            && self.is_server(place)
+            && seats.iter().all(|(ix, ..)| Place::Container(*ix) != place)
+    }
     fn at(&self, place: Place) -> (Point, f64) {
         let seat = match place {
             Place::Host => None,
@@ -55,6 +63,15 @@ impl Map<'_> {
 }
 
 fn packets(session: &Session, run: &Run, View { stage, taken, .. }: &View) -> Packets {
+    // Packets that stand still would distract from a lesson's question, and from its result.
+    let is_still = |stage| match stage {
+        PartPhase::Ask { .. } => true,
+        PartPhase::Seen(seeing) => seeing.end == run.world().now(),
+        _ => false,
+    };
+    if !session.playback.playing && session.class.at.as_ref().is_some_and(|at| is_still(at.stage)) {
+        return Packets::default();
+    }
     let map = Map { run, stage };
     let now = run.world().now();
     let wall = session.playback.wall;
@@ -102,7 +119,7 @@ fn offer(lang: Lang, flight: &mut Flight, (width, height): (f64, f64)) {
 fn sight(map: &Map<'_>, note: &PacketNote, now: Time) -> Option<PacketSight> {
     let (from, to) = (map.at(note.from), map.at(note.to));
     // A node that talks to itself, or a client to a client: nothing to draw.
-    if from.0 == to.0 {
+    if from.0 == to.0 || map.is_hidden(note.from) || map.is_hidden(note.to) {
         return None;
     }
     let way = note.arrives_at.micros_since(note.sent_at).max(1) as f64;

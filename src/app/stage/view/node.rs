@@ -169,7 +169,6 @@ impl<'a> Subject<'a> {
 
     fn spoken(&self) -> String {
         let lang = self.scene.lang;
-        let role = if self.master { "spoken-master" } else { "spoken-replica" };
         let master = self.scene.members.master_of(self.member);
         let of = master.map(|place| self.scene.members.0[place].name.clone()).unwrap_or_default();
         let args = [
@@ -177,7 +176,11 @@ impl<'a> Subject<'a> {
             ("slots", u64::from(self.slots).into()),
             ("of", of.into()),
         ];
-        let mut parts = vec![text(lang, role, &args)];
+        let mut parts = vec![match master {
+            _ if self.master => text(lang, "spoken-master", &args),
+            Some(_) => text(lang, "spoken-replica", &args),
+            None => self.member.name.clone(),
+        }];
         if let Some(badge) = self.scene.observers().fail_badge(lang, self.place, &self.opinions) {
             parts.push(badge);
         } else if self.opinions.pfail > 0 {

@@ -10,14 +10,18 @@ use super::node::{Disc, suspected};
 use super::ring::WORDED;
 use super::scene::Scene;
 use crate::app::run::forecast::FutureRole;
-use crate::app::run::view::server_state::{Member, ProcessState};
+use crate::app::run::view::server_state::{Belief, Member, ProcessState};
 use crate::app::run::view::slot_owners::OwnedSlots;
 use crate::app::view::text_width::Typeface;
 use crate::say::{Arg, text, word};
 use crate::sim::service::{Silence, SlotAnswer};
+use crate::words::Millis;
 
 /// Rings smaller than this have no room for sentences, in pixels.
 const SPOKEN: f64 = 64.0;
+
+/// For so long a promoted replica is called the new master.
+pub(crate) const NEW_MASTER: Millis = Millis::from_s(60);
 
 /// What is said beside a node.
 #[derive(Clone, PartialEq, Debug)]
@@ -206,9 +210,16 @@ impl Speaker<'_> {
             place != self.place
                 && shards[place] == shards[self.place]
                 && is_away
+                && !self.has_failed_long_ago(other)
                 && members.master_of(other).is_none()
         };
         members.0.iter().enumerate().any(is_former)
+    }
+    fn has_failed_long_ago(&self, other: &Member) -> bool {
+        let Belief::Of(node, now) = self.member.belief else { return false };
+        let peer =
+            other.id.and_then(|id| node.cluster().find(&id)).map(|ix| node.cluster().peer(ix));
+        peer.is_some_and(|it| it.has_failed() && it.fail_time().ms() + NEW_MASTER.0 < now.unix_ms())
     }
 
     /// What it is.

@@ -2,3 +2,26 @@
 
 wrong-view-value = "{ $found }" is not a value of { $name } ({ $known })
 wrong-view-slot = expected a number from 0 to 16383 after slot, but found "{ $found }"
+
+picture-highlighted = highlighted
+picture-server = server
+picture-key = Key
+picture-method = Details
+picture-tag-note = only this is hashed
+picture-checksum-note = a checksum
+picture-hash = { $key } is in slot { $slot }
+picture-hash-open = Where does { $key } go?
+picture-hash-empty = From a key to its slot
+picture-hosts = The nodes on their hosts
+picture-hosts-pairs = Each arrow leads from a master to its replica
+picture-copies = of { $master }
+picture-create-masters = No slot is assigned yet
+picture-create-slots = create gives each master one range
+picture-create-draft = The draft pairs of create
+picture-create-final = The final pairs of create
+picture-create-swapped = create swaps replicas after its draft
+picture-vote = vote
+picture-voted = { $voter } voted for { $candidate }
+picture-requests = The client, and the keys on each server
+picture-partition = Network partition
+picture-keys-unavailable = Its keys are unavailable

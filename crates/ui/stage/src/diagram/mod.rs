@@ -43,7 +43,7 @@ pub fn DiagramView(DiagramProps { diagram: shared, tools, lang, on_msg }: &Diagr
         html! { <ChoiceSelect key={label.clone()} label={label.clone()} choices={choices.clone()} {on_msg} /> }
     };
     let body = html! {
-        <div class="diagram-scroll" ref={scroller} {onscroll} tabindex={diagram.targets.is_empty().then_some("0")}>
+        <div class="diagram-scroll" ref={scroller} {onscroll} tabindex={diagram.targets.iter().all(picture::is_static).then_some("0")}>
             if 0.0 < diagram.size.0 { <Picture diagram={shared} lang={*lang} {on_msg} /> }
             { for diagram.tables.iter().map(table) }
         </div>

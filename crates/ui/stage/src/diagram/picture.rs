@@ -41,11 +41,13 @@ pub(crate) fn Picture(DiagramProps { diagram, lang, on_msg, .. }: &DiagramProps)
     let diagram = diagram.as_ref().unwrap_or(&empty);
     let dragging = use_drag(&svg, diagram, on_msg);
     let (width, height) = (format!("{:.0}", diagram.size.0), format!("{:.0}", diagram.size.1));
+    let view_box = format!("0 0 {width} {height}");
     let (pinned, others): (Vec<&Target>, _) =
         diagram.targets.iter().partition(|it| diagram.header.is_some() && it.node.is_some());
     // Tab reaches the selected target of a group, or its first.
     let group = |targets: &[&Target]| {
-        let tab_stop = targets.iter().position(|it| it.is_pressed).unwrap_or(0);
+        let first = targets.iter().position(|it| !is_static(it));
+        let tab_stop = targets.iter().position(|it| it.is_pressed).or(first).unwrap_or(0);
         let draw =
             |(index, it): (usize, &&Target)| target(it, index == tab_stop, &dragging, on_msg);
         // Without keys, Yew matches a list from its end, and a new target would move the focus.
@@ -56,10 +58,10 @@ pub(crate) fn Picture(DiagramProps { diagram, lang, on_msg, .. }: &DiagramProps)
         <>
             if let Some((height, shapes)) = &diagram.header {
                 <div class="diagram-header">
-                    <svg width={width.clone()} height={height.to_string()} role="group">{ for shapes.iter().map(shape) }{ group(&pinned) }</svg>
+                    <svg width={width.clone()} height={height.to_string()} viewBox={format!("0 0 {width} {height}")} role="group">{ for shapes.iter().map(shape) }{ group(&pinned) }</svg>
                 </div>
             }
-            <svg class="diagram-svg" ref={svg.clone()} {width} {height} role="group" aria-label={diagram.title.clone()}
+            <svg class="diagram-svg" ref={svg.clone()} viewBox={view_box} {width} {height} role="group" aria-label={diagram.title.clone()}
                 onpointermove={dragging.moved.clone()} onpointerup={dragging.end.reform(Some)} onpointercancel={dragging.end.reform(|_| None)}>
                 <defs>
                     <pattern id="diagram-hatch" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
@@ -84,7 +86,17 @@ fn shape(shape: &Shape) -> Html {
     }
 }
 
+/// Whether it is only described to a screen reader, and cannot be pressed.
+pub(super) fn is_static(target: &Target) -> bool {
+    target.class.split(' ').any(|class| class == "static")
+}
+
 fn target(target: &Target, is_tab_stop: bool, dragging: &Dragging, on_msg: &Callback<Msg>) -> Html {
+    if is_static(target) {
+        return html! {
+            <g class={target.class.clone()} role="img" aria-label={target.label.clone()}>{ for target.shapes.iter().map(shape) }</g>
+        };
+    }
     let msg = target.msg.clone();
     let onclick = dragging.press.reform(move |_: MouseEvent| msg.clone());
     let msg = target.msg.clone();

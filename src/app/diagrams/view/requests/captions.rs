@@ -7,6 +7,7 @@ use crate::app::requests::text;
 use crate::client::WaitReason;
 use crate::sim::World;
 use crate::sim::history::{Attempt, Operation, Outcome};
+use crate::teach::part_view::Detail;
 
 fn attempt<'a>(scene: &Scene<'a>, index: usize) -> Option<&'a Attempt> {
     scene.operation?.attempts.get(index)
@@ -24,6 +25,7 @@ fn message(scene: &Scene, hop: &Hop) -> &'static str {
         hop.node.is_some() && scene.operation.and_then(Operation::mapped_node) == hop.node;
     match hop.kind {
         HopKind::Send => match previous_error(scene, hop) {
+            _ if scene.hides(Detail::Slots) => "hop-send",
             Some("ASK") => "hop-asking",
             Some("MOVED") => "hop-redirected",
             _ if 0 < hop.attempt => "hop-retry",
@@ -54,6 +56,13 @@ fn message(scene: &Scene, hop: &Hop) -> &'static str {
 /// A hop's heading, or with a `part` such as `.says` one of its attributes.
 pub(super) fn phrase(scene: &Scene, hop: &Hop, part: &str) -> String {
     let Some(operation) = scene.operation else { return String::new() };
+    // The explanations speak of slots and replicas, and of what will happen.
+    let has_replicas = || scene.nodes().any(|node| scene.role(node).0.is_some());
+    let is_early =
+        scene.cluster.frame.is_lesson && message(scene, hop) == "hop-written" && !has_replicas();
+    if part == ".says" && (scene.hides(Detail::Slots) || scene.state.is_question_open || is_early) {
+        return String::new();
+    }
     let args = [
         (
             "node",
@@ -94,6 +103,9 @@ pub(super) fn name(scene: &Scene, hop: &Hop) -> String {
 /// The heading above the picture, and the sentences after it.
 pub(super) fn caption(scene: &Scene) -> (String, String) {
     let Some((operation, hop)) = scene.operation.zip(scene.shown_hops().last()) else {
+        if scene.cluster.frame.is_lesson {
+            return (scene.word("picture-requests"), String::new());
+        }
         return (scene.word("requests-empty"), scene.word("requests-empty.says"));
     };
     let is_present = scene.state.position().is_none();
@@ -109,6 +121,9 @@ pub(super) fn caption(scene: &Scene) -> (String, String) {
             "requests-stale-says",
             &[("cached", row.cached.into()), ("owner", scene.name(owner).into())],
         ));
+    }
+    if scene.cluster.frame.is_lesson {
+        return (title, sentences.join(" "));
     }
     let sent = scene.hops.iter().filter(|hop| matches!(hop.kind, HopKind::Send | HopKind::Connect));
     let omitted = operation.attempts.len() - sent.map(|hop| hop.count).sum::<usize>();

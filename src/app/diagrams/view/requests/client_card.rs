@@ -14,6 +14,7 @@ use crate::app::requests::text;
 use crate::app::view::text_width::{Typeface, width};
 use crate::seam::msg::requests::RequestsMsg;
 use crate::sim::history::{ClientKind, Operation, Outcome};
+use crate::teach::part_view::Detail;
 
 const MAX_RANGES: usize = 5;
 /// The heights of a line of text and of a row of the map, in pixels.
@@ -103,7 +104,10 @@ pub(super) fn title(scene: &Scene) -> (String, String) {
 
 /// The followed key and its slot.
 pub(super) fn hash(scene: &Scene) -> Option<(String, String)> {
-    let slot = scene.slot?.to_string();
+    let slot = scene
+        .slot
+        .filter(|_| !scene.hides(Detail::Slots) && !scene.hides(Detail::Result))?
+        .to_string();
     Some((
         text::argument(scene.key.as_ref()?),
         scene.text("requests-hashes", &[("slot", slot.into())]),
@@ -215,9 +219,10 @@ pub(super) fn flat(scene: &Scene, out: &mut Drawing, area: Rect) -> Rect {
     let key = short_name(&key, 0.3 * header.w);
     out.pair(header, (STRONG, &name), (NOTE, &format!("{key} {slot}")));
     let (mut rows, [first, second]) = (slot_map::rows(scene), slot_map::remarks(scene));
-    if rows.is_empty() {
+    let is_lesson = scene.cluster.frame.is_lesson;
+    if rows.is_empty() && !is_lesson {
         out.left(HEADING, body.take(LINE), &first);
-    } else {
+    } else if !rows.is_empty() {
         let rest = slot_map::fold(scene, &mut rows, ((body.w / 104.0) as usize).min(MAX_RANGES));
         let (cells, w) = (body.take(42.0), body.w / rows.len() as f64);
         for (index, row) in rows.iter().enumerate() {
@@ -235,9 +240,10 @@ pub(super) fn flat(scene: &Scene, out: &mut Drawing, area: Rect) -> Rect {
         out.pair(body.take(18.0), (NOTE, &legend), (NOTE, &rest.unwrap_or(second)));
     }
     // Space for a result is kept from the first hop on, so that the nodes stay in place.
-    let reserved = body.y
-        + scene.operation.map_or(0.0, |it| Call::new(scene, it).height(body.w).max(20.0 + LINE));
-    for call in calls(scene) {
+    let result = scene.operation.filter(|_| !is_lesson).map(|it| Call::new(scene, it));
+    let reserved = body.y + result.map_or(0.0, |it| it.height(body.w).max(20.0 + LINE));
+    // A lesson has less room, and the arrows and the caption say the same.
+    for call in calls(scene).into_iter().filter(|_| !is_lesson) {
         let height = call.height(body.w);
         call.draw(out, body.take(height));
     }

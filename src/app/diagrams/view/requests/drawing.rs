@@ -113,9 +113,21 @@ impl Drawing {
 
 /// A text on one line, or broken between words into two.
 pub(super) fn wrapped(text: &str, face: Typeface, max: f64) -> Vec<&str> {
-    let breaks = text.match_indices(' ').map(|(at, _)| at);
-    match breaks.take_while(|at| width(&text[..*at], face) <= max).last() {
-        Some(at) if max < width(text, face) => vec![&text[..at], &text[at + 1..]],
-        _ => vec![text],
+    lines(text, face, max, 2)
+}
+
+/// A text on at most `count` lines. It is broken between words, or else before the port of an address.
+pub(super) fn lines(mut text: &str, face: Typeface, max: f64, count: usize) -> Vec<&str> {
+    let mut lines = Vec::new();
+    while lines.len() + 1 < count && max < width(text, face) {
+        let last = |sign: char| {
+            let breaks = text.match_indices(sign).map(|(at, _)| at).filter(|at| 0 < *at);
+            breaks.take_while(|at| width(&text[..*at], face) <= max).last()
+        };
+        let Some(at) = last(' ').or_else(|| last(':')) else { break };
+        lines.push(&text[..at]);
+        text = text[at..].trim_start();
     }
+    lines.push(text);
+    lines
 }

@@ -12,12 +12,12 @@ use crate::shapes::spec::ContainerIx;
 const MAX_WIDTH: f64 = 1120.0;
 /// The client's card needs this height; a lower stage scrolls.
 const MIN_HEIGHT: f64 = 210.0;
-const TITLE: f64 = 22.0;
-const PADDING: f64 = 7.0;
+pub(super) const TITLE: f64 = 22.0;
+pub(super) const PADDING: f64 = 7.0;
 /// Between two shards.
-const GAP: f64 = 6.0;
+pub(super) const GAP: f64 = 6.0;
 /// Between two cards that are side by side, and below each other.
-const LINK: f64 = 32.0;
+pub(super) const LINK: f64 = 32.0;
 const STACK: f64 = 22.0;
 const LINE: f64 = 24.0;
 /// The height of an arrow with its label, and with a remark too.
@@ -186,27 +186,6 @@ impl<'a> Layout<'a> {
             beside(out, group.node, group.partner, &group.others, row);
         }
     }
-
-    /// One line with the client's side on its left; None if the sides are mixed.
-    fn partition_line(&self, bands: &[(&Shard, Rect)]) -> Option<Shape> {
-        let is_far = |node| self.scene.is_unreachable(node);
-        let mut corners = Vec::new();
-        for (shard, band) in bands {
-            let is_left = |node| shard.groups.iter().any(|it| it.node == node);
-            let x = if shard.nodes().all(is_far) {
-                band.x - 6.0
-            } else if !shard.nodes().any(is_far) {
-                band.right() + 2.0
-            } else if shard.nodes().all(|it| is_far(it) != is_left(it)) {
-                band.x + 10.0 + self.card_width(*band) + LINK / 2.0
-            } else {
-                return None;
-            };
-            corners.extend([band.y - GAP / 2.0, band.bottom() + GAP / 2.0].map(|y| at(x, y).svg()));
-        }
-        (!corners.is_empty())
-            .then(|| Shape::Path("partition-line".into(), format!("M{}", corners.join("L"))))
-    }
 }
 
 /// Returns the picture's height.
@@ -231,7 +210,7 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
     }
     let layer = out.shapes.len();
     let bands = layout.draw(out, column);
-    match partition.and_then(|_| layout.partition_line(&bands)) {
+    match partition.and_then(|_| partition_line(scene, &bands, layout.card_width(column))) {
         Some(line) => out.shapes.insert(layer, line),
         None => arrows::enclose_unreachable(scene, out),
     }
@@ -243,7 +222,7 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
     area.bottom() + 4.0
 }
 
-fn draw_arrows(
+pub(super) fn draw_arrows(
     scene: &Scene,
     out: &mut Drawing,
     node: Option<ContainerIx>,
@@ -269,4 +248,29 @@ fn draw_arrows(
         let (style, second) = lines.get(1).map_or((NOTE, &*note), |rest| (style, *rest));
         out.centered(style, Rect { y: y + 3.0, ..row }, second);
     }
+}
+
+/// One line with the client's side on its left; None if the sides are mixed.
+pub(super) fn partition_line(
+    scene: &Scene,
+    bands: &[(&Shard, Rect)],
+    card_width: f64,
+) -> Option<Shape> {
+    let is_far = |node| scene.is_unreachable(node);
+    let mut corners = Vec::new();
+    for (shard, band) in bands {
+        let is_left = |node| shard.groups.iter().any(|it| it.node == node);
+        let x = if shard.nodes().all(is_far) {
+            band.x - 6.0
+        } else if !shard.nodes().any(is_far) {
+            band.right() + 2.0
+        } else if shard.nodes().all(|it| is_far(it) != is_left(it)) {
+            band.x + 10.0 + card_width + LINK / 2.0
+        } else {
+            return None;
+        };
+        corners.extend([band.y - GAP / 2.0, band.bottom() + GAP / 2.0].map(|y| at(x, y).svg()));
+    }
+    (!corners.is_empty())
+        .then(|| Shape::Path("partition-line".into(), format!("M{}", corners.join("L"))))
 }

@@ -6,6 +6,7 @@ use crate::node::keyspace::Value;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::history::Operation;
+use crate::teach::part_view::Detail;
 use bytes::Bytes;
 
 pub(super) const MAX_KEYS: usize = 3;
@@ -46,7 +47,8 @@ pub(super) fn rows(scene: &Scene, node: ContainerIx, max: usize) -> Vec<KeyRow> 
     let Some(own) = scene.keyspace(node) else { return Vec::new() };
     let master = scene.shard_of(node);
     let migration = scene.migration().filter(|(source, target)| [*source, *target].contains(&node));
-    let is_expected = migration.is_some() || scene.owner() == Some(master);
+    let is_known = !scene.hides(Detail::Slots) && !scene.hides(Detail::Result);
+    let is_expected = is_known && (migration.is_some() || scene.owner() == Some(master));
     let followed = scene.key.clone().filter(|key| is_expected || own.get(key).is_some());
     let holders = migration.map_or([node, master], <[_; 2]>::from);
     let in_slot = holders.into_iter().filter_map(|it| scene.keyspace(it).zip(scene.slot));

@@ -1,11 +1,12 @@
 //! The view Requests: a client with its slot map, the nodes with their keys, and one request between them.
 //!
-//! `scene` and `shards` say what there is, `horizontal` and `vertical` where it goes, and the other files draw it.
+//! `scene` and `shards` say what there is, `horizontal`, `vertical` and `fixed` where it goes, and the other files draw it.
 
 mod arrows;
 mod captions;
 mod client_card;
 mod drawing;
+mod fixed;
 mod horizontal;
 mod keys;
 mod lists;
@@ -23,6 +24,7 @@ use crate::app::requests::index::is_typed;
 use crate::seam::msg::requests::{RequestFilter, RequestsMsg};
 use crate::seam::view::diagram::{Diagram, Shape, StepStrip};
 use crate::seam::view::partition::Choice;
+use crate::teach::part_view::Control;
 use drawing::Drawing;
 use scene::Scene;
 
@@ -39,7 +41,8 @@ pub(super) fn draw(cluster: &LiveCluster, state: &Requests) -> Diagram {
     } else {
         let mut drawing = Drawing::default();
         let draw = if frame.width < MIN_HORIZONTAL { vertical::draw } else { horizontal::draw };
-        diagram.size = (frame.width, draw(&scene, &mut drawing));
+        let fixed = frame.is_lesson.then(|| fixed::draw(&scene, &mut drawing)).flatten();
+        diagram.size = (frame.width, fixed.unwrap_or_else(|| draw(&scene, &mut drawing)));
         (diagram.shapes, diagram.targets) = drawing.finish();
     }
     diagram.shapes.push(Shape::Steps(Box::new(strip(&scene))));
@@ -69,6 +72,10 @@ fn strip(scene: &Scene) -> StepStrip {
         .map(|_| Choice { on: is_playing, ..scene.choice(label, RequestsMsg::TogglePlay) });
     strip.is_announced =
         position.is_some() || !scene.state.clock.is_running || scene.operation.is_none_or(is_typed);
+    // In a lesson the prompt takes the place of the hops.
+    if scene.cluster.part.offers(Control::Prompt) {
+        (strip.steps, strip.play) = (Vec::new(), None);
+    }
     strip
 }
 

@@ -5,7 +5,9 @@ use super::keys::{self, KeyRow, MAX_KEYS};
 use super::scene::Scene;
 use super::shards::Shard;
 use crate::app::diagrams::view::canvas::{NodeMark, at, line};
+use crate::app::diagrams::view::lesson::described;
 use crate::app::requests::text;
+use crate::app::stage::view::node_labels::NEW_MASTER;
 use crate::app::view::text_width::{Typeface, fit, width};
 use crate::seam::msg::Msg;
 use crate::seam::msg::requests::RequestsMsg;
@@ -13,6 +15,7 @@ use crate::shapes::Fact;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::What;
 use crate::sim::service::{Silence, SlotAnswer};
+use crate::teach::part_view::Detail;
 use crate::words::Time;
 
 /// The heights of a card's header and of a key, in pixels.
@@ -23,7 +26,7 @@ const MAX_DISCS: usize = 2;
 /// So many of a node's latest log entries are searched for its promotion.
 const RECENT_ENTRIES: usize = 256;
 
-/// When a node was promoted, unless it has restarted or changed its role since.
+/// When a node was promoted, unless that is long ago or it has restarted or changed its role since.
 fn promoted_at(scene: &Scene, node: ContainerIx) -> Option<Time> {
     let (log, entries) = (scene.cluster.run.log(), scene.cluster.run.index().of(node));
     let end =
@@ -33,6 +36,7 @@ fn promoted_at(scene: &Scene, node: ContainerIx) -> Option<Time> {
         .take_while(|it| !matches!(it.what, What::Life(_) | What::Fact(Fact::BecameReplica { .. })))
         .find(|it| matches!(it.fact(), Some(Fact::Promoted { .. })))
         .map(|it| it.at)
+        .filter(|at| scene.world.now() < *at + NEW_MASTER)
 }
 
 /// The id of what keeps a node from working, and its disc's class.
@@ -51,6 +55,7 @@ pub(super) fn describe(scene: &Scene, node: ContainerIx) -> (String, String, boo
     let (master, claim) = scene.role(node);
     let promoted = promoted_at(scene, node);
     let role = scene.word(match master {
+        _ if scene.hides(Detail::Roles) => "picture-server",
         Some(_) => "requests-replica",
         None if claim.is_some() && !scene.owns_slots(node) => "requests-old-master",
         None if promoted.is_some() => "requests-new-master",
@@ -122,19 +127,42 @@ pub(super) fn card(scene: &Scene, out: &mut Drawing, node: ContainerIx, area: Re
     };
     out.rect(&format!("node-card {} {state}", scene.hue(node)), area, 12.0);
     out.cards.push((node, area));
-    let mut body = area.inset(12.0, 2.0);
+    let is_narrow = area.w < 130.0;
+    let mut body = area.inset(if is_narrow { 5.0 } else { 12.0 }, 2.0);
     let mut header = disc(scene, out, node, body.take(HEADER), 39.0).inset(0.0, 7.0);
-    header.w += 8.0;
+    header.w += if is_narrow { 3.0 } else { 8.0 };
     let (role, remark, is_bad) = describe(scene, node);
     out.left(STRONG, header.take(17.0), &role);
     if is_down {
-        for part in wrapped(&scene.word("requests-no-process"), NOTE.0, body.w + 16.0) {
-            out.centered(NOTE, body.take(14.0).inset(-8.0, 0.0), part);
-        }
+        down_rows(scene, out, node, body);
     } else if let Some(hidden) = key_rows(scene, out, node, body) {
         return more_keys(scene, out, node, header, (hidden, is_bad.then_some(&*remark)));
     }
     out.left(if is_bad { WARNING } else { NOTE }, header, &remark);
+}
+
+/// The write that was lost with a node, or else what its absence means for the client.
+fn down_rows(scene: &Scene, out: &mut Drawing, node: ContainerIx, mut body: Rect) {
+    if let Some(value) = keys::lost_value(scene, node) {
+        return lost_row(scene, out, node, &value, body.take(KEY_ROW));
+    }
+    let is_plain =
+        scene.cluster.frame.is_lesson && (scene.client.is_none() || scene.state.is_question_open);
+    let id = if is_plain { "picture-keys-unavailable" } else { "requests-no-process" };
+    for part in wrapped(&scene.word(id), NOTE.0, body.w + 8.0) {
+        out.centered(NOTE, body.take(14.0).inset(-8.0, 0.0), part);
+    }
+}
+
+fn lost_row(scene: &Scene, out: &mut Drawing, node: ContainerIx, value: &str, area: Rect) {
+    let (row, lost) = (area.inset(6.0, 0.0), scene.word("requests-lost"));
+    let (value, y) = (fit(value, CODE.0, row.w - 40.0), row.center().y);
+    out.pair(row, (CODE, &value), (WARNING, &lost));
+    out.shapes.push(line("strike", at(row.x, y), at(row.x + width(&value, CODE.0), y)));
+    out.targets.push(described(
+        format!("{}: {value} {lost}", scene.name(node)),
+        vec![row.shape("hit", 0.0)],
+    ));
 }
 
 /// Returns the number of hidden keys if no row is left to say so.
@@ -142,9 +170,13 @@ fn key_rows(scene: &Scene, out: &mut Drawing, node: ContainerIx, mut body: Rect)
     let total = scene.keyspace(node)?.len();
     let lost = keys::lost_value(scene, node);
     let room = ((body.h / KEY_ROW) as usize).saturating_sub(usize::from(lost.is_some())).max(1);
-    let mut rows = keys::rows(scene, node, room.min(MAX_KEYS));
+    // A lesson has no key list, so it fills the card.
+    let is_lesson = scene.cluster.frame.is_lesson;
+    let columns = if is_lesson && room < total && 280.0 <= body.w { 2 } else { 1 };
+    let room = room * columns;
+    let mut rows = keys::rows(scene, node, if is_lesson { room } else { room.min(MAX_KEYS) });
     let hidden = |rows: &[KeyRow]| total - rows.iter().filter(|row| row.exists).count();
-    if 0 < hidden(&rows) && rows.len() == room && 1 < room {
+    if 0 < hidden(&rows) && rows.len() == room && 1 < room && !is_lesson {
         rows.pop();
     }
     // The only key of a card gets the space of two.
@@ -152,17 +184,23 @@ fn key_rows(scene: &Scene, out: &mut Drawing, node: ContainerIx, mut body: Rect)
         && hidden(&rows) == 0
         && 1 < room
         && Some(&rows[0].key) == scene.key.as_ref();
-    for row in &rows {
+    for cells in rows.chunks(columns) {
         let area = body.take(if is_large { 2.0 * KEY_ROW } else { KEY_ROW });
-        key_row(scene, out, node, row, area);
+        let pitch = (area.w + 6.0) / columns as f64;
+        for (nth, row) in cells.iter().enumerate() {
+            key_row(
+                scene,
+                out,
+                node,
+                row,
+                Rect { x: area.x + pitch * nth as f64, w: pitch - 6.0, ..area },
+            );
+        }
     }
     if let Some(value) = lost.filter(|_| KEY_ROW <= body.h) {
-        let row = body.take(KEY_ROW).inset(6.0, 0.0);
-        let (value, y) = (fit(&value, CODE.0, row.w - 40.0), row.center().y);
-        out.pair(row, (CODE, &value), (WARNING, &scene.word("requests-lost")));
-        out.shapes.push(line("strike", at(row.x, y), at(row.x + width(&value, CODE.0), y)));
+        lost_row(scene, out, node, &value, body.take(KEY_ROW));
     }
-    let hidden = Some(hidden(&rows)).filter(|count| 0 < *count)?;
+    let hidden = Some(hidden(&rows)).filter(|count| 0 < *count && !is_lesson)?;
     if body.h < KEY_ROW {
         return Some(hidden);
     }
@@ -206,6 +244,11 @@ fn key_row(scene: &Scene, out: &mut Drawing, node: ContainerIx, row: &KeyRow, ar
         let is_short = 1.6 * width(&value, CODE.0) <= inner.w;
         let large = (CODE.0, if is_short { "b large" } else { "b" });
         out.centered(if row.exists { large } else { NOTE }, inner, &value);
+    } else if inner.w < 110.0
+        && row.exists
+        && inner.w < width(&format!("{key}{value}"), style.0) + 4.0
+    {
+        out.left(style, inner.inset(-3.0, 0.0), &key);
     } else {
         out.pair(inner, (style, &key), (if row.exists { style } else { NOTE }, &value));
     }

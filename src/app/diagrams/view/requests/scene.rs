@@ -15,6 +15,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::history::Operation;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Place, Service, World};
+use crate::teach::part_view::Detail;
 use crate::words::{Slot, Time};
 use bytes::Bytes;
 
@@ -71,10 +72,19 @@ impl<'a> Scene<'a> {
         self.world.history().get(self.operation?.id)
     }
 
-    /// The servers that exist at this moment.
+    /// The servers that exist at this moment, except those that a lesson hides.
     pub(super) fn nodes(&self) -> impl Iterator<Item = ContainerIx> {
         let servers = self.cluster.run.servers().iter().copied();
-        servers.filter(|ix| self.world.spec().container(*ix).is_some())
+        let is_shown = |(node, ix): &(usize, ContainerIx)| {
+            // A replica is drawn in its master's shard, which would reveal the pair.
+            let is_secret = self.hides(Detail::Replication) && self.role(*ix).0.is_some();
+            self.world.spec().container(*ix).is_some() && self.cluster.is_shown(*node) && !is_secret
+        };
+        servers.enumerate().filter(is_shown).map(|(_, ix)| ix)
+    }
+
+    pub(super) fn hides(&self, detail: Detail) -> bool {
+        self.cluster.part.hides(detail)
     }
 
     /// The owner of the followed slot.

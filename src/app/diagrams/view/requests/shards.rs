@@ -4,6 +4,7 @@ use super::keys::lost_value;
 use super::scene::Scene;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::Operation;
+use crate::teach::part_view::Detail;
 use crate::words::Slot;
 use crate::words::order::Arrange;
 
@@ -39,6 +40,9 @@ impl Shard {
     }
 
     pub(super) fn title(&self, scene: &Scene) -> String {
+        if scene.hides(Detail::Slots) {
+            return String::new();
+        }
         let spans: Vec<_> =
             scene.service.spans.iter().filter(|it| it.owner == Some(self.master)).collect();
         let mut ranges: Vec<String> =
@@ -115,6 +119,11 @@ pub(super) fn of(scene: &Scene, idle: usize) -> Vec<Shard> {
             shards.len() - 1
         });
         shards[index].replicas.extend((node != master).then_some(node));
+    }
+    if scene.cluster.frame.is_lesson {
+        shards.retain(|shard| {
+            !shard.replicas.is_empty() || scene.nodes().any(|it| it == shard.master)
+        });
     }
     let (addressed, migration) = (addressed(scene), scene.migration());
     let involved: Vec<ContainerIx> =

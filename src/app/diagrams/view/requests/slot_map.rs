@@ -5,6 +5,7 @@ use super::shards::range;
 use crate::app::requests::index::is_typed;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::ClientKind;
+use crate::teach::part_view::Detail;
 use crate::words::Slot;
 use crate::words::order::Arrange;
 
@@ -23,7 +24,7 @@ pub(super) struct MapRow {
 pub(super) fn rows(scene: &Scene) -> Vec<MapRow> {
     let map = scene.client.as_ref().map_or(&[][..], |client| &client.map);
     let mut rows = Vec::new();
-    let mut next = Slot::new(0).filter(|_| !map.is_empty());
+    let mut next = Slot::new(0).filter(|_| !map.is_empty() && !scene.hides(Detail::Slots));
     while let Some(first) = next {
         let span = scene.service.of(first);
         let ahead = map.get(map.partition_point(|it| it.last < first));
@@ -62,6 +63,7 @@ pub(super) fn fold(scene: &Scene, rows: &mut Vec<MapRow>, max: usize) -> Option<
 /// When the map was loaded and will be reloaded, or why none is shown and what that means.
 pub(super) fn remarks(scene: &Scene) -> [String; 2] {
     let id = match (&scene.client, scene.operation) {
+        _ if scene.hides(Detail::Slots) => return Default::default(),
         (Some(client), _) if client.has_slot_map => {
             let loaded = match client.loaded_at {
                 None => scene.word("requests-not-loaded"),

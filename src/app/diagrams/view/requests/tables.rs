@@ -9,9 +9,11 @@ use crate::app::requests::text;
 use crate::seam::view::diagram::Table;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::{Attempt, Response};
+use crate::teach::part_view::Detail;
 
 pub(super) fn draw(scene: &Scene) -> Vec<Table> {
-    let tables = [hops(scene), client(scene), map(scene), nodes(scene), attempts(scene)];
+    let mut tables = vec![hops(scene), client(scene), map(scene), nodes(scene)];
+    tables.extend((!scene.hides(Detail::Slots)).then(|| attempts(scene)));
     tables.into_iter().filter(|table| !table.rows.is_empty()).collect()
 }
 
@@ -33,6 +35,7 @@ fn hops(scene: &Scene) -> Table {
 fn client(scene: &Scene) -> Table {
     let (kind, name) = client_card::title(scene);
     let mut rows = vec![vec![kind, name], slot_map::remarks(scene).into()];
+    rows.retain(|row| !row[0].is_empty());
     rows.extend(client_card::hash(scene).map(|(key, slot)| vec![key, slot]));
     if let Some(operation) = scene.operation {
         let (outcome, _) = captions::outcome(scene, scene.cluster.run.world(), operation);
@@ -78,6 +81,9 @@ fn nodes(scene: &Scene) -> Table {
             - shown.iter().filter(|it| it.exists).count();
         let mut keys: Vec<String> = shown.iter().map(key).collect();
         keys.extend((0 < hidden).then(|| scene.counted("requests-more-keys", hidden)));
+        keys.extend(
+            keys::lost_value(scene, node).map(|it| format!("{it} {}", scene.word("requests-lost"))),
+        );
         vec![scene.name(node), shard.title(scene), role, remark, keys.join("; ")]
     };
     let shards = shards::of(scene, 0);

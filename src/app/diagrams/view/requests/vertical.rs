@@ -1,19 +1,21 @@
 //! The layout of a narrow stage: the client on top, and the nodes of the request side by side below it. In pixels.
 
-use super::drawing::{Drawing, HEADING, NOTE, Rect, WARNING, wrapped};
+use super::drawing::{Drawing, HEADING, NOTE, Rect, Style, WARNING, lines};
 use super::node_card::{self, HEADER, KEY_ROW};
 use super::scene::Scene;
 use super::shards::{self, MAX_LISTED, NodeGroup, Shard};
 use super::{arrows, client_card};
 use crate::app::diagrams::view::canvas::{MARGIN, at};
+use crate::app::view::text_width::width;
 use crate::shapes::spec::ContainerIx;
 use crate::words::order::Arrange;
 
 /// Between two cards.
 const GAP: f64 = 22.0;
 const LINE: f64 = 24.0;
-/// The two lines of text beside an arrow.
-const LABEL: f64 = 29.0;
+/// A line of text beside an arrow, and how many a message can have.
+const TEXT_LINE: f64 = 14.0;
+const MAX_LINES: usize = 4;
 
 /// Returns the picture's height.
 pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
@@ -35,7 +37,9 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
         groups.insert(0, None);
     }
     let most = groups.iter().map(|it| arrows::between(scene, it.map(|it| it.node)).len()).max();
-    area.take(most.filter(|it| 0 < *it).map_or(10.0, |it| 20.0 + LABEL * it.max(2) as f64));
+    area.take(
+        most.filter(|it| 0 < *it).map_or(10.0, |it| 15.0 + TEXT_LINE * (2 * it.max(2) + 1) as f64),
+    );
     let is_stacked = 1 < groups.len() && groups.iter().flatten().any(|it| it.partner.is_some());
     let (below, min_rows) =
         if is_stacked { (GAP + HEADER + KEY_ROW, 1.0) } else { (2.0 * LINE, 2.0) };
@@ -117,7 +121,7 @@ fn draw_row(
 }
 
 /// Requests run down the left edge of a card and responses up its right edge, with their labels between them.
-fn draw_arrows(
+pub(super) fn draw_arrows(
     scene: &Scene,
     out: &mut Drawing,
     node: Option<ContainerIx>,
@@ -126,19 +130,43 @@ fn draw_arrows(
 ) {
     let hops = arrows::between(scene, node);
     let inset = |pair: usize| 10.0 + 21.0 * pair as f64;
-    let mut labels = Rect { y: client.bottom() + 10.0, ..card }
-        .inset(inset(hops.len().saturating_sub(1) / 2) + 6.0, 0.0);
-    for (nth, &(index, hop)) in
-        hops.iter().enumerate().filter(|(_, it)| it.0 < scene.shown_hops().len())
-    {
+    let mut labels = Rect { y: client.bottom() + 8.0, h: card.y - client.bottom() - 14.0, ..card }
+        .inset(inset(hops.len().saturating_sub(1) / 2) + 5.0, 0.0);
+    let texts = arrow_texts(scene, node, labels.w, (labels.h / TEXT_LINE) as usize);
+    for (nth, (&(index, hop), lines)) in hops.iter().zip(texts).enumerate() {
+        if scene.shown_hops().len() <= index {
+            break;
+        }
         let is_request = hop.kind.is_request();
         let x = if is_request { card.x + inset(nth / 2) } else { card.right() - inset(nth / 2) };
         arrows::arrow(out, (index, hop), at(x, client.bottom()), at(x, card.y));
-        let (style, main, note) = arrows::labels(scene, hop);
-        let lines = wrapped(&main, style.0, labels.w);
         let write = if is_request { Drawing::left } else { Drawing::right };
-        write(out, style, labels.take(LABEL / 2.0), lines[0]);
-        let (style, second) = lines.get(1).map_or((NOTE, &*note), |rest| (style, *rest));
-        write(out, style, labels.take(LABEL / 2.0), second);
+        lines.iter().for_each(|(style, text)| write(out, *style, labels.take(TEXT_LINE), text));
     }
+}
+
+/// The lines beside each arrow to a node, `room` in all. Messages are wrapped, and remarks appear only in full.
+fn arrow_texts(
+    scene: &Scene,
+    node: Option<ContainerIx>,
+    w: f64,
+    room: usize,
+) -> Vec<Vec<(Style, String)>> {
+    let labels: Vec<_> =
+        arrows::between(scene, node).iter().map(|it| arrows::labels(scene, it.1)).collect();
+    let wrap = |max: usize| -> Vec<Vec<(Style, String)>> {
+        let of = |(style, main, _): &(Style, String, String)| {
+            lines(main, style.0, w, max).into_iter().map(|it| (*style, it.to_owned())).collect()
+        };
+        labels.iter().map(of).collect()
+    };
+    let count = |texts: &[Vec<(Style, String)>]| texts.iter().map(Vec::len).sum::<usize>();
+    let mut texts =
+        (2..=MAX_LINES).rev().map(wrap).find(|it| count(it) <= room).unwrap_or_else(|| wrap(1));
+    for (index, (.., note)) in labels.into_iter().enumerate() {
+        if count(&texts) < room && width(&note, NOTE.0) <= w {
+            texts[index].push((NOTE, note));
+        }
+    }
+    texts
 }

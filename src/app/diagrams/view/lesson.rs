@@ -1,0 +1,144 @@
+//! A diagram as the picture of a lesson: it fills the stage, highlights what the part names, and has few controls.
+
+use super::canvas::{Frame, MARGIN, at, button, pill, rounded};
+use super::live::LiveCluster;
+use super::slot_ring::label_shapes;
+use super::{hash_steps, hosts, of_cluster, role_grid, slots};
+use crate::app::run::Run;
+use crate::app::run::forecast::FutureRole;
+use crate::app::run::view::server_state::Members;
+use crate::app::stage::view::label_layout::{LabelLayout, around};
+use crate::app::stage::view::slot_labels::{self, NamedSlot};
+use crate::app::{Session, builder};
+use crate::say::word;
+use crate::seam::msg::Msg;
+use crate::seam::page::{StageKind, Topic};
+use crate::seam::view::diagram::{Diagram, SLOTS_PER_ROW, Shape, Target};
+use crate::teach::part_view::{Control, Detail, LessonPicture, PartView};
+
+/// The class of a target that is described to a screen reader, but cannot be pressed.
+const STATIC: &str = "static";
+/// On a larger stage the picture is magnified. In pixels.
+const UNSCALED: (f64, f64) = (740.0, 430.0);
+
+/// The open part's view, while the stage shows the lesson's cluster.
+pub(crate) fn part(session: &Session) -> Option<PartView<'_>> {
+    session.class.part_view().filter(|_| session.navigation.topic == Topic::Failover)
+}
+
+/// Shapes with a text for screen readers.
+pub(crate) fn described(text: String, shapes: Vec<Shape>) -> Target {
+    button(STATIC, text, shapes, Msg::Unfold(None))
+}
+
+/// The heights of caption, hops and status line are those of the style sheets.
+fn frame(session: &Session, part: &PartView) -> Frame {
+    let plain = super::frame(session);
+    let (caption, row) = if plain.is_narrow() { (26.0, 48.0) } else { (56.0, 52.0) };
+    let has_row = match session.stage_kind() {
+        StageKind::Requests => !part.offers(Control::Prompt),
+        kind => kind == StageKind::Beliefs,
+    };
+    let height = (session.page.stage.1 - caption - if has_row { row } else { 2.0 }).max(160.0);
+    let scale = (plain.width / UNSCALED.0).min(height / UNSCALED.1).max(1.0);
+    Frame {
+        width: plain.width / scale,
+        height: (height / scale).floor() - 1.0,
+        is_lesson: true,
+        ..plain
+    }
+}
+
+#[inline(never)]
+pub(super) fn draw(session: &Session, run: &Run, members: &Members, part: &PartView) -> Diagram {
+    let (frame, kind) = (frame(session, part), session.stage_kind());
+    let cluster = LiveCluster::new(frame, session, run, members, part);
+    let named = || slot_labels::of_part(session, run, part);
+    let mut diagram = match (kind, part.picture) {
+        (StageKind::Ring, Some(LessonPicture::Hash)) => hash_steps::draw(session, &cluster),
+        (StageKind::Ring, Some(LessonPicture::Create)) => {
+            let steps = session.navigation.picture.create.as_ref();
+            builder::view::lesson::draw(frame, run, steps, part, &named())
+        }
+        (StageKind::Ring, None) => ring_tables(&cluster, &named()),
+        (StageKind::Hosts, _) => hosts_by_role(&cluster),
+        (StageKind::Slots, _) => slot_map(&cluster, &named()),
+        _ => of_cluster(session, &cluster),
+    };
+    if !matches!(kind, StageKind::Requests | StageKind::Beliefs) {
+        diagram.status.clear();
+    }
+    (diagram.buttons, diagram.menus) = (Vec::new(), Vec::new());
+    if frame.is_text && part.offers(Control::Nodes) {
+        diagram
+            .menus
+            .push(hosts::node_menu(frame.lang, &hosts::grid(&cluster, &run.hosts(), false)));
+    }
+    diagram.targets.iter_mut().for_each(|target| restrict(frame, part, target));
+    if 0.0 < diagram.size.0 {
+        // The style sheet stretches a picture with this background to the stage's width.
+        diagram.size.0 = diagram.size.0.max(frame.width);
+        diagram.shapes.insert(0, rounded("lesson-ground", at(0.0, 0.0), diagram.size, 0.0));
+    }
+    diagram
+}
+
+fn restrict(frame: Frame, part: &PartView, target: &mut Target) {
+    if target.node.as_ref().is_some_and(|name| part.highlights(name)) {
+        target.class += " highlighted";
+        target.label += &format!(", {}", word(frame.lang, "picture-highlighted"));
+    }
+    if !(matches!(target.msg, Msg::Pick(_)) && part.offers(Control::Nodes))
+        && target.class != STATIC
+    {
+        target.class += &format!(" {STATIC}");
+    }
+}
+
+fn ring_tables(cluster: &LiveCluster, named: &[NamedSlot]) -> Diagram {
+    let mut tables = hosts_by_role(cluster).tables;
+    if !cluster.part.hides(Detail::Slots) {
+        tables.extend(slot_map(cluster, named).tables);
+    }
+    Diagram {
+        title: word(cluster.frame.lang, StageKind::Ring.label()),
+        tables,
+        ..Diagram::default()
+    }
+}
+
+fn hosts_by_role(cluster: &LiveCluster) -> Diagram {
+    let mut grid = hosts::grid(cluster, &cluster.run.hosts(), false);
+    for (index, node) in grid.nodes.iter_mut().enumerate() {
+        let was_master = matches!(cluster.first.roles.get(index), Some(FutureRole::Master { .. }));
+        node.row = usize::from(!was_master);
+    }
+    role_grid::draw(cluster.frame, grid, cluster.part)
+}
+
+/// The view Slots with labels on the named slots, in place of its cursor.
+fn slot_map(cluster: &LiveCluster, named: &[NamedSlot]) -> Diagram {
+    let (frame, mut map) = (cluster.frame, slots::map(cluster, None));
+    map.has_no_cursor = true;
+    let mut diagram = map.draw(frame);
+    let Some(grid) = diagram.slot_grid.take() else {
+        diagram.tables.extend(slot_labels::table(frame, named));
+        return diagram;
+    };
+    let side = grid.cell * f64::from(SLOTS_PER_ROW);
+    let mut layout = LabelLayout::new(grid.origin.x + side + MARGIN, diagram.size.1);
+    for it in named {
+        let [column, row] = [it.slot.number() % SLOTS_PER_ROW, it.slot.number() / SLOTS_PER_ROW];
+        let [x, y] = [column, row].map(|index| grid.cell * (f64::from(index) + 0.5));
+        let center = at(grid.origin.x + x, grid.origin.y + y);
+        let mut shapes = vec![pill("cursor", center, 12.0, 12.0)];
+        let spots = [8.0, 24.0].map(|gap| around(center, gap, grid.origin)).concat();
+        if let Some(label) = layout.place(&it.words(frame.lang, true), &spots) {
+            let area = label.area.grown(3.0);
+            shapes.push(rounded("card", at(area.x, area.y), (area.width, area.height), 6.0));
+            shapes.extend(label_shapes(&label));
+        }
+        diagram.targets.push(described(it.spoken(frame.lang), shapes));
+    }
+    diagram
+}

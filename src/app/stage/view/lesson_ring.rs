@@ -1,0 +1,162 @@
+//! The ring in a lesson: nodes keep their places, and the part decides what is named, highlighted and hidden.
+
+use super::drawing::{self, Stage};
+use super::label_layout::{Area, LabelLayout};
+use super::ring::KeyTick;
+use super::scene::Scene;
+use super::{node_labels, slot_labels, votes};
+use crate::app::Session;
+use crate::app::diagrams::part_picture::{is_replica, is_shown};
+use crate::app::diagrams::view::lesson;
+use crate::app::run::Run;
+use crate::app::run::forecast::FutureRole;
+use crate::app::run::view::server_state::Members;
+use crate::say::word;
+use crate::teach::part_view::{Detail, PartView};
+use crate::words::Slot;
+
+/// The roles by which the nodes are placed: `current`, or in a lesson those at the beginning of the part.
+pub(crate) fn roles(
+    session: &Session,
+    members: &Members,
+    current: Vec<FutureRole>,
+) -> Vec<FutureRole> {
+    match session.class.lesson() {
+        Some((lesson, at)) => fixed_roles(session, members, &lesson.view_of(at.part), current),
+        None => current,
+    }
+}
+
+#[inline(never)]
+fn fixed_roles(
+    session: &Session,
+    members: &Members,
+    part: &PartView,
+    mut roles: Vec<FutureRole>,
+) -> Vec<FutureRole> {
+    let has_master =
+        |roles: &[FutureRole]| roles.iter().any(|it| matches!(it, FutureRole::Master { .. }));
+    let first = &session.navigation.picture.roles;
+    if has_master(first) && first.len() <= roles.len() {
+        roles.fill(FutureRole::Joined);
+        roles[..first.len()].copy_from_slice(first);
+    }
+    let shown: Vec<usize> =
+        (0..roles.len()).filter(|node| is_shown(part, members, *node)).collect();
+    if !has_master(&roles) {
+        // Where create will put them, if they all become masters.
+        let bound = |nth: usize| (usize::from(Slot::COUNT) * nth / shown.len()) as u16;
+        for (nth, node) in shown.iter().enumerate() {
+            roles[*node] = FutureRole::Master { first: bound(nth), last: bound(nth + 1) - 1 };
+        }
+    }
+    for (node, role) in roles.iter_mut().enumerate() {
+        match role {
+            FutureRole::Alone if !shown.contains(&node) => *role = FutureRole::Joined,
+            FutureRole::ReplicaOf(_) if part.hides(Detail::Replication) => {
+                *role = FutureRole::Alone
+            }
+            _ => {}
+        }
+    }
+    roles
+}
+
+/// Draws the ring, as the open part of a lesson wants it if there is one.
+pub(crate) fn draw(session: &Session, scene: &Scene<'_>) -> (Stage, LabelLayout) {
+    match lesson::part(session).zip(session.run.as_ref()) {
+        Some((part, run)) => draw_part(session, run, scene, &part),
+        None => drawing::draw(scene),
+    }
+}
+
+#[inline(never)]
+fn draw_part(
+    session: &Session,
+    run: &Run,
+    scene: &Scene<'_>,
+    part: &PartView,
+) -> (Stage, LabelLayout) {
+    let named = slot_labels::of_part(session, run, part);
+    let mut keys = scene.keys.to_vec();
+    keys.retain(|(_, slot)| {
+        part.keys.is_empty()
+            && part.followed_key.is_none()
+            && named.iter().all(|it| it.slot.number() != *slot)
+    });
+    let mut stage = without_hidden(&Scene { keys: &keys, ..*scene }, part);
+    for disc in stage.discs.iter_mut().filter(|disc| part.highlights(&disc.name)) {
+        disc.class += " highlighted";
+        disc.spoken += &format!(", {}", word(scene.lang, "picture-highlighted"));
+    }
+    let since = session.class.at.as_ref().and_then(|at| at.begin()).map_or(0, |begin| begin.log);
+    let election = votes::last(run, since);
+    if election.is_some() {
+        stage.labels.retain(|label| 0.0 < label.area.distance(stage.ring.center));
+    }
+    let mut layout = occupied(&stage);
+    election.iter().for_each(|it| it.draw(scene.lang, run, &mut stage, &mut layout));
+    for it in named {
+        let (path, label) = it.place(scene.lang, &stage.ring, &mut layout);
+        let tip_at =
+            scene.tip_at(label.as_ref().map_or(stage.ring.center, |it| it.area.middle()), 16.0);
+        let (name, says) = (it.first_key().to_owned(), it.spoken(scene.lang));
+        stage.keys.push(KeyTick { name, slot: it.slot.number(), path, says, tip_at });
+        stage.labels.extend(label);
+    }
+    (stage, layout)
+}
+
+fn without_hidden(scene: &Scene<'_>, part: &PartView) -> Stage {
+    let (mut members, mut layout) = (scene.members.clone(), scene.layout.clone());
+    let mut shards = scene.shards.to_vec();
+    let is_shown = |node| is_shown(part, scene.members, node);
+    for (node, member) in members.0.iter_mut().enumerate() {
+        let is_unpaired = part.hides(Detail::Replication)
+            || !is_shown(node)
+            || scene.members.master_of(member).is_some_and(|master| !is_shown(master));
+        if is_unpaired && is_replica(scene.members, node) {
+            let lines = [&mut member.me, &mut member.theirs, &mut member.last];
+            lines.into_iter().flatten().for_each(|line| line.master = None);
+            shards[node] = None;
+        }
+        if !is_shown(node) {
+            // A node is drawn only if it has its own seat.
+            layout.host[node] = usize::MAX;
+        }
+    }
+    let (mut stage, _) =
+        drawing::draw(&Scene { members: &members, layout: &layout, shards: &shards, ..*scene });
+    let mut shown = (0..members.0.len()).map(is_shown);
+    stage.seats.retain(|_| shown.next() == Some(true));
+    if part.hides(Detail::Slots) {
+        (stage.arcs, stage.bounds, stage.ranges, stage.keys) = Default::default();
+        (stage.stems, stage.on_the_way) = Default::default();
+        stage.spoken = word(scene.lang, "table-nodes");
+    }
+    if part.hides(Detail::Slots) || part.hides(Detail::Roles) {
+        stage.labels.retain(|label| label.pill.is_some());
+        let names = node_labels::names(&stage.discs, &stage.ring, &mut occupied(&stage));
+        stage.labels.extend(names);
+        for disc in &mut stage.discs {
+            disc.spoken = match members.get(disc.ix).is_some_and(|it| it.answers()) {
+                true => disc.name.clone(),
+                false => format!("{}, {}", disc.name, word(scene.lang, "tag-off")),
+            };
+        }
+    }
+    stage
+}
+
+/// What further labels have to avoid.
+fn occupied(stage: &Stage) -> LabelLayout {
+    let (mut layout, ring) = (LabelLayout::new(stage.width, stage.height), stage.ring);
+    let [x, y, width, height] = stage.client.frame;
+    layout.keep(Area { x, y, width, height });
+    stage.discs.iter().for_each(|disc| layout.keep_disc(disc.at, disc.reach()));
+    stage.labels.iter().for_each(|label| layout.keep(label.area));
+    stage.ranges.iter().flat_map(|it| &it.areas).for_each(|area| layout.keep(*area));
+    stage.rails.iter().for_each(|rail| layout.avoid(rail.ends.0, rail.ends.1));
+    layout.avoid_ring(ring.center, ring.radius - ring.band / 2.0, ring.radius + ring.band / 2.0);
+    layout
+}

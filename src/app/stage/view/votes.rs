@@ -1,0 +1,68 @@
+//! The votes of an election as arrows that stay on the ring, so that a lesson's result shows who decided.
+
+use super::drawing::Stage;
+use super::geometry::{Chord, Point};
+use super::label_layout::{Anchor, LabelLayout, LabelSpot, LabelWords};
+use super::replication_links::Stem;
+use crate::app::run::Run;
+use crate::app::run::log_index::until;
+use crate::say::{Lang, text, word};
+use crate::shapes::Fact;
+use crate::shapes::spec::ContainerIx;
+
+/// So many of a node's latest log entries are searched for votes.
+const RECENT_ENTRIES: usize = 4096;
+
+pub(super) struct Election {
+    candidate: ContainerIx,
+    voters: Vec<ContainerIx>,
+}
+
+/// The last election in which a vote arrived after the log had `since` entries.
+pub(super) fn last(run: &Run, since: usize) -> Option<Election> {
+    let log = run.log();
+    let of = |&candidate: &ContainerIx| {
+        let entries = until(run.index().of(candidate), log.len()).iter().rev().take(RECENT_ENTRIES);
+        let is_later = |index: &&usize| {
+            since <= **index && !matches!(log[**index].fact(), Some(Fact::ElectionStarted { .. }))
+        };
+        let vote = |index: &usize| match log[*index].fact()? {
+            Fact::VoteReceived { from, .. } => Some((*index, run.world().had_id(*from)?)),
+            _ => None,
+        };
+        let (indexes, voters): (Vec<usize>, _) =
+            entries.take_while(is_later).filter_map(vote).unzip();
+        Some((*indexes.first()?, Election { candidate, voters }))
+    };
+    run.servers().iter().filter_map(of).max_by_key(|(index, _)| *index).map(|(_, it)| it)
+}
+
+impl Election {
+    pub(super) fn draw(&self, lang: Lang, run: &Run, stage: &mut Stage, layout: &mut LabelLayout) {
+        let seat = |ix| stage.seats.iter().find(|seat| seat.0 == ix).copied();
+        let Some((_, to, radius)) = seat(self.candidate) else { return };
+        for (voter, from, from_radius) in self.voters.iter().filter_map(|ix| seat(*ix)) {
+            let chord =
+                Chord::new(from, to, stage.ring.center).trimmed(from_radius + 6.0, radius + 10.0);
+            let (tip, back) = (chord.at(1.0), chord.turn(1.0) - 90.0);
+            let [left, right] =
+                [-26.0, 26.0].map(|turn| tip.polar(back + turn, 11.0)).map(Point::svg);
+            let path = format!("{}M{left}L{}L{right}", chord.path(), tip.svg());
+            stage.stems.push(Stem { hue: "vote-arrow", path, ends: (from, to) });
+            let args = [
+                ("voter", run.name_of(voter).into()),
+                ("candidate", run.name_of(self.candidate).into()),
+            ];
+            let says = text(lang, "picture-voted", &args);
+            stage.spoken += &format!(" {says}.");
+            let spots = [0.4, 0.3, 0.5, 0.2, 0.6].map(|it| LabelSpot {
+                at: chord.at(it),
+                anchor: Anchor::Middle,
+                down: 0.5,
+            });
+            let long = LabelWords::pill(says, "plain", "").off_ring();
+            let short = LabelWords::pill(word(lang, "picture-vote"), "plain", "");
+            stage.labels.extend([long, short].iter().find_map(|words| layout.place(words, &spots)));
+        }
+    }
+}
