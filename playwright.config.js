@@ -5,7 +5,7 @@ import { flags, inFirefox, patience } from './tests/browser/harness.mjs';
 import { findBrowser } from './tests/browser/programs.mjs';
 
 /** The modules of tests/browser that are not test files. */
-const helpers = ['elsewhere', 'hand', 'hand-in', 'harness', 'learner', 'look', 'matrix', 'patient', 'programs', 'site', 'summary-reporter'];
+const helpers = ['elsewhere', 'hand', 'hand-in', 'harness', 'learner', 'lesson-screen', 'look', 'matrix', 'patient', 'programs', 'site', 'summary-reporter'];
 
 export default defineConfig({
   testDir: 'tests/browser',

@@ -109,6 +109,8 @@ fn every_other_sentence_is_used_by_the_code() {
     .map(|it| texts(Path::new(it), "rs"))
     .collect();
     let notes = texts(Path::new("www/labs"), "");
+    let is_predicate =
+        |name: &str| slotlab::teach::TABLE.iter().any(|it| it.name.replace('_', "-") == name);
     let made = |id: &String| {
         let is_term = id.strip_prefix("term-").is_some_and(|id| terms::find(id).is_some());
         let is_note =
@@ -116,6 +118,7 @@ fn every_other_sentence_is_used_by_the_code() {
         is_term
             || is_note
             || id.starts_with("remark-")
+            || id.strip_prefix("progress-of-").is_some_and(is_predicate)
             || MADE.iter().any(|(prefix, _)| id.starts_with(prefix))
     };
     let unused: Vec<String> = ids(Lang::En)

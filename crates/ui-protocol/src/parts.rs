@@ -129,6 +129,7 @@ macro_rules! with_extra_parts {
         $make! {
             application: Option<view::application::ApplicationView>,
             playground: Option<view::playground::PlaygroundView>,
+            lesson: view::lesson::LessonScreenView,
             offers: view::application::ApplicationOffers,
             replay: Option<view::replay::ReplayView>,
             flagged_writes: view::writes::FlaggedWrites

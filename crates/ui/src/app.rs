@@ -28,6 +28,7 @@ pub(super) struct App {
     /// One for as long as the page lives, so that a part whose view is the same is not drawn again.
     on_msg: Callback<Msg>,
     places: ScreenRefs,
+    sizes: crate::sizes::SizeWatcher,
     painter: Painter,
     /// How much of the first view is drawn, behind the first screen; None once all of it is.
     pieces: Option<usize>,
@@ -63,6 +64,7 @@ impl Component for App {
             farewell: Farewell::default(),
             on_msg: ctx.link().callback(PageEvent::Msg),
             places: ScreenRefs::default(),
+            sizes: crate::sizes::SizeWatcher::new(ctx.link().callback(|()| PageEvent::Resized)),
             painter: Painter::default(),
             listens: false,
             focus: None,
@@ -81,6 +83,7 @@ impl Component for App {
         if !std::mem::replace(&mut self.listens, true) {
             self.begin(ctx);
         }
+        self.sizes.watch([&self.places.stage, &self.places.track]);
         if let Some(wish) = self.focus.take() {
             browser::go_to(&wish);
         }
@@ -168,7 +171,7 @@ impl App {
     fn begin(&mut self, ctx: &Context<Self>) {
         let link = ctx.link();
         self.carry_out(Wish::Dress);
-        events::listen(&link.callback(|input| input), &[&self.places.stage, &self.places.track]);
+        events::listen(&link.callback(|input| input));
         self.measure();
         self.follow_address();
         // An address may have opened a dialog, which has the focus.

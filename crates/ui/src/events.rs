@@ -8,8 +8,8 @@ use slotlab_seam::msg::navigation::NavigationMsg;
 use slotlab_seam::msg::shelf::LabId;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use web_sys::{DragEvent, Element, Event, KeyboardEvent, ResizeObserver};
-use yew::{Callback, NodeRef};
+use web_sys::{DragEvent, Event, KeyboardEvent};
+use yew::Callback;
 
 /// What reaches the page.
 #[derive(Debug)]
@@ -60,8 +60,8 @@ const EVENTS: [(&str, Meaning); 9] = [
     ("slotlab:new-engine", |_| Some(PageEvent::NewEngine)),
 ];
 
-/// Connects the page with the browser, for as long as it lives; the sizes of `measured` are watched.
-pub(super) fn listen(hear: &Callback<PageEvent>, measured: &[&NodeRef]) {
+/// Connects the page with the browser, for as long as it lives.
+pub(super) fn listen(hear: &Callback<PageEvent>) {
     for (name, meaning) in EVENTS {
         let hear = hear.filter_reform(meaning);
         on(name, move |event| _ = hear.emit(event));
@@ -69,12 +69,6 @@ pub(super) fn listen(hear: &Callback<PageEvent>, measured: &[&NodeRef]) {
     for name in ["dragover", "drop"] {
         let on_msg = hear.reform(PageEvent::Msg);
         on(name, move |event| dragged(event.unchecked_ref(), &on_msg));
-    }
-    let hear = hear.clone();
-    let resized = Closure::<dyn Fn()>::new(move || hear.emit(PageEvent::Resized)).into_js_value();
-    if let Ok(observer) = ResizeObserver::new(resized.unchecked_ref()) {
-        let elements = measured.iter().filter_map(|node| node.cast::<Element>());
-        elements.for_each(|element| observer.observe(&element));
     }
 }
 

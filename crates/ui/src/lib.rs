@@ -18,11 +18,13 @@ use slotlab_ui_story::{chapters, create_steps, lead, navigation, status, timelin
 
 mod app;
 mod events;
+mod lesson_screen;
 mod panic;
 mod pieces;
 pub mod port;
 mod rehearsal;
 pub mod screen;
+mod sizes;
 
 /// Shows the page in `<div id="app">` and keeps it alive. The panel of `www/broken.js` lies beside it.
 pub fn mount() {

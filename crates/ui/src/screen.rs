@@ -77,7 +77,12 @@ pub struct ScreenProps {
 #[component]
 pub fn Screen(props: &ScreenProps) -> Html {
     let extra = use_extra_parts();
-    let mut all = layout(props, (*extra.playground).as_ref());
+    let is_lesson = crate::lesson_screen::is_open(&props.parts);
+    let mut all = if is_lesson {
+        crate::lesson_screen::layout(props)
+    } else {
+        layout(props, (*extra.playground).as_ref())
+    };
     if let Some(mut kept) = props.pieces {
         take_after(&mut all, &mut kept);
     }
@@ -119,16 +124,7 @@ pub(super) fn layout(
             <div class="scene"><div class="set">
                 { text_column(parts, on_msg) }
                 if !navigation.shows(SideTab::Text) { <p class="step-line" role="status">{ current_step(parts) }</p> }
-                <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
-                    if parts.diagram.is_some() {
-                        <DiagramView key={navigation.view.name()} diagram={&parts.diagram} tools={parts.stage.tools.clone()} {lang} {on_msg} />
-                    } else {
-                        <StageView stage={&parts.stage} packets={&parts.packets} {acts} {lang} {on_msg} />
-                    }
-                    <canvas class="traffic" ref={places.canvas.clone()} aria-hidden="true" />
-                    { for parts.hashing.iter().map(|it| key_marks::layer(&it.marks)) }
-                    <NodeMenu menu={&parts.menu} {lang} {on_msg} />
-                </main>
+                { stage(parts, *acts, places, on_msg) }
                 <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} {lang} {on_msg} />
             </div></div>
             <InspectorView open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
@@ -170,8 +166,25 @@ fn playground_classes(view: &PlaygroundView) -> Classes {
     classes!("playground", (!view.has_all_tools).then_some("few-tools"), hidden)
 }
 
+/// The ring or a diagram.
+pub(super) fn stage(parts: &Parts, acts: u64, places: &ScreenRefs, on_msg: &Callback<Msg>) -> Html {
+    let (lang, navigation) = (parts.outline.lang, &parts.navigation);
+    html! {
+        <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
+            if parts.diagram.is_some() {
+                <DiagramView key={navigation.view.name()} diagram={&parts.diagram} tools={parts.stage.tools.clone()} {lang} {on_msg} />
+            } else {
+                <StageView stage={&parts.stage} packets={&parts.packets} {acts} {lang} {on_msg} />
+            }
+            <canvas class="traffic" ref={places.canvas.clone()} aria-hidden="true" />
+            { for parts.hashing.iter().map(|it| key_marks::layer(&it.marks)) }
+            <NodeMenu menu={&parts.menu} {lang} {on_msg} />
+        </main>
+    }
+}
+
 /// The dialog that is open.
-fn dialog(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn dialog(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
     let Outline { lang, theme, .. } = *parts.outline;
     match parts.outline.dialog {
         None => match &*parts.explanation {

@@ -73,8 +73,9 @@ impl Prompt<'_> {
                 let to = known.unwrap_or(to);
                 Some(Suggestion::GoOn { silent, why, since, to, line })
             }
+            // In a lesson, a suggested command would be unrelated to the task, or its answer.
+            _ if self.in_lesson && self.is_at_command() && !suggest::found_it_closed(run) => None,
             line => {
-                // In a lesson it would be the answer.
                 let may = !self.in_lesson && self.is_at_command();
                 let mend = if may { suggest::mend(run) } else { None };
                 mend.map(Suggestion::Line).or(line)

@@ -18,6 +18,7 @@ pub(crate) mod progress;
 pub(crate) mod query;
 pub(crate) mod resume;
 pub(crate) mod saved_attempts;
+pub(crate) mod screen;
 pub(crate) mod view;
 
 pub use slotlab_seam::msg::class::ClassMsg;
@@ -56,6 +57,7 @@ pub struct Class {
     pub came: Option<usize>,
     /// Where the learner is now.
     pub at: Option<Attended>,
+    pub(crate) screen: screen::ScreenState,
     /// What a lesson did that did not work: a mistake of its author.
     pub trouble: Option<String>,
     /// An exercise that came with its file,

@@ -84,8 +84,9 @@ impl LessonHandler<'_> {
         }
     }
 
-    /// Puts the question about the cause to the class, also once more.
+    /// Opens the follow-up question. A class can be asked it again.
     pub(crate) fn ask_class(&mut self) {
+        self.class.screen.is_follow_up_open = true;
         if let Some(at) = &mut self.class.at
             && let Some(presented) = &mut at.presented
         {

@@ -194,10 +194,12 @@ impl Session {
             }
             self.perform_all(&lesson.parts[part].begin);
         }
+        self.navigation.open(crate::seam::page::Topic::Failover);
         lesson_stage::show_part(self, lesson, part);
         let Some(stage) = self.lessons().begin_part(lesson, part) else { return };
         self.transport().follow_cursor();
         self.card.leave();
+        super::lesson_screen::begin_part(self);
         // Whoever reads first finds the cluster as the exercise begins.
         self.waits = stage == PartPhase::Work;
         (self.notice, self.selected) = (None, None);

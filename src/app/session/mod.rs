@@ -6,6 +6,7 @@ mod features;
 mod files;
 mod history;
 mod lesson_lab;
+mod lesson_screen;
 mod lesson_stage;
 mod lessons;
 mod opening;

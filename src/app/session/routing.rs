@@ -285,6 +285,7 @@ impl Session {
             self.playback.wall += elapsed;
         } else {
             self.transport().frame(elapsed, can_wait);
+            super::lesson_screen::hurry_command(self, elapsed);
         }
     }
 
@@ -373,6 +374,7 @@ impl Session {
             NavigationMsg::Application(msg) => replay::on_application(self, msg),
             NavigationMsg::Return(lab, pairs) => super::history::on_return(self, lab, &pairs),
             NavigationMsg::UndoAction => super::history::undo_action(self),
+            NavigationMsg::Lesson(msg) => super::lesson_screen::update(self, msg),
             NavigationMsg::Replay(msg) => replay::on_replay(self, msg),
             NavigationMsg::View(view) => state.set_view(view),
             NavigationMsg::AsText(is_text) => state.is_text = is_text,

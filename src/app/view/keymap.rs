@@ -7,7 +7,7 @@ pub use slotlab_seam::view::keymap::Keymap;
 use crate::app::controls::partition_draft::PartitionMsg;
 use crate::app::controls::slot_selection;
 use crate::app::labs::store::ShelfMsg;
-use crate::app::lessons::view::lesson_panel::presentation;
+use crate::app::lessons::view::lesson_panel::{presentation, screen};
 use crate::app::playback::view::timeline::branches;
 use crate::app::{Session, lessons};
 use crate::seam::msg::Msg;
@@ -15,7 +15,6 @@ use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::seam::msg::hashing::HashMsg;
 use crate::seam::msg::navigation::NavigationMsg;
 use crate::seam::page::{Dialog, Panel, StageKind, Topic};
-use crate::teach::Task;
 
 /// The keys of this moment.
 pub fn draw(session: &Session) -> Keymap {
@@ -23,7 +22,7 @@ pub fn draw(session: &Session) -> Keymap {
     let keys = (' '..='~').map(String::from).chain(named);
     let bound = |key: String| {
         let msg = turn(session, &key).or_else(|| message(session, &key))?;
-        Some((key, msg))
+        screen::allows(session, &msg).then_some((key, msg))
     };
     Keymap(keys.filter_map(bound).collect())
 }
@@ -102,11 +101,7 @@ fn turn(session: &Session, key: &str) -> Option<Msg> {
 
 /// The number of an answer chooses it, from wherever the question is read.
 fn guess(session: &Session, key: &str) -> Option<Msg> {
-    let nth = key.parse::<usize>().ok()?.checked_sub(1)?;
-    let (lesson, at) = session.class.lesson()?;
-    let Task::Predict(predict) = &lesson.parts.get(at.part)?.task else { return None };
-    let asks = matches!(at.stage, lessons::PartPhase::Ask { .. }) && at.presented.is_none();
-    (asks && nth < predict.choices.len()).then_some(Msg::Class(lessons::ClassMsg::Guess(nth)))
+    screen::select_answer(session, key.parse::<usize>().ok()?.checked_sub(1)?)
 }
 
 /// The number of a view opens it.

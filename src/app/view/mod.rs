@@ -228,6 +228,7 @@ pub fn extra(session: &Session, view: &View) -> ExtraView {
             .shows_application()
             .then(|| application::view::panel::draw(session, run)),
         playground,
+        lesson: lesson_panel::screen::draw(session, view),
         offers: application::view::panel::offers(session),
         replay: comparison.and_then(|it| replay::view::draw(session, it)),
         flagged_writes: timeline::writes::flagged(&view.timeline, session.page.lang, run),
@@ -291,5 +292,6 @@ fn draw_stage(session: &Session, members: &Members) -> (Stage, LabelLayout) {
     if is_calm && has_lines && !stage.keys.is_empty() && session.navigation.topic != Topic::Hash {
         stage.labels.extend(gossip_legend(session.page.lang, &stage.ring, &mut taken));
     }
+    stage.tools.retain(|tool| lesson_panel::screen::allows(session, &tool.msg));
     (stage, taken)
 }

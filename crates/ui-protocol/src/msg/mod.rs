@@ -13,6 +13,7 @@ pub mod hashing;
 pub mod keys;
 pub mod lab;
 pub mod lens;
+pub mod lesson;
 pub mod navigation;
 mod page;
 pub mod partition;

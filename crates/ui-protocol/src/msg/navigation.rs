@@ -25,6 +25,8 @@ pub enum NavigationMsg {
     Replay(ReplayMsg),
     /// Shows all of the playground's tools, or only those in use.
     AllTools(bool),
+    /// Something on the lesson screen.
+    Lesson(super::lesson::LessonMsg),
     /// Shows another view.
     View(StageKind),
     /// Shows the view as tables, or as a picture again.

@@ -34,6 +34,7 @@ pub mod keys;
 pub mod labels;
 pub mod lanes;
 pub mod ledger;
+pub mod lesson;
 pub mod loupe;
 pub mod map;
 pub mod marks;

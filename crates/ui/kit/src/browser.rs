@@ -110,7 +110,9 @@ pub fn is_input() -> bool {
 
 /// The text beside the stage and the node's panel begin at their beginning.
 pub fn to_top() {
-    let columns = document().and_then(|document| document.query_selector_all(".lead, .insp").ok());
+    let columns = document().and_then(|document| {
+        document.query_selector_all(".lead, .insp, .lesson-body, .lesson-text").ok()
+    });
     let Some(columns) = columns else { return };
     let all = (0..columns.length()).filter_map(|nth| columns.item(nth)?.dyn_into::<Element>().ok());
     all.for_each(|column| column.set_scroll_top(0));
@@ -198,8 +200,9 @@ pub fn sizes(stage: &NodeRef, track: &NodeRef) -> Option<Msg> {
     // Its own pixels: on a wall it is drawn larger than it is.
     let stage = stage.cast::<Element>()?;
     let stage = (f64::from(stage.client_width()), f64::from(stage.client_height()));
-    let track = track.cast::<Element>()?.get_bounding_client_rect();
-    Some(Msg::Resized { window, stage, track: track.width() })
+    // A lesson may have no timeline.
+    let track = track.cast::<Element>().map_or(stage.0, |it| it.get_bounding_client_rect().width());
+    Some(Msg::Resized { window, stage, track })
 }
 
 /// Where a pointer is on an element that is `width` of its own pixels wide, however large it is drawn.
@@ -266,7 +269,7 @@ fn see(id: &str, at_top: bool) {
 
 fn is_focus_scrolled_away() -> Option<bool> {
     let active = document()?.active_element().filter(|_| !is_typing())?;
-    let room = active.closest(".lead, .desk").ok()??.get_bounding_client_rect();
+    let room = active.closest(".lead, .desk, .lesson-text").ok()??.get_bounding_client_rect();
     let it = active.get_bounding_client_rect();
     Some(room.bottom() <= it.top() || it.bottom() <= room.top())
 }
@@ -274,12 +277,16 @@ fn is_focus_scrolled_away() -> Option<bool> {
 fn scroll_to(id: &str, at_top: bool) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
         // The browser's own way would scroll an article around the page, too.
-        let Ok(Some(column)) = element.closest(".framed .lead") else {
+        if !matches!(element.closest(".framed .lead, .lesson-body"), Ok(Some(_))) {
             return element.scroll_into_view_with_bool(at_top);
-        };
-        let (it, room) = (element.get_bounding_client_rect(), column.get_bounding_client_rect());
-        let lead = if at_top { 0.0 } else { room.height() / 4.0 };
-        column.scroll_by_with_x_and_y(0.0, it.top() - room.top() - lead);
+        }
+        let columns = [".lead, .lesson-text", ".lesson-body"];
+        for column in columns.into_iter().filter_map(|it| element.closest(it).ok()?) {
+            let (it, room) =
+                (element.get_bounding_client_rect(), column.get_bounding_client_rect());
+            let lead = if at_top { 8.0 } else { room.height() / 4.0 };
+            column.scroll_by_with_x_and_y(0.0, it.top() - room.top() - lead);
+        }
     }
 }
 

@@ -73,7 +73,8 @@ pub fn More(MoreProps { framed, navigation, lang, theme, on_msg }: &MoreProps) -
 }
 
 /// What leads elsewhere closes the menu first.
-fn leave(on_msg: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
+#[doc(hidden)]
+pub fn leave(on_msg: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
     let on_msg = on_msg.clone();
     Callback::from(move |_| {
         if !matches!(msg, Msg::Theme(_)) {
@@ -110,7 +111,8 @@ pub(super) fn AllTools(AllToolsProps { lang, on_msg }: &AllToolsProps) -> Html {
 }
 
 /// The theme that the switch leads to, with its icon and its words.
-pub(super) fn theme_switch(now: Theme) -> (Theme, Icon, &'static str) {
+#[doc(hidden)]
+pub fn theme_switch(now: Theme) -> (Theme, Icon, &'static str) {
     match now {
         Theme::Dark => (Theme::Light, Icon::Sun, "theme-light"),
         Theme::Light => (Theme::Dark, Icon::Moon, "theme-dark"),

@@ -151,7 +151,7 @@ fn icon(tone: &str) -> Icon {
 
 /// Three arcs of a ring around a node.
 #[component]
-fn Logo() -> Html {
+pub fn Logo() -> Html {
     html! {
         <svg class="logo" viewBox="0 0 28 28" aria-hidden="true" fill="none" stroke="currentColor"
             stroke-width="4.5">

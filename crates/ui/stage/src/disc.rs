@@ -24,7 +24,7 @@ pub struct DiscViewProps {
 /// A node. Click selects; Enter and Space too.
 #[component]
 pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Html {
-    let ix = disc.ix;
+    let (ix, is_control) = (disc.ix, crate::controls::use_ring_controls().has_nodes);
     // A disc that stands for a whole shard shows its nodes first.
     let folded = disc.count.is_some();
     let pick = if folded { Msg::Unfold(Some(ix)) } else { Msg::Pick(ix) };
@@ -63,8 +63,8 @@ pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Htm
     };
     let failed = disc.marks.iter().any(|mark| matches!(mark, DiscMark::Fail { .. }));
     html! {
-        <g class={disc.class.clone()} transform={disc.at.translate()} role="button" tabindex="0"
-            aria-label={disc.spoken.clone()} aria-pressed={disc.pressed.to_string()}
+        <g class={disc.class.clone()} transform={disc.at.translate()} role={if is_control { "button" } else { "img" }} tabindex={is_control.then_some("0")}
+            aria-label={disc.spoken.clone()} aria-pressed={is_control.then(|| disc.pressed.to_string())}
             data-node={disc.name.clone()} onclick={select} ondblclick={open} onkeydown={press} onpointerdown={hold}
             oncontextmenu={menu} onpointermove={move |event: PointerEvent| if has_moved(&event) { over.emit(()) }} onpointerleave={move |_| out.emit(())}
             onfocus={move |_| focus.emit(())} onblur={move |_| blur.emit(())}>

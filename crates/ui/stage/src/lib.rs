@@ -7,6 +7,8 @@ use slotlab_ui_kit::{
     term,
 };
 
+#[doc(hidden)]
+pub mod controls;
 mod develop;
 pub mod diagram;
 pub mod disc;

@@ -105,7 +105,8 @@ fn Fixed(FixedProps { stage, on_point, on_grip, on_msg }: &FixedProps) -> Html {
     let take = |slot: u16, key: Option<String>| {
         on_grip.reform(move |event| (event, Grip { slot, key: key.clone() }))
     };
-    let (width, covered) = (stage.ring.band, stage.drawing);
+    let controls = crate::controls::use_ring_controls();
+    let (width, covered) = (stage.ring.band, stage.drawing || !controls.has_slots);
     html! {
         <>
             <Patterns />

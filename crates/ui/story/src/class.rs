@@ -1,20 +1,28 @@
-//! The lesson that one goes through, beside the cluster: what is read, what is asked, the way on.
+//! A lesson's text column: what is read, the task, and the buttons at its foot.
 
 pub mod present;
+mod question;
 
+#[doc(hidden)]
+pub use crate::hints::client_side;
+
+use crate::browser;
 use crate::icon::{Icon, IconView};
+use crate::input::sometimes;
 use crate::shared::Shared;
 use crate::telling::TellingView;
 use crate::term::RichText;
 use present::CountedView;
 use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::class::ClassMsg;
+use slotlab_seam::msg::class::{ClassMsg, LessonLine};
+use slotlab_seam::msg::lesson::LessonMsg;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::class::{
-    Button, CheckView, ClassView, Hint, MomentLink, PartMark, PieceView, TaskView,
+    Button, CheckView, ClassView, Hint, MomentLink, PieceView, TaskView,
 };
-use slotlab_seam::view::rich::Rich;
+use slotlab_seam::view::lesson::LessonScreenView;
 use slotlab_seam::view::telling::Telling;
+use slotlab_ui_kit::parts::use_extra_parts;
 use yew::prelude::*;
 
 /// Properties of [`ClassPanel`].
@@ -30,114 +38,118 @@ pub struct ClassPanelProps {
     pub on_msg: Callback<Msg>,
 }
 
-/// The panel.
+/// The column. An open question stays in view while the text above it scrolls.
 #[component]
-pub fn ClassPanel(ClassPanelProps { class, telling, lang, on_msg }: &ClassPanelProps) -> Html {
-    let say = |id: &str| word(*lang, id);
+pub fn ClassPanel(props: &ClassPanelProps) -> Html {
+    let ClassPanelProps { class, lang, on_msg, .. } = props;
+    let screen = use_extra_parts().lesson;
+    let follow_up = follow_up(props).filter(|_| screen.shows_follow_up);
+    use_effect_with(follow_up.is_some(), |is_shown| {
+        if *is_shown && browser::is_on("#lesson-main") {
+            browser::focus("why");
+        }
+    });
+    let pieces =
+        |all: &[PieceView]| html! { { for all.iter().map(|it| piece_view(it, *lang, on_msg)) } };
+    // The follow-up question takes the place of the finished task.
+    let shows_task = follow_up.is_none() || class.body == TaskView::Read;
     html! {
         <section class="class" aria-labelledby="lesson-title">
-            if let Some(nav) = &class.assignment {
-                <nav class="assignment-nav" aria-label={say("assignment-title")}>
-                    <b>{ &nav.position }</b>{ button(&nav.list, "btn bare", on_msg) }{ button(&nav.next, "btn bare", on_msg) }
-                </nav>
-            }
-            <p class="place">{ &class.place }</p>
-            <ol class="parts" aria-label={say("lesson-parts")}>{ for class.parts.iter().zip(1..).map(|(part, nth)| mark(part, nth, on_msg)) }</ol>
-            if class.lesson != class.title { <p class="lesson">{ &class.lesson }</p> }
-            <h2 id="lesson-title" tabindex="-1">{ &class.title }</h2>
-            if matches!(class.body, TaskView::Work { solved: false, .. }) {
-                <button class="btn to-prompt" onclick={on_msg.reform(|_: MouseEvent| Msg::Prompt)}>{ say("skip-to-prompt") }</button>
-            }
-            { for class.before.iter().map(|piece| piece_view(piece, *lang, on_msg)) }
-            if !class.warnings.is_empty() {
-                <div class="work-warnings" id="work-warnings" role="alert">{ for class.warnings.iter().map(|text| html! { <p>{ text }</p> }) }</div>
-            }
-            { body(&class.body, telling, *lang, on_msg) }
-            <div class="after" id="after">{ for class.after.iter().map(|piece| piece_view(piece, *lang, on_msg)) }</div>
-            { how(&class.body, *lang, on_msg) }
-            <p class="vh" role="status">{ &class.status }</p>
-            <div class="on" id="next-step">
-                if let Some(back) = &class.back { { button(back, "btn", on_msg) } }
-                { for class.side.iter().map(|side| button(side, "btn bare", on_msg)) }
-                if let Some(main) = &class.main { { button(main, "btn pri", on_msg) } }
+            <div class="lesson-body">
+                <div class="lesson-text" tabindex="0" role="group" aria-labelledby="lesson-title">
+                    <p class="lesson-step">{ &screen.step }</p>
+                    <h2 id="lesson-title" tabindex="-1">{ &class.title }</h2>
+                    if screen.has_prompt { <a class="btn to-prompt" href="#cli" onclick={skip_to_prompt}>{ word(*lang, "skip-to-prompt") }</a> }
+                    if shows_task { <div class="before">{ pieces(&class.before) }</div> }
+                    if !class.warnings.is_empty() {
+                        <div class="work-warnings" id="work-warnings" role="alert">{ for class.warnings.iter().map(|text| html! { <p>{ text }</p> }) }</div>
+                    }
+                    if shows_task { { task(props, &screen) } }
+                    <div class="after" id="after">{ pieces(&class.after) }</div>
+                    if shows_task { { evidence(&class.body, *lang) } }
+                </div>
+                if let TaskView::Ask { question, choices } = &class.body {
+                    { question::open(question, choices, |it| Msg::Class(ClassMsg::Guess(it)), class.main.as_ref(), on_msg) }
+                }
+                if let Some(follow_up) = follow_up { <div class="why" id="why" tabindex="-1">{ follow_up }</div> }
             </div>
+            <p class="vh" role="status">{ &class.status }</p>
+            { footer(props) }
         </section>
     }
 }
 
-fn mark(part: &PartMark, nth: usize, on_msg: &Callback<Msg>) -> Html {
-    let class = classes!(part.to.is_some().then_some("done"), part.is_skipped.then_some("skipped"));
-    let current = part.is_current.then_some("step");
-    let label = part.title.clone();
-    match part.to.clone() {
-        Some(msg) => html! {
-            <li {class}><button title={label.clone()} aria-label={label} onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>
-                if part.is_behind && !part.is_skipped { <IconView icon={Icon::Check} /> } else { { nth } }
-            </button></li>
-        },
-        None => {
-            html! { <li {class} aria-current={current} title={label.clone()}><span aria-hidden="true">{ nth }</span><span class="vh">{ label }</span></li> }
-        }
+fn skip_to_prompt(event: MouseEvent) {
+    event.prevent_default();
+    browser::focus("cli");
+}
+
+/// The main button comes first, so that Tab leads to it from the answers.
+fn footer(ClassPanelProps { class, lang, on_msg, .. }: &ClassPanelProps) -> Html {
+    let back = class.back.as_ref();
+    let label = back.map_or_else(|| word(*lang, "lesson-previous"), |it| it.label.clone());
+    html! {
+        <div class="on" id="next-step">
+            if let Some(main) = &class.main {
+                <button class="btn pri" id="lesson-main" aria-disabled={(!main.works).then_some("true")} onclick={press(Some(main), on_msg)}>
+                    <span>{ &main.label }</span>
+                </button>
+            }
+            <button class="btn previous" aria-label={label.clone()} title={label} disabled={back.is_none()} onclick={press(back, on_msg)}>
+                <IconView icon={Icon::Down} />
+            </button>
+            <div class="other-ways">{ for class.side.iter().map(|it| button(it, "btn bare", on_msg)) }</div>
+        </div>
     }
 }
 
-fn button(button: &Button, class: &'static str, on_msg: &Callback<Msg>) -> Html {
-    let (msg, works) = (button.msg.clone(), button.works);
-    let on_msg = on_msg.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        if works {
-            on_msg.emit(msg.clone());
-        }
-    });
-    html! { <button {class} aria-disabled={(!works).then_some("true")} {onclick}>{ &button.label }</button> }
+fn press(button: Option<&Button>, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
+    let msg = button.filter(|it| it.works).map(|it| it.msg.clone());
+    sometimes(on_msg, move |_: MouseEvent| msg.clone())
 }
 
-fn body(
-    body: &TaskView,
-    telling: &Shared<Option<Telling>>,
-    lang: Lang,
-    on_msg: &Callback<Msg>,
-) -> Html {
-    let say = |id: &str| word(lang, id);
-    match body {
-        TaskView::Read => html! {},
-        TaskView::Ask { question, choices } => html! {
-            <>
-                { group(question, choices, ClassMsg::Guess, Some(ClassMsg::Lock), on_msg) }
-                <p class="note"><IconView icon={Icon::Eye} /><span>{ say("lesson-nobody-wrote") }</span></p>
-            </>
-        },
-        TaskView::Watch { question, guess } => html! {
-            <>
-                <div class="pair">
-                    <div><span>{ question.to_text() }</span><p><RichText text={guess.clone()} /></p></div>
-                </div>
-                <TellingView {telling} {lang} />
-            </>
-        },
-        TaskView::Seen { guess, happened, cause, .. } => html! {
-            <>
-                <div class="pair" id="happened" tabindex="-1">
-                    if guess != happened { <div><span>{ say("lesson-guessed") }</span><p><RichText text={guess.clone()} /></p></div> }
-                    <div class="was"><span><IconView icon={Icon::Eye} />{ outcome(guess == happened, lang) }</span><p><RichText text={happened.clone()} /></p></div>
-                </div>
-                if !cause.is_empty() { <p class="stuck">{ cause }</p> }
-            </>
-        },
+#[doc(hidden)]
+pub fn button(button: &Button, class: &'static str, on_msg: &Callback<Msg>) -> Html {
+    html! { <button {class} aria-disabled={(!button.works).then_some("true")} onclick={press(Some(button), on_msg)}>{ &button.label }</button> }
+}
+
+/// The way back from a lab that "Open in playground" made.
+#[inline(never)]
+pub(crate) fn return_button(lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let onclick = on_msg.reform(|_| LessonMsg::Return.into());
+    html! { <p class="to-lesson"><button class="btn" {onclick}><IconView icon={Icon::Left} />{ word(lang, "lesson-return") }</button></p> }
+}
+
+fn follow_up(ClassPanelProps { class, lang, on_msg, .. }: &ClassPanelProps) -> Option<Html> {
+    class.before.iter().chain(&class.after).find_map(|piece| {
+        let PieceView::Why { question, choices, says } = piece else { return None };
+        let select = |index| LessonMsg::SelectAnswer(index).into();
+        Some(match says {
+            Some(verdict) => question::explained(question, choices, verdict, *lang),
+            None => question::open(question, choices, select, class.main.as_ref(), on_msg),
+        })
+    })
+}
+
+fn task(props: &ClassPanelProps, screen: &LessonScreenView) -> Html {
+    let ClassPanelProps { class, telling, on_msg, .. } = props;
+    let lang = props.lang;
+    let answers = screen.prediction.iter().map(|it| question::answered(it, lang));
+    match &class.body {
+        TaskView::Read | TaskView::Ask { .. } => html! {},
+        TaskView::Watch { .. } => html! { <>{ for answers }<TellingView {telling} {lang} /></> },
+        TaskView::Seen { .. } => html! { { for answers } },
         TaskView::Counted { question, choices, counts, other, moments, cause } => html! {
             <CountedView question={question.clone()} choices={choices.clone()} {counts} {other} moments={moments.clone()}
                 cause={cause.clone()} {lang} {on_msg} />
         },
         TaskView::Work { solved: true, .. } => html! {
-            <p class="solved" id="checks" tabindex="-1"><IconView icon={Icon::Check} />{ say("lesson-solved") }</p>
+            <p class="solved" id="checks" tabindex="-1"><IconView icon={Icon::Check} />{ word(lang, "lesson-solved") }</p>
         },
         TaskView::Work { goals, rules, hints, .. } => html! {
             <>
                 { checks(goals, rules, Some("checks"), lang) }
-                if !hints.is_empty() {
-                    <ol class="hints" id="hints">{ for hints.iter().zip(1..).map(|(one, nth)| hint(one, nth, hints.get(nth), lang, on_msg)) }</ol>
-                    <p class="note">{ say("lesson-hints-says") }</p>
-                }
+                <ol class="hints" id="hints" aria-live="polite">{ for hints.iter().zip(1..).map(|(one, nth)| hint(one, hints.get(nth), lang, on_msg)) }</ol>
             </>
         },
     }
@@ -156,58 +168,21 @@ fn checks(goals: &[CheckView], rules: &[CheckView], id: Option<&'static str>, la
     }
 }
 
-/// How what happened came about, or what was reached: below the reason, which is what one is after.
-fn how(body: &TaskView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    if let TaskView::Work { goals, rules, solved: true, .. } = body {
-        return checks(goals, rules, None, lang);
-    }
-    let TaskView::Seen { moments, .. } = body else { return html! {} };
-    if moments.is_empty() {
-        return html! {};
-    }
-    html! {
-        <>
-            <h3>{ word(lang, "lesson-how") }{ " " }<small>{ word(lang, "lesson-how-says") }</small></h3>
-            <ol class="moments">{ for moments.iter().map(|one| moment(one, on_msg)) }</ol>
-        </>
-    }
-}
-
-/// Answers of which one can be chosen: with arrows, by number, or with a press.
-fn group(
-    question: &Rich,
-    choices: &[(Rich, bool)],
-    choose: fn(usize) -> ClassMsg,
-    lock: Option<ClassMsg>,
-    on_msg: &Callback<Msg>,
-) -> Html {
-    let (count, chosen) = (choices.len(), choices.iter().any(|(_, chosen)| *chosen));
-    let onkeydown = {
-        let on_msg = on_msg.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            let nth = event.key().parse::<usize>().ok().and_then(|nth| nth.checked_sub(1));
-            if let Some(nth) = nth.filter(|nth| *nth < count) {
-                event.prevent_default();
-                on_msg.emit(Msg::Class(choose(nth)));
-            } else if let (Some(lock), true, "Enter") = (&lock, chosen, event.key().as_str()) {
-                event.prevent_default();
-                on_msg.emit(Msg::Class(lock.clone()));
+/// What supports the explanation: the checks that were reached, or the commands with their replies.
+fn evidence(task: &TaskView, lang: Lang) -> Html {
+    match task {
+        TaskView::Work { goals, rules, solved: true, .. } => checks(goals, rules, None, lang),
+        TaskView::Seen { moments, cause, .. } => {
+            let commands: Vec<String> =
+                moments.iter().filter(|it| it.is_code).map(|it| format!("> {}", it.text)).collect();
+            html! {
+                <>
+                    if !cause.is_empty() { <p class="stuck">{ cause }</p> }
+                    if !commands.is_empty() { <pre>{ commands.join("\n") }</pre> }
+                </>
             }
-        })
-    };
-    let name = format!("choice-{}", question.to_text().len());
-    html! {
-        <fieldset class="choices" {onkeydown}>
-            <legend><RichText text={question.clone()} /></legend>
-            { for choices.iter().enumerate().map(|(nth, (text, chosen))| html! {
-                <label key={nth}>
-                    <input type="radio" name={name.clone()} checked={*chosen}
-                        onchange={on_msg.reform(move |_: Event| Msg::Class(choose(nth)))} />
-                    <span><RichText text={text.clone()} /></span>
-                    <kbd aria-hidden="true">{ nth + 1 }</kbd>
-                </label>
-            }) }
-        </fieldset>
+        }
+        _ => html! {},
     }
 }
 
@@ -240,21 +215,13 @@ fn check(check: &CheckView, is_goal: bool) -> Html {
     }
 }
 
-fn hint(hint: &Hint, nth: usize, next: Option<&Hint>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let is_last = hint.says.is_some() && next.is_none_or(|next| next.says.is_none());
-    let title = html! { <><span class="n">{ nth }</span><b>{ &hint.title }</b></> };
+fn hint(hint: &Hint, next: Option<&Hint>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let Some(pieces) = &hint.says else { return html! {} };
+    let is_last = next.is_none_or(|next| next.says.is_none());
     html! {
         <li id={is_last.then_some("last-hint")} tabindex={is_last.then_some("-1")}>
-            if let Some(says) = &hint.says {
-                <p class="row">{ title }</p>
-                { for says.iter().map(|piece| piece_view(piece, lang, on_msg)) }
-            } else if hint.is_next {
-                <button class="row" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(ClassMsg::Hint))}>
-                    { title }<small>{ word(lang, "lesson-show") }</small>
-                </button>
-            } else {
-                <p class="row later">{ title }</p>
-            }
+            <b>{ &hint.title }</b>
+            { for pieces.iter().map(|piece| piece_view(piece, lang, on_msg)) }
         </li>
     }
 }
@@ -265,7 +232,7 @@ fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
             html! { <p class="prose" onclick={to_prompt(on_msg)}><RichText text={text.clone()} /></p> }
         }
         PieceView::Output(lines) if lines.is_empty() => html! {},
-        PieceView::Output(lines) => html! { <pre tabindex="0">{ lines.join("\n") }</pre> },
+        PieceView::Output(lines) => html! { <pre>{ lines.join("\n") }</pre> },
         PieceView::Do(lines) => html! {
             <ul class="do">{ for lines.iter().map(|(line, msg)| match msg.clone() {
                 Some(msg @ Msg::Copy(_)) => html! {
@@ -273,22 +240,20 @@ fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
                         { line }<IconView icon={Icon::Copy} />
                     </button></li>
                 },
-                Some(msg) => html! {
-                    <li><button onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>
-                        <code>{ line }</code><small>{ word(lang, "step-run") }</small>
-                    </button></li>
-                },
+                Some(msg) => {
+                    let is_command = matches!(&msg, Msg::Class(ClassMsg::Do(LessonLine::Type(it) | LessonLine::Do(it))) if it == line);
+                    html! {
+                        <li><button onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>
+                            if is_command { <code>{ line }</code> } else { <span>{ line }</span> }
+                            <small>{ word(lang, "step-run") }</small>
+                        </button></li>
+                    }
+                }
                 None => html! { <li class="mut">{ line }</li> },
             }) }</ul>
         },
-        PieceView::Why { question, choices, says } => html! {
-            <div class="why" id="why" tabindex="-1">
-                { group(question, choices, ClassMsg::Why, None, on_msg) }
-                if let Some((right, says)) = says {
-                    <p id="why-says" role="status"><b>{ verdict(*right, lang) }</b>{ " " }<RichText text={says.clone()} /></p>
-                }
-            </div>
-        },
+        // It has its own place below the text.
+        PieceView::Why { .. } => html! {},
     }
 }
 
@@ -304,14 +269,4 @@ fn to_prompt(on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
             on_msg.emit(Msg::Prompt);
         }
     })
-}
-
-fn verdict(right: bool, lang: Lang) -> String {
-    let id = if right { "lesson-yes" } else { "lesson-no" };
-    word(lang, id)
-}
-
-fn outcome(as_guessed: bool, lang: Lang) -> String {
-    let id = if as_guessed { "lesson-as-guessed" } else { "lesson-happened" };
-    word(lang, id)
 }

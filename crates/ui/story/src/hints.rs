@@ -26,7 +26,7 @@ pub(crate) fn watching((title, back): &(String, Choice), on_msg: &Callback<Msg>)
 }
 
 /// The client's side of a partition, if there is one.
-pub(crate) fn client_side(hints: &Hints, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub fn client_side(hints: &Hints, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     html! {
         if !hints.sides.is_empty() {
             <div class={classes!("client-side", hints.write.is_some().then_some("can-write"))} role="group" aria-labelledby="client-side">

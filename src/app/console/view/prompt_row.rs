@@ -50,9 +50,10 @@ pub(super) fn draw(session: &Session) -> Entering {
         screen.lines.push(super::line(run, last.at, says, "say"));
     }
     screen.lines.extend(queue_note(session, run));
-    let more = ROOM < screen.lines.len();
+    let room = room(session, &screen.lines);
+    let more = 0 < room && room < screen.lines.len();
     screen.lines.extend(sent_on(session, run, &screen.lines));
-    let mut answer = screen.lines.split_off(screen.lines.len().saturating_sub(ROOM));
+    let mut answer = screen.lines.split_off(screen.lines.len().saturating_sub(room));
     if answer.is_empty() && run.index().typed().is_empty() {
         answer.extend(addresses(session, run));
     }
@@ -80,6 +81,16 @@ pub(super) fn draw(session: &Session) -> Entering {
         entry.ghost.clear();
     }
     with_keys(session, entry)
+}
+
+/// How many lines of the last reply are shown. A lesson scrolls them, and omits those of its own setup.
+fn room(session: &Session, lines: &[ConsoleLine]) -> usize {
+    const ROOM_IN_LESSON: usize = 200;
+    match session.class.at.as_ref().and_then(|at| at.begin()) {
+        Some(begin) if lines.iter().all(|line| line.at <= begin.at) => 0,
+        Some(_) => ROOM_IN_LESSON,
+        None => ROOM,
+    }
 }
 
 /// Whether the last program is over, so that its unfinished line is output and no question.

@@ -3,10 +3,13 @@
 //! Values in its sentences are looked up in the run, so that no file says a number that is not so. Absent: what
 //! counts as right (`lessons`).
 
+mod buttons;
+mod checks;
 mod clients;
 mod moments;
 pub mod presentation;
 mod prose;
+pub(crate) mod screen;
 
 pub use slotlab_seam::view::class::{Button, CheckView, ClassView, Hint, PartMark, TaskView};
 
@@ -18,20 +21,16 @@ use crate::app::Session;
 use crate::app::lessons::{Attended, ClassMsg, PartPhase, When};
 use crate::say::{Arg, Lang, text, word};
 use crate::seam::msg::Msg;
-use crate::seam::page::Dialog;
 use crate::seam::view::rich::Rich;
 use crate::teach::what_if_tool;
-use crate::teach::{CHAPTERS, ClientLine, Exercise, Lesson, LessonLine, Part, Piece, Task};
+use crate::teach::{CHAPTERS, ClientLine, Exercise, Lesson, LessonLine, Part, Task};
 use prose::Prose;
 
 /// The part of a lesson that is on the screen, if one is.
 pub fn draw(session: &Session) -> Option<ClassView> {
-    let (lesson, at) = session.class.lesson()?;
-    let part = lesson.parts.get(at.part)?;
-    let lang = session.page.lang;
-    let view = Draw { session, lang, lesson, at, part };
+    let view = Draw::new(session)?;
+    let Draw { lesson, at, part, .. } = view;
     let (main, side) = view.buttons();
-    let back = at.presented.as_ref().and_then(|presented| view.back_on_wall(presented));
     let over = matches!(at.stage, PartPhase::Seen(_) | PartPhase::Solved | PartPhase::Read)
         && !view.hides();
     let after = view.prose(match at.stage {
@@ -40,10 +39,13 @@ pub fn draw(session: &Session) -> Option<ClassView> {
     });
     let body = view.body();
     let mut before = view.prose(When::Begin).pieces(&part.before, at.why);
+    let mut labels = session.class.part_view()?.buttons.into_iter();
+    prose::label_buttons(&mut before, &mut labels);
     if part.begin.contains(&LessonLine::Again) {
         before.insert(0, PieceView::Text(Rich::marked(&view.say("lesson-anew"))));
     }
     let mut after = if over { after.pieces(&part.after, at.why) } else { Vec::new() };
+    prose::label_buttons(&mut after, &mut labels);
     let is_alone = session.given().is_none() && at.presented.is_none();
     if over && is_alone && view.is_at_end() && !view.asks_why() {
         let id = if view.skipped().is_some() { "lesson-end-skipped" } else { "lesson-end" };
@@ -63,9 +65,9 @@ pub fn draw(session: &Session) -> Option<ClassView> {
         after,
         status: view.status(&body),
         body,
-        main,
+        main: Some(main),
         side,
-        back,
+        back: view.back(),
         assignment: super::assignment::nav(session),
         warnings: super::attempt_warnings::for_exercise(session),
     })
@@ -80,6 +82,16 @@ struct Draw<'a> {
 }
 
 impl Draw<'_> {
+    fn new(session: &Session) -> Option<Draw<'_>> {
+        let (lesson, at) = session.class.lesson()?;
+        Some(Draw {
+            session,
+            lang: session.page.lang,
+            lesson,
+            at,
+            part: lesson.parts.get(at.part)?,
+        })
+    }
     fn say(&self, id: &str) -> String {
         word(self.lang, id)
     }
@@ -221,72 +233,7 @@ impl Draw<'_> {
     }
     /// Whether there is a question about the cause that was not answered.
     fn asks_why(&self) -> bool {
-        let mut pieces = self.part.before.iter().chain(&self.part.after);
-        self.at.why.is_none() && pieces.any(|piece| matches!(piece, Piece::Why(_)))
-    }
-    /// What follows an exercise that was handed out: the next one of its assignment, or the hand-in.
-    fn after_exercise(&self, is_main: bool) -> Button {
-        let (label, msg) = (self.say("hand-in"), Msg::Class(ClassMsg::HandIn));
-        super::assignment::next(self.session, is_main).unwrap_or(Button { label, msg, works: true })
-    }
-    fn buttons(&self) -> (Option<Button>, Vec<Button>) {
-        let button =
-            |label: String, step: ClassMsg| Button { label, msg: Msg::Class(step), works: true };
-        let given = self.session.given().is_some();
-        let hand_in = |is_main: bool| self.after_exercise(is_main);
-        let next = match self.lesson.parts.get(self.at.part + 1) {
-            Some(part) => {
-                let args = [("title", part.title.as_str().into())];
-                button(text(self.lang, "lesson-next", &args), ClassMsg::Next)
-            }
-            None if given => hand_in(true),
-            None => button(self.say("lesson-over"), ClassMsg::Next),
-        };
-        if let Some(presented) = &self.at.presented {
-            return match self.next_on_wall(presented) {
-                Some(shows) => (Some(shows), vec![next]),
-                None => (Some(next), Vec::new()),
-            };
-        }
-        let is_last = self.at.part + 1 == self.lesson.parts.len();
-        let was_at_end = self.session.given().is_some_and(|given| given.was_at_end);
-        let again = button(self.say("lesson-part-again"), ClassMsg::Part(self.at.part));
-        // A student has that way in the hand-in.
-        let back = self.skipped().filter(|_| self.is_at_end() && !given);
-        let back = back.map(|nth| button(self.say("lesson-to-skipped"), ClassMsg::Part(nth)));
-        match self.at.stage {
-            // Nobody shall pass a question that is out of sight.
-            PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved if self.asks_why() => {
-                let skip = button(self.say("lesson-skip"), ClassMsg::Next);
-                (Some(button(self.say("lesson-question"), ClassMsg::ToWhy)), vec![skip])
-            }
-            PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved if back.is_some() => {
-                (back, vec![next])
-            }
-            PartPhase::Read => (Some(next), Vec::new()),
-            PartPhase::Ask { guess } => {
-                let lock = Button {
-                    works: guess.is_some(),
-                    ..button(self.say("lesson-lock"), ClassMsg::Lock)
-                };
-                let without = button(self.say("lesson-without"), ClassMsg::Lock);
-                let side = if was_at_end { hand_in(false) } else { without };
-                (Some(lock), guess.is_none().then_some(side).into_iter().collect())
-            }
-            PartPhase::Watch(_) => {
-                (Some(button(self.say("lesson-to-end"), ClassMsg::End)), Vec::new())
-            }
-            PartPhase::Solved if was_at_end && !is_last => (Some(hand_in(true)), vec![next]),
-            PartPhase::Solved if self.is_at_end() && !is_last => {
-                let msg = Msg::Dialog(Some(Dialog::Lessons));
-                (Some(Button { label: self.say("lesson-over"), msg, works: true }), vec![again])
-            }
-            PartPhase::Seen(_) | PartPhase::Solved => (Some(next), vec![again]),
-            PartPhase::Work if was_at_end || (given && is_last) => {
-                (None, vec![again, hand_in(false)])
-            }
-            PartPhase::Work => (None, vec![again, button(self.say("lesson-skip"), ClassMsg::Next)]),
-        }
+        self.session.class.pending_follow_up().is_some()
     }
     fn status(&self, body: &TaskView) -> String {
         match body {

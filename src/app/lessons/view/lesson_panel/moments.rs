@@ -16,6 +16,7 @@ use crate::words::order::Arrange;
 
 /// More moments are no explanation.
 const MOST: usize = 12;
+const MAX_REPLY_LINES: usize = 2;
 const MOST_CAUSES: usize = 3;
 
 /// The moments of what was watched, and why nobody took over, if nobody did.
@@ -81,14 +82,18 @@ fn typed(run: &Run, seeing: &Seeing, within: impl Fn(Time) -> bool) -> Vec<(Time
                 found.push((entry.at, line.clone(), true));
             }
             (What::Output(output), Who::Client(_)) if waits => {
+                let Some((at, said, _)) = found.last_mut() else { continue };
                 let text = String::from_utf8_lossy(&output.bytes);
                 // The prompt comes by itself, and says nothing.
                 let says = |line: &&str| !line.trim().is_empty() && !line.ends_with("> ");
-                if let (Some(line), Some((_, said, _))) =
-                    (text.lines().find(says), found.last_mut())
-                {
-                    *said = format!("{said}\n{}", plain(line));
-                    waits = false;
+                for line in text.lines().filter(says) {
+                    // At its last output, a command's effect is visible.
+                    *at = entry.at;
+                    match said.lines().count() {
+                        ..=MAX_REPLY_LINES => *said = format!("{said}\n{}", plain(line)),
+                        _ if said.ends_with('…') => {}
+                        _ => said.push_str(" …"),
+                    }
                 }
             }
             _ => {}

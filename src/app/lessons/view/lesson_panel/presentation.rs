@@ -8,7 +8,7 @@ use crate::app::Session;
 use crate::app::lessons::{ClassMsg, PartPhase, Presented, Seeing};
 use crate::say::{Arg, text};
 use crate::seam::msg::Msg;
-use crate::teach::{Piece, Predict, Task, Why};
+use crate::teach::{Predict, Task};
 use crate::words::Time;
 
 /// What one press does while a lesson is on the wall: the next thing, or the one before.
@@ -96,7 +96,7 @@ impl Draw<'_> {
             PartPhase::Work => self.next_help(),
             PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved => {
                 self.reveal(presented).or_else(|| {
-                    let why = self.open_why()?;
+                    let why = self.session.class.pending_follow_up()?;
                     Some(if presented.asked {
                         button(self.say("present-answer"), ClassMsg::Why(why.right))
                     } else {
@@ -118,15 +118,6 @@ impl Draw<'_> {
             None => (line(self.lang, self.session.next_of_answer()?).0, ClassMsg::Answer),
         };
         Some(Button { label, msg: Msg::Class(step), works: true })
-    }
-    /// The question about the cause that nobody answered yet.
-    fn open_why(&self) -> Option<&Why> {
-        let mut pieces = self.part.before.iter().chain(&self.part.after);
-        let why = pieces.find_map(|piece| match piece {
-            Piece::Why(why) => Some(why),
-            _ => None,
-        });
-        why.filter(|_| self.at.why.is_none())
     }
 
     /// One press back: what was shown last is hidden again, and before that comes the part's beginning, and the part

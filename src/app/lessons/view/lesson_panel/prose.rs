@@ -3,11 +3,13 @@
 pub use slotlab_seam::view::class::PieceView;
 
 use crate::app::Session;
+use crate::app::console::view::so_far;
 use crate::app::lessons::{ClassMsg, When};
 use crate::say::{Lang, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::view::rich::Rich;
-use crate::sim::What;
+use crate::sim::{Action, What};
+use crate::teach::part_view::Control;
 use crate::teach::{ClientLine, Evaluated, Expression, LessonLine, Piece, Seen, Why, fill};
 use std::convert::Infallible;
 
@@ -38,12 +40,25 @@ impl Prose<'_> {
         };
         let pieces = |group: &[LessonLine]| match settings(&group[0]) {
             Some(config) => super::clients::settings(self.session, &config),
-            None => vec![self.lines(group)],
+            None => [self.lines(group)].into_iter().chain(self.reply(group)).collect(),
         };
         lines
             .chunk_by(|a, b| settings(a).is_none() && settings(b).is_none())
             .flat_map(pieces)
             .collect()
+    }
+    /// The reply to the one of these lines that was run last, in a part without a prompt to show it.
+    fn reply(&self, lines: &[LessonLine]) -> Option<PieceView> {
+        let class = &self.session.class;
+        let run = self.session.run.as_ref().filter(|_| !class.allows(Control::Prompt))?;
+        let entry = run.log().get(*run.index().typed().last()?)?;
+        let What::Action(Action::Type { line, .. } | Action::Shell { line, .. }) = &entry.what
+        else {
+            return None;
+        };
+        let is_own = class.at.as_ref()?.begin()?.at < entry.at
+            && lines.contains(&LessonLine::Type(line.clone()));
+        is_own.then(|| PieceView::Output(so_far(self.session)))
     }
     pub(super) fn lines(&self, lines: &[LessonLine]) -> PieceView {
         let line = |line: &LessonLine| {
@@ -53,10 +68,11 @@ impl Prose<'_> {
         PieceView::Do(lines.iter().map(line).collect())
     }
     fn why(&self, why: &Why, answer: Option<usize>) -> PieceView {
+        let selected = answer.or(self.session.class.screen.selected_answer);
         let choices = why.choices.iter().enumerate();
         PieceView::Why {
             question: self.rich(&why.question),
-            choices: choices.map(|(nth, text)| (self.rich(text), answer == Some(nth))).collect(),
+            choices: choices.map(|(nth, text)| (self.rich(text), selected == Some(nth))).collect(),
             says: answer.map(|answer| match why.choices.get(why.right) {
                 Some(right) if answer != why.right => {
                     let args = [("answer", right.trim_end_matches('.').into())];
@@ -93,20 +109,10 @@ impl Prose<'_> {
         let said = fill(text, |ask| Ok::<_, Infallible>(self.value(ask)));
         Rich::marked(said.ok().flatten().as_deref().unwrap_or(text))
     }
-    /// How far a check is from holding, where that is a number; else nothing.
+    /// How far a check is from holding.
     pub(super) fn miss(&self, ask: &Expression) -> String {
-        if self.session.with_seen(|seen| ask.is_unknown(seen)) == Some(true) {
-            return word(self.session.page.lang, "lesson-check-unknown");
-        }
-        let (id, name, value) = match self.session.with_seen(|seen| ask.miss(seen)).flatten() {
-            Some((name, value, true)) => ("lesson-too-long", name, value),
-            Some((name, value @ (Evaluated::Span(1..) | Evaluated::Number(1..)), _)) => {
-                ("lesson-at-present", name, value)
-            }
-            _ => return String::new(),
-        };
         let lang = self.session.page.lang;
-        text(lang, id, &[("name", name.into()), ("value", shown(lang, &value).into())])
+        self.session.with_seen(|seen| super::checks::progress(lang, ask, seen)).unwrap_or_default()
     }
     fn value(&self, ask: &str) -> String {
         let Ok(ask) = Expression::read_value(ask, 0) else { return String::new() };
@@ -118,7 +124,19 @@ impl Prose<'_> {
     }
 }
 
-fn shown(lang: Lang, value: &Evaluated) -> String {
+/// Replaces the commands on buttons with the labels that the part gives them, in order.
+pub(super) fn label_buttons<'a>(
+    pieces: &mut [PieceView],
+    labels: &mut impl Iterator<Item = &'a str>,
+) {
+    for piece in pieces {
+        let PieceView::Do(lines) = piece else { continue };
+        let buttons = lines.iter_mut().filter(|(_, msg)| matches!(msg, Some(Msg::Class(_))));
+        buttons.zip(&mut *labels).for_each(|((text, _), label)| label.clone_into(text));
+    }
+}
+
+pub(super) fn shown(lang: Lang, value: &Evaluated) -> String {
     match value {
         Evaluated::Text(text) if text.is_empty() => word(lang, "lesson-nobody"),
         Evaluated::Text(text) => text.clone(),

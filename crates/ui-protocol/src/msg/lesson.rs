@@ -1,0 +1,25 @@
+//! The lesson screen's own messages.
+
+use super::Msg;
+use super::navigation::NavigationMsg;
+use serde::{Deserialize, Serialize};
+
+/// What the learner does on the lesson screen, besides going through the lesson.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum LessonMsg {
+    /// Selects an answer to the follow-up question without submitting it.
+    SelectAnswer(usize),
+    /// Plays the prediction's run again.
+    Replay,
+    /// Copies this moment into a new lab and opens it.
+    OpenInPlayground,
+    /// Returns from that lab to the lesson.
+    Return,
+}
+
+impl From<LessonMsg> for Msg {
+    fn from(msg: LessonMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Lesson(msg))
+    }
+}

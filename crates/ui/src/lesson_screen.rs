@@ -1,0 +1,78 @@
+//! The screen of every lesson: a header, the text column, one picture, and the controls that the part declares.
+
+mod header;
+mod picture;
+
+use crate::inspector::InspectorView;
+use crate::opening::OpeningDialog;
+use crate::parts::{Parts, use_extra_parts};
+use crate::rail::RailView;
+use crate::screen::{ScreenProps, dialog};
+use crate::status::Notice;
+use crate::term;
+use slotlab_seam::page::{Dialog, Panel, Topic};
+use slotlab_seam::view::class::{ClassView, TaskView};
+use slotlab_seam::view::lesson::LessonScreenView;
+use slotlab_seam::view::outline::Outline;
+use slotlab_ui_story::class::ClassPanel;
+use yew::prelude::*;
+
+/// Whether this screen is shown. "Why?" can lead from a lesson to a topic of the playground.
+pub(super) fn is_open(parts: &Parts) -> bool {
+    parts.class.is_some() && matches!(parts.navigation.topic, Topic::Failover | Topic::WhatIf)
+}
+
+#[inline(never)]
+pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps) -> Html {
+    html! { <LessonScreen parts={parts.clone()} {acts} places={places.clone()} {on_msg} /> }
+}
+
+#[component]
+fn LessonScreen(props: &ScreenProps) -> Html {
+    let ScreenProps { parts, on_msg, .. } = props;
+    let extra = use_extra_parts();
+    let Some(class) = &*parts.class else { return html! {} };
+    let Outline { lang, open, .. } = *parts.outline;
+    html! {
+        <div class={classes(parts, class, &extra.lesson)} onpointermove={Callback::from(term::remember)}>
+            { header::view(parts, class, &extra, on_msg) }
+            <ClassPanel class={class.clone()} telling={&parts.telling} {lang} {on_msg} />
+            { picture::view(props, class, &extra.lesson) }
+            if open.has(Panel::Files) { <RailView open=true rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} /> }
+            if open.has(Panel::Node) { <InspectorView open=true inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} /> }
+            <Notice notice={&parts.notice} {lang} {on_msg} />
+            if parts.outline.dialog == Some(Dialog::More) {
+                <header::LessonMenu parts={parts.clone()} {on_msg} />
+            } else {
+                { dialog(parts, on_msg) }
+            }
+            if let Some(opening) = &*parts.opening {
+                <OpeningDialog key={opening.title.clone()} opening={opening.clone()} {lang} {on_msg} />
+            }
+        </div>
+    }
+}
+
+fn classes(parts: &Parts, class: &ClassView, screen: &LessonScreenView) -> Classes {
+    let article = parts.outline.article.as_ref();
+    let without = article.iter().flat_map(|article| &article.without);
+    classes!(
+        "lesson-screen",
+        match class.body {
+            TaskView::Read => "is-reading",
+            TaskView::Ask { .. } | TaskView::Counted { counts: true, .. } => "is-asking",
+            TaskView::Watch { .. } => "is-watching",
+            TaskView::Seen { .. } | TaskView::Counted { .. } => "is-answered",
+            TaskView::Work { solved: false, .. } => "is-working",
+            TaskView::Work { .. } => "is-solved",
+        },
+        article.map(|_| "framed"),
+        without.map(|control| format!("no-{}", control.name())).collect::<Classes>(),
+        parts.outline.on_wall.then_some("on-wall"),
+        parts.diagram.is_some().then_some("has-diagram"),
+        parts.what_if.is_some().then_some("has-report"),
+        screen.has_prompt.then_some("has-prompt"),
+        screen.has_slots.then_some("has-slots"),
+        screen.has_all_controls.then_some("has-all-controls"),
+    )
+}

@@ -1,0 +1,115 @@
+//! The lesson screen's header and its More menu.
+
+use crate::more::{Languages, leave, theme_switch};
+use crate::parts::{ExtraParts, Parts, use_extra_parts};
+use crate::screen::ScreenProps;
+use crate::top::Logo;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::class::ClassMsg;
+use slotlab_seam::msg::lesson::LessonMsg;
+use slotlab_seam::msg::navigation::NavigationMsg;
+use slotlab_seam::page::{ConsoleTab, Dialog, Panel};
+use slotlab_seam::say::word;
+use slotlab_seam::view::class::{ClassView, PartMark};
+use slotlab_seam::view::outline::Outline;
+use slotlab_ui_kit::dialog::DialogFrame;
+use slotlab_ui_kit::focus::use_focus;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use yew::prelude::*;
+
+pub(super) fn view(
+    parts: &Parts,
+    class: &ClassView,
+    extra: &ExtraParts,
+    on_msg: &Callback<Msg>,
+) -> Html {
+    let say = |id: &str| word(parts.outline.lang, id);
+    html! {
+        <header class="lesson-header">
+            <div class="brand"><Logo /><h1 class="name">{ say("brand") }</h1></div>
+            { position(parts, class, on_msg) }
+            <span class="grow" />
+            <span class="lesson-step">{ &extra.lesson.step }</span>
+            <button class="btn bare to-playground" onclick={on_msg.reform(|_| LessonMsg::OpenInPlayground.into())}>
+                <IconView icon={Icon::Window} /><span>{ say("lesson-open-playground") }</span>
+            </button>
+            <button class="btn bare" id="lesson-more" aria-haspopup="dialog" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::More)))}>
+                <IconView icon={Icon::Menu} /><span>{ say("lesson-more") }</span>
+            </button>
+        </header>
+    }
+}
+
+/// The lesson's title, which opens the list that it belongs to, and its steps.
+fn position(parts: &Parts, class: &ClassView, on_msg: &Callback<Msg>) -> Html {
+    let lang = parts.outline.lang;
+    let (title, list) = match &class.assignment {
+        Some(nav) => (word(lang, "assignment-back"), nav.list.msg.clone()),
+        None => (word(lang, "lesson-title"), Msg::Dialog(Some(Dialog::Lessons))),
+    };
+    let step = |part: &PartMark| {
+        let class =
+            classes!(part.is_behind.then_some("done"), part.is_skipped.then_some("skipped"));
+        html! { <li {class} aria-current={part.is_current.then_some("step")} title={part.title.clone()}><span class="vh">{ &part.title }</span></li> }
+    };
+    html! {
+        <>
+            if is_only_lesson(&parts.outline) {
+                <p class="lesson-name"><b>{ &class.lesson }</b></p>
+            } else {
+                <button class="btn bare lesson-name" {title} aria-haspopup="dialog" onclick={on_msg.reform(move |_| list.clone())}>
+                    if let Some(nav) = &class.assignment { <span>{ &nav.position }</span> }
+                    <b>{ &class.lesson }</b><IconView icon={Icon::Down} />
+                </button>
+            }
+            <ol class="parts" aria-label={word(lang, "lesson-parts")}>{ for class.parts.iter().map(step) }</ol>
+            <p class="place">{ &class.place }</p>
+        </>
+    }
+}
+
+/// A lesson that an article chose has no list and no lab to go back to.
+fn is_only_lesson(outline: &Outline) -> bool {
+    outline.article.as_ref().is_some_and(|article| !article.lesson.is_empty())
+}
+
+#[component]
+pub(super) fn LessonMenu(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
+    let (close, extra) = (use_node_ref(), use_extra_parts());
+    use_focus(&close);
+    let Some(class) = &*parts.class else { return html! {} };
+    let Outline { lang, theme, .. } = *parts.outline;
+    let labelled = |icon: Icon, label: &str, msg: Msg| html! { <button class="btn" onclick={leave(on_msg, msg)}><IconView {icon} />{ label }</button> };
+    let row = |icon: Icon, id: &str, msg: Msg| labelled(icon, &word(lang, id), msg);
+    let step = |part: &PartMark| {
+        let icon = if part.is_behind && !part.is_skipped { Icon::Check } else { Icon::Next };
+        Some(labelled(icon, &part.title, part.to.clone()?))
+    };
+    let steps: Vec<Html> = class.parts.iter().filter_map(step).collect();
+    let current = class.parts.iter().position(|part| part.is_current).unwrap_or(0);
+    let (other_theme, theme_icon, theme_id) = theme_switch(theme);
+    let is_table = parts.navigation.is_text;
+    html! {
+        <DialogFrame name="more" title={word(lang, "lesson-more")} {lang} {close} {on_msg}>
+            { row(Icon::Undo, "lesson-part-again", Msg::Class(ClassMsg::Part(current))) }
+            { row(Icon::Menu, if is_table { "lesson-as-picture" } else { "lesson-as-table" }, Msg::Navigate(NavigationMsg::AsText(!is_table))) }
+            { row(Icon::Window, "lesson-open-playground", LessonMsg::OpenInPlayground.into()) }
+            if extra.lesson.has_all_controls {
+                { row(Icon::Layers, "console-log", Msg::Console(ConsoleTab::Log)) }
+                { row(Icon::Eye, "sheet-node", Msg::Panel(Panel::Node)) }
+            }
+            { row(Icon::Share, "share-title", Msg::Dialog(Some(Dialog::Share))) }
+            { row(Icon::Help, "help-title", Msg::Dialog(Some(Dialog::Help))) }
+            if parts.outline.article.is_none() { { row(Icon::Board, "desk-open", Msg::Dialog(Some(Dialog::Desk))) } }
+            { row(theme_icon, theme_id, Msg::Theme(other_theme)) }
+            <Languages {lang} {on_msg} />
+            if let Some(nav) = &class.assignment {
+                { labelled(Icon::Next, &nav.next.label, nav.next.msg.clone()) }
+                { row(Icon::Left, "assignment-back", nav.list.msg.clone()) }
+            } else if !is_only_lesson(&parts.outline) {
+                { row(Icon::Left, "lesson-back", Msg::Class(ClassMsg::Leave)) }
+            }
+            if !steps.is_empty() { <h3>{ word(lang, "lesson-parts") }</h3>{ for steps } }
+        </DialogFrame>
+    }
+}

@@ -1,0 +1,128 @@
+//! A lesson's picture, with its caption above it and its moments or its prompt below.
+
+use crate::console::ConsoleView;
+use crate::parts::Parts;
+use crate::screen::{ScreenProps, stage};
+use crate::status::Status;
+use crate::timeline::TimelineRow;
+use crate::toast::UndoButton;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::lesson::LessonMsg;
+use slotlab_seam::msg::navigation::NavigationMsg;
+use slotlab_seam::page::{Panel, StageKind, Topic};
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::class::{ClassView, MomentLink, TaskView};
+use slotlab_seam::view::lesson::LessonScreenView;
+use slotlab_seam::view::partition::Choice;
+use slotlab_ui_kit::choice::ChoiceSelect;
+use slotlab_ui_kit::focus::step_among;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::partition::PartitionNoteView;
+use slotlab_ui_stage::controls::RingControls;
+use slotlab_ui_stage::what_if::WhatIfPanel;
+use slotlab_ui_story::class::{button, client_side};
+use yew::prelude::*;
+
+pub(super) fn view(props: &ScreenProps, class: &ClassView, screen: &LessonScreenView) -> Html {
+    let ScreenProps { parts, places, on_msg, .. } = props;
+    let lang = parts.outline.lang;
+    let has_hops = parts.diagram.iter().any(|it| it.steps().is_some());
+    let is_prediction =
+        matches!(class.body, TaskView::Ask { .. } | TaskView::Watch { .. } | TaskView::Seen { .. });
+    let controls = RingControls::new(screen.has_nodes || parts.stage.drawing, screen.has_slots);
+    let is_exercise = matches!(class.body, TaskView::Work { .. });
+    let has_tools = is_exercise || screen.has_views || screen.has_files || parts.what_if.is_some();
+    html! {
+        <div class="lesson-picture">
+            if has_tools || parts.diagram.is_none() {
+                <section class={classes!("lesson-caption", has_tools.then_some("has-tools"))} aria-label={word(lang, "lesson-caption")}>
+                    { caption(parts, &class.body) }{ tools(parts, screen, on_msg) }
+                </section>
+            }
+            <div class="lesson-stage">
+                <ContextProvider<RingControls> context={controls}>{ stage(parts, props.acts, places, on_msg) }</ContextProvider<RingControls>>
+                if parts.what_if.is_some() { <WhatIfPanel view={&parts.what_if} task={None::<String>} {lang} {on_msg} /> }
+            </div>
+            if screen.has_partition {
+                <div class="lesson-partition">
+                    { client_side(&parts.hints, lang, on_msg) }
+                    if let Some(note) = parts.partition.as_ref().filter(|it| it.drawing) { <PartitionNoteView note={note.clone()} {on_msg} /> }
+                </div>
+            }
+            if is_prediction && !has_hops && !screen.has_prompt {
+                <section class="moment-strip" aria-label={word(lang, "lesson-how")} onkeydown={|event: KeyboardEvent| step_among(&event, ".moment-strip .btn", false)}>
+                    if matches!(class.body, TaskView::Seen { .. }) { { moments(&screen.moments, lang, on_msg) } }
+                </section>
+            }
+            if screen.has_timeline {
+                <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={&parts.moment} {lang} track={places.track.clone()} {on_msg} /></div>
+            }
+            if screen.has_prompt || parts.console.open { <ConsoleView console={&parts.console} {lang} {on_msg} /> }
+        </div>
+    }
+}
+
+/// What is happening. It is empty while a question is open.
+fn caption(parts: &Parts, task: &TaskView) -> Html {
+    let is_open = matches!(task, TaskView::Ask { .. } | TaskView::Counted { counts: true, .. });
+    if is_open || parts.what_if.is_some() {
+        return html! { <p /> };
+    }
+    html! {
+        <>
+            <p>if let Some(telling) = &*parts.telling {
+                <b>{ &telling.title }</b>{ " " }<span>{ telling.says.to_text() }</span>
+            } else if matches!(parts.top.tone, "pill down" | "pill warn") {
+                <b>{ &parts.top.state }</b>{ " " }<span>{ &parts.top.detail }</span>
+            }</p>
+            <div class="vh"><Status caption={&parts.caption} /></div>
+        </>
+    }
+}
+
+fn tools(parts: &Parts, screen: &LessonScreenView, on_msg: &Callback<Msg>) -> Html {
+    let lang = parts.outline.lang;
+    if parts.what_if.is_some() {
+        return html! {
+            <button class="btn" onclick={on_msg.reform(|_| Msg::Topic(Topic::Failover))}>
+                <IconView icon={Icon::Cross} />{ word(lang, "lesson-close-report") }
+            </button>
+        };
+    }
+    let choice = |&view: &StageKind| Choice {
+        label: word(lang, view.label()),
+        msg: Some(Msg::Navigate(NavigationMsg::View(view))),
+        on: view == parts.navigation.view,
+    };
+    html! {
+        <>
+            { for screen.time_button.iter().map(|it| button(it, "btn time-button", on_msg)) }
+            if screen.has_all_controls { <UndoButton undo={parts.undo.clone()} {lang} {on_msg} /> }
+            if screen.has_views { <ChoiceSelect label={word(lang, "views")} choices={StageKind::ALL.iter().map(choice).collect::<Vec<_>>()} {on_msg} /> }
+            if screen.has_files {
+                <button class="btn" aria-pressed={parts.outline.open.has(Panel::Files).to_string()} onclick={on_msg.reform(|_| Msg::Panel(Panel::Files))}>
+                    <IconView icon={Icon::File} />{ word(lang, "files") }
+                </button>
+            }
+        </>
+    }
+}
+
+fn moments(moments: &[MomentLink], lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let moment = |it: &MomentLink| {
+        let msg = it.msg.clone();
+        html! {
+            <button class="btn moment" aria-pressed={it.is_current.to_string()} title={it.text.clone()} onclick={on_msg.reform(move |_| msg.clone())}>
+                <span>{ &it.text }</span><small>{ &it.time }</small>
+            </button>
+        }
+    };
+    html! {
+        <>
+            <button class="btn replay-part" onclick={on_msg.reform(|_| LessonMsg::Replay.into())}>
+                <IconView icon={Icon::Play} /><span>{ word(lang, "lesson-replay") }</span>
+            </button>
+            { for moments.iter().map(moment) }
+        </>
+    }
+}

@@ -1,0 +1,48 @@
+//! The state of the lesson screen that is not saved: the follow-up question, and the way back from the playground.
+
+use super::{Class, PartPhase};
+use crate::app::labs::ids::{LabId, Spot};
+use crate::teach::part_view::Control;
+use crate::teach::{Piece, Why};
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(crate) struct ScreenState {
+    /// Whether the learner has gone on to the follow-up question.
+    pub(crate) is_follow_up_open: bool,
+    /// Its answer that is selected and not yet submitted.
+    pub(crate) selected_answer: Option<usize>,
+    /// The lab that "Open in playground" made last, and the lesson's run that it is a copy of.
+    pub(crate) copy: Option<(LabId, Spot)>,
+}
+
+impl Class {
+    /// Whether a control is available. Outside a lesson, all are.
+    pub(crate) fn allows(&self, control: Control) -> bool {
+        self.part_view().is_none_or(|view| view.offers(control))
+    }
+
+    pub(crate) fn allows_all(&self) -> bool {
+        use Control::*;
+        let all = [Nodes, Prompt, Timeline, Partition, Slots, Add, Files, Application, Views];
+        self.part_view().is_none_or(|view| all.into_iter().all(|it| view.offers(it)))
+    }
+
+    /// The open part's follow-up question, if it has not been answered.
+    pub(crate) fn pending_follow_up(&self) -> Option<&Why> {
+        let (lesson, at) = self.lesson().filter(|(_, at)| at.why.is_none())?;
+        let part = lesson.parts.get(at.part)?;
+        part.before.iter().chain(&part.after).find_map(|piece| match piece {
+            Piece::Why(why) => Some(why),
+            _ => None,
+        })
+    }
+
+    /// Whether that question is on the screen. In a part without a task it is there from the start.
+    pub(crate) fn shows_follow_up(&self) -> bool {
+        self.at.as_ref().is_some_and(|at| match &at.presented {
+            _ if at.why.is_some() => true,
+            Some(presented) => presented.asked,
+            None => self.screen.is_follow_up_open || at.stage == PartPhase::Read,
+        })
+    }
+}

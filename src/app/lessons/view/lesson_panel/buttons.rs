@@ -1,0 +1,136 @@
+//! The buttons below a lesson's text. There is always a main button, so that it never moves.
+
+use super::{Button, Draw, checks};
+use crate::app::lessons::view::assignment;
+use crate::app::lessons::{ClassMsg, PartPhase};
+use crate::say::text;
+use crate::seam::msg::Msg;
+use crate::seam::page::Dialog;
+use crate::teach::{Exercise, Piece, Task};
+
+impl Draw<'_> {
+    pub(super) fn button(&self, id: &str, msg: Msg) -> Button {
+        Button { label: self.say(id), msg, works: true }
+    }
+    fn step_button(&self, id: &str, step: ClassMsg) -> Button {
+        self.button(id, Msg::Class(step))
+    }
+    /// What follows an exercise that was handed out: the next one of its assignment, or the hand-in.
+    fn hand_in(&self, is_main: bool) -> Button {
+        assignment::next(self.session, is_main)
+            .unwrap_or_else(|| self.step_button("hand-in", ClassMsg::HandIn))
+    }
+    fn is_last(&self) -> bool {
+        self.at.part + 1 == self.lesson.parts.len()
+    }
+    fn has_seen_hand_in(&self) -> bool {
+        self.session.given().is_some_and(|given| given.was_at_end)
+    }
+
+    fn next(&self) -> Button {
+        match self.lesson.parts.get(self.at.part + 1) {
+            Some(part) => Button {
+                label: text(self.lang, "lesson-next", &[("title", part.title.as_str().into())]),
+                msg: Msg::Class(ClassMsg::Next),
+                works: true,
+            },
+            None if self.session.given().is_some() => self.hand_in(true),
+            None => self.step_button("lesson-over", ClassMsg::Next),
+        }
+    }
+
+    pub(super) fn back(&self) -> Option<Button> {
+        if let Some(presented) = &self.at.presented {
+            return self.back_on_wall(presented);
+        }
+        Some(self.step_button("lesson-previous", ClassMsg::Part(self.at.part.checked_sub(1)?)))
+    }
+
+    /// The main button, and the others.
+    pub(super) fn buttons(&self) -> (Button, Vec<Button>) {
+        if let Some(presented) = &self.at.presented {
+            return match self.next_on_wall(presented) {
+                Some(shows) => (shows, vec![self.next()]),
+                None => (self.next(), Vec::new()),
+            };
+        }
+        match (self.at.stage, &self.part.task) {
+            (PartPhase::Ask { guess }, _) => {
+                let id = if guess.is_some() { "lesson-run" } else { "lesson-just-watch" };
+                let mut main = self.step_button(id, ClassMsg::Lock);
+                if let Some(action) =
+                    guess.and(self.session.class.part_view()).and_then(|it| it.action)
+                {
+                    main.label = action.to_owned();
+                }
+                (main, Vec::from_iter(self.has_seen_hand_in().then(|| self.hand_in(false))))
+            }
+            (PartPhase::Watch(_), _) => {
+                (self.step_button("lesson-to-end", ClassMsg::End), Vec::new())
+            }
+            (PartPhase::Work, Task::Exercise(exercise)) => self.during_exercise(exercise),
+            _ if self.asks_why() => self.during_follow_up(),
+            _ => self.after_task(),
+        }
+    }
+
+    fn during_exercise(&self, exercise: &Exercise) -> (Button, Vec<Button>) {
+        let again = self.step_button("lesson-part-again", ClassMsg::Part(self.at.part));
+        let leave = if self.has_seen_hand_in() || self.session.given().is_some() && self.is_last() {
+            self.hand_in(false)
+        } else {
+            self.step_button("lesson-skip", ClassMsg::Next)
+        };
+        let hint = self.hints(exercise).iter().position(|hint| hint.is_next).map(|index| {
+            let id = match index {
+                _ if exercise.hints.len().min(2) <= index => "lesson-show-solution",
+                0 => "lesson-show-hint",
+                _ => "lesson-show-steps",
+            };
+            self.step_button(id, ClassMsg::Hint)
+        });
+        let mut all = exercise.goals.iter().chain(&exercise.rules);
+        let has_failed =
+            self.session.with_seen(|seen| all.any(|(_, it)| checks::needs_restart(it, seen)));
+        if has_failed == Some(true) || self.at.error.is_some() {
+            return (again, hint.into_iter().chain([leave]).collect());
+        }
+        let is_named = |it: &Piece| matches!(it, Piece::Text(text) if text.contains(&again.label));
+        let may_help = 0 < self.at.hints
+            || self.part.before.iter().any(is_named)
+            || self.session.checks().is_some_and(|(_, rules)| rules.contains(&false));
+        match hint {
+            Some(hint) => (hint, may_help.then_some(again).into_iter().chain([leave]).collect()),
+            None => (leave, vec![again]),
+        }
+    }
+
+    fn during_follow_up(&self) -> (Button, Vec<Button>) {
+        if !self.session.class.shows_follow_up() {
+            let skip = self.step_button("lesson-skip", ClassMsg::Next);
+            return (self.step_button("lesson-question", ClassMsg::ToWhy), vec![skip]);
+        }
+        let main = match self.session.class.screen.selected_answer {
+            Some(answer) => self.step_button("lesson-check-answer", ClassMsg::Why(answer)),
+            None => Button { works: false, ..self.step_button("lesson-choose", ClassMsg::ToWhy) },
+        };
+        (main, Vec::new())
+    }
+
+    fn after_task(&self) -> (Button, Vec<Button>) {
+        let has_returned = self.at.stage == PartPhase::Solved && !self.is_last();
+        // A student finds skipped exercises in the hand-in.
+        match self.skipped().filter(|_| self.is_at_end() && self.session.given().is_none()) {
+            Some(part) => {
+                (self.step_button("lesson-to-skipped", ClassMsg::Part(part)), vec![self.next()])
+            }
+            None if has_returned && self.has_seen_hand_in() => {
+                (self.hand_in(true), vec![self.next()])
+            }
+            None if has_returned && self.is_at_end() => {
+                (self.button("lesson-over", Msg::Dialog(Some(Dialog::Lessons))), Vec::new())
+            }
+            None => (self.next(), Vec::new()),
+        }
+    }
+}

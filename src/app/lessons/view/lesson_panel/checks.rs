@@ -1,0 +1,113 @@
+//! Says in words how far a check is from holding. Each predicate has a message `progress-of-<name>`.
+
+use super::prose::shown;
+use crate::say::{Arg, Lang, text, word};
+use crate::teach::{Evaluated, Expression, ExpressionType, Predicate, Seen};
+use std::cmp::Ordering;
+
+/// Why a check does not hold; empty if it does.
+#[inline(never)]
+pub(super) fn progress(lang: Lang, check: &Expression, seen: &Seen<'_>) -> String {
+    if check.is_unknown(seen) {
+        return word(lang, "lesson-check-unknown");
+    }
+    if check.holds(seen) {
+        return String::new();
+    }
+    match check.miss(seen) {
+        Some((_, value, true)) => {
+            text(lang, "lesson-too-long", &[("value", shown(lang, &value).into())])
+        }
+        _ => describe(lang, check, seen),
+    }
+}
+
+/// Whether no further action can make a check hold.
+pub(super) fn needs_restart(check: &Expression, seen: &Seen<'_>) -> bool {
+    check.is_unknown(seen)
+        || matches!(check.miss(seen), Some((.., true)))
+        || is_ruled_out(check, seen)
+}
+
+fn is_ruled_out(check: &Expression, seen: &Seen<'_>) -> bool {
+    match check {
+        Expression::Join(a, true, b) => is_ruled_out(a, seen) || is_ruled_out(b, seen),
+        Expression::Join(a, false, b) => is_ruled_out(a, seen) && is_ruled_out(b, seen),
+        Expression::Not(event) => {
+            matches!(**event, Expression::Used(_) | Expression::Answered(_)) && event.holds(seen)
+        }
+        Expression::Within(_, span) => {
+            seen.since.plus_micros(*span) < seen.now && !check.holds(seen)
+        }
+        _ => false,
+    }
+}
+
+/// The first fact that gives a check its present value.
+fn describe(lang: Lang, check: &Expression, seen: &Seen<'_>) -> String {
+    let event = |id: &str, name: &str| {
+        text(lang, id, &[("a", name.into()), ("value", yes_or_no(check.holds(seen)))])
+    };
+    match check {
+        Expression::Just(_) => String::new(),
+        Expression::Word(predicate, args) => fact(lang, predicate, args, &check.value(seen), None),
+        Expression::Answered(reply) => event("progress-answered", reply),
+        Expression::Used(method) => {
+            event("progress-used", &text(lang, "progress-method", &[("a", method.as_str().into())]))
+        }
+        Expression::Within(_, span) if is_ruled_out(check, seen) => {
+            text(lang, "progress-late", &[("value", shown(lang, &Evaluated::Span(*span)).into())])
+        }
+        Expression::Not(inner) | Expression::Within(inner, _) => describe(lang, inner, seen),
+        Expression::Join(a, _, b) => {
+            describe(lang, if a.holds(seen) == check.holds(seen) { a } else { b }, seen)
+        }
+        Expression::Compare(a, orders, b) => match &**a {
+            Expression::Word(predicate, args) => {
+                let value = a.value(seen);
+                fact(lang, predicate, args, &value, target(&value, orders, &b.value(seen)))
+            }
+            Expression::Just(_) => describe(lang, b, seen),
+            _ => describe(lang, a, seen),
+        },
+    }
+}
+
+/// The count that a value still has to rise to.
+fn target(value: &Evaluated, orders: &[Ordering], bound: &Evaluated) -> Option<i64> {
+    let (Evaluated::Number(value), Evaluated::Number(bound)) = (value, bound) else { return None };
+    let least = bound.saturating_add(i64::from(!orders.contains(&Ordering::Equal)));
+    (!orders.contains(&Ordering::Less) && *value < least).then_some(least)
+}
+
+fn fact(
+    lang: Lang,
+    predicate: &Predicate,
+    args: &[Evaluated],
+    value: &Evaluated,
+    target: Option<i64>,
+) -> String {
+    let subject = |(kind, arg): (&ExpressionType, &Evaluated)| match (kind, arg) {
+        (ExpressionType::Place, Evaluated::Number(slot)) => {
+            text(lang, "progress-slot", &[("n", slot.to_string().into())]).into()
+        }
+        _ => Arg::from(shown(lang, arg)),
+    };
+    let mut all: Vec<_> =
+        ["a", "b"].into_iter().zip(predicate.args.iter().zip(args).map(subject)).collect();
+    all.push(match value {
+        Evaluated::Truth(holds) => ("value", yes_or_no(*holds)),
+        _ => ("value", shown(lang, value).into()),
+    });
+    if let Evaluated::Number(count) = *value {
+        let id = if target.is_some() { "progress-count-of" } else { "progress-count" };
+        let last = target.unwrap_or(count);
+        let counts = [("n", count.to_string().into()), ("of", last.to_string().into())];
+        all.extend([("count", text(lang, id, &counts).into()), ("n", last.unsigned_abs().into())]);
+    }
+    text(lang, &format!("progress-of-{}", predicate.name.replace('_', "-")), &all)
+}
+
+fn yes_or_no(holds: bool) -> Arg {
+    if holds { "yes" } else { "no" }.into()
+}

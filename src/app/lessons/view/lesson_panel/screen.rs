@@ -1,0 +1,122 @@
+//! The controls of the lesson screen: only those that the part declares, for the pointer and for the keyboard.
+
+use super::{Button, ClassView, Draw, MomentLink, TaskView};
+use crate::app::Session;
+use crate::app::lessons::{ClassMsg, PartPhase};
+use crate::app::view::View;
+use crate::app::view::build::build;
+use crate::say::text;
+use crate::seam::msg::Msg;
+use crate::seam::msg::lesson::LessonMsg;
+use crate::seam::msg::navigation::NavigationMsg;
+use crate::seam::page::Panel;
+use crate::seam::view::lesson::{AnsweredQuestion, LessonScreenView};
+use crate::teach::Task;
+use crate::teach::part_view::Control;
+
+/// The number of moments that fit below the picture.
+const MAX_MOMENTS: usize = 4;
+
+pub(crate) fn draw(session: &Session, view: &View) -> LessonScreenView {
+    if let Some(class) = &view.class {
+        return Draw::new(session).map(|it| it.screen(class, view)).unwrap_or_default();
+    }
+    let can_return = session.class.screen.copy.is_some_and(|(copy, original)| {
+        copy == session.shelf.open().lab && session.shelf.get(original.lab).is_some()
+    });
+    build!(LessonScreenView { can_return })
+}
+
+/// Whether a shortcut or a button on the stage may send this message in the open part.
+pub(crate) fn allows(session: &Session, msg: &Msg) -> bool {
+    let Some(at) = &session.class.at else { return true };
+    session.class.allows(match msg {
+        Msg::AddServer => Control::Add,
+        Msg::Application(_) => Control::Application,
+        Msg::Partition(_) => Control::Partition,
+        Msg::Navigate(NavigationMsg::View(_)) => Control::Views,
+        Msg::Panel(panel) if session.page.open.has(*panel) => return true,
+        Msg::Panel(Panel::Files) => Control::Files,
+        Msg::Panel(Panel::Node) => Control::Nodes,
+        Msg::Start | Msg::Now | Msg::Event(_) | Msg::Lane(_) | Msg::Faster(_) => Control::Timeline,
+        // Time would reveal the answer.
+        Msg::TogglePlay | Msg::Next | Msg::Back => {
+            return !matches!(at.stage, PartPhase::Ask { .. });
+        }
+        _ => return true,
+    })
+}
+
+/// Selects the answer with this index, if a question is open and has one.
+pub(crate) fn select_answer(session: &Session, index: usize) -> Option<Msg> {
+    let (lesson, at) = session.class.lesson().filter(|(_, at)| at.presented.is_none())?;
+    if let (Task::Predict(predict), PartPhase::Ask { .. }) =
+        (&lesson.parts.get(at.part)?.task, at.stage)
+    {
+        return (index < predict.choices.len()).then_some(Msg::Class(ClassMsg::Guess(index)));
+    }
+    let why = session.class.pending_follow_up().filter(|_| session.class.shows_follow_up())?;
+    (index < why.choices.len()).then(|| LessonMsg::SelectAnswer(index).into())
+}
+
+impl Draw<'_> {
+    #[inline(never)]
+    fn screen(&self, class: &ClassView, view: &View) -> LessonScreenView {
+        let state = &self.session.class;
+        let part = state.part_view().unwrap_or_default();
+        let (nth, of) = (self.at.part + 1, self.lesson.parts.len());
+        build!(LessonScreenView {
+            step: text(self.lang, "lesson-step", &[("nth", nth.into()), ("of", of.into())]),
+            prediction: self.prediction(),
+            shows_follow_up: state.shows_follow_up(),
+            moments: strip(&class.body),
+            time_button: self.time_button(view).filter(|_| !part.offers(Control::Timeline)),
+            has_prompt: part.offers(Control::Prompt),
+            has_timeline: part.offers(Control::Timeline),
+            has_files: part.offers(Control::Files),
+            has_views: part.offers(Control::Views) && view.navigation.has_views,
+            has_nodes: part.offers(Control::Nodes),
+            has_slots: part.offers(Control::Slots),
+            has_partition: part.offers(Control::Partition),
+            has_all_controls: state.allows_all(),
+        })
+    }
+
+    fn prediction(&self) -> Option<AnsweredQuestion> {
+        let (Task::Predict(predict), PartPhase::Watch(seeing) | PartPhase::Seen(seeing)) =
+            (&self.part.task, self.at.stage)
+        else {
+            return None;
+        };
+        let mut choices: Vec<_> = predict.choices.iter().map(|(text, _)| self.rich(text)).collect();
+        let is_over = matches!(self.at.stage, PartPhase::Seen(_));
+        let outcome = is_over.then(|| seeing.happened.unwrap_or(choices.len()));
+        if outcome == Some(choices.len()) {
+            choices.push(self.choice(None, "lesson-other"));
+        }
+        let question = self.rich(&predict.question);
+        Some(build!(AnsweredQuestion { question, choices, selected: seeing.guess, outcome }))
+    }
+
+    fn time_button(&self, view: &View) -> Option<Button> {
+        match self.at.stage {
+            PartPhase::Work | PartPhase::Solved if self.session.is_paused() => {
+                Some(self.button("go-play", Msg::TogglePlay))
+            }
+            PartPhase::Work if view.telling.is_some() && self.session.playback.playing => {
+                Some(self.button("lesson-skip-ahead", Msg::Continue))
+            }
+            _ => None,
+        }
+    }
+}
+
+/// The first and the last moment of a run, and some evenly between them.
+fn strip(task: &TaskView) -> Vec<MomentLink> {
+    let TaskView::Seen { moments, .. } = task else { return Vec::new() };
+    if moments.len() <= MAX_MOMENTS {
+        return moments.clone();
+    }
+    let index = |nth: usize| (nth * (moments.len() - 1)).div_ceil(MAX_MOMENTS - 1);
+    (0..MAX_MOMENTS).map(|nth| moments[index(nth)].clone()).collect()
+}

@@ -1,0 +1,48 @@
+// Helpers for tests that go through lessons.
+
+/** @typedef {import('@playwright/test').Page} Page */
+
+export const MAX_CONTROLS = 15;
+
+/**
+ * Presses an entry of the lesson's More menu.
+ * @param {Page | import('@playwright/test').FrameLocator} page
+ * @param {string | RegExp} name
+ */
+export async function fromMore(page, name) {
+  await page.locator('#lesson-more').click();
+  await page.locator('.more').getByRole('button', { name }).click();
+}
+
+/**
+ * Skips to the result of a running prediction. The run may end by itself, so the test and the click are one step.
+ * @param {Page | import('@playwright/test').FrameLocator} page
+ */
+export async function skipToResult(page) {
+  await page.locator('.is-watching, .is-answered').evaluate(() => document.querySelector('.is-watching #lesson-main')?.click());
+  await page.locator('.is-answered').waitFor();
+}
+
+/**
+ * The texts of the main button, the open question and its answers, where they are cut off or covered.
+ * @param {Page} page
+ * @returns {Promise<string[]>}
+ */
+export function outOfView(page) {
+  return page.locator('#lesson-main, .choices legend, .choices label').evaluateAll((all) => all.filter((element) => {
+    const { left, right, top, bottom } = element.getBoundingClientRect();
+    return [[left + 8, top + 2], [right - 8, bottom - 2]].some(([x, y]) => !element.contains(document.elementFromPoint(x, y)));
+  }).map((element) => element.textContent));
+}
+
+/**
+ * The names of the controls on the screen, without glossary terms in sentences and skip links.
+ * @param {Page} page
+ * @returns {Promise<string[]>}
+ */
+export function controls(page) {
+  const selector = '.lesson-screen :is(button, input, select, summary, [role=button], [role=slider]):not(.term, :disabled)';
+  return page.locator(selector).evaluateAll((all) => all
+    .filter((element) => element.checkVisibility({ visibilityProperty: true }))
+    .map((element) => element.getAttribute('aria-label') || element.textContent || element.type));
+}

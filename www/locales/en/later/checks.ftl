@@ -1,0 +1,221 @@
+# How far a check is from holding. $a and $b are its arguments, and $count is "2" or "2 of 3".
+
+progress-of-state = { $value ->
+    [ok] Every slot is served
+    [partly] Only some slots are served
+   *[down] No slot is served
+}
+progress-of-serves = { $value ->
+    [yes] Writes to { $a } succeed
+   *[no] Writes to { $a } fail
+}
+progress-of-slots-served = { $n ->
+    [one] { $count } slot served
+   *[other] { $count } slots served
+}
+progress-of-master-of = Master of { $a }: { $value }
+progress-of-slots = { $n ->
+    [one] { $a } owns { $count } slot
+   *[other] { $a } owns { $count } slots
+}
+progress-of-slot = { $a } is in slot { $value }
+progress-of-masters = { $n ->
+    [one] { $count } master with slots
+   *[other] { $count } masters with slots
+}
+progress-of-moved-slots = { $n ->
+    [one] { $count } slot moved
+   *[other] { $count } slots moved
+}
+progress-of-role = { $value ->
+    [master] { $a } is a master
+    [replica] { $a } is a replica
+    [replaced] { $a } has been replaced and does not know it yet
+   *[gone] { $a } is not running
+}
+progress-of-follows = Master that { $a } copies: { $value }
+progress-of-replicas = { $n ->
+    [one] { $a } has { $count } replica
+   *[other] { $a } has { $count } replicas
+}
+progress-of-masters-with-replica = { $n ->
+    [one] { $count } master with a replica
+   *[other] { $count } masters with a replica
+}
+progress-of-masters-with-remote-replica = { $n ->
+    [one] { $count } master with a synced replica on another host
+   *[other] { $count } masters with a synced replica on another host
+}
+progress-of-members = { $n ->
+    [one] { $count } node in the cluster
+   *[other] { $count } nodes in the cluster
+}
+progress-of-known-by = { $n ->
+    [one] { $a } is known to { $count } node
+   *[other] { $a } is known to { $count } nodes
+}
+progress-of-address = Address that { $a } announces: { $value }
+progress-of-has = { $value ->
+    [yes] { $a } has { $b }
+   *[no] { $a } does not have { $b }
+}
+progress-of-value = Value of { $a }: { $value }
+progress-of-keys = { $n ->
+    [one] { $count } key on { $a }
+   *[other] { $count } keys on { $a }
+}
+progress-of-keys-together = { $n ->
+    [one] { $count } key in one slot
+   *[other] { $count } keys in one slot
+}
+progress-of-share-slot = { $value ->
+    [yes] Some “{ $a }” key shares a slot with a “{ $b }” key
+   *[no] No “{ $a }” key shares a slot with a “{ $b }” key
+}
+progress-of-keys-together-on = { $n ->
+    [one] { $count } key in one slot of { $a }
+   *[other] { $count } keys in one slot of { $a }
+}
+progress-of-total-keys = { $n ->
+    [one] { $count } key in total
+   *[other] { $count } keys in total
+}
+progress-of-open-slots = { $n ->
+    [one] { $count } slot migrating
+   *[other] { $count } slots migrating
+}
+progress-of-imported-atomically = { $value ->
+    [yes] An atomic migration moved { $a }
+   *[no] No atomic migration has moved { $a }
+}
+progress-of-node-timeout = The node timeout is { $value }
+progress-of-masters-together = { $n ->
+    [one] { $count } master on one host
+   *[other] { $count } masters on one host
+}
+progress-of-survives-any-node = { $value ->
+    [yes] The cluster survives the loss of any node
+   *[no] Losing one of the nodes would stop the cluster
+}
+progress-of-survives-any-host = { $value ->
+    [yes] The cluster survives the loss of any host
+   *[no] Losing one of the hosts would stop the cluster
+}
+progress-of-survives-any-zone = { $value ->
+    [yes] The cluster survives the loss of any zone
+   *[no] Losing one of the zones would stop the cluster
+}
+progress-of-elements = { $n ->
+    [one] { $a } has { $count } element
+   *[other] { $a } has { $count } elements
+}
+progress-of-application-client = Client library in use: { $value }
+progress-of-mapped-master = Master of { $a } in the client's slot map: { $value }
+progress-of-application-waiting = The application has been waiting for { $value }
+progress-of-suspected = { $value ->
+    [yes] { $a } was suspected (PFAIL)
+   *[no] No node has suspected { $a }
+}
+progress-of-failed = { $value ->
+    [yes] { $a } was marked as failed
+   *[no] { $a } has not been marked as failed
+}
+progress-of-started = { $value ->
+    [yes] { $a } was started again
+   *[no] { $a } has not been started again
+}
+progress-of-elections = { $n ->
+    [one] { $count } election held
+   *[other] { $count } elections held
+}
+progress-of-promoted = { $value ->
+    [yes] { $a } was promoted
+   *[no] { $a } has not been promoted
+}
+progress-of-promotions = { $n ->
+    [one] { $count } replica promoted
+   *[other] { $count } replicas promoted
+}
+progress-of-outage = Outage of { $a } so far: { $value }
+progress-of-acknowledged-writes = { $n ->
+    [one] { $count } write acknowledged
+   *[other] { $count } writes acknowledged
+}
+progress-of-refused-writes = { $n ->
+    [one] { $count } write rejected or unanswered
+   *[other] { $count } writes rejected or unanswered
+}
+progress-of-lost-writes = { $n ->
+    [one] { $count } write lost
+   *[other] { $count } writes lost
+}
+progress-of-deleted = { $value ->
+    [yes] { $a } was deleted
+   *[no] { $a } has not been deleted
+}
+progress-of-rejected = { $value ->
+    [yes] { $a } rejected a command with { $b }
+   *[no] { $a } has not rejected a command with { $b }
+}
+progress-of-redirected = { $value ->
+    [yes] Requests for { $a } were redirected to { $b }
+   *[no] No request for { $a } was redirected to { $b }
+}
+progress-of-read = { $value ->
+    [yes] Reading { $a } returned “{ $b }”
+   *[no] No read of { $a } has returned “{ $b }”
+}
+progress-of-read-from-replica = { $value ->
+    [yes] Reading { $a } from a replica returned “{ $b }”
+   *[no] No replica has returned “{ $b }” for { $a }
+}
+progress-of-shard-messages = { $n ->
+    [one] { $count } message received
+   *[other] { $count } messages received
+}
+progress-of-application-downtime = Application downtime so far: { $value }
+progress-of-application-recovered = { $value ->
+    [yes] The application writes again
+   *[no] The application has not recovered from a failure yet
+}
+progress-of-application-restarted = { $value ->
+    [yes] The application was restarted after the failure
+   *[no] The application was not restarted
+}
+progress-of-application-error = The application's last error: { $value }
+progress-of-duplicated-writes = { $n ->
+    [one] { $count } write applied more than once
+   *[other] { $count } writes applied more than once
+}
+progress-of-failed-but-applied-writes = { $n ->
+    [one] { $count } write applied although the call failed
+   *[other] { $count } writes applied although the call failed
+}
+progress-of-repeated-write = { $value ->
+    [yes] The last write to { $a } was sent twice
+   *[no] The last write to { $a } has not been repeated
+}
+progress-of-printed = { $value ->
+    [yes] “{ $a }” was printed
+   *[no] “{ $a }” has not been printed
+}
+progress-answered = { $value ->
+    [yes] Some command got the reply { $a }
+   *[no] No command has got the reply { $a }
+}
+progress-used = { $value ->
+    [yes] You used { $a }
+   *[no] You have not used { $a }
+}
+progress-late = It did not happen within { $value }. Choose “Do this part again” to retry.
+progress-slot = slot { $n }
+progress-count = { $n }
+progress-count-of = { $n } of { $of }
+progress-method = { $a ->
+    [FAILOVER] a manual failover
+    [FORCE] a forced failover
+    [TAKEOVER] a takeover
+    [START] Start
+    [KILL] Kill
+   *[HEAL] Heal
+}

@@ -1,0 +1,149 @@
+# How far a check is from holding. $a and $b are its arguments, and $count is "2" or "2 of 3".
+
+progress-of-state = { $value ->
+    [ok] 모든 슬롯이 요청을 처리합니다
+    [partly] 일부 슬롯만 요청을 처리합니다
+   *[down] 요청을 처리하는 슬롯이 없습니다
+}
+progress-of-serves = { $value ->
+    [yes] { $a }에 쓸 수 있습니다
+   *[no] { $a }에 쓸 수 없습니다
+}
+progress-of-slots-served = 요청을 처리하는 슬롯: { $count }
+progress-of-master-of = { $a } 담당 마스터: { $value }
+progress-of-slots = { $a } 담당 슬롯: { $count }
+progress-of-slot = { $a }의 슬롯: { $value }
+progress-of-masters = 슬롯을 맡은 마스터: { $count }
+progress-of-moved-slots = 옮긴 슬롯: { $count }
+progress-of-role = { $value ->
+    [master] { JOSA($a, "은", "는") } 마스터입니다
+    [replica] { JOSA($a, "은", "는") } 레플리카입니다
+    [replaced] { JOSA($a, "은", "는") } 교체되었지만 아직 모릅니다
+   *[gone] { JOSA($a, "은", "는") } 꺼져 있습니다
+}
+progress-of-follows = { JOSA($a, "이", "가") } 복제하는 마스터: { $value }
+progress-of-replicas = { $a }의 레플리카: { $count }
+progress-of-masters-with-replica = 레플리카가 있는 마스터: { $count }
+progress-of-masters-with-remote-replica = 다른 호스트에 동기화된 레플리카가 있는 마스터: { $count }
+progress-of-members = 클러스터의 노드: { $count }
+progress-of-known-by = { JOSA($a, "을", "를") } 아는 노드: { $count }
+progress-of-address = { JOSA($a, "이", "가") } 알리는 주소: { $value }
+progress-of-has = { $value ->
+    [yes] { $a }에 { $b } 키가 있습니다
+   *[no] { $a }에 { $b } 키가 없습니다
+}
+progress-of-value = { $a }의 값: { $value }
+progress-of-keys = { $a }의 키: { $count }
+progress-of-keys-together = 한 슬롯에 모인 키: { $count }
+progress-of-share-slot = { $value ->
+    [yes] ‘{ $a }’ 키와 ‘{ $b }’ 키가 같은 슬롯에 있습니다
+   *[no] 같은 슬롯에 있는 ‘{ $a }’ 키와 ‘{ $b }’ 키가 없습니다
+}
+progress-of-keys-together-on = { $a }의 한 슬롯에 모인 키: { $count }
+progress-of-total-keys = 전체 키: { $count }
+progress-of-open-slots = 옮기는 중인 슬롯: { $count }
+progress-of-imported-atomically = { $value ->
+    [yes] { JOSA($a, "을", "를") } 원자적으로 옮겼습니다
+   *[no] { JOSA($a, "을", "를") } 원자적으로 옮기지 않았습니다
+}
+progress-of-node-timeout = 노드 타임아웃: { $value }
+progress-of-masters-together = 한 호스트에 모인 마스터: { $count }
+progress-of-survives-any-node = { $value ->
+    [yes] 어느 노드를 잃어도 복구됩니다
+   *[no] 잃으면 클러스터가 복구되지 않는 노드가 있습니다
+}
+progress-of-survives-any-host = { $value ->
+    [yes] 어느 호스트를 잃어도 복구됩니다
+   *[no] 잃으면 클러스터가 복구되지 않는 호스트가 있습니다
+}
+progress-of-survives-any-zone = { $value ->
+    [yes] 어느 영역을 잃어도 복구됩니다
+   *[no] 잃으면 클러스터가 복구되지 않는 영역이 있습니다
+}
+progress-of-elements = { $a }의 원소: { $count }
+progress-of-application-client = 사용 중인 클라이언트 라이브러리: { $value }
+progress-of-mapped-master = 클라이언트 슬롯 맵에 적힌 { $a } 담당 마스터: { $value }
+progress-of-application-waiting = 애플리케이션이 기다린 시간: { $value }
+progress-of-suspected = { $value ->
+    [yes] { JOSA($a, "이", "가") } PFAIL로 표시되었습니다
+   *[no] { JOSA($a, "을", "를") } 의심한 노드가 없습니다
+}
+progress-of-failed = { $value ->
+    [yes] { JOSA($a, "이", "가") } FAIL로 표시되었습니다
+   *[no] { JOSA($a, "은", "는") } FAIL로 표시되지 않았습니다
+}
+progress-of-started = { $value ->
+    [yes] { JOSA($a, "을", "를") } 다시 시작했습니다
+   *[no] { JOSA($a, "을", "를") } 다시 시작하지 않았습니다
+}
+progress-of-elections = 지금까지 열린 선거: { $value }번
+progress-of-promoted = { $value ->
+    [yes] { JOSA($a, "이", "가") } 승격되었습니다
+   *[no] { JOSA($a, "은", "는") } 승격되지 않았습니다
+}
+progress-of-promotions = 승격된 레플리카: { $count }
+progress-of-outage = 지금까지 { JOSA($a, "을", "를") } 쓸 수 없었던 시간: { $value }
+progress-of-acknowledged-writes = OK를 받은 쓰기: { $count }
+progress-of-refused-writes = 거부되거나 응답이 없는 쓰기: { $count }
+progress-of-lost-writes = 유실된 쓰기: { $count }
+progress-of-deleted = { $value ->
+    [yes] { JOSA($a, "을", "를") } 삭제했습니다
+   *[no] { JOSA($a, "을", "를") } 삭제하지 않았습니다
+}
+progress-of-rejected = { $value ->
+    [yes] { JOSA($a, "이", "가") } { $b } 오류로 명령을 거부했습니다
+   *[no] { JOSA($a, "이", "가") } { $b } 오류로 거부한 명령이 없습니다
+}
+progress-of-redirected = { $value ->
+    [yes] { $a } 요청이 { $b } 주소로 리다이렉트되었습니다
+   *[no] { $b } 주소로 리다이렉트된 { $a } 요청이 없습니다
+}
+progress-of-read = { $value ->
+    [yes] { $a }에서 ‘{ $b }’ 값을 읽었습니다
+   *[no] { $a }에서 ‘{ $b }’ 값을 읽은 적이 없습니다
+}
+progress-of-read-from-replica = { $value ->
+    [yes] 레플리카에서 { $a }의 ‘{ $b }’ 값을 읽었습니다
+   *[no] 레플리카에서 { $a }의 ‘{ $b }’ 값을 읽은 적이 없습니다
+}
+progress-of-shard-messages = 구독자가 받은 메시지: { $count }
+progress-of-application-downtime = 지금까지 애플리케이션이 쓰지 못한 시간: { $value }
+progress-of-application-recovered = { $value ->
+    [yes] 애플리케이션이 다시 쓰고 있습니다
+   *[no] 애플리케이션이 아직 장애를 겪고 복구된 적이 없습니다
+}
+progress-of-application-restarted = { $value ->
+    [yes] 장애 후에 애플리케이션을 재시작했습니다
+   *[no] 애플리케이션을 재시작하지 않았습니다
+}
+progress-of-application-error = 애플리케이션의 마지막 오류: { $value }
+progress-of-duplicated-writes = 두 번 이상 적용된 쓰기: { $count }
+progress-of-failed-but-applied-writes = 호출은 실패했지만 적용된 쓰기: { $count }
+progress-of-repeated-write = { $value ->
+    [yes] { $a }에 같은 쓰기를 두 번 보냈습니다
+   *[no] { $a }에 같은 쓰기를 다시 보내지 않았습니다
+}
+progress-of-printed = { $value ->
+    [yes] 출력에 ‘{ $a }’ 문구가 있습니다
+   *[no] 출력에 ‘{ $a }’ 문구가 없습니다
+}
+progress-answered = { $value ->
+    [yes] { $a } 응답을 받은 명령이 있습니다
+   *[no] { $a } 응답을 받은 명령이 없습니다
+}
+progress-used = { $value ->
+    [yes] { JOSA($a, "을", "를") } 사용했습니다
+   *[no] { JOSA($a, "을", "를") } 사용하지 않았습니다
+}
+progress-late = { $value } 안에 이루어지지 않았습니다. ‘이 단계 다시 하기’로 다시 시도하세요.
+progress-slot = 슬롯 { $n }
+progress-count = { $n }개
+progress-count-of = { $of }개 중 { $n }개
+progress-method = { $a ->
+    [FAILOVER] 수동 페일오버
+    [FORCE] FORCE 옵션
+    [TAKEOVER] TAKEOVER 옵션
+    [START] 노드 시작
+    [KILL] 노드 강제 종료
+   *[HEAL] 네트워크 복구
+}
