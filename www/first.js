@@ -18,8 +18,8 @@
   root.lang = (chosen('lang') ?? navigator.language).startsWith('ko') ? 'ko' : 'en';
   root.dataset.theme = chosen('theme') ?? (matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
 
-  const isNew = !framed && !location.hash && !['topic', 'view', 'client', 'server', 'course'].some((name) => asked.has(name))
-    && !Object.keys(kept).some((key) => /^slotlab\.(saved\.lab\.|lab\.|open|files|tools)/.test(key));
+  const isNew = !framed && !location.hash && !['topic', 'view', 'client', 'server', 'course', 'lesson'].some((name) => asked.has(name))
+    && !Object.keys(kept).some((key) => /^slotlab\.(saved\.(lab|progress)\.|lab\.|open|files|tools)/.test(key));
   const screen = document.getElementById(`screen-${root.lang}`);
   first.classList.toggle('other', !isNew);
   // Noted here, since modules come later than the screen; www/early.js does them in this order.

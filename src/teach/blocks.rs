@@ -1,5 +1,6 @@
 //! A lesson's file in blocks: headings, paragraphs, and what stands between two fences.
 
+use super::course::COURSE;
 use super::flaw::LessonFlaw;
 
 /// A block, with the line that it begins in.
@@ -21,6 +22,11 @@ pub(super) enum BlockKind<'a> {
 
 /// Lessons one after the other, as the page fetches them: each begins with `=== its-name`.
 pub fn bundle(text: &str) -> impl Iterator<Item = (&str, &str)> {
+    bundled_files(text).filter(|(name, _)| *name != COURSE)
+}
+
+/// The lessons in a bundle, and the course's file.
+pub(super) fn bundled_files(text: &str) -> impl Iterator<Item = (&str, &str)> {
     let parts = text.split("\n=== ").map(|part| part.strip_prefix("=== ").unwrap_or(part));
     parts.filter_map(|part| part.split_once('\n'))
 }

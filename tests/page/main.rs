@@ -17,6 +17,7 @@ mod attempts;
 mod builder;
 mod classroom;
 mod controls;
+mod course;
 mod director;
 mod docker;
 mod drills;

@@ -36,11 +36,12 @@ pub(crate) struct GradeOptions {
 /// Grades a class; the table.
 pub(crate) fn grade(options: &GradeOptions) -> Result<String, String> {
     let lang = options.lang;
-    let built_in = exercises::built_in(lang);
+    let (mut built_in, course) = exercises::built_in(lang);
     let mut selected = Vec::new();
     for which in &options.exercises {
-        selected.extend(exercises::find(which, &built_in)?);
+        selected.extend(exercises::find(which, &built_in, &course)?);
     }
+    built_in.extend_from_slice(course.excerpts());
     let mut grader = Grader::new(built_in);
     selected.iter().for_each(|exercise| grader.select(exercise.clone()));
     if let Some(path) = &options.roster {

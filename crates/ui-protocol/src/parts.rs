@@ -130,6 +130,7 @@ macro_rules! with_extra_parts {
             application: Option<view::application::ApplicationView>,
             playground: Option<view::playground::PlaygroundView>,
             lesson: view::lesson::LessonScreenView,
+            course: view::course::CourseView,
             offers: view::application::ApplicationOffers,
             replay: Option<view::replay::ReplayView>,
             flagged_writes: view::writes::FlaggedWrites

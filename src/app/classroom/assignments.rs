@@ -16,6 +16,7 @@ impl ClassroomHandler<'_> {
             HandOutMsg::Assignment(index) => {
                 return self.desk.state.assignment = Some(index.min(count));
             }
+            HandOutMsg::Course => return self.assign_course(),
             HandOutMsg::Title(title) => assignment.title = title,
             HandOutMsg::Toggle(key) => {
                 let before = assignment.exercises.len();
@@ -33,6 +34,21 @@ impl ClassroomHandler<'_> {
         assignments.splice(index..count.min(index + 1), changed);
         self.desk.state.assignment = Some(if is_removed { assignments.len() } else { index });
         self.save_gradebook();
+    }
+
+    /// Opens the assignment that consists of the course's steps, adding it if there is none.
+    fn assign_course(&mut self) {
+        let (course, saved) = (&self.class.course, &mut self.desk.grader.book.assignments);
+        let exercises: Vec<String> = course.excerpts().iter().map(|it| it.id.clone()).collect();
+        if exercises.is_empty() {
+            return;
+        }
+        let known = saved.iter().position(|assignment| assignment.exercises == exercises);
+        self.desk.state.assignment = Some(known.unwrap_or(saved.len()));
+        if known.is_none() {
+            saved.push(SavedAssignment { title: course.title.clone(), exercises });
+            self.save_gradebook();
+        }
     }
 
     /// If the assignment is full, or students have handed it in already, the exercise is handed out alone instead.

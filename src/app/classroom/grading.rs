@@ -11,6 +11,7 @@ use crate::app::lessons::{Begin, Given, PartPhase, see};
 use crate::app::run::Run;
 use crate::script::fingerprint;
 use crate::seam::page::Page;
+use crate::teach::course::EXCERPT;
 use crate::teach::hand_in::Trouble;
 use crate::teach::limits::MAX_PART_EVENTS;
 use crate::teach::{
@@ -94,9 +95,11 @@ impl Judged {
 }
 
 impl Grade {
-    /// Whether every part is solved.
+    /// Whether every part is solved. Steps of the course without an exercise only ask for their predictions.
     pub fn is_solved(&self) -> bool {
-        !self.tasks.is_empty() && self.tasks.iter().all(Judged::is_solved)
+        let has_predicted = self.hand.exercise.contains(EXCERPT)
+            && self.guesses.iter().all(|it| it.guess.is_some());
+        (!self.tasks.is_empty() || has_predicted) && self.tasks.iter().all(Judged::is_solved)
     }
     /// How many hints were opened.
     pub fn hints(&self) -> usize {
@@ -171,11 +174,11 @@ impl Grading {
             }
             let hand = HandIn { seed: self.grade.hand.seed, ..HandIn::default() };
             self.session.attend_as(OWN, Some(Given { hand, ..Given::default() }), None);
-            self.next = Some(0);
+            self.next = Some(self.exercise.steps().start);
             // An exercise that cannot begin is its author's mistake.
             return self.session.class.at.is_none().then_some(Err(Trouble::Impossible));
         };
-        let Some(own) = self.exercise.parts.get(part).cloned() else {
+        let Some(own) = self.exercise.parts[..self.exercise.steps().end].get(part).cloned() else {
             return self.conclude().map(Ok);
         };
         self.next = Some(part + 1);

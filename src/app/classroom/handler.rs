@@ -81,7 +81,8 @@ impl ClassroomHandler<'_> {
         let source = Some((lang, given.map(|exercise| exercise.digest.clone())));
         if self.desk.catalog_source != source {
             let own = self.desk.drawer.exercises.iter().filter_map(|it| exercise(&it.text).ok());
-            let all = given.into_iter().chain(self.class.lessons()).cloned().chain(own);
+            let built_in = self.class.lessons().iter().chain(self.class.course.excerpts());
+            let all = given.into_iter().chain(built_in).cloned().chain(own);
             self.desk.grader.catalog = Catalog::new(all.collect());
             self.desk.catalog_source = source;
             self.desk.refresh();

@@ -8,7 +8,10 @@ use super::{Class, Given, PartPhase};
 use crate::app::effects::Kept;
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
-use crate::teach::{HandIn, Handout, Homework, Lesson, LessonFlaw, Submission, Task, exercise};
+use crate::teach::course::CourseStep;
+use crate::teach::{
+    HandIn, Handout, Homework, Lesson, LessonFlaw, OWN, Submission, Task, exercise,
+};
 
 /// The key of the link, in `localStorage` and `sessionStorage`.
 pub(crate) const LINK_KEY: &str = "assignment";
@@ -84,7 +87,7 @@ impl AssignedExercise {
             return file.as_ref().map_err(UnavailableExercise::BadFile);
         }
         let id = if let Handout::Known(id) = &self.handout { id.as_str() } else { "" };
-        let found = class.lessons().iter().find(|lesson| lesson.id == id);
+        let found = class.find(id).filter(|_| id != OWN);
         found.ok_or(UnavailableExercise::UnknownLesson(id))
     }
     /// How many of the lesson's tasks are solved, and how many it has.
@@ -103,7 +106,7 @@ impl AssignedExercise {
 
 /// The parts of a lesson that are graded.
 pub(crate) fn tasks(lesson: &Lesson) -> impl Iterator<Item = usize> {
-    (0..lesson.parts.len()).filter(|part| matches!(lesson.parts[*part].task, Task::Exercise(_)))
+    lesson.steps().filter(|part| matches!(lesson.parts[*part].task, Task::Exercise(_)))
 }
 
 impl Class {
@@ -123,6 +126,31 @@ impl<'a> LessonState<'a> {
         assignment.exercises.iter().position(|assigned| {
             assigned.lesson(self.class).is_ok_and(|lesson| lesson.digest == given.hand.exercise)
         })
+    }
+
+    /// The position of a built-in exercise in the assignment that the student is working on.
+    pub(crate) fn assigned_index(self, id: &str) -> Option<usize> {
+        self.assigned_position()?;
+        let mut exercises = self.class.assignment.as_ref()?.exercises.iter();
+        exercises.position(|it| matches!(&it.handout, Handout::Known(own) if own == id))
+    }
+
+    /// Whether this built-in exercise is part of what the student is working on.
+    pub(crate) fn is_assigned(self, id: &str) -> bool {
+        let is_open = self.visit.is_some_and(|visit| visit.given.is_some() && visit.id == id);
+        is_open || self.assigned_index(id).is_some()
+    }
+
+    /// The steps of the course before and after the open one. A student gets only those that were assigned.
+    pub(crate) fn adjacent_steps(self) -> (Option<CourseStep>, Option<CourseStep>) {
+        let (Some(open), course) = (self.class.course_step(), &self.class.course) else {
+            return (None, None);
+        };
+        let is_offered = |at: &CourseStep| {
+            self.given().is_none() || course.part(*at).is_some_and(|it| self.is_assigned(&it.0.id))
+        };
+        let (before, after): (Vec<_>, Vec<_>) = course.steps().partition(|at| *at < open);
+        (before.into_iter().rfind(is_offered), after.into_iter().skip(1).find(is_offered))
     }
 
     /// The first unfinished exercise after the open one, wrapping around.

@@ -7,7 +7,7 @@ use crate::app::lessons::{Begin, Class, LessonVisit, PartPhase};
 use crate::app::storage::Storage;
 use crate::app::storage::records::Records;
 use crate::say::Lang;
-use crate::teach::{Lesson, Task, bundle, read};
+use crate::teach::{Course, Lesson, Task, bundle, read};
 use crate::timeline::LaneId;
 use crate::words::Millis;
 use crate::words::order::Arrange;
@@ -54,6 +54,7 @@ impl LessonHandler<'_> {
         let mut lessons: Vec<Lesson> =
             bundle(text).filter_map(|(id, text)| read(id, text).ok()).collect();
         lessons.arrange_by(|lesson| (lesson.chapter, lesson.order));
+        self.class.course = Course::of_bundle(text, &lessons).unwrap_or_default();
         self.class.book = Some((lang, lessons));
     }
 

@@ -8,6 +8,7 @@
 pub(crate) mod assignment;
 pub(crate) mod attempt;
 pub(crate) mod bookmark;
+pub(crate) mod course_progress;
 pub mod drill;
 pub mod first_steps;
 pub(crate) mod gradable;
@@ -34,7 +35,7 @@ use crate::app::run::branch_switch::RunMark;
 use crate::say::Lang;
 use crate::shapes::spec::ContainerIx;
 use crate::teach::assignment::AssignmentError;
-use crate::teach::{Handout, Lesson, LessonFlaw, OWN, PartError, Seen};
+use crate::teach::{Course, Handout, Lesson, LessonFlaw, OWN, PartError, Seen};
 use crate::timeline::LaneId;
 use crate::what_if::survival;
 use crate::words::Time;
@@ -45,6 +46,9 @@ use serde::{Deserialize, Serialize};
 pub struct Class {
     /// The lessons, in their order, and their language.
     pub(crate) book: Option<(Lang, Vec<Lesson>)>,
+    /// The course in that language; without chapters until it is loaded.
+    pub(crate) course: Course,
+    pub(crate) course_state: course_progress::CourseState,
     /// The language that was asked for and is not here yet.
     pub(crate) asked: Option<Lang>,
     /// Whether that did not work.
@@ -206,17 +210,24 @@ impl Class {
     pub fn lessons(&self) -> &[Lesson] {
         self.book.as_ref().map_or(&[], |(_, lessons)| lessons)
     }
-    /// The lesson with this name.
+    /// The lesson, or the excerpt of the course, with this name.
     pub fn find(&self, id: &str) -> Option<&Lesson> {
         if id == OWN {
             return self.own.as_ref();
         }
-        self.lessons().iter().find(|lesson| lesson.id == id)
+        self.lessons().iter().chain(self.course.excerpts()).find(|lesson| lesson.id == id)
     }
     /// The lesson that one goes through.
     pub fn lesson(&self) -> Option<(&Lesson, &Attended)> {
         let at = self.at.as_ref()?;
         Some((self.find(&at.id)?, at))
+    }
+}
+
+impl PartPhase {
+    /// Whether the part's task, if it has one, is finished.
+    pub(crate) fn is_over(self) -> bool {
+        matches!(self, PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved)
     }
 }
 

@@ -1,11 +1,12 @@
 //! How far the learner is in each lesson. It is kept by the browser, as labs are.
 
 use super::PartPhase;
+use super::assignment::tasks;
+use super::course_progress::CHAPTER_KEY;
 use crate::app::effects::Wish;
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::app::storage::{ReadError, RecordKind, SavedRecord};
-use crate::teach::Task;
 use crate::words::from_json;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
@@ -31,6 +32,13 @@ pub struct LessonProgress {
 }
 
 impl LessonProgress {
+    /// The later of two copies of a chapter, with every step done that is done in either.
+    fn merged_chapter(&self, other: &LessonProgress) -> LessonProgress {
+        let (earlier, later) = if self.date < other.date { (self, other) } else { (other, self) };
+        let mut merged = later.clone();
+        merged.unsolved.retain(|step| earlier.of <= *step || earlier.unsolved.contains(step));
+        LessonProgress { done: merged.unsolved.is_empty(), ..merged }
+    }
     /// Where one goes on: who has come to the end has only what they passed over left to do.
     pub(crate) fn next_part(&self) -> usize {
         let left = self.unsolved.first().filter(|_| self.done && self.part == 0);
@@ -38,7 +46,7 @@ impl LessonProgress {
     }
 }
 
-/// Each lesson that was begun, by name.
+/// Each lesson that was begun, by name, and each chapter of the course as `course/1`.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Progress(pub BTreeMap<String, LessonProgress>);
 
@@ -80,8 +88,13 @@ impl Progress {
         let mut newer = 0;
         for (id, theirs) in other.0 {
             let mine = self.0.get(&id);
-            if mine.is_none_or(|mine| mine.date < theirs.date) {
-                self.0.insert(id, theirs);
+            let merged = match mine {
+                Some(mine) if id.starts_with(CHAPTER_KEY) => mine.merged_chapter(&theirs),
+                Some(mine) if theirs.date <= mine.date => continue,
+                _ => theirs,
+            };
+            if mine != Some(&merged) {
+                self.0.insert(id, merged);
                 newer += 1;
             }
         }
@@ -93,7 +106,17 @@ impl Progress {
     }
     /// The lesson in which something was done last: of those that are not over, if there are any.
     pub fn last(&self) -> Option<&str> {
-        self.0.iter().max_by_key(|(_, done)| (!done.done, done.date)).map(|(id, _)| id.as_str())
+        let lessons = self.0.iter().filter(|(id, _)| !id.starts_with(CHAPTER_KEY));
+        lessons.max_by_key(|(_, done)| (!done.done, done.date)).map(|(id, _)| id.as_str())
+    }
+    /// The unfinished lesson of the library, if that is what the learner worked on last.
+    pub(crate) fn interrupted_lesson(&self) -> Option<(&str, &LessonProgress)> {
+        let (id, latest) = self.0.iter().max_by_key(|(_, own)| own.date)?;
+        (!latest.done && !id.starts_with(CHAPTER_KEY)).then_some((id, latest))
+    }
+    /// The date for a change: later than all others, even if this tab's clock is behind.
+    pub(super) fn next_date(&self, now: u64) -> u64 {
+        self.0.values().map(|own| own.date.saturating_add(1)).fold(now, u64::max)
     }
 }
 
@@ -106,9 +129,7 @@ impl LessonState<'_> {
     pub(crate) fn has_skipped(self, part: usize) -> bool {
         let Some((lesson, at)) = self.class.lesson() else { return false };
         match self.given() {
-            Some(given) => {
-                matches!(lesson.parts[part].task, Task::Exercise(_)) && !given.has_solved(part)
-            }
+            Some(given) => tasks(lesson).any(|task| task == part) && !given.has_solved(part),
             None if at.presented.is_some() => false,
             None => self.class.progress.of(&at.id).is_some_and(|own| own.unsolved.contains(&part)),
         }
@@ -129,6 +150,15 @@ impl LessonHandler<'_> {
         self.cx.effects.push(Wish::Save { name, text });
     }
 
+    /// Saves a lesson as the one that the learner worked on last.
+    pub(crate) fn touch_progress(&mut self, id: &str) {
+        let date = self.class.progress.next_date(self.date);
+        if let Some(known) = self.class.progress.0.get_mut(id) {
+            known.date = date;
+            self.keep_progress();
+        }
+    }
+
     pub(crate) fn keep_progress(&mut self) {
         let progress = self.class.progress.clone();
         self.records().save_record(ID, &progress);
@@ -143,7 +173,9 @@ impl LessonHandler<'_> {
         if self.lesson_state().given().is_some() || self.class.presented().is_some() {
             return;
         }
-        let Some((lesson, at)) = self.class.lesson() else { return };
+        let Some((lesson, at)) = self.class.lesson().filter(|it| !it.0.is_excerpt()) else {
+            return;
+        };
         let (id, of) = (at.id.clone(), lesson.parts.len());
         let mut known = self.class.progress.of(&id).cloned().unwrap_or_default();
         match at.stage {
@@ -156,7 +188,7 @@ impl LessonHandler<'_> {
             of,
             done: known.done || of <= part,
             unsolved: known.unsolved,
-            date: self.date,
+            date: self.class.progress.next_date(self.date),
         };
         self.class.progress.0.insert(id, done);
         self.keep_progress();

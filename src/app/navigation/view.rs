@@ -27,7 +27,8 @@ pub(crate) fn draw(session: &Session) -> NavigationView {
             _ => is_untouched && !session.playback.playing,
         },
         hides_tools: reads_lesson && session.page.is_tight(),
-        query: address(session),
+        query: crate::app::lessons::view::steps::address(session)
+            .unwrap_or_else(|| address(session)),
         pace: (session.playback.tempo == Tempo::Auto).then_some(session.playback.pace),
         panel_layout: panel_layout(&session.page, &session.side_panels()),
         tabs,

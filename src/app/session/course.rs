@@ -287,7 +287,7 @@ impl Session {
         self.show(None);
     }
 
-    fn begin_assigned(&mut self, nth: usize) -> Option<()> {
+    pub(super) fn begin_assigned(&mut self, nth: usize) -> Option<()> {
         let assignment = self.class.assignment.as_ref()?;
         let (assigned, name) = (assignment.exercises.get(nth)?, assignment.student.clone()?);
         let (lesson, handout) =

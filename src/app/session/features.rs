@@ -101,7 +101,7 @@ impl Session {
         Records { storage: &mut self.storage, effects: &mut self.effects, date: self.shelf.date() }
     }
 
-    pub(super) fn lesson_state(&self) -> LessonState<'_> {
+    pub(crate) fn lesson_state(&self) -> LessonState<'_> {
         LessonState {
             class: &self.class,
             visit: self.visit(),

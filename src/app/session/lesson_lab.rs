@@ -10,7 +10,7 @@ pub(super) fn open(session: &mut Session, id: &str) {
     let Some(lesson) = session.class.find(id) else { return };
     let (view, title) = (lesson.view_of(0).kind, lesson.title.clone());
     session.write_down();
-    let furthest = |session: &Session| session.shelf.last_run(session.shelf.unfinished(id).pop()?);
+    let furthest = |session: &Session| session.shelf.last_run(unfinished(session, id).pop()?);
     let Some(spot) = furthest(session) else { return session.attend_as(id, None, None) };
     let back = leave_for_lesson(session);
     resolve_copies(session, id, &title);
@@ -21,6 +21,7 @@ pub(super) fn open(session: &mut Session, id: &str) {
     session.show(None);
     session.go_to(spot);
     session.play_at_once();
+    session.lessons().touch_progress(id);
     session.class.trouble = None;
     session.navigation.show_cluster(view);
     session.effects.push(Wish::Address(Visit::Step, spot.lab.0));
@@ -28,10 +29,20 @@ pub(super) fn open(session: &mut Session, id: &str) {
     session.effects.push(Wish::Focus("lesson-title"));
 }
 
+/// The labs in which a lesson can be continued, the furthest last. Each step of the course has its own.
+pub(super) fn unfinished(session: &Session, id: &str) -> Vec<LabId> {
+    let mut labs = session.shelf.unfinished(id);
+    if let Some(excerpt) = session.class.find(id).filter(|lesson| lesson.is_excerpt()) {
+        let part_of = |lab| session.shelf.get(lab)?.lesson.as_ref()?.unfinished_part();
+        labs.retain(|lab| part_of(*lab) == Some(session.class.part_to_continue(excerpt)));
+    }
+    labs
+}
+
 /// Leaves one unfinished copy of a lesson. Another tab's copy with work of its own becomes an ordinary lab.
 fn resolve_copies(session: &mut Session, id: &str, title: &str) {
     // Removing a copy can change the id of another, so they are listed again each time.
-    while let [behind, .., furthest] = session.shelf.unfinished(id)[..] {
+    while let [behind, .., furthest] = unfinished(session, id)[..] {
         let actions = |lab| {
             let run = session.shelf.get(lab)?.runs.last()?;
             Recording::read(&run.link).ok().map(|recording| recording.actions)
@@ -73,7 +84,7 @@ pub(super) fn close(session: &mut Session) {
 
 /// Removes unfinished work that cannot be continued, as the lesson starts again.
 pub(super) fn discard_unfinished(session: &mut Session, id: &str) {
-    while let Some(lab) = session.shelf.unfinished(id).pop() {
+    while let Some(lab) = unfinished(session, id).pop() {
         remove(session, lab);
     }
 }

@@ -1,6 +1,6 @@
 //! Opening a lesson, going through its parts and leaving it. A lesson's lines act through the console and the controls.
 
-use super::{lesson_lab, lesson_stage};
+use super::{course_steps, lesson_lab, lesson_stage};
 use crate::app::console::shell::suggest::Suggestion;
 use crate::app::effects::Wish;
 use crate::app::labs::ids::Spot;
@@ -90,14 +90,19 @@ impl Session {
         );
         let cued = self.cue.as_ref().is_some_and(|cue| !cue.lesson.is_empty());
         let explains = self.question.is_some() || self.builder.steps().is_some();
-        let wanted = looks || cued || explains || self.visit().is_some();
+        let is_pending = self.class.course_state.pending.is_some();
+        let wanted = looks || is_pending || cued || explains || self.visit().is_some();
         let known = self.class.book.as_ref().map(|(lang, _)| *lang);
         if wanted && known != Some(lang) && self.class.asked != Some(lang) {
             self.class.asked = Some(lang);
             self.effects.push(Wish::Lessons(lang));
         }
         self.look_where_one_is();
+        course_steps::follow_pending(self);
         self.look_at_stage();
+        if self.class.at.is_some() {
+            self.lessons().record_step();
+        }
         if self.class.assignment.is_some() {
             self.refresh_assignment();
         }
@@ -138,8 +143,8 @@ impl Session {
             self.put_straight();
         }
         self.perform_all(&lesson.begin);
-        let known = || self.class.progress.of(id).map(|done| done.next_part());
-        let next = at_part.or(presents).or_else(known).unwrap_or(0);
+        let next = at_part.or(presents).unwrap_or_else(|| self.class.part_to_continue(&lesson));
+        let next = next.max(lesson.steps().start);
         self.walk_to(&lesson, next.min(lesson.parts.len() - 1), at_part.is_none());
         self.lessons().note_progress(next);
     }
@@ -150,6 +155,7 @@ impl Session {
             self.come_to(lesson, before);
             if plays {
                 self.pass_over(&lesson.parts[before].task);
+                course_steps::solve_earlier(self, lesson, before, part);
             }
         }
         self.come_to(lesson, part);
@@ -214,6 +220,9 @@ impl Session {
 
     /// On to the next part. After the last one the map shows what else there is.
     fn go_on_learning(&mut self) {
+        if let Some(step) = self.class.course_step() {
+            return course_steps::next(self, step);
+        }
         let Some((lesson, at)) = self.class.lesson() else { return };
         let (lesson, next, stage) = (lesson.clone(), at.part + 1, at.stage);
         self.lessons().note_work(false);
@@ -225,7 +234,10 @@ impl Session {
         self.lessons().note_progress(next);
         self.class.wanted.clear();
         match next < lesson.parts.len() {
-            true => self.come_to(&lesson, next),
+            true => {
+                self.come_to(&lesson, next);
+                course_steps::push_history(self);
+            }
             false if self.given().is_some() => self.show_hand_in(),
             false => self.show(Some(crate::seam::page::Dialog::Lessons)),
         }
@@ -235,8 +247,9 @@ impl Session {
     pub(super) fn go_to_part(&mut self, part: usize) {
         let Some((lesson, at)) = self.class.lesson() else { return };
         let (lesson, from) = (lesson.clone(), at.part);
-        let is_over = matches!(at.stage, PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved);
-        if self.parts_behind() < part || lesson.parts.len() <= part {
+        let is_over = at.stage.is_over();
+        let is_locked = self.parts_behind() < part && !lesson.is_excerpt();
+        if is_locked || !lesson.steps().contains(&part) {
             return;
         }
         self.lessons().note_work(false);
@@ -247,6 +260,9 @@ impl Session {
                 self.pass_over(&lesson.parts[next - 1].task);
             }
             self.come_to(&lesson, next);
+        }
+        if from != part {
+            course_steps::push_history(self);
         }
     }
 

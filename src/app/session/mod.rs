@@ -1,6 +1,7 @@
 //! The methods of [`Session`](super::Session): routing, and the operations that involve several features.
 
 mod course;
+mod course_steps;
 pub(crate) mod embed_source;
 mod features;
 mod files;

@@ -299,7 +299,7 @@ impl Session {
     }
 
     /// Whether the open lab is a lesson's, and which.
-    pub(super) fn visit(&self) -> Option<&LessonVisit> {
+    pub(crate) fn visit(&self) -> Option<&LessonVisit> {
         self.shelf.get(self.shelf.open().lab)?.lesson.as_ref()
     }
 }

@@ -372,7 +372,11 @@ impl Session {
         match msg {
             NavigationMsg::Start(pairs, pace) => self.follow_address(&pairs, pace),
             NavigationMsg::Application(msg) => replay::on_application(self, msg),
-            NavigationMsg::Return(lab, pairs) => super::history::on_return(self, lab, &pairs),
+            NavigationMsg::Return(lab, pairs) => {
+                if !super::course_steps::follow_address(self, &pairs) {
+                    super::history::on_return(self, lab, &pairs);
+                }
+            }
             NavigationMsg::UndoAction => super::history::undo_action(self),
             NavigationMsg::Lesson(msg) => super::lesson_screen::update(self, msg),
             NavigationMsg::Replay(msg) => replay::on_replay(self, msg),
@@ -380,6 +384,7 @@ impl Session {
             NavigationMsg::AsText(is_text) => state.is_text = is_text,
             NavigationMsg::Requests(msg) => state.requests.update(msg, self.run.as_ref()),
             NavigationMsg::AllTools(is_on) => self.tools.show_all(is_on, &mut self.effects),
+            NavigationMsg::Course(msg) => super::course_steps::on_course(self, msg),
             NavigationMsg::Tab(tab) => state.front = tab,
             NavigationMsg::Slot(slot) => state.slot = Slot::new(slot),
             NavigationMsg::Event(id) => state.event = id.map(EntryId),

@@ -181,6 +181,7 @@ impl Session {
         if let Some(name) = value("server").filter(|_| topic != Some(Topic::Build)) {
             self.start_on(name);
         }
+        super::course_steps::follow_address(self, pairs);
         let view = value("view").and_then(StageKind::named);
         view.into_iter().for_each(|view| self.navigation.set_view(view));
         // In an article, `view=ring` means the ring without the explanations.

@@ -221,7 +221,8 @@ pub fn of(session: &Session) -> View {
 /// The parts of the page that `view`, the session's [`View`], has no field for.
 pub fn extra(session: &Session, view: &View) -> ExtraView {
     let playground = crate::app::playground::view::draw(session, view);
-    let Some(run) = &session.run else { return build::build!(ExtraView { playground }) };
+    let course = crate::app::lessons::view::course::draw(session);
+    let Some(run) = &session.run else { return build::build!(ExtraView { playground, course }) };
     let comparison = session.replays.comparison.as_ref().filter(|_| session.offers_replay());
     build::build!(ExtraView {
         application: session
@@ -229,6 +230,7 @@ pub fn extra(session: &Session, view: &View) -> ExtraView {
             .then(|| application::view::panel::draw(session, run)),
         playground,
         lesson: lesson_panel::screen::draw(session, view),
+        course,
         offers: application::view::panel::offers(session),
         replay: comparison.and_then(|it| replay::view::draw(session, it)),
         flagged_writes: timeline::writes::flagged(&view.timeline, session.page.lang, run),

@@ -4,22 +4,32 @@ use super::inputs::text_of;
 use include_dir::{Dir, File, include_dir};
 use slotlab::say::Lang;
 use slotlab::teach::assignment::AssignmentError;
-use slotlab::teach::{Handout, Homework, Lesson, exercise, read};
+use slotlab::teach::{Course, Handout, Homework, Lesson, exercise, read};
 use std::path::Path;
 
 static LESSONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/$SLOTLAB_ASSETS/www/lessons");
 
-/// The lessons that have something to solve.
-pub(super) fn built_in(lang: Lang) -> Vec<Lesson> {
+/// The lessons that have something to solve, and the course.
+pub(super) fn built_in(lang: Lang) -> (Vec<Lesson>, Course) {
     let lesson =
         |file: &File<'_>| read(file.path().file_stem()?.to_str()?, file.contents_utf8()?).ok();
     let files = LESSONS.get_dir(lang.tag()).into_iter().flat_map(Dir::files);
-    files.filter_map(lesson).filter(Lesson::is_exercise).collect()
+    let lessons: Vec<Lesson> = files.filter_map(lesson).collect();
+    let file = LESSONS.get_file(format!("{}/course.md", lang.tag())).and_then(File::contents_utf8);
+    let course = file.and_then(|text| Course::read(text, &lessons).ok()).unwrap_or_default();
+    (lessons.into_iter().filter(Lesson::is_exercise).collect(), course)
 }
 
-/// The exercises in a file or a link, or the lesson with this name.
-pub(super) fn find(which: &str, built_in: &[Lesson]) -> Result<Vec<Lesson>, String> {
+/// The exercises in a file or a link, the lesson with this name, or those of the `course`.
+pub(super) fn find(
+    which: &str,
+    built_in: &[Lesson],
+    course: &Course,
+) -> Result<Vec<Lesson>, String> {
     let is_file = Path::new(which).is_file();
+    if which == "course" && !is_file {
+        return Ok(course.excerpts().to_vec());
+    }
     let text = if is_file { text_of(Path::new(which))? } else { which.to_owned() };
     let place: String = which.chars().take(if is_file { usize::MAX } else { 60 }).collect();
     if is_file && text.trim().is_empty() {
@@ -40,13 +50,16 @@ pub(super) fn find(which: &str, built_in: &[Lesson]) -> Result<Vec<Lesson>, Stri
     let lesson = |handout| match handout {
         Handout::File(text) => exercise(&text).map_err(|error| format!("{place}: {error}")),
         Handout::Known(name) => {
-            built_in.iter().find(|it| it.id == name).cloned().ok_or_else(|| {
-                let names: Vec<&str> = built_in.iter().map(|lesson| lesson.id.as_str()).collect();
-                format!(
-                    "there is no exercise {name:?}: name its file, or one of {}",
-                    names.join(", ")
-                )
-            })
+            built_in.iter().chain(course.excerpts()).find(|it| it.id == name).cloned().ok_or_else(
+                || {
+                    let names: Vec<&str> =
+                        built_in.iter().map(|lesson| lesson.id.as_str()).collect();
+                    format!(
+                        "there is no exercise {name:?}: name its file, or one of {}",
+                        names.join(", ")
+                    )
+                },
+            )
         }
     };
     handouts.into_iter().map(lesson).collect()

@@ -68,6 +68,8 @@ pub enum HandOutMsg {
     Title(String),
     /// Adds the exercise with this name or digest, or takes it out.
     Toggle(String),
+    /// Hands out the whole course as one assignment.
+    Course,
 }
 
 /// What a teacher does with the file of their own exercise.

@@ -5,6 +5,7 @@ pub mod author;
 pub mod builder;
 pub mod class;
 pub mod console;
+pub mod course;
 pub mod desk;
 pub mod drill;
 pub mod embedding;

@@ -39,6 +39,8 @@ pub enum NavigationMsg {
     Event(Option<u64>),
     /// Selects something in the view Requests.
     Requests(RequestsMsg),
+    /// Goes to a step of the course or of a lesson.
+    Course(super::course::CourseMsg),
 }
 
 impl From<RequestsMsg> for Msg {

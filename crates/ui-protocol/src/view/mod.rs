@@ -13,6 +13,7 @@ pub mod chapters;
 pub mod class;
 pub mod client;
 pub mod console;
+pub mod course;
 pub mod curve;
 pub mod deeds;
 pub mod desk;

@@ -1,8 +1,9 @@
-//! All lessons on one page: chapters, what was done, and a search for whoever comes with an error message.
+//! The course and, below it, the library: all lessons, what was done, and a search for whoever comes with an error message.
 
 use crate::choose::ChooseFiles;
+use crate::course_outline::{outline_view, send};
 use crate::dialog::DialogFrame;
-use crate::focus::use_start;
+use crate::focus::{give, use_start};
 use crate::icon::{Icon, IconView};
 use crate::input;
 use slotlab_seam::msg::class::ClassMsg;
@@ -10,6 +11,7 @@ use slotlab_seam::msg::{Msg, drill};
 use slotlab_seam::page::Dialog;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::map::{LessonCard, LessonStatus, Map, MapChapter};
+use slotlab_ui_kit::parts::use_extra_parts;
 use yew::prelude::*;
 
 /// Properties of [`MapView`].
@@ -23,16 +25,21 @@ pub struct MapViewProps {
     pub on_msg: Callback<Msg>,
 }
 
-/// The map. The search takes the focus.
+/// The map. The course's main button takes the focus once it is there.
 #[component]
 pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
     let (search, close) = (use_node_ref(), use_node_ref());
-    use_start(&search, &close);
+    let (main, course) = (use_node_ref(), use_extra_parts().course);
+    use_start(&close, &close);
+    let first = if map.wanted.is_empty() { main.clone() } else { search.clone() };
+    use_effect_with(course.outline.is_some(), move |_| give(first.cast()));
     let say = |id: &str| word(*lang, id);
     let oninput =
         on_msg.reform(|event: InputEvent| Msg::Class(ClassMsg::Search(input::value(&event))));
     html! {
         <DialogFrame name="map" title={say("lesson-title")} lang={*lang} {close} {on_msg}>
+            if let Some(outline) = &course.outline { { outline_view((outline, &course.progress), (&main, &search), *lang, on_msg) } }
+            <h3 class="course-library">{ say("course-library") }</h3>
             <div class="map-top">
                 <div class="map-search">
                     <label for="map-search">{ say("map-what") }</label>
@@ -40,6 +47,11 @@ pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
                     <p role="status" class="sec">{ &map.says }</p>
                     if map.failed {
                         <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(ClassMsg::Fetch))}>{ say("map-again") }</button>
+                    }
+                    if let Some(found) = course.outline.as_ref().and_then(|it| it.found.as_ref()) {
+                        <button class="lesson-card found" onclick={send(found.msg.clone(), on_msg)}>
+                            <span class="n" /><b>{ &found.label }</b><small>{ say("course-offer-detail") }</small>
+                        </button>
                     }
                     if !map.found.is_empty() { <ul>{ for map.found.iter().map(|card| card_view(card, on_msg)) }</ul> }
                 </div>
@@ -67,8 +79,7 @@ pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
 }
 
 fn enter(id: &str, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
-    let id = id.to_owned();
-    on_msg.reform(move |_: MouseEvent| Msg::Class(ClassMsg::Enter(id.clone())))
+    send(Msg::Class(ClassMsg::Enter(id.to_owned())), on_msg)
 }
 
 fn chapter_view(chapter: &MapChapter, on_msg: &Callback<Msg>) -> Html {
@@ -83,7 +94,7 @@ fn chapter_view(chapter: &MapChapter, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn card_view(card: &LessonCard, on_msg: &Callback<Msg>) -> Html {
+pub(crate) fn card_view(card: &LessonCard, on_msg: &Callback<Msg>) -> Html {
     let (class, icon) = match card.stands {
         LessonStatus::New => ("new", None),
         LessonStatus::Open => ("half", None),

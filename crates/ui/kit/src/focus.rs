@@ -130,7 +130,8 @@ fn active() -> Option<HtmlElement> {
     Some(web_sys::window()?.document()?.active_element()?.unchecked_into())
 }
 
-fn give(element: Option<HtmlElement>) {
+#[doc(hidden)]
+pub fn give(element: Option<HtmlElement>) {
     if let Some(element) = element.filter(|_| !browser::is_bystander()) {
         // Without focus a dialog still closes with Esc.
         let _ = element.focus();

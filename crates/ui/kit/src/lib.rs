@@ -6,6 +6,8 @@ pub mod browser;
 pub mod carry;
 pub mod choice;
 pub mod choose;
+#[doc(hidden)]
+pub mod course_bars;
 pub mod deeds;
 pub mod dialog;
 pub mod focus;

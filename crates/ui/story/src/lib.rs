@@ -8,6 +8,8 @@ mod application;
 mod builder;
 pub mod chapters;
 pub mod class;
+#[doc(hidden)]
+pub mod course;
 pub mod create_steps;
 mod hashing;
 mod hints;

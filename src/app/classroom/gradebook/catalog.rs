@@ -20,7 +20,8 @@ pub(crate) struct Catalog {
 impl Catalog {
     pub(crate) fn new(exercises: Vec<Lesson>) -> Catalog {
         let mut catalog = Catalog::default();
-        exercises.into_iter().filter(Lesson::is_exercise).for_each(|it| catalog.insert(it));
+        let is_assignable = |it: &Lesson| it.is_exercise() || it.is_excerpt();
+        exercises.into_iter().filter(is_assignable).for_each(|it| catalog.insert(it));
         catalog
     }
     /// Adds an exercise; it takes precedence over one with the same digest.

@@ -4,6 +4,7 @@
 //! is the mean of the columns; an exercise that was not handed in counts as 0.
 
 use super::{ClassRoster, GradebookEntry, Grader};
+use crate::app::lessons::assignment::tasks;
 use crate::teach::Lesson;
 use crate::words::order::{Arrange, Gather};
 use std::collections::{BTreeMap, BTreeSet};
@@ -43,7 +44,9 @@ pub(crate) fn student_key(name: &str) -> String {
 
 impl Grader {
     pub(crate) fn table(&self) -> ScoreTable<'_> {
-        let columns = self.columns();
+        let mut columns = self.columns();
+        // Steps of the course that only ask for predictions have no score.
+        columns.retain(|it| self.catalog.find(it).is_none_or(|it| tasks(it).next().is_some()));
         let roster = ClassRoster::new(&self.book.roster);
         let row = |name: &str, id: &str, is_on_roster| StudentScores {
             name: name.to_owned(),
@@ -58,14 +61,19 @@ impl Grader {
         let mut rows: BTreeMap<String, usize> = BTreeMap::new();
         for entry in &self.book.entries {
             let digest = self.column(&entry.exercise);
-            let Some(column) = columns.iter().position(|it| *it == digest) else { continue };
+            let column = columns.iter().position(|it| *it == digest);
+            if column.is_none() && self.exercise(digest).is_none() {
+                continue;
+            }
             let index = *rows.entry(student_key(&entry.name)).or_insert_with(|| {
                 roster.find(&entry.name).unwrap_or_else(|| {
                     students.push(row(&entry.name, "", false));
                     students.len() - 1
                 })
             });
-            students[index].entries[column].push(entry);
+            if let Some(column) = column {
+                students[index].entries[column].push(entry);
+            }
         }
         students[roster.students.len()..].arrange_by(|student| student.name.to_lowercase());
         self.add_scores(&mut students, &columns);

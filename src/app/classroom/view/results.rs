@@ -228,7 +228,7 @@ pub fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<Bars> {
         let choices = predict.choices.iter().enumerate().map(choice).collect();
         Some(Bars { question: plain(&predict.question), choices })
     };
-    exercise.parts.iter().enumerate().filter_map(ask).collect()
+    exercise.parts.iter().enumerate().skip(exercise.steps().start).filter_map(ask).collect()
 }
 
 /// `Two masters down at once: 25 of 29 solved`

@@ -5,7 +5,7 @@ pub use slotlab_seam::view::desk::{AssignmentForm, DeskView, progress};
 use super::gradebook;
 use super::results::{COLUMNS, GradeRow, bars, csv, headline, rows};
 use crate::app::Session;
-use crate::app::classroom::gradebook::{Catalog, SavedAssignment, exercise_key};
+use crate::app::classroom::gradebook::{SavedAssignment, exercise_key};
 use crate::app::classroom::{Desk, ExerciseNotice};
 use crate::app::lessons::ClassMsg;
 use crate::app::sharing::view::{embed_snippets, qr, share_dialog};
@@ -36,7 +36,7 @@ pub fn draw(session: &Session) -> Option<DeskView> {
     }
     let editor = desk.state.editor.as_ref().map(|(_, text)| text);
     Some(DeskView {
-        exercises: exercises(&desk.grader.catalog, chosen.as_slice()),
+        exercises: exercises(desk, chosen.as_slice()),
         title: chosen.map(|own| own.title.clone()).unwrap_or_default(),
         handout: handout.unwrap_or_default(),
         only_here: embed_snippets::is_only_here(&session.page.address)
@@ -87,8 +87,14 @@ fn status(session: &Session) -> String {
 }
 
 /// Every exercise, the teacher's own first: its key, its title, and whether it is among `chosen`.
-fn exercises(catalog: &Catalog, chosen: &[&Lesson]) -> Vec<(String, String, bool)> {
-    let mut all: Vec<&Lesson> = catalog.all().collect();
+/// The excerpts of the course are listed once it is assigned or handed in.
+fn exercises(desk: &Desk, chosen: &[&Lesson]) -> Vec<(String, String, bool)> {
+    let (catalog, book) = (&desk.grader.catalog, &desk.grader.book);
+    let assigned = book.assignments.iter().flat_map(|assignment| &assignment.exercises);
+    let mut keys = assigned.chain(book.entries.iter().map(|entry| &entry.exercise));
+    let uses_course = keys.any(|key| catalog.find(key).is_some_and(Lesson::is_excerpt));
+    let mut all: Vec<&Lesson> =
+        catalog.all().filter(|it| uses_course || !it.is_excerpt()).collect();
     all.arrange_by(|exercise| exercise.id != OWN);
     let titles = gradebook::numbered(all.iter().map(|exercise| exercise.title.clone()));
     let item = |(exercise, title): (&Lesson, String)| {
@@ -127,12 +133,14 @@ fn assignment_form(lang: Lang, desk: &Desk, index: usize) -> AssignmentForm {
         "" => text(lang, "hand-out-untitled", &[("nth", (nth + 1).into())]),
         title => title.to_owned(),
     };
-    let order =
-        assigned.iter().zip(1..).map(|(exercise, nth)| format!("{nth}. {}", exercise.title));
+    let order = assigned.iter().zip(1..).map(|(exercise, nth)| match exercise.is_excerpt() {
+        true => exercise.title.clone(),
+        false => format!("{nth}. {}", exercise.title),
+    });
     AssignmentForm {
         saved: all.iter().enumerate().map(name).collect(),
         index: index.min(all.len()),
-        exercises: exercises(&desk.grader.catalog, &assigned),
+        exercises: exercises(desk, &assigned),
         is_full: MAX_EXERCISES <= open.exercises.len(),
         summary: match assigned.len() {
             0 => text(lang, "hand-out-choose", &[("most", MAX_EXERCISES.into())]),

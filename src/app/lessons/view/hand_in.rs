@@ -40,7 +40,7 @@ fn single_offer(session: &Session) -> Option<Offer> {
         let can_retry = class.lessons().is_empty() && class.failed;
         return Some(Offer { can_retry, ..none(title, word(lang, says)) });
     };
-    let parts = lesson.parts.iter().map(|part| part.title.as_str());
+    let parts = lesson.parts[lesson.steps()].iter().map(|part| part.title.as_str());
     let says = parts.filter(|title| *title != lesson.title).collect::<Vec<_>>().join(" → ");
     let is_own_run = lesson.run.is_none() && lesson.seed.is_none();
     let continues = session.has_attempt(&name, lesson);
@@ -62,7 +62,7 @@ fn single_hand_in(session: &Session) -> Option<HandInView> {
     let fits = Submission::read(&code).is_ok();
     let args =
         [("name", Arg::from(given.hand.name.as_str())), ("title", lesson.title.as_str().into())];
-    let tasks = lesson.parts.iter().enumerate();
+    let tasks = lesson.parts.iter().enumerate().skip(lesson.steps().start);
     let tasks = tasks.filter(|(_, part)| matches!(part.task, Task::Exercise(_)));
     let task = |(nth, part): (usize, &Part)| {
         // The part that is open goes on where it is.

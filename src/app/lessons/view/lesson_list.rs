@@ -21,7 +21,9 @@ pub fn draw(session: &Session) -> Option<Map> {
     }
     let class = &session.class;
     let lessons = class.lessons();
-    let found = find(lang, lessons, &class.wanted);
+    let finds_course = super::course::is_searched(lang, class);
+    let found = if finds_course { Vec::new() } else { find(lang, lessons, &class.wanted) };
+    let has_results = finds_course || !found.is_empty();
     let card = |lesson: &Lesson| card(session, lesson, found.iter().any(|own| own.id == lesson.id));
     let chapters = (0..CHAPTERS.len()).map(|nth| {
         let own = lessons.iter().filter(|lesson| lesson.chapter == nth);
@@ -36,7 +38,7 @@ pub fn draw(session: &Session) -> Option<Map> {
     let says = match (class.failed, lessons.is_empty()) {
         (true, _) => "map-failed",
         (_, true) => "map-loading",
-        _ if found.is_empty() && !class.wanted.trim().is_empty() => "map-none",
+        _ if !has_results && !class.wanted.trim().is_empty() => "map-none",
         _ => "map-paste",
     };
     // Who has just passed over an exercise is told so: that lesson is not counted.
@@ -62,13 +64,13 @@ pub fn draw(session: &Session) -> Option<Map> {
             None => String::new(),
         },
         // Under what was found stands no other lesson.
-        resume: resume.or(lessons.first()).filter(|_| found.is_empty()).map(card),
+        resume: resume.or(lessons.first()).filter(|_| !has_results).map(card),
         found: found.iter().map(|lesson| card(lesson)).collect(),
         chapters,
     })
 }
 
-fn card(session: &Session, lesson: &Lesson, is_found: bool) -> LessonCard {
+pub(super) fn card(session: &Session, lesson: &Lesson, is_found: bool) -> LessonCard {
     let lang = session.page.lang;
     let known = session.class.progress.of(&lesson.id);
     let stands = match known {

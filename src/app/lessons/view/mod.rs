@@ -2,9 +2,11 @@
 
 pub(crate) mod assignment;
 pub mod attempt_warnings;
+pub(crate) mod course;
 pub mod drill;
 pub mod first_steps;
 pub mod glossary;
 pub mod hand_in;
 pub mod lesson_list;
 pub(crate) mod lesson_panel;
+pub(crate) mod steps;

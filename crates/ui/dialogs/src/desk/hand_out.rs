@@ -29,6 +29,7 @@ pub(super) fn section(
                 <button aria-pressed={(!is_set).to_string()} onclick={mode(HandOutMsg::Single)}>{ say("hand-out-single") }</button>
                 <button aria-pressed={is_set.to_string()} onclick={mode(HandOutMsg::Assignment(several))}>{ say("hand-out-several") }</button>
             </div>
+            <p class="row-of"><button class="btn" onclick={mode(HandOutMsg::Course)}>{ say("course-assign") }</button></p>
             if let Some(form) = &desk.assignment {
                 { assignment(form, first, lang, on_msg) }
             } else {

@@ -1,0 +1,25 @@
+//! Moving through the course, and from one lesson to the next.
+
+use super::Msg;
+use super::navigation::NavigationMsg;
+use serde::{Deserialize, Serialize};
+
+/// Where the learner wants to go. If the lessons are not loaded yet, it happens once they are.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum CourseMsg {
+    /// To the step at which the course was left, or to its first.
+    Continue,
+    /// To this chapter and step, both counted from 0.
+    Step(usize, usize),
+    /// To a lesson of the library: to this part if it was reached before, otherwise to where it was left.
+    Lesson(String, Option<usize>),
+    /// From the end of a lesson of the library to the next one.
+    NextLesson,
+}
+
+impl From<CourseMsg> for Msg {
+    fn from(msg: CourseMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Course(msg))
+    }
+}

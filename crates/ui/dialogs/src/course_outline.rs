@@ -1,0 +1,78 @@
+//! The course's chapters, above the library.
+
+use crate::icon::{Icon, IconView};
+use crate::map::card_view;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::course::CourseMsg;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::course::{CourseOutline, OutlineChapter};
+use slotlab_ui_kit::course_bars::course_bars;
+use yew::prelude::*;
+
+pub(crate) fn send(msg: Msg, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
+    on_msg.reform(move |_: MouseEvent| msg.clone())
+}
+
+/// The outline. `main` is its main button, and `search` the library's search field.
+pub(crate) fn outline_view(
+    (outline, progress): (&CourseOutline, &[(usize, usize)]),
+    (main, search): (&NodeRef, &NodeRef),
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+) -> Html {
+    let search = search.clone();
+    let to_library = Callback::from(move |_: MouseEvent| crate::focus::give(search.cast()));
+    let chapters = outline.chapters.iter().enumerate();
+    html! {
+        <div class="course-outline">
+            <div class="course-summary">
+                <h3>{ &outline.title }</h3>
+                <p id="course-text">{ &outline.text }</p>
+                <p class="course-count"><b>{ &outline.done }</b><span>{ &outline.time_left }</span></p>
+                { course_bars(progress) }
+            </div>
+            <ol>{ for chapters.map(|(nth, chapter)| chapter_view(nth, chapter, lang, on_msg)) }</ol>
+            <button class="btn bare course-to-library" onclick={to_library}><IconView icon={Icon::Book} />{ word(lang, "course-to-library") }</button>
+            if let Some(button) = &outline.main {
+                <button class="btn pri" ref={main} aria-describedby="course-text" onclick={send(button.msg.clone(), on_msg)}>{ &button.label }</button>
+            }
+        </div>
+    }
+}
+
+fn chapter_view(nth: usize, chapter: &OutlineChapter, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        <li>
+            <button class={classes!("course-chapter", chapter.is_done.then_some("done"))} aria-current={chapter.is_current.then_some("step")}
+                onclick={send(CourseMsg::Step(nth, chapter.step).into(), on_msg)}>
+                <span class="course-number">if chapter.is_done { <IconView icon={Icon::Check} /> } else { { nth + 1 } }</span>
+                <span><b>{ &chapter.title }</b><small>{ &chapter.detail }</small></span>
+                <small>{ &chapter.status }</small>
+            </button>
+            if !chapter.library.is_empty() { <RelatedLessons chapter={chapter.clone()} {lang} {on_msg} /> }
+        </li>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct RelatedLessonsProps {
+    chapter: OutlineChapter,
+    lang: Lang,
+    on_msg: Callback<Msg>,
+}
+
+/// A chapter's lessons in the library, collapsed at first.
+#[component]
+fn RelatedLessons(RelatedLessonsProps { chapter, lang, on_msg }: &RelatedLessonsProps) -> Html {
+    let state = use_state(|| false);
+    let (is_open, label) = (*state, word(*lang, "course-related"));
+    html! {
+        <>
+            <button class="btn bare course-related" aria-expanded={is_open.to_string()} aria-label={format!("{label}: {}", chapter.title)}
+                onclick={Callback::from(move |_: MouseEvent| state.set(!is_open))}>
+                <span>{ &label }</span><IconView icon={if is_open { Icon::Up } else { Icon::Down }} />
+            </button>
+            if is_open { <ul>{ for chapter.library.iter().map(|card| card_view(card, on_msg)) }</ul> }
+        </>
+    }
+}

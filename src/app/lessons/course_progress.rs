@@ -1,0 +1,170 @@
+//! Progress in the course. Each chapter is one entry of [`Progress`], so it is saved, merged and exported with the lessons.
+//!
+//! In such an entry `unsolved` holds the steps that are not done. The course continues at the `part` of the latest one.
+
+use super::handler::LessonHandler;
+use super::{Class, LessonProgress, PartPhase, Progress};
+use crate::app::labs::ids::LabId;
+use crate::seam::msg::course::CourseMsg;
+use crate::teach::course::{Course, CourseStep, index_of};
+use crate::teach::{Lesson, Part, Piece, Task};
+
+/// What precedes a chapter's number in its key. No lesson's name contains a slash.
+pub(super) const CHAPTER_KEY: &str = "course/";
+
+/// The state of this tab that is not saved.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(crate) struct CourseState {
+    /// Where to go once the lessons are loaded, and whether the address asked for it.
+    pub(crate) pending: Option<(CourseMsg, bool)>,
+    /// Whether the outline is open because the address is `?course`.
+    pub(crate) is_addressed: bool,
+    /// Whether the outline is open because the last step was left.
+    pub(crate) has_ended: bool,
+    /// The lab and the part that were recorded last, and whether that part was complete.
+    recorded: Option<(LabId, usize, bool)>,
+}
+
+fn key(chapter: usize) -> String {
+    format!("{CHAPTER_KEY}{}", chapter + 1)
+}
+
+fn has_why(part: &Part) -> bool {
+    part.before.iter().chain(&part.after).any(|piece| matches!(piece, Piece::Why(_)))
+}
+
+fn asks_nothing(part: &Part) -> bool {
+    part.task == Task::Read && !has_why(part)
+}
+
+impl Progress {
+    pub(crate) fn chapter(&self, chapter: usize) -> Option<&LessonProgress> {
+        self.0.get(&key(chapter))
+    }
+
+    pub(crate) fn is_step_done(&self, at: CourseStep) -> bool {
+        self.chapter(at.chapter)
+            .is_some_and(|it| at.step < it.of && !it.unsolved.contains(&at.step))
+    }
+
+    /// The step at which the course was left; None if it was not begun.
+    pub(crate) fn course_position(&self) -> Option<CourseStep> {
+        let chapters = self.0.iter().filter_map(|(id, own)| {
+            let chapter = index_of(id.strip_prefix(CHAPTER_KEY)?)?;
+            Some((own.date, CourseStep { chapter, step: own.part }))
+        });
+        chapters.max().map(|(_, at)| at)
+    }
+
+    /// Makes `at` the step at which the course continues.
+    fn visit_step(&mut self, course: &Course, at: CourseStep, now: u64) -> &mut LessonProgress {
+        let (date, of) = (self.next_date(now), course.chapters[at.chapter].steps.len());
+        let entry = self.0.entry(key(at.chapter)).or_default();
+        entry.unsolved.extend(entry.of..of);
+        entry.unsolved.retain(|step| *step < of);
+        (entry.part, entry.of, entry.date, entry.done) =
+            (at.step, of, date, entry.unsolved.is_empty());
+        entry
+    }
+}
+
+impl Class {
+    /// The open step of the course.
+    pub(crate) fn course_step(&self) -> Option<CourseStep> {
+        let at = self.at.as_ref().filter(|at| at.presented.is_none())?;
+        self.course.step_of(&at.id, at.part)
+    }
+
+    /// The step that Continue opens.
+    pub(crate) fn step_to_continue(&self) -> CourseStep {
+        let left = self.progress.course_position().filter(|at| self.course.part(*at).is_some());
+        left.or_else(|| self.next_open_step(CourseStep::default())).unwrap_or_default()
+    }
+
+    /// The first step from this one on that is not done, wrapping around.
+    pub(crate) fn next_open_step(&self, from: CourseStep) -> Option<CourseStep> {
+        let open = self.course.steps().filter(|at| !self.progress.is_step_done(*at));
+        open.min_by_key(|at| (*at < from, *at))
+    }
+
+    /// The part at which a lesson or an excerpt opens.
+    pub(crate) fn part_to_continue(&self, lesson: &Lesson) -> usize {
+        if !lesson.is_excerpt() {
+            return self.progress.of(&lesson.id).map_or(0, LessonProgress::next_part);
+        }
+        let step = self.course.part(self.step_to_continue()).filter(|it| it.0.id == lesson.id);
+        step.map_or(lesson.steps().start, |(_, part)| part)
+    }
+
+    /// The next lesson of the library that is not done, wrapping around.
+    pub(crate) fn lesson_after(&self, id: &str) -> Option<&Lesson> {
+        let (all, nth) = (self.lessons(), self.lessons().iter().position(|it| it.id == id)?);
+        let mut others = all[nth + 1..].iter().chain(&all[..nth]);
+        others.find(|lesson| self.progress.of(&lesson.id).is_none_or(|known| !known.done))
+    }
+}
+
+impl LessonHandler<'_> {
+    /// Saves the open step and its completion as soon as either changes, without waiting for Next.
+    #[inline(never)]
+    pub(crate) fn record_step(&mut self) -> Option<()> {
+        self.visit.as_ref().filter(|visit| visit.is_self_study())?;
+        let (lesson, at) = self.class.lesson()?;
+        let (part, later) = lesson.parts.get(at.part..)?.split_first()?;
+        let is_complete = match at.stage {
+            PartPhase::Solved => true,
+            PartPhase::Read | PartPhase::Seen(_) => at.why.is_some() || !has_why(part),
+            PartPhase::Ask { .. } | PartPhase::Watch(_) | PartPhase::Work => false,
+        };
+        let state = Some((at.lab, at.part, is_complete));
+        let (next, is_text) = (at.part + 1, asks_nothing(part));
+        let (is_last, is_last_answer) = (later.is_empty(), later.iter().all(asks_nothing));
+        if std::mem::replace(&mut self.class.course_state.recorded, state) == state {
+            return None;
+        }
+        match self.class.course_step() {
+            Some(step) if is_complete => {
+                self.note_progress(next);
+                self.complete_step(step);
+                // A text that has only just opened is still being read.
+                let following = self.class.next_open_step(step).filter(|_| !is_text);
+                self.continue_at(following.unwrap_or(step));
+            }
+            Some(step) => self.continue_at(step),
+            None if is_complete && is_last => self.note_progress(next),
+            None if is_complete && is_last_answer => {
+                let id = self.class.at.as_ref()?.id.clone();
+                self.class.progress.0.get_mut(&id)?.done = true;
+                self.touch_progress(&id);
+            }
+            None => {}
+        }
+        Some(())
+    }
+
+    /// Saves `step` as the one that Continue opens.
+    pub(crate) fn continue_at(&mut self, step: CourseStep) {
+        self.class.progress.visit_step(&self.class.course, step, self.date);
+        self.keep_progress();
+    }
+
+    /// Marks a step as done, and its lesson too once every part of that was done as a step. Does not save.
+    pub(crate) fn complete_step(&mut self, step: CourseStep) -> Option<()> {
+        let chapter = self.class.progress.visit_step(&self.class.course, step, self.date);
+        chapter.unsolved.remove(&step.step);
+        chapter.done = chapter.unsolved.is_empty();
+        let (date, class) = (chapter.date, &*self.class);
+        let lesson = class.find(class.course.part(step)?.0.source_id())?;
+        let is_done = |part: usize| {
+            let done = class.course.steps().filter(|at| class.progress.is_step_done(*at));
+            let mut parts = done.filter_map(|at| class.course.part(at));
+            parts.any(|it| it.1 == part && it.0.source_id() == lesson.id)
+        };
+        let (id, of) = (lesson.id.clone(), lesson.parts.len());
+        if (0..of).all(is_done) {
+            let done = LessonProgress { of, done: true, date, ..LessonProgress::default() };
+            self.class.progress.0.insert(id, done);
+        }
+        Some(())
+    }
+}

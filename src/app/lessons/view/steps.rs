@@ -1,0 +1,82 @@
+//! The open step's number and address, and the way to the next and the previous step.
+
+use crate::app::Session;
+use crate::app::lessons::ClassMsg;
+use crate::app::navigation::query;
+use crate::say::{text, word};
+use crate::seam::msg::Msg;
+use crate::seam::msg::course::CourseMsg;
+use crate::seam::view::class::Button;
+
+/// In the course: the step's number in its chapter, from 1, and how many steps that has.
+pub(crate) fn position(session: &Session) -> Option<(usize, usize)> {
+    let at = session.class.course_step()?;
+    Some((at.step + 1, session.class.course.chapters[at.chapter].steps.len()))
+}
+
+/// The button that leads on from a step of the course, or from the end of a lesson of the library.
+pub(crate) fn next(session: &Session) -> Option<Button> {
+    let Some(at) = session.class.course_step() else { return next_lesson(session) };
+    let (lang, course) = (session.page.lang, &session.class.course);
+    let titled = |id: &str, title: &str| text(lang, id, &[("title", title.into())]);
+    let label = match session.lesson_state().adjacent_steps().1 {
+        Some(next) if next.chapter != at.chapter => {
+            titled("course-next-chapter", &course.chapters[next.chapter].title)
+        }
+        Some(next) => {
+            course.part(next).map(|(it, part)| titled("lesson-next", &it.parts[part].title))?
+        }
+        None if session.given().is_some() => word(lang, "hand-in"),
+        None => word(lang, "course-finish"),
+    };
+    Some(Button { label, msg: Msg::Class(ClassMsg::Next), works: true })
+}
+
+fn next_lesson(session: &Session) -> Option<Button> {
+    session.visit().filter(|visit| visit.is_self_study() && session.article.is_none())?;
+    let (lesson, _) = session.class.lesson().filter(|(it, at)| at.part + 1 == it.parts.len())?;
+    let title = session.class.lesson_after(&lesson.id)?.title.as_str();
+    let label = text(session.page.lang, "course-next-lesson", &[("title", title.into())]);
+    Some(Button { label, msg: CourseMsg::NextLesson.into(), works: true })
+}
+
+/// The message that opens the previous step.
+pub(crate) fn back(session: &Session) -> Option<Msg> {
+    if session.class.course_step().is_none() {
+        return Some(Msg::Class(ClassMsg::Part(session.class.at.as_ref()?.part.checked_sub(1)?)));
+    }
+    let previous = session.lesson_state().adjacent_steps().0?;
+    Some(CourseMsg::Step(previous.chapter, previous.step).into())
+}
+
+/// The message that returns to the open step after it was left.
+pub(crate) fn reopen(session: &Session) -> Option<Msg> {
+    open_step(session).map(Msg::from)
+}
+
+/// An assigned step has no address: opened from one, its work would not count.
+fn open_step(session: &Session) -> Option<CourseMsg> {
+    session.visit().filter(|visit| visit.is_self_study())?;
+    let at = session.class.at.as_ref()?;
+    Some(match session.class.course_step() {
+        Some(at) => CourseMsg::Step(at.chapter, at.step),
+        None => CourseMsg::Lesson(at.id.clone(), Some(at.part)),
+    })
+}
+
+/// The address of the outline or of the open step, from its `?` on.
+pub(crate) fn address(session: &Session) -> Option<String> {
+    let state = Some(&session.class.course_state).filter(|_| session.article.is_none())?;
+    if state.is_addressed {
+        return Some("?course".into());
+    }
+    let number = |index: usize| index.saturating_add(1).to_string();
+    let pending = state.pending.clone().filter(|(_, is_address)| *is_address);
+    let pairs = match pending.map(|(msg, _)| msg).or_else(|| open_step(session))? {
+        CourseMsg::Step(chapter, step) => vec![("course", number(chapter) + "." + &number(step))],
+        CourseMsg::Lesson(id, Some(part)) => vec![("lesson", id), ("step", number(part))],
+        CourseMsg::Lesson(id, None) => vec![("lesson", id)],
+        _ => return None,
+    };
+    Some(format!("?{}", query(&pairs)))
+}

@@ -1,0 +1,187 @@
+//! Going to a step of the course or of a lesson: from a button, from the address, or with the browser's Back.
+
+use super::lesson_lab;
+use crate::app::effects::{Visit, Wish};
+use crate::app::{Notice, Session};
+use crate::say::word;
+use crate::seam::msg::course::CourseMsg;
+use crate::seam::page::Dialog;
+use crate::teach::course::{CourseStep, index_of};
+use crate::teach::{Lesson, LessonLine, Task};
+
+/// The time between two lines of a solution, in microseconds: enough for a reply.
+const REPLY_US: u64 = 400_000;
+
+#[inline(never)]
+pub(super) fn on_course(session: &mut Session, msg: CourseMsg) {
+    match session.class.book {
+        Some(_) => go(session, msg),
+        None => wait_for_lessons(session, msg, false),
+    }
+}
+
+/// Opens the outline or the step that an address names; whether it names a step.
+pub(super) fn follow_address(session: &mut Session, pairs: &[(String, String)]) -> bool {
+    let value = |name: &str| pairs.iter().find(|it| it.0 == name).map(|it| it.1.as_str());
+    // An article has its own option for lessons, and an exercise in the address comes first.
+    if session.article.is_some() || session.page.dialog == Some(Dialog::Exercise) {
+        return false;
+    }
+    let target = match (value("course"), value("lesson")) {
+        (Some(""), _) => {
+            session.show(Some(Dialog::Lessons));
+            session.class.course_state.is_addressed = true;
+            return false;
+        }
+        (Some(numbers), _) => {
+            let (chapter, step) = numbers.split_once('.').unwrap_or((numbers, "1"));
+            // What is no number is reported like any step that does not exist.
+            let index = |number| index_of(number).unwrap_or(usize::MAX);
+            CourseMsg::Step(index(chapter), index(step))
+        }
+        (None, Some(id)) => CourseMsg::Lesson(id.into(), value("step").and_then(index_of)),
+        (None, None) => return false,
+    };
+    wait_for_lessons(session, target, true);
+    true
+}
+
+/// The list of lessons shows that they are loading, or why not. Closing it cancels the request.
+fn wait_for_lessons(session: &mut Session, msg: CourseMsg, is_address: bool) {
+    session.class.course_state.pending = Some((msg, is_address));
+    if session.visit().is_none() && !session.is_opening() {
+        session.show(Some(Dialog::Lessons));
+    }
+}
+
+/// After every message: goes where the learner asked to, once that is possible.
+pub(super) fn follow_pending(session: &mut Session) {
+    let is_listed = session.page.dialog == Some(Dialog::Lessons);
+    let state = &mut session.class.course_state;
+    state.is_addressed &= is_listed;
+    state.has_ended &= is_listed;
+    state.pending.take_if(|(_, is_address)| !*is_address && !is_listed);
+    if state.pending.is_some() && session.class.book.is_some() && !session.is_opening() {
+        go_to_pending(session);
+    }
+}
+
+#[inline(never)]
+fn go_to_pending(session: &mut Session) {
+    let is_known = session.visit().is_some_and(|visit| session.class.find(&visit.id).is_some());
+    // After a reload, the lab that is being restored may be at this very step.
+    if is_known && session.class.at.is_none() {
+        return;
+    }
+    let Some((msg, is_address)) = session.class.course_state.pending.take() else { return };
+    let earlier = session.effects.0.len();
+    go(session, msg);
+    for effect in session.effects.0.iter_mut().skip(earlier).filter(|_| is_address) {
+        if let Wish::Address(visit, _) = effect {
+            *visit = Visit::Same;
+        }
+    }
+}
+
+fn go(session: &mut Session, msg: CourseMsg) {
+    let opened = match msg {
+        CourseMsg::Continue => open_step(session, session.class.step_to_continue()),
+        CourseMsg::Step(chapter, step) => open_step(session, CourseStep { chapter, step }),
+        CourseMsg::Lesson(id, part) => open_lesson(session, &id, part),
+        CourseMsg::NextLesson => open_next_lesson(session),
+        _ => return,
+    };
+    if opened.is_none() {
+        session.show(Some(Dialog::Lessons));
+        session.notice = Some(Notice::Miscued(word(session.page.lang, "course-no-step")));
+    }
+}
+
+fn open_lesson(session: &mut Session, id: &str, part: Option<usize>) -> Option<()> {
+    let parts = session.class.lessons().iter().find(|lesson| lesson.id == id)?.parts.len();
+    if session.visit().is_none_or(|visit| visit.id != id || !visit.is_self_study()) {
+        lesson_lab::open(session, id);
+    }
+    session.show(None);
+    let is_done = session.class.progress.of(id).is_some_and(|known| known.done);
+    if let (Some(at), Some(part)) = (&mut session.class.at, part)
+        && at.part != part
+    {
+        at.passed = if is_done { parts } else { at.passed };
+        session.go_to_part(part);
+    }
+    Some(())
+}
+
+fn open_next_lesson(session: &mut Session) -> Option<()> {
+    let at = session.class.at.as_ref()?;
+    let (passed, next) = (at.part + 1, session.class.lesson_after(&at.id)?.id.clone());
+    session.lessons().note_progress(passed);
+    open_lesson(session, &next, None)
+}
+
+fn open_step(session: &mut Session, step: CourseStep) -> Option<()> {
+    let (id, part) = session.class.course.part(step).map(|(it, part)| (it.id.clone(), part))?;
+    if session.class.course_step() == Some(step) {
+        session.show(None);
+    } else if session.lesson_state().is_assigned(&id) {
+        if let Some(nth) = session.lesson_state().assigned_index(&id) {
+            session.begin_assigned(nth);
+        }
+        if session.class.course_step() != Some(step) {
+            session.go_to_part(part);
+        }
+    } else {
+        session.lessons().continue_at(step);
+        let at = session.class.course_step().and(session.class.at.as_ref());
+        let follows = at.is_some_and(|at| at.id == id && at.part + 1 == part && at.stage.is_over());
+        // The next part of the same lesson goes on with the learner's own cluster.
+        match follows && lesson_lab::unfinished(session, &id).is_empty() {
+            true => session.go_to_part(part),
+            false => lesson_lab::open(session, &id),
+        }
+    }
+    Some(())
+}
+
+/// Leaves `step` for the next one. After the last comes the outline with the closing words, or the hand-in.
+#[inline(never)]
+pub(super) fn next(session: &mut Session, step: CourseStep) {
+    let is_assigned = session.given().is_some();
+    session.lessons().note_end_reached();
+    let over = session.class.at.as_ref().filter(|at| at.stage.is_over() && !is_assigned);
+    if let Some(passed) = over.map(|at| at.part + 1) {
+        session.lessons().note_progress(passed);
+        session.lessons().complete_step(step);
+    }
+    match session.lesson_state().adjacent_steps().1 {
+        Some(next) => _ = open_step(session, next),
+        None if is_assigned => session.show_hand_in(),
+        None => {
+            let skipped = session.class.next_open_step(CourseStep::default());
+            session.lessons().continue_at(skipped.unwrap_or(step));
+            session.class.wanted.clear();
+            session.show(Some(Dialog::Lessons));
+            session.class.course_state.has_ended = true;
+        }
+    }
+}
+
+/// Solves the exercise in part `before` if the step in `part` builds on its result.
+pub(super) fn solve_earlier(session: &mut Session, lesson: &Lesson, before: usize, part: usize) {
+    let Task::Exercise(exercise) = &lesson.parts[before].task else { return };
+    let is_reset =
+        lesson.parts[before + 1..=part].iter().any(|it| it.begin.contains(&LessonLine::Again));
+    if lesson.is_excerpt() && !is_reset {
+        for line in &exercise.solution {
+            session.perform_all(&[line.clone(), LessonLine::Wait(REPLY_US)]);
+        }
+    }
+}
+
+/// Gives the part that has just opened its own entry in the browser's history.
+pub(super) fn push_history(session: &mut Session) {
+    if session.visit().is_some_and(|visit| visit.is_self_study()) {
+        session.effects.push(Wish::Address(Visit::Step, session.shelf.open().lab.0));
+    }
+}

@@ -1,0 +1,172 @@
+//! The course: chapters whose steps refer to parts of lessons. `docs/COURSE.md` describes its file.
+//!
+//! Consecutive steps from one lesson form an excerpt: that lesson, limited to those parts. An excerpt has its own name
+//! and digest, so saved work and hand-ins for it are never mistaken for those of the whole lesson.
+
+use super::blocks::bundled_files;
+use super::{Lesson, LessonFlaw};
+use std::ops::Range;
+
+/// The name of the course's file in the lesson bundle.
+pub(crate) const COURSE: &str = "course";
+/// Separates a lesson's name from the first and the last part of an excerpt, as in `ask--1-2`.
+pub(crate) const EXCERPT: &str = "--";
+
+/// The course in one language.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Course {
+    pub(crate) title: String,
+    pub(crate) intro: String,
+    /// Never empty once it is read.
+    pub(crate) chapters: Vec<CourseChapter>,
+    excerpts: Vec<Lesson>,
+}
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(crate) struct CourseChapter {
+    pub(crate) title: String,
+    pub(crate) question: String,
+    pub(crate) minutes: usize,
+    /// Each step's excerpt and part, as indexes. Never empty.
+    pub(crate) steps: Vec<(usize, usize)>,
+    /// The names of the lessons that go deeper.
+    pub(crate) library: Vec<String>,
+}
+
+/// A step of the course. Both numbers start at 0.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub(crate) struct CourseStep {
+    pub(crate) chapter: usize,
+    pub(crate) step: usize,
+}
+
+impl Course {
+    /// Reads a course file, whose steps must be parts of `lessons`.
+    pub fn read(text: &str, lessons: &[Lesson]) -> Result<Course, LessonFlaw> {
+        let (mut course, mut headings) = (Course::default(), Vec::new());
+        for (line, text) in (1..).zip(text.lines().map(str::trim)).filter(|it| !it.1.is_empty()) {
+            if let Some(title) = text.strip_prefix("## ") {
+                course.chapters.push(CourseChapter { title: title.into(), ..Default::default() });
+                headings.push(line);
+            } else if let Some(title) = text.strip_prefix("# ") {
+                course.title = title.into();
+            } else if course.chapters.is_empty() {
+                course.intro = format!("{} {text}", course.intro).trim_start().into();
+            } else if course.read_field(text, lessons).is_none() {
+                return Err(LessonFlaw::new(line, "wrong-course-line").with("found", text));
+            }
+        }
+        match course.chapters.iter().position(|chapter| chapter.steps.is_empty()) {
+            None if !headings.is_empty() => Ok(course),
+            empty => Err(LessonFlaw::new(empty.map_or(1, |it| headings[it]), "wrong-course-empty")),
+        }
+    }
+
+    /// The course in a lesson bundle, if it has a valid one.
+    pub(crate) fn of_bundle(text: &str, lessons: &[Lesson]) -> Option<Course> {
+        Course::read(bundled_files(text).find(|(name, _)| *name == COURSE)?.1, lessons).ok()
+    }
+
+    /// The exercises that make up the course when it is assigned, in order.
+    pub fn excerpts(&self) -> &[Lesson] {
+        &self.excerpts
+    }
+
+    fn read_field(&mut self, text: &str, lessons: &[Lesson]) -> Option<()> {
+        let (name, value) = text.split_once(':')?;
+        let (chapter, items) = (self.chapters.last_mut()?, value.split(',').map(str::trim));
+        let find = |id: &str| lessons.iter().find(|lesson| lesson.id == id);
+        match name {
+            "question" => chapter.question = value.trim().into(),
+            "minutes" => chapter.minutes = value.trim().parse::<u16>().ok()?.into(),
+            "library" => {
+                chapter.library =
+                    items.map(|id| find(id).map(|_| id.into())).collect::<Option<_>>()?;
+            }
+            "steps" => {
+                let step = |item: &str| {
+                    let (id, part) = item.split_once(' ')?;
+                    let (lesson, part) = (find(id)?, index_of(part)?);
+                    (part < lesson.parts.len()).then_some((lesson, part))
+                };
+                let steps: Vec<_> = items.map(step).collect::<Option<_>>()?;
+                for run in steps.chunk_by(|a, b| a.0.id == b.0.id && a.1 + 1 == b.1) {
+                    self.add_excerpt(run[0].0, run[0].1..run[0].1 + run.len())?;
+                }
+            }
+            _ => return None,
+        }
+        Some(())
+    }
+
+    /// Appends steps to the last chapter; None if the course has them already.
+    fn add_excerpt(&mut self, lesson: &Lesson, parts: Range<usize>) -> Option<()> {
+        let mut excerpt = lesson.excerpt(&parts);
+        if self.excerpts.iter().any(|other| other.id == excerpt.id) {
+            return None;
+        }
+        let (number, chapter) = (self.chapters.len(), self.chapters.last_mut()?);
+        excerpt.title = format!("{number}.{} {}", chapter.steps.len() + 1, lesson.title);
+        chapter.steps.extend(parts.map(|part| (self.excerpts.len(), part)));
+        self.excerpts.push(excerpt);
+        Some(())
+    }
+
+    /// All steps in order.
+    pub(crate) fn steps(&self) -> impl Iterator<Item = CourseStep> {
+        self.chapters.iter().enumerate().flat_map(|(chapter, own)| {
+            (0..own.steps.len()).map(move |step| CourseStep { chapter, step })
+        })
+    }
+
+    /// A step's excerpt and its part there.
+    pub(crate) fn part(&self, at: CourseStep) -> Option<(&Lesson, usize)> {
+        let (excerpt, part) = *self.chapters.get(at.chapter)?.steps.get(at.step)?;
+        Some((&self.excerpts[excerpt], part))
+    }
+
+    /// The step that shows this part of an excerpt.
+    pub(crate) fn step_of(&self, id: &str, part: usize) -> Option<CourseStep> {
+        self.steps().find(|at| self.part(*at).is_some_and(|it| it.1 == part && it.0.id == id))
+    }
+}
+
+/// The index that a number counted from 1 stands for.
+pub(crate) fn index_of(number: &str) -> Option<usize> {
+    number.trim().parse::<usize>().ok()?.checked_sub(1)
+}
+
+impl Lesson {
+    /// Earlier parts stay in it, because they set up the cluster.
+    fn excerpt(&self, parts: &Range<usize>) -> Lesson {
+        let limited = |name: &str| format!("{name}{EXCERPT}{}-{}", parts.start + 1, parts.end);
+        let replaces: Vec<String> = self.replaces().map(limited).collect();
+        let replaces: Vec<&str> = replaces.iter().map(String::as_str).collect();
+        Lesson {
+            id: limited(&self.id),
+            digest: limited(&self.digest),
+            text: self.text_with_replaces(&replaces),
+            parts: self.parts[..parts.end].to_vec(),
+            ..self.clone()
+        }
+    }
+
+    pub(crate) fn is_excerpt(&self) -> bool {
+        self.digest.contains(EXCERPT)
+    }
+
+    /// The name of the whole lesson.
+    pub(crate) fn source_id(&self) -> &str {
+        self.id.split_once(EXCERPT).map_or(&self.id, |(id, _)| id)
+    }
+
+    /// The parts that are shown and graded: all, unless this is an excerpt. The digest says which, so that a grader
+    /// needs only the lesson's file and the hand-in.
+    pub(crate) fn steps(&self) -> Range<usize> {
+        let limited = || {
+            let (first, last) = self.digest.split_once(EXCERPT)?.1.split_once('-')?;
+            Some(index_of(first)?..self.parts.len().min(last.parse().ok()?))
+        };
+        limited().unwrap_or(0..self.parts.len())
+    }
+}

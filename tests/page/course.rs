@@ -1,0 +1,309 @@
+//! The course: its file, playing it, continuing it, and its addresses.
+
+mod assigned;
+
+use crate::browser::{Browser, lessons};
+use slotlab::compose::Files;
+use slotlab::say::Lang;
+use slotlab::seam::msg::course::CourseMsg;
+use slotlab::seam::msg::lab::Change;
+use slotlab::seam::msg::navigation::NavigationMsg;
+use slotlab::seam::msg::storage::StorageMsg;
+use slotlab::seam::page::{Dialog, NarrationPace};
+use slotlab::seam::view::course::{CourseOutline, CourseView};
+use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::session::{Msg, Session};
+use slotlab::teach::{Course, Lesson, LessonLine, Piece, Task, bundle, read};
+use slotlab::view;
+
+/// Starts in the middle of a lesson, and leaves out the end of another.
+const SHORT: &str = "# Short\n## One\nminutes: 2\nsteps: two-masters 2, moved 1\n## Two\nminutes: 2\nsteps: ask 1, ask 2\n";
+
+fn library(lang: Lang) -> Vec<Lesson> {
+    bundle(&lessons(lang.tag())).map(|(id, text)| read(id, text).expect(id)).collect()
+}
+
+fn course(lang: Lang) -> Course {
+    let text = std::fs::read_to_string(format!("www/lessons/{}/course.md", lang.tag()));
+    Course::read(&text.expect("the file"), &library(lang)).unwrap_or_else(|flaw| panic!("{flaw}"))
+}
+
+fn pairs(query: &str) -> Vec<(String, String)> {
+    let pairs = query.split('&').map(|pair| pair.split_once('=').unwrap_or((pair, "")));
+    pairs.map(|(name, value)| (name.into(), value.into())).collect()
+}
+
+struct Tab {
+    browser: Browser,
+    session: Session,
+}
+
+impl Tab {
+    fn open(mut browser: Browser, query: &str) -> Tab {
+        let mut tab = Tab { session: browser.load(), browser };
+        tab.send(Msg::Navigate(NavigationMsg::Start(pairs(query), NarrationPace::stored(None))));
+        tab
+    }
+    fn at(query: &str) -> Tab {
+        Tab::open(Browser::new(), query)
+    }
+    fn with_course(file: &str) -> Tab {
+        let mut tab = Tab::at("");
+        tab.class(ClassMsg::Book(Lang::En, Some(format!("=== course\n{file}\n{}", lessons("en")))));
+        tab
+    }
+    /// Closes the tab and opens another.
+    fn reopen(mut self) -> Tab {
+        self.send(Msg::Leave);
+        Tab::open(self.browser.window(), "")
+    }
+    fn send(&mut self, msg: impl Into<Msg>) {
+        self.browser.send(&mut self.session, msg.into());
+        self.browser.settle(&mut self.session);
+        // A restored run's other branches are replayed in the following frames.
+        for _ in 0..100 {
+            if self.session.class.at.is_none() {
+                self.browser.send(&mut self.session, Msg::Frame { elapsed: 0 });
+            }
+        }
+    }
+    fn class(&mut self, msg: ClassMsg) {
+        self.send(Msg::Class(msg));
+    }
+    fn course(&self) -> CourseView {
+        view::extra(&self.session, &view::of(&self.session)).course
+    }
+    fn outline(&self) -> CourseOutline {
+        self.course().outline.expect("the outline is open")
+    }
+    fn address(&self) -> String {
+        view::of(&self.session).navigation.query
+    }
+    fn phase(&self) -> PartPhase {
+        self.session.class.at.as_ref().expect("a step is open").stage
+    }
+    fn press_offer(&mut self, label: &str) {
+        let button = self.course().offer.expect("the card").button;
+        assert_eq!(button.label, label);
+        self.send(button.msg);
+    }
+    /// Does all that the open step asks for.
+    fn answer(&mut self) {
+        let (lesson, at) = self.session.class.lesson().expect("a step is open");
+        let part = lesson.parts[at.part].clone();
+        match &part.task {
+            Task::Read => {}
+            Task::Predict(_) => {
+                for msg in [ClassMsg::Guess(0), ClassMsg::Lock, ClassMsg::End] {
+                    self.class(msg);
+                }
+                assert!(
+                    matches!(self.phase(), PartPhase::Seen(it) if it.happened.is_some()),
+                    "{}",
+                    part.title
+                );
+            }
+            Task::Exercise(exercise) => {
+                assert_eq!(self.phase(), PartPhase::Work, "{}", part.title);
+                for line in &exercise.solution {
+                    self.class(ClassMsg::Do(line.clone()));
+                    self.class(ClassMsg::Do(LessonLine::Wait(400_000)));
+                }
+                assert_eq!(self.phase(), PartPhase::Solved, "{}", part.title);
+            }
+        }
+        if part.before.iter().chain(&part.after).any(|it| matches!(it, Piece::Why(_))) {
+            self.class(ClassMsg::Why(0));
+        }
+        assert_eq!(self.session.class.trouble, None, "{}", part.title);
+    }
+}
+
+/// Every chapter and step, counted from 1.
+fn steps() -> Vec<String> {
+    let chapters = (1..).zip(Tab::at("course").course().progress);
+    chapters
+        .flat_map(|(nth, (_, of))| (1..=of).map(move |step| format!("course={nth}.{step}")))
+        .collect()
+}
+
+#[test]
+fn both_languages_and_the_card_have_the_same_steps() {
+    let digests =
+        |lang| course(lang).excerpts().iter().map(|it| it.digest.clone()).collect::<Vec<_>>();
+    assert_eq!(digests(Lang::En), digests(Lang::Ko));
+    let first_visit = Tab::at("");
+    assert!(first_visit.session.class.lessons().is_empty(), "the card fetches nothing");
+    let outline = Tab::at("course").outline();
+    assert_eq!(first_visit.course().progress.len(), outline.chapters.len());
+    assert!(outline.chapters.iter().all(|chapter| !chapter.library.is_empty()));
+}
+
+#[test]
+fn a_mistake_in_the_file_is_reported_with_its_line() {
+    let library = library(Lang::En);
+    for wrong in [
+        "steps: ask 0",
+        "steps: ask 99",
+        "steps: asc 1",
+        "steps: ask 1, ask 1",
+        "library: x",
+        "x: 1",
+        "## Empty",
+    ] {
+        let flaw = Course::read(&format!("{SHORT}{wrong}"), &library).expect_err(wrong);
+        assert_eq!(flaw.line, 8, "{wrong}");
+    }
+}
+
+#[test]
+fn the_whole_course_is_played_and_the_last_answer_completes_it() {
+    let mut tab = Tab::at("");
+    tab.press_offer("Learn it in an hour");
+    for (nth, step) in steps().iter().enumerate() {
+        if nth != 0 {
+            tab.class(ClassMsg::Next);
+        }
+        assert_eq!(tab.address(), format!("?{step}"));
+        assert_eq!(tab.browser.steps.len(), nth + 2, "each step has one history entry");
+        tab.answer();
+        assert_eq!(tab.course().progress.iter().map(|it| it.0).sum::<usize>(), nth + 1);
+    }
+    Tab::open(tab.browser.window(), "").press_offer("Explore the library");
+    tab.class(ClassMsg::Next);
+    assert_eq!(tab.outline().title, "You finished the course");
+    let is_done = |id| tab.session.class.progress.of(id).map(|it| it.done);
+    assert_eq!(
+        (is_done("one-server"), is_done("moved")),
+        (Some(true), None),
+        "only whole lessons count"
+    );
+}
+
+#[test]
+fn every_step_works_from_its_address_and_completes_only_itself() {
+    for step in steps() {
+        let mut tab = Tab::at(&step);
+        assert_eq!((tab.address(), tab.browser.steps.len()), (format!("?{step}"), 1));
+        tab.answer();
+        assert_eq!(tab.course().progress.iter().map(|it| it.0).sum::<usize>(), 1, "{step}");
+        assert_eq!(tab.session.class.progress.last(), None, "{step}");
+    }
+}
+
+#[test]
+fn an_unknown_address_opens_the_outline() {
+    for query in ["course=9", "course=1.99", "course=0.0", "course=x", "lesson=x"] {
+        let tab = Tab::at(query);
+        assert_eq!(tab.outline().done, "0 of 8 chapters done");
+        assert!(
+            view::notice(&tab.session).is_some_and(|it| it.contains("no such step")),
+            "{query}"
+        );
+    }
+}
+
+#[test]
+fn continue_returns_to_the_step_and_its_unfinished_work() {
+    let mut tab = Tab::at("course=4.2");
+    tab.answer();
+    let mut tab = tab.reopen();
+    tab.press_offer("Continue chapter 4");
+    assert_eq!((tab.address().as_str(), tab.phase()), ("?course=4.3", PartPhase::Work));
+    tab.class(ClassMsg::Do(LessonLine::Type("set mine 1".into())));
+    let work = |tab: &Tab| tab.session.run.as_ref().map(|run| run.timeline().actions().to_vec());
+    let before = work(&tab);
+    let mut tab = tab.reopen();
+    tab.press_offer("Continue chapter 4");
+    assert_eq!(work(&tab), before);
+    tab.send(CourseMsg::Step(3, 1));
+    tab.answer();
+    tab.class(ClassMsg::Next);
+    assert_eq!(work(&tab), before, "a look at the previous step loses nothing");
+    tab.send(Msg::Leave);
+    assert_eq!(work(&Tab::open(tab.browser, "course=4.3")), before, "nor does a reload");
+}
+
+#[test]
+fn back_opens_the_previous_step_without_a_new_history_entry() {
+    for query in ["course=4.1", "course=4.3", "lesson=ask&step=1"] {
+        let mut tab = Tab::at(query);
+        let lab = tab.session.shelf.open().lab;
+        tab.answer();
+        tab.class(ClassMsg::Next);
+        tab.browser.steps.pop();
+        tab.send(Msg::Navigate(NavigationMsg::Return(lab, pairs(query))));
+        assert_eq!((tab.address(), tab.browser.steps.len()), (format!("?{query}"), 1));
+    }
+}
+
+#[test]
+fn skipped_steps_stay_open_at_the_end() {
+    let mut tab = Tab::with_course(SHORT);
+    tab.send(CourseMsg::Continue);
+    tab.answer();
+    (0..4).for_each(|_| tab.class(ClassMsg::Next));
+    assert!(tab.outline().text.contains("3 steps that you skipped"));
+    tab.send(CourseMsg::Continue);
+    assert_eq!(tab.address(), "?course=1.2");
+}
+
+#[test]
+fn steps_from_two_tabs_add_up_and_survive_an_export() {
+    let mut one = Tab::at("course=4.1");
+    let mut other = Tab::open(one.browser.window(), "course=4.2");
+    one.answer();
+    other.answer();
+    for (key, value) in other.browser.always {
+        one.send(Msg::Elsewhere { key, value: Some(value) });
+    }
+    assert_eq!(one.course().progress[3].0, 2);
+    one.send(Msg::Storage(StorageMsg::Export));
+    one.class(ClassMsg::SaveProgress);
+    for name in ["slotlab-backup.json", "slotlab-progress.json"] {
+        let mut elsewhere = Tab::at("");
+        elsewhere.send(Msg::Files(Change::Take(Files::new().with(name, &one.browser.files[name]))));
+        assert_eq!(elsewhere.reopen().course().progress[3].0, 2, "{name}");
+    }
+}
+
+#[test]
+fn a_library_lesson_continues_counts_with_its_last_answer_and_leads_on() {
+    let mut tab = Tab::at("lesson=moved");
+    let parts = tab.session.class.find("moved").expect("the lesson").parts.len();
+    tab.answer();
+    tab.class(ClassMsg::Next);
+    let mut tab = tab.reopen();
+    tab.press_offer("Continue your lesson");
+    assert_eq!(tab.address(), "?lesson=moved&step=2");
+    tab.answer();
+    for _ in 2..parts {
+        tab.class(ClassMsg::Next);
+        tab.answer();
+    }
+    let saved = Tab::open(tab.browser.window(), "").session.class.progress;
+    assert!(saved.of("moved").is_some_and(|it| it.done && it.unsolved.is_empty()));
+    tab.send(CourseMsg::NextLesson);
+    let next = tab.session.class.lessons().iter().skip_while(|it| it.id != "moved").nth(1);
+    assert_eq!(tab.address(), format!("?lesson={}&step=1", next.expect("a lesson").id));
+}
+
+#[test]
+fn a_search_for_an_introduction_finds_the_course() {
+    let mut tab = Tab::at("");
+    tab.send(Msg::Dialog(Some(Dialog::Lessons)));
+    let mut finds = |lang, words: &str| {
+        tab.send(Msg::Lang(lang));
+        tab.class(ClassMsg::Search(words.into()));
+        tab.outline().found.is_some()
+    };
+    for words in ["beginner", "What is Redis Cluster?", "getting started", "basics"] {
+        assert!(finds(Lang::En, words), "{words}");
+    }
+    for words in ["", "CLUSTERDOWN The cluster is down", "what is a hash tag", "redis-py"] {
+        assert!(!finds(Lang::En, words), "{words}");
+    }
+    for words in ["초보자", "레디스 클러스터란?", "Redis Cluster가 뭐예요"] {
+        assert!(finds(Lang::Ko, words), "{words}");
+    }
+}
