@@ -5,6 +5,7 @@
 mod answers;
 mod clients;
 mod corrections;
+mod course_text;
 mod part_views;
 mod search;
 mod truncated_history;
