@@ -15,6 +15,10 @@ pub(crate) enum ClientLine {
     Playground(ClientConfig),
 }
 
+fn names_client(word: &str) -> bool {
+    matches!(word, "client" | "option") || ClientConfig::parse(word).is_ok()
+}
+
 impl ClientLine {
     /// Returns `None` for any other line.
     #[inline(never)]
@@ -26,7 +30,7 @@ impl ClientLine {
         Ok(Some(match name {
             "application" => match parse_application(args) {
                 Ok(spec) => ClientLine::Application(spec.config),
-                Err(why) if args.split(' ').any(|it| matches!(it, "client" | "option")) => {
+                Err(why) if args.split_whitespace().any(names_client) => {
                     return Err(invalid(why));
                 }
                 // Released exercises may have any text after the word.
