@@ -1,5 +1,7 @@
 //! The view and the followed key of a part.
 
+mod pictures;
+
 use super::begin;
 use crate::classroom::student;
 use slotlab::say::Lang;
@@ -58,6 +60,18 @@ fn a_wrong_view_block_names_its_line_and_the_nearest_word() {
         "line 9: there is no view \"request\"; did you mean requests?"
     );
     assert_eq!(error("folow: a"), "line 9: there is no name \"folow\"; did you mean follow?");
+    for (block, expected) in [
+        ("hide: slot", "did you mean slots?"),
+        ("controls: nodes promt", "did you mean prompt?"),
+        ("step: last", "\"last\" is not a value of step (masters, slots, draft"),
+        ("highlight: 7001 slot 16384", "from 0 to 16383 after slot, but found \"16384\""),
+    ] {
+        assert!(
+            error(block).starts_with("line 9") && error(block).contains(expected),
+            "{}",
+            error(block)
+        );
+    }
 }
 
 #[test]

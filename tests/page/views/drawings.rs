@@ -2,10 +2,13 @@
 
 use crate::tab::{Tab, assert_has};
 use slotlab::seam::msg::hashing::HashMsg;
+use slotlab::seam::msg::navigation::NavigationMsg;
+use slotlab::seam::msg::paste::PasteMsg;
 use slotlab::seam::page::StageKind;
 use slotlab::seam::view::curve::Point;
 use slotlab::seam::view::diagram::{Diagram, Shape};
 use slotlab::session::Msg;
+use slotlab::sim::Action;
 
 /// Points along a path of straight lines, for each of its parts.
 fn trace(path: &str) -> Vec<Vec<Point>> {
@@ -68,10 +71,72 @@ fn a_request_for_a_vote_is_captioned_as_a_request() {
 fn gossip_is_named_after_the_first_write() {
     let mut tab = Tab::new();
     tab.say("set score 42");
+    tab.session.playback.playing = true;
     for size in SIZES {
         tab.session.page.stage = size;
         assert_has(&tab.labels().join("\n"), "gossip");
     }
+    tab.session.playback.playing = false;
+    assert!(!tab.labels().join("\n").contains("gossip"), "a paused ring has no lines");
+}
+
+#[test]
+fn a_promoted_replica_is_called_new_for_a_minute() {
+    let mut tab = Tab::new();
+    tab.session.page.stage = SIZES[0];
+    tab.kill("7001");
+    for (millis, is_new) in [(20_000, true), (60_000, false)] {
+        tab.navigate(NavigationMsg::View(StageKind::Ring));
+        tab.skip(millis);
+        assert_eq!(tab.labels().contains(&"new master".into()), is_new);
+        assert_eq!(format!("{:?}", tab.show(StageKind::Requests)).contains("new master"), is_new);
+    }
+}
+
+/// Three masters that are named by their addresses, each on its own host.
+fn pasted() -> Tab {
+    let line = |(nth, slots): (usize, &str)| {
+        format!("{nth:040} 10.120.13.1{nth}:6379@16379 master - 0 0 {nth} connected {slots}\n")
+    };
+    let mut tab = Tab::new();
+    tab.send(Msg::Cluster(PasteMsg::Text(
+        (1..).zip(["0-99", "100-199", "200-16383"]).map(line).collect(),
+    )));
+    tab.send(Msg::Cluster(PasteMsg::Open));
+    tab.play(1);
+    tab
+}
+
+#[test]
+fn three_hosts_fit_on_a_phone() {
+    let mut tab = pasted();
+    tab.session.page.stage = SIZES[2];
+    let diagram = tab.show(StageKind::Hosts);
+    assert_eq!(diagram.drop_zones.len(), 3);
+    assert!(diagram.size.0 <= SIZES[2].0, "{:?}", diagram.size);
+}
+
+#[test]
+fn a_node_that_is_named_by_its_address_gets_its_new_one() {
+    let mut tab = pasted();
+    let node = tab.node("10.120.13.11");
+    tab.send(Msg::Act(Action::new_address(&[node], true)));
+    tab.skip(10_000);
+    let address = tab.world().spec().address_of(node).expect("an address").to_string();
+    assert_ne!(address, "10.120.13.11");
+    assert_eq!(tab.node(&address), node);
+}
+
+#[test]
+fn a_redirection_is_written_in_full_on_a_phone() {
+    let mut tab = Tab::new();
+    tab.say("get user:1");
+    tab.skip(100);
+    tab.session.page.stage = (320.0, 480.0);
+    let text = |shape| if let Shape::Text(_, _, text) = shape { text } else { String::new() };
+    let drawn: String = tab.show(StageKind::Requests).shapes.into_iter().map(text).collect();
+    assert_has(&drawn, "MOVED 10778127.0.0.1:7002");
+    assert!(!drawn.contains("MOVED…") && !drawn.contains("127.0.0.1:70…"), "{drawn}");
 }
 
 const SIZES: [(f64, f64); 3] = [(1000.0, 560.0), (860.0, 380.0), (390.0, 380.0)];

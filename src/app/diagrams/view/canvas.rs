@@ -66,10 +66,14 @@ pub(crate) fn line(class: &str, from: Point, to: Point) -> Shape {
 }
 
 pub(crate) fn arrow(class: &str, from: Point, to: Point) -> Shape {
+    Shape::Path(class.into(), arrow_path(from, to))
+}
+
+pub(crate) fn arrow_path(from: Point, to: Point) -> String {
     let base = to.step_to(from, 7.0);
     let (x, y) = ((to.y - base.y) / 2.0, (base.x - to.x) / 2.0);
     let [left, right] = [1.0, -1.0].map(|side| at(base.x + side * x, base.y + side * y).svg());
-    Shape::Path(class.into(), format!("M{}L{1}M{left}L{1}L{right}", from.svg(), to.svg()))
+    format!("M{}L{1}M{left}L{1}L{right}", from.svg(), to.svg())
 }
 
 /// The path data of a rectangle.

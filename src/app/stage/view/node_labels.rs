@@ -20,6 +20,8 @@ use crate::words::Millis;
 /// Rings smaller than this have no room for sentences, in pixels.
 const SPOKEN: f64 = 64.0;
 
+/// Up to so many nodes are all labelled, on a ring of at least this radius that has no keys.
+const ALL_LABELLED: (usize, f64) = (6, 200.0);
 /// For so long a promoted replica is called the new master.
 pub(crate) const NEW_MASTER: Millis = Millis::from_s(60);
 
@@ -257,6 +259,13 @@ impl Speaker<'_> {
     fn is_example(&self) -> bool {
         if let Some(selected) = self.scene.selected {
             return selected == self.member.ix;
+        }
+        let Scene { members, keys, layout, .. } = self.scene;
+        if members.0.len() <= ALL_LABELLED.0
+            && ALL_LABELLED.1 <= layout.ring.radius
+            && keys.is_empty()
+        {
+            return true;
         }
         let first = self.runs.first().and_then(|run| run.owner);
         let replica = || {

@@ -1,9 +1,9 @@
 //! The votes of an election as arrows that stay on the ring, so that a lesson's result shows who decided.
 
 use super::drawing::Stage;
-use super::geometry::{Chord, Point};
 use super::label_layout::{Anchor, LabelLayout, LabelSpot, LabelWords};
 use super::replication_links::Stem;
+use crate::app::diagrams::view::canvas::arrow_path;
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
 use crate::say::{Lang, text, word};
@@ -42,27 +42,26 @@ impl Election {
         let seat = |ix| stage.seats.iter().find(|seat| seat.0 == ix).copied();
         let Some((_, to, radius)) = seat(self.candidate) else { return };
         for (voter, from, from_radius) in self.voters.iter().filter_map(|ix| seat(*ix)) {
-            let chord =
-                Chord::new(from, to, stage.ring.center).trimmed(from_radius + 6.0, radius + 10.0);
-            let (tip, back) = (chord.at(1.0), chord.turn(1.0) - 90.0);
-            let [left, right] =
-                [-26.0, 26.0].map(|turn| tip.polar(back + turn, 11.0)).map(Point::svg);
-            let path = format!("{}M{left}L{}L{right}", chord.path(), tip.svg());
+            // They cross the ring at the candidate's angle, where its failed master is not in the way.
+            let bend = stage.ring.center.toward(to, 0.25);
+            let (start, tip) =
+                (from.step_to(bend, from_radius + 6.0), to.step_to(bend, radius + 10.0));
+            let at = |share| start.toward(bend, share).toward(bend.toward(tip, share), share);
+            let head = arrow_path(tip.step_to(bend, 8.0), tip);
+            let path = format!("M{}Q{} {}{head}", start.svg(), bend.svg(), tip.svg());
             stage.stems.push(Stem { hue: "vote-arrow", path, ends: (from, to) });
             let args = [
                 ("voter", run.name_of(voter).into()),
                 ("candidate", run.name_of(self.candidate).into()),
             ];
-            let says = text(lang, "picture-voted", &args);
-            stage.spoken += &format!(" {says}.");
-            let spots = [0.4, 0.3, 0.5, 0.2, 0.6].map(|it| LabelSpot {
-                at: chord.at(it),
+            stage.spoken += &format!(" {}.", text(lang, "picture-voted", &args));
+            let spots = [0.25, 0.35, 0.15, 0.45, 0.55].map(|it| LabelSpot {
+                at: at(it),
                 anchor: Anchor::Middle,
                 down: 0.5,
             });
-            let long = LabelWords::pill(says, "plain", "").off_ring();
-            let short = LabelWords::pill(word(lang, "picture-vote"), "plain", "");
-            stage.labels.extend([long, short].iter().find_map(|words| layout.place(words, &spots)));
+            let words = LabelWords::pill(word(lang, "picture-vote"), "plain", "");
+            stage.labels.extend(layout.place(&words, &spots));
         }
     }
 }

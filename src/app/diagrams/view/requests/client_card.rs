@@ -215,7 +215,11 @@ pub(super) fn flat(scene: &Scene, out: &mut Drawing, area: Rect) -> Rect {
     let (layer, mut body) = (out.shapes.len(), area.inset(10.0, 2.0));
     let ((kind, name), (key, slot)) = (title(scene), hash(scene).unwrap_or_default());
     let header = body.take(24.0);
-    let name = if name.is_empty() { kind } else { name };
+    let name = if name.is_empty() || scene.cluster.frame.is_lesson && scene.client.is_none() {
+        kind
+    } else {
+        name
+    };
     let key = short_name(&key, 0.3 * header.w);
     out.pair(header, (STRONG, &name), (NOTE, &format!("{key} {slot}")));
     let (mut rows, [first, second]) = (slot_map::rows(scene), slot_map::remarks(scene));

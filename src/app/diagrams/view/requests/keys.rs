@@ -79,7 +79,7 @@ fn row(scene: &Scene, node: ContainerIx, master: ContainerIx, key: Bytes) -> Key
     let both = scene
         .keyspace(node)
         .zip(scene.keyspace(master))
-        .filter(|_| scene.has_diverged(node, master));
+        .filter(|_| scene.has_diverged(node, master) && !scene.state.is_question_open);
     KeyRow {
         value: summary(scene, scene.world, node, &key).unwrap_or_else(|| scene.word(absence)),
         exists: has_key(node),

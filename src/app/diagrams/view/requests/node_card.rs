@@ -57,7 +57,9 @@ pub(super) fn describe(scene: &Scene, node: ContainerIx) -> (String, String, boo
     let role = scene.word(match master {
         _ if scene.hides(Detail::Roles) => "picture-server",
         Some(_) => "requests-replica",
-        None if claim.is_some() && !scene.owns_slots(node) => "requests-old-master",
+        None if claim.is_some() && !scene.owns_slots(node) && !scene.state.is_question_open => {
+            "requests-old-master"
+        }
         None if promoted.is_some() => "requests-new-master",
         None => "master",
     });
@@ -127,7 +129,7 @@ pub(super) fn card(scene: &Scene, out: &mut Drawing, node: ContainerIx, area: Re
     };
     out.rect(&format!("node-card {} {state}", scene.hue(node)), area, 12.0);
     out.cards.push((node, area));
-    let is_narrow = area.w < 130.0;
+    let is_narrow = area.w < 130.0 || scene.cluster.frame.is_lesson && area.w < 180.0;
     let mut body = area.inset(if is_narrow { 5.0 } else { 12.0 }, 2.0);
     let mut header = disc(scene, out, node, body.take(HEADER), 39.0).inset(0.0, 7.0);
     header.w += if is_narrow { 3.0 } else { 8.0 };

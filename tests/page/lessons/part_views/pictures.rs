@@ -1,0 +1,204 @@
+//! What a part's picture shows before and after its answer, also in tables and to a screen reader.
+
+use crate::classroom::student;
+use crate::tab::{Tab, assert_has};
+use slotlab::say::Lang;
+use slotlab::seam::view::curve::Point;
+use slotlab::seam::view::diagram::Shape;
+use slotlab::session::Msg;
+use slotlab::session::class::ClassMsg;
+
+const LAPTOP: (f64, f64) = (848.0, 620.0);
+const PHONE: (f64, f64) = (390.0, 346.0);
+
+/// An exercise in `lab` that begins with `part`.
+fn open(lab: &str, part: &str) -> Tab {
+    let text = format!(
+        "---\ntitle: Pictures\nlab: {lab}\nseed: 1\n---\n## One\n{part}## Two\n```check\n- Done => promotions == 9\n```\n"
+    );
+    let (browser, mut session) = student(&text, "Ada", Lang::En);
+    session.page.stage = LAPTOP;
+    Tab { browser, session }
+}
+
+/// A prediction that runs `lines`, between two `view` blocks.
+fn prediction(before: &str, lines: &[&str], after: &str) -> String {
+    let lines = lines.join("\n> ");
+    format!(
+        "```view\n{before}\n```\n```predict\nWell?\n- Yes => state == ok\n- No => state != ok\n> {lines}\n```\n\
+         ```view\n{after}\n```\n"
+    )
+}
+
+fn answer(tab: &mut Tab) {
+    tab.send(Msg::Class(ClassMsg::Lock));
+    tab.send(Msg::Class(ClassMsg::End));
+}
+
+/// Each text of the diagram with its classes and its place.
+fn texts(tab: &Tab) -> Vec<(String, Point, String)> {
+    let diagram = tab.diagram();
+    let shapes =
+        diagram.shapes.into_iter().chain(diagram.targets.into_iter().flat_map(|it| it.shapes));
+    shapes
+        .filter_map(|it| {
+            if let Shape::Text(class, at, text) = it { Some((class, at, text)) } else { None }
+        })
+        .collect()
+}
+
+fn drawn(tab: &Tab) -> String {
+    texts(tab).into_iter().map(|it| it.2).collect::<Vec<_>>().join("\n")
+}
+
+fn nodes(tab: &Tab) -> Vec<(Point, String)> {
+    texts(tab).into_iter().filter(|it| it.0.contains("mark-name")).map(|it| (it.1, it.2)).collect()
+}
+
+/// All that is drawn, spoken or listed.
+fn everything(tab: &mut Tab) -> String {
+    let view = tab.view();
+    let mut all = match view.diagram {
+        Some(it) => [it.title, it.status, drawn(tab)]
+            .into_iter()
+            .chain(it.targets.into_iter().map(|it| it.label))
+            .collect(),
+        None => [tab.labels(), view.stage.discs.into_iter().map(|it| it.spoken).collect()].concat(),
+    };
+    all.extend(tab.rows());
+    all.join("\n")
+}
+
+fn assert_hidden(tab: &mut Tab, secrets: &[&str]) {
+    let all = everything(tab);
+    secrets.iter().for_each(|secret| assert!(!all.contains(secret), "{secret} in {all}"));
+}
+
+#[test]
+fn the_hashing_steps_show_their_results_after_the_answer() {
+    let before = "view: hash\nfollow: user:1\nkeys: foo\nhide: result";
+    let mut tab = open("tutorial-6", &prediction(before, &["wait 1 s"], "hide: none"));
+    assert_has(&drawn(&tab), "foo\nslot 12182");
+    assert_hidden(&mut tab, &["10778", "7005"]);
+    answer(&mut tab);
+    for size in [LAPTOP, PHONE] {
+        tab.session.page.stage = size;
+        assert_has(&drawn(&tab), "user:1\nslot 10778");
+        assert_has(&everything(&mut tab), "Master: 7002");
+    }
+}
+
+#[test]
+fn in_an_exercise_the_hashing_steps_follow_the_typed_keys() {
+    let mut tab = open(
+        "tutorial-6",
+        "```view\nview: hash\nfollow: foo\n```\n```check\n- Done => promotions == 9\n```\n",
+    );
+    for (line, title) in [
+        ("set {user:1}:a 1", "{user:1}:a is in slot 10778"),
+        ("cluster keyslot bar", "bar is in slot 5061"),
+    ] {
+        tab.say(line);
+        tab.skip(100);
+        assert_eq!(tab.diagram().title, title);
+    }
+    assert_has(&drawn(&tab), "{user:1}:a\nslot 10778");
+}
+
+#[test]
+fn the_ring_fills_with_the_ranges_of_the_typed_create() {
+    let create = "$ redis-cli --cluster create 127.0.0.1:7001 127.0.0.1:7002 127.0.0.1:7003 127.0.0.1:7004 --cluster-yes";
+    let before = "view: create\nonly: 7001 7002 7003 7004";
+    let mut tab = open("by-hand", &prediction(before, &[create, "wait 9 s"], "step: slots"));
+    assert_hidden(&mut tab, &["–", "7005"]);
+    let places = nodes(&tab);
+    answer(&mut tab);
+    assert_has(&drawn(&tab), "4096–8191");
+    assert_eq!(nodes(&tab), places);
+}
+
+#[test]
+fn pairs_are_hidden_until_the_answer_in_every_picture() {
+    for view in ["ring", "hosts", "create\nstep: draft", "create\nstep: final"] {
+        let before = format!("view: {view}\nhide: replication");
+        let mut tab = open("three-hosts", &prediction(&before, &["wait 1 s"], "hide: none"));
+        assert_has(&everything(&mut tab), "host-2b");
+        assert_hidden(&mut tab, &["of host"]);
+        assert!(tab.view().stage.rails.is_empty());
+        answer(&mut tab);
+        assert_has(&everything(&mut tab), "of host-1a");
+    }
+}
+
+#[test]
+fn votes_stay_on_the_ring_and_no_node_moves() {
+    let mut tab = open(
+        "tutorial-6",
+        &prediction("keys: user:1", &["kill 7002", "wait 20 s"], "highlight: 7005"),
+    );
+    let seats = tab.view().stage.seats;
+    assert_has(&tab.labels().join("\n"), "user:1\nslot 10778");
+    assert_hidden(&mut tab, &["vote", "highlighted"]);
+    answer(&mut tab);
+    let stage = tab.view().stage;
+    assert_eq!(stage.seats, seats);
+    assert_has(&stage.spoken, "7003 voted for 7005");
+    assert_eq!(tab.labels().iter().filter(|it| it.contains("vote")).count(), 2);
+    let highlighted = stage.discs.iter().filter(|it| it.class.contains("highlighted"));
+    assert_eq!(highlighted.map(|it| &it.name).collect::<Vec<_>>(), ["7005"]);
+}
+
+#[test]
+fn requests_can_be_drawn_before_slots_and_replicas_are_introduced() {
+    let view = "view: requests\nhide: slots roles\nonly: 7001 7002 7003";
+    let mut tab = open("tutorial-6", &prediction(view, &["$ set user:1 ada", "wait 1 s"], ""));
+    answer(&mut tab);
+    assert_has(&everything(&mut tab), "7002: user:1 \"ada\"");
+    assert_hidden(&mut tab, &["lot", "10778", "MOVED", "master", "eplica", "7005"]);
+}
+
+#[test]
+fn a_lost_write_is_marked_on_its_dead_master_and_no_node_moves() {
+    let lines = [
+        "partition 7002 | 7005",
+        "$ redis-cli -p 7002 set user:1 new",
+        "wait 1 s",
+        "kill 7002",
+        "wait 15 s",
+        "$ redis-cli -p 7005 get user:1",
+        "wait 1 s",
+    ];
+    for size in [LAPTOP, PHONE] {
+        let mut tab = open("tutorial-6", &prediction("view: requests\nfollow: user:1", &lines, ""));
+        tab.session.page.stage = size;
+        let places = nodes(&tab);
+        answer(&mut tab);
+        assert_has(&drawn(&tab), "\"new\"\nlost");
+        assert_eq!(nodes(&tab), places);
+    }
+}
+
+#[test]
+fn only_declared_nodes_are_controls() {
+    for view in ["hosts", "slots", "beliefs", "requests"] {
+        for (controls, count) in [("none", 0), ("nodes", if view == "slots" { 0 } else { 6 })] {
+            let diagram =
+                open("tutorial-6", &format!("```view\nview: {view}\ncontrols: {controls}\n```\n"))
+                    .diagram();
+            assert_eq!(
+                diagram.targets.iter().filter(|it| !it.class.contains("static")).count(),
+                count,
+                "{view}"
+            );
+            assert!(diagram.buttons.is_empty() && diagram.slot_grid.is_none(), "{view}");
+            assert!(!format!("{diagram:?}").contains("cursor"), "{view}");
+        }
+    }
+}
+
+#[test]
+fn a_node_that_never_ran_is_not_called_a_replica() {
+    let tab = open("tutorial-6\nstart: boot", "Text.\n");
+    let discs = tab.view().stage.discs;
+    assert_eq!(discs.iter().find(|it| it.name == "7001").expect("7001").spoken, "7001, down");
+}
