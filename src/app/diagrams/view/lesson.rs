@@ -35,9 +35,14 @@ pub(crate) fn described(text: String, shapes: Vec<Shape>) -> Target {
 fn frame(session: &Session, part: &PartView) -> Frame {
     let plain = super::frame(session);
     let (caption, row) = if plain.is_narrow() { (26.0, 48.0) } else { (56.0, 52.0) };
-    let has_row = match session.stage_kind() {
-        StageKind::Requests => !part.offers(Control::Prompt),
-        kind => kind == StageKind::Beliefs,
+    let has_tools =
+        [Control::Partition, Control::Add, Control::Application].iter().any(|it| part.offers(*it));
+    let (caption, has_row) = match session.stage_kind() {
+        StageKind::Requests => (
+            if has_tools { f64::max(caption, row) } else { caption },
+            !part.offers(Control::Prompt),
+        ),
+        kind => (caption, has_tools || kind == StageKind::Beliefs),
     };
     let height = (session.page.stage.1 - caption - if has_row { row } else { 2.0 }).max(160.0);
     let scale = (plain.width / UNSCALED.0).min(height / UNSCALED.1).max(1.0);
