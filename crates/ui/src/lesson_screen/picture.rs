@@ -20,7 +20,7 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::partition::PartitionNoteView;
 use slotlab_ui_stage::controls::RingControls;
 use slotlab_ui_stage::what_if::WhatIfPanel;
-use slotlab_ui_story::class::{button, client_side};
+use slotlab_ui_story::class::client_side;
 use yew::prelude::*;
 
 pub(super) fn view(props: &ScreenProps, class: &ClassView, screen: &LessonScreenView) -> Html {
@@ -31,10 +31,10 @@ pub(super) fn view(props: &ScreenProps, class: &ClassView, screen: &LessonScreen
         matches!(class.body, TaskView::Ask { .. } | TaskView::Watch { .. } | TaskView::Seen { .. });
     let controls = RingControls::new(screen.has_nodes || parts.stage.drawing, screen.has_slots);
     let is_exercise = matches!(class.body, TaskView::Work { .. });
-    let has_tools = is_exercise || screen.has_views || screen.has_files || parts.what_if.is_some();
+    let has_tools = screen.has_views || screen.has_files || parts.what_if.is_some();
     html! {
         <div class="lesson-picture">
-            if has_tools || parts.diagram.is_none() {
+            if has_tools || is_exercise || parts.diagram.is_none() {
                 <section class={classes!("lesson-caption", has_tools.then_some("has-tools"))} aria-label={word(lang, "lesson-caption")}>
                     { caption(parts, &class.body) }{ tools(parts, screen, on_msg) }
                 </section>
@@ -96,7 +96,6 @@ fn tools(parts: &Parts, screen: &LessonScreenView, on_msg: &Callback<Msg>) -> Ht
     };
     html! {
         <>
-            { for screen.time_button.iter().map(|it| button(it, "btn time-button", on_msg)) }
             if screen.has_all_controls { <UndoButton undo={parts.undo.clone()} {lang} {on_msg} /> }
             if screen.has_views { <ChoiceSelect label={word(lang, "views")} choices={StageKind::ALL.iter().map(choice).collect::<Vec<_>>()} {on_msg} /> }
             if screen.has_files {

@@ -74,7 +74,7 @@ pub fn ClassPanel(props: &ClassPanelProps) -> Html {
                 if let Some(follow_up) = follow_up { <div class="why" id="why" tabindex="-1">{ follow_up }</div> }
             </div>
             <p class="vh" role="status">{ &class.status }</p>
-            { footer(props) }
+            { footer(props, &screen) }
         </section>
     }
 }
@@ -85,7 +85,8 @@ fn skip_to_prompt(event: MouseEvent) {
 }
 
 /// The main button comes first, so that Tab leads to it from the answers.
-fn footer(ClassPanelProps { class, lang, on_msg, .. }: &ClassPanelProps) -> Html {
+fn footer(props: &ClassPanelProps, screen: &LessonScreenView) -> Html {
+    let ClassPanelProps { class, lang, on_msg, .. } = props;
     let back = class.back.as_ref();
     let label = back.map_or_else(|| word(*lang, "lesson-previous"), |it| it.label.clone());
     html! {
@@ -98,7 +99,10 @@ fn footer(ClassPanelProps { class, lang, on_msg, .. }: &ClassPanelProps) -> Html
             <button class="btn previous" aria-label={label.clone()} title={label} disabled={back.is_none()} onclick={press(back, on_msg)}>
                 <IconView icon={Icon::Down} />
             </button>
-            <div class="other-ways">{ for class.side.iter().map(|it| button(it, "btn bare", on_msg)) }</div>
+            <div class="other-ways">
+                if let Some(it) = &screen.time_button { { button(it, "btn bare time-button", on_msg) } }
+                <>{ for class.side.iter().map(|it| button(it, "btn bare", on_msg)) }</>
+            </div>
         </div>
     }
 }
@@ -108,8 +112,7 @@ fn press(button: Option<&Button>, on_msg: &Callback<Msg>) -> Callback<MouseEvent
     sometimes(on_msg, move |_: MouseEvent| msg.clone())
 }
 
-#[doc(hidden)]
-pub fn button(button: &Button, class: &'static str, on_msg: &Callback<Msg>) -> Html {
+fn button(button: &Button, class: &'static str, on_msg: &Callback<Msg>) -> Html {
     html! { <button {class} aria-disabled={(!button.works).then_some("true")} onclick={press(Some(button), on_msg)}>{ &button.label }</button> }
 }
 
