@@ -115,12 +115,12 @@ test('a screen reader finds its way in lessons', async ({ open: opener }) => {
   await page.locator('.chapters-all .lesson-card', { hasText: 'Two masters' }).click();
   await page.getByRole('radio').first().waitFor();
   await look('a question');
-  await page.getByRole('button', { name: 'Watch without predicting' }).click();
+  await page.getByRole('button', { name: 'Just watch' }).click();
   await page.getByRole('button', { name: 'To the end' }).click();
   await page.locator('.was').waitFor();
   await look('what happened');
   await page.getByRole('button', { name: 'Skip for now' }).click();
-  await page.locator('.hints button').click();
+  await page.getByRole('button', { name: 'Show a hint' }).click();
   await look('an exercise');
   check(!found.length, found.join('\n'));
 });

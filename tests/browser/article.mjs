@@ -56,13 +56,14 @@ test('on a slide a lab waits for its turn, and keys and wheel stay the deck’s'
   await lab.getByRole('radio').first().waitFor();
   await page.keyboard.press('ArrowRight');
   check(await page.locator('output').textContent() === '2', 'the lab took the keys');
-  // The timeline, which zooms by the wheel elsewhere, is there once the question is answered.
-  await lab.getByRole('radio').first().check();
-  await lab.getByRole('button', { name: 'Lock in and run' }).click();
-  await lab.locator('.track').hover();
-  const before = await page.evaluate(() => scrollY);
-  await page.mouse.wheel(0, 200);
-  await page.waitForFunction((was) => scrollY > was, before);
+  // Elsewhere, the timeline zooms by the wheel.
+  const other = await article(open, `${script}<slotlab-lab script="set a 1"></slotlab-lab><svg height="2000"></svg>`);
+  for (const [deck, target] of [[page, lab.locator('.lesson-text')], [other, labs(other, 1)[0].locator('.track')]]) {
+    await target.hover();
+    const before = await deck.evaluate(() => scrollY);
+    await deck.mouse.wheel(0, 200);
+    await deck.waitForFunction((was) => scrollY > was, before);
+  }
 });
 
 test('whatever an article sends, the lab answers with a sentence and goes on', async ({ open }) => {

@@ -25,7 +25,7 @@ const link = `#assignment=1.${deflateSync(JSON.stringify(assignment)).toString('
 
 async function solve(page, title) {
   await page.locator('#lesson-title', { hasText: title }).waitFor();
-  await page.locator('.class > .do button').click();
+  await page.locator('.before > .do button').click();
   await page.locator('.solved').waitFor();
 }
 
@@ -57,13 +57,13 @@ test('a student does an assignment in any order, comes back to it, and hands it 
 
   await button(page, 'Begin: Last key').click();
   await solve(page, 'Last key');
-  await isUsable(page, '.assignment-nav');
+  await isUsable(page, '.lesson-header');
   await button(page, 'Next exercise: First key').click();
-  await page.locator('.assignment-nav', { hasText: 'Exercise 1 of 3' }).waitFor();
+  await page.locator('.lesson-header', { hasText: 'Exercise 1 of 3' }).waitFor();
   await page.reload();
   await page.locator('#first').waitFor({ state: 'detached' });
   await solve(page, 'First key');
-  await button(page, 'Back to the assignment').click();
+  await page.getByTitle('Back to the assignment').click();
   await hasStates(page, 'solved, not started, solved');
 
   const tab = await page.context().newPage();

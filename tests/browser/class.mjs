@@ -24,14 +24,14 @@ test('what a student hands in is played again by the teacher', async ({ open }) 
   await student.getByLabel('Your name, as your teacher knows it').fill('Ada', minute);
   await student.keyboard.press('Enter');
   await student.getByRole('radio').nth(2).check(minute);
-  await button(student, 'Lock in and run').click();
+  await button(student, 'Kill both and see').click();
   await button(student, 'To the end').click(minute);
   await button(student, 'Skip for now').click(minute);
-  for (const hint of ['Hint', 'Steps', 'Solution']) await student.locator('.hints button', { hasText: hint }).click();
+  for (const hint of ['Show a hint', 'Show the steps', 'Show the solution']) await button(student, hint).click();
   await student.locator('.hints .do button', { hasText: 'start 7001' }).click();
   await student.locator('.solved').waitFor(minute);
   await button(student, 'Next: What if they fail seconds apart?').click();
-  await button(student, 'Watch without predicting').click(minute);
+  await button(student, 'Just watch').click(minute);
   await button(student, 'To the end').click(minute);
   await button(student, 'Hand in').click(minute);
   const hand = await student.getByLabel('Link to hand in').inputValue();
@@ -91,10 +91,11 @@ test('a class is led through a question by a remote control, and is told nothing
   await page.locator('.moments li').waitFor({ state: 'detached', ...minute });
 
   // A pointer meets what it points at, although all is drawn larger.
-  await page.getByRole('button', { name: /^Partition/ }).click();
+  await button(page, 'Next: Bring every slot back').click();
+  await page.waitForFunction(() => document.querySelector('.stage-svg').clientHeight === document.querySelector('.stage').clientHeight);
   const node = await page.locator('[data-node="7003"]').boundingBox();
   await page.mouse.click(node.x + node.width / 2, node.y + node.height / 2);
-  await page.locator('[data-node="7003"][aria-pressed="true"]').waitFor({ state: 'attached', ...minute });
+  await page.locator('.menu', { hasText: '7003' }).waitFor(minute);
 });
 
 test('who comes by the link of an exercise types their name at once', async ({ open }) => {
@@ -113,12 +114,11 @@ test('a student who skipped the task is led back to it from the hand-in', async 
   const page = await open({ viewport: phone, path: '#exercise=spare' });
   await page.getByLabel('Your name, as your teacher knows it').fill('Ada', minute);
   await page.keyboard.press('Enter');
-  for (const name of ['Watch without predicting', 'To the end', 'Next: No replica migrates', 'Skip for now']) {
+  for (const name of ['Just watch', 'To the end', 'Next: No replica migrates', 'Skip for now']) {
     await button(page, name).click(minute);
   }
-  const circle = button(page, 'No replica migrates (skipped, not solved)');
-  check(await circle.textContent() === '2', 'it has its number, and no tick');
-  for (const name of ['Watch without predicting', 'To the end', 'Hand in', 'Go back and solve it: No replica migrates']) {
+  await page.locator('.parts .skipped', { hasText: 'No replica migrates (skipped, not solved)' }).waitFor({ state: 'attached' });
+  for (const name of ['Just watch', 'To the end', 'Hand in', 'Go back and solve it: No replica migrates']) {
     await button(page, name).click(minute);
   }
   await page.locator('#lesson-title:focus', { hasText: 'No replica migrates' }).waitFor();

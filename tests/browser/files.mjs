@@ -93,7 +93,7 @@ test('all of a thousand chosen files are read, and a download has its own media 
   await student.getByRole('dialog').getByRole('textbox').fill('Ada');
   await student.keyboard.press('Enter');
   await student.getByRole('radio').first().check();
-  const steps = ['Lock in and run', 'To the end', 'Skip for now', 'Skip for now', 'Watch without predicting', 'To the end', 'Hand in'];
+  const steps = ['Kill both and see', 'To the end', 'Skip for now', 'Skip for now', 'Just watch', 'To the end', 'Hand in'];
   for (const name of steps) await student.getByRole('button', { name, exact: true }).click();
   await student.getByRole('dialog').getByRole('button', { name: /file/i }).click();
   const type = await student.evaluate(() => globalThis.saved);

@@ -1,8 +1,9 @@
 // Lessons: found by an error message, gone through by keyboard, and one's own lab is there again afterwards.
 
-import { readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { check, needsChromium, phone, test } from './harness.mjs';
-import { leave, say } from './learner.mjs';
+import { button, leave, node, nodeIs, press, say } from './learner.mjs';
+import { MAX_CONTROLS, controls, fromMore, outOfView, skipToResult } from './lesson-screen.mjs';
 
 const minute = { timeout: 60_000 };
 const name = (text) => ({ name: text, ...minute });
@@ -20,8 +21,9 @@ test('who pastes an error is led to its lesson, guesses by keyboard, and sees wh
   const found = page.locator('.map-search .lesson-card', { hasText: 'Two masters down at once' });
   await found.click();
   await page.getByRole('heading', name('Two at the same moment')).waitFor(minute);
-  const lock = page.getByRole('button', { name: 'Lock in and run' });
-  check(await lock.getAttribute('aria-disabled') === 'true', 'a guess comes first');
+  await page.locator('#lesson-title:focus').waitFor();
+  await button(page, 'Just watch').waitFor();
+  check(await node(page, '7001').getAttribute('role') === 'img', 'a node is a control');
   await page.keyboard.press('2');
   check(await page.getByRole('radio').nth(1).isChecked(), 'a number does nothing from the heading');
   await page.getByRole('radio').first().focus();
@@ -29,18 +31,24 @@ test('who pastes an error is led to its lesson, guesses by keyboard, and sees wh
   check(await page.getByRole('radio').nth(2).isChecked(), 'the third answer is chosen');
   await page.keyboard.press('Enter');
   await page.getByRole('button', name('To the end')).click();
-  const pair = page.locator('.pair');
-  await page.locator('.was').waitFor(minute);
-  check((await pair.textContent()).includes('None of them'), await pair.textContent());
-  await page.locator('.moments button').first().click();
+  await page.locator('.was', { hasText: 'None of them' }).getByText('As you predicted').waitFor();
+  await page.locator('.moment').first().click();
+  await page.locator('.moment[aria-pressed=true]').waitFor();
+  await button(page, 'Again').click();
+  await page.locator('.is-watching').waitFor();
+  await skipToResult(page);
   const next = page.getByRole('button', name('Next: Bring every slot back'));
   check(await next.count() === 0, 'no question is passed unseen');
   await page.getByRole('button', name('Answer one more question')).click();
-  await page.locator('.why').getByRole('radio').last().check();
-  await page.locator('#why-says').waitFor(minute);
+  await page.locator('#why:focus').waitFor();
+  for (const key of ['Tab', 'ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
+  check(await page.getByRole('radio').last().isChecked(), 'arrows do not select');
+  check(await page.locator('#why-says').count() === 0, 'an arrow has submitted the answer');
+  await page.keyboard.press('Enter');
+  await page.locator('#why-says', { hasText: 'Yes.' }).waitFor(minute);
   await next.click();
   await page.getByText('All slots are served').waitFor(minute);
-  await page.getByRole('button', { name: 'Back to my lab' }).click();
+  await fromMore(page, 'Back to my lab');
   await page.locator('.class').waitFor({ state: 'detached', ...minute });
   await page.locator('#labs').waitFor(minute);
 });
@@ -50,7 +58,7 @@ test('what takes a moment only is watched to its end, too', async ({ open: visit
   await open(page);
   await page.locator('.lesson-card', { hasText: 'Read from a replica' }).first().click();
   await page.getByRole('radio').first().check({ timeout: 60_000 });
-  await page.getByRole('button', { name: 'Lock in and run' }).click();
+  await page.locator('#lesson-main').click();
   await page.locator('.was').waitFor(minute);
 });
 
@@ -79,7 +87,7 @@ test('on a phone a lesson shows the cluster and the question', async ({ open: vi
   await page.getByRole('button', { name: '학습' }).click();
   await page.locator('.lesson-card', { hasText: '마스터 둘이 동시에 꺼지면' }).first().click();
   await page.getByRole('radio').first().waitFor({ state: 'attached', ...minute });
-  const wide = await page.evaluate(() => document.querySelector('.lead').scrollWidth - innerWidth);
+  const wide = await page.evaluate(() => document.querySelector('.lesson-text').scrollWidth - innerWidth);
   check(wide <= 0, `the text is ${wide} pixels too wide`);
 });
 
@@ -93,47 +101,118 @@ async function reach(page, which, key) {
 }
 
 const everyLesson = process.env.SLOTLAB_LESSONS === 'all';
-const lessons = readdirSync(new URL('../../www/lessons/en', import.meta.url)).map((file) => file.replace('.md', ''));
+const lessons = readdirSync(new URL('../../www/lessons/en', import.meta.url))
+  .map((file) => file.replace('.md', '')).filter((id) => id !== 'course');
+const laptop = { width: 1280, height: 720 };
+
+/**
+ * Checks in both windows that the question fits, that the main button has not moved, and that there are few controls.
+ * @param {import('@playwright/test').Page} page
+ * @param {Map<object, string>} places Where the main button was first seen in each window.
+ */
+async function checkLayout(page, places) {
+  for (const viewport of [phone, laptop]) {
+    await page.setViewportSize(viewport);
+    const at = `${await page.textContent('#lesson-title')} at ${viewport.width} px`;
+    const [hidden, all] = [await outOfView(page), await controls(page)];
+    check(hidden.length === 0, `${at}: out of view: ${hidden.join(' | ')}`);
+    // Outside an embed, the lesson's title is one more.
+    check(all.length + 1 <= MAX_CONTROLS, `${at}: too many controls: ${all.join(' | ')}`);
+    const place = JSON.stringify(await page.locator('#lesson-main').boundingBox());
+    check(place === (places.get(viewport) ?? place), `${at}: the main button has moved`);
+    places.set(viewport, place);
+  }
+}
+
 for (const lesson of everyLesson ? lessons : ['two-masters']) {
-  for (const lang of everyLesson ? ['en', 'ko'] : ['ko']) {
-    test(`by Tab alone through every question and hint of ${lesson} in ${lang}`, async ({ open: visit }) => {
+  for (const lang of ['en', 'ko']) {
+    test(`every question of ${lesson} fits in ${lang}, and Tab leads through them and the hints`, async ({ open: visit }) => {
       needsChromium('Tab that comes round again, and does not leave for the address bar');
-      const page = await visit({ path: `?embed&lesson=${lesson}&lang=${lang}` });
+      const page = await visit({ path: `?embed&lesson=${lesson}&lang=${lang}`, viewport: laptop, reducedMotion: 'reduce' });
       await page.locator('.class').waitFor();
       const there = (which) => page.locator(which).count();
-      const UNANSWERED = '.choices:not(:has(:checked)) input';
-      let [answers, hints] = [0, 0];
-      for (let acts = 0; await there('.class') && !await there('.dialog'); acts += 1) {
-        check(acts < 60, 'it does not end');
-        const isLast = await there('.parts li:last-child[aria-current]');
-        if (await there(UNANSWERED)) {
-          await reach(page, UNANSWERED, 'Space');
-          answers += 1;
-        } else if (await there('.hints button.row')) {
-          await reach(page, '.hints button.row', 'Enter');
-          hints += 1;
-        } else if (isLast && !await there('.class > .choices, .pair:not(#happened)')) {
-          break;
-        } else {
-          if (await there('.hints .do button')) await reach(page, '.hints .do button', 'Enter');
-          await reach(page, '.class .on > :nth-last-child(1 of :not([aria-disabled]))', 'Enter');
+      const pressMain = () => reach(page, '#lesson-main', 'Enter');
+      const places = new Map();
+      const parts = readFileSync(new URL(`../../www/lessons/${lang}/${lesson}.md`, import.meta.url), 'utf8').split(/^## /m).slice(1);
+      const answer = async () => {
+        await reach(page, '.choices input', 'Space');
+        await checkLayout(page, places);
+        await page.keyboard.press('Enter');
+      };
+      for (const [index, part] of parts.entries()) {
+        if (index > 0) {
+          await pressMain();
+          await page.locator('#lesson-title:focus', { hasText: part.split('\n')[0] }).waitFor();
+        }
+        if (part.includes('```predict')) {
+          await answer();
+          await skipToResult(page);
+        }
+        await checkLayout(page, places);
+        const hasFollowUp = part.includes('```why');
+        if (part.includes('```check')) {
+          const hints = part.match(/^```(hint|solution)/gm).length;
+          for (let shown = 0; shown < hints; shown += 1) await pressMain();
+          check(await there('.hints > li') === hints, 'a hint is missing');
+          await reach(page, '.hints .do button', 'Shift');
+          if (hasFollowUp) await runSolution(page);
+        }
+        if (hasFollowUp) {
+          if (!await there('#why')) await pressMain();
+          await answer();
+          await page.locator('#why-says').waitFor();
         }
       }
-      check(answers > 1 && hints > 2, `${answers} answers, ${hints} hints`);
     });
   }
 }
 
-test('a command in a sentence is finished at the prompt', async ({ open }) => {
-  const page = await open({ path: '?embed&lesson=how-long&start=now' });
-  await page.getByRole('radio').first().check(minute);
-  for (const label of ['Lock in and run', 'To the end', 'Next: Stay below four seconds']) {
-    await page.getByRole('button', name(label)).click();
+/**
+ * Runs the lines of the open solution.
+ * @param {import('@playwright/test').Page} page
+ */
+async function runSolution(page) {
+  for (const line of await page.locator('.hints .do button').all()) await line.click();
+  await page.locator('.solved').waitFor();
+}
+
+test('a moment opens in the playground, and the lesson continues where it was', async ({ open: visit }) => {
+  const page = await visit();
+  await open(page);
+  await page.locator('.lesson-card', { hasText: 'Two masters down at once' }).first().click();
+  await button(page, 'Just watch').click();
+  await skipToResult(page);
+  for (const goBack of [() => button(page, 'Back to the lesson').click(), () => page.goBack()]) {
+    await button(page, 'Open in playground').click();
+    await page.locator('#labs', { hasText: 'Two masters down at once' }).waitFor();
+    await page.waitForFunction(() => document.querySelector('.stage-svg').clientHeight === document.querySelector('.stage').clientHeight);
+    await nodeIs(page, '7001', 'off');
+    await press(page, '7003', 'k');
+    await nodeIs(page, '7003', 'off');
+    await goBack();
+    await page.locator('.was', { hasText: 'None of them' }).waitFor();
+    check(await page.locator('[data-node="7003"].off').count() === 0, 'the copy has changed the lesson');
   }
+  await fromMore(page, 'Show as a table');
+  await page.locator('.stage table').first().waitFor();
+  await fromMore(page, 'Do this part again');
+  await button(page, 'Just watch').waitFor();
+});
+
+test('a command in a sentence is finished at the prompt', async ({ open: visit }) => {
+  const command = 'redis-cli --cluster call 127.0.0.1:7001 config set cluster-node-timeout';
+  const file = ['---', 'title: T', '---', '## T', `Use \`${command}\`.`, '', '```check', '- Short => node_timeout < 2 s', '```', ''];
+  const teacher = await visit();
+  await button(teacher, 'For teachers').click();
+  await teacher.getByLabel(/^Hand-ins/).fill(file.join('\n'));
+  await button(teacher, 'Add').click();
+  const page = await visit({ path: await teacher.getByLabel('Link to hand out').inputValue() });
+  await page.locator('#student').fill('Ada');
+  await page.keyboard.press('Enter');
   await page.locator('.prose .command').click();
   await page.keyboard.type('1500');
   const line = await page.inputValue('#cli');
-  check(line.endsWith('cluster-node-timeout 1500'), line);
+  check(line === `${command} 1500`, line);
 });
 
 test('an unfinished exercise continues in a new tab', async ({ open: visit }) => {
@@ -144,9 +223,10 @@ test('an unfinished exercise continues in a new tab', async ({ open: visit }) =>
   const page = await visit();
   await enter(page);
   await page.getByRole('radio').nth(1).check();
-  await page.getByRole('button', { name: 'Lock in and run' }).click();
+  await page.locator('#lesson-main').click();
   await page.getByRole('button', { name: 'Next: Keep three keys together' }).click();
   await say(page, 'mset {a}1 1 {a}2 2', 'OK');
+  await page.getByText('2 of 3 keys in one slot').waitFor();
   await page.evaluate(leave);
   const later = await visit({ storageState: await page.context().storageState() });
   await page.close();

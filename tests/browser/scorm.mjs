@@ -87,9 +87,9 @@ test('a learning system keeps each step, resumes it in a new browser, and hears 
   await lab.getByRole('radio').nth(2).check(minute);
   check(await kept('core.lesson_status') === 'incomplete', await kept('core.lesson_status'));
   check(await lab.getByText('not saved').count() === 0, 'it says that work is not saved');
-  await step(lab.getByRole('button', { name: 'Lock in and run' }));
+  await step(lab.getByRole('button', { name: 'Kill both and see' }));
   await reopen();
-  for (const hint of ['Hint', 'Steps', 'Solution']) await step(lab.locator('.hints button', { hasText: hint }));
+  for (const hint of ['Show a hint', 'Show the steps', 'Show the solution']) await step(lab.getByRole('button', { name: hint }));
   await reopen();
   await lab.locator('.hints .do button', { hasText: 'start 7001' }).click(minute);
   await lab.locator('.solved').waitFor(minute);

@@ -416,7 +416,8 @@ fn a_goal_that_was_missed_says_by_how_much() {
     for step in [ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
         browser.send(&mut session, Msg::Class(step));
     }
-    assert_eq!(misses(&session), "");
+    assert!(misses(&session).starts_with("0 of 1 replica promoted"), "{}", misses(&session));
+    assert!(!misses(&session).contains("too long"));
     does(&mut browser, &mut session, &["kill 7002"]);
     browser.send(&mut session, Msg::Class(ClassMsg::Do(LessonLine::Wait(15_000_000))));
     assert!(misses(&session).contains("s, which is too long"), "{}", misses(&session));

@@ -7,6 +7,7 @@ mod clients;
 mod corrections;
 mod course_text;
 mod part_views;
+mod screen;
 mod search;
 mod truncated_history;
 mod unfinished;
