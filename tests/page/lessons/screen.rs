@@ -46,7 +46,9 @@ fn every_check_reports_its_progress_in_words() {
     };
     let others = ["answered ASK", "used HEAL", "1 < promotions", "state == down within 9 s"];
     let checks: Vec<String> = TABLE.iter().map(unmet).chain(others.map(String::from)).collect();
-    for (lang, checks) in Lang::ALL.into_iter().flat_map(|it| checks.chunks(8).map(move |c| (it, c))) {
+    for (lang, checks) in
+        Lang::ALL.into_iter().flat_map(|it| checks.chunks(8).map(move |c| (it, c)))
+    {
         let lines: String = checks.iter().map(|it| format!("- Goal => {it}\n")).collect();
         let texts = progress(&exercise(lang, &lines).1);
         assert_eq!(texts.len(), checks.len());
@@ -67,7 +69,8 @@ fn a_count_is_reported_with_its_target() {
 
 #[test]
 fn the_main_button_restarts_an_exercise_that_can_no_longer_be_solved() {
-    let (mut browser, mut session) = exercise(Lang::En, "- A => masters == 4\n! B => never CROSSSLOT");
+    let (mut browser, mut session) =
+        exercise(Lang::En, "- A => masters == 4\n! B => never CROSSSLOT");
     does(&mut browser, &mut session, &["$ mget a b"]);
     assert_eq!(progress(&session)[1], "Some command got the reply CROSSSLOT");
     assert_eq!(press_main(&mut browser, &mut session), "Do this part again");

@@ -15,6 +15,7 @@ use slotlab_seam::view::outline::Outline;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_story::course::CourseHeader;
 use yew::prelude::*;
 
 pub(super) fn view(
@@ -27,9 +28,13 @@ pub(super) fn view(
     html! {
         <header class="lesson-header">
             <div class="brand"><Logo /><h1 class="name">{ say("brand") }</h1></div>
-            { position(parts, class, on_msg) }
-            <span class="grow" />
-            <span class="lesson-step">{ &extra.lesson.step }</span>
+            if extra.course.header.is_some() {
+                <CourseHeader lang={parts.outline.lang} {on_msg} />
+            } else {
+                { position(parts, class, on_msg) }
+                <span class="grow" />
+                <span class="lesson-step">{ &extra.lesson.step }</span>
+            }
             <button class="btn bare to-playground" onclick={on_msg.reform(|_| LessonMsg::OpenInPlayground.into())}>
                 <IconView icon={Icon::Window} /><span>{ say("lesson-open-playground") }</span>
             </button>
@@ -109,7 +114,7 @@ pub(super) fn LessonMenu(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Htm
             } else if !is_only_lesson(&parts.outline) {
                 { row(Icon::Left, "lesson-back", Msg::Class(ClassMsg::Leave)) }
             }
-            if !steps.is_empty() { <h3>{ word(lang, "lesson-parts") }</h3>{ for steps } }
+            if !steps.is_empty() && extra.course.header.is_none() { <h3>{ word(lang, "lesson-parts") }</h3>{ for steps } }
         </DialogFrame>
     }
 }

@@ -1,7 +1,7 @@
 //! The buttons below a lesson's text. There is always a main button, so that it never moves.
 
 use super::{Button, Draw, checks};
-use crate::app::lessons::view::assignment;
+use crate::app::lessons::view::{assignment, steps};
 use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::say::text;
 use crate::seam::msg::Msg;
@@ -21,13 +21,16 @@ impl Draw<'_> {
             .unwrap_or_else(|| self.step_button("hand-in", ClassMsg::HandIn))
     }
     fn is_last(&self) -> bool {
-        self.at.part + 1 == self.lesson.parts.len()
+        self.at.part + 1 == self.lesson.parts.len() && !self.is_in_course()
     }
     fn has_seen_hand_in(&self) -> bool {
-        self.session.given().is_some_and(|given| given.was_at_end)
+        self.session.given().is_some_and(|given| given.was_at_end) && !self.is_in_course()
     }
 
     fn next(&self) -> Button {
+        if let Some(next) = steps::next(self.session) {
+            return next;
+        }
         match self.lesson.parts.get(self.at.part + 1) {
             Some(part) => Button {
                 label: text(self.lang, "lesson-next", &[("title", part.title.as_str().into())]),
@@ -43,7 +46,7 @@ impl Draw<'_> {
         if let Some(presented) = &self.at.presented {
             return self.back_on_wall(presented);
         }
-        Some(self.step_button("lesson-previous", ClassMsg::Part(self.at.part.checked_sub(1)?)))
+        Some(self.button("lesson-previous", steps::back(self.session)?))
     }
 
     /// The main button, and the others.
@@ -118,6 +121,9 @@ impl Draw<'_> {
     }
 
     fn after_task(&self) -> (Button, Vec<Button>) {
+        if self.is_in_course() {
+            return (self.next(), Vec::new());
+        }
         let has_returned = self.at.stage == PartPhase::Solved && !self.is_last();
         // A student finds skipped exercises in the hand-in.
         match self.skipped().filter(|_| self.is_at_end() && self.session.given().is_none()) {

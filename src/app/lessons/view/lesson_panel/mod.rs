@@ -41,12 +41,12 @@ pub fn draw(session: &Session) -> Option<ClassView> {
     let mut before = view.prose(When::Begin).pieces(&part.before, at.why);
     let mut labels = session.class.part_view()?.buttons.into_iter();
     prose::label_buttons(&mut before, &mut labels);
-    if part.begin.contains(&LessonLine::Again) {
+    if part.begin.contains(&LessonLine::Again) && !view.is_in_course() {
         before.insert(0, PieceView::Text(Rich::marked(&view.say("lesson-anew"))));
     }
     let mut after = if over { after.pieces(&part.after, at.why) } else { Vec::new() };
     prose::label_buttons(&mut after, &mut labels);
-    let is_alone = session.given().is_none() && at.presented.is_none();
+    let is_alone = session.given().is_none() && at.presented.is_none() && !view.is_in_course();
     if over && is_alone && view.is_at_end() && !view.asks_why() {
         let id = if view.skipped().is_some() { "lesson-end-skipped" } else { "lesson-end" };
         after.push(PieceView::Text(Rich::marked(&view.say(id))));
@@ -91,6 +91,9 @@ impl Draw<'_> {
             at,
             part: lesson.parts.get(at.part)?,
         })
+    }
+    fn is_in_course(&self) -> bool {
+        self.session.class.course_step().is_some()
     }
     fn say(&self, id: &str) -> String {
         word(self.lang, id)

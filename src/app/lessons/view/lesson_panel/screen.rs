@@ -2,6 +2,7 @@
 
 use super::{Button, ClassView, Draw, MomentLink, TaskView};
 use crate::app::Session;
+use crate::app::lessons::view::steps;
 use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::app::view::View;
 use crate::app::view::build::build;
@@ -64,7 +65,8 @@ impl Draw<'_> {
     fn screen(&self, class: &ClassView, view: &View) -> LessonScreenView {
         let state = &self.session.class;
         let part = state.part_view().unwrap_or_default();
-        let (nth, of) = (self.at.part + 1, self.lesson.parts.len());
+        let (nth, of) =
+            steps::position(self.session).unwrap_or((self.at.part + 1, self.lesson.parts.len()));
         build!(LessonScreenView {
             step: text(self.lang, "lesson-step", &[("nth", nth.into()), ("of", of.into())]),
             prediction: self.prediction(),
