@@ -11,6 +11,8 @@ import { withPalette } from './palette.mjs';
 /** Embed attributes for the guide's first failover. */
 const FAILOVER = 'lab="tutorial-6" script="set score 42; wait 1 s; kill 7001; wait 11 s" at="12"';
 
+const LAPTOP = { width: 1280, height: 720 };
+
 const ARTICLE = `<main style="width: 720px; margin: 32px auto; font: 17px serif">
   <h1>What happens when a master fails</h1>
   <p>Redis Cluster keeps your keys on several masters. Try it yourself:</p>
@@ -19,6 +21,13 @@ const ARTICLE = `<main style="width: 720px; margin: 32px auto; font: 17px serif"
 
 /** @type {Record<string, (page: Page) => Promise<Buffer>>} The contents of each file, by its name. */
 export const SCENES = {
+  async 'start.png'(page) {
+    await page.setViewportSize(LAPTOP);
+    await page.goto(address);
+    await ready(page);
+    return screenshot(page);
+  },
+
   async 'hashing.png'(page) {
     await page.goto(`${address}?topic=hash&key={user42}:cart`);
     await page.locator('#hash-slot').waitFor();
@@ -34,6 +43,7 @@ export const SCENES = {
   async 'replicas.png'(page) {
     await page.goto(address);
     await ready(page);
+    await button(page, 'All tools').click();
     await tab(page, 'docker compose');
     await page.getByRole('button', { name: /^Why\? Adding replica/ }).first().click();
     await page.getByRole('button', { name: 'Anti-affinity' }).first().click();
@@ -98,13 +108,14 @@ async function openArticle(page, body) {
 }
 
 /**
- * Opens the whole page at the moment that an embed with these attributes shows.
+ * Opens the whole page, with all tools, at the moment that an embed with these attributes shows.
  * @param {Page} page
  * @param {string} attributes
  */
 async function openRun(page, attributes) {
   await page.goto(await openArticle(page, `<slotlab-lab ${attributes} start="now"></slotlab-lab>`));
   await page.getByText('You opened a shared lab').locator('..').getByRole('button').click();
+  await button(page, 'All tools').click();
 }
 
 /**

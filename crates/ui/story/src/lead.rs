@@ -9,7 +9,7 @@ use crate::icon::{Icon, IconView};
 use crate::partition::PartitionNoteView;
 use crate::shared::Shared;
 use crate::status::Status;
-use crate::steps::{NextStep, StepsList};
+use crate::steps::{NextStep, StepsList, tour_result};
 use crate::story_card::StoryCardView;
 use crate::telling::TellingView;
 use crate::{application, browser};
@@ -147,10 +147,10 @@ fn narration(props: &LeadProps, extra: &ExtraParts) -> Html {
                 { for props.pace.map(|pace| pace_buttons(pace, extra.playground.is_none(), *lang, on_msg)) }
             } else if card.is_some() {
                 <StoryCardView {card} lang={*lang} {on_msg} />
-                { next_step(steps, *lang, on_msg) }
+                { next_step(steps, extra, *lang, on_msg) }
             } else if let Some(note) = &**partition {
                 <PartitionNoteView note={note.clone()} {on_msg} />
-                { next_step(steps, *lang, on_msg) }
+                { next_step(steps, extra, *lang, on_msg) }
             } else if let (Some(steps), None) = (&**steps, &**advice) {
                 <StepsList steps={steps.clone()} lang={*lang} {on_msg} />
             }
@@ -167,10 +167,18 @@ fn back_to_assignment(lang: Lang, on_msg: &Callback<Msg>) -> Html {
 }
 
 /// Whoever goes through steps goes on, whatever else is told.
-fn next_step(steps: &Option<StepsView>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    match steps.as_ref().filter(|steps| steps.goes_on) {
-        Some(steps) => html! { <NextStep steps={steps.clone()} {lang} {on_msg} /> },
-        None => html! {},
+fn next_step(
+    steps: &Option<StepsView>,
+    extra: &ExtraParts,
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+) -> Html {
+    match steps {
+        Some(steps) if steps.goes_on => {
+            html! { <NextStep steps={steps.clone()} {lang} {on_msg} /> }
+        }
+        Some(steps) if extra.playground.iter().any(|it| it.is_first_tour) => tour_result(steps),
+        _ => html! {},
     }
 }
 

@@ -91,6 +91,16 @@ pub fn NextStep(NextStepProps { steps, lang, on_msg }: &NextStepProps) -> Html {
     }
 }
 
+/// One line below a summary: what the first tour's button is for, or what came of it.
+pub(crate) fn tour_result(steps: &StepsView) -> Html {
+    let next = steps.steps.iter().find(|step| step.stands == StepStatus::Current);
+    html! {
+        <p class="tour-result" id="next-step" role="status">
+            if let Some(step) = next { { &step.says } } else { <RichText text={steps.says.clone()} /> }
+        </p>
+    }
+}
+
 fn step_view(step: &Step, nth: usize, lang: Lang, inline: Option<&Callback<Msg>>) -> Html {
     let class = match step.stands {
         StepStatus::Done => "done",
