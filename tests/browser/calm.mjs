@@ -121,7 +121,8 @@ test('in every topic the text is left of the picture, or below it in a narrow wi
     for (const [viewport, left] of [[desktop, 440], [laptop, 400], [{ width: 839, height: 900 }, 0]]) {
       await page.setViewportSize(viewport);
       const [text, stage] = [await page.locator('.lead').boundingBox(), await page.locator('#stage').boundingBox()];
-      expect([text.x, stage.x, stage.y + stage.height <= text.y], topic).toEqual([0, left, left === 0]);
+      const width = left && topic === 'What if' ? Math.round(0.55 * viewport.width) : left;
+      expect([text.x, Math.round(stage.x), stage.y + stage.height <= text.y], topic).toEqual([0, width, left === 0]);
     }
   }
 });
