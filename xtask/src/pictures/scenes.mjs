@@ -28,6 +28,13 @@ export const SCENES = {
     return screenshot(page);
   },
 
+  async 'course.png'(page) {
+    await page.setViewportSize(LAPTOP);
+    await page.goto(`${address}?course=4.2`);
+    await page.locator('.lesson-screen .diagram-svg').waitFor();
+    return screenshot(page);
+  },
+
   async 'hashing.png'(page) {
     await page.goto(`${address}?topic=hash&key={user42}:cart`);
     await page.locator('#hash-slot').waitFor();

@@ -2,6 +2,7 @@
 
 use crate::builder::Builder;
 use crate::class::ClassPanel;
+use crate::course::CourseOffer;
 use crate::deeds::Rows;
 use crate::hashing::HashSteps;
 use crate::hints::{client_side, notes, pace_buttons, watching};
@@ -113,9 +114,10 @@ fn narration(props: &LeadProps, extra: &ExtraParts) -> Html {
     let told = draws.is_some()
         || extra.application.is_some()
         || hashing.is_none() && (telling.is_some() || card.is_some());
+    let has_progress = extra.course.progress.iter().any(|(done, _)| 0 < *done);
     let hints = props.hints.as_deref().filter(|_| hashing.is_none());
     html! {
-        <section class={classes!("lead", told.then_some("told"))} tabindex="-1" aria-label={word(*lang, "lead")}>
+        <section class={classes!("lead", told.then_some("told"), has_progress.then_some("has-progress"))} tabindex="-1" aria-label={word(*lang, "lead")}>
             if let Some(task) = task.as_ref().filter(|task| !task.is_empty()) {
                 <p class="task">{ task }</p>
             }
@@ -155,6 +157,7 @@ fn narration(props: &LeadProps, extra: &ExtraParts) -> Html {
                 <StepsList steps={steps.clone()} lang={*lang} {on_msg} />
             }
             <Status {caption} />
+            if offers_course(props, extra) { <CourseOffer lang={*lang} {on_msg} /> }
         </section>
     }
 }
@@ -164,6 +167,16 @@ fn narration(props: &LeadProps, extra: &ExtraParts) -> Html {
 fn back_to_assignment(lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let onclick = on_msg.reform(|_| Msg::Class(ClassMsg::Assignment(AssignmentMsg::List)));
     html! { <p class="to-assignment"><button class="btn" {onclick}>{ word(lang, "assignment-back") }</button></p> }
+}
+
+/// The first tour has the offer in its bar. Otherwise it is in the text, while nothing else asks for attention.
+fn offers_course(props: &LeadProps, extra: &ExtraParts) -> bool {
+    extra.playground.iter().any(|it| !it.is_first_tour)
+        && extra.application.is_none()
+        && props.hashing.as_deref().is_none_or(Option::is_none)
+        && props.telling.is_none()
+        && props.partition.is_none()
+        && props.advice.is_none()
 }
 
 /// Whoever goes through steps goes on, whatever else is told.

@@ -1,6 +1,7 @@
 //! The foot of the playground's text column: the main button, which keeps its place and the focus from step to step.
 
 use crate::browser;
+use crate::course::CourseOffer;
 use crate::steps::button_content;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::say::{Lang, word};
@@ -29,7 +30,7 @@ pub fn TourBar(TourBarProps { is_narrating, lang, on_msg }: &TourBarProps) -> Ht
     html! {
         <section class={classes!("tour-bar", view.is_first_tour.then_some("first-tour"))} aria-label={word(*lang, "steps-next")}>
             <MainButton {button} {on_msg} />
-            if view.is_first_tour && !*is_narrating { <></> }
+            if view.is_first_tour && !*is_narrating { <CourseOffer lang={*lang} {on_msg} /> }
         </section>
     }
 }
