@@ -1,8 +1,8 @@
 //! The page may not grow unnoticed: `docs/page-size.txt` holds what it weighs, and a build that weighs more
 //! fails until the line is changed, in a commit that says why.
 //!
-//! A line is a name, a compression and bytes: `all brotli 1500000`. It may be exceeded by 1 %, because the
-//! compiler's luck moves a byte here and there. The page that tests try has a line of its own, since it grows with
+//! A line is a name, a compression and bytes: `all gzip 1500000`. Common static hosts serve gzip. A line may be
+//! exceeded by 1 %, because builds vary a little. The page that tests try has a line of its own, since it grows with
 //! the published one and is built by every run of them.
 
 use std::fs;
@@ -62,9 +62,7 @@ fn measured(sizes: &[(PathBuf, Size)]) -> Vec<(String, usize)> {
     [("first screen", sum(&screen)), ("all", sum(&|_| true))]
         .into_iter()
         .chain(in_two.then(|| ("first lab", sum(&lab))))
-        .flat_map(|(what, size)| {
-            [(format!("{what} gzip"), size.gzip), (format!("{what} brotli"), size.brotli)]
-        })
+        .map(|(what, size)| (format!("{what} gzip"), size.gzip))
         .collect()
 }
 

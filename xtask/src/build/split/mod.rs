@@ -72,7 +72,7 @@ pub(super) fn page(folder: &Path, built: &Path) -> Result<()> {
         let used: Result<BTreeSet<usize>, _> = used.split_whitespace().map(str::parse).collect();
         let used = used.context("first-minute.mjs prints numbers")?;
         let (file, script) = (program.file(folder, WASM), program.file(folder, ".js"));
-        let constants = data::large_constants(&cut::parse(&fs::read(program.linked(built))?)?);
+        let constants = data::movable_constants(&cut::parse(&fs::read(program.linked(built))?)?);
         let (first, rest) = cut::cut(&fs::read(&file)?, &used, TRIFLE, constants)?;
         fs::write(&script, with_loader(&fs::read_to_string(&script)?, program)?)?;
         fs::write(&file, first)?;
