@@ -155,3 +155,26 @@ fn one_exercise_keeps_its_columns_and_gains_a_score() {
     assert!(lines[0].ends_with(r#""For you to judge","Exercise","Score""#), "{csv}");
     assert!(lines[1].contains(r#","0:00:00","#) && lines[1].ends_with(r#","100""#), "{csv}");
 }
+
+#[test]
+fn the_course_is_graded_by_its_steps_and_not_by_whole_lessons() {
+    let file = Path::new(&lesson()).with_file_name("ask.md");
+    let digest =
+        exercise(&fs::read_to_string(file).expect("the lesson")).expect("it is one").digest;
+    let hand_in = |name: &str, exercise: String| {
+        HandIn { seed: seed_of(name, &exercise), name: name.into(), exercise, ..HandIn::default() }
+            .to_text()
+    };
+    let run = Command::new(env!("CARGO_BIN_EXE_slotlab"))
+        .args(["grade", "--exercise", "course", "--csv"])
+        .args([hand_in("Ada", format!("{digest}--1-2")), hand_in("Bob", digest)])
+        .output()
+        .expect("it runs");
+    let table = String::from_utf8(run.stdout).expect("UTF-8");
+    let [header, row] = table.lines().collect::<Vec<_>>()[..] else { panic!("{table}") };
+    assert!(
+        header.contains("4.2 ") && !header.contains("4.1 "),
+        "predictions have no column: {header}"
+    );
+    assert!(row.contains("Ada") && row.contains(",0,"), "{row}");
+}

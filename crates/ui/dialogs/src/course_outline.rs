@@ -20,11 +20,19 @@ pub(crate) fn outline_view(
     lang: Lang,
     on_msg: &Callback<Msg>,
 ) -> Html {
-    let search = search.clone();
+    let (search, field) = (search.clone(), search.clone());
+    // Typing or pasting an error message goes to the search, although the main button has the focus.
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        let (key, is_shortcut) = (event.key(), event.ctrl_key() || event.meta_key());
+        if key == "v" || !is_shortcut && key.trim().chars().count() == 1 {
+            event.stop_propagation();
+            crate::focus::give(field.cast());
+        }
+    });
     let to_library = Callback::from(move |_: MouseEvent| crate::focus::give(search.cast()));
     let chapters = outline.chapters.iter().enumerate();
     html! {
-        <div class="course-outline">
+        <div class="course-outline" {onkeydown}>
             <div class="course-summary">
                 <h3>{ &outline.title }</h3>
                 <p id="course-text">{ &outline.text }</p>
