@@ -1,56 +1,146 @@
-// A course on the teacher's page: an assignment goes out, and hand-ins come back into one saved gradebook.
+// The course from the first screen to its end, its addresses, and its outline.
 
 import { readFileSync } from 'node:fs';
-import { read, written } from './hand-in.mjs';
-import { check, needsChromium, phone, test } from './harness.mjs';
+import { expect as strictExpect } from '@playwright/test';
+import { address, becomes, check, listen, patience, phone, screenshot, test } from './harness.mjs';
+import { MAX_CONTROLS, controls, outOfView, skipToResult } from './lesson-screen.mjs';
+import { bePatient } from './patient.mjs';
 
-const minute = { timeout: 60_000 };
-const button = (page, name) => page.getByRole('button', { name, exact: true });
-const sample = (name) => read(readFileSync(new URL(`../released/741d0831/handin-${name}.txt`, import.meta.url), 'utf8').trim());
-const row = (page, name) => page.locator('.scores tbody tr', { has: page.getByRole('rowheader', { name, exact: true }) });
-const scores = async (page, name) => (await row(page, name).locator('.score').allTextContents()).join();
+/** @typedef {import('@playwright/test').Page} Page */
 
-async function openDesk(page) {
-  await button(page, 'For teachers').click(minute);
-  await page.getByLabel(/^Hand-ins/).waitFor(minute);
+const expect = strictExpect.configure({ timeout: patience });
+const laptop = { width: 1280, height: 720 };
+const firstVisit = { pace: null, allTools: false };
+const file = readFileSync(new URL('../../www/lessons/en/course.md', import.meta.url), 'utf8');
+/** Every step as it is in the address: `4.2`. */
+const steps = file.match(/^steps:.*/gm).flatMap((line, chapter) => line.split(',').map((_, step) => `${chapter + 1}.${step + 1}`));
+
+/**
+ * Waits until this step is on the screen.
+ * @param {Page} page
+ * @param {string} step
+ */
+async function expectStep(page, step) {
+  await expect(page).toHaveURL((url) => url.search === `?course=${step}`);
+  await expect(page.locator('.course-step')).toContainText(`${step.split('.')[1]}/`);
 }
 
-test('an assignment has one link, and its hand-ins stay in one gradebook', async ({ open }) => {
-  needsChromium('to fill in a long text at once');
-  const page = await open();
-  await openDesk(page);
-  await button(page, 'Several exercises').click();
-  await page.getByLabel(/^Title of the assignment/).fill('Week 1');
-  const ticks = page.locator('.desk-ticks label');
-  await ticks.filter({ hasText: 'Two masters down at once' }).click(minute);
-  await page.getByText('1. Two masters down at once').waitFor();
-  const link = await page.getByLabel('Link to hand out').inputValue();
-  check(link.includes('#assignment=1.'), link);
+/**
+ * Opens the hints and presses the lines of the solution.
+ * @param {Page} page
+ */
+async function solve(page) {
+  const lines = page.locator('.hints .do button');
+  const isSolved = () => page.locator('.is-solved').count();
+  while (!await lines.count()) await page.locator('#lesson-main').click();
+  for (let nth = 0; nth < await lines.count() && !await isSolved(); nth++) {
+    // The hints close as soon as the exercise is solved, so finding the line and pressing it are one step.
+    await lines.evaluateAll((all, index) => all[index]?.click(), nth);
+    await expect(page.locator('[data-awaits]')).toHaveCount(0);
+  }
+  check(await becomes(async () => {
+    await page.evaluate(() => document.querySelector('.is-working .time-button')?.click());
+    return isSolved();
+  }), `the solution solves ${page.url()}`);
+}
 
-  await page.getByText('Roster and gradebook settings').click();
-  await page.getByLabel('Roster', { exact: true }).fill('Ada\nBob\nCy');
-  const [masters, keys] = [sample('two-masters-korean'), sample('crossslot')];
-  const wrapped = written({ ...masters, name: 'Ada' }).replace(/.{60}/g, '$&\n> ');
-  await page.getByLabel(/^Hand-ins/).fill(`> ${wrapped}\n${encodeURIComponent(written({ ...keys, name: 'Ada' }))}`);
-  await button(page, 'Add').click();
-  await page.getByText('2 links: 2 graded').waitFor(minute);
-  await page.locator('.desk input[type=file]').setInputFiles([
-    { name: 'bob.txt', mimeType: 'text/plain', buffer: Buffer.from(`\ufeff${written({ ...keys, name: 'Bob' })}`, 'utf16le') },
-    { name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('Cy was ill.') },
-  ]);
-  await page.getByText('2 files: 1 graded, 1 unreadable').waitFor(minute);
-  await page.getByText('notes.txt: There is no hand-in in this file.').waitFor();
-  const expected = { Ada: '100,100,100', Bob: 'missing,100,50', Cy: 'missing,missing,0' };
-  for (const [name, cells] of Object.entries(expected)) check(await scores(page, name) === cells, await scores(page, name));
+/**
+ * Does all that the open step asks for, and presses the main button until the step is left.
+ * @param {Page} page
+ * @param {(phase: string) => Promise<void>} inspect Called for each screen of the step.
+ */
+async function finishStep(page, inspect) {
+  const [main, url] = [page.locator('#lesson-main'), page.url()];
+  const has = (selector) => page.locator(selector).count();
+  const answer = async () => {
+    await page.locator('.choices label').first().click();
+    await inspect('selected');
+    await main.click();
+  };
+  await inspect('start');
+  if (await has('.is-asking')) {
+    await answer();
+    await skipToResult(page);
+  } else if (await has('.is-working')) {
+    await solve(page);
+  }
+  while (page.url() === url && !await has('.course-outline')) {
+    const asksWhy = await has('#why .choices');
+    await inspect(asksWhy ? 'why' : 'result');
+    await (asksWhy ? answer() : main.click());
+  }
+}
 
-  await page.evaluate(() => sessionStorage.clear());
-  await page.reload();
-  await openDesk(page);
-  await button(page, 'Save gradebook as CSV').waitFor(minute);
-  check(await scores(page, 'Bob') === expected.Bob, await scores(page, 'Bob'));
-  await page.setViewportSize(phone);
-  await page.waitForFunction(() => {
-    const desk = document.querySelector('.dialog > .desk');
-    return desk.scrollWidth <= desk.clientWidth;
+/**
+ * Closes the tab and opens the page's plain address in a new one.
+ * @param {Page} closed
+ * @param {string[]} complaints Collects the new tab's errors.
+ */
+async function reopen(closed, complaints) {
+  await closed.close();
+  const page = await closed.context().newPage();
+  listen(page, complaints);
+  bePatient(page);
+  await page.goto(address);
+  return page;
+}
+
+const learners = [
+  { name: 'a laptop in English', resume: 'Continue chapter 4', end: '8 of 8 chapters done', viewport: laptop, locale: 'en-US' },
+  { name: 'a phone in Korean', resume: '4장 이어서 하기', end: '8장 중 8장 완료', viewport: phone, locale: 'ko-KR', hasTouch: true },
+];
+
+for (const { name, resume, end, ...device } of learners) {
+  test(`the course is finished on ${name}, with a closed tab in the middle`, async ({ open }) => {
+    test.slow();
+    const complaints = [];
+    let page = await open({ ...firstVisit, ...device });
+    await page.locator('.course-offer').click();
+    const place = await page.locator('#lesson-main').boundingBox();
+    for (const step of steps) {
+      await expectStep(page, step);
+      if (step === '4.2') {
+        page = await reopen(page, complaints);
+        await page.getByRole('button', { name: resume }).click();
+        await expectStep(page, step);
+      }
+      await finishStep(page, async (phase) => {
+        const [at, shown] = [`${step} ${phase}`, await controls(page)];
+        expect.soft(await outOfView(page), `${at}: cut off`).toEqual([]);
+        expect.soft(await page.locator('#lesson-main').boundingBox(), `${at}: the main button`).toEqual(place);
+        expect.soft(shown.length, `${at}: ${shown.join(' | ')}`).toBeLessThanOrEqual(MAX_CONTROLS);
+        if (phase !== 'selected') await screenshot(page, `course-${device.locale}-${step}-${phase}`);
+      });
+    }
+    await expect(page.locator('.course-count')).toHaveText(end);
+    await screenshot(page, `course-${device.locale}-end`);
+    await page.locator('.course-outline > .pri').click();
+    await page.locator('.playground').waitFor();
+    expect(complaints).toEqual([]);
   });
-});
+
+  test(`the outline opens any chapter on ${name}, and Back, Forward and a reload find the step`, async ({ open }) => {
+    const page = await open({ ...firstVisit, ...device, path: '?course' });
+    await expect(page.locator('.course-outline > .pri')).toBeInViewport({ ratio: 1 });
+    await page.locator('.course-chapter').nth(3).click();
+    await expectStep(page, '4.1');
+    await finishStep(page, async () => {});
+    await expectStep(page, '4.2');
+    for (const [move, step] of [['goBack', '4.1'], ['goForward', '4.2'], ['reload', '4.2'], ['goBack', '4.1']]) {
+      await page[move]();
+      await expectStep(page, step);
+    }
+    await page.goBack();
+    await expect(page.locator('.course-outline > .pri')).toHaveText(resume);
+    await screenshot(page, `course-${device.locale}-outline`);
+    await page.keyboard.type('beginner');
+    await page.locator('.map-search .lesson-card').click();
+    await expectStep(page, '4.1');
+    await page.locator('.previous').click();
+    await expectStep(page, steps[steps.indexOf('4.1') - 1]);
+    await page.locator('.course-header button').click();
+    await page.locator('.course-related').nth(3).click();
+    await page.locator('.course-outline .lesson-card').first().click();
+    await expect(page).toHaveURL(/\?lesson=moved&step=1$/);
+  });
+}

@@ -131,7 +131,7 @@ impl LessonHandler<'_> {
                 self.continue_at(following.unwrap_or(step));
             }
             Some(step) => self.continue_at(step),
-            None if is_complete && is_last => self.note_progress(next),
+            None if is_text && is_last => self.note_progress(next),
             None if is_complete && is_last_answer => {
                 let id = self.class.at.as_ref()?.id.clone();
                 self.class.progress.0.get_mut(&id)?.done = true;

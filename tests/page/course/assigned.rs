@@ -46,7 +46,7 @@ fn the_whole_course_is_assigned_and_gets_full_marks() {
     let grader = graded(&course, hand_in(&mut Tab::at(""), steps().len()));
     let csv = view::gradebook::csv(Lang::En, &grader);
     let row = csv.lines().nth(1).expect("Ada's row");
-    let scores: Vec<usize> = row.split(',').filter_map(|cell| cell.parse().ok()).collect();
+    let scores: Vec<usize> = row.split('"').filter_map(|cell| cell.parse().ok()).collect();
     let columns = course.excerpts().iter().filter(|it| it.is_exercise()).count();
     assert_eq!(scores, vec![100; columns + 1], "{csv}");
 }
