@@ -49,11 +49,6 @@ pub(crate) fn back(session: &Session) -> Option<Msg> {
     Some(CourseMsg::Step(previous.chapter, previous.step).into())
 }
 
-/// The message that returns to the open step after it was left.
-pub(crate) fn reopen(session: &Session) -> Option<Msg> {
-    open_step(session).map(Msg::from)
-}
-
 /// An assigned step has no address: opened from one, its work would not count.
 fn open_step(session: &Session) -> Option<CourseMsg> {
     session.visit().filter(|visit| visit.is_self_study())?;
