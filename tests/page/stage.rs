@@ -346,6 +346,8 @@ fn a_replica_that_joins_or_migrates_stands_beside_its_master() {
     });
     assert!(is_told, "while it is watched");
     browser.send(&mut session, Msg::Class(ClassMsg::End));
+    assert_eq!(spares(&session), [Some("7001"); 2], "no node moves within a part");
+    session.class.at = None;
     assert_eq!(spares(&session), [Some("7002"), Some("7001")]);
     let marks = view::of(&session).timeline.marks;
     assert!(marks.iter().any(|mark| mark.part == view::part::StoryPart::Migrated), "{marks:?}");

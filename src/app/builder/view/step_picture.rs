@@ -81,7 +81,10 @@ fn affinity(planned: &Planned<'_>, steps: &CreateSteps) -> Diagram {
             pairs::draw(planned, [("create-before", &before), ("create-after", &after)], None)
         }
         None => {
-            let focus = plan.change(planned.selected).map(|change| change.master);
+            let focus = plan
+                .change(planned.selected)
+                .filter(|_| !planned.frame.is_lesson)
+                .map(|change| change.master);
             pairs::draw(
                 planned,
                 [("create-draft", &plan.draft()), ("create-final", &plan.result())],

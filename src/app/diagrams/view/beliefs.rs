@@ -124,8 +124,9 @@ fn matrix(cluster: &LiveCluster<'_>) -> Diagram {
         diagram.targets.push(mark.target(at(MARGIN + name_width / 2.0, y + height / 2.0), DISC));
     }
     let bottom = HEADER + height * count as f64;
-    let (spread, end) =
-        spread::draw(cluster, (left, right), bottom + 12.0).unwrap_or((Vec::new(), bottom));
+    let (spread, end) = spread::draw(cluster, (left, right), bottom + 12.0)
+        .filter(|(_, end)| !frame.is_lesson || *end < frame.height)
+        .unwrap_or((Vec::new(), bottom));
     diagram.shapes.extend(spread);
     Diagram { size: (right + 1.0, end + 2.0), ..diagram }
 }

@@ -41,6 +41,10 @@ fn fixed_roles(
         roles.fill(FutureRole::Joined);
         roles[..first.len()].copy_from_slice(first);
     }
+    let has_slots = |it| members.line(it).is_some_and(|line| !line.slots.is_empty());
+    if part.hides(Detail::Roles) && !members.0.iter().any(has_slots) {
+        roles.fill(FutureRole::Alone);
+    }
     let shown: Vec<usize> =
         (0..roles.len()).filter(|node| is_shown(part, members, *node)).collect();
     if !has_master(&roles) {

@@ -172,10 +172,10 @@ pub(crate) fn ranges(
     runs: &[OwnedSlots],
     desk: &mut LabelLayout,
 ) -> Vec<Curved> {
-    if scene.layout.ring.radius < WORDED {
-        return Vec::new();
-    }
-    let mut largest: Vec<&OwnedSlots> = runs.iter().collect();
+    // A small ring labels only the slots that are rejected, which its arcs alone hardly show.
+    let is_large = WORDED <= scene.layout.ring.radius;
+    let mut largest: Vec<&OwnedSlots> =
+        runs.iter().filter(|run| is_large || service(run) == ArcService::Refused).collect();
     largest.arrange_by(|run| (std::cmp::Reverse(run.len()), run.first));
     largest.truncate(LABELLED);
     largest.into_iter().filter_map(|run| range(scene, run, desk)).collect()

@@ -33,6 +33,8 @@ fn prediction(before: &str, lines: &[&str], after: &str) -> String {
 fn answer(tab: &mut Tab) {
     tab.send(Msg::Class(ClassMsg::Lock));
     tab.send(Msg::Class(ClassMsg::End));
+    // The hops play once.
+    tab.browser.wait(&mut tab.session, 5);
 }
 
 /// Each text of the diagram with its classes and its place.
@@ -201,4 +203,29 @@ fn a_node_that_never_ran_is_not_called_a_replica() {
     let tab = open("tutorial-6\nstart: boot", "Text.\n");
     let discs = tab.view().stage.discs;
     assert_eq!(discs.iter().find(|it| it.name == "7001").expect("7001").spoken, "7001, down");
+}
+
+#[test]
+fn places_on_the_ring_do_not_reveal_future_roles() {
+    let stage = open("tutorial-6\nstart: boot", "```view\nhide: roles\n```\n").view().stage;
+    let on_ring = stage
+        .discs
+        .iter()
+        .filter(|it| (it.at.distance(stage.ring.center) - stage.ring.radius).abs() < 1.0);
+    assert_eq!(on_ring.count(), 6);
+}
+
+#[test]
+fn every_picture_fits_above_a_prompt() {
+    for view in ["requests", "hosts", "hash", "slots", "create"] {
+        let mut tab = open(
+            "three-hosts",
+            &format!("```view\nview: {view}\nfollow: a\ncontrols: prompt\n```\n"),
+        );
+        for (size, caption) in [((848.0, 420.0), 56.0), ((390.0, 278.0), 26.0)] {
+            tab.session.page.stage = size;
+            let (width, height) = tab.diagram().size;
+            assert!(width <= size.0 && height + caption <= size.1, "{view}: {width} × {height}");
+        }
+    }
 }

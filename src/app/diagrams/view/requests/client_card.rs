@@ -30,6 +30,7 @@ struct Call {
     is_bad: bool,
     result: String,
     has_failed: bool,
+    may_split: bool,
 }
 
 impl Call {
@@ -41,6 +42,7 @@ impl Call {
             outcome,
             is_bad,
             result: captions::result(scene, operation),
+            may_split: scene.cluster.frame.is_lesson,
             has_failed: operation.outcome != Outcome::Acknowledged,
         }
     }
@@ -49,15 +51,25 @@ impl Call {
         if self.result.is_empty() { Vec::new() } else { wrapped(&self.result, CODE.0, w) }
     }
 
+    /// Whether the outcome needs a line of its own.
+    fn is_split(&self, w: f64) -> bool {
+        self.may_split && w < width(&self.command, CODE.0) + width(&self.outcome, HEADING.0) + 4.0
+    }
+
     fn height(&self, w: f64) -> f64 {
-        (20.0 + LINE * self.lines(w).len() as f64).max(24.0)
+        (20.0 + LINE * (self.lines(w).len() + usize::from(self.is_split(w))) as f64).max(24.0)
     }
 
     fn draw(&self, out: &mut Drawing, mut area: Rect) {
         let name = format!("{}: {} {}", self.command, self.outcome, self.result);
         out.button(area.inset(-4.0, 0.0), name, RequestsMsg::Follow(self.number));
         let style = if self.is_bad { WARNING } else { HEADING };
-        out.pair(area.take(20.0), (CODE, &self.command), (style, &self.outcome));
+        if self.is_split(area.w) {
+            out.left(CODE, area.take(20.0), &self.command);
+            out.left(style, area.take(LINE), &self.outcome);
+        } else {
+            out.pair(area.take(20.0), (CODE, &self.command), (style, &self.outcome));
+        }
         for part in self.lines(area.w) {
             out.left(if self.has_failed { ERROR } else { STRONG_CODE }, area.take(LINE), part);
         }

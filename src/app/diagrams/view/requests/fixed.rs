@@ -71,9 +71,14 @@ fn holds_request(scene: &Scene, nodes: &[ContainerIx]) -> bool {
 fn wide(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> Option<f64> {
     holds_request(scene, &shards.iter().flat_map(cards).collect::<Vec<_>>()).then_some(())?;
     let (count, has_pair) = (shards.len() as f64, shards.iter().any(is_paired));
-    let least = count * (SMALL_SHARD + GAP) - GAP + if has_pair { SMALL_CARD } else { 0.0 };
-    area.h = area.h.clamp(least, count * MAX_SHARD);
-    let client_width = if scene.client.is_some() { 228.0 } else { 176.0 };
+    let least = |small: f64| {
+        (count - 1.0) * (small + GAP) + if has_pair { SMALL_SHARD + 60.0 } else { small }
+    };
+    // On a low stage the other shards show no key.
+    let small =
+        if least(SMALL_SHARD) + KEY_ROW <= area.h { SMALL_SHARD } else { SMALL_SHARD - KEY_ROW };
+    area.h = area.h.clamp(least(small), count * MAX_SHARD);
+    let client_width = if scene.client.is_some() { 238.0 } else { 176.0 };
     let client = Rect { w: client_width, ..area };
     client_card::tall(scene, out, client);
     let mut column = area.starting_at(area.right() - 0.48 * area.w);
@@ -84,8 +89,8 @@ fn wide(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> O
     let (layer, mut bands) = (out.shapes.len(), Vec::new());
     for shard in shards {
         let band = column.take(match (has_pair, is_paired(shard)) {
-            (true, true) => area.h - (count - 1.0) * (SMALL_SHARD + GAP),
-            (true, false) => SMALL_SHARD,
+            (true, true) => area.h - (count - 1.0) * (small + GAP),
+            (true, false) => small,
             (false, _) => (area.h + GAP) / count - GAP,
         });
         column.take(GAP);

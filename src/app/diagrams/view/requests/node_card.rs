@@ -36,7 +36,10 @@ fn promoted_at(scene: &Scene, node: ContainerIx) -> Option<Time> {
         .take_while(|it| !matches!(it.what, What::Life(_) | What::Fact(Fact::BecameReplica { .. })))
         .find(|it| matches!(it.fact(), Some(Fact::Promoted { .. })))
         .map(|it| it.at)
-        .filter(|at| scene.world.now() < *at + NEW_MASTER)
+        .filter(|at| {
+            scene.world.now() < *at + NEW_MASTER
+                || scene.state.index.since.is_some_and(|it| it < *at)
+        })
 }
 
 /// The id of what keeps a node from working, and its disc's class.
@@ -66,8 +69,11 @@ pub(super) fn describe(scene: &Scene, node: ContainerIx) -> (String, String, boo
     if let Some((id, _)) = trouble(scene, node) {
         return (role, scene.word(id), true);
     }
-    if claim.is_some() && matches!(scene.world.answer_beside(node), SlotAnswer::Refused(_)) {
-        return (role, scene.word("master-read-only"), true);
+    if claim.is_some()
+        && let answer @ SlotAnswer::Refused(_) = scene.world.answer_beside(node)
+    {
+        let id = if answer.is_read_only() { "master-read-only" } else { "picture-rejects" };
+        return (role, scene.word(id), true);
     }
     let cluster = scene.world.node(node).map(|it| it.cluster());
     let open_slot = cluster.zip(scene.slot).and_then(|(cluster, slot)| {
@@ -75,6 +81,8 @@ pub(super) fn describe(scene: &Scene, node: ContainerIx) -> (String, String, boo
         let id = id.or(cluster.importing(slot).map(|_| "requests-importing"))?;
         Some(scene.text(id, &[("slot", slot.to_string().into())]))
     });
+    // A lesson has no clock.
+    let promoted = promoted.filter(|_| !scene.cluster.frame.is_lesson);
     let remark = open_slot.or_else(|| promoted.map(|at| scene.timed("requests-since", at)));
     (role, remark.unwrap_or_else(|| key_count(scene, node)), false)
 }
@@ -135,6 +143,9 @@ pub(super) fn card(scene: &Scene, out: &mut Drawing, node: ContainerIx, area: Re
     header.w += if is_narrow { 3.0 } else { 8.0 };
     let (role, remark, is_bad) = describe(scene, node);
     out.left(STRONG, header.take(17.0), &role);
+    if body.h < KEY_ROW - 4.0 {
+        return out.left(if is_bad { WARNING } else { NOTE }, header, &remark);
+    }
     if is_down {
         down_rows(scene, out, node, body);
     } else if let Some(hidden) = key_rows(scene, out, node, body) {
@@ -159,8 +170,10 @@ fn down_rows(scene: &Scene, out: &mut Drawing, node: ContainerIx, mut body: Rect
 fn lost_row(scene: &Scene, out: &mut Drawing, node: ContainerIx, value: &str, area: Rect) {
     let (row, lost) = (area.inset(6.0, 0.0), scene.word("requests-lost"));
     let (value, y) = (fit(value, CODE.0, row.w - 40.0), row.center().y);
-    out.pair(row, (CODE, &value), (WARNING, &lost));
-    out.shapes.push(line("strike", at(row.x, y), at(row.x + width(&value, CODE.0), y)));
+    let is_large = 1.6 * width(&value, CODE.0) <= row.w - 40.0;
+    let (style, scale) = if is_large { ((CODE.0, "b large"), 1.5) } else { (CODE, 1.0) };
+    out.pair(row, (style, &value), (WARNING, &lost));
+    out.shapes.push(line("strike", at(row.x, y), at(row.x + scale * width(&value, CODE.0), y)));
     out.targets.push(described(
         format!("{}: {value} {lost}", scene.name(node)),
         vec![row.shape("hit", 0.0)],
