@@ -1,7 +1,7 @@
 // The tutorial that Slotlab began with, followed step by step from an empty lab.
 
 import { readFileSync } from 'node:fs';
-import { check, test } from './harness.mjs';
+import { check, phone, screenshot, test } from './harness.mjs';
 import { button, nodeIs, say } from './learner.mjs';
 
 const COMPOSE = readFileSync(new URL('../../www/labs/tutorial-6/docker-compose.yml', import.meta.url), 'utf8');
@@ -44,4 +44,31 @@ test('the files and commands of the tutorial give its cluster', async ({ open })
   const shown = await page.locator('.con').innerText();
   check(shown.includes('Master[2] -> Slots 10923 - 16383'), `the console shows ${shown}`);
   await say(page, 'docker exec redis-master-1 redis-cli -p 7001 cluster nodes | grep -c slave | sed "s/$/ replicas/"', '3 replicas');
+});
+
+test('the tutorial can be followed on a phone in Korean, with its one conf file', async ({ open }) => {
+  const page = await open({ viewport: phone, locale: 'ko-KR', hasTouch: true, allTools: false });
+  let step = 0;
+  const tap = async (name) => {
+    const next = page.getByRole('button', { name }).locator('visible=true').first();
+    await next.waitFor();
+    await screenshot(page, `tutorial-phone-${step += 1}`);
+    await next.tap();
+  };
+  const create = async (path, text) => {
+    await tap(`${path} 만들기`);
+    await page.waitForFunction((path) => document.activeElement.matches(`textarea[aria-label*="${path}"]`), path);
+    await page.keyboard.insertText(text);
+  };
+  await page.locator('#labs').tap();
+  await tap(/빈 실습/);
+  await create('docker-compose.yml', COMPOSE);
+  await create('redis-master-1.conf', conf(7001));
+  await page.locator('#remarks').getByText('설정 파일 5개가 없습니다').waitFor();
+  await tap('redis-master-1.conf 복사 (포트 7002–7006)');
+  await tap('컨테이너 시작');
+  await nodeIs(page, '7006', 'replica');
+  await screenshot(page, 'tutorial-phone-6');
+  await say(page, 'docker logs -f redis_cluster_entry', '[OK] All 16384 slots covered.');
+  await screenshot(page, 'tutorial-phone-7');
 });

@@ -211,7 +211,7 @@ impl ConsoleHandler<'_> {
             run.advance(run.world().now().plus_micros(100), wall);
         }
         // In so short a time a vote can be over: what is told is what is there.
-        self.cx.playback.director.follow(0, run.beats());
+        self.cx.playback.follow_reply(run, self.cx.page.lang);
     }
 
     /// Opens the panel for an answer that has no room above the prompt.

@@ -4,6 +4,7 @@ pub mod config_sync;
 pub mod editor;
 pub mod ids;
 pub mod incoming_files;
+pub(crate) mod missing_conf;
 pub mod opening;
 pub mod pasted_cluster;
 pub(crate) mod server_version;

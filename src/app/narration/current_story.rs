@@ -67,6 +67,12 @@ fn name(story: &Story) -> Name {
     (story.of, story.began)
 }
 
+/// The name of an operation that has ended at the cursor.
+fn ended_operation(run: &Run, story: usize) -> Option<Name> {
+    let operation = run.operations().get(story)?;
+    (operation.end()?.0 <= run.world().now()).then(|| (operation.node, operation.began()))
+}
+
 /// Whether a story goes on after a moment. That the old master came back later, or a replica moved, belongs to it, but
 /// its end is when clients had again what they asked for.
 pub fn goes_on(story: &Story, now: Time) -> bool {
@@ -80,7 +86,10 @@ impl ToldStory {
         let now = run.world().now();
         // Who went back to before it was known reads of what was before.
         let is_told = |story: &Story| Some(name(story)) == self.told && story.until(now).is_some();
-        let told = stories.all().position(is_told);
+        let told = stories.all().position(is_told).or_else(|| {
+            let mut all = run.operations().all().map(|(story, _)| story);
+            all.find(|story| self.told.is_some() && ended_operation(run, *story) == self.told)
+        });
         let card = told.filter(|_| self.open).map(Beside::Card);
         let beat = playback.director.beat().filter(|beat| beat.at <= now);
         let chapter = beat.map(|beat| Beside::Chapter(beat.of.0, beat.of.1));
@@ -124,6 +133,8 @@ impl ToldStory {
         if let Some(story) = story.filter(|story| story.is_told()) {
             self.tell(name(story));
             self.pass_over_return(run, playback);
+        } else if let Some(name) = beat.and_then(|beat| ended_operation(run, beat.of.0)) {
+            self.tell(name);
         }
     }
 
@@ -140,6 +151,14 @@ impl ToldStory {
     pub(crate) fn update(&mut self, run: &Run, playback: &Playback) {
         self.sought &= !playback.playing;
         let Some(beat) = playback.director.beat() else { return };
+        if let Some(operation) = run.operations().get(beat.of.0) {
+            let is_last = operation.chapters.len() == beat.of.1 + 1;
+            let is_new = |name: &Name| is_last && (self.reads || self.told != Some(*name));
+            if let Some(name) = ended_operation(run, beat.of.0).filter(is_new) {
+                self.tell(name);
+            }
+            return;
+        }
         let Some(story) = run.stories().all().nth(beat.of.0) else { return };
         let Some(last) = story.chapters.get(beat.of.1) else { return };
         let director = &playback.director;

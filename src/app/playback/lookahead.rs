@@ -7,6 +7,7 @@
 
 use super::auto_speed::Next;
 use crate::app::run::Run;
+use crate::app::run::operations::Operations;
 use crate::app::run::story_steps::{Beat, beats};
 use crate::sim::{Entry, World};
 use crate::story::{Stories, Story, StoryOutcome};
@@ -29,6 +30,10 @@ const TIMEOUTS: u64 = 4;
 pub(crate) struct Scout {
     world: World,
     stories: Stories,
+    operations: Operations,
+    has_operations: bool,
+    /// The time of the last log entry. Operations begin shortly after one.
+    last_entry: Time,
     /// Up to which of the world's stirs the stories know what clients get.
     looked: u64,
     /// The next beat that it saw.
@@ -53,7 +58,9 @@ impl Scout {
             let open = |story: &Story| story.outcome == StoryOutcome::Open;
             return if run.stories().all().any(open) { Next::Hidden } else { Next::Far };
         }
-        let of = (run.timeline().current_lane(), run.timeline().actions().len());
+        // The run samples operations at other moments, so it may find a chapter earlier.
+        let chapters: usize = run.operations().all().map(|(_, it)| it.chapters.len()).sum();
+        let of = (run.timeline().current_lane(), run.timeline().actions().len() + chapters);
         if scout.as_ref().is_none_or(|scout| scout.of != of || scout.world.now() < now) {
             *scout = Some(Scout::new(run, of));
         }
@@ -81,7 +88,16 @@ impl Scout {
     fn new(run: &Run, of: (LaneId, usize)) -> Scout {
         let mut world = run.world().clone();
         world.watch_packets(false);
-        Scout { looked: world.stirs(), world, stories: run.stories().clone(), next: None, of }
+        Scout {
+            looked: world.stirs(),
+            world,
+            stories: run.stories().clone(),
+            operations: run.operations().clone(),
+            has_operations: run.has_operations,
+            last_entry: run.world().now(),
+            next: None,
+            of,
+        }
     }
 
     /// Goes on by a few events, unless it knows the next beat.
@@ -94,11 +110,17 @@ impl Scout {
                 break;
             }
             let heard = !fresh.is_empty();
+            self.last_entry = fresh.last().map_or(self.last_entry, |entry| entry.at);
+            let may_begin = self.world.now() < self.last_entry + Millis(1);
+            let is_sampled = self.has_operations && (may_begin || self.operations.is_active());
+            if is_sampled {
+                self.operations.observe(&self.world, &fresh);
+            }
             for entry in fresh.drain(..) {
                 self.stories.hear(&self.world, &entry);
             }
-            if self.see() || heard {
-                self.next = after(&beats(&self.stories), now);
+            if self.see() || heard || is_sampled {
+                self.next = after(&beats(&self.stories, &self.operations), now);
             }
         }
         self.next

@@ -2,6 +2,7 @@
 
 use super::state::Playback;
 use crate::app::effects::Effects;
+use crate::app::narration::view::operation;
 use crate::app::run::Run;
 use crate::app::run::story_steps::Beat;
 use crate::say::Lang;
@@ -25,6 +26,18 @@ impl Playback {
         self.play();
     }
 
+    /// Time was advanced for a reply. An operation that began meanwhile is told from its first chapter.
+    pub(crate) fn follow_reply(&mut self, run: &Run, lang: Lang) {
+        let begins = |beat: &Beat| beat.begins && run.operations().get(beat.of.0).is_some();
+        match run.beats().iter().rposition(begins).filter(|it| self.director.told() <= *it) {
+            Some(first) => {
+                self.director.cut(run.beats(), first + 1);
+                self.pace_beat(run, lang, None, false);
+            }
+            None => self.director.follow(0, run.beats()),
+        }
+    }
+
     /// Gives the beat that has just come on the screen its time. Only where `can_wait` is there a Next button.
     pub(super) fn pace_beat(
         &mut self,
@@ -36,11 +49,15 @@ impl Playback {
         let Some(beat) = self.director.beat().copied() else { return };
         let kind =
             |beat: Beat| Some(run.stories().all().nth(beat.of.0)?.chapters.get(beat.of.1)?.kind);
+        let chapter = run.operations().get(beat.of.0).and_then(|it| it.chapters.get(beat.of.1));
+        let ends_operation = chapter.is_some_and(|(_, phase)| phase.is_last());
         match self.pace {
             NarrationPace::Quick => {}
             _ if self.hides_chapters => {}
+            // The summary of an operation repeats its last chapter, and stays.
+            _ if ends_operation => {}
             // A second vote has the text of the first.
-            _ if before.and_then(kind) == kind(beat) => {}
+            _ if kind(beat).is_some() && before.and_then(kind) == kind(beat) => {}
             NarrationPace::Step if can_wait => self.pause(),
             _ => self.director.hold_for(reading_time(run, lang, beat).unwrap_or(0)),
         }
@@ -48,10 +65,17 @@ impl Playback {
 }
 
 fn reading_time(run: &Run, lang: Lang, beat: Beat) -> Option<u64> {
+    let letters = |letter: char| if letter.is_ascii() { 1 } else { LETTERS_PER_SYLLABLE };
+    Some(chapter_text(run, lang, beat)?.chars().map(letters).sum::<u64>() * LETTER_US)
+}
+
+fn chapter_text(run: &Run, lang: Lang, beat: Beat) -> Option<String> {
+    if let Some(it) = run.operations().get(beat.of.0) {
+        return Some(operation::chapter(lang, run, it, it.chapters.get(beat.of.1)?.1).concat());
+    }
     let (now, name) = (run.world().now(), |ix| run.name_of(ix));
     let story = run.stories().all().nth(beat.of.0)?.until(now)?;
     let teller = Teller { lang, zero: run.zero(), now, name: &name };
     let told = teller.chapter(&story, story.chapters.get(beat.of.1)?);
-    let letters = |letter: char| if letter.is_ascii() { 1 } else { LETTERS_PER_SYLLABLE };
-    Some(told.title.chars().chain(told.says.chars()).map(letters).sum::<u64>() * LETTER_US)
+    Some(told.title + &told.says)
 }

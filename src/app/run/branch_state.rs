@@ -5,6 +5,7 @@
 //! anew, since another future may follow there.
 
 use super::log_index::{Index, KnownClients};
+use super::operations::Operations;
 use super::placement::Seats;
 use super::story_steps::{Beat, beats};
 use crate::app::console::shell::reply::ShellReply;
@@ -24,6 +25,7 @@ pub(crate) struct Book {
     pub(crate) stories: Stories,
     /// in beats.
     pub(crate) beats: Vec<Beat>,
+    pub(crate) operations: Operations,
     pub(crate) seats: Seats,
     /// The client that each action started, by the index of the action.
     pub(crate) started_clients: Vec<Option<ClientId>>,
@@ -44,6 +46,7 @@ impl Book {
             index: Index::new(spec),
             seats,
             stories: Stories::default(),
+            operations: Operations::default(),
             beats: Vec::new(),
             started_clients: Vec::new(),
             prompts: BTreeMap::new(),
@@ -58,6 +61,7 @@ impl Book {
             prompts: self.prompts.clone(),
             started_clients: self.started_clients.clone(),
             replies: self.replies.clone(),
+            operations: self.operations.for_new_branch(),
             ..Book::new(spec, seats)
         };
         book.terminals.forget_from(entry);
@@ -70,7 +74,7 @@ impl Book {
         let known = Known { terminals: &self.terminals, places };
         self.index.read(timeline.whole_log(), timeline.world().spec(), &known);
         self.stories.read_lane(timeline);
-        self.beats = beats(&self.stories);
+        self.beats = beats(&self.stories, &self.operations);
     }
     pub(crate) fn typed_at(&mut self, line: EntryId, client: Option<ClientId>, prompt: String) {
         self.prompts.insert(line, (client, prompt));

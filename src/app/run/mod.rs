@@ -11,6 +11,7 @@ pub(crate) mod incident;
 pub mod log_importance;
 pub mod log_index;
 pub(crate) mod log_limit;
+pub(crate) mod operations;
 pub(crate) mod pending_branches;
 pub mod placement;
 pub mod replay;
@@ -45,6 +46,8 @@ use story_steps::Beat;
 pub struct Run {
     /// How often it is looked at on the way to a moment that nobody has seen.
     look_every: Millis,
+    /// Whether joins and slot migrations get chapters.
+    pub(crate) has_operations: bool,
     pub(crate) timeline: Timeline,
     start: Time,
     /// What it was built from; servers can be added later.
@@ -106,7 +109,7 @@ impl Run {
         warnings: Vec<String>,
     ) -> Run {
         origin.watch_packets(true);
-        Run { look_every: LOOK_EVERY, ..Run::unseen(origin, parts, warnings) }
+        Run { look_every: LOOK_EVERY, has_operations: true, ..Run::unseen(origin, parts, warnings) }
     }
     /// The same for nobody's eyes: no packet is noted, and nothing is looked at on the way to a moment.
     pub(crate) fn unseen(origin: World, parts: Vec<FutureRole>, warnings: Vec<String>) -> Run {
@@ -116,6 +119,7 @@ impl Run {
         let ids = servers.iter().filter_map(|&ix| Some((ix, origin.node_id(ix)?))).gather();
         Run {
             look_every: Millis::from_s(3600),
+            has_operations: false,
             start: origin.now(),
             zero: origin.now(),
             names: server_names::of(&spec, &servers),
@@ -302,6 +306,7 @@ impl Run {
     }
     /// Does what somebody did, at the cursor.
     pub(crate) fn repeat(&mut self, action: &Action) -> Result<(), Refusal> {
+        self.read_operations();
         let done = self.do_it(action.clone())?;
         let place = match action {
             Action::OpenClient { at, .. }
@@ -461,6 +466,7 @@ impl Run {
         }
         let lane = self.timeline.current_lane().0;
         self.books[lane].seats.look(self.timeline.world(), &self.servers);
+        self.read_operations();
         self.books[lane].read(&self.timeline, &self.places);
     }
 }

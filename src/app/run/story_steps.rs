@@ -4,6 +4,7 @@
 //! others share one, so that an election lasts no longer than one can watch. Invariant: beats are in
 //! the order of time. Absent: when they come on the screen (`playback::auto_speed`).
 
+use super::operations::Operations;
 use crate::story::{Chapter, ChapterKind, Fault, Stories, Story};
 use crate::words::Time;
 use crate::words::order::Arrange;
@@ -35,8 +36,11 @@ pub struct Beat {
 /// So many answers of an election have a beat of their own; the last of these is shared.
 const ANSWERS: usize = 3;
 
-/// The beats of all stories.
-pub(crate) fn beats(stories: &Stories) -> Vec<Beat> {
+/// The least time of a chapter of an operation, in wall microseconds.
+const OPERATION_US: u64 = 1_500_000;
+
+/// The beats of all failures and operations.
+pub(crate) fn beats(stories: &Stories, operations: &Operations) -> Vec<Beat> {
     let mut beats: Vec<Beat> = Vec::new();
     let mut told: Vec<(usize, &Story)> = stories.told().collect();
     // Of what begins in one moment the fault comes last, which is what a person did: that others are out
@@ -53,6 +57,15 @@ pub(crate) fn beats(stories: &Stories) -> Vec<Beat> {
                 beats.push(beat(chapter, (story, place)));
             }
         }
+    }
+    for (story, operation) in operations.all() {
+        beats.extend(operation.chapters.iter().enumerate().map(|(nth, (at, _))| Beat {
+            at: *at,
+            pace: Pace::Waiting,
+            stands: OPERATION_US,
+            begins: nth == 0,
+            of: (story, nth),
+        }));
     }
     beats.arrange_by(|beat| beat.at);
     beats

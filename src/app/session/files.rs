@@ -8,6 +8,7 @@ use crate::app::effects::Wish;
 use crate::app::labs::config_sync::EditSpread;
 use crate::app::labs::editor::with_bus_ports;
 use crate::app::labs::incoming_files;
+use crate::app::labs::missing_conf;
 use crate::app::labs::opening::{Opening, Whose, is_cluster, is_compose};
 use crate::app::labs::pasted_cluster::PasteDraft;
 use crate::app::labs::server_version;
@@ -113,6 +114,7 @@ impl Session {
         let before = self.bench.clone();
         let (done, deed) = match change {
             Change::New(path) => {
+                self.take(Msg::Show(Panel::Files));
                 self.effects.push(Wish::Focus("file-text"));
                 (self.bench.make(&compose::stored_path(&path)), Deed::Made(path))
             }
@@ -205,6 +207,18 @@ impl Session {
         self.changed_files(Deed::Spread(files.len() + 1), before);
     }
 
+    pub(super) fn copy_conf(&mut self) {
+        if let Some(copies) = missing_conf::copies(&self.bench) {
+            self.add_files(&copies.files);
+        }
+    }
+
+    fn add_files(&mut self, files: &Files) {
+        let before = self.bench.clone();
+        self.bench.join(files);
+        self.changed_files(Deed::Joined(files.iter().count()), before);
+    }
+
     pub(super) fn take_uploads(&mut self, uploads: Vec<Upload>) {
         if self.page.dialog == Some(Dialog::Desk) {
             return self.at_desk(DeskMsg::Files(uploads));
@@ -271,11 +285,8 @@ impl Session {
         {
             return self.open_project(files, home);
         }
-        let before = self.bench.clone();
         files.iter().for_each(|(path, text)| self.loose.insert(path, text));
-        let files = incoming_files::placed(&files, &self.bench);
-        self.bench.join(&files);
-        self.changed_files(Deed::Joined(files.iter().count()), before);
+        self.add_files(&incoming_files::placed(&files, &self.bench));
     }
 
     /// Somebody's own project, called after its folder. What is wrong with its files is told beside them.
@@ -337,6 +348,8 @@ impl Session {
             self.offer_cluster(text);
         } else if let Some(hosts) = self.hosts_from_pods(text) {
             self.write_hosts(Some(hosts));
+        } else if let Some(files) = missing_conf::pasted(self.bench.reading(), text) {
+            self.add_files(&files);
         }
     }
 
@@ -357,7 +370,8 @@ impl Session {
     /// Text that was pasted into the prompt behind `before`. A cluster goes to its dialog, and a compose file opens.
     /// Several lines run as commands; a single one stays in the field.
     pub(super) fn paste_in_prompt(&mut self, text: &str, before: String) {
-        let is_file = is_compose(text) && !text.contains("<<") && !text.contains("cat ");
+        let is_file = is_compose(text) && !text.contains("<<") && !text.contains("cat ")
+            || missing_conf::pasted(self.bench.reading(), text).is_some();
         if is_cluster(text) || is_file || self.hosts_from_pods(text).is_some() {
             self.typing.set(before);
             return self.paste(text);

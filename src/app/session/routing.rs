@@ -54,7 +54,8 @@ impl Session {
         self.take_cue();
         replay::follow_address(self);
         self.follow_what_if();
-        if let Some(run) = &self.run {
+        if let Some(run) = &mut self.run {
+            self.class.at.iter().for_each(|_| run.ignore_operations());
             self.playback.director.check(run.beats());
         }
         self.steps.look(self.run.as_ref());
@@ -377,6 +378,7 @@ impl Session {
                     super::history::on_return(self, lab, &pairs);
                 }
             }
+            NavigationMsg::CopyConf => self.copy_conf(),
             NavigationMsg::UndoAction => super::history::undo_action(self),
             NavigationMsg::Lesson(msg) => super::lesson_screen::update(self, msg),
             NavigationMsg::Replay(msg) => replay::on_replay(self, msg),

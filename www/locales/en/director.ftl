@@ -92,3 +92,12 @@ card-run = Run
 urgent-down = The cluster is down: no slot is served.
 urgent-ok = The cluster is ok again: all slots are served.
 urgent-lost = An acknowledged write was lost.
+
+## A change of ownership in the log
+
+log-owns-range = { $who } learns that { $to } owns slots { $first }–{ $last }
+log-owns-slots =
+    { $who } learns that { $to } owns { $count ->
+        [one] slot { $first }
+       *[other] { $count } more slots, starting at { $first }
+    }

@@ -90,3 +90,12 @@ card-run = 실행:
 urgent-down = 클러스터가 멈췄습니다. 서비스되는 슬롯이 없습니다.
 urgent-ok = 클러스터가 다시 정상입니다. 모든 슬롯이 서비스됩니다.
 urgent-lost = 응답까지 받은 쓰기가 유실됐습니다.
+
+## A change of ownership in the log
+
+log-owns-range = { JOSA($who, "이", "가") } 슬롯 { $first }–{ $last }의 담당이 { $to }임을 알게 됩니다
+log-owns-slots =
+    { JOSA($who, "이", "가") } { $count ->
+        [1] 슬롯 { $first }
+       *[other] 슬롯 { $first } 등 { $count }개
+    }의 담당이 { $to }임을 알게 됩니다

@@ -68,6 +68,8 @@ pub struct ApplicationOffers {
     pub libraries: Vec<Choice>,
     /// The buttons of a failure's summary.
     pub in_summary: Vec<Choice>,
+    /// The next step of a project without a cluster, below its editor.
+    pub in_files: Vec<Choice>,
     /// After a switch of the server version: replays the previous run's incident on it.
     pub on_new_version: Option<Choice>,
 }

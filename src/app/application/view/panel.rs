@@ -33,6 +33,7 @@ fn choice(label: String, msg: impl Into<Msg>, on: bool) -> Choice {
 
 pub(crate) fn offers(session: &Session) -> ApplicationOffers {
     let (lang, mut offers) = (session.page.lang, ApplicationOffers::default());
+    offers.in_files = crate::app::labs::view::next_step::in_files(session);
     if !session.offers_replay() {
         return offers;
     }

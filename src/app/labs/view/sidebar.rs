@@ -2,8 +2,10 @@
 
 pub use slotlab_seam::view::rail::{FileTab, Rail, RemarkView, SourceLine, SpreadView};
 
+use super::next_step;
 use crate::app::Session;
 use crate::app::labs::incoming_files::missing;
+use crate::app::labs::missing_conf;
 use crate::compose::{Remark, Severity};
 use crate::say::{Arg, Lang, text, word};
 use crate::shapes::files::split_encoding;
@@ -16,7 +18,12 @@ const COLOURED: usize = 200_000;
 /// The rail of a session.
 pub fn draw(session: &Session) -> Rail {
     let bench = &session.bench;
-    let remarks = &bench.reading().remarks;
+    let remarks = &missing_conf::diagnoses(bench.reading());
+    let mut views: Vec<_> = remarks.iter().map(|it| remark_view(session.page.lang, it)).collect();
+    if let paths @ [_, _, ..] = &missing_conf::paths(bench.reading())[..] {
+        views[0].says = next_step::missing_sentence(session.page.lang, paths);
+        views[0].more = word(session.page.lang, "next-conf-effect");
+    }
     let open = bench.open_file().to_owned();
     let source = split_encoding(bench.files().get(&open).unwrap_or_default()).1.to_owned();
     let (boot, boot_says) = match (&session.run, session.is_changed()) {
@@ -31,7 +38,7 @@ pub fn draw(session: &Session) -> Rail {
         open,
         readers: readers(session),
         gravest: (0..remarks.len()).min_by_key(|&nth| remarks[nth].severity()),
-        remarks: remarks.iter().map(|remark| remark_view(session.page.lang, remark)).collect(),
+        remarks: views,
         line: bench.line(),
         spread: spread(session),
         boot: word(session.page.lang, boot),

@@ -8,7 +8,7 @@ pub use slotlab_seam::view::caption::Caption;
 
 use super::chapter_text::{Reach, reach};
 use super::narrator::with_teller;
-use super::{initial_caption, log_sentence};
+use super::{initial_caption, log_sentence, operation};
 use crate::app::Session;
 use crate::app::application::view::outcomes;
 use crate::app::narration::current_story::Beside;
@@ -42,6 +42,16 @@ pub fn draw(session: &Session) -> Caption {
 /// The chapter on the screen, or all of the story whose card is open.
 fn of_story(session: &Session, run: &Run) -> Option<(Time, String)> {
     let beside = session.beside()?;
+    let (Beside::Chapter(story, _) | Beside::Card(story)) = beside;
+    if let Some(it) = run.operations().get(story) {
+        let lang = session.page.lang;
+        let Beside::Chapter(_, nth) = beside else {
+            return Some((it.began(), operation::summary(lang, run, story)?.plain));
+        };
+        let &(at, phase) = it.chapters.get(nth)?;
+        let [title, _] = operation::chapter(lang, run, it, phase);
+        return Some((at, title));
+    }
     with_teller(session, run, |teller| match beside {
         Beside::Chapter(place, nth) => {
             let story = run.stories().all().nth(place)?.until(teller.now)?;

@@ -3,8 +3,8 @@
 
 pub use slotlab_seam::view::chapters::{ChapterBox, Chapters};
 
-use super::chapter_symbols;
 use super::chapter_symbols::{StoryPart, usual};
+use super::{chapter_symbols, operation};
 use crate::app::Session;
 use crate::app::narration::current_story::Beside;
 use crate::app::playback::view::time_format;
@@ -16,7 +16,9 @@ use crate::words::{Slot, Time};
 /// The row of a session.
 pub fn draw(session: &Session) -> Chapters {
     let shown = shown(session);
-    let Some((place, story, current)) = shown else { return Chapters::default() };
+    let Some((place, story, current)) = shown else {
+        return of_operation(session).unwrap_or_default();
+    };
     let now = session.run.as_ref().map(|run| run.world().now()).unwrap_or_default();
     let known = story.until(now).filter(|_| session.is_foreseen());
     let story = known.as_ref().unwrap_or(story);
@@ -53,11 +55,24 @@ pub fn draw(session: &Session) -> Chapters {
     Chapters { current: current.unwrap_or_default(), boxes, usual }
 }
 
+fn of_operation(session: &Session) -> Option<Chapters> {
+    let (story, current) = match session.beside() {
+        Some(Beside::Chapter(story, nth)) => (story, Some(nth)),
+        Some(Beside::Card(story)) => (story, None),
+        None => (session.playback.director.beat()?.of.0, None),
+    };
+    operation::row(session.page.lang, session.run.as_ref()?, story, current)
+}
+
 /// How much of the current box is over, of 1: wall time. Votes are one box with a beat for each.
 pub fn bar(session: &Session) -> f64 {
-    let Some((_, story, Some(current))) = shown(session) else { return 0.0 };
-    let Some((done, whole)) = session.playback.director.bar() else { return 1.0 };
-    let share = done as f64 / whole.max(1) as f64;
+    let share = session.playback.director.bar().map(|(done, all)| done as f64 / all.max(1) as f64);
+    let (story, current) = match shown(session) {
+        Some((_, story, Some(current))) => (story, current),
+        Some(_) => return 0.0,
+        None => return share.unwrap_or(0.0),
+    };
+    let Some(share) = share else { return 1.0 };
     let asked =
         story.chapters[..=current].iter().rposition(|chapter| chapter.kind == ChapterKind::Asks);
     match (asked, story.elections.last()) {

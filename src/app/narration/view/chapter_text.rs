@@ -2,9 +2,9 @@
 
 pub use slotlab_seam::view::telling::{Help, Telling, Vote, Voter};
 
-use super::chapter_row;
 use super::chapter_row::Chapters;
 use super::narrator::with_teller;
+use super::{chapter_row, operation};
 use crate::app::Session;
 use crate::app::narration::current_story::{Beside, goes_on};
 use crate::app::run::Run;
@@ -53,6 +53,15 @@ pub(crate) fn reach(run: &Run, place: usize) -> Option<Reach> {
 pub fn draw(session: &Session) -> Option<Telling> {
     let Beside::Chapter(place, nth) = session.beside()? else { return None };
     let run = session.run.as_ref()?;
+    if let Some(it) = run.operations().get(place) {
+        let (lang, phase) = (session.page.lang, it.chapters.get(nth)?.1);
+        let [title, says] = operation::chapter(lang, run, it, phase);
+        let warning = phase.is_last().then(|| operation::warning(lang, run, it)).flatten();
+        let (stuck, help) = warning.unwrap_or_default();
+        let place = place_of(session, &chapter_row::draw(session));
+        let says = Rich::told(lang, &says);
+        return Some(Telling { place, title, says, stuck, help, voters: Vec::new() });
+    }
     let story = run.stories().all().nth(place)?.until(run.world().now())?;
     let chapter = *story.chapters.get(nth)?;
     with_teller(session, run, |teller| {

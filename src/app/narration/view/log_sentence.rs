@@ -6,10 +6,12 @@ use crate::app::run::Run;
 use crate::client::{ApplicationSpec, ClientConfig};
 use crate::say::{self, Arg, Lang, text, word};
 use crate::script::{load_report, write_told};
+use crate::shapes::Fact;
 use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::writer::Writer;
 use crate::sim::{Action, ClockChange, Entry, Life, Place, Rule, What, Who};
+use crate::words::Slot;
 
 /// The sentence of an entry; None for what a terminal or a server prints, which is not ours to say.
 pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
@@ -18,6 +20,21 @@ pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
         Who::Person | Who::Client(_) => String::new(),
     };
     match &entry.what {
+        What::Fact(Fact::SlotsMoved { to, first, count, .. }) => {
+            let last = range_end(run, entry, *first, *count);
+            let args = [
+                ("who", who.into()),
+                ("to", run.node_name(*to).into()),
+                ("count", u64::from(*count).into()),
+                ("first", first.to_string().into()),
+                ("last", last.unwrap_or(*first).to_string().into()),
+            ];
+            Some(text(
+                lang,
+                if last.is_some() { "log-owns-range" } else { "log-owns-slots" },
+                &args,
+            ))
+        }
         What::Fact(fact) => Some(say::fact(lang, &who, fact, &|id| run.node_name(id))),
         What::Life(life) => Some(of_life(lang, &who, *life)),
         What::Action(action) => of_action(lang, run, action),
@@ -27,6 +44,15 @@ pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
             None
         }
     }
+}
+
+/// The last of `count` slots from `first` on, if they are certain to be one range.
+fn range_end(run: &Run, entry: &Entry, first: Slot, count: u32) -> Option<Slot> {
+    let services = run.timeline().services();
+    let (_, service) = services[..services.partition_point(|(at, _)| *at <= entry.at)].last()?;
+    let span = service.spans.iter().find(|span| span.first == first && span.count() == count)?;
+    let has_more = service.spans.iter().any(|it| it.owner == span.owner && first < it.first);
+    (1 < count && !has_more).then_some(span.last)
 }
 
 fn of_life(lang: Lang, who: &str, life: Life) -> String {

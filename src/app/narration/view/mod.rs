@@ -10,4 +10,5 @@ pub(crate) mod last_command;
 pub mod log_sentence;
 mod lost_writes;
 pub(crate) mod narrator;
+pub(crate) mod operation;
 pub mod summary_card;

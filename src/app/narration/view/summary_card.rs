@@ -6,6 +6,7 @@ pub use slotlab_seam::view::story_card::{Besides, FigureRow, StoryCard};
 use super::chapter_text::{Reach, help, reach};
 use super::last_command::{known_keys, lost_a_write_to, pinned_keys, writes_since};
 use super::narrator::with_teller;
+use super::operation::{self, plain_row};
 use crate::app::Session;
 use crate::app::application::view::outcomes;
 use crate::app::narration::current_story::Beside;
@@ -21,7 +22,9 @@ use crate::words::{Slot, Time};
 pub fn draw(session: &Session) -> Option<StoryCard> {
     let Beside::Card(place) = session.beside()? else { return None };
     let run = session.run.as_ref()?;
-    let reach = reach(run, place)?;
+    let Some(reach) = reach(run, place) else {
+        return operation::summary(session.page.lang, run, place);
+    };
     with_teller(session, run, |teller| {
         // The numbers stay where they led the cursor back: they are the way on, too.
         let (title, story) = match &reach {
@@ -183,10 +186,6 @@ fn keys_kept(lang: Lang, run: &Run, story: &Story, now: Time) -> Option<FigureRo
     let args = [("found", Arg::from(found.len())), ("all", all.into())];
     let [label, value] = ["card-keys", "card-keys-found"].map(|id| text(lang, id, &args));
     (0 < all).then(|| plain_row(label, value))
-}
-
-fn plain_row(label: String, value: String) -> FigureRow {
-    FigureRow { label, value, at: None, moment: String::new(), is_here: false, why: String::new() }
 }
 
 /// The last key of the learner's that was in the story's slots.

@@ -37,8 +37,9 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
         .0
         .iter()
         .filter(|member| run.is_added(member.ix) && !is_leaving(session, run, member));
-    let (member, stand) =
-        added.filter_map(|member| Some((member, stand(run, members, member)?))).next()?;
+    let (member, stand) = added
+        .filter_map(|member| Some((member, stand(run, members, member)?)))
+        .min_by_key(|(_, stand)| *stand != Stand::Alone)?;
     let (says, slots, due) = match stand {
         Stand::Alone => ("new-alone", 0, 0),
         Stand::Met => ("new-met", 0, 0),

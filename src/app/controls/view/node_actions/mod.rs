@@ -16,6 +16,7 @@ pub use slotlab_seam::view::deeds::{Advice, Deeds, NodeButton, by_key, is_key};
 
 use crate::app::Session;
 use crate::app::controls::drain;
+use crate::app::labs::view::next_step;
 use crate::app::run::Run;
 use crate::app::run::host_access::shell_to;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
@@ -31,7 +32,9 @@ pub fn advice(session: &Session, members: &Members) -> Option<Advice> {
     // What somebody is busy with comes first: a new server, slots that they move, a failure of their own.
     let run =
         session.run.as_ref().filter(|_| session.moving.is_none() && session.beside().is_none());
-    joining::newcomer(session, members).or_else(|| repair::advice(session.page.lang, run?, members))
+    next_step::advice(session)
+        .or_else(|| joining::newcomer(session, members))
+        .or_else(|| repair::advice(session.page.lang, run?, members))
 }
 
 /// How long a clock jumps, in milliseconds: longer than any node timeout here.

@@ -78,7 +78,7 @@ fn other(
     let parted = run.timeline().parting(run.timeline().current_lane(), lane.id)?;
     let y = BELOW + APART * row as f64;
     let ends = (view.x(parted), view.x(lane.horizon).max(view.x(parted) + TURN));
-    let marks = marks::marks(view, session.page.lang, run, run.stories_of(lane.id)?, parted);
+    let marks = marks::marks(view, session.page.lang, run, run.books.get(lane.id.0)?, parted);
     let services = run.timeline().services_of(lane.id);
     let mut windows = marks::windows(view, services, lane.horizon);
     windows.retain_mut(|window| {

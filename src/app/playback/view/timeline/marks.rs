@@ -7,12 +7,12 @@
 pub use slotlab_seam::view::marks::{Lack, TrackMark, Window};
 
 use super::TimelineView;
-use crate::app::narration::view::chapter_symbols;
+use crate::app::narration::view::{chapter_symbols, operation};
 use crate::app::playback::view::time_format::seconds;
 use crate::app::run::Run;
+use crate::app::run::branch_state::Book;
 use crate::say::{Arg, Lang, text};
 use crate::sim::Service;
-use crate::story::Stories;
 use crate::words::order::Arrange;
 use crate::words::{Slot, Time};
 
@@ -24,25 +24,32 @@ pub(super) fn marks(
     view: &TimelineView,
     lang: Lang,
     run: &Run,
-    stories: &Stories,
+    book: &Book,
     since: Time,
 ) -> Vec<TrackMark> {
+    let mark = |at, (part, name): (_, String), of| {
+        let args = [("name", Arg::from(name)), ("at", seconds(run.zero(), at).into())];
+        TrackMark { x: view.x(at), at, part, of, text: text(lang, "chapter-go", &args) }
+    };
     let mut all: Vec<TrackMark> = Vec::new();
-    for (story, told) in stories.told() {
+    for (story, told) in book.stories.told() {
         for (place, chapter) in told.chapters.iter().enumerate() {
             let part = chapter_symbols::of(chapter.kind, told.fault);
             let of = (story, place);
             let goes_on = all.last().is_some_and(|last| last.of.0 == story && last.part == part);
             if !goes_on && since <= chapter.at && view.shows(chapter.at) {
-                let name = part.name(lang);
-                let args =
-                    [("name", Arg::from(name)), ("at", seconds(run.zero(), chapter.at).into())];
-                let text = text(lang, "chapter-go", &args);
-                all.push(TrackMark { x: view.x(chapter.at), at: chapter.at, part, of, text });
+                all.push(mark(chapter.at, (part, part.name(lang)), of));
             }
         }
     }
-    all.arrange_by(|mark| (mark.part.rank(), mark.at));
+    for (story, told) in book.operations.all() {
+        for (nth, &(at, phase)) in told.chapters.iter().enumerate() {
+            if since <= at && view.shows(at) {
+                all.push(mark(at, operation::label(lang, phase), (story, nth)));
+            }
+        }
+    }
+    all.arrange_by(|mark| (book.operations.get(mark.of.0).is_some(), mark.part.rank(), mark.at));
     let mut kept: Vec<TrackMark> = Vec::new();
     for mark in all {
         match kept.iter_mut().find(|other| (other.x - mark.x).abs() < APART) {

@@ -41,7 +41,7 @@ pub fn draw(session: &Session) -> TimelineView {
         (run.timeline().services_of(run.timeline().current_lane()), horizon)
     };
     view.windows = marks::windows(&view, services, until);
-    view.marks = marks::marks(&view, lang, run, run.stories(), run.start());
+    view.marks = marks::marks(&view, lang, run, run.book(), run.start());
     view.marks.retain(|mark| mark.at <= until);
     view.writes = writes::draw(&view, session, run);
     view.lanes = branches::draw(&view, session, run);

@@ -1,0 +1,125 @@
+//! Configuration files that a Compose file mounts and the project lacks: one diagnosis, and copies that fix it.
+
+use super::editor::Workbench;
+use super::incoming_files::missing;
+use crate::compose::{Code, Files, Reading, Remark};
+use crate::shapes::Spec;
+use crate::shapes::spec::{Container, Program};
+
+/// What follows from servers that start with their defaults. If it is still true with the files, it is reported then.
+const CONSEQUENCES: [Code; 7] = [
+    Code::PortTwice,
+    Code::PortUnused,
+    Code::ClusterDisabled,
+    Code::ProtectedMode,
+    Code::DataFolderShared,
+    Code::CreateUnknownNode,
+    Code::CreateLeavesOut,
+];
+const BUS_OFFSET: u32 = 10_000;
+
+/// The missing files, in the order of the Compose file.
+pub(crate) fn paths(reading: &Reading) -> Vec<String> {
+    let mut paths = Vec::new();
+    let remarks = reading.remarks.iter().filter(|remark| remark.code == Code::ConfigMissing);
+    for path in remarks.filter_map(missing) {
+        if !paths.contains(&path) {
+            paths.push(path);
+        }
+    }
+    paths
+}
+
+/// The remarks to show. The first missing file leads, and stands for the others and for their consequences.
+pub(crate) fn diagnoses(reading: &Reading) -> Vec<Remark> {
+    let Some(first) = reading.remarks.iter().find(|it| it.code == Code::ConfigMissing) else {
+        return reading.remarks.clone();
+    };
+    let is_other = |it: &&Remark| it.code != first.code && !CONSEQUENCES.contains(&it.code);
+    [first].into_iter().chain(reading.remarks.iter().filter(is_other)).cloned().collect()
+}
+
+/// A pasted `redis.conf` as the first file that is missing.
+pub(crate) fn pasted(reading: &Reading, text: &str) -> Option<Files> {
+    let is_conf = text.lines().any(|line| line.trim_start().starts_with("cluster-enabled "))
+        && !text.contains(['<', '>']);
+    let path = paths(reading).into_iter().next().filter(|_| is_conf)?;
+    Some(Files::new().with(&path, text))
+}
+
+/// Copies of one server's file for the servers that have none.
+pub(crate) struct Copies {
+    pub(crate) source: String,
+    pub(crate) ports: Vec<u16>,
+    pub(crate) files: Files,
+}
+
+/// None unless a server in cluster mode has a file, and each missing file belongs to one server.
+#[inline(never)]
+pub(crate) fn copies(bench: &Workbench) -> Option<Copies> {
+    let (reading, paths) = (bench.reading(), paths(bench.reading()));
+    let spec = reading.spec.as_ref()?;
+    let (mut source, mut taken, mut lacking) = (None, Vec::new(), Vec::new());
+    for (ix, server) in spec.servers() {
+        let container = spec.container(ix)?;
+        match (reading.configs.get(&ix), server.config.cluster_enabled) {
+            (None, false) => lacking.push(container),
+            (file, is_clustered) => {
+                taken.push((container.namespace, server.config.port));
+                source = source.or(file.filter(|_| is_clustered).zip(Some(server.config.port)));
+            }
+        }
+    }
+    let (source, old) = source.filter(|_| !paths.is_empty() && paths.len() == lacking.len())?;
+    let text = bench.files().get(source)?;
+    let mut copies = Copies { source: source.to_string(), ports: Vec::new(), files: Files::new() };
+    for (path, container) in paths.iter().zip(lacking) {
+        let mut candidates = expected_ports(spec, container).into_iter().chain(old..=u16::MAX);
+        let port = candidates.find(|port| !taken.contains(&(container.namespace, *port)))?;
+        taken.push((container.namespace, port));
+        copies.ports.push(port);
+        copies.files.insert(path, with_port(text, old, port));
+    }
+    Some(copies)
+}
+
+/// The ports at which `--cluster create` looks for a container by name or address, then its published client ports.
+fn expected_ports(spec: &Spec, container: &Container) -> Vec<u16> {
+    let network = &spec.namespaces[usize::from(container.namespace.0)];
+    let mut ports = Vec::new();
+    for job in &spec.containers {
+        let Program::Cli { argv, .. } = &job.program else { continue };
+        let is_own = |host: &str| {
+            [container.name.as_str(), &container.service].contains(&host)
+                || network.addresses.iter().any(|(_, ip)| ip.to_string() == host)
+                || job.namespace == container.namespace
+                    && ["127.0.0.1", "localhost"].contains(&host)
+        };
+        let own = argv.iter().filter_map(|it| it.split_once(':')).filter(|(host, _)| is_own(host));
+        ports.extend(own.filter_map(|(_, port)| port.parse::<u16>().ok()));
+    }
+    let published = || network.published.iter().map(|it| it.container_port);
+    let is_bus = |port: u16| published().any(|it| u32::from(it) + BUS_OFFSET == u32::from(port));
+    ports.extend(published().filter(|port| !is_bus(*port)));
+    ports
+}
+
+/// Replaces a port and its bus port in the directives that name ports, files or directories.
+fn with_port(text: &str, old: u16, new: u16) -> String {
+    let (old, new) = (u32::from(old), u32::from(new));
+    let (mut copy, mut has_port) = (String::new(), false);
+    for line in text.split_inclusive('\n') {
+        let name = line.split_whitespace().next().unwrap_or_default().to_ascii_lowercase();
+        let names_port = ["port", "file", "dir"].iter().any(|part| name.contains(part));
+        has_port |= name == "port";
+        for piece in line.split_inclusive(|it: char| !it.is_ascii_digit()) {
+            let digits = piece.trim_end_matches(|it: char| !it.is_ascii_digit());
+            let is_port = |it: &u32| names_port && [old, old + BUS_OFFSET].contains(it);
+            match digits.parse().ok().filter(is_port) {
+                Some(port) => copy += &format!("{}{}", port - old + new, &piece[digits.len()..]),
+                None => copy += piece,
+            }
+        }
+    }
+    if has_port || old == new { copy } else { format!("{}\nport {new}\n", copy.trim_end()) }
+}

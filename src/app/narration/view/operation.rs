@@ -1,0 +1,187 @@
+//! The chapters and the summary of a node that joins and of slots that move.
+
+use crate::app::playback::view::time_format::{self, seconds};
+use crate::app::run::Run;
+use crate::app::run::host_access::address;
+use crate::app::run::operations::migration::Migration;
+use crate::app::run::operations::sample::Transfer;
+use crate::app::run::operations::{Kind, Operation, Phase};
+use crate::app::view::numbers::grouped;
+use crate::say::{Lang, StoryPiece, text, word};
+use crate::seam::msg::Msg;
+use crate::seam::view::chapters::{ChapterBox, Chapters};
+use crate::seam::view::part::StoryPart;
+use crate::seam::view::story_card::{FigureRow, StoryCard};
+use crate::seam::view::telling::Help;
+use crate::shapes::spec::ContainerIx;
+use crate::words::Time;
+
+/// The most pairs of masters that a summary lists.
+const MAX_TRANSFERS: usize = 8;
+
+/// The symbol and the short name of a chapter.
+pub(crate) fn label(lang: Lang, phase: Phase) -> (StoryPart, String) {
+    let (part, id) = match phase {
+        Phase::Handshake => (StoryPart::Handover, "phase-handshake"),
+        Phase::Known => (StoryPart::Migrated, "phase-gossip"),
+        Phase::JoinedAsMaster | Phase::JoinedAsReplica(_) => (StoryPart::Served, "phase-joined"),
+        Phase::SlotsOpen => (StoryPart::Handover, "phase-migrating"),
+        Phase::NewOwner => (StoryPart::Migrated, "phase-new-owner"),
+        Phase::Moved => (StoryPart::Served, "phase-moved"),
+        Phase::JoinFailed | Phase::MoveStopped => (StoryPart::Silence, "phase-stopped"),
+    };
+    (part, word(lang, id))
+}
+
+/// The title and the text of a chapter.
+#[inline(never)]
+pub(crate) fn chapter(lang: Lang, run: &Run, operation: &Operation, phase: Phase) -> [String; 2] {
+    let (mut other, count, is_atomic) = match &operation.kind {
+        Kind::Join(join) => (operation.node, join.known_by, false),
+        Kind::Migration(it) => (it.source, slot_count(&it.transfers), it.is_atomic),
+    };
+    let ids = match phase {
+        Phase::Handshake => ["join-handshake", "join-handshake-says"],
+        Phase::Known => ["join-known", "join-known-says"],
+        Phase::JoinedAsMaster => ["join-master", "join-master-says"],
+        Phase::JoinedAsReplica(master) => {
+            other = master;
+            ["join-replica", "join-replica-says"]
+        }
+        Phase::JoinFailed => ["join-failed", "join-failed-says"],
+        Phase::SlotsOpen if is_atomic => ["move-begins", "move-begins-atomic"],
+        Phase::SlotsOpen => ["move-begins", "move-begins-says"],
+        Phase::NewOwner if is_atomic => ["move-owner", "move-owner-atomic"],
+        Phase::NewOwner => ["move-owner", "move-owner-says"],
+        Phase::Moved => ["move-done", "move-done-says"],
+        Phase::MoveStopped => ["move-stopped", "move-stopped-says"],
+    };
+    let args = [
+        ("who", run.name_of(operation.node).into()),
+        ("other", run.name_of(other).into()),
+        ("count", count.into()),
+        ("slots", grouped(count).into()),
+    ];
+    ids.map(|id| text(lang, id, &args))
+}
+
+fn slot_count(transfers: &[Transfer]) -> usize {
+    transfers.iter().map(|transfer| usize::from(transfer.slots.len())).sum()
+}
+
+#[inline(never)]
+pub(super) fn row(lang: Lang, run: &Run, story: usize, current: Option<usize>) -> Option<Chapters> {
+    let operation = run.operations().get(story)?;
+    let usual = match operation.kind {
+        Kind::Join(_) => [Phase::Handshake, Phase::Known, Phase::JoinedAsMaster],
+        Kind::Migration(_) => [Phase::SlotsOpen, Phase::NewOwner, Phase::Moved],
+    };
+    let times: Vec<Time> = operation.chapters.iter().map(|(at, _)| *at).collect();
+    let mut labels = time_format::row(lang, run.zero(), &times).into_iter();
+    let to_come = usual.into_iter().skip(times.len()).filter(|_| operation.end().is_none());
+    let phases = operation.chapters.iter().map(|(_, phase)| *phase).chain(to_come);
+    let mut row = Chapters::default();
+    for (nth, phase) in phases.enumerate() {
+        let (part, name) = label(lang, phase);
+        let at = times.get(nth).map(|at| seconds(run.zero(), *at));
+        let id = if at.is_some() { "chapter-go" } else { "chapter-to-come" };
+        let of = at.is_some().then_some((story, nth));
+        let args = [("name", name.as_str().into()), ("at", at.unwrap_or_default().into())];
+        let (time, is_current) = (labels.next().unwrap_or_default(), current == Some(nth));
+        if is_current {
+            row.current.clone_from(&name);
+        }
+        let spoken = text(lang, id, &args);
+        row.boxes.push(ChapterBox { part, name, time, is_current, of, spoken });
+    }
+    row.usual = Some(row.boxes.len());
+    Some(row)
+}
+
+#[inline(never)]
+pub(super) fn summary(lang: Lang, run: &Run, story: usize) -> Option<StoryCard> {
+    let operation = run.operations().get(story)?;
+    let [title, says] = chapter(lang, run, operation, operation.end()?.1);
+    let figures = match &operation.kind {
+        Kind::Join(join) => vec![(word(lang, "join-known-by"), grouped(join.known_by))],
+        Kind::Migration(migration) => figures(lang, run, migration),
+    };
+    let (stuck, help) = warning(lang, run, operation).unwrap_or_default();
+    let mut lines = vec![title.clone(), says.clone(), stuck.clone()];
+    lines.extend(figures.iter().map(|(label, value)| format!("{label}: {value}")));
+    lines.retain(|line| !line.is_empty());
+    Some(StoryCard {
+        story,
+        title,
+        began: vec![StoryPiece { text: says, at: None }],
+        rows: figures.into_iter().map(|(label, value)| plain_row(label, value)).collect(),
+        reason: String::new(),
+        returned: Vec::new(),
+        stuck,
+        help,
+        besides: Vec::new(),
+        plain: lines.join("\n"),
+        key: None,
+    })
+}
+
+/// A figure that leads to no moment.
+pub(super) fn plain_row(label: String, value: String) -> FigureRow {
+    FigureRow { label, value, at: None, moment: String::new(), is_here: false, why: String::new() }
+}
+
+fn figures(lang: Lang, run: &Run, migration: &Migration) -> Vec<(String, String)> {
+    let mut rows = vec![(word(lang, "move-slots"), slot_count(&migration.transfers))];
+    let listed = migration.transfers.len().min(MAX_TRANSFERS);
+    let (listed, others) = migration.transfers.split_at(listed);
+    for Transfer { from, to, slots } in listed {
+        rows.push((format!("{} → {}", run.name_of(*from), run.name_of(*to)), slots.len().into()));
+    }
+    rows.extend((!others.is_empty()).then(|| (word(lang, "move-others"), slot_count(others))));
+    rows.extend(migration.keys.map(|keys| (word(lang, "move-keys"), keys)));
+    let open = usize::from(migration.open.len());
+    rows.extend((0 < open).then(|| (word(lang, "move-left-open"), open)));
+    rows.into_iter().map(|(label, count)| (label, grouped(count))).collect()
+}
+
+/// What an operation that has ended leaves to do at the cursor, and the button for it.
+pub(super) fn warning(
+    lang: Lang,
+    run: &Run,
+    operation: &Operation,
+) -> Option<(String, Option<Help>)> {
+    let world = run.world();
+    let mut masters = match &operation.kind {
+        Kind::Join(_) => vec![operation.node],
+        Kind::Migration(migration) => match open_slot(lang, run, migration) {
+            Some(warning) => return Some(warning),
+            None => migration.transfers.iter().map(|transfer| transfer.to).collect(),
+        },
+    };
+    masters.dedup();
+    let cluster = |ix: &ContainerIx| world.node(*ix).map(|node| node.cluster());
+    masters.retain(|ix| cluster(ix).is_some_and(|it| !it.is_replica() && 1 < it.known()));
+    if let Some(ix) =
+        masters.iter().find(|ix| cluster(ix).is_some_and(|it| it.me().slots().is_empty()))
+    {
+        let id = if run.replica_of(*ix).is_some() { "new-empty" } else { "join-no-slots" };
+        return Some((text(lang, id, &[("who", run.name_of(*ix).into())]), None));
+    }
+    masters.retain(|ix| run.replica_of(*ix).is_none());
+    let names: Vec<String> = masters.iter().map(|ix| run.name_of(*ix)).collect();
+    let args = [("who", names.join(", ").into()), ("count", names.len().into())];
+    let has_spare = world.nodes().any(|(_, node)| node.cluster().known() == 1);
+    let help =
+        (!has_spare).then(|| Help { label: word(lang, "move-add-node"), msg: Msg::AddServer });
+    (!names.is_empty()).then(|| (text(lang, "move-no-replica", &args), help))
+}
+
+fn open_slot(lang: Lang, run: &Run, migration: &Migration) -> Option<(String, Option<Help>)> {
+    let (ix, (slot, _)) = run.world().nodes().find_map(|(ix, node)| {
+        let mut open = node.cluster().all_migrating().chain(node.cluster().all_importing());
+        Some((ix, open.find(|(slot, _)| migration.open.contains(*slot))?))
+    })?;
+    let msg = Msg::Say(format!("redis-cli --cluster fix {}", address(run.world(), ix)));
+    let says = text(lang, "move-still-open", &[("slot", slot.to_string().into())]);
+    Some((says, Some(Help { label: word(lang, "deed-fix"), msg })))
+}

@@ -1,0 +1,173 @@
+//! Adding a node and moving slots are narrated with chapters, marks and a summary.
+
+use crate::tab::{Tab, assert_has};
+use slotlab::seam::msg::console::Press;
+use slotlab::seam::page::NarrationPace;
+use slotlab::session::Msg;
+use slotlab::session::speed::Tempo;
+
+#[track_caller]
+fn until(tab: &mut Tab, holds: impl Fn(&Tab) -> bool) {
+    for _ in 0..600 {
+        if holds(tab) {
+            return;
+        }
+        tab.send(Msg::Frame { elapsed: 50_000 });
+    }
+    panic!("it stays at {:?}, {:?}", tab.view().card.map(|it| it.title), tab.view().timeline.marks);
+}
+
+#[track_caller]
+fn summary(tab: &mut Tab, title: &str) -> String {
+    tab.play(0);
+    until(tab, |tab| tab.view().card.is_some_and(|card| card.title.contains(title)));
+    tab.view().card.expect("it is open").plain
+}
+
+fn chapters(tab: &Tab) -> Vec<String> {
+    tab.view().chapters.boxes.into_iter().map(|it| it.name).collect()
+}
+
+fn slots(tab: &Tab, name: &str) -> u16 {
+    tab.world().node(tab.node(name)).expect("it runs").cluster().me().slots().len()
+}
+
+fn reshard(tab: &mut Tab, to: &str, count: u16) {
+    let [from, to] = ["7001", to].map(|it| tab.world().node_id(tab.node(it)).expect("an id"));
+    tab.send(Msg::Say(format!(
+        "redis-cli --cluster reshard 127.0.0.1:7001 --cluster-from {from} --cluster-to {to} \
+         --cluster-slots {count} --cluster-yes"
+    )));
+}
+
+fn add_node(tab: &mut Tab, button: usize) {
+    tab.send(Msg::AddServer);
+    tab.play(2);
+    tab.send(tab.view().advice.expect("it is alone").deeds[button].msg.clone().expect("enabled"));
+}
+
+#[test]
+fn a_new_master_is_warned_about_until_it_has_slots_and_a_replica() {
+    let mut tab = Tab::new();
+    add_node(&mut tab, 0);
+    assert_has(&summary(&mut tab, "7007 joined as a master"), "no slots and no replica");
+    assert_eq!(chapters(&tab), ["Handshake", "Gossip", "Joined"]);
+    tab.play(4);
+    reshard(&mut tab, "7007", 30);
+    let text = summary(&mut tab, "30 slots moved");
+    assert_has(&text, "7001 → 7007: 30");
+    assert_has(&text, "7007 has no replica");
+    assert!(tab.view().timeline.marks.iter().any(|mark| mark.text.contains("Moved")));
+    let mut tab = tab.reopened();
+    assert_eq!(summary(&mut tab, "30 slots moved"), text);
+    add_node(&mut tab, 1);
+    summary(&mut tab, "7008 joined as a replica of 7007");
+    assert_eq!(tab.view().card.expect("it is open").stuck, "");
+}
+
+#[test]
+fn dragged_slots_are_one_migration_with_their_keys() {
+    for (last, title) in [(10779, "2 slots moved"), (10827, "50 slots moved")] {
+        let mut tab = Tab::new();
+        tab.say("set user:1 a");
+        tab.send(Msg::MoveSlots { first: 10778, last, to: tab.node("7003") });
+        assert_has(&summary(&mut tab, title), "Keys in the moved slots: 1");
+    }
+}
+
+#[test]
+fn each_chapter_waits_for_next_and_undo_removes_them() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Tempo(Tempo::Auto));
+    tab.send(Msg::Pace(NarrationPace::Step));
+    reshard(&mut tab, "7002", 20);
+    for title in ["Slots start moving from 7001 to 7002", "7002 becomes the owner"] {
+        until(&mut tab, |tab| !tab.session.playback.playing);
+        assert_eq!(tab.view().telling.expect("a chapter").title, title);
+        assert!(slots(&tab, "7002") < 5482);
+        tab.send(Msg::Continue);
+    }
+    summary(&mut tab, "20 slots moved");
+    tab.send(Msg::Undo);
+    assert_eq!((tab.view().card, chapters(&tab)), (None, Vec::new()));
+}
+
+#[test]
+fn an_interrupted_reshard_is_not_finished_until_that_is_undone() {
+    for kills in [false, true] {
+        let mut tab = Tab::new();
+        reshard(&mut tab, "7002", 200);
+        until(&mut tab, |tab| 5470 < slots(tab, "7002"));
+        if kills {
+            tab.kill("7001")
+        } else {
+            tab.send(Msg::Press(Press::Interrupt))
+        }
+        let text = summary(&mut tab, "did not finish");
+        assert_has(&text, &format!("Slots moved: {}\n", slots(&tab, "7002") - 5462));
+        if kills {
+            summary(&mut tab, "replace 7001");
+            tab.send(Msg::Undo);
+            summary(&mut tab, "200 slots moved");
+        }
+    }
+}
+
+#[test]
+fn a_cancelled_manual_migration_moves_nothing() {
+    let mut tab = Tab::new();
+    let id = tab.world().node_id(tab.node("7002")).expect("an id");
+    tab.say(&format!("redis-cli -p 7001 cluster setslot 5 migrating {id}"));
+    tab.play(5);
+    assert_eq!(tab.view().card, None);
+    tab.say("redis-cli -p 7001 cluster setslot 5 stable");
+    assert_has(&summary(&mut tab, "did not finish"), "No slot has changed its owner");
+}
+
+#[test]
+fn an_atomic_migration_has_its_own_explanation() {
+    let mut tab = Tab::at("server=valkey:9.1");
+    let id = tab.world().node_id(tab.node("7002")).expect("an id");
+    tab.send(Msg::Say(format!("redis-cli -p 7001 cluster migrateslots slotsrange 0 9 node {id}")));
+    until(&mut tab, |tab| tab.view().telling.is_some());
+    assert_has(&tab.view().telling.expect("a chapter").says.to_text(), "snapshot");
+    assert_has(&summary(&mut tab, "10 slots moved"), "7001 → 7002: 10");
+}
+
+#[test]
+fn creating_a_cluster_and_failing_over_are_no_operations() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Boot);
+    tab.play(8);
+    tab.kill("7002");
+    tab.skip(15_000);
+    let beats = tab.session.run.as_ref().expect("it runs").all_beats();
+    assert!(!beats.is_empty() && beats.iter().all(|beat| beat.of.0 == 0), "{beats:?}");
+}
+
+#[test]
+fn a_command_typed_while_paused_is_told_from_its_first_chapter() {
+    let mut tab = Tab::new();
+    reshard(&mut tab, "7002", 20);
+    assert_eq!(tab.view().telling.expect("a chapter").place, "Chapter 1 of 3");
+}
+
+#[test]
+fn a_drain_counts_the_slots_of_each_target() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Drain(tab.node("7003")));
+    let text = summary(&mut tab, "461 slots moved").replace(',', "");
+    assert_has(&text, &format!("7003 → 7001: {}", slots(&tab, "7001") - 5461));
+    assert_has(&text, &format!("7003 → 7002: {}", slots(&tab, "7002") - 5462));
+}
+
+#[test]
+fn the_log_names_the_range_that_a_replica_takes_over() {
+    let mut tab = Tab::new();
+    tab.kill("7001");
+    tab.skip(15_000);
+    let run = tab.session.run.as_ref().expect("it runs");
+    let sentence = |entry| slotlab::view::sentence::of(tab.session.page.lang, run, entry);
+    let log: String = run.log().iter().filter_map(sentence).collect();
+    assert_has(&log, "7002 learns that 7004 owns slots 0–5460");
+}
