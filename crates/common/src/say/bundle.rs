@@ -11,13 +11,14 @@ use std::sync::OnceLock;
 macro_rules! files {
     ($tag:literal first) => {
         files!($tag: "facts" "remarks" "ui" "story" "labs" "director" "stage"
-            "controls" "shell" "terms" "notes" "steps" "lessons" "topics")
+            "controls" "shell" "terms" "notes" "steps" "lessons" "topics" "course")
     };
     ($tag:literal later) => {
         files!($tag: "later/class" "later/grade" "later/embed" "later/embed-source"
             "later/paste" "later/assignment" "later/gradebook" "later/formats" "later/uploads" "later/terminal"
             "later/hashing" "later/views" "later/builder" "later/create" "later/explain" "later/what-if"
-            "later/requests" "later/clients" "later/replay")
+            "later/requests" "later/clients" "later/replay" "later/course" "later/checks" "later/pictures"
+            "later/operations")
     };
     ($tag:literal: $($name:literal)*) => {
         concat!($(include_str!(concat!(
