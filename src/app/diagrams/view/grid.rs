@@ -261,13 +261,17 @@ impl Grid {
 pub(super) fn host_frame(host: &GridHost, corner: Point, size: (f64, f64)) -> Vec<Shape> {
     let (y, right) = (corner.y + 18.0, corner.x + size.0);
     let class = if host.is_down { "machine down" } else { "machine" };
+    let inset = if size.0 < 64.0 { 4.0 } else { 8.0 };
     let has_address = 176.0 < size.0 && !host.address.is_empty();
-    let name =
-        fit(&host.name, Typeface::SmallBold, size.0 - if has_address { 110.0 } else { 12.0 });
+    let name = fit(
+        &host.name,
+        Typeface::SmallBold,
+        size.0 - if has_address { 110.0 } else { 2.0 * inset - 4.0 },
+    );
     let mut shapes = vec![
         rounded(class, corner, size, 10.0),
         line("rule", at(corner.x, corner.y + HEADER), at(right, corner.y + HEADER)),
-        label(if host.is_down { "b bad" } else { "b" }, at(corner.x + 8.0, y), name),
+        label(if host.is_down { "b bad" } else { "b" }, at(corner.x + inset, y), name),
     ];
     shapes.extend(has_address.then(|| label("mono mut end", at(right - 8.0, y), &host.address)));
     shapes

@@ -3,7 +3,7 @@
 use super::canvas::{Frame, MARGIN, arrow, at, label, rounded};
 use super::grid::{GAP, Grid, GridNode, HEADER, Link, ZONE_HEADER, host_frame};
 use crate::app::run::view::slot_owners::hue;
-use crate::app::view::text_width::{Typeface, fit};
+use crate::app::view::text_width::{Typeface, fit, width};
 use crate::say::{text, word};
 use crate::seam::view::curve::Point;
 use crate::seam::view::diagram::{Diagram, Shape, Target};
@@ -130,10 +130,11 @@ fn target(
     let copies = node.link.map(|(master, _)| {
         text(lang, "picture-copies", &[("master", grid.nodes[master].mark.name.as_str().into())])
     });
-    let (class, second) = match copies.filter(|it| note.is_empty() && fitted(it) == *it) {
-        Some(copies) => ("mid sec", copies),
-        None => ("mid b bad", fitted(&note)),
-    };
+    let (class, second) =
+        match copies.filter(|it| note.is_empty() && width(it, Typeface::Small) <= room) {
+            Some(copies) => ("mid sec", copies),
+            None => ("mid b bad", fitted(&note)),
+        };
     let (y, step) = match node.row {
         0 => (center.y - disc / 2.0 - 8.0, -15.0),
         _ => (center.y + disc / 2.0 + 17.0, 15.0),

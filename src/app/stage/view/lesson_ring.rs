@@ -1,17 +1,21 @@
 //! The ring in a lesson: nodes keep their places, and the part decides what is named, highlighted and hidden.
 
 use super::drawing::{self, Stage};
-use super::label_layout::{Area, LabelLayout};
+use super::label_layout::{Area, LabelLayout, LabelLine, LabelWords, around};
 use super::ring::KeyTick;
 use super::scene::Scene;
 use super::{node_labels, slot_labels, votes};
 use crate::app::Session;
+use crate::app::controls::view::node_menu::what_it_is;
 use crate::app::diagrams::part_picture::{is_replica, is_shown};
 use crate::app::diagrams::view::lesson;
 use crate::app::run::Run;
 use crate::app::run::forecast::FutureRole;
 use crate::app::run::view::server_state::Members;
+use crate::app::view::text_width::Typeface;
+use crate::node::cluster::Counters;
 use crate::say::word;
+use crate::shapes::message::MessageKind;
 use crate::teach::part_view::{Detail, PartView};
 use crate::words::Slot;
 
@@ -100,6 +104,9 @@ fn draw_part(
     }
     let mut layout = occupied(&stage);
     election.iter().for_each(|it| it.draw(scene.lang, run, &mut stage, &mut layout));
+    if !part.hides(Detail::Slots) && !part.hides(Detail::Roles) {
+        add_notes(run, scene, part, &mut stage, &mut layout);
+    }
     for it in named {
         let (path, label) = it.place(scene.lang, &stage.ring, &mut layout);
         let tip_at =
@@ -150,6 +157,47 @@ fn without_hidden(scene: &Scene<'_>, part: &PartView) -> Stage {
         }
     }
     stage
+}
+
+/// Labels the Pub/Sub messages of each node, and the role of one that is highlighted or has no slots.
+fn add_notes(
+    run: &Run,
+    scene: &Scene<'_>,
+    part: &PartView,
+    stage: &mut Stage,
+    layout: &mut LabelLayout,
+) {
+    /// A label this near to a node is its own, in pixels.
+    const NEAR: f64 = 16.0;
+    for disc in &mut stage.discs {
+        let Some(member) = scene.members.get(disc.ix).filter(|it| it.answers()) else { continue };
+        let is_labelled = disc.face.is_some()
+            && stage.labels.iter().any(|it| it.area.distance(disc.at) < disc.reach() + NEAR);
+        let is_empty = member.myself().is_some_and(|it| it.slots.is_empty() && it.master.is_none());
+        let is_notable = is_empty && !scene.service.owners().is_empty()
+            || part.highlights(&disc.name) && !part.hides(Detail::Replication);
+        let messages = run.world().node(disc.ix).and_then(|it| published(it.cluster().counters()));
+        let words = match messages.map(|id| word(scene.lang, id)) {
+            Some(note) => {
+                disc.spoken += &format!(", {note}");
+                LabelWords::pill(note, "plain", "")
+            }
+            None if is_notable && !is_labelled => {
+                let role = what_it_is(scene.lang, scene.members, member, false);
+                LabelWords::new(vec![LabelLine::new(role, Typeface::SmallBold, "")])
+            }
+            None => continue,
+        };
+        let spots = around(disc.at, disc.reach() + 6.0, stage.ring.center);
+        stage.labels.extend(layout.place(&words.beside(disc.at), &spots));
+    }
+}
+
+/// The id of the note for a node that sent or received Pub/Sub messages on the cluster bus.
+fn published(counters: &Counters) -> Option<&'static str> {
+    let kinds = [MessageKind::Publish, MessageKind::PublishShard];
+    let sent = kinds.iter().any(|it| 0 < counters.sent(*it)).then_some("picture-published");
+    sent.or(kinds.iter().any(|it| 0 < counters.received(*it)).then_some("picture-received"))
 }
 
 /// What further labels have to avoid.

@@ -229,3 +229,15 @@ fn every_picture_fits_above_a_prompt() {
         }
     }
 }
+
+#[test]
+fn the_ring_shows_which_nodes_got_a_published_message() {
+    for (line, receivers) in [("$ publish news a", 5), ("$ spublish news a", 1)] {
+        let mut tab =
+            open("tutorial-6", &prediction("highlight: 7005\nkeys: news", &[line, "wait 1 s"], ""));
+        assert_has(&tab.labels().join("\n"), "replica of 7002");
+        answer(&mut tab);
+        let count = |note: &str| tab.labels().iter().filter(|it| *it == note).count();
+        assert_eq!((count("published"), count("received")), (1, receivers));
+    }
+}

@@ -26,3 +26,5 @@ picture-requests = The client, and the keys on each server
 picture-partition = Network partition
 picture-keys-unavailable = Its keys are unavailable
 picture-rejects = rejects all
+picture-published = published
+picture-received = received

@@ -26,3 +26,5 @@ picture-requests = 클라이언트와 각 서버의 키
 picture-partition = 네트워크 파티션
 picture-keys-unavailable = 키를 읽을 수 없습니다
 picture-rejects = 모두 거부함
+picture-published = 발행함
+picture-received = 수신함
