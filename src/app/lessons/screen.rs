@@ -2,6 +2,7 @@
 
 use super::{Class, PartPhase};
 use crate::app::labs::ids::{LabId, Spot};
+use crate::app::labs::store::Shelf;
 use crate::teach::part_view::Control;
 use crate::teach::{Piece, Why};
 
@@ -13,6 +14,14 @@ pub(crate) struct ScreenState {
     pub(crate) selected_answer: Option<usize>,
     /// The lab that "Open in playground" made last, and the lesson's run that it is a copy of.
     pub(crate) copy: Option<(LabId, Spot)>,
+}
+
+impl ScreenState {
+    /// The lesson's run, while its copy is open.
+    pub(crate) fn original(&self, shelf: &Shelf) -> Option<Spot> {
+        let (copy, original) = self.copy?;
+        (copy == shelf.open().lab && shelf.get(original.lab).is_some()).then_some(original)
+    }
 }
 
 impl Class {

@@ -1,6 +1,7 @@
 //! Handles the lesson screen's messages, and keeps its prompt responsive.
 
 use crate::app::effects::{Visit, Wish};
+use crate::app::labs::ids::LabId;
 use crate::app::lessons::PartPhase;
 use crate::app::run::replay::played;
 use crate::app::{Notice, Session};
@@ -15,7 +16,7 @@ pub(super) fn update(session: &mut Session, msg: LessonMsg) {
         LessonMsg::Replay => replay(session),
         LessonMsg::OpenInPlayground if session.article.is_some() => session.open_whole(),
         LessonMsg::OpenInPlayground => open_in_playground(session),
-        LessonMsg::Return => return_to_lesson(session),
+        LessonMsg::Return => return_to_lesson(session, Visit::Step),
         _ => {}
     }
 }
@@ -76,8 +77,8 @@ fn open_in_playground(session: &mut Session) {
     session.effects.push(Wish::Focus("stage"));
 }
 
-fn return_to_lesson(session: &mut Session) {
-    let Some((_, spot)) = session.class.screen.copy.take() else { return };
+pub(super) fn return_to_lesson(session: &mut Session, visit: Visit) {
+    let Some(spot) = session.class.screen.original(&session.shelf) else { return };
     session.go_to(spot);
     session.play_at_once();
     session.navigation.open(Topic::Failover);
@@ -86,8 +87,13 @@ fn return_to_lesson(session: &mut Session) {
         session.navigation.set_view(kind);
     }
     close_panels(session);
-    session.effects.push(Wish::Address(Visit::Step, spot.lab.0));
+    session.effects.push(Wish::Address(visit, spot.lab.0));
     session.effects.push(Wish::Focus("lesson-title"));
+}
+
+/// Whether the open lab is a copy of this lesson's lab.
+pub(super) fn is_copy_of(session: &Session, lab: LabId) -> bool {
+    session.class.screen.original(&session.shelf).is_some_and(|spot| spot.lab == lab)
 }
 
 /// Adds real time to a frame while the learner's command runs: in slow motion it would seem to hang.

@@ -374,7 +374,9 @@ impl Session {
             NavigationMsg::Start(pairs, pace) => self.follow_address(&pairs, pace),
             NavigationMsg::Application(msg) => replay::on_application(self, msg),
             NavigationMsg::Return(lab, pairs) => {
-                if !super::course_steps::follow_address(self, &pairs) {
+                if super::lesson_screen::is_copy_of(self, lab) {
+                    super::lesson_screen::return_to_lesson(self, crate::app::effects::Visit::Same);
+                } else if !super::course_steps::follow_address(self, &pairs) {
                     super::history::on_return(self, lab, &pairs);
                 }
             }

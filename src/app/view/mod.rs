@@ -184,7 +184,8 @@ pub fn of(session: &Session) -> View {
         keymap: keymap::draw(session),
         top: top_bar::draw(session),
         caption: caption::draw(session),
-        telling: chapter_text::draw(session),
+        telling: chapter_text::draw(session)
+            .filter(|_| !lesson_panel::screen::narrates_setup(session)),
         card: summary_card::draw(session),
         chapters: chapter_row::draw(session),
         transport: buttons::draw(session),

@@ -97,6 +97,17 @@ fn a_command_is_not_slowed_down_by_the_narration() {
 }
 
 #[test]
+fn a_failure_in_the_setup_is_not_narrated() {
+    let (mut browser, mut session) = begin(Lang::En, "two-masters");
+    for step in [ClassMsg::Lock, ClassMsg::End] {
+        browser.send(&mut session, Msg::Class(step));
+    }
+    assert!(view::of(&session).telling.is_some());
+    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    assert_eq!(view::of(&session).telling, None);
+}
+
+#[test]
 fn undeclared_controls_have_no_button_and_no_shortcut() {
     let page = view::of(&exercise(Lang::En, "- A => masters == 4").1);
     assert_eq!(page.stage.tools, []);

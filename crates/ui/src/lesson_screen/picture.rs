@@ -26,7 +26,8 @@ use yew::prelude::*;
 pub(super) fn view(props: &ScreenProps, class: &ClassView, screen: &LessonScreenView) -> Html {
     let ScreenProps { parts, places, on_msg, .. } = props;
     let lang = parts.outline.lang;
-    let has_hops = parts.diagram.iter().any(|it| it.steps().is_some());
+    let hops = parts.diagram.as_ref().and_then(|it| it.steps());
+    let has_hops = hops.is_some_and(|it| !it.steps.is_empty());
     let is_prediction =
         matches!(class.body, TaskView::Ask { .. } | TaskView::Watch { .. } | TaskView::Seen { .. });
     let controls = RingControls::new(screen.has_nodes || parts.stage.drawing, screen.has_slots);
@@ -34,7 +35,7 @@ pub(super) fn view(props: &ScreenProps, class: &ClassView, screen: &LessonScreen
     let has_tools = screen.has_views || screen.has_files || parts.what_if.is_some();
     html! {
         <div class="lesson-picture">
-            if has_tools || is_exercise || parts.diagram.is_none() {
+            if has_tools || (is_exercise && hops.is_none()) || parts.diagram.is_none() {
                 <section class={classes!("lesson-caption", has_tools.then_some("has-tools"))} aria-label={word(lang, "lesson-caption")}>
                     { caption(parts, &class.body) }{ tools(parts, screen, on_msg) }
                 </section>

@@ -66,7 +66,7 @@ pub fn ClassPanel(props: &ClassPanelProps) -> Html {
                     }
                     if shows_task { { task(props, &screen) } }
                     <div class="after" id="after">{ pieces(&class.after) }</div>
-                    if shows_task { { evidence(&class.body, *lang) } }
+                    if let (TaskView::Work { goals, rules, solved: true, .. }, true) = (&class.body, shows_task) { { checks(goals, rules, None, *lang) } }
                 </div>
                 if let TaskView::Ask { question, choices } = &class.body {
                     { question::open(question, choices, |it| Msg::Class(ClassMsg::Guess(it)), class.main.as_ref(), on_msg) }
@@ -168,24 +168,6 @@ fn checks(goals: &[CheckView], rules: &[CheckView], id: Option<&'static str>, la
                 <ul>{ for rules.iter().map(|one| check(one, false)) }</ul>
             }
         </div>
-    }
-}
-
-/// What supports the explanation: the checks that were reached, or the commands with their replies.
-fn evidence(task: &TaskView, lang: Lang) -> Html {
-    match task {
-        TaskView::Work { goals, rules, solved: true, .. } => checks(goals, rules, None, lang),
-        TaskView::Seen { moments, cause, .. } => {
-            let commands: Vec<String> =
-                moments.iter().filter(|it| it.is_code).map(|it| format!("> {}", it.text)).collect();
-            html! {
-                <>
-                    if !cause.is_empty() { <p class="stuck">{ cause }</p> }
-                    if !commands.is_empty() { <pre>{ commands.join("\n") }</pre> }
-                </>
-            }
-        }
-        _ => html! {},
     }
 }
 

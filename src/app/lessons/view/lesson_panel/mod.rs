@@ -46,6 +46,9 @@ pub fn draw(session: &Session) -> Option<ClassView> {
     }
     let mut after = if over { after.pieces(&part.after, at.why) } else { Vec::new() };
     prose::label_buttons(&mut after, &mut labels);
+    if !session.class.shows_follow_up() {
+        moments::append_evidence(&mut after, &body);
+    }
     let is_alone = session.given().is_none() && at.presented.is_none() && !view.is_in_course();
     if over && is_alone && view.is_at_end() && !view.asks_why() {
         let id = if view.skipped().is_some() { "lesson-end-skipped" } else { "lesson-end" };

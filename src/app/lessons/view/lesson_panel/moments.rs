@@ -2,6 +2,7 @@
 
 pub use slotlab_seam::view::class::MomentLink;
 
+use super::{PieceView, Rich, TaskView};
 use crate::app::Session;
 use crate::app::console::view::plain;
 use crate::app::lessons::Seeing;
@@ -68,6 +69,19 @@ pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, Stri
     // One cause for two dead masters makes one wonder what is different about the other.
     causes.dedup();
     (moments.collect(), causes[causes.len().saturating_sub(MOST_CAUSES)..].join(" "))
+}
+
+/// Adds why nobody took over, and the commands with their replies unless the text shows output itself.
+pub(super) fn append_evidence(text: &mut Vec<PieceView>, task: &TaskView) {
+    let TaskView::Seen { moments, cause, .. } = task else { return };
+    if !cause.is_empty() {
+        text.push(PieceView::Text(Rich::marked(cause)));
+    }
+    let commands: Vec<String> =
+        moments.iter().filter(|it| it.is_code).map(|it| format!("> {}", it.text)).collect();
+    if !commands.is_empty() && !text.iter().any(|it| matches!(it, PieceView::Output(_))) {
+        text.push(PieceView::Output(commands));
+    }
 }
 
 /// What was typed, with what was answered.

@@ -4,6 +4,7 @@ use super::{Button, ClassView, Draw, MomentLink, TaskView};
 use crate::app::Session;
 use crate::app::lessons::view::steps;
 use crate::app::lessons::{ClassMsg, PartPhase};
+use crate::app::narration::current_story::Beside;
 use crate::app::view::View;
 use crate::app::view::build::build;
 use crate::say::text;
@@ -22,10 +23,18 @@ pub(crate) fn draw(session: &Session, view: &View) -> LessonScreenView {
     if let Some(class) = &view.class {
         return Draw::new(session).map(|it| it.screen(class, view)).unwrap_or_default();
     }
-    let can_return = session.class.screen.copy.is_some_and(|(copy, original)| {
-        copy == session.shelf.open().lab && session.shelf.get(original.lab).is_some()
-    });
+    let can_return = session.class.screen.original(&session.shelf).is_some();
     build!(LessonScreenView { can_return })
+}
+
+/// Whether the narration is about something that happened before the open part began.
+pub(crate) fn narrates_setup(session: &Session) -> bool {
+    let Some(begin) = session.class.at.as_ref().and_then(|at| at.begin()) else { return false };
+    let (Some(Beside::Chapter(story, nth)), Some(run)) = (session.beside(), &session.run) else {
+        return false;
+    };
+    let chapter = run.stories().all().nth(story).and_then(|it| it.chapters.get(nth));
+    chapter.is_some_and(|it| it.at <= begin.at)
 }
 
 /// Whether a shortcut or a button on the stage may send this message in the open part.
