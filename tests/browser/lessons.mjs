@@ -17,7 +17,7 @@ async function open(page) {
 test('who pastes an error is led to its lesson, guesses by keyboard, and sees what happens', async ({ open: visit }) => {
   const page = await visit();
   await open(page);
-  await page.locator('.map-search input').fill('(error) CLUSTERDOWN The cluster is down');
+  await page.keyboard.type('(error) CLUSTERDOWN The cluster is down');
   const found = page.locator('.map-search .lesson-card', { hasText: 'Two masters down at once' });
   await found.click();
   await page.getByRole('heading', name('Two at the same moment')).waitFor(minute);

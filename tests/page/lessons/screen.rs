@@ -42,6 +42,7 @@ fn call(predicate: &Predicate) -> String {
 fn every_check_reports_its_progress_in_words() {
     let unmet = |it: &Predicate| match it.gives {
         ExpressionType::Truth => format!("{0} and not {0}", call(it)),
+        _ if !it.values.is_empty() => format!("{0} == {1} and {0} != {1}", call(it), it.values[0]),
         _ => format!("{0} != {0}", call(it)),
     };
     let others = ["answered ASK", "used HEAL", "1 < promotions", "state == down within 9 s"];
