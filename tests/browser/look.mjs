@@ -5,7 +5,7 @@ export const faults = (page) => page.evaluate(() => {
   const found = new Set();
   // What is open lies over the rest on purpose: a dialog, a card, a menu.
   const modal = [...document.querySelectorAll('[role=dialog], [role=menu]')].at(-1);
-  const root = modal ?? document.querySelector('.app');
+  const root = modal ?? document.querySelector('.app, .lesson-screen');
   const name = (it) => {
     const words = it.getAttribute('aria-label') ?? it.textContent.trim() ?? '';
     return `${it.tagName.toLowerCase()}.${it.getAttribute('class') ?? ''} “${words.slice(0, 40)}”`;

@@ -34,7 +34,7 @@ pub fn StepsList(StepsListProps { steps, lang, on_msg }: &StepsListProps) -> Htm
         Msg::Steps(false)
     });
     html! {
-        <section class="first" id="next-step" aria-label={say("steps-title")}>
+        <section class="first" id={inline.map(|_| "next-step")} aria-label={say("steps-title")}>
             <p class="nth">{ &steps.nth }</p>
             if is_welcome {
                 <h2 class="says welcome">{ say("steps-welcome") }</h2>
@@ -75,7 +75,7 @@ pub fn NextStep(NextStepProps { steps, lang, on_msg }: &NextStepProps) -> Html {
     let inline = use_extra_parts().playground.is_none().then_some(on_msg);
     let next = steps.steps.iter().find(|step| step.stands == StepStatus::Current);
     html! {
-        <section class="next-step" id="next-step" aria-label={steps.nth.clone()}>
+        <section class="next-step" id={inline.map(|_| "next-step")} aria-label={steps.nth.clone()}>
             if let Some(step) = next {
                 <p class="mut">{ &steps.nth }</p>
                 <b>{ &step.title }</b>
@@ -95,7 +95,7 @@ pub fn NextStep(NextStepProps { steps, lang, on_msg }: &NextStepProps) -> Html {
 pub(crate) fn tour_result(steps: &StepsView) -> Html {
     let next = steps.steps.iter().find(|step| step.stands == StepStatus::Current);
     html! {
-        <p class="tour-result" id="next-step" role="status">
+        <p class="tour-result" role="status">
             if let Some(step) = next { { &step.says } } else { <RichText text={steps.says.clone()} /> }
         </p>
     }

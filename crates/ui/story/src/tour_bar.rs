@@ -28,7 +28,7 @@ pub fn TourBar(TourBarProps { is_narrating, lang, on_msg }: &TourBarProps) -> Ht
     let Some(view) = &*extra.playground else { return html! {} };
     let Some(button) = view.main.clone() else { return html! {} };
     html! {
-        <section class={classes!("tour-bar", view.is_first_tour.then_some("first-tour"))} aria-label={word(*lang, "steps-next")}>
+        <section id="next-step" class={classes!("tour-bar", view.is_first_tour.then_some("first-tour"))} aria-label={word(*lang, "steps-next")}>
             <MainButton {button} {on_msg} />
             if view.is_first_tour && !*is_narrating { <CourseOffer lang={*lang} {on_msg} /> }
         </section>
