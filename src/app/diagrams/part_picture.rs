@@ -51,7 +51,13 @@ impl PartPicture {
         if self.part != part {
             let (members, service) = (Members::of(run), run.world().service());
             let shards = slot_owners::of_shards(run, &members, &service);
-            let roles = current_roles::of(run, &members, &service, &shards);
+            let mut roles = current_roles::of(run, &members, &service, &shards);
+            // In an unfinished cluster, too, a master stands on its slots.
+            for span in slot_owners::runs(&members, &service) {
+                if let Some(owner) = span.owner.filter(|it| roles[*it] == FutureRole::Alone) {
+                    roles[owner] = FutureRole::Master { first: span.first, last: span.last };
+                }
+            }
             let claims = |it: &&Member| {
                 it.me.as_ref().or(it.last.as_ref()).is_some_and(|it| !it.slots.is_empty())
             };

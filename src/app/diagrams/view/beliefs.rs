@@ -70,10 +70,15 @@ fn belief(cluster: &LiveCluster<'_>, observer: usize, subject: usize) -> Belief 
     }
 }
 
+fn shown(cluster: &LiveCluster<'_>) -> Vec<usize> {
+    (0..cluster.len()).filter(|node| cluster.is_shown(*node)).collect()
+}
+
 fn table(cluster: &LiveCluster<'_>) -> Table {
-    let names = || cluster.members.0.iter().map(|member| member.name.clone());
+    let nodes = shown(cluster);
+    let names = || nodes.iter().map(|node| cluster.members.0[*node].name.clone());
     let row = |(observer, name): (usize, String)| {
-        let cells = (0..cluster.len()).map(|subject| belief(cluster, observer, subject));
+        let cells = nodes.iter().map(|subject| belief(cluster, nodes[observer], *subject));
         let cell = |it: Belief| {
             if it.detail.is_empty() { it.word } else { format!("{}, {}", it.word, it.detail) }
         };
@@ -89,8 +94,9 @@ fn table(cluster: &LiveCluster<'_>) -> Table {
 }
 
 fn matrix(cluster: &LiveCluster<'_>) -> Diagram {
-    let (frame, count) = (cluster.frame, cluster.len());
-    let marks: Vec<_> = (0..count).map(|node| cluster.mark(node)).collect();
+    let nodes = shown(cluster);
+    let (frame, count) = (cluster.frame, nodes.len());
+    let marks: Vec<_> = nodes.iter().map(|node| cluster.mark(*node)).collect();
     let name_width = marks.iter().map(|mark| mark.width(DISC)).fold(0.0, f64::max);
     let left = MARGIN + name_width + 8.0;
     let width = ((frame.width - left) / count as f64).clamp(name_width - 6.0, 128.0);
@@ -113,10 +119,10 @@ fn matrix(cluster: &LiveCluster<'_>) -> Diagram {
             diagram.shapes.push(rounded("selected-row", at(left, y), (right - left, height), 0.0));
         }
         diagram.shapes.push(line("rule", at(MARGIN, y), at(right, y)));
-        for subject in 0..count {
+        for (column, subject) in nodes.iter().enumerate() {
             diagram.shapes.extend(cell(
-                &belief(cluster, node, subject),
-                at(left + width * subject as f64, y),
+                &belief(cluster, nodes[node], *subject),
+                at(left + width * column as f64, y),
                 (width, height),
             ));
         }

@@ -36,6 +36,8 @@ pub(crate) fn draw(frame: Frame, mut grid: Grid, part: &PartView) -> Diagram {
             shapes.push(rounded("cursor", corner, size, 10.0));
         }
         for (row, y) in [top + HEADER + inset, bottom - inset].into_iter().enumerate() {
+            // Long names may use the gap between two hosts.
+            let (left, width) = (left - GAP / 2.0, width + GAP);
             let room = width / grid.cell(index, row).count().max(1) as f64;
             for (nth, (node, _)) in grid.cell(index, row).enumerate() {
                 places[node] = (at(left + room * (nth as f64 + 0.5), y), room);
@@ -126,12 +128,12 @@ fn target(
         "replica" => word(lang, "role-replica"),
         _ => String::new(),
     };
-    let fitted = |text: &str| fit(text, Typeface::Small, room + GAP);
+    let fitted = |text: &str| fit(text, Typeface::Small, room);
     let copies = node.link.map(|(master, _)| {
         text(lang, "picture-copies", &[("master", grid.nodes[master].mark.name.as_str().into())])
     });
     let (class, second) =
-        match copies.filter(|it| note.is_empty() && width(it, Typeface::Small) <= room) {
+        match copies.filter(|it| note.is_empty() && width(it, Typeface::Small) + GAP <= room) {
             Some(copies) => ("mid sec", copies),
             None => ("mid b bad", fitted(&note)),
         };

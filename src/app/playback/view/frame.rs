@@ -65,7 +65,7 @@ impl Map<'_> {
 fn packets(session: &Session, run: &Run, View { stage, taken, .. }: &View) -> Packets {
     // Packets that stand still would distract from a lesson's question, and from its result.
     let is_still = |stage| match stage {
-        PartPhase::Ask { .. } => true,
+        PartPhase::Ask { .. } | PartPhase::Solved => true,
         PartPhase::Seen(seeing) => seeing.end == run.world().now(),
         _ => false,
     };

@@ -241,3 +241,25 @@ fn the_ring_shows_which_nodes_got_a_published_message() {
         assert_eq!((count("published"), count("received")), (1, receivers));
     }
 }
+
+#[test]
+fn beliefs_can_be_limited_to_some_nodes() {
+    let mut tab = open("tutorial-6", "```view\nview: beliefs\nonly: 7002 7005\n```\n");
+    assert_hidden(&mut tab, &["7001"]);
+    assert_has(&tab.rows()[1], "master |");
+}
+
+#[test]
+fn masters_stay_in_place_when_the_last_slot_is_assigned() {
+    let begin = "```begin\n$ redis-cli -p 7001 cluster addslotsrange 0 999\n\
+        $ redis-cli -p 7002 cluster addslotsrange 1000 16382\n$ redis-cli -p 7002 cluster meet 127.0.0.1 7001\nwait 6 s\n```\n";
+    let task = prediction(
+        "only: 7001 7002",
+        &["$ redis-cli -p 7002 cluster addslots 16383", "wait 6 s"],
+        "",
+    );
+    let mut tab = open("by-hand", &format!("{begin}{task}"));
+    let seats = tab.view().stage.seats;
+    answer(&mut tab);
+    assert_eq!(tab.view().stage.seats, seats);
+}

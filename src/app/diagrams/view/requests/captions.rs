@@ -58,8 +58,9 @@ pub(super) fn phrase(scene: &Scene, hop: &Hop, part: &str) -> String {
     let Some(operation) = scene.operation else { return String::new() };
     // The explanations speak of slots and replicas, and of what will happen.
     let has_replicas = || scene.nodes().any(|node| scene.role(node).0.is_some());
-    let is_early =
-        scene.cluster.frame.is_lesson && message(scene, hop) == "hop-written" && !has_replicas();
+    let is_early = scene.cluster.frame.is_lesson
+        && (hop.kind == HopKind::NotReplicated
+            || message(scene, hop) == "hop-written" && !has_replicas());
     if part == ".says" && (scene.hides(Detail::Slots) || scene.state.is_question_open || is_early) {
         return String::new();
     }

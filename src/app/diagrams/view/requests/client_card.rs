@@ -175,7 +175,7 @@ fn map_table(scene: &Scene, out: &mut Drawing, mut rows: Vec<MapRow>, body: &mut
     let (header, left) = (body.take(18.0), body.x + 86.0);
     let [cached, _, owner] = columns(header.starting_at(left));
     out.left(HEADING, header, &scene.word("requests-column-slots"));
-    out.centered(HEADING, cached.inset(-12.0, 0.0), &scene.word("requests-cached"));
+    out.centered(HEADING, cached.inset(-16.0, 0.0), &scene.word("requests-cached"));
     out.centered(HEADING, owner.inset(-12.0, 0.0), &scene.word("requests-true"));
     let room = |lines: f64| (((body.h - lines * LINE) / MAP_ROW) as usize).clamp(1, MAX_RANGES);
     let max = if rows.len() <= room(0.0) { rows.len() } else { room(2.0) };

@@ -249,6 +249,8 @@ fn key_row(scene: &Scene, out: &mut Drawing, node: ContainerIx, row: &KeyRow, ar
         (true, false) => "",
     };
     let (sign, class) = if row.differs { ("≠ ", "differs") } else { ("", "") };
+    // A lesson draws both values side by side.
+    let sign = if scene.cluster.frame.is_lesson { "" } else { sign };
     let frame = Rect { h: area.h - 4.0, ..area };
     out.rect(&format!("key-row {kind} {class}"), frame, 5.0);
     let (key, value) = (text::argument(&row.key), format!("{sign}{}", row.value));

@@ -64,6 +64,9 @@ pub(super) fn fold(scene: &Scene, rows: &mut Vec<MapRow>, max: usize) -> Option<
 pub(super) fn remarks(scene: &Scene) -> [String; 2] {
     let id = match (&scene.client, scene.operation) {
         _ if scene.hides(Detail::Slots) => return Default::default(),
+        (None, _) if scene.cluster.frame.is_lesson && scene.service.owners().is_empty() => {
+            return Default::default();
+        }
         (Some(client), _) if client.has_slot_map => {
             let loaded = match client.loaded_at {
                 None => scene.word("requests-not-loaded"),
