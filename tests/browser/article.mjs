@@ -90,7 +90,9 @@ test('from 320x300 up nothing in a frame is covered or cut, whatever is left out
     if (asked.includes('lesson')) await page.locator('.class').waitFor();
     for (const [width, height] of [[320, 300], [360, 480], [720, 420]]) {
       await page.setViewportSize({ width, height });
-      await page.waitForFunction(() => document.querySelector('.stage-svg').clientWidth === document.querySelector('.stage').clientWidth);
+      // In the lowest frame, a lesson has the slot bar in place of the ring.
+      if (asked.includes('lesson') && height === 300) await page.locator('.diagram-svg').waitFor();
+      else await page.waitForFunction(() => document.querySelector('.stage-svg')?.clientWidth === document.querySelector('.stage').clientWidth);
       await screenshot(page, `frame-${nth}-${width}`);
       found.push(...(await faults(page)).map((fault) => `${width}x${height}${asked}: ${fault}`));
     }

@@ -68,7 +68,7 @@ export const faults = (page) => page.evaluate(() => {
     if (!text.data.trim() || area.width < 2 || !seen(it)) continue;
     const size = parseFloat(getComputedStyle(it).fontSize);
     if (size < 12) found.add(`${size} px: ${name(it)}`);
-    const column = it.closest('.lead, .insp, [role=dialog], .menu');
+    const column = it.closest('.lead, .lesson-body, .insp, [role=dialog], .menu');
     if (!column) continue;
     check(it, area, name(it), column);
     // A text whose middle is in sight may still have lost its end.

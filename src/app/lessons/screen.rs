@@ -3,7 +3,7 @@
 use super::{Class, PartPhase};
 use crate::app::labs::ids::{LabId, Spot};
 use crate::app::labs::store::Shelf;
-use crate::teach::part_view::Control;
+use crate::teach::part_view::{Control, Detail};
 use crate::teach::{Piece, Why};
 
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -28,6 +28,11 @@ impl Class {
     /// Whether a control is available. Outside a lesson, all are.
     pub(crate) fn allows(&self, control: Control) -> bool {
         self.part_view().is_none_or(|view| view.offers(control))
+    }
+
+    /// Whether the open part comes before replicas are introduced. Generated text about failures would name them.
+    pub(crate) fn hides_replicas(&self) -> bool {
+        self.part_view().is_some_and(|it| it.hides(Detail::Roles) || it.hides(Detail::Replicas))
     }
 
     pub(crate) fn allows_all(&self) -> bool {

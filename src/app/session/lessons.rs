@@ -65,6 +65,8 @@ impl Session {
                 if let Some(ClientLine::Playground(config)) = ClientLine::of(&line) {
                     return lesson_stage::open_playground(self, &config);
                 }
+                // An open report would cover the effect.
+                self.navigation.open(crate::seam::page::Topic::Failover);
                 let trouble = self.perform(&line);
                 self.class.trouble = trouble;
                 self.playback.play();

@@ -185,7 +185,7 @@ pub fn of(session: &Session) -> View {
         top: top_bar::draw(session),
         caption: caption::draw(session),
         telling: chapter_text::draw(session)
-            .filter(|_| !lesson_panel::screen::narrates_setup(session)),
+            .filter(|_| !lesson_panel::screen::omits_narration(session)),
         card: summary_card::draw(session),
         chapters: chapter_row::draw(session),
         transport: buttons::draw(session),

@@ -73,7 +73,7 @@ fn caption(parts: &Parts, task: &TaskView) -> Html {
         <>
             <p>if let Some(telling) = &*parts.telling {
                 <b>{ &telling.title }</b>{ " " }<span>{ telling.says.to_text() }</span>
-            } else if matches!(parts.top.tone, "pill down" | "pill warn") {
+            } else if parts.diagram.is_none() && matches!(parts.top.tone, "pill down" | "pill warn") {
                 <b>{ &parts.top.state }</b>{ " " }<span>{ &parts.top.detail }</span>
             }</p>
             <div class="vh"><Status caption={&parts.caption} /></div>

@@ -25,6 +25,7 @@ pub struct DiscViewProps {
 #[component]
 pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Html {
     let (ix, is_control) = (disc.ix, crate::controls::use_ring_controls().has_nodes);
+    let on_msg = &if is_control { on_msg.clone() } else { Callback::noop() };
     // A disc that stands for a whole shard shows its nodes first.
     let folded = disc.count.is_some();
     let pick = if folded { Msg::Unfold(Some(ix)) } else { Msg::Pick(ix) };

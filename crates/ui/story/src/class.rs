@@ -22,6 +22,7 @@ use slotlab_seam::view::class::{
 };
 use slotlab_seam::view::lesson::LessonScreenView;
 use slotlab_seam::view::telling::Telling;
+use slotlab_seam::wish::Wish;
 use slotlab_ui_kit::parts::use_extra_parts;
 use yew::prelude::*;
 
@@ -47,6 +48,12 @@ pub fn ClassPanel(props: &ClassPanelProps) -> Html {
     use_effect_with(follow_up.is_some(), |is_shown| {
         if *is_shown && browser::is_on("#lesson-main") {
             browser::focus("why");
+        }
+    });
+    let has_broken_rule = matches!(&class.body, TaskView::Work { rules, solved: false, .. } if rules.iter().any(|it| !it.holds));
+    use_effect_with(has_broken_rule, |is_broken| {
+        if *is_broken {
+            browser::go_to(&Wish::See("rules"));
         }
     });
     let pieces =
@@ -165,7 +172,7 @@ fn checks(goals: &[CheckView], rules: &[CheckView], id: Option<&'static str>, la
             <ul>{ for goals.iter().map(|one| check(one, true)) }</ul>
             if !rules.is_empty() {
                 <h3>{ word(lang, "lesson-stay") }</h3>
-                <ul>{ for rules.iter().map(|one| check(one, false)) }</ul>
+                <ul id="rules" tabindex="-1">{ for rules.iter().map(|one| check(one, false)) }</ul>
             }
         </div>
     }

@@ -22,6 +22,7 @@ use crate::app::lessons::{Attended, ClassMsg, PartPhase, When};
 use crate::say::{Arg, Lang, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::view::rich::Rich;
+use crate::teach::part_view::Detail;
 use crate::teach::what_if_tool;
 use crate::teach::{CHAPTERS, ClientLine, Exercise, Lesson, LessonLine, Part, Task};
 use prose::Prose;
@@ -41,7 +42,10 @@ pub fn draw(session: &Session) -> Option<ClassView> {
     let mut before = view.prose(When::Begin).pieces(&part.before, at.why);
     let mut labels = session.class.part_view()?.buttons.into_iter();
     prose::label_buttons(&mut before, &mut labels);
-    if part.begin.contains(&LessonLine::Again) && !view.is_in_course() {
+    if part.begin.contains(&LessonLine::Again)
+        && !view.is_in_course()
+        && !session.class.part_view()?.hides(Detail::Roles)
+    {
         before.insert(0, PieceView::Text(Rich::marked(&view.say("lesson-anew"))));
     }
     let mut after = if over { after.pieces(&part.after, at.why) } else { Vec::new() };

@@ -31,6 +31,9 @@ pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, Stri
     let mut found: Vec<(Time, String, bool)> = Vec::new();
     let mut causes: Vec<String> = Vec::new();
     with_teller(session, run, |teller| {
+        if session.class.hides_replicas() {
+            return;
+        }
         for story in run.stories_of(seeing.lane()).into_iter().flat_map(|all| all.all()) {
             let Some(story) = story.until(seeing.end).filter(|own| within(own.began)) else {
                 continue;

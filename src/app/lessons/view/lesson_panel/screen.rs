@@ -27,14 +27,14 @@ pub(crate) fn draw(session: &Session, view: &View) -> LessonScreenView {
     build!(LessonScreenView { can_return })
 }
 
-/// Whether the narration is about something that happened before the open part began.
-pub(crate) fn narrates_setup(session: &Session) -> bool {
+/// Whether the narration is left out: it is about the part's setup, or about replicas that the part hides.
+pub(crate) fn omits_narration(session: &Session) -> bool {
     let Some(begin) = session.class.at.as_ref().and_then(|at| at.begin()) else { return false };
     let (Some(Beside::Chapter(story, nth)), Some(run)) = (session.beside(), &session.run) else {
         return false;
     };
     let chapter = run.stories().all().nth(story).and_then(|it| it.chapters.get(nth));
-    chapter.is_some_and(|it| it.at <= begin.at)
+    chapter.is_some_and(|it| it.at <= begin.at) || session.class.hides_replicas()
 }
 
 /// Whether a shortcut or a button on the stage may send this message in the open part.
