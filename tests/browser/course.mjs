@@ -38,8 +38,15 @@ async function solve(page) {
     await lines.evaluateAll((all, index) => all[index]?.click(), nth);
     await expect(page.locator('[data-awaits]')).toHaveCount(0);
   }
+  let pressedAt;
   check(await becomes(async () => {
-    await page.evaluate(() => document.querySelector('.is-working .time-button')?.click());
+    // Once for each caption: every press restarts the animation towards the next event.
+    pressedAt = await page.evaluate((last) => {
+      const button = document.querySelector('.is-working .time-button');
+      const shown = `${document.querySelector('.lesson-caption')?.textContent} ${button?.textContent}`;
+      if (shown !== last) button?.click();
+      return shown;
+    }, pressedAt);
     return isSolved();
   }), `the solution solves ${page.url()}`);
 }
@@ -134,6 +141,7 @@ for (const { name, resume, end, ...device } of learners) {
     await expect(page.locator('.course-outline > .pri')).toHaveText(resume);
     await screenshot(page, `course-${device.locale}-outline`);
     await page.keyboard.type('beginner');
+    await expect(page.locator('.map-search .lesson-card')).toBeInViewport({ ratio: 1 });
     await page.locator('.map-search .lesson-card').click();
     await expectStep(page, '4.1');
     await page.locator('.previous').click();
@@ -144,3 +152,20 @@ for (const { name, resume, end, ...device } of learners) {
     await expect(page).toHaveURL(/\?lesson=moved&step=1$/);
   });
 }
+
+test('a teacher assigns the course with one button, and a student goes through its steps', async ({ open }) => {
+  const teacher = await open({ path: '?course' });
+  await teacher.locator('.course-outline').waitFor();
+  await teacher.getByRole('button', { name: 'For teachers' }).click();
+  await teacher.getByRole('button', { name: 'Assign the whole course' }).click();
+  const link = await teacher.locator('.desk input[readonly]').inputValue();
+  await screenshot(teacher, 'course-assign');
+  const student = await open({ ...firstVisit, viewport: laptop, path: link });
+  await student.locator('.offer input').fill('Ada');
+  await student.locator('.offer input').press('Enter');
+  await student.locator('.offer li', { hasText: '4.2 ' }).getByRole('button').click();
+  await expect(student.locator('.course-header')).toContainText(/Redirects.*Ada.*2\/3/);
+  await student.locator('.previous').click();
+  await expect(student.locator('.course-header')).toContainText(/Redirects.*Ada.*1\/3/);
+  await screenshot(student, 'course-assigned');
+});

@@ -307,3 +307,27 @@ fn a_search_for_an_introduction_finds_the_course() {
         assert!(finds(Lang::Ko, words), "{words}");
     }
 }
+
+#[test]
+fn back_to_an_unfinished_step_needs_no_further_message() {
+    let mut tab = Tab::at("course=4.3");
+    let lab = tab.session.shelf.open().lab;
+    tab.class(ClassMsg::Next);
+    tab.session.update(Msg::Navigate(NavigationMsg::Return(lab, pairs("course=4.3"))));
+    assert_eq!((tab.address().as_str(), tab.phase()), ("?course=4.3", PartPhase::Work));
+}
+
+#[test]
+fn a_solution_works_when_its_buttons_are_pressed_without_a_pause() {
+    for step in steps() {
+        let mut tab = Tab::at(&step);
+        let (lesson, at) = tab.session.class.lesson().expect("a step is open");
+        let Task::Exercise(exercise) = lesson.parts[at.part].task.clone() else { continue };
+        (0..3).for_each(|_| tab.class(ClassMsg::Hint));
+        let buttons = exercise.solution.into_iter().filter(|it| !matches!(it, LessonLine::Wait(_)));
+        buttons
+            .chain([LessonLine::Wait(20_000_000)])
+            .for_each(|line| tab.class(ClassMsg::Do(line)));
+        assert_eq!(tab.phase(), PartPhase::Solved, "{step}");
+    }
+}

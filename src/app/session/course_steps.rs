@@ -179,6 +179,18 @@ pub(super) fn solve_earlier(session: &mut Session, lesson: &Lesson, before: usiz
     }
 }
 
+/// Before a line of the revealed solution, lets the rest of the wait above it pass: a lesson shows no clock.
+pub(super) fn finish_wait(session: &mut Session, line: &LessonLine) -> Option<()> {
+    let (lesson, at) = session.class.lesson()?;
+    let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
+    let is_revealed = exercise.hints.len().min(2) < at.hints;
+    let pair = exercise.solution.windows(2).find(|pair| is_revealed && pair[1] == *line)?;
+    let (LessonLine::Wait(span), Some(run)) = (&pair[0], &mut session.run) else { return None };
+    let end = run.timeline().actions_played().last()?.0.plus_micros(*span);
+    run.seek(end.max(run.world().now()));
+    Some(())
+}
+
 /// Gives the part that has just opened its own entry in the browser's history.
 pub(super) fn push_history(session: &mut Session) {
     if session.visit().is_some_and(|visit| visit.is_self_study()) {

@@ -27,6 +27,7 @@ pub(super) fn open(session: &mut Session, id: &str) {
     session.effects.push(Wish::Address(Visit::Step, spot.lab.0));
     session.effects.push(Wish::Top);
     session.effects.push(Wish::Focus("lesson-title"));
+    session.look_where_one_is();
 }
 
 /// The labs in which a lesson can be continued, the furthest last. Each step of the course has its own.

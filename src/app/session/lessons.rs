@@ -67,6 +67,7 @@ impl Session {
                 }
                 // An open report would cover the effect.
                 self.navigation.open(crate::seam::page::Topic::Failover);
+                course_steps::finish_wait(self, &line);
                 let trouble = self.perform(&line);
                 self.class.trouble = trouble;
                 self.playback.play();
@@ -304,7 +305,7 @@ impl Session {
     }
 
     /// Somebody may have gone to another lab, come back to a lesson's, or booted its files anew.
-    fn look_where_one_is(&mut self) {
+    pub(super) fn look_where_one_is(&mut self) {
         let lab = self.shelf.open().lab;
         if self.opening.is_some() {
             return;

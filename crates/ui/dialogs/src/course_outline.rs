@@ -13,6 +13,12 @@ pub(crate) fn send(msg: Msg, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
     on_msg.reform(move |_: MouseEvent| msg.clone())
 }
 
+/// Focuses the library's search field, and scrolls it to the top.
+pub(crate) fn show_library(search: &NodeRef) {
+    crate::focus::give(search.cast());
+    search.cast::<web_sys::Element>().iter().for_each(web_sys::Element::scroll_into_view);
+}
+
 /// The outline. `main` is its main button, and `search` the library's search field.
 pub(crate) fn outline_view(
     (outline, progress): (&CourseOutline, &[(usize, usize)]),
@@ -29,7 +35,7 @@ pub(crate) fn outline_view(
             crate::focus::give(field.cast());
         }
     });
-    let to_library = Callback::from(move |_: MouseEvent| crate::focus::give(search.cast()));
+    let to_library = Callback::from(move |_: MouseEvent| show_library(&search));
     let chapters = outline.chapters.iter().enumerate();
     html! {
         <div class="course-outline" {onkeydown}>

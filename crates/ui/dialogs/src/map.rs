@@ -1,7 +1,7 @@
 //! The course and, below it, the library: all lessons, what was done, and a search for whoever comes with an error message.
 
 use crate::choose::ChooseFiles;
-use crate::course_outline::{outline_view, send};
+use crate::course_outline::{outline_view, send, show_library};
 use crate::dialog::DialogFrame;
 use crate::focus::{give, use_start};
 use crate::icon::{Icon, IconView};
@@ -33,6 +33,12 @@ pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
     use_start(&close, &close);
     let first = if map.wanted.is_empty() { main.clone() } else { search.clone() };
     use_effect_with(course.outline.is_some(), move |_| give(first.cast()));
+    // The results are below the field, which is below the outline.
+    use_effect_with((map.wanted.is_empty(), search.clone()), |(is_empty, search)| {
+        if !is_empty {
+            show_library(search);
+        }
+    });
     let say = |id: &str| word(*lang, id);
     let oninput =
         on_msg.reform(|event: InputEvent| Msg::Class(ClassMsg::Search(input::value(&event))));
@@ -60,7 +66,7 @@ pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
                         <p class="sec">{ &map.done }</p>
                         <b>{ &resume.title }</b>
                         if resume.stands == LessonStatus::Skipped { <p class="sec">{ &resume.says }</p> }
-                        <button class="btn pri" onclick={enter(&resume.id, on_msg)}>
+                        <button class="btn" onclick={enter(&resume.id, on_msg)}>
                             { say(if resume.stands == LessonStatus::New { "map-begin" } else { "map-go-on" }) }
                         </button>
                     </div>
