@@ -43,7 +43,7 @@ async function solve(page) {
     // Once for each caption: every press restarts the animation towards the next event.
     pressedAt = await page.evaluate((last) => {
       const button = document.querySelector('.is-working .time-button');
-      const shown = `${document.querySelector('.lesson-caption')?.textContent} ${button?.textContent}`;
+      const shown = `${document.querySelector('.lesson-picture p')?.textContent} ${button?.textContent}`;
       if (shown !== last) button?.click();
       return shown;
     }, pressedAt);
@@ -156,7 +156,7 @@ for (const { name, resume, end, ...device } of learners) {
 test('a teacher assigns the course with one button, and a student goes through its steps', async ({ open }) => {
   const teacher = await open({ path: '?course' });
   await teacher.locator('.course-outline').waitFor();
-  await teacher.getByRole('button', { name: 'For teachers' }).click();
+  await teacher.getByRole('button', { name: 'In a class' }).click();
   await teacher.getByRole('button', { name: 'Assign the whole course' }).click();
   const link = await teacher.locator('.desk input[readonly]').inputValue();
   await screenshot(teacher, 'course-assign');

@@ -3,7 +3,12 @@
 use crate::app::Session;
 use crate::app::effects::{Visit, Wish};
 use crate::app::labs::ids::{LabId, Spot};
+use crate::app::run::Run;
+use crate::app::run::replay::played;
+use crate::compose::print;
+use crate::teach::Lesson;
 use crate::timeline::Recording;
+use crate::words::Seed;
 
 /// Opens a lesson in its unfinished part, or else at the start of its next part.
 pub(super) fn open(session: &mut Session, id: &str) {
@@ -94,4 +99,20 @@ fn remove(session: &mut Session, lab: LabId) {
     session.shelf.away.retain(|away| away.spot.lab != lab);
     session.shelf.put(lab, None);
     session.keep_lab(lab);
+}
+
+/// The run in which a lesson begins.
+pub(super) fn first_run(session: &mut Session, lesson: &Lesson, seed: Seed) -> Option<Run> {
+    if let Some(recording) = &lesson.run {
+        let mut run = played((**recording).clone())?;
+        run.count_from(run.world().now());
+        return Some(run);
+    }
+    let spec = session.bench.spec()?;
+    let warnings = print::warnings(session.bench.reading(), &spec);
+    Some(match lesson.from_boot {
+        true => Run::new(&spec, seed, warnings),
+        false if session.class.unseen => Run::whole_unseen(&spec, seed),
+        false => Run::whole(&spec, seed, warnings),
+    })
 }

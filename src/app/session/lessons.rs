@@ -7,11 +7,9 @@ use crate::app::labs::ids::Spot;
 use crate::app::lessons::bookmark::Bookmark;
 use crate::app::lessons::{Attended, Begin, Given, LessonVisit, PartPhase, Seeing, see};
 use crate::app::run::Run;
-use crate::app::run::replay::played;
 use crate::app::undo::history::Past;
 use crate::app::{Notice, Session, effects};
 use crate::compose::labs::LABS;
-use crate::compose::print;
 use crate::seam::msg::Msg;
 use crate::seam::msg::speed::Tempo;
 use crate::seam::msg::what_if::WhatIfMsg;
@@ -135,7 +133,7 @@ impl Session {
             own.lesson = Some(LessonVisit { id: id.to_owned(), ..visit });
         }
         let seed = own_seed.or(lesson.seed).map_or(self.seed, Seed);
-        let Some(run) = self.first_moment(&lesson, seed) else { return };
+        let Some(run) = lesson_lab::first_run(self, &lesson, seed) else { return };
         self.enter(Spot { lab, run: 0 }, run);
         self.effects.push(effects::Wish::Address(effects::Visit::Step, lab.0));
         self.class.trouble = None;
@@ -162,22 +160,6 @@ impl Session {
             }
         }
         self.come_to(lesson, part);
-    }
-
-    /// The run in which a lesson begins.
-    fn first_moment(&mut self, lesson: &Lesson, seed: Seed) -> Option<Run> {
-        if let Some(recording) = &lesson.run {
-            let mut run = played((**recording).clone())?;
-            run.count_from(run.world().now());
-            return Some(run);
-        }
-        let spec = self.bench.spec()?;
-        let warnings = print::warnings(self.bench.reading(), &spec);
-        Some(match lesson.from_boot {
-            true => Run::new(&spec, seed, warnings),
-            false if self.class.unseen => Run::whole_unseen(&spec, seed),
-            false => Run::whole(&spec, seed, warnings),
-        })
     }
 
     /// Brings the run to the beginning of a part, and the part onto the screen.
