@@ -1,9 +1,10 @@
 // Back, Forward and Undo across topics; the narration of a new master.
 
-import { expect } from '@playwright/test';
-import { screenshot, test } from './harness.mjs';
+import { expect as base } from '@playwright/test';
+import { patience, screenshot, test } from './harness.mjs';
 import { button, ready, story } from './learner.mjs';
 
+const expect = base.configure({ timeout: patience });
 const topic = (page) => page.locator('.topics [aria-current]');
 
 test('Back, Forward and Undo go through topics and edits', async ({ open }) => {

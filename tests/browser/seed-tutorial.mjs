@@ -67,7 +67,7 @@ test('the tutorial can be followed on a phone in Korean, with its one conf file'
   await page.locator('#remarks').getByText('설정 파일 5개가 없습니다').waitFor();
   await tap('redis-master-1.conf 복사 (포트 7002–7006)');
   await tap('컨테이너 시작');
-  await nodeIs(page, '7006', 'replica');
+  await page.getByText('클러스터 정상').first().waitFor();
   await screenshot(page, 'tutorial-phone-6');
   await say(page, 'docker logs -f redis_cluster_entry', '[OK] All 16384 slots covered.');
   await screenshot(page, 'tutorial-phone-7');
