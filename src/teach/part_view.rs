@@ -25,6 +25,8 @@ const CREATE_STEPS: [&str; 8] =
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Control {
     Nodes,
+    /// A node's menu begins with its role changes instead of its faults.
+    Roles,
     Prompt,
     Timeline,
     Partition,
@@ -35,8 +37,9 @@ pub(crate) enum Control {
     Views,
 }
 
-const CONTROLS: [(&str, Control); 9] = [
+const CONTROLS: [(&str, Control); 10] = [
     ("nodes", Control::Nodes),
+    ("roles", Control::Roles),
     ("prompt", Control::Prompt),
     ("timeline", Control::Timeline),
     ("partition", Control::Partition),
@@ -218,6 +221,7 @@ impl Lesson {
         let mut view = PartView::default();
         if self.parts.get(part).is_some_and(|part| matches!(part.task, Task::Exercise(_))) {
             view.controls = CONTROLS.map(|(_, control)| control).to_vec();
+            view.controls.retain(|control| *control != Control::Roles);
         }
         // Errors were reported when the lesson was read.
         for name in PartView::FIELDS {

@@ -346,7 +346,7 @@ fn the_zone_lesson_hides_the_fix_and_is_solved_from_the_menus_of_nodes() {
     {
         tab.send(Msg::Pick(tab.node(node)));
         let menu = tab.view().menu.expect("its menu");
-        let entry = menu.deeds.more.iter().find(|it| it.label == label).expect(label);
+        let entry = menu.deeds.first.iter().find(|it| it.label == label).expect(label);
         tab.send(entry.msg.clone().expect("it is enabled"));
         tab.send(Msg::Class(ClassMsg::Do(LessonLine::Wait(10_000_000))));
     }

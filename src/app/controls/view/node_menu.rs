@@ -9,6 +9,7 @@ use crate::app::stage::view::geometry::Point;
 use crate::app::stage::view::node::Disc;
 use crate::say::{Arg, Lang, text};
 use crate::shapes::message::Flags;
+use crate::teach::part_view::Control;
 
 /// Its width in pixels, as in the style sheet.
 const WIDTH: f64 = 288.0;
@@ -26,11 +27,13 @@ pub fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Menu
     let corner = Point { x: session.page.stage.0 + MARGIN, y: 0.0 };
     let (at, radius) = disc.map_or((corner, 0.0), |disc| (disc.at, disc.radius));
     let lang = session.page.lang;
+    let is_about_roles = session.class.part_view().is_some_and(|it| it.offers(Control::Roles));
+    let actions = if is_about_roles { node_actions::roles_first } else { node_actions::of };
     Some(Menu {
         node: ix,
         title: member.name.clone(),
         sub: what_it_is(lang, members, member, run.world().service().is_off(Some(ix))),
-        deeds: node_actions::of(lang, run, members, member),
+        deeds: actions(lang, run, members, member),
         at: beside(session.page.stage, at, radius, HEIGHT),
     })
 }

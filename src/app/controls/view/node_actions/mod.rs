@@ -49,9 +49,6 @@ pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
             vec![at.kill(), at.pause(), at.restart(), at.isolate()]
         }
     };
-    let roles = [at.hand_over().unwrap_or_else(|| at.failover())]
-        .into_iter()
-        .chain(replicate::buttons(&at));
     let of_container = at.docker_container().map(|ix| [at.stop(ix), at.kill_container(ix)]);
     let of_host = [at.power(), at.disk(), at.clock(JUMP), at.clock(-JUMP)];
     let others = [at.drain(), at.crash()]
@@ -61,9 +58,18 @@ pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
         .chain(new_address::buttons(&at));
     Deeds {
         first,
-        more: roles.chain(others).collect(),
+        more: at.role_changes().chain(others).collect(),
         join: joining::deeds(lang, run, members, member),
     }
+}
+
+/// The same actions, with the role changes on the menu's first page and all faults on the second.
+#[inline(never)]
+pub(super) fn roles_first(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
+    let at = At { lang, run, members, member, container: run.container_name(member.ix) };
+    let Deeds { first, mut more, join } = of(lang, run, members, member);
+    let first = more.splice(..at.role_changes().count(), first).collect();
+    Deeds { first, more, join }
 }
 
 /// What a key does to the node with this name, if it does anything.
@@ -96,6 +102,10 @@ struct Row<'a> {
 impl At<'_> {
     fn ix(&self) -> ContainerIx {
         self.member.ix
+    }
+    fn role_changes(&self) -> impl Iterator<Item = NodeButton> {
+        let failover = self.hand_over().unwrap_or_else(|| self.failover());
+        std::iter::once(failover).chain(replicate::buttons(self))
     }
     fn is_off(&self) -> Option<&'static str> {
         (self.member.state == ProcessState::Off).then_some("act-why-not-running")
