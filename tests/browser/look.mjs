@@ -57,7 +57,9 @@ export const faults = (page) => page.evaluate(() => {
   for (const it of root.querySelectorAll(controls)) {
     const area = (it.querySelector('.disc, .mark, .card') ?? it).getBoundingClientRect();
     if (seen(it) && area.width > 1) {
-      check(it, area, name(it), it.closest('label') ?? it);
+      // Where a lesson only shows the nodes, the pointer passes through them to their picture.
+      const picture = it.matches('[data-node]:not([role=button])') ? it.ownerSVGElement : null;
+      check(it, area, name(it), picture ?? it.closest('label') ?? it);
     }
   }
   const words = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);

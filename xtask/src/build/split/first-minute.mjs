@@ -33,8 +33,11 @@ async function play(options) {
   // The master that has the key; then whoever took over tells it.
   await press('.tour-button.danger');
   const card = page.locator('dl .link').first();
-  // The narration ends when the card comes, also between finding and pressing the button.
-  while (!(await card.isVisible())) await page.locator('.app:has(.telling) .tour-button').click({ timeout: 2000 }).catch(() => {});
+  // The button stays when the card comes, so one press too many only reads the key.
+  while (!(await card.isVisible())) {
+    await press('.tour-button');
+    await page.locator('[data-awaits]').waitFor({ state: 'detached' });
+  }
   await page.locator('.track').hover({ force: true });
   await run('get score');
   await press('dl .link');
