@@ -1,16 +1,14 @@
-//! What the picture of a lesson's part keeps between frames, and which nodes it shows.
+//! What the picture of a lesson's part keeps between frames.
 
 use crate::app::builder::steps::CreateSteps;
 use crate::app::lessons::{Attended, Begin, Class, PartPhase};
+use crate::app::requests::hops::{role_of, shard_of};
 use crate::app::run::Run;
 use crate::app::run::forecast::FutureRole;
-use crate::app::run::view::server_state::{Member, Members};
-use crate::app::run::view::slot_owners;
-use crate::app::stage::view::current_roles;
-use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
+use crate::sim::Service;
 use crate::sim::history::{ClientKind, Operation};
-use crate::teach::part_view::{Detail, LessonPicture, PartView};
+use crate::teach::part_view::{LessonPicture, PartView};
 use bytes::Bytes;
 
 /// So many of the latest operations are searched for typed keys.
@@ -49,20 +47,11 @@ impl PartPicture {
         let (lesson, at) = class.lesson().filter(|_| !class.unseen)?;
         let part = Some((run.life(), at.part, at.begin()));
         if self.part != part {
-            let (members, service) = (Members::of(run), run.world().service());
-            let shards = slot_owners::of_shards(run, &members, &service);
-            let mut roles = current_roles::of(run, &members, &service, &shards);
-            // In an unfinished cluster, too, a master stands on its slots.
-            for span in slot_owners::runs(&members, &service) {
-                if let Some(owner) = span.owner.filter(|it| roles[*it] == FutureRole::Alone) {
-                    roles[owner] = FutureRole::Master { first: span.first, last: span.last };
-                }
-            }
-            let claims = |it: &&Member| {
-                it.me.as_ref().or(it.last.as_ref()).is_some_and(|it| !it.slots.is_empty())
-            };
-            let (claimants, owners) = (members.0.iter().filter(claims), service.owners());
-            let replaced = claimants.map(|it| it.ix).filter(|ix| !owners.contains(ix)).collect();
+            let service = run.world().service();
+            let (roles, owners) = (roles(run, &service), service.owners());
+            let is_replaced =
+                |ix: &ContainerIx| role_of(run.world(), *ix).1.is_some() && !owners.contains(ix);
+            let replaced = run.servers().iter().copied().filter(is_replaced).collect();
             *self = PartPicture { part, roles, replaced, ..PartPicture::default() };
         }
         let before = self.seen.replace((at.is_answered(), run.timeline().services().len()));
@@ -75,13 +64,23 @@ impl PartPicture {
     }
 }
 
-pub(crate) fn is_replica(members: &Members, node: usize) -> bool {
-    members.line(&members.0[node]).is_some_and(|line| line.flags.has(Flags::REPLICA))
-}
-
-pub(crate) fn is_shown(part: &PartView, members: &Members, node: usize) -> bool {
-    part.includes(&members.0[node].name)
-        && !(part.hides(Detail::Replicas) && is_replica(members, node))
+/// Each server's role, also in an unfinished cluster. Before any slot is assigned, it is the forecast one.
+fn roles(run: &Run, service: &Service) -> Vec<FutureRole> {
+    let (servers, owners) = (run.servers(), service.owners());
+    let role = |(&ix, &forecast): (&ContainerIx, &FutureRole)| {
+        let spans = service.spans.iter().rev().filter(|span| span.owner == Some(ix));
+        let largest = spans.max_by_key(|span| span.last.number() - span.first.number());
+        let master = shard_of(run.world(), service, ix);
+        match (largest, servers.iter().position(|it| *it == master && owners.contains(it))) {
+            (Some(span), _) => {
+                FutureRole::Master { first: span.first.number(), last: span.last.number() }
+            }
+            (None, Some(master)) => FutureRole::ReplicaOf(master),
+            _ if owners.is_empty() || forecast == FutureRole::Alone => forecast,
+            _ => FutureRole::Joined,
+        }
+    };
+    servers.iter().zip(run.seats().parts()).map(role).collect()
 }
 
 /// The keys of the commands that were typed in the open part, the newest first.

@@ -4,10 +4,10 @@ use crate::app::run::Run;
 use crate::client::WaitReason;
 use crate::node::Node;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::World;
 use crate::sim::history::{Attempt, Operation, Outcome, Response};
+use crate::sim::{Service, World};
 use crate::words::order::Arrange;
-use crate::words::{Millis, Time};
+use crate::words::{Millis, Slot, Time};
 
 const MAX_HOPS: usize = 6;
 /// For so long after a write, a replay looks for a replica that got it and is down by now.
@@ -250,6 +250,27 @@ fn replicas_of(world: &World, master: ContainerIx, operation: &Operation) -> Vec
 pub(crate) fn master_of(world: &World, replica: &Node) -> Option<ContainerIx> {
     let cluster = replica.cluster();
     world.had_id(cluster.peer(cluster.me().master()?).id())
+}
+
+/// A node's master and the first slot that it claims, from its files if it is down.
+pub(crate) fn role_of(world: &World, node: ContainerIx) -> (Option<ContainerIx>, Option<Slot>) {
+    match world.node(node) {
+        Some(it) => (master_of(world, it), it.cluster().me().slots().iter().next()),
+        None => world.last_belief(node).map_or((None, None), |line| {
+            (line.master.and_then(|id| world.had_id(id)), line.slots.iter().next())
+        }),
+    }
+}
+
+/// The master of a node's shard. A replaced master belongs to the shard of its successor.
+pub(crate) fn shard_of(world: &World, service: &Service, node: ContainerIx) -> ContainerIx {
+    // A replica may still follow a replaced master, which may itself be a replica by now.
+    let parent = |node: &ContainerIx| {
+        let owns_slots = service.spans.iter().any(|span| span.owner == Some(*node));
+        let (master, claim) = (!owns_slots).then(|| role_of(world, *node))?;
+        master.or_else(|| service.of(claim?).owner)
+    };
+    std::iter::successors(Some(node), parent).take(4).last().unwrap_or(node)
 }
 
 /// The first replicas that got a write which no running replica has any more.

@@ -62,9 +62,10 @@ pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Htm
             on_msg.emit(msg);
         })
     };
+    let role = if is_control { "button" } else { "img" };
     let failed = disc.marks.iter().any(|mark| matches!(mark, DiscMark::Fail { .. }));
     html! {
-        <g class={disc.class.clone()} transform={disc.at.translate()} role={if is_control { "button" } else { "img" }} tabindex={is_control.then_some("0")}
+        <g class={disc.class.clone()} transform={disc.at.translate()} {role} tabindex={is_control.then_some("0")}
             aria-label={disc.spoken.clone()} aria-pressed={is_control.then(|| disc.pressed.to_string())}
             data-node={disc.name.clone()} onclick={select} ondblclick={open} onkeydown={press} onpointerdown={hold}
             oncontextmenu={menu} onpointermove={move |event: PointerEvent| if has_moved(&event) { over.emit(()) }} onpointerleave={move |_| out.emit(())}

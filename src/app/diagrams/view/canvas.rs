@@ -104,6 +104,14 @@ pub(crate) fn button(class: &str, label: String, shapes: Vec<Shape>, msg: Msg) -
     Target { class: class.into(), label, shapes, msg, is_pressed: false, node: None, drag: None }
 }
 
+/// The class of a target that is described to a screen reader, but cannot be pressed.
+pub(super) const STATIC: &str = "static";
+
+/// Shapes with a text for screen readers.
+pub(crate) fn described(text: String, shapes: Vec<Shape>) -> Target {
+    button(STATIC, text, shapes, Msg::Unfold(None))
+}
+
 /// A node as every diagram draws it, running or planned.
 #[derive(Clone, Debug)]
 pub(crate) struct NodeMark {

@@ -1,7 +1,6 @@
 //! The steps from a key to its master beside a ring with named keys, as the picture of a lesson.
 
-use super::canvas::{Frame, MARGIN, arrow, at, label, rounded};
-use super::lesson::described;
+use super::canvas::{Frame, MARGIN, arrow, at, described, label, rounded};
 use super::live::LiveCluster;
 use super::slot_ring::SlotRing;
 use super::slots;

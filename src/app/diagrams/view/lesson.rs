@@ -1,6 +1,6 @@
 //! A diagram as the picture of a lesson: it fills the stage, highlights what the part names, and has few controls.
 
-use super::canvas::{Frame, MARGIN, at, button, pill, rounded};
+use super::canvas::{Frame, MARGIN, STATIC, at, described, pill, rounded};
 use super::live::LiveCluster;
 use super::slot_ring::label_shapes;
 use super::{hash_steps, hosts, of_cluster, role_grid, slots};
@@ -13,22 +13,15 @@ use crate::app::{Session, builder};
 use crate::say::word;
 use crate::seam::msg::Msg;
 use crate::seam::page::{StageKind, Topic};
-use crate::seam::view::diagram::{Diagram, SLOTS_PER_ROW, Shape, Target};
+use crate::seam::view::diagram::{Diagram, SLOTS_PER_ROW, Target};
 use crate::teach::part_view::{Control, Detail, LessonPicture, PartView};
 
-/// The class of a target that is described to a screen reader, but cannot be pressed.
-const STATIC: &str = "static";
 /// On a larger stage the picture is magnified. In pixels.
 const UNSCALED: (f64, f64) = (740.0, 430.0);
 
 /// The open part's view, while the stage shows the lesson's cluster.
 pub(crate) fn part(session: &Session) -> Option<PartView<'_>> {
     session.class.part_view().filter(|_| session.navigation.topic == Topic::Failover)
-}
-
-/// Shapes with a text for screen readers.
-pub(crate) fn described(text: String, shapes: Vec<Shape>) -> Target {
-    button(STATIC, text, shapes, Msg::Unfold(None))
 }
 
 /// The heights of caption, hops and status line are those of the style sheets.

@@ -1,10 +1,11 @@
 //! The open run as the diagrams see it: its nodes, shards and slot ranges at the cursor.
 
 use super::canvas::{Frame, NodeMark};
+use super::shown_nodes;
 use super::slot_map::SlotRange;
 use crate::app::Session;
 use crate::app::controls::view::node_menu::what_it_is;
-use crate::app::diagrams::part_picture::{self, PartPicture};
+use crate::app::diagrams::part_picture::PartPicture;
 use crate::app::run::Run;
 use crate::app::run::view::observers::Observers;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
@@ -70,7 +71,7 @@ impl<'a> LiveCluster<'a> {
     }
 
     pub(super) fn is_shown(&self, node: usize) -> bool {
-        part_picture::is_shown(self.part, self.members, node)
+        shown_nodes::is_shown(self.part, self.members, node)
     }
 
     /// A node's role and state, without what a lesson hides.

@@ -12,6 +12,7 @@ mod migration_rows;
 mod requests;
 pub(crate) mod role_grid;
 mod sequence;
+pub(crate) mod shown_nodes;
 pub(crate) mod slot_map;
 pub(crate) mod slot_ring;
 mod slots;

@@ -1,7 +1,6 @@
 //! A ring with only masters, their ranges and named slots, for the lessons on hashing and slot allocation.
 
-use super::canvas::{Frame, NodeMark, label};
-use super::lesson::described;
+use super::canvas::{Frame, NodeMark, described, label};
 use super::slot_map::SlotRange;
 use crate::app::stage::view::geometry::arc;
 use crate::app::stage::view::label_layout::{

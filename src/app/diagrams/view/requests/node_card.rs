@@ -4,8 +4,7 @@ use super::drawing::{CODE, Drawing, HEADING, NOTE, Rect, STRONG, STRONG_CODE, WA
 use super::keys::{self, KeyRow, MAX_KEYS};
 use super::scene::Scene;
 use super::shards::Shard;
-use crate::app::diagrams::view::canvas::{NodeMark, at, line};
-use crate::app::diagrams::view::lesson::described;
+use crate::app::diagrams::view::canvas::{NodeMark, at, described, line};
 use crate::app::requests::text;
 use crate::app::stage::view::node_labels::NEW_MASTER;
 use crate::app::view::text_width::{Typeface, fit, width};

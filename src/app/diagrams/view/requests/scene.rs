@@ -2,7 +2,7 @@
 
 use crate::app::diagrams::view::live::LiveCluster;
 use crate::app::requests::Requests;
-use crate::app::requests::hops::{Hop, master_of};
+use crate::app::requests::hops::{Hop, master_of, role_of, shard_of};
 use crate::app::run::view::blocked_links::Cuts;
 use crate::app::run::view::slot_owners::hue;
 use crate::client::ClientState;
@@ -96,24 +96,12 @@ impl<'a> Scene<'a> {
         self.service.spans.iter().any(|span| span.owner == Some(node))
     }
 
-    /// A node's master and the first slot that it claims, from its files if it is down.
     pub(super) fn role(&self, node: ContainerIx) -> (Option<ContainerIx>, Option<Slot>) {
-        match self.world.node(node) {
-            Some(it) => (master_of(self.world, it), it.cluster().me().slots().iter().next()),
-            None => self.world.last_belief(node).map_or((None, None), |line| {
-                (line.master.and_then(|id| self.world.had_id(id)), line.slots.iter().next())
-            }),
-        }
+        role_of(self.world, node)
     }
 
-    /// The master of a node's shard. A replaced master belongs to the shard of its successor.
     pub(super) fn shard_of(&self, node: ContainerIx) -> ContainerIx {
-        // A replica may still follow a replaced master, which may itself be a replica by now.
-        let parent = |node: &ContainerIx| {
-            let (master, claim) = (!self.owns_slots(*node)).then(|| self.role(*node))?;
-            master.or_else(|| self.service.of(claim?).owner)
-        };
-        std::iter::successors(Some(node), parent).take(4).last().unwrap_or(node)
+        shard_of(self.world, &self.service, node)
     }
 
     /// The source and the target, while the followed slot is migrating.
