@@ -59,7 +59,7 @@ progress-of-has = { $value ->
     [yes] { $a } has { $b }
    *[no] { $a } does not have { $b }
 }
-progress-of-value = Value of { $a }: { $value }
+progress-of-value = { $a } on its slot’s master: { $value }
 progress-of-keys = { $n ->
     [one] { $count } key on { $a }
    *[other] { $count } keys on { $a }
