@@ -19,6 +19,7 @@ pub(crate) mod labs;
 pub(crate) mod lessons;
 pub(crate) mod narration;
 pub(crate) mod navigation;
+pub(crate) mod numbers;
 pub(crate) mod playback;
 pub(crate) mod playground;
 pub(crate) mod replay;

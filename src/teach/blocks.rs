@@ -1,7 +1,9 @@
 //! A lesson's file in blocks: headings, paragraphs, and what stands between two fences.
 
-use super::course::COURSE;
 use super::flaw::LessonFlaw;
+
+/// The name of the course's file in the lesson bundle.
+pub(super) const COURSE: &str = "course";
 
 /// A block, with the line that it begins in.
 #[derive(Clone, PartialEq, Eq, Debug)]

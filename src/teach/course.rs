@@ -3,12 +3,10 @@
 //! Consecutive steps from one lesson form an excerpt: that lesson, limited to those parts. An excerpt has its own name
 //! and digest, so saved work and hand-ins for it are never mistaken for those of the whole lesson.
 
-use super::blocks::bundled_files;
+use super::blocks::{COURSE, bundled_files};
 use super::{Lesson, LessonFlaw};
 use std::ops::Range;
 
-/// The name of the course's file in the lesson bundle.
-pub(crate) const COURSE: &str = "course";
 /// Separates a lesson's name from the first and the last part of an excerpt, as in `ask--1-2`.
 pub(crate) const EXCERPT: &str = "--";
 

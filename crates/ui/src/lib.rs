@@ -18,7 +18,6 @@ use slotlab_ui_story::{chapters, create_steps, lead, navigation, status, timelin
 
 mod app;
 mod events;
-mod lesson_screen;
 mod panic;
 mod pieces;
 pub mod port;

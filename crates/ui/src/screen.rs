@@ -1,5 +1,7 @@
 //! The whole screen: where each part of the view stands.
 
+mod lesson_screen;
+
 use crate::author::AuthorDialog;
 use crate::browser;
 use crate::chapters::ChapterRow;
@@ -77,9 +79,9 @@ pub struct ScreenProps {
 #[component]
 pub fn Screen(props: &ScreenProps) -> Html {
     let extra = use_extra_parts();
-    let is_lesson = crate::lesson_screen::is_open(&props.parts);
+    let is_lesson = lesson_screen::is_open(&props.parts);
     let mut all = if is_lesson {
-        crate::lesson_screen::layout(props)
+        lesson_screen::layout(props)
     } else {
         layout(props, (*extra.playground).as_ref())
     };

@@ -1,4 +1,5 @@
 //! Narration: the chapters of a failure, its summary card, and log entries as sentences.
 
 pub mod current_story;
+pub(crate) mod operation_text;
 pub(crate) mod view;

@@ -1,6 +1,6 @@
 //! The bar with topics and views, the page's address, and which parts of the page are visible.
 
-use super::{default_view, panel_layout, query};
+use super::panel_layout;
 use crate::app::Session;
 use crate::app::lessons::PartPhase;
 use crate::seam::msg::speed::Tempo;
@@ -28,33 +28,11 @@ pub(crate) fn draw(session: &Session) -> NavigationView {
         },
         hides_tools: reads_lesson && session.page.is_tight(),
         query: crate::app::lessons::view::steps::address(session)
-            .unwrap_or_else(|| address(session)),
+            .unwrap_or_else(|| session.page_address()),
         pace: (session.playback.tempo == Tempo::Auto).then_some(session.playback.pace),
         panel_layout: panel_layout(&session.page, &session.side_panels()),
         tabs,
         front,
         servers: crate::app::labs::view::server_control::draw(session),
     }
-}
-
-/// The address from its `?` on; empty for the first topic and view.
-pub(crate) fn address(session: &Session) -> String {
-    let state = &session.navigation;
-    let mut pairs = Vec::new();
-    if state.topic != Topic::default() {
-        pairs.push(("topic", state.topic.name().to_owned()));
-    }
-    match state.topic {
-        Topic::Hash => pairs.push(("key", session.hashing.key().to_owned())),
-        Topic::Build => {
-            pairs.extend(session.builder.layout().to_pairs());
-            pairs.extend(session.builder.steps().map(|_| ("create", "steps".to_owned())));
-        }
-        Topic::WhatIf => pairs.extend(session.what_if.address()),
-        _ => pairs.extend(session.application_address()),
-    }
-    if state.view() != default_view(state.topic) {
-        pairs.push(("view", state.view().name().to_owned()));
-    }
-    if pairs.is_empty() { String::new() } else { format!("?{}", query(&pairs)) }
 }

@@ -2,7 +2,7 @@
 
 use super::state::Playback;
 use crate::app::effects::Effects;
-use crate::app::narration::view::operation;
+use crate::app::narration::operation_text;
 use crate::app::run::Run;
 use crate::app::run::story_steps::Beat;
 use crate::say::Lang;
@@ -71,7 +71,9 @@ fn reading_time(run: &Run, lang: Lang, beat: Beat) -> Option<u64> {
 
 fn chapter_text(run: &Run, lang: Lang, beat: Beat) -> Option<String> {
     if let Some(it) = run.operations().get(beat.of.0) {
-        return Some(operation::chapter(lang, run, it, it.chapters.get(beat.of.1)?.1).concat());
+        return Some(
+            operation_text::chapter(lang, run, it, it.chapters.get(beat.of.1)?.1).concat(),
+        );
     }
     let (now, name) = (run.world().now(), |ix| run.name_of(ix));
     let story = run.stories().all().nth(beat.of.0)?.until(now)?;

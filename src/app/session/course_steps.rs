@@ -136,9 +136,10 @@ fn open_step(session: &mut Session, step: CourseStep) -> Option<()> {
         let at = session.class.course_step().and(session.class.at.as_ref());
         let follows = at.is_some_and(|at| at.id == id && at.part + 1 == part && at.stage.is_over());
         // The next part of the same lesson goes on with the learner's own cluster.
-        match follows && lesson_lab::unfinished(session, &id).is_empty() {
-            true => session.go_to_part(part),
-            false => lesson_lab::open(session, &id),
+        if follows && lesson_lab::unfinished(session, &id).is_empty() {
+            session.go_to_part(part)
+        } else {
+            lesson_lab::open(session, &id)
         }
     }
     Some(())

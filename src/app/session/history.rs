@@ -7,10 +7,8 @@ use crate::app::builder::Builder;
 use crate::app::effects::{Visit, Wish};
 use crate::app::labs::ids::{LabId, Spot};
 use crate::app::navigation::default_view;
-use crate::app::navigation::view::address;
 use crate::app::undo::history::MOST_STEPS;
 use crate::app::undo::page_steps::{Depth, Field, Location, PageState, PageStep, Settings};
-use crate::app::undo::view::depth;
 use crate::seam::msg::Msg;
 use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::seam::msg::hashing::HashMsg;
@@ -84,15 +82,15 @@ fn before(session: &mut Session, msg: &Msg) -> Option<Before> {
         cause,
         field,
         state: state(session),
-        address: address(session),
+        address: session.page_address(),
         spot: session.shelf.open(),
-        depth: depth(session),
+        depth: session.undo_depth(),
         effects: session.effects.0.len(),
     })
 }
 
 fn after(session: &mut Session, before: Before) {
-    let (now, depth) = (state(session), depth(session));
+    let (now, depth) = (state(session), session.undo_depth());
     let has_changed = now != before.state;
     let continues = before.field.is_some()
         && before.field == session.recorder.field
@@ -143,7 +141,7 @@ fn update_browser_history(session: &mut Session, before: &Before, is_new: bool) 
     }
     let lab = session.shelf.open().lab;
     let is_other_lab = before.cause == Cause::UndoOrRedo && lab != before.spot.lab;
-    if is_other_lab || is_new && address(session) != before.address {
+    if is_other_lab || is_new && session.page_address() != before.address {
         session.effects.push(Wish::Address(Visit::Step, lab.0));
     }
 }
@@ -164,7 +162,7 @@ fn state(session: &Session) -> PageState {
 /// Undoes the last change, whether of the page or of the lab.
 #[inline(never)]
 pub(super) fn undo(session: &mut Session) {
-    let Some(step) = session.past.page.last(depth(session)).cloned() else {
+    let Some(step) = session.past.page.last(session.undo_depth()).cloned() else {
         return undo_action(session);
     };
     restore(session, &step.before, step.is_edit());
@@ -174,7 +172,7 @@ pub(super) fn undo(session: &mut Session) {
 
 /// Undoes the last change of the lab.
 pub(super) fn undo_action(session: &mut Session) {
-    if depth(session) != (0, 0) {
+    if session.undo_depth() != (0, 0) {
         session.leave_builder();
         session.undo();
     }
@@ -182,7 +180,7 @@ pub(super) fn undo_action(session: &mut Session) {
 
 #[inline(never)]
 pub(super) fn redo(session: &mut Session) {
-    if let Some(step) = session.past.page.next(depth(session)).cloned() {
+    if let Some(step) = session.past.page.next(session.undo_depth()).cloned() {
         restore(session, &step.after, step.is_edit());
         session.past.page.undone.pop();
         session.past.page.done.push(step);

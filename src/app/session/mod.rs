@@ -10,6 +10,7 @@ mod lesson_lab;
 mod lesson_screen;
 mod lesson_stage;
 mod lessons;
+mod navigation;
 mod opening;
 mod queries;
 mod replay;

@@ -1,6 +1,6 @@
 //! Sends each message to the feature that handles it, and hands the effects to the browser.
 
-use super::replay;
+use super::{history, lesson_screen, navigation, replay, tools};
 use crate::app::console::input;
 use crate::app::console::queue::CommandQueue;
 use crate::app::controls::client_side;
@@ -18,24 +18,21 @@ use crate::app::{Notice, Session, explanation};
 use crate::seam::msg::Msg;
 use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::seam::msg::hashing::HashMsg;
-use crate::seam::msg::navigation::NavigationMsg;
 use crate::seam::msg::partition::PartitionMsg;
 use crate::seam::msg::why::Question;
 use crate::seam::page::{Dialog, Panel, StageKind, Topic};
 use crate::seam::view::navigation::SideTab;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::EntryId;
-use crate::words::Slot;
 
 impl Session {
     /// The next state.
     pub fn update(&mut self, msg: Msg) {
-        super::history::record(self, msg, Session::handle);
+        history::record(self, msg, Session::handle);
     }
 
     fn handle(&mut self, msg: Msg) {
         replay::before(self, &msg);
-        super::tools::before(self, &msg);
+        tools::before(self, &msg);
         let (before, is_frame) = (self.mark(&msg), matches!(msg, Msg::Frame { .. }));
         // It was an answer to the last press; the next one is about something else.
         if before.is_some() && self.notice == Some(Notice::NothingAhead) {
@@ -61,7 +58,7 @@ impl Session {
         self.steps.look(self.run.as_ref());
         self.look_at_class();
         self.classroom().sync_desk();
-        super::tools::after(self);
+        tools::after(self);
         self.console().keep_detour(is_frame);
         self.navigation.sync(self.run.as_ref(), &self.playback, &self.page, &self.class);
     }
@@ -145,8 +142,8 @@ impl Session {
             Msg::Save => self.save(),
             Msg::Export => self.export(),
             Msg::Transcript => self.effects.push(Wish::Transcript),
-            Msg::Undo => super::history::undo(self),
-            Msg::Redo => super::history::redo(self),
+            Msg::Undo => history::undo(self),
+            Msg::Redo => history::redo(self),
             Msg::Act(action) => {
                 self.context().act(action);
             }
@@ -201,7 +198,7 @@ impl Session {
                 self.navigation.open(Topic::Failover);
             }
             Msg::Topic(topic) => self.navigation.open(topic),
-            Msg::Navigate(msg) => self.navigate(msg),
+            Msg::Navigate(msg) => navigation::update(self, msg),
             Msg::Build(msg) => self.on_build(msg),
             Msg::WhatIf(msg) => self.on_what_if(msg),
             Msg::Host(msg) => self.on_host(msg),
@@ -286,7 +283,7 @@ impl Session {
             self.playback.wall += elapsed;
         } else {
             self.transport().frame(elapsed, can_wait);
-            super::lesson_screen::hurry_command(self, elapsed);
+            lesson_screen::hurry_command(self, elapsed);
         }
     }
 
@@ -365,34 +362,6 @@ impl Session {
         let over = self.drain.take_if(|drain| drain.is_over(run));
         if let Some(command) = over.and_then(|drain| drain.last_command(run)) {
             self.console().say(&command);
-        }
-    }
-
-    fn navigate(&mut self, msg: NavigationMsg) {
-        let state = &mut self.navigation;
-        match msg {
-            NavigationMsg::Start(pairs, pace) => self.follow_address(&pairs, pace),
-            NavigationMsg::Application(msg) => replay::on_application(self, msg),
-            NavigationMsg::Return(lab, pairs) => {
-                if super::lesson_screen::is_copy_of(self, lab) {
-                    super::lesson_screen::return_to_lesson(self, crate::app::effects::Visit::Same);
-                } else if !super::course_steps::follow_address(self, &pairs) {
-                    super::history::on_return(self, lab, &pairs);
-                }
-            }
-            NavigationMsg::CopyConf => self.copy_conf(),
-            NavigationMsg::UndoAction => super::history::undo_action(self),
-            NavigationMsg::Lesson(msg) => super::lesson_screen::update(self, msg),
-            NavigationMsg::Replay(msg) => replay::on_replay(self, msg),
-            NavigationMsg::View(view) => state.set_view(view),
-            NavigationMsg::AsText(is_text) => state.is_text = is_text,
-            NavigationMsg::Requests(msg) => state.requests.update(msg, self.run.as_ref()),
-            NavigationMsg::AllTools(is_on) => self.tools.show_all(is_on, &mut self.effects),
-            NavigationMsg::Course(msg) => super::course_steps::on_course(self, msg),
-            NavigationMsg::Tab(tab) => state.front = tab,
-            NavigationMsg::Slot(slot) => state.slot = Slot::new(slot),
-            NavigationMsg::Event(id) => state.event = id.map(EntryId),
-            _ => {}
         }
     }
 

@@ -3,7 +3,7 @@
 pub use slotlab_seam::view::undo::{Toast, Undo};
 
 use super::history::UndoToast;
-use super::page_steps::{Depth, PageStep};
+use super::page_steps::PageStep;
 use super::user_action::Deed;
 use crate::app::Session;
 use crate::app::controls::slot_migration::Arrival;
@@ -22,19 +22,13 @@ pub fn draw(session: &Session) -> Undo {
     let replay = || word(session.page.lang, "card-replay");
     let is_open = session.replays.comparison.is_some();
     let redo = session.replays.undone.last().map(|_| replay()).or(redo.filter(|_| !is_open));
-    let (steps, depth) = (&session.past.page, depth(session));
+    let (steps, depth) = (&session.past.page, session.undo_depth());
     let named = |step| page_step(session.page.lang, step);
     Undo {
         undo: steps.last(depth).map(named).or(is_open.then(replay)).or(undo),
         redo: steps.next(depth).map(named).or(redo),
         toast,
     }
-}
-
-/// How many steps of the lab and of its replay can be undone.
-pub(crate) fn depth(session: &Session) -> Depth {
-    let replays = &session.replays;
-    (session.past.done.len(), replays.earlier.len() + usize::from(replays.comparison.is_some()))
 }
 
 fn page_step(lang: Lang, step: &PageStep) -> String {

@@ -7,7 +7,6 @@ pub(crate) mod alerts;
 pub(crate) mod build;
 pub mod help;
 pub mod keymap;
-pub(crate) mod numbers;
 pub mod page_layout;
 pub mod text_width;
 pub mod top_bar;

@@ -1,7 +1,5 @@
 //! Moving through the course, and from one lesson to the next.
 
-use super::Msg;
-use super::navigation::NavigationMsg;
 use serde::{Deserialize, Serialize};
 
 /// Where the learner wants to go. If the lessons are not loaded yet, it happens once they are.
@@ -16,10 +14,4 @@ pub enum CourseMsg {
     Lesson(String, Option<usize>),
     /// From the end of a lesson of the library to the next one.
     NextLesson,
-}
-
-impl From<CourseMsg> for Msg {
-    fn from(msg: CourseMsg) -> Msg {
-        Msg::Navigate(NavigationMsg::Course(msg))
-    }
 }

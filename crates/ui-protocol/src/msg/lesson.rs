@@ -1,7 +1,5 @@
 //! The lesson screen's own messages.
 
-use super::Msg;
-use super::navigation::NavigationMsg;
 use serde::{Deserialize, Serialize};
 
 /// What the learner does on the lesson screen, besides going through the lesson.
@@ -16,10 +14,4 @@ pub enum LessonMsg {
     OpenInPlayground,
     /// Returns from that lab to the lesson.
     Return,
-}
-
-impl From<LessonMsg> for Msg {
-    fn from(msg: LessonMsg) -> Msg {
-        Msg::Navigate(NavigationMsg::Lesson(msg))
-    }
 }

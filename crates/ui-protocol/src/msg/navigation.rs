@@ -2,6 +2,8 @@
 
 use super::Msg;
 use super::application::{ApplicationMsg, ReplayMsg};
+use super::course::CourseMsg;
+use super::lesson::LessonMsg;
 use super::requests::RequestsMsg;
 use crate::page::{NarrationPace, StageKind};
 use crate::view::navigation::SideTab;
@@ -26,7 +28,7 @@ pub enum NavigationMsg {
     /// Shows all of the playground's tools, or only those in use.
     AllTools(bool),
     /// Something on the lesson screen.
-    Lesson(super::lesson::LessonMsg),
+    Lesson(LessonMsg),
     /// Shows another view.
     View(StageKind),
     /// Shows the view as tables, or as a picture again.
@@ -40,7 +42,7 @@ pub enum NavigationMsg {
     /// Selects something in the view Requests.
     Requests(RequestsMsg),
     /// Goes to a step of the course or of a lesson.
-    Course(super::course::CourseMsg),
+    Course(CourseMsg),
 }
 
 impl From<RequestsMsg> for Msg {
@@ -58,5 +60,17 @@ impl From<ApplicationMsg> for Msg {
 impl From<ReplayMsg> for Msg {
     fn from(msg: ReplayMsg) -> Msg {
         Msg::Navigate(NavigationMsg::Replay(msg))
+    }
+}
+
+impl From<CourseMsg> for Msg {
+    fn from(msg: CourseMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Course(msg))
+    }
+}
+
+impl From<LessonMsg> for Msg {
+    fn from(msg: LessonMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Lesson(msg))
     }
 }

@@ -8,7 +8,6 @@ use slotlab_ui_kit::{
 
 mod assignment;
 pub mod author;
-mod course_outline;
 pub mod desk;
 pub mod drill;
 pub mod exercise;

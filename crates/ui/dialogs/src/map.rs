@@ -1,11 +1,13 @@
 //! The course and, below it, the library: all lessons, what was done, and a search for whoever comes with an error message.
 
+mod course_outline;
+
 use crate::choose::ChooseFiles;
-use crate::course_outline::{outline_view, send, show_library};
 use crate::dialog::DialogFrame;
 use crate::focus::{give, use_start};
 use crate::icon::{Icon, IconView};
 use crate::input;
+use course_outline::{outline_view, send, show_library};
 use slotlab_seam::msg::class::ClassMsg;
 use slotlab_seam::msg::{Msg, drill};
 use slotlab_seam::page::Dialog;

@@ -64,8 +64,9 @@ fn MainButton(MainButtonProps { button, on_msg }: &MainButtonProps) -> Html {
             browser::focus_on(".tour-button");
         }
     };
+    let kind = if button.danger { "danger" } else { "pri" };
     html! {
-        <button class={classes!("btn", "tour-button", if button.danger { "danger" } else { "pri" })}
+        <button class={classes!("btn", "tour-button", kind)}
             onmousedown={|event: MouseEvent| event.prevent_default()} {onclick}>{ button_content(button) }</button>
     }
 }

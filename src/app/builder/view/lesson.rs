@@ -71,9 +71,10 @@ fn server(run: &Run, node: &PlannedNode) -> Option<ContainerIx> {
 fn ring(planned: &Planned<'_>, part: &PartView, named: &[NamedSlot], is_filling: bool) -> Diagram {
     let (frame, pairs) = (planned.frame, planned.plan.result());
     // Before a typed create, only the lesson knows which nodes it will get.
-    let nodes: Vec<usize> = match is_filling || part.only.is_empty() {
-        true => planned.masters.clone(),
-        false => (0..pairs.len()).filter(|node| part.includes(&planned.names[*node])).collect(),
+    let nodes: Vec<usize> = if is_filling || part.only.is_empty() {
+        planned.masters.clone()
+    } else {
+        (0..pairs.len()).filter(|node| part.includes(&planned.names[*node])).collect()
     };
     let no_slots = word(frame.lang, "hosts-no-slots");
     let mark = |node: usize| {

@@ -5,7 +5,7 @@ use crate::app::builder::plan::Pairs;
 use crate::app::diagrams::view::canvas::{
     MARGIN, MAX_DETAILED_NODES, arrow, at, label, line, rounded,
 };
-use crate::app::view::numbers::grouped;
+use crate::app::numbers::grouped;
 use crate::app::view::text_width::{Typeface, fit};
 use crate::say::{text, word};
 use crate::seam::view::curve::Point;

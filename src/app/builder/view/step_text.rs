@@ -5,7 +5,7 @@ use crate::app::builder::plan::Plan;
 use crate::app::builder::steps::{CreateSteps, Source, Step};
 use crate::app::builder::transcript::Line;
 use crate::app::explanation::view::lesson_link;
-use crate::app::view::numbers::grouped;
+use crate::app::numbers::grouped;
 use crate::manager::affinity::SAME_HOST_AS_MASTER;
 use crate::say::{Arg, Lang, text, word};
 use crate::seam::msg::Msg;

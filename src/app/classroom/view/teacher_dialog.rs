@@ -133,9 +133,12 @@ fn assignment_form(lang: Lang, desk: &Desk, index: usize) -> AssignmentForm {
         "" => text(lang, "hand-out-untitled", &[("nth", (nth + 1).into())]),
         title => title.to_owned(),
     };
-    let order = assigned.iter().zip(1..).map(|(exercise, nth)| match exercise.is_excerpt() {
-        true => exercise.title.clone(),
-        false => format!("{nth}. {}", exercise.title),
+    let order = assigned.iter().zip(1..).map(|(exercise, nth)| {
+        if exercise.is_excerpt() {
+            exercise.title.clone()
+        } else {
+            format!("{nth}. {}", exercise.title)
+        }
     });
     AssignmentForm {
         saved: all.iter().enumerate().map(name).collect(),

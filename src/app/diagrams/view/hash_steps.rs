@@ -64,9 +64,10 @@ pub(super) fn draw(session: &Session, cluster: &LiveCluster) -> Diagram {
         followed: slot,
         is_filling: false,
     };
-    let (cards, corner) = match frame.is_narrow() {
-        true => (row(frame, &steps), (0.0, ROW + 4.0)),
-        false => (column(frame, &steps), (2.0 * MARGIN + COLUMN, 0.0)),
+    let (cards, corner) = if frame.is_narrow() {
+        (row(frame, &steps), (0.0, ROW + 4.0))
+    } else {
+        (column(frame, &steps), (2.0 * MARGIN + COLUMN, 0.0))
     };
     let diagram = ring.draw(frame, corner);
     Diagram { title, targets: [cards, diagram.targets].concat(), ..diagram }

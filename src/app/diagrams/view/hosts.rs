@@ -3,9 +3,9 @@
 use super::canvas::NodeMark;
 use super::grid::{Grid, GridHost, GridNode, GridRow, Link};
 use super::live::LiveCluster;
+use crate::app::numbers::grouped;
 use crate::app::run::view::blocked_links::Cuts;
 use crate::app::run::view::slot_owners::{OwnedSlots, hue};
-use crate::app::view::numbers::grouped;
 use crate::app::what_if::view::Preview;
 use crate::hosts::{Host, zone_name};
 use crate::say::{Lang, text, word};

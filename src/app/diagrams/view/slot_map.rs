@@ -1,7 +1,7 @@
 //! The slots as a square of 128 × 128 cells, and as a bar for a very low stage.
 
 use super::canvas::{Frame, MARGIN, NodeMark, at, label, pill, rect_path, rounded};
-use crate::app::view::numbers::grouped;
+use crate::app::numbers::grouped;
 use crate::app::view::text_width::{Typeface, fit, width};
 use crate::say::{text, word};
 use crate::seam::view::diagram::{Diagram, SLOTS_PER_ROW, Shape, SlotGrid};

@@ -2,13 +2,13 @@
 
 use super::canvas::{Frame, NodeMark, described, label};
 use super::slot_map::SlotRange;
+use crate::app::numbers::grouped;
 use crate::app::stage::view::geometry::arc;
 use crate::app::stage::view::label_layout::{
     Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords, around,
 };
 use crate::app::stage::view::layout::Ring;
 use crate::app::stage::view::slot_labels::NamedSlot;
-use crate::app::view::numbers::grouped;
 use crate::app::view::text_width::Typeface;
 use crate::say::{text, word};
 use crate::seam::view::curve::angle_of;

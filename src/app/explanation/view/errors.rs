@@ -2,8 +2,8 @@
 
 use crate::app::explanation::command_before;
 use crate::app::narration::view::log_sentence;
+use crate::app::numbers::grouped;
 use crate::app::run::Run;
-use crate::app::view::numbers::grouped;
 use crate::node::Node;
 use crate::node::commands::keys_of;
 use crate::node::slot_migration::MigrationJob;

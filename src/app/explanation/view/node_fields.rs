@@ -1,7 +1,7 @@
 //! What each field of a `CLUSTER NODES` line means.
 
+use crate::app::numbers::grouped;
 use crate::app::run::Run;
-use crate::app::view::numbers::grouped;
 use crate::say::{Arg, Lang, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::msg::navigation::NavigationMsg;

@@ -6,9 +6,9 @@ mod steps;
 
 use super::Hashing;
 use crate::app::Session;
+use crate::app::numbers::grouped;
 use crate::app::run::view::server_state::Members;
 use crate::app::run::view::slot_owners;
-use crate::app::view::numbers::grouped;
 use crate::say::{Lang, word};
 use crate::seam::page::Topic;
 use crate::seam::view::hashing::{HashView, KeyListView, MasterTag};

@@ -129,7 +129,7 @@ fn outline(session: &Session, progress: &[(usize, usize)]) -> CourseOutline {
         (_, None) => resume(word(lang, "course-start")),
         (Some(at), _) => resume(numbered(lang, "course-continue", at.chapter, progress.len())),
     });
-    outline.found = is_searched(lang, class).then(|| resume(course.title.clone()));
+    outline.found = lesson_list::asks_for_course(lang, class).then(|| resume(course.title.clone()));
     outline
 }
 
@@ -156,19 +156,4 @@ fn chapter(session: &Session, nth: usize, current: Option<CourseStep>) -> Outlin
     let lessons = chapter.library.iter().filter_map(|id| class.find(id));
     row.library = lessons.map(|lesson| lesson_list::card(session, lesson, false)).collect();
     row
-}
-
-/// Whether the search asks for an introduction: apart from filler words, it has only the course's keywords.
-pub(super) fn is_searched(lang: Lang, class: &Class) -> bool {
-    let wanted = class.wanted.to_lowercase();
-    let (keywords, fillers) = (word(lang, "course-keywords"), word(lang, "course-filler-words"));
-    // Endings and Korean particles follow a keyword.
-    let is_keyword = |it: &str| keywords.split_whitespace().any(|keyword| it.starts_with(keyword));
-    let is_filler =
-        |it: &str| it.is_empty() || fillers.split_whitespace().any(|filler| filler == it);
-    let mut words = wanted.split(|c: char| !c.is_alphanumeric());
-    let names_subject = words.clone().any(|it| is_keyword(it) || it == "redis");
-    !class.course.chapters.is_empty()
-        && names_subject
-        && words.all(|it| is_keyword(it) || is_filler(it))
 }

@@ -4,6 +4,7 @@ pub use slotlab_seam::view::map::{LessonCard, LessonStatus, Map, MapChapter};
 
 use super::lesson_panel::{chapter, chapter_id};
 use crate::app::Session;
+use crate::app::lessons::Class;
 use crate::say::{Arg, Lang, text, word};
 use crate::seam::page::Dialog;
 use crate::teach::{ANSWERS, CHAPTERS, Lesson, Part, Piece};
@@ -13,6 +14,21 @@ use std::collections::BTreeSet;
 /// So many lessons are offered to who looks for something.
 const MOST_FOUND: usize = 3;
 
+/// Whether the search asks for an introduction: apart from filler words, it has only the course's keywords.
+pub(super) fn asks_for_course(lang: Lang, class: &Class) -> bool {
+    let wanted = class.wanted.to_lowercase();
+    let (keywords, fillers) = (word(lang, "course-keywords"), word(lang, "course-filler-words"));
+    // Endings and Korean particles follow a keyword.
+    let is_keyword = |it: &str| keywords.split_whitespace().any(|keyword| it.starts_with(keyword));
+    let is_filler =
+        |it: &str| it.is_empty() || fillers.split_whitespace().any(|filler| filler == it);
+    let mut words = wanted.split(|c: char| !c.is_alphanumeric());
+    let names_subject = words.clone().any(|it| is_keyword(it) || it == "redis");
+    !class.course.chapters.is_empty()
+        && names_subject
+        && words.all(|it| is_keyword(it) || is_filler(it))
+}
+
 /// The map, while it is open.
 pub fn draw(session: &Session) -> Option<Map> {
     let lang = session.page.lang;
@@ -21,7 +37,7 @@ pub fn draw(session: &Session) -> Option<Map> {
     }
     let class = &session.class;
     let lessons = class.lessons();
-    let finds_course = super::course::is_searched(lang, class);
+    let finds_course = asks_for_course(lang, class);
     let found = if finds_course { Vec::new() } else { find(lang, lessons, &class.wanted) };
     let has_results = finds_course || !found.is_empty();
     let card = |lesson: &Lesson| card(session, lesson, found.iter().any(|own| own.id == lesson.id));

@@ -12,6 +12,7 @@ use super::{initial_caption, log_sentence, operation};
 use crate::app::Session;
 use crate::app::application::view::outcomes;
 use crate::app::narration::current_story::Beside;
+use crate::app::narration::operation_text;
 use crate::app::playback::view::time_format::moment;
 use crate::app::run::Run;
 use crate::app::run::log_importance::{Weight, weight};
@@ -49,7 +50,7 @@ fn of_story(session: &Session, run: &Run) -> Option<(Time, String)> {
             return Some((it.began(), operation::summary(lang, run, story)?.plain));
         };
         let &(at, phase) = it.chapters.get(nth)?;
-        let [title, _] = operation::chapter(lang, run, it, phase);
+        let [title, _] = operation_text::chapter(lang, run, it, phase);
         return Some((at, title));
     }
     with_teller(session, run, |teller| match beside {

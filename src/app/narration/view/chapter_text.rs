@@ -7,6 +7,7 @@ use super::narrator::with_teller;
 use super::{chapter_row, operation};
 use crate::app::Session;
 use crate::app::narration::current_story::{Beside, goes_on};
+use crate::app::narration::operation_text;
 use crate::app::run::Run;
 use crate::say::{Arg, text};
 use crate::seam::msg::Msg;
@@ -55,7 +56,7 @@ pub fn draw(session: &Session) -> Option<Telling> {
     let run = session.run.as_ref()?;
     if let Some(it) = run.operations().get(place) {
         let (lang, phase) = (session.page.lang, it.chapters.get(nth)?.1);
-        let [title, says] = operation::chapter(lang, run, it, phase);
+        let [title, says] = operation_text::chapter(lang, run, it, phase);
         let warning = phase.is_last().then(|| operation::warning(lang, run, it)).flatten();
         let (stuck, help) = warning.unwrap_or_default();
         let place = place_of(session, &chapter_row::draw(session));

@@ -1,12 +1,13 @@
 //! The chapters and the summary of a node that joins and of slots that move.
 
+use crate::app::narration::operation_text::chapter;
+use crate::app::numbers::grouped;
 use crate::app::playback::view::time_format::{self, seconds};
 use crate::app::run::Run;
 use crate::app::run::host_access::address;
 use crate::app::run::operations::migration::Migration;
-use crate::app::run::operations::sample::Transfer;
+use crate::app::run::operations::sample::{Transfer, slot_count};
 use crate::app::run::operations::{Kind, Operation, Phase};
-use crate::app::view::numbers::grouped;
 use crate::say::{Lang, StoryPiece, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::view::chapters::{ChapterBox, Chapters};
@@ -31,42 +32,6 @@ pub(crate) fn label(lang: Lang, phase: Phase) -> (StoryPart, String) {
         Phase::JoinFailed | Phase::MoveStopped => (StoryPart::Silence, "phase-stopped"),
     };
     (part, word(lang, id))
-}
-
-/// The title and the text of a chapter.
-#[inline(never)]
-pub(crate) fn chapter(lang: Lang, run: &Run, operation: &Operation, phase: Phase) -> [String; 2] {
-    let (mut other, count, is_atomic) = match &operation.kind {
-        Kind::Join(join) => (operation.node, join.known_by, false),
-        Kind::Migration(it) => (it.source, slot_count(&it.transfers), it.is_atomic),
-    };
-    let ids = match phase {
-        Phase::Handshake => ["join-handshake", "join-handshake-says"],
-        Phase::Known => ["join-known", "join-known-says"],
-        Phase::JoinedAsMaster => ["join-master", "join-master-says"],
-        Phase::JoinedAsReplica(master) => {
-            other = master;
-            ["join-replica", "join-replica-says"]
-        }
-        Phase::JoinFailed => ["join-failed", "join-failed-says"],
-        Phase::SlotsOpen if is_atomic => ["move-begins", "move-begins-atomic"],
-        Phase::SlotsOpen => ["move-begins", "move-begins-says"],
-        Phase::NewOwner if is_atomic => ["move-owner", "move-owner-atomic"],
-        Phase::NewOwner => ["move-owner", "move-owner-says"],
-        Phase::Moved => ["move-done", "move-done-says"],
-        Phase::MoveStopped => ["move-stopped", "move-stopped-says"],
-    };
-    let args = [
-        ("who", run.name_of(operation.node).into()),
-        ("other", run.name_of(other).into()),
-        ("count", count.into()),
-        ("slots", grouped(count).into()),
-    ];
-    ids.map(|id| text(lang, id, &args))
-}
-
-fn slot_count(transfers: &[Transfer]) -> usize {
-    transfers.iter().map(|transfer| usize::from(transfer.slots.len())).sum()
 }
 
 #[inline(never)]

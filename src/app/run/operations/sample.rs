@@ -134,3 +134,7 @@ impl Tools {
         self.failed = self.failed.or(failure.map(|entry| entry.at));
     }
 }
+
+pub(crate) fn slot_count(transfers: &[Transfer]) -> usize {
+    transfers.iter().map(|transfer| usize::from(transfer.slots.len())).sum()
+}

@@ -3,12 +3,12 @@
 pub use slotlab_seam::view::share::{GuestCard, OpeningView, Share};
 
 use super::embed_snippets;
+use crate::app::Session;
 use crate::app::labs::opening::Opening;
 use crate::app::labs::store::ShelfMsg;
 use crate::app::playback::view::time_format::seconds;
 use crate::app::run::Run;
 use crate::app::sharing::guest::Guest;
-use crate::app::{Session, navigation};
 use crate::compose::labs::LABS;
 use crate::say::{Lang, text, word};
 use crate::script;
@@ -28,8 +28,7 @@ pub fn share(session: &Session) -> Option<Share> {
         let says = word(lang, "share-nothing");
         return Some(Share { link: None, says, works: false, only_here: None });
     }
-    let link =
-        format!("{}{}{}", session.page.address, navigation::view::address(session), share.link);
+    let link = format!("{}{}{}", session.page.address, session.page_address(), share.link);
     let args = [("count", link.len().into()), ("most", LONGEST_LINK.into())];
     Some(if share.link.len() <= LONGEST_LINK {
         Share {

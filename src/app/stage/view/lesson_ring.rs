@@ -150,9 +150,10 @@ fn without_hidden(scene: &Scene<'_>, part: &PartView) -> Stage {
         let names = node_labels::names(&stage.discs, &stage.ring, &mut occupied(&stage));
         stage.labels.extend(names);
         for disc in &mut stage.discs {
-            disc.spoken = match members.get(disc.ix).is_some_and(|it| it.answers()) {
-                true => disc.name.clone(),
-                false => format!("{}, {}", disc.name, word(scene.lang, "tag-off")),
+            disc.spoken = if members.get(disc.ix).is_some_and(|it| it.answers()) {
+                disc.name.clone()
+            } else {
+                format!("{}, {}", disc.name, word(scene.lang, "tag-off"))
             };
         }
     }

@@ -82,9 +82,10 @@ fn wide(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> O
     let client = Rect { w: client_width, ..area };
     client_card::tall(scene, out, client);
     let mut column = area.starting_at(area.right() - 0.48 * area.w);
-    let w = match shards.iter().any(|shard| !shard.replicas.is_empty()) {
-        true => (column.w - 20.0 - LINK) * if has_pair { 0.5 } else { 0.64 },
-        false => column.w - 20.0,
+    let w = if shards.iter().any(|shard| !shard.replicas.is_empty()) {
+        (column.w - 20.0 - LINK) * if has_pair { 0.5 } else { 0.64 }
+    } else {
+        column.w - 20.0
     };
     let (layer, mut bands) = (out.shapes.len(), Vec::new());
     for shard in shards {
@@ -111,9 +112,10 @@ fn wide(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> O
     {
         // Beside the arrow, which is at the right end of the cards.
         let (row, x) = (Rect { h: TITLE, ..*band }, band.x + w - 18.0);
-        match w < 0.7 * band.w {
-            true => out.left((HEADING.0, ""), row.starting_at(x + 12.0), &title),
-            false => out.right((HEADING.0, ""), Rect { w: w - 30.0, ..row }, &title),
+        if w < 0.7 * band.w {
+            out.left((HEADING.0, ""), row.starting_at(x + 12.0), &title)
+        } else {
+            out.right((HEADING.0, ""), Rect { w: w - 30.0, ..row }, &title)
         }
     }
     arrows::others(scene, out, client);

@@ -2,9 +2,9 @@
 
 use super::scene::Scene;
 use super::{captions, keys};
+use crate::app::numbers::grouped;
 use crate::app::requests::list::{List, PAGE_ROWS, Row, Subject};
 use crate::app::requests::text;
-use crate::app::view::numbers::grouped;
 use crate::seam::msg::Msg;
 use crate::seam::msg::requests::{RequestFilter, RequestsMsg};
 use crate::seam::view::diagram::SearchList;

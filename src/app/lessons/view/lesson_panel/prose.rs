@@ -2,15 +2,16 @@
 
 pub use slotlab_seam::view::class::PieceView;
 
+use super::checks::shown;
 use crate::app::Session;
 use crate::app::console::view::so_far;
 use crate::app::lessons::{ClassMsg, When};
-use crate::say::{Lang, text, word};
+use crate::say::text;
 use crate::seam::msg::Msg;
 use crate::seam::view::rich::Rich;
 use crate::sim::{Action, What};
 use crate::teach::part_view::Control;
-use crate::teach::{ClientLine, Evaluated, Expression, LessonLine, Piece, Seen, Why, fill};
+use crate::teach::{ClientLine, Expression, LessonLine, Piece, Seen, Why, fill};
 use std::convert::Infallible;
 
 /// Sentences about a run at one of its moments.
@@ -133,28 +134,6 @@ pub(super) fn label_buttons<'a>(
         let PieceView::Do(lines) = piece else { continue };
         let buttons = lines.iter_mut().filter(|(_, msg)| matches!(msg, Some(Msg::Class(_))));
         buttons.zip(&mut *labels).for_each(|((text, _), label)| label.clone_into(text));
-    }
-}
-
-pub(super) fn shown(lang: Lang, value: &Evaluated) -> String {
-    match value {
-        Evaluated::Text(text) if text.is_empty() => word(lang, "lesson-nobody"),
-        Evaluated::Text(text) => text.clone(),
-        Evaluated::Number(number) => number.to_string(),
-        // In tenths of a second the wait of a handover would read 0.0.
-        Evaluated::Span(micros @ 1..100_000) => text(
-            lang,
-            "story-milliseconds",
-            &[("n", format!("{:.1}", *micros as f64 / 1e3).into())],
-        ),
-        Evaluated::Span(micros) => {
-            let number = match micros % 1_000_000 {
-                0 => format!("{}", micros / 1_000_000),
-                _ => format!("{:.1}", *micros as f64 / 1e6),
-            };
-            text(lang, "story-seconds", &[("n", number.into())])
-        }
-        Evaluated::Truth(_) => String::new(),
     }
 }
 
