@@ -73,6 +73,33 @@ const DETAILS: [(&str, Detail); 5] = [
     ("result", Detail::Result),
 ];
 
+/// A fact with which a part labels its nodes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum NodeFact {
+    Address,
+    BusPort,
+    Epoch,
+    Peers,
+    Subscribers,
+    ElectionDelay,
+    Outage,
+    Snapshot,
+    Readded,
+}
+
+const FACTS: [(&str, Option<NodeFact>); 10] = [
+    ("address", Some(NodeFact::Address)),
+    ("bus-port", Some(NodeFact::BusPort)),
+    ("epoch", Some(NodeFact::Epoch)),
+    ("peers", Some(NodeFact::Peers)),
+    ("subscribers", Some(NodeFact::Subscribers)),
+    ("election-delay", Some(NodeFact::ElectionDelay)),
+    ("outage", Some(NodeFact::Outage)),
+    ("snapshot", Some(NodeFact::Snapshot)),
+    ("re-added", Some(NodeFact::Readded)),
+    ("none", None),
+];
+
 /// The picture and the controls of one part.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct PartView<'a> {
@@ -88,6 +115,7 @@ pub(crate) struct PartView<'a> {
     pub(crate) highlighted_names: Vec<&'a str>,
     pub(crate) highlighted_slots: Vec<Slot>,
     pub(crate) hidden: Vec<Detail>,
+    pub(crate) fact: Option<NodeFact>,
     /// The names of the nodes that are drawn; empty for all.
     pub(crate) only: Vec<&'a str>,
     pub(crate) controls: Vec<Control>,
@@ -99,13 +127,14 @@ pub(crate) struct PartView<'a> {
 
 impl<'a> PartView<'a> {
     /// The names that a `view` block and the front matter accept.
-    pub(super) const FIELDS: [&'static str; 10] = [
+    pub(super) const FIELDS: [&'static str; 11] = [
         "view",
         "follow",
         "keys",
         "step",
         "highlight",
         "hide",
+        "show",
         "only",
         "controls",
         "action",
@@ -149,6 +178,7 @@ impl<'a> PartView<'a> {
             "step" => self.create_step = position(line, name, value, &CREATE_STEPS)?,
             "highlight" => self.set_highlights(line, value)?,
             "hide" => self.hidden = choices(line, name, value, &DETAILS)?,
+            "show" => self.fact = FACTS[position(line, name, value, &FACTS.map(|it| it.0))?].1,
             "controls" => self.controls = choices(line, name, value, &CONTROLS)?,
             _ => return Err(LessonFlaw::unknown(line, "wrong-name", name, Self::FIELDS)),
         }

@@ -318,7 +318,7 @@ impl<'a> Seen<'a> {
     }
 
     /// From the beginning on, or from the first moment at which it was served.
-    pub(super) fn outage(&self, args: &[Evaluated]) -> Evaluated {
+    pub(crate) fn outage(&self, args: &[Evaluated]) -> Evaluated {
         let slot = place(args);
         let mut lasted = 0;
         for (nth, (at, service)) in self.services.iter().enumerate() {

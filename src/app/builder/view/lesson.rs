@@ -112,5 +112,5 @@ fn on_hosts(
     }
     let column = |host: Host| GridHost { name: host.name, zone: host.zone, ..GridHost::default() };
     grid.hosts = hosts.into_iter().map(column).collect();
-    role_grid::draw(planned.frame, grid, part)
+    role_grid::draw(planned.frame, grid, part, &[])
 }

@@ -54,7 +54,7 @@ fn belief(cluster: &LiveCluster<'_>, observer: usize, subject: usize) -> Belief 
     ];
     let role =
         word(lang, if line.flags.has(Flags::REPLICA) { "role-replica" } else { "role-master" });
-    match line.flags {
+    let belief = match line.flags {
         flags if flags.has(Flags::FAIL) => Belief {
             class: "fail",
             word: "FAIL".into(),
@@ -67,6 +67,10 @@ fn belief(cluster: &LiveCluster<'_>, observer: usize, subject: usize) -> Belief 
         },
         _ if observer == subject => Belief { detail: role, ..plain("own", "beliefs-itself") },
         _ => Belief { detail: role, ..plain("ok", "beliefs-ok") },
+    };
+    match cluster.facts.of_entry(member.ix, line.id) {
+        Some(detail) => Belief { detail, ..belief },
+        None => belief,
     }
 }
 

@@ -111,7 +111,18 @@ fn hosts_by_role(cluster: &LiveCluster) -> Diagram {
         let was_master = matches!(cluster.first.roles.get(index), Some(FutureRole::Master { .. }));
         node.row = usize::from(!was_master);
     }
-    role_grid::draw(cluster.frame, grid, cluster.part)
+    let shown = (0..cluster.len()).filter(|node| cluster.is_shown(*node));
+    let facts: Vec<[String; 2]> = shown
+        .map(|node| &cluster.members.0[node])
+        .filter_map(|member| Some([member.name.clone(), cluster.facts.of(member.ix)?]))
+        .collect();
+    let mut diagram = role_grid::draw(cluster.frame, grid, cluster.part, &facts);
+    if cluster.frame.is_text && !facts.is_empty() {
+        let rows = facts.into_iter().map(Vec::from).collect();
+        let columns = ["column-node", "picture-method"];
+        diagram.tables.push(cluster.frame.table("picture-method", &columns, rows));
+    }
+    diagram
 }
 
 /// The view Slots with labels on the named slots, in place of its cursor.

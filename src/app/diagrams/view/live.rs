@@ -10,6 +10,7 @@ use crate::app::run::Run;
 use crate::app::run::view::observers::Observers;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
 use crate::app::run::view::slot_owners::{self, OwnedSlots, hue};
+use crate::app::stage::view::node_facts::NodeFacts;
 use crate::say::word;
 use crate::seam::msg::Msg;
 use crate::shapes::message::Flags;
@@ -30,6 +31,7 @@ pub(super) struct LiveCluster<'a> {
     pub(super) part: &'a PartView<'a>,
     /// What the nodes were when the lesson's part began.
     pub(super) first: &'a PartPicture,
+    pub(super) facts: NodeFacts<'a>,
 }
 
 impl<'a> LiveCluster<'a> {
@@ -58,6 +60,7 @@ impl<'a> LiveCluster<'a> {
             selected: members.0.iter().position(|member| Some(member.ix) == session.selected),
             part,
             first: &session.navigation.picture,
+            facts: NodeFacts::new(session, run, part),
             service,
         }
     }

@@ -13,8 +13,13 @@ use crate::teach::part_view::{Detail, PartView};
 const NOTES: f64 = 38.0;
 const MAX_HEIGHT: f64 = 400.0;
 
-/// The `row` of each node is 0 for the upper row and 1 for the lower one.
-pub(crate) fn draw(frame: Frame, mut grid: Grid, part: &PartView) -> Diagram {
+/// The `row` of each node is 0 for the upper row and 1 for the lower one. `facts` has node names with their labels.
+pub(crate) fn draw(
+    frame: Frame,
+    mut grid: Grid,
+    part: &PartView,
+    facts: &[[String; 2]],
+) -> Diagram {
     hide(frame, &mut grid, part);
     let has_links = grid.nodes.iter().any(|node| node.link.is_some());
     let title = word(frame.lang, if has_links { "picture-hosts-pairs" } else { "picture-hosts" });
@@ -22,6 +27,9 @@ pub(crate) fn draw(frame: Frame, mut grid: Grid, part: &PartView) -> Diagram {
         return Diagram { title, ..grid.draw(frame) };
     }
     let disc = if frame.is_narrow() { 40.0 } else { 56.0 };
+    if frame.is_narrow() {
+        stack_pairs(&mut grid, disc);
+    }
     let has_zones = grid.hosts.iter().any(|host| !host.zone.is_empty());
     let top = if has_zones { ZONE_HEADER + 2.0 } else { 2.0 };
     let bottom = (frame.height - 6.0).clamp(top + HEADER + 2.0 * (NOTES + disc) + 30.0, MAX_HEIGHT);
@@ -50,10 +58,24 @@ pub(crate) fn draw(frame: Frame, mut grid: Grid, part: &PartView) -> Diagram {
             let ends = [(&grid.nodes[master], places[master].0), (node, center)];
             shapes.extend(link(kind, ends, disc));
         }
-        targets.push(target(frame, &grid, node, (center, room), disc));
+        let fact = facts.iter().find(|it| it[0] == node.mark.name).map(|it| it[1].as_str());
+        targets.push(target(frame, &grid, node, (center, room), disc, fact));
     }
     let right = columns.last().map_or(0.0, |(_, left, width)| left + width + 4.0);
     Diagram { title, size: (right, bottom + 6.0), shapes, targets, ..Diagram::default() }
+}
+
+/// Gives each of a host's two nodes its own row if their names are long.
+fn stack_pairs(grid: &mut Grid, disc: f64) {
+    for host in 0..grid.hosts.len() {
+        let mut nodes = grid.nodes.iter_mut().filter(|node| node.host == host);
+        if let (Some(first), Some(second), None) = (nodes.next(), nodes.next(), nodes.next())
+            && first.row == second.row
+            && 1.25 * disc < first.mark.width(disc)
+        {
+            (first.row, second.row) = (0, 1);
+        }
+    }
 }
 
 /// Removes the nodes and the links that the part hides.
@@ -120,6 +142,7 @@ fn target(
     node: &GridNode,
     (center, room): (Point, f64),
     disc: f64,
+    fact: Option<&str>,
 ) -> Target {
     let (lang, mut mark) = (frame.lang, node.mark.clone());
     let note = std::mem::take(&mut mark.note);
@@ -137,7 +160,15 @@ fn target(
             Some(copies) => ("mid sec", copies),
             None => ("mid b bad", fitted(&note)),
         };
+    let (role, class, second) = match fact {
+        Some(fact) if note.is_empty() => (role, "mid", fitted(fact)),
+        Some(fact) => (fitted(fact), class, second),
+        None => (role, class, second),
+    };
+    mark.spoken.extend(fact.map(|fact| format!(", {fact}")));
     let (y, step) = match node.row {
+        // The role is read before the name of the master.
+        0 if class == "mid sec" => (center.y - disc / 2.0 - 23.0, 15.0),
         0 => (center.y - disc / 2.0 - 8.0, -15.0),
         _ => (center.y + disc / 2.0 + 17.0, 15.0),
     };

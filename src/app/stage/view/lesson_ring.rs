@@ -2,6 +2,7 @@
 
 use super::drawing::{self, Stage};
 use super::label_layout::{Area, LabelLayout, LabelLine, LabelWords, around};
+use super::node_facts::NodeFacts;
 use super::ring::KeyTick;
 use super::scene::Scene;
 use super::{node_labels, slot_labels, votes};
@@ -99,10 +100,15 @@ fn draw_part(
     }
     let since = session.class.at.as_ref().and_then(|at| at.begin()).map_or(0, |begin| begin.log);
     let election = votes::last(run, since);
+    if part.fact.is_some() {
+        // The facts take the place of the two-line descriptions.
+        stage.labels.retain(|label| label.lines.len() < 2);
+    }
     if election.is_some() {
         stage.labels.retain(|label| 0.0 < label.area.distance(stage.ring.center));
     }
     let mut layout = occupied(&stage);
+    add_facts(&NodeFacts::new(session, run, part), &mut stage, &mut layout);
     election.iter().for_each(|it| it.draw(scene.lang, run, &mut stage, &mut layout));
     if !part.hides(Detail::Slots) && !part.hides(Detail::Roles) {
         add_notes(run, scene, part, &mut stage, &mut layout);
@@ -158,6 +164,18 @@ fn without_hidden(scene: &Scene<'_>, part: &PartView) -> Stage {
         }
     }
     stage
+}
+
+fn add_facts(facts: &NodeFacts<'_>, stage: &mut Stage, layout: &mut LabelLayout) {
+    for disc in &mut stage.discs {
+        let Some(fact) = facts.of(disc.ix) else { continue };
+        disc.spoken += &format!(", {fact}");
+        let spots =
+            [6.0, 24.0].map(|gap| around(disc.at, disc.reach() + gap, stage.ring.center)).concat();
+        let words = LabelWords::pill(fact, "plain", "");
+        let beside = layout.place(&words.clone().beside(disc.at), &spots);
+        stage.labels.extend(beside.or_else(|| layout.place(&words, &spots)));
+    }
 }
 
 /// Labels the Pub/Sub messages of each node, and the role of one that is highlighted or has no slots.

@@ -11,6 +11,7 @@ pub(crate) mod lesson_ring;
 pub mod network_rules;
 pub(crate) mod node;
 pub mod node_angles;
+pub(crate) mod node_facts;
 pub(crate) mod node_labels;
 pub mod packet_path;
 pub mod packet_routes;

@@ -182,8 +182,6 @@ pub(crate) fn ranges(
 }
 
 fn range(scene: &Scene<'_>, run: &OwnedSlots, desk: &mut LabelLayout) -> Option<Curved> {
-    let ring = &scene.layout.ring;
-    let args = [("first", Arg::from(u64::from(run.first))), ("last", u64::from(run.last).into())];
     let (id, class) = match service(run) {
         ArcService::Unowned => ("arc-unassigned", "t12 mono mut mid"),
         ArcService::Served => ("arc-served", "t12 mono sec mid"),
@@ -192,6 +190,20 @@ fn range(scene: &Scene<'_>, run: &OwnedSlots, desk: &mut LabelLayout) -> Option<
         ArcService::Refused => ("arc-refused", "t12 mono bad mid"),
         ArcService::Silent => ("arc-silent", "t12 mono bad mid"),
     };
+    let can_shorten = id == "arc-refused" && WORDED <= scene.layout.ring.radius;
+    let mut ids = std::iter::once(id).chain(can_shorten.then_some("arc-served"));
+    ids.find_map(|id| place_range(scene, run, id, class, desk))
+}
+
+fn place_range(
+    scene: &Scene<'_>,
+    run: &OwnedSlots,
+    id: &str,
+    class: &'static str,
+    desk: &mut LabelLayout,
+) -> Option<Curved> {
+    let ring = &scene.layout.ring;
+    let args = [("first", Arg::from(u64::from(run.first))), ("last", u64::from(run.last).into())];
     let text = text(scene.lang, id, &args);
     let (from, to) = (angle_of(run.first), angle_of(run.last + 1));
     let radius = ring.radius + ring.band / 2.0 + OFF + Typeface::Mono.height() / 2.0;

@@ -17,7 +17,7 @@ picture-hosts-pairs = Each arrow leads from a master to its replica
 picture-copies = of { $master }
 picture-create-masters = No slot is assigned yet
 picture-create-slots = create gives each master one range
-picture-create-draft = The pairs in the “Adding replica” lines
+picture-create-draft = The pairs that create proposes
 picture-create-final = The final pairs of create
 picture-create-swapped = create swaps replicas after its draft
 picture-vote = vote
@@ -28,3 +28,18 @@ picture-keys-unavailable = Its keys are unavailable
 picture-rejects = rejects all
 picture-published = published
 picture-received = received
+picture-bus-port = bus port { $value }
+picture-epoch = epoch { $value }
+picture-peers = { $value ->
+    [one] knows 1 peer
+   *[other] knows { $value } peers
+}
+picture-subscribers = { $value ->
+    [one] 1 subscriber
+   *[other] { $value } subscribers
+}
+picture-election-delay = delay { $value } ms
+picture-outage = outage { $value }
+picture-sends-snapshot = sends snapshot
+picture-gets-snapshot = receives snapshot
+picture-readded = re-added

@@ -111,7 +111,7 @@ fn yes_or_no(holds: bool) -> Arg {
     if holds { "yes" } else { "no" }.into()
 }
 
-pub(super) fn shown(lang: Lang, value: &Evaluated) -> String {
+pub(crate) fn shown(lang: Lang, value: &Evaluated) -> String {
     match value {
         Evaluated::Text(text) if text.is_empty() => word(lang, "lesson-nobody"),
         Evaluated::Text(text) => text.clone(),

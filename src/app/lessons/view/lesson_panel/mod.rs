@@ -4,7 +4,7 @@
 //! counts as right (`lessons`).
 
 mod buttons;
-mod checks;
+pub(crate) mod checks;
 mod clients;
 mod moments;
 pub mod presentation;
