@@ -61,6 +61,12 @@ pub(super) fn phrase(scene: &Scene, hop: &Hop, part: &str) -> String {
     let is_early = scene.cluster.frame.is_lesson
         && (hop.kind == HopKind::NotReplicated
             || message(scene, hop) == "hop-written" && !has_replicas());
+    // MIGRATE moves keys, although the history does not count it as a write.
+    let is_migrate =
+        operation.command.first().is_some_and(|it| it.eq_ignore_ascii_case(b"migrate"));
+    if part == ".says" && is_migrate && message(scene, hop) == "hop-reply" {
+        return String::new();
+    }
     if part == ".says" && (scene.hides(Detail::Slots) || scene.state.is_question_open || is_early) {
         return String::new();
     }
