@@ -53,3 +53,10 @@ test('a new master and its rebalance are told in chapters', async ({ open }) => 
   await expect(story(page).locator('h2')).toHaveText(/4,?096 slots moved/);
   await screenshot(page, 'operation-moved');
 });
+
+test('the address of a step wins over the step that the tab had open', async ({ open }) => {
+  const page = await open({ path: '?course=4.3' });
+  await expect(page.locator('#lesson-title')).toHaveText('Finish the migration');
+  await page.goto(new URL('?course=1.2', page.url()).href);
+  await expect(page.locator('#lesson-title')).toHaveText('The server dies');
+});

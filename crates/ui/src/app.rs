@@ -45,6 +45,8 @@ pub(super) struct App {
     query: String,
     /// Whether Back or Forward waits for its answer. Until then, the view is that of another entry.
     is_returning: bool,
+    /// Until the address is read, a restored lesson must not overwrite it.
+    has_read_address: bool,
 }
 
 impl Component for App {
@@ -73,6 +75,7 @@ impl Component for App {
             has_saved: false,
             query: String::new(),
             is_returning: false,
+            has_read_address: false,
         }
     }
 
@@ -228,6 +231,7 @@ impl App {
 
     /// Opens the topic and the view that the address names.
     fn follow_address(&mut self) {
+        self.has_read_address = true;
         let stored = self.kept.always.get(NarrationPace::STORAGE_KEY).map(String::as_str);
         self.take(Msg::Navigate(NavigationMsg::Start(
             carry::asked(),
@@ -240,7 +244,7 @@ impl App {
         let Some(parts) = self.parts.as_ref().filter(|_| self.kept.article.is_none()) else {
             return;
         };
-        if self.is_returning && self.wire.is_waiting() {
+        if !self.has_read_address || self.is_returning && self.wire.is_waiting() {
             return;
         }
         if std::mem::take(&mut self.is_returning) || parts.navigation.query != self.query {
