@@ -95,6 +95,7 @@ pub use {
     settings::{Configured, configure},
 };
 
+pub(crate) use advice::candidates::strictest;
 pub(crate) use clients::{command, credentials};
 pub(crate) use compare::default_values;
 pub(crate) use fix::apply::{Driver, apply};

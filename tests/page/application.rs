@@ -54,7 +54,7 @@ impl Tab {
 #[test]
 fn keep_writing_offers_the_libraries_and_a_choice_can_be_undone() {
     let mut tab = Tab::new();
-    assert_eq!(tab.extra(), ExtraView::default());
+    assert_eq!((tab.extra().application, tab.extra().offers), Default::default());
     tab.send(Msg::Application(true));
     assert_eq!(tab.running_clients(), ["default"]);
     tab.choose_entry(&tab.extra().offers.libraries, "Lettuce 6.8");
@@ -142,6 +142,7 @@ fn a_summary_leads_to_the_same_failure_with_a_library() {
     tab.choose_entry(&tab.extra().offers.in_summary, "Try your client library");
     tab.choose_entry(&tab.panel().libraries, "Lettuce 6.8");
     assert_eq!((tab.panel().title, tab.panel().notes), (STUCK.into(), vec![]));
+    assert_has(&tab.rows().concat(), "Lettuce 6.8");
     // The prompt has another client ID now.
     let sets = tab.world().history().writes().filter(|it| it.command[0] == "set");
     assert_eq!(sets.count(), 1);
@@ -273,4 +274,19 @@ fn what_if_begins_with_the_client_of_the_lab() {
     tab.send(Msg::Topic(Topic::WhatIf));
     assert_has(&tab.view().navigation.query, "client=lettuce:6.8");
     assert_has(&tab.view().navigation.query, "client-option=RedisURI.timeout%3D3s");
+}
+
+#[test]
+fn a_second_failure_continues_the_outage_of_the_first() {
+    let mut tab = Tab::writing("lettuce:6.8");
+    for node in ["7001", "7002"] {
+        tab.kill(node);
+        tab.skip(20_000);
+    }
+    assert_has(&tab.panel().explanation.to_text(), "still points to 7001");
+    tab.send(Msg::Card(1));
+    tab.send(ApplicationMsg::Show(false).into());
+    let rows = tab.view().card.expect("a summary").rows;
+    let row = rows.iter().find(|it| it.label == "Application downtime").expect("a row");
+    assert_has(&row.value, "over 40");
 }

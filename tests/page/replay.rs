@@ -192,3 +192,11 @@ fn the_options_of_a_replay_survive_a_closed_tab() {
     tab.choose_entry(&tab.panel().actions, "Replay with one change");
     assert_eq!(shown(&tab).runs, runs);
 }
+
+#[test]
+fn with_a_library_the_first_replay_tries_stricter_options() {
+    let mut tab = failed_over(Tab::writing("lettuce:6.8"));
+    tab.choose_entry(&tab.panel().actions, "Replay with one change");
+    assert_has(&shown(&tab).runs[1].setting, "enablePeriodicRefresh");
+    assert!(downtimes(&tab, APPLICATION)[1] < 20.0);
+}

@@ -96,6 +96,15 @@ impl Incident {
         masters.map(|story| story.began).find(|at| began + TOLERANCE < *at)
     }
 
+    /// When the application's outage began: at the fault, unless an earlier one had already stopped it.
+    fn start(self, run: &Run) -> Time {
+        let faults = run.stories().all().map(|story| story.began);
+        let Some(first) = faults.filter(|at| *at < self.at).min() else { return self.at };
+        let outages = run.world().application_outages(self.client(run), first, Some(self.at));
+        let open = outages.into_iter().find(|it| it.to.is_none_or(|to| self.at < to));
+        open.map(|it| it.from).filter(|from| *from + STABLE < self.at).unwrap_or(self.at)
+    }
+
     /// From when on failed calls have another cause: the next fault, or a lasting recovery.
     fn end(self, run: &Run) -> Option<Time> {
         let next_fault = self.next_fault(run);
@@ -134,11 +143,11 @@ impl Incident {
     pub(crate) fn impact(self, run: &Run) -> Option<ApplicationImpact> {
         self.application(run)?;
         let (world, now) = (run.world(), run.world().now());
-        let (client, until) = (self.client(run), self.end(run));
-        let outages = world.application_outages(client, self.at, until);
+        let (client, since, until) = (self.client(run), self.start(run), self.end(run));
+        let outages = world.application_outages(client, since, until);
         let so_far = outages.iter().map(|it| it.to.unwrap_or(now).micros_since(it.from)).sum();
         let is_writing = world.applications().any(|state| !state.is_finished);
-        let downtime = match world.application_downtime(client, self.at, until) {
+        let downtime = match world.application_downtime(client, since, until) {
             // Most of its calls fail with MOVED, with or without a fault.
             _ if world.applications().any(|state| !state.has_slot_map) => Downtime::Unknown,
             Some(length) => Downtime::Ended(length.micros()),
@@ -151,7 +160,7 @@ impl Incident {
         let waiting = calls.clone().find(|call| has_flag(call, WriteFlag::Waiting, now));
         Some(ApplicationImpact {
             downtime,
-            outages: outages.iter().map(|it| (it.from, it.to)).collect(),
+            outages: outages.iter().map(|it| (it.from.max(self.at), it.to)).collect(),
             flags: count_flags(&calls, now),
             errors: calls.filter(|it| has_failed(it)).filter_map(|it| it.ended_at).collect(),
             waits_for: waiting.and_then(|call| call.node().or(call.mapped_node())),

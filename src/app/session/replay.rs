@@ -14,6 +14,7 @@ use crate::compose::server_choice;
 use crate::say::word;
 use crate::seam::msg::Msg;
 use crate::seam::msg::application::{ApplicationMsg, ReplayMsg};
+use crate::seam::msg::requests::RequestsMsg;
 use crate::seam::msg::speed::Tempo;
 use crate::seam::page::{StageKind, Topic};
 use crate::sim::{Entry, What};
@@ -264,6 +265,9 @@ pub(super) fn advance(session: &mut Session) {
         session.past.hush();
         session.transport().recall();
         session.playback.play();
+        let run = session.run.as_ref();
+        session.navigation.sync(run, &session.playback, &session.page, &session.class);
+        session.navigation.requests.update(RequestsMsg::FollowApplication, run);
     }
 }
 

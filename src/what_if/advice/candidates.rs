@@ -29,10 +29,10 @@ pub(super) fn problems(tallies: &[Tally], max_downtime: Option<Millis>) -> (usiz
 }
 
 /// The value that is tried for an option, unless the present one is as strict.
-fn stricter(cluster: &Cluster, option: &ClientOption, present: OptionValue) -> Option<OptionValue> {
+fn stricter(latency: Millis, option: &ClientOption, present: OptionValue) -> Option<OptionValue> {
     let duration = match option.meaning {
         OptionKind::CommandTimeout | OptionKind::SocketTimeout | OptionKind::ConnectTimeout => {
-            Millis(TIMEOUT.0 * (1 + cluster.max_latency().0 / 100))
+            Millis(TIMEOUT.0 * (1 + latency.0 / 100))
         }
         OptionKind::RefreshPeriod | OptionKind::MaxMapAge => REFRESH_PERIOD,
         OptionKind::AdaptiveRefresh | OptionKind::RejectInFlight => {
@@ -43,11 +43,24 @@ fn stricter(cluster: &Cluster, option: &ClientOption, present: OptionValue) -> O
     present.duration().is_none_or(|it| duration < it).then_some(OptionValue::Duration(duration))
 }
 
+/// The client with all stricter options, for a network with little latency.
+#[inline(never)]
+pub(crate) fn strictest(mut client: ClientConfig) -> Option<ClientConfig> {
+    for option in client.preset().options {
+        if let Some(value) = stricter(Millis(0), option, client.value(option)) {
+            client.set(option.name, &value.to_string()).ok()?;
+        }
+    }
+    Some(client)
+}
+
 /// The client with each combination of stricter options, and the number of its changes.
 fn candidates(cluster: &Cluster, client: &ClientConfig) -> Vec<(usize, ClientConfig)> {
     let mut all = vec![(0, client.clone())];
     for option in client.preset().options {
-        let Some(value) = stricter(cluster, option, client.value(option)) else { continue };
+        let Some(value) = stricter(cluster.max_latency(), option, client.value(option)) else {
+            continue;
+        };
         for (changes, mut config) in all.clone() {
             if config.set(option.name, &value.to_string()).is_ok() {
                 all.push((changes + 1, config));

@@ -79,6 +79,12 @@ impl Explanation<'_> {
             (_, Downtime::Unknown) => ("application-none", Some("application-not-measured")),
         };
         sentence.into_iter().for_each(|id| self.say(id, &args));
+        // The current call may still wait for a master that failed earlier.
+        let awaited = run.stories().all().filter(|it| Some(it.of) == impact.waits_for);
+        let story = awaited
+            .filter_map(|it| it.until(run.world().now()))
+            .max_by_key(|it| it.began)
+            .or(story);
         story.iter().for_each(|story| self.slot_map(&state, story));
         self.pending_call(&state);
         title

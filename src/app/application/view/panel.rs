@@ -19,6 +19,7 @@ use crate::seam::view::rich::Rich;
 use crate::seam::view::writes::WriteFlag;
 use crate::sim::Action;
 use crate::sim::history::Operation;
+use crate::what_if::strictest;
 use crate::words::order::Arrange;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -61,8 +62,10 @@ pub(crate) fn offers(session: &Session) -> ApplicationOffers {
 
 fn replay_button(session: &Session) -> Option<Choice> {
     let run = session.run.as_ref().filter(|_| session.replays.comparison.is_none())?;
-    let saved = session.saved_replay_client().cloned().map(Change::Client);
-    let change = saved.unwrap_or_else(|| choices::other_timeout(run));
+    let library = session.client().filter(|it| it.preset().measured_version.is_some());
+    let stricter = || strictest(library.clone()?).filter(|it| Some(it) != library.as_ref());
+    let client = session.saved_replay_client().cloned().or_else(stricter);
+    let change = client.map_or_else(|| choices::other_timeout(run), Change::Client);
     Some(choice(word(session.page.lang, "card-replay"), change.msg(), false))
 }
 
