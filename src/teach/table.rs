@@ -48,7 +48,7 @@ pub struct Predicate {
     /// What it asks, in a sentence.
     pub says: &'static str,
     /// Whether it counts or searches the history of operations, which may have dropped some.
-    pub(super) reads_history: bool,
+    pub(crate) reads_history: bool,
     pub(super) look: fn(&Seen<'_>, &[Evaluated]) -> Evaluated,
 }
 

@@ -42,9 +42,9 @@ test('a long answer opens the panel, which can be made as high as one likes', as
   const height = async () => (await panel.boundingBox()).height;
   const before = await height();
   const edge = await page.locator('.splitter').boundingBox();
-  await page.mouse.move(400, edge.y + 5);
+  await page.mouse.move(edge.x + 100, edge.y + 5);
   await page.mouse.down();
-  await page.mouse.move(420, edge.y - 195, { steps: 5 });
+  await page.mouse.move(edge.x + 120, edge.y - 195, { steps: 5 });
   await page.mouse.up();
   check(await becomes(async () => Math.abs(await height() - before - 200) < 4), `dragged by 200: ${before} -> ${await height()}`);
   check(await page.evaluate(() => getSelection().isCollapsed), 'dragging selects text');

@@ -39,7 +39,8 @@ async function solve(page) {
     await expect(page.locator('[data-awaits]')).toHaveCount(0);
   }
   let pressedAt;
-  check(await becomes(async () => {
+  // A narrated failover plays in slow motion, and slower still on a busy machine.
+  await expect.poll(async () => {
     // Once for each caption: every press restarts the animation towards the next event.
     pressedAt = await page.evaluate((last) => {
       const button = document.querySelector('.is-working .time-button');
@@ -48,7 +49,7 @@ async function solve(page) {
       return shown;
     }, pressedAt);
     return isSolved();
-  }), `the solution solves ${page.url()}`);
+  }, { message: `the solution solves ${page.url()}`, intervals: [200], timeout: 300_000 }).toBe(1);
 }
 
 /**

@@ -101,7 +101,7 @@ new-alone = { $who } is running but not in a cluster yet. Add it as a master or 
 new-met = { $who } is joining the cluster…
 new-empty = { $who } has joined as a master, but it has no slots, so it cannot store keys yet.
 new-poor = { $who } has { $slots } slots. An even share is { $due }.
-new-open = A slot migration to { $who } was left open. Fix it first.
+new-open = A slot migration was left open. Fix it before giving { $who } more slots.
 
 ## What can be done to the lab
 lab-add-node = Add a node

@@ -101,7 +101,7 @@ new-alone = { $who } 노드가 실행 중이지만 아직 클러스터에 속하
 new-met = { $who } 노드가 다른 노드들과 연결하는 중입니다…
 new-empty = { $who } 노드가 마스터로 추가됐지만 슬롯이 없어, 아직 키를 저장할 수 없습니다.
 new-poor = { $who }의 슬롯은 { $slots }개입니다. 고르게 나누면 { $due }개입니다.
-new-open = { $who } 쪽으로 옮기던 슬롯이 중간에 멈춰 있습니다. 먼저 정리하세요.
+new-open = 옮기다 멈춘 슬롯이 있습니다. { $who }에 슬롯을 더 주기 전에 먼저 정리하세요.
 
 ## What can be done to the lab
 lab-add-node = 노드 추가

@@ -12,7 +12,7 @@ course-chapter-done = Done
 course-related = Go deeper
 course-library = Library
 course-to-library = Search the library by error or symptom
-course-to-playground = Go to the playground
+course-to-playground = Back to my own lab
 course-ending = You have seen how a key finds its slot, how slots and replicas are assigned, how a failover works and when it loses writes. Next, try your own Compose file in the playground, or go deeper in the library.
 course-skipped = That was the last step. { $count ->
     [1] One step that you skipped is

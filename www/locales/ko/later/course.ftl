@@ -12,8 +12,8 @@ course-chapter-done = 완료
 course-related = 더 알아보기
 course-library = 전체 학습 목록
 course-to-library = 오류 메시지나 증상으로 학습 찾기
-course-to-playground = 플레이그라운드로 가기
-course-ending = 키의 슬롯이 정해지는 과정, 슬롯과 레플리카의 배정, 페일오버의 동작과 쓰기가 유실되는 경우를 살펴봤습니다. 이제 플레이그라운드에서 내 Compose 파일을 실행해 보거나, 전체 학습 목록에서 더 깊이 알아보세요.
+course-to-playground = 내 실습으로 돌아가기
+course-ending = 키의 슬롯이 정해지는 과정, 슬롯과 레플리카의 배정, 페일오버의 동작과 쓰기가 유실되는 경우를 살펴봤습니다. 이제 실습 화면에서 내 Compose 파일을 실행해 보거나, 전체 학습 목록에서 더 깊이 알아보세요.
 course-skipped = 마지막 단계까지 왔습니다. 건너뛴 단계가 { $count }개 남아 있습니다.
 course-no-step = 없는 단계입니다. 장이나 학습을 선택하세요.
 course-assign = 코스 전체를 과제로 내기
@@ -22,4 +22,4 @@ wrong-course-empty = 코스에는 장이, 각 장에는 단계가 있어야 합�
 
 # A search finds the course if it consists of these words. A keyword may have any ending.
 course-keywords = 초보 입문 기초 기본 처음 시작 소개 개요 개념 코스 강의 튜토리얼 배우 레디스 클러스터란 무엇 뭐 뭔가 beginner basic intro tutorial course learn start overview fundamental newbie hour 101
-course-filler-words = 클러스터 클러스터가 클러스터는 cluster란 cluster가 cluster는 란 한 시간에 가이드 redis valkey cluster clusters clustering what whats s is a an the to for in how does do it i am m new work works get getting where why use guide one
+course-filler-words = 클러스터 클러스터가 클러스터는 cluster란 cluster가 cluster는 란 만에 한 시간에 가이드 redis valkey cluster clusters clustering what whats s is a an the to for in how does do it i am m new work works get getting where why use guide one

@@ -26,7 +26,7 @@ application-writing = 애플리케이션이 데이터를 쓰고 있습니다.
 application-failing = 애플리케이션의 일부 쓰기가 성공하지 못하고 있습니다.
 application-cluster-down = 클러스터가 아직 복구되지 않았습니다.
 application-stuck = 클러스터는 복구됐지만
-    애플리케이션은 아직입니다.
+    애플리케이션은 아직 복구되지 않았습니다.
 application-recovered = 애플리케이션이 쓰기를 재개했습니다.
 application-unaffected = 실패하거나 지연된 호출이 없습니다.
 application-choose = 클라이언트 라이브러리를 고르면 애플리케이션이 쓰기를 반복합니다.

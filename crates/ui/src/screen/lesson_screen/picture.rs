@@ -73,6 +73,9 @@ fn caption(parts: &Parts, task: &TaskView) -> Html {
         <>
             <p>if let Some(telling) = &*parts.telling {
                 <b>{ &telling.title }</b>{ " " }<span>{ telling.says.to_text() }</span>
+                if parts.transport.playing && matches!(task, TaskView::Work { .. }) {
+                    { " " }<small>{ word(parts.outline.lang, "lesson-slow-motion") }</small>
+                }
             } else if parts.diagram.is_none() && matches!(parts.top.tone, "pill down" | "pill warn") {
                 <b>{ &parts.top.state }</b>{ " " }<span>{ &parts.top.detail }</span>
             }</p>

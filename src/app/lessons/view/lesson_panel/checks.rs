@@ -35,6 +35,12 @@ fn is_ruled_out(check: &Expression, seen: &Seen<'_>) -> bool {
         Expression::Not(event) => {
             matches!(**event, Expression::Used(_) | Expression::Answered(_)) && event.holds(seen)
         }
+        // A count of past operations, such as lost writes, does not return to zero.
+        Expression::Compare(count, [Ordering::Equal], limit) => {
+            matches!(**count, Expression::Word(it, _) if it.reads_history && it.past)
+                && matches!(**limit, Expression::Just(Evaluated::Number(0)))
+                && !check.holds(seen)
+        }
         Expression::Within(_, span) => {
             seen.since.plus_micros(*span) < seen.now && !check.holds(seen)
         }

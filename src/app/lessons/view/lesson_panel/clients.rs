@@ -8,7 +8,7 @@ use crate::seam::msg::Msg;
 use crate::seam::view::class::PieceView;
 use crate::seam::view::rich::Rich;
 use crate::sim::Place;
-use crate::teach::ClientLine;
+use crate::teach::{ClientLine, LessonLine};
 
 /// The number of seed nodes in a snippet.
 const SEEDS: usize = 3;
@@ -27,6 +27,14 @@ pub(super) fn label(lang: Lang, line: &ClientLine) -> Option<String> {
         }
         ClientLine::Application(_) | ClientLine::Settings(_) => None,
     }
+}
+
+/// The options that the application has now, if one of these lines set them.
+pub(super) fn in_use(session: &Session, lines: &[LessonLine]) -> Option<PieceView> {
+    let running =
+        ClientLine::Application(session.run.as_ref()?.world().applications().last()?.spec.config);
+    let line = lines.iter().filter_map(ClientLine::of).find(|line| *line == running)?;
+    Some(PieceView::Output(vec![label(session.page.lang, &line)?]))
 }
 
 /// Each snippet of a configuration, with a caption and a button that copies it.

@@ -41,7 +41,11 @@ impl Prose<'_> {
         };
         let pieces = |group: &[LessonLine]| match settings(&group[0]) {
             Some(config) => super::clients::settings(self.session, &config),
-            None => [self.lines(group)].into_iter().chain(self.reply(group)).collect(),
+            None => {
+                let effect =
+                    self.reply(group).or_else(|| super::clients::in_use(self.session, group));
+                [self.lines(group)].into_iter().chain(effect).collect()
+            }
         };
         lines
             .chunk_by(|a, b| settings(a).is_none() && settings(b).is_none())
