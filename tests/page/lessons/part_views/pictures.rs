@@ -263,3 +263,64 @@ fn masters_stay_in_place_when_the_last_slot_is_assigned() {
     answer(&mut tab);
     assert_eq!(tab.view().stage.seats, seats);
 }
+
+/// A part of a built-in lesson, counted from 1.
+fn built_in(id: &str, part: usize) -> Tab {
+    let (browser, session) = crate::lessons::begin(Lang::En, id);
+    let mut tab = Tab { browser, session };
+    for _ in 1..part {
+        answer(&mut tab);
+        tab.send(Msg::Class(ClassMsg::Next));
+    }
+    assert_eq!(tab.session.class.at.as_ref().map(|at| at.part + 1), Some(part));
+    tab.session.page.stage = LAPTOP;
+    tab
+}
+
+fn assert_drawn_and_listed(tab: &mut Tab, fact: &str) {
+    for size in [LAPTOP, PHONE] {
+        tab.session.page.stage = size;
+        let all = if tab.view().diagram.is_some() { drawn(tab) } else { tab.labels().join("\n") };
+        assert_has(&all, fact);
+    }
+    assert_has(&format!("{:?}", tab.tables()), fact);
+}
+
+#[test]
+fn a_fact_of_the_result_appears_after_the_answer() {
+    for (id, part, fact) in [
+        ("why-three", 1, "knows 0 peers"),
+        ("rolling", 1, "outage 5"),
+        ("new-address", 1, "10.10.1.13"),
+        ("pubsub", 1, "1 subscriber"),
+        ("memory", 3, "re-added"),
+        ("docker-ports", 3, "bus port 16379"),
+        ("redis-and-valkey", 2, "delay 0 ms"),
+    ] {
+        let mut tab = built_in(id, part);
+        assert_hidden(&mut tab, &[fact]);
+        answer(&mut tab);
+        assert_drawn_and_listed(&mut tab, fact);
+    }
+}
+
+#[test]
+fn a_fact_of_the_question_is_drawn_before_the_answer() {
+    assert_drawn_and_listed(&mut built_in("memory", 1), "epoch 3");
+    assert_drawn_and_listed(&mut built_in("atomic-migration", 2), "receives snapshot");
+}
+
+#[test]
+fn a_short_rejected_range_keeps_its_label() {
+    let ranges = built_in("slot-allocation", 3).view().stage.ranges;
+    assert!(ranges.iter().any(|it| it.text.starts_with("12000–16382")));
+}
+
+#[test]
+fn two_masters_on_one_host_have_their_own_rows_on_a_phone() {
+    let mut tab = built_in("machines", 3);
+    tab.session.page.stage = PHONE;
+    let places = nodes(&tab);
+    let y = |name: &str| places.iter().find(|it| it.1 == name).expect("it is drawn").0.y;
+    assert!(y("host-2a") + 40.0 < y("host-2b"));
+}
