@@ -7,7 +7,7 @@ use crate::app::run::replay::played;
 use crate::app::{Notice, Session};
 use crate::seam::msg::lesson::LessonMsg;
 use crate::seam::msg::speed::Tempo;
-use crate::seam::page::{Panels, Topic};
+use crate::seam::page::{Panels, StageKind, Topic};
 
 #[inline(never)]
 pub(super) fn update(session: &mut Session, msg: LessonMsg) {
@@ -110,4 +110,11 @@ pub(super) fn hurry_command(session: &mut Session, elapsed_us: u64) {
         run.advance(until, session.playback.wall);
         session.playback.director.follow(0, run.beats());
     }
+}
+
+/// Whether an exercise follows an application's calls, so that the failover's chapters need no reading time.
+pub(super) fn is_about_client(session: &Session) -> bool {
+    session.class.at.as_ref().is_some_and(|at| at.stage == PartPhase::Work)
+        && session.stage_kind() == StageKind::Requests
+        && session.is_writing()
 }

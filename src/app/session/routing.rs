@@ -278,7 +278,8 @@ impl Session {
         self.lessons().spend(elapsed);
         self.builder.pass(elapsed);
         let can_wait = self.has_next_button();
-        self.playback.hides_chapters = self.shows_application();
+        self.playback.hides_chapters =
+            self.shows_application() || lesson_screen::is_about_client(self);
         if self.is_held() {
             self.playback.wall += elapsed;
         } else {
