@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect as strictExpect } from '@playwright/test';
-import { address, becomes, check, listen, patience, phone, screenshot, test } from './harness.mjs';
+import { address, listen, patience, phone, screenshot, test } from './harness.mjs';
 import { MAX_CONTROLS, controls, outOfView, skipToResult } from './lesson-screen.mjs';
 import { bePatient } from './patient.mjs';
 

@@ -101,7 +101,7 @@ test('the first step does not wait for the other language', async ({ open }) => 
   for (const locale of ['en-US', 'ko-KR']) {
     const waited = [];
     const note = (request) => request.resourceType() === 'xhr' && waited.push(request.url());
-    await firstStep(await open({ locale, pace: null, prepare: (context) => context.on('request', note) }));
+    await firstStep(await open({ locale, pace: null, allTools: false, prepare: (context) => context.on('request', note) }));
     check(waited.length === 0, `${locale}: ${waited}`);
   }
 });
@@ -120,7 +120,7 @@ withWorker('the first step does not wait for the rest of a program @published', 
       (isSynchronous ? waited : held).push(route.request().url());
       return isSynchronous && route.continue();
     };
-    const page = await open({ locale, pace: null, prepare: (context) => context.route(/_rest\./, holdBack) });
+    const page = await open({ locale, pace: null, allTools: false, prepare: (context) => context.route(/_rest\./, holdBack) });
     const forBoth = (urls) => ['page_rest.', 'engine_rest.'].every((name) => urls.some((url) => url.includes(name)));
     check(await becomes(() => forBoth(held)), `${locale}: held back only ${held}`);
     await firstStep(page);
@@ -137,7 +137,7 @@ withWorker('while the engine waits for what is still on its way the page says so
   let come;
   const coming = new Promise((resolve) => { come = resolve; });
   const prepare = (context) => context.route(/engine_rest|-later/, (route) => coming.then(() => route.continue()));
-  const page = await open({ pace: null, prepare });
+  const page = await open({ pace: null, allTools: false, prepare });
   const notice = page.getByText('Slotlab is still loading');
   check(await notice.isHidden(), 'nothing waits yet');
   page.hasty = true;
