@@ -24,5 +24,5 @@ test('one file from a disk: a key, a dead master, its successor, a lesson', asyn
   check(await node(page, '7004').getAttribute('class').then((is) => is.includes('master')), '7004 is no master');
   await page.getByRole('button', { name: 'Lessons' }).click();
   await page.locator('.lesson-card').first().click();
-  await page.getByRole('radio').first().waitFor();
+  await page.getByRole('button', { name: 'set user:1 ada' }).waitFor();
 });
