@@ -4,7 +4,7 @@
 //! them found it taken now and then, by some client's connection. No port is given out twice in a process, for
 //! a server that was started a moment ago does not listen yet.
 
-use std::net::TcpListener;
+use std::net::{TcpListener, TcpStream};
 use std::sync::atomic::{AtomicU16, Ordering};
 
 /// A node listens at its port and, for the bus, at that plus this.
@@ -22,7 +22,11 @@ static GIVEN: AtomicU16 = AtomicU16::new(0);
 /// # Panics
 /// If there is no such row.
 pub(crate) fn free(host: &str, count: u16) -> u16 {
-    let free = |port: u16| TcpListener::bind((host, port)).is_ok();
+    // A process that another thread is spawning keeps the probe's listener open until it calls exec. A test would
+    // connect to that instead of its server, and be reset.
+    let is_inherited = |port: u16| cfg!(unix) && TcpStream::connect((host, port)).is_ok();
+    let can_bind = |port: u16| TcpListener::bind((host, port)).is_ok();
+    let free = |port: u16| can_bind(port) && !is_inherited(port);
     // Programs that run beside this one begin elsewhere.
     let begin = (std::process::id() % 97 * 51) as u16;
     for _ in 0..PORTS / count {
