@@ -176,5 +176,5 @@ fn the_course_is_graded_by_its_steps_and_not_by_whole_lessons() {
         header.contains("4.2 ") && !header.contains("4.1 "),
         "predictions have no column: {header}"
     );
-    assert!(row.contains("Ada") && row.contains(",0,"), "{row}");
+    assert!(row.contains("Ada") && row.contains(r#","0","#), "{row}");
 }
