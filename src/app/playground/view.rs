@@ -2,6 +2,7 @@
 
 use crate::app::Session;
 use crate::app::lessons::view::first_steps::has_own_tour;
+use crate::app::run::Run;
 use crate::app::view::View;
 use crate::app::view::build::build;
 use crate::say::word;
@@ -26,7 +27,7 @@ pub(crate) fn draw(session: &Session, view: &View) -> Option<PlaygroundView> {
     Some(build!(PlaygroundView {
         has_all_tools: session.tools.shows_all,
         hidden: ToolGroup::ALL.iter().copied().filter(is_hidden).collect(),
-        main: main_button(view, tour, is_first_tour).filter(|_| has_button),
+        main: main_button(session, view, tour, is_first_tour).filter(|_| has_button),
         is_first_tour,
     }))
 }
@@ -45,15 +46,21 @@ fn visible_tour(view: &View) -> Option<&StepsView> {
     is_visible.then_some(tour)
 }
 
-fn main_button(view: &View, tour: Option<&StepsView>, is_first_tour: bool) -> Option<StepButton> {
+fn main_button(
+    session: &Session,
+    view: &View,
+    tour: Option<&StepsView>,
+    is_first_tour: bool,
+) -> Option<StepButton> {
     let button = |id: &str, msg: Msg| StepButton {
         label: word(view.outline.lang, id),
         code: String::new(),
         msg,
         danger: false,
     };
-    // At a fixed speed the chapters do not wait, so Next skips to the following one.
-    let next = if view.navigation.pace.is_some() { Msg::Continue } else { Msg::Next };
+    // At a fixed speed the chapters do not wait, so Next skips to the following one. After the last, time has to run.
+    let skips = view.navigation.pace.is_none() && session.run.iter().any(has_open_failure);
+    let next = if skips { Msg::Next } else { Msg::Continue };
     if view.telling.is_some() {
         return Some(button("pace-next", next));
     }
@@ -62,4 +69,9 @@ fn main_button(view: &View, tour: Option<&StepsView>, is_first_tour: bool) -> Op
         return Some(button("steps-course", Msg::Dialog(Some(Dialog::Lessons))));
     };
     step.button.clone().or_else(|| is_first_tour.then(|| button("pace-next", next)))
+}
+
+fn has_open_failure(run: &Run) -> bool {
+    let mut stories = run.stories().all().filter_map(|story| story.until(run.world().now()));
+    stories.any(|story| story.settled().is_none())
 }
