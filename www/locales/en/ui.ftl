@@ -71,6 +71,7 @@ spoken-master =
        *[other] { $slots } slots
     }
 spoken-replica = Replica { $name } of { $of }
+spoken-replica-without-master = Replica { $name }
 spoken-selected = selected
 spoken-behind = selected for the partition
 spoken-shard = { $is }. Press to see the { $count } nodes of this shard

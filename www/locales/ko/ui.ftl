@@ -62,6 +62,7 @@ ring-held = 링: 모든 슬롯의 마스터가 정상이고, 일부 쓰기가 �
 ring-holes = 링: 슬롯 { $count }개가 서비스되지 않습니다
 spoken-master = 마스터 { $name }, 슬롯 { $slots }개
 spoken-replica = { $of }의 레플리카 { $name }
+spoken-replica-without-master = 레플리카 { $name }
 spoken-selected = 선택됨
 spoken-behind = 끊을 노드로 선택됨
 spoken-shard = { $is }. 누르면 이 샤드의 노드 { $count }개가 보입니다

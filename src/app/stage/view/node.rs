@@ -179,6 +179,7 @@ impl<'a> Subject<'a> {
         let mut parts = vec![match master {
             _ if self.master => text(lang, "spoken-master", &args),
             Some(_) => text(lang, "spoken-replica", &args),
+            None if self.member.answers() => text(lang, "spoken-replica-without-master", &args),
             None => self.member.name.clone(),
         }];
         if let Some(badge) = self.scene.observers().fail_badge(lang, self.place, &self.opinions) {
