@@ -142,7 +142,7 @@ fn a_summary_leads_to_the_same_failure_with_a_library() {
     tab.choose_entry(&tab.extra().offers.in_summary, "Try your client library");
     tab.choose_entry(&tab.panel().libraries, "Lettuce 6.8");
     assert_eq!((tab.panel().title, tab.panel().notes), (STUCK.into(), vec![]));
-    assert_has(&tab.rows().concat(), "Lettuce 6.8");
+    assert_has(&tab.rows().concat(), "to send RPUSH");
     // The prompt has another client ID now.
     let sets = tab.world().history().writes().filter(|it| it.command[0] == "set");
     assert_eq!(sets.count(), 1);

@@ -16,7 +16,9 @@ fn exercise(lang: Lang, checks: &str) -> (Browser, Session) {
         "---\ntitle: T\n---\n## T\n```begin\n$ set setup 1\n```\n```view\ncontrols: prompt\n```\n\
          ```check\n{checks}\n```\n```hint\nTry.\n```\n"
     );
-    student(&file, "Ada", lang)
+    let (mut browser, mut session) = student(&file, "Ada", lang);
+    browser.send(&mut session, Msg::Lang(lang));
+    (browser, session)
 }
 
 fn progress(session: &Session) -> Vec<String> {

@@ -136,7 +136,7 @@ fn exceeded_limits_are_failures() {
 
 #[test]
 fn a_row_has_the_share_of_the_slots_that_are_down() {
-    for (value, share) in [("yes", "100% of slots"), ("no", "33% of slots")] {
+    for (value, share) in [("yes", "up to 100% of slots"), ("no", "up to 33% of slots")] {
         let view = cases(&mut open(&format!("&conf=cluster-require-full-coverage {value}")));
         assert_eq!(row(&view, FAILS, "zone-b").slots_down, share);
     }
