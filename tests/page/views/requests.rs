@@ -163,7 +163,7 @@ fn ask_leads_to_the_key_that_has_moved() {
     assert_complete(&mut tab);
     assert_eq!(hops(&tab), ["GET to 7002", "ASK", "ASKING + GET", "Reply"]);
     for part in
-        ["hop-line ask", "on target", "not yet", "keys moved: 1 of 2", "7003: user:1 \"ada\""]
+        ["hop-line ask", "migrated", "not yet", "keys moved: 1 of 2", "7003: user:1 \"ada\""]
     {
         assert_has(&picture(&tab), part);
     }

@@ -214,7 +214,7 @@ requests-items = { $type }, { $count } { $count ->
        *[other] items
     }
 requests-expired = expired
-requests-moved-out = on target
+requests-moved-out = migrated
 requests-not-moved = not yet
 requests-no-such-key = not set
 requests-differs = differs from the master
