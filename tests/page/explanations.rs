@@ -148,7 +148,7 @@ fn drain_moves_the_slots_and_keys_away_and_removes_the_node() {
     tab.play(40);
     let seen = tab.world().node(tab.node("7001")).expect("it runs").cluster().topology().nodes;
     assert!(seen.iter().all(|node| node.address.port != 7003), "{seen:#?}");
-    assert_has(&tab.view().hints.notes[0].to_text(), "7001: 8,192 · 7002: 8,192");
+    assert_has(&tab.view().card.expect("a summary").plain, "7001: 8,192 · 7002: 8,192");
     assert_has(&tab.view().hints.notes[0].to_text(), "has left the cluster");
     tab.say("redis-cli -c -p 7001 get foo");
     assert_has(&tab.view().console.entry.answer.last().expect("an answer").text(), "bar");

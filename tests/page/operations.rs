@@ -5,6 +5,7 @@ use slotlab::seam::msg::console::Press;
 use slotlab::seam::page::NarrationPace;
 use slotlab::session::Msg;
 use slotlab::session::speed::Tempo;
+use slotlab::sim::{Action, Place};
 
 #[track_caller]
 fn until(tab: &mut Tab, holds: impl Fn(&Tab) -> bool) {
@@ -33,10 +34,14 @@ fn slots(tab: &Tab, name: &str) -> u16 {
 }
 
 fn reshard(tab: &mut Tab, to: &str, count: u16) {
+    reshard_with(tab, to, count, "");
+}
+
+fn reshard_with(tab: &mut Tab, to: &str, count: u16, suffix: &str) {
     let [from, to] = ["7001", to].map(|it| tab.world().node_id(tab.node(it)).expect("an id"));
     tab.send(Msg::Say(format!(
         "redis-cli --cluster reshard 127.0.0.1:7001 --cluster-from {from} --cluster-to {to} \
-         --cluster-slots {count} --cluster-yes"
+         --cluster-slots {count} --cluster-yes{suffix}"
     )));
 }
 
@@ -72,6 +77,7 @@ fn dragged_slots_are_one_migration_with_their_keys() {
         tab.say("set user:1 a");
         tab.send(Msg::MoveSlots { first: 10778, last, to: tab.node("7003") });
         assert_has(&summary(&mut tab, title), "Keys in the moved slots: 1");
+        assert_eq!(tab.view().card.expect("it is open").title, title);
     }
 }
 
@@ -170,4 +176,70 @@ fn the_log_names_the_range_that_a_replica_takes_over() {
     let sentence = |entry| slotlab::view::sentence::of(tab.session.page.lang, run, entry);
     let log: String = run.log().iter().filter_map(sentence).collect();
     assert_has(&log, "7002 learns that 7004 owns slots 0–5460");
+}
+
+#[test]
+fn a_reshard_that_fails_between_two_slots_is_never_called_finished() {
+    let unknown = "completion not confirmed";
+    for (suffix, title) in [("", "did not finish"), (" | tail -1", unknown), ("; true", unknown)] {
+        for jumps in [false, true] {
+            let mut tab = Tab::new();
+            reshard_with(&mut tab, "7002", 200, suffix);
+            until(&mut tab, |tab| 5470 < slots(tab, "7002"));
+            // The target refuses to import a slot that it already owns.
+            let id = tab.world().node_id(tab.node("7002")).expect("an id");
+            let argv = format!("-p 7002 cluster setslot 190 node {id}");
+            let argv = argv.split(' ').map(str::to_owned).collect();
+            tab.send(Msg::Act(Action::RunJob { at: Place::Host, argv, stdin: None }));
+            if jumps {
+                tab.skip(10_000);
+            }
+            assert_has(&summary(&mut tab, title), "Slots moved: 191");
+        }
+    }
+}
+
+#[test]
+fn the_exit_code_of_a_script_says_nothing_about_its_reshard() {
+    for suffix in [" | tail -1", "; false", "; sleep 60"] {
+        let mut tab = Tab::new();
+        tab.play(0);
+        reshard_with(&mut tab, "7002", 20, suffix);
+        tab.skip(3_000);
+        let text = summary(&mut tab, "20 slots moved, completion not confirmed");
+        assert_eq!(summary(&mut tab.reopened(), "20 slots moved"), text);
+    }
+}
+
+#[test]
+fn an_open_slot_can_be_fixed_only_when_every_master_is_reachable() {
+    let mut tab = Tab::new();
+    add_node(&mut tab, 0);
+    tab.play(8);
+    let id = tab.world().node_id(tab.node("7002")).expect("an id");
+    tab.say(&format!("redis-cli -p 7001 cluster setslot 5 migrating {id}"));
+    tab.kill("7002");
+    assert_has(&summary(&mut tab, "did not finish"), "cannot reach 7002");
+    assert_eq!(tab.view().card.expect("it is open").help, None);
+    tab.skip(15_000);
+    let advice = tab.view().advice.expect("a slot is open");
+    assert_has(&advice.says, "cannot reach 7002");
+    assert_eq!(advice.deeds[0].msg, None);
+    tab.send(Msg::Act(Action::Start(tab.node("7002"))));
+    tab.skip(5_000);
+    tab.send(tab.view().advice.expect("it is still open").deeds[0].msg.clone().expect("enabled"));
+    tab.skip(5_000);
+    assert!(tab.world().nodes().all(|(_, node)| node.cluster().all_migrating().next().is_none()));
+}
+
+#[test]
+fn a_rebalance_has_one_summary_with_the_slots_of_each_master() {
+    let mut tab = Tab::new();
+    let id = tab.world().node_id(tab.node("7001")).expect("an id");
+    tab.say(&format!("redis-cli --cluster rebalance 127.0.0.1:7001 --cluster-weight {id}=1.1"));
+    let text = summary(&mut tab, "slots moved").replace(',', "");
+    assert_eq!(tab.view().hints.notes, []);
+    assert_eq!(chapters(&tab), ["Migrating", "New owner", "Moved"]);
+    assert_eq!(tab.view().card.expect("it is open").title, "353 slots moved");
+    assert_has(&text, &format!("7001: {} · ", slots(&tab, "7001")));
 }

@@ -27,6 +27,7 @@ pub(crate) fn chapter(lang: Lang, run: &Run, operation: &Operation, phase: Phase
         Phase::NewOwner if is_atomic => ["move-owner", "move-owner-atomic"],
         Phase::NewOwner => ["move-owner", "move-owner-says"],
         Phase::Moved => ["move-done", "move-done-says"],
+        Phase::MoveUnconfirmed => ["move-unconfirmed", "move-unconfirmed-says"],
         Phase::MoveStopped => ["move-stopped", "move-stopped-says"],
     };
     let args = [

@@ -308,6 +308,8 @@ impl Run {
     pub(crate) fn repeat(&mut self, action: &Action) -> Result<(), Refusal> {
         self.read_operations();
         let done = self.do_it(action.clone())?;
+        // A program that starts now may have ended by the next sample.
+        self.read_operations();
         let place = match action {
             Action::OpenClient { at, .. }
             | Action::RunJob { at, .. }

@@ -52,7 +52,9 @@ impl Session {
         replay::follow_address(self);
         self.follow_what_if();
         if let Some(run) = &mut self.run {
-            self.class.at.iter().for_each(|_| run.ignore_operations());
+            if self.class.at.is_some() {
+                run.ignore_operations();
+            }
             self.playback.director.check(run.beats());
         }
         self.steps.look(self.run.as_ref());

@@ -48,8 +48,7 @@ hint-shared-network = { $other } uses the network of { $owner }, which was stopp
         [one] { $other }
        *[other] them
     } too.
-hint-rebalanced = Slots of the { $count } masters: { $shares }
-hint-removed = The node has left the cluster. Its process still runs, alone and without slots. Slots of the { $count } masters: { $shares }
+hint-removed = { $who } has left the cluster. Its process still runs, alone and without slots.
 hint-side = The client is
 hint-side-rest = with the other nodes
 hint-side-behind = with { $who }

@@ -1,4 +1,4 @@
-//! Notes above the narration: lost writes by name, a stopped container's shared network, the result of a rebalance,
+//! Notes above the narration: lost writes by name, a stopped container's shared network, a removed node,
 //! and the client's side of a partition.
 
 use crate::app::Session;
@@ -6,7 +6,6 @@ use crate::app::controls::client_side;
 use crate::app::controls::partition::{Harm, Scope};
 use crate::app::explanation::command_before;
 use crate::app::labs::server_version;
-use crate::app::numbers::grouped;
 use crate::app::run::Run;
 use crate::app::run::log_importance::Weight;
 use crate::app::run::log_index::until;
@@ -14,22 +13,20 @@ use crate::app::run::view::atomic_migrations;
 use crate::app::what_if;
 use crate::compose::Code;
 use crate::compose::server_choice::{self, ServerChoice};
-use crate::node::Node;
 use crate::say::{Lang, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::view::hints::Hints;
 use crate::seam::view::partition::Choice;
 use crate::seam::view::rich::{self, Rich};
-use crate::shapes::Profile;
 use crate::shapes::profile::AtomicMigration;
 use crate::shapes::spec::ContainerIx;
+use crate::shapes::{Fact, Profile};
 use crate::sim::What;
 use crate::words::Slot;
 use crate::words::{Millis, Time};
 
 /// So many masters are named.
 const MAX_NAMED: usize = 6;
-const MAX_LISTED_MASTERS: usize = 8;
 /// A longer name is cut, in characters.
 const MAX_CHARS: usize = 40;
 /// So many log entries are searched for the last fault.
@@ -45,7 +42,7 @@ pub(crate) fn draw(session: &Session) -> Hints {
         lost_writes: super::lost_writes::note(lang, run, session.what_if.watching.is_some()),
         notes: stopped_network(lang, run)
             .into_iter()
-            .chain(rebalanced(lang, run))
+            .chain(removed_node(lang, run))
             .chain(atomic_migrations(lang, run))
             .chain(other_version(lang, run))
             .chain(nearest_version(session, run))
@@ -125,36 +122,25 @@ fn atomic_migrations(lang: Lang, run: &Run) -> Vec<Rich> {
     shown.rev().take(MAX_MIGRATIONS).map(|it| Rich::of(&it.summary(lang, run))).collect()
 }
 
-/// The slots of each master after `rebalance` or `del-node` has ended.
-fn rebalanced(lang: Lang, run: &Run) -> Option<Rich> {
-    let (entry, line) = command_before(run, run.world().now())?;
-    let is_it =
-        ["--cluster rebalance", "--cluster del-node"].iter().any(|command| line.contains(command));
-    let is_latest =
-        || run.timeline().actions_played().last().is_some_and(|(at, _)| *at <= entry.at);
-    if !is_it || run.busy().is_some() || !is_latest() {
-        return None;
-    }
-    let service = run.world().service();
-    let share = |ix: &ContainerIx| {
-        let slots: u32 = service
-            .spans
-            .iter()
-            .filter(|span| span.owner == Some(*ix))
-            .map(|span| span.count())
-            .sum();
-        format!("{}: {}", run.name_of(*ix), grouped(slots as usize))
+/// A node that has forgotten all others since the last action, as after `del-node`.
+fn removed_node(lang: Lang, run: &Run) -> Option<Rich> {
+    let (world, since) = (run.world(), run.timeline().actions_played().last()?.0);
+    let has_forgotten = |ix| {
+        let own = until(run.index().of(ix), run.log().len()).iter().rev();
+        own.map(|index| &run.log()[*index])
+            .take_while(|entry| since <= entry.at)
+            .any(|entry| matches!(entry.fact(), Some(Fact::Forgotten { .. })))
     };
-    let owners = service.owners();
-    let shares: Vec<String> = owners.iter().take(MAX_LISTED_MASTERS).map(share).collect();
-    let shares = shares.join(" · ") + if shares.len() < owners.len() { " · …" } else { "" };
-    let has_left = |(_, node): (ContainerIx, &Node)| node.cluster().known() == 1;
-    let is_removal = line.contains("del-node") && run.world().nodes().any(has_left);
-    Some(rich::text(
-        lang,
-        if is_removal { "hint-removed" } else { "hint-rebalanced" },
-        &[("count", owners.len().into()), ("shares", shares.into())],
-    ))
+    let is_known = |ix| {
+        let others = world.nodes().filter(|(other, _)| *other != ix);
+        let mut peers = others.flat_map(|(_, node)| node.cluster().peers());
+        peers.any(|(_, peer)| world.had_id(peer.id()) == Some(ix))
+    };
+    let (ix, _) = world.nodes().find(|(ix, node)| {
+        let own = node.cluster();
+        own.known() == 1 && own.me().slots().is_empty() && has_forgotten(*ix) && !is_known(*ix)
+    })?;
+    Some(rich::text(lang, "hint-removed", &[("who", run.name_of(ix).into())]))
 }
 
 fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {

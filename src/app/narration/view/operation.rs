@@ -8,6 +8,7 @@ use crate::app::run::host_access::address;
 use crate::app::run::operations::migration::Migration;
 use crate::app::run::operations::sample::{Transfer, slot_count};
 use crate::app::run::operations::{Kind, Operation, Phase};
+use crate::app::run::view::open_slots::why_not_fixable;
 use crate::say::{Lang, StoryPiece, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::view::chapters::{ChapterBox, Chapters};
@@ -19,6 +20,8 @@ use crate::words::Time;
 
 /// The most pairs of masters that a summary lists.
 const MAX_TRANSFERS: usize = 8;
+/// The most masters whose slot counts a summary lists.
+const MAX_OWNERS: usize = 8;
 
 /// The symbol and the short name of a chapter.
 pub(crate) fn label(lang: Lang, phase: Phase) -> (StoryPart, String) {
@@ -29,6 +32,7 @@ pub(crate) fn label(lang: Lang, phase: Phase) -> (StoryPart, String) {
         Phase::SlotsOpen => (StoryPart::Handover, "phase-migrating"),
         Phase::NewOwner => (StoryPart::Migrated, "phase-new-owner"),
         Phase::Moved => (StoryPart::Served, "phase-moved"),
+        Phase::MoveUnconfirmed => (StoryPart::Migrated, "phase-unconfirmed"),
         Phase::JoinFailed | Phase::MoveStopped => (StoryPart::Silence, "phase-stopped"),
     };
     (part, word(lang, id))
@@ -67,6 +71,12 @@ pub(super) fn row(lang: Lang, run: &Run, story: usize, current: Option<usize>) -
 pub(super) fn summary(lang: Lang, run: &Run, story: usize) -> Option<StoryCard> {
     let operation = run.operations().get(story)?;
     let [title, says] = chapter(lang, run, operation, operation.end()?.1);
+    let says = match &operation.kind {
+        Kind::Migration(it) if !it.transfers.is_empty() => {
+            format!("{says} {}", owners(lang, run, it))
+        }
+        Kind::Migration(_) | Kind::Join(_) => says,
+    };
     let figures = match &operation.kind {
         Kind::Join(join) => vec![(word(lang, "join-known-by"), grouped(join.known_by))],
         Kind::Migration(migration) => figures(lang, run, migration),
@@ -93,6 +103,14 @@ pub(super) fn summary(lang: Lang, run: &Run, story: usize) -> Option<StoryCard> 
 /// A figure that leads to no moment.
 pub(super) fn plain_row(label: String, value: String) -> FigureRow {
     FigureRow { label, value, at: None, moment: String::new(), is_here: false, why: String::new() }
+}
+
+fn owners(lang: Lang, run: &Run, migration: &Migration) -> String {
+    let listed = migration.owners.iter().take(MAX_OWNERS);
+    let mut counts: Vec<String> =
+        listed.map(|(ix, count)| format!("{}: {}", run.name_of(*ix), grouped(*count))).collect();
+    counts.extend((MAX_OWNERS < migration.owners.len()).then(|| "…".to_owned()));
+    text(lang, "move-owners", &[("counts", counts.join(" · ").into())])
 }
 
 fn figures(lang: Lang, run: &Run, migration: &Migration) -> Vec<(String, String)> {
@@ -148,5 +166,8 @@ fn open_slot(lang: Lang, run: &Run, migration: &Migration) -> Option<(String, Op
     })?;
     let msg = Msg::Say(format!("redis-cli --cluster fix {}", address(run.world(), ix)));
     let says = text(lang, "move-still-open", &[("slot", slot.to_string().into())]);
+    if let Some(reason) = why_not_fixable(lang, run, ix) {
+        return Some((format!("{says} {reason}"), None));
+    }
     Some((says, Some(Help { label: word(lang, "deed-fix"), msg })))
 }

@@ -1,7 +1,7 @@
 //! The chapters of a node that joins a cluster.
 
 use super::Phase;
-use super::sample::Tools;
+use super::sample::Program;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{ContainerState, World};
 use crate::words::{Millis, Time};
@@ -23,7 +23,7 @@ impl Join {
         phase: Phase,
         ix: ContainerIx,
         world: &World,
-        tools: &Tools,
+        program: &Program,
     ) -> Option<Phase> {
         let Some(own) = world.node(ix).map(|node| node.cluster()).filter(|it| 1 < it.known())
         else {
@@ -41,7 +41,7 @@ impl Join {
             return (knows_all && self.known_by == members().count().max(1))
                 .then_some(Phase::Known);
         }
-        let waits = tools.is_running(world) && world.now() < self.known_since + ROLE_TIMEOUT;
+        let waits = program.is_running() && world.now() < self.known_since + ROLE_TIMEOUT;
         match own.my_master().and_then(|id| world.had_id(id)) {
             Some(master) => Some(Phase::JoinedAsReplica(master)),
             None => (!waits).then_some(Phase::JoinedAsMaster),

@@ -1,7 +1,7 @@
 //! The chapters of a slot migration, and its counts.
 
 use super::Phase;
-use super::sample::{Sample, Tools, Transfer};
+use super::sample::{Exit, Program, Sample, Transfer};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{ContainerState, World};
 use crate::words::{Millis, SlotSet, Time};
@@ -21,6 +21,8 @@ pub(crate) struct Migration {
     pub(crate) transfers: Vec<Transfer>,
     /// The keys in the moved slots at the end; None if a target was down.
     pub(crate) keys: Option<usize>,
+    /// How many slots each master has at the end.
+    pub(crate) owners: Vec<(ContainerIx, usize)>,
     /// Its slots that are in the state MIGRATING or IMPORTING.
     pub(crate) open: SlotSet,
     /// The slots whose move has begun and not finished.
@@ -48,6 +50,7 @@ impl Migration {
             is_atomic: atomic.is_some(),
             transfers: Vec::new(),
             keys: None,
+            owners: Vec::new(),
             open: SlotSet::EMPTY,
             unfinished: SlotSet::EMPTY,
             before: before.clone(),
@@ -71,7 +74,7 @@ impl Migration {
         phase: Phase,
         world: &World,
         sample: &Sample,
-        tools: &Tools,
+        program: &Program,
     ) -> Option<Phase> {
         let has_active_job = self.update(world, sample);
         if phase == Phase::SlotsOpen && !self.transfers.is_empty() {
@@ -82,22 +85,28 @@ impl Migration {
             || self.transfers.iter().any(|it| is_down(it.from) || is_down(it.to))
             || endpoints(world, &self.open).is_some_and(|(from, to)| is_down(from) || is_down(to));
         let is_quiet_for = |gap| self.last_active + gap <= world.now();
-        let is_over = if tools.is_running(world) {
-            is_quiet_for(TOOL_GAP) && is_healthy(world)
-        } else if tools.is_empty() {
-            has_lost_node && !self.unfinished.is_empty() || is_quiet_for(COMMAND_GAP)
-        } else {
-            !has_active_job && tools.failed.is_none_or(|at| at + IN_FLIGHT <= world.now())
+        let is_over = match program.exit {
+            Some((at, exit)) => {
+                !has_active_job && (exit == Exit::Success || at + IN_FLIGHT <= world.now())
+            }
+            None if program.exists() => is_quiet_for(TOOL_GAP) && is_healthy(world),
+            None => has_lost_node && !self.unfinished.is_empty() || is_quiet_for(COMMAND_GAP),
         };
         if !is_over {
             return None;
         }
         self.transfers = self.transfers_until(world);
         self.keys = self.transfers.iter().map(|transfer| keys(world, transfer)).sum();
-        // The exit code of a program inside a script is not in the log.
-        let has_failed = tools.failed.is_some() || has_lost_node && !tools.is_empty();
-        let is_complete = self.unfinished.is_empty() && !self.transfers.is_empty();
-        Some(if is_complete && !has_failed { Phase::Moved } else { Phase::MoveStopped })
+        self.owners = slots_per_owner(world);
+        if !self.unfinished.is_empty() || self.transfers.is_empty() {
+            return Some(Phase::MoveStopped);
+        }
+        Some(match program.exit.map(|(_, exit)| exit) {
+            None if !program.exists() => Phase::Moved,
+            Some(Exit::Success) => Phase::Moved,
+            Some(Exit::Failure) => Phase::MoveStopped,
+            Some(Exit::Unknown) | None => Phase::MoveUnconfirmed,
+        })
     }
 
     /// Returns whether an atomic migration is under way.
@@ -153,4 +162,11 @@ fn is_healthy(world: &World) -> bool {
 fn keys(world: &World, transfer: &Transfer) -> Option<usize> {
     let keyspace = world.node(transfer.to)?.keyspace();
     Some(transfer.slots.iter().map(|slot| keyspace.count_in_slot(slot)).sum())
+}
+
+fn slots_per_owner(world: &World) -> Vec<(ContainerIx, usize)> {
+    let service = world.service();
+    let spans = |ix| service.spans.iter().filter(move |span| span.owner == Some(ix));
+    let count = |ix| (ix, spans(ix).map(|span| span.count() as usize).sum());
+    world.container_ixs().map(count).filter(|(_, count)| 0 < *count).collect()
 }

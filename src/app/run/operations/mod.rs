@@ -14,7 +14,7 @@ use crate::timeline::Timeline;
 use crate::words::{Millis, Time};
 use join::Join;
 use migration::Migration;
-use sample::{Sample, Tools};
+use sample::{Program, Sample};
 
 /// The story index of the first operation. Those below are failures.
 pub(crate) const FIRST_STORY: usize = 1 << 20;
@@ -31,6 +31,8 @@ pub(crate) enum Phase {
     SlotsOpen,
     NewOwner,
     Moved,
+    /// Slots moved and none is left open, but the program may have failed before the next one.
+    MoveUnconfirmed,
     MoveStopped,
 }
 
@@ -53,7 +55,7 @@ pub(crate) struct Operation {
     pub(crate) kind: Kind,
     /// Never empty.
     pub(crate) chapters: Vec<(Time, Phase)>,
-    tools: Tools,
+    program: Program,
 }
 
 impl Operation {
@@ -67,11 +69,11 @@ impl Operation {
     }
 
     fn advance(&mut self, world: &World, sample: &Sample, entries: &[Entry]) {
-        self.tools.read(entries);
+        self.program.read(world, entries);
         while let Some(&(_, phase)) = self.chapters.last().filter(|it| !it.1.is_last()) {
             let next = match &mut self.kind {
-                Kind::Join(join) => join.next(phase, self.node, world, &self.tools),
-                Kind::Migration(migration) => migration.next(phase, world, sample, &self.tools),
+                Kind::Join(join) => join.next(phase, self.node, world, &self.program),
+                Kind::Migration(migration) => migration.next(phase, world, sample, &self.program),
             };
             let Some(next) = next else { break };
             self.chapters.push((world.now(), next));
@@ -130,7 +132,7 @@ impl Operations {
         self.formed = self.formed.filter(|since| *since <= to);
         for operation in &mut self.all {
             operation.chapters.retain(|(at, phase)| *at < to || *at == to && !phase.is_last());
-            operation.tools.failed = operation.tools.failed.filter(|at| *at < to);
+            operation.program.exit = operation.program.exit.filter(|(at, _)| *at < to);
             if let (None, Kind::Migration(migration)) = (operation.end(), &mut operation.kind) {
                 migration.rewind(to);
             }
@@ -160,7 +162,8 @@ impl Operations {
             self.all.iter().any(|it| it.end().is_none() && matches!(it.kind, Kind::Migration(_)));
         let mut push = |node, kind, phase| {
             let chapters = vec![(world.now(), phase)];
-            self.all.push(Operation { node, kind, chapters, tools: Tools::of(world, entries) });
+            let program = Program::of(world, before, sample, entries);
+            self.all.push(Operation { node, kind, chapters, program });
         };
         if self.formed.is_some_and(|since| since + CREATION <= world.now()) {
             for node in sample.newcomers(before) {

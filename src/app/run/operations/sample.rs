@@ -22,6 +22,7 @@ pub(crate) struct Sample {
     /// The ids of atomic migrations, including those that have ended.
     pub(super) jobs: Vec<NodeId>,
     pub(super) has_cluster: bool,
+    tools: Vec<Tool>,
 }
 
 /// Slots that went from one master to another.
@@ -35,7 +36,8 @@ pub(crate) struct Transfer {
 impl Sample {
     /// A node that is down keeps the slots of its `nodes.conf`.
     pub(super) fn of(world: &World, before: Option<&Sample>) -> Sample {
-        let mut sample = Sample { nodes: Vec::new(), jobs: Vec::new(), has_cluster: false };
+        let tools = running_tools(world);
+        let mut sample = Sample { nodes: Vec::new(), jobs: Vec::new(), has_cluster: false, tools };
         for (ix, node) in world.nodes() {
             let cluster = node.cluster();
             let is_master = !cluster.is_replica();
@@ -93,45 +95,87 @@ impl Sample {
     }
 }
 
-/// The programs that may be carrying out an operation: `redis-cli --cluster`, and the scripts around it.
-#[derive(Clone, Debug)]
-pub(super) struct Tools {
-    /// The innermost is last.
-    clients: Vec<ClientId>,
-    /// When one was interrupted, or exited with an error.
-    pub(super) failed: Option<Time>,
+/// A program that may carry out an operation: `redis-cli --cluster`, or a script.
+#[derive(Clone, Copy, PartialEq, Debug)]
+struct Tool {
+    client: ClientId,
+    /// A script's exit code says nothing about the programs in it, and theirs are not in the log.
+    may_be_script: bool,
 }
 
-impl Tools {
-    /// Those that run, or else those that have failed in the latest `entries`.
-    pub(super) fn of(world: &World, entries: &[Entry]) -> Tools {
-        let failed = entries.iter().filter_map(|entry| match (&entry.what, entry.who) {
-            (What::Ended(1..), Who::Client(client)) => Some(client),
+fn running_tools(world: &World) -> Vec<Tool> {
+    let programs = world.clients().filter(|it| it.is_program && it.prompt.is_none());
+    let tools = programs.filter_map(|it| {
+        let may_be_script = world.is_script(it.id);
+        (may_be_script || !it.writes && !it.listens && it.address.is_none())
+            .then_some(Tool { client: it.id, may_be_script })
+    });
+    tools.collect()
+}
+
+/// What the log says about the end of `redis-cli --cluster`.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) enum Exit {
+    Success,
+    /// It was interrupted, or exited with an error.
+    Failure,
+    Unknown,
+}
+
+/// The program behind an operation. There is none if the operation consists of single commands.
+#[derive(Clone, Debug)]
+pub(super) struct Program {
+    tool: Option<Tool>,
+    pub(super) exit: Option<(Time, Exit)>,
+}
+
+impl Program {
+    /// The newest that has run between two samples. `entries` are those between them.
+    pub(super) fn of(
+        world: &World,
+        before: &Sample,
+        sample: &Sample,
+        entries: &[Entry],
+    ) -> Program {
+        // A container's job can start and end between two samples.
+        let jobs = entries.iter().filter_map(|entry| match (&entry.what, entry.who) {
+            (What::Ended(_), Who::Client(client)) => Some(Tool { client, may_be_script: true }),
             _ => None,
         });
-        let programs = world.clients().filter(|it| it.is_program && it.prompt.is_none());
-        let tools = programs.filter(|it| !it.writes && !it.listens && it.address.is_none());
-        let running: Vec<ClientId> = tools.map(|it| it.id).collect();
-        Tools { clients: if running.is_empty() { failed.collect() } else { running }, failed: None }
+        let jobs =
+            jobs.filter(|it| world.container_ixs().any(|ix| world.job_of(ix) == Some(it.client)));
+        let ended = before.tools.iter().filter(|it| !sample.tools.contains(it));
+        // Until a slot has moved, a script's `redis-cli --cluster` is itself among the running programs.
+        let has_moved = !sample.transfers(before).is_empty();
+        let running = sample.tools.iter().filter(|it| has_moved || !it.may_be_script);
+        let tool = jobs.chain(ended.chain(running).copied()).max_by_key(|it| it.client);
+        Program { tool, exit: None }
     }
 
-    pub(super) fn is_empty(&self) -> bool {
-        self.clients.is_empty()
+    pub(super) fn exists(&self) -> bool {
+        self.tool.is_some()
     }
 
-    pub(super) fn is_running(&self, world: &World) -> bool {
-        world.clients().any(|client| self.clients.last() == Some(&client.id))
+    pub(super) fn is_running(&self) -> bool {
+        self.exists() && self.exit.is_none()
     }
 
-    pub(super) fn read(&mut self, entries: &[Entry]) {
-        let failure = entries.iter().find(|entry| match (&entry.what, &entry.who) {
-            (What::Ended(1..), Who::Client(client))
-            | (What::Action(Action::Interrupt(client) | Action::CloseClient(client)), _) => {
-                self.clients.contains(client)
-            }
-            _ => false,
+    pub(super) fn read(&mut self, world: &World, entries: &[Entry]) {
+        let Some(tool) = self.tool.filter(|_| self.is_running()) else { return };
+        let logged = entries.iter().find_map(|entry| {
+            let (client, exit) = match (&entry.what, &entry.who) {
+                (What::Ended(0), Who::Client(client)) => (client, Exit::Success),
+                (What::Ended(_), Who::Client(client))
+                | (What::Action(Action::Interrupt(client) | Action::CloseClient(client)), _) => {
+                    (client, Exit::Failure)
+                }
+                _ => return None,
+            };
+            let exit = if tool.may_be_script { Exit::Unknown } else { exit };
+            (*client == tool.client).then_some((entry.at, exit))
         });
-        self.failed = self.failed.or(failure.map(|entry| entry.at));
+        let is_gone = world.clients().all(|client| client.id != tool.client);
+        self.exit = logged.or(is_gone.then_some((world.now(), Exit::Unknown)));
     }
 }
 

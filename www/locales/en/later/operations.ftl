@@ -8,6 +8,7 @@ phase-joined = Joined
 phase-migrating = Migrating
 phase-new-owner = New owner
 phase-moved = Moved
+phase-unconfirmed = Unconfirmed
 phase-stopped = Stopped
 
 ## A node joins
@@ -39,6 +40,14 @@ move-done =
        *[other] { $slots } slots moved
     }
 move-done-says = Every key keeps its slot; only the slot’s owner has changed. A client with an old slot map is redirected with MOVED.
+move-unconfirmed =
+    { $count ->
+        [one] 1 slot
+       *[other] { $slots } slots
+    } moved, completion not confirmed
+move-unconfirmed-says = This summary has no exit code from redis-cli, as when it runs in a script or a pipeline. Check its output to see whether all planned slots moved.
+move-owners = Slots per master afterwards: { $counts }
+move-fix-unreachable = To fix the slot, redis-cli needs every master, and it cannot reach { $who }. First start, resume or reconnect each one. If one is gone for good, run CLUSTER FORGET for it on every node.
 move-stopped = The migration did not finish
 move-stopped-says =
     It was interrupted or failed. { $count ->

@@ -8,6 +8,7 @@ phase-joined = 추가 완료
 phase-migrating = 이동 시작
 phase-new-owner = 담당 변경
 phase-moved = 이동 완료
+phase-unconfirmed = 완료 미확인
 phase-stopped = 중단
 
 ## A node joins
@@ -35,6 +36,10 @@ move-owner-says = CLUSTER SETSLOT NODE로 슬롯 하나의 이동이 끝납니�
 move-owner-atomic = { JOSA($who, "이", "가") } 데이터를 따라잡는 동안 쓰기가 잠시 대기합니다. 그런 다음 옮기던 슬롯을 한꺼번에 넘겨받고 모든 노드에 알립니다.
 move-done = 슬롯 { $slots }개를 옮겼습니다
 move-done-says = 키가 속한 슬롯은 그대로이고 슬롯의 담당만 바뀌었습니다. 예전 슬롯 맵을 쓰는 클라이언트는 MOVED로 새 담당을 안내받습니다.
+move-unconfirmed = 슬롯 { $slots }개를 옮겼지만 완료 여부는 알 수 없습니다
+move-unconfirmed-says = redis-cli의 종료 코드를 확인하지 못했습니다. 스크립트나 파이프라인 안에서 실행한 경우 등이 그렇습니다. 계획한 슬롯을 모두 옮겼는지 출력에서 확인하세요.
+move-owners = 이동 후 마스터별 슬롯 수: { $counts }
+move-fix-unreachable = 슬롯을 정리하려면 redis-cli가 모든 마스터에 연결해야 하는데 { $who }에 연결할 수 없습니다. 먼저 해당 노드를 시작 또는 재개하거나 네트워크를 복구하세요. 복구할 수 없는 노드라면 모든 노드에서 CLUSTER FORGET으로 제거하세요.
 move-stopped = 슬롯 이동이 끝나지 않았습니다
 move-stopped-says =
     도중에 중단됐거나 실패했습니다. { $count ->

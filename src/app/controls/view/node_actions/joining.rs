@@ -9,6 +9,7 @@ use crate::app::Session;
 use crate::app::run::Run;
 use crate::app::run::host_access::address;
 use crate::app::run::log_index::until;
+use crate::app::run::view::open_slots::why_not_fixable;
 use crate::app::run::view::server_state::{Member, Members, PeerBelief};
 use crate::node::cluster::Cluster;
 use crate::say::{Arg, Lang, text};
@@ -53,7 +54,11 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
         ("due", usize::from(due).into()),
     ];
     let deeds = deeds(lang, run, members, member);
-    Some(Advice { says: text(lang, says, &args), deeds })
+    let mut says = text(lang, says, &args);
+    if let Some(fix) = deeds.first().filter(|it| stand == Stand::Open && it.msg.is_none()) {
+        says = format!("{says} {}", fix.says);
+    }
+    Some(Advice { says, deeds })
 }
 
 /// Whether it is being drained, or was removed on purpose.
@@ -95,7 +100,11 @@ pub(super) fn deeds(lang: Lang, run: &Run, members: &Members, member: &Member) -
         }
         Stand::Open => {
             let fix = format!("redis-cli --cluster fix {theirs}");
-            vec![typed("deed-fix", "deed-fix-says", fix)]
+            let button = typed("deed-fix", "deed-fix-says", fix);
+            vec![match why_not_fixable(lang, run, door.ix) {
+                Some(says) => NodeButton { says, msg: None, ..button },
+                None => button,
+            }]
         }
     }
 }
