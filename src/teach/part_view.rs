@@ -27,6 +27,8 @@ pub(crate) enum Control {
     Nodes,
     /// A node's menu begins with its role changes instead of its faults.
     Roles,
+    /// A replica's menu begins with its other masters alone.
+    Replicate,
     Prompt,
     Timeline,
     Partition,
@@ -37,9 +39,10 @@ pub(crate) enum Control {
     Views,
 }
 
-const CONTROLS: [(&str, Control); 10] = [
+const CONTROLS: [(&str, Control); 11] = [
     ("nodes", Control::Nodes),
     ("roles", Control::Roles),
+    ("replicate", Control::Replicate),
     ("prompt", Control::Prompt),
     ("timeline", Control::Timeline),
     ("partition", Control::Partition),
@@ -251,7 +254,7 @@ impl Lesson {
         let mut view = PartView::default();
         if self.parts.get(part).is_some_and(|part| matches!(part.task, Task::Exercise(_))) {
             view.controls = CONTROLS.map(|(_, control)| control).to_vec();
-            view.controls.retain(|control| *control != Control::Roles);
+            view.controls.retain(|control| !matches!(control, Control::Roles | Control::Replicate));
         }
         // Errors were reported when the lesson was read.
         for name in PartView::FIELDS {

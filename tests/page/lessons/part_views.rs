@@ -1,6 +1,7 @@
 //! The view and the followed key of a part.
 
 mod pictures;
+mod positions;
 
 use super::begin;
 use crate::classroom::student;

@@ -24,6 +24,7 @@ pub(crate) fn draw(
     steps: Option<&CreateSteps>,
     part: &PartView,
     named: &[NamedSlot],
+    facts: &[[String; 2]],
 ) -> Diagram {
     let Some(steps) = steps else {
         return empty(word(frame.lang, "create-no-picture"), String::new());
@@ -33,7 +34,7 @@ pub(crate) fn draw(
     for (name, node) in planned.names.iter_mut().zip(&plan.nodes) {
         server(run, node).into_iter().for_each(|ix| *name = run.name_of(ix));
     }
-    let on_hosts = |pairs: Pairs, link| on_hosts(&planned, run, part, &pairs, link);
+    let on_hosts = |pairs: Pairs, link| on_hosts(&planned, run, part, &pairs, link, facts);
     let (title, diagram) = match step {
         Step::Slots if !part.hides(Detail::Slots) => {
             ("picture-create-slots", ring(&planned, part, named, true))
@@ -103,6 +104,7 @@ fn on_hosts(
     part: &PartView,
     pairs: &Pairs,
     link: Link,
+    facts: &[[String; 2]],
 ) -> Diagram {
     let (mut grid, hosts) = (planned.grid(pairs, link), run.hosts());
     for (node, own) in grid.nodes.iter_mut().zip(&planned.plan.nodes) {
@@ -112,5 +114,5 @@ fn on_hosts(
     }
     let column = |host: Host| GridHost { name: host.name, zone: host.zone, ..GridHost::default() };
     grid.hosts = hosts.into_iter().map(column).collect();
-    role_grid::draw(planned.frame, grid, part, &[])
+    role_grid::draw(planned.frame, grid, part, facts)
 }

@@ -27,8 +27,11 @@ pub fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Menu
     let corner = Point { x: session.page.stage.0 + MARGIN, y: 0.0 };
     let (at, radius) = disc.map_or((corner, 0.0), |disc| (disc.at, disc.radius));
     let lang = session.page.lang;
-    let is_about_roles = session.class.part_view().is_some_and(|it| it.offers(Control::Roles));
-    let actions = if is_about_roles { node_actions::roles_first } else { node_actions::of };
+    let actions = match session.class.part_view() {
+        Some(part) if part.offers(Control::Roles) => node_actions::roles_first,
+        Some(part) if part.offers(Control::Replicate) => node_actions::replicate_first,
+        _ => node_actions::of,
+    };
     Some(Menu {
         node: ix,
         title: member.name.clone(),

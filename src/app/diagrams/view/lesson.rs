@@ -56,7 +56,7 @@ pub(super) fn draw(session: &Session, run: &Run, members: &Members, part: &PartV
         (StageKind::Ring, Some(LessonPicture::Hash)) => hash_steps::draw(session, &cluster),
         (StageKind::Ring, Some(LessonPicture::Create)) => {
             let steps = session.navigation.picture.create.as_ref();
-            builder::view::lesson::draw(frame, run, steps, part, &named())
+            builder::view::lesson::draw(frame, run, steps, part, &named(), &facts(&cluster))
         }
         (StageKind::Ring, None) => ring_tables(&cluster, &named()),
         (StageKind::Hosts, _) => hosts_by_role(&cluster),
@@ -111,18 +111,16 @@ fn hosts_by_role(cluster: &LiveCluster) -> Diagram {
         let was_master = matches!(cluster.first.roles.get(index), Some(FutureRole::Master { .. }));
         node.row = usize::from(!was_master);
     }
+    role_grid::draw(cluster.frame, grid, cluster.part, &facts(cluster))
+}
+
+/// The name and the label of each drawn node that has the part's fact.
+fn facts(cluster: &LiveCluster) -> Vec<[String; 2]> {
     let shown = (0..cluster.len()).filter(|node| cluster.is_shown(*node));
-    let facts: Vec<[String; 2]> = shown
+    shown
         .map(|node| &cluster.members.0[node])
         .filter_map(|member| Some([member.name.clone(), cluster.facts.of(member.ix)?]))
-        .collect();
-    let mut diagram = role_grid::draw(cluster.frame, grid, cluster.part, &facts);
-    if cluster.frame.is_text && !facts.is_empty() {
-        let rows = facts.into_iter().map(Vec::from).collect();
-        let columns = ["column-node", "picture-method"];
-        diagram.tables.push(cluster.frame.table("picture-method", &columns, rows));
-    }
-    diagram
+        .collect()
 }
 
 /// The view Slots with labels on the named slots, in place of its cursor.

@@ -24,7 +24,13 @@ pub(crate) fn draw(
     let has_links = grid.nodes.iter().any(|node| node.link.is_some());
     let title = word(frame.lang, if has_links { "picture-hosts-pairs" } else { "picture-hosts" });
     if frame.is_text || grid.is_aggregated() {
-        return Diagram { title, ..grid.draw(frame) };
+        let mut diagram = Diagram { title, ..grid.draw(frame) };
+        if frame.is_text && !facts.is_empty() {
+            let rows = facts.iter().map(Vec::from).collect();
+            let columns = ["column-node", "picture-method"];
+            diagram.tables.push(frame.table("picture-method", &columns, rows));
+        }
+        return diagram;
     }
     let disc = if frame.is_narrow() { 40.0 } else { 56.0 };
     if frame.is_narrow() {

@@ -8,8 +8,8 @@ use slotlab::seam::view::diagram::Shape;
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
 
-const LAPTOP: (f64, f64) = (848.0, 620.0);
-const PHONE: (f64, f64) = (390.0, 346.0);
+pub(super) const LAPTOP: (f64, f64) = (848.0, 620.0);
+pub(super) const PHONE: (f64, f64) = (390.0, 346.0);
 
 /// An exercise in `lab` that begins with `part`.
 fn open(lab: &str, part: &str) -> Tab {
@@ -307,7 +307,18 @@ fn a_fact_of_the_result_appears_after_the_answer() {
 #[test]
 fn a_fact_of_the_question_is_drawn_before_the_answer() {
     assert_drawn_and_listed(&mut built_in("memory", 1), "epoch 3");
+    assert_drawn_and_listed(&mut built_in("replica-placement", 1), "10.10.1.12");
     assert_drawn_and_listed(&mut built_in("atomic-migration", 2), "receives snapshot");
+}
+
+#[test]
+fn the_menu_begins_with_the_actions_that_repair_a_placement() {
+    let mut tab = built_in("replica-placement", 3);
+    tab.send(Msg::Pick(tab.node("host-1b")));
+    let deeds = tab.view().menu.expect("its menu").deeds;
+    let labels: Vec<_> = deeds.first.iter().map(|it| &it.label).collect();
+    assert_eq!(labels, ["Replicate host-2a", "Replicate host-3a"]);
+    assert_eq!(deeds.more[0].label, "CLUSTER FAILOVER");
 }
 
 #[test]

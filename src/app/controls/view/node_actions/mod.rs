@@ -72,6 +72,15 @@ pub(super) fn roles_first(lang: Lang, run: &Run, members: &Members, member: &Mem
     Deeds { first, more, join }
 }
 
+/// The same, with only a replica's other masters on the first page.
+#[inline(never)]
+pub(super) fn replicate_first(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
+    let mut deeds = roles_first(lang, run, members, member);
+    let failover = deeds.first.remove(0);
+    deeds.more.insert(0, failover);
+    deeds
+}
+
 /// What a key does to the node with this name, if it does anything.
 pub fn for_key(session: &Session, name: &str, key: &str) -> Option<Msg> {
     let run = session.run.as_ref()?;

@@ -18,6 +18,8 @@ const SMALL_CARD: f64 = HEADER + 4.0 + KEY_ROW;
 const SMALL_SHARD: f64 = TITLE + SMALL_CARD + PADDING;
 const MAX_SHARD: f64 = 330.0;
 const LINE: f64 = 20.0;
+/// The height of a flat client card with a slot map.
+const APPLICATION_CARD: f64 = 96.0;
 
 /// Returns the picture's height; None, with nothing drawn, if the cluster or the request needs another layout.
 pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> Option<f64> {
@@ -166,9 +168,10 @@ fn wide_shard(
 }
 
 /// The cards of a narrow stage: both ends of a migration, the followed key's shard, or all masters.
+/// A highlighted master has its card before a request reaches it.
 fn narrow_cards(scene: &Scene, shards: &[Shard]) -> Vec<ContainerIx> {
     let masters = shards.iter().map(|shard| shard.groups[0].node);
-    let preferred: Vec<ContainerIx> = match scene.migration() {
+    let mut preferred: Vec<ContainerIx> = match scene.migration() {
         Some((source, target)) => {
             masters.clone().filter(|it| [source, target].contains(it)).collect()
         }
@@ -177,8 +180,13 @@ fn narrow_cards(scene: &Scene, shards: &[Shard]) -> Vec<ContainerIx> {
     if preferred.is_empty() {
         return masters.collect();
     }
-    let others = shards::addressed(scene).into_iter().filter(|node| !preferred.contains(node));
-    preferred.iter().copied().chain(others).take(MAX_OPEN).collect()
+    let highlighted = masters.filter(|node| scene.cluster.part.highlights(&scene.name(*node)));
+    for node in shards::addressed(scene).into_iter().chain(highlighted) {
+        if preferred.len() < MAX_OPEN && !preferred.contains(&node) {
+            preferred.push(node);
+        }
+    }
+    preferred
 }
 
 /// The client on top, and the cards side by side below it. Returns the bottom.
@@ -186,7 +194,9 @@ fn narrow(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) ->
     let nodes = narrow_cards(scene, shards);
     holds_request(scene, &nodes).then_some(())?;
     let client = client_card::flat(scene, out, area);
-    area.take(client.h);
+    // The card alternates between an application and redis-cli, which has no slot map.
+    let has_map = scene.world.applications().next().is_some() && !scene.hides(Detail::Slots);
+    area.take(if has_map { client.h.max(APPLICATION_CARD) } else { client.h });
     area.take((area.h - SMALL_CARD - KEY_ROW - LINE).clamp(58.0, 100.0));
     let row = area.take((area.h - LINE).clamp(SMALL_CARD, SMALL_CARD + 5.0 * KEY_ROW));
     let (footer, gap) = (area.take(LINE), if nodes.len() < MAX_OPEN { 24.0 } else { 6.0 });

@@ -2,6 +2,7 @@
 
 use super::keys::lost_value;
 use super::scene::Scene;
+use crate::app::run::forecast::FutureRole;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::Operation;
 use crate::teach::part_view::Detail;
@@ -50,6 +51,16 @@ impl Shard {
         ranges.extend((2 < spans.len()).then(|| format!("+{}", spans.len() - 2)));
         let id = if spans.is_empty() { "requests-no-slots" } else { "requests-slots" };
         scene.text(id, &[("ranges", ranges.join(", ").into())])
+    }
+
+    /// The start of its largest range when the lesson's part began.
+    fn initial_slot(&self, scene: &Scene) -> Option<u16> {
+        self.nodes().find_map(|node| {
+            match scene.cluster.first.roles.get(scene.cluster.index(node)?)? {
+                FutureRole::Master { first, .. } => Some(*first),
+                _ => None,
+            }
+        })
     }
 
     /// A node that differs from the master and is not catching up.
@@ -124,6 +135,7 @@ pub(super) fn of(scene: &Scene, idle: usize) -> Vec<Shard> {
         shards.retain(|shard| {
             !shard.replicas.is_empty() || scene.nodes().any(|it| it == shard.master)
         });
+        shards.arrange_by(|shard| shard.initial_slot(scene).unwrap_or(Slot::COUNT));
     }
     let (addressed, migration) = (addressed(scene), scene.migration());
     let involved: Vec<ContainerIx> =
