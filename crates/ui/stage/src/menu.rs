@@ -2,6 +2,7 @@
 //! Escape or a press elsewhere closes it. The focus goes back to the node.
 
 use crate::browser;
+use crate::controls::RingControls;
 use crate::deeds::Rows;
 use crate::focus::on_left;
 use crate::place::use_place;
@@ -48,6 +49,7 @@ struct OpenProps {
 fn Open(OpenProps { menu, lang, on_msg }: &OpenProps) -> Html {
     let frame = use_node_ref();
     let more = use_state(|| false);
+    let is_lesson = use_context::<RingControls>().is_some();
     use_place(&frame, menu.at);
     use_visit(&frame, &menu.title);
     let say = |id: &str| word(*lang, id);
@@ -82,6 +84,9 @@ fn Open(OpenProps { menu, lang, on_msg }: &OpenProps) -> Html {
                 <Rows deeds={menu.deeds.join.clone()} on_msg={&act} />
                 <Rows deeds={menu.deeds.first.clone()} on_msg={&act} />
                 <button class="deed step" aria-expanded="false" onclick={toggle}><b>{ say("deeds-more") }</b></button>
+            }
+            // A lesson keeps the first page short.
+            if *more == is_lesson {
                 <div class="elsewhere">
                     <button class="btn" onclick={act.reform(move |_: MouseEvent| Msg::OpenTerminal(ix))}>
                         { say("act-terminal") }</button>

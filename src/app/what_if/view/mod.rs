@@ -117,6 +117,7 @@ fn column(session: &Session) -> WhatIfView {
         )
     };
     let mut view = WhatIfView::default();
+    view.is_collapsible = !session.class.allows_all();
     view.tools = Tool::ALL.map(tab).into();
     view.title = word(lang, &format!("{}.title", label(open)));
     let run = session.run.as_ref().filter(|_| cluster.is_ok());

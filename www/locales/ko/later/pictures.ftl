@@ -37,3 +37,5 @@ picture-outage = { $value } 중단
 picture-sends-snapshot = 스냅샷 전송 중
 picture-gets-snapshot = 스냅샷 수신 중
 picture-readded = 다시 추가됨
+picture-report-options = 모든 옵션
+picture-report-dots = 점 하나가 실행 한 번입니다.

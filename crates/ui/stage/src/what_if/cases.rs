@@ -13,6 +13,7 @@ use yew::prelude::*;
 pub(super) fn table(
     group: &CaseGroup,
     has_heading: bool,
+    is_selectable: bool,
     lang: Lang,
     on_msg: &Callback<Msg>,
 ) -> Html {
@@ -23,7 +24,7 @@ pub(super) fn table(
     html! {
         <>
             if has_heading { <h3>{ &group.title }</h3> }
-            <table class={classes!("cases", has_client.then_some("with-client"))} role="table" aria-label={group.title.clone()}>
+            <table class={classes!("cases", has_client.then_some("with-client"), (!is_selectable).then_some("static"))} role="table" aria-label={group.title.clone()}>
                 <thead><tr>
                     <th scope="col"><span class={classes!(has_heading.then_some("vh"))}>{ &group.title }</span></th>
                     { for ["what-if-result", "what-if-downtime"].map(column) }
@@ -31,7 +32,7 @@ pub(super) fn table(
                     { column("what-if-lost-writes") }
                     <th scope="col"><span class="vh">{ word(lang, "what-if-watch") }</span></th>
                 </tr></thead>
-                { for group.rows.iter().enumerate().map(|(nth, it)| row(it, nth == tab_stop, has_client, lang, on_msg)) }
+                { for group.rows.iter().enumerate().map(|(nth, it)| row(it, nth == tab_stop || !is_selectable, is_selectable, has_client, lang, on_msg)) }
             </table>
             if !group.more.is_empty() { <p class="mut">{ &group.more }</p> }
         </>
@@ -41,23 +42,14 @@ pub(super) fn table(
 fn row(
     row: &CaseRow,
     is_tab_stop: bool,
+    is_selectable: bool,
     has_client: bool,
     lang: Lang,
     on_msg: &Callback<Msg>,
 ) -> Html {
     let (index, is_selected) = (row.index, row.explanation.is_some());
     let select = move || Msg::WhatIf(WhatIfMsg::Select(index));
-    let watch = row.watch.as_ref().map(|(_, msg)| msg.clone());
-    let onkeydown = sometimes(on_msg, move |event: KeyboardEvent| {
-        match event.key().as_str() {
-            "ArrowUp" => browser::focus_on(".cases tbody:has(+ tbody :focus) .case"),
-            "ArrowDown" => browser::focus_on(".cases tbody:focus-within + tbody .case"),
-            "Enter" => {}
-            _ => return None,
-        }
-        event.prevent_default();
-        watch.clone().filter(|_| event.key() == "Enter")
-    });
+    let onkeydown = on_key(row, on_msg);
     let onkeyup = sometimes(on_msg, move |event: KeyboardEvent| {
         event.key().starts_with("Arrow").then(select)
     });
@@ -66,15 +58,20 @@ fn row(
         "stays-up" => Icon::Check,
         _ => Icon::Redo,
     };
-    let (tabindex, onclick) =
-        (if is_tab_stop { "0" } else { "-1" }, on_msg.reform(move |_: MouseEvent| select()));
+    let (tabindex, onclick) = (
+        if is_tab_stop { "0" } else { "-1" },
+        sometimes(on_msg, move |_: MouseEvent| is_selectable.then(select)),
+    );
+    let name = html! { <><small>{ &row.scope }</small>{ " " }<b>{ &row.target }</b>{ " " }<small>{ &row.roles }</small></> };
     html! {
         <tbody key={index} class={classes!(row.class.clone(), row.fails.then_some("fails"), is_selected.then_some("selected"))}>
             <tr role="row">
                 <th scope="row" role="rowheader" onclick={&onclick}>
-                    <button class="case" id={is_selected.then_some("what-if-selected")} aria-expanded={is_selected.to_string()} {tabindex} {onkeydown} {onkeyup}>
-                        <small>{ &row.scope }</small>{ " " }<b>{ &row.target }</b>{ " " }<small>{ &row.roles }</small>
-                    </button>
+                    if is_selectable {
+                        <button class="case" id={is_selected.then_some("what-if-selected")} aria-expanded={is_selected.to_string()} {tabindex} {onkeydown} {onkeyup}>{ name }</button>
+                    } else {
+                        <div class="case">{ name }</div>
+                    }
                 </th>
                 <td role="cell" class="verdict" onclick={&onclick}>
                     if !row.verdict.is_empty() { <IconView {icon} /><b>{ &row.verdict }</b>{ " " }<small>{ &row.reason }</small> }
@@ -95,6 +92,20 @@ fn row(
             if let Some(why) = row.explanation.as_ref().filter(|it| !it.is_empty()) { <tr role="row" class="why-row"><td role="cell" colspan={if has_client { "6" } else { "5" }}>{ why }</td></tr> }
         </tbody>
     }
+}
+
+fn on_key(row: &CaseRow, on_msg: &Callback<Msg>) -> Callback<KeyboardEvent> {
+    let watch = row.watch.as_ref().map(|(_, msg)| msg.clone());
+    sometimes(on_msg, move |event: KeyboardEvent| {
+        match event.key().as_str() {
+            "ArrowUp" => browser::focus_on(".cases tbody:has(+ tbody :focus) .case"),
+            "ArrowDown" => browser::focus_on(".cases tbody:focus-within + tbody .case"),
+            "Enter" => {}
+            _ => return None,
+        }
+        event.prevent_default();
+        watch.clone().filter(|_| event.key() == "Enter")
+    })
 }
 
 fn client_cell(row: &CaseRow, lang: Lang, onclick: &Callback<MouseEvent>) -> Html {

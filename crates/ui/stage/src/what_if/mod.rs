@@ -1,6 +1,7 @@
 //! The text column of the topic "What if".
 
 mod cases;
+mod collapsed;
 mod fields;
 
 use crate::diagram::{Picture, table};
@@ -32,6 +33,7 @@ pub struct WhatIfProps {
 #[component]
 pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Html {
     let details = use_node_ref();
+    let is_expanded = use_state(|| false);
     let copied = use_state_eq(|| false);
     let on_msg = &*use_memo(on_msg.clone(), |on_msg| {
         let copied = copied.setter();
@@ -41,11 +43,13 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
         })
     });
     let Some(view) = &**view else { return html! {} };
-    let lang = *lang;
+    let (lang, is_full) = (*lang, *is_expanded || !view.is_collapsible);
+    let collapsed = (!is_full).then(|| collapsed::view(view, lang));
+    let view = collapsed.as_ref().unwrap_or(view);
     let group = |(index, group)| {
         html! {
             <key={index}>
-                { cases::table(group, view.question.is_some(), lang, on_msg) }
+                { cases::table(group, view.question.is_some(), is_full, lang, on_msg) }
                 if index == 0 { <div class="proposed">{ for view.fix.iter().map(|fix| card(fix, &view.fix_warnings, &view.fix_script, lang, on_msg)) }</div> }
             </>
         }
@@ -53,11 +57,12 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
     html! {
         <section class="lead what-if" aria-label={word(lang, "topic-what-if")}>
             { for task.iter().filter(|it| !it.is_empty()).map(|task| html! { <p class="task">{ task }</p> }) }
-            <div class="seg" role="group" aria-label={word(lang, "what-if-tools")}>{ for view.tools.iter().map(|it| segment(it, on_msg)) }</div>
+            if view.is_collapsible { { collapsed::toggle(&is_expanded, lang) } }
+            if is_full { <div class="seg" role="group" aria-label={word(lang, "what-if-tools")}>{ for view.tools.iter().map(|it| segment(it, on_msg)) }</div> }
             <h2 id="what-if-title" tabindex="-1" aria-live="polite">{ view.question.as_ref().unwrap_or(&view.title) }</h2>
             <div>if view.question.is_none() { { qualifiers(view) } }</div>
             <p class="sec intro">{ &view.intro }</p>
-            { assumptions(view, &details, lang, on_msg) }
+            if is_full { { assumptions(view, &details, lang, on_msg) } }
             { controls(view, &details, lang, on_msg) }
             { status(view) }
             <div aria-live="polite">if view.question.as_ref().is_some_and(|it| *it != view.title) { <h2>{ &view.title }</h2> }</div>

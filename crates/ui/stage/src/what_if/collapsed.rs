@@ -1,0 +1,40 @@
+//! An analysis in a lesson: all its results, and only the controls that run it and show a failure.
+
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::what_if::WhatIfView;
+use yew::prelude::*;
+
+/// So many failing cases keep their Watch button.
+const MAX_WATCHED: usize = 2;
+
+pub(super) fn view(full: &WhatIfView, lang: Lang) -> WhatIfView {
+    let mut view = full.clone();
+    view.fields.clear();
+    view.offers_hosts = false;
+    view.buttons.retain(|button| button.on);
+    if !view.story.is_empty() {
+        // The notes of a search are about the link, whose button is hidden.
+        view.notes.clear();
+    }
+    let mut failures = 0;
+    for row in view.groups.iter_mut().flat_map(|group| &mut group.rows) {
+        failures += usize::from(row.fails);
+        if !row.fails || MAX_WATCHED < failures {
+            row.watch = None;
+        }
+    }
+    if let Some(plot) = &mut view.plot {
+        plot.title = word(lang, "picture-report-dots");
+        plot.targets.iter_mut().for_each(|dot| dot.class += " static");
+    }
+    view
+}
+
+pub(super) fn toggle(is_expanded: &UseStateHandle<bool>, lang: Lang) -> Html {
+    let state = is_expanded.clone();
+    html! {
+        <button class="btn all-options" aria-expanded={is_expanded.to_string()} onclick={move |_| state.set(!*state)}>
+            { word(lang, "picture-report-options") }
+        </button>
+    }
+}
