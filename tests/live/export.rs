@@ -9,8 +9,8 @@ use slotlab::export;
 use slotlab::paste::{self, lab};
 use slotlab::say::Lang;
 use slotlab::shapes::{Config, Spec};
-use slotlab::sim::World;
-use slotlab::words::{Seed, Time};
+use slotlab::sim::{Action, World};
+use slotlab::words::{Millis, Seed, Time};
 use std::fs;
 use std::net::Ipv4Addr;
 use std::path::PathBuf;
@@ -48,6 +48,37 @@ docker() { case $1 in inspect) echo "of-$4";; compose) [ "$2" = ps ] && echo one
         ],
         "{said}"
     );
+}
+
+#[test]
+fn the_script_uses_the_real_node_id_also_of_a_stopped_server() {
+    if skipped(&[Need::Shell]) {
+        return;
+    }
+    let files = compose::labs::find("three-hosts").expect("a lab").files();
+    let spec = compose::read(&files).spec.expect("it runs");
+    let [node, peer] = ["host-1a", "host-2a"].map(|name| spec.find(name).expect("a server"));
+    let (mut world, mut log) = (World::new(&spec, Seed(1)), Vec::new());
+    world.run_until(spec.start + Millis(10_000), &mut log);
+    let id = world.node_id(peer).expect("an ID").to_string();
+    let command = |name: &str| Action::Command {
+        node,
+        argv: vec!["CLUSTER".into(), name.into(), id.clone()],
+    };
+    for action in [command("REPLICAS"), Action::Kill(peer), command("FORGET")] {
+        world.apply(&action, &mut log).expect("a valid action");
+    }
+    let real = "ab".repeat(20);
+    let script = format!(
+        r#"sleep() {{ :; }}
+docker() {{ case $* in *host-2a*myid) [ -z "$killed" ] && echo {real};; kill*) killed=1;; exec*) echo "$8 $9";; esac; }}
+{}"#,
+        text(&export::folder(&files, &world, &log, Lang::En), "lab.sh")
+    );
+    let output = Command::new("sh").args(["-c", &script]).output().expect("a shell");
+    let output = String::from_utf8_lossy(&output.stdout);
+    let sent: Vec<&str> = output.lines().filter(|line| !line.starts_with('+')).collect();
+    assert_eq!(sent, [format!("REPLICAS {real}"), format!("FORGET {real}")]);
 }
 
 /// Asked of docker-compose (1.29.2 in CI; 5.5.1 was tried), which needs no daemon for it.

@@ -5,6 +5,7 @@
 //! reads it ([`TRANSCRIPT`]), which needs to know who typed what.
 
 mod log;
+mod node_ids;
 mod plain;
 mod steps;
 mod typed;

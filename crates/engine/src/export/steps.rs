@@ -3,6 +3,7 @@
 //! What Docker and redis-cli can do is done by them. The network is cut with iptables in the containers' namespaces,
 //! which needs root. What has no counterpart on a real machine stands there as a comment.
 
+use super::node_ids::NodeIds;
 use super::typed::TypedLines;
 use crate::cli::args::reads_commands;
 use crate::client::ApplicationSpec;
@@ -24,6 +25,7 @@ at() {
   rest=$(( $1 - $(date +%s) + began ))
   [ "$rest" -gt 0 ] && sleep "$rest"
   shift
+  read_ids
   echo "+ $*"
   "$@"
 }
@@ -51,8 +53,6 @@ typed() {
 cli() {
   if command -v redis-cli >/dev/null; then redis-cli "$@"; else docker run --rm -i --network host IMAGE redis-cli "$@"; fi
 }
-
-docker compose up -d
 "#;
 
 const PAUSED_INSTEAD: &str =
@@ -67,13 +67,14 @@ fn image(world: &World) -> &'static str {
 
 /// The script.
 pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
-    let mut text = format!(
+    let header = format!(
         "#!/bin/sh\n# {}\n# Containers are called after the project, whatever the folder is called.\n\
          export COMPOSE_PROJECT_NAME={}\n{}",
         word(lang, "export-script"),
         for_shell(&world.spec().project),
         HELPERS.replace(IMAGE, image(world))
     );
+    let (mut text, mut ids) = (String::new(), NodeIds::default());
     let typed = TypedLines::read(entries);
     let mut terminals: BTreeMap<EntryId, String> = BTreeMap::new();
     for entry in entries {
@@ -111,12 +112,12 @@ pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
         let seconds = entry.at.micros_since(world.spec().start) / 1_000_000;
         for line in told {
             let _infallible = match line {
-                Line::Do(does) => writeln!(text, "at {seconds} {does}"),
+                Line::Do(does) => writeln!(text, "at {seconds} {}", ids.translate(world, does)),
                 Line::Says(says) => writeln!(text, "# {seconds} s: {}", says.replace('\n', " ")),
             };
         }
     }
-    text
+    format!("{header}{}\ndocker compose up -d\n{text}", ids.functions(world))
 }
 
 enum Line {
