@@ -49,7 +49,7 @@ impl ClusterStatus {
             at: seconds(run),
             playing: session.playback.playing && !session.is_held(),
             cluster: match run.world().service().up() {
-                _ if clients.tone == "pill idle" => "none",
+                _ if !cluster_status::has_cluster(run) => "none",
                 0 => "down",
                 served if served < u32::from(Slot::COUNT) => "part",
                 _ => "ok",

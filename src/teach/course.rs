@@ -8,7 +8,25 @@ use super::{Lesson, LessonFlaw};
 use std::ops::Range;
 
 /// Separates a lesson's name from the first and the last part of an excerpt, as in `ask--1-2`.
-pub(crate) const EXCERPT: &str = "--";
+const EXCERPT: &str = "--";
+
+/// A stored reference to a lesson or an excerpt. Links and hand-ins have one text field for it.
+pub(crate) struct LessonRef<'a> {
+    /// The name or the digest of the whole lesson.
+    pub(crate) lesson: &'a str,
+    /// The parts of an excerpt.
+    pub(crate) parts: Option<Range<usize>>,
+}
+
+impl LessonRef<'_> {
+    pub(crate) fn decode(stored: &str) -> LessonRef<'_> {
+        let excerpt = stored.rsplit_once(EXCERPT).and_then(|(lesson, parts)| {
+            let (first, last) = parts.split_once('-')?;
+            Some(LessonRef { lesson, parts: Some(index_of(first)?..last.parse().ok()?) })
+        });
+        excerpt.unwrap_or(LessonRef { lesson: stored, parts: None })
+    }
+}
 
 /// The course in one language.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -150,21 +168,18 @@ impl Lesson {
     }
 
     pub(crate) fn is_excerpt(&self) -> bool {
-        self.digest.contains(EXCERPT)
+        LessonRef::decode(&self.digest).parts.is_some()
     }
 
     /// The name of the whole lesson.
     pub(crate) fn source_id(&self) -> &str {
-        self.id.split_once(EXCERPT).map_or(&self.id, |(id, _)| id)
+        LessonRef::decode(&self.id).lesson
     }
 
     /// The parts that are shown and graded: all, unless this is an excerpt. The digest says which, so that a grader
     /// needs only the lesson's file and the hand-in.
     pub(crate) fn steps(&self) -> Range<usize> {
-        let limited = || {
-            let (first, last) = self.digest.split_once(EXCERPT)?.1.split_once('-')?;
-            Some(index_of(first)?..self.parts.len().min(last.parse().ok()?))
-        };
-        limited().unwrap_or(0..self.parts.len())
+        let count = self.parts.len();
+        LessonRef::decode(&self.digest).parts.map_or(0..count, |it| it.start..it.end.min(count))
     }
 }

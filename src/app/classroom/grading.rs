@@ -11,7 +11,7 @@ use crate::app::lessons::{Begin, Given, PartPhase, see};
 use crate::app::run::Run;
 use crate::script::fingerprint;
 use crate::seam::page::Page;
-use crate::teach::course::EXCERPT;
+use crate::teach::course::LessonRef;
 use crate::teach::hand_in::Trouble;
 use crate::teach::limits::MAX_PART_EVENTS;
 use crate::teach::{
@@ -97,7 +97,7 @@ impl Judged {
 impl Grade {
     /// Whether every part is solved. Steps of the course without an exercise only ask for their predictions.
     pub fn is_solved(&self) -> bool {
-        let has_predicted = self.hand.exercise.contains(EXCERPT)
+        let has_predicted = LessonRef::decode(&self.hand.exercise).parts.is_some()
             && self.guesses.iter().all(|it| it.guess.is_some());
         (!self.tasks.is_empty() || has_predicted) && self.tasks.iter().all(Judged::is_solved)
     }

@@ -10,7 +10,7 @@ use crate::teach::course::{Course, CourseStep, index_of};
 use crate::teach::{Lesson, Part, Piece, Task};
 
 /// What precedes a chapter's number in its key. No lesson's name contains a slash.
-pub(super) const CHAPTER_KEY: &str = "course/";
+const CHAPTER_KEY: &str = "course/";
 
 /// The state of this tab that is not saved.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -23,6 +23,19 @@ pub(crate) struct CourseState {
     pub(crate) has_ended: bool,
     /// The lab and the part that were recorded last, and whether that part was complete.
     recorded: Option<(LabId, usize, bool)>,
+}
+
+/// What an entry of [`Progress`] is about. The stored format has one map for both, with text keys.
+pub(super) enum ProgressKey<'a> {
+    Lesson(&'a str),
+    Chapter(usize),
+}
+
+impl ProgressKey<'_> {
+    pub(super) fn decode(stored: &str) -> ProgressKey<'_> {
+        let chapter = stored.strip_prefix(CHAPTER_KEY).and_then(index_of);
+        chapter.map_or(ProgressKey::Lesson(stored), ProgressKey::Chapter)
+    }
 }
 
 fn key(chapter: usize) -> String {
@@ -50,7 +63,7 @@ impl Progress {
     /// The step at which the course was left; None if it was not begun.
     pub(crate) fn course_position(&self) -> Option<CourseStep> {
         let chapters = self.0.iter().filter_map(|(id, own)| {
-            let chapter = index_of(id.strip_prefix(CHAPTER_KEY)?)?;
+            let ProgressKey::Chapter(chapter) = ProgressKey::decode(id) else { return None };
             Some((own.date, CourseStep { chapter, step: own.part }))
         });
         chapters.max().map(|(_, at)| at)

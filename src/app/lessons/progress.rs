@@ -2,7 +2,7 @@
 
 use super::PartPhase;
 use super::assignment::tasks;
-use super::course_progress::CHAPTER_KEY;
+use super::course_progress::ProgressKey;
 use crate::app::effects::Wish;
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
@@ -88,9 +88,9 @@ impl Progress {
         let mut newer = 0;
         for (id, theirs) in other.0 {
             let mine = self.0.get(&id);
-            let merged = match mine {
-                Some(mine) if id.starts_with(CHAPTER_KEY) => mine.merged_chapter(&theirs),
-                Some(mine) if theirs.date <= mine.date => continue,
+            let merged = match (mine, ProgressKey::decode(&id)) {
+                (Some(mine), ProgressKey::Chapter(_)) => mine.merged_chapter(&theirs),
+                (Some(mine), _) if theirs.date <= mine.date => continue,
                 _ => theirs,
             };
             if mine != Some(&merged) {
@@ -106,13 +106,17 @@ impl Progress {
     }
     /// The lesson in which something was done last: of those that are not over, if there are any.
     pub fn last(&self) -> Option<&str> {
-        let lessons = self.0.iter().filter(|(id, _)| !id.starts_with(CHAPTER_KEY));
+        let lessons = self
+            .0
+            .iter()
+            .filter(|(id, _)| matches!(ProgressKey::decode(id), ProgressKey::Lesson(_)));
         lessons.max_by_key(|(_, done)| (!done.done, done.date)).map(|(id, _)| id.as_str())
     }
     /// The unfinished lesson of the library, if that is what the learner worked on last.
     pub(crate) fn interrupted_lesson(&self) -> Option<(&str, &LessonProgress)> {
         let (id, latest) = self.0.iter().max_by_key(|(_, own)| own.date)?;
-        (!latest.done && !id.starts_with(CHAPTER_KEY)).then_some((id, latest))
+        let ProgressKey::Lesson(id) = ProgressKey::decode(id) else { return None };
+        (!latest.done).then_some((id, latest))
     }
     /// The date for a change: later than all others, even if this tab's clock is behind.
     pub(super) fn next_date(&self, now: u64) -> u64 {

@@ -18,6 +18,8 @@ pub struct LessonScreenView {
     pub moments: Vec<MomentLink>,
     /// Lets time go on in an exercise without a timeline.
     pub time_button: Option<Button>,
+    /// Whether some slots cannot be written, which the caption then says.
+    pub has_outage: bool,
     /// Whether the part offers the prompt.
     pub has_prompt: bool,
     /// Whether it offers the timeline.

@@ -27,16 +27,29 @@ pub struct PillState {
 pub fn of(lang: Lang, run: &Run) -> PillState {
     let name = |ix: ContainerIx| run.name_of(ix);
     let service = run.world().service();
-    let served = |service: &Service| 0 < service.served();
-    // While it is made its slots have owners already, who wait for each other.
-    if run.world().spec().is_fresh()
-        && !service.owners().is_empty()
-        && !run.timeline().services().iter().any(|(_, service)| served(service))
-    {
+    if is_forming(run, &service) {
         let detail = running(lang, run.world(), run.servers());
         return PillState { tone: "pill idle", title: word(lang, "state-forming"), detail };
     }
     describe(lang, run.world(), &service, run.servers(), &name)
+}
+
+/// Whether a new cluster's slots have owners that still wait for each other.
+fn is_forming(run: &Run, service: &Service) -> bool {
+    run.world().spec().is_fresh()
+        && !service.owners().is_empty()
+        && run.timeline().services().iter().all(|(_, service)| service.served() == 0)
+}
+
+/// Whether there is a cluster: it has formed, and a slot has an owner.
+pub(crate) fn has_cluster(run: &Run) -> bool {
+    let service = run.world().service();
+    0 < service.count(|answer| answer != SlotAnswer::Unowned) && !is_forming(run, &service)
+}
+
+/// Whether the cluster has slots that cannot be written.
+pub(crate) fn has_outage(run: &Run) -> bool {
+    has_cluster(run) && run.world().service().up() < u32::from(Slot::COUNT)
 }
 
 fn describe(

@@ -37,7 +37,7 @@ pub(super) fn view(props: &ScreenProps, class: &ClassView, screen: &LessonScreen
         <div class="lesson-picture">
             if has_tools || (is_exercise && hops.is_none()) || parts.diagram.is_none() {
                 <section class={classes!("lesson-caption", has_tools.then_some("has-tools"))} aria-label={word(lang, "lesson-caption")}>
-                    { caption(parts, &class.body) }{ tools(parts, screen, on_msg) }
+                    { caption(parts, &class.body, screen) }{ tools(parts, screen, on_msg) }
                 </section>
             }
             <div class="lesson-stage">
@@ -64,7 +64,7 @@ pub(super) fn view(props: &ScreenProps, class: &ClassView, screen: &LessonScreen
 }
 
 /// What is happening. It is empty while a question is open.
-fn caption(parts: &Parts, task: &TaskView) -> Html {
+fn caption(parts: &Parts, task: &TaskView, screen: &LessonScreenView) -> Html {
     let is_open = matches!(task, TaskView::Ask { .. } | TaskView::Counted { counts: true, .. });
     if is_open || parts.what_if.is_some() {
         return html! { <p /> };
@@ -76,7 +76,7 @@ fn caption(parts: &Parts, task: &TaskView) -> Html {
                 if parts.transport.playing && matches!(task, TaskView::Work { .. }) {
                     { " " }<small>{ word(parts.outline.lang, "lesson-slow-motion") }</small>
                 }
-            } else if parts.diagram.is_none() && matches!(parts.top.tone, "pill down" | "pill warn") {
+            } else if parts.diagram.is_none() && screen.has_outage {
                 <b>{ &parts.top.state }</b>{ " " }<span>{ &parts.top.detail }</span>
             }</p>
             <div class="vh"><Status caption={&parts.caption} /></div>

@@ -5,6 +5,7 @@ use crate::app::Session;
 use crate::app::lessons::view::steps;
 use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::app::narration::current_story::Beside;
+use crate::app::run::view::cluster_status::has_outage;
 use crate::app::view::View;
 use crate::app::view::build::build;
 use crate::say::text;
@@ -82,6 +83,7 @@ impl Draw<'_> {
             shows_follow_up: state.shows_follow_up(),
             moments: strip(&class.body),
             time_button: self.time_button(view).filter(|_| !part.offers(Control::Timeline)),
+            has_outage: self.session.run.as_ref().is_some_and(has_outage),
             has_prompt: part.offers(Control::Prompt),
             has_timeline: part.offers(Control::Timeline),
             has_files: part.offers(Control::Files),
