@@ -10,6 +10,8 @@ pub mod format;
 pub mod help;
 pub mod io;
 pub mod issue;
+#[doc(hidden)]
+pub mod pins;
 pub mod session;
 pub mod state;
 pub mod tape;

@@ -10,6 +10,7 @@
 //! ([`Tape::finish`]), or a procedure is cut into phases, and each ends with [`Tape::forget`].
 
 use crate::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, Then};
+use crate::cli::pins::CreatePins;
 use crate::shapes::profile::{Profile, Section};
 use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;
@@ -44,6 +45,7 @@ pub struct Tape {
     profile: Profile,
     /// `--cluster-use-atomic-slot-migration`, which the options of the first release have no field for.
     pub(crate) migrates_atomically: bool,
+    pub(crate) pins: CreatePins,
 }
 
 /// One entry of a tape.
@@ -73,6 +75,7 @@ impl Tape {
         Tape {
             profile: self.profile,
             migrates_atomically: self.migrates_atomically,
+            pins: self.pins.clone(),
             ..Tape::new(now)
         }
     }

@@ -70,7 +70,12 @@ impl ServerGap {
     }
 }
 
-/// A container's variables without [`VARIABLE`].
+/// Whether a variable holds Slotlab's own data, which programs do not see.
+pub fn is_hidden(name: &str) -> bool {
+    name == VARIABLE || crate::cli::pins::VARIABLES.contains(&name)
+}
+
+/// A container's variables without the hidden ones.
 pub fn visible_variables(container: &Container) -> impl Iterator<Item = (&String, &String)> {
-    container.variables.iter().filter(|(name, _)| *name != VARIABLE)
+    container.variables.iter().filter(|(name, _)| !is_hidden(name))
 }

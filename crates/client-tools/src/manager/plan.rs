@@ -80,7 +80,12 @@ fn optimise(shell: &mut ManagerIo, nodes: &mut [ManagedNode], hosts: &[&str]) {
         return;
     }
     shell.info(">>> Trying to optimize slaves allocation for anti-affinity\n");
-    let score = affinity::optimise(&mut placement, shell.tape.now().unix_s());
+    let score = if let Some(pinned) = shell.tape.pins.masters(&ids, &masters) {
+        placement = Placement::new(hosts, &ids, &pinned);
+        placement.score()
+    } else {
+        affinity::optimise(&mut placement, shell.tape.pins.swap_seed(shell.tape.now()))
+    };
     for (node, master) in nodes.iter_mut().zip(placement.masters()) {
         node.replicates = master;
     }

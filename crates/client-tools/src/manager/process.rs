@@ -2,6 +2,7 @@
 
 use crate::cli::args::parse_with_modes;
 use crate::cli::io::{CliAnswer, CliEnv, CliStep};
+use crate::cli::pins::CreatePins;
 use crate::cli::session::CliSession;
 use crate::manager;
 use crate::manager::ManagerProcess;
@@ -42,6 +43,16 @@ impl Process {
             }
         }
         process
+    }
+
+    /// Passes on what the spec fixes about `--cluster create`. Only `--cluster` commands call `pins`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_pins(mut self, pins: impl FnOnce() -> CreatePins) -> Process {
+        if let Process::Manager(run) = &mut self {
+            run.tape.pins = pins();
+        }
+        self
     }
 
     /// The node that it talks to, if it talks to one.

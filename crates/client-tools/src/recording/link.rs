@@ -5,12 +5,13 @@
 //! is the link's version. In version 2, `"lab": [name, revision]` stands for the spec of a built-in lab.
 //! The JSON has a version of its own, `"version"`, which is 1 when absent. Version 2 has shell scripts or
 //! writers among its actions, version 3 a server that is not Redis 7.0.15, and version 4 a restart at a
-//! new address or an application with a client library.
+//! new address or an application with a client library. Version 5 has pins for `--cluster create`.
 //!
 //! Invariant: reading is total. Whatever the text, the answer is a recording that has passed
 //! [`Recording::check`], or a [`Flaw`]; what it takes is bounded by [`MOST_JSON`] and [`MOST_ACTIONS`].
 //! Absent: the page's own address.
 
+use crate::cli::pins::CreatePins;
 use crate::client::ApplicationSpec;
 use crate::compose::server_choice::has_later_version;
 use crate::recording::check::MOST_ACTIONS;
@@ -38,7 +39,7 @@ pub const MAX_CHAT_LINK: usize = 2_000;
 /// The newest version of run links that this build reads.
 pub const LINK_VERSION: u32 = 2;
 /// The newest version of a recording's JSON that this build reads.
-const JSON_VERSION: u32 = 4;
+const JSON_VERSION: u32 = 5;
 /// How hard zlib tries, of 10: beyond this it takes longer and saves less than one in a hundred.
 const EFFORT: u8 = 7;
 
@@ -47,6 +48,9 @@ impl Recording {
     pub fn to_json(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
         match json.strip_suffix('}') {
+            Some(fields) if CreatePins::of(&self.spec) != CreatePins::default() => {
+                format!(r#"{fields},"version":5}}"#)
+            }
             Some(fields) if self.actions.iter().any(|(_, action)| needs_version_4(action)) => {
                 format!(r#"{fields},"version":4}}"#)
             }

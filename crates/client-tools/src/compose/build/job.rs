@@ -18,14 +18,14 @@ const BUS_OFFSET: u16 = 10_000;
 const FEWEST_MASTERS: usize = 3;
 
 /// More nodes of one command are not looked up: there are never so many containers.
-const MOST_NODES: usize = 2000;
+pub(super) const MOST_NODES: usize = 2000;
 
 /// A `redis-cli --cluster create`.
-struct Create<'a> {
-    ix: usize,
+pub(super) struct Create<'a> {
+    pub(super) ix: usize,
     it: &'a Planned<'a>,
-    nodes: Vec<(&'a str, u16)>,
-    replicas: usize,
+    pub(super) nodes: Vec<(&'a str, u16)>,
+    pub(super) replicas: usize,
     confirmed: bool,
     sleep: Millis,
     /// Whether its script looked before whether the nodes answer.
@@ -97,7 +97,7 @@ fn joined_addresses(argv: &[String]) -> Vec<String> {
 }
 
 impl<'a> Create<'a> {
-    fn all(ix: usize, it: &'a Planned<'a>) -> Vec<Create<'a>> {
+    pub(super) fn all(ix: usize, it: &'a Planned<'a>) -> Vec<Create<'a>> {
         match &it.launch {
             Launch::Cli { argv, stdin, sleep } => {
                 let stdin = stdin.as_deref();
@@ -247,7 +247,7 @@ impl Planned<'_> {
 }
 
 /// `host:port[@bus]`.
-fn address(word: &str) -> Option<(&str, u16)> {
+pub(super) fn address(word: &str) -> Option<(&str, u16)> {
     let word = word.rsplit_once('@').map_or(word, |(address, _)| address);
     let (host, port) = word.rsplit_once(':')?;
     Some((host, port.parse().ok()?))

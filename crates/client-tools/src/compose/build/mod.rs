@@ -4,6 +4,7 @@
 //! they start. What cannot be built is left out and remarked on; the rest still boots.
 
 mod checks;
+mod create_output;
 mod gaps;
 mod images;
 mod job;
@@ -108,6 +109,7 @@ pub(super) fn build(
     );
     let ways = Ways { planned: &planned, spaces: &spaces, networks: &networks.list, host: &host };
     job::check(project, &ways, remarks);
+    let pinned = create_output::read(project, files, &ways, remarks);
     checks::check(&planned, &spaces, remarks);
     waits_for_health(&services, remarks);
     if running.is_none() && planned.iter().all(|it| it.server().is_none_or(limits::is_tls_only)) {
@@ -134,7 +136,7 @@ pub(super) fn build(
         disk_sync: Wait::none(),
         wake_up: Wait::none(),
     };
-    Some((spec, configs))
+    Some((create_output::apply(spec, &pinned), configs))
 }
 
 /// What the containers of a service start with.

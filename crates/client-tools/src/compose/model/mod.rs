@@ -23,6 +23,8 @@ pub(super) struct Project {
     pub(super) configs: Vec<ConfigDef>,
     /// The named volumes of type `tmpfs`.
     pub(super) tmpfs_volumes: Vec<String>,
+    /// The path in [`CREATE_OUTPUT`].
+    pub(super) create_output: Option<PlacedText>,
     /// Where `services:` stands.
     pub(super) at: FilePlace,
 }
@@ -50,6 +52,9 @@ pub(super) struct ConfigDef {
     /// `content:`.
     pub(super) content: Option<PlacedText>,
 }
+
+/// The top-level key that names a file with the output of `--cluster create`.
+pub(super) const CREATE_OUTPUT: &str = "x-slotlab-create-output";
 
 /// Top-level keys of the compose specification.
 const TOP_LEVEL: [&str; 9] = [
@@ -99,6 +104,7 @@ pub(super) fn read(root: &YamlValue, env: &Env, remarks: &mut Remarks) -> Option
         networks,
         configs,
         tmpfs_volumes,
+        create_output: field(root, CREATE_OUTPUT, remarks),
         at: at.unwrap_or_else(|| root.at.clone()),
     })
 }

@@ -1,7 +1,7 @@
 //! Makes the paths in a compose file relative to the project's folder.
 
 use super::Loader;
-use crate::compose::model::{DEFAULT_CONTEXT, mounts};
+use crate::compose::model::{CREATE_OUTPUT, DEFAULT_CONTEXT, mounts};
 use crate::compose::remark::{Code, FilePlace};
 use crate::compose::yaml::{YamlEntry, YamlKind, YamlValue};
 
@@ -31,6 +31,7 @@ fn text_at(path: &[&str]) -> Text {
         | ["services", _, "build"]
         | ["services", _, "build", "context"]
         | ["configs" | "secrets", _, "file"]
+        | [CREATE_OUTPUT]
         | ["include", "*"]
         | ["include", "*", "path" | "project_directory" | "env_file"]
         | ["include", "*", "path" | "env_file", "*"] => Text::Path,

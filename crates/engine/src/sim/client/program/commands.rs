@@ -4,11 +4,12 @@
 //! script that starts one goes on, or stays for ever if it would wait for it.
 
 use crate::cli::io::{CliAnswer, CliEnv, CliStep, LinkId, Output, OutputStream, Request, Then};
+use crate::cli::pins::CreatePins;
 use crate::manager::Process;
-use crate::shapes::Profile;
 use crate::shapes::action::Place;
 use crate::shapes::spec::{ContainerIx, Program as Runs};
 use crate::shapes::start::Start;
+use crate::shapes::{Profile, Spec};
 use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult as Said};
 use crate::sim::World;
 use crate::sim::entry::Log;
@@ -37,6 +38,7 @@ pub(super) struct Commands {
     asked: Option<Syscall>,
     /// The version of its `redis-cli`.
     profile: Profile,
+    pins: CreatePins,
 }
 
 /// A `redis-cli` inside of a script.
@@ -50,8 +52,9 @@ struct Cli {
 }
 
 impl Commands {
-    pub(super) fn new(start: Start, profile: Profile) -> Commands {
-        Commands { run: ScriptRun::new(start), cli: None, asked: None, profile }
+    pub(super) fn new(start: Start, spec: &Spec, at: Place) -> Commands {
+        let (profile, pins) = (spec.tool_profile(at), CreatePins::of(spec));
+        Commands { run: ScriptRun::new(start), cli: None, asked: None, profile, pins }
     }
     /// The `redis-cli` that it runs now.
     pub(super) fn cli(&self) -> Option<&Process> {
@@ -105,7 +108,8 @@ impl Commands {
                         self.profile,
                         &with_password(argv, password.as_deref()),
                         CliEnv::default(),
-                    );
+                    )
+                    .with_pins(|| self.pins.clone());
                     let (input, kept) = (input.clone().into(), Default::default());
                     let cli = self.cli.insert(Cli { process, input, shown: *shown, kept });
                     let step = cli.process.start(now);
@@ -184,7 +188,8 @@ impl World {
     ) -> ClientId {
         let run = super::ProgramKind::Shell(Box::new(Commands::new(
             start,
-            self.spec.tool_profile(Place::Container(ix)),
+            &self.spec,
+            Place::Container(ix),
         )));
         let command = super::Command { run, stdin: Some(""), owner: Some(ix) };
         self.start_program(Place::Container(ix), command, None, log)
@@ -219,7 +224,7 @@ impl World {
         let addresses = namespace.iter().flat_map(|space| &space.addresses);
         start.addresses = addresses.map(|(_, ip)| ip.to_string()).collect();
         start.hostname = own.name;
-        start.variables.remove(crate::compose::gaps::VARIABLE);
+        start.variables.retain(|name, _| !crate::compose::gaps::is_hidden(name));
         (start.argv, start.input) = (argv.to_vec(), stdin.unwrap_or_default().to_owned());
         if let Some(conf) = self.node(ix).and_then(|node| node.disk().nodes_conf) {
             start.files.insert(format!("{}/nodes.conf", start.folder), conf.to_string());

@@ -3,6 +3,7 @@
 use super::commands::{Commands, with_password};
 use super::{Command, ProgramKind};
 use crate::cli::io::CliEnv;
+use crate::cli::pins::CreatePins;
 use crate::manager::Process;
 use crate::shapes::action::Place;
 use crate::shapes::spec::ContainerIx;
@@ -14,6 +15,11 @@ use crate::sim::terminal::Spawn;
 use crate::sim::workload::{Load, Workload};
 
 impl World {
+    fn redis_cli(&self, at: Place, argv: &[String], env: CliEnv) -> ProgramKind {
+        let process = Process::of_version(self.spec.tool_profile(at), argv, env);
+        ProgramKind::RedisCli(Box::new(process.with_pins(|| CreatePins::of(&self.spec))))
+    }
+
     /// Opens a terminal, whose TERM is `xterm` or begins with it: a desktop's is, and so is that of
     /// `docker exec -t`.
     pub(in crate::sim) fn open_terminal(
@@ -25,11 +31,7 @@ impl World {
     ) -> ClientId {
         let env =
             CliEnv { term_xterm: true, stdin_tty: true, stdout_tty: true, ..CliEnv::default() };
-        let run = ProgramKind::RedisCli(Box::new(Process::of_version(
-            self.spec.tool_profile(at),
-            &self.words_in(at, argv),
-            env,
-        )));
+        let run = self.redis_cli(at, &self.words_in(at, argv), env);
         let command = Command { run, stdin: None, owner: None };
         self.start_program(at, command, because, log)
     }
@@ -50,14 +52,11 @@ impl World {
             ([shell, flag, _, ..], Place::Container(ix)) if shell == "sh" && flag == "-c" => {
                 ProgramKind::Shell(Box::new(Commands::new(
                     self.start_of(ix, argv, stdin),
-                    self.spec.tool_profile(at),
+                    &self.spec,
+                    at,
                 )))
             }
-            _ => ProgramKind::RedisCli(Box::new(Process::of_version(
-                self.spec.tool_profile(at),
-                &self.words_in(at, argv),
-                CliEnv::default(),
-            ))),
+            _ => self.redis_cli(at, &self.words_in(at, argv), CliEnv::default()),
         };
         self.start_program(at, Command { run, stdin, owner }, because, log)
     }
@@ -93,11 +92,7 @@ impl World {
             stdin_tty: spawn.input.is_none(),
             stdout_tty: spawn.tty,
         };
-        let run = ProgramKind::RedisCli(Box::new(Process::of_version(
-            self.spec.tool_profile(spawn.at),
-            &argv,
-            env,
-        )));
+        let run = self.redis_cli(spawn.at, &argv, env);
         self.start_program(
             spawn.at,
             Command { run, stdin: spawn.input.as_deref(), owner: None },
@@ -110,7 +105,8 @@ impl World {
     pub(in crate::sim) fn start_probe(&mut self, at: Place, argv: Vec<String>, log: &mut dyn Log) {
         let run = ProgramKind::Shell(Box::new(Commands::new(
             Start { argv, ..Start::default() },
-            self.spec.tool_profile(at),
+            &self.spec,
+            at,
         )));
         self.start_program(at, Command { run, stdin: Some(""), owner: None }, None, log);
     }

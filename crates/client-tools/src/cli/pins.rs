@@ -1,0 +1,88 @@
+//! What makes the random replica placement of `--cluster create` reproducible.
+//!
+//! `redis-cli` seeds its swaps with the time. A spec can name their outcome, or the offset of the clock that seeds
+//! them. Both are variables of the first server's container, so every copy of a spec has them. Programs do not see them.
+
+use crate::shapes::Spec;
+use crate::words::order::Gather;
+use crate::words::{NodeId, Time, from_json};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+const PAIRS: &str = "SLOTLAB_CREATE_PAIRS";
+const CLOCK_OFFSET: &str = "SLOTLAB_CREATE_OFFSET_US";
+pub(crate) const VARIABLES: [&str; 2] = [PAIRS, CLOCK_OFFSET];
+
+/// What a spec fixes about `--cluster create`.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct CreatePins {
+    /// Each replica with its master.
+    pairs: Option<Arc<[(NodeId, NodeId)]>>,
+    clock_offset_us: i64,
+}
+
+impl CreatePins {
+    /// The pins of a spec.
+    pub fn of(spec: &Spec) -> CreatePins {
+        let variable = |name| spec.containers.iter().find_map(|it| it.variables.get(name));
+        CreatePins {
+            pairs: variable(PAIRS).and_then(|json| read_pairs(json)),
+            clock_offset_us: variable(CLOCK_OFFSET).and_then(|it| it.parse().ok()).unwrap_or(0),
+        }
+    }
+
+    /// The seed of the swaps of a create that makes its plan at `now`.
+    pub fn swap_seed(&self, now: Time) -> u64 {
+        Time(now.0.saturating_add_signed(self.clock_offset_us)).unix_s()
+    }
+
+    /// The pinned master of each node, if swaps can lead there from `draft`.
+    pub(crate) fn masters(
+        &self,
+        ids: &[NodeId],
+        draft: &[Option<NodeId>],
+    ) -> Option<Vec<Option<NodeId>>> {
+        let pairs: BTreeMap<NodeId, NodeId> = self.pairs.as_ref()?.iter().copied().gather();
+        let pinned: Vec<_> = ids.iter().map(|id| pairs.get(id).copied()).collect();
+        is_reachable_by_swaps(draft, &pinned).then_some(pinned)
+    }
+}
+
+#[inline(never)]
+fn read_pairs(json: &str) -> Option<Arc<[(NodeId, NodeId)]>> {
+    from_json::<Vec<(NodeId, NodeId)>>(json).ok().map(Arc::from)
+}
+
+/// Swaps change neither a node's role nor a master's number of replicas.
+pub(crate) fn is_reachable_by_swaps(draft: &[Option<NodeId>], result: &[Option<NodeId>]) -> bool {
+    let count = |all: &[Option<NodeId>], master: &Option<NodeId>| {
+        all.iter().filter(|it| *it == master).count()
+    };
+    draft.iter().map(Option::is_some).eq(result.iter().map(Option::is_some))
+        && draft.iter().all(|master| count(draft, master) == count(result, master))
+}
+
+/// Makes create give each of these replicas its master.
+pub(crate) fn pin_pairs(spec: &mut Spec, pairs: &[(NodeId, NodeId)]) {
+    set(spec, PAIRS, serde_json::to_string(pairs).unwrap_or_default());
+}
+
+/// Leaves the pairs to create's swaps again.
+pub fn unpin_pairs(spec: &mut Spec) {
+    for container in &mut spec.containers {
+        container.variables.remove(PAIRS);
+    }
+}
+
+/// Starts the spec at another time, without changing the pairs that create picks.
+pub fn move_start(spec: &mut Spec, start: Time) {
+    let shift = spec.start.0.wrapping_sub(start.0) as i64;
+    let offset = CreatePins::of(spec).clock_offset_us.saturating_add(shift);
+    set(spec, CLOCK_OFFSET, offset.to_string());
+    spec.start = start;
+}
+
+fn set(spec: &mut Spec, name: &str, value: String) {
+    let Some((first, _)) = spec.servers().next() else { return };
+    spec.containers[usize::from(first.0)].variables.insert(name.into(), value);
+}

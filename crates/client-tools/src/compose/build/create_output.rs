@@ -1,0 +1,202 @@
+//! `x-slotlab-create-output`: gives a project the node ids and pairs that a real `--cluster create` printed.
+//!
+//! Output that does not fit the project is an error, and pins nothing.
+
+use super::Planned;
+use super::job::{Create, MOST_NODES, address};
+use super::reach::Ways;
+use crate::cli::pins::{is_reachable_by_swaps, pin_pairs};
+use crate::compose::env::shorten;
+use crate::compose::model::fields::PlacedText;
+use crate::compose::model::{CREATE_OUTPUT, Project};
+use crate::compose::remark::{Code, Remarks};
+use crate::manager::affinity::Placement;
+use crate::manager::allocate::{group_by_host, interleave};
+use crate::manager::assign::assign;
+use crate::shapes::Spec;
+use crate::shapes::files::{Files, clean};
+use crate::shapes::spec::Program;
+use crate::words::NodeId;
+
+/// An `M:` or `S:` entry of the output.
+struct Entry<'a> {
+    id: NodeId,
+    address: (&'a str, u16),
+    is_replica: bool,
+    master: Option<NodeId>,
+}
+
+/// An entry, with the index of its container.
+pub(super) struct PinnedNode {
+    container: usize,
+    id: NodeId,
+    master: Option<NodeId>,
+}
+
+/// Why the output cannot be used.
+enum Mismatch {
+    Incomplete,
+    Nodes,
+    Pairs,
+}
+
+/// The nodes of the output that the project names, if it names any.
+pub(super) fn read(
+    project: &Project,
+    files: &Files,
+    ways: &Ways,
+    remarks: &mut Remarks,
+) -> Vec<PinnedNode> {
+    let path = project.create_output.as_ref();
+    path.map_or_else(Vec::new, |path| read_file(path, files, ways, remarks))
+}
+
+pub(super) fn apply(mut spec: Spec, nodes: &[PinnedNode]) -> Spec {
+    for node in nodes {
+        if let Program::Server(server) = &mut spec.containers[node.container].program {
+            server.node_id = Some(node.id);
+        }
+    }
+    let pairs: Vec<_> = nodes.iter().filter_map(|node| Some((node.id, node.master?))).collect();
+    if !pairs.is_empty() {
+        pin_pairs(&mut spec, &pairs);
+    }
+    spec
+}
+
+#[inline(never)]
+fn read_file(
+    path: &PlacedText,
+    files: &Files,
+    ways: &Ways,
+    remarks: &mut Remarks,
+) -> Vec<PinnedNode> {
+    let key = ("key", CREATE_OUTPUT.to_owned());
+    let file = clean(&path.value).unwrap_or_else(|| shorten(&path.value));
+    let found = match files.get(&file) {
+        Some(text) => entries(text).ok_or(Mismatch::Incomplete).and_then(|it| locate(&it, ways)),
+        // The output itself was pasted in place of its path.
+        None if path.value.contains('\n') => Err(Mismatch::Incomplete),
+        None => {
+            remarks.add(&path.at, Code::SourceMissing, [key, ("file", file)]);
+            return Vec::new();
+        }
+    };
+    found.unwrap_or_else(|mismatch| {
+        let wanted = match mismatch {
+            Mismatch::Incomplete => "create-output",
+            Mismatch::Nodes => "create-nodes",
+            Mismatch::Pairs => "create-pairs",
+        };
+        remarks.add(&path.at, Code::WrongType, [key, ("wanted", wanted.into())]);
+        Vec::new()
+    })
+}
+
+/// The first list of nodes, which is the plan and has the order of the arguments. Prefixes of lines are ignored.
+fn entries(text: &str) -> Option<Vec<Entry<'_>>> {
+    let mut entries: Vec<Entry> = Vec::new();
+    let mut words = text.split_whitespace();
+    while let Some(word) = words.next() {
+        // The previous line's colour ends on this one.
+        let word = word.rsplit_once("[0m").map_or(word, |(_, rest)| rest);
+        let word = word.trim_start_matches(|letter: char| !letter.is_ascii_graphic());
+        if word == "replicates" {
+            entries.last_mut()?.master = Some(words.next()?.parse().ok()?);
+        } else if matches!(word, "M:" | "S:" | "R:") {
+            let (id, address) = (words.next()?.parse().ok()?, address(words.next()?)?);
+            if MOST_NODES <= entries.len() || entries.iter().any(|it| it.id == id) {
+                break;
+            }
+            entries.push(Entry { id, address, is_replica: word != "M:", master: None });
+        }
+    }
+    let is_complete = |entry: &Entry| match entry.master {
+        Some(master) => entries.iter().any(|it| it.id == master && it.master.is_none()),
+        None => !entry.is_replica,
+    };
+    (!entries.is_empty() && entries.iter().all(is_complete)).then_some(entries)
+}
+
+/// Finds each entry's server: among the arguments of the project's own create, or else by its address.
+fn locate(entries: &[Entry], ways: &Ways) -> Result<Vec<PinnedNode>, Mismatch> {
+    let planned = ways.planned.iter().enumerate();
+    let Some(job) = planned.flat_map(|(ix, it)| Create::all(ix, it)).next() else {
+        let all = || entries.iter().map(|entry| (entry, entry.address));
+        let from_one = (0..ways.planned.len()).find_map(|from| resolve(all(), ways, from));
+        return from_one.or_else(|| by_port(entries, ways)).ok_or(Mismatch::Nodes);
+    };
+    let ordered = in_argument_order(entries, &job.nodes).ok_or(Mismatch::Nodes)?;
+    let named = ordered.into_iter().zip(job.nodes.iter().copied());
+    let nodes = resolve(named, ways, job.ix).ok_or(Mismatch::Nodes)?;
+    if can_produce(&job, &nodes) { Ok(nodes) } else { Err(Mismatch::Pairs) }
+}
+
+/// Docker may have assigned other IP addresses on the author's machine; then the order and the ports decide.
+fn in_argument_order<'a>(
+    entries: &'a [Entry<'a>],
+    arguments: &[(&str, u16)],
+) -> Option<Vec<&'a Entry<'a>>> {
+    let is_in_order = entries.iter().map(|it| it.address.1).eq(arguments.iter().map(|it| it.1));
+    if is_in_order {
+        return Some(entries.iter().collect());
+    }
+    let found = arguments.iter().map(|wanted| entries.iter().find(|it| it.address == *wanted));
+    found.collect::<Option<Vec<_>>>().filter(|all| all.len() == entries.len())
+}
+
+fn client_port(planned: &Planned) -> Option<u16> {
+    planned.server().map(|server| server.config.port)
+}
+
+/// The servers at these addresses, as the container `from` reaches them.
+fn resolve<'a>(
+    named: impl Iterator<Item = (&'a Entry<'a>, (&'a str, u16))>,
+    ways: &Ways,
+    from: usize,
+) -> Option<Vec<PinnedNode>> {
+    distinct(named.map(|(entry, (host, port))| {
+        Some((entry, *ways.servers(ways.end(from, host, port)?, client_port).first()?))
+    }))
+}
+
+/// For a create that ran on the host, whose addresses lead nowhere from a container.
+fn by_port(entries: &[Entry], ways: &Ways) -> Option<Vec<PinnedNode>> {
+    distinct(entries.iter().map(|entry| {
+        let listens = |it: &Planned| client_port(it) == Some(entry.address.1);
+        Some((entry, ways.planned.iter().position(listens)?))
+    }))
+}
+
+/// The nodes, if every entry has a container of its own.
+fn distinct<'a>(
+    found: impl Iterator<Item = Option<(&'a Entry<'a>, usize)>>,
+) -> Option<Vec<PinnedNode>> {
+    let mut nodes: Vec<PinnedNode> = Vec::new();
+    for found in found {
+        let (entry, container) = found?;
+        if nodes.iter().any(|it| it.container == container) {
+            return None;
+        }
+        nodes.push(PinnedNode { container, id: entry.id, master: entry.master });
+    }
+    Some(nodes)
+}
+
+/// Whether this create can end with these pairs. It swaps nothing if its draft is perfect.
+fn can_produce(job: &Create, nodes: &[PinnedNode]) -> bool {
+    let hosts: Vec<&str> = job.nodes.iter().map(|(host, _)| *host).collect();
+    let order = interleave(&group_by_host(&hosts));
+    let (masters, rest) = order.split_at(hosts.len() / job.replicas.saturating_add(1));
+    if masters.is_empty() {
+        return false;
+    }
+    let assigned = assign(&hosts, masters, rest, job.replicas);
+    let mut draft = vec![None; nodes.len()];
+    for &(replica, master) in assigned.pairs.iter().chain(assigned.extra.iter().flatten()) {
+        draft[replica] = Some(nodes[master].id);
+    }
+    let (ids, pinned): (Vec<_>, Vec<_>) = nodes.iter().map(|it| (it.id, it.master)).unzip();
+    let swaps = Placement::new(&hosts, &ids, &draft).score() != 0;
+    pinned == draft || swaps && is_reachable_by_swaps(&draft, &pinned)
+}
