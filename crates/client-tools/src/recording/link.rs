@@ -3,6 +3,7 @@
 //! `#run=1.` and then the JSON, packed by zlib, in the letters of base64url. What stands behind the `#`
 //! is never sent to a server, and zlib's checksum finds a link that lost or changed a letter. The number
 //! is the link's version. In version 2, `"lab": [name, revision]` stands for the spec of a built-in lab.
+//! In version 3, `"switched"` stands for the spec and the files of one on another server version.
 //! The JSON has a version of its own, `"version"`, which is 1 when absent. Version 2 has shell scripts or
 //! writers among its actions, version 3 a server that is not Redis 7.0.15, and version 4 a restart at a
 //! new address or an application with a client library. Version 5 has pins for `--cluster create`.
@@ -15,6 +16,7 @@ use crate::cli::pins::CreatePins;
 use crate::client::ApplicationSpec;
 use crate::compose::server_choice::has_later_version;
 use crate::recording::check::MOST_ACTIONS;
+use crate::recording::revisions::SwitchedLab;
 use crate::recording::{Recording, Setting, revisions};
 use crate::shapes::Spec;
 use crate::shapes::action::Action;
@@ -37,7 +39,7 @@ pub const LONGEST_LINK: usize = 32_000;
 /// Some chats refuse longer messages: Discord's limit, in characters.
 pub const MAX_CHAT_LINK: usize = 2_000;
 /// The newest version of run links that this build reads.
-pub const LINK_VERSION: u32 = 2;
+pub const LINK_VERSION: u32 = 3;
 /// The newest version of a recording's JSON that this build reads.
 const JSON_VERSION: u32 = 5;
 /// How hard zlib tries, of 10: beyond this it takes longer and saves less than one in a hundred.
@@ -67,14 +69,27 @@ impl Recording {
     pub fn to_link(&self) -> String {
         format!("{MARK}{}", pack(&self.to_json()))
     }
-    /// The link to pass on: version 2 if the spec is that of a built-in lab, else [`Recording::to_link`].
+    /// The link to pass on: version 2 or 3 for a built-in lab, else [`Recording::to_link`].
     pub fn to_short_link(&self) -> String {
-        let short = revisions::identify(&self.spec).and_then(|(name, revision)| {
-            let start = format!(r#"{{"spec":{}"#, serde_json::to_string(&self.spec).ok()?);
-            let json = self.to_json();
-            Some(format!(r#"{{"lab":["{name}",{revision}]{}"#, json.strip_prefix(&start)?))
-        });
-        short.map_or_else(|| self.to_link(), |json| format!("{MARK}{}", pack_version(2, &json)))
+        let built_in = || {
+            let (name, revision) = revisions::identify(&self.spec)?;
+            self.link_without_spec(2, &format!(r#""lab":["{name}",{revision}]"#))
+        };
+        self.switched_link().or_else(built_in).unwrap_or_else(|| self.to_link())
+    }
+    fn switched_link(&self) -> Option<String> {
+        let setting = self.setting.as_ref().filter(|it| !it.files.is_empty())?;
+        let lab =
+            serde_json::to_string(&SwitchedLab::identify(&self.spec, &setting.files)?).ok()?;
+        let mut short = self.clone();
+        short.setting.as_mut()?.files = crate::compose::Files::new();
+        short.link_without_spec(3, &format!(r#""switched":{lab}"#))
+    }
+    /// A link in which the JSON field `replacement` takes the place of the spec.
+    fn link_without_spec(&self, version: u32, replacement: &str) -> Option<String> {
+        let start = format!(r#"{{"spec":{}"#, serde_json::to_string(&self.spec).ok()?);
+        let json = format!("{{{replacement}{}", self.to_json().strip_prefix(&start)?);
+        Some(format!("{MARK}{}", pack_version(version, &json)))
     }
 
     /// Reads a link (the address, or its end from `#run=` on) or a file, and checks what it says.
@@ -158,6 +173,7 @@ struct Counted {
     version: Option<u32>,
     spec: Option<Spec>,
     lab: Option<(String, u32)>,
+    switched: Option<SwitchedLab>,
     seed: Seed,
     #[serde(deserialize_with = "few")]
     actions: Vec<(u64, Action)>,
@@ -172,13 +188,18 @@ struct Counted {
 
 fn from_json(json: &[u8]) -> Result<Recording, Flaw> {
     let read: Counted = serde_json::from_slice(json).map_err(|why| unreadable(json, &why))?;
-    let Counted { version, spec, lab, seed, actions, at, fingerprint, zero, setting } = read;
+    let Counted { version, spec, lab, switched, seed, actions, at, fingerprint, zero, mut setting } =
+        read;
     check_version(version)?;
-    let spec = match (spec, lab) {
-        (Some(spec), _) => spec,
-        (None, Some((name, revision))) => revisions::spec(&name, revision)?,
-        (None, None) => return Err(Flaw::NotARecording("missing field `spec`".into())),
+    let spec = match (spec, lab, &switched) {
+        (Some(spec), ..) => spec,
+        (None, Some((name, revision)), _) => revisions::spec(&name, revision)?,
+        (None, None, Some(switched)) => switched.spec()?,
+        (None, None, None) => return Err(Flaw::NotARecording("missing field `spec`".into())),
     };
+    if let Some(files) = switched.and_then(|it| it.files(&spec)) {
+        setting.get_or_insert_default().files = files;
+    }
     Ok(Recording { spec, seed, actions, at, fingerprint, zero, setting })
 }
 

@@ -3,6 +3,10 @@
 //! Invariant: a revision is never edited or removed, because links to it exist. A change to a lab, or to what the
 //! compose reader makes of it, adds a revision. `tests/page/short_links.rs` checks both.
 
+mod switched;
+
+pub(super) use switched::SwitchedLab;
+
 use crate::shapes::Spec;
 use crate::shapes::flaw::Flaw;
 use crate::words::from_json;
@@ -36,8 +40,12 @@ pub(super) fn identify(spec: &Spec) -> Option<(&'static str, u32)> {
 /// The spec of a revision. One that is not here was added by a newer release.
 #[inline(never)] // Keeps the table out of the page's first download.
 pub(super) fn spec(name: &str, number: u32) -> Result<Spec, Flaw> {
+    from_json(json(name, number)?).map_err(|why| Flaw::NotARecording(why.to_string()))
+}
+
+fn json(name: &str, number: u32) -> Result<&'static str, Flaw> {
     match REVISIONS.iter().find(|known| (known.0, known.1) == (name, number)) {
-        Some((_, _, json)) => from_json(json).map_err(|why| Flaw::NotARecording(why.to_string())),
+        Some((_, _, json)) => Ok(json),
         None => Err(Flaw::OtherForm { form: format!("{name:.MAX_NAME$}@{number}") }),
     }
 }

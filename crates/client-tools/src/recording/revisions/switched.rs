@@ -1,0 +1,95 @@
+//! A built-in lab that was switched to another server version, as a link names it.
+//!
+//! The spec is a patch of a frozen revision, so the run replays whatever later builds make of the files.
+
+use super::REVISIONS;
+use crate::compose::{Files, labs, server_choice};
+use crate::say::Lang;
+use crate::shapes::flaw::Flaw;
+use crate::shapes::{Profile, Spec};
+use crate::words::from_json;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+
+/// The field names are part of the link format.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct SwitchedLab {
+    lab: (String, u32),
+    /// The language of the comments in the files.
+    lang: String,
+    patch: Value,
+}
+
+impl SwitchedLab {
+    /// None unless these are the files of a built-in lab, switched to the version that `spec` runs.
+    #[inline(never)]
+    pub(crate) fn identify(spec: &Spec, files: &Files) -> Option<SwitchedLab> {
+        let profile = *spec.profiles().first()?;
+        REVISIONS.iter().rev().find_map(|&(name, revision, json)| {
+            // Switching reads the whole project, so other labs are ruled out first.
+            from_json::<Spec>(json).ok().filter(|it| it.namespaces == spec.namespaces)?;
+            let is_same =
+                |lang: &Lang| switched_files(name, *lang, profile).as_ref() == Some(files);
+            let lang = Lang::ALL.into_iter().find(is_same)?.tag().into();
+            let target = from_json(&serde_json::to_string(spec).ok()?).ok()?;
+            let patch = diff(&from_json(json).ok()?, &target);
+            let found = SwitchedLab { lab: (name.into(), revision), lang, patch };
+            // A patch cannot remove a field.
+            (found.spec().as_ref() == Ok(spec)).then_some(found)
+        })
+    }
+
+    #[inline(never)]
+    pub(crate) fn spec(&self) -> Result<Spec, Flaw> {
+        let invalid = |why: serde_json::Error| Flaw::NotARecording(why.to_string());
+        let mut spec: Value = from_json(super::json(&self.lab.0, self.lab.1)?).map_err(invalid)?;
+        apply(&mut spec, &self.patch);
+        from_json(&spec.to_string()).map_err(invalid)
+    }
+
+    #[inline(never)]
+    pub(crate) fn files(&self, spec: &Spec) -> Option<Files> {
+        switched_files(&self.lab.0, Lang::of_tag(&self.lang), *spec.profiles().first()?)
+    }
+}
+
+fn switched_files(lab: &str, lang: Lang, profile: Profile) -> Option<Files> {
+    Some(server_choice::switch(&labs::find(lab)?.files_in(lang), profile))
+}
+
+/// Like a JSON merge patch, but `null` is a value, and an object changes an array's elements by index.
+fn diff(base: &Value, target: &Value) -> Value {
+    let mut patch = Map::new();
+    match (base, target) {
+        (Value::Object(old), Value::Object(new)) => {
+            for (key, value) in new.iter().filter(|(key, value)| old.get(*key) != Some(*value)) {
+                patch.insert(key.clone(), diff(&base[key], value));
+            }
+        }
+        (Value::Array(old), Value::Array(new)) if old.len() == new.len() => {
+            for index in (0..new.len()).filter(|index| old[*index] != new[*index]) {
+                patch.insert(index.to_string(), diff(&old[index], &new[index]));
+            }
+        }
+        _ => return target.clone(),
+    }
+    Value::Object(patch)
+}
+
+fn apply(base: &mut Value, patch: &Value) {
+    match (base, patch) {
+        (Value::Object(fields), Value::Object(changes)) => {
+            for (key, change) in changes {
+                apply(fields.entry(key.clone()).or_insert(Value::Null), change);
+            }
+        }
+        (Value::Array(items), Value::Object(changes)) => {
+            for (key, change) in changes {
+                if let Some(item) = key.parse().ok().and_then(|index: usize| items.get_mut(index)) {
+                    apply(item, change);
+                }
+            }
+        }
+        (base, _) => base.clone_from(patch),
+    }
+}
