@@ -150,7 +150,7 @@ fn a_damaged_link_is_told_whatever_letter_is_lost() {
 
 #[test]
 fn a_link_of_another_form_is_told() {
-    check("#run=3.abc", &Flaw::OtherForm { form: "3".into() });
+    check("#run=4.abc", &Flaw::OtherForm { form: "4".into() });
 }
 
 #[test]

@@ -8,11 +8,11 @@ use slotlab::seam::storage::checksum;
 use slotlab::session::class::author::{DraftCheck, Draw};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
-use slotlab::shapes::Spec;
+use slotlab::shapes::{Profile, Spec};
 use slotlab::sim::Action;
 use slotlab::teach::{Handout, Homework, exercise};
 use slotlab::timeline::link::{MARK, pack_version};
-use slotlab::timeline::{Flaw, Recording};
+use slotlab::timeline::{Flaw, Recording, Setting};
 use slotlab::view::{self, qr};
 use slotlab::words::Seed;
 use std::fs;
@@ -133,5 +133,33 @@ fn a_small_own_exercise_has_a_short_link_and_a_qr_code() {
         assert!(link.len() - PAGE.len() < MAX_LENGTH && qr::of(link).is_some(), "{}", link.len());
         let Some(Handout::File(text)) = read else { panic!("it carries the file") };
         assert_eq!(exercise(&text).expect("it is right").digest, digest);
+    }
+}
+
+#[test]
+fn a_built_in_lab_on_any_server_version_has_a_short_link_with_its_files() {
+    for (lab, lang) in LABS.iter().zip(Lang::ALL.into_iter().cycle()) {
+        for profile in Profile::ALL.iter() {
+            let files = compose::server_choice::switch(&lab.files_in(lang), *profile);
+            let spec = compose::read(&files).spec.expect("it boots");
+            let with = |files| Recording {
+                setting: Some(Box::new(Setting { files, ..Setting::default() })),
+                ..Recording::new(spec.clone(), Seed(1))
+            };
+            let link = with(files.clone()).to_short_link();
+            assert!(link.len() < MAX_LENGTH, "{} on {profile}: {}", lab.name, link.len());
+            assert_eq!(Recording::read(&link), Ok(with(files.clone())));
+            let edited = with(files.with("notes.txt", "mine"));
+            assert_eq!(Recording::read(&edited.to_short_link()), Ok(edited));
+        }
+    }
+}
+
+#[test]
+fn a_patch_that_gives_no_valid_spec_is_refused() {
+    for patch in ["7", r#"{"containers":{"0":{"namespace":99},"x":1}}"#] {
+        let lab = format!(r#"{{"lab":["tutorial-6",1],"lang":"en","patch":{patch}}}"#);
+        let json = format!(r#"{{"switched":{lab},"seed":1,"actions":[],"at":0}}"#);
+        assert!(Recording::read(&format!("{MARK}{}", pack_version(3, &json))).is_err(), "{patch}");
     }
 }
