@@ -1,15 +1,17 @@
 //! An assignment: several exercises behind one link.
 //!
 //! `#assignment=1.` and then JSON, packed like a run link. Each exercise is a built-in lesson's name or a whole file.
+//! Version 2 has an id or withholds solutions.
 
 pub use slotlab_seam::msg::class::ASSIGNMENT;
 
 use super::Handout;
+use super::handout::without_solutions;
 use crate::timeline::Flaw;
 use crate::timeline::link::{pack_version, unpack_version};
 use serde::{Deserialize, Serialize};
 
-const VERSION: u32 = 1;
+const VERSION: u32 = 2;
 /// The most exercises in one assignment.
 pub const MAX_EXERCISES: usize = 20;
 
@@ -21,6 +23,10 @@ pub struct Homework {
     pub title: String,
     /// Its exercises, in order.
     pub exercises: Vec<Handout>,
+    /// Individual exercises draw their values from it and the student's name. With 0 they draw as they do alone.
+    pub id: u32,
+    /// Whether students get no solutions. The link then leaves them out of its files.
+    pub withholds_solutions: bool,
 }
 
 /// Why an assignment link cannot be opened.
@@ -40,6 +46,10 @@ pub enum AssignmentError {
 struct Packed {
     title: String,
     exercises: Vec<PackedExercise>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    id: Option<u32>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    withholds_solutions: bool,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -52,17 +62,26 @@ enum PackedExercise {
 impl Homework {
     /// An assignment with this title and these exercises.
     pub fn new(title: impl Into<String>, exercises: Vec<Handout>) -> Homework {
-        Homework { title: title.into(), exercises }
+        Homework { title: title.into(), exercises, ..Homework::default() }
     }
     /// The end of an address, from the `#` on.
     pub fn to_link(&self) -> String {
         let pack = |handout: &Handout| match handout {
             Handout::Known(id) => PackedExercise::Lesson(id.clone()),
+            Handout::File(text) if self.withholds_solutions => {
+                PackedExercise::File(without_solutions(text))
+            }
             Handout::File(text) => PackedExercise::File(text.clone()),
         };
-        let exercises = self.exercises.iter().map(pack).collect();
-        let json = serde_json::to_string(&Packed { title: self.title.clone(), exercises });
-        format!("{ASSIGNMENT}{}", pack_version(VERSION, &json.unwrap_or_default()))
+        let packed = Packed {
+            title: self.title.clone(),
+            exercises: self.exercises.iter().map(pack).collect(),
+            id: Some(self.id).filter(|id| *id != 0),
+            withholds_solutions: self.withholds_solutions,
+        };
+        let version = if packed.id.is_some() || packed.withholds_solutions { VERSION } else { 1 };
+        let json = serde_json::to_string(&packed).unwrap_or_default();
+        format!("{ASSIGNMENT}{}", pack_version(version, &json))
     }
     /// Reads the assignment link in a text; None if there is none.
     pub fn read(text: &str) -> Option<Result<Homework, AssignmentError>> {
@@ -82,9 +101,12 @@ impl Homework {
         };
         match packed.exercises.len() {
             0 => Err(AssignmentError::Damaged),
-            1..=MAX_EXERCISES => {
-                Ok(Homework::new(packed.title, packed.exercises.into_iter().map(unpack).collect()))
-            }
+            1..=MAX_EXERCISES => Ok(Homework {
+                title: packed.title,
+                exercises: packed.exercises.into_iter().map(unpack).collect(),
+                id: packed.id.unwrap_or(0),
+                withholds_solutions: packed.withholds_solutions,
+            }),
             _ => Err(AssignmentError::TooLarge),
         }
     }

@@ -61,6 +61,23 @@ pub fn exercise(text: &str) -> Result<Lesson, LessonFlaw> {
     if lesson.is_exercise() { Ok(lesson) } else { Err(LessonFlaw::new(1, "wrong-no-task")) }
 }
 
+/// An exercise's file without its `solution` and `wrong` blocks. Its digest stays the same.
+pub(super) fn without_solutions(file: &str) -> String {
+    let (mut text, mut is_withheld) = (String::new(), false);
+    for line in trimmed(file).split_inclusive('\n') {
+        let fence = line.strip_prefix("```").map(str::trim);
+        is_withheld |= matches!(fence, Some("solution" | "wrong"));
+        if !is_withheld {
+            text += line;
+        } else if fence == Some("") {
+            // Keeps the paragraphs around the block apart.
+            text.push('\n');
+            is_withheld = false;
+        }
+    }
+    text
+}
+
 fn unpack_file(packed: &str) -> Result<String, Flaw> {
     let (_, file) = unpack_version(packed, VERSION)?;
     if LONGEST < file.len() {

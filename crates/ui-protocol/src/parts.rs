@@ -131,6 +131,7 @@ macro_rules! with_extra_parts {
             playground: Option<view::playground::PlaygroundView>,
             lesson: view::lesson::LessonScreenView,
             course: view::course::CourseView,
+            hand_out: view::desk::HandOutView,
             offers: view::application::ApplicationOffers,
             replay: Option<view::replay::ReplayView>,
             flagged_writes: view::writes::FlaggedWrites

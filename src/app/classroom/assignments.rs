@@ -18,6 +18,7 @@ impl ClassroomHandler<'_> {
             }
             HandOutMsg::Course => return self.assign_course(),
             HandOutMsg::Title(title) => assignment.title = title,
+            HandOutMsg::WithholdSolutions(withholds) => assignment.withholds_solutions = withholds,
             HandOutMsg::Toggle(key) => {
                 let before = assignment.exercises.len();
                 assignment.exercises.retain(|other| grader.column(other) != grader.column(&key));
@@ -46,7 +47,11 @@ impl ClassroomHandler<'_> {
         let known = saved.iter().position(|assignment| assignment.exercises == exercises);
         self.desk.state.assignment = Some(known.unwrap_or(saved.len()));
         if known.is_none() {
-            saved.push(SavedAssignment { title: course.title.clone(), exercises });
+            saved.push(SavedAssignment {
+                title: course.title.clone(),
+                exercises,
+                ..SavedAssignment::default()
+            });
             self.save_gradebook();
         }
     }

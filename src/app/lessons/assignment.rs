@@ -30,6 +30,9 @@ pub(crate) struct OpenAssignment {
     /// Whether the dialog asks for the name instead of listing the exercises.
     pub(crate) asks_name: bool,
     pub(crate) link: String,
+    /// See [`Homework::id`].
+    pub(crate) id: u32,
+    pub(crate) withholds_solutions: bool,
     /// Whether the hand-in dialog is for this assignment, not for a single exercise that is open beside it.
     pub(crate) is_handing_in: bool,
     /// Whether [`AssignedExercise::attempt`] was read for this student.
@@ -58,7 +61,15 @@ impl OpenAssignment {
         let link = assignment.to_link();
         let title = assignment.title.chars().take(MAX_TITLE).collect();
         let exercises = assignment.exercises.into_iter().map(AssignedExercise::new).collect();
-        OpenAssignment { title, exercises, link, ..OpenAssignment::default() }
+        let Homework { id, withholds_solutions, .. } = assignment;
+        OpenAssignment {
+            title,
+            exercises,
+            link,
+            id,
+            withholds_solutions,
+            ..OpenAssignment::default()
+        }
     }
     /// The assignment of this tab before a reload; else the last one of this browser.
     pub(crate) fn restore(kept: &Kept) -> Option<OpenAssignment> {

@@ -70,6 +70,8 @@ pub enum HandOutMsg {
     Toggle(String),
     /// Hands out the whole course as one assignment.
     Course,
+    /// Sets whether its students get no solutions.
+    WithholdSolutions(bool),
 }
 
 /// What a teacher does with the file of their own exercise.
@@ -86,4 +88,6 @@ pub enum ExerciseEditorMsg {
     Cancel,
     /// Downloads the file.
     Download,
+    /// Saves a copy of the chosen exercise as the teacher's own, and opens it in the editor.
+    Copy,
 }

@@ -71,6 +71,18 @@ pub struct AssignmentForm {
     pub summary: String,
 }
 
+/// What the teacher's dialogs show about handing out, besides [`AssignmentForm`].
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct HandOutView {
+    /// Whether the open assignment withholds solutions.
+    pub withholds_solutions: bool,
+    /// The names or digests of the exercises that differ for each student.
+    pub individual: Vec<String>,
+    /// Why the exercise that is being made cannot be handed out; empty if it can.
+    pub draft_error: String,
+}
+
 /// `3 of 30 played`
 pub fn progress(lang: Lang, (done, of): (usize, usize)) -> String {
     text(lang, "desk-progress", &[("done", Arg::from(done)), ("of", of.into())])

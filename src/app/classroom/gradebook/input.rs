@@ -152,7 +152,8 @@ impl Grader {
             self.note(&source(text), outcome);
         }
     }
-    fn add_assignment(&mut self, Homework { title, exercises, .. }: Homework) -> InputOutcome {
+    fn add_assignment(&mut self, assignment: Homework) -> InputOutcome {
+        let Homework { title, exercises, id, withholds_solutions } = assignment;
         let keys = exercises.into_iter().map(|handout| self.add_exercise(handout, false));
         let exercises: Vec<String> = match keys.collect() {
             Ok(keys) => keys,
@@ -160,10 +161,15 @@ impl Grader {
         };
         let is_same = |known: &SavedAssignment| {
             let columns = known.exercises.iter().map(|key| self.column(key));
-            columns.eq(exercises.iter().map(|key| self.column(key)))
+            known.id == id && columns.eq(exercises.iter().map(|key| self.column(key)))
         };
         if !self.book.assignments.iter().any(is_same) {
-            self.book.assignments.push(SavedAssignment { title, exercises });
+            self.book.assignments.push(SavedAssignment {
+                title,
+                exercises,
+                id,
+                withholds_solutions,
+            });
         }
         InputOutcome::Handout
     }

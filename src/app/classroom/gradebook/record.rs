@@ -36,6 +36,11 @@ pub(crate) struct SavedAssignment {
     pub(crate) title: String,
     /// See `exercise_key`.
     pub(crate) exercises: Vec<String>,
+    /// See `Homework::id`.
+    #[serde(default)]
+    pub(crate) id: u32,
+    #[serde(default)]
+    pub(crate) withholds_solutions: bool,
 }
 
 /// One student's hand-in for one exercise.

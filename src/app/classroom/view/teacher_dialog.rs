@@ -118,7 +118,12 @@ fn handout_link(desk: &Desk) -> Option<String> {
     };
     let saved = desk.grader.book.assignments.get(index)?;
     let handouts: Vec<Handout> = assigned(desk, saved).into_iter().map(handout).collect();
-    (!handouts.is_empty()).then(|| Homework::new(saved.title.trim(), handouts).to_link())
+    let assignment = Homework {
+        id: saved.id,
+        withholds_solutions: saved.withholds_solutions,
+        ..Homework::new(saved.title.trim(), handouts)
+    };
+    (!assignment.exercises.is_empty()).then(|| assignment.to_link())
 }
 
 fn assigned<'a>(desk: &'a Desk, assignment: &SavedAssignment) -> Vec<&'a Lesson> {
