@@ -9,9 +9,11 @@
 //! (`app::lessons`), and how it looks (`app::lessons::view`).
 
 mod application;
+mod arithmetic;
 pub mod ask;
 pub mod assignment;
 mod blocks;
+mod check_parser;
 mod client_line;
 pub(crate) mod course;
 mod digest;
@@ -55,6 +57,7 @@ pub use read::{loose_line, read};
 pub use seen::Seen;
 pub use submission::Submission;
 pub use table::{ANSWERS, DEEDS, ExpressionType, Predicate, TABLE};
+pub(crate) use topology::NameKind;
 
 use crate::timeline::Recording;
 

@@ -11,6 +11,7 @@ use crate::sim::service::{Service, SlotAnswer, SlotSpan};
 use crate::sim::{Action, Entry, What, Who, World};
 use crate::teach::evaluated::Evaluated;
 use crate::what_if::{Scope, survival};
+use crate::words::slot::hash_tag;
 use crate::words::{Slot, SlotSet, Time};
 
 /// What there is to look at.
@@ -153,6 +154,14 @@ impl<'a> Seen<'a> {
     }
     pub(super) fn slot(args: &[Evaluated]) -> Evaluated {
         Evaluated::Number(i64::from(place(args).number()))
+    }
+    pub(super) fn hashed_part(args: &[Evaluated]) -> Evaluated {
+        Evaluated::Text(String::from_utf8_lossy(hash_tag(text(args, 0).as_bytes())).into_owned())
+    }
+    pub(super) fn keys_in_slot(&self, args: &[Evaluated]) -> Evaluated {
+        let slot = place(args);
+        let owner = self.service_at(self.now).and_then(|own| self.world.node(own.of(slot).owner?));
+        number(owner.map_or(0, |node| node.keyspace().count_in_slot(slot)))
     }
     pub(super) fn masters(&self) -> Evaluated {
         number(self.service_at(self.now).map_or(0, |service| service.owners().len()))

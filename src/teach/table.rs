@@ -1,79 +1,11 @@
-//! The table of what checks can ask. `docs/LESSONS.md` shows the same rows, and a test compares them.
+//! The table of what checks can ask. `docs/CHECKS.md` shows the same rows, and a test compares them.
+
+pub use super::ask::predicate::{ExpressionType, Predicate};
 
 use super::seen::Seen;
+use super::topology::NameKind;
 use crate::teach::evaluated::Evaluated;
 use crate::what_if::Scope;
-
-/// What a value is.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ExpressionType {
-    /// Yes or no.
-    Truth,
-    /// A number.
-    Number,
-    /// A span of time.
-    Span,
-    /// A text in quotes: a server, a key.
-    Text,
-    /// A key in quotes, or the number of a slot.
-    Place,
-}
-
-impl ExpressionType {
-    /// As the locale files know it.
-    pub const fn key(self) -> &'static str {
-        match self {
-            ExpressionType::Truth => "truth",
-            ExpressionType::Number => "number",
-            ExpressionType::Span => "span",
-            ExpressionType::Text => "text",
-            ExpressionType::Place => "place",
-        }
-    }
-}
-
-/// A row of the table.
-#[derive(Debug)]
-pub struct Predicate {
-    /// Its name.
-    pub name: &'static str,
-    /// What it is about.
-    pub args: &'static [ExpressionType],
-    /// What it gives.
-    pub gives: ExpressionType,
-    /// What it can be, if that is one of a few names.
-    pub values: &'static [&'static str],
-    /// Whether it can also be asked of an earlier moment (`within`).
-    pub past: bool,
-    /// What it asks, in a sentence.
-    pub says: &'static str,
-    /// Whether it counts or searches the history of operations, which may have dropped some.
-    pub(crate) reads_history: bool,
-    pub(super) look: fn(&Seen<'_>, &[Evaluated]) -> Evaluated,
-}
-
-impl PartialEq for Predicate {
-    fn eq(&self, other: &Predicate) -> bool {
-        self.name == other.name
-    }
-}
-
-impl Predicate {
-    /// `master_of("key" or slot)`
-    pub fn usage(&self) -> String {
-        let arg = |kind: &ExpressionType| match kind {
-            ExpressionType::Place => "\"key\" or slot",
-            ExpressionType::Number => "number",
-            _ => "\"name\"",
-        };
-        let args: Vec<&str> = self.args.iter().map(arg).collect();
-        if args.is_empty() {
-            self.name.into()
-        } else {
-            format!("{}({})", self.name, args.join(", "))
-        }
-    }
-}
 
 /// What a client can be answered with, as `answered` and `never` know it.
 pub const ANSWERS: [&str; 11] = [
@@ -93,14 +25,26 @@ pub const ANSWERS: [&str; 11] = [
 /// What somebody can have used, as `used` knows it.
 pub const DEEDS: [&str; 6] = ["FAILOVER", "FORCE", "TAKEOVER", "START", "KILL", "HEAL"];
 
-const fn word(
+pub(super) const fn word(
     name: &'static str,
     args: &'static [ExpressionType],
     gives: ExpressionType,
     says: &'static str,
     look: fn(&Seen<'_>, &[Evaluated]) -> Evaluated,
 ) -> Predicate {
-    Predicate { name, args, gives, values: &[], past: true, says, reads_history: false, look }
+    Predicate {
+        name,
+        args,
+        gives,
+        values: &[],
+        past: true,
+        says,
+        reads_history: false,
+        takes_node: false,
+        result_name: None,
+        operands: &[],
+        look,
+    }
 }
 
 /// One that can be asked of the present only.
@@ -110,6 +54,14 @@ const fn now(word: Predicate) -> Predicate {
 
 const fn of_history(word: Predicate) -> Predicate {
     Predicate { reads_history: true, ..word }
+}
+
+const fn of_node(word: Predicate) -> Predicate {
+    Predicate { takes_node: true, ..word }
+}
+
+const fn naming(kind: NameKind, word: Predicate) -> Predicate {
+    Predicate { result_name: Some(kind), ..word }
 }
 
 const fn one_of(values: &'static [&'static str], word: Predicate) -> Predicate {
@@ -141,15 +93,32 @@ pub const TABLE: &[Predicate] = &[
     word("slots_served", &[], Number, "For how many slots clients are answered.", |s, _| {
         s.slots_served()
     }),
-    word(
-        "master_of",
-        &[Place],
-        Text,
-        "Who owns the slot of this key; \"\" if nobody does.",
-        |s, a| s.master_of(a),
+    naming(
+        NameKind::Node,
+        word(
+            "master_of",
+            &[Place],
+            Text,
+            "Who owns the slot of this key; \"\" if nobody does.",
+            |s, a| s.master_of(a),
+        ),
     ),
-    word("slots", &[Text], Number, "How many slots this server owns.", |s, a| s.slots(a)),
+    of_node(word("slots", &[Text], Number, "How many slots this server owns.", |s, a| s.slots(a))),
     word("slot", &[Text], Number, "The slot of this key.", |_, a| Seen::slot(a)),
+    word(
+        "hashed_part",
+        &[Text],
+        Text,
+        "The hash tag of this key, or else the whole key.",
+        |_, a| Seen::hashed_part(a),
+    ),
+    now(word(
+        "keys_in_slot",
+        &[Place],
+        Number,
+        "How many keys this slot has on its master.",
+        |s, a| s.keys_in_slot(a),
+    )),
     word("masters", &[], Number, "How many servers own slots.", |s, _| s.masters()),
     word(
         "moved_slots",
@@ -160,20 +129,55 @@ pub const TABLE: &[Predicate] = &[
     ),
     now(one_of(
         &["master", "replica", "replaced", "gone"],
-        word(
+        of_node(word(
             "role",
             &[Text],
             Text,
             "What this server is; replaced: a master that has not heard yet of its successor.",
             |s, a| s.role(a),
-        ),
+        )),
     )),
-    now(word("follows", &[Text], Text, "Whom this replica copies; \"\" if it is none.", |s, a| {
-        s.follows(a)
-    })),
-    now(word("replicas", &[Text], Number, "How many replicas copy this server now.", |s, a| {
-        s.replicas(a)
-    })),
+    now(naming(
+        NameKind::Node,
+        of_node(word(
+            "follows",
+            &[Text],
+            Text,
+            "Whom this replica copies; \"\" if it is none.",
+            |s, a| s.follows(a),
+        )),
+    )),
+    now(naming(
+        NameKind::Node,
+        of_node(word(
+            "replica_of",
+            &[Text],
+            Text,
+            "The first running replica of this server; \"\" if it has none.",
+            |s, a| s.replica_of(a),
+        )),
+    )),
+    now(naming(
+        NameKind::Host,
+        of_node(word("host", &[Text], Text, "The host of this server.", |s, a| s.host(a))),
+    )),
+    now(naming(
+        NameKind::Zone,
+        of_node(word(
+            "zone",
+            &[Text],
+            Text,
+            "The zone of this server; \"\" if it has none.",
+            |s, a| s.zone(a),
+        )),
+    )),
+    now(of_node(word(
+        "replicas",
+        &[Text],
+        Number,
+        "How many replicas copy this server now.",
+        |s, a| s.replicas(a),
+    ))),
     now(word(
         "masters_with_replica",
         &[],
@@ -195,21 +199,23 @@ pub const TABLE: &[Predicate] = &[
         "How many servers the largest cluster has, as its members see it.",
         |s, _| s.members(),
     )),
-    now(word(
+    now(of_node(word(
         "known_by",
         &[Text],
         Number,
         "How many other running servers have this one in their node table.",
         |s, a| s.known_by(a),
-    )),
-    now(word(
+    ))),
+    now(of_node(word(
         "address",
         &[Text],
         Text,
         "The address that this server announces, as ip:port@bus-port.",
         |s, a| s.address(a),
-    )),
-    now(word("has", &[Text, Text], Truth, "Whether this server has this key.", |s, a| s.has(a))),
+    ))),
+    now(of_node(word("has", &[Text, Text], Truth, "Whether this server has this key.", |s, a| {
+        s.has(a)
+    }))),
     now(word(
         "value",
         &[Text],
@@ -217,7 +223,7 @@ pub const TABLE: &[Predicate] = &[
         "What the master of this key has under it; \"\" if nothing.",
         |s, a| s.value_of(a),
     )),
-    now(word("keys", &[Text], Number, "How many keys this server has.", |s, a| s.keys(a))),
+    now(of_node(word("keys", &[Text], Number, "How many keys this server has.", |s, a| s.keys(a)))),
     now(word(
         "keys_together",
         &[],
@@ -232,13 +238,13 @@ pub const TABLE: &[Predicate] = &[
         "Whether a key with only the first text in its name shares a slot with a key that has the second.",
         |s, a| s.share_slot(a),
     )),
-    now(word(
+    now(of_node(word(
         "keys_together_on",
         &[Text],
         Number,
         "How many keys the fullest slot of this server has.",
         |s, a| s.keys_together_on(a),
-    )),
+    ))),
     now(word(
         "total_keys",
         &[],
@@ -309,12 +315,15 @@ pub const TABLE: &[Predicate] = &[
         "The running application's library, such as \"lettuce:6.8\"; \"\" if none runs.",
         |s, _| s.application_client(),
     )),
-    now(word(
-        "mapped_master",
-        &[Place],
-        Text,
-        "The master that the application's cached slot map names; \"\" if none.",
-        |s, a| s.mapped_master(a),
+    now(naming(
+        NameKind::Node,
+        word(
+            "mapped_master",
+            &[Place],
+            Text,
+            "The master that the application's cached slot map names; \"\" if none.",
+            |s, a| s.mapped_master(a),
+        ),
     )),
     now(word(
         "application_waiting",
@@ -324,25 +333,31 @@ pub const TABLE: &[Predicate] = &[
         |s, _| s.application_waiting(),
     )),
     // -- what happened since the part began
-    word("suspected", &[Text], Truth, "Whether a server suspected this one (PFAIL).", |s, a| {
-        s.suspected(a)
-    }),
-    word(
+    of_node(word(
+        "suspected",
+        &[Text],
+        Truth,
+        "Whether a server suspected this one (PFAIL).",
+        |s, a| s.suspected(a),
+    )),
+    of_node(word(
         "failed",
         &[Text],
         Truth,
         "Whether a majority agreed that this server failed (FAIL).",
         |s, a| s.failed(a),
-    ),
-    word(
+    )),
+    of_node(word(
         "started",
         &[Text],
         Truth,
         "Whether this server was started or restarted, by hand or by Docker.",
         |s, a| s.started(a),
-    ),
+    )),
     word("elections", &[], Number, "How often a replica asked for votes.", |s, _| s.elections()),
-    word("promoted", &[Text], Truth, "Whether this replica became a master.", |s, a| s.promoted(a)),
+    of_node(word("promoted", &[Text], Truth, "Whether this replica became a master.", |s, a| {
+        s.promoted(a)
+    })),
     word("promotions", &[], Number, "How many replicas became masters.", |s, _| s.promotions()),
     word(
         "outage",
@@ -379,13 +394,13 @@ pub const TABLE: &[Predicate] = &[
         "Whether a client deleted or flushed this key without copying it to another server first.",
         |s, a| s.deleted(a),
     )),
-    of_history(word(
+    of_history(of_node(word(
         "rejected",
         &[Text, Text],
         Truth,
         "Whether this server rejected a command with this error code, such as NOREPLICAS.",
         |s, a| s.rejected(a),
-    )),
+    ))),
     of_history(word(
         "redirected",
         &[Place, Text],

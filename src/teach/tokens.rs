@@ -19,7 +19,8 @@ pub(super) enum ExpressionToken {
 
 /// Each may be a level of the reader's stack.
 const MOST_TOKENS: usize = 200;
-const SIGNS: [&str; 9] = ["==", "!=", "<=", ">=", "<", ">", "(", ")", ","];
+const SIGNS: [&str; 14] =
+    ["==", "!=", "<=", ">=", "<", ">", "(", ")", ",", "+", "-", "*", "/", "%"];
 /// What people bring along from other languages, and what that is here.
 const HABITS: [(char, &str); 5] =
     [('=', "=="), ('&', "and"), ('|', "or"), ('!', "not"), ('\'', "\"")];
@@ -93,7 +94,7 @@ pub(super) fn span(text: &str) -> Option<u64> {
     let part = format!("{part:0<6}");
     let part: u64 = part.get(..6)?.parse().ok()?;
     let whole: u64 = whole.parse().ok()?;
-    Some(whole.checked_mul(size)? + part * size / 1_000_000)
+    whole.checked_mul(size)?.checked_add(part * size / 1_000_000)
 }
 
 #[cfg(test)]

@@ -2,10 +2,63 @@
 
 use super::evaluated::Evaluated;
 use super::seen::{Seen, number, text};
+use crate::hosts::Host;
 use crate::node::Node;
 use crate::shapes::spec::ContainerIx;
+use crate::what_if::survival::hosts_of;
+
+/// What a name in a check refers to.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum NameKind {
+    Node,
+    Host,
+    Zone,
+}
+
+impl NameKind {
+    /// Its selector in the locale files.
+    pub(crate) fn key(self) -> &'static str {
+        match self {
+            NameKind::Node => "node",
+            NameKind::Host => "host",
+            NameKind::Zone => "zone",
+        }
+    }
+}
 
 impl<'a> Seen<'a> {
+    /// The names of all nodes, hosts and zones, running or not.
+    pub(crate) fn names(&self) -> Vec<(NameKind, String)> {
+        let mut names = Vec::new();
+        for host in hosts_of(self.world) {
+            names.extend(host.servers.iter().map(|ix| (NameKind::Node, (self.name)(*ix))));
+            names.extend([(NameKind::Host, host.name), (NameKind::Zone, host.zone)]);
+        }
+        names.retain(|(_, name)| !name.is_empty());
+        names
+    }
+
+    fn host_of(&self, args: &[Evaluated]) -> Option<Host> {
+        let server = self.find(text(args, 0))?;
+        hosts_of(self.world).into_iter().find(|host| host.servers.contains(&server))
+    }
+
+    pub(super) fn host(&self, args: &[Evaluated]) -> Evaluated {
+        Evaluated::Text(self.host_of(args).map(|host| host.name).unwrap_or_default())
+    }
+
+    pub(super) fn zone(&self, args: &[Evaluated]) -> Evaluated {
+        Evaluated::Text(self.host_of(args).map(|host| host.zone).unwrap_or_default())
+    }
+
+    pub(super) fn replica_of(&self, args: &[Evaluated]) -> Evaluated {
+        let master = self.find(text(args, 0));
+        let follows = |node: &Node| node.cluster().my_master().and_then(|id| self.world.had_id(id));
+        let replica =
+            self.world.nodes().find(|(_, node)| master.is_some() && follows(node) == master);
+        self.named(replica.map(|(ix, _)| ix))
+    }
+
     /// The running servers that are set to replicate `master`, synced or not.
     fn replicas_of(&self, master: ContainerIx) -> impl Iterator<Item = (ContainerIx, &'a Node)> {
         let id = self.world.node_id(master);

@@ -24,14 +24,18 @@ pub(crate) fn attach(world: &mut World, hosts: Option<Vec<Host>>, cache: Surviva
     world.annotate(Arc::new(Context { hosts, cache }));
 }
 
+/// The attached hosts, or else those that the world's spec tells.
+pub(crate) fn hosts_of(world: &World) -> Vec<Host> {
+    let attached = world.annotation::<Context>().and_then(|it| it.hosts.clone());
+    attached.unwrap_or_else(|| hosts::group(world.spec(), None, &|_| None))
+}
+
 /// Whether the cluster is up, its replicas are in sync, and it recovers from the loss of each node, host or zone.
 /// False for zones if there are none.
 #[inline(never)] // Keeps the report out of the page's first download.
 pub(crate) fn survives(world: &World, scope: Scope) -> bool {
     let context = world.annotation::<Context>();
-    let hosts = context
-        .and_then(|it| it.hosts.clone())
-        .unwrap_or_else(|| hosts::group(world.spec(), None, &|_| None));
+    let hosts = hosts_of(world);
     let Some(cluster) = Cluster::capture(world, &hosts)
         .ok()
         .filter(|it| !world.is_copying() && it.check_timeout().is_ok())

@@ -11,7 +11,7 @@ use slotlab::teach::{ExpressionType, Predicate, TABLE};
 use slotlab::view;
 use slotlab::view::class::TaskView;
 
-fn exercise(lang: Lang, checks: &str) -> (Browser, Session) {
+pub(super) fn exercise(lang: Lang, checks: &str) -> (Browser, Session) {
     let file = format!(
         "---\ntitle: T\n---\n## T\n```begin\n$ set setup 1\n```\n```view\ncontrols: prompt\n```\n\
          ```check\n{checks}\n```\n```hint\nTry.\n```\n"
@@ -21,7 +21,7 @@ fn exercise(lang: Lang, checks: &str) -> (Browser, Session) {
     (browser, session)
 }
 
-fn progress(session: &Session) -> Vec<String> {
+pub(super) fn progress(session: &Session) -> Vec<String> {
     let TaskView::Work { goals, rules, .. } = screen(session).body else { panic!("no exercise") };
     goals.into_iter().chain(rules).map(|check| check.miss).collect()
 }

@@ -219,3 +219,14 @@ progress-method = { $a ->
     [KILL] Kill
    *[HEAL] Heal
 }
+progress-of-replica-of = Replica of { $a }: { $value }
+progress-of-host = Host of { $a }: { $value }
+progress-of-zone = Zone of { $a }: { $value }
+progress-of-hashed-part = Hashed part of { $a }: { $value }
+progress-of-keys-in-slot = Keys in the same slot ({ $a }): { $count }
+progress-no-node = There is no node { $a }
+
+## Errors in a check
+
+wrong-operands = { $sign } cannot combine these values; calculate with numbers or durations, as in masters - 1 or 2 * node_timeout + 1 s
+wrong-not-drawn = there is no check "{ $found }"; to give each student another value, write n = random(1, 9) in a values block and use { "${n}" }

@@ -147,3 +147,14 @@ progress-method = { $a ->
     [KILL] 노드 강제 종료
    *[HEAL] 네트워크 복구
 }
+progress-of-replica-of = { $a }의 레플리카: { $value }
+progress-of-host = { $a }의 호스트: { $value }
+progress-of-zone = { $a }의 가용 영역: { $value }
+progress-of-hashed-part = { $a }에서 해시되는 부분: { $value }
+progress-of-keys-in-slot = 같은 슬롯에 있는 키({ $a }): { $count }
+progress-no-node = { $a } 노드가 없습니다
+
+## Errors in a check
+
+wrong-operands = 이 값에는 { $sign } 연산을 쓸 수 없습니다. masters - 1이나 2 * node_timeout + 1 s처럼 숫자나 시간으로 계산하세요
+wrong-not-drawn = 알 수 없는 검사 항목입니다: "{ $found }". 학생마다 다른 값을 주려면 values 블록에 n = random(1, 9)처럼 쓰고 { "${n}" } 형태로 사용하세요

@@ -1,7 +1,7 @@
 //! Says in words how far a check is from holding. Each predicate has a message `progress-of-<name>`.
 
 use crate::say::{Arg, Lang, text, word};
-use crate::teach::{Evaluated, Expression, ExpressionType, Predicate, Seen};
+use crate::teach::{Evaluated, Expression, ExpressionType, Predicate, Seen, TABLE};
 use std::cmp::Ordering;
 
 /// Why a check does not hold; empty if it does.
@@ -55,7 +55,7 @@ fn describe(lang: Lang, check: &Expression, seen: &Seen<'_>) -> String {
     };
     match check {
         Expression::Just(_) => String::new(),
-        Expression::Word(predicate, args) => fact(lang, predicate, args, &check.value(seen), None),
+        Expression::Word(..) => describe_call(lang, check, seen, None),
         Expression::Answered(reply) => event("progress-answered", reply),
         Expression::Used(method) => {
             event("progress-used", &text(lang, "progress-method", &[("a", method.as_str().into())]))
@@ -68,14 +68,46 @@ fn describe(lang: Lang, check: &Expression, seen: &Seen<'_>) -> String {
             describe(lang, if a.holds(seen) == check.holds(seen) { a } else { b }, seen)
         }
         Expression::Compare(a, orders, b) => match &**a {
-            Expression::Word(predicate, args) => {
-                let value = a.value(seen);
-                fact(lang, predicate, args, &value, target(&value, orders, &b.value(seen)))
+            Expression::Word(predicate, _)
+                if is_calculation(predicate) || predicate.result_name.is_some() =>
+            {
+                // The other side of a key's value is often the answer that the student has to find.
+                let reads_key = a
+                    .terms()
+                    .iter()
+                    .any(|it| matches!(it, Expression::Word(word, _) if word.name == "value"));
+                let other = (!reads_key).then_some(b);
+                joined([a].into_iter().chain(other).map(|it| describe(lang, it, seen)))
+            }
+            Expression::Word(..) => {
+                describe_call(lang, a, seen, target(&a.value(seen), orders, &b.value(seen)))
             }
             Expression::Just(_) => describe(lang, b, seen),
             _ => describe(lang, a, seen),
         },
     }
+}
+
+fn is_calculation(predicate: &Predicate) -> bool {
+    TABLE.iter().all(|row| row.name != predicate.name)
+}
+
+/// A calculation, and a call without a value, are described by their operands.
+fn describe_call(lang: Lang, call: &Expression, seen: &Seen<'_>, target: Option<i64>) -> String {
+    let Expression::Word(predicate, literals) = call else { return String::new() };
+    match (call.defined_value(seen), literals.first()) {
+        (Some(value), _) if !is_calculation(predicate) => {
+            fact(lang, predicate, &predicate.arguments(literals, seen), &value, target)
+        }
+        (None, Some(Evaluated::Text(name))) => {
+            text(lang, "progress-no-node", &[("a", name.as_str().into())])
+        }
+        _ => joined(predicate.operands.iter().map(|it| describe(lang, it, seen))),
+    }
+}
+
+fn joined(facts: impl Iterator<Item = String>) -> String {
+    facts.filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" · ")
 }
 
 /// The count that a value still has to rise to.

@@ -1,0 +1,88 @@
+//! A function of the check language, and the types of its values.
+
+use super::Expression;
+use crate::teach::evaluated::Evaluated;
+use crate::teach::seen::Seen;
+use crate::teach::topology::NameKind;
+
+/// What a value is.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ExpressionType {
+    /// Yes or no.
+    Truth,
+    /// A number.
+    Number,
+    /// A span of time.
+    Span,
+    /// A text in quotes: a server, a key.
+    Text,
+    /// A key in quotes, or the number of a slot.
+    Place,
+}
+
+impl ExpressionType {
+    /// As the locale files know it.
+    pub const fn key(self) -> &'static str {
+        match self {
+            ExpressionType::Truth => "truth",
+            ExpressionType::Number => "number",
+            ExpressionType::Span => "span",
+            ExpressionType::Text => "text",
+            ExpressionType::Place => "place",
+        }
+    }
+}
+
+/// A row of the table.
+#[derive(Debug)]
+pub struct Predicate {
+    /// Its name.
+    pub name: &'static str,
+    /// What it is about.
+    pub args: &'static [ExpressionType],
+    /// What it gives.
+    pub gives: ExpressionType,
+    /// What it can be, if that is one of a few names.
+    pub values: &'static [&'static str],
+    /// Whether it can also be asked of an earlier moment (`within`).
+    pub past: bool,
+    /// What it asks, in a sentence.
+    pub says: &'static str,
+    /// Whether it counts or searches the history of operations, which may have dropped some.
+    pub(crate) reads_history: bool,
+    /// Whether its first argument is the name of a node.
+    pub(crate) takes_node: bool,
+    /// What its result is the name of.
+    pub(crate) result_name: Option<NameKind>,
+    /// Its arguments, if any of them is computed. Empty in the rows of the table.
+    pub(crate) operands: &'static [Expression],
+    pub(in crate::teach) look: fn(&Seen<'_>, &[Evaluated]) -> Evaluated,
+}
+
+impl PartialEq for Predicate {
+    fn eq(&self, other: &Predicate) -> bool {
+        self.name == other.name && self.operands == other.operands
+    }
+}
+
+impl Predicate {
+    /// The values of its arguments in a call with these `literals`.
+    pub(crate) fn arguments(&self, literals: &[Evaluated], seen: &Seen<'_>) -> Vec<Evaluated> {
+        literals.iter().cloned().chain(self.operands.iter().map(|it| it.value(seen))).collect()
+    }
+
+    /// `master_of("key" or slot)`
+    pub fn usage(&self) -> String {
+        let arg = |kind: &ExpressionType| match kind {
+            ExpressionType::Place => "\"key\" or slot",
+            ExpressionType::Number => "number",
+            _ => "\"name\"",
+        };
+        let args: Vec<&str> = self.args.iter().map(arg).collect();
+        if args.is_empty() {
+            self.name.into()
+        } else {
+            format!("{}({})", self.name, args.join(", "))
+        }
+    }
+}
