@@ -170,7 +170,7 @@ impl Door {
         let tasks = tasks.filter(|(_, part)| matches!(part.task, Task::Exercise(_)));
         let solved: Vec<bool> = tasks.map(|(nth, _)| given.has_solved(nth)).collect();
         let (of, solved) = (solved.len(), solved.iter().filter(|solved| **solved).count());
-        let hand_in = given.hand.to_text();
+        let hand_in = given.attempt().to_text();
         if self.work.replace((solved, of)) != Some((solved, of)) {
             self.say(&ApiEvent::Work { solved, of, hand_in: hand_in.clone() });
         }

@@ -31,6 +31,18 @@ pub(super) fn digest(head: &str, body: &str) -> String {
                     }
                 }
             }
+            BlockKind::Fence("values", lines) => {
+                lines
+                    .iter()
+                    .map(|it| it.1.trim())
+                    .filter(|it| !it.starts_with('#'))
+                    .for_each(&mut add);
+            }
+            BlockKind::Fence("answer", lines) => {
+                for line in lines.iter().map(|it| it.1.trim()).filter(|it| !it.starts_with('*')) {
+                    add(&format!("?{}", line.rsplit("=>").next().unwrap_or(line)));
+                }
+            }
             BlockKind::Fence(..) | BlockKind::Paragraph(_) => {}
         }
     }

@@ -1,5 +1,5 @@
 //! Values in a sentence: `7001 has {slots("7001")} slots`. What stands between backquotes is left as it is, for
-//! keys have braces of their own.
+//! keys have braces of their own. Elsewhere, `\{` and `\}` are literal braces.
 
 /// The sentence with what `value` says of each pair of braces; None if one is open.
 pub fn fill<E>(
@@ -17,12 +17,18 @@ pub fn fill<E>(
         }
         let mut rest = part;
         while let Some((before, inner)) = rest.split_once('{') {
+            if let Some(before) = before.strip_suffix('\\') {
+                said += &before.replace("\\}", "}");
+                said.push('{');
+                rest = inner;
+                continue;
+            }
             let Some((ask, after)) = inner.split_once('}') else { return Ok(None) };
-            said += before;
+            said += &before.replace("\\}", "}");
             said += &value(ask)?;
             rest = after;
         }
-        said += rest;
+        said += &rest.replace("\\}", "}");
     }
     Ok(Some(said))
 }

@@ -86,12 +86,6 @@ impl HandIn {
         )
     }
 
-    /// Reads a link, or the letters alone. Words around them do no harm.
-    pub fn read(text: &str) -> Result<HandIn, Trouble> {
-        let (_, json) = unpack_json(text, VERSION)?;
-        serde_json::from_slice::<HandIn>(&json).map_err(|_| Trouble::Impossible)?.checked()
-    }
-
     /// The same with a clean name. Grading checks the limits of each part (`limits`).
     pub(super) fn checked(self) -> Result<HandIn, Trouble> {
         let mut own = self;

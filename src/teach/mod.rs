@@ -8,6 +8,7 @@
 //! nobody writes the answer to a prediction down: it is looked up in the run. Absent: running anything
 //! (`app::lessons`), and how it looks (`app::lessons::view`).
 
+pub(crate) mod answer_log;
 mod application;
 mod arithmetic;
 pub mod ask;
@@ -23,23 +24,28 @@ mod fill;
 mod flaw;
 pub mod hand_in;
 mod handout;
+mod individual;
 pub(crate) mod limits;
 mod near;
 mod operations;
 pub(crate) mod part_view;
+mod question;
 mod read;
 mod replies;
 mod revision;
 pub(crate) mod scan;
 mod seen;
+pub(crate) mod student_name;
 mod submission;
 mod table;
 mod tokens;
 mod topology;
+pub(crate) mod values;
 mod whitespace;
 
 pub use slotlab_seam::msg::class::LessonLine;
 
+pub use answer_log::{AnswerLog, AnswerValue, RecordedAnswer};
 pub use ask::Expression;
 pub use assignment::Homework;
 pub use blocks::bundle;
@@ -52,10 +58,11 @@ pub use flaw::LessonFlaw;
 pub use hand_in::{HandIn, Work};
 pub use handout::{EXERCISE, Handout, OWN, exercise};
 pub use limits::PartError;
+pub use question::{ExpectedAnswer, TypedQuestion};
 pub(crate) use read::{EXPORT_LINE, what_if_tool};
 pub use read::{loose_line, read};
 pub use seen::Seen;
-pub use submission::Submission;
+pub use submission::{ExerciseAttempt, Submission};
 pub use table::{ANSWERS, DEEDS, ExpressionType, Predicate, TABLE};
 pub(crate) use topology::NameKind;
 

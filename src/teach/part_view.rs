@@ -265,7 +265,7 @@ impl Lesson {
             match block.kind {
                 BlockKind::Heading(_) => headings += 1,
                 _ if headings != part + 1 => {}
-                BlockKind::Fence("predict" | "check", _) if !is_answered => break,
+                BlockKind::Fence("predict" | "check" | "answer", _) if !is_answered => break,
                 BlockKind::Fence("view", lines) => _ = view.apply(&lines),
                 BlockKind::Fence(..) | BlockKind::Paragraph(_) => {}
             }

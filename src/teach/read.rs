@@ -7,7 +7,9 @@ use super::digest::digest;
 use super::fill::fill;
 use super::flaw::LessonFlaw;
 use super::part_view::PartView;
+use super::question;
 use super::tokens::span;
+use super::values::{SAMPLE, substitute};
 use super::whitespace::{trimmed, with_plain_spaces};
 use super::{CHAPTERS, Exercise, Lesson, LessonLine, Part, Piece, Predict, Task, Why};
 use crate::compose::labs::LABS;
@@ -17,8 +19,10 @@ use crate::shapes::Profile;
 use crate::timeline::{Flaw, Recording};
 
 /// What stands between two fences, by name.
-const FENCES: [&str; 10] =
-    ["begin", "do", "output", "predict", "check", "hint", "solution", "wrong", "why", "view"];
+const FENCES: [&str; 12] = [
+    "begin", "do", "output", "predict", "check", "hint", "solution", "wrong", "why", "view",
+    "values", "answer",
+];
 /// What the lines at the top say.
 const HEAD: [&str; 14] = [
     "version", "title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed", "run",
@@ -33,10 +37,21 @@ pub fn read(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
 }
 
 fn parse(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
-    let mut lesson = Lesson { id: id.to_owned(), lab: LABS[0].name.into(), ..Lesson::default() };
-    let inner = text.strip_prefix("---\n").and_then(|rest| rest.split_once("\n---\n"));
-    let (head, body) = inner.ok_or_else(|| LessonFlaw::new(1, "wrong-head"))?;
+    let (head, body) = head_and_body(text)?;
     check_version(head)?;
+    let lesson = parse_substituted(id, substitute(text, SAMPLE)?.as_deref().unwrap_or(text))?;
+    Ok(Lesson { digest: digest(head, body), text: text.to_owned(), ..lesson })
+}
+
+fn head_and_body(text: &str) -> Result<(&str, &str), LessonFlaw> {
+    let inner = text.strip_prefix("---\n").and_then(|rest| rest.split_once("\n---\n"));
+    inner.ok_or_else(|| LessonFlaw::new(1, "wrong-head"))
+}
+
+/// Reads a file whose drawn values are in place. The lesson has no digest yet.
+pub(super) fn parse_substituted(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
+    let mut lesson = Lesson { id: id.to_owned(), lab: LABS[0].name.into(), ..Lesson::default() };
+    let (head, body) = head_and_body(text)?;
     for (line, text) in (2..).zip(head.lines()) {
         said(&mut lesson, line, text)?;
     }
@@ -46,7 +61,7 @@ fn parse(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
     for block in blocks(body, head.lines().count() + 3)? {
         put(&mut lesson, block)?;
     }
-    (lesson.digest, lesson.text) = (digest(head, body), text.to_owned());
+    lesson.text = text.to_owned();
     if lesson.parts.is_empty() { Err(LessonFlaw::new(1, "wrong-no-part")) } else { Ok(lesson) }
 }
 
@@ -137,6 +152,8 @@ fn put(lesson: &mut Lesson, block: LessonBlock<'_>) -> Result<(), LessonFlaw> {
         BlockKind::Fence("begin", lines) if lesson.parts.is_empty() => {
             lesson.begin = script(&lines)?
         }
+        BlockKind::Fence("values", _) if lesson.parts.is_empty() => {}
+        BlockKind::Fence("values", _) => return Err(LessonFlaw::new(line, "wrong-values-place")),
         _ if lesson.parts.is_empty() => {
             return Err(LessonFlaw::new(line, "wrong-no-heading"));
         }
@@ -180,15 +197,15 @@ fn fence(
     let task = match name {
         "predict" => Some(Task::Predict(predict(line, lines)?)),
         "check" => Some(Task::Exercise(check(line, lines)?)),
+        "answer" => {
+            question::parse(line, lines)?.iter().try_for_each(|it| values(&it.text, it.line))?;
+            Some(Task::Exercise(Exercise::default()))
+        }
         _ => None,
     };
     let Some(part) = lesson.parts.last_mut() else { return Ok(()) };
     if let Some(task) = task {
-        if part.task != Task::Read {
-            return Err(LessonFlaw::new(line, "wrong-two-tasks"));
-        }
-        part.task = task;
-        return Ok(());
+        return set_task(part, line, task);
     }
     match (name, &mut part.task) {
         ("begin", _) => part.begin = script(lines)?,
@@ -200,6 +217,21 @@ fn fence(
             return Err(LessonFlaw::new(line, "wrong-before-check").with("name", name));
         }
         _ => return Err(LessonFlaw::unknown(line, "wrong-block", name, FENCES)),
+    }
+    Ok(())
+}
+
+/// An `answer` block is an exercise without goals, and may share its part with a `check` block.
+fn set_task(part: &mut Part, line: usize, task: Task) -> Result<(), LessonFlaw> {
+    match (&mut part.task, task) {
+        (Task::Read, task) => part.task = task,
+        (Task::Exercise(own), Task::Exercise(new))
+            if own.goals.is_empty() || new.goals.is_empty() =>
+        {
+            own.goals.extend(new.goals);
+            own.rules.extend(new.rules);
+        }
+        _ => return Err(LessonFlaw::new(line, "wrong-two-tasks")),
     }
     Ok(())
 }

@@ -54,6 +54,7 @@ impl Lesson {
     pub(crate) fn starts_like(&self, other: &Lesson) -> bool {
         (&self.lab, self.from_boot, self.seed) == (&other.lab, other.from_boot, other.seed)
             && (&self.begin, &self.run, self.server()) == (&other.begin, &other.run, other.server())
+            && self.draws_like(other)
             && self.parts.len() == other.parts.len()
             && self.parts.iter().zip(&other.parts).all(runs_same_lines)
     }

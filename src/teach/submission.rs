@@ -1,12 +1,54 @@
-//! Everything behind one `handin=`: the hand-in for one exercise (version 1) or those for an assignment (version 2).
+//! Everything behind one `handin=`: the hand-in for one exercise (version 1), those for an assignment (version 2), or
+//! either with recorded answers (version 3).
 
+use super::answer_log::AnswerLog;
 use super::assignment::MAX_EXERCISES;
 use super::hand_in::{HAND_IN, HandIn, Trouble, unpack_json};
 use crate::timeline::link::pack_version;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 /// The version of a hand-in for an assignment.
 const SET_VERSION: u32 = 2;
+/// The version that adds answer logs to [`SET_VERSION`].
+const LOG_VERSION: u32 = 3;
+
+/// A student's actions and answers in one exercise.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ExerciseAttempt {
+    /// The student, the exercise and the actions.
+    pub hand: HandIn,
+    /// The answers.
+    pub log: AnswerLog,
+}
+
+impl ExerciseAttempt {
+    /// A hand-in with its answers.
+    pub fn new(hand: HandIn, log: AnswerLog) -> ExerciseAttempt {
+        ExerciseAttempt { hand, log }
+    }
+    /// Text that can be copied, in the oldest version that holds it.
+    pub fn to_text(&self) -> String {
+        if self.log.is_empty() {
+            return self.hand.to_text();
+        }
+        Submission::of_attempts("", vec![self.clone()]).to_text()
+    }
+    /// Reads the first hand-in link in a text, if it is for one exercise.
+    pub fn read(text: &str) -> Result<ExerciseAttempt, Trouble> {
+        let attempts = Submission::read(text)?.attempts();
+        <[_; 1]>::try_from(attempts).map(|[one]| one).map_err(|_| Trouble::OtherForm)
+    }
+}
+
+impl HandIn {
+    /// Reads a link, or the letters alone. Words around them do no harm. [`ExerciseAttempt::read`] also keeps the
+    /// recorded answers, which grading needs.
+    pub fn read(text: &str) -> Result<HandIn, Trouble> {
+        ExerciseAttempt::read(text).map(|attempt| attempt.hand)
+    }
+}
 
 /// What a student sends back.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -16,31 +58,55 @@ pub struct Submission {
     pub assignment: String,
     /// One for each exercise that the student began; never empty.
     pub hand_ins: Vec<HandIn>,
+    /// By the exercise's digest. Empty logs are left out.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    logs: BTreeMap<String, AnswerLog>,
 }
 
 impl Submission {
     /// The hand-ins for the assignment with this title.
     pub fn new(assignment: impl Into<String>, hand_ins: Vec<HandIn>) -> Submission {
-        Submission { assignment: assignment.into(), hand_ins }
+        Submission { assignment: assignment.into(), hand_ins, logs: BTreeMap::new() }
+    }
+    /// The same with answers, for one attempt at each exercise.
+    pub fn of_attempts(
+        assignment: impl Into<String>,
+        attempts: Vec<ExerciseAttempt>,
+    ) -> Submission {
+        let mut submission = Submission::new(assignment, Vec::new());
+        for ExerciseAttempt { hand, log } in attempts {
+            if !log.is_empty() {
+                submission.logs.insert(hand.exercise.clone(), log);
+            }
+            submission.hand_ins.push(hand);
+        }
+        submission
+    }
+    /// Each hand-in with its answers.
+    pub fn attempts(&self) -> Vec<ExerciseAttempt> {
+        let log = |hand: &HandIn| self.logs.get(&hand.exercise).cloned().unwrap_or_default();
+        self.hand_ins.iter().map(|hand| ExerciseAttempt::new(hand.clone(), log(hand))).collect()
     }
     /// Text that can be copied; behind the `#` of the page's address it is a link.
     pub fn to_text(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
-        format!("{HAND_IN}{}", pack_version(SET_VERSION, &json))
+        let version = if self.logs.is_empty() { SET_VERSION } else { LOG_VERSION };
+        format!("{HAND_IN}{}", pack_version(version, &json))
     }
-    /// Reads the first hand-in link of either version in a text.
+    /// Reads the first hand-in link of any version in a text.
     pub fn read(text: &str) -> Result<Submission, Trouble> {
-        let (version, json) = unpack_json(text, SET_VERSION)?;
+        let (version, json) = unpack_json(text, LOG_VERSION)?;
         let read = match version {
-            SET_VERSION => serde_json::from_slice(&json),
+            SET_VERSION | LOG_VERSION => serde_json::from_slice(&json),
             _ => serde_json::from_slice(&json).map(|one| Submission::new("", vec![one])),
         };
-        let Submission { assignment, hand_ins } = read.map_err(|_| Trouble::Impossible)?;
+        let Submission { assignment, hand_ins, logs } = read.map_err(|_| Trouble::Impossible)?;
         match hand_ins.len() {
+            _ if !logs.values().all(AnswerLog::is_valid) => Err(Trouble::Impossible),
             0 => Err(Trouble::Impossible),
             1..=MAX_EXERCISES => {
                 let checked = hand_ins.into_iter().map(HandIn::checked);
-                Ok(Submission { assignment, hand_ins: checked.collect::<Result<_, _>>()? })
+                Ok(Submission { assignment, hand_ins: checked.collect::<Result<_, _>>()?, logs })
             }
             _ => Err(Trouble::TooMuch),
         }
@@ -64,6 +130,6 @@ mod tests {
             Submission::read(&hand("aa").to_text()),
             Ok(Submission::new("", vec![hand("aa")]))
         );
-        assert_eq!(Submission::read("handin=3.abc"), Err(Trouble::OtherForm));
+        assert_eq!(Submission::read("handin=4.abc"), Err(Trouble::OtherForm));
     }
 }

@@ -35,7 +35,7 @@ test('what a student hands in is played again by the teacher', async ({ open }) 
   await button(student, 'To the end').click(minute);
   await button(student, 'Hand in').click(minute);
   const hand = await student.getByLabel('Link to hand in').inputValue();
-  check(hand.includes('#handin=1.'), hand);
+  check(hand.includes('#handin=3.'), hand);
 
   await teacher.getByLabel(/^Hand-ins/).fill(`Ada: ${hand}`);
   await button(teacher, 'Add').click();

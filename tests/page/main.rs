@@ -30,6 +30,7 @@ mod gradable;
 mod gradebook;
 mod hashing;
 mod history;
+mod individual;
 mod journeys;
 mod kept;
 mod labs;

@@ -94,18 +94,18 @@ fn group(run: &Run, group: &Group) -> String {
     format!("{but}{}", places.iter().map(name).collect::<Vec<_>>().join(" "))
 }
 
-/// The first thing that was refused, and the words of the refusal.
-pub(crate) fn refused(run: &Run, log: &[Entry]) -> Option<(String, String)> {
+/// The first thing that was refused, the words of the refusal, and when it was done.
+pub(crate) fn refused(run: &Run, log: &[Entry]) -> Option<(String, String, crate::words::Time)> {
     let operations = run.world().history().operations();
     operations.filter(|it| it.kind == ClientKind::RedisCli && !it.is_auxiliary).find_map(
         |operation| {
             let error = operation.reply()?.as_error()?;
             let before = &log[..log.partition_point(|entry| entry.id <= operation.after)];
-            let action = before.iter().rev().find_map(|entry| match &entry.what {
-                What::Action(action) => Some(action),
+            let (action, at) = before.iter().rev().find_map(|entry| match &entry.what {
+                What::Action(action) => Some((action, entry.at)),
                 _ => None,
             })?;
-            Some((deed(run, action)?, error.trim().to_owned()))
+            Some((deed(run, action)?, error.trim().to_owned(), at))
         },
     )
 }

@@ -4,6 +4,8 @@
 //! that nobody sees. Invariants: whatever was handed in, it ends, for each part has an event budget; a part that is
 //! refused does not affect the others. Absent: words (`classroom::view::results`).
 
+pub use super::grade_details::{GradeDetails, GradedAnswer};
+
 use super::action_summary::{deed, deeds, refused};
 use crate::app::Session;
 use crate::app::labs::store::Shelf;
@@ -15,7 +17,8 @@ use crate::teach::course::LessonRef;
 use crate::teach::hand_in::Trouble;
 use crate::teach::limits::MAX_PART_EVENTS;
 use crate::teach::{
-    Exercise, Expression, HandIn, Lesson, OWN, PartError, Seen, Task, Work, seed_of,
+    AnswerLog, AnswerValue, Exercise, ExerciseAttempt, Expression, HandIn, Lesson, OWN, PartError,
+    RecordedAnswer, Seen, Task, Work, seed_of,
 };
 use crate::timeline::{Recording, Setting};
 use crate::words::Time;
@@ -39,7 +42,7 @@ pub struct Grade {
 pub struct Judged {
     /// Which.
     pub part: usize,
-    /// Which of the things that must become true are.
+    /// Which of the things that must become true are, and then which graded questions are answered correctly.
     pub goals: Vec<bool>,
     /// Which of the things that must stay true are.
     pub rules: Vec<bool>,
@@ -88,8 +91,14 @@ impl Judged {
         self.error
     }
     /// A part that was not replayed: nothing was done in it, or it was refused.
-    fn unplayed(part: usize, exercise: &Exercise, error: Option<PartError>) -> Judged {
-        let (goals, rules) = (vec![false; exercise.goals.len()], vec![true; exercise.rules.len()]);
+    fn unplayed(
+        lesson: &Lesson,
+        part: usize,
+        exercise: &Exercise,
+        error: Option<PartError>,
+    ) -> Judged {
+        let (goals, rules) =
+            (vec![false; lesson.goal_texts(part).len()], vec![true; exercise.rules.len()]);
         Judged { part, goals, rules, error, ..Judged::default() }
     }
 }
@@ -117,11 +126,13 @@ pub struct Grading {
     exercise: Lesson,
     session: Session,
     grade: Grade,
+    log: AnswerLog,
+    details: GradeDetails,
     /// Which part comes next; None before the beginning.
     next: Option<usize>,
     playing: Option<Playing>,
     /// The grade with the current version, while work that was carried over is replayed in the archived one.
-    current_grade: Option<Grade>,
+    current_grade: Option<(Grade, GradeDetails)>,
 }
 
 /// A part that is played again.
@@ -132,31 +143,61 @@ struct Playing {
     /// The world's count of handled events at which the part's budget ends.
     last_event: u64,
     played: usize,
-    last: Option<String>,
-    wrong: Option<Wrong>,
+    /// The last action in words. It and the mistake come with the microseconds since the part began.
+    last: Option<(String, u64)>,
+    wrong: Option<(Wrong, u64)>,
+    /// Which graded questions are answered correctly.
+    answers: Vec<bool>,
 }
 
 impl Grading {
     /// Begins with a hand-in for this exercise.
     pub fn new(exercise: &Lesson, hand: HandIn) -> Grading {
+        Grading::of_attempt(exercise, ExerciseAttempt::new(hand, AnswerLog::default()))
+    }
+
+    /// Begins with a hand-in and its answers.
+    pub fn of_attempt(exercise: &Lesson, attempt: ExerciseAttempt) -> Grading {
+        let ExerciseAttempt { hand, log } = attempt;
         let mut session = Session::empty(Page::default(), Shelf::default());
         let version = exercise.archived(&hand.exercise).unwrap_or_else(|| exercise.clone());
         let exercise = Lesson { id: OWN.into(), ..version };
         (session.class.own, session.class.unseen) = (Some(exercise.clone()), true);
         // Work that began in an earlier version keeps that version's seed.
         let seed = |digest| exercise.seed.unwrap_or_else(|| seed_of(&hand.name, digest));
-        let is_borrowed = exercise.versions().all(|digest| seed(digest) != hand.seed);
+        let is_borrowed = exercise.seed_for(&hand.name) != hand.seed
+            && exercise.replaces().all(|digest| seed(digest) != hand.seed);
+        let details = GradeDetails::new(&exercise, &hand, &log);
         let grade = Grade { hand, is_borrowed, ..Grade::default() };
-        Grading { exercise, session, grade, next: None, playing: None, current_grade: None }
+        Grading {
+            exercise,
+            session,
+            grade,
+            log,
+            details,
+            next: None,
+            playing: None,
+            current_grade: None,
+        }
     }
 
     /// Plays it to its end, in pieces of so many events, where nobody waits for a frame.
-    pub fn finish(mut self, piece: u64) -> Result<Grade, Trouble> {
+    pub fn finish(self, piece: u64) -> Result<Grade, Trouble> {
+        self.finish_with_details(piece).map(|(grade, _)| grade)
+    }
+
+    /// Like [`Grading::finish`], with the graded answers.
+    pub fn finish_with_details(mut self, piece: u64) -> Result<(Grade, GradeDetails), Trouble> {
         loop {
             if let Some(came) = self.go_on(piece) {
-                return came;
+                return Ok((came?, self.details));
             }
         }
+    }
+
+    /// The graded answers, once [`Grading::go_on`] has returned the grade.
+    pub fn take_details(&mut self) -> GradeDetails {
+        std::mem::take(&mut self.details)
     }
 
     /// Plays on, about so many events; what came of it, once it is known.
@@ -168,40 +209,56 @@ impl Grading {
             }
             return None;
         }
-        let Some(part) = self.next else {
-            if self.exercise.versions().all(|digest| digest != self.grade.hand.exercise) {
-                return Some(Err(Trouble::OtherExercise));
-            }
-            let hand = HandIn { seed: self.grade.hand.seed, ..HandIn::default() };
-            self.session.attend_as(OWN, Some(Given { hand, ..Given::default() }), None);
-            self.next = Some(self.exercise.steps().start);
-            // An exercise that cannot begin is its author's mistake.
-            return self.session.class.at.is_none().then_some(Err(Trouble::Impossible));
-        };
+        let Some(part) = self.next else { return self.start().err().map(Err) };
         let Some(own) = self.exercise.parts[..self.exercise.steps().end].get(part).cloned() else {
             return self.conclude().map(Ok);
         };
         self.next = Some(part + 1);
         match &own.task {
             Task::Read => {}
-            Task::Predict(_) => {
-                self.session.come_on(&self.exercise, part);
-                self.session.foresee();
-                let happened = match self.session.class.at.as_ref().map(|at| at.stage) {
-                    Some(PartPhase::Watch(seeing)) => seeing.happened,
-                    _ => None,
-                };
-                let guess = self.grade.hand.guesses.iter().find(|(own, _)| *own == part);
-                let guess = guess.map(|(_, choice)| *choice);
-                self.grade.guesses.push(Guess { part, guess, happened });
-            }
+            Task::Predict(predict) => self.predict(part, predict.choices.len()),
             Task::Exercise(exercise) => {
                 if let Err(error) = self.begin(part, exercise) {
                     self.refuse(part, error);
                 }
             }
         }
+        if let Some(why) = own.follow_up() {
+            let answers = self.log.answers.iter().filter(|it| it.part == part);
+            self.details.add_choices(answers, AnswerValue::Why, why.choices.len(), Some(why.right));
+        }
         None
+    }
+
+    /// Opens the exercise. In an individual one, the name decides the values and the seed, whatever the hand-in claims.
+    fn start(&mut self) -> Result<(), Trouble> {
+        let HandIn { name, exercise, seed, .. } = &self.grade.hand;
+        if self.exercise.versions().all(|digest| digest != exercise) {
+            return Err(Trouble::OtherExercise);
+        }
+        let seed = if self.exercise.is_individual() { self.exercise.seed_for(name) } else { *seed };
+        let hand = HandIn { name: name.clone(), seed, ..HandIn::default() };
+        let log = AnswerLog { variant: self.log.variant.clone(), ..AnswerLog::default() };
+        self.session.attend_as(OWN, Some(Given { hand, log, ..Given::default() }), None);
+        // An exercise that cannot begin is its author's mistake.
+        self.exercise = self.session.class.lesson().ok_or(Trouble::Impossible)?.0.clone();
+        self.next = Some(self.exercise.steps().start);
+        Ok(())
+    }
+
+    fn predict(&mut self, part: usize, choices: usize) {
+        self.session.come_on(&self.exercise, part);
+        self.session.foresee();
+        let happened = match self.session.class.at.as_ref().map(|at| at.stage) {
+            Some(PartPhase::Watch(seeing)) => seeing.happened,
+            _ => None,
+        };
+        let guess = self.grade.hand.guesses.iter().find(|(own, _)| *own == part);
+        let guess = guess.map(|(_, choice)| *choice);
+        self.grade.guesses.push(Guess { part, guess, happened });
+        let first = guess.map(|it| RecordedAnswer::new(part, AnswerValue::Prediction(it)));
+        let answers = first.iter().chain(&self.log.answers).filter(|it| it.part == part);
+        self.details.add_choices(answers, AnswerValue::Prediction, choices, happened);
     }
 
     /// The grade after the last part, or None if another replay begins. Work that was carried over from an archived
@@ -209,18 +266,24 @@ impl Grading {
     fn conclude(&mut self) -> Option<Grade> {
         let archived = self.earlier_version().and_then(|digest| self.exercise.archived(digest));
         let grade = std::mem::take(&mut self.grade);
-        if let Some(mut current) = self.current_grade.take() {
+        if let Some((mut current, mut details)) = self.current_grade.take() {
             let rank = |task: &Judged| (task.is_solved(), task.same);
             for (task, earlier) in current.tasks.iter_mut().zip(grade.tasks) {
                 if rank(task) < rank(&earlier) {
+                    details.mistakes.retain(|it| it.0 != task.part);
+                    details
+                        .mistakes
+                        .extend(self.details.mistakes.iter().filter(|it| it.0 == task.part));
                     *task = earlier;
                 }
             }
+            self.details = details;
             return Some(current);
         }
         let Some(archived) = archived else { return Some(grade) };
         let hand = HandIn { exercise: archived.digest.clone(), ..grade.hand.clone() };
-        *self = Grading { current_grade: Some(grade), ..Grading::new(&archived, hand) };
+        let current_grade = Some((grade, self.take_details()));
+        *self = Grading { current_grade, ..Grading::new(&archived, hand) };
         None
     }
 
@@ -235,17 +298,22 @@ impl Grading {
 
     fn refuse(&mut self, part: usize, error: PartError) {
         if let Task::Exercise(exercise) = &self.exercise.parts[part].task {
-            self.grade.tasks.push(Judged::unplayed(part, exercise, Some(error)));
+            self.grade.tasks.push(Judged::unplayed(&self.exercise, part, exercise, Some(error)));
         }
     }
 
     fn begin(&mut self, part: usize, exercise: &Exercise) -> Result<(), PartError> {
-        let Some(work) = self.grade.hand.works.iter().find(|work| work.part == part).cloned()
+        let work = self.grade.hand.works.iter().find(|work| work.part == part).cloned();
+        let answers = || self.log.answers.iter().filter(|it| it.part == part);
+        let Some(work) =
+            work.or_else(|| answers().next().map(|_| Work { part, ..Work::default() }))
         else {
-            self.grade.tasks.push(Judged::unplayed(part, exercise, None));
+            self.grade.tasks.push(Judged::unplayed(&self.exercise, part, exercise, None));
             return Ok(());
         };
         self.session.come_on(&self.exercise, part);
+        let expected = self.session.class.expected_answers();
+        let answers = self.details.add_typed(answers(), &self.exercise.questions(part), expected);
         let begin = self.session.class.at.as_ref().and_then(|at| at.begin());
         let (Some(begin), Some(run)) = (begin, &mut self.session.run) else {
             return Err(PartError::Impossible);
@@ -254,7 +322,7 @@ impl Grading {
         run.again(&begin.mark);
         let last_event = run.world().events_handled() + MAX_PART_EVENTS;
         self.playing =
-            Some(Playing { work, begin, last_event, played: 0, last: None, wrong: None });
+            Some(Playing { work, begin, last_event, played: 0, last: None, wrong: None, answers });
         Ok(())
     }
 
@@ -283,32 +351,16 @@ impl Grading {
             if own.wrong.is_none() {
                 own.wrong = broken(run, own.begin, exercise, own.last.as_ref());
             }
-            let Some((_, action)) = next else {
-                let mut setting = match self
-                    .exercise
-                    .run
-                    .as_ref()
-                    .and_then(|run| run.setting.clone())
-                {
-                    Some(setting) => setting,
-                    None if self.exercise.server().is_some() => Box::new(Setting {
-                        files: self.exercise.lab_files(crate::say::Lang::En).unwrap_or_default(),
-                        ..Setting::default()
-                    }),
-                    None => {
-                        Box::new(Setting { ready: self.exercise.lab.clone(), ..Setting::default() })
-                    }
-                };
-                // Whoever watches it sees whose it is.
-                setting.name = format!("{}: {}", self.grade.hand.name, self.exercise.title);
-                (setting.lang, setting.panels) = (String::new(), Vec::new());
-                let judged = judge(run, own, exercise, former.as_ref(), setting);
+            let Some((time, action)) = next else {
+                let setting = setting(&self.exercise, &self.grade.hand.name);
+                let (judged, mistake) = judge(run, own, exercise, former.as_ref(), setting);
+                self.details.mistakes.extend(mistake.map(|at| (judged.part, at)));
                 self.grade.tasks.push(judged);
                 return Ok(());
             };
             let did = deed(run, action);
             run.repeat(action).map_err(|_| PartError::Impossible)?;
-            own.last = did.or(own.last);
+            own.last = did.map(|did| (did, *time)).or(own.last);
             own.played += 1;
             events = events.saturating_sub(10);
         }
@@ -317,24 +369,46 @@ impl Grading {
     }
 }
 
+/// The lab in which a student's run is watched.
+fn setting(exercise: &Lesson, student: &str) -> Box<Setting> {
+    let mut setting = match exercise.run.as_ref().and_then(|run| run.setting.clone()) {
+        Some(setting) => setting,
+        None if exercise.server().is_some() => Box::new(Setting {
+            files: exercise.lab_files(crate::say::Lang::En).unwrap_or_default(),
+            ..Setting::default()
+        }),
+        None => Box::new(Setting { ready: exercise.lab.clone(), ..Setting::default() }),
+    };
+    // Whoever watches it sees whose it is.
+    setting.name = format!("{student}: {}", exercise.title);
+    (setting.lang, setting.panels) = (String::new(), Vec::new());
+    setting
+}
+
 fn all(seen: &Seen<'_>, list: &[(String, Expression)]) -> Vec<bool> {
     list.iter().map(|(_, ask)| ask.holds(seen)).collect()
 }
 
 /// The rule that the last deed broke.
-fn broken(run: &Run, begin: Begin, exercise: &Exercise, last: Option<&String>) -> Option<Wrong> {
+fn broken(
+    run: &Run,
+    begin: Begin,
+    exercise: &Exercise,
+    last: Option<&(String, u64)>,
+) -> Option<(Wrong, u64)> {
     let rules = see(run, begin, |seen| all(seen, &exercise.rules));
     let broken = rules.iter().position(|holds| !holds)?;
-    Some(Wrong::Broke(last?.clone(), broken))
+    last.map(|(did, at)| (Wrong::Broke(did.clone(), broken), *at))
 }
 
+/// The part's result, and the time of its mistake.
 fn judge(
     run: &mut Run,
     own: Playing,
     exercise: &Exercise,
     former: Option<&Expression>,
     setting: Box<Setting>,
-) -> Judged {
+) -> (Judged, Option<u64>) {
     run.repeated();
     let begin = own.begin;
     let (mut goals, rules) =
@@ -342,21 +416,25 @@ fn judge(
     if former.is_some_and(|goal| see(run, begin, |seen| goal.holds(seen))) {
         goals.fill(true);
     }
+    goals.extend(own.answers);
     let log = run.log();
     let refused = refused(run, &log[begin.log.min(log.len())..]);
-    let refused = refused.map(|(did, says)| Wrong::Refused(did, says));
+    let refused =
+        refused.map(|(did, says, at)| (Wrong::Refused(did, says), at.micros_since(begin.at)));
+    let (wrong, mistake) = refused.into_iter().chain(own.wrong).min_by_key(|it| it.1).unzip();
     let way = deeds(run, &own.work.acts);
-    Judged {
+    let judged = Judged {
         part: own.work.part,
         goals,
         rules,
         way,
-        wrong: refused.or(own.wrong),
+        wrong,
         took: own.work.at,
         same: own.work.seen.map(|seen| seen == fingerprint(run.world(), &[])),
         link: link(run, begin.at, setting),
         error: None,
-    }
+    };
+    (judged, mistake)
 }
 
 /// The run as whoever watches it opens it: its clock begins where the part does.
@@ -371,7 +449,10 @@ fn link(run: &Run, zero: Time, setting: Box<Setting>) -> String {
 const GRADING_EVENTS: u64 = 5_000;
 
 /// The parts that a hand-in solves.
-pub(crate) fn solved_parts(exercise: &Lesson, hand: &HandIn) -> Result<Vec<usize>, Trouble> {
-    let grade = Grading::new(exercise, hand.clone()).finish(GRADING_EVENTS)?;
+pub(crate) fn solved_parts(
+    exercise: &Lesson,
+    attempt: ExerciseAttempt,
+) -> Result<Vec<usize>, Trouble> {
+    let grade = Grading::of_attempt(exercise, attempt).finish(GRADING_EVENTS)?;
     Ok(grade.tasks.iter().filter(|task| task.is_solved()).map(|task| task.part).collect())
 }

@@ -1,8 +1,8 @@
 //! A hand-in on its way to the thread or worker that grades it, and its result on the way back.
 
-use super::grading::{Grade, Grading};
+use super::grading::{Grade, GradeDetails, Grading};
 use crate::teach::hand_in::Trouble;
-use crate::teach::{HandIn, Lesson, OWN, read};
+use crate::teach::{ExerciseAttempt, Lesson, OWN, read};
 use serde::{Deserialize, Serialize};
 
 /// All that another thread needs to grade a hand-in.
@@ -11,7 +11,7 @@ pub struct LentPaper {
     pub(crate) number: u64,
     /// The exercise's file.
     pub(crate) exercise: String,
-    pub(crate) hand: Result<HandIn, Trouble>,
+    pub(crate) hand: Result<ExerciseAttempt, Trouble>,
 }
 
 /// What came of it there.
@@ -19,6 +19,7 @@ pub struct LentPaper {
 pub struct GradedPaper {
     pub(crate) number: u64,
     pub(crate) came: Result<Grade, Trouble>,
+    pub(crate) details: GradeDetails,
 }
 
 /// Events that are played before somebody looks at the clock again.
@@ -28,16 +29,28 @@ impl LentPaper {
     /// Plays it to its end.
     pub fn grade(self) -> GradedPaper {
         let number = self.number;
-        GradedPaper { number, came: self.begin().and_then(|grading| grading.finish(PIECE)) }
+        match self.begin().and_then(|grading| grading.finish_with_details(PIECE)) {
+            Ok((grade, details)) => GradedPaper { number, came: Ok(grade), details },
+            Err(error) => {
+                GradedPaper { number, came: Err(error), details: GradeDetails::default() }
+            }
+        }
     }
     /// The result to report if grading it panics.
     pub fn refusal(&self) -> GradedPaper {
-        GradedPaper { number: self.number, came: Err(Trouble::Impossible) }
+        GradedPaper {
+            number: self.number,
+            came: Err(Trouble::Impossible),
+            details: GradeDetails::default(),
+        }
     }
     pub(crate) fn begin(self) -> Result<Grading, Trouble> {
-        let hand = self.hand?;
+        let attempt = self.hand?;
         let exercise = read(OWN, &self.exercise).expect("it was read before it was lent");
         // The hand-in may be for an earlier version, whose digest also gave the student their seed.
-        Ok(Grading::new(&Lesson { digest: hand.exercise.clone(), ..exercise }, hand))
+        Ok(Grading::of_attempt(
+            &Lesson { digest: attempt.hand.exercise.clone(), ..exercise },
+            attempt,
+        ))
     }
 }

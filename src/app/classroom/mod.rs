@@ -6,6 +6,7 @@
 pub(crate) mod action_summary;
 pub(crate) mod assignments;
 pub mod draft;
+pub(crate) mod grade_details;
 pub mod gradebook;
 pub mod grading;
 pub mod grading_job;

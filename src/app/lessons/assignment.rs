@@ -10,7 +10,7 @@ use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::teach::course::CourseStep;
 use crate::teach::{
-    HandIn, Handout, Homework, Lesson, LessonFlaw, OWN, Submission, Task, exercise,
+    ExerciseAttempt, HandIn, Handout, Homework, Lesson, LessonFlaw, OWN, Submission, Task, exercise,
 };
 
 /// The key of the link, in `localStorage` and `sessionStorage`.
@@ -76,6 +76,14 @@ impl OpenAssignment {
         let link = kept.noted.get(LINK_KEY).or(kept.always.get(LINK_KEY))?;
         OpenAssignment::read(link, kept.noted.get(STUDENT_KEY))
     }
+    /// What makes a lesson draw other values here than in another assignment; empty if it draws none.
+    pub(crate) fn variant(&self, lesson: &Lesson) -> String {
+        if self.id != 0 && lesson.is_individual() { self.id.to_string() } else { String::new() }
+    }
+    /// Whether an attempt is at this lesson, with this assignment's values.
+    pub(crate) fn matches(&self, lesson: &Lesson, given: &Given) -> bool {
+        lesson.digest == given.hand.exercise && self.variant(lesson) == given.log.variant
+    }
     /// Apart from `restore`, which runs at every start and must stay small.
     #[inline(never)]
     fn read(link: &str, student: Option<&String>) -> Option<OpenAssignment> {
@@ -135,7 +143,7 @@ impl<'a> LessonState<'a> {
         let student = assignment.student.as_ref()?;
         let given = self.given().filter(|given| given.is_by(student))?;
         assignment.exercises.iter().position(|assigned| {
-            assigned.lesson(self.class).is_ok_and(|lesson| lesson.digest == given.hand.exercise)
+            assigned.lesson(self.class).is_ok_and(|lesson| assignment.matches(lesson, given))
         })
     }
 
@@ -179,14 +187,15 @@ impl<'a> LessonState<'a> {
     pub(crate) fn submission(self) -> Option<Submission> {
         let assignment = self.class.assignment.as_ref().filter(|it| it.is_handing_in)?;
         let name = assignment.student.as_ref()?;
-        let mut hand_ins: Vec<HandIn> = Vec::new();
+        let mut hand_ins: Vec<ExerciseAttempt> = Vec::new();
         for attempt in assignment.exercises.iter().filter_map(|it| it.attempt.as_ref()) {
             // An exercise may be listed twice, and the name may have been typed in another case before.
-            if hand_ins.iter().all(|hand| hand.exercise != attempt.hand.exercise) {
-                hand_ins.push(HandIn { name: name.clone(), ..attempt.hand.clone() });
+            if hand_ins.iter().all(|it| it.hand.exercise != attempt.hand.exercise) {
+                let hand = HandIn { name: name.clone(), ..attempt.hand.clone() };
+                hand_ins.push(ExerciseAttempt::new(hand, attempt.log.clone()));
             }
         }
-        (!hand_ins.is_empty()).then(|| Submission::new(&assignment.title, hand_ins))
+        (!hand_ins.is_empty()).then(|| Submission::of_attempts(&assignment.title, hand_ins))
     }
 }
 

@@ -8,7 +8,9 @@ use super::PartPhase;
 use crate::app::effects::Wish;
 use crate::app::lessons::handler::LessonHandler;
 use crate::script::fingerprint;
-use crate::teach::{HandIn, Handout, Lesson, OWN, Work, exercise};
+use crate::teach::{
+    AnswerLog, ExerciseAttempt, HandIn, Handout, Lesson, OWN, Task, Work, exercise,
+};
 use serde::{Deserialize, Serialize};
 
 /// Somebody's run of an exercise that was handed out, as far as it is.
@@ -18,6 +20,11 @@ pub struct Given {
     pub(crate) text: String,
     /// What will be handed in.
     pub hand: HandIn,
+    #[serde(default, skip_serializing_if = "AnswerLog::is_empty")]
+    pub(crate) log: AnswerLog,
+    /// Copied from the assignment, so that it holds after the student has left that.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) withholds_solutions: bool,
     /// The part that one is in.
     pub(crate) part: usize,
     /// The parts that are solved: what is done in them afterwards is not handed in.
@@ -33,6 +40,10 @@ pub struct Given {
 const LONGEST_FRAME: u64 = 1_000_000;
 
 impl Given {
+    /// The hand-in with its answers.
+    pub fn attempt(&self) -> ExerciseAttempt {
+        ExerciseAttempt::new(self.hand.clone(), self.log.clone())
+    }
     /// Whether this part was solved.
     pub fn has_solved(&self, part: usize) -> bool {
         self.solved.contains(&part)
@@ -76,14 +87,28 @@ impl LessonHandler<'_> {
         }
     }
 
-    /// A hint that was opened stays so, however often one begins anew.
-    pub(crate) fn note_hint(&mut self) {
-        let Some((part, hints)) = self.class.at.as_ref().map(|at| (at.part, at.hints)) else {
+    /// Opens the next hint or the solution. The hand-in records it, however often the part is restarted.
+    pub(crate) fn open_hint(&mut self) {
+        let Some((lesson, at)) = self.class.lesson() else { return };
+        let Some(Task::Exercise(exercise)) = lesson.parts.get(at.part).map(|it| &it.task) else {
             return;
         };
-        if let Some(given) = self.given_mut() {
-            let work = given.hand.work_mut(part);
-            work.hints = work.hints.max(hints);
+        let (part, hints) = (at.part, at.hints.saturating_add(1));
+        let has_solution = !exercise.solution.is_empty() || !at.expected.is_empty();
+        let is_solution = has_solution && exercise.hints_before_solution() < hints;
+        if is_solution && self.lesson_state().withholds_solutions() {
+            return;
+        }
+        let scroll =
+            if at.presented.is_some() { Wish::See("hints") } else { Wish::Read("last-hint") };
+        self.cx.effects.push(scroll);
+        self.class.at.iter_mut().for_each(|at| at.hints = hints);
+        let Some(given) = self.given_mut() else { return };
+        let work = given.hand.work_mut(part);
+        work.hints = work.hints.max(hints);
+        if is_solution {
+            given.log.record_solution(part);
+            self.keep_given();
         }
     }
 
@@ -94,7 +119,9 @@ impl LessonHandler<'_> {
             .submission()
             .map(|set| (set.hand_ins[0].name.clone(), set.to_text()));
         let single = || {
-            self.lesson_state().given().map(|given| (given.hand.name.clone(), given.hand.to_text()))
+            self.lesson_state()
+                .given()
+                .map(|given| (given.hand.name.clone(), given.attempt().to_text()))
         };
         let Some((name, code)) = set.or_else(single) else { return };
         let letter = |c: char| if c.is_alphanumeric() { c } else { '-' };

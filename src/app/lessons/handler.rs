@@ -3,11 +3,11 @@
 use crate::app::context::Context;
 use crate::app::effects::Wish;
 use crate::app::lessons::query::LessonState;
-use crate::app::lessons::{Begin, Class, LessonVisit, PartPhase};
+use crate::app::lessons::{Begin, Class, LessonVisit, PartPhase, see};
 use crate::app::storage::Storage;
 use crate::app::storage::records::Records;
 use crate::say::Lang;
-use crate::teach::{Course, Lesson, Task, bundle, read};
+use crate::teach::{AnswerLog, Course, ExpectedAnswer, Lesson, Task, bundle, read};
 use crate::timeline::LaneId;
 use crate::words::Millis;
 use crate::words::order::Arrange;
@@ -56,6 +56,7 @@ impl LessonHandler<'_> {
         lessons.arrange_by(|lesson| (lesson.chapter, lesson.order));
         self.class.course = Course::of_bundle(text, &lessons).unwrap_or_default();
         self.class.book = Some((lang, lessons));
+        self.class.redraw();
     }
 
     pub(crate) fn set_stage(&mut self, stage: PartPhase) {
@@ -74,6 +75,10 @@ impl LessonHandler<'_> {
         // In a lane of its own it begins anew.
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
         let events_before = run.world().events_handled();
+        let questions = lesson.questions(part).into_iter();
+        let expected = questions
+            .map(|it| ExpectedAnswer::new(see(run, begin, |seen| it.value.value(seen))))
+            .collect();
         if !self.class.unseen {
             run.seek(begin.at + APART);
         }
@@ -83,6 +88,7 @@ impl LessonHandler<'_> {
         // Whoever tries again needs the hints that they had.
         let hints = if at.part == part && at.presented.is_none() { at.hints } else { 0 };
         (at.part, at.hints, at.why, at.is_spoilt) = (part, hints, None, false);
+        (at.expected, at.answers) = (expected, AnswerLog::default());
         at.passed = at.passed.max(part);
         (at.events_before, at.error) = (events_before, None);
         at.looked = (LaneId(0), 0, 0);
@@ -105,7 +111,8 @@ impl LessonHandler<'_> {
         let solved = self
             .lesson_state()
             .checks()
-            .is_some_and(|(goals, rules)| goals.iter().chain(&rules).all(|holds| *holds));
+            .is_some_and(|(goals, rules)| goals.iter().chain(&rules).all(|holds| *holds))
+            && self.lesson_state().questions().iter().all(|it| it.is_right);
         let is_spoilt = self.lesson_state().took_too_long().unwrap_or(false);
         let Some(at) = &mut self.class.at else { return };
         at.looked = now;

@@ -5,10 +5,12 @@
 //! beginning. Invariants: what counts is the run, at its cursor; what was reached stays reached.
 //! Absent: what lessons say (`teach`), their words on the screen (`lessons::view::lesson_panel`).
 
+pub(crate) mod answers;
 pub(crate) mod assignment;
 pub(crate) mod attempt;
 pub(crate) mod bookmark;
 pub(crate) mod course_progress;
+mod drawn;
 pub mod drill;
 pub mod first_steps;
 pub(crate) mod gradable;
@@ -35,7 +37,9 @@ use crate::app::run::branch_switch::RunMark;
 use crate::say::Lang;
 use crate::shapes::spec::ContainerIx;
 use crate::teach::assignment::AssignmentError;
-use crate::teach::{Course, Handout, Lesson, LessonFlaw, OWN, PartError, Seen};
+use crate::teach::{
+    AnswerLog, Course, ExpectedAnswer, Handout, Lesson, LessonFlaw, OWN, PartError, Seen,
+};
 use crate::timeline::LaneId;
 use crate::what_if::survival;
 use crate::words::Time;
@@ -61,6 +65,8 @@ pub struct Class {
     pub came: Option<usize>,
     /// Where the learner is now.
     pub at: Option<Attended>,
+    /// The open lesson with the learner's values, if it is an individual exercise.
+    pub(crate) drawn: Option<Lesson>,
     pub(crate) screen: screen::ScreenState,
     /// What a lesson did that did not work: a mistake of its author.
     pub trouble: Option<String>,
@@ -108,6 +114,15 @@ pub struct Attended {
     pub hints: usize,
     /// What was answered to the question about the cause.
     pub why: Option<usize>,
+    /// Present in an individual exercise.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) values: Option<drawn::ValueSource>,
+    /// The right answers to the part's graded questions, as they were when it began.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) expected: Vec<ExpectedAnswer>,
+    /// The answers in this part, unless they belong to an attempt.
+    #[serde(default, skip_serializing_if = "AnswerLog::is_empty")]
+    pub(crate) answers: AnswerLog,
     /// What a class is shown, if the lesson is on the wall.
     #[serde(skip)]
     pub presented: Option<Presented>,
@@ -220,7 +235,8 @@ impl Class {
     /// The lesson that one goes through.
     pub fn lesson(&self) -> Option<(&Lesson, &Attended)> {
         let at = self.at.as_ref()?;
-        Some((self.find(&at.id)?, at))
+        let lesson = if at.values.is_some() { self.drawn.as_ref() } else { self.find(&at.id) };
+        Some((lesson?, at))
     }
 }
 
@@ -265,6 +281,9 @@ impl Attended {
             stage: PartPhase::Read,
             hints: 0,
             why: None,
+            values: None,
+            expected: Vec::new(),
+            answers: AnswerLog::default(),
             is_spoilt: false,
             events_before: 0,
             is_rebooted: false,

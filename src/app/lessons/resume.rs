@@ -10,6 +10,7 @@ pub(crate) struct WorkRevision {
     part: usize,
     hints: usize,
     guesses: usize,
+    answers: usize,
     solved: usize,
     actions: (LaneId, usize),
 }
@@ -24,6 +25,7 @@ impl LessonState<'_> {
             part: at.part,
             hints: at.hints,
             guesses: given.hand.guesses.len(),
+            answers: given.log.answers.len(),
             solved: given.solved.len(),
             actions: (timeline.current_lane(), timeline.actions().len()),
         })

@@ -1,11 +1,12 @@
-//! A student's saved work on an exercise: one record for each exercise and name.
+//! A student's saved work on an exercise: one record for each exercise and name, and for an individual exercise
+//! also for each assignment.
 //!
 //! Copies from other tabs are merged, so a solved part stays solved and the first prediction counts.
 
 use super::Given;
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
-use crate::app::storage::{RecordKind, SavedRecord};
+use crate::app::storage::{RecordKind, SavedRecord, data};
 use crate::seam::storage::checksum;
 use crate::teach::Lesson;
 
@@ -14,15 +15,20 @@ const LEGACY_ID: &str = "last";
 
 impl SavedRecord for Given {
     const KIND: RecordKind = RecordKind::Attempt;
+
+    /// Version 1 has no recorded answers.
+    fn read_older(_version: u32, text: &str) -> serde_json::Result<Given> {
+        data(text)
+    }
 }
 
-fn attempt_id(name: &str, exercise: &str) -> String {
-    format!("{:x}", checksum(&format!("{exercise}\n{}", name.to_lowercase())))
+fn attempt_id(name: &str, exercise: &str, variant: &str) -> String {
+    format!("{:x}", checksum(&format!("{exercise}{variant}\n{}", name.to_lowercase())))
 }
 
 impl Given {
     pub(crate) fn id(&self) -> String {
-        attempt_id(&self.hand.name, &self.hand.exercise)
+        attempt_id(&self.hand.name, &self.hand.exercise, &self.log.variant)
     }
     /// Slotlab 0.1.0 called parts solved that exceed the grader's limits. They have to be done again.
     fn unsolve_ungradable(&mut self) {
@@ -46,6 +52,7 @@ impl Given {
         // The other copy was saved first, so its predictions were made first.
         let later = std::mem::replace(&mut self.hand.guesses, other.hand.guesses);
         later.into_iter().for_each(|(part, choice)| self.hand.guess(part, choice));
+        self.log.merge(other.log);
         self.part = self.part.max(other.part);
         self.was_at_end |= other.was_at_end;
         self.micros = self.micros.max(other.micros);
@@ -57,7 +64,9 @@ impl LessonState<'_> {
     /// Whether this student has saved work on any version of the exercise.
     pub(crate) fn has_attempt(self, name: &str, exercise: &Lesson) -> bool {
         let copies = self.storage.copies(RecordKind::Attempt);
-        exercise.versions().map(|digest| attempt_id(name, digest)).any(|id| {
+        let assignment = self.class.assignment.as_ref().filter(|_| self.class.offered.is_none());
+        let variant = assignment.map(|it| it.variant(exercise)).unwrap_or_default();
+        exercise.versions().map(|digest| attempt_id(name, digest, &variant)).any(|id| {
             self.class.legacy_attempts.contains(&id) || copies.iter().any(|copy| copy.id == id)
         })
     }
@@ -72,8 +81,13 @@ impl LessonHandler<'_> {
         self.class.legacy_attempts = read.map(|given| given.id()).collect();
     }
 
-    pub(crate) fn merged_attempt(&mut self, name: &str, digest: &str) -> Option<Given> {
-        let copies = self.attempt_copies(&attempt_id(name, digest)).into_iter().rev();
+    pub(crate) fn merged_attempt(
+        &mut self,
+        name: &str,
+        digest: &str,
+        variant: &str,
+    ) -> Option<Given> {
+        let copies = self.attempt_copies(&attempt_id(name, digest, variant)).into_iter().rev();
         copies.map(|(_, given)| given).reduce(|mut newer, older| {
             newer.merge(older);
             newer

@@ -3,8 +3,8 @@
 use super::{Class, PartPhase};
 use crate::app::labs::ids::{LabId, Spot};
 use crate::app::labs::store::Shelf;
+use crate::teach::Why;
 use crate::teach::part_view::{Control, Detail};
-use crate::teach::{Piece, Why};
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct ScreenState {
@@ -12,6 +12,8 @@ pub(crate) struct ScreenState {
     pub(crate) is_follow_up_open: bool,
     /// Its answer that is selected and not yet submitted.
     pub(crate) selected_answer: Option<usize>,
+    /// The graded question that was answered last, and the answer unless it had the wrong type.
+    pub(crate) submitted: Option<(usize, Option<String>)>,
     /// The lab that "Open in playground" made last, and the lesson's run that it is a copy of.
     pub(crate) copy: Option<(LabId, Spot)>,
 }
@@ -44,11 +46,7 @@ impl Class {
     /// The open part's follow-up question, if it has not been answered.
     pub(crate) fn pending_follow_up(&self) -> Option<&Why> {
         let (lesson, at) = self.lesson().filter(|(_, at)| at.why.is_none())?;
-        let part = lesson.parts.get(at.part)?;
-        part.before.iter().chain(&part.after).find_map(|piece| match piece {
-            Piece::Why(why) => Some(why),
-            _ => None,
-        })
+        lesson.parts.get(at.part)?.follow_up()
     }
 
     /// Whether that question is on the screen. In a part without a task it is there from the start.

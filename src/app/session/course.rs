@@ -17,7 +17,9 @@ use crate::seam::page::Dialog;
 use crate::shapes::files::Upload;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::hand_in::{Trouble, name};
-use crate::teach::{HandIn, Handout, Homework, Lesson, LessonLine, OWN, Task, Work, seed_of};
+use crate::teach::{
+    AnswerLog, ExerciseAttempt, HandIn, Handout, Homework, Lesson, LessonLine, OWN, Task, Work,
+};
 use slotlab_seam::msg::author::Draw;
 use slotlab_seam::msg::desk::DeskMsg;
 
@@ -45,24 +47,36 @@ impl Session {
         self.effects.persist("student", own_name.clone());
         self.class.student.clone_from(&own_name);
         match lesson.zip(self.class.offered.take()) {
-            Some((lesson, handout)) => self.begin_attempt(lesson, &handout, own_name),
+            Some((lesson, handout)) => {
+                self.begin_attempt(lesson, &handout, own_name, String::new())
+            }
             None => self.set_assignment_student(own_name),
         }
     }
 
     /// Begins an exercise, or continues this student's saved work on it.
-    fn begin_attempt(&mut self, lesson: Lesson, handout: &Handout, own_name: String) {
+    fn begin_attempt(
+        &mut self,
+        lesson: Lesson,
+        handout: &Handout,
+        own_name: String,
+        variant: String,
+    ) {
+        if let Err(error) = lesson.for_student(&own_name, &variant) {
+            return super::lesson_lab::report_error(self, error);
+        }
         let (id, digest) = (lesson.id.clone(), lesson.digest.clone());
-        let seed = lesson.seed.unwrap_or_else(|| seed_of(&own_name, &digest));
+        let seed = lesson.seed_for(&own_name);
         // The exercise that is open may be this one.
         self.lessons().keep_given();
-        let saved = self.saved_attempt(&own_name, &lesson);
+        let saved = self.saved_attempt(&own_name, &lesson, &variant);
         let mut text = String::new();
         if let Handout::File(file) = handout {
             (text, self.class.own) = (file.clone(), Some(lesson));
         }
         let hand = HandIn { name: own_name, exercise: digest, seed, ..HandIn::default() };
-        let given = Given { text, ..saved.unwrap_or(Given { hand, ..Given::default() }) };
+        let log = AnswerLog { variant, ..AnswerLog::default() };
+        let given = Given { text, ..saved.unwrap_or(Given { hand, log, ..Given::default() }) };
         let work = given.hand.works.iter().find(|work| work.part == given.part).cloned();
         self.attend_as(&id, Some(given), None);
         if let Some(work) = work {
@@ -71,17 +85,19 @@ impl Session {
     }
 
     /// The saved work of this student on an exercise.
-    fn saved_attempt(&mut self, name: &str, exercise: &Lesson) -> Option<Given> {
+    fn saved_attempt(&mut self, name: &str, exercise: &Lesson, variant: &str) -> Option<Given> {
         self.lessons()
-            .merged_attempt(name, &exercise.digest)
-            .or_else(|| self.migrate_attempt(name, exercise))
+            .merged_attempt(name, &exercise.digest, variant)
+            .or_else(|| self.migrate_attempt(name, exercise, variant))
     }
 
     /// Copies the work on the latest earlier version of a corrected exercise.
-    fn migrate_attempt(&mut self, name: &str, exercise: &Lesson) -> Option<Given> {
+    fn migrate_attempt(&mut self, name: &str, exercise: &Lesson, variant: &str) -> Option<Given> {
         let versions: Vec<&str> = exercise.replaces().collect();
-        let earlier =
-            versions.into_iter().rev().find_map(|it| self.lessons().merged_attempt(name, it))?;
+        let earlier = versions
+            .into_iter()
+            .rev()
+            .find_map(|it| self.lessons().merged_attempt(name, it, variant))?;
         let given = regraded(earlier, exercise)?;
         self.records().save_copy(&given.id(), &given, &[]);
         Some(given)
@@ -133,8 +149,9 @@ impl Session {
     ///
     /// Begins the offered `exercise` where the hand-in in `text` stopped. An error leaves the session unchanged.
     pub(crate) fn resume_hand_in(&mut self, exercise: &Lesson, text: &str) -> Result<(), Trouble> {
-        let hand = HandIn::read(text)?;
-        let solved = solved_parts(exercise, &hand)?;
+        let attempt = ExerciseAttempt::read(text)?;
+        let solved = solved_parts(exercise, attempt.clone())?;
+        let ExerciseAttempt { hand, log } = attempt;
         let hand = HandIn { exercise: exercise.digest.clone(), ..hand };
         let worked = hand.works.iter().map(|work| work.part);
         let predicted = hand.guesses.iter().map(|(part, _)| part.saturating_add(1));
@@ -144,7 +161,7 @@ impl Session {
         self.update(Msg::Class(ClassMsg::Accept(hand.name.clone())));
         let begun = self.given().cloned().ok_or(Trouble::Impossible)?;
         let micros = hand.seconds.saturating_mul(1_000_000).min(u64::MAX / 2);
-        let given = Given { hand, part, solved, micros, ..begun };
+        let given = Given { hand, log, part, solved, micros, ..begun };
         self.attend_as(&exercise.id, Some(given), None);
         if let Some(work) = work {
             self.resume_part(&work);
@@ -292,11 +309,15 @@ impl Session {
         let (assigned, name) = (assignment.exercises.get(nth)?, assignment.student.clone()?);
         let (lesson, handout) =
             (assigned.lesson(&self.class).ok()?.clone(), assigned.handout.clone());
-        if self.given().is_some_and(|it| it.is_by(&name) && it.hand.exercise == lesson.digest) {
+        let (variant, withholds_solutions) =
+            (assignment.variant(&lesson), assignment.withholds_solutions);
+        if self.given().is_some_and(|it| it.is_by(&name) && assignment.matches(&lesson, it)) {
             self.show(None);
         } else {
-            self.begin_attempt(lesson.clone(), &handout, name);
+            self.begin_attempt(lesson.clone(), &handout, name, variant);
         }
+        let is_begun = |it: &&mut Given| it.hand.exercise == lesson.digest;
+        self.lessons().given_mut().filter(is_begun)?.withholds_solutions = withholds_solutions;
         self.class.assignment.as_mut()?.has_attempts = false;
         self.resume_skipped_task(&lesson)
     }
@@ -320,7 +341,10 @@ impl Session {
         let lesson = |it: &AssignedExercise| it.lesson(&self.class).ok().cloned();
         let lessons: Vec<Option<Lesson>> = assignment.exercises.iter().map(lesson).collect();
         for (nth, lesson) in lessons.into_iter().enumerate() {
-            let attempt = lesson.and_then(|lesson| self.saved_attempt(&name, &lesson));
+            let attempt = lesson.and_then(|lesson| {
+                let variant = self.class.assignment.as_ref()?.variant(&lesson);
+                self.saved_attempt(&name, &lesson, &variant)
+            });
             self.class.assignment.as_mut()?.exercises[nth].attempt = attempt;
         }
         self.class.assignment.as_mut()?.has_attempts = true;
@@ -412,7 +436,8 @@ impl Session {
 /// Work on an earlier version as work on `exercise`, whose checks decide what is solved.
 fn regraded(earlier: Given, exercise: &Lesson) -> Option<Given> {
     let hand = HandIn { exercise: exercise.digest.clone(), ..earlier.hand };
-    let solved = solved_parts(exercise, &hand).ok()?;
+    let solved =
+        solved_parts(exercise, ExerciseAttempt::new(hand.clone(), earlier.log.clone())).ok()?;
     let part = earlier.part.min(exercise.parts.len() - 1);
     let text = if exercise.id == OWN { exercise.text.clone() } else { String::new() };
     Some(Given { text, hand, part, solved, ..earlier })

@@ -6,7 +6,8 @@ use crate::app::labs::ids::{LabId, Spot};
 use crate::app::run::Run;
 use crate::app::run::replay::played;
 use crate::compose::print;
-use crate::teach::Lesson;
+use crate::seam::page::Dialog;
+use crate::teach::{Handout, Lesson, LessonFlaw};
 use crate::timeline::Recording;
 use crate::words::Seed;
 
@@ -115,4 +116,13 @@ pub(super) fn first_run(session: &mut Session, lesson: &Lesson, seed: Seed) -> O
         false if session.class.unseen => Run::whole_unseen(&spec, seed),
         false => Run::whole(&spec, seed, warnings),
     })
+}
+
+/// Says that an individual exercise cannot be read with this learner's values.
+pub(super) fn report_error(session: &mut Session, error: LessonFlaw) {
+    // As for a damaged link: the dialog has the error, and nothing to begin.
+    (session.class.offered, session.class.offered_file) =
+        (Some(Handout::File(String::new())), None);
+    session.class.flaw = Some(error);
+    session.show(Some(Dialog::Exercise));
 }

@@ -24,7 +24,7 @@ pub(super) fn update(session: &mut Session, msg: LessonMsg) {
 /// Clears what the previous part left on the screen.
 pub(super) fn begin_part(session: &mut Session) {
     let screen = &mut session.class.screen;
-    (screen.is_follow_up_open, screen.selected_answer) = (false, None);
+    (screen.is_follow_up_open, screen.selected_answer, screen.submitted) = (false, None, None);
     close_panels(session);
 }
 

@@ -14,7 +14,9 @@ use crate::seam::msg::Msg;
 use crate::seam::msg::speed::Tempo;
 use crate::seam::msg::what_if::WhatIfMsg;
 use crate::seam::page::{Dialog, StageKind};
-use crate::teach::{ClientLine, Handout, Lesson, LessonLine, OWN, Seen, Task, what_if_tool};
+use crate::teach::{
+    AnswerValue, ClientLine, Handout, Lesson, LessonLine, OWN, Seen, Task, what_if_tool,
+};
 use crate::timeline::Setting;
 use crate::words::{Seed, Time};
 use slotlab_seam::msg::class::ClassMsg;
@@ -41,22 +43,14 @@ impl Session {
             ClassMsg::End => self.see_the_end(),
             ClassMsg::Next => self.go_on_learning(),
             ClassMsg::Part(part) => self.go_to_part(part),
-            ClassMsg::Hint => {
-                self.class.at.iter_mut().for_each(|at| at.hints += 1);
-                self.lessons().note_hint();
-                let on_wall = self.class.presented().is_some();
-                self.effects.push(if on_wall {
-                    Wish::See("hints")
-                } else {
-                    Wish::Read("last-hint")
-                });
-            }
+            ClassMsg::Hint => self.lessons().open_hint(),
             ClassMsg::ToWhy => {
                 self.lessons().ask_class();
                 self.effects.push(Wish::Read("why"));
             }
             ClassMsg::Why(answer) => {
                 self.class.at.iter_mut().for_each(|at| at.why = Some(answer));
+                self.lessons().record_answer(AnswerValue::Why(answer));
                 self.effects.push(Wish::See("why-says"));
             }
             ClassMsg::Do(line) => {
@@ -112,7 +106,12 @@ impl Session {
     /// Begins a lesson where the learner was in it. The lab that is open stays as it is. `given`: it is an exercise
     /// that was handed out. `presents`: it is put on the wall, at this part.
     pub(crate) fn attend_as(&mut self, id: &str, given: Option<Given>, presents: Option<usize>) {
-        let Some(lesson) = self.class.find(id).cloned() else { return };
+        let (lesson, values) = match self.class.instantiate(id, given.as_ref(), presents.is_some())
+        {
+            Some(Ok(instance)) => instance,
+            Some(Err(error)) => return lesson_lab::report_error(self, error),
+            None => return,
+        };
         let Some(files) = lesson.lab_files(self.page.lang) else { return };
         let back = lesson_lab::leave_for_lesson(self);
         if given.is_none() && presents.is_none() {
@@ -139,7 +138,9 @@ impl Session {
         self.class.trouble = None;
         self.navigation.show_cluster(lesson.view_of(0).kind);
         let life = self.run.as_ref().map_or(0, Run::life);
-        self.class.at = Some(Attended::new(id, lab, life, back, presents.is_some()));
+        self.class.drawn = values.is_some().then(|| lesson.clone());
+        self.class.at =
+            Some(Attended { values, ..Attended::new(id, lab, life, back, presents.is_some()) });
         if own_seed.is_some() {
             self.put_straight();
         }
@@ -326,18 +327,20 @@ impl Session {
     fn open_at_bookmark(&mut self) -> Option<()> {
         let Bookmark { digest, at, asked } = *self.visit()?.bookmark.clone()?;
         let run = self.run.as_ref().filter(|run| run.life() == at.life)?;
-        let lesson = self.class.find(&at.id).filter(|lesson| lesson.digest == digest)?;
+        self.class.find(&at.id).filter(|lesson| lesson.digest == digest)?;
         // Earlier parts began in other lanes: it is looked again when they are there.
         if run.owes() == 0 {
             self.playback.set_playing(matches!(at.stage, PartPhase::Watch(_)));
             self.waits = matches!(at.stage, PartPhase::Work | PartPhase::Solved);
             self.asked = asked;
+            self.class.at = Some(Attended { lab: self.shelf.open().lab, ..at });
+            self.class.redraw();
+            let (lesson, at) = self.class.lesson()?;
             let view = lesson.view_of(at.part);
             if view.kind != lesson.view_of(0).kind {
                 self.navigation.set_view(view.kind);
             }
             self.navigation.requests.follow_key(view.followed_key);
-            self.class.at = Some(Attended { lab: self.shelf.open().lab, ..at });
         }
         Some(())
     }
@@ -392,8 +395,8 @@ impl Session {
             return;
         };
         let (predict, part) = (predict.clone(), at.part);
-        if let Some(given) = self.lessons().given_mut() {
-            guess.iter().for_each(|guess| given.hand.guess(part, *guess));
+        if self.given().is_some() {
+            guess.iter().for_each(|guess| self.lessons().record_prediction(part, *guess));
             self.put_straight();
             self.shelf.touch();
         }
@@ -477,7 +480,9 @@ impl Session {
 
     /// Does the next line of an exercise's answer.
     fn do_answer(&mut self) {
-        let Some(line) = self.next_of_answer().cloned() else { return };
+        let Some(line) = self.next_of_answer().cloned() else {
+            return self.lessons().reveal_answer();
+        };
         self.class.presented_mut().iter_mut().for_each(|own| own.lines += 1);
         self.learn(ClassMsg::Do(line));
         self.effects.push(Wish::See("checks"));

@@ -22,6 +22,7 @@ pub(super) fn update(session: &mut Session, msg: NavigationMsg) {
         NavigationMsg::CopyConf => session.copy_conf(),
         NavigationMsg::UndoAction => history::undo_action(session),
         NavigationMsg::Lesson(msg) => lesson_screen::update(session, msg),
+        NavigationMsg::Answer(question, text) => session.lessons().submit_answer(question, &text),
         NavigationMsg::Replay(msg) => replay::on_replay(session, msg),
         NavigationMsg::View(view) => state.set_view(view),
         NavigationMsg::AsText(is_text) => state.is_text = is_text,

@@ -45,8 +45,8 @@ impl RecordKind {
     /// also in nested formats such as run links, and read the previous one in `SavedRecord::read_older`.
     pub(crate) fn version(self) -> u32 {
         match self {
-            RecordKind::Lab => 2,
-            RecordKind::Progress | RecordKind::Attempt | RecordKind::Exercise => 1,
+            RecordKind::Lab | RecordKind::Attempt => 2,
+            RecordKind::Progress | RecordKind::Exercise => 1,
             RecordKind::Gradebook => 1,
         }
     }

@@ -29,6 +29,8 @@ pub enum NavigationMsg {
     AllTools(bool),
     /// Something on the lesson screen.
     Lesson(LessonMsg),
+    /// Answers the graded question with this index in the open part of a lesson.
+    Answer(usize, String),
     /// Shows another view.
     View(StageKind),
     /// Shows the view as tables, or as a picture again.

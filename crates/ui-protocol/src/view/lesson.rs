@@ -12,6 +12,8 @@ pub struct LessonScreenView {
     pub step: String,
     /// The prediction, once it has been run.
     pub prediction: Option<AnsweredQuestion>,
+    /// The graded questions.
+    pub answer_fields: Vec<AnswerField>,
     /// Whether the follow-up question is on the screen.
     pub shows_follow_up: bool,
     /// The moments in the strip below the picture.
@@ -52,4 +54,24 @@ pub struct AnsweredQuestion {
     pub selected: Option<usize>,
     /// The index of what happened, once the run has ended.
     pub outcome: Option<usize>,
+}
+
+/// A graded question with the learner's answer.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct AnswerField {
+    /// The question.
+    pub question: Rich,
+    /// The label and the answer of each choice; empty for a text field.
+    pub choices: Vec<(String, String)>,
+    /// The recorded answer, if any.
+    pub answer: String,
+    /// The verdict and the number of tries left.
+    pub status: String,
+    /// Whether it takes another answer.
+    pub is_open: bool,
+    /// Whether it was answered correctly.
+    pub is_right: bool,
+    /// Whether the last answer was wrong or of the wrong type.
+    pub is_wrong: bool,
 }

@@ -1,5 +1,6 @@
 //! A lesson's text column: what is read, the task, and the buttons at its foot.
 
+mod answer_form;
 pub mod present;
 mod question;
 
@@ -12,6 +13,7 @@ use crate::input::sometimes;
 use crate::shared::Shared;
 use crate::telling::TellingView;
 use crate::term::RichText;
+use answer_form::AnswerForm;
 use present::CountedView;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::class::{ClassMsg, LessonLine};
@@ -73,7 +75,10 @@ pub fn ClassPanel(props: &ClassPanelProps) -> Html {
                     }
                     if shows_task { { task(props, &screen) } }
                     <div class="after" id="after">{ pieces(&class.after) }</div>
-                    if let (TaskView::Work { goals, rules, solved: true, .. }, true) = (&class.body, shows_task) { { checks(goals, rules, None, *lang) } }
+                    if let (TaskView::Work { goals, rules, solved: true, .. }, true) = (&class.body, shows_task) {
+                        { checks(goals, rules, None, *lang) }
+                        { answer_forms(props, &screen) }
+                    }
                 </div>
                 if let TaskView::Ask { question, choices } = &class.body {
                     { question::open(question, choices, |it| Msg::Class(ClassMsg::Guess(it)), class.main.as_ref(), on_msg) }
@@ -159,13 +164,28 @@ fn task(props: &ClassPanelProps, screen: &LessonScreenView) -> Html {
         TaskView::Work { goals, rules, hints, .. } => html! {
             <>
                 { checks(goals, rules, Some("checks"), lang) }
+                { answer_forms(props, screen) }
                 <ol class="hints" id="hints" aria-live="polite">{ for hints.iter().zip(1..).map(|(one, nth)| hint(one, hints.get(nth), lang, on_msg)) }</ol>
             </>
         },
     }
 }
 
+/// The key discards an unsent answer when another part or student follows.
+#[inline(never)]
+fn answer_forms(props: &ClassPanelProps, screen: &LessonScreenView) -> Html {
+    let ClassPanelProps { class, lang, on_msg, .. } = props;
+    let forms = screen.answer_fields.iter().cloned().enumerate().map(|(index, field)| {
+        let key = format!("{} {} {} {index}", class.place, class.lesson, screen.step);
+        html! { <AnswerForm {key} {index} {field} lang={*lang} {on_msg} /> }
+    });
+    forms.collect()
+}
+
 fn checks(goals: &[CheckView], rules: &[CheckView], id: Option<&'static str>, lang: Lang) -> Html {
+    if goals.is_empty() {
+        return html! {};
+    }
     html! {
         <div class="checks" {id} tabindex={id.map(|_| "-1")}>
             <h3>{ word(lang, "lesson-must") }</h3>

@@ -110,7 +110,7 @@ impl Grader {
         ids: &mut BTreeSet<u64>,
     ) -> InputOutcome {
         let entries: Vec<GradebookEntry> = match submission {
-            Ok(submission) => submission.hand_ins.iter().map(GradebookEntry::new).collect(),
+            Ok(submission) => submission.attempts().iter().map(GradebookEntry::new).collect(),
             Err(trouble) => return InputOutcome::Unreadable(InputError::HandIn(trouble)),
         };
         let name = entries.first().map(|entry| entry.name.clone()).unwrap_or_default();

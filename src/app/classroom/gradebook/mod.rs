@@ -23,7 +23,7 @@ use super::grading::Grade;
 use super::grading_job::{GradedPaper, LentPaper};
 use super::results::{ClassMarks, SameRuns};
 use crate::teach::hand_in::Trouble;
-use crate::teach::{HandIn, Lesson};
+use crate::teach::{ExerciseAttempt, Lesson};
 use queue::{GradingQueue, job_key};
 use std::collections::BTreeMap;
 
@@ -70,7 +70,7 @@ impl Grader {
         self.job(key)
     }
     /// Takes the result of a job.
-    pub fn take_back(&mut self, GradedPaper { number, came }: GradedPaper) {
+    pub fn take_back(&mut self, GradedPaper { number, came, .. }: GradedPaper) {
         let Some(index) = self.queue.finish(number) else { return };
         self.set_score(index, &came);
         self.grades.insert(number, came);
@@ -142,7 +142,7 @@ impl Grader {
     fn job(&self, key: u64) -> Option<LentPaper> {
         let entry = &self.book.entries[self.queue.index(key)?];
         let exercise = self.exercise(&entry.exercise)?.text.clone();
-        Some(LentPaper { number: key, exercise, hand: HandIn::read(&entry.text) })
+        Some(LentPaper { number: key, exercise, hand: ExerciseAttempt::read(&entry.text) })
     }
     fn set_score(&mut self, index: usize, grade: &Result<Grade, Trouble>) {
         let entry = &mut self.book.entries[index];

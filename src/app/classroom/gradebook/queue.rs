@@ -75,6 +75,7 @@ impl GradingQueue {
             Ok(grading) => grading.go_on(PIECE)?,
             Err(trouble) => Err(trouble.clone()),
         };
-        Some(GradedPaper { number: *number, came })
+        let details = grading.as_mut().map(|it| it.take_details()).unwrap_or_default();
+        Some(GradedPaper { number: *number, came, details })
     }
 }

@@ -5,7 +5,7 @@ use crate::app::classroom::results::timed_run;
 use crate::app::storage::{RecordKind, SavedRecord};
 use crate::seam::storage::checksum;
 use crate::shapes::files::UploadError;
-use crate::teach::HandIn;
+use crate::teach::ExerciseAttempt;
 use crate::teach::hand_in::Trouble;
 use crate::words::order::Gather;
 use serde::{Deserialize, Serialize};
@@ -83,8 +83,8 @@ pub(crate) enum InputError {
 }
 
 impl GradebookEntry {
-    pub(crate) fn new(hand: &HandIn) -> GradebookEntry {
-        let text = hand.to_text();
+    pub(crate) fn new(attempt: &ExerciseAttempt) -> GradebookEntry {
+        let (hand, text) = (&attempt.hand, attempt.to_text());
         let (name, exercise) = (hand.name.clone(), hand.exercise.clone());
         GradebookEntry {
             id: checksum(&text),

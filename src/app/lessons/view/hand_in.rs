@@ -42,7 +42,7 @@ fn single_offer(session: &Session) -> Option<Offer> {
     };
     let parts = lesson.parts[lesson.steps()].iter().map(|part| part.title.as_str());
     let says = parts.filter(|title| *title != lesson.title).collect::<Vec<_>>().join(" → ");
-    let is_own_run = lesson.run.is_none() && lesson.seed.is_none();
+    let is_own_run = lesson.is_individual() || (lesson.run.is_none() && lesson.seed.is_none());
     let continues = session.has_attempt(&name, lesson);
     let title = lesson.title.clone();
     Some(Offer { title, says, name, is_own_run, works: true, continues, ..Offer::default() })
@@ -58,7 +58,7 @@ pub fn hand_in(session: &Session) -> Option<HandInView> {
 
 fn single_hand_in(session: &Session) -> Option<HandInView> {
     let (given, (lesson, at)) = (session.given()?, session.class.lesson()?);
-    let code = given.hand.to_text();
+    let code = given.attempt().to_text();
     let fits = Submission::read(&code).is_ok();
     let args =
         [("name", Arg::from(given.hand.name.as_str())), ("title", lesson.title.as_str().into())];

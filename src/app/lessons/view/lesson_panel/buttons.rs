@@ -86,7 +86,7 @@ impl Draw<'_> {
         };
         let hint = self.hints(exercise).iter().position(|hint| hint.is_next).map(|index| {
             let id = match index {
-                _ if exercise.hints.len().min(2) <= index => "lesson-show-solution",
+                _ if exercise.hints_before_solution() <= index => "lesson-show-solution",
                 0 => "lesson-show-hint",
                 _ => "lesson-show-steps",
             };
@@ -97,6 +97,10 @@ impl Draw<'_> {
             self.session.with_seen(|seen| all.any(|(_, it)| checks::needs_restart(it, seen)));
         if has_failed == Some(true) || self.at.error.is_some() {
             return (again, hint.into_iter().chain([leave]).collect());
+        }
+        // Restarting gives no tries back.
+        if self.session.lesson_state().questions().iter().any(|it| !it.is_open() && !it.is_right) {
+            return (leave, Vec::from_iter(hint));
         }
         let is_named = |it: &Piece| matches!(it, Piece::Text(text) if text.contains(&again.label));
         let may_help = 0 < self.at.hints

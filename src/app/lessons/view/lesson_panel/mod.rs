@@ -9,6 +9,7 @@ mod clients;
 mod moments;
 pub mod presentation;
 mod prose;
+mod questions;
 pub(crate) mod screen;
 
 pub use slotlab_seam::view::class::{Button, CheckView, ClassView, Hint, PartMark, TaskView};
@@ -215,8 +216,11 @@ impl Draw<'_> {
         for (name, says) in names.iter().zip(&exercise.hints) {
             hints.push((name, vec![PieceView::Text(self.rich(says))]));
         }
-        if !exercise.solution.is_empty() {
-            hints.push(("lesson-answer", vec![self.prose(When::Now).lines(&exercise.solution)]));
+        let lines = Some(&exercise.solution).filter(|lines| !lines.is_empty());
+        let mut solution = Vec::from_iter(lines.map(|lines| self.prose(When::Now).lines(lines)));
+        solution.extend(self.right_answers());
+        if !solution.is_empty() && !self.session.lesson_state().withholds_solutions() {
+            hints.push(("lesson-answer", solution));
         }
         let open = self.at.hints;
         hints

@@ -115,9 +115,17 @@ impl Draw<'_> {
                 let args = [("hint", Arg::from(hint.title))];
                 (text(self.lang, "present-hint", &args), ClassMsg::Hint)
             }
-            None => (line(self.lang, self.session.next_of_answer()?).0, ClassMsg::Answer),
+            None => (self.next_of_solution()?, ClassMsg::Answer),
         };
         Some(Button { label, msg: Msg::Class(step), works: true })
+    }
+    /// The label for the solution's next line, or after those for the next graded question.
+    fn next_of_solution(&self) -> Option<String> {
+        if let Some(next) = self.session.next_of_answer() {
+            return Some(line(self.lang, next).0);
+        }
+        let questions = self.session.lesson_state().questions();
+        questions.iter().any(|it| it.is_open()).then(|| self.say("typed-fill-in"))
     }
 
     /// One press back: what was shown last is hidden again, and before that comes the part's beginning, and the part

@@ -80,6 +80,7 @@ impl Draw<'_> {
         build!(LessonScreenView {
             step: text(self.lang, "lesson-step", &[("nth", nth.into()), ("of", of.into())]),
             prediction: self.prediction(),
+            answer_fields: self.answer_fields(),
             shows_follow_up: state.shows_follow_up(),
             moments: strip(&class.body),
             time_button: self.time_button(view).filter(|_| !part.offers(Control::Timeline)),

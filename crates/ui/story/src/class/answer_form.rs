@@ -1,0 +1,58 @@
+//! A graded question: a text field or choices, a button that checks the answer, and the verdict.
+
+use crate::icon::{Icon, IconView};
+use crate::input::value;
+use crate::term::RichText;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::navigation::NavigationMsg;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::lesson::AnswerField;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct AnswerFormProps {
+    pub(super) index: usize,
+    pub(super) field: AnswerField,
+    pub(super) lang: Lang,
+    pub(super) on_msg: Callback<Msg>,
+}
+
+/// The controls of a closed question stay focusable, so that answering does not lose the focus.
+#[component]
+pub(super) fn AnswerForm(props: &AnswerFormProps) -> Html {
+    let AnswerFormProps { index, field, lang, on_msg } = props;
+    let draft = use_state(|| None::<String>);
+    let answer = draft.as_ref().filter(|_| field.is_open).unwrap_or(&field.answer).clone();
+    let msg = Msg::Navigate(NavigationMsg::Answer(*index, answer.clone()));
+    let onsubmit = on_msg.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        msg.clone()
+    });
+    let oninput = Callback::from(move |event: InputEvent| draft.set(Some(value(&event))));
+    let (question, status) = (format!("question-{index}"), format!("verdict-{index}"));
+    let choice = |(label, choice): &(String, String)| {
+        let checked = *choice == answer;
+        html! {
+            <label>
+                <input type="radio" name="choice" value={choice.clone()} {checked} disabled={!field.is_open && !checked} oninput={&oninput} />
+                <span>{ label }</span>
+            </label>
+        }
+    };
+    html! {
+        <form class={classes!("answer-form", field.is_right.then_some("is-right"), field.is_wrong.then_some("is-wrong"))} {onsubmit}>
+            <p id={question.clone()}><RichText text={field.question.clone()} /></p>
+            if field.choices.is_empty() {
+                <input type="text" value={answer.clone()} readonly={!field.is_open} oninput={&oninput}
+                    aria-labelledby={question} aria-describedby={status.clone()} aria-invalid={field.is_wrong.then_some("true")}
+                    autocomplete="off" autocapitalize="off" spellcheck="false" />
+            } else {
+                <div class="choices" role="radiogroup" aria-labelledby={question} aria-describedby={status.clone()}>
+                    { for field.choices.iter().map(choice) }
+                </div>
+            }
+            <button class="btn" aria-disabled={(!field.is_open).then_some("true")} aria-describedby={status.clone()}>{ word(*lang, "typed-check") }</button>
+            <p id={status} role="status">if field.is_right { <IconView icon={Icon::Check} /> }{ &field.status }</p>
+        </form>
+    }
+}

@@ -1,0 +1,94 @@
+//! Grades the recorded answers of a hand-in, part by part.
+
+use crate::teach::{
+    AnswerLog, AnswerValue, ExpectedAnswer, HandIn, Lesson, RecordedAnswer, Task, TypedQuestion,
+};
+use serde::{Deserialize, Serialize};
+
+/// What grading finds besides the score.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct GradeDetails {
+    /// The assignment for which the student's values were drawn.
+    pub variant: String,
+    /// Every answer, by part and then in the order in which they were given.
+    pub answers: Vec<GradedAnswer>,
+    /// The parts whose solution was opened.
+    pub solutions: Vec<usize>,
+    /// Each part with a refused command or a broken rule, and the microseconds from its start to that action.
+    pub mistakes: Vec<(usize, u64)>,
+}
+
+/// An answer with its verdict.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct GradedAnswer {
+    /// The index of its part.
+    pub part: usize,
+    /// What was answered.
+    pub response: AnswerValue,
+    /// The right answer; None if no choice of a prediction happened.
+    pub expected: Option<AnswerValue>,
+    /// Whether the answer is right.
+    pub is_right: bool,
+    /// The simulated microseconds since the part began.
+    pub at: u64,
+}
+
+impl GradeDetails {
+    pub(super) fn new(lesson: &Lesson, hand: &HandIn, log: &AnswerLog) -> GradeDetails {
+        let was_opened = |part: &usize| match &lesson.parts[*part].task {
+            // Hand-ins without a log count the solution as the last hint.
+            Task::Exercise(exercise) if log.is_empty() && !exercise.solution.is_empty() => {
+                let hints = exercise.hints_before_solution();
+                hand.works.iter().any(|work| work.part == *part && hints < work.hints)
+            }
+            _ => log.solutions.contains(part),
+        };
+        let solutions = lesson.steps().filter(was_opened).collect();
+        GradeDetails { variant: log.variant.clone(), solutions, ..GradeDetails::default() }
+    }
+
+    /// Grades the answers to a question with so many choices. `kind` makes an answer of a choice's index.
+    pub(super) fn add_choices<'a>(
+        &mut self,
+        answers: impl Iterator<Item = &'a RecordedAnswer>,
+        kind: fn(usize) -> AnswerValue,
+        choices: usize,
+        right: Option<usize>,
+    ) {
+        let expected = right.map(kind);
+        for answer in answers.filter(|it| (0..choices).any(|choice| kind(choice) == it.response)) {
+            self.add(answer, expected.clone(), expected.as_ref() == Some(&answer.response));
+        }
+    }
+
+    /// Grades a part's typed answers, and returns for each question whether one within its tries is right.
+    pub(super) fn add_typed<'a>(
+        &mut self,
+        answers: impl Iterator<Item = &'a RecordedAnswer>,
+        questions: &[TypedQuestion],
+        expected: &[ExpectedAnswer],
+    ) -> Vec<bool> {
+        let mut tries_left: Vec<usize> = questions.iter().map(|it| it.tries).collect();
+        let mut solved = vec![false; questions.len()];
+        for answer in answers {
+            if let AnswerValue::Typed(index, text) = &answer.response
+                && let (Some(left), Some(right)) =
+                    (tries_left.get_mut(*index), expected.get(*index))
+                && 0 < *left
+            {
+                let is_right = right.accepts(text) == Some(true);
+                *left -= 1;
+                solved[*index] |= is_right;
+                self.add(answer, Some(AnswerValue::Typed(*index, right.to_string())), is_right);
+            }
+        }
+        solved
+    }
+
+    fn add(&mut self, answer: &RecordedAnswer, expected: Option<AnswerValue>, is_right: bool) {
+        let RecordedAnswer { part, response, at } = answer.clone();
+        self.answers.push(GradedAnswer { part, response, expected, is_right, at });
+    }
+}

@@ -1,0 +1,44 @@
+//! Whose values the open lesson has, if it is an individual exercise.
+
+use super::{Class, Given};
+use crate::teach::values::SAMPLE;
+use crate::teach::{Lesson, LessonFlaw};
+use serde::{Deserialize, Serialize};
+
+/// What the values are drawn from.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) struct ValueSource {
+    name: String,
+    variant: String,
+}
+
+impl Class {
+    /// The lesson `id` as it begins now. A learner without an assignment gets the sample values first, and other ones
+    /// each time the lesson starts again. A presentation always has the sample values.
+    pub(crate) fn instantiate(
+        &self,
+        id: &str,
+        given: Option<&Given>,
+        is_presented: bool,
+    ) -> Option<Result<(Lesson, Option<ValueSource>), LessonFlaw>> {
+        let template = self.find(id)?;
+        if !template.is_individual() {
+            return Some(Ok((template.clone(), None)));
+        }
+        let (name, variant) = match (given, self.progress.of(id)) {
+            (Some(given), _) => (given.hand.name.clone(), given.log.variant.clone()),
+            (None, Some(progress)) if !is_presented => (progress.date.to_string(), SAMPLE.1.into()),
+            (None, _) => (SAMPLE.0.into(), SAMPLE.1.into()),
+        };
+        let lesson = template.for_student(&name, &variant);
+        Some(lesson.map(|lesson| (lesson, Some(ValueSource { name, variant }))))
+    }
+
+    /// Makes the open lesson from its template again, after a reload or a change of language.
+    pub(crate) fn redraw(&mut self) {
+        self.drawn = self.at.as_ref().and_then(|at| {
+            let ValueSource { name, variant } = at.values.as_ref()?;
+            self.find(&at.id)?.for_student(name, variant).ok()
+        });
+    }
+}

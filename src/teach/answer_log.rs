@@ -1,0 +1,120 @@
+//! The answers that a student gave in an exercise. Field and variant names are part of the hand-in format.
+
+use serde::{Deserialize, Serialize};
+
+/// The longest typed answer, in characters.
+pub(crate) const MAX_ANSWER_CHARS: usize = 500;
+/// The most answers in one exercise.
+const MAX_ANSWERS: usize = 2_000;
+
+/// What a hand-in records besides actions. It says nothing about which answers are right.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct AnswerLog {
+    /// The assignment for which an individual exercise drew its values; otherwise empty.
+    pub variant: String,
+    /// The distinct answers in order, except for each part's first prediction, which is in `HandIn::guesses`.
+    pub answers: Vec<RecordedAnswer>,
+    /// The parts whose solution was opened.
+    pub solutions: Vec<usize>,
+}
+
+/// One answer.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RecordedAnswer {
+    /// The index of its part.
+    pub part: usize,
+    /// What was answered.
+    pub response: AnswerValue,
+    /// The simulated microseconds since the part began.
+    pub at: u64,
+}
+
+/// An answer to one of the three kinds of question.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum AnswerValue {
+    /// The index of a choice in a `predict` block.
+    Prediction(usize),
+    /// The index of a choice in a `why` block.
+    Why(usize),
+    /// The index of a graded question in its part, and the answer's text.
+    Typed(usize, String),
+}
+
+impl RecordedAnswer {
+    /// An answer that was given at the start of a part.
+    pub fn new(part: usize, response: AnswerValue) -> RecordedAnswer {
+        RecordedAnswer { part, response, at: 0 }
+    }
+}
+
+impl AnswerLog {
+    pub(crate) fn is_empty(&self) -> bool {
+        *self == AnswerLog::default()
+    }
+
+    /// Adds an answer unless it was given before, so that a double click costs no try.
+    pub(crate) fn record(&mut self, answer: RecordedAnswer) {
+        let is_same =
+            |it: &RecordedAnswer| it.part == answer.part && it.response == answer.response;
+        if self.answers.len() < MAX_ANSWERS && !self.answers.iter().any(is_same) {
+            self.answers.push(answer);
+        }
+    }
+
+    pub(crate) fn record_solution(&mut self, part: usize) {
+        if !self.solutions.contains(&part) {
+            self.solutions.push(part);
+        }
+    }
+
+    /// Adds a copy that was saved earlier, whose answers therefore come first.
+    pub(crate) fn merge(&mut self, earlier: AnswerLog) {
+        let later = std::mem::replace(&mut self.answers, earlier.answers);
+        later.into_iter().for_each(|answer| self.record(answer));
+        earlier.solutions.into_iter().for_each(|part| self.record_solution(part));
+    }
+
+    /// The answers to a graded question, in order.
+    pub(crate) fn typed(&self, part: usize, question: usize) -> impl Iterator<Item = &str> {
+        self.answers.iter().filter_map(move |it| match &it.response {
+            AnswerValue::Typed(index, text) if (it.part, *index) == (part, question) => {
+                Some(&**text)
+            }
+            _ => None,
+        })
+    }
+
+    /// Whether the page could have written it. Its texts are printed in terminals and tables.
+    pub(super) fn is_valid(&self) -> bool {
+        let is_plain = |text: &str| {
+            text.chars().count() <= MAX_ANSWER_CHARS && !text.contains(char::is_control)
+        };
+        self.answers.len().max(self.solutions.len()) <= MAX_ANSWERS
+            && is_plain(&self.variant)
+            && self.answers.iter().all(|it| match &it.response {
+                AnswerValue::Typed(_, text) => is_plain(text),
+                AnswerValue::Prediction(_) | AnswerValue::Why(_) => true,
+            })
+    }
+}
+
+impl super::Part {
+    /// Its `why` question.
+    pub(crate) fn follow_up(&self) -> Option<&super::Why> {
+        self.before.iter().chain(&self.after).find_map(|piece| match piece {
+            super::Piece::Why(why) => Some(why),
+            _ => None,
+        })
+    }
+}
+
+impl super::Exercise {
+    /// How many hints are shown before the solution.
+    pub(crate) fn hints_before_solution(&self) -> usize {
+        self.hints.len().min(2)
+    }
+}

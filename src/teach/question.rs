@@ -1,0 +1,171 @@
+//! The `answer` block: questions whose answer the student types and the engine looks up when the part begins.
+
+use super::ask::Expression;
+use super::blocks::{BlockKind, blocks};
+use super::evaluated::Evaluated;
+use super::flaw::LessonFlaw;
+use super::tokens::span;
+use super::values::{SAMPLE, substitute};
+use super::{Lesson, Task};
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+const DEFAULT_TRIES: usize = 3;
+const MAX_TRIES: usize = 20;
+/// The page shows durations in tenths of a second.
+const TOLERANCE_US: u64 = 50_000;
+/// The answer that stands for an empty text, such as the owner of an unassigned slot.
+const NONE: &str = "none";
+
+/// A graded question.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct TypedQuestion {
+    /// The question.
+    pub text: String,
+    /// The expression that gives its answer.
+    pub value: Expression,
+    /// The answers to choose from; empty if the answer is typed freely.
+    pub choices: Vec<String>,
+    /// How many answers count in assigned work.
+    pub tries: usize,
+    /// Its line in the file.
+    pub line: usize,
+}
+
+/// Reads the block that begins in line `start`.
+#[inline(never)]
+pub(super) fn parse(
+    start: usize,
+    lines: &[(usize, &str)],
+) -> Result<Vec<TypedQuestion>, LessonFlaw> {
+    let (mut questions, mut tries) = (Vec::<TypedQuestion>::new(), DEFAULT_TRIES);
+    for &(line, text) in lines {
+        let (text, error) = (text.trim(), |id| LessonFlaw::new(line, id));
+        if let Some(question) = text.strip_prefix("- ") {
+            let (text, value) = question.rsplit_once("=>").ok_or(error("wrong-question-line"))?;
+            let (text, value) = (text.trim().to_owned(), Expression::read_value(value, line)?);
+            questions.push(TypedQuestion { text, value, choices: Vec::new(), tries, line });
+        } else if let (Some(choice), Some(last)) = (text.strip_prefix("* "), questions.last_mut()) {
+            let choice = choice.trim().trim_matches('`').to_owned();
+            if !last.choices.contains(&choice) {
+                last.choices.push(choice);
+            }
+        } else if let Some(count) = text.strip_prefix("tries:") {
+            let count = count.trim().parse().ok().filter(|it| (1..=MAX_TRIES).contains(it));
+            tries = count.ok_or(error("wrong-question-tries").with("most", MAX_TRIES))?;
+        } else {
+            return Err(error("wrong-question-line"));
+        }
+    }
+    if questions.is_empty() {
+        return Err(LessonFlaw::new(start, "wrong-question-line"));
+    }
+    Ok(questions.into_iter().map(|it| TypedQuestion { tries, ..it }).collect())
+}
+
+impl Lesson {
+    /// The graded questions of a part. They are read from the text, because `Exercise` cannot get another field.
+    #[inline(never)]
+    pub fn questions(&self, part: usize) -> Vec<TypedQuestion> {
+        let own = answer_blocks(&self.text, part);
+        let is_template = own.iter().flatten().any(|(_, text)| text.contains("${"));
+        let sample = is_template.then(|| substitute(&self.text, SAMPLE).ok()?).flatten();
+        let all = sample.as_ref().map_or(own, |text| answer_blocks(text, part));
+        // Errors were reported when the lesson was read.
+        all.iter().flat_map(|lines| parse(0, lines).unwrap_or_default()).collect()
+    }
+
+    /// The wording of a part's goals and then of its questions, in the order in which a grade lists them.
+    pub fn goal_texts(&self, part: usize) -> Vec<String> {
+        let Some(Task::Exercise(exercise)) = self.parts.get(part).map(|it| &it.task) else {
+            return Vec::new();
+        };
+        let goals = exercise.goals.iter().map(|(text, _)| text.clone());
+        goals.chain(self.questions(part).into_iter().map(|it| it.text)).collect()
+    }
+}
+
+fn answer_blocks(text: &str, part: usize) -> Vec<Vec<(usize, &str)>> {
+    let (mut found, mut current) = (Vec::new(), None);
+    for block in blocks(text, 1).unwrap_or_default() {
+        match block.kind {
+            BlockKind::Heading(_) => current = Some(current.map_or(0, |it| it + 1)),
+            BlockKind::Fence("answer", lines) if current == Some(part) => found.push(lines),
+            BlockKind::Fence(..) | BlockKind::Paragraph(_) => {}
+        }
+    }
+    found
+}
+
+/// The right answer to a question. It displays as a text that it accepts.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum ExpectedAnswer {
+    /// Yes or no.
+    YesOrNo(bool),
+    /// A whole number.
+    Number(i64),
+    /// A duration in microseconds.
+    Duration(u64),
+    /// A text, such as a server's name.
+    Text(String),
+}
+
+impl ExpectedAnswer {
+    /// The answer for the value of a question's expression.
+    pub fn new(value: Evaluated) -> ExpectedAnswer {
+        match value {
+            Evaluated::Truth(holds) => ExpectedAnswer::YesOrNo(holds),
+            Evaluated::Number(number) => ExpectedAnswer::Number(number),
+            Evaluated::Span(micros) => ExpectedAnswer::Duration(micros),
+            Evaluated::Text(text) if normalized(&text).is_empty() => {
+                ExpectedAnswer::Text(NONE.into())
+            }
+            Evaluated::Text(text) => ExpectedAnswer::Text(text),
+        }
+    }
+
+    /// Whether an answer is right; None if it is empty or of another type.
+    pub fn accepts(&self, typed: &str) -> Option<bool> {
+        let typed = Some(normalized(typed)).filter(|it| !it.is_empty())?;
+        match self {
+            ExpectedAnswer::YesOrNo(holds) => {
+                ["yes", "no"].contains(&&*typed).then(|| (typed == "yes") == *holds)
+            }
+            ExpectedAnswer::Number(number) => Some(whole_number(&typed)? == *number),
+            ExpectedAnswer::Duration(micros) => {
+                Some(span(&typed)?.abs_diff(*micros) <= TOLERANCE_US.min(micros / 2))
+            }
+            ExpectedAnswer::Text(text) => {
+                let text = normalized(text);
+                Some(typed == text || typed.strip_prefix("127.0.0.1:") == Some(&text))
+            }
+        }
+    }
+}
+
+impl fmt::Display for ExpectedAnswer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            ExpectedAnswer::YesOrNo(holds) => Evaluated::Truth(*holds).to_plain().fmt(f),
+            ExpectedAnswer::Number(number) => number.fmt(f),
+            ExpectedAnswer::Duration(micros) => Evaluated::Span(*micros).to_plain().fmt(f),
+            ExpectedAnswer::Text(text) => text.fmt(f),
+        }
+    }
+}
+
+/// Without case, outer quotes and extra spaces, and with a plain hyphen in a range.
+fn normalized(text: &str) -> String {
+    let text = text.trim().trim_matches(['"', '\'', '`', '\u{201c}', '\u{201d}']).to_lowercase();
+    let spaced = |it: &str| it.split_whitespace().collect::<Vec<_>>().join(" ");
+    text.split(['-', '\u{2013}', '~']).map(spaced).collect::<Vec<_>>().join("-")
+}
+
+/// `5461`, `5,461`, or `(integer) 5461` as redis-cli prints it.
+fn whole_number(text: &str) -> Option<i64> {
+    let text = text.trim_start_matches("(integer)").trim();
+    let has_thousands = text.split(',').skip(1).all(|group| group.len() == 3);
+    text.replace(',', "").parse().ok().filter(|_| has_thousands)
+}

@@ -1,0 +1,32 @@
+# Graded questions in a lesson.
+
+typed-check = Check
+typed-right = Correct.
+typed-wrong = Not correct: { $answer }.
+typed-tries = { $n ->
+        [one] 1 try left.
+       *[other] { $n } tries left.
+    }
+typed-no-tries = No tries left.
+typed-needs-choice = Choose an answer.
+typed-needs-number = Enter a whole number.
+typed-needs-duration = Enter a duration with its unit, such as 2.5 s or 300 ms.
+typed-needs-text = Enter an answer.
+typed-yes = Yes
+typed-no = No
+typed-fill-in = Fill in the answer
+
+# Errors in the blocks `answer` and `values`.
+
+wrong-question-line = expected "- question => value", "* choice" or "tries: 3"
+wrong-question-tries = tries must be a number from 1 to { $most }
+wrong-values-line = expected "name = formula" or "require condition"
+wrong-values-place = the values block must come before the first heading
+wrong-values-count = there can be at most { $most } lines of values
+wrong-values-twice = { $name } is already defined
+wrong-values-name = the value "{ $found }" is not defined
+wrong-values-function = there is no function "{ $found }"
+wrong-values-operands = cannot compute { $found }
+wrong-values-require = this condition did not hold in { $most } draws
+wrong-values-long = the values make this text longer than { $most } bytes
+wrong-values-parts = a value must not add or remove a part or a task

@@ -1,0 +1,29 @@
+# Graded questions in a lesson.
+
+typed-check = 확인
+typed-right = 정답입니다.
+typed-wrong = 오답입니다: { $answer }.
+typed-tries = 기회가 { $n }번 남았습니다.
+typed-no-tries = 남은 기회가 없습니다.
+typed-needs-choice = 답을 선택하세요.
+typed-needs-number = 정수를 입력하세요.
+typed-needs-duration = 2.5 s, 300 ms처럼 단위와 함께 입력하세요.
+typed-needs-text = 답을 입력하세요.
+typed-yes = 예
+typed-no = 아니요
+typed-fill-in = 정답 입력
+
+# Errors in the blocks `answer` and `values`.
+
+wrong-question-line = "- 질문 => 값", "* 선택지", "tries: 3" 중 한 형식으로 쓰세요
+wrong-question-tries = tries는 1부터 { $most }까지의 숫자여야 합니다
+wrong-values-line = "이름 = 수식" 또는 "require 조건" 형식으로 쓰세요
+wrong-values-place = values 블록은 첫 제목보다 앞에 있어야 합니다
+wrong-values-count = 값은 { $most }줄까지 쓸 수 있습니다
+wrong-values-twice = { $name } 값은 이미 정의되어 있습니다
+wrong-values-name = "{ $found }" 값이 정의되어 있지 않습니다
+wrong-values-function = "{ $found }" 함수는 없습니다
+wrong-values-operands = 계산할 수 없습니다: { $found }
+wrong-values-require = 값을 { $most }번 뽑았지만 이 조건을 만족하지 못했습니다
+wrong-values-long = 값을 넣으면 텍스트가 { $most }바이트를 넘습니다
+wrong-values-parts = 값으로 단계나 과제를 추가하거나 없앨 수 없습니다
