@@ -1,5 +1,7 @@
 //! The teacher's side of a course: assignments go out, hand-ins come back, and one gradebook keeps them.
 
+mod rosters;
+
 use crate::browser::Browser;
 use slotlab::say::Lang;
 use slotlab::seam::msg::storage::StorageMsg;

@@ -163,7 +163,7 @@ fn read_grade(flags: Flags<'_>) -> Result<Subcommand, String> {
     let options = GradeOptions {
         what: flags.all("WHAT"),
         exercises: flags.all("exercise"),
-        roster: flags.get("roster"),
+        roster: crate::grade::RosterArgs::read(flags),
         gradebook: flags.value("gradebook"),
         csv: flags.value("csv"),
         lang: if flags.value("korean") { Lang::Ko } else { Lang::default() },

@@ -5,6 +5,9 @@
 
 mod exercises;
 mod inputs;
+mod roster;
+
+pub(crate) use roster::RosterArgs;
 
 use crate::progress;
 use slotlab::say::Lang;
@@ -13,7 +16,7 @@ use slotlab::view::{gradebook, grades};
 use std::ffi::OsString;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::path::PathBuf;
+use std::process::ExitCode;
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::thread;
 
@@ -24,7 +27,7 @@ pub(crate) struct GradeOptions {
     pub(crate) what: Vec<OsString>,
     /// Files, links, or names of lessons; none for all that the hand-ins name.
     pub(crate) exercises: Vec<String>,
-    pub(crate) roster: Option<PathBuf>,
+    pub(crate) roster: Option<RosterArgs>,
     /// Whether one exercise is printed as a gradebook too.
     pub(crate) gradebook: bool,
     /// For a spreadsheet.
@@ -33,8 +36,8 @@ pub(crate) struct GradeOptions {
     pub(crate) lang: Lang,
 }
 
-/// Grades a class; the table.
-pub(crate) fn grade(options: &GradeOptions) -> Result<String, String> {
+/// Grades a class; the table, and a failure if an exercise is missing from it.
+pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String> {
     let lang = options.lang;
     let (mut built_in, course) = exercises::built_in(lang);
     let mut selected = Vec::new();
@@ -44,16 +47,26 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<String, String> {
     built_in.extend_from_slice(course.excerpts());
     let mut grader = Grader::new(built_in);
     selected.iter().for_each(|exercise| grader.select(exercise.clone()));
-    if let Some(path) = &options.roster {
-        grader.set_roster(inputs::text_of(path)?);
+    if let Some(roster) = &options.roster {
+        roster.load(lang, &mut grader)?;
     }
     grader.add(&inputs::read(&options.what)?);
     replay_all(&mut grader);
-    let account = gradebook::account(lang, &grader);
+    let mut account = gradebook::account(lang, &grader);
     if !grader.has_hand_ins() {
         let advice = "no hand-in found: each starts with handin=";
         return Err(format!("{advice}\n{account}").trim_end().to_owned());
     }
+    if let Some(roster) = &options.roster {
+        account += &(gradebook::roster_report(lang, &grader).join("\n") + "\n");
+        if roster.upload {
+            eprint!("{account}");
+            return Ok((gradebook::upload_csv(lang, &grader)?, ExitCode::SUCCESS));
+        }
+    }
+    let missing = gradebook::missing_exercises(lang, &grader);
+    let code = if missing.is_some() { ExitCode::FAILURE } else { ExitCode::SUCCESS };
+    account.extend(missing.map(|line| line + "\n"));
     let wants_details = !options.gradebook && options.roster.is_none();
     let table = match (&selected[..], wants_details, options.csv) {
         ([one], true, true) => grades::csv(lang, one, &grader.marks(one)),
@@ -63,9 +76,9 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<String, String> {
     };
     if options.csv {
         eprint!("{account}");
-        return Ok(table);
+        return Ok((table, code));
     }
-    Ok(format!("{table}\n{account}"))
+    Ok((format!("{table}\n{account}"), code))
 }
 
 fn replay_all(grader: &mut Grader) {

@@ -66,7 +66,10 @@ fn run(command: Subcommand) -> Result<ExitCode, String> {
         Subcommand::Link { path, page } => {
             record::link_to(&path, &page).and_then(|link| print(&link))
         }
-        Subcommand::Grade(order) => grade::grade(&order).and_then(|said| print(&said)),
+        Subcommand::Grade(order) => {
+            let (output, code) = grade::grade(&order)?;
+            return print(&output).map(|()| code);
+        }
         Subcommand::Export { path, folder } => record::export(&path, &folder),
         Subcommand::Picture { path, look, format } => picture::write(&path, look, format),
         Subcommand::Replay(path) => record::replay(&path, print),

@@ -71,6 +71,15 @@ fn a_wrong_order_is_told_in_a_sentence() {
 
 /// Runs `slotlab grade` in a folder outside the repository that holds these files; stdout and stderr.
 fn grade_in(test: &str, files: &[(&str, Vec<u8>)], words: &[&str]) -> (String, String) {
+    grade_with_status(0, test, files, words)
+}
+
+fn grade_with_status(
+    status: i32,
+    test: &str,
+    files: &[(&str, Vec<u8>)],
+    words: &[&str],
+) -> (String, String) {
     let folder: PathBuf =
         std::env::temp_dir().join(format!("slotlab-{test}-{}", std::process::id()));
     for (path, bytes) in files {
@@ -82,7 +91,7 @@ fn grade_in(test: &str, files: &[(&str, Vec<u8>)], words: &[&str]) -> (String, S
     let run = command.arg("grade").args(words).current_dir(&folder).output().expect("it runs");
     fs::remove_dir_all(&folder).expect("it was made");
     let [out, err] = [run.stdout, run.stderr].map(|it| String::from_utf8(it).expect("UTF-8"));
-    assert!(run.status.success(), "{err}");
+    assert_eq!(run.status.code(), Some(status), "{err}");
     (out, err)
 }
 
@@ -141,7 +150,8 @@ fn an_assignment_from_folders_zips_and_mail_becomes_one_gradebook_anywhere() {
 #[test]
 fn hand_ins_name_their_exercises_and_a_missing_one_is_reported() {
     let ada = ("ada.txt", set("Ada", [true, false]).into_bytes());
-    let (table, _) = grade_in("unknown", std::slice::from_ref(&ada), &["."]);
+    let (table, _) = grade_with_status(1, "unknown", std::slice::from_ref(&ada), &["."]);
+    assert!(table.lines().any(|it| it.starts_with("Ada") && it.ends_with(" 50")), "{table}");
     assert!(table.contains("1 file: 1 with an unknown exercise"), "{table}");
     let (csv, _) = grade_in("known", &[ada, ("own.md", utf16(OWN))], &[".", "--csv"]);
     assert!(csv.contains(r#""Ada","100","0","50""#), "{csv}");
@@ -177,4 +187,28 @@ fn the_course_is_graded_by_its_steps_and_not_by_whole_lessons() {
         "predictions have no column: {header}"
     );
     assert!(row.contains("Ada") && row.contains(r#","0","#), "{row}");
+}
+
+#[test]
+fn a_roster_comes_back_with_scores_once_its_columns_are_clear() {
+    let files = [
+        ("in/a.txt", set("Dee 20260004", [true, false]).into_bytes()),
+        ("in/own.md", OWN.into()),
+        ("a.xlsx", include_bytes!("../../../tests/page/rosters/korean.xlsx").to_vec()),
+        ("b.csv", "Name;Student ID;ID number\nDelta;7;20260004".into()),
+    ];
+    let run = |status, words: &str| {
+        grade_with_status(status, "upload", &files, &words.split(' ').collect::<Vec<_>>())
+    };
+    let (csv, report) = run(0, "in --upload --roster a.xlsx");
+    assert!(
+        csv.contains(",20260004,\"Four, Delta\",,50") && report.contains("3 students"),
+        "{csv}{report}"
+    );
+    let (_, error) = run(1, "in --roster b.csv");
+    assert!(error.contains("“ID number” (column 3)") && error.contains("--column"), "{error}");
+    let (csv, _) = run(0, "in --upload --roster b.csv --column id=3 --points 10");
+    assert!(csv.contains("Delta;7;20260004;5"), "{csv}");
+    let (csv, error) = run(1, "in/a.txt --upload --roster a.xlsx");
+    assert!(csv.is_empty() && error.contains("Unknown exercise"), "{error}");
 }

@@ -16,6 +16,7 @@ pub mod scorm;
 pub mod storage;
 pub mod view;
 pub mod wish;
+pub mod workbook;
 
 pub use crossing::{Crossing, pack, unpack};
 pub use farewell::{Farewell, Parting};

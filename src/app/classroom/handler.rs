@@ -93,6 +93,7 @@ impl ClassroomHandler<'_> {
     pub(crate) fn collect(&mut self, uploads: &[Upload]) {
         self.desk.exercise_notice = None;
         self.desk.grader.add(uploads);
+        self.adopt_roster(uploads);
         let report = &mut self.desk.grader.report;
         self.desk.found_none = report.items.is_empty();
         let has_hand_ins = report.items.iter().any(|it| matches!(it.1, InputOutcome::Added(..)));

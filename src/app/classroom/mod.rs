@@ -14,6 +14,7 @@ pub(crate) mod handler;
 pub(crate) mod own_exercises;
 pub(crate) mod removal;
 pub mod results;
+mod roster_handler;
 pub(crate) mod saved_gradebooks;
 pub mod teacher_storage;
 pub(crate) mod view;

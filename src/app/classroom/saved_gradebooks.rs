@@ -24,7 +24,11 @@ impl ClassroomHandler<'_> {
                 return found.into_iter().for_each(|book| self.open_gradebook(book));
             }
             GradebookMsg::Rename(title) => book.title = title,
-            GradebookMsg::Roster(roster) => book.roster = roster,
+            GradebookMsg::Roster(roster) => {
+                self.desk.grader.set_roster(roster);
+                return self.save_roster();
+            }
+            GradebookMsg::RosterTable(msg) => return self.on_roster(msg),
             GradebookMsg::RemoveStudent(names) => return self.remove_student(&names),
             GradebookMsg::DismissProblems => {
                 book.unreadable.clear();
@@ -32,13 +36,7 @@ impl ClassroomHandler<'_> {
                 self.desk.refresh();
                 self.cx.effects.push(Wish::Read("marks"));
             }
-            GradebookMsg::Download(text) => {
-                let title = self.desk.grader.book.title.split(|c: char| !c.is_alphanumeric());
-                let words =
-                    ["slotlab-gradebook"].into_iter().chain(title.filter(|it| !it.is_empty()));
-                let name = words.collect::<Vec<_>>().join("-") + ".csv";
-                return self.cx.effects.push(Wish::Save { name, text });
-            }
+            GradebookMsg::Download(text) => return self.download_csv("slotlab-gradebook", text),
             GradebookMsg::Delete => return self.delete_gradebook(),
             GradebookMsg::Restore => {
                 let Some(deleted) = self.desk.state.deleted.take() else { return };
@@ -48,6 +46,14 @@ impl ClassroomHandler<'_> {
             _ => return,
         }
         self.save_gradebook();
+    }
+
+    /// Downloads a file that is named after the class.
+    pub(super) fn download_csv(&mut self, prefix: &str, text: String) {
+        let title = self.desk.grader.book.title.split(|c: char| !c.is_alphanumeric());
+        let words = [prefix].into_iter().chain(title.filter(|it| !it.is_empty()));
+        let name = words.collect::<Vec<_>>().join("-") + ".csv";
+        self.cx.effects.push(Wish::Save { name, text });
     }
 
     /// Saves the open gradebook; a new one gets its id here.
@@ -103,6 +109,7 @@ impl ClassroomHandler<'_> {
     fn open_gradebook(&mut self, book: Gradebook) {
         let desk = &mut self.desk;
         (desk.grader.report, desk.found_none) = (InputReport::default(), false);
+        desk.grader.roster_file = None;
         desk.state.assignment = desk.state.assignment.map(|_| book.assignments.len());
         desk.state.book = Some(book.id);
         self.set_gradebook(book);

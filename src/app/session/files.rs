@@ -223,6 +223,7 @@ impl Session {
         if self.page.dialog == Some(Dialog::Desk) {
             return self.at_desk(DeskMsg::Files(uploads));
         }
+        let uploads = crate::seam::workbook::without_sheets(uploads);
         if self.shows_key_list() {
             let (hashing, mut cx) = self.hashing();
             let skipped = hashing.take_uploads(uploads, &mut cx);

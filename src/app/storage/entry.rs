@@ -47,7 +47,7 @@ impl RecordKind {
         match self {
             RecordKind::Lab | RecordKind::Attempt => 2,
             RecordKind::Progress | RecordKind::Exercise => 1,
-            RecordKind::Gradebook => 1,
+            RecordKind::Gradebook => 2,
         }
     }
     /// The key under which a tab writes a record.

@@ -222,7 +222,15 @@ pub fn of(session: &Session) -> View {
 pub fn extra(session: &Session, view: &View) -> ExtraView {
     let playground = crate::app::playground::view::draw(session, view);
     let course = crate::app::lessons::view::course::draw(session);
-    let Some(run) = &session.run else { return build::build!(ExtraView { playground, course }) };
+    let roster = view.desk.as_ref().map_or_else(Default::default, |_| {
+        crate::app::classroom::view::gradebook::roster::draw(
+            session.page.lang,
+            &session.desk.grader,
+        )
+    });
+    let Some(run) = &session.run else {
+        return build::build!(ExtraView { playground, course, roster });
+    };
     let comparison = session.replays.comparison.as_ref().filter(|_| session.offers_replay());
     build::build!(ExtraView {
         application: session
@@ -231,6 +239,7 @@ pub fn extra(session: &Session, view: &View) -> ExtraView {
         playground,
         lesson: lesson_panel::screen::draw(session, view),
         course,
+        roster,
         offers: application::view::panel::offers(session),
         replay: comparison.and_then(|it| replay::view::draw(session, it)),
         flagged_writes: timeline::writes::flagged(&view.timeline, session.page.lang, run),

@@ -121,11 +121,11 @@ fn grade() -> Command {
             .value_parser(value_parser!(OsString))
             .value_hint(ValueHint::AnyPath),
         repeated("exercise", "WHICH", "Grade only this lesson, Markdown file or link; repeatable"),
-        path(option("roster", "FILE", "The expected students, one per line")),
         switch("gradebook", "Print the gradebook even for a single exercise"),
         switch("csv", "Print CSV"),
         switch("korean", "Print in Korean"),
     ])
+    .args(crate::grade::RosterArgs::args())
 }
 
 fn completions() -> Command {

@@ -1,6 +1,7 @@
 //! The files that `slotlab grade` is given. One that cannot be read is an upload with the reason, so that it is
 //! accounted for and the others are graded.
 
+use slotlab::seam::workbook;
 use slotlab::shapes::files::{Upload, UploadBatch, UploadError, decode_text, is_noise};
 use std::collections::BTreeSet;
 use std::ffi::{OsStr, OsString};
@@ -29,6 +30,14 @@ pub(super) fn read(arguments: &[OsString]) -> Result<Vec<Upload>, String> {
         }
     }
     Ok(batch.finish().into_iter().chain(links).collect())
+}
+
+/// One file, or the sheets of a workbook.
+pub(super) fn sheets_of(path: &Path) -> Result<Vec<Upload>, String> {
+    let file = File::open(path).map_err(|error| format!("{}: {error}", path.display()))?;
+    let mut batch = UploadBatch::default();
+    read_from(Ok(file), &name(path.file_name().unwrap_or_default()), &mut batch);
+    Ok(batch.finish())
 }
 
 /// The text of one file.
@@ -76,7 +85,7 @@ fn read_file(path: &Path, shown: &str, batch: &mut UploadBatch) {
 fn read_from(source: std::io::Result<impl Read>, shown: &str, batch: &mut UploadBatch) {
     let mut bytes = Vec::new();
     match source.and_then(|source| source.take(MAX_READ_BYTES).read_to_end(&mut bytes)) {
-        Ok(_) => batch.add(shown, &bytes),
+        Ok(_) => workbook::add_file(batch, shown, &bytes),
         Err(_) => batch.reject(shown, UploadError::Unreadable),
     }
 }

@@ -54,6 +54,8 @@ pub enum GradebookMsg {
     Delete,
     /// Restores the one that was deleted last.
     Restore,
+    /// Loads, configures or exports its roster.
+    RosterTable(super::roster::RosterMsg),
 }
 
 /// What a teacher does with assignments.

@@ -21,6 +21,7 @@ pub mod partition;
 pub mod paste;
 #[doc(hidden)]
 pub mod requests;
+pub mod roster;
 pub mod shelf;
 pub mod speed;
 pub mod storage;

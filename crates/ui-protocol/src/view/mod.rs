@@ -55,6 +55,7 @@ pub mod reel;
 pub mod replay;
 pub mod rich;
 pub mod ring;
+pub mod roster;
 pub mod share;
 pub mod shelf;
 pub mod stage;

@@ -3,6 +3,7 @@
 mod details;
 mod gradebook;
 mod hand_out;
+mod roster;
 
 use crate::choose::ChooseFiles;
 use crate::dialog::DialogFrame;

@@ -2,7 +2,9 @@
 //!
 //! Invariant: every file and every link in it gets an item in the report, and each item has exactly one status.
 
-use super::{GradebookEntry, Grader, InputError, MAX_ENTRIES, SavedAssignment, exercise_key};
+use super::{
+    ClassRoster, GradebookEntry, Grader, InputError, MAX_ENTRIES, SavedAssignment, exercise_key,
+};
 use crate::shapes::files::Upload;
 use crate::teach::assignment::{ASSIGNMENT, AssignmentError};
 use crate::teach::hand_in::Trouble;
@@ -32,6 +34,11 @@ pub(crate) enum InputOutcome {
     Duplicate(String),
     /// An exercise or an assignment.
     Handout,
+    /// A table of students, with its index among the uploads.
+    Roster {
+        upload: usize,
+        is_used: bool,
+    },
     Unreadable(InputError),
     BadExercise(LessonFlaw),
     BadAssignment(AssignmentError),
@@ -44,6 +51,7 @@ pub(crate) enum InputStatus {
     Pending,
     Duplicate,
     Handout,
+    Roster,
     /// It is for exercises that were not selected.
     OtherExercise,
     UnknownExercise,
@@ -58,11 +66,18 @@ impl Grader {
         let files = uploads.iter().filter(|upload| !upload.path.is_empty()).count();
         self.report = InputReport { files, ..InputReport::default() };
         let mut ids: BTreeSet<u64> = self.book.entries.iter().map(|entry| entry.id).gather();
-        for Upload { path, text } in uploads {
+        for (upload, Upload { path, text }) in uploads.iter().enumerate() {
             let before = self.report.items.len();
             if let Ok(text) = text {
                 self.add_handouts(path, text);
                 self.add_links(path, text, &mut ids);
+                // One known word could also be the start of a note.
+                if self.report.items.len() == before
+                    && !path.is_empty()
+                    && 2 <= ClassRoster::known_headers(text)
+                {
+                    self.note(path, InputOutcome::Roster { upload, is_used: false });
+                }
             }
             if self.report.items.len() == before && !path.is_empty() {
                 let error = text.clone().map_or_else(InputError::File, |_| InputError::NoHandIn);
@@ -209,6 +224,7 @@ impl Grader {
             }
             InputOutcome::Duplicate(_) => (InputStatus::Duplicate, None),
             InputOutcome::Handout => (InputStatus::Handout, None),
+            InputOutcome::Roster { .. } => (InputStatus::Roster, None),
             InputOutcome::Unreadable(_)
             | InputOutcome::BadExercise(_)
             | InputOutcome::BadAssignment(_) => (InputStatus::Unreadable, None),

@@ -4,19 +4,26 @@
 //! when it has no score for the current version of its exercise, or when its details are shown. Time and memory are
 //! linear in the number of hand-ins. Absent: saving (`saved_gradebooks`) and text (`classroom::view::gradebook`).
 
+mod adjustments;
 mod catalog;
 mod input;
 mod queue;
 mod record;
 mod roster;
+mod roster_input;
 mod table;
 
+pub(crate) use adjustments::{AdjustedValue, Adjustment};
 pub(crate) use catalog::{Catalog, exercise_key};
 pub(crate) use input::{InputOutcome, InputReport, InputStatus};
 pub(crate) use record::{
     Gradebook, GradebookEntry, InputError, MAX_ENTRIES, SavedAssignment, SavedScore,
 };
-pub(crate) use roster::ClassRoster;
+pub(crate) use roster::{
+    ClassRoster, ExportedScore, MAX_HEADER_ROW, MAX_ROSTER_BYTES, RosterError, RosterOptions,
+    cell_at, clean_cell, column_choice,
+};
+pub(crate) use roster_input::RosterFile;
 pub(crate) use table::{ScoreTable, StudentScores, percent, student_key};
 
 use super::grading::Grade;
@@ -39,6 +46,8 @@ pub struct Grader {
     /// Replayed hand-ins, by [`job_key`].
     grades: BTreeMap<u64, Result<Grade, Trouble>>,
     queue: GradingQueue,
+    roster_cache: roster_input::RosterCache,
+    pub(crate) roster_file: Option<RosterFile>,
     /// Whether a score changed since the gradebook was saved.
     pub(crate) has_new_scores: bool,
 }
@@ -55,9 +64,9 @@ impl Grader {
         }
         self.catalog.insert(exercise);
     }
-    /// Sets the list of expected students, one a line.
+    /// Sets the expected students: a table with a header, or one name a line.
     pub fn set_roster(&mut self, roster: String) {
-        self.book.roster = roster;
+        self.edit_roster(roster);
     }
     /// Whether any hand-in was added, readable or not.
     pub fn has_hand_ins(&self) -> bool {

@@ -1,8 +1,10 @@
 //! A gradebook as it is saved. Field and variant names are part of the format.
 
+use super::adjustments::merge_adjustments;
+use super::{Adjustment, ClassRoster, RosterOptions};
 use crate::app::classroom::grading::Grade;
 use crate::app::classroom::results::timed_run;
-use crate::app::storage::{RecordKind, SavedRecord};
+use crate::app::storage::{RecordKind, SavedRecord, data};
 use crate::seam::storage::checksum;
 use crate::shapes::files::UploadError;
 use crate::teach::ExerciseAttempt;
@@ -21,8 +23,12 @@ pub(crate) struct Gradebook {
     /// In milliseconds since 1970.
     pub(crate) created: u64,
     pub(crate) title: String,
-    /// As the teacher pasted it.
+    /// As the teacher pasted it, or as its file had it.
     pub(crate) roster: String,
+    #[serde(default)]
+    pub(crate) roster_options: RosterOptions,
+    #[serde(default)]
+    pub(crate) adjustments: Vec<Adjustment>,
     pub(crate) assignments: Vec<SavedAssignment>,
     pub(crate) entries: Vec<GradebookEntry>,
     /// Inputs that gave no hand-in, by their source, until the teacher dismisses them.
@@ -113,25 +119,34 @@ impl SavedScore {
 
 impl Gradebook {
     /// Adds what another copy has: two tabs wrote at once, or a backup was imported. Nothing of either is lost but
-    /// an older title.
+    /// an older title, comment or override, or an older roster with other columns.
     pub(crate) fn merge(&mut self, other: &Gradebook) {
         let ids: BTreeSet<u64> = self.entries.iter().map(|entry| entry.id).gather();
         self.entries.extend(other.entries.iter().filter(|it| !ids.contains(&it.id)).cloned());
         add_missing(&mut self.assignments, &other.assignments);
         add_missing(&mut self.unreadable, &other.unreadable);
-        let lines: BTreeSet<String> = self.roster.lines().map(str::to_owned).gather();
-        for line in other.roster.lines().filter(|line| !lines.contains(*line)) {
-            if !self.roster.is_empty() && !self.roster.ends_with('\n') {
-                self.roster.push('\n');
-            }
-            self.roster += line;
-        }
+        merge_adjustments(&mut self.adjustments, &other.adjustments);
+        self.merge_roster(other);
         for (digest, title) in &other.titles {
             self.titles.entry(digest.clone()).or_insert_with(|| title.clone());
         }
         if self.title.is_empty() {
             self.title.clone_from(&other.title);
         }
+    }
+
+    fn merge_roster(&mut self, other: &Gradebook) {
+        let is_later = self.roster_options.date < other.roster_options.date;
+        let takes_other =
+            self.roster.trim().is_empty() || (is_later && !other.roster.trim().is_empty());
+        let books = if takes_other { [other, &*self] } else { [&*self, other] };
+        let [newer, older] = books.map(|it| ClassRoster::new(&it.roster, &it.roster_options));
+        let mut text = books[0].roster.clone();
+        let missing = newer.missing_lines(&text, &older, &books[1].roster);
+        if !missing.is_empty() && !text.ends_with('\n') {
+            text.push('\n');
+        }
+        (self.roster, self.roster_options) = (text + &missing, newer.options);
     }
 }
 
@@ -145,6 +160,11 @@ fn add_missing<T: Clone + PartialEq>(list: &mut Vec<T>, more: &[T]) {
 
 impl SavedRecord for Gradebook {
     const KIND: RecordKind = RecordKind::Gradebook;
+
+    /// Version 2 only adds fields, which have defaults.
+    fn read_older(_version: u32, text: &str) -> serde_json::Result<Gradebook> {
+        data(text)
+    }
 
     fn contains(&self, other: &Gradebook) -> bool {
         self.id == other.id && {

@@ -1,143 +1,176 @@
-//! The students whom a teacher expects, and which of them a hand-in's name means.
+//! The students whom a teacher expects, read from a table or a list of names.
 //!
-//! A line is a student. It may be a spreadsheet row: a name matches the whole line, one of its cells, two
-//! neighbouring cells, or the line without its numbers, in any order of words. A name that fits two lines equally
-//! well matches neither, for a score must not go to the wrong student.
+//! Only the text and the teacher's choices are saved; the rest is derived from them. Absent: decoding files
+//! (`shapes::files`, `seam::workbook`) and sentences (`view::gradebook::roster`).
 
-use crate::say::{Lang, word};
-use crate::words::order::Arrange;
-use std::collections::BTreeMap;
+mod columns;
+mod composition;
+mod export;
+mod matching;
+mod sheet;
+mod student;
+mod vocabulary;
 
-/// A header is among the first lines; the lines above it are titles.
-const MAX_HEADER_LINES: usize = 6;
+pub(crate) use columns::column_choice;
+pub(crate) use composition::composed;
+pub(crate) use export::ExportedScore;
+pub(crate) use sheet::{MAX_HEADER_ROW, MAX_ROSTER_BYTES, cell_at, clean_cell};
+
+use crate::seam::msg::roster::{ColumnRole, ScoreSource};
+use crate::words::order::Gather;
+use columns::RosterColumns;
+use matching::StudentIndex;
+use serde::{Deserialize, Serialize};
+use sheet::RosterSheet;
+use std::collections::{BTreeMap, BTreeSet};
+use student::{RosterStudent, id_candidates};
+
+/// The teacher's choices for a roster. Part of the saved gradebook.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct RosterOptions {
+    /// When the roster or a choice was last changed, in milliseconds since 1970.
+    pub(crate) date: u64,
+    /// Counted from 1, or 0 for no header.
+    pub(crate) header_row: Option<usize>,
+    /// A header, a number from 1, or nothing for no column.
+    pub(crate) columns: Vec<(ColumnRole, String)>,
+    pub(crate) source: ScoreSource,
+    /// The points for a full score, as typed.
+    pub(crate) points: String,
+}
+
+impl RosterOptions {
+    pub(crate) fn column(&self, role: ColumnRole) -> Option<&str> {
+        self.columns.iter().find(|it| it.0 == role).map(|it| it.1.as_str())
+    }
+}
+
+/// What the teacher has to settle before scores are exported.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) enum RosterError {
+    /// These columns fit the role equally well.
+    Ambiguous(ColumnRole, Vec<usize>),
+    NoSuchColumn(ColumnRole, String),
+    NoNames,
+    /// Scores or feedback would be written into a column that has another role.
+    Overwrites(usize),
+    InvalidPoints,
+    TooLarge,
+}
 
 #[derive(Debug, Default)]
 pub(crate) struct ClassRoster {
-    pub(crate) students: Vec<RosterLine>,
-    /// With accents and without; in each, for whole lines and for parts of lines: the student with that spelling, or
-    /// None if there are several.
-    spellings: [[BTreeMap<String, Option<usize>>; 2]; 2],
-}
-
-#[derive(Debug)]
-pub(crate) struct RosterLine {
-    /// The line without its student number, row number and mail address.
-    pub(crate) name: String,
-    /// The student number; empty if the line has none.
-    pub(crate) id: String,
-}
-
-impl RosterLine {
-    fn new(cells: &[String], separator: &str) -> RosterLine {
-        const MIN_ID_DIGITS: usize = 3;
-        let digits = |word: &str| word.chars().filter(char::is_ascii_digit).count();
-        let words = cells.iter().flat_map(|cell| cell.split(' '));
-        let ids = words.filter(|word| MIN_ID_DIGITS <= digits(word) && !word.contains('@'));
-        let id = ids.rev().max_by_key(|word| digits(word)).unwrap_or_default();
-        let is_name = |word: &&str| *word != id && !word.contains('@');
-        let names =
-            cells.iter().map(|cell| cell.split(' ').filter(is_name).collect::<Vec<_>>().join(" "));
-        let names: Vec<String> = names.filter(|it| it.contains(char::is_alphabetic)).collect();
-        let name = if names.is_empty() { cells } else { &names }.join(separator);
-        RosterLine { name, id: id.to_owned() }
-    }
+    pub(crate) students: Vec<RosterStudent>,
+    pub(crate) sheet: RosterSheet,
+    pub(crate) columns: RosterColumns,
+    pub(crate) options: RosterOptions,
+    pub(crate) errors: Vec<RosterError>,
+    /// The rows that are neither the header nor a student.
+    pub(crate) skipped: Vec<usize>,
+    index: StudentIndex,
 }
 
 impl ClassRoster {
-    pub(crate) fn new(text: &str) -> ClassRoster {
-        let text = text.trim_start_matches('\u{feff}');
-        let mut lines: Vec<&str> =
-            text.split(['\n', '\r']).filter(|line| !cells(line).is_empty()).collect();
-        // Excel's hint about the separator.
-        lines.retain(|line| !line.trim_start_matches('"').starts_with("sep="));
-        let top = lines.iter().copied().take(MAX_HEADER_LINES);
-        let headers: Vec<&str> = top.filter(|line| is_header(line, &lines)).collect();
-        match (headers.first(), &lines[..]) {
-            (Some(first), _) => {
-                let below_titles = lines.iter().copied().skip_while(|line| line != first);
-                lines = below_titles.filter(|line| !headers.contains(line)).collect();
-            }
-            (None, [list]) if !list.contains('\t') => lines = list.split([',', ';']).collect(),
-            (None, _) => {}
+    #[inline(never)]
+    pub(crate) fn new(text: &str, options: &RosterOptions) -> ClassRoster {
+        let mut roster = ClassRoster { options: options.clone(), ..ClassRoster::default() };
+        let Some(sheet) = RosterSheet::read(text, options.header_row) else {
+            return ClassRoster { errors: vec![RosterError::TooLarge], ..roster };
+        };
+        (roster.columns, roster.errors) = RosterColumns::find(&sheet, options);
+        roster.sheet = sheet;
+        roster.read_students();
+        roster.index = StudentIndex::new(&roster.students);
+        if !options.points.trim().is_empty() && export::parse_points(&options.points).is_none() {
+            roster.errors.push(RosterError::InvalidPoints);
         }
-        let mut roster = ClassRoster::default();
-        lines.into_iter().for_each(|line| roster.add(line));
         roster
     }
-    fn add(&mut self, line: &str) {
-        let (cells, index) = (cells(line), self.students.len());
-        if cells.is_empty() {
-            return;
+
+    /// How many headers of a text are those of a roster; 0 if no row follows them.
+    pub(crate) fn known_headers(text: &str) -> usize {
+        let sheet = RosterSheet::read(text, None).filter(|it| it.body().next().is_some());
+        sheet.map_or(0, |it| it.titles().iter().filter(|it| vocabulary::is_header(it)).count())
+    }
+
+    fn read_students(&mut self) {
+        let sheet = &self.sheet;
+        let mut guesses_id = (sheet.header.is_none() || sheet.width == 1)
+            && self.options.column(ColumnRole::Id).is_none();
+        let mut candidates = sheet.body().map(|(_, row)| id_candidates(row));
+        if guesses_id
+            && let Some(ids) = candidates.find(|ids| ids.iter().any(|id| id.0 != ids[0].0))
+        {
+            let columns = ids.iter().map(|(column, _)| *column).collect();
+            self.errors.push(RosterError::Ambiguous(ColumnRole::Id, columns));
+            guesses_id = false;
         }
-        let whole = cells.join(" ");
-        let words =
-            whole.split(' ').filter(|it| !it.contains(|c: char| c.is_ascii_digit() || c == '@'));
-        let mut parts: Vec<String> = cells.windows(2).map(|two| two.join(" ")).collect();
-        parts.push(words.collect::<Vec<_>>().join(" "));
-        parts.extend(cells.iter().cloned());
-        let names = [vec![whole], parts];
-        for (maps, has_accents) in self.spellings.iter_mut().zip([true, false]) {
-            for (known, names) in maps.iter_mut().zip(&names) {
-                for spelling in names.iter().flat_map(|name| spellings(name, has_accents)) {
-                    let student = known.entry(spelling).or_insert(Some(index));
-                    student.take_if(|other| *other != index);
-                }
+        self.skipped = (0..sheet.header.unwrap_or(0)).collect();
+        let mut by_label: BTreeMap<String, usize> = BTreeMap::new();
+        for (row, _) in sheet.body() {
+            let Some(student) = RosterStudent::read(sheet, &self.columns, row, guesses_id) else {
+                self.skipped.push(row);
+                continue;
+            };
+            let first = *by_label.entry(student.label()).or_insert(self.students.len());
+            match self.students.get_mut(first).filter(|_| student.label() != student.name) {
+                Some(same) => same.rows.push(row),
+                None => self.students.push(student),
             }
         }
-        self.students
-            .push(RosterLine::new(&cells, if line.contains([',', ';']) { ", " } else { " " }));
     }
-    /// The index of the student with this name.
-    pub(crate) fn find(&self, name: &str) -> Option<usize> {
-        self.spellings.iter().zip([true, false]).find_map(|(maps, has_accents)| {
-            let spellings = spellings(name, has_accents);
-            maps.iter().find_map(|known| spellings.iter().find_map(|it| known.get(it).copied()))
-        })?
+
+    /// The index of the student who typed this name.
+    pub(crate) fn find(&self, typed: &str) -> Option<usize> {
+        self.index.find(&self.students, typed)
     }
-}
 
-fn cells(line: &str) -> Vec<String> {
-    let clean = |cell: &str| crate::teach::hand_in::name(&cell.replace('"', ""));
-    line.split(['\t', ',', ';']).map(clean).filter(|cell| !cell.is_empty()).collect()
-}
-
-/// A word like "Student" that also stands in other rows is a value, such as a role.
-fn is_header(line: &str, lines: &[&str]) -> bool {
-    let headers = [Lang::En, Lang::Ko].map(|lang| word(lang, "roster-headers")).join(",");
-    let is_known =
-        |cell: &String| headers.split(',').any(|it| it.trim().eq_ignore_ascii_case(cell));
-    let others = || lines.iter().filter(|other| **other != line).take(MAX_HEADER_LINES);
-    let is_value = |cell: &String| others().any(|other| cells(other).contains(cell));
-    cells(line).iter().any(|cell| is_known(cell) && !is_value(cell))
-}
-
-/// A name without case, spaces and punctuation: with its words as they are, and sorted.
-fn spellings(name: &str, has_accents: bool) -> Vec<String> {
-    let mut name = name.to_lowercase();
-    if !has_accents {
-        name = name.chars().filter_map(without_accent).collect();
+    /// The index of the student with this name, whatever ID was typed beside it.
+    pub(crate) fn find_name(&self, typed: &str) -> Option<usize> {
+        self.index.find_name(typed)
     }
-    // A combining accent is part of its word.
-    let is_separator = |c: char| !c.is_alphanumeric() && without_accent(c).is_some();
-    let mut words: Vec<&str> = name.split(is_separator).collect();
-    let as_written = words.concat();
-    words.arrange_by(|word| *word);
-    [as_written, words.concat()].into_iter().filter(|it| !it.is_empty()).collect()
-}
 
-/// The base of a lowercase Latin-1 letter; None for a combining accent.
-fn without_accent(letter: char) -> Option<char> {
-    const BASES: &str = "aaaaaaæceeeeiiiiðnooooo÷ouuuuyþy";
-    match letter {
-        'à'..='ÿ' => BASES.chars().nth(letter as usize - 'à' as usize),
-        '\u{300}'..='\u{36f}' => None,
-        _ => Some(letter),
+    /// The students whose ID is shared, was rounded by a spreadsheet (`2.03E+07`), or was displaced by a separator in
+    /// an earlier cell.
+    pub(crate) fn doubtful_ids(&self) -> impl Iterator<Item = &RosterStudent> {
+        self.students.iter().filter(|RosterStudent { id, rows, .. }| {
+            let is_displaced = self.sheet.width < self.sheet.rows[rows[0]].len()
+                && !id.is_empty()
+                && !id.contains(char::is_numeric);
+            self.index.is_shared(id) || id.to_lowercase().contains("e+") || is_displaced
+        })
+    }
+
+    /// The lines of an older copy that `text`, this roster's, lacks. A table with other columns was replaced.
+    pub(crate) fn missing_lines(
+        &self,
+        text: &str,
+        older: &ClassRoster,
+        older_text: &str,
+    ) -> String {
+        if self.sheet.titles() != older.sheet.titles() {
+            return String::new();
+        }
+        if self.sheet.header.is_none() {
+            let known: BTreeSet<&str> = text.lines().gather();
+            let lines = older_text.lines().filter(|line| !known.contains(line));
+            return lines.collect::<Vec<_>>().join("\n");
+        }
+        let missing = older.students.iter().filter(|it| self.find(&it.label()).is_none());
+        let rows = missing.map(|student| older.sheet.rows[student.rows[0]].clone());
+        let rows: Vec<_> = rows.filter(|row| !self.sheet.rows.contains(row)).collect();
+        self.sheet.write(&rows, false)
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::ClassRoster;
+    use super::{ClassRoster, RosterOptions};
+
+    fn read(text: &str) -> ClassRoster {
+        ClassRoster::new(text, &RosterOptions::default())
+    }
 
     #[test]
     fn a_name_is_found_however_the_spreadsheet_has_it() {
@@ -152,7 +185,7 @@ mod tests {
             "Grace Hopper\tStudent\nAda Lovelace\tStudent",
             "Grace Hopper\nA. King; Ada Lovelace",
         ] {
-            let roster = ClassRoster::new(text);
+            let roster = read(text);
             assert_eq!(
                 (roster.students.len(), roster.find("ada lovelace")),
                 (2, Some(1)),
@@ -164,7 +197,7 @@ mod tests {
 
     #[test]
     fn accents_matter_only_between_two_students() {
-        let roster = ClassRoster::new("Chloe Müller\nRene Roy\nRené Roy");
+        let roster = read("Chloe Müller\nRene Roy\nRené Roy");
         let found = ["Chloé Muller", "Rene Roy", "René Roy"].map(|name| roster.find(name));
         assert_eq!(found, [Some(0), Some(1), Some(2)]);
         assert_eq!(roster.find("Renè Roy"), None);
@@ -172,12 +205,12 @@ mod tests {
 
     #[test]
     fn a_header_alone_is_no_student() {
-        assert!(ClassRoster::new("Name,Student ID").students.is_empty());
+        assert!(read("Name,Student ID").students.is_empty());
     }
 
     #[test]
     fn a_name_that_two_students_have_matches_neither() {
-        let roster = ClassRoster::new("2001\tMin Kim\n2002\tMin Kim");
+        let roster = read("2001\tMin Kim\n2002\tMin Kim");
         assert_eq!([roster.find("Min Kim"), roster.find("Min Kim 2002")], [None, Some(1)]);
     }
 }

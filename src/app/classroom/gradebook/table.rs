@@ -1,13 +1,15 @@
 //! A gradebook as numbers: a row for each student and a column for each exercise.
 //!
 //! A score is the percentage of an exercise's parts that are solved. Of several hand-ins the best counts. The total
-//! is the mean of the columns; an exercise that was not handed in counts as 0.
+//! is the mean of the columns; an exercise that was not handed in, or whose file is missing, counts as 0.
 
+use super::roster::composed;
 use super::{ClassRoster, GradebookEntry, Grader};
 use crate::app::lessons::assignment::tasks;
 use crate::teach::Lesson;
 use crate::words::order::{Arrange, Gather};
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 #[derive(Debug)]
 pub(crate) struct ScoreTable<'a> {
@@ -16,10 +18,17 @@ pub(crate) struct ScoreTable<'a> {
     /// The roster in its order, then the others by name.
     pub(crate) students: Vec<StudentScores<'a>>,
     pub(crate) has_roster: bool,
+    roster: Arc<ClassRoster>,
+    /// The row for each [`StudentScores::key`].
+    by_key: BTreeMap<String, usize>,
+    /// The row for the [`student_key`] of each name on a hand-in.
+    by_name: BTreeMap<String, usize>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct StudentScores<'a> {
+    /// Identifies the row in messages and adjustments.
+    pub(crate) key: String,
     pub(crate) name: String,
     /// Their student number on the roster, or empty.
     pub(crate) id: String,
@@ -27,6 +36,11 @@ pub(crate) struct StudentScores<'a> {
     /// For each column, the hand-ins.
     pub(crate) entries: Vec<Vec<&'a GradebookEntry>>,
     /// For each column; None without a hand-in that has a score.
+    pub(crate) graded: Vec<Option<usize>>,
+    /// For each column, the teacher's own score.
+    pub(crate) overrides: Vec<Option<usize>>,
+    pub(crate) comment: String,
+    /// For each column, the override or else the graded score.
     pub(crate) scores: Vec<Option<usize>>,
     /// None while one of their hand-ins is being graded.
     pub(crate) total: Option<usize>,
@@ -37,27 +51,63 @@ pub(crate) fn percent((solved, of): (usize, usize)) -> usize {
     (solved * 100 + of / 2).checked_div(of).unwrap_or(0)
 }
 
-/// Equal for names that differ only in case and spaces.
+/// Equal for names that differ only in case, spaces and Unicode composition.
 pub(crate) fn student_key(name: &str) -> String {
-    name.to_lowercase().split_whitespace().collect()
+    composed(name).to_lowercase().split_whitespace().collect()
+}
+
+impl StudentScores<'_> {
+    /// The mean of these columns; None if they have no score in any.
+    pub(crate) fn mean(&self, columns: &[usize]) -> Option<usize> {
+        let sum = columns.iter().filter_map(|column| self.scores[*column]).reduce(|a, b| a + b)?;
+        Some(percent((sum, columns.len() * 100)))
+    }
+}
+
+impl ScoreTable<'_> {
+    /// The row with this key, name or ID.
+    pub(crate) fn find(&self, student: &str) -> Option<usize> {
+        let known = self.by_key.get(student).or_else(|| self.by_name.get(&student_key(student)));
+        known.copied().or_else(|| self.roster.find(student))
+    }
+
+    /// The column with this digest.
+    pub(crate) fn position(&self, digest: &str) -> Option<usize> {
+        self.columns.iter().position(|column| column.0 == digest)
+    }
+
+    /// Namesakes whom the roster cannot tell apart get their row's number in their key.
+    fn index_rows(&mut self) {
+        let mut seen = BTreeSet::new();
+        let keys = self.students.iter().map(|student| student.key.clone());
+        let shared: BTreeSet<String> = keys.filter(|key| !seen.insert(key.clone())).gather();
+        for (row, student) in self.students.iter_mut().enumerate() {
+            if student.is_on_roster && shared.contains(&student.key) {
+                student.key += &format!(" #{}", row + 1);
+            }
+            self.by_key.insert(student.key.clone(), row);
+            self.by_name
+                .extend(student.entries.iter().flatten().map(|it| (student_key(&it.name), row)));
+        }
+    }
 }
 
 impl Grader {
     pub(crate) fn table(&self) -> ScoreTable<'_> {
         let mut columns = self.columns();
-        // Steps of the course that only ask for predictions have no score.
-        columns.retain(|it| self.catalog.find(it).is_none_or(|it| tasks(it).next().is_some()));
-        let roster = ClassRoster::new(&self.book.roster);
-        let row = |name: &str, id: &str, is_on_roster| StudentScores {
+        columns.retain(|digest| self.is_scored(digest));
+        let roster = self.roster();
+        let row = |key, name: &str, id: &str, is_on_roster| StudentScores {
+            key,
             name: name.to_owned(),
             id: id.to_owned(),
             is_on_roster,
             entries: vec![Vec::new(); columns.len()],
-            scores: Vec::new(),
-            total: None,
+            overrides: vec![None; columns.len()],
+            ..StudentScores::default()
         };
         let mut students: Vec<_> =
-            roster.students.iter().map(|it| row(&it.name, &it.id, true)).collect();
+            roster.students.iter().map(|it| row(it.label(), &it.name, &it.id, true)).collect();
         let mut rows: BTreeMap<String, usize> = BTreeMap::new();
         for entry in &self.book.entries {
             let digest = self.column(&entry.exercise);
@@ -67,7 +117,7 @@ impl Grader {
             }
             let index = *rows.entry(student_key(&entry.name)).or_insert_with(|| {
                 roster.find(&entry.name).unwrap_or_else(|| {
-                    students.push(row(&entry.name, "", false));
+                    students.push(row(entry.name.clone(), &entry.name, "", false));
                     students.len() - 1
                 })
             });
@@ -76,9 +126,29 @@ impl Grader {
             }
         }
         students[roster.students.len()..].arrange_by(|student| student.name.to_lowercase());
-        self.add_scores(&mut students, &columns);
-        let columns = columns.into_iter().map(|it| (it, self.catalog.find(it))).collect();
-        ScoreTable { columns, students, has_roster: !roster.students.is_empty() }
+        let mut table = ScoreTable {
+            columns: columns.into_iter().map(|it| (it, self.catalog.find(it))).collect(),
+            students,
+            has_roster: !roster.students.is_empty(),
+            roster,
+            by_key: BTreeMap::new(),
+            by_name: BTreeMap::new(),
+        };
+        table.index_rows();
+        self.apply_adjustments(&mut table);
+        self.add_scores(&mut table);
+        table
+    }
+
+    /// Steps of the course that only ask for predictions have no score.
+    pub(crate) fn is_scored(&self, exercise: &str) -> bool {
+        self.catalog.find(exercise).is_none_or(|it| tasks(it).next().is_some())
+    }
+
+    /// Whether a hand-in in this column has neither a score nor an override.
+    pub(crate) fn has_ungraded(&self, table: &ScoreTable<'_>, column: usize) -> bool {
+        let students = table.students.iter().filter(|it| it.overrides[column].is_none());
+        students.flat_map(|it| &it.entries[column]).any(|entry| self.score(entry).is_none())
     }
 
     /// The exercises of the assignments for which something was handed in, then the others with hand-ins. A hand-in
@@ -99,27 +169,25 @@ impl Grader {
         assigned.chain(handed_in()).filter(|digest| seen.insert(*digest)).collect()
     }
 
-    fn add_scores(&self, students: &mut [StudentScores<'_>], columns: &[&str]) {
+    fn add_scores(&self, ScoreTable { students, columns, .. }: &mut ScoreTable<'_>) {
         let score = |entry: &&GradebookEntry| {
             self.score(entry).map(|score| score.parts.clone().map_or(0, percent))
         };
         for student in students.iter_mut() {
-            student.scores =
+            student.graded =
                 student.entries.iter().map(|all| all.iter().filter_map(score).max()).collect();
+            let both = student.overrides.iter().zip(&student.graded);
+            student.scores = both.map(|(own, graded)| own.or(*graded)).collect();
         }
-        // A column that cannot be graded for want of its exercise lowers nobody's total.
-        let counts = |(nth, digest): &(usize, &&str)| {
-            self.catalog.find(digest).is_some()
-                || students.iter().any(|it| it.scores[*nth].is_some())
-        };
-        let counted = columns.iter().enumerate().filter(counts).count();
+        let has_scores = columns.iter().any(|(_, exercise)| exercise.is_some())
+            || students.iter().flat_map(|it| &it.scores).any(Option::is_some);
+        let all: Vec<usize> = (0..columns.len()).collect();
         let is_pending = |entry: &&GradebookEntry| {
             self.score(entry).is_none() && self.exercise(&entry.exercise).is_some()
         };
         for student in students {
-            let sum: usize = student.scores.iter().flatten().sum();
-            let is_known = 0 < counted && !student.entries.iter().flatten().any(is_pending);
-            student.total = is_known.then(|| percent((sum, counted * 100)));
+            let is_known = has_scores && !student.entries.iter().flatten().any(is_pending);
+            student.total = is_known.then(|| student.mean(&all).unwrap_or(0));
         }
     }
 }

@@ -23,12 +23,8 @@ editor-saved-as-new = Saved as a new exercise, because its start or its parts di
 gradebook = Gradebook
 gradebook-untitled = Gradebook { $nth }
 gradebook-new = New gradebook
-gradebook-settings = Roster and gradebook settings
+gradebook-settings = Gradebook settings
 gradebook-title = Class name
-gradebook-roster = Roster
-gradebook-roster-help = Optional. Paste one student per line, for example from a spreadsheet, to see who is missing. If a student typed another name, add it to their line after a comma.
-# Cells by which the first line of a roster is known to be a header. Those of both languages apply.
-roster-headers = name, names, student, students, student name, full name, first name, last name, surname, id, student id, email
 gradebook-delete = Delete this gradebook
 gradebook-deleted = The gradebook was deleted { $count ->
         [one] (1 hand-in).

@@ -23,12 +23,8 @@ editor-saved-as-new = 시작 상태나 단계 구성이 달라 새 과제로 저
 gradebook = 성적부
 gradebook-untitled = 성적부 { $nth }
 gradebook-new = 새 성적부
-gradebook-settings = 명단과 성적부 설정
+gradebook-settings = 성적부 설정
 gradebook-title = 수업 이름
-gradebook-roster = 명단
-gradebook-roster-help = 선택 사항입니다. 스프레드시트 등에서 한 줄에 한 명씩 붙여 넣으면 미제출자를 볼 수 있습니다. 학생이 이름을 다르게 썼다면 그 학생의 줄에 쉼표를 찍고 덧붙이세요.
-# Cells by which the first line of a roster is known to be a header. Those of both languages apply.
-roster-headers = 이름, 성명, 학생, 학생명, 학번, 번호, 이메일
 gradebook-delete = 이 성적부 삭제
 gradebook-deleted = 성적부를 삭제했습니다(제출물 { $count }개). 이 탭을 닫기 전까지 되살릴 수 있습니다.
 gradebook-restore = 성적부 되살리기

@@ -49,6 +49,7 @@ pub(super) fn section(desk: &DeskView, lang: Lang, on_msg: &Callback<Msg>) -> Ht
                 if let Some(says) = &desk.taken { { restore("desk-restore", says, send(on_msg, DeskMsg::Restore), lang) } }
                 if let Some(says) = &book.deleted { { restore("gradebook-restore", says, click(on_msg, GradebookMsg::Restore), lang) } }
                 { settings(book, lang, on_msg) }
+                <super::roster::RosterPanel text={book.roster.clone()} {lang} {on_msg} />
                 if !book.rows.is_empty() {
                     { table(book, lang, on_msg) }
                     <p class="sec">{ say("gradebook-scale") }</p>
@@ -89,10 +90,6 @@ fn settings(book: &GradebookView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
             <div>
                 <label for="gradebook-title">{ say("gradebook-title") }</label>
                 <input class="field" id="gradebook-title" value={book.title.clone()} oninput={typed(GradebookMsg::Rename)} maxlength="80" autocomplete="off" />
-                <label for="gradebook-roster">{ say("gradebook-roster") }</label>
-                <textarea class="field" id="gradebook-roster" rows="5" value={book.roster.clone()} oninput={typed(GradebookMsg::Roster)}
-                    spellcheck="false" aria-describedby="roster-help" />
-                <p class="sec" id="roster-help">{ say("gradebook-roster-help") }</p>
                 if !book.books.is_empty() {
                     <p class="row-of">
                         <button class="btn" onclick={click(on_msg, GradebookMsg::New)}>{ say("gradebook-new") }</button>

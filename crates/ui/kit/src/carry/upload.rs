@@ -3,6 +3,7 @@
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use slotlab_seam::msg::Msg;
 use slotlab_seam::shapes::files::{UploadBatch, UploadError, is_noise, set_cp949_decoder};
+use slotlab_seam::workbook;
 use std::collections::VecDeque;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -98,7 +99,7 @@ async fn read(batch: &mut UploadBatch, path: &str, file: &File) {
         return;
     }
     match JsFuture::from(file.array_buffer()).await {
-        Ok(content) => batch.add(path, &Uint8Array::new(&content).to_vec()),
+        Ok(content) => workbook::add_file(batch, path, &Uint8Array::new(&content).to_vec()),
         Err(_) => batch.reject(path, UploadError::Unreadable),
     }
 }

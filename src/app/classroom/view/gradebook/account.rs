@@ -29,6 +29,7 @@ pub(super) fn headline(lang: Lang, grader: &Grader) -> String {
             InputStatus::Pending => "account-pending",
             InputStatus::Duplicate => "account-duplicate",
             InputStatus::Handout => "account-handout",
+            InputStatus::Roster => "roster-account",
             InputStatus::OtherExercise => "account-other",
             InputStatus::UnknownExercise => "account-unknown",
             InputStatus::Refused => "account-refused",
@@ -68,7 +69,8 @@ fn reason(
     entry: Option<&GradebookEntry>,
 ) -> Option<String> {
     Some(match outcome {
-        InputOutcome::Handout => return None,
+        InputOutcome::Handout | InputOutcome::Roster { is_used: true, .. } => return None,
+        InputOutcome::Roster { .. } => word(lang, "roster-unused"),
         InputOutcome::Duplicate(name) => {
             text(lang, "account-why-duplicate", &[("name", name.as_str().into())])
         }

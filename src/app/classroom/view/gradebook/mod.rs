@@ -1,9 +1,14 @@
 //! A gradebook in words: for the page, for a terminal, and for a spreadsheet.
 
 mod account;
+pub(crate) mod roster;
+mod roster_messages;
+mod upload;
 
 pub use account::account;
+pub use roster_messages::{roster_errors, roster_report};
 pub use slotlab_seam::view::gradebook::{GradebookView, ScoreColumn, StudentRow};
+pub use upload::{missing_exercises, upload_csv};
 
 use super::results::{names, trouble};
 use crate::app::Session;

@@ -1,0 +1,103 @@
+//! What a teacher does with a roster. The variant names of roles and sources are part of the saved gradebook.
+
+use crate::shapes::files::Upload;
+use serde::{Deserialize, Serialize};
+
+/// A message about the open gradebook's roster.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum RosterMsg {
+    /// Replaces it by a file, or by one of a workbook's sheets.
+    Files(Vec<Upload>),
+    /// Changes how it is read or exported.
+    Choose(RosterChoice),
+    /// Downloads it with the scores.
+    Download,
+}
+
+/// How a roster is read or exported.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum RosterChoice {
+    /// A role's column, by its header or its number from 1. Empty for no column; None to detect it.
+    Column(ColumnRole, Option<String>),
+    /// The header's row, counted from 1 without empty rows; 0 for no header. Resets the columns.
+    HeaderRow(usize),
+    /// The score to export.
+    Source(ScoreSource),
+    /// The points for a full score; empty for the roster's own maximum, or else 100.
+    Points(String),
+}
+
+/// What a column of a roster holds.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum ColumnRole {
+    /// The full name.
+    Name,
+    /// The first name, used if there is no full name.
+    FirstName,
+    /// The last name, used if there is no full name.
+    LastName,
+    /// The student ID.
+    Id,
+    /// An email address or a login.
+    Email,
+    /// The exported score.
+    Score,
+    /// The exported feedback.
+    Feedback,
+}
+
+impl ColumnRole {
+    /// All roles, in the order of their declaration.
+    pub const ALL: &[ColumnRole] = &[
+        Self::Name,
+        Self::FirstName,
+        Self::LastName,
+        Self::Id,
+        Self::Email,
+        Self::Score,
+        Self::Feedback,
+    ];
+
+    /// Its name on the command line.
+    pub fn name(self) -> &'static str {
+        self.names().0
+    }
+
+    /// The locale id of its label.
+    pub fn label_id(self) -> &'static str {
+        self.names().1
+    }
+
+    /// Whether an export writes into the column.
+    pub fn is_written(self) -> bool {
+        matches!(self, Self::Score | Self::Feedback)
+    }
+
+    fn names(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Name => ("name", "roster-role-name"),
+            Self::FirstName => ("first-name", "roster-role-first-name"),
+            Self::LastName => ("last-name", "roster-role-last-name"),
+            Self::Id => ("id", "gradebook-id"),
+            Self::Email => ("email", "roster-role-email"),
+            Self::Score => ("score", "roster-role-score"),
+            Self::Feedback => ("feedback", "roster-role-feedback"),
+        }
+    }
+}
+
+/// Which of a gradebook's scores is exported.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum ScoreSource {
+    /// The mean of all exercises.
+    #[default]
+    Average,
+    /// The mean of the assignment with this index.
+    Assignment(usize),
+    /// The exercise with this name or digest.
+    Exercise(String),
+}

@@ -1,0 +1,215 @@
+//! Excel workbooks (`.xlsx`) as uploads: each visible sheet that has cells becomes a CSV text.
+//!
+//! Spec: ECMA-376 part 1, sections 18.2 to 18.4 and 18.8. The zip is unpacked within the limits of any upload. A formula
+//! gives its saved result. Absent: number formats other than leading zeros, so a date is its serial number.
+
+use crate::shapes::files::{Upload, UploadBatch, UploadError};
+use roxmltree::{Document, Node, ParsingOptions};
+
+/// The most CSV from one workbook. Shared strings and distant cells can make it far larger than the XML.
+const MAX_CSV_BYTES: usize = 16 << 20;
+const MAX_XML_NODES: u32 = 2_000_000;
+const MAX_SHEETS: usize = 64;
+/// Excel's own limit.
+const MAX_COLUMNS: usize = 16_384;
+const EXTENSION: &str = ".xlsx";
+
+/// Adds a file to a batch. A workbook's sheets are added as `class.xlsx:Sheet1`.
+pub fn add_file(batch: &mut UploadBatch, path: &str, bytes: &[u8]) {
+    if !path.to_ascii_lowercase().ends_with(EXTENSION) || !bytes.starts_with(b"PK") {
+        return batch.add(path, bytes);
+    }
+    match read_sheets(bytes) {
+        Ok(sheets) if sheets.is_empty() => batch.add(&format!("{path}:"), b""),
+        Ok(sheets) => {
+            sheets.iter().for_each(|(name, csv)| batch.add(&format!("{path}:{name}"), csv))
+        }
+        Err(error) => batch.reject(path, error),
+    }
+}
+
+/// The uploads with each workbook as one file that is not text, for where no table is expected.
+pub fn without_sheets(mut uploads: Vec<Upload>) -> Vec<Upload> {
+    for upload in &mut uploads {
+        if let Some(at) = upload.path.to_ascii_lowercase().find(&format!("{EXTENSION}:")) {
+            upload.path.truncate(at + EXTENSION.len());
+            upload.text = Err(UploadError::NotText);
+        }
+    }
+    uploads.dedup_by(|a, b| a.path.to_ascii_lowercase().ends_with(EXTENSION) && a == b);
+    uploads
+}
+
+/// What the sheets of a workbook share.
+struct SheetReader {
+    strings: Vec<String>,
+    /// For each cell style, the digits to which it pads a number with zeros.
+    paddings: Vec<usize>,
+    bytes_left: usize,
+}
+
+#[inline(never)]
+fn read_sheets(bytes: &[u8]) -> Result<Vec<(String, Vec<u8>)>, UploadError> {
+    let parts = Upload::read("workbook.zip", bytes);
+    let (workbook, links) =
+        (part(&parts, "workbook.xml")?, part(&parts, "_rels/workbook.xml.rels")?);
+    let linked = |is_wanted: &dyn Fn(&Node<'_, '_>) -> bool| {
+        let link = elements(links.root(), "Relationship").find(|link| is_wanted(link));
+        link.and_then(|it| it.attribute("Target")).map(|path| part(&parts, path)).transpose()
+    };
+    let of_type =
+        |end: &str| linked(&|it| it.attribute("Type").is_some_and(|it| it.ends_with(end)));
+    let strings =
+        of_type("/sharedStrings")?.map(|it| elements(it.root(), "si").map(string).collect());
+    let mut reader = SheetReader {
+        strings: strings.unwrap_or_default(),
+        paddings: of_type("/styles")?.map(|it| paddings(it.root())).unwrap_or_default(),
+        bytes_left: MAX_CSV_BYTES,
+    };
+    let mut sheets = Vec::new();
+    let visible = elements(workbook.root(), "sheet")
+        .filter(|sheet| sheet.attribute("state").is_none_or(|state| state == "visible"));
+    for (index, sheet) in visible.enumerate() {
+        if MAX_SHEETS <= index {
+            return Err(UploadError::TooLarge);
+        }
+        let id = sheet.attributes().find(|it| it.name() == "id").map(|it| it.value());
+        let cells = linked(&|link| link.attribute("Id") == id)?.ok_or(UploadError::Damaged)?;
+        sheets.push((
+            sheet.attribute("name").unwrap_or_default().to_owned(),
+            reader.csv(cells.root())?,
+        ));
+    }
+    sheets.retain(|(_, csv)| !csv.is_empty());
+    Ok(sheets)
+}
+
+/// The XML file at this path, which is absolute or relative to the workbook.
+fn part<'a>(parts: &'a [Upload], path: &str) -> Result<Document<'a>, UploadError> {
+    let path = format!("workbook.zip{}{path}", if path.starts_with('/') { "" } else { "/xl/" });
+    let found = parts.iter().find(|part| part.path.eq_ignore_ascii_case(&path));
+    let text = found.ok_or(UploadError::Damaged)?.text.as_ref().map_err(UploadError::clone)?;
+    if is_too_deep(text) {
+        return Err(UploadError::Damaged);
+    }
+    let options = ParsingOptions { nodes_limit: MAX_XML_NODES, ..ParsingOptions::default() };
+    Document::parse_with_options(text, options).map_err(|error| match error {
+        roxmltree::Error::NodesLimitReached => UploadError::TooLarge,
+        _ => UploadError::Damaged,
+    })
+}
+
+/// The parser recurses for each open element, so deep nesting would overflow the stack.
+fn is_too_deep(xml: &str) -> bool {
+    const MAX_DEPTH: usize = 64;
+    let (mut depth, mut rest) = (0_usize, xml);
+    while let Some((_, tag)) = rest.split_once('<').filter(|_| depth <= MAX_DEPTH) {
+        let unparsed = [("!--", "-->"), ("![", "]]>"), ("?", "?>")];
+        let inside = |(start, end)| Some((tag.strip_prefix(start)?, end));
+        if let Some((text, end)) = unparsed.into_iter().find_map(inside) {
+            rest = text.split_once(end).map_or("", |(_, after)| after);
+            continue;
+        }
+        let mut quote = None;
+        let is_end = |c: char| {
+            if quote.take_if(|open| *open == c).is_none() && matches!(c, '"' | '\'') {
+                quote.get_or_insert(c);
+            }
+            c == '>' && quote.is_none()
+        };
+        let Some((tag, after)) = tag.split_once(is_end) else { break };
+        depth = if tag.starts_with('/') {
+            depth.saturating_sub(1)
+        } else {
+            depth + usize::from(!tag.ends_with('/'))
+        };
+        rest = after;
+    }
+    MAX_DEPTH < depth
+}
+
+impl SheetReader {
+    fn csv(&mut self, sheet: Node<'_, '_>) -> Result<Vec<u8>, UploadError> {
+        let rows = elements(sheet, "row").map(|row| self.row(row));
+        let mut rows = rows.collect::<Result<Vec<_>, _>>()?;
+        rows.retain(|row| !row.is_empty());
+        let width = rows.iter().flatten().map(|(column, _)| column + 1).max().unwrap_or(0);
+        self.reserve(width.saturating_mul(rows.len()))?;
+        let mut writer = csv::Writer::from_writer(Vec::new());
+        for row in &rows {
+            let mut record = vec![""; width];
+            row.iter().for_each(|(column, value)| record[*column] = value);
+            writer.write_record(record).map_err(|_| UploadError::Damaged)?;
+        }
+        writer.into_inner().map_err(|_| UploadError::Damaged)
+    }
+
+    /// The cells that have a value, with their columns. A cell without an address follows the one before it.
+    fn row(&mut self, row: Node<'_, '_>) -> Result<Vec<(usize, String)>, UploadError> {
+        let (mut cells, mut next) = (Vec::new(), 0);
+        for cell in elements(row, "c") {
+            let column = cell.attribute("r").map_or(Some(next), column_of);
+            let column = column.filter(|it| *it < MAX_COLUMNS).ok_or(UploadError::Damaged)?;
+            let value = self.value(cell).ok_or(UploadError::Damaged)?;
+            self.reserve(value.len())?;
+            cells.extend((!value.is_empty()).then_some((column, value)));
+            next = column + 1;
+        }
+        Ok(cells)
+    }
+
+    fn value(&self, cell: Node<'_, '_>) -> Option<String> {
+        let value = elements(cell, "v").next().and_then(|it| it.text()).unwrap_or_default();
+        Some(match (cell.attribute("t").unwrap_or("n"), value.parse::<f64>()) {
+            ("inlineStr", _) => string(cell),
+            ("s", _) if !value.is_empty() => {
+                self.strings.get(value.parse::<usize>().ok()?)?.clone()
+            }
+            // Some programs write 20260001 as 2.0260001E7.
+            ("n", Ok(number)) => {
+                let style = cell.attribute("s").and_then(|it| it.parse::<usize>().ok());
+                let digits = style.and_then(|it| self.paddings.get(it)).copied().unwrap_or(0);
+                format!("{number:0digits$}")
+            }
+            _ => value.to_owned(),
+        })
+    }
+
+    fn reserve(&mut self, bytes: usize) -> Result<(), UploadError> {
+        self.bytes_left = self.bytes_left.checked_sub(bytes).ok_or(UploadError::TooLarge)?;
+        Ok(())
+    }
+}
+
+fn paddings(styles: Node<'_, '_>) -> Vec<usize> {
+    const MAX_DIGITS: usize = 32;
+    let padding = |format: Node<'_, '_>| {
+        let code = format.attribute("formatCode").filter(|it| it.bytes().all(|it| it == b'0'))?;
+        Some((format.attribute("numFmtId")?.to_owned(), code.len().min(MAX_DIGITS)))
+    };
+    let formats: Vec<_> = elements(styles, "numFmt").filter_map(padding).take(MAX_DIGITS).collect();
+    let digits =
+        |id: Option<&str>| formats.iter().find(|it| Some(&*it.0) == id).map_or(0, |it| it.1);
+    let cell_styles = elements(styles, "cellXfs").flat_map(|list| elements(list, "xf"));
+    cell_styles.map(|style| digits(style.attribute("numFmtId"))).collect()
+}
+
+/// The text of a string's runs, without its phonetic guide.
+fn string(item: Node<'_, '_>) -> String {
+    let runs =
+        elements(item, "t").filter(|it| it.parent().is_none_or(|it| it.tag_name().name() != "rPh"));
+    runs.filter_map(|run| run.text()).collect::<String>().replace("_x000D_", "")
+}
+
+/// `AB12` is in column 27, counted from 0.
+fn column_of(address: &str) -> Option<usize> {
+    let letters = address.bytes().take_while(u8::is_ascii_uppercase).take(4);
+    letters.fold(0, |number, letter| number * 26 + usize::from(letter - b'A') + 1).checked_sub(1)
+}
+
+fn elements<'a, 'x>(
+    parent: Node<'a, 'x>,
+    name: &'static str,
+) -> impl Iterator<Item = Node<'a, 'x>> {
+    parent.descendants().filter(move |node| node.tag_name().name() == name)
+}

@@ -1,0 +1,127 @@
+//! The roster: its file or text, a preview in which the columns are corrected, and its export with scores.
+
+use crate::choose::ChooseFiles;
+use crate::input;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::desk::{DeskMsg, GradebookMsg};
+use slotlab_seam::msg::roster::{RosterChoice, RosterMsg};
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::roster::{RosterExportView, RosterSelect, RosterView};
+use slotlab_ui_kit::parts::use_extra_parts;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct RosterPanelProps {
+    /// The roster as it was pasted or read.
+    pub(super) text: String,
+    pub(super) lang: Lang,
+    pub(super) on_msg: Callback<Msg>,
+}
+
+#[component]
+pub(super) fn RosterPanel(RosterPanelProps { text, lang, on_msg }: &RosterPanelProps) -> Html {
+    let parts = use_extra_parts();
+    let (view, say): (&RosterView, _) = (&parts.roster, |id: &str| word(*lang, id));
+    // It opens for a new file or an error, and only the teacher closes it.
+    let details = use_node_ref();
+    use_effect_with(
+        (view.is_new || !view.errors.is_empty(), details.clone()),
+        |(opens, details)| {
+            if let Some(details) = details.cast::<web_sys::Element>().filter(|_| *opens) {
+                _ = details.set_attribute("open", "");
+            }
+        },
+    );
+    let on_book = on_msg.reform(|msg| Msg::Desk(DeskMsg::Gradebook(msg)));
+    let send = on_book.reform(GradebookMsg::RosterTable);
+    let on_file = send.filter_reform(|msg| match msg {
+        Msg::Uploads(sheets) => Some(RosterMsg::Files(sheets)),
+        _ => None,
+    });
+    let on_file = Callback::from(move |msg: Msg| _ = on_file.emit(msg));
+    let oninput = on_book.reform(|event: InputEvent| GradebookMsg::Roster(input::value(&event)));
+    html! {
+        <>
+            <details class="desk-more roster" ref={details}>
+                <summary id="roster-title">{ say("roster-title") }</summary>
+                <div>
+                    <p class="sec" id="roster-help">{ say("roster-help") }</p>
+                    <p class="row-of"><ChooseFiles label={say("roster-file")} on_msg={on_file} /></p>
+                    <textarea class="field" id="gradebook-roster" rows="4" wrap="off" value={text.clone()} {oninput}
+                        spellcheck="false" aria-labelledby="roster-title" aria-describedby="roster-help" />
+                    <div id="roster-status" role="status" tabindex="-1">
+                        { lines(&view.errors, "desk-warning") }
+                        { lines(&view.summary, "sec") }
+                    </div>
+                    <div class="roster-fields">{ selects("roster-read", &view.selects, &send) }</div>
+                    if !view.students.is_empty() { { preview(view, *lang) } }
+                </div>
+            </details>
+            if let Some(view) = &view.export { { export(view, *lang, &send) } }
+            <div class="roster-warnings" role="status">{ lines(&view.warnings, "desk-warning") }</div>
+        </>
+    }
+}
+
+fn lines(lines: &[String], class: &'static str) -> Html {
+    lines.iter().map(|line| html! { <p {class}>{ line }</p> }).collect()
+}
+
+fn selects(prefix: &str, selects: &[RosterSelect], send: &Callback<RosterMsg>) -> Html {
+    let field = |(index, select): (usize, &RosterSelect)| {
+        let (id, choices, send) =
+            (format!("{prefix}-{index}"), select.options.clone(), send.clone());
+        let onchange = move |event: Event| {
+            let chosen = input::value(&event).parse().ok().and_then(|it: usize| choices.get(it));
+            if let Some((_, choice)) = chosen {
+                send.emit(RosterMsg::Choose(choice.clone()));
+            }
+        };
+        let options = select.options.iter().enumerate();
+        let options =
+            options.map(|(nth, it)| super::option(&nth.to_string(), &it.0, nth == select.selected));
+        html! {
+            <div>
+                <label for={id.clone()}>{ &select.label }</label>
+                <select class="field" {id} {onchange}>{ for options }</select>
+            </div>
+        }
+    };
+    selects.iter().enumerate().map(field).collect()
+}
+
+fn preview(view: &RosterView, lang: Lang) -> Html {
+    let row = |cells: &[String; 3]| html! { <tr>{ for cells.iter().map(|it| html! { <td>{ it }</td> }) }</tr> };
+    html! {
+        <table>
+            <caption class="sec">{ word(lang, "roster-preview") }</caption>
+            <thead><tr>{ for view.headers.iter().map(|it| html! { <th scope="col">{ it }</th> }) }</tr></thead>
+            <tbody>{ for view.students.iter().map(row) }</tbody>
+        </table>
+    }
+}
+
+fn export(view: &RosterExportView, lang: Lang, send: &Callback<RosterMsg>) -> Html {
+    let oninput =
+        send.reform(|it: InputEvent| RosterMsg::Choose(RosterChoice::Points(input::value(&it))));
+    html! {
+        <details class="desk-more roster">
+            <summary>{ word(lang, "roster-export") }</summary>
+            <div>
+                <div class="roster-fields">
+                    { selects("roster-write", &view.selects, send) }
+                    <div>
+                        <label for="roster-points">{ word(lang, "roster-points") }</label>
+                        <input class="field" id="roster-points" inputmode="decimal" maxlength="8" autocomplete="off"
+                            value={view.points.clone()} placeholder={view.default_points.clone()} {oninput} />
+                    </div>
+                </div>
+                <p class="row-of">
+                    <button class="btn" disabled={view.obstacle.is_some()} aria-describedby="roster-export-help"
+                        onclick={send.reform(|_| RosterMsg::Download)}>{ word(lang, "roster-download") }</button>
+                </p>
+                <p class="sec" id="roster-export-help">{ view.obstacle.as_ref().unwrap_or(&view.help) }</p>
+            </div>
+        </details>
+    }
+}

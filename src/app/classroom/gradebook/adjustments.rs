@@ -1,0 +1,125 @@
+//! The teacher's comments and score overrides. Field and variant names are part of the saved gradebook.
+//!
+//! Invariant: a gradebook's adjustments are ordered by date, and the last one for a comment or a score counts. A cleared
+//! one is kept, so that merging an older copy does not bring its value back.
+
+use super::{Grader, ScoreTable, exercise_key};
+use crate::words::order::Arrange;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) struct Adjustment {
+    /// The key of the student's row.
+    student: String,
+    /// A name on their hand-ins, which finds them when the roster has changed.
+    handed_in_as: Option<String>,
+    /// In milliseconds since 1970.
+    date: u64,
+    value: AdjustedValue,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) enum AdjustedValue {
+    /// Empty if it was cleared.
+    Comment(String),
+    /// For the exercise with this name or digest; None if it was cleared.
+    Score { exercise: String, percent: Option<usize> },
+}
+
+impl Adjustment {
+    /// The student, and the exercise unless it is a comment.
+    fn target(&self) -> (&str, Option<&str>) {
+        match &self.value {
+            AdjustedValue::Comment(_) => (&self.student, None),
+            AdjustedValue::Score { exercise, .. } => (&self.student, Some(exercise)),
+        }
+    }
+}
+
+/// Adds those that are later than what the list has for their target.
+pub(super) fn merge_adjustments(list: &mut Vec<Adjustment>, more: &[Adjustment]) {
+    for new in more {
+        match list.iter_mut().find(|old| old.target() == new.target()) {
+            Some(old) if old.date < new.date => old.clone_from(new),
+            Some(_) => {}
+            None => list.push(new.clone()),
+        }
+    }
+    list.arrange_by(|it| it.date);
+}
+
+impl Grader {
+    /// Sets or clears a comment or an override for the student with this row key, name or ID. False if there is no such
+    /// student or exercise, or the score is over 100.
+    pub(crate) fn adjust(&mut self, student: &str, mut value: AdjustedValue, date: u64) -> bool {
+        let table = self.table();
+        let Some(row) = table.find(student).map(|row| &table.students[row]) else { return false };
+        if let AdjustedValue::Score { exercise, percent } = &mut value {
+            if Some(100) < *percent || table.position(self.column(exercise)).is_none() {
+                return false;
+            }
+            if let Some(known) = self.catalog.find(exercise) {
+                *exercise = exercise_key(known).to_owned();
+            }
+        }
+        let adjustment = Adjustment {
+            student: row.key.clone(),
+            handed_in_as: row.entries.iter().flatten().next().map(|entry| entry.name.clone()),
+            date: self
+                .book
+                .adjustments
+                .last()
+                .map_or(date, |it| date.max(it.date.saturating_add(1))),
+            value,
+        };
+        merge_adjustments(&mut self.book.adjustments, &[adjustment]);
+        true
+    }
+
+    pub(super) fn apply_adjustments(&self, table: &mut ScoreTable<'_>) {
+        for Adjustment { student, handed_in_as, value, .. } in &self.book.adjustments {
+            let row = table.find(student).or_else(|| table.find(handed_in_as.as_ref()?));
+            let Some(row) = row else { continue };
+            match value {
+                AdjustedValue::Comment(text) => table.students[row].comment.clone_from(text),
+                AdjustedValue::Score { exercise, percent } => {
+                    if let Some(column) = table.position(self.column(exercise)) {
+                        table.students[row].overrides[column] = percent.map(|it| it.min(100));
+                    }
+                }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{AdjustedValue, Grader};
+    use crate::teach::exercise;
+
+    #[test]
+    fn the_later_edit_of_each_value_survives_a_merge_and_a_new_roster() {
+        let file = "---\ntitle: Grow\n---\n## Grow\n```check\n- Four => masters == 4\n```\n";
+        let lesson = exercise(file).expect("it is one");
+        let score = |percent| AdjustedValue::Score { exercise: lesson.digest.clone(), percent };
+        let mut grader = Grader::default();
+        grader.select(lesson.clone());
+        grader.set_roster("Ada\nBob".into());
+        assert!(
+            !grader.adjust("Eve", score(Some(1)), 1) && !grader.adjust("Ada", score(Some(101)), 1)
+        );
+        assert!(
+            grader.adjust("Ada", score(Some(70)), 1) && grader.adjust("Bob", score(Some(40)), 1)
+        );
+        let earlier = grader.book.clone();
+        grader.adjust("Bob", score(None), 5);
+        let other_tab = std::mem::replace(&mut grader.book, earlier.clone());
+        grader.adjust("Bob", AdjustedValue::Comment("See me".into()), 9);
+        grader.book.merge(&other_tab);
+        grader.book.merge(&earlier);
+        grader.set_roster("ID,Name\n1002,Bob\n1001,Ada".into());
+        let table = grader.table();
+        let rows: Vec<_> = table.students.iter().map(|it| (it.total, &*it.comment)).collect();
+        assert_eq!(rows, [(Some(0), "See me"), (Some(70), "")]);
+    }
+}

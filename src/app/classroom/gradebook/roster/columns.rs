@@ -1,0 +1,122 @@
+//! Which column of a roster has which role: the teacher's choice, or else what the headers say.
+//!
+//! Of two columns that fit equally well, neither is taken, and the teacher is asked.
+
+use super::sheet::{RosterSheet, cell_at, clean_cell};
+use super::{ColumnRole, RosterError, RosterOptions, vocabulary};
+
+/// Shorter values in a column such as `No.` are row numbers.
+const MIN_NUMBER_LENGTH: usize = 5;
+
+#[derive(Debug, Default)]
+pub(crate) struct RosterColumns([Option<usize>; ColumnRole::ALL.len()]);
+
+impl RosterColumns {
+    pub(crate) fn get(&self, role: ColumnRole) -> Option<usize> {
+        self.0[role as usize]
+    }
+
+    pub(super) fn has_names(&self) -> bool {
+        NAME_ROLES.iter().any(|role| self.get(*role).is_some())
+    }
+
+    pub(super) fn find(
+        sheet: &RosterSheet,
+        options: &RosterOptions,
+    ) -> (RosterColumns, Vec<RosterError>) {
+        let (mut columns, mut errors) = (RosterColumns::default(), Vec::new());
+        for &role in ColumnRole::ALL {
+            let found = match options.column(role) {
+                Some(choice) => chosen(sheet, role, choice),
+                None => detected(sheet, role),
+            };
+            match found {
+                Ok(column) => columns.0[role as usize] = column,
+                Err(error) => errors.push(error),
+            }
+        }
+        if options.column(ColumnRole::Name).is_none() {
+            columns.pair_names(sheet, options);
+            let has_more = columns.0.iter().flatten().count().max(1) < sheet.titles().len();
+            if !columns.has_names() && has_more && errors.is_empty() {
+                errors.push(RosterError::NoNames);
+            }
+        }
+        for role in [ColumnRole::Score, ColumnRole::Feedback] {
+            let is_taken = |column: &usize| columns.0[..role as usize].contains(&Some(*column));
+            errors.extend(columns.get(role).filter(is_taken).map(RosterError::Overwrites));
+        }
+        (columns, errors)
+    }
+
+    /// Beside `Surname` alone, `Name` is the first name, as in a Korean Moodle; and the other way round.
+    fn pair_names(&mut self, sheet: &RosterSheet, options: &RosterOptions) {
+        let (name, part, missing) = match NAME_ROLES.map(|role| self.get(role)) {
+            [name, None, part @ Some(_)] => (name, part, ColumnRole::FirstName),
+            [name, part @ Some(_), None] => (name, part, ColumnRole::LastName),
+            _ => return,
+        };
+        let is_full = sheet.body().all(|(_, row)| cell_at(row, name).contains(&cell_at(row, part)));
+        if !is_full && options.column(missing).is_none() {
+            self.0.swap(ColumnRole::Name as usize, missing as usize);
+        }
+    }
+}
+
+const NAME_ROLES: [ColumnRole; 3] = [ColumnRole::Name, ColumnRole::FirstName, ColumnRole::LastName];
+
+/// The column with the highest possible score, which marks Moodle's grading worksheet.
+pub(super) fn maximum_column(sheet: &RosterSheet) -> Option<usize> {
+    sheet.titles().iter().position(|title| vocabulary::is(title, "maximum"))
+}
+
+/// What selects a column: its header, which survives inserted columns, or its number if that is not unique.
+pub(crate) fn column_choice(sheet: &RosterSheet, column: usize) -> String {
+    let title = cell_at(sheet.titles(), Some(column));
+    let same = sheet.titles().iter().filter(|it| **it == title).count();
+    if same == 1 && title.contains(char::is_alphabetic) { title } else { (column + 1).to_string() }
+}
+
+fn chosen(
+    sheet: &RosterSheet,
+    role: ColumnRole,
+    choice: &str,
+) -> Result<Option<usize>, RosterError> {
+    let number = choice.parse::<usize>().ok().filter(|it| (1..=sheet.width).contains(it));
+    if choice.is_empty() || number.is_some() {
+        return Ok(number.map(|number| number - 1));
+    }
+    let matching = |key: fn(&str) -> String| -> Vec<usize> {
+        let titles = sheet.titles().iter().enumerate();
+        titles.filter(|(_, title)| key(title) == key(choice)).map(|(column, _)| column).collect()
+    };
+    match (&matching(str::to_owned)[..], &matching(|it| clean_cell(it).to_lowercase())[..]) {
+        ([column], _) | (_, [column]) => Ok(Some(*column)),
+        (_, []) => Err(RosterError::NoSuchColumn(role, choice.to_owned())),
+        (_, several) => Err(RosterError::Ambiguous(role, several.to_vec())),
+    }
+}
+
+fn detected(sheet: &RosterSheet, role: ColumnRole) -> Result<Option<usize>, RosterError> {
+    let titles = sheet.titles();
+    let values = |column| sheet.body().map(move |(_, row)| cell_at(row, Some(column)));
+    let first = |kind| titles.iter().position(|title| vocabulary::is(title, kind));
+    if role.is_written() {
+        // Elsewhere a column `Grade` holds something else, which must not be overwritten.
+        return Ok(maximum_column(sheet).and(first(role.name())));
+    }
+    let is_used = |column| values(column).any(|it| !it.is_empty()) || sheet.body().next().is_none();
+    let ranks: Vec<_> = (0..titles.len())
+        .map(|column| vocabulary::rank(&titles[column], role.name()).filter(|_| is_used(column)))
+        .collect();
+    let Some(best) = ranks.iter().flatten().min() else {
+        let is_long = |column: &usize| values(*column).all(|it| MIN_NUMBER_LENGTH <= it.len());
+        return Ok(first("number").filter(|it| role == ColumnRole::Id && is_long(it)));
+    };
+    let found: Vec<usize> = (0..titles.len()).filter(|it| ranks[*it] == Some(*best)).collect();
+    if role == ColumnRole::Email || found[1..].iter().all(|it| values(*it).eq(values(found[0]))) {
+        Ok(Some(found[0]))
+    } else {
+        Err(RosterError::Ambiguous(role, found))
+    }
+}

@@ -1,0 +1,116 @@
+//! One row of a roster as a student. Without a column for them, name and ID are told apart by their digits.
+
+use super::columns::RosterColumns;
+use super::sheet::{RosterSheet, cell_at, clean_cell, filled, is_id_like};
+use super::{ColumnRole, vocabulary};
+
+#[derive(Debug)]
+pub(crate) struct RosterStudent {
+    pub(crate) name: String,
+    /// Empty if the roster has none.
+    pub(crate) id: String,
+    /// An email address or a login; empty if the roster has none.
+    pub(crate) email: String,
+    /// Their rows in the sheet: a student can be listed once for each group.
+    pub(super) rows: Vec<usize>,
+    /// Their cells, also split at commas, after which a nickname may stand.
+    pub(super) cells: Vec<String>,
+}
+
+impl RosterStudent {
+    /// None for a row that is no student. With `guesses_id`, the row's only number is the ID.
+    pub(super) fn read(
+        sheet: &RosterSheet,
+        columns: &RosterColumns,
+        index: usize,
+        guesses_id: bool,
+    ) -> Option<RosterStudent> {
+        let row = &sheet.rows[index];
+        let cell = |role| cell_at(row, columns.get(role));
+        let first_value = |role| cell(role).split(", ").next().unwrap_or_default().to_owned();
+        let cells = split_cells(row);
+        let id = match &id_candidates(if guesses_id { row } else { &[] })[..] {
+            [(_, id)] => id.clone(),
+            _ => first_value(ColumnRole::Id).trim_end_matches(".0").to_owned(),
+        };
+        let mut email = first_value(ColumnRole::Email);
+        let mut name = cell(ColumnRole::Name);
+        if sheet.width == 1 || (sheet.header.is_none() && !columns.has_names()) {
+            let has_commas = !sheet.is_tab_separated() || row.concat().contains([',', ';']);
+            name = without_numbers(&cells).join(if has_commas { ", " } else { " " });
+            let address = cells.iter().flat_map(|it| it.split(' ')).find(|it| it.contains('@'));
+            email = address.filter(|_| email.is_empty()).map_or(email, str::to_owned);
+        } else if name.is_empty() {
+            name = full_name(&cell(ColumnRole::FirstName), &cell(ColumnRole::LastName));
+        }
+        if sheet.header.is_some() && is_other_row(sheet, row, &name) {
+            return None;
+        }
+        if name.is_empty() {
+            name = match (is_id_like(&id), email.is_empty()) {
+                (true, _) => id.clone(),
+                (false, false) => email.clone(),
+                (false, true) if columns.has_names() => return None,
+                (false, true) => cells.join(" "),
+            };
+        }
+        (!name.is_empty()).then(|| RosterStudent { name, id, email, rows: vec![index], cells })
+    }
+
+    /// The name, with what tells them from a namesake.
+    pub(crate) fn label(&self) -> String {
+        let identifier = if self.id.is_empty() { &self.email } else { &self.id };
+        format!("{} {identifier}", self.name).trim_end().to_owned()
+    }
+}
+
+/// The words of a row that may be an ID, with their columns. The row's own number is none.
+pub(super) fn id_candidates(row: &[String]) -> Vec<(usize, String)> {
+    let is_phone = |it: &str| it.starts_with(['0', '+']) && 2 <= it.matches('-').count();
+    let mut found = Vec::new();
+    for (column, cell) in row.iter().map(|cell| clean_cell(cell)).enumerate() {
+        let words = cell.split([' ', ',', ';', '(', ')']);
+        let ids = words.filter(|it| is_id_like(it) && !is_phone(it) && !it.ends_with('.'));
+        found.extend(ids.map(|id| (column, id.to_owned())));
+    }
+    if found.iter().any(|(_, id)| 3 < id.len()) {
+        found.retain(|(_, id)| 3 < id.len());
+    }
+    found
+}
+
+fn split_cells(row: &[String]) -> Vec<String> {
+    let parts = row.iter().flat_map(|cell| cell.split(['\t', ',', ';']));
+    parts.map(clean_cell).filter(|cell| !cell.is_empty()).collect()
+}
+
+fn without_numbers(cells: &[String]) -> Vec<String> {
+    let is_name = |word: &&str| !is_id_like(word) && !word.contains('@');
+    let names = cells.iter().map(|it| it.split(' ').filter(is_name).collect::<Vec<_>>().join(" "));
+    names.filter(|name| name.contains(char::is_alphabetic)).collect()
+}
+
+/// A Korean name has the family name first, and no space.
+fn full_name(first: &str, last: &str) -> String {
+    if first.chars().chain(last.chars()).all(|c| matches!(c, '\u{ac00}'..='\u{d7a3}')) {
+        format!("{last}{first}")
+    } else {
+        format!("{first} {last}").trim().to_owned()
+    }
+}
+
+/// A repeated header, a total, a footnote, or one of Canvas's own rows.
+fn is_other_row(sheet: &RosterSheet, row: &[String], name: &str) -> bool {
+    let first = filled(row).next().map_or("", |cell| cell.trim());
+    let is_note = filled(row).count() == 1
+        && (first.starts_with(['*', '#', '※'])
+            || first.contains(':')
+            || (1 < sheet.width && first.contains(' ') && first.contains(char::is_numeric)));
+    let is_listed = vocabulary::is(name, "other-row")
+        || vocabulary::is(first, "points")
+        || (name.parse::<f64>().is_ok() || name.is_empty()) && vocabulary::is(first, "other-row");
+    is_note
+        || is_listed
+        || !row.iter().any(|cell| cell.contains(char::is_alphanumeric))
+        || sheet.header.is_some_and(|header| sheet.rows[..=header].iter().any(|it| it == row))
+}

@@ -1,0 +1,42 @@
+//! What the text of a header means. The words are in `headers.txt`.
+
+use super::composition::composed;
+use crate::words::order::Gather;
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+/// Each word's kind and line.
+static WORDS: LazyLock<BTreeMap<String, (&str, usize)>> = LazyLock::new(|| {
+    let lines = include_str!("headers.txt").lines().filter(|line| !line.starts_with('#'));
+    let lists = lines.filter_map(|line| line.split_once(':')).enumerate();
+    lists
+        .flat_map(|(line, (kind, words))| words.split(',').map(move |it| (fold(it), (kind, line))))
+        .gather()
+});
+
+/// The letters and digits of a text, composed and in lowercase.
+pub(super) fn fold(text: &str) -> String {
+    composed(text).to_lowercase().chars().filter(|c| c.is_alphanumeric()).collect()
+}
+
+/// How well a cell fits a kind; lower is better. `Name (English)` fits less well than `Name`.
+pub(super) fn rank(cell: &str, kind: &str) -> Option<(bool, usize)> {
+    lookup(cell).filter(|(found, _)| *found == kind).map(|(_, rank)| rank)
+}
+
+/// Whether a cell is a word of this kind.
+pub(super) fn is(cell: &str, kind: &str) -> bool {
+    rank(cell, kind).is_some()
+}
+
+/// Whether a cell is the header of a column that identifies students.
+pub(super) fn is_header(cell: &str) -> bool {
+    matches!(lookup(cell), Some(("name" | "first-name" | "last-name" | "id" | "email", _)))
+}
+
+fn lookup(cell: &str) -> Option<(&'static str, (bool, usize))> {
+    let start = cell.split(['(', '[', '/', '\n']).next()?;
+    [(cell, false), (start, true)].into_iter().find_map(|(text, is_partial)| {
+        WORDS.get(&fold(text)).map(|(kind, line)| (*kind, (is_partial, *line)))
+    })
+}

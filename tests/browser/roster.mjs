@@ -1,0 +1,44 @@
+// A roster goes in as a file, is corrected in the preview, and comes back with scores.
+
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect as strictExpect } from '@playwright/test';
+import { desktop, patience, phone, screenshot, test } from './harness.mjs';
+
+const expect = strictExpect.configure({ timeout: patience });
+/** @type {(path: string) => string} */
+const file = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url));
+
+for (const viewport of [desktop, phone]) {
+  test(`a roster is previewed, corrected and saved with scores at ${viewport.width} pixels`, async ({ open }) => {
+    const page = await open();
+    await page.getByRole('button', { name: 'For teachers' }).click();
+    await page.setViewportSize(viewport);
+    const collect = page.locator('.desk-top input[type=file]');
+    const firstStudent = page.getByRole('table', { name: 'Preview' }).locator('tbody tr').first();
+    await collect.setInputFiles(file('page/rosters/korean.xlsx'));
+    await expect(firstStudent).toHaveText('가나다20260003');
+
+    const ambiguous = readFileSync(file('page/rosters/moodle.csv'), 'utf8').replace('Department', 'Student ID');
+    await page.getByLabel('Choose a roster file').setInputFiles({ name: 'class.csv', mimeType: 'text/csv', buffer: Buffer.from(ambiguous) });
+    await expect(page.locator('#roster-status')).toContainText('“ID number” (column 3), “Student ID” (column 5)');
+    await page.getByText('Grades for Moodle').click();
+    const save = page.getByRole('button', { name: 'Save file for upload' });
+    await expect(save).toBeDisabled();
+    await expect(save).toHaveAccessibleDescription(/First correct/);
+    await screenshot(page, `roster-ambiguous-${viewport.width}`);
+    await page.getByLabel('Student ID', { exact: true }).selectOption({ label: '“ID number” (column 3)' });
+    await expect(firstStudent).toHaveText('Alpha One20260001a@example.org');
+    await expect(page.getByLabel('Student ID', { exact: true }).locator(':checked')).toContainText('ID number');
+
+    await collect.setInputFiles(['assignment.txt', 'handins.txt'].map((name) => file(`released/b53bc98d/${name}`)));
+    await expect(save).toBeEnabled();
+    await page.getByLabel('Score column').selectOption({ label: '“Assignment: Week 1 (Real)” (column 7)' });
+    await page.getByLabel('Points for a full score').fill('20');
+    const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
+    expect(readFileSync(await download.path(), 'utf8')).toContain('나다,가,20260003,,CS,c@example.org,6.6,1798585000');
+    await expect(page.locator('.roster-warnings')).toContainText('=1+1');
+    expect(await page.locator('.desk').evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+    await screenshot(page, `roster-export-${viewport.width}`);
+  });
+}

@@ -1,0 +1,260 @@
+//! Rosters as learning systems and spreadsheets write them, and the files that go back. The students are invented.
+
+use super::{Teacher, digest, file, set};
+use crate::browser::Browser;
+use slotlab::seam::msg::roster::{RosterChoice, RosterMsg};
+use slotlab::seam::view::roster::RosterView;
+use slotlab::seam::workbook;
+use slotlab::session::Msg;
+use slotlab::session::desk::{DeskMsg, GradebookMsg, HandOutMsg};
+use slotlab::shapes::files::{Upload, UploadBatch, UploadError, zip};
+use slotlab::view;
+
+const MOODLE: &str = include_str!("../rosters/moodle.csv");
+const CANVAS: &str = include_str!("../rosters/canvas.csv");
+/// In decomposed Hangul.
+const KOREAN: &str = include_str!("../rosters/korean.csv");
+/// Written by XlsxWriter: a cover, a hidden sheet, and a table with a number format, rich text and a formula.
+const WORKBOOK: &[u8] = include_bytes!("../rosters/korean.xlsx");
+
+fn uploads(path: &str, bytes: &[u8]) -> Vec<Upload> {
+    let mut batch = UploadBatch::default();
+    workbook::add_file(&mut batch, path, bytes);
+    batch.finish()
+}
+
+fn message(msg: RosterMsg) -> DeskMsg {
+    DeskMsg::Gradebook(GradebookMsg::RosterTable(msg))
+}
+
+impl Teacher {
+    fn with_roster(text: &str) -> Teacher {
+        let mut teacher = Teacher::new();
+        teacher.load_roster(text);
+        teacher
+    }
+    fn load_roster(&mut self, text: &str) {
+        self.desk(message(RosterMsg::Files(uploads("roster.csv", text.as_bytes()))));
+    }
+    fn roster(&self) -> RosterView {
+        view::extra(&self.1, &view::of(&self.1)).roster
+    }
+    fn students(&self) -> String {
+        let rows = self.view().gradebook.rows;
+        rows.iter().map(|it| format!("{}={}", it.name, it.id)).collect::<Vec<_>>().join("|")
+    }
+    fn select(&mut self, label: &str, option: &str) {
+        let roster = self.roster();
+        let mut selects =
+            roster.selects.into_iter().chain(roster.export.expect("a roster").selects);
+        let options = selects.find(|it| it.label == label).expect(label).options;
+        let (_, choice) = options.into_iter().find(|it| it.0.contains(option)).expect(option);
+        self.desk(message(RosterMsg::Choose(choice)));
+    }
+    fn upload(&mut self) -> Vec<String> {
+        let text = self.download(Msg::Desk(message(RosterMsg::Download)));
+        text.trim_start_matches('\u{feff}').lines().map(str::to_owned).collect()
+    }
+    fn obstacle(&self) -> String {
+        self.roster().export.expect("a roster").obstacle.unwrap_or_default()
+    }
+}
+
+#[test]
+fn columns_are_read_by_their_headers() {
+    let moodle = "Alpha One=20260001|Beta Two=20260002|가나다=20260003|Delta Four=20260004|Écho Five=20260005";
+    let separated = [",", ";", "\t", "|", ":"].map(|it| MOODLE.replace(',', it));
+    let cases = [
+        (CANVAS, "One, Alpha=20260001|Two, Beta=20260002|Four, Delta=20260004"),
+        (KOREAN, "가나다=20260003|강산들=20260006"),
+        ("학번,성명,연락처\n20260003,가나다,010-0000-0003", "가나다=20260003"),
+        ("20260003\t가나다\t010-0000-0003", "가나다=20260003"),
+        ("학번 성명\n20260003 가나다", "가나다=20260003"),
+        ("이름,성,ID 번호\n나다,가,20260003", "가나다=20260003"),
+        ("성명(영문),성명,학번(ID)\nNada Ga,가나다,'007", "가나다=007"),
+        ("Name,ID,Group\nAda,1001,A\nAda,1001,B\nTotal,2,", "Ada=1001"),
+        ("Name,ID\n\"Ada,1001\nBob,1002\n", "Ada=1001|Bob=1002"),
+        ("Name\tID\nAda\t1001, Addie", "Ada=1001"),
+        ("Name\nHopper, Grace\nNguye\u{302}\u{303}n 1002", "Hopper, Grace=|Nguyễn=1002"),
+    ];
+    let mut teacher = Teacher::new();
+    for (text, students) in separated.iter().map(|it| (it.as_str(), moodle)).chain(cases) {
+        teacher.load_roster(text);
+        assert_eq!((&*teacher.students(), teacher.roster().errors), (students, vec![]), "{text}");
+    }
+}
+
+#[test]
+fn an_id_decides_before_the_name_and_doubts_are_listed() {
+    let mut teacher = Teacher::with_roster(MOODLE);
+    for (typed, row) in [
+        ("Delta Four 20260004", 3),
+        ("Dee (2026-0004)", 3),
+        ("가나다20260003", 2),
+        ("\u{1100}\u{1161}나다", 2),
+        ("20260002", 1),
+        ("A@example.org", 0),
+        ("five echo", 4),
+        ("Alpha One 20260002", 1),
+        ("Alpha One 20259999", 5),
+    ] {
+        teacher.paste(&set(typed, &[true]));
+        assert!(teacher.view().gradebook.rows[row].handed_in_as.contains(&typed.into()), "{typed}");
+    }
+    let [conflict, unmatched] = &teacher.roster().warnings[..] else { panic!("two warnings") };
+    assert!(conflict.contains("counts for Beta Two") && unmatched.contains("Alpha One 20259999"));
+    teacher.load_roster(&MOODLE.replacen("5000\n", "5000, Alpha One 20259999\n", 1));
+    assert_eq!(teacher.view().gradebook.rows.len(), 5);
+    assert!(teacher.upload()[1].contains("1798585000,100"), "the added name is not exported");
+    teacher.load_roster("Name,ID\nAda,2.03E+07\nBob,1002\nCy,1002\nDee,1004");
+    assert!(teacher.roster().warnings[0].ends_with("Ada 2.03E+07, Bob 1002, Cy 1002."));
+}
+
+#[test]
+fn an_ambiguous_roster_names_its_columns_until_one_is_chosen() {
+    for (text, named, label, option) in [
+        (
+            "Name,Student ID,ID number\nAda,7,1001\nBob,8,1002",
+            "“Student ID” (column 2), “ID number” (column 3)",
+            "Student ID",
+            "ID number",
+        ),
+        (
+            "Ada,1001,1798585000\nBob,1002,1798585000",
+            "“1001” (column 2), “1798585000” (column 3)",
+            "Student ID",
+            "1001",
+        ),
+        (
+            "Alumno;ID\nAda;1001\nBob;1002",
+            "“Alumno” (column 1), “ID” (column 2)",
+            "Full name",
+            "Alumno",
+        ),
+    ] {
+        let mut teacher = Teacher::with_roster(text);
+        teacher.paste(&set("Ada", &[true]));
+        assert!(teacher.roster().errors.concat().contains(named), "{:?}", teacher.roster().errors);
+        assert!(teacher.obstacle().contains("Roster"));
+        teacher.select(label, option);
+        let later = Teacher::of(teacher.0.window());
+        assert_eq!([later.students(), later.obstacle()], ["Ada=1001|Bob=1002", ""]);
+    }
+}
+
+#[test]
+fn moodle_gets_its_own_rows_back_with_the_chosen_score() {
+    let mut teacher = Teacher::with_roster(MOODLE);
+    assert!(teacher.obstacle().contains("no scores"));
+    teacher.desk(DeskMsg::HandOut(HandOutMsg::Assignment(0)));
+    (1..=2).for_each(|n| teacher.desk(DeskMsg::HandOut(HandOutMsg::Toggle(digest(&file(n))))));
+    teacher.paste(&[set("Alpha One", &[true, false, true]), set("Eve", &[true])].join("\n"));
+    let lines = teacher.upload();
+    assert_eq!(lines.len(), 6, "Moodle refuses a file with an unknown user");
+    for ((line, own), added) in lines.iter().zip(MOODLE.lines()).zip(["Slotlab", "67", "0"]) {
+        assert!(line.starts_with(&format!("{},{added}", own.replace('"', ""))), "{line}");
+    }
+    teacher.load_roster(&lines.join("\n"));
+    assert_eq!(teacher.upload(), lines, "an export can be the next roster");
+    teacher.select("Score column", "Week 1");
+    teacher.desk(message(RosterMsg::Choose(RosterChoice::Points("5".into()))));
+    for (source, score) in [("Assignment 1", "2.5"), ("Start 3", "5")] {
+        teacher.select("Score to export", source);
+        assert!(teacher.upload()[1].contains(&format!("a@example.org,{score},1798585000")));
+    }
+    teacher.select("Score column", "ID number");
+    assert!(teacher.roster().errors[0].contains("overwritten"));
+}
+
+#[test]
+fn canvas_keeps_its_points_row_and_the_grades_that_were_not_earned_here() {
+    let mut teacher = Teacher::with_roster(CANVAS);
+    teacher.paste(&[set("Alpha One", &[true, false]), set("dfour", &[true, true])].join("\n"));
+    let added = CANVAS.lines().zip(["Slotlab", "", "100", "50", "0", "100", ""]);
+    assert_eq!(teacher.upload(), added.map(|(own, it)| format!("{own},{it}")).collect::<Vec<_>>());
+    teacher.select("Score column", "Week 1");
+    let expected = CANVAS.replace("aone,CS,", "aone,CS,7.5");
+    assert_eq!(teacher.upload(), expected.lines().collect::<Vec<_>>());
+}
+
+#[test]
+fn a_grading_worksheet_is_filled_in_on_its_own_scale_and_runs_no_formula() {
+    let header = "Identifier;Full name;Status;Grade;Maximum Grade;Feedback comments";
+    let mut teacher = Teacher::with_roster(&format!("{header}\nParticipant 7;Ada;=1+1;;15,00;"));
+    teacher.paste(&set("Ada 20260001", &[true, false]));
+    let lines = teacher.upload();
+    assert_eq!(lines[0], header);
+    assert!(lines[1].starts_with("Participant 7;Ada;'=1+1;7,5;15,00;"), "{lines:?}");
+}
+
+#[test]
+fn a_dropped_workbook_becomes_the_roster_but_replaces_none() {
+    let mut teacher = Teacher::new();
+    teacher.send(Msg::Uploads(uploads("class.xlsx", WORKBOOK)));
+    let students = "가나다=20260003|강산들=00006006|Four, Delta=20260004";
+    assert_eq!(teacher.students(), students);
+    teacher.send(Msg::Uploads(uploads("other.csv", MOODLE.as_bytes())));
+    assert!(teacher.view().gradebook.problems[0].contains("looks like a roster"));
+    for (path, bytes) in
+        [("a.xlsx", &WORKBOOK[..900]), ("a.xls", b"\xd0\xcf\x11\xe0\0\0\0\0"), ("a.csv", b"")]
+    {
+        teacher.desk(message(RosterMsg::Files(uploads(path, bytes))));
+        assert_eq!((&*teacher.students(), teacher.roster().errors.len()), (students, 1), "{path}");
+    }
+    let refused = Upload { path: "a.xlsx".into(), text: Err(UploadError::NotText) };
+    assert_eq!(workbook::without_sheets(uploads("a.xlsx", WORKBOOK)), [refused]);
+}
+
+#[test]
+fn a_sheet_is_read_within_limits() {
+    let read = |rows: &str| {
+        let parts = [
+            ("xl/workbook.xml", "<workbook><sheet name='A' id='1'/></workbook>"),
+            ("xl/_rels/workbook.xml.rels", "<Relationship Id='1' Target='/a.xml'/>"),
+            ("a.xml", &format!("<sheetData>{rows}</sheetData>")),
+        ];
+        uploads("a.xlsx", &zip(&parts.map(|(path, xml)| (path.to_owned(), xml)))).remove(0).text
+    };
+    let row = "<row><c><v>2.0260001E7</v></c><c t='inlineStr'><is><t>A &amp; B</t></is></c></row>";
+    assert_eq!(read(row), Ok("20260001,A & B\n".into()));
+    assert_eq!(
+        read(&"<row><c r='XFD1'><v>1</v></c></row>".repeat(2_000)),
+        Err(UploadError::TooLarge)
+    );
+    assert_eq!(read("<row><c t='s'><v>9</v></c></row>"), Err(UploadError::Damaged));
+    assert_eq!(read(&"<a b='/>'><!--</a>-->".repeat(100_000)), Err(UploadError::Damaged));
+}
+
+#[test]
+fn two_tabs_with_exports_of_one_class_list_nobody_twice() {
+    let mut first = Teacher::with_roster("Ada");
+    let mut second = Teacher::of(first.0.window());
+    first.load_roster(MOODLE);
+    second.load_roster(
+        &(MOODLE.to_owned() + "Fox,Six,20260006,,CS,,-,1798585000").replace("5000", "6000"),
+    );
+    first.0.always.extend(second.0.always);
+    assert_eq!(Teacher::of(first.0.window()).view().gradebook.roster.lines().count(), 7);
+}
+
+#[test]
+fn a_missing_exercise_raises_no_average_and_stops_the_export() {
+    let mut teacher = Teacher::of(Browser::new());
+    teacher.load_roster("Ada");
+    teacher.paste(&file(1));
+    teacher.paste(&set("Ada", &[true, false]));
+    assert_eq!(teacher.view().gradebook.rows[0].total, Some(50));
+    assert!(teacher.obstacle().contains("Unknown exercise"));
+    teacher.paste(&file(2));
+    assert!(teacher.upload()[0].starts_with("Ada,50"));
+}
+
+#[test]
+fn a_version_2_gradebook_exports_its_override_and_comment() {
+    let mut browser = Browser::new();
+    let stored = include_str!("../samples/gradebook-2.json");
+    browser.always.insert("saved.gradebook.7.1".into(), stored.into());
+    let lines = Teacher::of(browser).upload();
+    assert_eq!(lines[0], "Who,Code,Mark,Week 1 (Feedback)");
+    assert!(lines[1].starts_with("Student C,1001,16,\"Late, but right."), "{lines:?}");
+}

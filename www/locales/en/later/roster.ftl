@@ -1,0 +1,55 @@
+### The roster: its preview, its problems, and its export with scores.
+
+roster-title = Roster
+roster-help = Optional. Choose a CSV or .xlsx file from Moodle, Canvas or a spreadsheet, or paste one student per line. If a student typed another name, add it to their line after a comma.
+roster-file = Choose a roster file
+roster-file-kind = { $file } cannot be read as a roster. Save it as CSV, or as .xlsx without a password.
+roster-file-empty = No student was found in the roster file.
+roster-too-large = The roster is too large (at most { $size } MiB). Remove the columns that you do not need.
+roster-count = The roster has { $count ->
+        [one] 1 student
+       *[other] { $count } students
+    }.
+roster-skipped = Rows that are not students: { $list }.
+roster-other-sheets = Only { $file } is used, not { $list }.
+roster-preview = Preview of the first students
+roster-account = { $count ->
+        [one] 1 roster
+       *[other] { $count } rosters
+    }
+roster-unused = This looks like a roster. To use it, choose it under “Roster”, or with --roster on the command line.
+
+roster-header-row = Header row
+roster-role-name = Full name
+roster-role-first-name = First name
+roster-role-last-name = Last name
+roster-role-email = Email or login
+roster-role-score = Score column
+roster-role-feedback = Feedback column
+roster-column = “{ $title }” (column { $number })
+roster-none = None
+roster-new-column = A new column
+roster-automatic = Automatic
+roster-choose = Choose a column
+
+roster-ambiguous = { $role }: several columns fit. Choose one of { $list }.
+roster-no-column = { $role }: there is no column “{ $name }”. Choose one of { $list }.
+roster-no-names = No column of names was recognized. Choose one of { $list }.
+roster-overwrites = { $column } is already in use and would be overwritten. Choose another column for the score or the feedback.
+roster-invalid-points = The points for a full score must be a positive number, such as 20 or 12.5.
+roster-doubtful-ids = These IDs are repeated, rounded by a spreadsheet, or in the wrong column: { $list }.
+roster-id-conflict = “{ $typed }” has one student’s name and another’s ID. It counts for { $owner }, whose ID it is.
+roster-unmatched = Not matched to the roster, and left out of the file for upload: { $list }. Add each name to its student’s line in the roster.
+roster-missing-exercises = Not graded, and counted as 0: { $list }. Add the exercise’s file or link.
+
+roster-export = Grades for Moodle, Canvas or your spreadsheet
+roster-source = Score to export
+roster-average = Average of all exercises
+roster-points = Points for a full score
+roster-download = Save file for upload
+roster-feedback-title = { $title } (Feedback)
+roster-export-help = The file is your roster with scores and feedback. In Moodle, import it under Grades and map the student, score and feedback columns. Upload a grading worksheet in its assignment.
+roster-export-canvas = Import the file in Canvas’s gradebook. It also holds the roster’s other grades, so start from a fresh export. Canvas does not import comments.
+roster-export-unsettled = First correct the problem that is shown under “Roster”.
+roster-export-empty = There are no scores yet. Add hand-ins first.
+roster-export-pending = Hand-ins are still being graded.
