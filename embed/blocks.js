@@ -1,6 +1,6 @@
 // Code blocks of an article become living labs; without this script they stay text:
 //   <script src="https://…/blocks.js" async></script>
-// Each line of a ```redis-cluster block gets a button that runs it in a cluster below. Sites that drop a language
+// Each command of a ```redis-cluster block gets a button that runs it in a cluster below. Sites that drop a language
 // they do not know keep the block's first line: `# redis-cluster`, with options behind it: `lab=three-hosts`.
 (() => {
   const parts = globalThis.slotlabParts ?? {};
@@ -8,27 +8,20 @@
   if (!globalThis.document) return;
   const { src, dataset } = document.currentScript ?? {};
   const NAME = 'redis-cluster';
-  const MARK = new RegExp(`^#\\s*${NAME}\\b`);
+  const MARK = parts.blockGrammar.header;
   const BLOCKS = `pre.${NAME}, [class*="language-${NAME}"], [class*="lang-${NAME}"]`;
   /** What Markdown sites put around a block, with their buttons for copying. */
   const AROUND = ['pre', '.highlight', '.codehilite', '.highlighter-rouge', '.theme-code-block'];
-  /** Done to a server or the network. All else is typed into the lab's console. */
-  const FAULT = /^(kill|kill-container|crash|stop|start|restart|pause|resume|lose-disk|new-address|partition|one-way|heal|slow|lossy|term|lose-power|clock|add|reject|lift)(\s|$)/;
-  /** A reader's comment may hold a block, too: it chooses no other site. */
-  const OPTIONS = ['lab', 'run', 'script', 'at', 'view', 'controls', 'lang', 'theme', 'panels', 'task', 'steps', 'height', 'title',
-    'cluster', 'src', 'files', 'topic', 'key', 'masters', 'replicas', 'hosts', 'zones',
-    'tool', 'vary', 'values', 'goal', 'faults', 'client', 'client-option'];
-  const PROMPT = /^(\$|[\w.:-]*>) +/;
   const WORDS = { en: ['Run', 'in the cluster below'], ko: ['실행', '아래 클러스터에서'] };
   const STYLE = `:host{display:block;margin:1em 0;font:14px/1.5 ui-monospace,monospace;border:1px solid #8886;
     border-radius:12px;overflow:hidden}p,samp{margin:0;padding:4px 12px;white-space:pre-wrap;overflow-wrap:anywhere}
-    p{display:flex;gap:12px;align-items:baseline}p.says,samp{opacity:.8}samp{display:block;padding-left:76px}
+    p{display:flex;gap:12px;align-items:baseline}p.says,samp,code span{opacity:.8}samp{display:block;padding-left:76px}
     samp:empty{display:none}button{all:unset;box-sizing:border-box;flex:none;min-width:52px;text-align:center;
     padding:2px 8px;border-radius:6px;background:#15171c;color:#fff;font:13px/1.6 system-ui,sans-serif;cursor:pointer}
     button:focus-visible{outline:3px solid #3b66e3;outline-offset:2px}button.done{background:#5a6068}
     button.busy{opacity:.6;cursor:progress}
     div{border-top:1px solid #8886;margin-top:8px}div:empty{display:none}
-    @media(max-width:479px){.stacked{min-height:480px}}`;
+    @media(max-width:479px){.stacked{min-height:480px}samp{padding-left:12px}}`;
 
   // The script that knows frames lies beside this one, and is loaded when somebody runs the first line.
   let frames;
@@ -63,13 +56,8 @@
   function enliven(block, text) {
     const lang = block.closest('[lang]')?.lang || navigator.language;
     const [run, where] = lang.startsWith('ko') ? WORDS.ko : WORDS.en;
-    const lines = text.split('\n');
-    const options = { lang, steps: 'no', height: 420, cluster: dataset?.cluster };
-    if (MARK.test(lines[0])) {
-      for (const [, name, quoted, plain] of lines.shift().matchAll(/([a-z]+)=(?:"([^"]*)"|(\S+))/g)) {
-        if (OPTIONS.includes(name)) options[name] = quoted ?? plain;
-      }
-    }
+    const { options: chosen, items } = parts.readBlock(text);
+    const options = { lang, steps: 'no', height: 420, cluster: dataset?.cluster, ...chosen };
     const host = document.createElement('div');
     const root = host.attachShadow({ mode: 'open' });
     const style = new CSSStyleSheet();
@@ -91,41 +79,20 @@
       const theme = globalThis.slotlab.setHome ? undefined : themeOf(block);
       return globalThis.slotlab.embed(place, { home: home(), theme, ...wanted });
     };
-    const useShared = options.cluster && parts.joinCluster?.(options.cluster, { host, place, options, createLab });
-    const obey = async (line, button) => {
-      await embed();
-      const use = (lab) => (FAULT.test(line) ? lab.act(line) : lab.run(line));
-      if (useShared) return useShared(button, use);
-      place.style.height = `${parseInt(options.height, 10)}px`;
-      return use(host.lab ??= createLab(options));
-    };
-    // Where some lines have a prompt, the others are what was printed. What is printed here takes their place.
-    const prompts = lines.some((line) => PROMPT.test(line));
-    let printed;
-    for (const line of lines) {
-      const command = line.replace(PROMPT, '').trim();
-      if (printed && prompts && !PROMPT.test(line)) {
-        printed.textContent += `${printed.textContent && '\n'}${line}`;
-      } else if (!command || line.startsWith('#')) {
-        make('p', root, line).className = 'says';
-      } else {
-        const row = make('p', root);
-        const button = make('button', row, run);
-        button.type = 'button';
-        button.setAttribute('aria-label', `${run}: ${command}`);
-        button.title = where;
-        make('code', row, command);
-        const answer = printed = make('samp', root);
-        answer.setAttribute('role', 'status');
-        button.onclick = async () => {
-          // A fault prints nothing: a line that came and went would pull the next button from under a finger.
-          answer.textContent = FAULT.test(command) ? '' : '…';
-          button.className = 'busy';
-          const said = await obey(command, button).catch((error) => [error.message]);
-          answer.textContent = said.join('\n');
-          button.className = 'done';
-        };
+    const rows = [];
+    const runUpTo = parts.joinCluster(options.cluster, { host, place, options, rows, loadSdk: embed, createLab });
+    for (const item of items) {
+      if (typeof item === 'string') {
+        make('p', root, item).className = 'says';
+        continue;
       }
+      const line = make('p', root);
+      const row = { command: item, button: make('button', line, run), output: make('samp', root, item.output.join('\n')) };
+      Object.assign(row.button, { type: 'button', title: where, onclick: () => runUpTo(row) });
+      row.button.setAttribute('aria-label', `${run}: ${item.text}`);
+      row.output.setAttribute('role', 'status');
+      make('span', make('code', line), item.prompt.trimStart()).after(item.text);
+      rows.push(row);
     }
     root.append(place);
     // A site may draw its blocks again, and looks for them where they were: they are hidden, not taken away.
@@ -149,7 +116,7 @@
     new MutationObserver(find).observe(document.documentElement, { childList: true, subtree: true });
   }
   // Not before all is there: what a site's own script still compares with its text must be as it was sent.
-  const whenReady = () => (parts.afterHydration ? parts.afterHydration(begin) : begin());
+  const whenReady = () => parts.afterHydration(begin);
   if (document.readyState === 'complete') whenReady();
   else addEventListener('load', whenReady);
 })();

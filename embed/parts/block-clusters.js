@@ -1,10 +1,12 @@
-// Code blocks with the same `cluster=` name share one cluster, which is shown below the block that was run last.
+// Runs the commands of code blocks in order.
 //
+// Blocks with the same `cluster=` name share one cluster, which is shown below the block that was run last.
 // It has to follow the reader, because time stops in a frame that is out of view.
 {
   /** @typedef {import('./parts.js').Block} Block */
+  /** @typedef {import('./parts.js').Row} Row */
   /** @typedef {import('../embed.js').Lab} Lab */
-  /** @typedef {{ blocks: Block[], moving: Promise<unknown>, shown?: { block: Block, lab: Lab } }} Cluster */
+  /** @typedef {{ blocks: Block[], queue: Promise<unknown>, shown?: { block: Block, lab: Lab } }} Cluster */
 
   const HYDRATION_POLL_MS = 50;
   const parts = (globalThis.slotlabParts ??= {});
@@ -59,16 +61,34 @@
     return lab;
   };
 
+  /** Runs a command because `pressed` was pressed in `block`. @param {Cluster} cluster @param {Row} row @param {Block} block @param {Element} pressed */
+  const run = async (cluster, row, block, pressed) => {
+    /** @type {string[]} */
+    let lines;
+    try {
+      await block.loadSdk();
+      const lab = /** @type {import('./parts.js').BlockLab} */ (await showAt(cluster, block, pressed));
+      lines = await lab.run(row.command);
+    } catch (error) {
+      lines = [/** @type {Error} */ (error).message];
+    }
+    keepingPosition(pressed, () => { row.output.textContent = lines.join('\n'); });
+    row.button.className = 'done';
+  };
+
   parts.joinCluster = (name, block) => {
-    const cluster = clusters.get(name) ?? { blocks: [], moving: Promise.resolve() };
-    clusters.set(name, cluster);
+    const cluster = clusters.get(name ?? '') ?? { blocks: [], queue: Promise.resolve() };
+    if (name) clusters.set(name, cluster);
     dropRemovedBlocks(cluster);
     cluster.blocks.push(block);
-    return (button, use) => {
-      const shown = cluster.moving.then(() => showAt(cluster, block, button));
-      const result = shown.then(use);
-      cluster.moving = shown.catch(() => {});
-      return result;
+    return (pressed) => {
+      dropRemovedBlocks(cluster);
+      const rows = (cluster.blocks.includes(block) ? cluster.blocks : [block]).flatMap((it) => it.rows);
+      const skipped = rows.slice(0, rows.indexOf(pressed)).filter((row) => !row.isRequested);
+      for (const row of [...skipped, pressed]) {
+        [row.isRequested, row.button.className] = [true, 'busy'];
+        cluster.queue = cluster.queue.then(() => run(cluster, row, block, pressed.button));
+      }
     };
   };
 

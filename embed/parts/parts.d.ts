@@ -1,7 +1,7 @@
 // The interface between the files of this folder and embed.js or blocks.js.
 //
 // They are classic scripts. Each part adds itself to `globalThis.slotlabParts`, and the script that runs next takes
-// and deletes that object. Both scripts also work without parts, as embed.js does in a SCORM package.
+// and deletes that object. embed.js also works without parts, as it does in a SCORM package.
 
 import type { HashOptions, HashWidget, Lab, Options } from '../embed.js';
 
@@ -37,11 +37,28 @@ export interface Block {
   /** Where its cluster is shown. */
   place: HTMLElement;
   options: Options & { height: string | number };
+  rows: Row[];
+  loadSdk(): Promise<unknown>;
   createLab(options: Options): Lab;
 }
 
-/** Brings the shared cluster to a block, and passes it to `use`. `button` keeps its position on the screen. */
-export type UseCluster = (button: Element, use: (lab: Lab) => Promise<string[]>) => Promise<string[]>;
+/** A command of a code block: see src/app/session/block_command.rs. */
+export interface Command {
+  prompt: string;
+  target: string;
+  text: string;
+  output: string[];
+}
+
+/** A command with its elements. */
+export interface Row {
+  command: Command;
+  button: Element;
+  output: Element;
+  isRequested?: boolean;
+}
+
+export type BlockLab = Lab & { run(command: Command): Promise<string[]> };
 
 export interface Parts {
   /** The npm package is running, so the script's own address says nothing about where Slotlab is. */
@@ -49,7 +66,11 @@ export interface Parts {
   followTheme?(container: Element, frame: HTMLElement, choice: string | undefined, onChange: (theme: Theme) => void): ThemeFollower;
   loadSource?(options: Options & { src: string }, send: SendRequest): Promise<void>;
   defineHashElement?(support: ElementSupport): (container: Element | ShadowRoot, options?: HashOptions) => HashWidget;
-  joinCluster?(name: string, block: Block): UseCluster;
+  blockGrammar?: Record<string, RegExp>;
+  /** An item that is a string is a line to show as it is. */
+  readBlock?(text: string): { options: Record<string, string>; items: (Command | string)[] };
+  /** Returns a function that runs a row, after the earlier ones that have not run. */
+  joinCluster?(name: string | undefined, block: Block): (row: Row) => void;
   afterHydration?(start: () => void): void;
 }
 

@@ -10,6 +10,7 @@ use crate::app::lessons::view::first_steps;
 use crate::app::lessons::view::first_steps::StepStatus;
 use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::app::run::view::server_state::Members;
+use crate::app::session::block_command::{BlockCommand, RunningCommand};
 use crate::app::sharing::view::share_dialog;
 use crate::app::{Session, console, view};
 use crate::script::ScriptRequest;
@@ -17,8 +18,8 @@ use crate::seam::msg::Msg;
 use crate::seam::msg::navigation::NavigationMsg;
 use crate::teach::Task;
 use crate::teach::hand_in::Trouble;
-use crate::words::{Millis, Time};
-use serde::Serialize;
+use crate::words::{Millis, Time, from_json};
+use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
 /// So many requests wait at most.
@@ -27,12 +28,16 @@ const MOST_WAITING: usize = 100;
 const FARTHEST: Millis = Millis::from_s(600);
 /// What has printed for so long is answered with what there is, in wall microseconds.
 const PATIENCE_US: u64 = 10_000_000;
+/// The request for a code block's command includes the article's output.
+const MAX_BLOCK_REQUEST_BYTES: usize = 1 << 20;
 const NO_EXERCISE: &str = "there is no exercise in the frame's address";
 
 /// The page's side of the talk with an article.
 #[derive(Debug, Default)]
 pub struct Door {
-    waiting: VecDeque<ApiRequest>,
+    waiting: VecDeque<(u64, Order)>,
+    /// The command of a code block that is running, with its request's id.
+    running: Option<(u64, RunningCommand)>,
     /// The request whose line is being obeyed, and since when on the wall.
     typed: Option<(u64, u64)>,
     /// What the article knows.
@@ -48,6 +53,22 @@ pub struct Door {
     /// The fields of the last `lost` event.
     lost: (usize, bool),
     out: Vec<String>,
+}
+
+/// What a request asks for. [`ApiOrder`] is exhaustive.
+#[derive(Debug)]
+enum Order {
+    Api(ApiOrder),
+    Block(BlockCommand),
+}
+
+/// A `run` request whose `line` is the command of a code block instead of a string.
+#[derive(Deserialize)]
+struct BlockRequest {
+    id: u64,
+    #[serde(rename = "do")]
+    action: String,
+    line: BlockCommand,
 }
 
 /// The events that are not variants of [`ApiEvent`], which is exhaustive.
@@ -68,11 +89,11 @@ impl Door {
             }
             return self.say(&reply);
         }
-        match ApiRequest::read(text) {
+        match read_request(text) {
             Err((id, error)) => self.answer(id, ApiOutcome::Error { error }),
-            Ok(request) if MOST_WAITING <= self.waiting.len() => {
+            Ok((id, _)) if MOST_WAITING <= self.waiting.len() => {
                 let error = format!("{MOST_WAITING} requests wait already");
-                self.answer(request.id, ApiOutcome::Error { error });
+                self.answer(id, ApiOutcome::Error { error });
             }
             Ok(request) => self.waiting.push_back(request),
         }
@@ -81,7 +102,7 @@ impl Door {
 
     /// Whether the article waits for what a line prints.
     pub fn is_busy(&self) -> bool {
-        self.typed.is_some()
+        self.typed.is_some() || self.running.is_some()
     }
 
     /// What is to be told now.
@@ -104,17 +125,28 @@ impl Door {
                 self.typed = None;
                 self.answer(id, ApiOutcome::Printed { lines, open });
             }
-            let Some(ApiRequest { id, order }) = self.waiting.pop_front() else { return };
+            if let Some((id, command)) = &mut self.running {
+                let (id, Some(lines)) = (*id, command.poll(session)) else { return };
+                self.running = None;
+                self.answer(id, ApiOutcome::Printed { lines, open: session.is_busy() });
+            }
+            let Some((id, order)) = self.waiting.pop_front() else { return };
             match order {
-                ApiOrder::Begin { .. } | ApiOrder::Resume { .. } if is_coming(session) => {
-                    self.waiting.push_front(ApiRequest { id, order });
+                Order::Block(command) => match command.start(session, fault_output) {
+                    Ok(command) => self.running = Some((id, command)),
+                    Err(error) => self.answer(id, ApiOutcome::Error { error }),
+                },
+                Order::Api(ApiOrder::Begin { .. } | ApiOrder::Resume { .. })
+                    if is_coming(session) =>
+                {
+                    self.waiting.push_front((id, order));
                     return;
                 }
-                ApiOrder::Run { line } => {
+                Order::Api(ApiOrder::Run { line }) => {
                     session.update(Msg::Say(line));
                     self.typed = Some((id, session.playback.wall));
                 }
-                order => {
+                Order::Api(order) => {
                     let outcome =
                         obey(order, session).unwrap_or_else(|error| ApiOutcome::Error { error });
                     self.answer(id, outcome);
@@ -181,6 +213,17 @@ impl Door {
         // These are numbers, texts and lists, which always have a form in JSON.
         self.out.extend(serde_json::to_string(what).ok());
     }
+}
+
+fn read_request(text: &str) -> Result<(u64, Order), (u64, String)> {
+    ApiRequest::read(text).map(|it| (it.id, Order::Api(it.order))).or_else(|error| {
+        match (text.len() <= MAX_BLOCK_REQUEST_BYTES).then(|| from_json(text)) {
+            Some(Ok(BlockRequest { id, action, line })) if action == "run" => {
+                Ok((id, Order::Block(line)))
+            }
+            _ => Err(error),
+        }
+    })
 }
 
 /// What came of the part of a lesson that is on the screen.
@@ -273,6 +316,10 @@ fn moment(session: &Session, seconds: f64) -> Option<Time> {
         run.zero() + millis
     };
     Some(wanted.clamp(run.start(), run.world().now() + FARTHEST))
+}
+
+fn fault_output(what: &str, session: &mut Session) -> Result<Vec<String>, String> {
+    Ok(if let ApiOutcome::Printed { lines, .. } = act(what, session)? { lines } else { Vec::new() })
 }
 
 fn act(what: &str, session: &mut Session) -> Result<ApiOutcome, String> {

@@ -303,9 +303,15 @@ fn a_learning_system_hears_how_much_of_an_exercise_is_solved() {
 /// All English lessons as the page fetches them.
 #[test]
 fn the_faults_of_a_code_block_are_no_commands_of_redis() {
-    let script = include_str!("../../embed/blocks.js");
-    let (_, rest) = script.split_once("const FAULT = /^(").expect("the list of faults");
-    for name in rest.split_once(')').expect("it ends").0.split('|') {
+    let (mut door, mut session) = (Door::default(), article(&[], &[]));
+    let faults = "kill kill-container crash stop start restart pause resume lose-disk new-address \
+                  partition one-way heal slow lossy term lose-power clock add reject lift";
+    for name in faults.split(' ') {
+        let text = format!("{name} nowhere");
+        let line = json!({ "text": text, "target": "", "output": [] });
+        let run = ask(&mut door, &mut session, &json!({ "id": 1, "do": "run", "line": line }));
+        let act = ask(&mut door, &mut session, &json!({ "id": 2, "do": "act", "what": text }));
+        assert_eq!((&run["error"], &run["lines"][0]), (&act["error"], &Value::Null), "{name}");
         let known = DIRECTIVES.iter().find(|directive| directive.name == name);
         assert!(known.is_some_and(Directive::is_live), "{name} is nothing that can be done");
         assert!(commands::find(name.as_bytes()).is_none(), "{name} is for redis-cli");

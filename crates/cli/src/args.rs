@@ -6,6 +6,7 @@ use crate::conf::{self, Conf};
 use crate::flags::Flags;
 use crate::grade::GradeOptions;
 use crate::source::{self, Simulated};
+use crate::test::TestOptions;
 use crate::what_if::{self, args::WhatIfOptions};
 use clap::error::{ContextKind, ErrorKind};
 use clap_complete::Shell;
@@ -28,6 +29,7 @@ pub(crate) enum Subcommand {
     Serve(Box<ServeOptions>),
     /// `check`, `compare` or `search`.
     WhatIf(Box<WhatIfOptions>),
+    Test(TestOptions),
     Replay(PathBuf),
     Link {
         path: PathBuf,
@@ -101,12 +103,12 @@ pub(crate) enum Rejection {
     Other(String),
 }
 
-/// The exit code for an error. For the analyses 1 is a result, and an unknown command may be one of them.
+/// The exit code for an error. For the analyses and `test` 1 is a result, and an unknown command may be one of them.
 pub(crate) fn error_code(words: &[OsString]) -> u8 {
     let name =
         words.iter().find(|word| *word != "--").and_then(|word| word.to_str()).unwrap_or_default();
     let is_known = commands::slotlab().find_subcommand(name).is_some();
-    if is_known && !what_if::COMMANDS.contains(&name) { 1 } else { 2 }
+    if is_known && name != "test" && !what_if::COMMANDS.contains(&name) { 1 } else { 2 }
 }
 
 /// Reads the words after the program's name.
@@ -149,6 +151,7 @@ fn subcommand(name: &str, flags: Flags<'_>) -> Result<Subcommand, String> {
     let path = flags.value("run");
     Ok(match name {
         "serve" => Subcommand::Serve(Box::new(read_serve(flags)?)),
+        "test" => Subcommand::Test(read_test(flags)),
         "replay" => Subcommand::Replay(path),
         "link" => Subcommand::Link { path, page: flags.value("page") },
         "export" => Subcommand::Export { path, folder: flags.value("FOLDER") },
@@ -157,6 +160,18 @@ fn subcommand(name: &str, flags: Flags<'_>) -> Result<Subcommand, String> {
         "completions" => Subcommand::Completions(flags.get("SHELL").expect("it is required")),
         _ => Subcommand::WhatIf(Box::new(what_if::args::read(name, flags)?)),
     })
+}
+
+fn read_test(flags: Flags<'_>) -> TestOptions {
+    TestOptions {
+        files: flags.all("FILE"),
+        update: flags.value("update"),
+        server: flags.get("server"),
+        cluster: flags.get("cluster"),
+        root: flags.get("root"),
+        seeds: flags.get("seeds"),
+        lang: if flags.value("korean") { Lang::Ko } else { Lang::default() },
+    }
 }
 
 fn read_grade(flags: Flags<'_>) -> Result<Subcommand, String> {

@@ -26,6 +26,7 @@ mod setup;
 mod source;
 mod split;
 mod state;
+mod test;
 mod text_file;
 mod what_if;
 mod world;
@@ -63,6 +64,7 @@ fn run(command: Subcommand) -> Result<ExitCode, String> {
             let (output, code) = what_if::run(&options)?;
             return print(&output).map(|()| code);
         }
+        Subcommand::Test(options) => return Ok(test::run(&options)),
         Subcommand::Link { path, page } => {
             record::link_to(&path, &page).and_then(|link| print(&link))
         }

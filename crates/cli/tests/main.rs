@@ -3,6 +3,7 @@
 //! One program, because most of these wait for real clocks, and cargo runs programs one after the other.
 
 mod addresses;
+mod articles;
 mod cases;
 mod clients;
 mod conf;

@@ -10,7 +10,8 @@ fn slotlab(line: &str) -> (i32, String, String) {
 fn each_command_has_its_own_help_with_an_example() {
     let (all, overview) = (slotlab("help").1, slotlab("--help"));
     assert!(overview.1.lines().count() < 30 && overview == slotlab(""), "{overview:?}");
-    for name in "serve check compare search replay link export picture grade completions".split(' ')
+    for name in
+        "serve check compare search replay link export picture grade test completions".split(' ')
     {
         let (code, help, _) = slotlab(&format!("{name} --help"));
         assert!(code == 0 && help.contains(&format!("Examples:\n  slotlab {name} ")), "{help}");

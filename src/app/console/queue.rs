@@ -76,23 +76,8 @@ impl CommandQueue {
     /// What keeps the first command from running.
     pub(crate) fn blocker(&self, run: &Run) -> Option<Blocker> {
         let next = self.commands.front()?;
-        if docker_is_busy(run) {
-            return Some(Blocker::Docker);
-        }
-        let Some(Foreground::Cli(client)) = run.foreground() else { return None };
-        let view = run.world().clients().find(|view| view.id == client)?;
-        if view.prompt.is_some() {
-            return (self.is_batch && is_question(run) && !is_answer(next))
-                .then_some(Blocker::Question);
-        }
-        // What never ends by itself is as good as another terminal.
-        let repeats = last_line(run).is_some_and(|line| line.contains(" -r -1"));
-        let reads = run.book().terminals.get(client).is_some_and(|terminal| terminal.reads);
-        let is_endless = view.listens
-            || repeats
-            || availability::awaited(run, client).is_some()
-            || reads && !self.is_batch;
-        (!is_endless).then_some(Blocker::Program)
+        let is_asked = || self.is_batch && is_question(run) && !is_answer(next);
+        unfinished_work(run, self.is_batch).or_else(|| is_asked().then_some(Blocker::Question))
     }
 
     /// The first command, if it may run.
@@ -103,6 +88,26 @@ impl CommandQueue {
         self.has_hurried = false;
         self.commands.pop_front()
     }
+}
+
+/// What the last command is still doing, if that will end. Only a batch waits for a reply at redis-cli's prompt.
+pub(crate) fn unfinished_work(run: &Run, is_batch: bool) -> Option<Blocker> {
+    if docker_is_busy(run) {
+        return Some(Blocker::Docker);
+    }
+    let Some(Foreground::Cli(client)) = run.foreground() else { return None };
+    let view = run.world().clients().find(|view| view.id == client)?;
+    if view.prompt.is_some() {
+        return None;
+    }
+    // What never ends by itself is as good as another terminal.
+    let repeats = last_line(run).is_some_and(|line| line.contains(" -r -1"));
+    let reads = run.book().terminals.get(client).is_some_and(|terminal| terminal.reads);
+    let is_endless = view.listens
+        || repeats
+        || availability::awaited(run, client).is_some()
+        || reads && !is_batch;
+    (!is_endless).then_some(Blocker::Program)
 }
 
 fn is_answer(command: &Command) -> bool {

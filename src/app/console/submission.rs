@@ -41,7 +41,8 @@ impl ConsoleHandler<'_> {
     /// Types a command to whom its prompt says.
     pub(crate) fn run_command(&mut self, Command { text, reader }: Command) {
         let Some(front) = self.prompt().foreground() else { return };
-        let is_in_script = matches!((front, &*self.cx.run), (Foreground::Cli(client), Some(run)) if run.world().is_script(client));
+        let is_in_script = matches!((front, &*self.cx.run), (Foreground::Cli(client), Some(run))
+            if run.world().is_script(client) && run.is_at_prompt(client));
         match (reader, front) {
             // The post has left its container without saying so.
             (Reader::Shell, _) if text.starts_with("docker") => {

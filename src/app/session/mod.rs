@@ -1,5 +1,6 @@
 //! The methods of [`Session`](super::Session): routing, and the operations that involve several features.
 
+pub(crate) mod block_command;
 mod course;
 mod course_steps;
 pub(crate) mod embed_source;

@@ -5,6 +5,7 @@ use crate::record::PAGE;
 use crate::{source, what_if};
 use clap::{Arg, ArgAction, Command, ValueHint, value_parser};
 use clap_complete::Shell;
+use slotlab::shapes::Profile;
 use std::ffi::OsString;
 use std::net::IpAddr;
 
@@ -25,6 +26,7 @@ pub(crate) fn slotlab() -> Command {
     .subcommands(what_if::args::commands())
     .subcommands(recordings())
     .subcommand(grade())
+    .subcommand(test())
     .subcommand(completions())
     .subcommand(
         Command::new("help")
@@ -126,6 +128,30 @@ fn grade() -> Command {
         switch("korean", "Print in Korean"),
     ])
     .args(crate::grade::RosterArgs::args())
+}
+
+fn test() -> Command {
+    let server = |name: &str| {
+        name.parse::<Profile>().map(|_| name.to_owned()).map_err(|error| error.to_string())
+    };
+    command(
+        "test",
+        "Check the output in an article's code blocks, or an exercise file",
+        "In an article's output, [..] matches any text within a line, and a line ... any lines.\n\
+         Exits with 0 if all agrees, 1 if not, and 2 on bad input or with nothing to test.",
+        &["test article.md", "test article.md --update", "test exercise.md --seeds 200"],
+    )
+    .args([
+        path(Arg::new("FILE").help("A Markdown file").required(true).action(ArgAction::Append)),
+        switch("update", "Write the actual output into the articles"),
+        option("server", "NAME", "redis:7.0, redis:7.4, redis:8.8 or valkey:9.1, for all blocks")
+            .value_parser(server),
+        option("cluster", "NAME", "The cluster of blocks that name none, like data-cluster"),
+        path(option("root", "FOLDER", "Where a src that begins with / is looked up")),
+        option("seeds", "N", "For how many students to try an exercise [default: 20]")
+            .value_parser(number(1usize, 10_000)),
+        switch("korean", "Run blocks as on a Korean page, and report on exercises in Korean"),
+    ])
 }
 
 fn completions() -> Command {

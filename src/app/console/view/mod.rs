@@ -28,6 +28,7 @@ use crate::app::playback::view::time_format::seconds;
 use crate::app::run::Run;
 use crate::seam::page::ConsoleTab;
 use crate::shapes::spec::ContainerIx;
+use crate::sim::ClientId;
 use crate::words::Time;
 
 /// The last lines only: a console is not an archive.
@@ -79,9 +80,14 @@ pub fn printed(session: &Session) -> Option<Vec<String>> {
 
 /// What the last typed line has printed up to now.
 pub fn so_far(session: &Session) -> Vec<String> {
+    so_far_without(session, &[])
+}
+
+/// The same without the output of some programs.
+pub(crate) fn so_far_without(session: &Session, programs: &[ClientId]) -> Vec<String> {
     let Some(run) = &session.run else { return Vec::new() };
     // First comes the command itself.
-    terminal_tab::last(session, run)
+    terminal_tab::last_without(session, run, programs)
         .lines
         .iter()
         .skip_while(|line| line.class == "cmd")

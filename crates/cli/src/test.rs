@@ -1,0 +1,120 @@
+//! `slotlab test`: checks the printed output of articles, and that exercises can be solved.
+
+mod article;
+mod block;
+mod cluster;
+mod diff;
+mod grammar;
+mod markdown;
+mod update;
+
+use crate::text_file;
+use markdown::Document;
+use rayon::prelude::*;
+use slotlab::say::Lang;
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+const MAX_FILE_BYTES: u64 = 4 << 20;
+
+#[derive(Debug)]
+pub(crate) struct TestOptions {
+    pub(crate) files: Vec<PathBuf>,
+    pub(crate) update: bool,
+    /// Replaces the `server` option of every block.
+    pub(crate) server: Option<String>,
+    /// The cluster of blocks that name none.
+    pub(crate) cluster: Option<String>,
+    /// The folder that the site serves as `/`.
+    pub(crate) root: Option<PathBuf>,
+    /// For how many students an exercise is tried.
+    pub(crate) seeds: Option<usize>,
+    pub(crate) lang: Lang,
+}
+
+/// The result for a file, with the text to print.
+enum Outcome {
+    Passed(String),
+    Failed(String),
+    NothingToTest(&'static str),
+}
+
+/// Why a file cannot be tested.
+struct Problem {
+    /// The index of the line.
+    line: Option<usize>,
+    message: String,
+}
+
+impl Problem {
+    fn new(message: impl Into<String>) -> Problem {
+        Problem { line: None, message: message.into() }
+    }
+
+    fn at(line: usize, message: String) -> Problem {
+        Problem { line: Some(line), message }
+    }
+}
+
+/// Tests the files and prints the results in their order.
+pub(crate) fn run(options: &TestOptions) -> ExitCode {
+    // Two threads must not update one file.
+    let mut seen = std::collections::BTreeSet::new();
+    let mut files = options.files.clone();
+    files.retain(|path| seen.insert(path.canonicalize().unwrap_or_else(|_| path.clone())));
+    let results: Vec<_> = files.par_iter().map(|path| test_file(path, options)).collect();
+    // The reader may have closed the pipe.
+    let print = |report: String, code| {
+        _ = writeln!(std::io::stdout(), "{report}");
+        Some(code)
+    };
+    let codes = files.iter().zip(results).filter_map(|(path, result)| match result {
+        Ok(Outcome::Passed(report)) => print(report, 0),
+        Ok(Outcome::Failed(report)) => print(report, 1),
+        Ok(Outcome::NothingToTest(reason)) => {
+            eprintln!("slotlab: {}: nothing to test: {reason}", path.display());
+            None
+        }
+        Err(Problem { line, message }) => {
+            let line = line.map(|index| format!(":{}", index + 1)).unwrap_or_default();
+            eprintln!("slotlab: {}{line}: {}", path.display(), message.trim_end());
+            Some(2)
+        }
+    });
+    ExitCode::from(codes.max().unwrap_or(2))
+}
+
+fn test_file(path: &Path, options: &TestOptions) -> Result<Outcome, Problem> {
+    let text = normalize(&text_file::read(path, MAX_FILE_BYTES).map_err(Problem::new)?);
+    let document = Document::read(&text)?;
+    if document.blocks.is_empty() {
+        return Ok(Outcome::NothingToTest("it has no redis-cluster block, and is no exercise"));
+    }
+    let mismatches = article::run(path, &document, options)?;
+    let compared = document.commands().filter(|command| command.is_compared).count();
+    if compared == 0 {
+        return Ok(Outcome::NothingToTest(
+            "no block shows output; give the commands a prompt, such as `> `, and run --update",
+        ));
+    }
+    let (different, passed) = (mismatches.len(), compared - mismatches.len());
+    if options.update && 0 < different {
+        update::write(path, &text, &document, &mismatches)?;
+    }
+    let mut report: String = mismatches.iter().map(|it| it.report(path) + "\n").collect();
+    let verb = if options.update { "updated" } else { "failed" };
+    report += &format!("{}: {passed} passed, {different} {verb}", path.display());
+    if let others @ 1.. = document.commands().count() - compared {
+        report += &format!(", {others} run without output to compare");
+    }
+    Ok(if options.update || different == 0 {
+        Outcome::Passed(report)
+    } else {
+        Outcome::Failed(report)
+    })
+}
+
+fn normalize(text: &str) -> String {
+    text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
+}

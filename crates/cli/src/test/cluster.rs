@@ -1,0 +1,139 @@
+//! The cluster of a code block: the page's own session, driven by the requests that an article's script sends.
+
+use super::block::{BlockOptions, Command};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD as BASE64;
+use serde_json::{Value, json};
+use slotlab::api::Door;
+use slotlab::seam::msg::navigation::NavigationMsg;
+use slotlab::seam::page::NarrationPace;
+use slotlab::session::article::Article;
+use slotlab::session::page::Page;
+use slotlab::session::wish::Kept;
+use slotlab::session::{Msg, Session};
+use std::io::ErrorKind;
+use std::path::Path;
+
+/// The limits of `embed/parts/source-files.js`.
+const MAX_FILE_BYTES: u64 = 1 << 20;
+const MAX_TOTAL_BYTES: u64 = 4 << 20;
+
+pub(super) struct Cluster {
+    session: Session,
+    door: Door,
+    /// The last `error` event.
+    error: Option<String>,
+}
+
+/// Where the files that an article names are.
+#[derive(Clone, Copy)]
+pub(super) struct Folders<'a> {
+    pub(super) article: &'a Path,
+    /// The folder that the site serves as `/`.
+    pub(super) root: Option<&'a Path>,
+}
+
+impl Cluster {
+    /// Starts the cluster as `embed.js` starts a frame.
+    pub(super) fn start(options: &BlockOptions, folders: Folders<'_>) -> Result<Cluster, String> {
+        let mut address = options.clone();
+        address.retain(|_, value| !value.is_empty());
+        let lab_file = address.get("lab").filter(|lab| lab.contains(['.', '/']));
+        let source = address.get("src").or(lab_file).cloned();
+        if source.is_some() {
+            address.retain(|name, _| !["run", "lab", "script", "at"].contains(&name.as_str()));
+            address.insert("src".into(), String::new());
+        }
+        let fragment = |link: String| format!("#{}", link.rsplit('#').next().unwrap_or_default());
+        let link = address.remove("run").map(fragment);
+        address.insert("embed".into(), String::new());
+        let pairs: Vec<(String, String)> = address.into_iter().collect();
+        let article = Article::read(&pairs).expect("the address has `embed`");
+        let page = article.dress(Page::default());
+        let kept = Kept { article: Some(article), link, ..Kept::default() };
+        let mut session = Session::start(&kept, page);
+        let error = slotlab::view::notice(&session);
+        session.update(Msg::Navigate(NavigationMsg::Start(pairs, NarrationPace::stored(None))));
+        let error = error.or_else(|| slotlab::view::notice(&session));
+        let mut cluster = Cluster { session, door: Door::default(), error };
+        if let Some(source) = source {
+            cluster.load(&source, options, folders)?;
+        }
+        let state = cluster.request(json!({ "do": "state" }));
+        cluster.error.take().or(state.err()).map_or(Ok(cluster), Err)
+    }
+
+    /// What a command prints, or why it cannot run.
+    pub(super) fn run(&mut self, command: &Command) -> Result<Vec<String>, String> {
+        let Command { text, target, output, .. } = command;
+        let line = json!({ "text": text, "target": target, "output": output });
+        Ok(strings(&self.request(json!({ "do": "run", "line": line }))?["lines"]))
+    }
+
+    fn load(
+        &mut self,
+        source: &str,
+        options: &BlockOptions,
+        folders: Folders<'_>,
+    ) -> Result<(), String> {
+        if source.contains("://") || source.starts_with("//") {
+            return Err(format!("{source}: nothing is downloaded; use a path without a host"));
+        }
+        let path = match (source.strip_prefix('/'), folders.root) {
+            (None, _) => folders.article.join(source),
+            (Some(rest), Some(root)) => root.join(rest),
+            (Some(_), None) => return Err(format!("{source}: name the site's folder with --root")),
+        };
+        let option = |name: &str| options.get(name).map_or("", String::as_str);
+        let listed = option("files").split(',').map(|it| it.trim().trim_start_matches("./"));
+        let mut missing = vec![path.file_name().unwrap_or_default().to_string_lossy().into_owned()];
+        missing.extend(listed.filter(|it| !it.is_empty()).map(str::to_owned));
+        let (mut files, mut budget) = (Vec::new(), MAX_TOTAL_BYTES);
+        while !missing.is_empty() {
+            for name in missing {
+                files.push(read_file(&path.with_file_name(&name), &name, &mut budget)?);
+            }
+            let (script, at) = (option("script"), option("at"));
+            let request = json!({ "do": "load", "files": files, "script": script, "at": at });
+            missing = strings(&self.request(request)?["missing"]);
+        }
+        Ok(())
+    }
+
+    fn request(&mut self, mut request: Value) -> Result<Value, String> {
+        request["id"] = 1.into();
+        self.door.hear(&request.to_string(), &mut self.session);
+        loop {
+            let mut reply = None;
+            for message in self.door.tell(&mut self.session) {
+                let message: Value = serde_json::from_str(&message).expect("the page sends JSON");
+                match message["event"].as_str() {
+                    Some("error") => self.error = message["message"].as_str().map(str::to_owned),
+                    Some(_) => {}
+                    None => reply = Some(message),
+                }
+            }
+            if let Some(reply) = reply {
+                return reply["error"].as_str().map(str::to_owned).map_or(Ok(reply), Err);
+            }
+            self.session.update(Msg::Frame { elapsed: 0 });
+        }
+    }
+}
+
+/// A file of a `load` request, with the status that a web server would give.
+fn read_file(path: &Path, name: &str, budget: &mut u64) -> Result<Value, String> {
+    let unreadable = |error: std::io::Error| format!("{}: {error}", path.display());
+    let (status, bytes) = match path.metadata() {
+        Ok(file) if MAX_FILE_BYTES.min(*budget) < file.len() => (413, Vec::new()),
+        Ok(file) if file.is_file() => (200, std::fs::read(path).map_err(unreadable)?),
+        Err(error) if error.kind() != ErrorKind::NotFound => return Err(unreadable(error)),
+        _ => (404, Vec::new()),
+    };
+    *budget = budget.saturating_sub(bytes.len() as u64);
+    Ok(json!({ "path": name, "status": status, "data": BASE64.encode(bytes) }))
+}
+
+fn strings(list: &Value) -> Vec<String> {
+    list.as_array().into_iter().flatten().filter_map(Value::as_str).map(str::to_owned).collect()
+}

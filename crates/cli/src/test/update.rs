@@ -1,0 +1,80 @@
+//! `--update`: writes what the commands printed into the article. All other lines keep their bytes.
+
+use super::Problem;
+use super::article::Mismatch;
+use super::block::{has_prompt, is_comment};
+use super::diff::{ANY_TEXT, Edit};
+use super::markdown::Document;
+use std::fs;
+use std::path::Path;
+
+/// Updates the file from which `document` was read as `text`.
+pub(super) fn write(
+    path: &Path,
+    text: &str,
+    document: &Document,
+    mismatches: &[Mismatch<'_>],
+) -> Result<(), Problem> {
+    let original = path.is_file().then(|| fs::read_to_string(path).ok()).flatten();
+    let original = original
+        .filter(|it| super::normalize(it) == text && it.lines().count() == text.lines().count())
+        .ok_or_else(|| Problem::new("--update needs a UTF-8 file with LF or CRLF line ends"))?;
+    let updated = apply(&original, mismatches);
+    let reread = Document::read(&super::normalize(&updated))?;
+    let mut after = reread.commands().map(|command| &command.text);
+    if document.commands().any(|it| Some(&it.text) != after.next()) || after.next().is_some() {
+        return Err(Problem::new(
+            "not updated, as the new output would be read as commands: give every command a prompt",
+        ));
+    }
+    replace(path, &updated).map_err(|error| Problem::new(format!("not updated: {error}")))
+}
+
+fn apply(original: &str, mismatches: &[Mismatch<'_>]) -> String {
+    let mut lines: Vec<String> = original.split_inclusive('\n').map(str::to_owned).collect();
+    for Mismatch { command, printed, edits } in mismatches.iter().rev() {
+        let start = command.output_line;
+        let line_end = if lines[command.line].ends_with("\r\n") { "\r\n" } else { "\n" };
+        if !lines[start - 1].ends_with('\n') {
+            lines[start - 1].push_str(line_end);
+        }
+        // The indentation of a list item, or the marks of a quotation.
+        let source = super::grammar::plain_line(&lines[command.line]);
+        let margin = source.strip_suffix(command.source.trim_start()).unwrap_or_default();
+        let output = edits.iter().filter_map(|edit| match *edit {
+            Edit::Keep(at) => Some(lines[start + at].clone()),
+            Edit::Remove(_) => None,
+            Edit::Insert(at) => {
+                let line = escape(&printed[at], at + 1 == printed.len());
+                Some(format!("{margin}{line}").trim_end().to_owned() + line_end)
+            }
+        });
+        let output: Vec<String> = output.collect();
+        lines.splice(start..start + command.output.len(), output);
+    }
+    lines.concat()
+}
+
+/// A wildcard keeps a line from being read as a command, a comment or the end of the block.
+fn escape(line: &str, is_last: bool) -> String {
+    let text = line.trim_start();
+    let is_fence = text.starts_with("```") || text.starts_with("~~~");
+    if is_fence || has_prompt(line) || is_last && is_comment(line) {
+        return format!("{ANY_TEXT}{text}");
+    }
+    line.to_owned()
+}
+
+/// A failed write leaves the article as it was.
+fn replace(path: &Path, text: &str) -> std::io::Result<()> {
+    let path = path.canonicalize()?;
+    let permissions = path.metadata()?.permissions();
+    if permissions.readonly() {
+        return Err(std::io::ErrorKind::PermissionDenied.into());
+    }
+    let temporary = path.with_extension(format!("{}.tmp", std::process::id()));
+    fs::write(&temporary, text)
+        .and_then(|()| fs::set_permissions(&temporary, permissions))
+        .and_then(|()| fs::rename(&temporary, &path))
+        .inspect_err(|_| _ = fs::remove_file(&temporary))
+}

@@ -1,0 +1,146 @@
+//! `slotlab test` on articles and exercises.
+
+use crate::support::{slotlab, temporary_file};
+
+const FAILOVER: &str = include_str!("../../../tests/articles/failover.md");
+
+fn block(lines: &str) -> String {
+    format!("```redis-cluster\n{lines}\n```\n")
+}
+
+/// The exit code, all that was printed, and the file afterwards.
+fn test(name: &str, text: &str, flags: &[&str]) -> (i32, String, String) {
+    let path = temporary_file(&format!("articles/{name}.md"), text);
+    let (code, out, err) = slotlab(&[&["test", &path], flags].concat());
+    (code, (out + &err).replace(&path, "FILE"), std::fs::read_to_string(path).expect("it exists"))
+}
+
+#[track_caller]
+fn passes(name: &str, text: &str, flags: &[&str]) {
+    let (code, printed, _) = test(name, text, flags);
+    assert_eq!(code, 0, "{printed}");
+}
+
+#[test]
+fn a_true_article_passes_and_a_false_one_gets_a_diff_with_line_numbers() {
+    let (code, printed, _) = test("true", FAILOVER, &[]);
+    assert_eq!((code, printed.as_str()), (0, "FILE: 13 passed, 0 failed\n"));
+    let wrong = FAILOVER.replacen("\"ada\"", "\"bob\"", 1);
+    let diff = "FILE:10: get user:1\n   11   -> Redirected to slot [10778] located at 127.0.0.1:7002\n   \
+                12 - \"bob\"\n      + \"ada\"\n\nFILE: 12 passed, 1 failed\n";
+    assert_eq!(test("false", &wrong, &[]), (1, diff.to_owned(), wrong));
+    assert_eq!(test("hasty", &FAILOVER.replace("$ sleep 15\n", ""), &[]).0, 1);
+}
+
+#[test]
+fn update_keeps_wildcards_margins_comments_and_line_ends() {
+    let article = |size: &str, pong: &str| {
+        let lines = format!(
+            "7001> cluster info\ncluster_state:[..]\n...\n{size}\n...\n# Next\n7001> ping{pong}"
+        );
+        let quoted: String = block(&lines).lines().map(|it| format!("   > {it}\r\n")).collect();
+        format!("\u{feff}1. Step  \r\n\r\n{quoted}\r\nEnd")
+    };
+    let (code, printed, updated) = test("update", &article("cluster_size:9", ""), &["--update"]);
+    assert_eq!((code, &updated), (0, &article("cluster_size:3", "\nPONG")), "{printed}");
+    passes("updated", &updated, &[]);
+}
+
+#[test]
+fn updated_output_is_never_read_as_a_command() {
+    let lines = "$ echo '$ kill 7001'; echo '```'; echo '# end'\n7001> info keyspace";
+    let (_, _, updated) = test("escape", &block(lines), &["--update"]);
+    assert_eq!(test("escaped", &updated, &[]).1, "FILE: 2 passed, 0 failed\n");
+    let bare = block("cluster info\nOK");
+    let (code, _, after) = test("bare", &bare, &["--update"]);
+    assert_eq!((code, after), (2, bare));
+}
+
+#[test]
+fn questions_are_answered_from_the_transcript() {
+    let lines = "$ redis-cli --cluster reshard 127.0.0.1:7001 --cluster-to $(redis-cli -p 7001 cluster myid)\n...\n\
+        How many slots do you want to move (from 1 to 16384)? 10\n...\nSource node #1: all\n...\n\
+        Do you want to proceed with the proposed reshard plan (yes/no)? yes\n...\n\
+        $ redis-cli --cluster info 127.0.0.1:7001\n127.0.0.1:7001 [..] 5471 slots [..]\n...";
+    passes("questions", &block(lines), &[]);
+}
+
+#[test]
+fn a_command_without_end_does_not_hold_up_the_next() {
+    let lines = "7001> subscribe a\n...\n7001> publish a 1\n(integer) 1\n\
+        7002> subscribe a\n...\n^C\n7002> publish a 1\n(integer) 0\n\
+        7001> blpop b 0\n7001> rpush b 1\n(integer) 1\n7001> llen b\n(integer) 0\n\
+        $ while true; do sleep 50; echo x; done\nx\nx\n7001> set b 1 ex 100\nOK\n$ echo next\nnext\n\
+        7001> ttl b\n(integer) 100\n$ redis-cli -p 7001 -r -1 -i 1 ping\nPONG\n$ echo last\nlast\n\
+        7001> exists b\n(integer) 1";
+    passes("endless", &block(lines), &[]);
+}
+
+#[test]
+fn faults_are_told_from_commands() {
+    let lines = "7001> set b 1\nOK\n> wait 1 0\n(integer) 1\n> reset\nRESET\n$ kill 7001 # its master\n\
+        PS C:\\> Start-Sleep -Seconds 15\n$ get b\n...\n\"1\"\n\
+        $ redis-cli -p 7002 cluster nodes | grep -c fail\n1";
+    passes("faults", &block(lines), &[]);
+}
+
+#[test]
+fn blocks_share_a_cluster_only_by_name() {
+    let text = block("set b 1")
+        + "\n!!! note\n\n    ```\n    # redis-cluster\n    > get b\n    \"1\"\n    ```\n";
+    assert_eq!(test("apart", &text, &[]).0, 1);
+    passes("flag", &text, &["--cluster", "main"]);
+    passes(
+        "tag",
+        &format!("<script src=\"blocks.js\" data-cluster=\"a\"></script>\n\n{text}"),
+        &[],
+    );
+}
+
+#[test]
+fn the_server_flag_overrides_a_blocks_version() {
+    let text =
+        block("# redis-cluster server=redis:7.4\n> info server\n...\nredis_version:7.4.[..]\n...");
+    passes("version", &text, &[]);
+    let (code, printed, _) = test("version", &text, &["--server", "redis:8.8"]);
+    assert!(code == 1 && printed.contains("+ redis_version:8.8"), "{printed}");
+}
+
+#[test]
+fn a_project_is_read_with_the_files_that_it_names() {
+    let compose = "services:\n  a:\n    image: redis:7.0\n    command: redis-server /a.conf\n    \
+                   ports: ['7001:7001']\n    volumes: ['./conf/a.conf:/a.conf']\n";
+    let path = temporary_file("articles/site/compose.yml", compose);
+    temporary_file("articles/site/conf/a.conf", "port 7001\ncluster-enabled yes\nhz 17\n");
+    let text =
+        |src| block(&format!("# redis-cluster src={src}\n> config get hz\n1) \"hz\"\n2) \"17\""));
+    passes("relative", &text("./site/compose.yml"), &[]);
+    passes("rooted", &text("/compose.yml"), &["--root", path.trim_end_matches("compose.yml")]);
+}
+
+#[test]
+fn bad_input_and_nothing_to_test_exit_with_2() {
+    let with = |options: &str| block(&format!("# redis-cluster {options}\n> ping\nPONG"));
+    for (text, cause) in [
+        (String::new(), "nothing to test"),
+        ("---\ntitle: A post\n---\nText\n".to_owned(), "nothing to test"),
+        (format!("````md\n{0}````\n<!--\n{0}-->\n", with("")), "nothing to test"),
+        (block("ping"), "no block shows output"),
+        ("\n<pre class=\"redis-cluster\">ping</pre>".to_owned(), "FILE:2: a block in HTML"),
+        (with("clutser=a"), "FILE:2: a block has no option `clutser`"),
+        (with("lab=nowhere"), "nowhere"),
+        (with("lab=nowhere server=redis:7.4"), "nowhere"),
+        (with("server=redis:1"), "redis:1"),
+        (with("script=\"kill 9\""), "kill 9"),
+        (with("run=#run=1.x"), "FILE:2: "),
+        (with("src=missing.yml"), "missing.yml"),
+        (with("src=/compose.yml"), "--root"),
+        (block("> ping\nPONG\n> kill 7O01"), "FILE:4: kill 7O01: "),
+        (block("$ sleep 601"), "at most 600"),
+    ] {
+        let (code, printed, after) = test("bad", &text, &["--update"]);
+        assert!(code == 2 && printed.contains(cause) && after == text, "{text}: {code} {printed}");
+    }
+    assert_eq!((slotlab(&["test"]).0, test("good", &with(""), &["missing.md"]).0), (2, 2));
+    passes("good", &with(""), &[&temporary_file("articles/prose.md", "Text")]);
+}
