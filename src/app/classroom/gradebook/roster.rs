@@ -88,9 +88,9 @@ impl ClassRoster {
         roster
     }
 
-    /// How many headers of a text are those of a roster; 0 if no row follows them.
+    /// How many headers of a text are those of a roster.
     pub(crate) fn known_headers(text: &str) -> usize {
-        let sheet = RosterSheet::read(text, None).filter(|it| it.body().next().is_some());
+        let sheet = RosterSheet::read(text, None);
         sheet.map_or(0, |it| it.titles().iter().filter(|it| vocabulary::is_header(it)).count())
     }
 

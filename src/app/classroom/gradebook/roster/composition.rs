@@ -23,9 +23,10 @@ const ACCENTS: &[(char, &str, &str)] = &[
     ('\u{328}', "AaEeIiUu", "ĄąĘęĮįŲų"),
 ];
 
+/// The text composed, and with full-width letters and digits as ASCII.
 pub(crate) fn composed(text: &str) -> String {
     let mut result = String::with_capacity(text.len());
-    for next in text.chars() {
+    for next in text.chars().map(half_width) {
         let last = result.chars().next_back().filter(|_| !next.is_ascii());
         let joined = last.and_then(|last| syllable(last, next).or_else(|| accented(last, next)));
         if joined.is_some() {
@@ -48,6 +49,13 @@ pub(super) fn base_letter(letter: char) -> Option<char> {
             pairs.find(|it| it.1 == letter).map_or(Some(letter), |(base, _)| base_letter(base))
         }
         _ => Some(letter),
+    }
+}
+
+fn half_width(letter: char) -> char {
+    match u32::from(letter) {
+        code @ 0xff01..=0xff5e => char::from((code - 0xfee0) as u8),
+        _ => letter,
     }
 }
 

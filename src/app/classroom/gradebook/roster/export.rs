@@ -19,7 +19,7 @@ impl ClassRoster {
     /// Canvas's row with each assignment's maximum.
     fn points_row(&self) -> Option<usize> {
         let mut rows = self.skipped.iter().copied();
-        rows.find(|row| vocabulary::is(&self.sheet.rows[*row][0], "points"))
+        rows.find(|row| self.sheet.rows[*row].iter().any(|it| vocabulary::is(it, "points")))
     }
 
     pub(crate) fn is_canvas(&self) -> bool {

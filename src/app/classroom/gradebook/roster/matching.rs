@@ -43,7 +43,7 @@ impl StudentIndex {
     }
 
     pub(super) fn find(&self, students: &[RosterStudent], typed: &str) -> Option<usize> {
-        let keys = identifiers(typed);
+        let keys = identifiers(&composed(typed));
         let mut owners = keys.iter().filter_map(|key| *self.identifiers.get(key)?);
         if let Some(owner) = owners.next() {
             return owners.all(|other| other == owner).then_some(owner);

@@ -31,7 +31,7 @@ impl RosterStudent {
         let cells = split_cells(row);
         let id = match &id_candidates(if guesses_id { row } else { &[] })[..] {
             [(_, id)] => id.clone(),
-            _ => first_value(ColumnRole::Id).trim_end_matches(".0").to_owned(),
+            _ => without_number_format(&first_value(ColumnRole::Id)),
         };
         let mut email = first_value(ColumnRole::Email);
         let mut name = cell(ColumnRole::Name);
@@ -79,6 +79,14 @@ pub(super) fn id_candidates(row: &[String]) -> Vec<(usize, String)> {
     found
 }
 
+/// An ID that a spreadsheet wrote as `20260001.00` or `20,260,001`.
+fn without_number_format(id: &str) -> String {
+    let id = [".0", ".00", ",00"].iter().find_map(|end| id.strip_suffix(end)).unwrap_or(id);
+    let groups: Vec<&str> = id.split([',', '.', ' ']).collect();
+    let is_grouped = groups[0].len() <= 3 && groups[1..].iter().all(|group| group.len() == 3);
+    Some(groups.concat()).filter(|it| is_grouped && it.parse::<u64>().is_ok()).unwrap_or(id.into())
+}
+
 fn split_cells(row: &[String]) -> Vec<String> {
     let parts = row.iter().flat_map(|cell| cell.split(['\t', ',', ';']));
     parts.map(clean_cell).filter(|cell| !cell.is_empty()).collect()
@@ -102,12 +110,16 @@ fn full_name(first: &str, last: &str) -> String {
 /// A repeated header, a total, a footnote, or one of Canvas's own rows.
 fn is_other_row(sheet: &RosterSheet, row: &[String], name: &str) -> bool {
     let first = filled(row).next().map_or("", |cell| cell.trim());
+    let has_id = first.split(' ').any(|word| word.parse::<u64>().is_ok_and(|it| 9_999 < it));
     let is_note = filled(row).count() == 1
         && (first.starts_with(['*', '#', '※'])
             || first.contains(':')
-            || (1 < sheet.width && first.contains(' ') && first.contains(char::is_numeric)));
+            || (1 < sheet.width
+                && first.contains(' ')
+                && first.contains(char::is_numeric)
+                && !has_id));
     let is_listed = vocabulary::is(name, "other-row")
-        || vocabulary::is(first, "points")
+        || [first, name].iter().any(|it| vocabulary::is(it, "points"))
         || (name.parse::<f64>().is_ok() || name.is_empty()) && vocabulary::is(first, "other-row");
     is_note
         || is_listed
