@@ -131,11 +131,8 @@ macro_rules! with_extra_parts {
             playground: Option<view::playground::PlaygroundView>,
             lesson: view::lesson::LessonScreenView,
             course: view::course::CourseView,
-<<<<<<< HEAD
             hand_out: view::desk::HandOutView,
-=======
             roster: view::roster::RosterView,
->>>>>>> 66a9372d (Read rosters by their headers and export them with scores)
             offers: view::application::ApplicationOffers,
             replay: Option<view::replay::ReplayView>,
             flagged_writes: view::writes::FlaggedWrites
