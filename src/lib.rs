@@ -134,6 +134,8 @@ mod server_names;
 mod table_text;
 #[doc(hidden)]
 pub mod teach;
+#[doc(hidden)]
+pub mod verify;
 pub mod what_if;
 
 #[doc(hidden)]

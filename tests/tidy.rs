@@ -36,7 +36,7 @@ const LAYERS: &[&[&str]] = &[
     // A check can ask for a report, and a search can have a check as its goal.
     &["teach", "what_if"],
     &["app"],
-    &["api"],
+    &["api", "verify"],
     &["backend"],
     &["compat"],
 ];

@@ -7,11 +7,13 @@ mod check_language;
 mod clients;
 mod corrections;
 mod course_text;
+mod individual;
 mod part_views;
 mod screen;
 mod search;
 mod truncated_history;
 mod unfinished;
+mod verifier;
 
 use crate::browser::{Browser, lessons};
 use crate::side;
@@ -22,7 +24,12 @@ use slotlab::teach::{Exercise, Lesson, LessonLine, Piece, TABLE, Task, bundle, r
 use slotlab::view;
 use slotlab::view::class::{ClassView, PieceView, TaskView};
 
+/// The lessons that are the same for everybody. `individual` tests the others.
 fn all(lang: Lang) -> Vec<Lesson> {
+    built_in(lang).into_iter().filter(|lesson| !lesson.is_individual()).collect()
+}
+
+fn built_in(lang: Lang) -> Vec<Lesson> {
     let text = lessons(lang.tag());
     let read = |(id, text): (&str, &str)| {
         read(id, text).unwrap_or_else(|flaw| panic!("www/lessons/{}/{id}.md: {flaw}", lang.tag()))
@@ -59,27 +66,9 @@ fn does(browser: &mut Browser, session: &mut Session, lines: &[LessonLine], at: 
     }
 }
 
-fn waits(lines: &[LessonLine]) -> u64 {
-    let span = |line: &LessonLine| if let LessonLine::Wait(span) = line { *span } else { 100_000 };
-    lines.iter().map(span).sum()
-}
-
-/// An exercise: nothing is true by itself, and only the way that is taught leads there.
-fn work(browser: &mut Browser, session: &mut Session, exercise: &Exercise, part: usize, at: &str) {
-    let again = Msg::Class(ClassMsg::Part(part));
-    let (goals, rules) = session.checks().expect("it has checks");
-    assert!(goals.iter().any(|holds| !holds), "{at}: it is solved before it begins");
-    assert!(rules.iter().all(|holds| *holds), "{at}: a rule is broken before it begins");
-    assert!(!exercise.solution.is_empty(), "{at}: no solution");
-    let rest = [LessonLine::Wait(waits(&exercise.solution) + 20_000_000)];
-    does(browser, session, &rest, at);
-    assert_eq!(stage(session), PartPhase::Work, "{at}: waiting solves it");
+fn work(browser: &mut Browser, session: &mut Session, exercise: &Exercise, at: &str) {
+    assert_eq!(stage(session), PartPhase::Work, "{at}: it is solved before it begins");
     assert!(!exercise.wrong.is_empty(), "{at}: no cheap way that fails");
-    browser.send(session, again.clone());
-    does(browser, session, &exercise.wrong, at);
-    does(browser, session, &rest, at);
-    assert_eq!(stage(session), PartPhase::Work, "{at}: the cheap way solves it");
-    browser.send(session, again);
     does(browser, session, &exercise.solution, at);
     assert_eq!(
         stage(session),
@@ -140,7 +129,7 @@ fn go_through(lang: Lang, lesson: &Lesson) {
             Task::Exercise(own) => {
                 press(&mut browser, &mut session, &part.before, &at);
                 browser.send(&mut session, Msg::Class(ClassMsg::Part(nth)));
-                work(&mut browser, &mut session, own, nth, &at);
+                work(&mut browser, &mut session, own, &at);
             }
         }
         show(&session, lang);
@@ -157,7 +146,7 @@ fn go_through(lang: Lang, lesson: &Lesson) {
 }
 
 #[test]
-fn every_lesson_can_be_gone_through_and_none_solves_itself() {
+fn every_lesson_can_be_gone_through() {
     let only = std::env::var("ONLY").unwrap_or_default();
     let lessons =
         Lang::ALL.into_iter().flat_map(|lang| all(lang).into_iter().map(move |own| (lang, own)));
@@ -193,7 +182,7 @@ fn both_languages_teach_the_same() {
         let head = (lesson.chapter, lesson.order, lesson.minutes, lesson.lab.clone(), lesson.seed);
         (lesson.id.clone(), head, lesson.parts.iter().map(part).collect::<Vec<_>>())
     };
-    let [en, ko] = Lang::ALL.map(all);
+    let [en, ko] = Lang::ALL.map(built_in);
     for (en, ko) in en.iter().zip(&ko) {
         assert_eq!(bones(en), bones(ko));
     }

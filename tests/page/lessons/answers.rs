@@ -1,18 +1,12 @@
 //! Each exercise accepts another correct solution, and refuses near misses and output that only looks right.
 //!
-//! The answers are in `answers/<lesson>.txt`; `docs/LESSONS.md` describes the format.
+//! The answers are in `answers/<lesson>.txt`; `docs/CHECKS.md` describes the format.
 
-use super::{all, stage};
-use crate::browser::Browser;
-use crate::classroom::student;
+use super::all;
 use crate::side;
 use slotlab::say::Lang;
-use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::{Msg, Session};
 use slotlab::teach::{Evaluated, Exercise, Expression, Lesson, LessonLine, Task, loose_line};
-
-/// The checks are evaluated this often, because one moment at which they all hold solves an exercise.
-const STEP_MICROS: u64 = 100_000;
+use slotlab::verify::ExerciseRun;
 
 struct Answer {
     part: usize,
@@ -51,54 +45,10 @@ fn exercises(lesson: &Lesson) -> impl Iterator<Item = (usize, &Exercise)> {
     })
 }
 
-/// A student who has an exercise open.
-struct Attempt {
-    browser: Browser,
-    session: Session,
-}
-
-impl Attempt {
-    fn open(lesson: &Lesson, part: usize) -> Attempt {
-        let (browser, session) = student(&format!("#exercise={}", lesson.id), "Ada", Lang::En);
-        let mut attempt = Attempt { browser, session };
-        (0..part).for_each(|_| attempt.send(ClassMsg::Next));
-        assert_eq!(stage(&attempt.session), PartPhase::Work, "{}", lesson.id);
-        attempt
-    }
-
-    fn send(&mut self, msg: ClassMsg) {
-        self.browser.send(&mut self.session, Msg::Class(msg));
-    }
-
-    fn is_solved(&self) -> bool {
-        stage(&self.session) == PartPhase::Solved
-    }
-
-    /// Plays the lines until the exercise is solved.
-    fn play(&mut self, lines: &[LessonLine]) {
-        for line in lines {
-            let span = if let LessonLine::Wait(span) = line {
-                *span
-            } else {
-                self.send(ClassMsg::Do(line.clone()));
-                assert_eq!(self.session.class.trouble, None, "{line:?}");
-                STEP_MICROS
-            };
-            for _ in 0..span / STEP_MICROS {
-                if self.is_solved() {
-                    return;
-                }
-                self.send(ClassMsg::Do(LessonLine::Wait(STEP_MICROS)));
-            }
-        }
-    }
-
-    /// The texts of the checks that do not hold.
-    fn unmet(&self, exercise: &Exercise) -> Vec<String> {
-        let (goals, rules) = self.session.checks().expect("it has checks");
-        let checks = exercise.goals.iter().zip(goals).chain(exercise.rules.iter().zip(rules));
-        checks.filter(|(_, holds)| !holds).map(|((text, _), _)| text.clone()).collect()
-    }
+fn open(lesson: &Lesson, part: usize) -> ExerciseRun {
+    let mut run = ExerciseRun::open(lesson, "Ada").expect("it starts");
+    run.go_to(part);
+    run
 }
 
 /// Runs `check` on each exercise, and fails with all the errors that it returns.
@@ -131,13 +81,13 @@ fn every_exercise_has_a_second_solution_and_a_near_miss() {
 
 #[test]
 fn correct_solutions_are_accepted_and_near_misses_are_refused() {
-    check_each(|lesson, part, exercise| {
-        let mut attempt = Attempt::open(lesson, part);
+    check_each(|lesson, part, _| {
+        let mut attempt = open(lesson, part);
         let mut errors = Vec::new();
         for answer in answers(lesson).iter().filter(|answer| answer.part == part) {
-            attempt.send(ClassMsg::Part(part));
-            attempt.play(&answer.lines);
-            let (solved, unmet) = (attempt.is_solved(), attempt.unmet(exercise));
+            attempt.restart();
+            attempt.play(&answer.lines).expect("the lines run");
+            let (solved, unmet) = (attempt.is_solved(), attempt.unmet());
             if !answer.refused_by.as_ref().map_or(solved, |it| !solved && unmet.contains(it)) {
                 errors.push(format!("{} (solved: {solved}, unmet: {unmet:?})", answer.title));
             }
@@ -146,22 +96,13 @@ fn correct_solutions_are_accepted_and_near_misses_are_refused() {
     });
 }
 
-/// The operands of a check.
-fn terms(check: &Expression) -> Vec<&Expression> {
-    match check {
-        Expression::Not(inner) | Expression::Within(inner, _) => terms(inner),
-        Expression::Join(a, _, b) | Expression::Compare(a, _, b) => [terms(a), terms(b)].concat(),
-        term => vec![term],
-    }
-}
-
 /// Output of correct solutions that no check spells out.
 const OUTPUT: &str = "MOVED 10778 192.168.0.10:7002 smessage [OK] New node added correctly.";
 
 /// Every text and reply that the goals name.
 fn expected_texts(exercise: &Exercise) -> Vec<&str> {
     let mut texts = vec![OUTPUT];
-    for term in exercise.goals.iter().flat_map(|(_, check)| terms(check)) {
+    for term in exercise.goals.iter().flat_map(|(_, check)| check.terms()) {
         match term {
             Expression::Answered(text) | Expression::Just(Evaluated::Text(text)) => {
                 texts.push(text)
@@ -199,12 +140,12 @@ fn imitations(text: &str) -> Vec<LessonLine> {
 #[test]
 fn printing_or_storing_the_expected_text_reaches_no_goal() {
     check_each(|lesson, part, exercise| {
-        let mut attempt = Attempt::open(lesson, part);
-        let mut reached = attempt.unmet(exercise);
+        let mut attempt = open(lesson, part);
+        let mut reached = attempt.unmet();
         for text in expected_texts(exercise) {
-            attempt.play(&imitations(text));
+            attempt.play(&imitations(text)).expect("the lines run");
         }
-        let unmet = attempt.unmet(exercise);
+        let unmet = attempt.unmet();
         reached.retain(|goal| attempt.is_solved() || !unmet.contains(goal));
         reached
     });
@@ -216,6 +157,6 @@ fn no_exercise_checks_printed_text() {
         |it: &&Expression| matches!(it, Expression::Word(word, _) if word.name == "printed");
     check_each(|_, _, exercise| {
         let checks = exercise.goals.iter().chain(&exercise.rules);
-        checks.filter(|(_, it)| terms(it).iter().any(is_printed)).map(|it| it.0.clone()).collect()
+        checks.filter(|(_, it)| it.terms().iter().any(is_printed)).map(|it| it.0.clone()).collect()
     });
 }

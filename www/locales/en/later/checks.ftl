@@ -230,3 +230,32 @@ progress-no-node = There is no node { $a }
 
 wrong-operands = { $sign } cannot combine these values; calculate with numbers or durations, as in masters - 1 or 2 * node_timeout + 1 s
 wrong-not-drawn = there is no check "{ $found }"; to give each student another value, write n = random(1, 9) in a values block and use { "${n}" }
+
+## Testing an exercise file
+
+verify-summary = { $n ->
+    [one] played under { $n } name
+   *[other] played under { $n } names
+}
+verify-summary-individual = { verify-summary }; another student's answers solved a task for at most { $copies } of them
+verify-finding = { $n ->
+    [one] { $why } (for the name "{ $name }")
+   *[other] { $why } (for { $n } names, such as "{ $name }")
+}
+verify-no-start = the exercise's lab does not start
+verify-line = a line was refused: { $detail }
+verify-shell-random = $RANDOM is the same for every student; write n = random(1, 9) in a values block and use { "${n}" }
+verify-unknown-name = { $kind ->
+    [host] there is no host "{ $name }"; hosts: { $known }
+    [zone] there is no zone "{ $name }"; zones: { $known }
+   *[node] there is no node "{ $name }"; nodes: { $known }
+}
+verify-no-outcome = none of the choices comes true
+verify-broken-rule = a rule is broken at the start: { $detail }
+verify-solved-at-start = the checks are met at the start
+verify-solved-by-waiting = waiting alone meets the checks
+verify-solved-by-wrong = the wrong block meets the checks
+verify-no-answer = the answer is empty, or is none of the choices
+verify-no-solution = there is no solution block, so the task cannot be tested
+verify-ungradable = the solution exceeds the limits of grading
+verify-unsolved = the solution ends without meeting: { $detail }

@@ -158,3 +158,26 @@ progress-no-node = { $a } 노드가 없습니다
 
 wrong-operands = 이 값에는 { $sign } 연산을 쓸 수 없습니다. masters - 1이나 2 * node_timeout + 1 s처럼 숫자나 시간으로 계산하세요
 wrong-not-drawn = 알 수 없는 검사 항목입니다: "{ $found }". 학생마다 다른 값을 주려면 values 블록에 n = random(1, 9)처럼 쓰고 { "${n}" } 형태로 사용하세요
+
+## Testing an exercise file
+
+verify-summary = 이름 { $n }개로 실행했습니다
+verify-summary-individual = { verify-summary }. 다른 학생의 답으로 풀린 경우는 문제당 최대 { $copies }건입니다
+verify-finding = { $why }(해당하는 이름 { $n }개, 예: "{ $name }")
+verify-no-start = 연습 문제의 랩을 시작할 수 없습니다
+verify-line = 실행할 수 없는 줄이 있습니다: { $detail }
+verify-shell-random = $RANDOM은 모든 학생에게 같은 값입니다. values 블록에 n = random(1, 9)처럼 쓰고 { "${n}" } 형태로 사용하세요
+verify-unknown-name = { $kind ->
+    [host] "{ $name }" 호스트가 없습니다. 호스트 목록: { $known }
+    [zone] "{ $name }" 영역이 없습니다. 영역 목록: { $known }
+   *[node] "{ $name }" 노드가 없습니다. 노드 목록: { $known }
+}
+verify-no-outcome = 실제 결과와 맞는 선택지가 없습니다
+verify-broken-rule = 시작할 때부터 어긋난 규칙이 있습니다: { $detail }
+verify-solved-at-start = 시작할 때부터 조건이 모두 충족됩니다
+verify-solved-by-waiting = 기다리기만 해도 조건이 모두 충족됩니다
+verify-solved-by-wrong = wrong 블록으로도 조건이 모두 충족됩니다
+verify-no-answer = 정답이 비어 있거나 선택지에 없습니다
+verify-no-solution = solution 블록이 없어 풀 수 있는 문제인지 확인할 수 없습니다
+verify-ungradable = 풀이가 채점 한도를 넘습니다
+verify-unsolved = 풀이가 끝나도 충족되지 않는 조건: { $detail }

@@ -1,0 +1,44 @@
+//! Finds names of nodes, hosts and zones that a part uses and its cluster does not have.
+
+use super::report::Problem;
+use super::run::ExerciseRun;
+use crate::teach::{Expression, Lesson, NameKind, Piece, Task, fill};
+
+/// Call it after the part was played, because a solution may add nodes.
+pub(super) fn unknown(run: &ExerciseRun, part: usize) -> Vec<Problem> {
+    let (known, view) = (run.names(), run.lesson().view_of(part));
+    let expressions = expressions(run.lesson(), part);
+    // Hosts and zones can be highlighted too.
+    let highlighted =
+        view.highlighted_names.iter().filter(|name| known.iter().all(|it| it.1 != **name));
+    let drawn = view.only.iter().chain(highlighted).map(|name| (NameKind::Node, *name));
+    let problem = |(kind, name): (NameKind, &str)| {
+        let known: Vec<&str> =
+            known.iter().filter(|it| it.0 == kind).map(|it| it.1.as_str()).collect();
+        (!known.contains(&name)).then(|| Problem::UnknownName(kind, name.into(), known.join(", ")))
+    };
+    expressions.iter().flat_map(Expression::names).chain(drawn).filter_map(problem).collect()
+}
+
+/// A part's checks, the answers to its questions, and the values in its text.
+fn expressions(lesson: &Lesson, nth: usize) -> Vec<Expression> {
+    let part = &lesson.parts[nth];
+    let checks = match &part.task {
+        Task::Read => Vec::new(),
+        Task::Predict(predict) => predict.choices.clone(),
+        Task::Exercise(exercise) => [&exercise.goals[..], &exercise.rules].concat(),
+    };
+    let questions = lesson.questions(nth).into_iter().map(|it| (it.text, it.value));
+    let (labels, mut all): (Vec<_>, Vec<_>) = checks.into_iter().chain(questions).unzip();
+    let paragraphs = part.before.iter().chain(&part.after).filter_map(|piece| match piece {
+        Piece::Text(text) => Some(text),
+        Piece::Do(_) | Piece::Output(_) | Piece::Why(_) => None,
+    });
+    for text in paragraphs.chain(&labels) {
+        _ = fill(text, |value| {
+            all.extend(Expression::read_value(value, 0));
+            Ok::<_, ()>(String::new())
+        });
+    }
+    all
+}

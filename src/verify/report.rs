@@ -1,0 +1,162 @@
+//! What testing an exercise found, with line numbers and messages.
+
+use crate::say::{Arg, Lang, text};
+use crate::teach::{Lesson, LessonFlaw, NameKind};
+use std::collections::BTreeMap;
+use std::mem::discriminant;
+
+/// The result of testing an exercise.
+#[derive(Clone, PartialEq, Debug, Default)]
+#[non_exhaustive]
+pub struct ExerciseReport {
+    /// How many students played it.
+    pub students: usize,
+    /// The errors in the file, each once.
+    pub findings: Vec<ExerciseFinding>,
+    /// For each task of an individual exercise, by part: how many students solved it with another's answers.
+    pub copies: BTreeMap<usize, usize>,
+}
+
+/// An error in an exercise file.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct ExerciseFinding {
+    /// The line of the file, from 1.
+    pub line: usize,
+    /// How many students it affects.
+    pub students: usize,
+    first_student: String,
+    problem: Problem,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub(super) enum Problem {
+    /// The file does not parse with a student's values.
+    File(Box<LessonFlaw>),
+    NoStart,
+    /// The name of a block, and why one of its lines was refused.
+    Line(&'static str, String),
+    ShellRandom,
+    /// The name, and the list of those that exist.
+    UnknownName(NameKind, String, String),
+    NoOutcome,
+    BrokenRule(String),
+    SolvedAtStart,
+    SolvedByWaiting,
+    SolvedByWrong,
+    /// The line of the question.
+    NoAnswer(usize),
+    NoSolution,
+    Ungradable,
+    /// The checks that the solution does not meet.
+    Unsolved(String),
+}
+
+impl ExerciseReport {
+    /// Whether no error was found.
+    pub fn passes(&self) -> bool {
+        self.findings.is_empty()
+    }
+
+    /// Adds the report on other students.
+    #[must_use]
+    pub fn merge(mut self, other: ExerciseReport) -> ExerciseReport {
+        self.students += other.students;
+        for (part, count) in other.copies {
+            *self.copies.entry(part).or_default() += count;
+        }
+        for finding in other.findings {
+            match self.findings.iter_mut().find(|it| it.is_like(&finding)) {
+                Some(known) => known.students += finding.students,
+                None => self.findings.push(finding),
+            }
+        }
+        self
+    }
+
+    /// One line with the number of students, and how often copying solved the task that is easiest to copy.
+    pub fn summary(&self, lang: Lang) -> String {
+        let copies = self.copies.values().max().copied();
+        let id = if copies.is_some() { "verify-summary-individual" } else { "verify-summary" };
+        text(lang, id, &[("n", self.students.into()), ("copies", copies.unwrap_or(0).into())])
+    }
+
+    /// Adds a finding to one student's report.
+    pub(super) fn add(&mut self, finding: ExerciseFinding) {
+        if !self.findings.iter().any(|it| it.is_like(&finding)) {
+            self.findings.push(finding);
+        }
+    }
+}
+
+impl ExerciseFinding {
+    pub(super) fn new(
+        template: &Lesson,
+        part: usize,
+        student: &str,
+        problem: Problem,
+    ) -> ExerciseFinding {
+        let find = |needles: &[&str]| line_of(&template.text, part, needles);
+        let line = match &problem {
+            Problem::File(error) => error.line,
+            Problem::NoStart => 1,
+            Problem::NoAnswer(line) => *line,
+            Problem::Line(block, _) => find(&[&format!("```{block}")]),
+            Problem::ShellRandom => find(&["$RANDOM"]),
+            Problem::UnknownName(_, name, _) => find(&[&format!("\"{name}\""), name]),
+            Problem::NoOutcome => find(&["```predict"]),
+            Problem::BrokenRule(rule) => find(&[&format!("! {rule}"), "```check"]),
+            Problem::SolvedAtStart | Problem::SolvedByWaiting | Problem::NoSolution => {
+                find(&["```check"])
+            }
+            Problem::SolvedByWrong => find(&["```wrong"]),
+            Problem::Ungradable | Problem::Unsolved(_) => find(&["```solution"]),
+        };
+        ExerciseFinding { line, students: 1, first_student: student.into(), problem }
+    }
+
+    /// What is wrong, and a student's name with which to reproduce it.
+    pub fn message(&self, lang: Lang) -> String {
+        let say = |id: &str, detail: &str| text(lang, id, &[("detail", detail.into())]);
+        let why = match &self.problem {
+            Problem::File(error) => error.why(lang),
+            Problem::NoStart => say("verify-no-start", ""),
+            Problem::Line(_, error) => say("verify-line", error),
+            Problem::ShellRandom => say("verify-shell-random", ""),
+            Problem::UnknownName(kind, name, known) => {
+                let known = if known.is_empty() { "-" } else { known };
+                let args = [("kind", kind.key()), ("name", name.as_str()), ("known", known)];
+                text(lang, "verify-unknown-name", &args.map(|(id, it)| (id, Arg::from(it))))
+            }
+            Problem::NoOutcome => say("verify-no-outcome", ""),
+            Problem::BrokenRule(rule) => say("verify-broken-rule", rule),
+            Problem::SolvedAtStart => say("verify-solved-at-start", ""),
+            Problem::SolvedByWaiting => say("verify-solved-by-waiting", ""),
+            Problem::SolvedByWrong => say("verify-solved-by-wrong", ""),
+            Problem::NoAnswer(_) => say("verify-no-answer", ""),
+            Problem::NoSolution => say("verify-no-solution", ""),
+            Problem::Ungradable => say("verify-ungradable", ""),
+            Problem::Unsolved(unmet) => say("verify-unsolved", unmet),
+        };
+        let name = self.first_student.as_str();
+        text(
+            lang,
+            "verify-finding",
+            &[("why", why.into()), ("n", self.students.into()), ("name", name.into())],
+        )
+    }
+
+    /// The details differ with each student's values.
+    fn is_like(&self, other: &ExerciseFinding) -> bool {
+        self.line == other.line && discriminant(&self.problem) == discriminant(&other.problem)
+    }
+}
+
+/// The line with one of `needles` in a part, or else above the first part, or else the part's heading.
+fn line_of(file: &str, part: usize, needles: &[&str]) -> usize {
+    let lines: Vec<(usize, &str)> = (1..).zip(file.lines()).collect();
+    let sections: Vec<_> = lines.chunk_by(|_, next| !next.1.starts_with("## ")).collect();
+    let Some(own) = sections.get(part + 1) else { return 1 };
+    let find = |needle: &&str| own.iter().chain(sections[0]).find(|it| it.1.contains(*needle));
+    needles.iter().find_map(find).unwrap_or(&own[0]).0
+}

@@ -1,0 +1,199 @@
+//! One student's run of an exercise, in a session without a screen.
+
+use super::report::{ExerciseFinding, Problem};
+use crate::app::Session;
+use crate::app::labs::store::Shelf;
+use crate::app::lessons::{ClassMsg, Given, PartPhase};
+use crate::seam::msg::Msg;
+use crate::seam::msg::navigation::NavigationMsg;
+use crate::seam::page::Page;
+use crate::teach::{Exercise, HandIn, Lesson, LessonLine, NameKind, OWN, Task};
+use std::collections::BTreeSet;
+
+/// The checks are evaluated this often, because one moment at which they all hold solves a task.
+const STEP_MICROS: u64 = 100_000;
+
+/// An exercise that is open for one student. Its parts begin as they do when a hand-in is graded.
+#[derive(Debug)]
+pub struct ExerciseRun {
+    session: Session,
+    template: Lesson,
+    lesson: Lesson,
+    student: String,
+    part: usize,
+    /// The names that existed in earlier tries of this part, which may have added nodes.
+    earlier_names: BTreeSet<(NameKind, String)>,
+}
+
+/// How much time passes with a line, in microseconds.
+pub(super) fn duration(line: &LessonLine) -> u64 {
+    if let LessonLine::Wait(span) = line { *span } else { STEP_MICROS }
+}
+
+impl ExerciseRun {
+    /// Opens the first part, with this student's values and seed.
+    pub fn open(template: &Lesson, student: &str) -> Result<ExerciseRun, ExerciseFinding> {
+        let template = Lesson { id: OWN.into(), ..template.clone() };
+        let finding = |problem| ExerciseFinding::new(&template, 0, student, problem);
+        let lesson =
+            template.for_student(student, "").map_err(|it| finding(Problem::File(it.into())))?;
+        let mut session = Session::empty(Page::default(), Shelf::default());
+        (session.class.own, session.class.unseen) = (Some(template.clone()), true);
+        let hand =
+            HandIn { name: student.into(), seed: template.seed_for(student), ..HandIn::default() };
+        session.attend_as(OWN, Some(Given { hand, ..Given::default() }), None);
+        if session.class.at.is_none() {
+            return Err(finding(Problem::NoStart));
+        }
+        Ok(ExerciseRun {
+            session,
+            template,
+            lesson,
+            student: student.into(),
+            part: 0,
+            earlier_names: BTreeSet::new(),
+        })
+    }
+
+    /// The exercise with this student's values.
+    pub fn lesson(&self) -> &Lesson {
+        &self.lesson
+    }
+
+    /// Goes on to the start of a later part.
+    pub fn go_to(&mut self, part: usize) {
+        if self.part < part && part < self.lesson.parts.len() {
+            self.session.come_on(&self.lesson, part);
+            self.part = part;
+            self.earlier_names.clear();
+        }
+    }
+
+    /// Returns to the start of the open part.
+    pub fn restart(&mut self) {
+        self.earlier_names = self.names();
+        self.send(Msg::Class(ClassMsg::Part(self.part)));
+    }
+
+    /// Plays lines until all checks hold, and returns whether they did. An error says why a line was refused.
+    pub fn play(&mut self, lines: &[LessonLine]) -> Result<bool, String> {
+        for line in lines {
+            if !matches!(line, LessonLine::Wait(_)) {
+                self.send(Msg::Class(ClassMsg::Do(line.clone())));
+                self.take_error().map_or(Ok(()), Err)?;
+            }
+            let mut left = duration(line);
+            while 0 < left && !self.exceeds_limits() {
+                left -= self.wait_for_event(left);
+                if self.meets_checks() {
+                    return Ok(true);
+                }
+            }
+        }
+        Ok(self.meets_checks())
+    }
+
+    /// Lets time pass in steps until the session has something to check, and returns how much has passed.
+    fn wait_for_event(&mut self, limit: u64) -> u64 {
+        let Some(run) = &mut self.session.run else { return limit };
+        let before = (run.log().len(), run.timeline().services().len());
+        let (limit, mut passed) = (limit.min(100 * STEP_MICROS), 0);
+        while passed < limit && before == (run.log().len(), run.timeline().services().len()) {
+            let step = STEP_MICROS.min(limit - passed);
+            run.seek(run.world().now().plus_micros(step));
+            passed += step;
+            if run.world().applications().any(|it| it.waiting.is_some()) {
+                break;
+            }
+        }
+        self.send(Msg::Class(ClassMsg::Do(LessonLine::Wait(0))));
+        passed
+    }
+
+    /// Whether the student sees the open part as solved.
+    pub fn is_solved(&self) -> bool {
+        self.session.class.at.as_ref().is_some_and(|at| at.stage == PartPhase::Solved)
+    }
+
+    /// The texts of the goals and rules that do not hold.
+    pub fn unmet(&self) -> Vec<String> {
+        let checks = self.exercise().into_iter().flat_map(|it| it.goals.iter().chain(&it.rules));
+        let unmet = self.session.lesson_state().with_seen(|seen| {
+            checks.filter(|(_, check)| !check.holds(seen)).map(|(text, _)| text.clone()).collect()
+        });
+        unmet.unwrap_or_default()
+    }
+
+    /// The right answer to each question of the open part.
+    pub fn expected_answers(&self) -> Vec<String> {
+        self.session.class.expected_answers().iter().map(ToString::to_string).collect()
+    }
+
+    pub(super) fn accepts(&self, typed: &[String]) -> bool {
+        let expected = self.session.class.expected_answers();
+        expected.iter().zip(typed).all(|(expected, typed)| expected.accepts(typed) == Some(true))
+    }
+
+    pub(super) fn answer(&mut self, typed: &[String]) {
+        for (question, text) in typed.iter().enumerate() {
+            self.send(Msg::Navigate(NavigationMsg::Answer(question, text.clone())));
+        }
+    }
+
+    /// The line of a question whose answer is empty, or is none of its choices.
+    pub(super) fn unanswerable_question(&self) -> Option<usize> {
+        let mut questions =
+            self.lesson.questions(self.part).into_iter().zip(self.session.class.expected_answers());
+        questions.find_map(|(question, expected)| {
+            let own = [expected.to_string()];
+            let offered = if question.choices.is_empty() { &own[..] } else { &question.choices };
+            let is_right = |it: &String| !it.is_empty() && expected.accepts(it) == Some(true);
+            (!offered.iter().any(is_right)).then_some(question.line)
+        })
+    }
+
+    /// Runs the open prediction, and returns whether one of its choices came true.
+    pub(super) fn predict(&mut self) -> bool {
+        self.session.foresee();
+        let phase = self.session.class.at.as_ref().map(|at| at.stage);
+        matches!(phase, Some(PartPhase::Watch(seeing)) if seeing.happened.is_some())
+    }
+
+    pub(super) fn exercise(&self) -> Option<&Exercise> {
+        match &self.lesson.parts.get(self.part)?.task {
+            Task::Exercise(exercise) => Some(exercise),
+            Task::Read | Task::Predict(_) => None,
+        }
+    }
+
+    pub(super) fn is_individual(&self) -> bool {
+        self.template.is_individual()
+    }
+
+    pub(super) fn exceeds_limits(&self) -> bool {
+        self.session.class.at.as_ref().is_some_and(|at| at.error.is_some())
+    }
+
+    pub(super) fn take_error(&mut self) -> Option<String> {
+        self.session.class.trouble.take()
+    }
+
+    /// The nodes, hosts and zones that have existed in the open part.
+    pub(super) fn names(&self) -> BTreeSet<(NameKind, String)> {
+        let present = self.session.lesson_state().with_seen(|seen| seen.names());
+        present.into_iter().flatten().chain(self.earlier_names.iter().cloned()).collect()
+    }
+
+    pub(super) fn finding(&self, problem: Problem) -> ExerciseFinding {
+        ExerciseFinding::new(&self.template, self.part, &self.student, problem)
+    }
+
+    fn meets_checks(&self) -> bool {
+        let has_questions = !self.session.class.expected_answers().is_empty();
+        self.is_solved() || has_questions && self.unmet().is_empty()
+    }
+
+    fn send(&mut self, msg: Msg) {
+        self.session.update(msg);
+    }
+}

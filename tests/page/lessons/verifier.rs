@@ -1,0 +1,113 @@
+//! The exercise verifier passes every built-in lesson, and finds each kind of error at its line.
+
+use super::built_in;
+use crate::side;
+use slotlab::say::Lang;
+use slotlab::teach::{Lesson, read};
+use slotlab::verify::{ExerciseReport, verify_exercise};
+
+const FILE: &str = r#"---
+title: Promote
+lab: three-zones
+---
+## Part
+7001 has {slots("7001")} slots.
+```check
+- Promoted => follows("7004") != "7001"
+! Three masters => masters == 3
+```
+```solution
+kill 7001
+wait 20 s
+```
+```wrong
+kill 7005
+```
+"#;
+
+pub(super) fn students(default: usize) -> usize {
+    std::env::var("SLOTLAB_SEEDS").map_or(default, |it| it.parse().expect("a number"))
+}
+
+pub(super) fn wanted(lessons: Vec<Lesson>) -> Vec<Lesson> {
+    let only = std::env::var("ONLY").unwrap_or_default();
+    lessons.into_iter().filter(|it| it.id.contains(&only)).collect()
+}
+
+pub(super) fn messages(lesson: &Lesson, report: &ExerciseReport) -> Vec<String> {
+    report
+        .findings
+        .iter()
+        .map(|it| format!("{}:{}: {}", lesson.id, it.line, it.message(Lang::En)))
+        .collect()
+}
+
+fn changed(old: &str, new: &str) -> Lesson {
+    read("file", &FILE.replacen(old, new, 1)).expect(new)
+}
+
+#[test]
+fn every_built_in_lesson_passes() {
+    let errors = side::map(&wanted(built_in(Lang::En)), |it| {
+        messages(it, &verify_exercise(it, 0..students(2)))
+    });
+    assert!(errors.concat().is_empty(), "{}", errors.concat().join("\n"));
+}
+
+#[test]
+fn each_error_is_reported_with_its_line() {
+    assert!(verify_exercise(&changed("", ""), 0..2).passes());
+    for (old, new, expected) in [
+        ("7004", "7O04", "8: there is no node \"7O04\"; nodes: 7001, 7002"),
+        ("!= \"7001", "!= \"701", "8: there is no node \"701\""),
+        ("slots(\"7001", "slots(\"7010", "6: there is no node"),
+        ("masters == 3", "zone(master_of(0)) != \"b\"", "9: there is no zone \"b\""),
+        ("masters == 3", "\"h\" != host(\"7001\")", "9: there is no host \"h\""),
+        ("Part", "Part\n```view\nonly: 7009\n```", "7: there is no node"),
+        ("== 3", "== 4", "9: a rule is broken at the start: Three masters"),
+        ("!=", "==", "7: the checks are met at the start"),
+        ("Part", "Part\n```begin\nkill 7001\n```", "10: waiting alone"),
+        ("Part", "Part\n```begin\nkill 7009\n```", "6: a line was refused"),
+        ("Part", "Part\n```begin\n$ echo $RANDOM\n```", "7: $RANDOM is the same"),
+        ("kill 7005", "kill 7001", "15: the wrong block meets"),
+        ("kill 7005", "kill 7009", "15: a line was refused"),
+        ("20 s", "1 s", "11: the solution ends without meeting: Promoted"),
+        ("kill 7001", "wait 9999 min", "11: the solution exceeds the limits"),
+        ("```solution", "```hint", "7: there is no solution block"),
+        ("Part", "Part\n```answer\n- N? => masters\n  * 1\n  * 2\n```", "7: the answer is empty"),
+        (
+            "Part",
+            "A\n```predict\nN?\n- 1 => masters == 1\n- 2 => masters == 2\n> wait 1 s\n```\n## B",
+            "6: none of",
+        ),
+    ] {
+        let lesson = changed(old, new);
+        let report = verify_exercise(&lesson, 0..1);
+        let found = messages(&lesson, &report).join("\n");
+        assert!(found.starts_with(&format!("file:{expected}")), "{new}: {found}");
+        assert!(!report.findings[0].message(Lang::Ko).is_ascii());
+    }
+}
+
+#[test]
+fn a_node_that_the_solution_adds_may_be_named() {
+    let file = "---\ntitle: T\n---\n## P\n```check\n- Added => role(\"7007\") == master\n```\n```solution\nadd\nwait 3 s\n```\n";
+    assert_eq!(verify_exercise(&read("file", file).expect("it parses"), 0..1).findings, []);
+}
+
+#[test]
+fn an_error_in_some_draws_is_counted_however_the_students_are_split() {
+    let file = FILE.replace("## Part", "```values\nnode = pick(7001, 7002)\n```\n## Part");
+    let lesson = read("file", &file.replace("kill 7001", "kill ${node}")).expect("it parses");
+    let whole = verify_exercise(&lesson, 0..10);
+    assert!(matches!(&whole.findings[..], [it] if (1..10).contains(&it.students)), "{whole:?}");
+    assert_eq!(verify_exercise(&lesson, 0..4).merge(verify_exercise(&lesson, 4..10)), whole);
+}
+
+#[test]
+fn values_that_do_not_change_the_solution_do_not_prevent_copying() {
+    let lesson = changed("## Part", "```values\nn = random(1, 999)\n```\n## Part ${n}");
+    let report = verify_exercise(&lesson, 0..3);
+    assert_eq!(report.copies[&0], 3);
+    assert!(report.summary(Lang::En).starts_with("played under 3 names; another"));
+}
