@@ -51,6 +51,7 @@ mod presented;
 mod released;
 mod reloaded;
 mod replay;
+mod reproducible;
 mod resume;
 mod samples;
 mod seam;

@@ -4,6 +4,7 @@ use super::layout::MAX_NODES;
 use super::simulation::{self, CreateOutput};
 use super::transcript::{Transcript, TranscriptError};
 use crate::app::run::Run;
+use crate::cli::pins::{CreatePins, unpin_pairs};
 use crate::shapes::Spec;
 use crate::words::Millis;
 
@@ -97,7 +98,8 @@ impl CreateSteps {
     /// The swaps are taken only if they lead to the pairs that were printed.
     fn of_output(output: &CreateOutput, source: Source, spec: &Spec) -> Option<CreateSteps> {
         let mut transcript = Transcript::read(&output.text).ok()?;
-        let (pairs, swaps) = transcript.plan.optimise(output.planned_at()?.unix_s());
+        let seed = CreatePins::of(spec).swap_seed(output.planned_at()?);
+        let (pairs, swaps) = transcript.plan.optimise(seed);
         transcript.plan.swaps = (pairs == transcript.plan.result()).then_some(swaps);
         Some(CreateSteps::new(transcript, source, Some(spec.clone())))
     }
@@ -136,7 +138,8 @@ impl CreateSteps {
     /// The same create one second later, in a scratch world.
     pub(super) fn again(&self) -> Option<CreateSteps> {
         let spec = self.spec.as_ref()?;
-        let later = Spec { start: spec.start + Millis::from_s(1), ..spec.clone() };
+        let mut later = Spec { start: spec.start + Millis::from_s(1), ..spec.clone() };
+        unpin_pairs(&mut later);
         let again = CreateSteps::simulated(&later, self.replicas(), Source::Hypothetical)?;
         Some(CreateSteps { step: self.step, ..again })
     }

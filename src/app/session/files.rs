@@ -162,7 +162,10 @@ impl Session {
         let (lang, layout) = (self.page.lang, self.builder.layout());
         let args = [("nodes", layout.nodes().into()), ("hosts", layout.hosts.into())];
         self.dismiss();
+        // The preview's pairs hold for the default seed.
+        let requested = std::mem::replace(&mut self.seed.0, crate::app::labs::editor::SEED);
         self.open_named(self.builder.project(lang), text(lang, "build-size", &args), None);
+        self.seed.0 = requested;
         self.navigation.show_cluster(StageKind::Hosts);
         self.effects.push(Wish::Focus("stage"));
     }

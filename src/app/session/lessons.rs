@@ -131,7 +131,7 @@ impl Session {
             let visit = LessonVisit { back, presents, given, ..LessonVisit::default() };
             own.lesson = Some(LessonVisit { id: id.to_owned(), ..visit });
         }
-        let seed = own_seed.or(lesson.seed).map_or(self.seed, Seed);
+        let seed = Seed(own_seed.or(lesson.seed).unwrap_or(crate::app::labs::editor::SEED));
         let Some(run) = lesson_lab::first_run(self, &lesson, seed) else { return };
         self.enter(Spot { lab, run: 0 }, run);
         self.effects.push(effects::Wish::Address(effects::Visit::Step, lab.0));

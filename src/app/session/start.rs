@@ -178,8 +178,9 @@ impl Session {
             use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
             self.take(Msg::Build(BuildMsg::Steps(CreateStepsMsg::OfLayout)));
         }
-        if let Some(name) = value("server").filter(|_| topic != Some(Topic::Build)) {
-            self.start_on(name);
+        let server = value("server").filter(|_| topic != Some(Topic::Build));
+        if server.or(value("seed")).is_some() {
+            self.start_on(server, value("seed"));
         }
         super::course_steps::follow_address(self, pairs);
         let view = value("view").and_then(StageKind::named);
@@ -196,10 +197,15 @@ impl Session {
         }
     }
 
-    /// Starts an article's lab, or else a new built-in one, on the version that the address names. A link and a lesson have
-    /// their own.
-    fn start_on(&mut self, name: &str) {
-        let Ok(profile) = name.parse() else {
+    /// Starts an article's lab, or else a new built-in one, with the version and the seed that the address names. A link
+    /// and a lesson have their own.
+    fn start_on(&mut self, server: Option<&str>, seed: Option<&str>) {
+        let Ok(seed) = seed.map_or(Ok(editor::SEED), str::parse) else {
+            self.notice = Some(Notice::Miscued(text(self.page.lang, "address-bad-seed", &[])));
+            return;
+        };
+        let Ok(profile) = server.map(str::parse).transpose() else {
+            let name = server.unwrap_or_default();
             self.notice = Some(Notice::Miscued(server_version::unknown(self.page.lang, name)));
             return;
         };
@@ -210,7 +216,7 @@ impl Session {
         {
             return;
         }
-        self.navigation.requested_server = Some(profile);
+        (self.navigation.requested_server, self.seed) = (profile, Seed(seed));
         let files = labs::find(&article.lab).unwrap_or(&LABS[0]).files_in(self.page.lang);
         if self.article.is_some() {
             super::embed_source::discard_initial_lab(self);
@@ -218,7 +224,9 @@ impl Session {
         self.opening = None;
         self.leave();
         self.new_lab(files);
-        self.bench.replace_files(server_choice::switch(self.bench.files(), profile));
+        if let Some(profile) = profile {
+            self.bench.replace_files(server_choice::switch(self.bench.files(), profile));
+        }
         self.start_whole(self.shelf.open());
         self.effects.push(Wish::Address(Visit::Same, self.shelf.open().lab.0));
         self.cue = self.article.clone();

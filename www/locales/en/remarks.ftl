@@ -48,9 +48,19 @@ remark-yaml-bomb = Aliases, variables, “extends” or “include” expand to 
 remark-duplicate-key = Duplicate key “{ $key }”; the first is on line { $first }.
     .meaning = docker compose rejects the file. Here the later one is used.
     .mend = Remove one of the two.
-remark-wrong-type = Invalid value for “{ $key }”; expected: { $wanted }.
+remark-wrong-type = { $wanted ->
+        [create-output] “{ $key }” must name a file with the M: and S: lines that create printed, with complete node ids.
+        [create-nodes] The output in “{ $key }” lists other nodes than this project has.
+        [create-pairs] This project’s create cannot produce the pairs in “{ $key }”.
+       *[other] Invalid value for “{ $key }”; expected: { $wanted }.
+    }
     .meaning = The value is ignored.
-    .mend = Use the format that docker compose expects.
+    .mend = { $wanted ->
+        [create-output] Save the whole output of redis-cli --cluster create in that file.
+        [create-nodes] Compare its addresses and ports with those of the create command.
+        [create-pairs] Check --cluster-replicas, the order of the nodes and the ids after “replicates”.
+       *[other] Use the format that docker compose expects.
+    }
 remark-several-documents = A second document begins here.
     .meaning = Only the first one is read.
     .mend = Remove the line “---”, or paste one document.
@@ -79,7 +89,10 @@ remark-no-compose-file = There is no docker-compose.yml.
     .meaning = There is nothing to build.
     .mend = Add a file named docker-compose.yml or compose.yaml, or name another file in the console: docker compose -f FILE up -d
 remark-source-missing = “{ $key }” refers to { $file }, which is not in this project.
-    .meaning = docker compose rejects the project. Here that file is skipped.
+    .meaning = { $key ->
+        [x-slotlab-create-output] Node ids and pairs are not pinned.
+       *[other] docker compose rejects the project. Here that file is skipped.
+    }
     .mend = Add the file or correct its path, which is relative to the referring file.
 remark-source-circle = { $name } includes itself through a cycle.
     .meaning = docker compose rejects the project. Here this reference is ignored.

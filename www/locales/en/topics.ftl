@@ -15,6 +15,7 @@ view-save = Save as SVG
 side-tabs = Side panel
 side-text = Guide
 key-views = switch the view
+address-bad-seed = “seed” must be a whole number from 0 to 18446744073709551615.
 address-unknown = The address names “{ $name }”, which is not a topic or a view. Topics: hash, build, failover, what-if. Views: ring, hosts, slots, beliefs, sequence, requests.
 state-preview = Preview
 state-not-created = not created yet

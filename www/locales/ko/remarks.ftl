@@ -48,9 +48,19 @@ remark-yaml-bomb = 별칭, 변수, extends, include로 불러오는 값이나 �
 remark-duplicate-key = “{ $key }”가 두 번 나옵니다. 첫 번째는 { $first }번째 줄입니다.
     .meaning = docker compose는 이 파일을 거부합니다. 여기서는 나중 것을 씁니다.
     .mend = 둘 중 하나를 지우세요.
-remark-wrong-type = “{ $key }”에는 이 값을 쓸 수 없습니다. 필요한 형식: { $wanted }
+remark-wrong-type = { $wanted ->
+        [create-output] “{ $key }”에는 create가 출력한 M:, S: 줄이 든 파일을 지정해야 합니다. 노드 ID는 줄이면 안 됩니다.
+        [create-nodes] “{ $key }”의 출력에 나오는 노드가 이 프로젝트의 노드와 다릅니다.
+        [create-pairs] 이 프로젝트의 create로는 “{ $key }”에 적힌 짝이 나올 수 없습니다.
+       *[other] “{ $key }”에는 이 값을 쓸 수 없습니다. 필요한 형식: { $wanted }
+    }
     .meaning = 이 값은 무시됩니다.
-    .mend = docker compose가 아는 형식으로 쓰세요.
+    .mend = { $wanted ->
+        [create-output] redis-cli --cluster create의 출력 전체를 그 파일에 저장하세요.
+        [create-nodes] 출력의 주소와 포트를 create 명령과 비교해 보세요.
+        [create-pairs] --cluster-replicas, 노드 순서, “replicates” 뒤의 ID를 확인하세요.
+       *[other] docker compose가 아는 형식으로 쓰세요.
+    }
 remark-several-documents = 여기서 두 번째 문서가 시작됩니다.
     .meaning = 첫 번째 문서만 읽습니다.
     .mend = “---” 줄을 지우거나 문서 하나만 붙여 넣으세요.
@@ -79,7 +89,10 @@ remark-no-compose-file = docker-compose.yml이 없습니다.
     .meaning = 만들 것이 없습니다.
     .mend = docker-compose.yml 또는 compose.yaml 파일을 추가하거나, 콘솔에서 다른 파일을 지정하세요: docker compose -f 파일 up -d
 remark-source-missing = “{ $key }”에 적힌 { JOSA($file, "이", "가") } 여기에 없습니다.
-    .meaning = docker compose는 프로젝트를 거부합니다. 여기서는 그 파일의 내용을 빼고 읽습니다.
+    .meaning = { $key ->
+        [x-slotlab-create-output] 노드 ID와 짝이 고정되지 않습니다.
+       *[other] docker compose는 프로젝트를 거부합니다. 여기서는 그 파일의 내용을 빼고 읽습니다.
+    }
     .mend = 파일을 추가하거나 경로를 고치세요. 경로는 이 줄이 있는 파일의 폴더를 기준으로 합니다.
 remark-source-circle = { JOSA($name, "이", "가") } 결국 자기 자신을 불러옵니다.
     .meaning = docker compose는 프로젝트를 거부합니다. 여기서는 이 줄에서 순환을 끊습니다.

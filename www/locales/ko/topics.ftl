@@ -15,6 +15,7 @@ view-save = SVG로 저장
 side-tabs = 사이드 패널
 side-text = 설명
 key-views = 보기 전환
+address-bad-seed = “seed”는 0부터 18446744073709551615까지의 정수여야 합니다.
 address-unknown = 주소의 “{ $name }”에 해당하는 주제나 보기가 없습니다. 주제: hash, build, failover, what-if. 보기: ring, hosts, slots, beliefs, sequence, requests.
 state-preview = 미리 보기
 state-not-created = 아직 생성 전
