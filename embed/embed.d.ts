@@ -1,13 +1,17 @@
 /** `site` follows the page around the embed, and `system` the reader's operating system. */
 export type ThemeChoice = 'light' | 'dark' | 'site' | 'system';
 
+/** Further options of `topic: 'what-if'`, described in docs/WHAT-IF.md. */
+export type WhatIfOption = 'seeds' | 'pairs' | 'directive' | 'case' | 'pause' | 'check' | 'runs' | 'latency' | 'rate' | 'wait' | 'conf'
+  | 'also' | 'max-downtime' | 'max-lost-writes' | 'host' | 'zone' | 'example' | 'file' | 'no-failures' | 'omitted';
+
 /** What a lab begins with. */
-export interface Options {
+export interface Options extends Partial<Record<WhatIfOption, string | number>> {
   /** Where Slotlab is, if not beside this script: `https://example.org/slotlab/`. The npm package needs it, or `setHome`. */
   home?: string;
   /** A ready lab, by name: `tutorial-6`. */
   lab?: string;
-  /** Instead: the URL of a Compose file, a zipped project, an exercise or a saved run. */
+  /** Instead: the URL of a Compose file, a zipped project, an exercise, a saved run or the output of `--cluster create`. */
   src?: string;
   /** Further files of the project in `src`, comma-separated and relative to it. */
   files?: string;
@@ -17,6 +21,10 @@ export interface Options {
   lesson?: string;
   /** The server version of `lab` or `src`. Default: Redis 7.0 for `lab`, the image tags for `src`. */
   server?: 'redis:7.0' | 'redis:7.4' | 'redis:8.8' | 'valkey:9.1';
+  /** The seed of `lab` or `src`, as for `slotlab serve --seed`. */
+  seed?: number | string;
+  /** With `auto`, the frame is as high as its content. Otherwise it fills its container. */
+  height?: string | number;
   /** What is played first, with `;` between lines: `set score 42; kill 7001; wait 3 s`. */
   script?: string;
   /** The moment to stand at, in seconds since the beginning; `replay` plays from just before the first failure. */
@@ -47,6 +55,16 @@ export interface Options {
   hosts?: number;
   /** For `topic: 'build'`: the number of zones. */
   zones?: number;
+  /** For `topic: 'build'`: nodes on another host, as `7004:2,7005:1`. */
+  moved?: string;
+  /** For `topic: 'build'` and `'what-if'`: `cluster-node-timeout`, in milliseconds. */
+  'node-timeout'?: number | string;
+  /** For `topic: 'build'`: the step of `--cluster create` that is open. */
+  step?: 'masters' | 'slots' | 'draft' | 'affinity' | 'epochs' | 'meet' | 'replicate' | 'check';
+  /** For `topic: 'build'`: whose create is shown. `lab`, `steps` for the layout's, or what Share writes. */
+  create?: string;
+  /** The change with which an incident is replayed, as Share writes it. */
+  replay?: string;
   /** The key that `topic: 'hash'` begins with. */
   key?: string;
   /** The controls that are shown, with commas: `bar,tools,time,prompt`; or `none`. */

@@ -1,12 +1,17 @@
 // A living Redis Cluster in an article:
-//   <script src="https://…/embed.js" async></script><slotlab-lab lab="tutorial-6" height="480"></slotlab-lab>
+//   <script src="https://…/embed.js" async></script><slotlab-lab lab="tutorial-6"></slotlab-lab>
 // A picture first; the cluster when it is wanted. It lives in a frame of its own and can do nothing to the article.
 (() => {
   const VERSION = 1;
   const parts = globalThis.slotlabParts ?? {};
   delete globalThis.slotlabParts;
   const here = globalThis.document?.currentScript?.src;
-  const OPTIONS = 'lab server lesson script at view panels controls task steps lang theme start sketch topic key masters replicas hosts zones tool vary values goal faults client client-option'.split(' ');
+  const OPTIONS = `lab server seed lesson script at view panels controls task steps lang theme start sketch topic key
+    masters replicas hosts zones moved create step client client-option replay
+    tool seeds pairs vary directive values case pause goal check faults runs node-timeout latency rate wait conf
+    also max-downtime max-lost-writes host zone example file no-failures omitted`.split(/\s+/);
+  /** Of a frame that sizes itself. */
+  const HEIGHT_PX = { initial: 480, max: 5000 };
   const EVENTS = 'ready step change lost predicted passed work save error'.split(' ');
   const NO_HOME = "Slotlab's address is unknown: set `home`, or call setHome('https://YOUR-SLOTLAB/').";
   /** How long requests wait for a frame that has shown no sign of Slotlab, and for one that is loading it. */
@@ -34,6 +39,9 @@
     for (const name of OPTIONS) {
       if (options[name] || options[name] === 0) url.searchParams.set(name, options[name]);
     }
+    if (options.key === '') url.searchParams.set('key', '');
+    if (options.topic === 'build' && options['node-timeout']) url.searchParams.set('timeout', options['node-timeout']);
+    if (options.height === 'auto') url.searchParams.set('height', 'auto');
     return url.href + (run && '#' + run.split('#').pop());
   }
 
@@ -138,6 +146,14 @@
       if (src) loadSource();
       else sendWaiting();
     }
+    function resize({ source, data }) {
+      if (source !== frame.contentWindow || !Number.isFinite(data?.slotlabHeight)) return;
+      const { top, bottom, height } = frame.getBoundingClientRect();
+      frame.style.height = `${Math.min(data.slotlabHeight, HEIGHT_PX.max)}px`;
+      // A button at the end of a long report must not leave its reader below the shrunken frame.
+      const isInUse = frame.getRootNode().activeElement === frame && bottom > 0;
+      if (isInUse && data.slotlabHeight < height && top + data.slotlabHeight / 2 < 0) frame.scrollIntoView();
+    }
     // Whoever asks wants the lab, whatever `start` says.
     function wake() {
       frame.loading = 'eager';
@@ -165,6 +181,11 @@
     frame.title = options.title ?? 'Redis Cluster';
     frame.allow = 'clipboard-write';
     Object.assign(frame.style, { width: '100%', height: '100%', border: 0, display: 'block' });
+    if (options.height === 'auto') {
+      // The percentages count only if a style sheet gives the container a height after all.
+      Object.assign(frame.style, { height: `${HEIGHT_PX.initial}px`, minHeight: '100%', maxHeight: '100%' });
+      addEventListener('message', resize);
+    }
     element.append(frame);
     return {
       frame,
@@ -185,6 +206,7 @@
       },
       destroy() {
         removeEventListener('message', meet);
+        removeEventListener('message', resize);
         port?.close();
         frame.remove();
         alert?.remove();
@@ -223,6 +245,13 @@
     root.append(showError(NO_HOME));
   }
 
+  /** Takes the default height from a prepared element, unless the site's styles have replaced it. */
+  function releaseHeight(element) {
+    if (Math.round(parseFloat(getComputedStyle(element).height)) !== HEIGHT_PX.initial) return false;
+    element.shadowRoot.adoptedStyleSheets[0].cssRules[0].style.height = 'auto';
+    return true;
+  }
+
   function setHome(home) {
     slotlab.home = home;
     globalThis.document?.querySelectorAll('slotlab-lab, slotlab-hash').forEach((element) => element.connectedCallback?.());
@@ -244,10 +273,12 @@
     }
     connectedCallback() {
       if (this.lab) return;
-      const { root, options } = prepare(this, `${parseInt(this.getAttribute('height'), 10) || 480}px`) ?? {};
+      const height = parseInt(this.getAttribute('height'), 10);
+      const { root, options } = prepare(this, `${height || HEIGHT_PX.initial}px`) ?? {};
       if (!root) return;
+      options.height = !height && releaseHeight(this) ? 'auto' : height;
       // What has no picture before the engine has drawn one does not wait for a click.
-      const start = !options.sketch && (options.run || options.script || options.lesson || options.at || sourceOf(options)) ? 'seen' : 'click';
+      const start = !options.sketch && (options.run || options.script || options.lesson || options.at || options.seed || sourceOf(options)) ? 'seen' : 'click';
       this.#lab = embed(root, { start, ...options });
       for (const event of EVENTS) {
         this.lab.on(event, (detail) => this.dispatchEvent(new CustomEvent(event, { detail })));

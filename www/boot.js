@@ -6,8 +6,15 @@ import { fetchAllTexts, fetchText, file, isKept } from './host.js';
 import { settled, shareTexts, startEngine } from './wire.js';
 
 const bar = document.getElementById('wait-progress');
-/** Whoever comes back, by a link or in an article, needs more than a first minute does. */
-const needsAll = isKept || document.querySelector('#first.other');
+const asked = new URLSearchParams(location.search);
+/** An embed downloads the later parts of the programs and texts only when it needs them, unless they cost nothing. */
+const onDemand = asked.has('embed') && !isKept && !import.meta.url.startsWith('blob:');
+/** These screens are in the later parts, and a download on demand would block the frame. */
+const opensLaterScreen = ['lesson', 'panels', 'client', 'replay'].some((name) => asked.get(name))
+  || ['topic', 'view'].some((name) => !['', 'failover', 'ring', 'story'].includes(asked.get(name) ?? ''))
+  || /^#(?!run=)/.test(location.hash);
+/** Whoever comes back, or comes by a link, needs more than a first minute does. */
+const needsAll = onDemand ? opensLaterScreen : isKept || document.querySelector('#first.other');
 
 /** A program, compiled while it comes. A published page knows how long both are, and its bar moves. */
 async function compiled(address) {
@@ -42,7 +49,7 @@ async function boot() {
   await Promise.all([wanted(), painted()]);
   const language = isKept ? fetchAllTexts() : Promise.all([document.documentElement.lang, 'rehearsal'].map(fetchText));
   const withWords = async (module) => (await Promise.all([module, language]))[0];
-  const engine = startEngine(withWords(compiled(new URL('../pkg/engine_bg.wasm', import.meta.url))));
+  const engine = startEngine(withWords(compiled(new URL('../pkg/engine_bg.wasm', import.meta.url))), onDemand);
   const module = withWords(compiled(new URL('../pkg/page_bg.wasm', import.meta.url)));
   const page = await import('../pkg/page.js');
   if (needsAll) await page.compileRest?.();
@@ -50,6 +57,7 @@ async function boot() {
   await Promise.all([page.default({ module_or_path: module }), engine]);
   await settled;
   handOver();
+  if (onDemand) return;
   await Promise.all([page.fetchRest?.(), shareTexts()]);
   install().catch(() => {}); // A browser that refuses has the page while it has a network.
 }

@@ -51,7 +51,7 @@ function simulators(module, hear) {
 }
 
 /**
- * An engine: what this returns hears `{ module, whole }` first, then `{ said }` and `{ texts }`; `tell` gets `{ answer }` for
+ * An engine: what this returns hears `{ module, whole, onDemand }` first, then `{ said }` and `{ texts }`; `tell` gets `{ answer }` for
  * each that was said, in order, or `{ stopped }` once. As a grader it answers `{ lent }` with `{ graded }`,
  * and in the pool `{ job }` with `{ output }`.
  */
@@ -68,7 +68,7 @@ export function open(tell) {
       runs = true;
       lend = graders(message.module, inTurn);
       simulate = simulators(message.module, inTurn);
-      program.fetchRest?.();
+      if (!message.onDemand) program.fetchRest?.();
     }
     if (!runs) return;
     if (message.said) tell({ answer: program.hear(message.said) });

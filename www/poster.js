@@ -1,14 +1,16 @@
 // What a frame in an article shows of its lab before any program has come.
 
+import { followContent } from './auto-height.js';
 import { connect } from './embed-script.js';
 import { file } from './host.js';
 
 /** Puts the picture that the address asks for in the place of `sign`, if there is one. */
 export async function show(sign, asked) {
   if (asked.has('sdk')) connect();
+  if (asked.get('height') === 'auto') followContent();
   if (asked.has('sketch')) {
     draw(sign, asked.get('sketch'));
-  } else if (!location.hash && !['script', 'at', 'lesson', 'src'].some((name) => asked.has(name))) {
+  } else if (!location.hash && !['script', 'at', 'lesson', 'src', 'seed'].some((name) => asked.has(name))) {
     // A ready lab looks the same for everybody: this is markup of our own build, chosen by name.
     const posters = await (await file(new URL('./texts/posters.txt', import.meta.url))).json();
     const poster = posters[`${document.documentElement.lang} ${asked.get('lab') ?? ''}`];

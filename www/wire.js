@@ -9,12 +9,13 @@ let page; // Whom to tell of answers and frames.
 let worker;
 let engine; // A promise of the function that tells it something.
 let program; // A promise of its compiled module.
+let onDemand; // Whether the rest of that program waits until it is needed.
 
 /** Starts an engine. What is sent before its program has come waits. */
-export function startEngine(module) {
-  program = module;
+export function startEngine(module, isOnDemand) {
+  [program, onDemand] = [module, isOnDemand];
   engine = Promise.all([inWorker().catch(inPage), module]).then(([tell, compiled]) => {
-    tell({ module: compiled, texts, whole: isKept });
+    tell({ module: compiled, texts, whole: isKept, onDemand });
     return tell;
   });
   return engine;
@@ -54,7 +55,7 @@ function hear({ answer, stopped, late }) {
 
 function startAgain() {
   worker.terminate();
-  startEngine(program);
+  startEngine(program, onDemand);
   dispatchEvent(new Event('slotlab:new-engine'));
 }
 

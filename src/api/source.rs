@@ -5,6 +5,7 @@
 //! repeats the request with those added. The session changes only when everything is there and valid.
 
 use crate::app::Session;
+use crate::app::builder::address::packed_output;
 use crate::app::labs::editor::Workbench;
 use crate::app::labs::incoming_files;
 use crate::app::labs::opening::is_compose;
@@ -115,7 +116,9 @@ fn read(lang: Lang, downloads: &[Download]) -> Result<EmbedSource, LoadError> {
     }
     match Recording::read(&content) {
         Ok(_) => Ok(EmbedSource::Recording(content)),
-        Err(Flaw::NotARun) => Err(failed(lang, name, word(lang, "source-unknown-kind"))),
+        Err(Flaw::NotARun) => packed_output(&content)
+            .map(EmbedSource::CreateOutput)
+            .ok_or_else(|| failed(lang, name, word(lang, "source-unknown-kind"))),
         Err(error) => Err(failed(lang, name, script::flaw(lang, &error).0)),
     }
 }

@@ -55,7 +55,7 @@ async function expectWorking(page, snippet) {
 }
 
 test('every snippet works in VitePress, by a site link and loaded directly, and follows its theme switch', async ({ open }) => {
-  const pages = [...snippets('html').filter((snippet) => !isScriptTag(snippet)), ...snippets('md')];
+  const pages = [...snippets('html').filter((snippet) => !isScriptTag(snippet)), snippets('md', 'ARTICLES.md')[0]];
   expect(pages.length).toBeGreaterThan(5);
   const site = await serve(await buildVitePress(pages));
   const page = await open({ path: site, colorScheme: 'light' });

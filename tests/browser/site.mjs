@@ -31,13 +31,32 @@ export const project = Object.fromEntries(['docker-compose.yml', 'redis.conf'].m
   [name, readFileSync(new URL(`../../www/labs/three-masters/${name}`, import.meta.url), 'utf8')]
 )));
 
-export const guide = readFileSync(new URL('../../docs/EMBED.md', import.meta.url), 'utf8');
-
-/** The guide's code blocks in a language, with the address of the Slotlab under test. @param {string} language */
-export function snippets(language) {
+/** A guide's code blocks in a language, with the address of the Slotlab under test. @param {string} language */
+export function snippets(language, name = 'EMBED.md') {
+  const guide = readFileSync(new URL(`../../docs/${name}`, import.meta.url), 'utf8');
   const blocks = [...guide.matchAll(/^(`{3,})(\S+)\n(.*?)\n\1$/gms)].filter((block) => block[2] === language);
   return blocks.map((block) => block[3].replaceAll('https://YOUR-SLOTLAB/', home.href));
 }
 
 /** The root element of a frame, once it has this theme. @param {import('@playwright/test').Locator} frame */
 export const hasTheme = (frame, theme) => frame.contentFrame().locator(`html[data-theme=${theme}]`).waitFor({ state: 'attached' });
+
+/** Serves an article with the default lab. @param {string} lang */
+export const labArticle = (lang) => serve({
+  'index.html': html(`${embedScript}<slotlab-lab lab="tutorial-6" lang="${lang}" style="max-width: 700px"></slotlab-lab>`),
+});
+
+/**
+ * Starts that lab, writes a key, kills its master, and reads the key after the failover.
+ * @param {import('@playwright/test').Page} page
+ */
+export async function firstStepsInArticle(page) {
+  const frame = page.frameLocator('iframe');
+  await frame.locator('.unwanted .btn').click();
+  await frame.locator('#first').waitFor({ state: 'detached' });
+  await frame.locator('.steps .cur .btn').click();
+  await frame.locator('.steps .cur .btn.danger').click();
+  await frame.locator('.story-card dl .link').first().waitFor();
+  await frame.locator('#cli').pressSequentially('get score\n');
+  await frame.locator('.answer', { hasText: '"42"' }).waitFor();
+}

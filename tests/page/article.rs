@@ -1,5 +1,7 @@
 //! The page in an article: what its author chose, and a script that talks with it.
 
+mod screens;
+
 use crate::browser::lessons;
 use serde_json::{Value, json};
 use slotlab::api::Door;
@@ -386,7 +388,7 @@ fn what_an_author_chooses_is_in_every_line_and_never_markup() {
     }
     let embed = view::of(&session).embed.expect("it is open");
     let asked = "lab=tutorial-6&view=ring&controls=tools,time,prompt&task=%22%3E%3Cb%3E%26%23";
-    assert_eq!(embed.preview, Some(format!("https://here/?embed&{asked}&start=now")));
+    assert_eq!(embed.preview, Some(format!("https://here/?embed&{asked}&height=auto&start=now")));
     let html = &embed.ways[0].code;
     assert!(html.contains(r#"controls="tools,time,prompt" task="&quot;>&lt;b>&amp;#">"#), "{html}");
     assert!(!embed.moves, "nothing has failed");

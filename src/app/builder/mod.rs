@@ -2,6 +2,7 @@
 //!
 //! Nothing here touches the open run. The session starts the project when Create is pressed.
 
+pub(crate) mod address;
 pub(crate) mod layout;
 mod plan;
 mod project;
@@ -177,7 +178,7 @@ impl Builder {
                 cx.effects.push(Wish::Focus("build-title"));
             }
             (CreateStepsMsg::Again, Screen::Steps(steps)) => {
-                if let Some(again) = steps.again() {
+                if let Some(again) = steps.again(1) {
                     **steps = again;
                 }
             }
@@ -215,7 +216,9 @@ impl Builder {
 
     fn simulate(&self, lang: Lang, source: Source) -> Option<CreateSteps> {
         let spec = compose::read(&self.project(lang)).spec?;
-        CreateSteps::simulated(&spec, self.layout.replicas, source)
+        let mut steps = CreateSteps::simulated(&spec, self.layout.replicas, source)?;
+        steps.origin = address::Origin::Layout(self.layout.clone());
+        Some(steps)
     }
 
     fn open(&mut self, steps: Option<CreateSteps>, cx: &mut Context<'_>) {

@@ -1,5 +1,6 @@
 //! Going through one `--cluster create`, step by step.
 
+use super::address::Origin;
 use super::layout::MAX_NODES;
 use super::simulation::{self, CreateOutput};
 use super::transcript::{Transcript, TranscriptError};
@@ -32,6 +33,20 @@ impl Step {
         Step::Replicate,
         Step::Check,
     ];
+
+    /// Its name in an address.
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Step::Masters => "masters",
+            Step::Slots => "slots",
+            Step::Draft => "draft",
+            Step::Affinity => "affinity",
+            Step::Epochs => "epochs",
+            Step::Meet => "meet",
+            Step::Replicate => "replicate",
+            Step::Check => "check",
+        }
+    }
 
     /// The id of its name in the locale files.
     pub(crate) const fn label(self) -> &'static str {
@@ -67,6 +82,9 @@ pub(crate) enum Source {
 pub(crate) struct CreateSteps {
     pub(crate) transcript: Transcript,
     pub(crate) source: Source,
+    pub(super) origin: Origin,
+    /// How often it was run again.
+    pub(super) reruns: u16,
     /// What can be created again.
     spec: Option<Spec>,
     pub(crate) step: Step,
@@ -83,6 +101,8 @@ impl CreateSteps {
         CreateSteps {
             transcript,
             source,
+            origin: if source == Source::Pasted { Origin::Output } else { Origin::Lab },
+            reruns: 0,
             spec,
             step,
             swap: None,
@@ -135,13 +155,14 @@ impl CreateSteps {
         self.spec.is_some()
     }
 
-    /// The same create one second later, in a scratch world.
-    pub(super) fn again(&self) -> Option<CreateSteps> {
+    /// The same create one second later for each rerun, in a scratch world.
+    pub(super) fn again(&self, reruns: u16) -> Option<CreateSteps> {
         let spec = self.spec.as_ref()?;
-        let mut later = Spec { start: spec.start + Millis::from_s(1), ..spec.clone() };
+        let mut later = Spec { start: spec.start + Millis::from_s(reruns.into()), ..spec.clone() };
         unpin_pairs(&mut later);
         let again = CreateSteps::simulated(&later, self.replicas(), Source::Hypothetical)?;
-        Some(CreateSteps { step: self.step, ..again })
+        let (origin, reruns) = (self.origin.clone(), self.reruns.saturating_add(reruns));
+        Some(CreateSteps { step: self.step, origin, reruns, ..again })
     }
 
     pub(super) fn go(&mut self, step: usize) {

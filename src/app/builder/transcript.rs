@@ -62,14 +62,16 @@ impl Transcript {
             text.split(['\n', '\r']).map(without_prefix).filter(|it| !it.is_empty()).collect();
         let mut reader = Reader::default();
         // The first list of nodes has the order of the arguments.
-        for (id, address) in texts.iter().filter_map(|line| node_heading(line)) {
-            let node = reader.node(address);
-            reader.transcript.plan.nodes[node].id = id;
+        for line in &texts {
+            reader.step = step_of(line).unwrap_or(reader.step);
+            let Some((id, address)) = node_heading(line) else { continue };
+            let node = reader.identified(id, address);
             reader.transcript.has_result = true;
             if MAX_NODES <= node {
                 return Err(TranscriptError::TooLong);
             }
         }
+        reader.step = 0;
         texts.into_iter().for_each(|line| reader.read(line));
         let transcript = reader.finish();
         let is_create = |line: &Line| {
@@ -104,6 +106,11 @@ fn without_prefix(line: &str) -> &str {
     &line[known.chain(headings).min().unwrap_or(0)..]
 }
 
+/// The step that prints a line, if its beginning tells.
+fn step_of(line: &str) -> Option<usize> {
+    CREATE_LINES.iter().find(|(start, _)| line.starts_with(start)).map(|(_, step)| *step)
+}
+
 /// The id and the address in `M: <id> <address>`.
 fn node_heading(line: &str) -> Option<(NodeId, &str)> {
     let mut words = line.strip_prefix("M: ").or(line.strip_prefix("S: "))?.split_whitespace();
@@ -133,12 +140,21 @@ impl Reader {
         })
     }
 
+    /// The same for a heading. The final check lists a node by its IP address even if create was given a host name.
+    fn identified(&mut self, id: NodeId, address: &str) -> usize {
+        let known = self.transcript.plan.nodes.iter().position(|node| node.id == id);
+        let node = known.filter(|_| MEET_STEP < self.step).unwrap_or_else(|| self.node(address));
+        self.transcript.plan.nodes[node].id = id;
+        node
+    }
+
     fn read(&mut self, text: &str) {
-        let known = CREATE_LINES.iter().find(|(start, _)| text.starts_with(start));
+        let known = step_of(text);
         let heading = node_heading(text);
-        self.step = known.map_or(self.step, |(_, step)| *step);
-        if let Some((_, address)) = heading {
-            (self.step, self.current) = (self.step.max(PLAN_STEP), Some(self.node(address)));
+        self.step = known.unwrap_or(self.step);
+        if let Some((id, address)) = heading {
+            (self.step, self.current) =
+                (self.step.max(PLAN_STEP), Some(self.identified(id, address)));
         } else if known.is_some() {
             self.current = None;
         }

@@ -7,6 +7,7 @@ use crate::compose::Files;
 use crate::compose::server_choice;
 use crate::seam::article::Article;
 use crate::seam::msg::Msg;
+use crate::seam::page::Topic;
 
 /// A file that has been read and validated.
 pub(crate) enum EmbedSource {
@@ -18,11 +19,14 @@ pub(crate) enum EmbedSource {
     Recording(String),
     /// The text of an exercise or an assignment.
     Exercise(String),
+    /// The output of `--cluster create`, as the option `create` holds it.
+    CreateOutput(String),
 }
 
 impl EmbedSource {
     /// Opens the file as if the frame had started with it, then applies the article's `script` and `at`.
     pub(crate) fn open(self, session: &mut Session, script: String, at: String) {
+        let mut address = session.navigation.embed_address.clone();
         match self {
             EmbedSource::Project { name, files } => {
                 discard_initial_lab(session);
@@ -38,7 +42,13 @@ impl EmbedSource {
                 session.open_recording(&text);
             }
             EmbedSource::Exercise(text) => session.open_recording(&text),
+            EmbedSource::CreateOutput(output) => {
+                // Of two options with one name, the first counts.
+                address.insert(0, ("topic".into(), Topic::Build.name().into()));
+                address.insert(0, ("create".into(), output));
+            }
         }
+        session.open_screen(&address);
         session.cue = session.article.clone().map(|article| Article { script, at, ..article });
         session.update(Msg::Frame { elapsed: 0 });
     }

@@ -16,7 +16,7 @@ use crate::app::lessons::lab_tours::Tour;
 use crate::app::lessons::resume::WorkRevision;
 use crate::app::lessons::{LessonVisit, When, lab_tours};
 use crate::app::narration::current_story::Beside;
-use crate::app::navigation::{default_view, query};
+use crate::app::navigation::address::{self, Audience};
 use crate::app::run::Run;
 use crate::app::run::incident::Incident;
 use crate::app::sharing::recording;
@@ -349,24 +349,7 @@ impl Session {
 
     /// The address from its `?` on; empty for the first topic and view.
     pub(crate) fn page_address(&self) -> String {
-        let state = &self.navigation;
-        let mut pairs = Vec::new();
-        if state.topic != Topic::default() {
-            pairs.push(("topic", state.topic.name().to_owned()));
-        }
-        match state.topic {
-            Topic::Hash => pairs.push(("key", self.hashing.key().to_owned())),
-            Topic::Build => {
-                pairs.extend(self.builder.layout().to_pairs());
-                pairs.extend(self.builder.steps().map(|_| ("create", "steps".to_owned())));
-            }
-            Topic::WhatIf => pairs.extend(self.what_if.address()),
-            _ => pairs.extend(self.application_address()),
-        }
-        if state.view() != default_view(state.topic) {
-            pairs.push(("view", state.view().name().to_owned()));
-        }
-        if pairs.is_empty() { String::new() } else { format!("?{}", query(&pairs)) }
+        address::search(self, Audience::ThisBrowser)
     }
 
     /// How many steps of the lab and of its replay can be undone.

@@ -2,7 +2,7 @@
 
 use crate::app::application::ApplicationPanel;
 use crate::app::builder::Builder;
-use crate::app::builder::layout::FIELDS;
+use crate::app::builder::address::{StepsRequest, has_layout};
 use crate::app::classroom::Desk;
 use crate::app::classroom::draft::ExerciseDraft;
 use crate::app::console::fallback_node::Detour;
@@ -20,6 +20,7 @@ use crate::app::labs::trash::Bin;
 use crate::app::lessons::first_steps::Steps;
 use crate::app::lessons::{Class, ClassMsg};
 use crate::app::narration::current_story::ToldStory;
+use crate::app::navigation::address::{self, RING_WITH_TEXT};
 use crate::app::playback::state::Playback;
 use crate::app::playback::zoom::Lens;
 use crate::app::playground::Tools;
@@ -37,6 +38,7 @@ use crate::compose::{Files, labs};
 use crate::say::text;
 use crate::seam::article::Article;
 use crate::seam::msg::Msg;
+use crate::seam::msg::builder::CreateStepsMsg;
 use crate::seam::msg::hashing::HashMsg;
 use crate::seam::msg::speed::Tempo;
 use crate::seam::page::{NarrationPace, Page, StageKind, Topic};
@@ -156,34 +158,47 @@ impl Session {
         session
     }
 
-    /// Opens the topic and the view that the page's address names.
+    /// Opens the lab and the screen that the page's address names.
     pub(super) fn follow_address(&mut self, pairs: &[(String, String)], pace: NarrationPace) {
         self.playback.pace = pace;
-        let value =
-            |name: &str| pairs.iter().find(|(own, _)| own == name).map(|(_, it)| it.as_str());
+        let value = |name: &str| address::value(pairs, name);
+        let is_embedded = self.article.is_some();
+        // The builder's layout has a version of its own.
+        let shows_lab = value("topic") != Some(Topic::Build.name())
+            || is_embedded && StepsRequest::read(pairs).is_some_and(|it| it.is_of_lab());
+        let server = value("server").filter(|_| shows_lab);
+        if server.or(value("seed")).is_some() {
+            self.start_on(server, value("seed"));
+        }
+        if is_embedded {
+            self.navigation.embed_address = pairs.to_vec();
+        }
+        if !is_embedded || value("src").is_none() {
+            self.open_screen(pairs);
+        }
+    }
+
+    /// Opens the topic, the step and the view that an address names.
+    pub(super) fn open_screen(&mut self, pairs: &[(String, String)]) {
+        let value = |name: &str| address::value(pairs, name);
         let topic = Topic::ALL.iter().copied().find(|topic| Some(topic.name()) == value("topic"));
         self.navigation.topic = topic.unwrap_or(self.navigation.topic);
         match (topic, value("key")) {
             (Some(Topic::Hash), Some(key)) => self.take(Msg::Hash(HashMsg::Show(key.into()))),
-            (Some(Topic::Build), _)
-                if FIELDS.iter().any(|(_, name)| value(name).is_some())
-                    || value("server").is_some() =>
-            {
-                self.builder = Builder::of_pairs(pairs);
+            (Some(Topic::Build), _) => {
+                if has_layout(pairs) || value("server").is_some() {
+                    self.builder = Builder::of_pairs(pairs);
+                }
+                self.navigation.requested_steps = StepsRequest::read(pairs);
             }
             (Some(Topic::WhatIf), _) => self.what_if.follow_address(pairs),
             _ => self.application.follow_address(pairs),
         }
-        if topic == Some(Topic::Build) && value("create").is_some() {
-            use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
-            self.take(Msg::Build(BuildMsg::Steps(CreateStepsMsg::OfLayout)));
-        }
-        let server = value("server").filter(|_| topic != Some(Topic::Build));
-        if server.or(value("seed")).is_some() {
-            self.start_on(server, value("seed"));
-        }
         super::course_steps::follow_address(self, pairs);
-        let view = value("view").and_then(StageKind::named);
+        let view = match value("view") {
+            Some(RING_WITH_TEXT) => Some(StageKind::Ring),
+            name => name.and_then(StageKind::named),
+        };
         view.into_iter().for_each(|view| self.navigation.set_view(view));
         // In an article, `view=ring` means the ring without the explanations.
         self.navigation.was_requested =
@@ -313,7 +328,21 @@ impl Session {
         None
     }
 
+    /// Does what the address asks for and has had to wait for its run.
     pub(super) fn take_cue(&mut self) {
+        self.prepare_article();
+        let is_ready = self.opening.is_none() && self.cue.is_none();
+        let Some(request) = self.navigation.requested_steps.take_if(|_| is_ready) else { return };
+        self.navigation.open(Topic::Build);
+        if request.is_of_lab() {
+            self.recorder.create_steps = Some(CreateStepsMsg::OfLab(String::new()));
+        }
+        if let Err(why) = self.builder.open_requested(&request, self.run.as_ref(), self.page.lang) {
+            self.notice = Some(Notice::Miscued(why));
+        }
+    }
+
+    fn prepare_article(&mut self) {
         let has_book = !self.class.lessons().is_empty() || self.class.failed;
         let can = |cue: &mut Article| self.opening.is_none() && (cue.lesson.is_empty() || has_book);
         let Some(cue) = self.cue.take_if(can) else { return };

@@ -7,6 +7,9 @@ use crate::say::Lang;
 use crate::seam::article::Article;
 use std::cell::OnceCell;
 
+/// The height of an embed that is as high as its content.
+pub(crate) const AUTO_HEIGHT: u32 = 0;
+
 /// All choices; they last for the visit.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Embedding {
@@ -14,7 +17,7 @@ pub struct Embedding {
     pub article: Article,
     /// When it starts; None until somebody says.
     pub launch: Option<LoadWhen>,
-    /// In pixels.
+    /// In pixels; 0 for the height of its content.
     pub height: u32,
     /// How a lesson or a replay looks at first, once a view has asked: it has to be played for that.
     pub first_sketch: OnceCell<String>,
@@ -24,7 +27,7 @@ impl Embedding {
     /// The first minute's `steps` would lead away from anything that the author did.
     pub(crate) fn new(lang: Lang, steps: bool) -> Embedding {
         let article = Article { lang: Some(lang), steps, ..Article::default() };
-        Embedding { article, launch: None, height: 480, first_sketch: OnceCell::new() }
+        Embedding { article, launch: None, height: AUTO_HEIGHT, first_sketch: OnceCell::new() }
     }
 
     pub(crate) fn pick(&mut self, pick: Pick) {
@@ -37,7 +40,7 @@ impl Embedding {
             Pick::Beginning => (article.at, article.lesson) = (REPLAY.into(), String::new()),
             Pick::Lesson(name) => {
                 // A lesson has much to read.
-                if article.lesson.is_empty() {
+                if article.lesson.is_empty() && self.height != AUTO_HEIGHT {
                     self.height = 600;
                 }
                 (article.at, article.lesson) = (String::new(), name);

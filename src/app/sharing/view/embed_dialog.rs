@@ -6,12 +6,12 @@ use super::embed_snippets::Embedded;
 use super::{animation, embed_snippets};
 use crate::app::Session;
 use crate::app::controls::view::partition_card::Choice;
-use crate::app::sharing::embed_options::{Embedding, LoadWhen, Pick};
+use crate::app::sharing::embed_options::{AUTO_HEIGHT, Embedding, LoadWhen, Pick};
 use crate::app::stage::view::drawing::Stage;
 use crate::say::{Lang, word};
 use crate::seam::article::{Article, Control};
 use crate::seam::msg::Msg;
-use crate::seam::page::{Dialog, Theme};
+use crate::seam::page::{Dialog, Theme, Topic};
 
 /// The dialog, if it is open.
 pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
@@ -21,21 +21,27 @@ pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
     let (link, wanted) = (&session.share.as_ref()?.link, &chosen.article);
     let embedded = Embedded::new(session, chosen, link, stage);
     let free = wanted.lesson.is_empty();
-    let fits = session.fits() || !free;
+    let topic = embed_snippets::topic(session, wanted);
+    let too_long = if topic == Topic::Build && session.builder.shared_address().is_none() {
+        Some("embed-output-too-long")
+    } else {
+        (free && !session.fits()).then_some("embed-too-long")
+    };
+    let fits = too_long.is_none();
     let lessons = session.class.lessons().iter().filter(|_| !free);
     let one_file = address.starts_with("file:") || address.ends_with("slotlab.html");
     let only_here = embed_snippets::is_only_here(address).then_some("embed-only-here");
     Some(EmbedView {
         preview: (fits && !one_file).then(|| embedded.preview()),
-        height: chosen.height,
+        height: embedded.height,
         rows: rows(session, chosen, embedded.launch),
-        shows: shows(lang, wanted),
+        shows: shows(lang, wanted, topic),
         lessons: lessons
             .map(|own| (own.id.clone(), own.title.clone(), own.id == wanted.lesson))
             .collect(),
         task: free.then(|| wanted.task.clone()),
         ways: if fits { embed_snippets::ways(session, &embedded, link) } else { Vec::new() },
-        warning: if fits { only_here } else { Some("embed-too-long") }.map(|id| word(lang, id)),
+        warning: too_long.or(only_here).map(|id| word(lang, id)),
         moves: animation::can_move(session),
     })
 }
@@ -65,8 +71,10 @@ fn rows(session: &Session, chosen: &Embedding, launch: LoadWhen) -> Vec<(String,
         ("embed-now", LoadWhen::Now),
     ]
     .map(|(id, own)| choice(say(id), Pick::Launch(own), own == launch));
-    let heights = [300, 360, 420, 480, 600]
-        .map(|own: u32| choice(own.to_string(), Pick::Height(own), own == chosen.height));
+    let heights = [AUTO_HEIGHT, 300, 360, 420, 480, 600].map(|own| {
+        let label = if own == AUTO_HEIGHT { say("embed-height-auto") } else { own.to_string() };
+        choice(label, Pick::Height(own), own == chosen.height)
+    });
     let langs = [
         ("embed-readers", None),
         ("embed-english", Some(Lang::En)),
@@ -88,7 +96,7 @@ fn rows(session: &Session, chosen: &Embedding, launch: LoadWhen) -> Vec<(String,
     ]
 }
 
-fn shows(lang: Lang, wanted: &Article) -> Vec<Choice> {
+fn shows(lang: Lang, wanted: &Article, topic: Topic) -> Vec<Choice> {
     let control = |control| {
         let id = match control {
             Control::Bar => "embed-bar",
@@ -99,7 +107,7 @@ fn shows(lang: Lang, wanted: &Article) -> Vec<Choice> {
         choice(word(lang, id), Pick::Control(control), !wanted.without.contains(&control))
     };
     let mut all: Vec<Choice> = Control::ALL.map(control).into();
-    if wanted.lesson.is_empty() {
+    if wanted.lesson.is_empty() && topic == Topic::Failover {
         all.push(choice(word(lang, "embed-story"), Pick::Story, !wanted.ring_alone));
         all.extend(
             (!wanted.ring_alone && wanted.at.is_empty())

@@ -5,11 +5,13 @@ pub use slotlab_seam::view::article::{First, PICTURE, Snippet};
 
 use super::{animation, poster};
 use crate::app::Session;
-use crate::app::sharing::embed_options::{Embedding, LoadWhen};
+use crate::app::labs::editor::SEED;
+use crate::app::navigation::address::{self, Audience, RING_WITH_TEXT};
+use crate::app::sharing::embed_options::{AUTO_HEIGHT, Embedding, LoadWhen};
 use crate::app::stage::view::drawing::Stage;
 use crate::compose::labs;
 use crate::say::word;
-use crate::seam::article::Control;
+use crate::seam::article::{Article, Control};
 use crate::seam::page::{StageKind, Topic};
 
 /// What a place lets in.
@@ -54,7 +56,9 @@ pub(crate) struct Embedded<'a> {
     run: &'a str,
     options: Vec<(&'static str, String)>,
     pub(crate) launch: LoadWhen,
-    height: u32,
+    /// In pixels. A plain frame needs one even if the element sizes itself.
+    pub(crate) height: u32,
+    sizes_itself: bool,
 }
 
 impl<'a> Embedded<'a> {
@@ -79,17 +83,21 @@ impl<'a> Embedded<'a> {
                 .map(|reader| poster::of(&crate::app::view::of(&reader).stage))
                 .unwrap_or_default()
         };
-        let sketch = match ready {
+        let seed = ready.and(session.run.as_ref()).map(|run| run.world().seed().0);
+        let seed = seed.filter(|seed| *seed != SEED).map(|seed| seed.to_string());
+        let sketch = match ready.filter(|_| seed.is_none()) {
             Some(_) => String::new(),
             None if free && article.at.is_empty() => poster::of(stage),
             None => chosen.first_sketch.get_or_init(first).clone(),
         };
         let has_picture = ready.is_some() || !sketch.is_empty();
-        let options: [(_, Option<&str>); 10] = [
+        let content: [(_, Option<&str>); 4] = [
             ("lab", ready),
+            ("seed", seed.as_deref()),
             ("lesson", Some(&article.lesson)),
             ("at", ready.is_none().then_some(&article.at)),
-            ("view", view(session, article.ring_alone).filter(|_| free)),
+        ];
+        let look: [(_, Option<&str>); 6] = [
             ("controls", (!article.without.is_empty()).then_some(controls)),
             ("steps", (free && !article.steps).then_some("no")),
             ("task", free.then_some(article.task.trim())),
@@ -97,19 +105,17 @@ impl<'a> Embedded<'a> {
             ("theme", article.theme.map(|theme| theme.name())),
             ("sketch", Some(&sketch)),
         ];
-        let said = |(name, value): (_, Option<&str>)| {
-            Some((name, value.filter(|it| !it.is_empty())?.to_owned()))
-        };
         Embedded {
             home: session.page.address.rsplit_once('/').map_or("", |(home, _)| home),
             run: if free && ready.is_none() { link } else { "" },
-            options: options.into_iter().filter_map(said).collect(),
+            options: [given(&content), screen(session, article), given(&look)].concat(),
             launch: chosen.launch.unwrap_or(if has_picture {
                 LoadWhen::Click
             } else {
                 LoadWhen::Seen
             }),
-            height: chosen.height,
+            height: frame_height(session, chosen),
+            sizes_itself: chosen.height == AUTO_HEIGHT,
         }
     }
 
@@ -124,8 +130,9 @@ impl<'a> Embedded<'a> {
     /// The address of a frame that shows it at once.
     pub(crate) fn preview(&self) -> String {
         // A sketch follows the size of the window, and a preview shall not start anew for that.
-        let options = self.options.iter().filter(|(name, _)| *name != "sketch").cloned().collect();
-        Embedded { options, ..*self }.address("now")
+        let options = self.options.iter().filter(|(name, _)| *name != "sketch").cloned();
+        let height = self.sizes_itself.then(|| ("height", "auto".to_owned()));
+        Embedded { options: options.chain(height).collect(), ..*self }.address("now")
     }
 
     /// The address of its frame, which starts like this.
@@ -138,23 +145,66 @@ impl<'a> Embedded<'a> {
     fn element(&self) -> String {
         let (Embedded { home, run, height, .. }, start) = (self, self.start());
         let run = (!run.is_empty()).then(|| ("run", (*run).to_owned()));
+        let height =
+            if self.sizes_itself { String::new() } else { format!(" height=\"{height}\"") };
         let options = self.options.iter().chain(&run);
-        let options: String =
-            options.map(|(name, value)| format!(" {name}=\"{}\"", in_html(value))).collect();
+        let options: String = options
+            .map(|(name, value)| format!(" {}=\"{}\"", attribute(name), in_html(value)))
+            .collect();
         format!(
             "<script src=\"{home}/embed.js\" async></script>\
-             <slotlab-lab home=\"{home}/\" height=\"{height}\" start=\"{start}\"{options}></slotlab-lab>"
+             <slotlab-lab home=\"{home}/\"{height} start=\"{start}\"{options}></slotlab-lab>"
         )
     }
 }
 
-/// The reader starts in the author's view.
-fn view(session: &Session, is_ring_alone: bool) -> Option<&'static str> {
-    let (topic, open) = (session.navigation.topic, session.navigation.view());
-    if is_ring_alone {
-        return Some(StageKind::Ring.name());
+/// The options that have a value.
+fn given(options: &[(&'static str, Option<&str>)]) -> Vec<(&'static str, String)> {
+    let all = options.iter().map(|(name, value)| (*name, value.unwrap_or_default().to_owned()));
+    all.filter(|(_, value)| !value.is_empty()).collect()
+}
+
+/// The topic that the reader starts in. A replay and a lesson show the cluster.
+pub(super) fn topic(session: &Session, article: &Article) -> Topic {
+    let is_this_moment = article.lesson.is_empty() && article.at.is_empty();
+    if is_this_moment { session.navigation.topic } else { Topic::Failover }
+}
+
+/// The options that open the author's screen.
+fn screen(session: &Session, article: &Article) -> Vec<(&'static str, String)> {
+    let (topic, ring) = (topic(session, article), ("view", StageKind::Ring.name().to_owned()));
+    if !article.lesson.is_empty() {
+        return Vec::new();
     }
-    (topic == Topic::Failover && open != StageKind::Ring).then_some(open.name())
+    if topic == Topic::Failover && article.ring_alone {
+        return vec![ring];
+    }
+    let mut pairs = address::pairs(session, Audience::Others);
+    if !article.at.is_empty() {
+        pairs.retain(|(name, _)| *name == "view" && topic == session.navigation.topic);
+    }
+    if let Some((_, view)) = pairs.iter_mut().find(|pair| **pair == ring) {
+        *view = RING_WITH_TEXT.into();
+    }
+    pairs
+}
+
+fn frame_height(session: &Session, chosen: &Embedding) -> u32 {
+    match chosen.height {
+        AUTO_HEIGHT if !chosen.article.lesson.is_empty() => 600,
+        AUTO_HEIGHT if topic(session, &chosen.article) == Topic::Failover => 480,
+        AUTO_HEIGHT => 900,
+        height => height,
+    }
+}
+
+/// The element's attribute for an option. Vue and React reserve `key`, and `timeout` is that of the API's requests.
+fn attribute(option: &str) -> &str {
+    match option {
+        "key" => "data-key",
+        "timeout" => "node-timeout",
+        _ => option,
+    }
 }
 
 fn in_address(text: &str) -> String {
@@ -167,7 +217,7 @@ fn in_address(text: &str) -> String {
 }
 
 fn in_html(text: &str) -> String {
-    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
+    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('\n', "&#10;")
 }
 
 /// All ways for it; a picture leads to `link`.

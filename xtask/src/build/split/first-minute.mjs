@@ -2,6 +2,7 @@
 // their numbers: on a phone in Korean and in a window in English, for each needs something of its own.
 
 import { address, desktop, phone } from '../../../../tests/browser/harness.mjs';
+import { firstStepsInArticle, labArticle } from '../../../../tests/browser/site.mjs';
 import { leave } from '../../../../tests/browser/learner.mjs';
 import { browser, visit } from '../visit.mjs';
 
@@ -56,12 +57,22 @@ async function numbers(script) {
 }
 
 /** The numbers for each program. */
-const called = (page) => Promise.all([
-  page.evaluate(numbers, `${address}pkg/page.js`),
+const called = (page, frame = page) => Promise.all([
+  frame.evaluate(numbers, `${address}pkg/page.js`),
   page.workers()[0].evaluate(numbers, `${address}pkg/engine.js`),
 ]);
 
+/** An embed fetches the rest only on demand, so its first steps must not need it. */
+async function playInArticle({ locale, ...options }) {
+  const page = await browser.newPage(options);
+  page.setDefaultTimeout(240_000);
+  await page.goto(await labArticle(locale));
+  await firstStepsInArticle(page);
+  return called(page, page.frames()[1]);
+}
+
 const framed = visit({ viewport: { width: 720, height: 480 } }, '?embed&lab=tutorial-6').then(called);
 const all = await Promise.all([...visits.map(play), framed]);
+all.push(...await Promise.all(visits.map(playInArticle)));
 await browser.close();
 for (const nth of [0, 1]) console.log([...new Set(all.flatMap((one) => one[nth]))].join(' '));

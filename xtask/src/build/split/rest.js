@@ -1,5 +1,5 @@
-// The rest of the program shares memory, tables and functions with the first part. It comes as soon as that one runs;
-// what needs it before waits for it, for a function cannot be called later.
+// The rest of the program shares memory, tables and functions with the first part. It comes as soon as that one runs,
+// except in an embed. What needs it before waits for it, for a function cannot be called later.
 const restAddress = new URL('PROGRAM_rest.wasm', import.meta.url);
 
 function takeRest() {

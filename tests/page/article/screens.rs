@@ -1,0 +1,175 @@
+//! Share's snippet opens the screen that its author saw, and a topic also applies to the file in `src`.
+
+use super::{ask, pass};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD as BASE64;
+use serde_json::{Value, json};
+use slotlab::api::Door;
+use slotlab::compose::labs;
+use slotlab::say::Lang;
+use slotlab::seam::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab::seam::msg::navigation::NavigationMsg;
+use slotlab::seam::page::{NarrationPace, Topic};
+use slotlab::session::article::Article;
+use slotlab::session::embedding::Pick;
+use slotlab::session::page::{Dialog, Page};
+use slotlab::session::wish::{Kept, Wish};
+use slotlab::session::{Msg, Session};
+use slotlab::timeline::link::unpack;
+use slotlab::view;
+
+const OUTPUT: &str = "$ redis-cli -a hunter2 --cluster create 10.9.0.1:6379
+>>> Performing hash slots allocation on 6 nodes...
+Master[0] -> Slots 0 - 5460
+Master[1] -> Slots 5461 - 10922
+Master[2] -> Slots 10923 - 16383
+Adding replica 10.9.0.5:6379 to 10.9.0.1:6379
+Adding replica 10.9.0.6:6379 to 10.9.0.2:6379
+Adding replica 10.9.0.4:6379 to 10.9.0.3:6379
+";
+
+fn decoded(value: &str) -> String {
+    let value = value.replace('+', " ");
+    let mut parts = value.split('%');
+    let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
+    for part in parts {
+        bytes.push(u8::from_str_radix(&part[..2], 16).expect("hexadecimal"));
+        bytes.extend(&part.as_bytes()[2..]);
+    }
+    String::from_utf8(bytes).expect("UTF-8")
+}
+
+fn open(address: &str) -> Session {
+    let (address, link) = address.split_at(address.find('#').unwrap_or(address.len()));
+    let pairs = address.split_once('?').expect("a query").1.split('&');
+    let pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
+    let pairs: Vec<_> = pairs.map(|(name, value)| (name.to_owned(), decoded(value))).collect();
+    let link = (!link.is_empty()).then(|| link.to_owned());
+    let kept = Kept { article: Article::read(&pairs), link, ..Kept::default() };
+    let mut session = Session::start(&kept, Page::default());
+    session.update(Msg::Navigate(NavigationMsg::Start(pairs, NarrationPace::default())));
+    while session.is_opening() {
+        pass(&mut session, 50);
+    }
+    session
+}
+
+/// The address of the frame, and the element.
+fn snippets(author: &mut Session) -> (String, String) {
+    author.update(Msg::Dialog(Some(Dialog::Embed)));
+    let embed = view::of(author).embed.expect("it is open");
+    author.update(Msg::Dialog(None));
+    (embed.preview.expect("it fits"), embed.ways[0].code.clone())
+}
+
+fn steps(session: &mut Session, msg: CreateStepsMsg) {
+    session.update(Msg::Build(BuildMsg::Steps(msg)));
+}
+
+fn load<'a>(address: &str, files: impl Iterator<Item = (&'a str, &'a str)>) -> Session {
+    let file = |(path, text): (&str, &str)| json!({ "path": path, "status": 200, "data": BASE64.encode(text) });
+    let files: Vec<Value> = files.map(file).collect();
+    let (mut session, request) = (open(address), json!({ "id": 1, "do": "load", "files": files }));
+    assert_eq!(ask(&mut Door::default(), &mut session, &request), json!({ "id": 1 }));
+    session
+}
+
+#[test]
+fn a_snippet_opens_the_topic_the_view_and_the_key() {
+    for query in [
+        "?view=slots",
+        "?topic=hash&key=%7B%EA%B0%80%7D%20%26&view=slots",
+        "?topic=build&masters=4&replicas=1&hosts=2&timeout=900&moved=7001:2&view=ring",
+        "?topic=build&masters=4&replicas=0&hosts=2&create=steps&step=slots",
+        "?topic=what-if&seeds=2&tool=compare&values=1,50&vary=latency",
+    ] {
+        let reader = open(&snippets(&mut open(query)).0);
+        assert_eq!(view::of(&reader).navigation.query, query);
+        assert_eq!(view::notice(&reader), None);
+        assert!(reader.article.is_some_and(|article| !article.ring_alone), "{query}");
+    }
+}
+
+#[test]
+fn a_snippet_and_a_link_open_the_same_step_of_the_same_create() {
+    use CreateStepsMsg::{Again, Go, OfLab, OfLayout, OnThreeHosts, Paste};
+    for messages in [
+        vec![OfLayout, Go(1)],
+        vec![OfLab(String::new()), Go(3)],
+        vec![OfLab(String::new()), Go(3), Again, Again],
+        vec![OfLab(String::new()), OnThreeHosts],
+        vec![Paste(OUTPUT.into()), Go(2)],
+    ] {
+        let mut author = open("?topic=build&masters=5");
+        author.update(Msg::Say("set a 1".into()));
+        pass(&mut author, 500);
+        messages.iter().for_each(|msg| steps(&mut author, msg.clone()));
+        let (picture, frame) = (view::of(&author).diagram, snippets(&mut author).0);
+        assert!(picture.is_some() && frame.contains("#run="), "{frame}");
+        author.update(Msg::Dialog(Some(Dialog::Share)));
+        let link = view::of(&author).share.and_then(|share| share.link).expect("it fits");
+        for address in [frame, link] {
+            assert!(view::of(&open(&address)).diagram == picture, "{messages:?}: {address}");
+        }
+    }
+}
+
+#[test]
+fn a_pasted_command_is_not_shared_with_its_output() {
+    let mut author = open("?");
+    steps(&mut author, CreateStepsMsg::Paste(OUTPUT.into()));
+    let frame = snippets(&mut author).0;
+    let packed = frame.split('&').find_map(|it| it.strip_prefix("create=")).expect("the output");
+    let shared = String::from_utf8(unpack(packed).expect("it unpacks")).expect("UTF-8");
+    assert!(shared.contains("10.9.0.5") && !shared.contains("hunter2"), "{shared}");
+}
+
+#[test]
+fn the_topic_applies_to_the_project_in_src() {
+    let files = labs::find("three-masters").expect("a built-in lab").files_in(Lang::En);
+    for options in ["topic=build", "topic=build&step=slots&server=valkey:9.1", "topic=hash&key=a"] {
+        let mut reader = load(&format!("?embed&src&{options}"), files.iter());
+        let built_in = view::of(&open(&format!("?embed&lab=three-masters&create=lab&{options}")));
+        let shown = view::of(&reader);
+        assert_ne!(shown.navigation.topic, Topic::Failover);
+        assert_eq!(shown.navigation.query, built_in.navigation.query);
+        assert!(shown.diagram == built_in.diagram, "{options}");
+        assert!(!reader.take_wishes().iter().any(|wish| matches!(wish, Wish::Focus(_))));
+    }
+}
+
+#[test]
+fn src_may_be_the_output_of_a_create() {
+    let shown = view::of(&load("?embed&src&step=draft", [("create.txt", OUTPUT)].into_iter()));
+    assert!(shown.navigation.query.ends_with("step=draft"), "{}", shown.navigation.query);
+    assert!(format!("{:?}", shown.diagram).contains("10.9.0.5"));
+}
+
+#[test]
+fn an_unknown_step_or_create_is_reported() {
+    for (option, says) in
+        [("step=afinity", "affinity"), ("create=1.AAAA", "Share"), ("create=lab,-1", "Share")]
+    {
+        let notice = view::notice(&open(&format!("?embed&topic=build&{option}")));
+        assert!(notice.as_ref().is_some_and(|it| it.contains(says)), "{option}: {notice:?}");
+    }
+}
+
+#[test]
+fn the_element_has_a_height_only_if_one_is_chosen_and_a_replay_has_no_topic() {
+    let mut author = open("?topic=hash&key=a&seed=7");
+    let element = snippets(&mut author).1;
+    assert!(element.contains(r#"seed="7" topic="hash" data-key="a""#), "{element}");
+    assert!(!element.contains("height"), "{element}");
+    author.update(Msg::Embed(Pick::Height(360)));
+    author.update(Msg::Embed(Pick::Beginning));
+    let element = snippets(&mut author).1;
+    assert!(element.contains(r#"height="360""#) && !element.contains("topic"), "{element}");
+}
+
+#[test]
+fn a_node_that_create_lists_by_name_and_then_by_address_counts_once() {
+    let shown = view::of(&open("?embed&lab=three-masters&topic=build&step=masters"));
+    let text = format!("{:?}", shown.builder);
+    assert!(text.contains("3 of 3 nodes"), "{text}");
+}
