@@ -29,6 +29,7 @@ pub(crate) mod limits;
 mod near;
 mod operations;
 pub(crate) mod part_view;
+mod probe;
 mod question;
 mod read;
 mod replies;

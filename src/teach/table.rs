@@ -216,6 +216,13 @@ pub const TABLE: &[Predicate] = &[
     now(of_node(word("has", &[Text, Text], Truth, "Whether this server has this key.", |s, a| {
         s.has(a)
     }))),
+    now(of_node(word(
+        "reply",
+        &[Text, Text],
+        Text,
+        "What this server would reply to this command, on one line. It changes nothing.",
+        |s, a| s.reply(a),
+    ))),
     now(word(
         "value",
         &[Text],

@@ -5,7 +5,7 @@ use slotlab::session::drill::DrillMsg;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
-use slotlab::teach::drill::{Drill, Topic};
+use slotlab::teach::drill::{Drill, Topic, exercises};
 use slotlab::view;
 use slotlab::words::{Seed, Slot};
 use std::collections::BTreeSet;
@@ -32,7 +32,7 @@ fn every_question_has_one_right_answer_among_others() {
         }
         assert!(2 < places.len(), "{topic:?}: the place tells the answer");
     }
-    assert_eq!(asked.len(), 11, "{asked:?}");
+    assert_eq!(asked.len(), 7, "{asked:?}");
 }
 
 #[test]
@@ -91,4 +91,60 @@ fn the_slots_are_divided_as_create_divides_them() {
         Topic::ALL.iter().flat_map(|topic| (0..10).map(|seed| Drill::new(*topic, Seed(seed))));
     let shown: String = drills.map(|drill| drill.shown).collect();
     assert!(shown.contains("5461-10922") && !shown.contains("10921"), "{shown}");
+}
+
+#[test]
+fn several_keys_and_a_migrating_slot_are_asked_in_every_case() {
+    let mut cases = BTreeSet::new();
+    for seed in 0..40 {
+        let drill = Drill::new(Topic::Together, Seed(seed));
+        let shares_slot = arg(&drill, "first") == arg(&drill, "second");
+        let reply = if shares_slot { r#"1) "1" 2) "2""# } else { "(error) CROSSSLOT" };
+        assert!(drill.choices[drill.right].starts_with(reply), "{drill:?}");
+        cases.insert((reply, true));
+
+        let drill = Drill::new(Topic::Moving, Seed(seed));
+        let has_moved = arg(&drill, "key") == arg(&drill, "moved");
+        let reply = match (arg(&drill, "node") == arg(&drill, "from"), has_moved) {
+            (true, false) => "\"42\"",
+            (true, true) => "(error) ASK",
+            (false, _) => "(error) MOVED",
+        };
+        assert!(drill.choices[drill.right].starts_with(reply), "{drill:?}");
+        cases.insert((reply, has_moved));
+    }
+    assert_eq!(cases.len(), 6, "{cases:?}");
+}
+
+#[test]
+fn the_node_table_that_is_shown_has_the_answer() {
+    for seed in 0..20 {
+        let drill = Drill::new(Topic::Nodes, Seed(seed));
+        let line = |node: &str| {
+            drill.shown.lines().find(|it| it.contains(&format!(":{node}@"))).expect(node)
+        };
+        let answer = line(&drill.choices[drill.right]);
+        let holds = match drill.asks {
+            "drill-ask-nodes-fail" => answer.contains(",fail "),
+            "drill-ask-nodes-replica" => answer[40..].contains(&line(&arg(&drill, "master"))[..40]),
+            _ => {
+                let number = |text: &str| text.parse::<u16>().expect(answer);
+                let range =
+                    answer.rsplit(' ').next().and_then(|it| it.split_once('-')).expect(answer);
+                (number(range.0)..=number(range.1)).contains(&number(&arg(&drill, "slot")))
+            }
+        };
+        assert!(holds && drill.shown.lines().count() == 6, "{drill:?}");
+    }
+    let ranges = Drill::new(Topic::Route, Seed(0)).shown;
+    assert_eq!(ranges.lines().nth(1), Some("127.0.0.1:7002@17002 5461-10922"));
+}
+
+/// Hand-ins name these digests. A file that changes has to list its earlier one under `replaces`.
+#[test]
+fn the_digests_are_the_published_ones_in_both_languages() {
+    for lang in Lang::ALL {
+        let digests: Vec<&str> = exercises(lang).iter().map(|it| it.digest.as_str()).collect();
+        assert_eq!(digests, ["ac1be027", "da202033", "6ff95afc", "6f753339", "5ed8d08e"]);
+    }
 }

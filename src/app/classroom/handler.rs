@@ -82,7 +82,8 @@ impl ClassroomHandler<'_> {
         if self.desk.catalog_source != source {
             let own = self.desk.drawer.exercises.iter().filter_map(|it| exercise(&it.text).ok());
             let built_in = self.class.lessons().iter().chain(self.class.course.excerpts());
-            let all = given.into_iter().chain(built_in).cloned().chain(own);
+            let practice = lang.map(crate::teach::drill::exercises).unwrap_or_default();
+            let all = given.into_iter().chain(built_in).chain(practice).cloned().chain(own);
             self.desk.grader.catalog = Catalog::new(all.collect());
             self.desk.catalog_source = source;
             self.desk.refresh();

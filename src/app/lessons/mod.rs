@@ -230,7 +230,10 @@ impl Class {
         if id == OWN {
             return self.own.as_ref();
         }
-        self.lessons().iter().chain(self.course.excerpts()).find(|lesson| lesson.id == id)
+        let mut loaded = self.lessons().iter().chain(self.course.excerpts());
+        loaded
+            .find(|lesson| lesson.id == id)
+            .or_else(|| crate::teach::drill::find(self.book.as_ref()?.0, id))
     }
     /// The lesson that one goes through.
     pub fn lesson(&self) -> Option<(&Lesson, &Attended)> {

@@ -408,7 +408,8 @@ impl Session {
     fn practise(&mut self, step: DrillMsg) {
         let begins = matches!(step, DrillMsg::Begin(_));
         let (practice, drilled) = (&mut self.practice, &mut self.drilled);
-        DrillHandler { practice, drilled, date: self.shelf.date() }.practise(step);
+        DrillHandler { practice, drilled, date: self.shelf.date(), lang: self.page.lang }
+            .practise(step);
         if begins {
             self.show(Some(Dialog::Drill));
         }

@@ -17,7 +17,8 @@ pub(super) fn built_in(lang: Lang) -> (Vec<Lesson>, Course) {
     let lessons: Vec<Lesson> = files.filter_map(lesson).collect();
     let file = LESSONS.get_file(format!("{}/course.md", lang.tag())).and_then(File::contents_utf8);
     let course = file.and_then(|text| Course::read(text, &lessons).ok()).unwrap_or_default();
-    (lessons.into_iter().filter(Lesson::is_exercise).collect(), course)
+    let practice = slotlab::teach::drill::exercises(lang).iter().cloned();
+    (lessons.into_iter().filter(Lesson::is_exercise).chain(practice).collect(), course)
 }
 
 /// The exercises in a file or a link, the lesson with this name, or those of the `course`.

@@ -59,6 +59,7 @@ progress-of-has = { $value ->
     [yes] { $a } has { $b }
    *[no] { $a } does not have { $b }
 }
+progress-of-reply = Reply of { $a } to { $b }: { $value }
 progress-of-value = { $a } on its slot’s master: { $value }
 progress-of-keys = { $n ->
     [one] { $count } key on { $a }

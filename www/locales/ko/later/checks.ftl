@@ -32,6 +32,7 @@ progress-of-has = { $value ->
     [yes] { $a }에 { $b } 키가 있습니다
    *[no] { $a }에 { $b } 키가 없습니다
 }
+progress-of-reply = { $b }에 대한 { $a }의 응답: { $value }
 progress-of-value = 담당 마스터에 있는 { $a }의 값: { $value }
 progress-of-keys = { $a }의 키: { $count }
 progress-of-keys-together = 한 슬롯에 모인 키: { $count }

@@ -1,0 +1,43 @@
+//! The check `reply`: what a server would reply to a command now. It is sent in a copy of the world.
+
+use super::evaluated::Evaluated;
+use super::seen::{Seen, text};
+use crate::cli::args::ReplyFormat;
+use crate::cli::format::{as_received, format};
+use crate::shapes::ContainerIx;
+use crate::sim::{Action, Entry, What, Who, World};
+use crate::words::resp::Protocol;
+use crate::words::{Millis, Reply};
+
+const TIMEOUT: Millis = Millis(2000);
+
+impl Seen<'_> {
+    /// The reply as redis-cli prints it, on one line; empty if there is none.
+    #[inline(never)]
+    pub(super) fn reply(&self, args: &[Evaluated]) -> Evaluated {
+        let argv: Vec<String> = text(args, 1).split_whitespace().map(str::to_owned).collect();
+        let node = self.find(text(args, 0)).filter(|_| !argv.is_empty());
+        let reply = node.and_then(|node| send(self.world.clone(), node, argv));
+        Evaluated::Text(reply.map(one_line).unwrap_or_default())
+    }
+}
+
+fn send(mut world: World, node: ContainerIx, argv: Vec<String>) -> Option<Reply> {
+    let (mut log, until) = (Vec::<Entry>::new(), world.now() + TIMEOUT);
+    let client = world.apply(&Action::Command { node, argv }, &mut log).ok()?.client?;
+    loop {
+        let reply = log.drain(..).find_map(|entry| match &entry.what {
+            What::Reply(reply) if entry.who == Who::Client(client) => Some(reply.clone()),
+            _ => None,
+        });
+        if reply.is_some() || !world.step_event(until, &mut log) {
+            return reply;
+        }
+    }
+}
+
+fn one_line(reply: Reply) -> String {
+    let is_raw = matches!(reply, Reply::Verbatim(_));
+    let printed = format(&as_received(reply, Protocol::Resp2), ReplyFormat::Standard, is_raw);
+    String::from_utf8_lossy(&printed).lines().collect::<Vec<_>>().join(" ")
+}
