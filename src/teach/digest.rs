@@ -8,7 +8,7 @@ use sha1::{Digest, Sha1};
 use std::fmt::Write;
 
 /// Lines of the head that make a run what it is.
-const HEAD: [&str; 5] = ["server:", "lab:", "start:", "seed:", "run:"];
+const HEAD: [&str; 6] = ["id:", "server:", "lab:", "start:", "seed:", "run:"];
 
 /// Eight letters for the file of an exercise; its head and its body were found already.
 pub(super) fn digest(head: &str, body: &str) -> String {

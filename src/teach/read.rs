@@ -24,9 +24,9 @@ const FENCES: [&str; 12] = [
     "values", "answer",
 ];
 /// What the lines at the top say.
-const HEAD: [&str; 14] = [
-    "version", "title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed", "run",
-    "replaces", "formerly", "server", "keywords",
+const HEAD: [&str; 15] = [
+    "version", "id", "title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed",
+    "run", "replaces", "formerly", "server", "keywords",
 ];
 /// The newest version of lesson files that this build reads. A file without a `version` line has version 1.
 const VERSION: u32 = 1;
@@ -123,7 +123,7 @@ fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> 
             lesson.run = Some(Box::new(Recording::read(value).map_err(why)?));
         }
         // Read from the text when it is needed.
-        "replaces" | "keywords" => {}
+        "replaces" | "keywords" | "id" => {}
         "formerly" => _ = Expression::read(value, line)?,
         name if PartView::FIELDS.contains(&name) => PartView::default().apply(&[(line, text)])?,
         "server" if value.parse::<Profile>().is_ok() => {}

@@ -28,6 +28,7 @@ mod formats;
 mod geometry;
 mod gradable;
 mod gradebook;
+mod hand_out;
 mod hashing;
 mod history;
 mod individual;

@@ -1,8 +1,10 @@
 //! Putting an assignment together. It is saved in the gradebook with every change.
 
 use super::HandOutMsg;
-use super::gradebook::SavedAssignment;
+use super::gradebook::{Gradebook, SavedAssignment};
 use crate::app::classroom::handler::ClassroomHandler;
+use crate::seam::storage::checksum;
+use crate::teach::Lesson;
 use crate::teach::assignment::MAX_EXERCISES;
 
 impl ClassroomHandler<'_> {
@@ -23,14 +25,24 @@ impl ClassroomHandler<'_> {
                 let before = assignment.exercises.len();
                 assignment.exercises.retain(|other| grader.column(other) != grader.column(&key));
                 if assignment.exercises.len() == before && before < MAX_EXERCISES {
+                    let is_individual =
+                        |key: &String| grader.catalog.find(key).is_some_and(Lesson::is_individual);
+                    // Once students may have drawn values, the id never changes.
+                    if assignment.id == 0
+                        && is_individual(&key)
+                        && !assignment.exercises.iter().any(is_individual)
+                    {
+                        assignment.id = new_id(&grader.book, self.shelf.date());
+                    }
                     assignment.exercises.push(key);
                 }
             }
             _ => return,
         }
         let assignments = &mut grader.book.assignments;
-        // One without a title and without exercises is no longer listed.
-        let changed = Some(assignment).filter(|it| *it != SavedAssignment::default());
+        // One without a title, exercises or options is no longer listed.
+        let changed = Some(assignment)
+            .filter(|it| *it != SavedAssignment { id: it.id, ..SavedAssignment::default() });
         let is_removed = changed.is_none();
         assignments.splice(index..count.min(index + 1), changed);
         self.desk.state.assignment = Some(if is_removed { assignments.len() } else { index });
@@ -73,4 +85,10 @@ impl ClassroomHandler<'_> {
             HandOutMsg::Toggle(key.into())
         });
     }
+}
+
+/// An id other than 0, also distinct from those made at the same `date`.
+fn new_id(book: &Gradebook, date: u64) -> u32 {
+    let taken: Vec<u32> = book.assignments.iter().map(|it| it.id).collect();
+    (checksum(&format!("{date} {} {taken:?}", book.id)) as u32).max(1)
 }

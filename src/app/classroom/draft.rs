@@ -142,13 +142,12 @@ impl ExerciseDraft {
     pub fn text(&self) -> String {
         let line = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
         let checks = self.checks.iter().map(|own| {
-            let (mark, says) = (if own.stays { '!' } else { '-' }, line(&own.says));
+            let (mark, says) = (if own.stays { '!' } else { '-' }, escape_braces(&line(&own.says)));
             format!("{mark} {says} => {}\n", line(&own.ask))
         });
         let title = line(&self.title);
-        // What would begin a block of its own is none.
-        let task = self.task.lines().map(|own| own.trim().trim_start_matches(['#', '`']).trim());
-        let task = task.collect::<Vec<_>>().join("\n");
+        let task = self.task.lines().map(without_block_marks).collect::<Vec<_>>().join("\n");
+        let task = task.split("\n\n").map(escape_braces).collect::<Vec<_>>().join("\n\n");
         let (link, checks) = (&self.link, checks.collect::<String>());
         format!(
             "---\ntitle: {title}\nrun: {link}\n---\n\n## {title}\n\n{task}\n\n```check\n{checks}```\n"
@@ -158,4 +157,24 @@ impl ExerciseDraft {
     pub fn flaw(&self) -> Option<LessonFlaw> {
         exercise(&self.text()).err()
     }
+}
+
+/// A line of the instructions that can start neither a part nor a fenced block. It may start with a code span.
+fn without_block_marks(line: &str) -> &str {
+    let is_mark = |c: char| c == '#' || c.is_whitespace();
+    let line = line.trim_start_matches(is_mark).trim_end();
+    if line.starts_with("```") { line.trim_start_matches(|c| c == '`' || is_mark(c)) } else { line }
+}
+
+/// A paragraph in which braces are text. In a code span they already are.
+fn escape_braces(paragraph: &str) -> String {
+    let (mut escaped, mut is_code) = (String::new(), false);
+    for letter in paragraph.chars() {
+        is_code ^= letter == '`';
+        if !is_code && matches!(letter, '{' | '}') {
+            escaped.push('\\');
+        }
+        escaped.push(letter);
+    }
+    escaped
 }

@@ -1,4 +1,4 @@
-//! A teacher's own exercises: saving, editing and downloading them.
+//! A teacher's own exercises: copying, saving, editing and downloading them.
 //!
 //! A version with other checks replaces the earlier one, whose hand-ins are graded again. A version that starts
 //! differently cannot replay them, so it is saved beside the earlier one.
@@ -6,6 +6,8 @@
 use super::ExerciseEditorMsg;
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Wish;
+use crate::say::text;
+use crate::seam::storage::checksum;
 use crate::teach::{Lesson, exercise};
 
 /// What saving another version of an exercise did.
@@ -30,6 +32,7 @@ impl ClassroomHandler<'_> {
                 }
             }
             (ExerciseEditorMsg::Save, _) => self.save_edited_exercise(),
+            (ExerciseEditorMsg::Copy, _) => _ = self.copy_exercise(),
             (ExerciseEditorMsg::Cancel, _) => {
                 self.desk.state.editor = None;
                 self.cx.effects.push(Wish::Focus("exercise-edit"));
@@ -39,6 +42,27 @@ impl ClassroomHandler<'_> {
             }
             _ => {}
         }
+    }
+
+    /// The copy gets its own title and digest, so that editing it never regrades the original.
+    #[inline(never)]
+    fn copy_exercise(&mut self) -> Option<()> {
+        // An excerpt of the course has the text of its whole lesson.
+        let original = exercise(&self.desk.exercise.as_ref()?.text).ok()?;
+        let saved = &self.desk.drawer.exercises;
+        let numbered = |nth: usize| {
+            let args = [("title", original.title.as_str().into()), ("nth", nth.into())];
+            text(self.cx.page.lang, "editor-copy-title", &args)
+        };
+        let mut titles = (1..=saved.len() + 1).map(numbered);
+        let title = titles.find(|title| saved.iter().all(|it| it.title != *title))?;
+        let digests: String = saved.iter().map(|it| it.digest.as_str()).collect();
+        let id = checksum(&format!("{} {digests}", self.shelf.date())) as u32;
+        let copy = exercise(&copied_file(&original.text, &title, id)?).ok()?;
+        self.save_exercise(&copy, None);
+        self.choose_exercise(copy.digest);
+        self.on_exercise_editor(ExerciseEditorMsg::Open);
+        Some(())
     }
 
     fn save_edited_exercise(&mut self) {
@@ -93,4 +117,15 @@ impl ClassroomHandler<'_> {
         self.desk.catalog_source = None;
         self.sync_desk();
     }
+}
+
+/// An exercise's file with another title and id, without its earlier versions and its place in the library.
+fn copied_file(file: &str, title: &str, id: u32) -> Option<String> {
+    const OMITTED: [&str; 8] =
+        ["title", "id", "replaces", "formerly", "chapter", "order", "symptoms", "keywords"];
+    let (head, body) = file.strip_prefix("---\n")?.split_once("\n---\n")?;
+    let is_kept =
+        |line: &&str| line.split_once(':').is_none_or(|it| !OMITTED.contains(&it.0.trim()));
+    let kept: String = head.lines().filter(is_kept).flat_map(|line| [line, "\n"]).collect();
+    Some(format!("---\ntitle: {title}\nid: {id:08x}\n{kept}---\n{body}"))
 }

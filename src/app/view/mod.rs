@@ -221,6 +221,7 @@ pub fn of(session: &Session) -> View {
 /// The parts of the page that `view`, the session's [`View`], has no field for.
 pub fn extra(session: &Session, view: &View) -> ExtraView {
     let playground = crate::app::playground::view::draw(session, view);
+    let hand_out = teacher_dialog::hand_out(session, view.author.as_ref());
     let course = crate::app::lessons::view::course::draw(session);
     let roster = view.desk.as_ref().map_or_else(Default::default, |_| {
         crate::app::classroom::view::gradebook::roster::draw(
@@ -229,7 +230,7 @@ pub fn extra(session: &Session, view: &View) -> ExtraView {
         )
     });
     let Some(run) = &session.run else {
-        return build::build!(ExtraView { playground, course, roster });
+        return build::build!(ExtraView { hand_out, playground, course, roster });
     };
     let comparison = session.replays.comparison.as_ref().filter(|_| session.offers_replay());
     build::build!(ExtraView {
@@ -237,6 +238,7 @@ pub fn extra(session: &Session, view: &View) -> ExtraView {
             .shows_application()
             .then(|| application::view::panel::draw(session, run)),
         playground,
+        hand_out,
         lesson: lesson_panel::screen::draw(session, view),
         course,
         roster,

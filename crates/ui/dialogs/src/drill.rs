@@ -43,7 +43,7 @@ pub fn DrillDialog(DrillDialogProps { drill, lang, on_msg }: &DrillDialogProps) 
             <ul class="drill-choices">{ for drill.choices.iter().map(|choice| html! {
                 <li key={choice.text.clone()}>{ choice_view(choice, send(&choice.msg)) }</li>
             }) }</ul>
-            <div role="status">
+            <div role="status" id="drill-verdict">
                 if !drill.verdict.is_empty() {
                     <p><b>{ &drill.verdict }</b>{ " " }<RichText text={drill.why.clone()} /></p>
                 }
@@ -67,7 +67,7 @@ fn choice_view(choice: &DrillChoice, onclick: Callback<MouseEvent>) -> Html {
     };
     let done = choice.is_right.is_some();
     html! {
-        <button class={class} aria-disabled={done.to_string()} aria-pressed={choice.is_chosen.to_string()} {onclick}>
+        <button class={class} aria-disabled={done.to_string()} aria-describedby="drill-verdict" aria-pressed={choice.is_chosen.to_string()} {onclick}>
             <span class="n">if let Some(icon) = icon { <IconView {icon} /> }</span><code>{ &choice.text }</code>
         </button>
     }

@@ -46,10 +46,10 @@ pub fn PasteDialog(PasteDialogProps { paste, lang, on_msg }: &PasteDialogProps) 
             <textarea class="field mono" ref={field} rows="8" spellcheck="false" autocomplete="off" autocapitalize="off"
                 wrap="off" aria-label={say("paste-field")} aria-describedby="paste-note" oninput={typed}
                 placeholder="07c37dfe… 10.0.1.5:6379@16379 master - 0 1426238317239 1 connected 0-5460" />
-            <p role="status"><b>{ &paste.says }</b></p>
+            <p role="status" id="paste-status"><b>{ &paste.says }</b></p>
             { sentences(&paste.flaws) }
             <p class="row-of">
-                <button class="btn pri" disabled={!paste.opens} onclick={open}>{ say("paste-boot") }</button>
+                <button class="btn pri" disabled={!paste.opens} aria-describedby="paste-status" onclick={open}>{ say("paste-boot") }</button>
                 <ChooseFiles label={say("paste-file")} multiple=true {on_msg} />
             </p>
             if !paste.quarrels.is_empty() {

@@ -117,7 +117,7 @@ pub fn PartitionNoteView(PartitionNoteProps { note, on_msg }: &PartitionNoteProp
                 // Above all that changes while nodes are marked: a button that is aimed at stays.
                 <div class="row-of">{ for acts }</div>
                 if !note.past.is_empty() { <p class="why">{ &note.past }</p> }
-                <p class="who" role="status">{ &note.who }</p>
+                <p class="who" role="status" id="partition-who">{ &note.who }</p>
                 <p class="why">{ &note.text }<span class="keys">{ " " }{ &note.keys }</span></p>
                 { choices(note, on_msg) }
             </section>
@@ -170,6 +170,6 @@ fn choice(choice: &Choice, class: &'static str, one_of: bool, on_msg: &Callback<
     });
     html! {
         <button {class} aria-pressed={one_of.then(|| choice.on.to_string())}
-            aria-disabled={off.then_some("true")} {onclick}>{ &choice.label }</button>
+            aria-disabled={off.then_some("true")} aria-describedby={off.then_some("partition-who")} {onclick}>{ &choice.label }</button>
     }
 }

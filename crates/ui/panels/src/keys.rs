@@ -67,8 +67,8 @@ fn form(form: &FormView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
                     </label>
                 }
             </div>
-            <p class="goes" aria-live="polite">{ &form.goes }</p>
-            <button class="btn pri" disabled={!form.ready}>{ &form.send }</button>
+            <p class="goes" aria-live="polite" id="keys-goes">{ &form.goes }</p>
+            <button class="btn pri" disabled={!form.ready} aria-describedby="keys-goes">{ &form.send }</button>
         </form>
     }
 }

@@ -108,7 +108,8 @@ fn footer(props: &ClassPanelProps, screen: &LessonScreenView) -> Html {
                     <span>{ &main.label }</span>
                 </button>
             }
-            <button class="btn previous" aria-label={label.clone()} title={label} disabled={back.is_none()} onclick={press(back, on_msg)}>
+            <button class="btn previous" aria-label={label.clone()} title={label} onclick={press(back, on_msg)}
+                aria-disabled={back.is_none().then_some("true")} aria-description={back.is_none().then(|| word(*lang, "disabled-first-step"))}>
                 <IconView icon={Icon::Down} />
             </button>
             <div class="other-ways">

@@ -83,12 +83,14 @@ pub fn StepBar(StepBarProps { builder, lang, on_msg }: &StepBarProps) -> Html {
     html! {
         <nav class="step-bar" aria-label={word(*lang, "create-steps")}>
             <button class="ib" aria-label={word(*lang, "create-previous")} title={word(*lang, "create-previous")}
+                aria-description={previous.is_none().then(|| word(*lang, "disabled-first-step"))}
                 aria-disabled={previous.is_none().to_string()} onclick={go(previous)}><IconView icon={Icon::Back} /></button>
             <button class="ib" aria-label={word(*lang, play)} title={word(*lang, play)}
                 onclick={on_msg.reform(move |_| steps(CreateStepsMsg::Play(plays)))}><IconView {icon} /></button>
             <ol>{ for choices.iter().enumerate().map(item) }</ol>
             <ChoiceSelect label={word(*lang, "create-steps")} choices={choices.clone()} {on_msg} />
-            <button class="btn pri" aria-disabled={next.is_none().to_string()} onclick={go(next)}>{ word(*lang, "pace-next") }</button>
+            <button class="btn pri" aria-disabled={next.is_none().to_string()} onclick={go(next)}
+                aria-description={next.is_none().then(|| word(*lang, "disabled-last-step"))}>{ word(*lang, "pace-next") }</button>
         </nav>
     }
 }

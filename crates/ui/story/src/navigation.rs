@@ -71,6 +71,7 @@ fn views(navigation: &NavigationView, lang: Lang, on_msg: &Callback<Msg>) -> Htm
             <button class="ib" aria-pressed={is_text.to_string()} aria-label={word(lang, "view-as-text")}
                 title={word(lang, "view-as-text")} onclick={toggle}><IconView icon={Icon::Menu} /></button>
             <button class="ib" aria-disabled={is_text.to_string()} aria-label={word(lang, "view-save")}
+                aria-description={is_text.then(|| word(lang, "disabled-text-view"))}
                 title={word(lang, "view-save")} onclick={move |_| carry::save_view(open)}><IconView icon={Icon::File} /></button>
         </nav>
     }

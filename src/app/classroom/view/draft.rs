@@ -9,6 +9,7 @@ use crate::app::run::Run;
 use crate::say::{Arg, Lang, text, word};
 use crate::seam::page::Dialog;
 use crate::teach::{Predicate, TABLE};
+use crate::words::Slot;
 
 /// The exercise, while somebody makes it.
 pub fn draw(session: &Session) -> Option<AuthorView> {
@@ -66,6 +67,19 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
     })
 }
 
+/// Why the draft in `view` cannot be handed out.
+#[inline(never)]
+pub(super) fn error(session: &Session, view: &AuthorView) -> Option<String> {
+    let (lang, draft) = (session.page.lang, session.draft.as_ref().filter(|_| !view.works)?);
+    if draft.title.trim().is_empty() {
+        return Some(word(lang, "author-no-title"));
+    }
+    match view.lights.first()? {
+        (false, start) => Some(start.clone()),
+        (true, _) => Some(text(lang, "author-wrong", &[("why", draft.flaw()?.why(lang).into())])),
+    }
+}
+
 /// Time may have run on between the failure that was meant and the press that made it an exercise.
 fn begin(lang: Lang, session: &Session, draft: &ExerciseDraft) -> String {
     let Some(run) = &session.run else { return String::new() };
@@ -80,6 +94,8 @@ fn offers(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
         check(lang, "author-no-open", "open_slots == 0", &[]),
     ];
     let names = names(run, session);
+    all.extend(key_checks(lang, run, draft));
+    all.extend(host_checks(lang, run, &names));
     for name in &names {
         let args = [("who", Arg::from(name.as_str()))];
         let mut one = |id: &str, ask: String| all.push(check(lang, id, &ask, &args));
@@ -87,6 +103,7 @@ fn offers(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
         one("author-is-replica", format!("role(\"{name}\") == replica"));
         one("author-has-replica", format!("replicas(\"{name}\") > 0"));
         one("author-no-slots", format!("slots(\"{name}\") == 0"));
+        one("author-has-key", format!("keys(\"{name}\") > 0"));
     }
     let stay = |id, ask: &str| DraftCheck { stays: true, ..check(lang, id, ask, &[]) };
     let rules = [
@@ -103,6 +120,76 @@ fn offers(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
         check(lang, "author-is-back", &ask, &[("who", name.as_str().into())])
     });
     back.chain(all).filter(is_false).chain(rules).filter(is_new).collect()
+}
+
+/// Checks on the keys that the instructions name, and on those that the cluster has at the cursor.
+fn key_checks(lang: Lang, run: &Run, draft: &ExerciseDraft) -> Vec<DraftCheck> {
+    const MAX_KEYS: usize = 4;
+    let nodes = run.servers().iter().filter_map(|ix| run.world().node(*ix));
+    let stored = nodes.flat_map(|node| node.keyspace().entries().take(MAX_KEYS));
+    let stored = stored.filter_map(|(key, _)| str::from_utf8(key).ok());
+    let mut keys: Vec<&str> = Vec::new();
+    for key in named_keys(&draft.task).chain(stored) {
+        let is_plain = key.chars().all(|c| c.is_alphanumeric() || is_key_letter(c));
+        if is_plain && !key.is_empty() && keys.len() < MAX_KEYS && !keys.contains(&key) {
+            keys.push(key);
+        }
+    }
+    let mut checks = Vec::new();
+    for key in keys {
+        let (args, master) = ([("key", Arg::from(key))], format!("master_of(\"{key}\")"));
+        checks.push(check(lang, "author-key-exists", &format!("has({master}, \"{key}\")"), &args));
+        checks.push(check(lang, "author-key-served", &format!("serves(\"{key}\")"), &args));
+        if let Some(owner) = run.world().service().of(Slot::of(key.as_bytes())).owner {
+            let who = run.name_of(owner);
+            let args = [("key", key.into()), ("who", who.as_str().into())];
+            checks.push(check(lang, "author-key-on", &format!("{master} == \"{who}\""), &args));
+        }
+    }
+    checks.push(check(lang, "author-keys-together", "keys_together >= 3", &[]));
+    checks
+}
+
+fn is_key_letter(letter: char) -> bool {
+    letter.is_ascii_alphanumeric() || "{}:._-".contains(letter)
+}
+
+/// The words of a text that look like keys, such as `user:1` and `{user}`, but not like addresses.
+fn named_keys(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split(|c| !is_key_letter(c)).map(|word| word.trim_end_matches(['.', ':']));
+    words.filter(|word| {
+        word.contains([':', '}']) && word.starts_with(|c: char| c == '{' || c.is_alphabetic())
+    })
+}
+
+/// Checks on where replicas run, if there is more than one host.
+fn host_checks(lang: Lang, run: &Run, names: &[String]) -> Vec<DraftCheck> {
+    let hosts = run.hosts();
+    if hosts.len() < 2 {
+        return Vec::new();
+    }
+    let has_zones = hosts.iter().any(|host| host.zone != hosts[0].zone);
+    let mut checks = vec![
+        check(
+            lang,
+            "author-remote-replicas",
+            "masters > 0 and masters_with_remote_replica == masters",
+            &[],
+        ),
+        check(lang, "author-masters-apart", "masters_together == 1", &[]),
+    ];
+    let places = [("author-other-host", "host")]
+        .into_iter()
+        .chain(has_zones.then_some(("author-other-zone", "zone")));
+    for (id, place) in places {
+        checks.extend(names.iter().map(|name| {
+            let ask = format!(
+                r#"role("{name}") == replica and {place}("{name}") != {place}(follows("{name}"))"#
+            );
+            check(lang, id, &ask, &[("who", name.as_str().into())])
+        }));
+    }
+    checks
 }
 
 fn check(lang: Lang, id: &str, ask: &str, args: &[(&'static str, Arg)]) -> DraftCheck {

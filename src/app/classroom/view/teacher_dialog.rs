@@ -9,9 +9,12 @@ use crate::app::classroom::gradebook::{SavedAssignment, exercise_key};
 use crate::app::classroom::{Desk, ExerciseNotice};
 use crate::app::lessons::ClassMsg;
 use crate::app::sharing::view::{embed_snippets, qr, share_dialog};
+use crate::app::view::build::build;
 use crate::say::{Lang, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::page::Dialog;
+use crate::seam::view::author::AuthorView;
+use crate::seam::view::desk::HandOutView;
 use crate::teach::assignment::MAX_EXERCISES;
 use crate::teach::{Handout, Homework, Lesson, OWN, exercise};
 use crate::words::order::Arrange;
@@ -71,6 +74,30 @@ pub fn draw(session: &Session) -> Option<DeskView> {
             ExerciseNotice::SavedAsNew => word(lang, "editor-saved-as-new"),
         }),
         gradebook: gradebook::draw(session),
+    })
+}
+
+/// The rest of the teacher's dialog, or of the dialog `author`, while one of them is open.
+pub(crate) fn hand_out(session: &Session, author: Option<&AuthorView>) -> HandOutView {
+    if session.page.dialog == Some(Dialog::Desk) {
+        return options(&session.desk);
+    }
+    let error = author.and_then(|author| super::draft::error(session, author));
+    build!(HandOutView { draft_error: error.unwrap_or_default() })
+}
+
+#[inline(never)]
+fn options(desk: &Desk) -> HandOutView {
+    let Some(index) = desk.state.assignment else { return HandOutView::default() };
+    let individual = desk.grader.catalog.all().filter(|it| it.is_individual());
+    build!(HandOutView {
+        withholds_solutions: desk
+            .grader
+            .book
+            .assignments
+            .get(index)
+            .is_some_and(|it| it.withholds_solutions),
+        individual: individual.map(|it| exercise_key(it).to_owned()).collect(),
     })
 }
 

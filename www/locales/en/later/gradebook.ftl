@@ -10,6 +10,17 @@ hand-out-title = Title of the assignment, such as “Week 1”
 hand-out-exercises = Exercises in the assignment
 hand-out-choose = Select up to { $most } exercises, in the order that students should see them. You get one link, and each student hands in once.
 
+hand-out-individual = differs per student
+hand-out-full = The assignment is full. Remove an exercise to add another.
+hand-out-withhold = Withhold solutions
+hand-out-withheld = Students get hints, but no solutions. Links that you have already sent do not change.
+hand-out-not-withheld = Students can open a solution, and the gradebook shows who did.
+editor-copy = Copy as my exercise
+editor-duplicate = Duplicate
+editor-copy-title = { $nth ->
+    [1] { $title } (copy)
+   *[other] { $title } (copy { $nth })
+}
 editor-open = Edit
 editor-download = Download
 editor-text = The exercise as Markdown

@@ -10,6 +10,17 @@ hand-out-title = 과제 모음 제목(예: 1주 차)
 hand-out-exercises = 모음에 넣을 과제
 hand-out-choose = 학생에게 보여 줄 순서대로 과제를 { $most }개까지 고르세요. 링크는 하나이고, 학생도 한 번만 제출합니다.
 
+hand-out-individual = 학생마다 다름
+hand-out-full = 과제 모음이 가득 찼습니다. 다른 과제를 넣으려면 하나를 빼세요.
+hand-out-withhold = 정답 숨기기
+hand-out-withheld = 학생은 힌트만 볼 수 있고 정답은 볼 수 없습니다. 이미 보낸 링크에는 적용되지 않습니다.
+hand-out-not-withheld = 학생이 정답을 열어 볼 수 있고, 누가 열었는지 성적부에 표시됩니다.
+editor-copy = 내 과제로 복사
+editor-duplicate = 사본 만들기
+editor-copy-title = { $nth ->
+    [1] { $title } (사본)
+   *[other] { $title } (사본 { $nth })
+}
 editor-open = 수정
 editor-download = 내려받기
 editor-text = 과제의 Markdown

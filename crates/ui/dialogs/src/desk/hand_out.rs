@@ -9,6 +9,7 @@ use slotlab_seam::msg::desk::{DeskMsg, ExerciseEditorMsg, HandOutMsg};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::desk::{AssignmentForm, DeskView};
 use slotlab_seam::view::qr::Code;
+use slotlab_ui_kit::parts::use_extra_parts;
 use yew::prelude::*;
 
 /// The section. `first` is the control that takes the focus; `copied` is the link that was copied last.
@@ -31,7 +32,7 @@ pub(super) fn section(
             </div>
             <p class="row-of"><button class="btn" onclick={mode(HandOutMsg::Course)}>{ say("course-assign") }</button></p>
             if let Some(form) = &desk.assignment {
-                { assignment(form, first, lang, on_msg) }
+                <AssignmentFields form={form.clone()} first={first.clone()} {lang} {on_msg} />
             } else {
                 { choice(desk, first, lang, on_msg) }
             }
@@ -73,8 +74,11 @@ fn choice(desk: &DeskView, first: &NodeRef, lang: Lang, on_msg: &Callback<Msg>) 
                 <p class="row-of">
                     <button class="btn" id="exercise-edit" onclick={edit(ExerciseEditorMsg::Open)}>{ say("editor-open") }</button>
                     <button class="btn" onclick={edit(ExerciseEditorMsg::Download)}>{ say("editor-download") }</button>
+                    <button class="btn" onclick={edit(ExerciseEditorMsg::Copy)}>{ say("editor-duplicate") }</button>
                     <button class="btn bare" onclick={send(on_msg, DeskMsg::Remove)}>{ say("desk-remove") }</button>
                 </p>
+            } else if !none {
+                <p class="row-of"><button class="btn" onclick={edit(ExerciseEditorMsg::Copy)}>{ say("editor-copy") }</button></p>
             }
         </>
     }
@@ -94,15 +98,28 @@ fn editor(text: &str, error: Option<&str>, lang: Lang, on_msg: &Callback<Msg>) -
                 { error.map_or_else(|| say("editor-help"), str::to_owned) }
             </p>
             <p class="row-of">
-                <button class="btn pri" disabled={error.is_some()} onclick={edit(ExerciseEditorMsg::Save)}>{ say("editor-save") }</button>
+                <button class="btn pri" disabled={error.is_some()} aria-describedby={error.map(|_| "exercise-help")} onclick={edit(ExerciseEditorMsg::Save)}>{ say("editor-save") }</button>
                 <button class="btn" onclick={edit(ExerciseEditorMsg::Cancel)}>{ say("editor-cancel") }</button>
             </p>
         </>
     }
 }
 
-fn assignment(form: &AssignmentForm, first: &NodeRef, lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let say = |id: &str| word(lang, id);
+#[derive(Properties, PartialEq)]
+struct AssignmentFieldsProps {
+    form: AssignmentForm,
+    first: NodeRef,
+    lang: Lang,
+    on_msg: Callback<Msg>,
+}
+
+#[component]
+fn AssignmentFields(
+    AssignmentFieldsProps { form, first, lang, on_msg }: &AssignmentFieldsProps,
+) -> Html {
+    let say = |id: &str| word(*lang, id);
+    let options = use_extra_parts().hand_out;
+    let withholds = options.withholds_solutions;
     let change = |msg: HandOutMsg| Msg::Desk(DeskMsg::HandOut(msg));
     let open = on_msg.reform(move |event: Event| {
         change(HandOutMsg::Assignment(input::value(&event).parse().unwrap_or(usize::MAX)))
@@ -114,10 +131,13 @@ fn assignment(form: &AssignmentForm, first: &NodeRef, lang: Lang, on_msg: &Callb
     let saved = saved.map(|(nth, title)| super::option(&nth.to_string(), title, nth == form.index));
     let exercise = |(key, title, is_in): &(String, String, bool)| {
         let toggle = change(HandOutMsg::Toggle(key.clone()));
+        let disabled = form.is_full && !is_in;
         html! {
             <label key={key.clone()}>
-                <input type="checkbox" checked={*is_in} disabled={form.is_full && !is_in} onchange={on_msg.reform(move |_: Event| toggle.clone())} />
+                <input type="checkbox" checked={*is_in} {disabled} aria-describedby={disabled.then_some("hand-out-full")}
+                    onchange={on_msg.reform(move |_: Event| toggle.clone())} />
                 { title }
+                if options.individual.contains(key) { { " " }<small>{ say("hand-out-individual") }</small> }
             </label>
         }
     };
@@ -132,7 +152,14 @@ fn assignment(form: &AssignmentForm, first: &NodeRef, lang: Lang, on_msg: &Callb
             <input class="field" ref={first} value={form.title.clone()} oninput={title} maxlength="80" autocomplete="off"
                 aria-label={say("hand-out-title")} placeholder={say("hand-out-title")} />
             <div class="desk-ticks" role="group" aria-label={say("hand-out-exercises")}>{ for form.exercises.iter().map(exercise) }</div>
+            if form.is_full { <p class="sec" id="hand-out-full">{ say("hand-out-full") }</p> }
             <p role="status">{ &form.summary }</p>
+            <label class="desk-option">
+                <input type="checkbox" checked={withholds} aria-describedby="hand-out-solutions"
+                    onchange={on_msg.reform(move |_: Event| change(HandOutMsg::WithholdSolutions(!withholds)))} />
+                { say("hand-out-withhold") }
+            </label>
+            <p class="sec" id="hand-out-solutions">{ say(if withholds { "hand-out-withheld" } else { "hand-out-not-withheld" }) }</p>
         </>
     }
 }

@@ -53,7 +53,7 @@ pub(super) fn ListPanel(ListProps { list, lang, on_msg }: &ListProps) -> Html {
             </div></>
             <div class="search-bar">
                 <p role="status">{ &list.summary }</p>
-                { for list.pages.iter().map(|it| page(it, on_msg)) }
+                { for list.pages.iter().map(|it| page(it, *lang, on_msg)) }
             </div>
         </section>
     }
@@ -66,8 +66,9 @@ fn row((cells, msg): &([String; 3], Option<Msg>), is_first: bool, on_msg: &Callb
     html! { <button class="search-row" tabindex={if is_first { "0" } else { "-1" }} {onclick}>{ cells }</button> }
 }
 
-fn page(choice: &Choice, on_msg: &Callback<Msg>) -> Html {
+fn page(choice: &Choice, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let reason = choice.msg.is_none().then(|| word(lang, "disabled-no-page"));
     let msg = choice.msg.clone();
     let onclick = sometimes(on_msg, move |_: MouseEvent| msg.clone());
-    html! { <button class="btn" aria-disabled={choice.msg.is_none().to_string()} {onclick}>{ &choice.label }</button> }
+    html! { <button class="btn" aria-disabled={choice.msg.is_none().to_string()} aria-description={reason} {onclick}>{ &choice.label }</button> }
 }

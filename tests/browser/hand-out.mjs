@@ -1,0 +1,60 @@
+// A teacher copies a lesson, assigns practice questions without solutions, and reads why a button is disabled.
+
+import { expect } from '@playwright/test';
+import { test } from './harness.mjs';
+import { button } from './learner.mjs';
+
+async function teacher(open) {
+  const page = await open();
+  await button(page, 'For teachers').click();
+  return page;
+}
+
+test('a lesson is copied and edited, and a disabled Save says why', async ({ open }) => {
+  const page = await teacher(open);
+  await page.locator('.desk-top select').selectOption('crossslot');
+  await button(page, 'Copy as my exercise').click();
+  const editor = page.getByLabel('The exercise as Markdown');
+  await expect(editor).toBeFocused();
+  const text = await editor.inputValue();
+  await editor.fill(text.replace('```check', '```chek'));
+  await expect(button(page, 'Save and regrade')).toBeDisabled();
+  await expect(button(page, 'Save and regrade')).toHaveAccessibleDescription(/did you mean check/);
+  await editor.fill(text.replace(/^title: .*/m, 'title: Mine'));
+  await button(page, 'Save and regrade').click();
+  await expect(page.locator('.desk-top option:checked')).toHaveText('Mine');
+});
+
+test('an assigned practice question has no solution if the teacher withholds it', async ({ open }) => {
+  const page = await teacher(open);
+  await button(page, 'Several exercises').click();
+  await page.getByLabel('Practice: CLUSTER NODES differs per student').click();
+  await page.getByLabel('Withhold solutions').click();
+  await page.getByText('Students get hints, but no solutions.').waitFor();
+  const { hash } = new URL(await page.locator('.desk-top input[readonly]').inputValue());
+
+  const student = await open({ path: hash, viewport: { width: 375, height: 667 } });
+  await student.locator('#first').waitFor({ state: 'detached' });
+  await student.locator('#student').fill('Ada');
+  await student.keyboard.press('Enter');
+  await button(student, 'Begin: Practice: CLUSTER NODES').click();
+  await expect(student.locator('.answer-form').getByRole('radio')).toHaveCount(6);
+  await expect(student.getByRole('button', { name: /solution/i })).toHaveCount(0);
+  const previous = student.locator('.previous');
+  await expect(previous).toHaveAccessibleDescription('This is the first step.');
+  await previous.focus();
+  expect(await previous.evaluate((it) => getComputedStyle(it, '::after').content)).toContain('first step');
+});
+
+test('Hand out says what a draft lacks, and a hash tag does not disable it', async ({ open }) => {
+  const page = await teacher(open);
+  await button(page, 'Make this moment an exercise').click();
+  const handOut = button(page, 'Hand out');
+  await expect(handOut).toHaveAccessibleDescription('Enter a title.');
+  await page.locator('#author-name').fill('Tags');
+  await page.locator('#author-task').fill('Make 7005 a master, then write {user}:1.');
+  await expect(handOut).toHaveAccessibleDescription('Add at least one goal.');
+  await expect(page.locator('#author-error')).toBeInViewport();
+  await page.getByRole('button', { name: 'The key {user}:1 exists' }).click();
+  await expect(handOut).toBeEnabled();
+});
