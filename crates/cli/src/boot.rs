@@ -12,6 +12,7 @@ use crate::publish::{loopback_ports, ports_to, publish};
 use crate::setup::Setup;
 use crate::source::{LabArgs, Simulated};
 use crate::state;
+use slotlab::cli::pins;
 use slotlab::compose::server_choice::{self, ServerChoice};
 use slotlab::compose::{self, Files, Remark};
 use slotlab::say::Lang;
@@ -55,25 +56,26 @@ pub(crate) struct ServePlan {
 pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
     let mut hosts = Vec::new();
     let script = options.setup.as_deref();
-    let (spec, create, setup) = match &options.what {
+    let (mut spec, create, setup) = match &options.what {
         Simulated::Nodes { count, replicas, empty, port } => {
-            let mut spec = loopback(options, *port, *count)?;
-            spec.start = wall_time();
+            let spec = loopback(options, *port, *count)?;
             let create = (!empty).then(|| create(*port, *count, *replicas));
             (spec, create, Setup::read(script, language())?)
         }
         Simulated::Lab(named) => {
             let Lab { spec, files, setup, .. } = lab(named, options.server, script, language())?;
             hosts = Host::of_project(&spec, &files);
-            (Spec { start: wall_time(), ..spec }, None, setup)
+            (spec, None, setup)
         }
         Simulated::State(paths) => {
             let mut spec = state::project(paths, options.server, language())?.0;
             publish(&mut spec);
             report_ignored(&options.conf.configure(&mut spec, language())?);
-            (Spec { start: wall_time(), ..spec }, None, Setup::read(script, language())?)
+            (spec, None, Setup::read(script, language())?)
         }
     };
+    // Real clients compare the servers' time with their own, as for EXPIREAT.
+    pins::move_start(&mut spec, wall_time());
     let doorways: Vec<PortMap> = ports(&spec)
         .into_iter()
         .map(|(port, there)| PortMap { here: SocketAddr::new(options.bind, port), there })

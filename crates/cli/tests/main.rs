@@ -9,6 +9,7 @@ mod clients;
 mod conf;
 mod control;
 mod encodings;
+mod example_article;
 mod exported;
 mod gaps;
 mod grade;

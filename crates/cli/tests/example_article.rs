@@ -1,0 +1,67 @@
+//! The example article is true, and `slotlab serve` has the cluster that an article has with the same seed.
+
+use crate::support::{PATIENCE, Served, ask, ports, slotlab, temporary_file};
+use std::time::{Duration, Instant};
+
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/article");
+
+fn read(name: &str) -> String {
+    std::fs::read_to_string(format!("{FOLDER}/{name}")).expect("a file of the article")
+}
+
+#[test]
+fn the_printed_outputs_are_true_in_both_languages() {
+    for name in ["en.md", "ko.md"] {
+        let (code, out, err) = slotlab(&["test", &format!("{FOLDER}/{name}")]);
+        assert_eq!(code, 0, "{out}{err}");
+    }
+}
+
+#[test]
+fn both_languages_have_the_same_blocks_and_quote_the_project() {
+    let blocks = |name| -> Vec<String> {
+        read(name).split("```").skip(1).step_by(2).map(String::from).collect()
+    };
+    let english = blocks("en.md");
+    assert_eq!(english, blocks("ko.md"));
+    for (language, file) in [("yaml\n", "docker-compose.yml"), ("text\n", "redis.conf")] {
+        let quotes: Vec<_> = english.iter().filter_map(|it| it.strip_prefix(language)).collect();
+        assert!(!quotes.is_empty() && quotes.iter().all(|it| read(file).contains(it)), "{file}");
+    }
+}
+
+/// The line `master_port:…` of a server, once it is a replica.
+fn master_of(port: u16) -> String {
+    let began = Instant::now();
+    loop {
+        let info = ask(port, "info replication");
+        if let Some(line) = info.lines().find(|line| line.starts_with("master_port:")) {
+            return line.to_owned();
+        }
+        assert!(began.elapsed() < PATIENCE, "{info}");
+        std::thread::sleep(Duration::from_millis(20));
+    }
+}
+
+#[test]
+fn one_seed_gives_one_cluster_in_an_article_and_in_serve() {
+    for seed in ["1", "2", "7"] {
+        let first = ports::free("127.0.0.1", 6);
+        let unpinned = read("docker-compose.yml").replace("x-slotlab", "x-unused");
+        let compose = (0..6).fold(unpinned.replace("700", "PORT"), |text, nth| {
+            text.replace(&format!("PORT{}", nth + 1), &(first + nth).to_string())
+        });
+        temporary_file("seeded/redis.conf", read("redis.conf"));
+        let path = temporary_file("seeded/docker-compose.yml", compose);
+        let _served = Served::project(first, &["--lab", &path, "--seed", seed, "--speed", "5"]);
+        let mut block = format!("# redis-cluster src=./docker-compose.yml seed={seed}\n");
+        for port in first + 3..first + 6 {
+            let (master, id) = (master_of(port), ask(port, "cluster myid"));
+            block += &format!("$ redis-cli -p {port} cluster myid\n\"{id}\"\n");
+            block += &format!("$ redis-cli -p {port} info replication\n...\n{master}\n...\n");
+        }
+        let article = temporary_file("seeded/a.md", format!("```redis-cluster\n{block}```\n"));
+        let (code, out, err) = slotlab(&["test", &article]);
+        assert_eq!(code, 0, "seed {seed}: {out}{err}");
+    }
+}
