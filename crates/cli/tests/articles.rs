@@ -144,3 +144,22 @@ fn bad_input_and_nothing_to_test_exit_with_2() {
     assert_eq!((slotlab(&["test"]).0, test("good", &with(""), &["missing.md"]).0), (2, 2));
     passes("good", &with(""), &[&temporary_file("articles/prose.md", "Text")]);
 }
+
+#[test]
+fn an_exercise_is_checked_for_node_names_its_start_and_its_answers() {
+    let exercise = "---\ntitle: Promote\nlab: three-zones\n---\n## Part\nPromote 7004.\n\
+        ```check\n- Promoted => follows(\"7004\") != \"7001\"\n```\n\
+        ```solution\nkill 7001\nwait 20 s\n```\n```wrong\nkill 7005\nwait 20 s\n```\n";
+    for (old, new, expected, message) in [
+        ("", "", 0, " 3 "),
+        ("(\"7004", "(\"7O04", 1, "7O04"),
+        ("!=", "==", 1, "FILE:7: "),
+        ("kill 7001", "kill 7006", 1, "FILE:10: "),
+        ("kill 7005", "kill 7001", 1, "FILE:14: "),
+        ("follows", "folows", 2, "FILE:8: "),
+    ] {
+        let (code, printed, _) =
+            test("exercise", &exercise.replacen(old, new, 1), &["--seeds", "3"]);
+        assert!(code == expected && printed.contains(message), "{new}: {code} {printed}");
+    }
+}

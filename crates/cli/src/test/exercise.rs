@@ -1,0 +1,37 @@
+//! Tests an exercise or lesson file with the library's verifier, on all cores.
+
+use super::markdown::Document;
+use super::{Outcome, Problem, TestOptions};
+use rayon::prelude::*;
+use slotlab::teach::read;
+use slotlab::verify::{DEFAULT_STUDENTS, ExerciseReport, verify_exercise};
+use std::path::Path;
+
+/// Front matter does not tell, because articles have it too.
+const TASK_BLOCKS: [&str; 4] = ["check", "answer", "solution", "predict"];
+
+pub(super) fn is_exercise(text: &str, document: &Document) -> bool {
+    let mut languages = document.languages.iter().filter_map(|it| it.split_whitespace().next());
+    languages.any(|it| TASK_BLOCKS.contains(&it)) || slotlab::teach::exercise(text).is_ok()
+}
+
+pub(super) fn test(path: &Path, text: &str, options: &TestOptions) -> Result<Outcome, Problem> {
+    if options.server.is_some() {
+        return Err(Problem::new("--server is for articles: an exercise names its own version"));
+    }
+    let lesson = slotlab::teach::exercise(text)
+        .or_else(|_| read("own", text))
+        .map_err(|error| Problem::at(error.line.saturating_sub(1), error.why(options.lang)))?;
+    let students = options.seeds.unwrap_or(DEFAULT_STUDENTS);
+    let per_thread = students.div_ceil(rayon::current_num_threads());
+    let report = (0..students)
+        .into_par_iter()
+        .step_by(per_thread)
+        .map(|first| verify_exercise(&lesson, first..students.min(first + per_thread)))
+        .reduce(ExerciseReport::default, ExerciseReport::merge);
+    let (file, lang) = (path.display(), options.lang);
+    let findings =
+        report.findings.iter().map(|it| format!("{file}:{}: {}\n", it.line, it.message(lang)));
+    let text = format!("{}{file}: {}", findings.collect::<String>(), report.summary(lang));
+    Ok(if report.passes() { Outcome::Passed(text) } else { Outcome::Failed(text) })
+}
