@@ -3,6 +3,8 @@
 //! A line in the console is answered when its prompt is back, which takes frames; what was asked meanwhile
 //! waits its turn, so that an article's lines are typed in their order.
 
+mod block;
+
 use super::{ApiAnswer, ApiEvent, ApiOrder, ApiOutcome, ApiRequest, ClusterStatus, VERSION};
 use super::{help, setup};
 use crate::app::lessons::resume::WorkRevision;
@@ -10,7 +12,6 @@ use crate::app::lessons::view::first_steps;
 use crate::app::lessons::view::first_steps::StepStatus;
 use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::app::run::view::server_state::Members;
-use crate::app::session::block_command::{BlockCommand, RunningCommand};
 use crate::app::sharing::view::share_dialog;
 use crate::app::{Session, console, view};
 use crate::script::ScriptRequest;
@@ -19,6 +20,7 @@ use crate::seam::msg::navigation::NavigationMsg;
 use crate::teach::Task;
 use crate::teach::hand_in::Trouble;
 use crate::words::{Millis, Time, from_json};
+use block::{BlockCommand, RunningCommand};
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
@@ -132,7 +134,7 @@ impl Door {
             }
             let Some((id, order)) = self.waiting.pop_front() else { return };
             match order {
-                Order::Block(command) => match command.start(session, fault_output) {
+                Order::Block(command) => match command.start(session) {
                     Ok(command) => self.running = Some((id, command)),
                     Err(error) => self.answer(id, ApiOutcome::Error { error }),
                 },
