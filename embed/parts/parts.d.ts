@@ -42,7 +42,7 @@ export interface Block {
   createLab(options: Options): Lab;
 }
 
-/** A command of a code block: see src/app/session/block_command.rs. */
+/** A command of a code block: see src/api/door/block.rs. */
 export interface Command {
   prompt: string;
   target: string;
