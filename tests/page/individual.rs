@@ -112,14 +112,13 @@ fn every_answer_is_graded_and_a_renamed_copy_fails() {
     ada.answer_both();
     ada.press([ClassMsg::Why(0), ClassMsg::Next, ClassMsg::Hint]);
     ada.run(&format!("set {key} 0"));
-    ada.run("nonsense");
+    ada.run(&format!("lpush {key} wrong-type"));
     ada.reload();
     assert_eq!(stage(&ada.session), PartPhase::Work, "the question is open");
     assert_eq!(ada.answer(0, &value), "Correct.");
     assert_eq!(stage(&ada.session), PartPhase::Solved);
 
     let mut attempt = ada.hand_in();
-    println!("SAMPLE {}", attempt.to_text());
     let (grade, details) = graded(attempt.clone());
     assert!(grade.is_solved() && !grade.is_borrowed);
     assert!(grade.tasks.iter().all(|task| task.same == Some(true)));
@@ -251,7 +250,7 @@ fn a_learning_system_saves_each_answer_and_resumes_with_it() {
             (Session::start(&kept, article.dress(Page::default())), Door::default());
         let request = json!({ "id": 1, "do": "resume", "name": "Ada", "handIn": saved });
         door.hear(&request.to_string(), &mut session);
-        session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(String::new()))));
+        session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(crate::browser::lessons("en")))));
         door.tell(&mut session);
         session.update(Msg::Navigate(NavigationMsg::Answer(0, answer.into())));
         assert_eq!(status(&session, 0), format!("Not correct: {answer}. {left}"));
@@ -273,4 +272,23 @@ fn a_student_whose_values_break_the_file_is_told_so() {
         let says = view::of(&ada.session).offer.expect("the dialog is open").says;
         assert!(says.starts_with("line 7: cannot compute"), "{says}");
     }
+}
+
+/// They also pin how values are drawn: with other values, the answers would be wrong.
+#[test]
+fn the_stored_samples_keep_their_values_and_answers() {
+    let sample = |name: &str| {
+        let path = format!("{}/tests/page/samples/{name}", env!("CARGO_MANIFEST_DIR"));
+        std::fs::read_to_string(path).expect(name)
+    };
+    let (grade, details) =
+        graded(ExerciseAttempt::read(&sample("handin-3.txt")).expect("it is one"));
+    assert!(grade.is_solved() && !grade.is_borrowed);
+    assert_eq!((details.answers.len(), details.solutions), (5, vec![1]));
+
+    let always = serde_json::from_str(&sample("attempt-2.json")).expect("it is JSON");
+    let mut browser = Browser { always, ..Browser::new() };
+    let mut ada = Student { session: browser.load_at(None), browser };
+    ada.open_tab(&link());
+    assert_eq!(status(&ada.session, 0), "Not correct: 16384. 1 try left.");
 }

@@ -115,7 +115,9 @@ impl Session {
         let bookmark = visit
             .bookmark
             .as_mut()
-            .filter(|it| is_earlier(&it.digest) && lesson.continues_run(&it.digest, it.at.part))?;
+            .filter(|it| is_earlier(&it.digest) && lesson.continues_run(&it.digest, it.at.part))
+            // Corrected questions get their answers when the part begins again.
+            .filter(|it| lesson.questions(it.at.part).is_empty())?;
         bookmark.digest.clone_from(&lesson.digest);
         let is_unsolved = visit.given.as_ref().is_some_and(|it| !it.has_solved(bookmark.at.part));
         if is_unsolved && bookmark.at.stage == PartPhase::Solved {
