@@ -92,6 +92,7 @@ fn verify_student(
                     *report.copies.entry(nth).or_default() +=
                         usize::from(is_solved_by(run, copied));
                 }
+                names::allow_next_node(run, exercise);
                 problems.extend(verify_start(run, exercise));
                 problems.extend(verify_solution(run, exercise));
             }

@@ -2,7 +2,17 @@
 
 use super::report::Problem;
 use super::run::ExerciseRun;
-use crate::teach::{Expression, Lesson, NameKind, Piece, Task, fill};
+use crate::teach::{Exercise, Expression, Lesson, LessonLine, NameKind, Piece, Task, fill};
+
+/// A rule against adding a node may name the node that would be added. Adding one makes its name known.
+pub(super) fn allow_next_node(run: &mut ExerciseRun, exercise: &Exercise) {
+    let known = run.names();
+    let mut named = exercise.rules.iter().flat_map(|(_, rule)| rule.names());
+    if named.any(|(kind, name)| kind == NameKind::Node && !known.contains(&(kind, name.into()))) {
+        _ = run.play(&[LessonLine::Do("add".into())]);
+        run.restart();
+    }
+}
 
 /// Call it after the part was played, because a solution may add nodes.
 pub(super) fn unknown(run: &ExerciseRun, part: usize) -> Vec<Problem> {

@@ -19,7 +19,7 @@ const DIGESTS: &[(&str, &str)] = &[
     ("exercise-create-order", "ca5a27e3"),
     ("exercise-hash-tags", "107dfc28"),
     ("exercise-key-placement", "545e412c"),
-    ("exercise-lost-majority", "99584daf"),
+    ("exercise-lost-majority", "4d09b041"),
     ("exercise-misplaced-replica", "6e27ba05"),
     ("exercise-missing-slots", "9277a1c1"),
     ("exercise-planned-failover", "8105a3fc"),

@@ -64,6 +64,7 @@ fn each_error_is_reported_with_its_line() {
         ("masters == 3", "zone(master_of(0)) != \"b\"", "9: there is no zone \"b\""),
         ("masters == 3", "\"h\" != host(\"7001\")", "9: there is no host \"h\""),
         ("Part", "Part\n```view\nonly: 7009\n```", "7: there is no node"),
+        ("masters == 3", "not started(\"7009\")", "9: there is no node"),
         ("== 3", "== 4", "9: a rule is broken at the start: Three masters"),
         ("!=", "==", "7: the checks are met at the start"),
         ("Part", "Part\n```begin\nkill 7001\n```", "10: waiting alone"),
