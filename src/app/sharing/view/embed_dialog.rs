@@ -54,7 +54,7 @@ fn rows(session: &Session, chosen: &Embedding, launch: LoadWhen) -> Vec<(String,
     let say = |id: &str| word(session.page.lang, id);
     let Article { at, lesson, lang, theme, .. } = &chosen.article;
     let class = &session.class;
-    let offered = class.lesson().map(|(own, _)| own).filter(|own| class.lessons().contains(own));
+    let offered = class.at.as_ref().and_then(|at| class.lessons().iter().find(|it| it.id == at.id));
     let offered = class.find(lesson).or(offered).or(class.lessons().first());
     let mut begins = vec![
         choice(say("embed-moment"), Pick::Moment, at.is_empty() && lesson.is_empty()),
