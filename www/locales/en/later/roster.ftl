@@ -1,7 +1,7 @@
 ### The roster: its preview, its problems, and its export with scores.
 
 roster-title = Roster
-roster-help = Optional. Choose a CSV or .xlsx file from Moodle, Canvas or a spreadsheet, or paste one student per line. If a student typed another name, add it to their line after a comma.
+roster-help = Optional. Choose a CSV or .xlsx file from Moodle, Canvas or a spreadsheet, or paste one student per line. If a student typed another name, add it to the end of their line, after a comma or the table’s own separator.
 roster-file = Choose a roster file
 roster-file-kind = { $file } cannot be read as a roster. Save it as CSV, or as .xlsx without a password.
 roster-file-empty = No student was found in the roster file.

@@ -1,7 +1,7 @@
 ### The roster: its preview, its problems, and its export with scores.
 
 roster-title = 명단
-roster-help = 선택 사항입니다. Moodle, Canvas, 스프레드시트의 CSV나 .xlsx 파일을 고르거나 한 줄에 한 명씩 붙여 넣으세요. 학생이 이름을 다르게 썼다면 그 학생의 줄에 쉼표를 찍고 덧붙이세요.
+roster-help = 선택 사항입니다. Moodle, Canvas, 스프레드시트의 CSV나 .xlsx 파일을 고르거나 한 줄에 한 명씩 붙여 넣으세요. 학생이 이름을 다르게 썼다면 그 학생의 줄 끝에 쉼표(표라면 그 표의 구분 문자)를 넣고 덧붙이세요.
 roster-file = 명단 파일 선택
 roster-file-kind = { $file } 파일은 명단으로 읽을 수 없습니다. CSV나 암호 없는 .xlsx로 저장하세요.
 roster-file-empty = 명단 파일에서 학생을 찾지 못했습니다.
