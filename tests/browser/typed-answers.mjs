@@ -31,8 +31,11 @@ test('typed and chosen answers are checked, survive a reload and are graded', as
   await expect(field).toHaveAccessibleDescription('Correct.');
   await expect(field).toBeFocused();
   const owner = 7001 + [5460, 10922].filter((last) => last < Number(slot)).length;
+  await page.getByRole('radio', { name: owner === 7001 ? '7002' : '7001' }).check();
+  await expect(button(page, 'Check').last()).toBeInViewport({ ratio: 0.9 });
+  await page.keyboard.press('Enter');
+  await expect(page.getByText(/^Not correct: 700/)).toBeInViewport({ ratio: 0.9 });
   await page.getByRole('radio', { name: String(owner) }).check();
-  await page.setViewportSize({ width: 1280, height: 720 });
   await screenshot(page, 'typed-answer-right');
   await page.keyboard.press('Enter');
   await expect(page.locator('.solved')).toBeFocused();
