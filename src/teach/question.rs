@@ -157,7 +157,7 @@ impl fmt::Display for ExpectedAnswer {
 }
 
 /// Without case, outer quotes and extra spaces, and with a plain hyphen in a range.
-fn normalized(text: &str) -> String {
+pub(crate) fn normalized(text: &str) -> String {
     let text = text.trim().trim_matches(['"', '\'', '`', '\u{201c}', '\u{201d}']).to_lowercase();
     let spaced = |it: &str| it.split_whitespace().collect::<Vec<_>>().join(" ");
     text.split(['-', '\u{2013}', '~']).map(spaced).collect::<Vec<_>>().join("-")

@@ -161,7 +161,7 @@ fn too_long(line: usize, max_bytes: usize) -> LessonFlaw {
 
 impl Evaluated {
     /// The value as it is typed, in no particular language.
-    pub(super) fn to_plain(&self) -> String {
+    pub(crate) fn to_plain(&self) -> String {
         match self {
             Evaluated::Truth(holds) => if *holds { "yes" } else { "no" }.to_owned(),
             Evaluated::Number(number) => number.to_string(),

@@ -173,7 +173,7 @@ fn one_run_under_two_names_is_told() {
     }
     assert_eq!((marks.like(0), marks.like(1), marks.like(2)), (vec![2], vec![], vec![0]));
     let rows = rows(Lang::En, &back(), &marks);
-    assert_eq!(rows[2].notes, ["Same run as Ada."]);
+    assert_eq!(rows[2].notes, ["Same run as Ada.", "This run was not started under this name."]);
     assert!(rows.iter().all(|row| row.link.is_some()), "each can be watched");
     assert!(csv(Lang::Ko, &back(), &marks).contains("\"Ada\",\"해결\",\"start 7001\""));
     marks.add("Grace".into(), marks.0[1].came.clone());

@@ -1,5 +1,6 @@
 //! The teacher's side of a course: assignments go out, hand-ins come back, and one gradebook keeps them.
 
+mod feedback;
 mod rosters;
 
 use crate::browser::Browser;
@@ -158,7 +159,7 @@ fn the_best_hand_in_counts_and_a_copied_run_is_pointed_out() {
         teacher.rows(),
         [
             "Ada,100,100,Start 1: 2 hand-ins; the best counts. Same run as Eve.",
-            "Eve,100,100,Start 1: Same run as Ada.",
+            "Eve,100,100,Start 1: Same run as Ada. This run was not started under this name.",
         ]
     );
 }

@@ -179,6 +179,7 @@ fn read_grade(flags: Flags<'_>) -> Result<Subcommand, String> {
         what: flags.all("WHAT"),
         exercises: flags.all("exercise"),
         roster: crate::grade::RosterArgs::read(flags),
+        feedback: crate::grade::FeedbackArgs::read(flags),
         gradebook: flags.value("gradebook"),
         csv: flags.value("csv"),
         lang: if flags.value("korean") { Lang::Ko } else { Lang::default() },

@@ -4,9 +4,11 @@
 //! makes the engine panic is refused, and the others go on.
 
 mod exercises;
+mod feedback;
 mod inputs;
 mod roster;
 
+pub(crate) use feedback::FeedbackArgs;
 pub(crate) use roster::RosterArgs;
 
 use crate::progress;
@@ -28,6 +30,7 @@ pub(crate) struct GradeOptions {
     /// Files, links, or names of lessons; none for all that the hand-ins name.
     pub(crate) exercises: Vec<String>,
     pub(crate) roster: Option<RosterArgs>,
+    pub(crate) feedback: FeedbackArgs,
     /// Whether one exercise is printed as a gradebook too.
     pub(crate) gradebook: bool,
     /// For a spreadsheet.
@@ -61,20 +64,24 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String
         account += &(gradebook::roster_report(lang, &grader).join("\n") + "\n");
         if roster.upload {
             eprint!("{account}");
-            return Ok((gradebook::upload_csv(lang, &grader)?, ExitCode::SUCCESS));
+            return Ok((
+                gradebook::upload_csv(lang, &grader, options.feedback.site.as_deref())?,
+                ExitCode::SUCCESS,
+            ));
         }
     }
     let missing = gradebook::missing_exercises(lang, &grader);
     let code = if missing.is_some() { ExitCode::FAILURE } else { ExitCode::SUCCESS };
     account.extend(missing.map(|line| line + "\n"));
     let wants_details = !options.gradebook && options.roster.is_none();
-    let table = match (&selected[..], wants_details, options.csv) {
+    let feedback = options.feedback.output(lang, &grader, options.csv)?;
+    let table = feedback.unwrap_or_else(|| match (&selected[..], wants_details, options.csv) {
         ([one], true, true) => grades::csv(lang, one, &grader.marks(one)),
         ([one], true, false) => grades::told(lang, one, &grader.marks(one)),
         (.., true) => gradebook::csv(lang, &grader),
         (.., false) => gradebook::plain_text(lang, &grader),
-    };
-    if options.csv {
+    });
+    if options.csv || options.feedback.links {
         eprint!("{account}");
         return Ok((table, code));
     }

@@ -212,3 +212,32 @@ fn a_roster_comes_back_with_scores_once_its_columns_are_clear() {
     let (csv, error) = run(1, "in/a.txt --upload --roster a.xlsx");
     assert!(csv.is_empty() && error.contains("Unknown exercise"), "{error}");
 }
+
+#[test]
+fn wrong_answers_and_feedback_links_are_printed() {
+    let files = [
+        ("in/a.txt", include_bytes!("../../../tests/released/b53bc98d/handins.txt").to_vec()),
+        ("in/b.txt", include_bytes!("../../../tests/released/b53bc98d/assignment.txt").to_vec()),
+        ("r.csv", include_bytes!("../../../tests/page/rosters/moodle.csv").to_vec()),
+    ];
+    let run = |status, words: &str| {
+        grade_with_status(status, "feedback", &files, &words.split(' ').collect::<Vec<_>>())
+    };
+    let (list, _) = run(0, "in --wrong-answers");
+    assert!(
+        list.contains("4 of 5 students: The slot of user:1")
+            && list.contains("Part 1: Two similar names"),
+        "{list}"
+    );
+    assert!(run(0, "in --wrong-answers --csv").0.contains(r#""4","5","From a key to its slot""#));
+    for (option, links) in [("--feedback", 6), ("--upload", 5)] {
+        let (csv, _) = run(
+            0,
+            &format!("in --roster r.csv {option} --site https://example.org/lab/#exercise=moved"),
+        );
+        assert_eq!(csv.matches("https://example.org/lab/#feedback=1.").count(), links, "{csv}");
+    }
+    assert!(run(1, "in/a.txt --feedback --site https://example.org/").1.contains("is missing"));
+    assert!(run(2, "in --feedback").1.contains("--site"));
+    assert!(run(2, "in --feedback --site lab").1.contains("expected an address"));
+}

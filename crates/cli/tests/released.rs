@@ -68,7 +68,11 @@ fn a_released_class_keeps_its_scores() {
     for (options, expected) in [(&[][..], "handins.csv"), (&["--roster", &roster], "gradebook.csv")]
     {
         let table = slotlab(&[&["grade", &hand_ins, &assignment, "--csv"], options].concat());
-        assert_eq!(scores(&table), scores(&read(&path(expected))));
+        // That release did not report the two solutions that "=1+1" opened.
+        let opened =
+            "From a key to its slot: Solution opened. Who gets which slots?: Solution opened.";
+        assert!(table.lines().any(|row| row.contains("=1+1") && row.contains(opened)), "{table}");
+        assert_eq!(scores(&table.replacen(opened, "", 1)), scores(&read(&path(expected))));
     }
 }
 

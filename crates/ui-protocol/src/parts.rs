@@ -134,6 +134,7 @@ macro_rules! with_extra_parts {
             hand_out: view::desk::HandOutView,
             roster: view::roster::RosterView,
             offers: view::application::ApplicationOffers,
+            feedback: view::feedback::FeedbackView,
             replay: Option<view::replay::ReplayView>,
             flagged_writes: view::writes::FlaggedWrites
         }

@@ -227,7 +227,7 @@ pub(super) fn dialog(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
         },
         Some(Dialog::HandIn) => match &*parts.hand_in {
             Some(hand) => html! { <HandInDialog hand={hand.clone()} {lang} {on_msg} /> },
-            None => html! {},
+            None => html! { <slotlab_ui_dialogs::feedback::FeedbackDialog {lang} {on_msg} /> },
         },
         Some(Dialog::Desk) => match &*parts.desk {
             Some(desk) => html! { <DeskDialog desk={desk.clone()} {lang} {on_msg} /> },

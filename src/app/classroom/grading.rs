@@ -296,6 +296,11 @@ impl Grading {
             .find(|old| *old == hand.exercise || seed_of(&hand.name, old) == hand.seed)
     }
 
+    /// The lesson as far as it has been replayed.
+    pub(crate) fn lesson_state(&self) -> crate::app::lessons::query::LessonState<'_> {
+        self.session.lesson_state()
+    }
+
     fn refuse(&mut self, part: usize, error: PartError) {
         if let Task::Exercise(exercise) = &self.exercise.parts[part].task {
             self.grade.tasks.push(Judged::unplayed(&self.exercise, part, exercise, Some(error)));

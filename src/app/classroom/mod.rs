@@ -6,11 +6,13 @@
 pub(crate) mod action_summary;
 pub(crate) mod assignments;
 pub mod draft;
+pub(crate) mod feedback;
 pub(crate) mod grade_details;
 pub mod gradebook;
 pub mod grading;
 pub mod grading_job;
 pub(crate) mod handler;
+pub(crate) mod labels;
 pub(crate) mod own_exercises;
 pub(crate) mod removal;
 pub mod results;
@@ -61,6 +63,7 @@ pub struct Desk {
     /// it has to be built again.
     pub(crate) catalog_source: Option<(Option<Lang>, Option<String>)>,
     details: DetailRows,
+    pub(crate) feedback: feedback::FeedbackState,
     /// Whose run is being opened to be watched from its beginning, and what they did.
     pub(crate) watches: Option<(String, Vec<String>)>,
     /// The lab that the teacher had open before they watched anybody's.
@@ -88,7 +91,12 @@ pub(crate) struct DeskState {
 impl Desk {
     /// As it was before a reload.
     pub(crate) fn of(kept: &Kept) -> Desk {
-        Desk { drawer: Drawer::of(kept), state: noted(kept, STATE_KEY), ..Desk::default() }
+        Desk {
+            drawer: Drawer::of(kept),
+            state: noted(kept, STATE_KEY),
+            feedback: noted(kept, feedback::FEEDBACK_KEY),
+            ..Desk::default()
+        }
     }
     /// The exercise that is chosen, if this browser keeps it.
     pub fn own_exercise(&self) -> Option<&Lesson> {
@@ -100,6 +108,7 @@ impl Desk {
     pub fn is_busy(&self) -> bool {
         self.grader.progress().is_some()
             || self.grader.has_new_scores
+            || self.feedback.is_replaying()
             || self.marks.0.len() < self.details.len()
     }
     /// How many hand-ins there are for the chosen exercise, replayed or not; without one, how many there are at all.

@@ -17,7 +17,8 @@ impl ClassroomHandler<'_> {
                 self.save_roster();
             }
             RosterMsg::Download => {
-                if let Ok(text) = upload_csv(self.cx.page.lang, &self.desk.grader) {
+                let site = Some(&*self.cx.page.address).filter(|it| !it.is_empty());
+                if let Ok(text) = upload_csv(self.cx.page.lang, &self.desk.grader, site) {
                     self.download_csv("slotlab-upload", text);
                 }
             }

@@ -49,7 +49,7 @@ impl ClassroomHandler<'_> {
     }
 
     /// Downloads a file that is named after the class.
-    pub(super) fn download_csv(&mut self, prefix: &str, text: String) {
+    pub(crate) fn download_csv(&mut self, prefix: &str, text: String) {
         let title = self.desk.grader.book.title.split(|c: char| !c.is_alphanumeric());
         let words = [prefix].into_iter().chain(title.filter(|it| !it.is_empty()));
         let name = words.collect::<Vec<_>>().join("-") + ".csv";
@@ -57,7 +57,7 @@ impl ClassroomHandler<'_> {
     }
 
     /// Saves the open gradebook; a new one gets its id here.
-    pub(super) fn save_gradebook(&mut self) {
+    pub(crate) fn save_gradebook(&mut self) {
         let mut book = std::mem::take(&mut self.desk.grader.book);
         if book.id == 0 {
             (book.id, book.created) = (self.shelf.number().0, self.shelf.date());

@@ -363,7 +363,7 @@ impl Session {
         };
         match (text.filter(|text| is_backup(text)), &step) {
             (Some(backup), _) => self.import_backup(backup),
-            (None, DeskMsg::Watch(link)) => self.watch_hand_in(link),
+            (None, DeskMsg::Watch(link)) => super::feedback::watch_details(self, link),
             (None, _) => self.classroom().on_desk(step),
         }
         self.classroom().note_desk();
@@ -392,7 +392,7 @@ impl Session {
         self.at_desk(DeskMsg::Take(text.into()));
     }
 
-    fn watch_hand_in(&mut self, link: &str) {
+    pub(super) fn watch_hand_in(&mut self, link: &str) {
         self.desk.own = match (&self.guest, &self.class.at) {
             (Some(guest), _) if guest.student.is_some() => guest.before,
             (_, Some(lesson)) => lesson.back.map(|spot| spot.lab),

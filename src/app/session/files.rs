@@ -25,6 +25,7 @@ use crate::compose::{Files, Severity};
 use crate::say::{text, word};
 use crate::seam::msg::Msg;
 use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg};
+use crate::seam::msg::feedback::FEEDBACK;
 use crate::seam::msg::why::CREATE_LINES;
 use crate::seam::page::StageKind;
 use crate::seam::page::{Dialog, Panel, Topic};
@@ -277,6 +278,7 @@ impl Session {
             let is_recording = path.ends_with(".json") && path != LAB_FILE;
             // A compose file may have any name on its way here.
             let is_exercise = text.contains(HAND_IN)
+                || text.contains(FEEDBACK)
                 || text.contains(ASSIGNMENT)
                 || Handout::read(text).is_some();
             if is_recording || is_exercise || (files.compose_file().is_none() && is_compose(text)) {
@@ -319,6 +321,9 @@ impl Session {
         if !text.starts_with('{') && text.contains(HAND_IN) {
             return self.open_hand_in(text);
         }
+        if !text.starts_with('{') && text.contains(FEEDBACK) {
+            return super::feedback::open_link(self, text);
+        }
         if let Some(read) = Homework::read(text).filter(|_| !text.starts_with('{')) {
             return self.open_assignment(read);
         }
@@ -341,6 +346,7 @@ impl Session {
     pub(super) fn paste(&mut self, text: &str) {
         if text.contains(MARK)
             || text.contains(EXERCISE)
+            || text.contains(FEEDBACK)
             || text.contains(ASSIGNMENT)
             || text.contains(HAND_IN)
             || is_compose(text)

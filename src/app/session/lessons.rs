@@ -86,7 +86,12 @@ impl Session {
         let cued = self.cue.as_ref().is_some_and(|cue| !cue.lesson.is_empty());
         let explains = self.question.is_some() || self.builder.steps().is_some();
         let is_pending = self.class.course_state.pending.is_some();
-        let wanted = looks || is_pending || cued || explains || self.visit().is_some();
+        let wanted = looks
+            || self.desk.feedback.is_active()
+            || is_pending
+            || cued
+            || explains
+            || self.visit().is_some();
         let known = self.class.book.as_ref().map(|(lang, _)| *lang);
         if wanted && known != Some(lang) && self.class.asked != Some(lang) {
             self.class.asked = Some(lang);

@@ -5,6 +5,7 @@ mod course;
 mod course_steps;
 pub(crate) mod embed_source;
 mod features;
+mod feedback;
 mod files;
 mod history;
 mod lesson_lab;

@@ -19,6 +19,7 @@ pub(super) fn update(session: &mut Session, msg: NavigationMsg) {
                 history::on_return(session, lab, &pairs);
             }
         }
+        NavigationMsg::Feedback(msg) => super::feedback::update(session, msg),
         NavigationMsg::CopyConf => session.copy_conf(),
         NavigationMsg::UndoAction => history::undo_action(session),
         NavigationMsg::Lesson(msg) => lesson_screen::update(session, msg),

@@ -60,6 +60,9 @@ impl Session {
         self.steps.look(self.run.as_ref());
         self.look_at_class();
         self.classroom().sync_desk();
+        if self.desk.feedback.is_active() {
+            super::feedback::sync(self);
+        }
         tools::after(self);
         self.console().keep_detour(is_frame);
         self.navigation.sync(self.run.as_ref(), &self.playback, &self.page, &self.class);

@@ -220,6 +220,7 @@ pub fn of(session: &Session) -> View {
 
 /// The parts of the page that `view`, the session's [`View`], has no field for.
 pub fn extra(session: &Session, view: &View) -> ExtraView {
+    let feedback = crate::app::classroom::view::feedback::draw(session);
     let playground = crate::app::playground::view::draw(session, view);
     let hand_out = teacher_dialog::hand_out(session, view.author.as_ref());
     let course = crate::app::lessons::view::course::draw(session);
@@ -230,7 +231,7 @@ pub fn extra(session: &Session, view: &View) -> ExtraView {
         )
     });
     let Some(run) = &session.run else {
-        return build::build!(ExtraView { hand_out, playground, course, roster });
+        return build::build!(ExtraView { feedback, hand_out, playground, course, roster });
     };
     let comparison = session.replays.comparison.as_ref().filter(|_| session.offers_replay());
     build::build!(ExtraView {
@@ -244,6 +245,7 @@ pub fn extra(session: &Session, view: &View) -> ExtraView {
         roster,
         offers: application::view::panel::offers(session),
         replay: comparison.and_then(|it| replay::view::draw(session, it)),
+        feedback,
         flagged_writes: timeline::writes::flagged(&view.timeline, session.page.lang, run),
     })
 }

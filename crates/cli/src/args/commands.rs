@@ -128,6 +128,7 @@ fn grade() -> Command {
         switch("korean", "Print in Korean"),
     ])
     .args(crate::grade::RosterArgs::args())
+    .args(crate::grade::FeedbackArgs::args())
 }
 
 fn test() -> Command {

@@ -9,6 +9,7 @@ pub mod course;
 pub mod desk;
 pub mod drill;
 pub mod embedding;
+pub mod feedback;
 pub mod handful;
 pub mod hashing;
 pub mod keys;

@@ -3,6 +3,7 @@
 use super::Msg;
 use super::application::{ApplicationMsg, ReplayMsg};
 use super::course::CourseMsg;
+use super::feedback::FeedbackMsg;
 use super::lesson::LessonMsg;
 use super::requests::RequestsMsg;
 use crate::page::{NarrationPace, StageKind};
@@ -21,6 +22,8 @@ pub enum NavigationMsg {
     UndoAction,
     /// Creates the missing configuration files as copies of an existing one, each with its own port.
     CopyConf,
+    /// Opens, edits or exports feedback.
+    Feedback(FeedbackMsg),
     /// Chooses the client library or its options.
     Application(ApplicationMsg),
     /// Opens or controls a replay.
@@ -74,5 +77,11 @@ impl From<CourseMsg> for Msg {
 impl From<LessonMsg> for Msg {
     fn from(msg: LessonMsg) -> Msg {
         Msg::Navigate(NavigationMsg::Lesson(msg))
+    }
+}
+
+impl From<FeedbackMsg> for Msg {
+    fn from(msg: FeedbackMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Feedback(msg))
     }
 }

@@ -23,6 +23,7 @@ pub mod drill;
 pub mod embed;
 pub mod exercise;
 pub mod explanation;
+pub mod feedback;
 pub mod gradebook;
 pub mod grades;
 pub mod hand;

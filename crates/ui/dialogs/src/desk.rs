@@ -4,6 +4,7 @@ mod details;
 mod gradebook;
 mod hand_out;
 mod roster;
+mod wrong_answers;
 
 use crate::choose::ChooseFiles;
 use crate::dialog::DialogFrame;

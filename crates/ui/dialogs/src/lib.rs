@@ -12,6 +12,8 @@ pub mod desk;
 pub mod drill;
 pub mod exercise;
 pub mod explanation;
+#[doc(hidden)]
+pub mod feedback;
 pub mod help;
 pub mod ledger;
 pub mod legend;

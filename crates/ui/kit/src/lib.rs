@@ -20,6 +20,8 @@ pub mod parts;
 pub mod picture;
 pub mod shared;
 pub mod storage;
+#[doc(hidden)]
+pub mod task_feedback;
 pub mod term;
 mod term_card;
 pub mod wire;

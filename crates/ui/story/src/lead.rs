@@ -122,6 +122,7 @@ fn narration(props: &LeadProps, extra: &ExtraParts) -> Html {
                 <p class="task">{ task }</p>
             }
             { greeting(guest, *lang, on_msg) }
+            { for extra.feedback.watched.iter().map(|it| slotlab_ui_kit::task_feedback::task_card(it, *lang, on_msg)) }
             { for hints.and_then(|hints| hints.watching.as_ref()).map(|it| watching(it, on_msg)) }
             if props.has_assignment { { back_to_assignment(*lang, on_msg) } }
             if extra.lesson.can_return { { crate::class::return_button(*lang, on_msg) } }

@@ -6,15 +6,18 @@
 
 mod adjustments;
 mod catalog;
+mod findings;
 mod input;
 mod queue;
 mod record;
 mod roster;
 mod roster_input;
 mod table;
+mod wrong_answers;
 
 pub(crate) use adjustments::{AdjustedValue, Adjustment};
 pub(crate) use catalog::{Catalog, exercise_key};
+pub(crate) use findings::{HandInFindings, MistakeKind, StudentMistake, excerpt};
 pub(crate) use input::{InputOutcome, InputReport, InputStatus};
 pub(crate) use record::{
     Gradebook, GradebookEntry, InputError, MAX_ENTRIES, SavedAssignment, SavedScore,
@@ -25,8 +28,8 @@ pub(crate) use roster::{
 };
 pub(crate) use roster_input::RosterFile;
 pub(crate) use table::{ScoreTable, StudentScores, percent, student_key};
+pub(crate) use wrong_answers::CommonMistake;
 
-use super::grading::Grade;
 use super::grading_job::{GradedPaper, LentPaper};
 use super::results::{ClassMarks, SameRuns};
 use crate::teach::hand_in::Trouble;
@@ -44,7 +47,7 @@ pub struct Grader {
     /// The digests of the only exercises that are graded; empty for all.
     only: Vec<String>,
     /// Replayed hand-ins, by [`job_key`].
-    grades: BTreeMap<u64, Result<Grade, Trouble>>,
+    grades: BTreeMap<u64, GradedPaper>,
     queue: GradingQueue,
     roster_cache: roster_input::RosterCache,
     pub(crate) roster_file: Option<RosterFile>,
@@ -79,10 +82,10 @@ impl Grader {
         self.job(key)
     }
     /// Takes the result of a job.
-    pub fn take_back(&mut self, GradedPaper { number, came, .. }: GradedPaper) {
-        let Some(index) = self.queue.finish(number) else { return };
-        self.set_score(index, &came);
-        self.grades.insert(number, came);
+    pub fn take_back(&mut self, graded: GradedPaper) {
+        let Some(index) = self.queue.finish(graded.number) else { return };
+        self.set_score(index, &graded);
+        self.grades.insert(graded.number, graded);
     }
     /// How many hand-ins are replayed, of how many; None when all are.
     pub fn progress(&self) -> Option<(usize, usize)> {
@@ -124,7 +127,7 @@ impl Grader {
                 self.grades.insert(key, grade);
             } else if self.score(entry).is_none() {
                 unscored.push((key, index));
-            } else if detailed == Some(&exercise.digest) {
+            } else if detailed == Some(&exercise.digest) || self.findings(entry).is_none() {
                 scored.push((key, index));
             }
         }
@@ -153,10 +156,10 @@ impl Grader {
         let exercise = self.exercise(&entry.exercise)?.text.clone();
         Some(LentPaper { number: key, exercise, hand: ExerciseAttempt::read(&entry.text) })
     }
-    fn set_score(&mut self, index: usize, grade: &Result<Grade, Trouble>) {
+    fn set_score(&mut self, index: usize, grade: &GradedPaper) {
         let entry = &mut self.book.entries[index];
         let Some(exercise) = self.catalog.find(&entry.exercise) else { return };
-        let score = Some(SavedScore::new(&exercise.digest, grade));
+        let score = Some(SavedScore::new(exercise, grade));
         if entry.score != score {
             entry.score = score;
             self.book.titles.insert(entry.exercise.clone(), exercise.title.clone());
@@ -195,7 +198,7 @@ impl DetailRows {
     pub(crate) fn fill(&mut self, grader: &Grader, marks: &mut ClassMarks) {
         while let Some((name, key)) = self.rows.get(marks.0.len()) {
             let grade = match key {
-                Ok(key) => grader.grades.get(key).cloned(),
+                Ok(key) => grader.grades.get(key).map(|it| it.came.clone()),
                 Err(trouble) => Some(Err(trouble.clone())),
             };
             let Some(grade) = grade else { return };

@@ -1,14 +1,16 @@
 //! A gradebook as it is saved. Field and variant names are part of the format.
 
+use super::HandInFindings;
 use super::adjustments::merge_adjustments;
 use super::{Adjustment, ClassRoster, RosterOptions};
 use crate::app::classroom::grading::Grade;
+use crate::app::classroom::grading_job::GradedPaper;
 use crate::app::classroom::results::timed_run;
 use crate::app::storage::{RecordKind, SavedRecord, data};
 use crate::seam::storage::checksum;
 use crate::shapes::files::UploadError;
-use crate::teach::ExerciseAttempt;
 use crate::teach::hand_in::Trouble;
+use crate::teach::{ExerciseAttempt, Lesson};
 use crate::words::order::Gather;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -76,6 +78,9 @@ pub(crate) struct SavedScore {
     /// Whether a part could not be replayed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) has_refused_part: bool,
+    /// None in a score from version 1, whose hand-in is then replayed once more.
+    #[serde(default)]
+    pub(crate) findings: Option<HandInFindings>,
 }
 
 /// Why an input gave no hand-in.
@@ -104,9 +109,12 @@ impl GradebookEntry {
 }
 
 impl SavedScore {
-    pub(super) fn new(exercise: &str, grade: &Result<Grade, Trouble>) -> SavedScore {
+    pub(super) fn new(exercise: &Lesson, graded: &GradedPaper) -> SavedScore {
+        let grade = &graded.came;
+        let findings = grade.as_ref().map(|it| HandInFindings::new(exercise, it, &graded.details));
         SavedScore {
-            exercise: exercise.to_owned(),
+            exercise: exercise.digest.clone(),
+            findings: Some(findings.unwrap_or_default()),
             parts: grade.as_ref().map(Grade::solved_parts).map_err(Trouble::clone),
             is_borrowed: grade.as_ref().is_ok_and(|grade| grade.is_borrowed),
             has_refused_part: grade

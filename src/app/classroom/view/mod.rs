@@ -1,6 +1,7 @@
 //! View data for the teacher's dialog.
 
 pub mod draft;
+pub(crate) mod feedback;
 pub mod gradebook;
 pub mod results;
 pub mod teacher_dialog;

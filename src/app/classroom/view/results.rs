@@ -4,8 +4,10 @@
 
 pub use slotlab_seam::view::grades::{Bars, GradeOutcome, GradeRow};
 
+use crate::app::classroom::feedback::wording::LessonWording;
 use crate::app::classroom::gradebook::percent;
 use crate::app::classroom::grading::{Grade, Guess, Wrong};
+use crate::app::classroom::labels::names;
 use crate::app::classroom::results::{ClassMarks, Marked};
 
 use crate::say::{Arg, Lang, text, word};
@@ -29,7 +31,15 @@ pub const COLUMNS: [&str; 8] = [
 /// A row for each hand-in.
 pub fn rows(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> Vec<GradeRow> {
     let related = RelatedRows::new(marks);
-    (0..marks.0.len()).map(|nth| row(lang, exercise, &related, nth)).collect()
+    let texts: Vec<_> = (0..exercise.parts.len()).map(|part| check_texts(exercise, part)).collect();
+    let with_checks = |(nth, marked): (usize, &Marked)| {
+        let checks = marked.came.iter().flat_map(|grade| &grade.tasks).flat_map(|task| {
+            let texts = texts.get(task.part).into_iter().flatten().cloned();
+            texts.zip(task.goals.iter().chain(&task.rules).copied())
+        });
+        GradeRow { checks: checks.collect(), ..row(lang, exercise, &related, nth) }
+    };
+    marks.0.iter().enumerate().map(with_checks).collect()
 }
 
 /// For each row, the others with the same run or the same name, found in one pass.
@@ -106,7 +116,7 @@ fn graded(
         wrong: grade.wrong().map(|own| wrong(lang, exercise, grade, own)).unwrap_or_default(),
         notes: notes(lang, related, nth, grade),
         link: grade.tasks.iter().rev().find(|task| !task.link.is_empty()).map(|t| t.link.clone()),
-        checks: checks(exercise, grade),
+        checks: Vec::new(),
     }
 }
 
@@ -146,14 +156,6 @@ fn wrong(lang: Lang, exercise: &Lesson, grade: &Grade, wrong: &Wrong) -> String 
     }
 }
 
-/// The first few of `count` names: a run that went through the whole class needs no list of it in every row.
-pub(crate) fn names<'a>(names: impl Iterator<Item = &'a str>, count: usize) -> String {
-    const NAMED: usize = 5;
-    let mut names: Vec<String> = names.take(NAMED).map(str::to_owned).collect();
-    names.extend((NAMED < count).then(|| format!("+{}", count - NAMED)));
-    names.join(", ")
-}
-
 fn notes(lang: Lang, related: &RelatedRows<'_>, nth: usize, grade: &Grade) -> Vec<String> {
     let mut notes = Vec::new();
     let like = &related.same_run[nth];
@@ -163,7 +165,8 @@ fn notes(lang: Lang, related: &RelatedRows<'_>, nth: usize, grade: &Grade) -> Ve
         others.dedup();
         let who = names(others.iter().copied(), others.len());
         notes.push(text(lang, "grade-same", &[("who", who.into())]));
-    } else if grade.is_borrowed {
+    }
+    if grade.is_borrowed {
         notes.push(word(lang, "grade-borrowed"));
     }
     if let Some(namesakes) = related.by_name.get(&*grade.hand.name).filter(|it| 1 < it.len()) {
@@ -180,25 +183,21 @@ fn notes(lang: Lang, related: &RelatedRows<'_>, nth: usize, grade: &Grade) -> Ve
     notes
 }
 
-fn part_refused(lang: Lang, part: usize, why: PartError) -> String {
+pub(super) fn part_refused(lang: Lang, part: usize, why: PartError) -> String {
     let why = crate::app::lessons::view::attempt_warnings::part_error(lang, why);
     text(lang, "grade-part-refused", &[("part", (part + 1).into()), ("why", why.into())])
 }
 
-fn checks(exercise: &Lesson, grade: &Grade) -> Vec<(String, bool)> {
-    let of_task = |task: &crate::app::classroom::grading::Judged| {
-        let Some(Task::Exercise(own)) = exercise.parts.get(task.part).map(|part| &part.task) else {
-            return Vec::new();
-        };
-        let says = own.goals.iter().chain(&own.rules).map(|(says, _)| plain(says));
-        says.zip(task.goals.iter().chain(&task.rules).copied()).collect()
-    };
-    grade.tasks.iter().flat_map(of_task).collect()
+/// A part's goals, questions and rules, in the order of its grade.
+fn check_texts(exercise: &Lesson, part: usize) -> Vec<String> {
+    let Task::Exercise(own) = &exercise.parts[part].task else { return Vec::new() };
+    let goals = exercise.goal_texts(part);
+    goals.iter().chain(own.rules.iter().map(|it| &it.0)).map(|it| plain(it)).collect()
 }
 
-/// A sentence of a lesson without the marks around its code.
+/// A sentence of a lesson without its markup.
 fn plain(says: &str) -> String {
-    says.replace('`', "")
+    LessonWording::default().plain(0, Some(&says.to_owned()))
 }
 
 /// Why a text is no hand-in.
@@ -226,7 +225,7 @@ pub fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<Bars> {
             (plain(says), guessed, here().filter(|guess| guess.happened == Some(nth)).count())
         };
         let choices = predict.choices.iter().enumerate().map(choice).collect();
-        Some(Bars { question: plain(&predict.question), choices })
+        Some(Bars { question: plain(&format!("{}: {}", own.title, predict.question)), choices })
     };
     exercise.parts.iter().enumerate().skip(exercise.steps().start).filter_map(ask).collect()
 }

@@ -50,7 +50,7 @@ fn single_offer(session: &Session) -> Option<Offer> {
 
 /// What will be handed in, while it is shown.
 pub fn hand_in(session: &Session) -> Option<HandInView> {
-    if session.page.dialog != Some(Dialog::HandIn) {
+    if session.page.dialog != Some(Dialog::HandIn) || session.desk.feedback.is_shown {
         return None;
     }
     assignment::hand_in(session).or_else(|| single_hand_in(session))

@@ -5,6 +5,7 @@ use crate::icon::{Icon, IconView};
 use crate::input;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::desk::{DeskMsg, GradebookMsg};
+use slotlab_seam::msg::feedback::FeedbackMsg;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::desk::{DeskView, progress};
 use slotlab_seam::view::gradebook::{GradebookView, StudentRow};
@@ -55,6 +56,7 @@ pub(super) fn section(desk: &DeskView, lang: Lang, on_msg: &Callback<Msg>) -> Ht
                     <p class="sec">{ say("gradebook-scale") }</p>
                 }
             </div>
+            <super::wrong_answers::WrongAnswers {lang} {on_msg} />
         </>
     }
 }
@@ -103,7 +105,7 @@ fn settings(book: &GradebookView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
 
 fn table(book: &GradebookView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let say = |id: &str| word(lang, id);
-    let remove = say("gradebook-remove");
+    let labels = ["feedback-open", "gradebook-remove"].map(say);
     html! {
         <div class="scores" role="region" tabindex="0" aria-labelledby="gradebook">
             <table>
@@ -112,20 +114,26 @@ fn table(book: &GradebookView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
                     { for book.columns.iter().map(|column| html! { <th scope="col" class="score">{ &column.title }</th> }) }
                     <th scope="col" class="score average">{ say("gradebook-total") }</th>
                     <th scope="col">{ say("grade-notes") }</th>
-                    <td />
+                    <td /><td />
                 </tr></thead>
-                <tbody>{ for book.rows.iter().map(|student| row(student, &remove, on_msg)) }</tbody>
+                <tbody>{ for book.rows.iter().enumerate().map(|(index, student)| row(index, student, &labels, on_msg)) }</tbody>
             </table>
         </div>
     }
 }
 
-fn row(student: &StudentRow, remove: &str, on_msg: &Callback<Msg>) -> Html {
+fn row(
+    index: usize,
+    student: &StudentRow,
+    [feedback, remove]: &[String; 2],
+    on_msg: &Callback<Msg>,
+) -> Html {
     let score = |score: &Result<usize, String>| match score {
         Ok(score) => html! { <td class="score">{ score }</td> },
         Err(reason) => html! { <td class="score sec">{ reason }</td> },
     };
-    let label = format!("{remove}: {} {}", student.name, student.id).trim_end().to_owned();
+    let [open, label] = [feedback, remove]
+        .map(|action| format!("{action}: {} {}", student.name, student.id).trim_end().to_owned());
     html! {
         <tr>
             <th scope="row">
@@ -135,6 +143,7 @@ fn row(student: &StudentRow, remove: &str, on_msg: &Callback<Msg>) -> Html {
             { for student.scores.iter().map(score) }
             <td class="score average"><b>{ student.total.map(|total| total.to_string()).unwrap_or_default() }</b></td>
             <td class="notes">{ &student.notes }</td>
+            <td><button class="btn bare" aria-label={open} onclick={on_msg.reform(move |_| FeedbackMsg::Edit(index).into())}>{ feedback }</button></td>
             <td>if !student.handed_in_as.is_empty() {
                 <button class="ib" title={label.clone()} aria-label={label} onclick={click(on_msg, GradebookMsg::RemoveStudent(student.handed_in_as.clone()))}>
                     <IconView icon={Icon::Trash} />

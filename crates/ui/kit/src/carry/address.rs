@@ -2,6 +2,7 @@
 
 use js_sys::Array;
 use slotlab_seam::msg::class::{ASSIGNMENT, EXERCISE, HAND_IN};
+use slotlab_seam::msg::feedback::FEEDBACK;
 use slotlab_seam::shapes::history::MARK;
 use slotlab_seam::view::navigation::{QUERY_NAMES, what_if_option};
 use slotlab_seam::wish::Visit;
@@ -30,9 +31,9 @@ pub fn asked() -> Vec<(String, String)> {
         .collect()
 }
 
-/// The run, exercise, assignment or hand-in in the page's address, if there is one.
+/// The run, exercise, assignment, hand-in or feedback in the page's address, if there is one.
 pub fn link() -> Option<String> {
-    let ours = [MARK, EXERCISE, ASSIGNMENT, HAND_IN];
+    let ours = [MARK, EXERCISE, ASSIGNMENT, HAND_IN, FEEDBACK];
     let is_ours = |hash: &String| {
         ours.iter().any(|own| hash.trim_start_matches('#').starts_with(own.trim_start_matches('#')))
     };

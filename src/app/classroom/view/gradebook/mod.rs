@@ -1,20 +1,25 @@
 //! A gradebook in words: for the page, for a terminal, and for a spreadsheet.
 
 mod account;
+pub(super) mod feedback;
 pub(crate) mod roster;
 mod roster_messages;
 mod upload;
 
+pub use crate::app::classroom::feedback::export::{feedback_csv, wrong_answers_csv};
+pub(crate) use crate::app::classroom::labels::numbered;
 pub use account::account;
+pub use feedback::wrong_answers_text;
 pub use roster_messages::{roster_errors, roster_report};
 pub use slotlab_seam::view::gradebook::{GradebookView, ScoreColumn, StudentRow};
 pub use upload::{missing_exercises, upload_csv};
 
-use super::results::{names, trouble};
+use super::results::trouble;
 use crate::app::Session;
 use crate::app::classroom::gradebook::{
-    GradebookEntry, Grader, ScoreTable, StudentScores, exercise_key, student_key,
+    GradebookEntry, Grader, ScoreTable, StudentScores, excerpt, exercise_key, student_key,
 };
+use crate::app::classroom::labels::{names, title, titles};
 use crate::say::{Arg, Lang, text, word};
 use crate::table_text::{aligned, csv_of};
 use crate::words::order::Gather;
@@ -120,30 +125,6 @@ fn summary(lang: Lang, table: &ScoreTable<'_>) -> String {
     }
 }
 
-/// The title of the exercise that hand-ins with this digest are for.
-fn title(lang: Lang, grader: &Grader, digest: &str) -> String {
-    let known = grader.catalog.find(digest).map(|it| &it.title).or(grader.book.titles.get(digest));
-    known.cloned().unwrap_or_else(|| {
-        let digest: String = digest.chars().filter(char::is_ascii_alphanumeric).take(8).collect();
-        text(lang, "gradebook-unknown-exercise", &[("digest", digest.into())])
-    })
-}
-
-fn titles(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Vec<String> {
-    numbered(table.columns.iter().map(|(digest, _)| title(lang, grader, digest)))
-}
-
-/// The same titles; the second and later ones of a name have their number.
-pub(crate) fn numbered(titles: impl Iterator<Item = String>) -> Vec<String> {
-    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-    let number = |title: String| {
-        let count = counts.entry(title.clone()).or_default();
-        *count += 1;
-        if *count == 1 { title } else { format!("{title} ({count})") }
-    };
-    titles.map(number).collect()
-}
-
 fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) -> Vec<StudentRow> {
     let mut owners = RunOwners::new();
     for student in &table.students {
@@ -168,6 +149,13 @@ fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) 
         for (column, title) in titles.iter().enumerate() {
             let own = exercise_notes(lang, grader, student, column, &owners);
             notes.extend((!own.is_empty()).then(|| format!("{title}: {}", own.join(" "))));
+        }
+        if !student.comment.trim().is_empty() {
+            notes.push(text(
+                lang,
+                "feedback-comment-note",
+                &[("comment", excerpt(&student.comment).into())],
+            ));
         }
         StudentRow {
             name: student.name.clone(),
@@ -220,12 +208,39 @@ fn exercise_notes(
         // By identity: two students on the roster may have one name.
         let others = group.iter().copied().filter(|name| !std::ptr::eq(*name, &*student.name));
         notes.push(text(lang, "grade-same", &[("who", names(others, group.len() - 1).into())]));
-    } else if scores().any(|score| score.is_borrowed) {
+    }
+    if scores().any(|score| score.is_borrowed) {
         notes.push(word(lang, "grade-borrowed"));
     }
     if scores().any(|score| score.has_refused_part) {
         notes.push(word(lang, "gradebook-part-refused"));
     }
     notes.extend(scores().find_map(|it| it.parts.as_ref().err()).map(|why| trouble(lang, why)));
+    if entries.iter().filter_map(|it| grader.findings(it)).any(|it| !it.solutions.is_empty()) {
+        notes.push(word(lang, "feedback-solution-opened"));
+    }
+    if entries.iter().any(|entry| is_outside_assignment(grader, entry)) {
+        notes.push(word(lang, "feedback-outside-assignment"));
+    }
+    notes.extend(student.overrides[column].map(|_| override_note(lang, student.graded[column])));
     notes
+}
+
+pub(super) fn override_note(lang: Lang, graded: Option<usize>) -> String {
+    text(lang, "feedback-overridden", &[("score", graded.unwrap_or(0).into())])
+}
+
+/// Whether an assigned individual exercise was done with values that none of its assignments draws.
+fn is_outside_assignment(grader: &Grader, entry: &GradebookEntry) -> bool {
+    let Some((exercise, findings)) = grader.exercise(&entry.exercise).zip(grader.findings(entry))
+    else {
+        return false;
+    };
+    let all = grader.book.assignments.iter().enumerate();
+    let mut assigned =
+        all.filter(|(index, _)| grader.is_in(Some(*index), &exercise.digest)).peekable();
+    let variant = |id: u32| if id == 0 { String::new() } else { id.to_string() };
+    assigned.peek().is_some()
+        && assigned.all(|(_, it)| variant(it.id) != findings.variant)
+        && exercise.is_individual()
 }

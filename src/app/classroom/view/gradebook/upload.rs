@@ -2,6 +2,7 @@
 
 use super::roster_messages::listing;
 use super::{title, titles};
+use crate::app::classroom::feedback::feedback_for;
 use crate::app::classroom::gradebook::{
     ExportedScore, Grader, ScoreTable, StudentScores, exercise_key,
 };
@@ -16,21 +17,28 @@ pub(super) struct ExportSource {
     columns: Vec<usize>,
 }
 
-/// The roster as CSV, with each student's score and feedback.
+/// The roster as CSV, with each student's score and comment. With the page's address in `site`, their feedback link
+/// follows the comment.
 ///
 /// # Errors
 /// A sentence, if there is no usable roster or a score is not known.
 #[inline(never)]
-pub fn upload_csv(lang: Lang, grader: &Grader) -> Result<String, String> {
+pub fn upload_csv(lang: Lang, grader: &Grader, site: Option<&str>) -> Result<String, String> {
     let table = grader.table();
     let sources = sources(lang, grader, &table);
     let source = chosen(grader, &sources);
     if let Some(reason) = obstacle(lang, grader, &table, source) {
         return Err(reason);
     }
+    let titles = titles(lang, grader, &table);
+    let link = |student: &StudentScores<'_>| {
+        Some(
+            site?.to_owned() + &feedback_for(grader, student, &titles, &source.columns).into_link(),
+        )
+    };
     let score = |student: &StudentScores<'_>| ExportedScore {
         percent: student.mean(&source.columns),
-        feedback: feedback_text(student),
+        feedback: feedback_text(student, link(student)),
     };
     let scores: Vec<_> = table.students.iter().filter(|it| it.is_on_roster).map(score).collect();
     let title = if source.source == ScoreSource::Average { "Slotlab" } else { &source.title };
@@ -38,8 +46,8 @@ pub fn upload_csv(lang: Lang, grader: &Grader) -> Result<String, String> {
     Ok(grader.roster().export(&scores, [title, &feedback]))
 }
 
-fn feedback_text(student: &StudentScores<'_>) -> String {
-    student.comment.clone()
+fn feedback_text(student: &StudentScores<'_>, link: Option<String>) -> String {
+    format!("{} {}", student.comment, link.unwrap_or_default()).trim().to_owned()
 }
 
 /// A sentence that names the exercises without which some hand-ins have no score.

@@ -1,0 +1,64 @@
+//! The options of `slotlab grade` for wrong answers and feedback links.
+
+use crate::flags::{Flags, option, switch};
+use clap::Arg;
+use slotlab::say::Lang;
+use slotlab::session::gradebook::Grader;
+use slotlab::view::gradebook::{feedback_csv, wrong_answers_csv, wrong_answers_text};
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct FeedbackArgs {
+    wrong_answers: bool,
+    pub(super) links: bool,
+    /// The address of the page that opens the links.
+    pub(super) site: Option<String>,
+}
+
+impl FeedbackArgs {
+    pub(crate) fn args() -> [Arg; 3] {
+        [
+            switch("wrong-answers", "Print the most common wrong answers; all of them with --csv")
+                .conflicts_with_all(["gradebook", "upload", "feedback"]),
+            switch("feedback", "Print each student's feedback link as CSV")
+                .conflicts_with_all(["gradebook", "upload"])
+                .requires("site"),
+            option("site", "URL", "Your Slotlab page, for links in --feedback and --upload")
+                .value_parser(site),
+        ]
+    }
+
+    pub(crate) fn read(flags: Flags<'_>) -> FeedbackArgs {
+        FeedbackArgs {
+            wrong_answers: flags.value("wrong-answers"),
+            links: flags.value("feedback"),
+            site: flags.get("site"),
+        }
+    }
+
+    /// What is printed instead of the gradebook, if anything.
+    pub(super) fn output(
+        &self,
+        lang: Lang,
+        grader: &Grader,
+        csv: bool,
+    ) -> Result<Option<String>, String> {
+        Ok(match &self.site {
+            Some(site) if self.links => Some(feedback_csv(lang, grader, None, site)?),
+            _ if self.wrong_answers && csv => Some(wrong_answers_csv(lang, grader, None)),
+            _ => self.wrong_answers.then(|| wrong_answers_text(lang, grader)),
+        })
+    }
+}
+
+/// Also accepts any link to the page, such as the assignment's.
+fn site(text: &str) -> Result<String, String> {
+    let address = text.split(['?', '#']).next().unwrap_or_default();
+    match address.split_once("://") {
+        Some(("https" | "http" | "file", rest))
+            if !rest.is_empty() && !rest.contains(char::is_whitespace) =>
+        {
+            Ok(address.to_owned())
+        }
+        _ => Err("expected an address such as https://example.org/slotlab/".into()),
+    }
+}

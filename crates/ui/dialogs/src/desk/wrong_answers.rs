@@ -1,0 +1,64 @@
+//! The class's most common wrong answers, and the downloads of those and of the feedback links.
+
+use crate::feedback::FeedbackProps;
+use crate::input;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::feedback::FeedbackMsg;
+use slotlab_seam::say::{Lang, text, word};
+use slotlab_seam::view::feedback::WrongAnswerRow;
+use slotlab_ui_kit::parts::use_extra_parts;
+use yew::prelude::*;
+
+#[component]
+pub(super) fn WrongAnswers(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
+    let extra = use_extra_parts();
+    let Some(class) = &extra.feedback.class else { return Html::default() };
+    let say = |id: &str| word(*lang, id);
+    let send = |msg: FeedbackMsg| on_msg.reform(move |_: MouseEvent| msg.clone().into());
+    let choose = on_msg
+        .reform(|event: Event| FeedbackMsg::Assignment(input::value(&event).parse().ok()).into());
+    let all = super::option("", &say("feedback-all-exercises"), class.assignment.is_none());
+    let assignments = class.assignments.iter().map(|(index, title)| {
+        super::option(&index.to_string(), title, class.assignment == Some(*index))
+    });
+    html! {
+        <div class="class-feedback">
+            <div class="feedback-buttons">
+                <h3>{ say("feedback-open") }</h3>
+                if !class.assignments.is_empty() {
+                    <select class="field" onchange={choose} aria-label={say("feedback-scope")}>{ for std::iter::once(all).chain(assignments) }</select>
+                }
+                <button class="btn" disabled={class.obstacle.is_some()} aria-describedby="feedback-obstacle"
+                    onclick={send(FeedbackMsg::SaveLinks)}>{ say("feedback-save-links") }</button>
+                if !class.wrong_answers.is_empty() {
+                    <button class="btn" onclick={send(FeedbackMsg::SaveWrongAnswers)}>{ say("feedback-save-wrong-answers") }</button>
+                }
+                <span class="sec" id="feedback-obstacle">{ class.obstacle.as_deref().unwrap_or_default() }</span>
+            </div>
+            <h4 id="wrong-answers">{ say("feedback-wrong-answers") }</h4>
+            <p class="sec">{ &class.summary }</p>
+            <ol aria-labelledby="wrong-answers">{ for class.wrong_answers.iter().map(|it| row(it, *lang, on_msg)) }</ol>
+        </div>
+    }
+}
+
+fn row(row: &WrongAnswerRow, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let args = [("count", row.students.len().into()), ("of", row.handed_in.into())];
+    html! {
+        <li>
+            <details>
+                <summary>{ text(lang, "feedback-students", &args) }</summary>
+                { row.students.join(", ") }
+            </details>
+            <div>
+                <p class="sec">{ &row.exercise }{ " · " }{ &row.part }</p>
+                <p>{ &row.question }</p>
+                <p class="first-mistake">{ &row.answer }</p>
+            </div>
+            if let Some(button) = row.present.clone() {
+                <button class="btn" aria-label={format!("{}: {}", button.label, row.part)}
+                    onclick={on_msg.reform(move |_| button.msg.clone())}>{ &button.label }</button>
+            }
+        </li>
+    }
+}

@@ -1,0 +1,122 @@
+//! One student's feedback. The teacher sees it with fields for the comment and the scores, and with its link.
+
+use crate::dialog::DialogFrame;
+use crate::focus::use_focus;
+use crate::input;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::feedback::{ExerciseFeedback, FeedbackEditor, FeedbackReport};
+use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::task_feedback::{button_row, task_card};
+use yew::prelude::*;
+
+/// Properties of [`FeedbackDialog`].
+#[derive(Properties, PartialEq)]
+pub struct FeedbackProps {
+    /// The language.
+    pub lang: Lang,
+    /// Receives its messages.
+    pub on_msg: Callback<Msg>,
+}
+
+/// The open feedback, if there is any.
+#[component]
+pub fn FeedbackDialog(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
+    let extra = use_extra_parts();
+    let Some(report) = &extra.feedback.report else { return Html::default() };
+    html! { <ReportDialog key={report.title.clone()} report={report.clone()} lang={*lang} {on_msg} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct ReportProps {
+    report: FeedbackReport,
+    lang: Lang,
+    on_msg: Callback<Msg>,
+}
+
+#[component]
+fn ReportDialog(ReportProps { report, lang, on_msg }: &ReportProps) -> Html {
+    let (first, copied) = (use_node_ref(), use_state_eq(String::new));
+    use_focus(&first);
+    let lang = *lang;
+    let comment =
+        on_msg.reform(|event: InputEvent| FeedbackMsg::Comment(input::value(&event)).into());
+    // Each list has its own fragment. Otherwise a new note would recreate the field before it, which loses the focus.
+    let exercise = |(index, it): (usize, &ExerciseFeedback)| {
+        html! {
+            <div class="exercise-feedback" role="group" aria-label={it.title.clone()}>
+                <h3><span>{ &it.title }</span>{ " " }<span>{ &it.score }</span></h3>
+                if report.editor.is_some() { { override_field(index, it, lang, on_msg) } }
+                <>{ for it.notes.iter().map(|note| html! { <p class="sec">{ note }</p> }) }</>
+                <>{ for it.tasks.iter().map(|task| task_card(task, lang, on_msg)) }</>
+                if !it.questions.is_empty() { <h4>{ word(lang, "feedback-unscored") }</h4> }
+                <>{ for it.questions.iter().map(|(question, answer)| html! { <p>{ question }{ " " }<b>{ answer }</b></p> }) }</>
+            </div>
+        }
+    };
+    html! {
+        <DialogFrame name="feedback" title={report.title.clone()} {lang} {on_msg}>
+            <p class="feedback-total" role="status" tabindex="-1" ref={first}>{ &report.summary }</p>
+            if let Some(editor) = &report.editor {
+                <label for="feedback-comment">{ word(lang, "feedback-comment") }</label>
+                <textarea class="field" id="feedback-comment" rows="3" maxlength={MAX_COMMENT_CHARS.to_string()}
+                    value={report.comment.clone()} oninput={comment} />
+                { link(editor, &copied, lang, on_msg) }
+                { button_row(&editor.buttons, on_msg) }
+            } else if !report.comment.is_empty() {
+                <h3>{ word(lang, "feedback-comment") }</h3>
+                <blockquote>{ &report.comment }</blockquote>
+            }
+            <>{ for report.exercises.iter().enumerate().map(exercise) }</>
+        </DialogFrame>
+    }
+}
+
+fn link(
+    editor: &FeedbackEditor,
+    copied: &UseStateHandle<String>,
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+) -> Html {
+    let is_copied = editor.link.as_ref() == Some(&**copied);
+    let label = if is_copied { "share-code-copied" } else { "share-copy" };
+    let copy = |link: String| {
+        let copied = copied.setter();
+        on_msg.reform(move |_: MouseEvent| {
+            copied.set(link.clone());
+            Msg::Copy(link.clone())
+        })
+    };
+    html! {
+        <>
+            if let Some(link) = &editor.link {
+                <label for="feedback-link">{ word(lang, "feedback-link") }</label>
+                <p class="feedback-buttons">
+                    <input class="field mono" id="feedback-link" readonly=true value={link.clone()} />
+                    <button class="btn pri" onclick={copy(link.clone())}>{ word(lang, label) }</button>
+                </p>
+            }
+            <>{ for editor.notes.iter().map(|note| html! { <p class="sec">{ note }</p> }) }</>
+        </>
+    }
+}
+
+fn override_field(
+    index: usize,
+    exercise: &ExerciseFeedback,
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+) -> Html {
+    let oninput = on_msg
+        .reform(move |event: InputEvent| FeedbackMsg::Score(index, input::value(&event)).into());
+    let (id, error) = (format!("override-{index}"), format!("override-error-{index}"));
+    html! {
+        <p class="score-override">
+            <label for={id.clone()}>{ word(lang, "feedback-override") }</label>
+            <input class="field" {id} inputmode="numeric" autocomplete="off" value={exercise.override_text.clone()} {oninput}
+                aria-invalid={exercise.override_error.as_ref().map(|_| "true")} aria-describedby={error.clone()} />
+            <span id={error} role="alert">{ exercise.override_error.as_deref().unwrap_or_default() }</span>
+        </p>
+    }
+}

@@ -1,0 +1,114 @@
+//! The class's wrong answers and its feedback links as CSV.
+
+use super::wording::LessonWording;
+use super::{columns_of, feedback_for};
+use crate::app::classroom::gradebook::{
+    CommonMistake, Grader, MistakeKind, ScoreTable, StudentScores,
+};
+use crate::app::classroom::labels::{names, titles};
+use crate::say::{Lang, text, word};
+use crate::seam::view::feedback::WrongAnswerRow;
+use crate::table_text::csv_of;
+use crate::teach::AnswerValue;
+
+pub(crate) fn wrong_answer_row(
+    lang: Lang,
+    table: &ScoreTable<'_>,
+    common: &CommonMistake<'_>,
+) -> WrongAnswerRow {
+    let CommonMistake { exercise, part, handed_in, ref examples, .. } = *common;
+    let wording = LessonWording::new(exercise.clone());
+    let mut question = wording.question(part, examples[0]);
+    let mut answer = wording.mistake(lang, part, examples[0]);
+    if exercise.is_individual() {
+        question = text(lang, "feedback-sample-values", &[("question", question.into())]);
+        if let MistakeKind::Answer(AnswerValue::Typed(..)) = examples[0] {
+            let typed = examples.iter().filter_map(|kind| match kind {
+                MistakeKind::Answer(AnswerValue::Typed(_, text)) => Some(&**text),
+                _ => None,
+            });
+            answer = names(typed, examples.len());
+        }
+    }
+    let mut row = WrongAnswerRow::default();
+    row.students.extend(common.students.iter().map(|it| table.students[*it].name.clone()));
+    (row.exercise, row.part) = (exercise.title.clone(), wording.title(lang, part));
+    (row.handed_in, row.question, row.answer) = (handed_in, question, answer);
+    row
+}
+
+/// Every wrong answer in the assignment with this index, or in all exercises, the most common first.
+#[inline(never)]
+pub fn wrong_answers_csv(lang: Lang, grader: &Grader, assignment: Option<usize>) -> String {
+    let head = [
+        "feedback-column-count",
+        "feedback-column-handed-in",
+        "grade-exercise",
+        "feedback-column-part",
+        "feedback-column-question",
+        "feedback-column-answer",
+        "feedback-column-names",
+    ];
+    let table = grader.table();
+    let mut lines = vec![head.map(|id| word(lang, id)).to_vec()];
+    for common in grader.common_mistakes(&table, assignment) {
+        let WrongAnswerRow { students, handed_in, exercise, part, question, answer, .. } =
+            wrong_answer_row(lang, &table, &common);
+        let [count, of] = [students.len(), handed_in].map(|it| it.to_string());
+        lines.push(vec![count, of, exercise, part, question, answer, students.join("; ")]);
+    }
+    csv_of(&lines)
+}
+
+/// Why links for these columns would have wrong scores.
+pub(crate) fn link_obstacle(
+    lang: Lang,
+    grader: &Grader,
+    table: &ScoreTable<'_>,
+    columns: &[usize],
+) -> Option<String> {
+    if columns.is_empty() {
+        return Some(word(lang, "feedback-no-scores"));
+    }
+    columns
+        .iter()
+        .any(|it| grader.has_ungraded(table, *it))
+        .then(|| word(lang, "feedback-ungraded"))
+}
+
+/// Each student's score, comment and feedback link for the assignment with this index, or for all exercises. `site` is
+/// the address of the page that opens the links.
+///
+/// # Errors
+/// A sentence, if a score is not known.
+#[inline(never)]
+pub fn feedback_csv(
+    lang: Lang,
+    grader: &Grader,
+    assignment: Option<usize>,
+    site: &str,
+) -> Result<String, String> {
+    let table = grader.table();
+    let (titles, columns) = (titles(lang, grader, &table), columns_of(grader, &table, assignment));
+    if let Some(reason) = link_obstacle(lang, grader, &table, &columns) {
+        return Err(reason);
+    }
+    let head = [
+        "grade-name",
+        "gradebook-id",
+        "feedback-column-email",
+        "grade-score",
+        "feedback-comment",
+        "feedback-link",
+    ];
+    let roster = grader.roster();
+    let line = |(row, student): (usize, &StudentScores<'_>)| {
+        let email = roster.students.get(row).map(|it| it.email.clone()).unwrap_or_default();
+        let score = student.mean(&columns).unwrap_or(0).to_string();
+        let link = site.to_owned() + &feedback_for(grader, student, &titles, &columns).into_link();
+        vec![student.name.clone(), student.id.clone(), email, score, student.comment.clone(), link]
+    };
+    let mut lines = vec![head.map(|id| word(lang, id)).to_vec()];
+    lines.extend(table.students.iter().enumerate().map(line));
+    Ok(csv_of(&lines))
+}

@@ -1,0 +1,79 @@
+//! Replays a returned hand-in in pieces, to find its checks, its mistakes and its runs.
+
+use super::wording::LessonWording;
+use crate::app::classroom::gradebook::{Catalog, HandInFindings};
+use crate::app::classroom::grading::{Grade, Grading, Judged};
+use crate::app::classroom::grading_job::{LentPaper, PIECE};
+use crate::app::lessons::Class;
+use crate::teach::feedback_link::{ExerciseSource, ReturnedWork};
+use crate::teach::{ExerciseAttempt, exercise};
+
+/// How many pieces of grading one step does.
+const PIECES_PER_STEP: usize = 4;
+
+#[derive(Debug)]
+pub(crate) enum WorkReview {
+    /// The report has no hand-in for the exercise.
+    Absent,
+    AwaitsLessons,
+    Running(Box<(Grading, LessonWording)>),
+    Done(Box<ReviewedWork>),
+    Failed,
+}
+
+#[derive(Debug)]
+pub(crate) struct ReviewedWork {
+    pub(crate) wording: LessonWording,
+    pub(crate) grade: Grade,
+    pub(crate) findings: HandInFindings,
+}
+
+impl WorkReview {
+    pub(super) fn new(work: Option<&ReturnedWork>, class: &Class) -> WorkReview {
+        match work {
+            None => WorkReview::Absent,
+            Some(_) if class.book.is_none() && !class.failed => WorkReview::AwaitsLessons,
+            Some(work) => WorkReview::start(work, class).unwrap_or(WorkReview::Failed),
+        }
+    }
+
+    fn start(work: &ReturnedWork, class: &Class) -> Option<WorkReview> {
+        let attempt = ExerciseAttempt::read(&work.hand_in).ok()?;
+        let catalog = Catalog::new(vec![match &work.exercise {
+            ExerciseSource::Lesson(id) => class.find(id)?.clone(),
+            ExerciseSource::File(text) => exercise(text).ok()?,
+        }]);
+        let template = catalog.find(&attempt.hand.exercise)?;
+        let wording = LessonWording::new(
+            template.for_student(&attempt.hand.name, &attempt.log.variant).ok()?,
+        );
+        let job = LentPaper { number: 0, exercise: template.text.clone(), hand: Ok(attempt) };
+        Some(WorkReview::Running(Box::new((job.begin().ok()?, wording))))
+    }
+
+    pub(super) fn is_running(&self) -> bool {
+        matches!(self, WorkReview::Running(_))
+    }
+
+    pub(super) fn step(&mut self) {
+        for _ in 0..PIECES_PER_STEP {
+            let WorkReview::Running(running) = self else { return };
+            let (grading, wording) = &mut **running;
+            match grading.go_on(PIECE) {
+                None => wording.read_values(grading.lesson_state()),
+                Some(Err(_)) => *self = WorkReview::Failed,
+                Some(Ok(grade)) => {
+                    let findings =
+                        HandInFindings::new(&wording.lesson, &grade, &grading.take_details());
+                    let wording = std::mem::take(wording);
+                    *self = WorkReview::Done(Box::new(ReviewedWork { wording, grade, findings }));
+                }
+            }
+        }
+    }
+
+    pub(crate) fn task(&self, part: usize) -> Option<(&ReviewedWork, &Judged)> {
+        let WorkReview::Done(work) = self else { return None };
+        Some((work, work.grade.tasks.iter().find(|task| task.part == part)?))
+    }
+}

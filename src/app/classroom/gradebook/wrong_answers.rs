@@ -1,0 +1,95 @@
+//! Counts the students who made each mistake. A student counts once, however often they tried or handed in.
+
+use super::{Grader, MistakeKind, ScoreTable};
+use crate::teach::{AnswerValue, Lesson};
+use crate::words::order::Arrange;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Mistakes that count as the same.
+pub(crate) struct CommonMistake<'a> {
+    pub(crate) exercise: &'a Lesson,
+    pub(crate) part: usize,
+    /// Rows of the gradebook.
+    pub(crate) students: BTreeSet<usize>,
+    /// How many students handed in the exercise.
+    pub(crate) handed_in: usize,
+    /// The distinct mistakes, the most common first; never empty.
+    pub(crate) examples: Vec<&'a MistakeKind>,
+}
+
+/// The students who made each mistake.
+type StudentsByMistake<'a> = BTreeMap<&'a MistakeKind, BTreeSet<usize>>;
+
+impl Grader {
+    /// The mistakes in one assignment or in all exercises, the most common first.
+    pub(crate) fn common_mistakes(
+        &self,
+        table: &ScoreTable<'_>,
+        assignment: Option<usize>,
+    ) -> Vec<CommonMistake<'_>> {
+        let mut seen = BTreeSet::new();
+        let exercises = self.book.entries.iter().filter_map(|it| self.exercise(&it.exercise));
+        let chosen =
+            exercises.filter(|it| seen.insert(&it.digest) && self.is_in(assignment, &it.digest));
+        let mut all: Vec<_> = chosen.flat_map(|it| self.mistakes_in(table, it)).collect();
+        all.arrange_by(|it| usize::MAX - it.students.len());
+        all
+    }
+
+    /// Whether an exercise belongs to the assignment with this index. Without one, every exercise does.
+    pub(crate) fn is_in(&self, assignment: Option<usize>, digest: &str) -> bool {
+        let assignment = assignment.and_then(|index| self.book.assignments.get(index));
+        assignment.is_none_or(|it| it.exercises.iter().any(|key| self.column(key) == digest))
+    }
+
+    fn mistakes_in<'a>(
+        &'a self,
+        table: &ScoreTable<'_>,
+        exercise: &'a Lesson,
+    ) -> Vec<CommonMistake<'a>> {
+        let mut groups: BTreeMap<(usize, MistakeKind), StudentsByMistake<'a>> = BTreeMap::new();
+        let (mut handed_in, is_individual) = (BTreeSet::new(), exercise.is_individual());
+        for entry in
+            self.book.entries.iter().filter(|it| self.column(&it.exercise) == exercise.digest)
+        {
+            let Some((findings, row)) = self.findings(entry).zip(table.find(&entry.name)) else {
+                continue;
+            };
+            handed_in.insert(row);
+            for mistake in &findings.mistakes {
+                let key = (mistake.part, group_key(&mistake.kind, is_individual));
+                groups.entry(key).or_default().entry(&mistake.kind).or_default().insert(row);
+            }
+        }
+        let common = |((part, _), group): ((usize, MistakeKind), StudentsByMistake<'a>)| {
+            let mut examples: Vec<&MistakeKind> = group.keys().copied().collect();
+            examples.arrange_by(|it| usize::MAX - group[*it].len());
+            let mut students = BTreeSet::new();
+            students.extend(group.into_values().flatten());
+            CommonMistake { exercise, part, students, handed_in: handed_in.len(), examples }
+        };
+        groups.into_iter().map(common).collect()
+    }
+}
+
+/// A mistake without what differs between students who misunderstood the same thing.
+fn group_key(kind: &MistakeKind, is_individual: bool) -> MistakeKind {
+    match kind {
+        MistakeKind::Answer(AnswerValue::Typed(question, text)) => {
+            let text =
+                if is_individual { String::new() } else { crate::teach::normalized_answer(text) };
+            MistakeKind::Answer(AnswerValue::Typed(*question, text))
+        }
+        MistakeKind::Refused { command, error } => {
+            let first_word = |text: &str| text.split(' ').next().unwrap_or_default().to_uppercase();
+            // `ERR` is the generic error code, so the command has to tell such errors apart.
+            let error = first_word(error);
+            let command = if error == "ERR" { first_word(command) } else { String::new() };
+            MistakeKind::Refused { command, error }
+        }
+        MistakeKind::BrokenRule { rule, .. } => {
+            MistakeKind::BrokenRule { action: String::new(), rule: *rule }
+        }
+        MistakeKind::Answer(_) | MistakeKind::UnmetGoal(_) => kind.clone(),
+    }
+}

@@ -1,0 +1,37 @@
+//! How exercises and lists of students are named, on the page and in exported files.
+
+use super::gradebook::{Grader, ScoreTable};
+use crate::say::{Lang, text};
+use std::collections::BTreeMap;
+
+/// The title of the exercise that hand-ins with this digest are for.
+pub(crate) fn title(lang: Lang, grader: &Grader, digest: &str) -> String {
+    let known = grader.catalog.find(digest).map(|it| &it.title).or(grader.book.titles.get(digest));
+    known.cloned().unwrap_or_else(|| {
+        let digest: String = digest.chars().filter(char::is_ascii_alphanumeric).take(8).collect();
+        text(lang, "gradebook-unknown-exercise", &[("digest", digest.into())])
+    })
+}
+
+pub(crate) fn titles(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Vec<String> {
+    numbered(table.columns.iter().map(|(digest, _)| title(lang, grader, digest)))
+}
+
+/// The same titles; the second and later ones of a name have their number.
+pub(crate) fn numbered(titles: impl Iterator<Item = String>) -> Vec<String> {
+    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+    let number = |title: String| {
+        let count = counts.entry(title.clone()).or_default();
+        *count += 1;
+        if *count == 1 { title } else { format!("{title} ({count})") }
+    };
+    titles.map(number).collect()
+}
+
+/// The first few of `count` names: a run that went through the whole class needs no list of it in every row.
+pub(crate) fn names<'a>(names: impl Iterator<Item = &'a str>, count: usize) -> String {
+    const NAMED: usize = 5;
+    let mut names: Vec<String> = names.take(NAMED).map(str::to_owned).collect();
+    names.extend((NAMED < count).then(|| format!("+{}", count - NAMED)));
+    names.join(", ")
+}

@@ -1,0 +1,193 @@
+//! One student's feedback, and the task beside a run that is being watched.
+
+use super::gradebook::feedback;
+use super::results::part_refused;
+use crate::app::Session;
+use crate::app::classroom::feedback::export::link_obstacle;
+use crate::app::classroom::feedback::review::{ReviewedWork, WorkReview};
+use crate::app::classroom::feedback::{FeedbackOrigin, FeedbackState, columns_of};
+use crate::app::classroom::gradebook::{MistakeKind, StudentMistake, percent};
+use crate::app::classroom::grading::Judged;
+use crate::app::sharing::view::{embed_snippets, share_dialog};
+use crate::app::view::build::build;
+use crate::say::{Lang, moment, text, word};
+use crate::seam::msg::Msg;
+use crate::seam::msg::feedback::FeedbackMsg;
+use crate::seam::page::Dialog;
+use crate::seam::view::class::Button;
+use crate::seam::view::feedback::{
+    ExerciseFeedback, FeedbackEditor, FeedbackReport, FeedbackView, TaskFeedback,
+};
+use crate::teach::feedback_link::{ExerciseResult, FeedbackError};
+use crate::words::Time;
+
+pub(crate) fn draw(session: &Session) -> FeedbackView {
+    let (grader, state) = (&session.desk.grader, &session.desk.feedback);
+    let shows_class = session.page.dialog == Some(Dialog::Desk) && session.desk.has_hand_ins();
+    build!(FeedbackView {
+        class: shows_class.then(|| feedback::draw(
+            session.page.lang,
+            grader,
+            state.assignment(grader)
+        )),
+        report: state.is_shown.then(|| report(session)),
+        watched: state.watched.and_then(|_| watched(session)),
+    })
+}
+
+fn button(lang: Lang, id: &str, msg: impl Into<Msg>) -> Button {
+    Button { label: word(lang, id), msg: msg.into(), works: true }
+}
+
+#[inline(never)]
+fn report(session: &Session) -> FeedbackReport {
+    let (lang, state) = (session.page.lang, &session.desk.feedback);
+    if let Some(error) = state.error {
+        let id = match error {
+            FeedbackError::Damaged => "feedback-damaged",
+            FeedbackError::Newer => "feedback-newer",
+        };
+        return build!(FeedbackReport {
+            title: word(lang, "feedback-open"),
+            summary: word(lang, id)
+        });
+    }
+    let all = &state.report.exercises;
+    let average = percent((all.iter().filter_map(ExerciseResult::score).sum(), all.len() * 100));
+    build!(FeedbackReport {
+        title: text(lang, "feedback-title", &[("name", state.report.name.as_str().into())]),
+        summary: text(lang, "feedback-total", &[("score", average.into())]),
+        comment: state.report.comment.clone(),
+        exercises: (0..all.len()).map(|index| exercise(lang, state, index)).collect(),
+        editor: editor(session),
+    })
+}
+
+fn editor(session: &Session) -> Option<FeedbackEditor> {
+    let (grader, state) = (&session.desk.grader, &session.desk.feedback);
+    let (lang, site, table) = (session.page.lang, &session.page.address, grader.table());
+    let (row, count) = (state.row(&table)?, table.students.len());
+    let obstacle =
+        link_obstacle(lang, grader, &table, &columns_of(grader, &table, state.assignment(grader)));
+    let link = obstacle.is_none().then(|| site.clone() + &state.report.clone().into_link());
+    let notes = [
+        obstacle.or_else(|| Some(word(lang, "feedback-link-note"))),
+        link.as_ref().and_then(|link| share_dialog::length_warning(lang, link)),
+        embed_snippets::is_only_here(site).then(|| word(lang, "share-only-here")),
+        session.storage.has_unsaved().then(|| word(lang, "gradebook-not-saved")),
+    ];
+    let buttons = [
+        Some(button(lang, "guest-to-desk", Msg::Dialog(Some(Dialog::Desk)))),
+        row.checked_sub(1).map(|row| button(lang, "feedback-previous", FeedbackMsg::Edit(row))),
+        (row + 1 < count).then(|| button(lang, "feedback-next", FeedbackMsg::Edit(row + 1))),
+    ];
+    Some(build!(FeedbackEditor {
+        link,
+        notes: notes.into_iter().flatten().collect(),
+        buttons: buttons.into_iter().flatten().collect()
+    }))
+}
+
+fn exercise(lang: Lang, state: &FeedbackState, index: usize) -> ExerciseFeedback {
+    let (result, invalid) = (&state.report.exercises[index], state.invalid_scores.get(&index));
+    let mut view = build!(ExerciseFeedback {
+        title: result.title.clone(),
+        score: match result.score() {
+            Some(score) => format!("{score} / 100"),
+            None if result.work.is_some() => word(lang, "gradebook-pending"),
+            None => word(lang, "gradebook-missing"),
+        },
+        override_text: invalid
+            .cloned()
+            .or(result.adjusted.map(|it| it.to_string()))
+            .unwrap_or_default(),
+        override_error: invalid.map(|_| word(lang, "feedback-invalid-score")),
+        notes: Vec::from_iter(
+            result.adjusted.map(|_| super::gradebook::override_note(lang, result.graded))
+        ),
+    });
+    let note = match state.reviews.get(index) {
+        None | Some(WorkReview::AwaitsLessons | WorkReview::Running(_)) => {
+            Some("feedback-replaying")
+        }
+        Some(WorkReview::Absent) => result.graded.map(|_| "feedback-no-work"),
+        Some(WorkReview::Failed) => Some("feedback-no-replay"),
+        Some(WorkReview::Done(work)) => {
+            let ReviewedWork { wording, grade, findings } = &**work;
+            view.tasks = grade.tasks.iter().map(|it| task(lang, work, index, it)).collect();
+            for StudentMistake { part, kind, .. } in
+                findings.mistakes.iter().filter(|it| !it.kind.is_in_task())
+            {
+                view.questions.push((
+                    wording.question(*part, kind),
+                    answered(lang, wording.mistake(lang, *part, kind)),
+                ));
+            }
+            result
+                .graded
+                .filter(|it| *it != percent(grade.solved_parts()))
+                .map(|_| "feedback-differs")
+        }
+    };
+    view.notes.extend(note.map(|id| word(lang, id)));
+    view
+}
+
+fn answered(lang: Lang, answer: String) -> String {
+    text(lang, "feedback-answered", &[("answer", answer.into())])
+}
+
+fn task(lang: Lang, work: &ReviewedWork, exercise: usize, judged: &Judged) -> TaskFeedback {
+    let (ReviewedWork { wording, findings, .. }, part) = (work, judged.part);
+    let goals = wording.lesson.goal_texts(part).into_iter().zip(&judged.goals);
+    let checks = goals.chain(wording.rules(part).into_iter().zip(&judged.rules));
+    let mistake = findings.first_mistake(part);
+    let buttons = [
+        mistake.map(|_| {
+            button(lang, "feedback-show-mistake", FeedbackMsg::ShowMistake(exercise, part))
+        }),
+        (!judged.way.is_empty())
+            .then(|| button(lang, "feedback-watch", FeedbackMsg::Watch(exercise, part))),
+    ];
+    let notes = [
+        findings.solutions.contains(&part).then(|| word(lang, "feedback-solution-opened")),
+        judged.refusal().map(|why| part_refused(lang, part, why)),
+    ];
+    build!(TaskFeedback {
+        title: wording.title(lang, part),
+        paragraphs: wording.paragraphs(part).iter().map(|it| wording.rich(part, it)).collect(),
+        checks: checks.map(|(text, holds)| (wording.rich(part, &text), *holds)).collect(),
+        mistake: mistake.map(|it| first_mistake(lang, work, it)),
+        notes: notes.into_iter().flatten().collect(),
+        buttons: buttons.into_iter().flatten().filter(|_| !judged.link.is_empty()).collect(),
+    })
+}
+
+fn first_mistake(lang: Lang, work: &ReviewedWork, mistake: &StudentMistake) -> String {
+    let StudentMistake { part, at, ref kind } = *mistake;
+    let mut what = work.wording.mistake(lang, part, kind);
+    if let MistakeKind::Answer(answer) = kind
+        && let Some((question, _)) = work.wording.answer(part, answer)
+    {
+        what = format!("{question} {}", answered(lang, what));
+    }
+    let id = if matches!(kind, MistakeKind::UnmetGoal(_)) {
+        "feedback-at-end"
+    } else {
+        "feedback-first-mistake"
+    };
+    let time = moment(lang, Time::default(), Time::default().plus_micros(at));
+    text(lang, id, &[("time", time.into()), ("what", what.into())])
+}
+
+#[inline(never)]
+fn watched(session: &Session) -> Option<TaskFeedback> {
+    let (lang, state) = (session.page.lang, &session.desk.feedback);
+    let watched = state.watched.filter(|it| it.lab == Some(session.shelf.open().lab))?;
+    let (work, judged) = state.reviews.get(watched.exercise)?.task(watched.part)?;
+    let mut view = task(lang, work, watched.exercise, judged);
+    if state.origin != Some(FeedbackOrigin::Details) {
+        view.buttons.push(button(lang, "feedback-return", FeedbackMsg::Return));
+    }
+    Some(view)
+}

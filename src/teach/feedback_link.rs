@@ -1,0 +1,107 @@
+//! Feedback as a link: `#feedback=1.` and JSON, packed like a run link. Field and variant names are part of the format.
+//!
+//! It holds the teacher's scores and comment, and the student's own hand-ins, which the student's page replays.
+
+use super::handout::without_solutions;
+use super::{Lesson, OWN};
+use crate::seam::msg::feedback::{FEEDBACK, MAX_COMMENT_CHARS};
+use crate::timeline::Flaw;
+use crate::timeline::link::{LONGEST_LINK, pack_version, unpack_version};
+use serde::{Deserialize, Serialize};
+
+const VERSION: u32 = 1;
+const MAX_EXERCISES: usize = 500;
+const MAX_JSON_BYTES: usize = 2 << 20;
+/// A spreadsheet's cell has to hold the comment and the link.
+const MAX_LINK_CHARS: usize = LONGEST_LINK - MAX_COMMENT_CHARS;
+
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct StudentFeedback {
+    pub(crate) name: String,
+    pub(crate) comment: String,
+    pub(crate) exercises: Vec<ExerciseResult>,
+}
+
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct ExerciseResult {
+    pub(crate) title: String,
+    /// The percentage from the teacher's replay.
+    pub(crate) graded: Option<usize>,
+    /// The percentage that the teacher set instead.
+    pub(crate) adjusted: Option<usize>,
+    pub(crate) work: Option<ReturnedWork>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) struct ReturnedWork {
+    pub(crate) exercise: ExerciseSource,
+    /// From `handin=` on.
+    pub(crate) hand_in: String,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum ExerciseSource {
+    Lesson(String),
+    File(String),
+}
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) enum FeedbackError {
+    Damaged,
+    Newer,
+}
+
+impl ReturnedWork {
+    pub(crate) fn new(exercise: &Lesson, hand_in: &str) -> ReturnedWork {
+        let exercise = match exercise.id.as_str() {
+            OWN => ExerciseSource::File(without_solutions(&exercise.text)),
+            id => ExerciseSource::Lesson(id.to_owned()),
+        };
+        ReturnedWork { exercise, hand_in: hand_in.to_owned() }
+    }
+
+    fn size(&self) -> usize {
+        let (ExerciseSource::File(text) | ExerciseSource::Lesson(text)) = &self.exercise;
+        text.len() + self.hand_in.len()
+    }
+}
+
+impl ExerciseResult {
+    pub(crate) fn score(&self) -> Option<usize> {
+        self.adjusted.or(self.graded)
+    }
+}
+
+impl StudentFeedback {
+    /// The link from the `#` on. The largest hand-ins are left out until it fits.
+    #[inline(never)]
+    pub(crate) fn into_link(mut self) -> String {
+        loop {
+            let json = serde_json::to_string(&self).unwrap_or_default();
+            let link = format!("{FEEDBACK}{}", pack_version(VERSION, &json));
+            let fits = link.len() <= MAX_LINK_CHARS && json.len() <= MAX_JSON_BYTES;
+            let works = self.exercises.iter_mut().map(|it| &mut it.work);
+            let largest = works.max_by_key(|work| work.as_ref().map(ReturnedWork::size));
+            if fits || largest.and_then(Option::take).is_none() {
+                return link;
+            }
+        }
+    }
+
+    #[inline(never)]
+    pub(crate) fn read(text: &str) -> Result<StudentFeedback, FeedbackError> {
+        let (_, packed) = text.split_once(FEEDBACK).ok_or(FeedbackError::Damaged)?;
+        let json = match unpack_version(packed, VERSION) {
+            Ok((_, json)) if json.len() <= MAX_JSON_BYTES => json,
+            Err(Flaw::OtherForm { .. }) => return Err(FeedbackError::Newer),
+            _ => return Err(FeedbackError::Damaged),
+        };
+        serde_json::from_slice(&json).ok().filter(Self::is_valid).ok_or(FeedbackError::Damaged)
+    }
+
+    fn is_valid(&self) -> bool {
+        self.exercises.len() <= MAX_EXERCISES
+            && self.exercises.iter().all(|it| it.graded.max(it.adjusted) <= Some(100))
+    }
+}

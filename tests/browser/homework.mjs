@@ -1,0 +1,131 @@
+// Individual homework, from a Moodle roster to five students and back to a file for upload and feedback links.
+
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { fileURLToPath } from 'node:url';
+import { expect as strictExpect } from '@playwright/test';
+import { patience, phone, screenshot, test } from './harness.mjs';
+import { button } from './learner.mjs';
+
+/** @typedef {import('@playwright/test').Page} Page */
+/** @typedef {{ answers: string[], command: string }} Work */
+
+const expect = strictExpect.configure({ timeout: patience });
+const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+const roster = fileURLToPath(new URL('../page/rosters/moodle.csv', import.meta.url));
+
+/** @type {(key: string) => string} */
+const hashedPart = (key) => /^[^{]*\{([^}]+)\}/.exec(key)?.[1] ?? key;
+
+/**
+ * Does the assignment correctly, apart from what is given.
+ * @param {Page} page
+ * @param {string} name
+ * @param {Partial<Work>} given
+ * @returns {Promise<Work & { link: string }>}
+ */
+async function doHomework(page, name, given) {
+  await page.getByLabel('Your name, as your teacher knows it').fill(name);
+  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: /^Begin/ }).click();
+  const forms = page.locator('.answer-form');
+  await expect(forms).toHaveCount(2);
+  const answers = given.answers ?? (await forms.locator('code').allTextContents()).map(hashedPart);
+  for (const [index, answer] of answers.entries()) {
+    await forms.nth(index).getByRole('textbox').fill(answer);
+    await page.keyboard.press('Enter');
+    await expect(forms.nth(index).getByRole('status')).toContainText(/correct/i);
+  }
+  await page.getByRole('button', { name: /^(Next:|Skip for now)/ }).click();
+  const tag = hashedPart(await page.locator('p', { hasText: 'cannot be renamed' }).locator('code').first().innerText());
+  const command = given.command ?? `mset ${[1, 2, 3, 4].map((n) => `{${tag}}:${n} x`).join(' ')}`;
+  await page.locator('#cli').fill(command);
+  await page.keyboard.press('Enter');
+  if (!given.command) await page.locator('.solved').waitFor();
+  else await expect(page.locator('body')).toContainText(/mset[^]*(OK|CROSSSLOT)/);
+  await page.getByTitle('Back to the assignment').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Hand in', exact: true }).click();
+  const link = await page.getByLabel('Link to hand in').inputValue();
+  await page.close();
+  return { answers, command, link };
+}
+
+/** @type {(page: Page, label: string) => Promise<string>} */
+async function download(page, label) {
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, label).click()]);
+  return readFileSync(await file.path(), 'utf8');
+}
+
+/** @type {(page: Page, selector: string, name: string) => Promise<void>} */
+async function expectUsable(page, selector, name) {
+  await page.locator(selector).scrollIntoViewIfNeeded();
+  await screenshot(page, `homework-${name}`);
+  await page.evaluate(axe);
+  expect(await page.evaluate(`axe.run('${selector}').then((it) => it.violations.map(({ id }) => id))`)).toEqual([]);
+  expect(await page.locator(selector).evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+}
+
+/** @type {(teacher: Page) => Promise<string>} */
+async function handOut(teacher) {
+  await button(teacher, 'For teachers').click();
+  await teacher.locator('.desk-top input[type=file]').setInputFiles(roster);
+  await expect(teacher.locator('.scores tbody tr')).toHaveCount(5);
+  await teacher.getByText('Several exercises').click();
+  await teacher.getByLabel(/^Title of the assignment/).fill('Week 1');
+  await teacher.getByRole('checkbox', { name: /withhold/i }).click();
+  await teacher.getByRole('checkbox', { name: /what is hashed/ }).click();
+  return teacher.getByLabel('Link to hand out').inputValue();
+}
+
+test('individual homework comes back as scores and feedback, and a copied answer fails', async ({ open }) => {
+  const teacher = await open();
+  const path = await handOut(teacher);
+  /** @type {(name: string, given?: Partial<Work>) => ReturnType<typeof doHomework>} */
+  const student = async (name, given = {}) => doHomework(await open({ path }), name, given);
+  const alpha = await student('Alpha One');
+  const all = [
+    alpha,
+    await student('Beta Two', alpha),
+    await student('가나다'.normalize('NFD')),
+    await student('Delta Four 20260004', { command: 'mset a 1 b 2' }),
+    await student('Echo Five', { answers: ['cart', 'cart'] }),
+  ];
+  await teacher.getByLabel(/^Hand-ins/).fill(all.map(({ link }) => link).join('\n'));
+  await button(teacher, 'Add').click();
+  await expect(teacher.locator('.scores td.average')).toHaveText(['100', '0', '100', '50', '50']);
+  await expect(teacher.locator('.class-feedback li').first()).toContainText('2 of 5 students');
+  expect(await download(teacher, 'Save wrong answers as CSV')).toContain('Beta Two; Écho Five');
+  await expectUsable(teacher, '.class-feedback', 'class');
+
+  await button(teacher, 'Feedback: Delta Four 20260004').click();
+  await teacher.getByLabel('Teacher’s comment').pressSequentially('Use a <b>tag</b>.');
+  await teacher.getByLabel('Override score').pressSequentially('650');
+  await expect(teacher.getByLabel('Override score')).toHaveAccessibleDescription(/0 to 100/);
+  await teacher.keyboard.press('Backspace');
+  await expect(teacher.locator('.feedback-total')).toHaveText('Score: 65 / 100');
+  await expectUsable(teacher, '.feedback', 'editor');
+  const link = await teacher.getByLabel('Feedback link').inputValue();
+  await button(teacher, 'Next student').click();
+  await expect(teacher.getByLabel('Teacher’s comment')).toHaveValue('');
+  await expect(teacher.locator('.feedback-total')).toBeFocused();
+  await button(teacher, 'Back to the class').click();
+  expect(await download(teacher, 'Save feedback links as CSV')).toContain(link);
+  await teacher.getByText('Grades for Moodle').click();
+  const row = (await download(teacher, 'Save file for upload')).split('\r\n')[4];
+  expect(row).toMatch(/^Delta,Four,20260004,,CS,d@example.org,(.*,)?65,/);
+  expect(row).toContain(`Use a <b>tag</b>. ${link}`);
+  await teacher.getByRole('button', { name: /^Present this part: Part 2/ }).first().click();
+  await expect(teacher.locator('.on-wall #lesson-title')).toContainText('Join an existing key');
+
+  const delta = await open({ path: link, viewport: phone });
+  await expect(delta.getByRole('dialog', { name: 'Feedback for Delta Four' })).toContainText('Score: 65 / 100');
+  await expect(delta.locator('blockquote')).toHaveText('Use a <b>tag</b>.');
+  await expect(delta.locator('.first-mistake')).toContainText('mset a 1 b 2: CROSSSLOT');
+  await expectUsable(delta, '.feedback', 'report');
+  await button(delta, 'Show that moment').click();
+  await expect(delta.locator('.lead .task-feedback')).toContainText('cannot be renamed');
+  await expectUsable(delta, '.task-feedback', 'moment');
+  await delta.reload();
+  await button(delta, 'Back to the feedback').click();
+  await expect(delta.locator('blockquote')).toBeVisible();
+});
