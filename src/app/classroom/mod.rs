@@ -17,6 +17,7 @@ pub(crate) mod own_exercises;
 pub(crate) mod removal;
 pub mod results;
 mod roster_handler;
+mod roster_upload;
 pub(crate) mod saved_gradebooks;
 pub mod teacher_storage;
 pub(crate) mod view;

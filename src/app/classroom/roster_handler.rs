@@ -2,7 +2,7 @@
 
 use super::gradebook::InputOutcome;
 use super::handler::ClassroomHandler;
-use super::view::gradebook::upload_csv;
+use super::roster_upload::upload_csv;
 use crate::app::effects::Wish;
 use crate::seam::msg::roster::RosterMsg;
 use crate::shapes::files::Upload;

@@ -4,15 +4,14 @@ mod account;
 pub(super) mod feedback;
 pub(crate) mod roster;
 mod roster_messages;
-mod upload;
 
 pub use crate::app::classroom::feedback::export::{feedback_csv, wrong_answers_csv};
 pub(crate) use crate::app::classroom::labels::numbered;
+pub use crate::app::classroom::roster_upload::{missing_exercises, upload_csv};
 pub use account::account;
 pub use feedback::wrong_answers_text;
 pub use roster_messages::{roster_errors, roster_report};
 pub use slotlab_seam::view::gradebook::{GradebookView, ScoreColumn, StudentRow};
-pub use upload::{missing_exercises, upload_csv};
 
 use super::results::trouble;
 use crate::app::Session;

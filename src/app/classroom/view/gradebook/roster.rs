@@ -3,10 +3,10 @@
 use super::roster_messages::{
     column_label, role_label, roster_errors, row_label, summary, warnings,
 };
-use super::upload;
 use crate::app::classroom::gradebook::{
     ClassRoster, Grader, MAX_HEADER_ROW, RosterError, ScoreTable, column_choice,
 };
+use crate::app::classroom::roster_upload as upload;
 use crate::app::view::build::build;
 use crate::say::{Lang, word};
 use crate::seam::msg::roster::{ColumnRole, RosterChoice};

@@ -116,7 +116,7 @@ pub(super) fn row_label(roster: &ClassRoster, row: usize) -> String {
 }
 
 /// The sentence `id` with these items, if there are any.
-pub(super) fn listing(lang: Lang, id: &str, items: Vec<String>) -> Option<String> {
+fn listing(lang: Lang, id: &str, items: Vec<String>) -> Option<String> {
     (!items.is_empty()).then(|| text(lang, id, &[("list", list(items).into())]))
 }
 

@@ -1,7 +1,6 @@
 //! The file that goes back to the learning system: which scores it gets, and why it cannot be written yet.
 
-use super::roster_messages::listing;
-use super::{title, titles};
+use super::labels::{names, title, titles};
 use crate::app::classroom::feedback::feedback_for;
 use crate::app::classroom::gradebook::{
     ExportedScore, Grader, ScoreTable, StudentScores, exercise_key,
@@ -64,8 +63,10 @@ fn missing(
 ) -> Option<String> {
     let unknown = columns.iter().filter(|it| table.columns[**it].1.is_none());
     let ungraded = unknown.filter(|column| grader.has_ungraded(table, **column));
-    let titles = ungraded.map(|column| title(lang, grader, table.columns[*column].0));
-    listing(lang, "roster-missing-exercises", titles.collect())
+    let titles: Vec<String> =
+        ungraded.map(|column| title(lang, grader, table.columns[*column].0)).collect();
+    let list = || names(titles.iter().map(String::as_str), titles.len());
+    (!titles.is_empty()).then(|| text(lang, "roster-missing-exercises", &[("list", list().into())]))
 }
 
 /// Why the file cannot be written.
