@@ -238,6 +238,6 @@ fn wrong_answers_and_feedback_links_are_printed() {
         assert_eq!(csv.matches("https://example.org/lab/#feedback=1.").count(), links, "{csv}");
     }
     assert!(run(1, "in/a.txt --feedback --site https://example.org/").1.contains("is missing"));
-    assert!(run(2, "in --feedback").1.contains("--site"));
-    assert!(run(2, "in --feedback --site lab").1.contains("expected an address"));
+    assert!(run(1, "in --feedback").1.contains("--site"));
+    assert!(run(1, "in --feedback --site lab").1.contains("expected an address"));
 }

@@ -160,6 +160,8 @@ impl Grading {
     pub fn of_attempt(exercise: &Lesson, attempt: ExerciseAttempt) -> Grading {
         let ExerciseAttempt { hand, log } = attempt;
         let mut session = Session::empty(Page::default(), Shelf::default());
+        // An archived version has no hints or solutions, so the current one tells which were opened.
+        let details = GradeDetails::new(exercise, &hand, &log);
         let version = exercise.archived(&hand.exercise).unwrap_or_else(|| exercise.clone());
         let exercise = Lesson { id: OWN.into(), ..version };
         (session.class.own, session.class.unseen) = (Some(exercise.clone()), true);
@@ -167,7 +169,6 @@ impl Grading {
         let seed = |digest| exercise.seed.unwrap_or_else(|| seed_of(&hand.name, digest));
         let is_borrowed = exercise.seed_for(&hand.name) != hand.seed
             && exercise.replaces().all(|digest| seed(digest) != hand.seed);
-        let details = GradeDetails::new(&exercise, &hand, &log);
         let grade = Grade { hand, is_borrowed, ..Grade::default() };
         Grading {
             exercise,
