@@ -5,6 +5,7 @@
 //! program in two parts, the first screen, what keeps it without a network,
 //! names with a hash, sizes. Every path in the page is relative, so that it works under any address.
 
+mod article;
 mod bind;
 mod embed_scripts;
 mod files;
@@ -98,6 +99,9 @@ pub(crate) fn dev() -> Result<Outcome> {
     let next = project::target().join("page-next");
     assemble(QUICK, &next)?;
     hash_widget::write(&built(QUICK), &next)?;
+    if article::can_write() {
+        article::write(&next)?;
+    }
     files::replace(&next, &project::dev_page())?;
     Ok(Outcome::Built)
 }
@@ -155,6 +159,12 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
     if whom == For::Readers {
         sizes = sizes::of(&project::dist())?;
         sizes::print(&sizes);
+    }
+    if setup::have_node() {
+        setup::npm_packages()?;
+        article::write(&project::dist())?;
+    } else {
+        say::note("Node is missing, so dist/ has no example article");
     }
     crate::notices::copy_into(&[project::dist(), project::dist().join(hash_widget::FOLDER)])?;
     fs::write(project::dist().join(single::NAME), &single)?;
