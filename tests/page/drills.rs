@@ -148,3 +148,11 @@ fn the_digests_are_the_published_ones_in_both_languages() {
         assert_eq!(digests, ["ac1be027", "da202033", "6ff95afc", "6f753339", "5ed8d08e"]);
     }
 }
+
+#[test]
+fn each_topic_is_a_valid_exercise() {
+    for exercise in exercises(Lang::En) {
+        let report = slotlab::verify::verify_exercise(exercise, 0..10);
+        assert!(report.passes(), "{}: {:?}", exercise.id, report.findings);
+    }
+}
