@@ -1,7 +1,7 @@
 //! Practice questions. Each topic is an individual exercise, whose file is in `practice/`.
 //!
 //! One file serves all languages: `[[id]]` stands for a message of the locale files, which gets the drawn values as its
-//! arguments. Absent: running an exercise to get one [`Drill`] (`app::lessons::drill`).
+//! arguments. Absent: running an exercise to get one [`Drill`] (`app::session::practice`).
 
 pub use slotlab_seam::msg::drill::Topic;
 

@@ -16,6 +16,7 @@ pub mod first_steps;
 pub(crate) mod gradable;
 pub(crate) mod handler;
 pub mod lab_tours;
+pub(crate) mod output;
 pub(crate) mod presentation;
 pub(crate) mod progress;
 pub(crate) mod query;

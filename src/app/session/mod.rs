@@ -14,6 +14,7 @@ mod lesson_stage;
 mod lessons;
 mod navigation;
 mod opening;
+mod practice;
 mod queries;
 mod replay;
 mod routing;

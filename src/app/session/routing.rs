@@ -411,8 +411,8 @@ impl Session {
     fn practise(&mut self, step: DrillMsg) {
         let begins = matches!(step, DrillMsg::Begin(_));
         let (practice, drilled) = (&mut self.practice, &mut self.drilled);
-        DrillHandler { practice, drilled, date: self.shelf.date(), lang: self.page.lang }
-            .practise(step);
+        let question = &|topic, seed| super::practice::question(topic, seed, self.page.lang);
+        DrillHandler { practice, drilled, date: self.shelf.date(), question }.practise(step);
         if begins {
             self.show(Some(Dialog::Drill));
         }

@@ -120,6 +120,7 @@ fn AssignmentFields(
     let say = |id: &str| word(*lang, id);
     let options = use_extra_parts().hand_out;
     let withholds = options.withholds_solutions;
+    let effect = if withholds { "hand-out-withheld" } else { "hand-out-not-withheld" };
     let change = |msg: HandOutMsg| Msg::Desk(DeskMsg::HandOut(msg));
     let open = on_msg.reform(move |event: Event| {
         change(HandOutMsg::Assignment(input::value(&event).parse().unwrap_or(usize::MAX)))
@@ -159,7 +160,7 @@ fn AssignmentFields(
                     onchange={on_msg.reform(move |_: Event| change(HandOutMsg::WithholdSolutions(!withholds)))} />
                 { say("hand-out-withhold") }
             </label>
-            <p class="sec" id="hand-out-solutions">{ say(if withholds { "hand-out-withheld" } else { "hand-out-not-withheld" }) }</p>
+            <p class="sec" id="hand-out-solutions">{ say(effect) }</p>
         </>
     }
 }

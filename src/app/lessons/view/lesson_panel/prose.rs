@@ -5,6 +5,7 @@ pub use slotlab_seam::view::class::PieceView;
 use super::checks::shown;
 use crate::app::Session;
 use crate::app::console::view::so_far;
+use crate::app::lessons::output::matching_lines;
 use crate::app::lessons::{ClassMsg, When};
 use crate::say::text;
 use crate::seam::msg::Msg;
@@ -19,9 +20,6 @@ pub(super) struct Prose<'a> {
     pub(super) session: &'a Session,
     pub(super) when: When,
 }
-
-/// More lines of a program are no example.
-const MOST_LINES: usize = 14;
 
 impl Prose<'_> {
     pub(super) fn pieces(&self, pieces: &[Piece], answer: Option<usize>) -> Vec<PieceView> {
@@ -92,21 +90,7 @@ impl Prose<'_> {
     /// What programs printed so far, of these lines.
     fn output(&self, words: &[String]) -> Vec<String> {
         let Some(run) = &self.session.run else { return Vec::new() };
-        let mut text = String::new();
-        for entry in run.log() {
-            if let What::Output(output) = &entry.what {
-                text += &String::from_utf8_lossy(&output.bytes);
-            }
-        }
-        let is_meant = |line: &&str| words.iter().any(|word| line.contains(word.as_str()));
-        let mut lines: Vec<String> = Vec::new();
-        for line in text.lines().filter(is_meant).map(plain) {
-            if !lines.contains(&line) {
-                lines.push(line);
-            }
-        }
-        lines.truncate(MOST_LINES);
-        lines
+        matching_lines(run, words)
     }
 
     /// A sentence with its marks, and with values of the run where it has braces.
@@ -139,19 +123,4 @@ pub(super) fn label_buttons<'a>(
         let buttons = lines.iter_mut().filter(|(_, msg)| matches!(msg, Some(Msg::Class(_))));
         buttons.zip(&mut *labels).for_each(|((text, _), label)| label.clone_into(text));
     }
-}
-
-/// Without the colours that a terminal shows.
-fn plain(line: &str) -> String {
-    let mut said = String::new();
-    let mut inside = false;
-    for letter in line.chars() {
-        match letter {
-            '\u{1b}' => inside = true,
-            'm' if inside => inside = false,
-            _ if inside => {}
-            _ => said.push(letter),
-        }
-    }
-    said
 }
