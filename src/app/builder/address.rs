@@ -1,7 +1,7 @@
 //! The steps of a create in an address: `create` says whose they are, and `step` which one is open.
 
-use super::layout::{ClusterLayout, FIELDS};
-use super::steps::{CreateSteps, Source, Step};
+use super::layout::FIELDS;
+use super::steps::{CreateSteps, Origin, Source, Step};
 use super::{BuildError, Builder, Screen};
 use crate::app::navigation::address::value;
 use crate::app::run::Run;
@@ -13,14 +13,6 @@ const LAYOUT: &str = "steps";
 const LAB: &str = "lab";
 /// Web servers commonly refuse a request line of 8 KB.
 const MAX_OUTPUT_BYTES: usize = 6000;
-
-/// What a create can be repeated from.
-#[derive(Clone, Debug)]
-pub(super) enum Origin {
-    Lab,
-    Layout(ClusterLayout),
-    Output,
-}
 
 /// The steps that an address asks for. They wait until its run has opened.
 #[derive(Debug)]

@@ -21,7 +21,7 @@ use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg, LayoutField};
 use layout::{ClusterLayout, LayoutError};
 use plan::Plan;
 use std::cell::OnceCell;
-use steps::{CreateSteps, Source, Step};
+use steps::{CreateSteps, Origin, Source, Step};
 use transcript::TranscriptError;
 
 /// Under this key the layout is stored, as the query of its address.
@@ -40,6 +40,7 @@ pub(crate) struct Builder {
     /// A node of the preview or of the steps.
     selected: Option<usize>,
     screen: Screen,
+    pub(crate) requested_steps: Option<address::StepsRequest>,
 }
 
 #[derive(Debug, Default)]
@@ -217,7 +218,7 @@ impl Builder {
     fn simulate(&self, lang: Lang, source: Source) -> Option<CreateSteps> {
         let spec = compose::read(&self.project(lang)).spec?;
         let mut steps = CreateSteps::simulated(&spec, self.layout.replicas, source)?;
-        steps.origin = address::Origin::Layout(self.layout.clone());
+        steps.origin = Origin::Layout(self.layout.clone());
         Some(steps)
     }
 

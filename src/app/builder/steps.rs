@@ -1,7 +1,6 @@
 //! Going through one `--cluster create`, step by step.
 
-use super::address::Origin;
-use super::layout::MAX_NODES;
+use super::layout::{ClusterLayout, MAX_NODES};
 use super::simulation::{self, CreateOutput};
 use super::transcript::{Transcript, TranscriptError};
 use crate::app::run::Run;
@@ -76,6 +75,14 @@ pub(crate) enum Source {
     /// One that the open lab has not run.
     Hypothetical,
     Pasted,
+}
+
+/// What a create can be repeated from.
+#[derive(Clone, Debug)]
+pub(super) enum Origin {
+    Lab,
+    Layout(ClusterLayout),
+    Output,
 }
 
 #[derive(Debug)]

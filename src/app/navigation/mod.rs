@@ -3,7 +3,6 @@
 pub(crate) mod address;
 pub(crate) mod view;
 
-use crate::app::builder::address::StepsRequest;
 use crate::app::diagrams::part_picture::PartPicture;
 use crate::app::lessons::{Class, PartPhase};
 use crate::app::playback::state::Playback;
@@ -32,8 +31,6 @@ pub(crate) struct Navigation {
     pub(crate) was_requested: bool,
     /// The server version that the address asked for.
     pub(crate) requested_server: Option<crate::shapes::Profile>,
-    /// The create steps that the address asked for, until its run has opened.
-    pub(crate) requested_steps: Option<StepsRequest>,
     /// An embed's address, whose topic and view also apply to the file in `src`.
     pub(crate) embed_address: Vec<(String, String)>,
     /// The tab that was opened or chosen last.
@@ -52,7 +49,6 @@ impl Default for Navigation {
             is_text: false,
             was_requested: false,
             requested_server: None,
-            requested_steps: None,
             embed_address: Vec::new(),
             front: SideTab::Text,
             slot: None,

@@ -16,7 +16,8 @@ use crate::app::lessons::lab_tours::Tour;
 use crate::app::lessons::resume::WorkRevision;
 use crate::app::lessons::{LessonVisit, When, lab_tours};
 use crate::app::narration::current_story::Beside;
-use crate::app::navigation::address::{self, Audience};
+use crate::app::navigation::address::Audience;
+use crate::app::navigation::{default_view, query};
 use crate::app::run::Run;
 use crate::app::run::incident::Incident;
 use crate::app::sharing::recording;
@@ -349,7 +350,35 @@ impl Session {
 
     /// The address from its `?` on; empty for the first topic and view.
     pub(crate) fn page_address(&self) -> String {
-        address::search(self, Audience::ThisBrowser)
+        self.address_for(Audience::ThisBrowser)
+    }
+
+    /// The topic, its options and the view.
+    pub(crate) fn address_pairs(&self, audience: Audience) -> Vec<(&'static str, String)> {
+        let state = &self.navigation;
+        let mut pairs = Vec::new();
+        if state.topic != Topic::default() {
+            pairs.push(("topic", state.topic.name().to_owned()));
+        }
+        match state.topic {
+            Topic::Hash => pairs.push(("key", self.hashing.key().to_owned())),
+            Topic::Build if audience == Audience::Others => {
+                pairs.extend(self.builder.shared_address().unwrap_or_default());
+            }
+            Topic::Build => pairs.extend(self.builder.address()),
+            Topic::WhatIf => pairs.extend(self.what_if.address()),
+            _ => pairs.extend(self.application_address()),
+        }
+        if state.view() != default_view(state.topic) {
+            pairs.push(("view", state.view().name().to_owned()));
+        }
+        pairs
+    }
+
+    /// The same from the `?` on; empty for the default screen.
+    pub(crate) fn address_for(&self, audience: Audience) -> String {
+        let pairs = self.address_pairs(audience);
+        if pairs.is_empty() { String::new() } else { format!("?{}", query(&pairs)) }
     }
 
     /// How many steps of the lab and of its replay can be undone.

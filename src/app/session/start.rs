@@ -189,7 +189,7 @@ impl Session {
                 if has_layout(pairs) || value("server").is_some() {
                     self.builder = Builder::of_pairs(pairs);
                 }
-                self.navigation.requested_steps = StepsRequest::read(pairs);
+                self.builder.requested_steps = StepsRequest::read(pairs);
             }
             (Some(Topic::WhatIf), _) => self.what_if.follow_address(pairs),
             _ => self.application.follow_address(pairs),
@@ -332,7 +332,7 @@ impl Session {
     pub(super) fn take_cue(&mut self) {
         self.prepare_article();
         let is_ready = self.opening.is_none() && self.cue.is_none();
-        let Some(request) = self.navigation.requested_steps.take_if(|_| is_ready) else { return };
+        let Some(request) = self.builder.requested_steps.take_if(|_| is_ready) else { return };
         self.navigation.open(Topic::Build);
         if request.is_of_lab() {
             self.recorder.create_steps = Some(CreateStepsMsg::OfLab(String::new()));

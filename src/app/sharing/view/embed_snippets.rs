@@ -6,7 +6,7 @@ pub use slotlab_seam::view::article::{First, PICTURE, Snippet};
 use super::{animation, poster};
 use crate::app::Session;
 use crate::app::labs::editor::SEED;
-use crate::app::navigation::address::{self, Audience, RING_WITH_TEXT};
+use crate::app::navigation::address::{Audience, RING_WITH_TEXT};
 use crate::app::sharing::embed_options::{AUTO_HEIGHT, Embedding, LoadWhen};
 use crate::app::stage::view::drawing::Stage;
 use crate::compose::labs;
@@ -179,7 +179,7 @@ fn screen(session: &Session, article: &Article) -> Vec<(&'static str, String)> {
     if topic == Topic::Failover && article.ring_alone {
         return vec![ring];
     }
-    let mut pairs = address::pairs(session, Audience::Others);
+    let mut pairs = session.address_pairs(Audience::Others);
     if !article.at.is_empty() {
         pairs.retain(|(name, _)| *name == "view" && topic == session.navigation.topic);
     }

@@ -6,7 +6,7 @@ use super::embed_snippets;
 use crate::app::Session;
 use crate::app::labs::opening::Opening;
 use crate::app::labs::store::ShelfMsg;
-use crate::app::navigation::address::{self, Audience};
+use crate::app::navigation::address::Audience;
 use crate::app::playback::view::time_format::seconds;
 use crate::app::run::Run;
 use crate::app::sharing::guest::Guest;
@@ -29,7 +29,7 @@ pub fn share(session: &Session) -> Option<Share> {
         let says = word(lang, "share-nothing");
         return Some(Share { link: None, says, works: false, only_here: None });
     }
-    let search = address::search(session, Audience::Others);
+    let search = session.address_for(Audience::Others);
     let link = format!("{}{search}{}", session.page.address, share.link);
     let args = [("count", link.len().into()), ("most", LONGEST_LINK.into())];
     Some(if share.link.len() <= LONGEST_LINK {
