@@ -28,6 +28,10 @@ impl ReadyLab {
             files.with(path, text.lines().map(|line| commented(line, lang)).collect::<String>())
         })
     }
+    /// Its files in each language, with that language's tag. The page's own comes first.
+    pub(crate) fn translations(&self) -> impl Iterator<Item = (&'static str, Files)> {
+        nearest_first().map(|lang| (lang.tag(), self.files_in(lang)))
+    }
 }
 
 macro_rules! project {

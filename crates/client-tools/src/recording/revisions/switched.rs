@@ -4,9 +4,8 @@
 
 use super::REVISIONS;
 use crate::compose::{Files, labs, server_choice};
-use crate::say::Lang;
+use crate::shapes::Spec;
 use crate::shapes::flaw::Flaw;
-use crate::shapes::{Profile, Spec};
 use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -28,12 +27,12 @@ impl SwitchedLab {
         REVISIONS.iter().rev().find_map(|&(name, revision, json)| {
             // Switching reads the whole project, so other labs are ruled out first.
             from_json::<Spec>(json).ok().filter(|it| it.namespaces == spec.namespaces)?;
-            let is_same =
-                |lang: &Lang| switched_files(name, *lang, profile).as_ref() == Some(files);
-            let lang = Lang::ALL.into_iter().find(is_same)?.tag().into();
+            let mut translations = labs::find(name)?.translations();
+            let (lang, _) =
+                translations.find(|it| server_choice::switch(&it.1, profile) == *files)?;
             let target = from_json(&serde_json::to_string(spec).ok()?).ok()?;
             let patch = diff(&from_json(json).ok()?, &target);
-            let found = SwitchedLab { lab: (name.into(), revision), lang, patch };
+            let found = SwitchedLab { lab: (name.into(), revision), lang: lang.into(), patch };
             // A patch cannot remove a field.
             (found.spec().as_ref() == Ok(spec)).then_some(found)
         })
@@ -49,12 +48,9 @@ impl SwitchedLab {
 
     #[inline(never)]
     pub(crate) fn files(&self, spec: &Spec) -> Option<Files> {
-        switched_files(&self.lab.0, Lang::of_tag(&self.lang), *spec.profiles().first()?)
+        let (_, files) = labs::find(&self.lab.0)?.translations().find(|it| it.0 == self.lang)?;
+        Some(server_choice::switch(&files, *spec.profiles().first()?))
     }
-}
-
-fn switched_files(lab: &str, lang: Lang, profile: Profile) -> Option<Files> {
-    Some(server_choice::switch(&labs::find(lab)?.files_in(lang), profile))
 }
 
 /// Like a JSON merge patch, but `null` is a value, and an object changes an array's elements by index.
