@@ -63,7 +63,7 @@ fn pinned_ids_and_pairs_hold_for_every_seed_and_start_time() {
         (spec(&in_script, &exchanged), [7002, 7001, 7003]),
     ] {
         for seed in 0..5 {
-            spec.start = spec.start + Millis(1300);
+            spec.start += Millis(1300);
             let world = started(&spec, seed);
             assert_eq!(masters(&world), expected);
             assert_eq!(ids(&world)[..2], [FIRST_ID, SECOND_ID]);

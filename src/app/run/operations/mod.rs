@@ -45,7 +45,7 @@ impl Phase {
 #[derive(Clone, Debug)]
 pub(crate) enum Kind {
     Join(Join),
-    Migration(Migration),
+    Migration(Box<Migration>),
 }
 
 #[derive(Clone, Debug)]
@@ -171,7 +171,7 @@ impl Operations {
             }
         }
         if !is_moving && let Some((node, migration)) = Migration::begin(world, before, sample) {
-            push(node, Kind::Migration(migration), Phase::SlotsOpen);
+            push(node, Kind::Migration(Box::new(migration)), Phase::SlotsOpen);
         }
     }
 }
