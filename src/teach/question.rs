@@ -139,7 +139,7 @@ impl ExpectedAnswer {
             }
             ExpectedAnswer::Text(text) => {
                 let text = normalized(text);
-                Some(typed == text || typed.strip_prefix("127.0.0.1:") == Some(&text))
+                Some(typed == text || is_other_spelling(&typed, &text))
             }
         }
     }
@@ -154,6 +154,18 @@ impl fmt::Display for ExpectedAnswer {
             ExpectedAnswer::Text(text) => text.fmt(f),
         }
     }
+}
+
+/// Whether `typed` is the address or container of a node that is named by its port, or `zone-a` as `zone a` or `a`.
+fn is_other_spelling(typed: &str, name: &str) -> bool {
+    if let Some((kind @ ("node" | "host" | "zone"), suffix)) = name.split_once('-') {
+        return typed.strip_prefix(kind).unwrap_or(typed).trim_start() == suffix;
+    }
+    let is_host = |it: &str| it == "localhost" || it.parse::<std::net::Ipv4Addr>().is_ok();
+    let is_prefix =
+        |it: &str| matches!(it, "redis-" | "node ") || it.strip_suffix(':').is_some_and(is_host);
+    let without_bus_port = typed.split('@').next().unwrap_or(typed);
+    name.parse::<u16>().is_ok() && without_bus_port.strip_suffix(name).is_some_and(is_prefix)
 }
 
 /// Without case, outer quotes and extra spaces, and with a plain hyphen in a range.

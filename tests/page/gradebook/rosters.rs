@@ -1,6 +1,6 @@
 //! Rosters as learning systems and spreadsheets write them, and the files that go back. The students are invented.
 
-use super::{Teacher, digest, file, set};
+use super::{Teacher, digest, file, hand, set};
 use crate::browser::Browser;
 use slotlab::seam::msg::roster::{RosterChoice, RosterMsg};
 use slotlab::seam::view::roster::RosterView;
@@ -8,6 +8,7 @@ use slotlab::seam::workbook;
 use slotlab::session::Msg;
 use slotlab::session::desk::{DeskMsg, GradebookMsg, HandOutMsg};
 use slotlab::shapes::files::{Upload, UploadBatch, UploadError, zip};
+use slotlab::teach::{AnswerLog, ExerciseAttempt, Handout, Homework};
 use slotlab::view;
 
 const MOODLE: &str = include_str!("../rosters/moodle.csv");
@@ -260,4 +261,47 @@ fn a_version_2_gradebook_exports_its_override_and_comment() {
     let lines = Teacher::of(browser).upload();
     assert_eq!(lines[0], "Who,Code,Mark,Week 1 (Feedback)");
     assert!(lines[1].starts_with("Student C,1001,16,\"Late, but right."), "{lines:?}");
+}
+
+#[test]
+fn a_name_with_the_same_syllables_in_another_order_gets_no_score() {
+    for (names, typed, scores) in [
+        (["Kim, Min-su", "Kim, Sumin"], "Su-min Kim", [0, 100]),
+        (["Kim, Min Su", "Kim, Su Min"], "Min Su Kim", [100, 0]),
+        (["Kim, Min-su", "Ray, Bob"], "Su-min Kim", [0, 0]),
+        (["Yang, Li", "Li, Yang"], "Yang Li", [0, 0]),
+        (["Nguyen Van An", "Ray, Bob"], "An Van Nguyen", [100, 0]),
+    ] {
+        let mut teacher =
+            Teacher::with_roster(&format!("Name;ID\n{};1001\n{};1002", names[0], names[1]));
+        teacher.paste(&set(typed, &[true]));
+        let rows = teacher.view().gradebook.rows;
+        assert_eq!([rows[0].total, rows[1].total], scores.map(Some), "{names:?}");
+    }
+}
+
+#[test]
+fn a_maximum_grade_may_have_three_decimals() {
+    let mut teacher =
+        Teacher::with_roster("Identifier,Full name,Grade,Maximum Grade\nParticipant 7,Ada,,20.000");
+    teacher.paste(&set("Ada", &[true]));
+    assert!(teacher.upload()[1].starts_with("Participant 7,Ada,20,20.000"));
+}
+
+#[test]
+fn an_individual_hand_in_counts_for_the_assignment_that_drew_its_values() {
+    let individual = file(1).replace("```begin", "```values\nn = random(1, 9)\n```\n```begin");
+    for (variant, average) in [("7", 50), ("8", 100)] {
+        let mut teacher = Teacher::of(Browser::new());
+        for (id, files) in [(7, vec![individual.clone(), file(2)]), (8, vec![individual.clone()])] {
+            let mut homework =
+                Homework::new(format!("Week {id}"), files.into_iter().map(Handout::File).collect());
+            homework.id = id;
+            teacher.paste(&homework.to_link());
+        }
+        let (mut hand, mut log) = (hand("Ada", 1, true), AnswerLog::default());
+        (hand.exercise, log.variant) = (digest(&individual), variant.into());
+        teacher.paste(&ExerciseAttempt::new(hand, log).to_text());
+        assert_eq!(teacher.view().gradebook.rows[0].total, Some(average), "{variant}");
+    }
 }

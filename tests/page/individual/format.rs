@@ -94,6 +94,11 @@ fn answers_are_compared_by_their_type() {
         (Evaluated::Span(1), "1us", "0s", "18446744073709.999999s"),
         (Evaluated::Truth(false), "No", "yes", "maybe"),
         (text("7002"), "127.0.0.1:7002", "17002", " "),
+        (text("7002"), "10.20.1.12:7002@17002", "order:7002", ""),
+        (text("7002"), "redis-7002", "redis-7001", ""),
+        (text("zone-a"), "Zone A", "zone b", ""),
+        (text("zone-a"), "a", "host a", ""),
+        (text("node-2"), "node2", "node 12", ""),
         (text("0-5460"), "\"0 \u{2013} 5460\"", "0-5461", ""),
         (text(""), "none", "7001", ""),
     ] {

@@ -152,18 +152,26 @@ impl Grader {
     }
 
     /// The exercises of the assignments for which something was handed in, then the others with hand-ins. A hand-in
-    /// belongs to the first assignment with its exercise, so that drafting the next one lowers no average.
+    /// belongs to the assignment that drew its values, or else to the first with its exercise, so that drafting the next
+    /// one lowers no average.
     fn columns(&self) -> Vec<&str> {
         if !self.only.is_empty() {
             return self.only.iter().map(String::as_str).collect();
         }
         let handed_in = || self.book.entries.iter().map(|entry| self.column(&entry.exercise));
-        let mut used: BTreeSet<&str> = handed_in().gather();
+        let (mut used, mut drawn) = (BTreeSet::new(), BTreeSet::new());
+        for entry in &self.book.entries {
+            let id = self.findings(entry).and_then(|it| it.variant.parse::<u32>().ok());
+            match id.filter(|id| self.book.assignments.iter().any(|it| it.id == *id)) {
+                Some(id) => drawn.insert(id),
+                None => used.insert(self.column(&entry.exercise)),
+            };
+        }
         let assigned = self.book.assignments.iter().flat_map(|assignment| {
             let known = assignment.exercises.iter().filter_map(|key| self.catalog.find(key));
             let digests: Vec<&str> = known.map(|exercise| exercise.digest.as_str()).collect();
             let with_hand_ins = digests.iter().filter(|digest| used.remove(**digest)).count();
-            if 0 < with_hand_ins { digests } else { Vec::new() }
+            if 0 < with_hand_ins || drawn.contains(&assignment.id) { digests } else { Vec::new() }
         });
         let mut seen = BTreeSet::new();
         assigned.chain(handed_in()).filter(|digest| seen.insert(*digest)).collect()

@@ -10,6 +10,9 @@ use super::vocabulary::fold;
 use crate::words::order::Arrange;
 use std::collections::BTreeMap;
 
+/// Bounds the work for a cell that holds a long text.
+const MAX_ROTATIONS: usize = 6;
+
 /// The student for each key; None if several have it.
 type StudentsByKey = BTreeMap<String, Option<usize>>;
 
@@ -35,7 +38,7 @@ impl StudentIndex {
             for (maps, texts) in index.spellings.iter_mut().zip(&texts) {
                 for (known, has_accents) in maps.iter_mut().zip([true, false]) {
                     let all = texts.iter().flat_map(|text| spellings(text, has_accents));
-                    all.for_each(|spelling| insert(known, spelling, nth));
+                    all.flatten().for_each(|spelling| insert(known, spelling, nth));
                 }
             }
         }
@@ -70,7 +73,10 @@ impl StudentIndex {
     fn find_spelling(&self, text: &str) -> Option<usize> {
         let mut maps = self.spellings.iter().flat_map(|maps| maps.iter().zip([true, false]));
         maps.find_map(|(known, has_accents)| {
-            spellings(text, has_accents).iter().find_map(|it| known.get(it).copied())
+            spellings(text, has_accents).iter().find_map(|keys| {
+                let owners = keys.iter().filter_map(|key| known.get(key).copied());
+                owners.reduce(|one, other| one.filter(|_| one == other))
+            })
         })?
     }
 }
@@ -106,14 +112,18 @@ fn without_identifiers(typed: &str) -> String {
     words.join(" ").replace(|c: char| c.is_ascii_digit(), "")
 }
 
-/// A name without case, spaces and punctuation: with its words as they are, and sorted.
-fn spellings(name: &str, has_accents: bool) -> [String; 2] {
+/// A name without case, spaces and punctuation: first with its words rotated, which moves the family name but tells
+/// Su Min from Min Su, and then with them sorted.
+fn spellings(name: &str, has_accents: bool) -> [Vec<String>; 2] {
     let mut name = composed(name).to_lowercase();
     if !has_accents {
         name = name.chars().filter_map(base_letter).collect();
     }
-    let mut words: Vec<&str> = name.split(|c: char| !c.is_alphanumeric()).collect();
-    let as_written = words.concat();
+    name.retain(|c| c != '-');
+    let mut words: Vec<&str> =
+        name.split(|c: char| !c.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
+    let rotated = |first: usize| words[first..].concat() + &words[..first].concat();
+    let rotations = (0..words.len().min(MAX_ROTATIONS)).map(rotated).collect();
     words.arrange_by(|word| *word);
-    [as_written, words.concat()]
+    [rotations, vec![words.join(" ")]]
 }
