@@ -15,8 +15,8 @@
 
   // 127.0.0.1:7001>, node-1:6379(TX)>, 7001>
   redisPrompt: /^\s*(?:(?:redis|valkey) )?((?:[\w.-]+:|\[[\w:]+\]:)?\d{2,5})(?:\[\d+\])?(?:\([\w ]+\))?> */,
-  // $, me@pc:~/a$, [root@pc a]#, me@mac a %, /data #, bash-5.1#, each also after "(venv) "
-  unixPrompt: /^\s*(?:\([\w.-]+\) )?(?:\$>?|[%❯]|➜ +\S+(?: git:\(\S+\))?(?: ✗)?|\[[\w.-]+@[^\]]+\] ?[$#%]|[\w.-]+@[\w.-]+(?::[^$#%]*| [^\s$#%]+)? ?[$#%]|[\w.-]+:\S+ [\w.-]+\$|(?:~\S*|[/][\w.-]*) ?[$#%❯]|(?:ba|z)?sh-[\d.]+[$#])(?: +|$)/,
+  // $, me@pc:~/a$, [root@pc a]#, me@mac a %, /data #, bash-5.1#, me@pc ~>, └─$, each also after "(venv) "
+  unixPrompt: /^\s*(?:\([\w.-]+\) )?(?:\$>?|[%❯]|└─[$#]|[\w.-]+@[\w.-]+ [~/][^\s>]*(?: \([^)]+\))?(?: \[\d+\])?>|➜ +\S+(?: git:\(\S+\))?(?: ✗)?|\[[\w.-]+@[^\]]+\] ?[$#%]|[\w.-]+@[\w.-]+(?::[^$#%]*| [^\s$#%]+)? ?[$#%]|[\w.-]+:\S+ [\w.-]+\$|(?:~\S*|[/][\w.-]*) ?[$#%❯]|(?:ba|z)?sh-[\d.]+[$#])(?: +|$)/,
   // C:\Work>, PS C:\a b>, PS /home/me>
   windowsPrompt: /^\s*(?:\([\w.-]+\) )?(?:(?:PS )?[A-Za-z]:[\\₩][^<>|"]*|PS(?: [/][^<>|"]*)?)> */,
   // >, redis>
@@ -25,8 +25,8 @@
   rootPrompt: /^\s*# +/,
   rootCommand: /^\s*# +(?:(?:redis|valkey)-cli(?: +-| +ping$| +cluster \w+$|$)|docker(?:[ -]compose)? [a-z]+(?: +-| +\S+$|$))/,
 
-  // Git Bash prints a line of its own above each prompt.
-  comment: /^\s*(?:#|$)|^\S+@\S+ MINGW\d+ /,
+  // Git Bash and Kali print a line of their own above each prompt.
+  comment: /^\s*(?:#|$)|^\S+@\S+ MINGW\d+ |^┌──\(/,
   infoSection: /^\s*# (?:Server|Clients|Memory|Persistence|Threads|Stats|Replication|CPU|Modules|Commandstats|Errorstats|Latencystats|Cluster|Keyspace|Keysizes)$/,
   // These begin a command's output even in a block without prompts.
   reply: /^\s*(?:(?:OK|PONG|QUEUED|"(?:[^"\\]|\\.)*"|\.\.\.)$|\((?:integer|nil|error|empty|double)\b|\d+[)#] |-> |>>> |\[(?:OK|ERR|WARNING|\+|\.\.)\])/,

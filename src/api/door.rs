@@ -3,7 +3,7 @@
 //! A line in the console is answered when its prompt is back, which takes frames; what was asked meanwhile
 //! waits its turn, so that an article's lines are typed in their order.
 
-mod block;
+pub(super) mod block;
 
 use super::{ApiAnswer, ApiEvent, ApiOrder, ApiOutcome, ApiRequest, ClusterStatus, VERSION};
 use super::{help, setup};

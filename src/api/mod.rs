@@ -15,6 +15,7 @@ pub use slotlab_seam::article::VERSION;
 pub use slotlab_seam::request::{ApiOrder, ApiRequest};
 
 pub use door::Door;
+pub(crate) use door::block::sleep_us;
 pub use state::{ClusterStatus, NodeStatus};
 
 use serde::Serialize;

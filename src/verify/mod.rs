@@ -3,6 +3,7 @@
 //! Each task must be unsolved at the start, after waiting and after its `wrong` block, and solved by its solution. The
 //! nodes, hosts and zones that it names must exist. In an individual exercise, each student also tries another's answers.
 
+mod blocks;
 mod names;
 mod report;
 mod run;
@@ -70,6 +71,9 @@ fn verify_student(
     copied: &[Answers],
     report: &mut ExerciseReport,
 ) -> Vec<Answers> {
+    for problem in blocks::ignored(&run.lesson().text) {
+        report.add(run.finding(problem));
+    }
     let mut own = Vec::new();
     for (nth, part) in run.lesson().parts.clone().iter().enumerate() {
         run.go_to(nth);

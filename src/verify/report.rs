@@ -34,6 +34,10 @@ pub(super) enum Problem {
     /// The file does not parse with a student's values.
     File(Box<LessonFlaw>),
     NoStart,
+    /// The line and name of a block that replaces an earlier one.
+    RepeatedBlock(usize, String),
+    /// The line of a fence that is indented or made of tildes.
+    BlockAsText(usize),
     /// The name of a block, and why one of its lines was refused.
     Line(&'static str, String),
     ShellRandom,
@@ -100,7 +104,9 @@ impl ExerciseFinding {
         let line = match &problem {
             Problem::File(error) => error.line,
             Problem::NoStart => 1,
-            Problem::NoAnswer(line) => *line,
+            Problem::NoAnswer(line)
+            | Problem::RepeatedBlock(line, _)
+            | Problem::BlockAsText(line) => *line,
             Problem::Line(block, _) => find(&[&format!("```{block}")]),
             Problem::ShellRandom => find(&["$RANDOM"]),
             Problem::UnknownName(_, name, _) => find(&[&format!("\"{name}\""), name]),
@@ -121,6 +127,8 @@ impl ExerciseFinding {
         let why = match &self.problem {
             Problem::File(error) => error.why(lang),
             Problem::NoStart => say("verify-no-start", ""),
+            Problem::RepeatedBlock(_, name) => say("verify-repeated-block", name),
+            Problem::BlockAsText(_) => say("verify-block-as-text", ""),
             Problem::Line(_, error) => say("verify-line", error),
             Problem::ShellRandom => say("verify-shell-random", ""),
             Problem::UnknownName(kind, name, known) => {

@@ -1,6 +1,7 @@
 //! One student's run of an exercise, in a session without a screen.
 
 use super::report::{ExerciseFinding, Problem};
+use crate::api::sleep_us;
 use crate::app::Session;
 use crate::app::labs::store::Shelf;
 use crate::app::lessons::{ClassMsg, Given, PartPhase};
@@ -27,7 +28,13 @@ pub struct ExerciseRun {
 
 /// How much time passes with a line, in microseconds.
 pub(super) fn duration(line: &LessonLine) -> u64 {
-    if let LessonLine::Wait(span) = line { *span } else { STEP_MICROS }
+    match line {
+        LessonLine::Wait(span) => *span,
+        LessonLine::Type(text) if text.starts_with("sleep ") => {
+            sleep_us(text).unwrap_or(0).saturating_add(STEP_MICROS)
+        }
+        _ => STEP_MICROS,
+    }
 }
 
 impl ExerciseRun {
@@ -148,7 +155,8 @@ impl ExerciseRun {
             let own = [expected.to_string()];
             let offered = if question.choices.is_empty() { &own[..] } else { &question.choices };
             let is_right = |it: &String| !it.is_empty() && expected.accepts(it) == Some(true);
-            (!offered.iter().any(is_right)).then_some(question.line)
+            let value = self.session.with_seen(|seen| question.value.defined_value(seen)).flatten();
+            (value.is_none() || !offered.iter().any(is_right)).then_some(question.line)
         })
     }
 

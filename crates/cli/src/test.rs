@@ -89,10 +89,10 @@ pub(crate) fn run(options: &TestOptions) -> ExitCode {
 fn test_file(path: &Path, options: &TestOptions) -> Result<Outcome, Problem> {
     let text = normalize(&text_file::read(path, MAX_FILE_BYTES).map_err(Problem::new)?);
     let document = Document::read(&text)?;
+    if exercise::is_exercise(&text, &document) {
+        return exercise::test(path, &text, options);
+    }
     if document.blocks.is_empty() {
-        if exercise::is_exercise(&text, &document) {
-            return exercise::test(path, &text, options);
-        }
         return Ok(Outcome::NothingToTest("it has no redis-cluster block, and is no exercise"));
     }
     let mismatches = article::run(path, &document, options)?;

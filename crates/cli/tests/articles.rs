@@ -136,6 +136,7 @@ fn bad_input_and_nothing_to_test_exit_with_2() {
         (with("src=missing.yml"), "missing.yml"),
         (with("src=/compose.yml"), "--root"),
         (block("> ping\nPONG\n> kill 7O01"), "FILE:4: kill 7O01: "),
+        (with("") + "```Redis_Cluster\n> ping\n```\n", "FILE:6: write `redis-cluster`"),
         (block("$ sleep 601"), "at most 600"),
     ] {
         let (code, printed, after) = test("bad", &text, &["--update"]);
@@ -156,10 +157,30 @@ fn an_exercise_is_checked_for_node_names_its_start_and_its_answers() {
         ("!=", "==", 1, "FILE:7: "),
         ("kill 7001", "kill 7006", 1, "FILE:10: "),
         ("kill 7005", "kill 7001", 1, "FILE:14: "),
+        ("```check", "```redis-cluster\n> ping\nPONG\n```\n```check", 2, "FILE:7: "),
         ("follows", "folows", 2, "FILE:8: "),
     ] {
         let (code, printed, _) =
             test("exercise", &exercise.replacen(old, new, 1), &["--seeds", "3"]);
         assert!(code == expected && printed.contains(message), "{new}: {code} {printed}");
     }
+}
+
+#[test]
+fn create_output_that_pins_nothing_stops_an_update() {
+    let compose = "x-slotlab-create-output: ./create.txt\nservices:\n  a:\n    image: redis:7.0\n    \
+                   command: redis-server --cluster-enabled yes\n";
+    temporary_file("articles/unpinned/compose.yml", compose);
+    temporary_file("articles/unpinned/create.txt", "[ERR] Node 127.0.0.1:6379 is not empty.\n");
+    let text = block("# redis-cluster src=unpinned/compose.yml\n> cluster myid\n\"52b1c4[..]\"");
+    let (code, printed, after) = test("unpinned", &text, &["--update"]);
+    assert!(code == 2 && printed.contains("x-slotlab-create-output") && after == text, "{printed}");
+}
+
+#[test]
+fn update_keeps_commands_after_the_prompts_of_fish_and_kali() {
+    let text =
+        block("$ echo a\na\nme@pc ~/a (main) [1]> echo b\nb\n┌──(me㉿kali)-[~]\n└─$ echo c\nc");
+    let summary = "FILE: 3 passed, 0 updated\n".to_owned();
+    assert_eq!(test("prompts", &text, &["--update"]), (0, summary, text));
 }

@@ -169,7 +169,7 @@ fn without_comment(text: &str) -> &str {
 }
 
 /// The duration of `sleep 15`, of its Windows forms, or of `wait 15 s`.
-fn sleep_us(text: &str) -> Option<u64> {
+pub(crate) fn sleep_us(text: &str) -> Option<u64> {
     let text = without_comment(text).to_ascii_lowercase();
     let wait = match text.split_whitespace().collect::<Vec<_>>()[..] {
         ["sleep" | "start-sleep", seconds]

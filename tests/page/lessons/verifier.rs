@@ -72,6 +72,10 @@ fn each_error_is_reported_with_its_line() {
         ("Part", "Part\n```begin\n$ echo $RANDOM\n```", "7: $RANDOM is the same"),
         ("kill 7005", "kill 7001", "15: the wrong block meets"),
         ("kill 7005", "kill 7009", "15: a line was refused"),
+        ("```wrong", "```wrong\nkill 7001\n```\n```wrong", "18: this block replaces"),
+        ("Part", "Part\n~~~begin\nkill 7001\n~~~", "6: this block is shown as text"),
+        ("Part", "Part\n  ```begin\n  kill 7001\n  ```", "6: this block is shown as text"),
+        ("Part", "Part\n```answer\n- N? => 6 / total_keys\n```", "7: the answer is empty"),
         ("20 s", "1 s", "11: the solution ends without meeting: Promoted"),
         ("kill 7001", "wait 9999 min", "11: the solution exceeds the limits"),
         ("```solution", "```hint", "7: there is no solution block"),
@@ -111,4 +115,10 @@ fn values_that_do_not_change_the_solution_do_not_prevent_copying() {
     let report = verify_exercise(&lesson, 0..3);
     assert_eq!(report.copies[&0], 3);
     assert!(report.summary(Lang::En).starts_with("played under 3 names; another"));
+}
+
+#[test]
+fn a_solution_may_wait_with_sleep() {
+    assert_eq!(verify_exercise(&changed("wait 20 s", "$ sleep 20"), 0..1).findings, []);
+    assert!(!verify_exercise(&changed("wait 20 s", "$ sleep 1"), 0..1).passes());
 }

@@ -18,6 +18,8 @@ use std::path::Path;
 const MAX_FILE_BYTES: u64 = 1 << 20;
 const MAX_TOTAL_BYTES: u64 = 4 << 20;
 
+const PIN_KEY: &str = "x-slotlab-create-output";
+
 pub(super) struct Cluster {
     session: Session,
     door: Door,
@@ -97,7 +99,15 @@ impl Cluster {
             let request = json!({ "do": "load", "files": files, "script": script, "at": at });
             missing = strings(&self.request(request)?["missing"]);
         }
-        Ok(())
+        self.pin_error().map_or(Ok(()), |error| Err(format!("{source}: {error}")))
+    }
+
+    /// An article may be about a project's other errors. With this one, `--update` would replace its real node ids.
+    fn pin_error(&self) -> Option<String> {
+        let key = ("key", PIN_KEY.to_owned());
+        let remark =
+            self.session.bench.reading().remarks.iter().find(|it| it.args.contains(&key))?;
+        Some(remark.told(self.session.page.lang).says)
     }
 
     fn request(&mut self, mut request: Value) -> Result<Value, String> {

@@ -12,6 +12,10 @@ const TASK_BLOCKS: [&str; 4] = ["check", "answer", "solution", "predict"];
 
 pub(super) fn is_exercise(text: &str, document: &Document) -> bool {
     let mut languages = document.languages.iter().filter_map(|it| it.split_whitespace().next());
+    if !document.blocks.is_empty() {
+        // An article may label a block `solution` or `answer`.
+        return text.starts_with("---") && languages.any(|it| ["check", "predict"].contains(&it));
+    }
     languages.any(|it| TASK_BLOCKS.contains(&it)) || slotlab::teach::exercise(text).is_ok()
 }
 

@@ -8,6 +8,8 @@ use regex_lite::Regex;
 use std::sync::LazyLock;
 
 static FENCE: LazyLock<Regex> = LazyLock::new(|| regex(r"^(?:\{ *\.)?redis-cluster"));
+static MISSPELLED_FENCE: LazyLock<Regex> =
+    LazyLock::new(|| regex(r"(?i)^redis[-_]?cluster(?:\s|$)"));
 static NESTED_FENCE: LazyLock<Regex> = LazyLock::new(|| regex(r"(?m)^ *(?:```|~~~)"));
 static HTML_BLOCK: LazyLock<Regex> = LazyLock::new(|| {
     regex(
@@ -59,12 +61,12 @@ impl Document {
                         code.push_str(&piece);
                     }
                     match kind {
-                        CodeBlockKind::Fenced(info) => self.add(&info, &code, line + 1),
+                        CodeBlockKind::Fenced(info) => self.add(&info, &code, line + 1)?,
                         // MkDocs indents the content of its notes and tabs.
                         CodeBlockKind::Indented if is_outermost && NESTED_FENCE.is_match(&code) => {
                             self.scan(&code, line, false)?;
                         }
-                        CodeBlockKind::Indented => self.add("", &code, line),
+                        CodeBlockKind::Indented => self.add("", &code, line)?,
                     }
                 }
                 Event::Start(Tag::HtmlBlock) if text[range].trim_start().starts_with("<!--") => {
@@ -77,13 +79,19 @@ impl Document {
         Ok(())
     }
 
-    fn add(&mut self, info: &str, code: &str, line: usize) {
+    fn add(&mut self, info: &str, code: &str, line: usize) -> Result<(), Problem> {
         let (info, block) = (plain_line(info), Block::read(code, line));
         if block.has_header || FENCE.is_match(info.trim_start()) {
             self.blocks.push(block);
+        } else if MISSPELLED_FENCE.is_match(&info) {
+            return Err(Problem::at(
+                line - 1,
+                format!("write `redis-cluster` instead of `{info}`"),
+            ));
         } else {
             self.languages.push(info);
         }
+        Ok(())
     }
 
     fn read_html(&mut self, html: &str, line: usize) -> Result<(), Problem> {

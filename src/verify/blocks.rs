@@ -1,0 +1,29 @@
+//! Finds blocks that have no effect. The parser accepts them, so that exercises which were handed out still open.
+
+use super::report::Problem;
+
+/// A later block with one of these names replaces an earlier one in its part.
+const SINGLE: [&str; 3] = ["begin", "solution", "wrong"];
+
+pub(super) fn ignored(file: &str) -> Vec<Problem> {
+    let (mut problems, mut seen, mut is_inside) = (Vec::new(), Vec::new(), false);
+    for (line, text) in (1..).zip(file.lines()) {
+        if let Some(name) = text.strip_prefix("```").map(str::trim) {
+            is_inside = !is_inside;
+            if SINGLE.contains(&name) && seen.contains(&name) {
+                problems.push(Problem::RepeatedBlock(line, name.to_owned()));
+            }
+            seen.push(name);
+        } else if !is_inside && text.starts_with("## ") {
+            seen.clear();
+        } else if !is_inside && opens_markdown_block(text.trim()) {
+            problems.push(Problem::BlockAsText(line));
+        }
+    }
+    problems
+}
+
+fn opens_markdown_block(text: &str) -> bool {
+    let name = text.strip_prefix("```").or_else(|| text.strip_prefix("~~~"));
+    name.is_some_and(|it| !it.is_empty() && it.trim().chars().all(char::is_alphabetic))
+}
