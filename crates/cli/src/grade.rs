@@ -63,7 +63,8 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String
     if let Some(roster) = &options.roster {
         account += &(gradebook::roster_report(lang, &grader).join("\n") + "\n");
         if roster.upload {
-            eprint!("{account}");
+            // The file has no place for the gradebook's notes, such as an opened solution.
+            eprint!("{}\n{account}", gradebook::plain_text(lang, &grader));
             return Ok((
                 gradebook::upload_csv(lang, &grader, options.feedback.site.as_deref())?,
                 ExitCode::SUCCESS,

@@ -99,14 +99,13 @@ fn an_id_decides_before_the_name_and_doubts_are_listed() {
         ("20260002", 1),
         ("A@example.org", 0),
         ("five echo", 4),
-        ("Alpha One 20260002", 1),
         ("Alpha One 20259999", 5),
     ] {
         teacher.paste(&set(typed, &[true]));
         assert!(teacher.view().gradebook.rows[row].handed_in_as.contains(&typed.into()), "{typed}");
     }
-    let [conflict, unmatched] = &teacher.roster().warnings[..] else { panic!("two warnings") };
-    assert!(conflict.contains("counts for Beta Two") && unmatched.contains("Alpha One 20259999"));
+    let [unmatched] = &teacher.roster().warnings[..] else { panic!("one warning") };
+    assert!(unmatched.contains("Alpha One 20259999"));
     teacher.load_roster(&MOODLE.replacen("5000\n", "5000, Alpha One 20259999\n", 1));
     assert_eq!(teacher.view().gradebook.rows.len(), 5);
     assert!(teacher.upload()[1].contains("1798585000,100"), "the added name is not exported");
@@ -303,5 +302,24 @@ fn an_individual_hand_in_counts_for_the_assignment_that_drew_its_values() {
         (hand.exercise, log.variant) = (digest(&individual), variant.into());
         teacher.paste(&ExerciseAttempt::new(hand, log).to_text());
         assert_eq!(teacher.view().gradebook.rows[0].total, Some(average), "{variant}");
+    }
+}
+
+#[test]
+fn a_hand_in_does_not_count_for_a_classmate() {
+    for (roster, typed, scores) in [
+        ("Name,ID\nAnn Lee,1001\nBob Ray,1002", "Ann Lee 1002", [0, 0]),
+        ("Name,ID\nAnn Lee,1001,Ann Lee 1002\nBob Ray,1002", "Ann Lee 1002", [100, 0]),
+        ("Name,ID,Lab partner\nAnn Lee,1001,Bob Ray\nRobert Ray,1002,Ann Lee", "Bob Ray", [0, 0]),
+        (
+            "Name,Email\nAnn Lee,a@example.org\nBob Ray,b@example.org",
+            "Ann Lee c@example.org",
+            [0, 0],
+        ),
+    ] {
+        let mut teacher = Teacher::with_roster(roster);
+        teacher.paste(&set(typed, &[true]));
+        let rows = teacher.view().gradebook.rows;
+        assert_eq!([rows[0].total, rows[1].total], scores.map(Some), "{roster}");
     }
 }

@@ -126,11 +126,6 @@ impl ClassRoster {
         self.index.find(&self.students, typed)
     }
 
-    /// The index of the student with this name, whatever ID was typed beside it.
-    pub(crate) fn find_name(&self, typed: &str) -> Option<usize> {
-        self.index.find_name(typed)
-    }
-
     /// The students whose ID is shared, was rounded by a spreadsheet (`2.03E+07`), or was displaced by a separator in
     /// an earlier cell.
     pub(crate) fn doubtful_ids(&self) -> impl Iterator<Item = &RosterStudent> {

@@ -38,7 +38,6 @@ roster-no-names = No column of names was recognized. Choose one of { $list }.
 roster-overwrites = { $column } is already in use and would be overwritten. Choose another column for the score or the feedback.
 roster-invalid-points = The points for a full score must be a positive number, such as 20 or 12.5.
 roster-doubtful-ids = These IDs are repeated, rounded by a spreadsheet, or in the wrong column: { $list }.
-roster-id-conflict = “{ $typed }” has one student’s name and another’s ID. It counts for { $owner }, whose ID it is.
 roster-unmatched = Not matched to the roster, and left out of the file for upload: { $list }. Add each name to its student’s line in the roster.
 roster-missing-exercises = Not graded, and counted as 0: { $list }. Add the exercise’s file or link.
 

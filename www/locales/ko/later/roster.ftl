@@ -32,7 +32,6 @@ roster-no-names = 이름이 있는 열을 찾지 못했습니다. { $list } 중�
 roster-overwrites = { $column }은 이미 사용 중이어서 덮어쓸 수 없습니다. 점수나 피드백을 넣을 열을 다시 고르세요.
 roster-invalid-points = 만점은 20이나 12.5 같은 양수여야 합니다.
 roster-doubtful-ids = 학번이 중복되었거나, 스프레드시트에서 반올림되었거나, 다른 열에 있습니다: { $list }.
-roster-id-conflict = ‘{ $typed }’ 제출물은 이름과 학번이 서로 다른 학생의 것입니다. 학번에 따라 { $owner } 학생의 점수로 반영했습니다.
 roster-unmatched = 명단의 학생과 연결되지 않아 업로드용 파일에서 빠집니다: { $list }. 명단에서 해당 학생의 줄에 이 이름을 덧붙이세요.
 roster-missing-exercises = 채점하지 못해 0점으로 계산한 과제: { $list }. 과제 파일이나 링크를 추가하세요.
 

@@ -32,14 +32,13 @@ impl ClassRoster {
         let stated = column.and_then(|_| match self.points_row() {
             Some(row) => Some(cell_at(&rows[row], column)),
             None => {
-                let text =
-                    cell_at(&rows[self.students.first()?.rows[0]], maximum_column(&self.sheet));
-                // Moodle does not group thousands, so its `20.000` is not ambiguous.
-                let has_three_decimals =
-                    text.rsplit_once(['.', ',']).is_some_and(|it| it.1.len() == 3);
-                Some(if has_three_decimals { text + "0" } else { text })
+                Some(cell_at(&rows[self.students.first()?.rows[0]], maximum_column(&self.sheet)))
             }
         });
+        // A learning system always writes decimals, so its `20.000` is twenty.
+        let has_three_decimals =
+            |text: &str| text.rsplit_once(['.', ',']).is_some_and(|it| it.1.len() == 3);
+        let stated = stated.map(|text| if has_three_decimals(&text) { text + "0" } else { text });
         let mut all = std::iter::once(self.options.points.trim().to_owned()).chain(stated);
         all.find(|text| parse_points(text).is_some()).unwrap_or_else(|| "100".into())
     }

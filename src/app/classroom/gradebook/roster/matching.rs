@@ -49,19 +49,24 @@ impl StudentIndex {
         let keys = identifiers(&composed(typed));
         let mut owners = keys.iter().filter_map(|key| *self.identifiers.get(key)?);
         if let Some(owner) = owners.next() {
+            // One student's name with another's ID needs the teacher's decision, as a cell of the roster.
+            if self.find_name(typed).is_some_and(|named| named != owner) {
+                return self.find_spelling(typed);
+            }
             return owners.all(|other| other == owner).then_some(owner);
         }
         // With a number that is not theirs, it may be a namesake from another class.
         let fits = |nth: &usize| {
-            let RosterStudent { id, cells, .. } = &students[*nth];
-            (id.is_empty() && !keys.is_empty())
+            let RosterStudent { id, email, cells, .. } = &students[*nth];
+            let has_other_email = typed.contains('@') && email.contains('@');
+            (id.is_empty() && !keys.is_empty() && !has_other_email)
                 || cells.iter().any(|cell| keys.contains(&identifier_key(cell)))
         };
         self.find_spelling(typed).or_else(|| self.find_name(typed).filter(fits))
     }
 
     /// The student with this name, whatever ID was typed beside it.
-    pub(super) fn find_name(&self, typed: &str) -> Option<usize> {
+    fn find_name(&self, typed: &str) -> Option<usize> {
         self.find_spelling(&without_identifiers(typed))
     }
 

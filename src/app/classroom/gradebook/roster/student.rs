@@ -28,7 +28,7 @@ impl RosterStudent {
         let row = &sheet.rows[index];
         let cell = |role| cell_at(row, columns.get(role));
         let first_value = |role| cell(role).split(", ").next().unwrap_or_default().to_owned();
-        let cells = split_cells(row);
+        let cells = split_cells(sheet, row);
         let id = match &id_candidates(if guesses_id { row } else { &[] })[..] {
             [(_, id)] => id.clone(),
             _ => without_number_format(&first_value(ColumnRole::Id)),
@@ -87,8 +87,13 @@ fn without_number_format(id: &str) -> String {
     Some(groups.concat()).filter(|it| is_grouped && it.parse::<u64>().is_ok()).unwrap_or(id.into())
 }
 
-fn split_cells(row: &[String]) -> Vec<String> {
-    let parts = row.iter().flat_map(|cell| cell.split(['\t', ',', ';']));
+/// The cells that may name the row's student, and not a partner or a teacher.
+fn split_cells(sheet: &RosterSheet, row: &[String]) -> Vec<String> {
+    let header = sheet.header.map_or(&[][..], |it| &sheet.rows[it]);
+    let is_own =
+        |column: usize| header.get(column).is_none_or(|it| !vocabulary::is(it, "other-person"));
+    let own = row.iter().enumerate().filter(|(column, _)| is_own(*column));
+    let parts = own.flat_map(|(_, cell)| cell.split(['\t', ',', ';']));
     parts.map(clean_cell).filter(|cell| !cell.is_empty()).collect()
 }
 

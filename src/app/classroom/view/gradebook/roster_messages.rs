@@ -57,16 +57,6 @@ pub(super) fn warnings(lang: Lang, roster: &ClassRoster, table: &ScoreTable<'_>)
     let doubtful = roster.doubtful_ids().map(|student| student.label()).collect();
     let mut lines: Vec<String> =
         listing(lang, "roster-doubtful-ids", doubtful).into_iter().collect();
-    for (row, student) in table.students.iter().enumerate().filter(|it| it.1.is_on_roster) {
-        let mut names = student.entries.iter().flatten().map(|entry| entry.name.as_str());
-        let is_other = |name: &&str| {
-            *name != student.name && roster.find_name(name).is_some_and(|other| other != row)
-        };
-        if let Some(typed) = names.find(is_other) {
-            let args = [("typed", typed.into()), ("owner", student.name.as_str().into())];
-            lines.push(text(lang, "roster-id-conflict", &args));
-        }
-    }
     let others = table.students.iter().filter(|it| table.has_roster && !it.is_on_roster);
     lines.extend(listing(lang, "roster-unmatched", others.map(|it| it.name.clone()).collect()));
     lines
