@@ -10,10 +10,25 @@ async function download(source) {
 /** The site's build puts the library beside this file. @returns {Promise<typeof import('marked')>} */
 const loadMarked = () => import(new URL('marked.js', import.meta.url).href);
 
+/**
+ * A snippet from Share may name its author's computer, which readers cannot reach. It then uses this page's Slotlab.
+ * @param {DocumentFragment} content
+ */
+function removeLocalAddresses(content) {
+  for (const lab of content.querySelectorAll('slotlab-lab[home]')) {
+    if (!/^https?:\/\/(127\.0\.0\.1|localhost|\[::1\])[:/]/.test(lab.getAttribute('home') ?? '')) continue;
+    lab.removeAttribute('home');
+    if (lab.previousElementSibling?.matches('script[src]')) lab.previousElementSibling.remove();
+  }
+}
+
 /** @param {HTMLElement} main @param {string} source */
 async function render(main, source) {
   const [{ marked }, markdown] = await Promise.all([loadMarked(), download(source)]);
-  main.innerHTML = await marked.parse(markdown);
+  const template = document.createElement('template');
+  template.innerHTML = await marked.parse(markdown);
+  removeLocalAddresses(template.content);
+  main.replaceChildren(template.content);
   document.title = main.querySelector('h1')?.textContent ?? document.title;
   // A block that scrolls sideways must be reachable by keyboard.
   for (const block of main.querySelectorAll('pre')) block.tabIndex = 0;

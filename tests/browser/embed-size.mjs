@@ -86,7 +86,6 @@ test("Share's element passes every option of the screen to its frame", async ({ 
     const snippet = await author.getByRole('textbox', { name: 'HTML' }).inputValue();
     await author.close();
     const { page, frame } = await openArticle(open, snippet);
-    await frame.locator('.unwanted .btn').click();
     await started(frame, selector);
     const { searchParams } = new URL(await page.locator('iframe').getAttribute('src'));
     expect(Object.fromEntries(searchParams)).toMatchObject(Object.fromEntries(new URLSearchParams(query)));

@@ -56,3 +56,10 @@ test('a copy of the template shows its author\'s text and pairs', async ({ open 
   await eventually(page).toHaveTitle('My cluster');
   expect(await run(page, 'redis-cli -p 7004 role')).toContain('(integer) 7003');
 });
+
+test('a snippet from the author\'s computer uses the published Slotlab', async ({ open }) => {
+  const [files, local] = [await copyOfTemplate(), await serve({ 'index.html': 'No Slotlab' })];
+  files['en.md'] = `<script src="${local}embed.js" async></script><slotlab-lab home="${local}" start="now" topic="hash"></slotlab-lab>`;
+  const page = await open({ path: await serve(files) });
+  await eventually(page.frameLocator('iframe').locator('.hashing')).toBeVisible();
+});

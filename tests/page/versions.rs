@@ -4,7 +4,7 @@ use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
 use slotlab::script::fingerprint;
 use slotlab::seam::article::Article;
-use slotlab::seam::msg::builder::BuildMsg;
+use slotlab::seam::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab::seam::msg::navigation::NavigationMsg;
 use slotlab::seam::page::{NarrationPace, StageKind};
 use slotlab::session::class::ClassMsg;
@@ -284,4 +284,13 @@ fn docker_ps_shows_the_tags_of_the_project() {
     let shown: String = tab.view().console.lines.iter().map(|line| line.text()).collect();
     assert_has(&shown, "redis:6.2.14");
     assert_has(&shown, "redis:7.0-alpine");
+}
+
+#[test]
+fn the_create_steps_of_a_lab_show_its_version() {
+    let mut tab = on(Redis74);
+    tab.send(Msg::Build(BuildMsg::Steps(CreateStepsMsg::OfLab(String::new()))));
+    assert_eq!((shown(&tab), tab.view().navigation.servers.len()), ("Redis 7.4".into(), 1));
+    tab.send(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Close)));
+    assert_eq!(shown(&tab), "Redis 7.0", "the form has its own version");
 }

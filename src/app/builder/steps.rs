@@ -103,6 +103,11 @@ pub(crate) struct CreateSteps {
 }
 
 impl CreateSteps {
+    /// Whether its servers are those of the open lab.
+    pub(crate) fn is_of_lab(&self) -> bool {
+        matches!(self.origin, Origin::Lab)
+    }
+
     fn new(transcript: Transcript, source: Source, spec: Option<Spec>) -> CreateSteps {
         let step = Step::ALL[transcript.failure().and_then(|line| line.step).unwrap_or(0)];
         CreateSteps {

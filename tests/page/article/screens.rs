@@ -173,3 +173,23 @@ fn a_node_that_create_lists_by_name_and_then_by_address_counts_once() {
     let text = format!("{:?}", shown.builder);
     assert!(text.contains("3 of 3 nodes"), "{text}");
 }
+
+#[test]
+fn only_a_snippet_of_the_ring_waits_behind_a_picture_of_the_ring() {
+    for (query, is_ring) in
+        [("?", true), ("?view=beliefs", false), ("?topic=build&masters=4&step=slots", false)]
+    {
+        let mut author = open(query);
+        let start = if is_ring { r#"start="click""# } else { r#"start="seen""# };
+        assert!(snippets(&mut author).1.contains(start), "{query}");
+        author.update(Msg::Say("set a 1".into()));
+        pass(&mut author, 500);
+        if query.contains("build") {
+            // A command leaves the builder.
+            steps(&mut author, CreateStepsMsg::OfLayout);
+        }
+        let element = snippets(&mut author).1;
+        assert!(element.contains(start), "{element}");
+        assert_eq!(element.contains("sketch="), is_ring, "{element}");
+    }
+}

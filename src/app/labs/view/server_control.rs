@@ -1,13 +1,15 @@
 //! The control of the top bar that shows the server version and changes it.
 
 use crate::app::Session;
+use crate::app::builder::steps::CreateSteps;
 use crate::app::labs::server_version::choices;
 use crate::say::word;
 use crate::seam::page::Topic;
 use crate::seam::view::partition::Choice;
 
 pub(crate) fn draw(session: &Session) -> Vec<Choice> {
-    if session.navigation.topic == Topic::Build {
+    let is_building = session.navigation.topic == Topic::Build;
+    if is_building && !session.builder.steps().is_some_and(CreateSteps::is_of_lab) {
         return choices(Some(session.builder.layout().server));
     }
     let running = session.run.as_ref().map(|run| run.world().spec().profiles()).unwrap_or_default();
@@ -18,7 +20,7 @@ pub(crate) fn draw(session: &Session) -> Vec<Choice> {
         [only] => choices(Some(only)),
         _ => [vec![other("server-mixed")], choices(None)].concat(),
     };
-    if !session.can_switch_server() {
+    if is_building || !session.can_switch_server() {
         all.retain(|choice| choice.on);
     }
     all

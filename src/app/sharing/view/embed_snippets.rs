@@ -85,12 +85,14 @@ impl<'a> Embedded<'a> {
         };
         let seed = ready.and(session.run.as_ref()).map(|run| run.world().seed().0);
         let seed = seed.filter(|seed| *seed != SEED).map(|seed| seed.to_string());
+        let screen = screen(session, article);
         let sketch = match ready.filter(|_| seed.is_none()) {
             Some(_) => String::new(),
+            None if !shows_ring(&screen) => String::new(),
             None if free && article.at.is_empty() => poster::of(stage),
             None => chosen.first_sketch.get_or_init(first).clone(),
         };
-        let has_picture = ready.is_some() || !sketch.is_empty();
+        let has_picture = shows_ring(&screen) && (ready.is_some() || !sketch.is_empty());
         let content: [(_, Option<&str>); 4] = [
             ("lab", ready),
             ("seed", seed.as_deref()),
@@ -108,7 +110,7 @@ impl<'a> Embedded<'a> {
         Embedded {
             home: session.page.address.rsplit_once('/').map_or("", |(home, _)| home),
             run: if free && ready.is_none() { link } else { "" },
-            options: [given(&content), screen(session, article), given(&look)].concat(),
+            options: [given(&content), screen, given(&look)].concat(),
             launch: chosen.launch.unwrap_or(if has_picture {
                 LoadWhen::Click
             } else {
@@ -187,6 +189,15 @@ fn screen(session: &Session, article: &Article) -> Vec<(&'static str, String)> {
         *view = RING_WITH_TEXT.into();
     }
     pairs
+}
+
+/// Whether these options open the cluster's ring, the only screen that a sketch can show.
+fn shows_ring(screen: &[(&str, String)]) -> bool {
+    screen.iter().all(|(name, value)| match *name {
+        "topic" => false,
+        "view" => [StageKind::Ring.name(), RING_WITH_TEXT].contains(&value.as_str()),
+        _ => true,
+    })
 }
 
 fn frame_height(session: &Session, chosen: &Embedding) -> u32 {

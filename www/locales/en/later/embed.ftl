@@ -17,7 +17,7 @@ article-hugo = Paste this into the text. Hugo needs unsafe = true under markup.g
 embed-title = Embed, or save a picture
 embed-says = A live cluster in your article. It loads on demand and does not capture your page’s scrolling or keys.
 embed-preview = What readers see once it has started
-embed-only-here = This Slotlab is only on your computer, so readers cannot load the lab from here. Run cargo xtask build, put the dist folder on any web server, and generate the code there (docs/EMBED.md). Pictures work anywhere.
+embed-only-here = This Slotlab is only on your computer, so readers cannot load the lab from here. Upload the site’s folder to a web server and generate the code there (docs/EMBED.md). In the article template, the HTML code works as it is. Pictures work anywhere.
 embed-too-long = This run is too long for a URL. Go back to an earlier moment, or save a picture.
 embed-begins = Start with
 embed-moment = This moment
