@@ -424,3 +424,31 @@ fn a_hand_in_right_after_a_step_advises_to_let_time_run() {
     ada.say("set z 1");
     assert_eq!(ada.hand_in().warnings, [""; 0]);
 }
+
+#[test]
+fn skipping_the_last_exercise_leads_to_the_hand_in() {
+    let mut ada = Student::new("Ada");
+    ada.press(AssignmentMsg::Begin(2));
+    ada.say("set other 1");
+    let leave = ada.panel().main.expect("it has no hints");
+    assert_eq!(leave.label, "Hand in");
+    ada.send(leave.msg);
+    assert_eq!(view::of(&ada.session).hand_in.expect("it is shown").title, "Ada: Week 1");
+}
+
+#[test]
+fn a_read_that_breaks_a_rule_is_the_mistake_and_not_a_write_next_to_it() {
+    for lines in [["mget a b", "set c 1"], ["set c 1", "mget a b"]] {
+        let mut ada = Student::new("Ada");
+        ada.press(AssignmentMsg::Begin(1));
+        for step in [ClassMsg::Guess(1), ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
+            ada.class(step);
+        }
+        for line in lines {
+            ada.say(line);
+        }
+        let hand = Submission::read(&ada.hand_in().code).expect("it is valid").hand_ins.remove(0);
+        let grade = grade_for(&built_in("crossslot"), hand).expect("graded");
+        assert_eq!(format!("{:?}", grade.tasks[0].wrong), r#"Some(Broke("mget a b", 0))"#);
+    }
+}

@@ -261,3 +261,14 @@ fn the_sample_of_version_2_keeps_its_options() {
     let sample = read(include_str!("../samples/assignment-2.txt"));
     assert_eq!((sample.id, sample.withholds_solutions), (2026, true));
 }
+
+#[test]
+fn the_old_link_is_not_offered_while_edits_are_unsaved() {
+    let mut teacher = Tab::teacher(Browser::new());
+    teacher.desk(DeskMsg::Choose("crossslot".into()));
+    let old = teacher.desk(DeskMsg::Editor(ExerciseEditorMsg::Copy)).link.expect("it is saved");
+    let edited = teacher.chosen().text.replace("(copy)", "(week 4)");
+    assert_eq!(teacher.desk(DeskMsg::Editor(ExerciseEditorMsg::Text(edited))).link, None);
+    let new = teacher.desk(DeskMsg::Editor(ExerciseEditorMsg::Save)).link.expect("it is saved");
+    assert_ne!(new, old);
+}

@@ -7,6 +7,7 @@ use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::ClientKind;
 use crate::sim::{Action, Entry, Group, Place, What};
+use crate::words::Time;
 
 /// The deeds among actions, each with its moment. A line for the shell is one, whatever it does in that moment.
 pub(crate) fn deeds(run: &Run, acts: &[(u64, Action)]) -> Vec<String> {
@@ -34,12 +35,6 @@ pub(crate) fn deed(run: &Run, action: &Action) -> Option<String> {
     match action {
         Action::Shell { line, .. } => Some(line.clone()),
         _ if !action_impact::changes(action) => None,
-        _ if action.uses_terminal_shell() => action.as_script().map(str::to_owned),
-        Action::Type { line, .. } => Some(line.clone()),
-        Action::Command { argv, .. } => Some(argv.join(" ")),
-        Action::OpenClient { argv, .. } | Action::RunJob { argv, .. } => {
-            Some(format!("redis-cli {}", argv.join(" ")))
-        }
         Action::Kill(ix) if run.world().has_docker() => on("kill-container", ix),
         Action::Kill(ix) | Action::KillProcess(ix) => on("kill", ix),
         Action::Crash(ix) => on("crash", ix),
@@ -58,6 +53,19 @@ pub(crate) fn deed(run: &Run, action: &Action) -> Option<String> {
         Action::Latency(_) => Some("latency".into()),
         Action::DropPacket(_) => Some("drop".into()),
         Action::DelayPacket(..) => Some("delay".into()),
+        _ => command(action),
+    }
+}
+
+/// The command line, if the action is one.
+fn command(action: &Action) -> Option<String> {
+    match action {
+        _ if action.uses_terminal_shell() => action.as_script().map(str::to_owned),
+        Action::Type { line, .. } => Some(line.clone()),
+        Action::Command { argv, .. } => Some(argv.join(" ")),
+        Action::OpenClient { argv, .. } | Action::RunJob { argv, .. } => {
+            Some(format!("redis-cli {}", argv.join(" ")))
+        }
         _ => None,
     }
 }
@@ -95,17 +103,30 @@ fn group(run: &Run, group: &Group) -> String {
 }
 
 /// The first thing that was refused, the words of the refusal, and when it was done.
-pub(crate) fn refused(run: &Run, log: &[Entry]) -> Option<(String, String, crate::words::Time)> {
+pub(crate) fn refused(run: &Run, log: &[Entry]) -> Option<(String, String, Time)> {
+    refusals(run, log).find_map(|(action, error, at)| Some((deed(run, action)?, error, at)))
+}
+
+/// The first command that failed with this error code, even if it only reads, and when it was sent.
+pub(super) fn failed_with(run: &Run, log: &[Entry], code: &str) -> Option<(String, Time)> {
+    let (action, _, at) = refusals(run, log).find(|(_, error, _)| error.starts_with(code))?;
+    Some((deed(run, action).or_else(|| command(action))?, at))
+}
+
+fn refusals<'a>(
+    run: &'a Run,
+    log: &'a [Entry],
+) -> impl Iterator<Item = (&'a Action, String, Time)> {
     let operations = run.world().history().operations();
-    operations.filter(|it| it.kind == ClientKind::RedisCli && !it.is_auxiliary).find_map(
-        |operation| {
+    operations.filter(|it| it.kind == ClientKind::RedisCli && !it.is_auxiliary).filter_map(
+        move |operation| {
             let error = operation.reply()?.as_error()?;
             let before = &log[..log.partition_point(|entry| entry.id <= operation.after)];
             let (action, at) = before.iter().rev().find_map(|entry| match &entry.what {
                 What::Action(action) => Some((action, entry.at)),
                 _ => None,
             })?;
-            Some((deed(run, action)?, error.trim().to_owned(), at))
+            Some((action, error.trim().to_owned(), at))
         },
     )
 }

@@ -6,7 +6,7 @@
 
 pub use super::grade_details::{GradeDetails, GradedAnswer};
 
-use super::action_summary::{deed, deeds, refused};
+use super::action_summary::{deed, deeds, failed_with, refused};
 use crate::app::Session;
 use crate::app::labs::store::Shelf;
 use crate::app::lessons::{Begin, Given, PartPhase, see};
@@ -395,7 +395,7 @@ fn all(seen: &Seen<'_>, list: &[(String, Expression)]) -> Vec<bool> {
     list.iter().map(|(_, ask)| ask.holds(seen)).collect()
 }
 
-/// The rule that the last deed broke.
+/// The rule that is broken, with the command that got a forbidden error or else the last action.
 fn broken(
     run: &Run,
     begin: Begin,
@@ -404,7 +404,13 @@ fn broken(
 ) -> Option<(Wrong, u64)> {
     let rules = see(run, begin, |seen| all(seen, &exercise.rules));
     let broken = rules.iter().position(|holds| !holds)?;
-    last.map(|(did, at)| (Wrong::Broke(did.clone(), broken), *at))
+    let log = run.log();
+    let failed = exercise.rules[broken].1.terms().into_iter().find_map(|term| match term {
+        Expression::Answered(code) => failed_with(run, log.get(begin.log..)?, code),
+        _ => None,
+    });
+    let failed = failed.map(|(command, at)| (command, at.micros_since(begin.at)));
+    failed.as_ref().or(last).map(|(did, at)| (Wrong::Broke(did.clone(), broken), *at))
 }
 
 /// The part's result, and the time of its mistake.

@@ -138,10 +138,15 @@ fn handout(exercise: &Lesson) -> Handout {
     }
 }
 
-/// The link of the assignment or the exercise that is handed out, from the `#` on.
+/// The link of the assignment or the exercise that is handed out, from the `#` on. An exercise with unsaved edits has none.
 fn handout_link(desk: &Desk) -> Option<String> {
     let Some(index) = desk.state.assignment else {
-        return desk.exercise.as_ref().map(|exercise| handout(exercise).to_link());
+        let exercise = desk.exercise.as_ref()?;
+        let is_edited = |(digest, text): &(String, String)| {
+            *digest == exercise.digest && *text != exercise.text
+        };
+        return (!desk.state.editor.as_ref().is_some_and(is_edited))
+            .then(|| handout(exercise).to_link());
     };
     let saved = desk.grader.book.assignments.get(index)?;
     let handouts: Vec<Handout> = assigned(desk, saved).into_iter().map(handout).collect();

@@ -15,6 +15,7 @@ hand-out-full = The assignment is full. Remove an exercise to add another.
 hand-out-withhold = Withhold solutions
 hand-out-withheld = Students get hints, but no solutions. Links that you have already sent do not change.
 hand-out-not-withheld = Students can open a solution, and the gradebook shows who did.
+hand-out-single-solutions = Students can open the solution. To withhold it, select this exercise under “Several exercises”.
 editor-copy = Copy as my exercise
 editor-duplicate = Duplicate
 editor-copy-title = { $nth ->
@@ -24,7 +25,7 @@ editor-copy-title = { $nth ->
 editor-open = Edit
 editor-download = Download
 editor-text = The exercise as Markdown
-editor-help = Change the wording or the checks. Hand-ins that you have collected are graded again with the new checks. In a check block, “- text => condition” is a goal, and “! text => condition” must hold the whole time.
+editor-help = Change the wording or the checks, then save to get the new link. Hand-ins that you have collected are graded again with the new checks. In a check block, “- text => condition” is a goal, and “! text => condition” must hold the whole time.
 editor-save = Save and regrade
 editor-cancel = Cancel
 editor-reworded = Saved. The checks are the same, so no score changes. Hand out the new link for the new wording.

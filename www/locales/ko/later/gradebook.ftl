@@ -15,6 +15,7 @@ hand-out-full = 과제 모음이 가득 찼습니다. 다른 과제를 넣으려
 hand-out-withhold = 정답 숨기기
 hand-out-withheld = 학생은 힌트만 볼 수 있고 정답은 볼 수 없습니다. 이미 보낸 링크에는 적용되지 않습니다.
 hand-out-not-withheld = 학생이 정답을 열어 볼 수 있고, 누가 열었는지 성적부에 표시됩니다.
+hand-out-single-solutions = 학생이 정답을 열어 볼 수 있습니다. 정답을 숨기려면 ‘과제 모음’에서 이 과제를 고르세요.
 editor-copy = 내 과제로 복사
 editor-duplicate = 사본 만들기
 editor-copy-title = { $nth ->
@@ -24,7 +25,7 @@ editor-copy-title = { $nth ->
 editor-open = 수정
 editor-download = 내려받기
 editor-text = 과제의 Markdown
-editor-help = 문구나 채점 조건을 고칠 수 있습니다. 이미 받은 제출물은 새 조건으로 다시 채점합니다. check 블록에서 “- 설명 => 조건”은 달성할 목표이고, “! 설명 => 조건”은 처음부터 끝까지 지켜야 하는 조건입니다.
+editor-help = 문구나 채점 조건을 고친 뒤 저장하면 새 링크가 나옵니다. 이미 받은 제출물은 새 조건으로 다시 채점합니다. check 블록에서 “- 설명 => 조건”은 달성할 목표이고, “! 설명 => 조건”은 처음부터 끝까지 지켜야 하는 조건입니다.
 editor-save = 저장하고 다시 채점
 editor-cancel = 취소
 editor-reworded = 저장했습니다. 채점 조건이 같아 점수는 그대로입니다. 바뀐 문구를 보여 주려면 새 링크를 나눠 주세요.

@@ -40,6 +40,7 @@ pub(super) fn section(
                 { link(address, desk.code.as_ref(), copied, lang, on_msg) }
                 { for desk.link_note.iter().chain(&desk.only_here).map(|says| html! { <p class="sec">{ says }</p> }) }
                 if let Some(present) = desk.present.clone().filter(|_| !is_set) {
+                    <p class="sec">{ say("hand-out-single-solutions") }</p>
                     <p class="row-of">
                         <button class="btn" onclick={on_msg.reform(move |_: MouseEvent| present.clone())}>{ say("present-begin") }</button>
                     </p>

@@ -17,7 +17,10 @@ impl Draw<'_> {
     }
     /// What follows an exercise that was handed out: the next one of its assignment, or the hand-in.
     fn hand_in(&self, is_main: bool) -> Button {
+        // Skipping only leads forward, or a student with two unsolved exercises would never reach the hand-in.
+        let next = self.session.next_assigned().map(|(nth, _)| nth);
         assignment::next(self.session, is_main)
+            .filter(|_| is_main || self.session.assigned_position() < next)
             .unwrap_or_else(|| self.step_button("hand-in", ClassMsg::HandIn))
     }
     fn is_last(&self) -> bool {
