@@ -177,7 +177,8 @@ pub(crate) fn normalized(text: &str) -> String {
 
 /// `5461`, `5,461`, or `(integer) 5461` as redis-cli prints it.
 fn whole_number(text: &str) -> Option<i64> {
-    let text = text.trim_start_matches("(integer)").trim();
+    const KOREAN_COUNTERS: [char; 3] = ['\u{ac1c}', '\u{bc88}', '\u{b300}'];
+    let text = text.trim_start_matches("(integer)").trim_end_matches(KOREAN_COUNTERS).trim();
     let has_thousands = text.split(',').skip(1).all(|group| group.len() == 3);
     text.replace(',', "").parse().ok().filter(|_| has_thousands)
 }

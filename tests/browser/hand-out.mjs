@@ -21,6 +21,13 @@ test('a lesson is copied and edited, and a disabled Save says why', async ({ ope
   await expect(button(page, 'Save and regrade')).toBeDisabled();
   await expect(button(page, 'Save and regrade')).toHaveAccessibleDescription(/did you mean check/);
   await editor.fill(text.replace(/^title: .*/m, 'title: Mine'));
+  await expect(button(page, 'Save and regrade')).toBeEnabled();
+  await page.keyboard.press('Escape');
+  await expect(editor).toHaveCount(0);
+  await page.reload();
+  await page.locator('#first').waitFor({ state: 'detached' });
+  await button(page, 'For teachers').click();
+  await expect(editor).toHaveValue(/title: Mine/);
   await button(page, 'Save and regrade').click();
   await expect(page.locator('.desk-top option:checked')).toHaveText('Mine');
 });

@@ -92,6 +92,7 @@ fn answers_are_compared_by_their_type() {
         (Evaluated::Number(5461), "(integer) 5,461", "5460", "54,61"),
         (Evaluated::Span(2_540_000), "2500ms", "2.6 s", "2.5"),
         (Evaluated::Span(1), "1us", "0s", "18446744073709.999999s"),
+        (Evaluated::Number(343), "343개", "342번", "개"),
         (Evaluated::Truth(false), "No", "yes", "maybe"),
         (text("7002"), "127.0.0.1:7002", "17002", " "),
         (text("7002"), "10.20.1.12:7002@17002", "order:7002", ""),
