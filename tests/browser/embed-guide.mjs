@@ -39,8 +39,10 @@ async function expectWorking(page, snippet) {
   const frame = page.frameLocator('iframe');
   if (snippet.includes('```')) {
     await page.locator('p:has(code) button').first().click();
+    await page.locator('p:has(code) button').first().and(page.locator('.done')).waitFor();
     await page.locator('samp', { hasText: /^OK$/m }).waitFor();
     await page.locator('p:has(code) button').last().click();
+    await page.locator('p:has(code) button').last().and(page.locator('.done')).waitFor();
     await page.locator('samp', { hasText: '"42"' }).waitFor();
   } else if (snippet.includes('hash')) {
     await frame.locator('#slot', { hasText: /\d/ }).waitFor();
