@@ -184,7 +184,7 @@ pub(super) fn solve_earlier(session: &mut Session, lesson: &Lesson, before: usiz
 pub(super) fn finish_wait(session: &mut Session, line: &LessonLine) -> Option<()> {
     let (lesson, at) = session.class.lesson()?;
     let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
-    let is_revealed = exercise.hints.len().min(2) < at.hints;
+    let is_revealed = exercise.hints_before_solution() < at.hints;
     let pair = exercise.solution.windows(2).find(|pair| is_revealed && pair[1] == *line)?;
     let (LessonLine::Wait(span), Some(run)) = (&pair[0], &mut session.run) else { return None };
     let end = run.timeline().actions_played().last()?.0.plus_micros(*span);
