@@ -14,12 +14,26 @@ const MAX_SHEETS: usize = 64;
 const MAX_COLUMNS: usize = 16_384;
 const EXTENSION: &str = ".xlsx";
 
-/// Adds a file to a batch. A workbook's sheets are added as `class.xlsx:Sheet1`.
+/// The name and the CSV of each sheet.
+pub type Sheets = Vec<(String, Vec<u8>)>;
+
+/// Whether a file is one for [`read_sheets`].
+pub fn is_workbook(path: &str, bytes: &[u8]) -> bool {
+    path.to_ascii_lowercase().ends_with(EXTENSION) && bytes.starts_with(b"PK")
+}
+
+/// Adds a file to a batch, or its sheets if it is a workbook.
 pub fn add_file(batch: &mut UploadBatch, path: &str, bytes: &[u8]) {
-    if !path.to_ascii_lowercase().ends_with(EXTENSION) || !bytes.starts_with(b"PK") {
-        return batch.add(path, bytes);
+    if is_workbook(path, bytes) {
+        add_sheets(batch, path, read_sheets(bytes));
+    } else {
+        batch.add(path, bytes);
     }
-    match read_sheets(bytes) {
+}
+
+/// Adds the result of [`read_sheets`] to a batch, with paths such as `class.xlsx:Sheet1`.
+pub fn add_sheets(batch: &mut UploadBatch, path: &str, sheets: Result<Sheets, UploadError>) {
+    match sheets {
         Ok(sheets) if sheets.is_empty() => batch.add(&format!("{path}:"), b""),
         Ok(sheets) => {
             sheets.iter().for_each(|(name, csv)| batch.add(&format!("{path}:{name}"), csv))
@@ -48,8 +62,8 @@ struct SheetReader {
     bytes_left: usize,
 }
 
-#[inline(never)]
-fn read_sheets(bytes: &[u8]) -> Result<Vec<(String, Vec<u8>)>, UploadError> {
+/// Reads a workbook. The page leaves this to a separate program.
+pub fn read_sheets(bytes: &[u8]) -> Result<Sheets, UploadError> {
     let parts = Upload::read("workbook.zip", bytes);
     let (workbook, links) =
         (part(&parts, "workbook.xml")?, part(&parts, "_rels/workbook.xml.rels")?);

@@ -40,6 +40,19 @@ pub(super) const PROGRAMS: [Program; 2] = [
     },
 ];
 
+/// Downloaded only when a workbook is chosen, and in one part.
+pub(super) const WORKBOOK_READER: Program = Program {
+    name: "workbook",
+    package: "slotlab-workbook-reader",
+    bin: "slotlab-workbook-reader",
+    glue: Glue::Generated,
+};
+
+/// Every program in the page's `pkg` folder.
+pub(super) fn all_programs() -> impl Iterator<Item = Program> {
+    PROGRAMS.into_iter().chain([WORKBOOK_READER])
+}
+
 impl Program {
     /// Its file with this end in the page's folder: `_bg.wasm`, `.js`.
     pub(super) fn file(&self, page: &Path, end: &str) -> PathBuf {

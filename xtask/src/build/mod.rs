@@ -32,7 +32,7 @@ use lexopt::prelude::*;
 use crate::run::{self, Stream};
 use crate::{policy, project, say, setup};
 
-use bind::PROGRAMS;
+use bind::all_programs;
 pub(crate) use files::under;
 
 /// What is compiled in, or gathered into other files: nobody would ask a server for it.
@@ -133,7 +133,7 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
     say::step("Writing its JavaScript with wasm-bindgen", || assemble(profile, &next))?;
     if whom == For::Readers {
         split::tighten(&next)?;
-        shrink::all(&PROGRAMS.map(|program| program.file(&next, bind::WASM)))?;
+        shrink::all(&all_programs().map(|it| it.file(&next, bind::WASM)).collect::<Vec<_>>())?;
     }
     texts::join_styles(&next)?;
     let index = next.join("index.html");
@@ -183,7 +183,7 @@ fn compile(more: &[&str]) -> std::process::Command {
         let flags = format!("target.wasm32-unknown-unknown.rustflags={:?}", split::RUSTFLAGS);
         cargo.args(["--config", &flags]);
     }
-    for program in &PROGRAMS {
+    for program in all_programs() {
         cargo.args(["--package", program.package, "--bin", program.bin]);
     }
     cargo.args(["--package", hash_widget::PROGRAM, "--bin", hash_widget::PROGRAM]);
@@ -199,7 +199,7 @@ fn built(profile: &str) -> PathBuf {
 /// Puts the compiled page and the hand-written files together in `folder`.
 fn assemble(profile: &str, folder: &Path) -> Result<()> {
     files::empty(folder)?;
-    PROGRAMS.iter().try_for_each(|program| program.bind(&built(profile), folder))?;
+    all_programs().try_for_each(|program| program.bind(&built(profile), folder))?;
     fs::copy(project::root().join("index.html"), folder.join("index.html"))
         .context("cannot copy index.html")?;
     files::copy(&project::root().join("www"), &folder.join("www"))?;

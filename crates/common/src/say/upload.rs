@@ -17,6 +17,7 @@ pub fn upload_error(lang: Lang, error: &UploadError) -> String {
         UploadError::TooDeep => "upload-too-deep",
         UploadError::BatchTooLarge => "upload-batch-too-large",
         UploadError::TooManyFiles => "upload-too-many",
+        UploadError::ReaderUnavailable => "upload-reader-unavailable",
     };
     let limits = [
         ("file", (MAX_FILE_BYTES >> 20).into()),

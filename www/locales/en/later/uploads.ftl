@@ -7,6 +7,7 @@ upload-encrypted = protected by a password; unpack it first
 upload-unsupported = unsupported compression; unpack it first
 upload-damaged = the zip is damaged or incomplete
 upload-empty-archive = the zip has no files
+upload-reader-unavailable = the .xlsx reader could not be downloaded; reload the page while online, or save the file as CSV
 upload-too-deep = more than { $depth } nested zips; unpack it first
 upload-batch-too-large = too much data at once; add it separately
 upload-too-many = over the limit of { $files } files at once; later files were not read either

@@ -7,6 +7,7 @@ upload-encrypted = 암호가 걸려 있음, 먼저 압축을 풀어 주세요
 upload-unsupported = 지원하지 않는 압축 방식, 먼저 압축을 풀어 주세요
 upload-damaged = zip이 손상되었거나 일부만 있음
 upload-empty-archive = zip에 파일이 없음
+upload-reader-unavailable = .xlsx 읽기 기능을 내려받지 못함, 인터넷에 연결한 뒤 새로 고치거나 CSV로 저장해 주세요
 upload-too-deep = zip이 { $depth }겹을 넘음, 먼저 압축을 풀어 주세요
 upload-batch-too-large = 한 번에 읽을 수 있는 용량을 넘음, 따로 추가해 주세요
 upload-too-many = 한 번에 읽을 수 있는 { $files }개를 넘음, 이후 파일도 읽지 않음

@@ -26,4 +26,6 @@ pub enum UploadError {
     BatchTooLarge,
     /// The batch has too many files: this one and all later ones were not read.
     TooManyFiles,
+    /// It is a workbook, and the page could not download the program that reads those.
+    ReaderUnavailable,
 }

@@ -3,14 +3,21 @@
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use slotlab_seam::msg::Msg;
 use slotlab_seam::shapes::files::{UploadBatch, UploadError, is_noise, set_cp949_decoder};
-use slotlab_seam::workbook;
+use slotlab_seam::{unpack, workbook};
 use std::collections::VecDeque;
+use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{
     DataTransfer, File, FileList, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry,
 };
 use yew::Callback;
+
+#[wasm_bindgen(raw_module = "../www/workbook.js")]
+extern "C" {
+    #[wasm_bindgen(js_name = readSheets)]
+    fn read_sheets(bytes: &Uint8Array) -> Promise;
+}
 
 /// Reads files that were chosen, and hands them over with their paths.
 pub fn take(files: Option<FileList>, on_msg: Callback<Msg>) {
@@ -98,10 +105,19 @@ async fn read(batch: &mut UploadBatch, path: &str, file: &File) {
     if !batch.admit(path, file.size() as u64) {
         return;
     }
-    match JsFuture::from(file.array_buffer()).await {
-        Ok(content) => workbook::add_file(batch, path, &Uint8Array::new(&content).to_vec()),
-        Err(_) => batch.reject(path, UploadError::Unreadable),
+    let Ok(content) = JsFuture::from(file.array_buffer()).await else {
+        return batch.reject(path, UploadError::Unreadable);
+    };
+    let content = Uint8Array::new(&content);
+    let bytes = content.to_vec();
+    if !workbook::is_workbook(path, &bytes) {
+        return batch.add(path, &bytes);
     }
+    let sheets = match JsFuture::from(read_sheets(&content)).await {
+        Ok(result) => unpack(&Uint8Array::new(&result).to_vec()),
+        Err(_) => Err(UploadError::ReaderUnavailable),
+    };
+    workbook::add_sheets(batch, path, sheets);
 }
 
 fn new_batch() -> UploadBatch {
