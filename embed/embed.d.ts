@@ -67,6 +67,8 @@ export interface Options extends Partial<Record<WhatIfOption, string | number>> 
   replay?: string;
   /** The key that `topic: 'hash'` begins with. */
   key?: string;
+  /** Up to five keys to compare, separated by spaces and quoted as in redis-cli. `key` selects one. */
+  keys?: string;
   /** The controls that are shown, with commas: `bar,tools,time,prompt`; or `none`. */
   controls?: string;
   /** When the programs are fetched; `now` unless it is said. Any request starts the lab, too. */

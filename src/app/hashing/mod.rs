@@ -1,5 +1,6 @@
 //! The topic "Hash a key": the keys whose steps are shown, and a list of keys.
 
+mod address;
 mod growth;
 mod key_list;
 pub(crate) mod snapshot;

@@ -361,7 +361,10 @@ impl Session {
             pairs.push(("topic", state.topic.name().to_owned()));
         }
         match state.topic {
-            Topic::Hash => pairs.push(("key", self.hashing.key().to_owned())),
+            Topic::Hash => {
+                pairs.push(("key", self.hashing.key().to_owned()));
+                pairs.extend(self.hashing.keys_option().map(|keys| ("keys", keys)));
+            }
             Topic::Build if audience == Audience::Others => {
                 pairs.extend(self.builder.shared_address().unwrap_or_default());
             }

@@ -194,6 +194,11 @@ impl Session {
             (Some(Topic::WhatIf), _) => self.what_if.follow_address(pairs),
             _ => self.application.follow_address(pairs),
         }
+        if let Some(keys) = value("keys").filter(|it| topic == Some(Topic::Hash) && !it.is_empty())
+            && let Err(error) = self.hashing.show_keys(keys, value("key"), self.page.lang)
+        {
+            self.notice = Some(Notice::Miscued(error));
+        }
         super::course_steps::follow_address(self, pairs);
         let view = match value("view") {
             Some(RING_WITH_TEXT) => Some(StageKind::Ring),

@@ -91,6 +91,20 @@ fn a_snippet_opens_the_topic_the_view_and_the_key() {
 }
 
 #[test]
+fn a_snippet_has_all_compared_keys_and_the_selected_one() {
+    use slotlab::seam::msg::hashing::HashMsg::{Add, Key, Select};
+    let mut author = open("?topic=hash&key=a");
+    for msg in [Add, Key(1, "{가} \"b\", c\\".into()), Add, Select(1)] {
+        author.update(Msg::Hash(msg));
+    }
+    let reader = open(&snippets(&mut author).0);
+    assert_eq!(view::of(&reader).hashing, view::of(&author).hashing);
+    for bad in ["%22a", "1%202%203%204%205%206"] {
+        assert!(view::notice(&open(&format!("?topic=hash&keys={bad}"))).is_some(), "{bad}");
+    }
+}
+
+#[test]
 fn a_snippet_and_a_link_open_the_same_step_of_the_same_create() {
     use CreateStepsMsg::{Again, Go, OfLab, OfLayout, OnThreeHosts, Paste};
     for messages in [

@@ -74,7 +74,7 @@ fn navigation_query() -> String {
         pair.split('=').next().is_some_and(|name| {
             QUERY_NAMES.contains(&name)
                 || ["client", "client-option", "replay"].contains(&name)
-                || ["course", "lesson", "step", "create"].contains(&name)
+                || ["course", "lesson", "step", "create", "keys"].contains(&name)
                 || what_if_option(name).is_some()
         })
     };
