@@ -4,6 +4,7 @@
 //! exercise; nor do hints and solutions, which change nothing in a run.
 
 use super::blocks::{BlockKind, blocks};
+use super::tokens::split_at_arrow;
 use sha1::{Digest, Sha1};
 use std::fmt::Write;
 
@@ -24,7 +25,7 @@ pub(super) fn digest(head: &str, body: &str) -> String {
             BlockKind::Fence("begin", lines) => lines.iter().for_each(|(_, line)| add(line)),
             BlockKind::Fence("predict" | "check", lines) => {
                 for (_, line) in lines {
-                    match line.rsplit_once("=>") {
+                    match split_at_arrow(line) {
                         Some((says, ask)) => add(&format!("{says:.1}{ask}")),
                         None if line.starts_with('>') => add(line),
                         None => {}
@@ -40,7 +41,7 @@ pub(super) fn digest(head: &str, body: &str) -> String {
             }
             BlockKind::Fence("answer", lines) => {
                 for line in lines.iter().map(|it| it.1.trim()).filter(|it| !it.starts_with('*')) {
-                    add(&format!("?{}", line.rsplit("=>").next().unwrap_or(line)));
+                    add(&format!("?{}", split_at_arrow(line).map_or(line, |it| it.1)));
                 }
             }
             BlockKind::Fence(..) | BlockKind::Paragraph(_) => {}

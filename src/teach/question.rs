@@ -4,7 +4,7 @@ use super::ask::Expression;
 use super::blocks::{BlockKind, blocks};
 use super::evaluated::Evaluated;
 use super::flaw::LessonFlaw;
-use super::tokens::span;
+use super::tokens::{span, split_at_arrow};
 use super::values::{SAMPLE, substitute};
 use super::{Lesson, Task};
 use serde::{Deserialize, Serialize};
@@ -43,7 +43,7 @@ pub(super) fn parse(
     for &(line, text) in lines {
         let (text, error) = (text.trim(), |id| LessonFlaw::new(line, id));
         if let Some(question) = text.strip_prefix("- ") {
-            let (text, value) = question.rsplit_once("=>").ok_or(error("wrong-question-line"))?;
+            let (text, value) = split_at_arrow(question).ok_or(error("wrong-question-line"))?;
             let (text, value) = (text.trim().to_owned(), Expression::read_value(value, line)?);
             questions.push(TypedQuestion { text, value, choices: Vec::new(), tries, line });
         } else if let (Some(choice), Some(last)) = (text.strip_prefix("* "), questions.last_mut()) {
@@ -110,6 +110,22 @@ pub enum ExpectedAnswer {
     Duration(u64),
     /// A text, such as a server's name.
     Text(String),
+    /// A key's name or value, in which every character counts.
+    Exact(String),
+}
+
+impl TypedQuestion {
+    /// The right answer, given the value of the question's expression.
+    pub(crate) fn expected(&self, value: Evaluated) -> ExpectedAnswer {
+        match (&self.value, value) {
+            (Expression::Word(word, _), Evaluated::Text(text))
+                if word.gives_data && !unquoted(&text).is_empty() =>
+            {
+                ExpectedAnswer::Exact(text)
+            }
+            (_, value) => ExpectedAnswer::new(value),
+        }
+    }
 }
 
 impl ExpectedAnswer {
@@ -127,8 +143,8 @@ impl ExpectedAnswer {
     }
 
     /// Whether an answer is right; None if it is empty or of another type.
-    pub fn accepts(&self, typed: &str) -> Option<bool> {
-        let typed = Some(normalized(typed)).filter(|it| !it.is_empty())?;
+    pub fn accepts(&self, answer: &str) -> Option<bool> {
+        let typed = Some(normalized(answer)).filter(|it| !it.is_empty())?;
         match self {
             ExpectedAnswer::YesOrNo(holds) => {
                 ["yes", "no"].contains(&&*typed).then(|| (typed == "yes") == *holds)
@@ -137,6 +153,7 @@ impl ExpectedAnswer {
             ExpectedAnswer::Duration(micros) => {
                 Some(span(&typed)?.abs_diff(*micros) <= TOLERANCE_US.min(micros / 2))
             }
+            ExpectedAnswer::Exact(text) => Some(unquoted(answer) == unquoted(text)),
             ExpectedAnswer::Text(text) => {
                 let text = normalized(text);
                 Some(typed == text || is_other_spelling(&typed, &text))
@@ -151,7 +168,7 @@ impl fmt::Display for ExpectedAnswer {
             ExpectedAnswer::YesOrNo(holds) => Evaluated::Truth(*holds).to_plain().fmt(f),
             ExpectedAnswer::Number(number) => number.fmt(f),
             ExpectedAnswer::Duration(micros) => Evaluated::Span(*micros).to_plain().fmt(f),
-            ExpectedAnswer::Text(text) => text.fmt(f),
+            ExpectedAnswer::Text(text) | ExpectedAnswer::Exact(text) => text.fmt(f),
         }
     }
 }
@@ -168,9 +185,13 @@ fn is_other_spelling(typed: &str, name: &str) -> bool {
     name.parse::<u16>().is_ok() && without_bus_port.strip_suffix(name).is_some_and(is_prefix)
 }
 
+fn unquoted(text: &str) -> &str {
+    text.trim().trim_matches(['"', '\'', '`', '\u{201c}', '\u{201d}']).trim()
+}
+
 /// Without case, outer quotes and extra spaces, and with a plain hyphen in a range.
 pub(crate) fn normalized(text: &str) -> String {
-    let text = text.trim().trim_matches(['"', '\'', '`', '\u{201c}', '\u{201d}']).to_lowercase();
+    let text = unquoted(text).to_lowercase();
     let spaced = |it: &str| it.split_whitespace().collect::<Vec<_>>().join(" ");
     text.split(['-', '\u{2013}', '~']).map(spaced).collect::<Vec<_>>().join("-")
 }

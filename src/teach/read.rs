@@ -252,8 +252,8 @@ fn values(text: &str, line: usize) -> Result<(), LessonFlaw> {
 
 /// `text => check`
 fn asked(line: usize, text: &str) -> Result<(String, Expression), LessonFlaw> {
-    let (says, ask) =
-        text.rsplit_once("=>").ok_or_else(|| LessonFlaw::new(line, "wrong-no-arrow"))?;
+    let (says, ask) = super::tokens::split_at_arrow(text)
+        .ok_or_else(|| LessonFlaw::new(line, "wrong-no-arrow"))?;
     values(says, line)?;
     Ok((says.trim().to_owned(), Expression::read(ask, line)?))
 }

@@ -42,6 +42,7 @@ pub(super) const fn word(
         reads_history: false,
         takes_node: false,
         result_name: None,
+        gives_data: false,
         operands: &[],
         look,
     }
@@ -62,6 +63,10 @@ const fn of_node(word: Predicate) -> Predicate {
 
 const fn naming(kind: NameKind, word: Predicate) -> Predicate {
     Predicate { result_name: Some(kind), ..word }
+}
+
+const fn of_data(word: Predicate) -> Predicate {
+    Predicate { gives_data: true, ..word }
 }
 
 const fn one_of(values: &'static [&'static str], word: Predicate) -> Predicate {
@@ -105,13 +110,13 @@ pub const TABLE: &[Predicate] = &[
     ),
     of_node(word("slots", &[Text], Number, "How many slots this server owns.", |s, a| s.slots(a))),
     word("slot", &[Text], Number, "The slot of this key.", |_, a| Seen::slot(a)),
-    word(
+    of_data(word(
         "hashed_part",
         &[Text],
         Text,
         "The hash tag of this key, or else the whole key.",
         |_, a| Seen::hashed_part(a),
-    ),
+    )),
     now(word(
         "keys_in_slot",
         &[Place],
@@ -223,13 +228,13 @@ pub const TABLE: &[Predicate] = &[
         "What this server would reply to this command, on one line. It changes nothing.",
         |s, a| s.reply(a),
     ))),
-    now(word(
+    now(of_data(word(
         "value",
         &[Text],
         Text,
         "What the master of this key has under it; \"\" if nothing.",
         |s, a| s.value_of(a),
-    )),
+    ))),
     now(of_node(word("keys", &[Text], Number, "How many keys this server has.", |s, a| s.keys(a)))),
     now(word(
         "keys_together",

@@ -116,3 +116,10 @@ mod tests {
         assert!(tokens("serves(\"user", 1).is_err());
     }
 }
+
+/// Splits `text => check` at the last arrow that is not in one of the check's strings.
+pub(super) fn split_at_arrow(line: &str) -> Option<(&str, &str)> {
+    let mut splits =
+        line.rmatch_indices("=>").map(|(at, arrow)| (&line[..at], &line[at + arrow.len()..]));
+    splits.find(|(_, check)| check.matches('"').count() % 2 == 0).or_else(|| line.rsplit_once("=>"))
+}

@@ -1,6 +1,7 @@
-//! Finds blocks that have no effect. The parser accepts them, so that exercises which were handed out still open.
+//! Finds blocks and glossary links that have no effect. The parser accepts them, so that exercises which were handed out still open.
 
 use super::report::Problem;
+use crate::seam::view::rich::{Rich, RichPiece};
 
 /// A later block with one of these names replaces an earlier one in its part.
 const SINGLE: [&str; 3] = ["begin", "solution", "wrong"];
@@ -18,6 +19,8 @@ pub(super) fn ignored(file: &str) -> Vec<Problem> {
             seen.clear();
         } else if !is_inside && opens_markdown_block(text.trim()) {
             problems.push(Problem::BlockAsText(line));
+        } else if !is_inside {
+            problems.extend(unknown_term(text).map(|id| Problem::UnknownTerm(line, id)));
         }
     }
     problems
@@ -26,4 +29,13 @@ pub(super) fn ignored(file: &str) -> Vec<Problem> {
 fn opens_markdown_block(text: &str) -> bool {
     let name = text.strip_prefix("```").or_else(|| text.strip_prefix("~~~"));
     name.is_some_and(|it| !it.is_empty() && it.trim().chars().all(char::is_alphabetic))
+}
+
+/// The id in a `[text](id)` that stays plain text.
+fn unknown_term(line: &str) -> Option<String> {
+    Rich::marked(line).0.iter().find_map(|piece| {
+        let RichPiece::Text(text) = piece else { return None };
+        let (id, _) = text.split_once("](")?.1.split_once(')')?;
+        id.chars().all(|it| it.is_alphanumeric() || it == '-').then(|| id.to_owned())
+    })
 }

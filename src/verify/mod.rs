@@ -80,6 +80,7 @@ fn verify_student(
         own.extend(run.is_individual().then(|| answers(run)));
         let mut problems: Vec<_> =
             run.take_error().map(|it| Problem::Line("begin", it)).into_iter().collect();
+        problems.extend(run.failed_setup().into_iter().map(Problem::FailedCommand));
         let uses_random =
             |it: &LessonLine| matches!(it, LessonLine::Type(line) if line.contains("$RANDOM"));
         if part.begin.iter().chain(&run.lesson().begin).any(uses_random) {

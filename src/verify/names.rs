@@ -1,8 +1,12 @@
-//! Finds names of nodes, hosts and zones that a part uses and its cluster does not have.
+//! Finds nodes, hosts, zones and slots that a part uses and its cluster does not have.
 
 use super::report::Problem;
 use super::run::ExerciseRun;
-use crate::teach::{Exercise, Expression, Lesson, LessonLine, NameKind, Piece, Task, fill};
+use crate::teach::{
+    Evaluated, Exercise, Expression, ExpressionType, Lesson, LessonLine, NameKind, Piece, Task,
+    fill,
+};
+use crate::words::Slot;
 
 /// A rule against adding a node may name the node that would be added. Adding one makes its name known.
 pub(super) fn allow_next_node(run: &mut ExerciseRun, exercise: &Exercise) {
@@ -27,7 +31,20 @@ pub(super) fn unknown(run: &ExerciseRun, part: usize) -> Vec<Problem> {
             known.iter().filter(|it| it.0 == kind).map(|it| it.1.as_str()).collect();
         (!known.contains(&name)).then(|| Problem::UnknownName(kind, name.into(), known.join(", ")))
     };
-    expressions.iter().flat_map(Expression::names).chain(drawn).filter_map(problem).collect()
+    let names = expressions.iter().flat_map(Expression::names).chain(drawn).filter_map(problem);
+    names.chain(expressions.iter().flat_map(Expression::terms).filter_map(unknown_slot)).collect()
+}
+
+fn unknown_slot(term: &Expression) -> Option<Problem> {
+    let Expression::Word(function, literals) = term else { return None };
+    function.args.iter().zip(literals).find_map(|argument| match argument {
+        (ExpressionType::Place, &Evaluated::Number(slot))
+            if !(0..i64::from(Slot::COUNT)).contains(&slot) =>
+        {
+            Some(Problem::UnknownSlot(slot))
+        }
+        _ => None,
+    })
 }
 
 /// A part's checks, the answers to its questions, and the values in its text.

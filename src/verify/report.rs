@@ -40,7 +40,12 @@ pub(super) enum Problem {
     BlockAsText(usize),
     /// The name of a block, and why one of its lines was refused.
     Line(&'static str, String),
+    /// A command of a `begin` block.
+    FailedCommand(String),
     ShellRandom,
+    UnknownSlot(i64),
+    /// The line and id of a glossary link.
+    UnknownTerm(usize, String),
     /// The name, and the list of those that exist.
     UnknownName(NameKind, String, String),
     NoOutcome,
@@ -106,8 +111,11 @@ impl ExerciseFinding {
             Problem::NoStart => 1,
             Problem::NoAnswer(line)
             | Problem::RepeatedBlock(line, _)
+            | Problem::UnknownTerm(line, _)
             | Problem::BlockAsText(line) => *line,
             Problem::Line(block, _) => find(&[&format!("```{block}")]),
+            Problem::FailedCommand(command) => find(&[&format!("$ {command}"), "```begin"]),
+            Problem::UnknownSlot(slot) => find(&[&format!("({slot}"), "```check"]),
             Problem::ShellRandom => find(&["$RANDOM"]),
             Problem::UnknownName(_, name, _) => find(&[&format!("\"{name}\""), name]),
             Problem::NoOutcome => find(&["```predict"]),
@@ -130,6 +138,9 @@ impl ExerciseFinding {
             Problem::RepeatedBlock(_, name) => say("verify-repeated-block", name),
             Problem::BlockAsText(_) => say("verify-block-as-text", ""),
             Problem::Line(_, error) => say("verify-line", error),
+            Problem::FailedCommand(command) => say("verify-failed-command", command),
+            Problem::UnknownSlot(slot) => say("verify-unknown-slot", &slot.to_string()),
+            Problem::UnknownTerm(_, id) => say("verify-unknown-term", id),
             Problem::ShellRandom => say("verify-shell-random", ""),
             Problem::UnknownName(kind, name, known) => {
                 let known = if known.is_empty() { "-" } else { known };

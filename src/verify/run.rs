@@ -3,6 +3,7 @@
 use super::report::{ExerciseFinding, Problem};
 use crate::api::sleep_us;
 use crate::app::Session;
+use crate::app::console::failure::{Failure, failures};
 use crate::app::labs::store::Shelf;
 use crate::app::lessons::{ClassMsg, Given, PartPhase};
 use crate::seam::msg::Msg;
@@ -180,6 +181,23 @@ impl ExerciseRun {
 
     pub(super) fn exceeds_limits(&self) -> bool {
         self.session.class.at.as_ref().is_some_and(|at| at.error.is_some())
+    }
+
+    /// The commands that have failed while the open part was set up. An error such as `MOVED` may be its subject.
+    pub(super) fn failed_setup(&self) -> Vec<String> {
+        let Some(run) = &self.session.run else { return Vec::new() };
+        let is_setup = |text: &str| {
+            let line = LessonLine::Type(text.into());
+            self.lesson.parts[self.part].begin.contains(&line)
+                || self.part == 0 && self.lesson.begin.contains(&line)
+        };
+        let mut failed = failures(run, 0);
+        failed.retain(|(line, failure)| {
+            matches!(failure, Failure::ExitStatus | Failure::Rejected(Some("ERR")))
+                && is_setup(line)
+                && !line.ends_with("|| true")
+        });
+        failed.into_iter().map(|(line, _)| line.to_owned()).collect()
     }
 
     pub(super) fn take_error(&mut self) -> Option<String> {

@@ -292,3 +292,14 @@ fn the_stored_samples_keep_their_values_and_answers() {
     ada.open_tab(&link());
     assert_eq!(status(&ada.session, 0), "Not correct: 16384. 1 try left.");
 }
+
+#[test]
+fn a_part_of_a_key_is_answered_exactly() {
+    let file = "---\ntitle: T\n---\n## P\n```answer\n- Tag? => hashed_part(\"{node-u1}:a\")\n```\n";
+    for (answer, is_right) in [(" \"node-u1\"", true), ("node-U1", false), ("u1", false)] {
+        let mut ada = Student::new(&Handout::File(file.into()).to_link(), "Ada");
+        ada.answer(0, answer);
+        let phase = ada.session.class.at.as_ref().map(|at| at.stage);
+        assert_eq!(phase == Some(PartPhase::Solved), is_right, "{answer}");
+    }
+}

@@ -1,5 +1,6 @@
 //! The console: the prompt, the shell behind it, and the panel with its output.
 
+pub(crate) mod failure;
 pub(crate) mod fallback_node;
 pub(crate) mod foreground;
 pub mod input;

@@ -117,6 +117,15 @@ impl Terminals {
         stack.pop().or(below)
     }
 
+    /// The first client that one of these entries opened or typed to.
+    pub(crate) fn client_in(&self, entries: std::ops::RangeInclusive<EntryId>) -> Option<ClientId> {
+        self.0.range(entries).find_map(|(_, turn)| match *turn {
+            Turn::Opened(terminal) | Turn::Background(terminal) => Some(terminal.client),
+            Turn::Typed(client) => Some(client),
+            Turn::Entered(_) | Turn::Left => None,
+        })
+    }
+
     fn opened(&self) -> impl DoubleEndedIterator<Item = &Terminal> {
         self.0.values().filter_map(|turn| match turn {
             Turn::Opened(terminal) | Turn::Background(terminal) => Some(terminal),

@@ -7,7 +7,7 @@ use crate::app::lessons::{Begin, Class, LessonVisit, PartPhase, see};
 use crate::app::storage::Storage;
 use crate::app::storage::records::Records;
 use crate::say::Lang;
-use crate::teach::{AnswerLog, Course, ExpectedAnswer, Lesson, Task, bundle, read};
+use crate::teach::{AnswerLog, Course, Lesson, Task, bundle, read};
 use crate::timeline::LaneId;
 use crate::words::Millis;
 use crate::words::order::Arrange;
@@ -76,9 +76,8 @@ impl LessonHandler<'_> {
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
         let events_before = run.world().events_handled();
         let questions = lesson.questions(part).into_iter();
-        let expected = questions
-            .map(|it| ExpectedAnswer::new(see(run, begin, |seen| it.value.value(seen))))
-            .collect();
+        let expected =
+            questions.map(|it| it.expected(see(run, begin, |seen| it.value.value(seen)))).collect();
         if !self.class.unseen {
             run.seek(begin.at + APART);
         }

@@ -54,6 +54,8 @@ pub struct Predicate {
     pub(crate) takes_node: bool,
     /// What its result is the name of.
     pub(crate) result_name: Option<NameKind>,
+    /// Whether its result is from a key's name or value, where case matters.
+    pub(crate) gives_data: bool,
     /// Its arguments, if any of them is computed. Empty in the rows of the table.
     pub(crate) operands: &'static [Expression],
     pub(in crate::teach) look: fn(&Seen<'_>, &[Evaluated]) -> Evaluated,

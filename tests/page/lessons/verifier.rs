@@ -70,6 +70,11 @@ fn each_error_is_reported_with_its_line() {
         ("Part", "Part\n```begin\nkill 7001\n```", "10: waiting alone"),
         ("Part", "Part\n```begin\nkill 7009\n```", "6: a line was refused"),
         ("Part", "Part\n```begin\n$ echo $RANDOM\n```", "7: $RANDOM is the same"),
+        ("Part", "Part\n```begin\n$ docker stop rdis\n$ ping\n```", "7: this command fails"),
+        ("Part", "Part\n```begin\n$ ping\n$ kubectl get pods\n```", "8: this command fails"),
+        ("Part", "Part\n```begin\n$ set a\n$ set a 1\n```", "7: this command fails"),
+        ("masters == 3", "not serves(20000)", "9: there is no slot 20000"),
+        ("slots.", "[slots](slto).", "6: the glossary has no term \"slto\""),
         ("kill 7005", "kill 7001", "15: the wrong block meets"),
         ("kill 7005", "kill 7009", "15: a line was refused"),
         ("```wrong", "```wrong\nkill 7001\n```\n```wrong", "18: this block replaces"),
@@ -121,4 +126,17 @@ fn values_that_do_not_change_the_solution_do_not_prevent_copying() {
 fn a_solution_may_wait_with_sleep() {
     assert_eq!(verify_exercise(&changed("wait 20 s", "$ sleep 20"), 0..1).findings, []);
     assert!(!verify_exercise(&changed("wait 20 s", "$ sleep 1"), 0..1).passes());
+}
+
+#[test]
+fn awkward_but_sound_files_pass() {
+    for (old, new) in [
+        ("masters == 3", "value(\"a\") != \"x=>y\""),
+        ("Three masters", "5\" => 3 masters"),
+        ("Part", "Part\n```answer\n- a => b? => slot(\"a=>b\")\n```"),
+        ("Part", "Part\n```begin\n$ mget a b\n$ docker stop rdis || true\n```"),
+        ("slots.", "[slots](slot), `a[0](x)`."),
+    ] {
+        assert_eq!(verify_exercise(&changed(old, new), 0..1).findings, [], "{new}");
+    }
 }

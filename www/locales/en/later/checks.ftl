@@ -251,6 +251,9 @@ verify-unknown-name = { $kind ->
     [zone] there is no zone "{ $name }"; zones: { $known }
    *[node] there is no node "{ $name }"; nodes: { $known }
 }
+verify-failed-command = this command fails: { $detail }; if it should, make it a shell command that ends with || true
+verify-unknown-slot = there is no slot { $detail }; slots are 0 to 16383
+verify-unknown-term = the glossary has no term "{ $detail }", so the link is shown as text
 verify-no-outcome = none of the choices comes true
 verify-broken-rule = a rule is broken at the start: { $detail }
 verify-solved-at-start = the checks are met at the start

@@ -173,6 +173,9 @@ verify-unknown-name = { $kind ->
     [zone] "{ $name }" 영역이 없습니다. 영역 목록: { $known }
    *[node] "{ $name }" 노드가 없습니다. 노드 목록: { $known }
 }
+verify-failed-command = 실패하는 명령이 있습니다: { $detail }. 의도한 실패라면 셸 명령으로 쓰고 끝에 || true를 붙이세요
+verify-unknown-slot = { $detail }번 슬롯은 없습니다. 슬롯은 0번부터 16383번까지입니다
+verify-unknown-term = 용어집에 "{ $detail }" 항목이 없어 링크가 일반 텍스트로 표시됩니다
 verify-no-outcome = 실제 결과와 맞는 선택지가 없습니다
 verify-broken-rule = 시작할 때부터 어긋난 규칙이 있습니다: { $detail }
 verify-solved-at-start = 시작할 때부터 조건이 모두 충족됩니다

@@ -33,7 +33,9 @@ impl Draw<'_> {
                     _ if !choices.is_empty() => "typed-needs-choice",
                     ExpectedAnswer::Number(_) => "typed-needs-number",
                     ExpectedAnswer::Duration(_) => "typed-needs-duration",
-                    ExpectedAnswer::YesOrNo(_) | ExpectedAnswer::Text(_) => "typed-needs-text",
+                    ExpectedAnswer::YesOrNo(_)
+                    | ExpectedAnswer::Text(_)
+                    | ExpectedAnswer::Exact(_) => "typed-needs-text",
                 })
             }),
         };
