@@ -7,7 +7,7 @@
   header: /^\s*#\s*redis-cluster\b/,
   option: /([a-z-]+)=(?:["“”]([^"“”]*)["“”]|'([^']*)'|(\S+))/,
   // A reader's comment may hold a block too, so `home` is not among them.
-  optionName: /^(lab|server|seed|run|script|at|view|controls|lang|theme|panels|task|steps|height|title|cluster|src|files|topic|key|masters|replicas|hosts|zones|create|step|tool|vary|values|goal|faults|client|client-option|moved|replay|seeds|pairs|directive|case|pause|check|runs|node-timeout|latency|rate|wait|conf|also|max-downtime|max-lost-writes|host|zone|example|file|no-failures|omitted)$/,
+  optionName: /^(lab|server|seed|run|script|at|view|controls|lang|theme|panels|task|steps|height|title|cluster|src|files|topic|key|keys|masters|replicas|hosts|zones|create|step|tool|vary|values|goal|faults|client|client-option|moved|replay|seeds|pairs|directive|case|pause|check|runs|node-timeout|latency|rate|wait|conf|also|max-downtime|max-lost-writes|host|zone|example|file|no-failures|omitted)$/,
 
   // What editors and web pages add to copied text.
   space: /[\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]/,
@@ -17,6 +17,8 @@
   redisPrompt: /^\s*(?:(?:redis|valkey) )?((?:[\w.-]+:|\[[\w:]+\]:)?\d{2,5})(?:\[\d+\])?(?:\([\w ]+\))?> */,
   // $, me@pc:~/a$, [root@pc a]#, me@mac a %, /data #, bash-5.1#, me@pc ~>, └─$, each also after "(venv) "
   unixPrompt: /^\s*(?:\([\w.-]+\) )?(?:\$>?|[%❯]|└─[$#]|[\w.-]+@[\w.-]+ [~/][^\s>]*(?: \([^)]+\))?(?: \[\d+\])?>|➜ +\S+(?: git:\(\S+\))?(?: ✗)?|\[[\w.-]+@[^\]]+\] ?[$#%]|[\w.-]+@[\w.-]+(?::[^$#%]*| [^\s$#%]+)? ?[$#%]|[\w.-]+:\S+ [\w.-]+\$|(?:~\S*|[/][\w.-]*) ?[$#%❯]|(?:ba|z)?sh-[\d.]+[$#])(?: +|$)/,
+  // $docker ps
+  unspacedPrompt: /^(\s*\$)(?:sudo|docker|docker-compose|(?:redis|valkey)-\w+|for|cat|cd|echo|ls|mkdir|sleep)(?: |$)/,
   // C:\Work>, PS C:\a b>, PS /home/me>
   windowsPrompt: /^\s*(?:\([\w.-]+\) )?(?:(?:PS )?[A-Za-z]:[\\₩][^<>|"]*|PS(?: [/][^<>|"]*)?)> */,
   // >, redis>
@@ -26,7 +28,7 @@
   rootCommand: /^\s*# +(?:(?:redis|valkey)-cli(?: +-| +ping$| +cluster \w+$|$)|docker(?:[ -]compose)? [a-z]+(?: +-| +\S+$|$))/,
 
   // Git Bash and Kali print a line of their own above each prompt.
-  comment: /^\s*(?:#|$)|^\S+@\S+ MINGW\d+ |^┌──\(/,
+  comment: /^\s*(?:#|[/]{2}|$)|^\S+@\S+ MINGW\d+ |^┌──\(/,
   infoSection: /^\s*# (?:Server|Clients|Memory|Persistence|Threads|Stats|Replication|CPU|Modules|Commandstats|Errorstats|Latencystats|Cluster|Keyspace|Keysizes)$/,
   // These begin a command's output even in a block without prompts.
   reply: /^\s*(?:(?:OK|PONG|QUEUED|"(?:[^"\\]|\\.)*"|\.\.\.)$|\((?:integer|nil|error|empty|double)\b|\d+[)#] |-> |>>> |\[(?:OK|ERR|WARNING|\+|\.\.)\])/,

@@ -18,6 +18,8 @@
   const promptOf = (line, isRoot) => {
     const redis = grammar.redisPrompt.exec(line);
     if (redis) return { prompt: redis[0], target: redis[1] };
+    const unspaced = grammar.unspacedPrompt.exec(line);
+    if (unspaced) return { prompt: unspaced[1], target: 'shell' };
     const root = isRoot && isComment(line) && grammar.rootPrompt.exec(line);
     const shell = grammar.unixPrompt.exec(line) ?? grammar.windowsPrompt.exec(line) ?? root;
     if (shell) return { prompt: shell[0], target: 'shell' };

@@ -128,9 +128,9 @@ impl Door {
                 self.answer(id, ApiOutcome::Printed { lines, open });
             }
             if let Some((id, command)) = &mut self.running {
-                let (id, Some(lines)) = (*id, command.poll(session)) else { return };
+                let Some(reply) = command.poll(*id, session) else { return };
                 self.running = None;
-                self.answer(id, ApiOutcome::Printed { lines, open: session.is_busy() });
+                self.say(&reply);
             }
             let Some((id, order)) = self.waiting.pop_front() else { return };
             match order {

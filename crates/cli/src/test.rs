@@ -95,7 +95,7 @@ fn test_file(path: &Path, options: &TestOptions) -> Result<Outcome, Problem> {
     if document.blocks.is_empty() {
         return Ok(Outcome::NothingToTest("it has no redis-cluster block, and is no exercise"));
     }
-    let mismatches = article::run(path, &document, options)?;
+    let article::Findings { mismatches, warnings } = article::run(path, &document, options)?;
     let compared = document.commands().filter(|command| command.is_compared).count();
     if compared == 0 {
         return Ok(Outcome::NothingToTest(
@@ -103,20 +103,29 @@ fn test_file(path: &Path, options: &TestOptions) -> Result<Outcome, Problem> {
         ));
     }
     let (different, passed) = (mismatches.len(), compared - mismatches.len());
-    if options.update && 0 < different {
+    // Later output may depend on a command that failed, so nothing is updated then.
+    let updates = options.update && mismatches.iter().all(|it| it.update_error.is_none());
+    if updates && 0 < different {
         update::write(path, &text, &document, &mismatches)?;
     }
     let mut report: String = mismatches.iter().map(|it| it.report(path) + "\n").collect();
-    let verb = if options.update { "updated" } else { "failed" };
+    for (line, warning) in warnings {
+        report += &format!("{}:{}: warning: {warning}\n", path.display(), line + 1);
+    }
+    for mismatch in mismatches.iter().filter(|_| options.update) {
+        if let Some(error) = mismatch.update_error {
+            let place = format!("{}:{}", path.display(), mismatch.command.line + 1);
+            report += &format!(
+                "{place}: not updated: {error}. To record the new output, delete the old.\n"
+            );
+        }
+    }
+    let verb = if updates { "updated" } else { "failed" };
     report += &format!("{}: {passed} passed, {different} {verb}", path.display());
     if let others @ 1.. = document.commands().count() - compared {
         report += &format!(", {others} run without output to compare");
     }
-    Ok(if options.update || different == 0 {
-        Outcome::Passed(report)
-    } else {
-        Outcome::Failed(report)
-    })
+    Ok(if updates || different == 0 { Outcome::Passed(report) } else { Outcome::Failed(report) })
 }
 
 fn normalize(text: &str) -> String {

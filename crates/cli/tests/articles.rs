@@ -184,3 +184,63 @@ fn update_keeps_commands_after_the_prompts_of_fish_and_kali() {
     let summary = "FILE: 3 passed, 0 updated\n".to_owned();
     assert_eq!(test("prompts", &text, &["--update"]), (0, summary, text));
 }
+
+/// The error is that of redis-cli 7.0.15.
+#[test]
+fn no_other_node_answers_at_the_prompt_of_a_stopped_one() {
+    let text = |output: &str| {
+        block(&format!("> kill 7002\n7002> ping\n{output}\n7001> ping\nPONG\n> ping\nPONG"))
+    };
+    assert_eq!(test("stopped", &text("PONG"), &[]).0, 1);
+    passes(
+        "refused",
+        &text("Could not connect to Redis at 127.0.0.1:7002: Connection refused"),
+        &[],
+    );
+}
+
+#[test]
+fn a_prompt_that_names_no_node_gets_one_warning() {
+    let (code, printed, _) = test("unknown", &block("6379> ping\nPONG\n6379> ping\nPONG"), &[]);
+    assert!(code == 0 && printed.starts_with("FILE:2: warning: no node is at 6379"), "{printed}");
+    assert_eq!(printed.lines().count(), 2);
+}
+
+#[test]
+fn update_records_an_error_only_where_it_replaces_nothing() {
+    for command in [
+        "7001> eval \"return 1+1\" 0",
+        "$ redis-cli -p 7001 eval \"return 1+1\" 0",
+        "$ redis-cli -p 7001 --latency",
+        "$ kubectl get pods",
+        "$ docker stop redis-mastr-2",
+        "$ docker exec redis-mastr-2 redis-cli ping",
+        "$ docker logs redis-mastr-2",
+        "$ docker stats",
+    ] {
+        let text = block(&format!("7001> ping\n{command}\n(integer) 2"));
+        let (code, printed, after) = test("failing", &text, &["--update"]);
+        assert!(code == 1 && printed.contains("FILE:3: not updated") && after == text, "{printed}");
+        passes("failing", &block(command), &["--update"]);
+    }
+}
+
+#[test]
+fn a_mistyped_cluster_name_is_reported_and_stops_an_update() {
+    let text = block("# redis-cluster cluster=demo\n> set b 1\nOK")
+        + &block("# redis-cluster cluster=dmeo\n> get b\n\"1\"");
+    let (code, printed, after) = test("mistyped", &text, &["--update"]);
+    assert!(code == 1 && after == text, "{printed}");
+    assert!(printed.contains("FILE:7: warning: no other block has cluster=dmeo"), "{printed}");
+}
+
+#[test]
+fn the_highlight_tags_of_jekyll_and_hugo_are_code_blocks() {
+    for (open, close) in [
+        ("{% highlight redis-cluster linenos %}", "{% endhighlight %}"),
+        ("{{< highlight text \"linenos=table\" >}}\n# redis-cluster", "{{< / highlight >}}"),
+    ] {
+        let text = |reply: &str| format!("Text\n{open}\n7001> ping\n{reply}\n{close}\nEnd\n");
+        assert_eq!(test("highlight", &text("PANG"), &["--update"]).2, text("PONG"));
+    }
+}

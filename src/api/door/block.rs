@@ -4,6 +4,7 @@
 //! affects its output.
 
 use crate::app::Session;
+use crate::app::console::failure::failures;
 use crate::app::console::pasted_lines::{Command, Reader};
 use crate::app::console::queue::{Blocker, is_question, unfinished_work};
 use crate::app::console::shell::command::is_for_a_shell;
@@ -11,13 +12,13 @@ use crate::app::console::terminal::Foreground;
 use crate::app::console::{input::Press, view};
 use crate::app::run::Run;
 use crate::app::session::block_command::{
-    enforce_log_limit, enter, is_redis, skip_narration, type_command,
+    enforce_log_limit, enter, is_redis, is_unknown_node, skip_narration, type_command,
 };
 use crate::seam::msg::Msg;
 use crate::sim::ClientId;
 use crate::teach::{LessonLine, loose_line};
 use crate::words::{Millis, Time};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 /// One more step follows each command, so that its writes reach the replicas before a fault in the next line.
 const STEP: Millis = Millis(20);
@@ -42,11 +43,27 @@ pub(super) struct BlockCommand {
     output: Vec<String>,
 }
 
+/// The reply to a command's request.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct BlockReply {
+    id: u64,
+    lines: Vec<String>,
+    /// Whether the command goes on.
+    open: bool,
+    failed: bool,
+    /// Whether its prompt names no node, so that another one got it.
+    unknown_node: bool,
+}
+
 /// A command that has started.
 #[derive(Debug)]
 pub(super) struct RunningCommand {
     started: Time,
     deadline: Time,
+    /// The length of the log before it.
+    log_start: usize,
+    unknown_node: bool,
     /// Whether it runs in the console. Otherwise it only waits for the deadline.
     is_typed: bool,
     was_playing: bool,
@@ -63,7 +80,9 @@ impl BlockCommand {
     /// Starts the command. The error says why it cannot run.
     #[inline(never)]
     pub(super) fn start(self, session: &mut Session) -> Result<RunningCommand, String> {
-        let world = session.run.as_ref().ok_or("nothing runs")?.world();
+        let run = session.run.as_ref().ok_or("nothing runs")?;
+        let (world, log_start) = (run.world(), run.log().len());
+        let unknown_node = is_unknown_node(run, &self.target);
         let running = world.clients().filter(|view| view.is_program && view.prompt.is_none());
         let (started, background) = (world.now(), running.map(|view| view.id).collect::<Vec<_>>());
         let hidden = if self.target.is_empty() { Vec::new() } else { background.clone() };
@@ -85,6 +104,8 @@ impl BlockCommand {
         Ok(RunningCommand {
             started,
             deadline,
+            log_start,
+            unknown_node,
             is_typed,
             was_playing,
             background,
@@ -96,9 +117,9 @@ impl BlockCommand {
 }
 
 impl RunningCommand {
-    /// Does a bounded amount of work, and returns the output once the command has ended.
+    /// Does a bounded amount of work, and returns the reply to request `id` once the command has ended.
     #[inline(never)]
-    pub(super) fn poll(&mut self, session: &mut Session) -> Option<Vec<String>> {
+    pub(super) fn poll(&mut self, id: u64, session: &mut Session) -> Option<BlockReply> {
         let mut budget = EVENTS_PER_POLL;
         while let Some(run) = &mut session.run {
             let (now, events) = (run.world().now(), run.world().events_handled());
@@ -117,7 +138,10 @@ impl RunningCommand {
             }
             budget = budget.checked_sub(handled + 1)?;
         }
-        Some(self.finish(session))
+        let failed =
+            session.run.as_ref().is_some_and(|run| !failures(run, self.log_start).is_empty());
+        let (lines, unknown_node) = (self.finish(session), self.unknown_node);
+        Some(BlockReply { id, lines, open: session.is_busy(), failed, unknown_node })
     }
 
     fn is_idle(&self, run: &Run) -> bool {

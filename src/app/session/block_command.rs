@@ -14,7 +14,7 @@ pub(crate) fn is_redis(name: &str) -> bool {
     commands::find(name.as_bytes()).is_some()
 }
 
-/// Types a command where its prompt says. If that is nowhere, or a stopped node, a node that answers gets it.
+/// Types a command where its prompt says. If that is nowhere, a node that answers gets it.
 pub(crate) fn type_command(session: &mut Session, text: String, target: &str) {
     let name = text.split_whitespace().next().unwrap_or_default();
     // Some articles put `$` before Redis commands too.
@@ -22,16 +22,29 @@ pub(crate) fn type_command(session: &mut Session, text: String, target: &str) {
         return enter(session, Command { text, reader: Reader::Shell });
     }
     let Some(run) = &session.run else { return };
-    let Some(node) = node_at(run, target).filter(|node| run.world().node(*node).is_some()) else {
+    let Some(node) = node_at(run, target) else {
         return session.update(Msg::Say(text));
     };
     // A redis-cli that the article has started keeps its options, such as a password or the lack of -c.
     let is_connected = matches!(session.foreground(), Some(Foreground::Cli(client))
         if run.is_at_command(client) && availability::asks(run, client) == Some(node));
+    let is_stopped = run.world().node(node).is_none();
     if !is_connected {
         session.asked = Some(node);
     }
+    if !is_connected && is_stopped {
+        // The error of starting redis-cli is not this command's output. A paused console waits for it.
+        let was_playing = session.playback.playing;
+        session.playback.pause();
+        session.console().open(node);
+        session.playback.play_if(was_playing);
+    }
     enter(session, Command { text, reader: Reader::Any });
+}
+
+/// Whether a prompt has an address at which the cluster has no node.
+pub(crate) fn is_unknown_node(run: &Run, target: &str) -> bool {
+    !matches!(target, "" | "shell") && node_at(run, target).is_none()
 }
 
 /// The node of a redis-cli prompt, as seen from where the console is, or else from the host.

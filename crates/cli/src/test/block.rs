@@ -114,6 +114,9 @@ fn prompt_of(line: &str, is_root: bool) -> Option<Prompt<'_>> {
     if let Some(redis) = pattern("redisPrompt").captures(line) {
         return Some(Prompt { length: redis[0].len(), target: redis.get(1)?.as_str() });
     }
+    if let Some(unspaced) = pattern("unspacedPrompt").captures(line) {
+        return Some(Prompt { length: unspaced[1].len(), target: SHELL });
+    }
     let find = |name, target| Some(Prompt { length: pattern(name).find(line)?.end(), target });
     find("unixPrompt", SHELL)
         .or_else(|| find("windowsPrompt", SHELL))

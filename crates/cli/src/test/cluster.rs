@@ -27,6 +27,14 @@ pub(super) struct Cluster {
     error: Option<String>,
 }
 
+/// The result of a command.
+pub(super) struct Output {
+    pub(super) lines: Vec<String>,
+    pub(super) has_failed: bool,
+    /// Whether its prompt names no node, so that another one got it.
+    pub(super) is_node_unknown: bool,
+}
+
 /// Where the files that an article names are.
 #[derive(Clone, Copy)]
 pub(super) struct Folders<'a> {
@@ -66,10 +74,15 @@ impl Cluster {
     }
 
     /// What a command prints, or why it cannot run.
-    pub(super) fn run(&mut self, command: &Command) -> Result<Vec<String>, String> {
+    pub(super) fn run(&mut self, command: &Command) -> Result<Output, String> {
         let Command { text, target, output, .. } = command;
         let line = json!({ "text": text, "target": target, "output": output });
-        Ok(strings(&self.request(json!({ "do": "run", "line": line }))?["lines"]))
+        let reply = self.request(json!({ "do": "run", "line": line }))?;
+        Ok(Output {
+            lines: strings(&reply["lines"]),
+            has_failed: reply["failed"] == true,
+            is_node_unknown: reply["unknownNode"] == true,
+        })
     }
 
     fn load(

@@ -18,6 +18,12 @@ static HTML_BLOCK: LazyLock<Regex> = LazyLock::new(|| {
 });
 static DEFAULT_CLUSTER: LazyLock<Regex> =
     LazyLock::new(|| regex(r#"\bdata-cluster=["']?([^"'\s>]+)"#));
+/// A line that opens or closes a `highlight` tag of Jekyll or Hugo, with its margin and language.
+static HIGHLIGHT_TAG: LazyLock<Regex> = LazyLock::new(|| {
+    regex(
+        r#"(?m)^([ >]*)\{(?:%-?|\{[<%]) *(?:highlight +"?([\w-]+)|(?:end|/ *)highlight)[^}\n]*\}+ *$"#,
+    )
+});
 
 fn regex(source: &str) -> Regex {
     Regex::new(source).expect("the pattern is valid")
@@ -36,7 +42,7 @@ impl Document {
     /// Reads a text whose lines end with `\n`.
     pub(super) fn read(text: &str) -> Result<Document, Problem> {
         let mut document = Document::default();
-        document.scan(text, 0, true)?;
+        document.scan(&HIGHLIGHT_TAG.replace_all(text, "$1~~~$2"), 0, true)?;
         for block in &document.blocks {
             if let Some(name) = block.options.keys().find(|name| !is("optionName", name)) {
                 return Err(Problem::at(block.line, format!("a block has no option `{name}`")));

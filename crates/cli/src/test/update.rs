@@ -32,7 +32,7 @@ pub(super) fn write(
 
 fn apply(original: &str, mismatches: &[Mismatch<'_>]) -> String {
     let mut lines: Vec<String> = original.split_inclusive('\n').map(str::to_owned).collect();
-    for Mismatch { command, printed, edits } in mismatches.iter().rev() {
+    for Mismatch { command, printed, edits, .. } in mismatches.iter().rev() {
         let start = command.output_line;
         let line_end = if lines[command.line].ends_with("\r\n") { "\r\n" } else { "\n" };
         if !lines[start - 1].ends_with('\n') {
