@@ -123,6 +123,8 @@
       } else if (asked.has(id)) {
         const { done, failed } = asked.get(id);
         asked.delete(id);
+        // Moving a code block's frame hides a switch at that moment, and a request follows each move.
+        theme?.update();
         if (error) failed(new Error(error));
         else done(rest);
       }

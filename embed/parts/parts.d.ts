@@ -11,6 +11,8 @@ export interface ThemeFollower {
   readonly current: Theme | undefined;
   /** Sets `light`, `dark` or `system`; anything else follows the site. */
   choose(choice?: string | null): void;
+  /** Reads the site's theme again. */
+  update(): void;
   stop(): void;
 }
 

@@ -55,6 +55,7 @@
         choice = next;
         update();
       },
+      update,
       stop() {
         sizes.disconnect();
         systemIsLight.removeEventListener('change', update);

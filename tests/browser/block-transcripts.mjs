@@ -6,6 +6,7 @@ import '../../embed/parts/block-grammar.js';
 import '../../embed/parts/block-reader.js';
 import { article, home } from './elsewhere.mjs';
 import { patience, screenshot, test } from './harness.mjs';
+import { hasTheme } from './site.mjs';
 
 const { readBlock } = globalThis.slotlabParts;
 const read = (name) => readFileSync(new URL(`../articles/${name}`, import.meta.url), 'utf8');
@@ -50,4 +51,34 @@ test('a long sleep ends while the cluster is out of view, and a second press rep
     await page.locator('samp', { hasText: `(integer) ${sum}` }).waitFor();
   }
   await expect(page.locator('samp').nth(3)).toHaveText('(integer) 0');
+});
+
+for (const moment of ['inserted', 'loading', 'connecting', 'moved']) {
+  test(`a frame follows a theme switch at the moment when it is ${moment}`, async ({ open }) => {
+    const blocks = ['set b 1', 'sleep 15\nget b'].map((it) => `# redis-cluster cluster=a\n${it}`);
+    const page = await article(open, bodyOf(blocks), '');
+    await page.evaluate((wanted) => {
+      const reach = (now) => { if (now === wanted) document.body.style.color = 'white'; };
+      addEventListener('message', ({ data }) => reach(data === 'slotlab:loading' ? 'loading' : data.slotlab && 'connecting'));
+      for (const [name, now] of [['append', 'inserted'], ['moveBefore', 'moved']]) {
+        const original = Element.prototype[name];
+        if (!original) continue;
+        Element.prototype[name] = function observed(...args) {
+          if (args[0] instanceof HTMLIFrameElement) reach(now);
+          return original.apply(this, args);
+        };
+      }
+    }, moment);
+    test.skip(moment === 'moved' && !await page.evaluate(() => 'moveBefore' in document.body), 'this browser moves no frame');
+    for (const name of ['Run: set b 1', 'Run: get b']) await page.getByRole('button', { name }).click();
+    await expect(page.locator('button.done')).toHaveCount(3, { timeout: patience });
+    await expect(page.locator('body')).toHaveCSS('color', 'rgb(255, 255, 255)');
+    await hasTheme(page.locator('iframe'), 'dark');
+  });
+}
+
+test('a stopped node refuses the connection where the article shows that', async ({ open }) => {
+  const page = await article(open, bodyOf(['> kill 7002\n7002> ping\nCould not connect [..]']));
+  await page.getByRole('button', { name: 'Run: ping' }).click();
+  await expect(page.locator('samp').last()).toHaveText('Could not connect to Redis at 127.0.0.1:7002: Connection refused', { timeout: patience });
 });

@@ -42,3 +42,22 @@ for (const viewport of [desktop, phone]) {
     await screenshot(page, `roster-export-${viewport.width}`);
   });
 }
+
+test('the workbook reader is downloaded only when a workbook is chosen, and a failed download is reported', async ({ open }) => {
+  const requested = [];
+  const prepare = (context) => context.on('request', (it) => it.url().includes('pkg/workbook') && requested.push(it.url()));
+  const page = await open({ prepare });
+  await page.getByRole('button', { name: 'For teachers' }).click();
+  await page.locator('.desk-top input[type=file]').setInputFiles(file('page/rosters/moodle.csv'));
+  const preview = page.getByRole('table', { name: 'Preview' });
+  await expect(preview).toContainText('Alpha One');
+  expect(requested).toEqual([]);
+  expect(await (await fetch(new URL('keeper.js', page.url()))).text()).not.toContain('pkg/workbook');
+
+  const choose = () => page.getByLabel('Choose a roster file').setInputFiles(file('page/rosters/korean.xlsx'));
+  await page.route(/workbook_bg/, (route) => route.abort('aborted'), { times: 1 });
+  await choose();
+  await expect(page.locator('#roster-status')).toContainText('could not be downloaded');
+  await choose();
+  await expect(preview).toContainText('Four, Delta');
+});

@@ -8,7 +8,7 @@ import { home } from './elsewhere.mjs';
 import { check, test } from './harness.mjs';
 import { node, press, ready, say, story, told } from './learner.mjs';
 
-test('one file from a disk: a key, a dead master, its successor, a lesson', async ({ open }) => {
+test('one file from a disk: a key, a dead master, its successor, a workbook, a lesson', async ({ open }) => {
   const answer = await fetch(new URL('slotlab.html', home));
   test.skip(!answer.ok && !process.env.CI, 'this server has no slotlab.html');
   check(answer.ok, 'the published page has no slotlab.html');
@@ -22,6 +22,10 @@ test('one file from a disk: a key, a dead master, its successor, a lesson', asyn
   await told(page);
   check((await story(page).textContent()).includes('7004'), await story(page).textContent());
   check(await node(page, '7004').getAttribute('class').then((is) => is.includes('master')), '7004 is no master');
+  await page.getByRole('button', { name: 'For teachers' }).click();
+  await page.locator('.desk-top input[type=file]').setInputFiles('tests/page/rosters/korean.xlsx');
+  await page.getByRole('table', { name: 'Preview' }).waitFor();
+  await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Lessons' }).click();
   await page.locator('.lesson-card').first().click();
   await page.getByRole('button', { name: 'set user:1 ada' }).waitFor();
