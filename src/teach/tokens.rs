@@ -97,6 +97,13 @@ pub(super) fn span(text: &str) -> Option<u64> {
     whole.checked_mul(size)?.checked_add(part * size / 1_000_000)
 }
 
+/// Splits `text => check` at the last arrow that is not in one of the check's strings.
+pub(super) fn split_at_arrow(line: &str) -> Option<(&str, &str)> {
+    let mut splits =
+        line.rmatch_indices("=>").map(|(at, arrow)| (&line[..at], &line[at + arrow.len()..]));
+    splits.find(|(_, check)| check.matches('"').count() % 2 == 0).or_else(|| line.rsplit_once("=>"))
+}
+
 #[cfg(test)]
 mod tests {
     use super::{ExpressionToken, span, tokens};
@@ -115,11 +122,4 @@ mod tests {
         assert_eq!(span("250 ms"), Some(250_000));
         assert!(tokens("serves(\"user", 1).is_err());
     }
-}
-
-/// Splits `text => check` at the last arrow that is not in one of the check's strings.
-pub(super) fn split_at_arrow(line: &str) -> Option<(&str, &str)> {
-    let mut splits =
-        line.rmatch_indices("=>").map(|(at, arrow)| (&line[..at], &line[at + arrow.len()..]));
-    splits.find(|(_, check)| check.matches('"').count() % 2 == 0).or_else(|| line.rsplit_once("=>"))
 }

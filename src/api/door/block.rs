@@ -32,6 +32,8 @@ const MAX_NARRATED: Millis = Millis::from_s(1);
 const EVENTS_PER_POLL: u64 = 300_000;
 /// How a terminal shows Ctrl-C.
 const INTERRUPT: &str = "^C";
+/// How a transcript's output begins when the command is meant to reach a stopped node.
+const CONNECTION_ERRORS: [&str; 2] = ["Could not connect", "Error"];
 
 /// A command as `embed/parts/block-reader.js` has read it.
 #[derive(Debug, Deserialize)]
@@ -41,6 +43,10 @@ pub(super) struct BlockCommand {
     target: String,
     /// The article's output, which includes what was typed in answer to questions.
     output: Vec<String>,
+    /// Whether it goes to its prompt's node even if that is stopped. Readers stop nodes, and published articles keep one
+    /// prompt across a failover, so the page does not ask for this.
+    #[serde(default)]
+    strict: bool,
 }
 
 /// The reply to a command's request.
@@ -95,7 +101,9 @@ impl BlockCommand {
                 (started + STEP, false, super::fault_output(without_comment(&self.text), session)?)
             }
             None => {
-                type_command(session, self.text, &self.target);
+                let first = self.output.first().map_or("", |line| line.trim_start());
+                let expects_error = CONNECTION_ERRORS.iter().any(|it| first.starts_with(it));
+                type_command(session, self.text, &self.target, self.strict || expects_error);
                 (started + TIMEOUT, true, Vec::new())
             }
         };

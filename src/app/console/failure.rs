@@ -44,14 +44,14 @@ fn failure<'a>(run: &'a Run, typed: &Entry, next: Option<EntryId>) -> Option<Fai
     if is_refused(run, typed) || is_shell && status.is_some_and(|status| status != 0) {
         return Some(Failure::ExitStatus);
     }
-    let own = run.world().history().operations().filter(|it| {
+    let mut own = run.world().history().operations().filter(|it| {
         let is_meanwhile = typed.id <= it.after && next.is_none_or(|next| it.after < next);
         // The programs of a script are clients of their own.
         let is_own =
             Some(it.client) == client || is_shell && client.is_some_and(|own| own < it.client);
         is_meanwhile && is_own && !it.is_auxiliary && it.kind != ClientKind::Application
     });
-    let last = own.last().filter(|it| it.outcome == Outcome::Rejected)?;
+    let last = own.next_back().filter(|it| it.outcome == Outcome::Rejected)?;
     Some(Failure::Rejected(last.error_code()))
 }
 

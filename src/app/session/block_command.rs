@@ -14,15 +14,17 @@ pub(crate) fn is_redis(name: &str) -> bool {
     commands::find(name.as_bytes()).is_some()
 }
 
-/// Types a command where its prompt says. If that is nowhere, a node that answers gets it.
-pub(crate) fn type_command(session: &mut Session, text: String, target: &str) {
+/// Types a command where its prompt says. A node that answers gets it instead if the prompt names none, or names a
+/// stopped one without `is_strict`.
+pub(crate) fn type_command(session: &mut Session, text: String, target: &str, is_strict: bool) {
     let name = text.split_whitespace().next().unwrap_or_default();
     // Some articles put `$` before Redis commands too.
     if target == "shell" && (name == "echo" || !is_redis(name)) {
         return enter(session, Command { text, reader: Reader::Shell });
     }
     let Some(run) = &session.run else { return };
-    let Some(node) = node_at(run, target) else {
+    let Some(node) = node_at(run, target).filter(|it| is_strict || run.world().node(*it).is_some())
+    else {
         return session.update(Msg::Say(text));
     };
     // A redis-cli that the article has started keeps its options, such as a password or the lack of -c.

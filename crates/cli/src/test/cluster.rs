@@ -76,7 +76,7 @@ impl Cluster {
     /// What a command prints, or why it cannot run.
     pub(super) fn run(&mut self, command: &Command) -> Result<Output, String> {
         let Command { text, target, output, .. } = command;
-        let line = json!({ "text": text, "target": target, "output": output });
+        let line = json!({ "text": text, "target": target, "output": output, "strict": true });
         let reply = self.request(json!({ "do": "run", "line": line }))?;
         Ok(Output {
             lines: strings(&reply["lines"]),
