@@ -2,7 +2,7 @@
 //! are graded with this version's checks. If a built-in lesson now runs other lines, they are graded with its archived
 //! version instead.
 
-use super::{Expression, Lesson, Part, Task, read};
+use super::{Expression, Lesson, Part, Task, TypedQuestion, read};
 
 const KEY: &str = "replaces:";
 
@@ -57,6 +57,8 @@ impl Lesson {
             && self.draws_like(other)
             && self.parts.len() == other.parts.len()
             && self.parts.iter().zip(&other.parts).all(runs_same_lines)
+            && (0..self.parts.len())
+                .all(|it| has_same_order(&self.questions(it), &other.questions(it)))
     }
 
     /// This exercise's file, marked as the successor of `earlier` and of all that it replaces.
@@ -88,10 +90,42 @@ impl Lesson {
     }
 }
 
+/// Answers are recorded by the index of their question, so a correction may not add, remove or move one.
+fn has_same_order(old: &[TypedQuestion], new: &[TypedQuestion]) -> bool {
+    let is_like = |a: &TypedQuestion, b: &TypedQuestion| a.text == b.text || a.value == b.value;
+    old.len() == new.len()
+        && old.iter().zip(new).all(|(before, after)| {
+            is_like(before, after) || !old.iter().any(|other| is_like(other, after))
+        })
+}
+
 fn runs_same_lines((a, b): (&Part, &Part)) -> bool {
     a.begin == b.begin
         && match (&a.task, &b.task) {
             (Task::Predict(a), Task::Predict(b)) => a.run == b.run,
             (a, b) => std::mem::discriminant(a) == std::mem::discriminant(b),
         }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::teach::exercise;
+
+    #[test]
+    fn questions_may_be_corrected_but_not_moved() {
+        let with = |questions: &str| {
+            exercise(&format!("---\ntitle: T\n---\n## P\n```answer\n{questions}\n```\n"))
+                .expect("it parses")
+        };
+        let old = with("- A? => 1\n- B? => 2");
+        for (new, is_correction) in [
+            ("- A, reworded? => 1\n- B? => 3", true),
+            ("- A? => 2\n- B? => 1", true),
+            ("- B? => 2", false),
+            ("- B? => 2\n- A? => 1", false),
+            ("- B, reworded? => 2\n- C? => 3", false),
+        ] {
+            assert_eq!(old.starts_like(&with(new)), is_correction, "{new}");
+        }
+    }
 }

@@ -30,7 +30,7 @@ editor-save = Save and regrade
 editor-cancel = Cancel
 editor-reworded = Saved. The checks are the same, so no score changes. Hand out the new link for the new wording.
 editor-regraded = Saved as the corrected version. Hand-ins for the earlier version, including future ones, are graded with the new checks. Students may use either link: the new one continues their work.
-editor-saved-as-new = Saved as a new exercise, because its start or its parts differ. The earlier one keeps its hand-ins.
+editor-saved-as-new = Saved as a new exercise, because its start, its parts or its questions differ. The earlier one keeps its hand-ins.
 
 gradebook = Gradebook
 gradebook-untitled = Gradebook { $nth }

@@ -30,7 +30,7 @@ editor-save = 저장하고 다시 채점
 editor-cancel = 취소
 editor-reworded = 저장했습니다. 채점 조건이 같아 점수는 그대로입니다. 바뀐 문구를 보여 주려면 새 링크를 나눠 주세요.
 editor-regraded = 수정본으로 저장했습니다. 이전 버전의 제출물은 앞으로 받을 것까지 새 조건으로 채점합니다. 학생은 어느 링크를 써도 됩니다. 새 링크로 열면 하던 풀이가 이어집니다.
-editor-saved-as-new = 시작 상태나 단계 구성이 달라 새 과제로 저장했습니다. 이전 과제와 그 제출물은 그대로 남습니다.
+editor-saved-as-new = 시작 상태나 단계, 질문 구성이 달라 새 과제로 저장했습니다. 이전 과제와 그 제출물은 그대로 남습니다.
 
 gradebook = 성적부
 gradebook-untitled = 성적부 { $nth }
