@@ -14,6 +14,7 @@ pub(crate) use roster::RosterArgs;
 use crate::progress;
 use slotlab::say::Lang;
 use slotlab::session::gradebook::Grader;
+use slotlab::shapes::files::Upload;
 use slotlab::view::{gradebook, grades};
 use std::ffi::OsString;
 
@@ -43,9 +44,12 @@ pub(crate) struct GradeOptions {
 pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String> {
     let lang = options.lang;
     let (mut built_in, course) = exercises::built_in(lang);
-    let mut selected = Vec::new();
+    let (mut selected, mut assignments) = (Vec::new(), Vec::new());
     for which in &options.exercises {
-        selected.extend(exercises::find(which, &built_in, &course)?);
+        let (exercises, assignment) = exercises::find(which, &built_in, &course)?;
+        selected.extend(exercises);
+        assignments
+            .extend(assignment.map(|it| Upload { path: String::new(), text: Ok(it.to_link()) }));
     }
     built_in.extend_from_slice(course.excerpts());
     let mut grader = Grader::new(built_in);
@@ -53,6 +57,7 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String
     if let Some(roster) = &options.roster {
         roster.load(lang, &mut grader)?;
     }
+    grader.add(&assignments);
     grader.add(&inputs::read(&options.what)?);
     replay_all(&mut grader);
     let mut account = gradebook::account(lang, &grader);
@@ -65,6 +70,9 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String
         if roster.upload {
             // The file has no place for the gradebook's notes, such as an opened solution.
             eprint!("{}\n{account}", gradebook::plain_text(lang, &grader));
+            if grader.has_unreadable_handouts() {
+                return Err("scores may be too high without the unreadable assignment or exercise above: replace or remove it".into());
+            }
             return Ok((
                 gradebook::upload_csv(lang, &grader, options.feedback.site.as_deref())?,
                 ExitCode::SUCCESS,

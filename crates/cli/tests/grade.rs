@@ -241,3 +241,32 @@ fn wrong_answers_and_feedback_links_are_printed() {
     assert!(run(1, "in --feedback").1.contains("--site"));
     assert!(run(1, "in --feedback --site lab").1.contains("expected an address"));
 }
+
+#[test]
+fn nothing_is_uploaded_if_an_assignment_cannot_be_read_whole() {
+    let link = |second: &str| {
+        Homework::new("Week", ["two-masters", second].map(|it| Handout::Known(it.into())).into())
+            .to_link()
+    };
+    for assignment in [&link("newer-lesson"), &link("hashing")[..60]] {
+        let files = [
+            ("in/a.txt", hand_in("Ada", None).into_bytes()),
+            ("in/week.txt", assignment.into()),
+            ("r.txt", "Ada".into()),
+        ];
+        let (csv, error) =
+            grade_with_status(1, "whole", &files, &["in", "--roster", "r.txt", "--upload"]);
+        assert!(csv.is_empty() && error.contains("week.txt"), "{error}");
+    }
+}
+
+#[test]
+fn work_outside_an_assignment_is_noted_when_the_assignment_is_selected() {
+    let file = include_str!("../../../tests/page/samples/individual.md");
+    let mut assignment = Homework::new("Week", vec![Handout::File(file.into())]);
+    assignment.id = 77;
+    let files = [("a.txt", include_bytes!("../../../tests/page/samples/handin-3.txt").to_vec())];
+    let (table, _) =
+        grade_in("outside", &files, &["a.txt", "--gradebook", "--exercise", &assignment.to_link()]);
+    assert!(table.contains("outside the assignment"), "{table}");
+}

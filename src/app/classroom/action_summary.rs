@@ -104,7 +104,11 @@ fn group(run: &Run, group: &Group) -> String {
 
 /// The first thing that was refused, the words of the refusal, and when it was done.
 pub(crate) fn refused(run: &Run, log: &[Entry]) -> Option<(String, String, Time)> {
-    refusals(run, log).find_map(|(action, error, at)| Some((deed(run, action)?, error, at)))
+    refusals(run, log).find_map(|(action, error, at)| {
+        // Other errors of a read, such as CLUSTERDOWN, are how a student examines the cluster.
+        let read = || command(action).filter(|_| error.starts_with("CROSSSLOT"));
+        Some((deed(run, action).or_else(read)?, error, at))
+    })
 }
 
 /// The first command that failed with this error code, even if it only reads, and when it was sent.

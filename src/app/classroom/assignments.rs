@@ -3,6 +3,7 @@
 use super::HandOutMsg;
 use super::gradebook::{Gradebook, SavedAssignment};
 use crate::app::classroom::handler::ClassroomHandler;
+use crate::seam::msg::roster::ScoreSource;
 use crate::seam::storage::checksum;
 use crate::teach::Lesson;
 use crate::teach::assignment::MAX_EXERCISES;
@@ -46,7 +47,23 @@ impl ClassroomHandler<'_> {
         let is_removed = changed.is_none();
         assignments.splice(index..count.min(index + 1), changed);
         self.desk.state.assignment = Some(if is_removed { assignments.len() } else { index });
+        if is_removed {
+            self.renumber_choices(index);
+        }
         self.save_gradebook();
+    }
+
+    /// Keeps the choices that name an assignment by its index true after one was removed.
+    fn renumber_choices(&mut self, removed: usize) {
+        let renumbered =
+            |index: usize| (index != removed).then(|| index - usize::from(removed < index));
+        let (book, scope) = (&mut self.desk.grader.book, &mut self.desk.feedback.scope);
+        if let Some(ScoreSource::Assignment(index)) = book.roster_options.source {
+            book.roster_options.source = renumbered(index).map(ScoreSource::Assignment);
+        }
+        if let Some((id, index)) = scope.filter(|(id, _)| *id == book.id) {
+            *scope = renumbered(index).map(|index| (id, index));
+        }
     }
 
     /// Opens the assignment that consists of the course's steps, adding it if there is none.

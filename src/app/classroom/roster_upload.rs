@@ -37,16 +37,13 @@ pub fn upload_csv(lang: Lang, grader: &Grader, site: Option<&str>) -> Result<Str
     };
     let score = |student: &StudentScores<'_>| ExportedScore {
         percent: student.mean(&source.columns),
-        feedback: feedback_text(student, link(student)),
+        comment: student.comment.clone(),
+        link: link(student),
     };
     let scores: Vec<_> = table.students.iter().filter(|it| it.is_on_roster).map(score).collect();
     let title = if source.source == ScoreSource::Average { "Slotlab" } else { &source.title };
     let feedback = text(lang, "roster-feedback-title", &[("title", title.into())]);
     Ok(grader.roster().export(&scores, [title, &feedback]))
-}
-
-fn feedback_text(student: &StudentScores<'_>, link: Option<String>) -> String {
-    format!("{} {}", student.comment, link.unwrap_or_default()).trim().to_owned()
 }
 
 /// A sentence that names the exercises without which some hand-ins have no score.
@@ -114,13 +111,18 @@ pub(super) fn sources(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Ve
     all
 }
 
-/// The teacher's choice, or the average if that is gone.
+/// The teacher's choice, or else the only assignment, or else the average.
 pub(super) fn chosen<'a>(grader: &Grader, sources: &'a [ExportSource]) -> &'a ExportSource {
     let is_chosen = |it: &&ExportSource| match (&it.source, &grader.book.roster_options.source) {
-        (ScoreSource::Exercise(a), ScoreSource::Exercise(b)) => {
+        (ScoreSource::Exercise(a), Some(ScoreSource::Exercise(b))) => {
             grader.column(a) == grader.column(b)
         }
-        (a, b) => a == b,
+        (a, b) => Some(a) == b.as_ref(),
     };
-    sources.iter().find(is_chosen).unwrap_or(&sources[0])
+    let mut assignments =
+        sources.iter().filter(|it| matches!(it.source, ScoreSource::Assignment(_)));
+    // Exercises that were selected on the command line are a choice too.
+    let only =
+        assignments.next().filter(|_| assignments.next().is_none() && grader.only.is_empty());
+    sources.iter().find(is_chosen).or(only).unwrap_or(&sources[0])
 }

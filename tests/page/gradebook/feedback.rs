@@ -262,3 +262,20 @@ fn a_version_1_link_opens_and_a_bad_one_says_why() {
         assert!(page.report().exercises[0].notes[0].contains("cannot replay"));
     }
 }
+
+#[test]
+fn a_read_across_slots_is_a_mistake_and_different_errors_are_not_one() {
+    let mut teacher = Teacher::new();
+    for (name, line) in [
+        ("Ada", "$ mget a b"),
+        ("Bob", "$ cluster addslots 1"),
+        ("Cy", "$ redis-cli -p 7002 cluster addslots 22"),
+        ("Dee", "$ cluster replicate 7002"),
+    ] {
+        teacher.paste(&hashing(name, 0, 0, &[line]).to_text());
+    }
+    let rows = teacher.wrong_answers();
+    for row in ["Ada of 4: mget a b", "Bob+Cy of 4: ", "Dee of 4: cluster replicate"] {
+        assert!(rows.iter().any(|it| it.starts_with(row)), "{row}: {rows:?}");
+    }
+}

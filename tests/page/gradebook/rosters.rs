@@ -152,12 +152,15 @@ fn moodle_gets_its_own_rows_back_with_the_chosen_score() {
     teacher.desk(DeskMsg::HandOut(HandOutMsg::Assignment(0)));
     (1..=2).for_each(|n| teacher.desk(DeskMsg::HandOut(HandOutMsg::Toggle(digest(&file(n))))));
     teacher.paste(&[set("Alpha One", &[true, false, true]), set("Eve", &[true])].join("\n"));
+    assert!(teacher.upload()[1].contains("1798585000,50"), "the only assignment is the default");
+    teacher.select("Score to export", "Average");
     let lines = teacher.upload();
     assert_eq!(lines.len(), 6, "Moodle refuses a file with an unknown user");
     for ((line, own), added) in lines.iter().zip(MOODLE.lines()).zip(["Slotlab", "67", "0"]) {
         assert!(line.starts_with(&format!("{},{added}", own.replace('"', ""))), "{line}");
     }
     teacher.load_roster(&lines.join("\n"));
+    teacher.select("Score to export", "Average");
     assert_eq!(teacher.upload(), lines, "an export can be the next roster");
     teacher.select("Score column", "Week 1");
     teacher.desk(message(RosterMsg::Choose(RosterChoice::Points("5".into()))));
@@ -322,4 +325,52 @@ fn a_hand_in_does_not_count_for_a_classmate() {
         let rows = teacher.view().gradebook.rows;
         assert_eq!([rows[0].total, rows[1].total], scores.map(Some), "{roster}");
     }
+}
+
+#[test]
+fn no_score_goes_to_the_owner_of_a_mistyped_id_or_to_a_partner() {
+    let roster = "Name,ID,Partner name\nMin Kim,2001,\nMin Kim,2002,\nBob Ray,2003,Ada Love";
+    let mut teacher = Teacher::with_roster(roster);
+    for typed in ["Min Kim 2002", "Min Kim 2003", "Ada Love"] {
+        teacher.paste(&set(typed, &[true]));
+    }
+    let lines = teacher.upload();
+    let scores: Vec<_> = lines[1..].iter().filter_map(|it| it.split(',').nth(3)).collect();
+    assert_eq!(scores, ["0", "100", "0"]);
+}
+
+#[test]
+fn comments_from_the_learning_system_are_kept() {
+    let header = "Identifier,Full name,Grade,Maximum Grade,Feedback comments";
+    let bob = "Participant 8,Bob,18.00,20.00,Oral exam";
+    let mut teacher =
+        Teacher::with_roster(&format!("{header}\nParticipant 7,Ada,,20.00,Late\n{bob}"));
+    teacher.paste(&set("Ada", &[true]));
+    teacher.1.page.address = "https://example.org/".into();
+    let lines = teacher.upload();
+    assert!(lines[1].contains(",Late ") && lines[1].contains("#feedback="), "{lines:?}");
+    assert_eq!(lines[2], bob);
+    teacher.load_roster(&lines.join("\n"));
+    assert_eq!(teacher.upload(), lines, "the link is not added twice");
+}
+
+#[test]
+fn a_formula_without_letters_is_escaped_too() {
+    let mut teacher = Teacher::with_roster("Name,ID,A,B,C,D\nAda,1001,+1+1,-,-2.5,\"=\"\"\"\"&1\"");
+    teacher.paste(&set("Ada", &[true]));
+    assert!(teacher.upload()[1].starts_with("Ada,1001,'+1+1,-,-2.5,\"'="));
+}
+
+#[test]
+fn the_chosen_score_stays_when_an_earlier_assignment_is_removed() {
+    let mut teacher = Teacher::with_roster("Name,ID\nAda,1001");
+    let toggle = |teacher: &mut Teacher, index, number| {
+        teacher.desk(DeskMsg::HandOut(HandOutMsg::Assignment(index)));
+        teacher.desk(DeskMsg::HandOut(HandOutMsg::Toggle(digest(&file(number)))));
+    };
+    (0..3).zip(1..).for_each(|(index, number)| toggle(&mut teacher, index, number));
+    teacher.paste(&set("Ada", &[false, true, false]));
+    teacher.select("Score to export", "Assignment 2");
+    toggle(&mut teacher, 0, 1);
+    assert!(teacher.upload()[1].starts_with("Ada,1001,100"));
 }

@@ -21,23 +21,24 @@ pub(super) fn built_in(lang: Lang) -> (Vec<Lesson>, Course) {
     (lessons.into_iter().filter(Lesson::is_exercise).chain(practice).collect(), course)
 }
 
-/// The exercises in a file or a link, the lesson with this name, or those of the `course`.
+/// The exercises in a file or a link, the lesson with this name, or those of the `course`; and their assignment, if any.
 pub(super) fn find(
     which: &str,
     built_in: &[Lesson],
     course: &Course,
-) -> Result<Vec<Lesson>, String> {
+) -> Result<(Vec<Lesson>, Option<Homework>), String> {
     let is_file = Path::new(which).is_file();
     if which == "course" && !is_file {
-        return Ok(course.excerpts().to_vec());
+        return Ok((course.excerpts().to_vec(), None));
     }
     let text = if is_file { text_of(Path::new(which))? } else { which.to_owned() };
     let place: String = which.chars().take(if is_file { usize::MAX } else { 60 }).collect();
     if is_file && text.trim().is_empty() {
         return Err(format!("{place}: the file is empty"));
     }
-    let handouts = match Homework::read(&text) {
-        Some(Ok(assignment)) => assignment.exercises,
+    let assignment = Homework::read(&text);
+    let handouts = match &assignment {
+        Some(Ok(assignment)) => assignment.exercises.clone(),
         Some(Err(AssignmentError::Newer)) => {
             return Err(format!("{place}: a newer Slotlab made this assignment"));
         }
@@ -63,5 +64,6 @@ pub(super) fn find(
             )
         }
     };
-    handouts.into_iter().map(lesson).collect()
+    let lessons = handouts.into_iter().map(lesson).collect::<Result<_, _>>()?;
+    Ok((lessons, assignment.and_then(Result::ok)))
 }

@@ -98,6 +98,16 @@ mod tests {
     use crate::teach::exercise;
 
     #[test]
+    fn a_comment_stays_with_its_namesake_when_a_student_is_added() {
+        let mut grader = Grader::default();
+        grader.set_roster("Name,Group\nMin Kim,A\nMin Kim,B".into());
+        let second = grader.table().students[1].key.clone();
+        grader.adjust(&second, AdjustedValue::Comment("Good".into()), 1);
+        grader.set_roster("Name,Group\nAda,A\nMin Kim,A\nMin Kim,B".into());
+        assert_eq!(grader.table().students[2].comment, "Good");
+    }
+
+    #[test]
     fn the_later_edit_of_each_value_survives_a_merge_and_a_new_roster() {
         let file = "---\ntitle: Grow\n---\n## Grow\n```check\n- Four => masters == 4\n```\n";
         let lesson = exercise(file).expect("it is one");

@@ -24,6 +24,10 @@ impl Catalog {
         exercises.into_iter().filter(is_assignable).for_each(|it| catalog.insert(it));
         catalog
     }
+    /// Whether no built-in lesson has this name. False until they are loaded.
+    pub(crate) fn lacks_lesson(&self, name: &str) -> bool {
+        self.find(name).is_none() && self.exercises.iter().any(|it| it.id != OWN)
+    }
     /// Adds an exercise; it takes precedence over one with the same digest.
     pub(crate) fn insert(&mut self, exercise: Lesson) {
         let index = self.exercises.len();

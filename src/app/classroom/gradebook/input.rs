@@ -88,6 +88,13 @@ impl Grader {
         self.schedule(None);
     }
 
+    /// Whether the last files had an assignment or an exercise that cannot be read.
+    pub fn has_unreadable_handouts(&self) -> bool {
+        self.report.items.iter().any(|(_, it)| {
+            matches!(it, InputOutcome::BadAssignment(_) | InputOutcome::BadExercise(_))
+        })
+    }
+
     fn note(&mut self, source: &str, outcome: InputOutcome) {
         // A source is printed in terminals and tables.
         self.report.items.push((source.replace(char::is_control, " "), outcome));
@@ -169,6 +176,13 @@ impl Grader {
     }
     fn add_assignment(&mut self, assignment: Homework) -> InputOutcome {
         let Homework { title, exercises, id, withholds_solutions } = assignment;
+        // Without one of its exercises, its average would be too high.
+        if exercises
+            .iter()
+            .any(|it| matches!(it, Handout::Known(name) if self.catalog.lacks_lesson(name)))
+        {
+            return InputOutcome::BadAssignment(AssignmentError::Newer);
+        }
         let keys = exercises.into_iter().map(|handout| self.add_exercise(handout, false));
         let exercises: Vec<String> = match keys.collect() {
             Ok(keys) => keys,

@@ -45,7 +45,7 @@ pub struct Grader {
     /// What became of the last input.
     pub(crate) report: InputReport,
     /// The digests of the only exercises that are graded; empty for all.
-    only: Vec<String>,
+    pub(super) only: Vec<String>,
     /// Replayed hand-ins, by [`job_key`].
     grades: BTreeMap<u64, GradedPaper>,
     queue: GradingQueue,

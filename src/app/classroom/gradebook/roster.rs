@@ -35,7 +35,7 @@ pub(crate) struct RosterOptions {
     pub(crate) header_row: Option<usize>,
     /// A header, a number from 1, or nothing for no column.
     pub(crate) columns: Vec<(ColumnRole, String)>,
-    pub(crate) source: ScoreSource,
+    pub(crate) source: Option<ScoreSource>,
     /// The points for a full score, as typed.
     pub(crate) points: String,
 }

@@ -56,7 +56,7 @@ impl Grader {
             RosterChoice::HeaderRow(row) => {
                 (options.header_row, options.columns) = (Some(row), Vec::new());
             }
-            RosterChoice::Source(source) => options.source = source,
+            RosterChoice::Source(source) => options.source = Some(source),
             RosterChoice::Points(points) => options.points = points,
             _ => {}
         }

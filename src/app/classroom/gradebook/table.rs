@@ -76,14 +76,17 @@ impl ScoreTable<'_> {
         self.columns.iter().position(|column| column.0 == digest)
     }
 
-    /// Namesakes whom the roster cannot tell apart get their row's number in their key.
+    /// Namesakes whom the roster cannot tell apart are numbered in their key.
     fn index_rows(&mut self) {
         let mut seen = BTreeSet::new();
         let keys = self.students.iter().map(|student| student.key.clone());
         let shared: BTreeSet<String> = keys.filter(|key| !seen.insert(key.clone())).gather();
+        let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         for (row, student) in self.students.iter_mut().enumerate() {
             if student.is_on_roster && shared.contains(&student.key) {
-                student.key += &format!(" #{}", row + 1);
+                let count = counts.entry(student.key.clone()).or_default();
+                *count += 1;
+                student.key += &format!(" #{count}");
             }
             self.by_key.insert(student.key.clone(), row);
             self.by_name

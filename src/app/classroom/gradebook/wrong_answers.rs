@@ -80,12 +80,12 @@ fn group_key(kind: &MistakeKind, is_individual: bool) -> MistakeKind {
                 if is_individual { String::new() } else { crate::teach::normalized_answer(text) };
             MistakeKind::Answer(AnswerValue::Typed(*question, text))
         }
-        MistakeKind::Refused { command, error } => {
-            let first_word = |text: &str| text.split(' ').next().unwrap_or_default().to_uppercase();
-            // `ERR` is the generic error code, so the command has to tell such errors apart.
-            let error = first_word(error);
-            let command = if error == "ERR" { first_word(command) } else { String::new() };
-            MistakeKind::Refused { command, error }
+        MistakeKind::Refused { error, .. } => {
+            // `ERR` is the generic error code, so its message counts too, without slots, ids and arguments.
+            let words = error.split(',').next().unwrap_or_default().split(' ');
+            let words = words.take(if error.starts_with("ERR ") { usize::MAX } else { 1 });
+            let error: String = words.filter(|it| !it.contains(char::is_numeric)).collect();
+            MistakeKind::Refused { command: String::new(), error: error.to_uppercase() }
         }
         MistakeKind::BrokenRule { rule, .. } => {
             MistakeKind::BrokenRule { action: String::new(), rule: *rule }

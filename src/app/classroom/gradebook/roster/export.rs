@@ -6,13 +6,15 @@
 use super::columns::maximum_column;
 use super::sheet::cell_at;
 use super::{ClassRoster, ColumnRole, vocabulary};
+use crate::seam::msg::feedback::FEEDBACK;
 
 /// What is written into a student's row.
 #[derive(Debug)]
 pub(crate) struct ExportedScore {
     /// None if they have neither a hand-in nor an override.
     pub(crate) percent: Option<usize>,
-    pub(crate) feedback: String,
+    pub(crate) comment: String,
+    pub(crate) link: Option<String>,
 }
 
 impl ClassRoster {
@@ -58,14 +60,20 @@ impl ClassRoster {
         let mut feedback_column = existing(ColumnRole::Feedback, titles[1]);
         let maximum = self.maximum(score_column);
         let score_column = score_column.unwrap_or_else(|| self.add_column(&mut rows, titles[0]));
-        if !self.is_canvas() && scores.iter().any(|score| !score.feedback.is_empty()) {
+        if !self.is_canvas() && scores.iter().any(|it| !it.comment.is_empty() || it.link.is_some())
+        {
             feedback_column.get_or_insert_with(|| self.add_column(&mut rows, titles[1]));
         }
         for (student, score) in self.students.iter().zip(scores) {
             for &row in &student.rows {
-                write_score(&mut rows[row][score_column], score.percent, &maximum);
-                if let Some(column) = feedback_column.filter(|_| !score.feedback.is_empty()) {
-                    rows[row][column].clone_from(&score.feedback);
+                let is_kept = keeps_grade(&rows[row][score_column], score.percent);
+                if !is_kept {
+                    rows[row][score_column] = points(score.percent.unwrap_or(0), &maximum);
+                }
+                if let Some(column) = feedback_column {
+                    // The link would show another score than the one that is kept.
+                    let link = score.link.as_deref().filter(|_| !is_kept);
+                    add_feedback(&mut rows[row][column], &score.comment, link);
                 }
             }
         }
@@ -95,17 +103,39 @@ pub(super) fn parse_points(text: &str) -> Option<f64> {
 }
 
 /// A student without a hand-in keeps a grade that they have, and one who is excused in Canvas stays excused.
-fn write_score(cell: &mut String, percent: Option<usize>, maximum: &str) {
-    if cell.eq_ignore_ascii_case("EX") || (percent.is_none() && !matches!(cell.trim(), "" | "-")) {
-        return;
+fn keeps_grade(cell: &str, percent: Option<usize>) -> bool {
+    cell.eq_ignore_ascii_case("EX") || (percent.is_none() && !matches!(cell.trim(), "" | "-"))
+}
+
+/// Appends to what the teacher wrote in the learning system. A new link replaces that of an earlier export.
+fn add_feedback(cell: &mut String, comment: &str, link: Option<&str>) {
+    if link.is_some() {
+        *cell = cell
+            .split_inclusive(char::is_whitespace)
+            .filter(|word| !word.contains(FEEDBACK))
+            .collect();
     }
-    let hundredths = parse_points(maximum).unwrap_or(100.0) * percent.unwrap_or(0) as f64;
+    for text in [comment.trim()].into_iter().chain(link) {
+        if !cell.contains(text) {
+            *cell = format!("{} {text}", cell.trim_end()).trim_start().to_owned();
+        }
+    }
+}
+
+fn points(percent: usize, maximum: &str) -> String {
+    let hundredths = parse_points(maximum).unwrap_or(100.0) * percent as f64;
     let mark = maximum.matches(['.', ',']).next_back().unwrap_or(".");
-    *cell = (hundredths.round() / 100.0).to_string().replace('.', mark);
+    (hundredths.round() / 100.0).to_string().replace('.', mark)
 }
 
 /// Whether a spreadsheet would run it. Moodle's `-` for no grade, negative numbers and `="007"` must stay as they are.
 fn is_formula(cell: &str) -> bool {
-    cell.starts_with(['=', '+', '-', '@', '\t']) && cell.contains(char::is_alphabetic)
-        || cell.starts_with('=') && !cell.starts_with("=\"")
+    let quoted = cell.strip_prefix("=\"").and_then(|it| it.strip_suffix('"'));
+    let is_constant = match quoted {
+        Some(text) => !text.contains(|it: char| it == '"' || it.is_alphabetic()),
+        None => cell
+            .strip_prefix(['+', '-', '\t'])
+            .is_some_and(|rest| rest.chars().all(|it| it.is_ascii_digit() || ".,% ".contains(it))),
+    };
+    cell.starts_with(['=', '+', '-', '@', '\t']) && !is_constant
 }

@@ -50,7 +50,14 @@ impl StudentIndex {
         let mut owners = keys.iter().filter_map(|key| *self.identifiers.get(key)?);
         if let Some(owner) = owners.next() {
             // One student's name with another's ID needs the teacher's decision, as a cell of the roster.
-            if self.find_name(typed).is_some_and(|named| named != owner) {
+            let is_another = match self.lookup(&without_identifiers(typed)) {
+                Some(Some(named)) => named != owner,
+                Some(None) => {
+                    StudentIndex::new(&students[owner..=owner]).find_name(typed).is_none()
+                }
+                None => false,
+            };
+            if is_another {
                 return self.find_spelling(typed);
             }
             return owners.all(|other| other == owner).then_some(owner);
@@ -76,13 +83,18 @@ impl StudentIndex {
     }
 
     fn find_spelling(&self, text: &str) -> Option<usize> {
+        self.lookup(text)?
+    }
+
+    /// None if no student has this spelling, and `Some(None)` if several do.
+    fn lookup(&self, text: &str) -> Option<Option<usize>> {
         let mut maps = self.spellings.iter().flat_map(|maps| maps.iter().zip([true, false]));
         maps.find_map(|(known, has_accents)| {
             spellings(text, has_accents).iter().find_map(|keys| {
                 let owners = keys.iter().filter_map(|key| known.get(key).copied());
                 owners.reduce(|one, other| one.filter(|_| one == other))
             })
-        })?
+        })
     }
 }
 

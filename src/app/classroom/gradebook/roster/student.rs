@@ -90,8 +90,9 @@ fn without_number_format(id: &str) -> String {
 /// The cells that may name the row's student, and not a partner or a teacher.
 fn split_cells(sheet: &RosterSheet, row: &[String]) -> Vec<String> {
     let header = sheet.header.map_or(&[][..], |it| &sheet.rows[it]);
-    let is_own =
-        |column: usize| header.get(column).is_none_or(|it| !vocabulary::is(it, "other-person"));
+    let is_own = |column: usize| {
+        header.get(column).is_none_or(|it| !vocabulary::contains(it, "other-person"))
+    };
     let own = row.iter().enumerate().filter(|(column, _)| is_own(*column));
     let parts = own.flat_map(|(_, cell)| cell.split(['\t', ',', ';']));
     parts.map(clean_cell).filter(|cell| !cell.is_empty()).collect()

@@ -29,6 +29,12 @@ pub(super) fn is(cell: &str, kind: &str) -> bool {
     rank(cell, kind).is_some()
 }
 
+/// Whether a word of this kind is anywhere in a cell.
+pub(super) fn contains(cell: &str, kind: &str) -> bool {
+    let cell = fold(cell);
+    WORDS.iter().any(|(word, (own, _))| *own == kind && cell.contains(word))
+}
+
 /// Whether a cell is the header of a column that identifies students.
 pub(super) fn is_header(cell: &str) -> bool {
     matches!(lookup(cell), Some(("name" | "first-name" | "last-name" | "id" | "email", _)))
