@@ -107,7 +107,10 @@ fn output_is_read_as_people_paste_it() {
 #[test]
 fn output_that_does_not_fit_is_reported_and_pins_nothing() {
     let unbalanced = OUTPUT.replace(&format!("tes {SECOND_ID}"), &format!("tes {FIRST_ID}"));
+    let servers = COMPOSE.split("  create:").next().expect("the servers");
+    let four_entries = &OUTPUT[..OUTPUT.match_indices("S: ").nth(1).expect("a replica").0];
     for (files, reason) in [
+        (project(servers, four_entries), "complete node ids"),
         (project(COMPOSE, ""), "complete node ids"),
         (project(COMPOSE, &OUTPUT[..OUTPUT.len() - 9]), "complete node ids"),
         (project(COMPOSE, &OUTPUT.replace(":7006", ":7009")), "other nodes"),

@@ -244,3 +244,14 @@ fn the_highlight_tags_of_jekyll_and_hugo_are_code_blocks() {
         assert_eq!(test("highlight", &text("PANG"), &["--update"]).2, text("PONG"));
     }
 }
+
+#[test]
+fn pins_apply_again_after_the_whole_project_is_recreated() {
+    let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/article");
+    let pinned = "$ redis-cli -p 7001 cluster myid\n\"1bf0696c[..]\"\n\
+        $ redis-cli -p 7004 info replication | grep master_port\nmaster_port:7001\n";
+    let again = "$ docker compose down\n...\n$ docker compose up -d\n...\n$ sleep 10\n";
+    let text =
+        format!("# redis-cluster src=/docker-compose.yml\n{pinned}{again}{pinned}{again}{pinned}");
+    passes("recreated", &block(&text), &["--root", root]);
+}

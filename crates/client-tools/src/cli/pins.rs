@@ -31,6 +31,11 @@ impl CreatePins {
         }
     }
 
+    /// Whether the output of a create has pinned the spec.
+    pub fn is_pinned(&self) -> bool {
+        self.pairs.is_some()
+    }
+
     /// The seed of the swaps of a create that makes its plan at `now`.
     pub fn swap_seed(&self, now: Time) -> u64 {
         Time(now.0.saturating_add_signed(self.clock_offset_us)).unix_s()

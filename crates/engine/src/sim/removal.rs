@@ -9,6 +9,7 @@ use super::agenda::Event;
 use super::entry::{Life, Log, Trace};
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
+use crate::cli::pins::CreatePins;
 use crate::shapes::spec::ContainerIx;
 use std::sync::Arc;
 
@@ -75,6 +76,13 @@ impl World {
         };
         let left = self.departed.iter().filter(|(_, (ix, _))| !gone(*ix));
         let left = left.map(|(id, claim)| (*id, claim.clone())).collect();
+        // An article's ids hold again when its project starts from nothing.
+        let restores_ids =
+            CreatePins::of(&self.spec).is_pinned() && self.spec.servers().all(|(ix, _)| gone(ix));
+        if restores_ids {
+            let servers: Vec<_> = self.spec.servers().map(|(ix, _)| ix).collect();
+            servers.into_iter().for_each(|ix| self.runtime_mut(ix).lost_its_id = false);
+        }
         self.departed = Arc::new(left);
         self.stirs += 1;
     }

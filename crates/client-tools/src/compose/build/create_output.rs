@@ -58,7 +58,7 @@ pub(super) fn apply(mut spec: Spec, nodes: &[PinnedNode]) -> Spec {
         }
     }
     let pairs: Vec<_> = nodes.iter().filter_map(|node| Some((node.id, node.master?))).collect();
-    if !pairs.is_empty() {
+    if !nodes.is_empty() {
         pin_pairs(&mut spec, &pairs);
     }
     spec
@@ -115,7 +115,10 @@ fn entries(text: &str) -> Option<Vec<Entry<'_>>> {
         Some(master) => entries.iter().any(|it| it.id == master && it.master.is_none()),
         None => !entry.is_replica,
     };
-    (!entries.is_empty() && entries.iter().all(is_complete)).then_some(entries)
+    // Create takes one master for each group of equal size, so other counts mean that the list was cut.
+    let masters = entries.iter().filter(|it| it.master.is_none()).count();
+    let is_whole = 0 < masters && entries.len() / (entries.len() / masters) == masters;
+    (is_whole && entries.iter().all(is_complete)).then_some(entries)
 }
 
 /// Finds each entry's server: among the arguments of the project's own create, or else by its address.
