@@ -1,4 +1,4 @@
-//! Finds nodes, hosts, zones and slots that a part uses and its cluster does not have.
+//! Finds nodes, hosts, zones and slots that a part uses and its cluster does not have, and deadlines without effect.
 
 use super::report::Problem;
 use super::run::ExerciseRun;
@@ -32,7 +32,19 @@ pub(super) fn unknown(run: &ExerciseRun, part: usize) -> Vec<Problem> {
         (!known.contains(&name)).then(|| Problem::UnknownName(kind, name.into(), known.join(", ")))
     };
     let names = expressions.iter().flat_map(Expression::names).chain(drawn).filter_map(problem);
-    names.chain(expressions.iter().flat_map(Expression::terms).filter_map(unknown_slot)).collect()
+    let terms = expressions.iter().flat_map(Expression::terms);
+    names.chain(terms.filter_map(|it| unknown_slot(it).or_else(|| ignored_deadline(it)))).collect()
+}
+
+/// The parser accepts it in parentheses, so that exercises which were handed out still open.
+fn ignored_deadline(term: &Expression) -> Option<Problem> {
+    let Expression::Within(inner, _) = term else { return None };
+    inner.terms().into_iter().find_map(|it| match it {
+        Expression::Word(function, _) if !function.past => {
+            Some(Problem::IgnoredDeadline(function.name))
+        }
+        _ => None,
+    })
 }
 
 fn unknown_slot(term: &Expression) -> Option<Problem> {

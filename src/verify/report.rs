@@ -48,6 +48,8 @@ pub(super) enum Problem {
     UnknownTerm(usize, String),
     /// The name, and the list of those that exist.
     UnknownName(NameKind, String, String),
+    /// A function that applies only to the present, inside `within`.
+    IgnoredDeadline(&'static str),
     NoOutcome,
     BrokenRule(String),
     SolvedAtStart,
@@ -118,6 +120,7 @@ impl ExerciseFinding {
             Problem::UnknownSlot(slot) => find(&[&format!("({slot}"), "```check"]),
             Problem::ShellRandom => find(&["$RANDOM"]),
             Problem::UnknownName(_, name, _) => find(&[&format!("\"{name}\""), name]),
+            Problem::IgnoredDeadline(_) => find(&[") within"]),
             Problem::NoOutcome => find(&["```predict"]),
             Problem::BrokenRule(rule) => find(&[&format!("! {rule}"), "```check"]),
             Problem::SolvedAtStart | Problem::SolvedByWaiting | Problem::NoSolution => {
@@ -146,6 +149,9 @@ impl ExerciseFinding {
                 let known = if known.is_empty() { "-" } else { known };
                 let args = [("kind", kind.key()), ("name", name.as_str()), ("known", known)];
                 text(lang, "verify-unknown-name", &args.map(|(id, it)| (id, Arg::from(it))))
+            }
+            Problem::IgnoredDeadline(name) => {
+                text(lang, "wrong-within", &[("name", (*name).into())])
             }
             Problem::NoOutcome => say("verify-no-outcome", ""),
             Problem::BrokenRule(rule) => say("verify-broken-rule", rule),

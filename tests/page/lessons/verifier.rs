@@ -73,6 +73,11 @@ fn each_error_is_reported_with_its_line() {
         ("Part", "Part\n```begin\n$ docker stop rdis\n$ ping\n```", "7: this command fails"),
         ("Part", "Part\n```begin\n$ ping\n$ kubectl get pods\n```", "8: this command fails"),
         ("Part", "Part\n```begin\n$ set a\n$ set a 1\n```", "7: this command fails"),
+        (
+            "masters == 3",
+            "(total_keys == 0) within 1 s",
+            "9: total_keys applies only to the present",
+        ),
         ("masters == 3", "not serves(20000)", "9: there is no slot 20000"),
         ("slots.", "[slots](slto).", "6: the glossary has no term \"slto\""),
         ("kill 7005", "kill 7001", "15: the wrong block meets"),
