@@ -88,6 +88,15 @@ impl Builder {
         })
     }
 
+    /// What a shared link does with a pasted output, if one is shown.
+    pub(crate) fn sharing_note(&self, lang: Lang) -> Option<String> {
+        let steps = self.steps().filter(|it| matches!(it.origin, Origin::Output))?;
+        Some(word(
+            lang,
+            if steps.packed().is_some() { "share-output-included" } else { "share-output-omitted" },
+        ))
+    }
+
     /// Leaves the focus alone, because moving it would scroll an article to its embed.
     #[inline(never)]
     pub(crate) fn open_requested(

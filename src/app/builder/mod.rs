@@ -14,10 +14,12 @@ pub(crate) mod view;
 
 use crate::app::context::Context;
 use crate::app::effects::{Kept, Wish};
+use crate::app::labs::editor::SEED;
 use crate::app::navigation::query;
 use crate::compose::{self, Files};
 use crate::say::Lang;
 use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg, LayoutField};
+use crate::words::Seed;
 use layout::{ClusterLayout, LayoutError};
 use plan::Plan;
 use std::cell::OnceCell;
@@ -217,7 +219,7 @@ impl Builder {
 
     fn simulate(&self, lang: Lang, source: Source) -> Option<CreateSteps> {
         let spec = compose::read(&self.project(lang)).spec?;
-        let mut steps = CreateSteps::simulated(&spec, self.layout.replicas, source)?;
+        let mut steps = CreateSteps::simulated(&spec, Seed(SEED), self.layout.replicas, source)?;
         steps.origin = Origin::Layout(self.layout.clone());
         Some(steps)
     }

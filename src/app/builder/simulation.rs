@@ -70,8 +70,8 @@ impl Log for CreateOutput {
 }
 
 /// A world of this spec at the moment when its own job has made a plan, or has had its time.
-fn until_plan(spec: &Spec) -> (CreateOutput, World) {
-    let (mut output, mut world) = (CreateOutput::default(), World::new(spec, Seed(SEED)));
+fn until_plan(spec: &Spec, seed: Seed) -> (CreateOutput, World) {
+    let (mut output, mut world) = (CreateOutput::default(), World::new(spec, seed));
     let timeout = Millis(World::made_within(spec).0 + START_TIMEOUT.0);
     output.follow(&mut world, timeout, |output| output.began.is_some());
     (output, world)
@@ -79,16 +79,17 @@ fn until_plan(spec: &Spec) -> (CreateOutput, World) {
 
 /// When a project's own job makes its plan.
 pub(super) fn planned_at(spec: &Spec) -> Option<Time> {
-    until_plan(spec).0.planned_at()
+    until_plan(spec, Seed(SEED)).0.planned_at()
 }
 
 /// What the lab's own create prints; or, if it has none, a create of all its servers with so many replicas each.
-pub(super) fn run_create(spec: &Spec, replicas: usize) -> Option<CreateOutput> {
-    let own = spec.is_fresh().then(|| until_plan(spec));
-    own.and_then(|(output, world)| output.finish(world)).or_else(|| create_anew(spec, replicas))
+pub(super) fn run_create(spec: &Spec, seed: Seed, replicas: usize) -> Option<CreateOutput> {
+    let own = spec.is_fresh().then(|| until_plan(spec, seed));
+    own.and_then(|(output, world)| output.finish(world))
+        .or_else(|| create_anew(spec, seed, replicas))
 }
 
-fn create_anew(spec: &Spec, replicas: usize) -> Option<CreateOutput> {
+fn create_anew(spec: &Spec, seed: Seed, replicas: usize) -> Option<CreateOutput> {
     let mut spec = Spec { known: None, ..spec.clone() };
     for container in &mut spec.containers {
         (container.down, container.depends_on) = (false, Vec::new());
@@ -103,7 +104,7 @@ fn create_anew(spec: &Spec, replicas: usize) -> Option<CreateOutput> {
     let command = ["--cluster", "create"].map(str::to_owned).into_iter();
     let argv =
         password.chain(command).chain(address::for_a_cluster(&spec)).chain(options).collect();
-    let (mut output, mut world) = (CreateOutput::default(), World::new(&spec, Seed(SEED)));
+    let (mut output, mut world) = (CreateOutput::default(), World::new(&spec, seed));
     world.run_until(spec.start + World::made_within(&spec) + Millis::from_s(3), &mut ());
     world
         .apply(&Action::RunJob { at: Place::Container(first), argv, stdin: None }, &mut output)

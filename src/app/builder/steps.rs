@@ -6,7 +6,7 @@ use super::transcript::{Transcript, TranscriptError};
 use crate::app::run::Run;
 use crate::cli::pins::{CreatePins, unpin_pairs};
 use crate::shapes::Spec;
-use crate::words::Millis;
+use crate::words::{Millis, Seed};
 
 /// The steps, in order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -93,7 +93,7 @@ pub(crate) struct CreateSteps {
     /// How often it was run again.
     pub(super) reruns: u16,
     /// What can be created again.
-    spec: Option<Spec>,
+    spec: Option<(Spec, Seed)>,
     pub(crate) step: Step,
     /// The swap that is shown instead of the result.
     pub(crate) swap: Option<usize>,
@@ -108,7 +108,7 @@ impl CreateSteps {
         matches!(self.origin, Origin::Lab)
     }
 
-    fn new(transcript: Transcript, source: Source, spec: Option<Spec>) -> CreateSteps {
+    fn new(transcript: Transcript, source: Source, spec: Option<(Spec, Seed)>) -> CreateSteps {
         let step = Step::ALL[transcript.failure().and_then(|line| line.step).unwrap_or(0)];
         CreateSteps {
             transcript,
@@ -128,29 +128,39 @@ impl CreateSteps {
     }
 
     /// The swaps are taken only if they lead to the pairs that were printed.
-    fn of_output(output: &CreateOutput, source: Source, spec: &Spec) -> Option<CreateSteps> {
+    fn of_output(
+        output: &CreateOutput,
+        source: Source,
+        spec: &Spec,
+        seed: Seed,
+    ) -> Option<CreateSteps> {
         let mut transcript = Transcript::read(&output.text).ok()?;
-        let seed = CreatePins::of(spec).swap_seed(output.planned_at()?);
-        let (pairs, swaps) = transcript.plan.optimise(seed);
+        let swap_seed = CreatePins::of(spec).swap_seed(output.planned_at()?);
+        let (pairs, swaps) = transcript.plan.optimise(swap_seed);
         transcript.plan.swaps = (pairs == transcript.plan.result()).then_some(swaps);
-        Some(CreateSteps::new(transcript, source, Some(spec.clone())))
+        Some(CreateSteps::new(transcript, source, Some((spec.clone(), seed))))
     }
 
-    pub(super) fn simulated(spec: &Spec, replicas: usize, source: Source) -> Option<CreateSteps> {
+    pub(super) fn simulated(
+        spec: &Spec,
+        seed: Seed,
+        replicas: usize,
+        source: Source,
+    ) -> Option<CreateSteps> {
         let output = (spec.servers().count() <= MAX_NODES)
-            .then(|| simulation::run_create(spec, replicas))??;
-        CreateSteps::of_output(&output, source, spec)
+            .then(|| simulation::run_create(spec, seed, replicas))??;
+        CreateSteps::of_output(&output, source, spec, seed)
     }
 
     /// The last create of a run; if it has none, the one that its servers would get.
     pub(crate) fn of_run(run: &Run) -> Option<CreateSteps> {
         if let Some(output) = CreateOutput::find(run.timeline().whole_log()) {
-            return CreateSteps::of_output(&output, Source::Lab, run.built());
+            return CreateSteps::of_output(&output, Source::Lab, run.built(), run.world().seed());
         }
         let (servers, masters) =
             (run.built().servers().count(), run.world().service().owners().len());
         let replicas = (servers / masters.max(3)).saturating_sub(1);
-        CreateSteps::simulated(run.built(), replicas, Source::Hypothetical)
+        CreateSteps::simulated(run.built(), run.world().seed(), replicas, Source::Hypothetical)
     }
 
     pub(crate) fn replicas(&self) -> usize {
@@ -169,10 +179,10 @@ impl CreateSteps {
 
     /// The same create one second later for each rerun, in a scratch world.
     pub(super) fn again(&self, reruns: u16) -> Option<CreateSteps> {
-        let spec = self.spec.as_ref()?;
+        let (spec, seed) = self.spec.as_ref()?;
         let mut later = Spec { start: spec.start + Millis::from_s(reruns.into()), ..spec.clone() };
         unpin_pairs(&mut later);
-        let again = CreateSteps::simulated(&later, self.replicas(), Source::Hypothetical)?;
+        let again = CreateSteps::simulated(&later, *seed, self.replicas(), Source::Hypothetical)?;
         let (origin, reruns) = (self.origin.clone(), self.reruns.saturating_add(reruns));
         Some(CreateSteps { step: self.step, origin, reruns, ..again })
     }

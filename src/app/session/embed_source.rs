@@ -1,8 +1,8 @@
 //! Replaces an embed's initial lab with the file that its article names in `src`.
 
-use crate::app::Session;
 use crate::app::labs::server_version;
 use crate::app::lessons::first_steps::Steps;
+use crate::app::{Notice, Session};
 use crate::compose::Files;
 use crate::compose::server_choice;
 use crate::seam::article::Article;
@@ -27,6 +27,8 @@ impl EmbedSource {
     /// Opens the file as if the frame had started with it, then applies the article's `script` and `at`.
     pub(crate) fn open(self, session: &mut Session, script: String, at: String) {
         let mut address = session.navigation.embed_address.clone();
+        // Opening a lab clears the error about an option of the address.
+        let address_error = session.notice.take_if(|it| matches!(it, Notice::Miscued(_)));
         match self {
             EmbedSource::Project { name, files } => {
                 discard_initial_lab(session);
@@ -51,6 +53,7 @@ impl EmbedSource {
         session.open_screen(&address);
         session.cue = session.article.clone().map(|article| Article { script, at, ..article });
         session.update(Msg::Frame { elapsed: 0 });
+        session.notice = session.notice.take().or(address_error);
     }
 }
 

@@ -207,3 +207,38 @@ fn only_a_snippet_of_the_ring_waits_behind_a_picture_of_the_ring() {
         assert_eq!(element.contains("sketch="), is_ring, "{element}");
     }
 }
+
+#[test]
+fn a_bad_seed_or_server_is_reported_with_src_too() {
+    let files = labs::find("three-masters").expect("a built-in lab").files_in(Lang::En);
+    for option in ["seed=x", "server=redis:9"] {
+        let notice = view::notice(&load(&format!("?embed&src&{option}"), files.iter()));
+        assert!(
+            notice.is_some() && notice == view::notice(&open(&format!("?embed&{option}"))),
+            "{option}"
+        );
+    }
+}
+
+#[test]
+fn the_steps_of_a_lab_without_a_create_have_its_node_ids() {
+    let reader = open("?embed&lab=by-hand&seed=7&topic=build&step=check");
+    let world = reader.run.as_ref().expect("it runs").world();
+    let id = world.nodes().next().expect("a node").1.cluster().myself().to_string();
+    assert!(format!("{:?}", view::of(&reader).builder).contains(&id[..8]));
+}
+
+#[test]
+fn share_says_that_a_pasted_output_reaches_the_web_server() {
+    for (msg, is_sent) in
+        [(CreateStepsMsg::Paste(OUTPUT.into()), true), (CreateStepsMsg::OfLayout, false)]
+    {
+        let mut author = open("?topic=build");
+        steps(&mut author, msg);
+        author.update(Msg::Dialog(Some(Dialog::Share)));
+        assert_eq!(
+            view::of(&author).share.expect("it is open").says.contains("web server"),
+            is_sent
+        );
+    }
+}

@@ -286,7 +286,7 @@ ledger-absent = not simulated
 
 share-open = Share this moment, or open a recording
 share-title = Share this moment
-share-note = The link contains the whole run so far: your files and everything you typed, including passwords. It is stored after the # in the URL, so nothing is sent to a server.
+share-note = The link contains the whole run so far: your files and everything you typed, including passwords. The run is stored after the # in the URL, so it is not sent to a server.
 share-link = Link to this moment
 share-copy = Copy the link
 share-copied = Link copied.

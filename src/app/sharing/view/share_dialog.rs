@@ -14,6 +14,7 @@ use crate::compose::labs::LABS;
 use crate::say::{Lang, text, word};
 use crate::script;
 use crate::seam::msg::Msg;
+use crate::seam::page::Topic;
 use crate::timeline::link::{LONGEST_LINK, MAX_CHAT_LINK};
 
 /// So much of what a student did is said beside their run.
@@ -33,8 +34,12 @@ pub fn share(session: &Session) -> Option<Share> {
     let link = format!("{}{search}{}", session.page.address, share.link);
     let args = [("count", link.len().into()), ("most", LONGEST_LINK.into())];
     Some(if share.link.len() <= LONGEST_LINK {
+        let length =
+            length_warning(lang, &link).unwrap_or_else(|| text(lang, "share-length", &args));
+        let note =
+            session.builder.sharing_note(lang).filter(|_| session.navigation.topic == Topic::Build);
         Share {
-            says: length_warning(lang, &link).unwrap_or_else(|| text(lang, "share-length", &args)),
+            says: note.into_iter().chain([length]).collect::<Vec<_>>().join(" "),
             link: Some(link),
             works: true,
             only_here: embed_snippets::is_only_here(&session.page.address)

@@ -89,7 +89,9 @@ create-source-unknown = { $unknown ->
     } not output of create, and struck through under “Show all lines”.
 
 create-paste = Paste the output of create
-create-paste-note = Paste or drop everything that redis-cli --cluster create printed. It stays in your browser.
+create-paste-note = Paste or drop everything that redis-cli --cluster create printed. It stays in your browser unless you share or embed it.
+share-output-included = The pasted create output, with its addresses and node ids, is before the #, so the web server receives it when the link is opened.
+share-output-omitted = The pasted create output is too long for a link and is left out.
 create-paste-explain = Explain
 create-paste-other = This is not the output of create. It should contain lines such as “Master[0] -> Slots 0 - 5460”.
 create-paste-long = The text is too long. The limit is { $lines } lines and { $nodes } nodes.

@@ -80,7 +80,9 @@ create-source-hypothetical = 사본에서 실행한 결과입니다. 실행 중�
 create-source-unknown = create의 출력이 아닌 줄이 { $unknown }개 있습니다. “전체 출력 보기”에 취소선으로 표시됩니다.
 
 create-paste = create 출력 붙여 넣기
-create-paste-note = redis-cli --cluster create가 출력한 내용을 모두 붙여 넣거나 파일을 끌어다 놓으세요. 브라우저 밖으로 전송되지 않습니다.
+create-paste-note = redis-cli --cluster create가 출력한 내용을 모두 붙여 넣거나 파일을 끌어다 놓으세요. 공유하거나 글에 넣지 않는 한 브라우저 밖으로 전송되지 않습니다.
+share-output-included = 붙여 넣은 create 출력(주소와 노드 ID 포함)은 # 앞에 있으므로 링크를 열 때 웹 서버로 전송됩니다.
+share-output-omitted = 붙여 넣은 create 출력은 너무 길어 링크에 넣지 않았습니다.
 create-paste-explain = 설명 보기
 create-paste-other = create의 출력이 아닙니다. “Master[0] -> Slots 0 - 5460” 같은 줄이 있어야 합니다.
 create-paste-long = 내용이 너무 깁니다. { $lines }줄, 노드 { $nodes }개까지 읽을 수 있습니다.
