@@ -41,7 +41,7 @@ pub(super) const PROGRAMS: [Program; 2] = [
 ];
 
 /// Downloaded only when a workbook is chosen, and in one part.
-pub(super) const WORKBOOK_READER: Program = Program {
+const WORKBOOK_READER: Program = Program {
     name: "workbook",
     package: "slotlab-workbook-reader",
     bin: "slotlab-workbook-reader",
@@ -51,6 +51,11 @@ pub(super) const WORKBOOK_READER: Program = Program {
 /// Every program in the page's `pkg` folder.
 pub(super) fn all_programs() -> impl Iterator<Item = Program> {
     PROGRAMS.into_iter().chain([WORKBOOK_READER])
+}
+
+/// Whether this path in the page is a file of [`WORKBOOK_READER`].
+pub(super) fn is_on_demand(path: &str) -> bool {
+    path.strip_prefix("pkg/").is_some_and(|name| name.starts_with(WORKBOOK_READER.name))
 }
 
 impl Program {

@@ -11,6 +11,7 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, bail};
 
 use super::For;
+use super::bind::is_on_demand;
 use super::sizes::Size;
 use crate::{project, say};
 
@@ -52,7 +53,8 @@ fn measured(sizes: &[(PathBuf, Size)]) -> Vec<(String, usize)> {
         name == "index.html"
             || (name.starts_with("www/") && (name.ends_with(".css") || name.ends_with(".js")))
     };
-    let first = |name: &str| name.starts_with("pkg/") && !name.contains("_rest");
+    let first =
+        |name: &str| name.starts_with("pkg/") && !name.contains("_rest") && !is_on_demand(name);
     let lab = |name: &str| {
         screen(name)
             || first(name)

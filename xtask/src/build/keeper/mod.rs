@@ -5,7 +5,7 @@ use std::path::Path;
 
 use anyhow::Result;
 
-use super::bind::WORKBOOK_READER;
+use super::bind::is_on_demand;
 use super::{files, hash_widget};
 
 /// The worker's name stands without its extension, for it must get no hash: a browser asks there for a newer one.
@@ -28,9 +28,7 @@ pub(super) fn write(folder: &Path) -> Result<()> {
     // What lies beside index.html is for articles, and the picture for chats.
     let needed =
         |name: &String| (name.contains('/') || name.starts_with("app.")) && !name.ends_with(".png");
-    let on_demand = format!("pkg/{}", WORKBOOK_READER.name);
-    let names: Vec<String> =
-        names.filter(needed).filter(|name| !name.starts_with(&on_demand)).collect();
+    let names: Vec<String> = names.filter(needed).filter(|name| !is_on_demand(name)).collect();
     let script = format!("const FILES = {names:?};\n{}", include_str!("keeper.js"));
     Ok(fs::write(folder.join("keeper.js"), script)?)
 }
