@@ -270,3 +270,13 @@ fn work_outside_an_assignment_is_noted_when_the_assignment_is_selected() {
         grade_in("outside", &files, &["a.txt", "--gradebook", "--exercise", &assignment.to_link()]);
     assert!(table.contains("outside the assignment"), "{table}");
 }
+
+#[test]
+fn a_selected_assignment_gets_a_column_of_its_own() {
+    let link = Homework::new("Week 2", vec![Handout::Known("two-masters".into())]).to_link();
+    let files =
+        [("a.txt", hand_in("Ada", None).into_bytes()), ("r.csv", "Name,Slotlab\nAda,100".into())];
+    let (csv, _) =
+        grade_in("weeks", &files, &["a.txt", "--exercise", &link, "--roster", "r.csv", "--upload"]);
+    assert!(csv.contains("Slotlab,Week 2") && csv.contains("Ada,100,0"), "{csv}");
+}

@@ -121,8 +121,11 @@ pub(super) fn chosen<'a>(grader: &Grader, sources: &'a [ExportSource]) -> &'a Ex
     };
     let mut assignments =
         sources.iter().filter(|it| matches!(it.source, ScoreSource::Assignment(_)));
-    // Exercises that were selected on the command line are a choice too.
-    let only =
-        assignments.next().filter(|_| assignments.next().is_none() && grader.only.is_empty());
+    let only = if grader.only.is_empty() {
+        assignments.next().filter(|_| assignments.next().is_none())
+    } else {
+        // All that was selected on the command line, under its own title if it has one.
+        sources[1..].iter().find(|it| it.columns.len() == sources[0].columns.len())
+    };
     sources.iter().find(is_chosen).or(only).unwrap_or(&sources[0])
 }

@@ -331,7 +331,7 @@ fn a_hand_in_does_not_count_for_a_classmate() {
 fn no_score_goes_to_the_owner_of_a_mistyped_id_or_to_a_partner() {
     let roster = "Name,ID,Partner name\nMin Kim,2001,\nMin Kim,2002,\nBob Ray,2003,Ada Love";
     let mut teacher = Teacher::with_roster(roster);
-    for typed in ["Min Kim 2002", "Min Kim 2003", "Ada Love"] {
+    for typed in ["Min Kim 2002", "Min Kim 2003", "Min J. Kim ID 2003", "Ada Love"] {
         teacher.paste(&set(typed, &[true]));
     }
     let lines = teacher.upload();
@@ -352,6 +352,10 @@ fn comments_from_the_learning_system_are_kept() {
     assert_eq!(lines[2], bob);
     teacher.load_roster(&lines.join("\n"));
     assert_eq!(teacher.upload(), lines, "the link is not added twice");
+    let html =
+        [header, &(lines[1].replace("Late ", "<p>") + "</p><p>Not accepted</p>")].map(String::from);
+    teacher.load_roster(&html.join("\n"));
+    assert_eq!(teacher.upload(), html);
 }
 
 #[test]

@@ -109,11 +109,10 @@ fn keeps_grade(cell: &str, percent: Option<usize>) -> bool {
 
 /// Appends to what the teacher wrote in the learning system. A new link replaces that of an earlier export.
 fn add_feedback(cell: &mut String, comment: &str, link: Option<&str>) {
-    if link.is_some() {
-        *cell = cell
-            .split_inclusive(char::is_whitespace)
-            .filter(|word| !word.contains(FEEDBACK))
-            .collect();
+    // Moodle's comments are HTML.
+    let mut words = cell.split(|it: char| it.is_whitespace() || "<>\"'()".contains(it));
+    if let Some((old, new)) = words.find(|word| word.contains(FEEDBACK)).zip(link) {
+        *cell = cell.replace(old, new);
     }
     for text in [comment.trim()].into_iter().chain(link) {
         if !cell.contains(text) {

@@ -22,12 +22,15 @@ pub(super) struct StudentIndex {
     identifiers: StudentsByKey,
     /// For names, then for other cells; each with accents, then without.
     spellings: [[StudentsByKey; 2]; 2],
+    /// The words of each student's name.
+    words: Vec<Vec<String>>,
 }
 
 impl StudentIndex {
     pub(super) fn new(students: &[RosterStudent]) -> StudentIndex {
         let mut index = StudentIndex::default();
         for (nth, RosterStudent { name, id, email, cells, .. }) in students.iter().enumerate() {
+            index.words.push(words(name));
             for identifier in [id, email] {
                 insert(&mut index.identifiers, identifier_key(identifier), nth);
             }
@@ -55,7 +58,7 @@ impl StudentIndex {
                 Some(None) => {
                     StudentIndex::new(&students[owner..=owner]).find_name(typed).is_none()
                 }
-                None => false,
+                None => self.resembles_another(typed, owner),
             };
             if is_another {
                 return self.find_spelling(typed);
@@ -70,6 +73,14 @@ impl StudentIndex {
                 || cells.iter().any(|cell| keys.contains(&identifier_key(cell)))
         };
         self.find_spelling(typed).or_else(|| self.find_name(typed).filter(fits))
+    }
+
+    /// Whether another student's name has more of the typed words than the owner's.
+    fn resembles_another(&self, typed: &str, owner: usize) -> bool {
+        let typed = words(typed);
+        let shared = |name: &Vec<String>| typed.iter().filter(|word| name.contains(word)).count();
+        let own = shared(&self.words[owner]);
+        self.words.iter().any(|name| own < shared(name))
     }
 
     /// The student with this name, whatever ID was typed beside it.
@@ -96,6 +107,11 @@ impl StudentIndex {
             })
         })
     }
+}
+
+/// Without case, identifiers and initials.
+fn words(name: &str) -> Vec<String> {
+    without_identifiers(name).split([' ', ',']).map(fold).filter(|word| 1 < word.len()).collect()
 }
 
 fn insert(known: &mut StudentsByKey, key: String, student: usize) {
