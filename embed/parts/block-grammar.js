@@ -18,7 +18,7 @@
   // $, me@pc:~/a$, [root@pc a]#, me@mac a %, /data #, bash-5.1#, me@pc ~>, └─$, each also after "(venv) "
   unixPrompt: /^\s*(?:\([\w.-]+\) )?(?:\$>?|[%❯]|└─[$#]|[\w.-]+@[\w.-]+ [~/][^\s>]*(?: \([^)]+\))?(?: \[\d+\])?>|➜ +\S+(?: git:\(\S+\))?(?: ✗)?|\[[\w.-]+@[^\]]+\] ?[$#%]|[\w.-]+@[\w.-]+(?::[^$#%]*| [^\s$#%]+)? ?[$#%]|[\w.-]+:\S+ [\w.-]+\$|(?:~\S*|[/][\w.-]*) ?[$#%❯]|(?:ba|z)?sh-[\d.]+[$#])(?: +|$)/,
   // $docker ps
-  unspacedPrompt: /^(\s*\$)(?:sudo|docker|docker-compose|(?:redis|valkey)-\w+|for|cat|cd|echo|ls|mkdir|sleep)(?: |$)/,
+  unspacedPrompt: /^(\s*\$)(?:[a-z][\w-]+|\.[/]\S+)(?: |$)/,
   // C:\Work>, PS C:\a b>, PS /home/me>
   windowsPrompt: /^\s*(?:\([\w.-]+\) )?(?:(?:PS )?[A-Za-z]:[\\₩][^<>|"]*|PS(?: [/][^<>|"]*)?)> */,
   // >, redis>

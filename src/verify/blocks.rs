@@ -19,7 +19,7 @@ pub(super) fn ignored(file: &str) -> Vec<Problem> {
             seen.clear();
         } else if !is_inside && opens_markdown_block(text.trim()) {
             problems.push(Problem::BlockAsText(line));
-        } else if !is_inside {
+        } else if !is_inside || seen.last().is_some_and(|name| !SINGLE.contains(name)) {
             problems.extend(unknown_term(text).map(|id| Problem::UnknownTerm(line, id)));
         }
     }

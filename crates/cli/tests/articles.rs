@@ -137,6 +137,11 @@ fn bad_input_and_nothing_to_test_exit_with_2() {
         (with("src=/compose.yml"), "--root"),
         (block("> ping\nPONG\n> kill 7O01"), "FILE:4: kill 7O01: "),
         (with("") + "```Redis_Cluster\n> ping\n```\n", "FILE:6: write `redis-cluster`"),
+        (
+            "\n{% highlight redis-cluster %}\n> ping\nPONG{% endhighlight %}\nText".into(),
+            "FILE:2: ",
+        ),
+        (block("{% raw %}\n> ping\nPANG{% endraw %}"), "template tag"),
         (block("$ sleep 601"), "at most 600"),
     ] {
         let (code, printed, after) = test("bad", &text, &["--update"]);
@@ -217,6 +222,10 @@ fn update_records_an_error_only_where_it_replaces_nothing() {
         "$ docker exec redis-mastr-2 redis-cli ping",
         "$ docker logs redis-mastr-2",
         "$ docker stats",
+        "$ python3 a.py | head",
+        "$ brew install redis",
+        "7001> set b \"a",
+        "7001> blpop b 0",
     ] {
         let text = block(&format!("7001> ping\n{command}\n(integer) 2"));
         let (code, printed, after) = test("failing", &text, &["--update"]);
@@ -237,6 +246,7 @@ fn a_mistyped_cluster_name_is_reported_and_stops_an_update() {
 #[test]
 fn the_highlight_tags_of_jekyll_and_hugo_are_code_blocks() {
     for (open, close) in [
+        ("{% highlight redis-cluster %}{% raw %}", "{% endraw %}\n{% endhighlight %}"),
         ("{% highlight redis-cluster linenos %}", "{% endhighlight %}"),
         ("{{< highlight text \"linenos=table\" >}}\n# redis-cluster", "{{< / highlight >}}"),
     ] {
@@ -254,4 +264,11 @@ fn pins_apply_again_after_the_whole_project_is_recreated() {
     let text =
         format!("# redis-cluster src=/docker-compose.yml\n{pinned}{again}{pinned}{again}{pinned}");
     passes("recreated", &block(&text), &["--root", root]);
+}
+
+#[test]
+fn a_redis_cli_that_is_not_connected_stays_so() {
+    let error = "Could not connect to Redis at 127.0.0.1:7002: Connection refused";
+    let lines = format!("> kill 7002\n$ redis-cli -p 7002\n{error}\nnot connected> ping\n{error}");
+    passes("unconnected", &block(&lines), &[]);
 }

@@ -4,7 +4,7 @@
 //! affects its output.
 
 use crate::app::Session;
-use crate::app::console::failure::failures;
+use crate::app::console::failure::{failures, has_note};
 use crate::app::console::pasted_lines::{Command, Reader};
 use crate::app::console::queue::{Blocker, is_question, unfinished_work};
 use crate::app::console::shell::command::is_for_a_shell;
@@ -57,6 +57,7 @@ pub(super) struct BlockReply {
     lines: Vec<String>,
     /// Whether the command goes on.
     open: bool,
+    /// Also if the simulator has printed a note of its own.
     failed: bool,
     /// Whether its prompt names no node, so that another one got it.
     unknown_node: bool,
@@ -103,7 +104,11 @@ impl BlockCommand {
             None => {
                 let first = self.output.first().map_or("", |line| line.trim_start());
                 let expects_error = CONNECTION_ERRORS.iter().any(|it| first.starts_with(it));
-                type_command(session, self.text, &self.target, self.strict || expects_error);
+                if expects_error && self.target.is_empty() {
+                    enter(session, Command { text: self.text, reader: Reader::Any });
+                } else {
+                    type_command(session, self.text, &self.target, self.strict || expects_error);
+                }
                 (started + TIMEOUT, true, Vec::new())
             }
         };
@@ -146,8 +151,9 @@ impl RunningCommand {
             }
             budget = budget.checked_sub(handled + 1)?;
         }
-        let failed =
-            session.run.as_ref().is_some_and(|run| !failures(run, self.log_start).is_empty());
+        let failed = session.run.as_ref().is_some_and(|run| {
+            !failures(run, self.log_start).is_empty() || has_note(run, self.log_start)
+        });
         let (lines, unknown_node) = (self.finish(session), self.unknown_node);
         Some(BlockReply { id, lines, open: session.is_busy(), failed, unknown_node })
     }

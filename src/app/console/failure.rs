@@ -3,17 +3,20 @@
 use super::shell::ShellReply;
 use super::shell::command::{self, ConsoleCommand};
 use super::shell::direct::docker_call;
+use super::shell::notes::localize;
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
+use crate::say::Lang;
 use crate::sim::history::{ClientKind, Outcome};
 use crate::sim::{Action, Entry, EntryId, What};
+use crate::words::quote;
 
 /// How a command has failed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Failure<'a> {
-    /// The shell or Docker refused it, or its exit status is not 0.
+    /// The shell, Docker or redis-cli refused it, or its exit status is not 0.
     ExitStatus,
-    /// Its last Redis command got the error with this code, or no connection.
+    /// One of its Redis commands got `ERR`, or the last one got the error with this code or no connection.
     Rejected(Option<&'a str>),
 }
 
@@ -35,6 +38,12 @@ pub(crate) fn failures(run: &Run, since: usize) -> Vec<(&str, Failure<'_>)> {
     failed.collect()
 }
 
+/// Whether the simulator has printed a note, such as "not simulated", from this index of the log on.
+pub(crate) fn has_note(run: &Run, since: usize) -> bool {
+    run.log().iter().skip(since).any(|entry| matches!(&entry.what, What::Output(output)
+        if String::from_utf8_lossy(&output.bytes).lines().any(|it| localize(Lang::En, it).is_some())))
+}
+
 /// `next` is the line that was typed after it.
 fn failure<'a>(run: &'a Run, typed: &Entry, next: Option<EntryId>) -> Option<Failure<'a>> {
     // A program starts in the entry after its line.
@@ -44,19 +53,26 @@ fn failure<'a>(run: &'a Run, typed: &Entry, next: Option<EntryId>) -> Option<Fai
     if is_refused(run, typed) || is_shell && status.is_some_and(|status| status != 0) {
         return Some(Failure::ExitStatus);
     }
-    let mut own = run.world().history().operations().filter(|it| {
+    let own = run.world().history().operations().filter(|it| {
         let is_meanwhile = typed.id <= it.after && next.is_none_or(|next| it.after < next);
         // The programs of a script are clients of their own.
         let is_own =
             Some(it.client) == client || is_shell && client.is_some_and(|own| own < it.client);
         is_meanwhile && is_own && !it.is_auxiliary && it.kind != ClientKind::Application
     });
-    let last = own.next_back().filter(|it| it.outcome == Outcome::Rejected)?;
+    // A script may retry after other errors, but `ERR` means that a command is wrong.
+    let last = own
+        .max_by_key(|it| it.error_code() == Some("ERR"))
+        .filter(|it| it.outcome == Outcome::Rejected)?;
     Some(Failure::Rejected(last.error_code()))
 }
 
-/// Whether the console answered a shell's line with an error, without starting a program.
+/// Whether the console or redis-cli answered a line with an error, without running it.
 fn is_refused(run: &Run, typed: &Entry) -> bool {
+    if let What::Action(Action::Type { line, client }) = &typed.what {
+        let is_redis_cli = run.book().terminals.get(*client).is_some_and(|it| it.reads);
+        return is_redis_cli && quote::split(line.as_bytes()).is_none();
+    }
     let What::Action(Action::Shell { line, at, .. }) = &typed.what else { return false };
     match run.reply(typed) {
         Some(ShellReply::Unknown(_) | ShellReply::NoDocker) => true,

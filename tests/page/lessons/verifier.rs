@@ -78,6 +78,13 @@ fn each_error_is_reported_with_its_line() {
             "(total_keys == 0) within 1 s",
             "9: total_keys applies only to the present",
         ),
+        (
+            "Part",
+            "Part\n```begin\n$ redis-cli -p 7001 sett && redis-cli -p 7001 ping\n```",
+            "7: this command fails",
+        ),
+        ("Part", "Part\n```begin\n$ set a \"x\n```", "7: this command fails"),
+        ("```wrong", "```hint\n[a](nope)\n```\n```wrong", "16: the glossary"),
         ("masters == 3", "not serves(20000)", "9: there is no slot 20000"),
         ("slots.", "[slots](slto).", "6: the glossary has no term \"slto\""),
         ("kill 7005", "kill 7001", "15: the wrong block meets"),

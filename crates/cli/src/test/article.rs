@@ -109,7 +109,9 @@ impl<'a> Findings<'a> {
         if command.is_compared && edits.iter().any(is_change) {
             let update_error = is_unshared
                 .then_some("the block's cluster name may be mistyped")
-                .or(output.has_failed.then_some("the command fails or is not simulated"))
+                .or(output
+                    .has_failed
+                    .then_some("the command fails, does not end or is not simulated"))
                 .filter(|_| edits.iter().any(|edit| matches!(edit, Edit::Remove(_))));
             self.mismatches.push(Mismatch { command, printed, edits, update_error });
         }

@@ -30,6 +30,7 @@ pub(super) struct Cluster {
 /// The result of a command.
 pub(super) struct Output {
     pub(super) lines: Vec<String>,
+    /// Also if it has not ended, or is not simulated.
     pub(super) has_failed: bool,
     /// Whether its prompt names no node, so that another one got it.
     pub(super) is_node_unknown: bool,
@@ -80,7 +81,7 @@ impl Cluster {
         let reply = self.request(json!({ "do": "run", "line": line }))?;
         Ok(Output {
             lines: strings(&reply["lines"]),
-            has_failed: reply["failed"] == true,
+            has_failed: reply["failed"] == true || reply["open"] == true,
             is_node_unknown: reply["unknownNode"] == true,
         })
     }

@@ -24,6 +24,24 @@ static HIGHLIGHT_TAG: LazyLock<Regex> = LazyLock::new(|| {
         r#"(?m)^([ >]*)\{(?:%-?|\{[<%]) *(?:highlight +"?([\w-]+)|(?:end|/ *)highlight)[^}\n]*\}+ *$"#,
     )
 });
+/// Jekyll needs these around `{{.Names}}`, and removes them.
+static RAW_TAG: LazyLock<Regex> = LazyLock::new(|| regex(r"\{%-? *(?:end)?raw *-?%\}"));
+
+/// The text with `highlight` tags as fences. Every line keeps its number.
+fn without_template_tags(text: &str) -> Result<String, Problem> {
+    let text = RAW_TAG.replace_all(text, "");
+    let mut tags = HIGHLIGHT_TAG.captures_iter(&text);
+    while let Some(open) = tags.next() {
+        if open.get(2).is_none() || tags.next().is_none_or(|close| close.get(2).is_some()) {
+            let line = text[..open.get(0).map_or(0, |it| it.start())].matches('\n').count();
+            return Err(Problem::at(
+                line,
+                "put each of this block's highlight tags on a line of its own".into(),
+            ));
+        }
+    }
+    Ok(HIGHLIGHT_TAG.replace_all(&text, "$1~~~$2").into_owned())
+}
 
 fn regex(source: &str) -> Regex {
     Regex::new(source).expect("the pattern is valid")
@@ -42,7 +60,7 @@ impl Document {
     /// Reads a text whose lines end with `\n`.
     pub(super) fn read(text: &str) -> Result<Document, Problem> {
         let mut document = Document::default();
-        document.scan(&HIGHLIGHT_TAG.replace_all(text, "$1~~~$2"), 0, true)?;
+        document.scan(&without_template_tags(text)?, 0, true)?;
         for block in &document.blocks {
             if let Some(name) = block.options.keys().find(|name| !is("optionName", name)) {
                 return Err(Problem::at(block.line, format!("a block has no option `{name}`")));

@@ -20,6 +20,11 @@ pub(super) fn write(
         .filter(|it| super::normalize(it) == text && it.lines().count() == text.lines().count())
         .ok_or_else(|| Problem::new("--update needs a UTF-8 file with LF or CRLF line ends"))?;
     let updated = apply(&original, mismatches);
+    if updated.matches("{%").count() < original.matches("{%").count() {
+        return Err(Problem::new(
+            "not updated, as a template tag in the output would be lost: put it around the block",
+        ));
+    }
     let reread = Document::read(&super::normalize(&updated))?;
     let mut after = reread.commands().map(|command| &command.text);
     if document.commands().any(|it| Some(&it.text) != after.next()) || after.next().is_some() {
