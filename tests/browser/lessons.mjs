@@ -156,6 +156,12 @@ for (const lesson of everyLesson ? lessons : ['two-masters']) {
           check(await there('.hints > li') === hints, 'a hint is missing');
           await reach(page, '.hints .do button', 'Shift');
           if (hasFollowUp) await runSolution(page);
+        } else if (part.includes('```answer')) {
+          await reach(page, '.answer-form input', 'Shift');
+          // The right answers follow the hints.
+          const hints = (part.match(/^```hint/gm) ?? []).length + 1;
+          for (let shown = 0; shown < hints; shown += 1) await pressMain();
+          check(await there('.hints > li') === hints, 'a hint is missing');
         }
         if (hasFollowUp) {
           if (!await there('#why')) await pressMain();
