@@ -129,3 +129,14 @@ test('individual homework comes back as scores and feedback, and a copied answer
   await button(delta, 'Back to the feedback').click();
   await expect(delta.locator('blockquote')).toBeVisible();
 });
+
+test('on a small phone, an unchecked answer says so and the verdict on a wrong one is in view', async ({ open }) => {
+  const page = await open({ path: '?lesson=exercise-hash-tags', viewport: { width: 360, height: 640 } });
+  const form = page.locator('.answer-form').last();
+  await form.getByRole('textbox').fill('x');
+  await expect(form.getByRole('status')).toContainText('Not checked yet');
+  await form.getByRole('textbox').evaluate((it) => it.scrollIntoView(false));
+  await page.keyboard.press('Enter');
+  await expect(form.getByRole('status')).toHaveText(/^Not correct/);
+  await expect(form.getByRole('status')).toBeInViewport({ ratio: 0.9 });
+});

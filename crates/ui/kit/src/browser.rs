@@ -274,7 +274,8 @@ fn is_focus_scrolled_away() -> Option<bool> {
     Some(room.bottom() <= it.top() || it.bottom() <= room.top())
 }
 
-fn scroll_to(id: &str, at_top: bool) {
+/// Scrolls to the element with this id, and leaves the focus alone.
+pub fn scroll_to(id: &str, at_top: bool) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
         // The browser's own way would scroll an article around the page, too.
         if !matches!(element.closest(".framed .lead, .lesson-body"), Ok(Some(_))) {

@@ -12,6 +12,7 @@ typed-needs-choice = Choose an answer.
 typed-needs-number = Enter a whole number.
 typed-needs-duration = Enter a duration with its unit, such as 2.5 s or 300 ms.
 typed-needs-text = Enter an answer.
+typed-unchecked = Not checked yet: only a checked answer counts.
 typed-yes = Yes
 typed-no = No
 typed-fill-in = Fill in the answer

@@ -9,6 +9,7 @@ typed-needs-choice = 답을 선택하세요.
 typed-needs-number = 정수를 입력하세요.
 typed-needs-duration = 2.5 s, 300 ms처럼 단위와 함께 입력하세요.
 typed-needs-text = 답을 입력하세요.
+typed-unchecked = ‘확인’을 눌러야 답으로 인정됩니다.
 typed-yes = 예
 typed-no = 아니요
 typed-fill-in = 정답 입력

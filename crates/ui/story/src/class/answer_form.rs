@@ -1,5 +1,6 @@
 //! A graded question: a text field or choices, a button that checks the answer, and the verdict.
 
+use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::input::value;
 use crate::term::RichText;
@@ -24,12 +25,23 @@ pub(super) fn AnswerForm(props: &AnswerFormProps) -> Html {
     let draft = use_state(|| None::<String>);
     let answer = draft.as_ref().filter(|_| field.is_open).unwrap_or(&field.answer).clone();
     let msg = Msg::Navigate(NavigationMsg::Answer(*index, answer.clone()));
+    let (question, status) = (format!("question-{index}"), format!("verdict-{index}"));
+    let submitted = use_state(|| None::<String>);
+    let is_unchecked =
+        field.is_open && draft.is_some() && !answer.is_empty() && *draft != *submitted;
+    // On a phone the verdict may be below the edge of the text.
+    let verdict =
+        (submitted.is_some() && field.is_wrong).then(|| (status.clone(), field.status.clone()));
+    use_effect_with(verdict, |verdict| {
+        verdict.iter().for_each(|(id, _)| browser::scroll_to(id, false))
+    });
+    let sent = answer.clone();
     let onsubmit = on_msg.reform(move |event: SubmitEvent| {
         event.prevent_default();
+        submitted.set(Some(sent.clone()));
         msg.clone()
     });
     let oninput = Callback::from(move |event: InputEvent| draft.set(Some(value(&event))));
-    let (question, status) = (format!("question-{index}"), format!("verdict-{index}"));
     let choice = |(label, choice): &(String, String)| {
         let checked = *choice == answer;
         html! {
@@ -52,7 +64,7 @@ pub(super) fn AnswerForm(props: &AnswerFormProps) -> Html {
                 </div>
             }
             <button class="btn" aria-disabled={(!field.is_open).then_some("true")} aria-describedby={status.clone()}>{ word(*lang, "typed-check") }</button>
-            <p id={status} role="status">if field.is_right { <IconView icon={Icon::Check} /> }{ &field.status }</p>
+            <p id={status} role="status">if field.is_right { <IconView icon={Icon::Check} /> }{ &field.status }if is_unchecked { { " " }{ word(*lang, "typed-unchecked") } }</p>
         </form>
     }
 }
