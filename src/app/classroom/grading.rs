@@ -433,7 +433,8 @@ fn judge(
     let refused = refused(run, &log[begin.log.min(log.len())..]);
     let refused =
         refused.map(|(did, says, at)| (Wrong::Refused(did, says), at.micros_since(begin.at)));
-    let (wrong, mistake) = refused.into_iter().chain(own.wrong).min_by_key(|it| it.1).unzip();
+    // If one action is both, the broken rule explains the grade.
+    let (wrong, mistake) = own.wrong.into_iter().chain(refused).min_by_key(|it| it.1).unzip();
     let way = deeds(run, &own.work.acts);
     let judged = Judged {
         part: own.work.part,

@@ -112,7 +112,7 @@ impl ClassroomHandler<'_> {
             // The exercise that is being handed out has no hand-ins yet: show one that has.
             self.choose_exercise(String::new());
         }
-        self.cx.effects.push(Wish::See("marks"));
+        self.cx.effects.push(Wish::Read("marks"));
     }
 
     /// Replays a piece of what waits, and saves the scores once all are there.
@@ -129,7 +129,7 @@ impl ClassroomHandler<'_> {
         details.fill(grader, marks);
         if grader.progress().is_none() && grader.has_new_scores {
             self.save_gradebook();
-            self.cx.effects.push(Wish::See("marks"));
+            self.cx.effects.push(Wish::Read("marks"));
         }
     }
 }

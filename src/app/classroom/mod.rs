@@ -138,7 +138,17 @@ impl Desk {
         let Desk { grader, state, .. } = self;
         let mut entries = grader.book.entries.iter().rev();
         let latest = || entries.find_map(|entry| grader.catalog.find(&entry.exercise));
-        self.exercise = grader.catalog.find(&state.chosen).or_else(latest).cloned();
+        let chosen = grader.catalog.find(&state.chosen);
+        let shown = chosen.or_else(latest);
+        let is_new =
+            |it: &&Lesson| self.exercise.as_ref().is_none_or(|old| old.digest != it.digest);
+        if let (None, Some(latest)) = (chosen, shown.filter(is_new)) {
+            // Its own link would give a late student other values than its assignment, and the solution.
+            let has_it = |index: &usize| grader.is_in(Some(*index), &latest.digest);
+            state.assignment =
+                state.assignment.or((0..grader.book.assignments.len()).rfind(has_it));
+        }
+        self.exercise = shown.cloned();
         grader.schedule(self.exercise.as_ref().map(|exercise| exercise.digest.as_str()));
         self.details = self.exercise.as_ref().map(|it| grader.details(it)).unwrap_or_default();
         self.marks = ClassMarks::default();

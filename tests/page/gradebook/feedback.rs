@@ -203,7 +203,7 @@ fn individual_answers_are_grouped_by_question_and_returned_with_the_students_val
     assert_eq!(teacher.wrong_answers().len(), 2);
     assert_eq!(teacher.rows()[0].matches("Done outside the assignment").count(), 1);
     teacher.act(FeedbackMsg::Assignment(Some(0)));
-    assert_eq!(teacher.wrong_answers(), ["Ada+Bob of 2: 16384, 20000"]);
+    assert_eq!(teacher.wrong_answers(), ["Ada+Bob of 2: 16384"]);
 
     let link = teacher.link_of(0);
     let json = unpack(link.split_once("#feedback=").expect("a link").1).expect("it unpacks");
@@ -278,4 +278,26 @@ fn a_read_across_slots_is_a_mistake_and_different_errors_are_not_one() {
     for row in ["Ada of 4: mget a b", "Bob+Cy of 4: ", "Dee of 4: cluster replicate"] {
         assert!(rows.iter().any(|it| it.starts_with(row)), "{row}: {rows:?}");
     }
+}
+
+#[test]
+fn a_wrong_answer_is_listed_with_the_question_that_its_student_got() {
+    let (browser, session) = student(&Handout::File(INDIVIDUAL.into()).to_link(), "Ada", Lang::En);
+    let asked =
+        session.class.lesson().expect("it is open").0.questions(0).remove(0).text.replace('`', "");
+    let mut ada = attempt_of(Teacher(browser, session));
+    ada.log.answers.push(RecordedAnswer::new(0, Typed(0, "20000".into())));
+    let mut teacher = Teacher::new();
+    teacher.paste(&format!("{}\n{}", Handout::File(INDIVIDUAL.into()).to_link(), ada.to_text()));
+    let row = teacher.feedback().class.expect("hand-ins").wrong_answers.remove(0);
+    assert!(row.question.contains(&asked), "{asked}: {}", row.question);
+}
+
+#[test]
+fn a_returning_teacher_is_offered_the_assignment_and_not_one_of_its_exercises() {
+    let mut teacher = Teacher::new();
+    teacher.paste(&Homework::new("Week", vec![Handout::Known("hashing".into())]).to_link());
+    let mut later = Teacher::of(teacher.0.window());
+    later.paste(&hashing("Ada", 0, 0, &[]).to_text());
+    assert!(later.view().assignment.is_some());
 }

@@ -2,33 +2,26 @@
 
 use super::wording::LessonWording;
 use super::{columns_of, feedback_for};
-use crate::app::classroom::gradebook::{
-    CommonMistake, Grader, MistakeKind, ScoreTable, StudentScores,
-};
-use crate::app::classroom::labels::{names, titles};
+use crate::app::classroom::gradebook::{CommonMistake, Grader, ScoreTable, StudentScores};
+use crate::app::classroom::labels::titles;
 use crate::say::{Lang, text, word};
 use crate::seam::view::feedback::WrongAnswerRow;
 use crate::table_text::csv_of;
-use crate::teach::AnswerValue;
 
 pub(crate) fn wrong_answer_row(
     lang: Lang,
     table: &ScoreTable<'_>,
     common: &CommonMistake<'_>,
 ) -> WrongAnswerRow {
-    let CommonMistake { exercise, part, handed_in, ref examples, .. } = *common;
-    let wording = LessonWording::new(exercise.clone());
-    let mut question = wording.question(part, examples[0]);
-    let mut answer = wording.mistake(lang, part, examples[0]);
-    if exercise.is_individual() {
-        question = text(lang, "feedback-sample-values", &[("question", question.into())]);
-        if let MistakeKind::Answer(AnswerValue::Typed(..)) = examples[0] {
-            let typed = examples.iter().filter_map(|kind| match kind {
-                MistakeKind::Answer(AnswerValue::Typed(_, text)) => Some(&**text),
-                _ => None,
-            });
-            answer = names(typed, examples.len());
-        }
+    let CommonMistake { exercise, part, handed_in, example, drawn_for: (name, variant), .. } =
+        *common;
+    let wording = LessonWording::new(
+        exercise.for_student(name, variant).unwrap_or_else(|_| exercise.clone()),
+    );
+    let (mut question, answer) =
+        (wording.question(part, example), wording.mistake(lang, part, example));
+    if exercise.is_individual() && 1 < common.students.len() {
+        question = text(lang, "feedback-one-example", &[("question", question.into())]);
     }
     let mut row = WrongAnswerRow::default();
     row.students.extend(common.students.iter().map(|it| table.students[*it].name.clone()));

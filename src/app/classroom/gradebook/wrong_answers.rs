@@ -13,8 +13,10 @@ pub(crate) struct CommonMistake<'a> {
     pub(crate) students: BTreeSet<usize>,
     /// How many students handed in the exercise.
     pub(crate) handed_in: usize,
-    /// The distinct mistakes, the most common first; never empty.
-    pub(crate) examples: Vec<&'a MistakeKind>,
+    /// Its most common form.
+    pub(crate) example: &'a MistakeKind,
+    /// The name and the assignment that drew the values of a student who made `example`.
+    pub(crate) drawn_for: (&'a str, &'a str),
 }
 
 /// The students who made each mistake.
@@ -49,6 +51,7 @@ impl Grader {
     ) -> Vec<CommonMistake<'a>> {
         let mut groups: BTreeMap<(usize, MistakeKind), StudentsByMistake<'a>> = BTreeMap::new();
         let (mut handed_in, is_individual) = (BTreeSet::new(), exercise.is_individual());
+        let mut drawn_for = BTreeMap::new();
         for entry in
             self.book.entries.iter().filter(|it| self.column(&it.exercise) == exercise.digest)
         {
@@ -57,6 +60,9 @@ impl Grader {
             };
             handed_in.insert(row);
             for mistake in &findings.mistakes {
+                drawn_for
+                    .entry((mistake.part, &mistake.kind))
+                    .or_insert((&*entry.name, &*findings.variant));
                 let key = (mistake.part, group_key(&mistake.kind, is_individual));
                 groups.entry(key).or_default().entry(&mistake.kind).or_default().insert(row);
             }
@@ -66,7 +72,15 @@ impl Grader {
             examples.arrange_by(|it| usize::MAX - group[*it].len());
             let mut students = BTreeSet::new();
             students.extend(group.into_values().flatten());
-            CommonMistake { exercise, part, students, handed_in: handed_in.len(), examples }
+            let (example, drawn_for) = (examples[0], drawn_for[&(part, examples[0])]);
+            CommonMistake {
+                exercise,
+                part,
+                students,
+                handed_in: handed_in.len(),
+                example,
+                drawn_for,
+            }
         };
         groups.into_iter().map(common).collect()
     }

@@ -114,6 +114,8 @@ fn exercise(lang: Lang, state: &FeedbackState, index: usize) -> ExerciseFeedback
         Some(WorkReview::Failed) => Some("feedback-no-replay"),
         Some(WorkReview::Done(work)) => {
             let ReviewedWork { wording, grade, findings } = &**work;
+            // A built-in exercise has a title in the student's language.
+            view.title.clone_from(&wording.lesson.title);
             view.tasks = grade.tasks.iter().map(|it| task(lang, work, index, it)).collect();
             for StudentMistake { part, kind, .. } in
                 findings.mistakes.iter().filter(|it| !it.kind.is_in_task())

@@ -13,7 +13,7 @@ feedback-students = { $count } of { $of } { $of ->
         [one] student
        *[other] students
     }
-feedback-sample-values = { $question } (Sample values: each student had their own.)
+feedback-one-example = { $question } (One student’s values and answer; the others had their own.)
 feedback-present = Present this part
 feedback-column-count = Students
 feedback-column-handed-in = Handed in
