@@ -232,10 +232,14 @@ fn a_draft_that_cannot_be_handed_out_says_why() {
         (Draw::Title("One".into()), "Add at least one goal"),
         (Draw::Add(DraftCheck::default()), "A check is invalid"),
         (Draw::Asks(0, "masters == 3".into()), "Already true"),
-        (Draw::Asks(0, r#"value("a") == "=>""#.into()), "Invalid: "),
+        (Draw::Asks(0, r#"value("a") == "=>""#.into()), ""),
     ] {
         author.send(Msg::Author(step));
-        assert!(author.draft_error().starts_with(reason), "{}", author.draft_error());
+        let error = author.draft_error();
+        assert!(
+            error.starts_with(reason) && error.is_empty() == reason.is_empty(),
+            "{reason}: {error}"
+        );
     }
 }
 
