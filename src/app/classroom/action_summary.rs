@@ -104,23 +104,24 @@ fn group(run: &Run, group: &Group) -> String {
 
 /// The first thing that was refused, the words of the refusal, and when it was done.
 pub(crate) fn refused(run: &Run, log: &[Entry]) -> Option<(String, String, Time)> {
-    refusals(run, log).find_map(|(action, error, at)| {
+    refusals(run, log).find_map(|(action, code, error, at)| {
         // Other errors of a read, such as CLUSTERDOWN, are how a student examines the cluster.
-        let read = || command(action).filter(|_| error.starts_with("CROSSSLOT"));
+        let read = || command(action).filter(|_| code == Some("CROSSSLOT"));
         Some((deed(run, action).or_else(read)?, error, at))
     })
 }
 
 /// The first command that failed with this error code, even if it only reads, and when it was sent.
 pub(super) fn failed_with(run: &Run, log: &[Entry], code: &str) -> Option<(String, Time)> {
-    let (action, _, at) = refusals(run, log).find(|(_, error, _)| error.starts_with(code))?;
+    let (action, .., at) = refusals(run, log).find(|(_, own, ..)| *own == Some(code))?;
     Some((deed(run, action).or_else(|| command(action))?, at))
 }
 
+/// Each refused action with its error's code and message, and its time.
 fn refusals<'a>(
     run: &'a Run,
     log: &'a [Entry],
-) -> impl Iterator<Item = (&'a Action, String, Time)> {
+) -> impl Iterator<Item = (&'a Action, Option<&'a str>, String, Time)> {
     let operations = run.world().history().operations();
     operations.filter(|it| it.kind == ClientKind::RedisCli && !it.is_auxiliary).filter_map(
         move |operation| {
@@ -130,7 +131,7 @@ fn refusals<'a>(
                 What::Action(action) => Some((action, entry.at)),
                 _ => None,
             })?;
-            Some((action, error.trim().to_owned(), at))
+            Some((action, operation.error_code(), error.trim().to_owned(), at))
         },
     )
 }
