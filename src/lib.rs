@@ -140,3 +140,6 @@ pub mod what_if;
 
 #[doc(hidden)]
 pub use compat::{backstage, session, view};
+
+#[doc(hidden)]
+pub mod internal;

@@ -108,7 +108,7 @@ fn files_import_in_no_circle_but_parent_and_child() {
 fn every_module_at_the_top_is_in_a_layer() {
     let offences: Vec<String> = files(&LAYERED)
         .iter()
-        .filter(|file| !file.path.ends_with("src/lib.rs"))
+        .filter(|file| !file.path.ends_with("src/lib.rs") && file.layer() != Some("internal"))
         .filter(|file| file.layer().and_then(rank).is_none())
         .map(|file| format!("{}: its folder is not in LAYERS", file.path))
         .collect();

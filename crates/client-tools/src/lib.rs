@@ -17,3 +17,6 @@ pub mod workload;
 pub mod compose;
 pub mod paste;
 pub mod recording;
+
+#[doc(hidden)]
+pub mod internal;

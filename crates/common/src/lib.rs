@@ -6,3 +6,6 @@
 pub mod say;
 pub mod shapes;
 pub mod words;
+
+#[doc(hidden)]
+pub mod internal;

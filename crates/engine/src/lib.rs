@@ -43,3 +43,6 @@ pub mod export;
 pub mod script;
 #[doc(hidden)]
 pub mod story;
+
+#[doc(hidden)]
+pub mod internal;

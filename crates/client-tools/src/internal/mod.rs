@@ -1,0 +1,7 @@
+//! Working types that Slotlab's crates share. No part of the API: they can change in any release.
+
+pub mod client;
+pub mod diagnostic;
+pub mod shell;
+
+pub use slotlab_common::internal::*;

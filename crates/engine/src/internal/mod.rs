@@ -1,0 +1,5 @@
+//! Working types that Slotlab's crates share. No part of the API: they can change in any release.
+
+pub mod sim;
+
+pub use slotlab_tools::internal::*;
