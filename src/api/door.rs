@@ -197,7 +197,8 @@ impl Door {
         }
         self.saved = revision;
         session.update_hand_in();
-        let (Some(given), Some((lesson, _))) = (session.given(), session.class.lesson()) else {
+        let (Some(given), Some((lesson, _))) = (session.given(), session.class.open_lesson())
+        else {
             return;
         };
         let tasks = lesson.parts.iter().enumerate();
@@ -253,7 +254,7 @@ fn trouble(session: &Session) -> Option<ApiEvent> {
 /// Whether the exercise in the address is known by name alone: the lessons are on their way.
 fn is_coming(session: &Session) -> bool {
     let class = &session.class;
-    class.offered.is_some() && class.lessons().is_empty() && !class.failed
+    class.offered.is_some() && class.library().is_empty() && !class.failed
 }
 
 fn obey(order: ApiOrder, session: &mut Session) -> Result<ApiOutcome, String> {
@@ -272,11 +273,11 @@ fn obey(order: ApiOrder, session: &mut Session) -> Result<ApiOutcome, String> {
         }
         ApiOrder::Undo => session.update(Msg::Navigate(NavigationMsg::UndoAction)),
         ApiOrder::Begin { name } => {
-            session.class.offer().ok_or(NO_EXERCISE)?;
+            session.class.offered_lesson().ok_or(NO_EXERCISE)?;
             session.update(Msg::Class(ClassMsg::Accept(name)));
         }
         ApiOrder::Resume { name, hand_in } => {
-            let exercise = session.class.offer().ok_or(NO_EXERCISE)?.clone();
+            let exercise = session.class.offered_lesson().ok_or(NO_EXERCISE)?.clone();
             if hand_in.trim().is_empty() {
                 session.update(Msg::Class(ClassMsg::Accept(name)));
             } else {

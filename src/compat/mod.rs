@@ -2,6 +2,7 @@
 //!
 //! Only re-exports and one-line delegates belong here, and nothing else in this crate imports them.
 
+mod lessons;
 pub mod session;
 pub mod view;
 

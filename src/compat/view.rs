@@ -8,8 +8,8 @@ pub use slotlab_seam::view::{beside, rich, stroke};
 #[doc(hidden)]
 pub use crate::app::{
     classroom::view::draft as author, classroom::view::gradebook,
-    classroom::view::results as grades, classroom::view::teacher_dialog as desk,
-    controls::view::keys, controls::view::node_actions as deeds, controls::view::node_menu as menu,
+    classroom::view::teacher_dialog as desk, controls::view::keys,
+    controls::view::node_actions as deeds, controls::view::node_menu as menu,
     controls::view::partition_card as partition, controls::view::partition_effects as sides,
     controls::view::toolbar as tool, labs::view::lab_list as shelf,
     labs::view::paste_dialog as paste, labs::view::sidebar as rail,
@@ -39,6 +39,37 @@ pub mod class {
         Button, CheckView, ClassView, Counted, Hint, MomentLink, PartMark, PieceView, TaskView,
         draw, presentation as present,
     };
+}
+
+#[doc(hidden)]
+pub mod grades {
+    pub use crate::app::classroom::view::results::{
+        Bars, COLUMNS, GradeOutcome, GradeRow, trouble,
+    };
+
+    use crate::app::classroom::{results::ClassMarks, view::results};
+    use crate::{say::Lang, teach::Lesson};
+
+    /// A row for each hand-in.
+    pub fn rows(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> Vec<GradeRow> {
+        results::rows(lang, &exercise.to_parsed(), marks)
+    }
+    /// The predictions of the class.
+    pub fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<Bars> {
+        results::bars(&exercise.to_parsed(), marks)
+    }
+    /// The title, and how many solved it.
+    pub fn headline(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
+        results::headline(lang, &exercise.to_parsed(), marks)
+    }
+    /// The table for a terminal.
+    pub fn told(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
+        results::told(lang, &exercise.to_parsed(), marks)
+    }
+    /// The table for a spreadsheet.
+    pub fn csv(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
+        results::csv(lang, &exercise.to_parsed(), marks)
+    }
 }
 
 #[doc(hidden)]

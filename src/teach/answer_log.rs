@@ -102,7 +102,7 @@ impl AnswerLog {
     }
 }
 
-impl super::Part {
+impl super::ParsedPart {
     /// Its `why` question.
     pub(crate) fn follow_up(&self) -> Option<&super::Why> {
         self.before.iter().chain(&self.after).find_map(|piece| match piece {

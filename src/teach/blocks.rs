@@ -28,7 +28,7 @@ pub fn bundle(text: &str) -> impl Iterator<Item = (&str, &str)> {
 }
 
 /// The lessons in a bundle, and the course's file.
-pub(super) fn bundled_files(text: &str) -> impl Iterator<Item = (&str, &str)> {
+pub(crate) fn bundled_files(text: &str) -> impl Iterator<Item = (&str, &str)> {
     let parts = text.split("\n=== ").map(|part| part.strip_prefix("=== ").unwrap_or(part));
     parts.filter_map(|part| part.split_once('\n'))
 }

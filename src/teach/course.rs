@@ -3,11 +3,10 @@
 //! Consecutive steps from one lesson form an excerpt: that lesson, limited to those parts. An excerpt has its own name
 //! and digest, so saved work and hand-ins for it are never mistaken for those of the whole lesson.
 
-use super::blocks::{COURSE, bundled_files};
-use super::{Lesson, LessonFlaw};
+use super::{Cached, Lesson, LessonFlaw, ParsedLesson};
 use std::ops::Range;
 
-/// Separates a lesson's name from the first and the last part of an excerpt, as in `ask--1-2`.
+/// Separates the key of a lesson's edition from the first and the last part of an excerpt, as in `ask--1-2`.
 const EXCERPT: &str = "--";
 
 /// A stored reference to a lesson or an excerpt. Links and hand-ins have one text field for it.
@@ -35,7 +34,9 @@ pub struct Course {
     pub(crate) intro: String,
     /// Never empty once it is read.
     pub(crate) chapters: Vec<CourseChapter>,
-    excerpts: Vec<Lesson>,
+    /// The exercises that make up the course when it is assigned, in order.
+    pub(crate) excerpts: Vec<ParsedLesson>,
+    pub(super) released: Cached<Vec<Lesson>>,
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -58,7 +59,7 @@ pub(crate) struct CourseStep {
 
 impl Course {
     /// Reads a course file, whose steps must be parts of `lessons`.
-    pub fn read(text: &str, lessons: &[Lesson]) -> Result<Course, LessonFlaw> {
+    pub(super) fn parse(text: &str, lessons: &[ParsedLesson]) -> Result<Course, LessonFlaw> {
         let (mut course, mut headings) = (Course::default(), Vec::new());
         for (line, text) in (1..).zip(text.lines().map(str::trim)).filter(|it| !it.1.is_empty()) {
             if let Some(title) = text.strip_prefix("## ") {
@@ -78,17 +79,7 @@ impl Course {
         }
     }
 
-    /// The course in a lesson bundle, if it has a valid one.
-    pub(crate) fn of_bundle(text: &str, lessons: &[Lesson]) -> Option<Course> {
-        Course::read(bundled_files(text).find(|(name, _)| *name == COURSE)?.1, lessons).ok()
-    }
-
-    /// The exercises that make up the course when it is assigned, in order.
-    pub fn excerpts(&self) -> &[Lesson] {
-        &self.excerpts
-    }
-
-    fn read_field(&mut self, text: &str, lessons: &[Lesson]) -> Option<()> {
+    fn read_field(&mut self, text: &str, lessons: &[ParsedLesson]) -> Option<()> {
         let (name, value) = text.split_once(':')?;
         let (chapter, items) = (self.chapters.last_mut()?, value.split(',').map(str::trim));
         let find = |id: &str| lessons.iter().find(|lesson| lesson.id == id);
@@ -101,8 +92,9 @@ impl Course {
             }
             "steps" => {
                 let step = |item: &str| {
-                    let (id, part) = item.split_once(' ')?;
-                    let (lesson, part) = (find(id)?, index_of(part)?);
+                    let (id, part) = item.split_once(['.', ' '])?;
+                    let lesson = find(id)?;
+                    let part = lesson.part_named(part).or_else(|| index_of(part))?;
                     (part < lesson.parts.len()).then_some((lesson, part))
                 };
                 let steps: Vec<_> = items.map(step).collect::<Option<_>>()?;
@@ -116,8 +108,8 @@ impl Course {
     }
 
     /// Appends steps to the last chapter; None if the course has them already.
-    fn add_excerpt(&mut self, lesson: &Lesson, parts: Range<usize>) -> Option<()> {
-        let mut excerpt = lesson.excerpt(&parts);
+    fn add_excerpt(&mut self, lesson: &ParsedLesson, parts: Range<usize>) -> Option<()> {
+        let mut excerpt = lesson.excerpt(&parts)?;
         if self.excerpts.iter().any(|other| other.id == excerpt.id) {
             return None;
         }
@@ -136,9 +128,21 @@ impl Course {
     }
 
     /// A step's excerpt and its part there.
-    pub(crate) fn part(&self, at: CourseStep) -> Option<(&Lesson, usize)> {
+    pub(crate) fn part(&self, at: CourseStep) -> Option<(&ParsedLesson, usize)> {
         let (excerpt, part) = *self.chapters.get(at.chapter)?.steps.get(at.step)?;
         Some((&self.excerpts[excerpt], part))
+    }
+
+    /// The permanent name of a step, such as `ask.finish`.
+    pub(crate) fn name_of(&self, at: CourseStep) -> Option<String> {
+        self.part(at).map(|(lesson, part)| step_name(lesson.source_id(), &lesson.parts[part].name))
+    }
+
+    /// The names of each chapter's steps.
+    pub(crate) fn step_names(&self) -> Vec<Vec<String>> {
+        let mut names = vec![Vec::new(); self.chapters.len()];
+        self.steps().for_each(|at| names[at.chapter].extend(self.name_of(at)));
+        names
     }
 
     /// The step that shows this part of an excerpt.
@@ -147,39 +151,50 @@ impl Course {
     }
 }
 
+pub(crate) fn step_name(lesson: &str, part: &str) -> String {
+    format!("{lesson}.{part}")
+}
+
 /// The index that a number counted from 1 stands for.
 pub(crate) fn index_of(number: &str) -> Option<usize> {
     number.trim().parse::<usize>().ok()?.checked_sub(1)
 }
 
-impl Lesson {
+impl ParsedLesson {
     /// Earlier parts stay in it, because they set up the cluster.
-    fn excerpt(&self, parts: &Range<usize>) -> Lesson {
+    pub(super) fn excerpt(&self, parts: &Range<usize>) -> Option<ParsedLesson> {
         let limited = |name: &str| format!("{name}{EXCERPT}{}-{}", parts.start + 1, parts.end);
         let replaces: Vec<String> = self.replaces().map(limited).collect();
-        let replaces: Vec<&str> = replaces.iter().map(String::as_str).collect();
-        Lesson {
-            id: limited(&self.id),
+        Some(ParsedLesson {
+            id: limited(self.key()),
+            source: Some(self.source_id().to_owned()),
+            edition_key: None,
             digest: limited(&self.digest),
-            text: self.text_with_replaces(&replaces),
-            parts: self.parts[..parts.end].to_vec(),
+            text: self.text_with_replaces(&replaces.iter().map(String::as_str).collect::<Vec<_>>()),
+            replaces,
+            parts: self.parts.get(..parts.end)?.to_vec(),
+            excerpt: Some(parts.clone()),
             ..self.clone()
-        }
+        })
+    }
+
+    /// The digest of an excerpt names its parts, so that a grader needs only the lesson's file and the hand-in.
+    pub(crate) fn with_digest(self, digest: &str) -> ParsedLesson {
+        ParsedLesson { digest: digest.to_owned(), excerpt: LessonRef::decode(digest).parts, ..self }
     }
 
     pub(crate) fn is_excerpt(&self) -> bool {
-        LessonRef::decode(&self.digest).parts.is_some()
+        self.excerpt.is_some()
     }
 
-    /// The name of the whole lesson.
+    /// The name of the lesson in the library.
     pub(crate) fn source_id(&self) -> &str {
-        LessonRef::decode(&self.id).lesson
+        self.source.as_ref().unwrap_or(&self.id)
     }
 
-    /// The parts that are shown and graded: all, unless this is an excerpt. The digest says which, so that a grader
-    /// needs only the lesson's file and the hand-in.
+    /// The parts that are shown and graded: all, unless this is an excerpt.
     pub(crate) fn steps(&self) -> Range<usize> {
         let count = self.parts.len();
-        LessonRef::decode(&self.digest).parts.map_or(0..count, |it| it.start..it.end.min(count))
+        self.excerpt.as_ref().map_or(0..count, |it| it.start..it.end.min(count))
     }
 }

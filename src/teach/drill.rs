@@ -5,8 +5,7 @@
 
 pub use slotlab_seam::msg::drill::Topic;
 
-use super::values::definitions;
-use super::{Lesson, read};
+use super::{Lesson, ParsedLesson};
 use crate::say::{Arg, Lang, text, word};
 use std::sync::OnceLock;
 
@@ -57,26 +56,35 @@ impl PracticeFile {
 
     /// The names of its values, in the order in which they are drawn.
     pub(crate) fn value_names(&self) -> impl Iterator<Item = &'static str> {
-        definitions(self.template)
-            .into_iter()
-            .filter_map(|(_, line)| Some(line.split_once(" = ")?.0))
+        let block = self.template.lines().skip_while(|line| *line != "```values");
+        block
+            .take_while(|line| *line != "```")
+            .filter(|line| !line.starts_with('#'))
+            .filter_map(|line| Some(line.split_once(" = ")?.0))
     }
 }
 
 /// The exercise of each topic, in the order of [`Topic::ALL`].
-#[inline(never)]
 pub fn exercises(lang: Lang) -> &'static [Lesson] {
-    static ALL: [OnceLock<[Lesson; Topic::ALL.len()]>; Lang::ALL.len()] =
+    static ALL: [OnceLock<Vec<Lesson>>; Lang::ALL.len()] = [const { OnceLock::new() }; _];
+    ALL[lang as usize]
+        .get_or_init(|| templates(lang).iter().map(ParsedLesson::to_released).collect())
+}
+
+/// The same in the working model.
+#[inline(never)]
+pub(crate) fn templates(lang: Lang) -> &'static [ParsedLesson] {
+    static ALL: [OnceLock<[ParsedLesson; Topic::ALL.len()]>; Lang::ALL.len()] =
         [const { OnceLock::new() }; _];
     ALL[lang as usize].get_or_init(|| Topic::ALL.map(|topic| exercise(topic, lang)))
 }
 
 /// The exercise with this name. Any other name loads no text.
-pub(crate) fn find(lang: Lang, id: &str) -> Option<&'static Lesson> {
-    id.starts_with(PREFIX).then(|| exercises(lang).iter().find(|it| it.id == id))?
+pub(crate) fn find(lang: Lang, id: &str) -> Option<&'static ParsedLesson> {
+    id.starts_with(PREFIX).then(|| templates(lang).iter().find(|it| it.id == id))?
 }
 
-fn exercise(topic: Topic, lang: Lang) -> Lesson {
+fn exercise(topic: Topic, lang: Lang) -> ParsedLesson {
     let file = PracticeFile::of(topic);
     let args: Vec<(&str, Arg)> =
         file.value_names().map(|name| (name, format!("${{{name}}}").into())).collect();
@@ -87,5 +95,6 @@ fn exercise(topic: Topic, lang: Lang) -> Lesson {
         None => piece.to_owned(),
     };
     let source: String = file.template.split("[[").map(localized).collect();
-    read(&format!("{PREFIX}{}", file.name), &source).expect("the practice files are valid")
+    ParsedLesson::parse(&format!("{PREFIX}{}", file.name), &source)
+        .expect("the practice files are valid")
 }

@@ -3,7 +3,7 @@
 //! It holds the teacher's scores and comment, and the student's own hand-ins, which the student's page replays.
 
 use super::handout::without_solutions;
-use super::{Lesson, OWN};
+use super::{OWN, ParsedLesson};
 use crate::seam::msg::feedback::{FEEDBACK, MAX_COMMENT_CHARS};
 use crate::timeline::Flaw;
 use crate::timeline::link::{LONGEST_LINK, pack_version, unpack_version};
@@ -53,10 +53,10 @@ pub(crate) enum FeedbackError {
 }
 
 impl ReturnedWork {
-    pub(crate) fn new(exercise: &Lesson, hand_in: &str) -> ReturnedWork {
+    pub(crate) fn new(exercise: &ParsedLesson, hand_in: &str) -> ReturnedWork {
         let exercise = match exercise.id.as_str() {
             OWN => ExerciseSource::File(without_solutions(&exercise.text)),
-            id => ExerciseSource::Lesson(id.to_owned()),
+            _ => ExerciseSource::Lesson(exercise.key().to_owned()),
         };
         ReturnedWork { exercise, hand_in: hand_in.to_owned() }
     }

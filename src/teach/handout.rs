@@ -3,7 +3,7 @@
 pub use slotlab_seam::msg::class::EXERCISE;
 
 use super::whitespace::{trimmed, with_plain_spaces};
-use super::{Lesson, LessonFlaw, read};
+use super::{LessonFlaw, ParsedLesson};
 use crate::timeline::Flaw;
 use crate::timeline::link::{pack_version, split_version, unpack_version};
 
@@ -19,7 +19,7 @@ const LONGEST: usize = 400_000;
 pub enum Handout {
     /// A lesson, by its name.
     Known(String),
-    /// The text of a file. [`exercise`] reads it, or says why the link that it came from cannot be opened.
+    /// The text of a file. [`exercise`](super::exercise) reads it, or says why the link that it came from cannot be opened.
     File(String),
 }
 
@@ -52,11 +52,11 @@ impl Handout {
 }
 
 /// An exercise from its file or its packed link. It must have something to do.
-pub fn exercise(text: &str) -> Result<Lesson, LessonFlaw> {
+pub fn parse_exercise(text: &str) -> Result<ParsedLesson, LessonFlaw> {
     let lesson = match text.strip_prefix(EXERCISE) {
-        Some(packed) => read(OWN, &unpack_file(packed).map_err(link_error)?)?,
+        Some(packed) => ParsedLesson::parse(OWN, &unpack_file(packed).map_err(link_error)?)?,
         None if text.is_empty() => return Err(link_error(Flaw::Damaged)),
-        None => read(OWN, text)?,
+        None => ParsedLesson::parse(OWN, text)?,
     };
     if lesson.is_exercise() { Ok(lesson) } else { Err(LessonFlaw::new(1, "wrong-no-task")) }
 }
@@ -103,7 +103,7 @@ fn is_file(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{Handout, exercise};
+    use super::{Handout, parse_exercise};
 
     #[test]
     fn a_link_carries_a_name_or_a_file() {
@@ -119,9 +119,9 @@ mod tests {
     #[test]
     fn a_file_of_another_system_is_read_and_one_without_a_task_is_not() {
         let text = "\u{feff}---\r\ntitle: One\r\n---\r\n## Part\r\n```check\r\n- It is so => masters == 2\r\n```\r\n";
-        assert_eq!(exercise(text).map(|lesson| lesson.title), Ok("One".into()));
-        assert!(exercise("---\ntitle: One\n---\n## Part\nRead.\n").is_err());
-        assert!(exercise("").is_err());
+        assert_eq!(parse_exercise(text).map(|lesson| lesson.title), Ok("One".into()));
+        assert!(parse_exercise("---\ntitle: One\n---\n## Part\nRead.\n").is_err());
+        assert!(parse_exercise("").is_err());
         let old_mac = Handout::read(&text.replace("\r\n", "\r"));
         assert_eq!(old_mac, Handout::read(text));
     }

@@ -3,8 +3,8 @@
 //! The front matter sets defaults for the lesson. A `view` block above the task overrides them for one part, and one below
 //! the task changes them for its result. None of this changes a run, so it is not in the lesson's digest.
 
-use super::blocks::{BlockKind, blocks};
-use super::{Lesson, LessonFlaw, Task};
+use super::blocks::{BlockKind, LessonBlock};
+use super::{LessonFlaw, ParsedPart, Task};
 use crate::seam::page::StageKind;
 use crate::words::Slot;
 
@@ -105,30 +105,30 @@ const FACTS: [(&str, Option<NodeFact>); 10] = [
 
 /// The picture and the controls of one part.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(crate) struct PartView<'a> {
+pub(crate) struct PartView {
     /// The ring if there is a `picture`, which takes its place.
     pub(crate) kind: StageKind,
     pub(crate) picture: Option<LessonPicture>,
-    pub(crate) followed_key: Option<&'a str>,
+    pub(crate) followed_key: Option<String>,
     /// The keys that are named on the ring.
-    pub(crate) keys: Vec<&'a str>,
+    pub(crate) keys: Vec<String>,
     /// The index of the step of `--cluster create`.
     pub(crate) create_step: usize,
     /// The names of the highlighted nodes, hosts and zones.
-    pub(crate) highlighted_names: Vec<&'a str>,
+    pub(crate) highlighted_names: Vec<String>,
     pub(crate) highlighted_slots: Vec<Slot>,
     pub(crate) hidden: Vec<Detail>,
     pub(crate) fact: Option<NodeFact>,
     /// The names of the nodes that are drawn; empty for all.
-    pub(crate) only: Vec<&'a str>,
+    pub(crate) only: Vec<String>,
     pub(crate) controls: Vec<Control>,
     /// The label of the button that runs the prediction.
-    pub(crate) action: Option<&'a str>,
+    pub(crate) action: Option<String>,
     /// The labels of the `do` lines, in order.
-    pub(crate) buttons: Vec<&'a str>,
+    pub(crate) buttons: Vec<String>,
 }
 
-impl<'a> PartView<'a> {
+impl PartView {
     /// The names that a `view` block and the front matter accept.
     pub(super) const FIELDS: [&'static str; 11] = [
         "view",
@@ -154,15 +154,15 @@ impl<'a> PartView<'a> {
 
     /// Whether `only` lets this node be drawn.
     pub(crate) fn includes(&self, name: &str) -> bool {
-        self.only.is_empty() || self.only.contains(&name)
+        self.only.is_empty() || self.only.iter().any(|it| it == name)
     }
 
     pub(crate) fn highlights(&self, name: &str) -> bool {
-        self.highlighted_names.contains(&name)
+        self.highlighted_names.iter().any(|it| it == name)
     }
 
     /// Applies lines of the form `name: value`.
-    pub(super) fn apply(&mut self, lines: &[(usize, &'a str)]) -> Result<(), LessonFlaw> {
+    pub(super) fn apply(&mut self, lines: &[(usize, &str)]) -> Result<(), LessonFlaw> {
         lines.iter().try_for_each(|&(line, text)| {
             let (name, value) =
                 text.split_once(':').ok_or_else(|| LessonFlaw::new(line, "wrong-head-line"))?;
@@ -170,14 +170,16 @@ impl<'a> PartView<'a> {
         })
     }
 
-    fn set(&mut self, line: usize, name: &str, value: &'a str) -> Result<(), LessonFlaw> {
+    fn set(&mut self, line: usize, name: &str, value: &str) -> Result<(), LessonFlaw> {
         match name {
             "view" => (self.kind, self.picture) = picture(line, value)?,
-            "follow" => self.followed_key = Some(value).filter(|key| !key.is_empty()),
-            "keys" => self.keys = list(value).collect(),
-            "only" => self.only = list(value).collect(),
-            "action" => self.action = Some(value).filter(|label| !label.is_empty()),
-            "buttons" => self.buttons = value.split_terminator('|').map(str::trim).collect(),
+            "follow" => self.followed_key = Some(value.to_owned()).filter(|key| !key.is_empty()),
+            "keys" => self.keys = list(value).map(str::to_owned).collect(),
+            "only" => self.only = list(value).map(str::to_owned).collect(),
+            "action" => self.action = Some(value.to_owned()).filter(|label| !label.is_empty()),
+            "buttons" => {
+                self.buttons = value.split_terminator('|').map(|it| it.trim().to_owned()).collect()
+            }
             "step" => self.create_step = position(line, name, value, &CREATE_STEPS)?,
             "highlight" => self.set_highlights(line, value)?,
             "hide" => self.hidden = choices(line, name, value, &DETAILS)?,
@@ -188,7 +190,7 @@ impl<'a> PartView<'a> {
         Ok(())
     }
 
-    fn set_highlights(&mut self, line: usize, value: &'a str) -> Result<(), LessonFlaw> {
+    fn set_highlights(&mut self, line: usize, value: &str) -> Result<(), LessonFlaw> {
         (self.highlighted_names, self.highlighted_slots) = (Vec::new(), Vec::new());
         let mut words = list(value).map(|word| word.trim_end_matches(','));
         while let Some(word) = words.next() {
@@ -198,7 +200,7 @@ impl<'a> PartView<'a> {
                 let slot = number.parse().ok().and_then(Slot::new).ok_or_else(flaw)?;
                 self.highlighted_slots.push(slot);
             } else {
-                self.highlighted_names.push(word);
+                self.highlighted_names.push(word.to_owned());
             }
         }
         Ok(())
@@ -242,34 +244,34 @@ fn choices<T: Copy>(
         .collect()
 }
 
-impl Lesson {
-    /// The view in which a part begins.
-    pub(crate) fn view_of(&self, part: usize) -> PartView<'_> {
-        self.view_at(part, false)
-    }
-
-    /// The view of a part before or after its answer. It is read from the text, because `Part` cannot get another field.
-    #[inline(never)]
-    pub(crate) fn view_at(&self, part: usize, is_answered: bool) -> PartView<'_> {
-        let mut view = PartView::default();
-        if self.parts.get(part).is_some_and(|part| matches!(part.task, Task::Exercise(_))) {
+/// Gives each part its views, from the front matter and the blocks of the file.
+pub(super) fn set_views(
+    parts: &mut [ParsedPart],
+    head: &str,
+    blocks: &[LessonBlock<'_>],
+) -> Result<(), LessonFlaw> {
+    let field = |name: &&str| {
+        (2..).zip(head.lines()).find(|it| it.1.split(':').next().map(str::trim) == Some(name))
+    };
+    let defaults: Vec<_> = PartView::FIELDS.iter().filter_map(field).collect();
+    let sections = blocks.split(|block| matches!(block.kind, BlockKind::Heading(_))).skip(1);
+    for (part, blocks) in parts.iter_mut().zip(sections) {
+        let (mut view, mut unanswered) = (PartView::default(), None);
+        if matches!(part.task, Task::Exercise(_)) {
             view.controls = CONTROLS.map(|(_, control)| control).to_vec();
             view.controls.retain(|control| !matches!(control, Control::Roles | Control::Replicate));
         }
-        // Errors were reported when the lesson was read.
-        for name in PartView::FIELDS {
-            _ = self.front_matter(name).map(|value| view.set(0, name, value));
-        }
-        let mut headings = 0;
-        for block in blocks(&self.text, 1).unwrap_or_default() {
-            match block.kind {
-                BlockKind::Heading(_) => headings += 1,
-                _ if headings != part + 1 => {}
-                BlockKind::Fence("predict" | "check" | "answer", _) if !is_answered => break,
-                BlockKind::Fence("view", lines) => _ = view.apply(&lines),
-                BlockKind::Fence(..) | BlockKind::Paragraph(_) => {}
+        view.apply(&defaults)?;
+        for block in blocks {
+            match &block.kind {
+                BlockKind::Fence("predict" | "check" | "answer", _) if unanswered.is_none() => {
+                    unanswered = Some(view.clone());
+                }
+                BlockKind::Fence("view", lines) => view.apply(lines)?,
+                BlockKind::Fence(..) | BlockKind::Paragraph(_) | BlockKind::Heading(_) => {}
             }
         }
-        view
+        (part.view, part.answered_view) = (unanswered.unwrap_or_else(|| view.clone()), view);
     }
+    Ok(())
 }

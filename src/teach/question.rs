@@ -1,12 +1,10 @@
 //! The `answer` block: questions whose answer the student types and the engine looks up when the part begins.
 
 use super::ask::Expression;
-use super::blocks::{BlockKind, blocks};
 use super::evaluated::Evaluated;
 use super::flaw::LessonFlaw;
 use super::tokens::{span, split_at_arrow};
-use super::values::{SAMPLE, substitute};
-use super::{Lesson, Task};
+use super::{ParsedLesson, Task};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -64,38 +62,20 @@ pub(super) fn parse(
     Ok(questions.into_iter().map(|it| TypedQuestion { tries, ..it }).collect())
 }
 
-impl Lesson {
-    /// The graded questions of a part. They are read from the text, because `Exercise` cannot get another field.
-    #[inline(never)]
-    pub fn questions(&self, part: usize) -> Vec<TypedQuestion> {
-        let own = answer_blocks(&self.text, part);
-        let is_template = own.iter().flatten().any(|(_, text)| text.contains("${"));
-        let sample = is_template.then(|| substitute(&self.text, SAMPLE).ok()?).flatten();
-        let all = sample.as_ref().map_or(own, |text| answer_blocks(text, part));
-        // Errors were reported when the lesson was read.
-        all.iter().flat_map(|lines| parse(0, lines).unwrap_or_default()).collect()
+impl ParsedLesson {
+    /// The graded questions of a part.
+    pub(crate) fn questions(&self, part: usize) -> &[TypedQuestion] {
+        self.parts.get(part).map_or(&[], |part| &part.questions)
     }
 
     /// The wording of a part's goals and then of its questions, in the order in which a grade lists them.
-    pub fn goal_texts(&self, part: usize) -> Vec<String> {
+    pub(crate) fn goal_texts(&self, part: usize) -> Vec<String> {
         let Some(Task::Exercise(exercise)) = self.parts.get(part).map(|it| &it.task) else {
             return Vec::new();
         };
         let goals = exercise.goals.iter().map(|(text, _)| text.clone());
-        goals.chain(self.questions(part).into_iter().map(|it| it.text)).collect()
+        goals.chain(self.questions(part).iter().map(|it| it.text.clone())).collect()
     }
-}
-
-fn answer_blocks(text: &str, part: usize) -> Vec<Vec<(usize, &str)>> {
-    let (mut found, mut current) = (Vec::new(), None);
-    for block in blocks(text, 1).unwrap_or_default() {
-        match block.kind {
-            BlockKind::Heading(_) => current = Some(current.map_or(0, |it| it + 1)),
-            BlockKind::Fence("answer", lines) if current == Some(part) => found.push(lines),
-            BlockKind::Fence(..) | BlockKind::Paragraph(_) => {}
-        }
-    }
-    found
 }
 
 /// The right answer to a question. It displays as a text that it accepts.

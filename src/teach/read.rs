@@ -6,12 +6,12 @@ use super::client_line::ClientLine;
 use super::digest::digest;
 use super::fill::fill;
 use super::flaw::LessonFlaw;
-use super::part_view::PartView;
+use super::part_view::{PartView, set_views};
 use super::question;
 use super::tokens::span;
-use super::values::{SAMPLE, substitute};
+use super::values::{SAMPLE, definitions, substitute};
 use super::whitespace::{trimmed, with_plain_spaces};
-use super::{CHAPTERS, Exercise, Lesson, LessonLine, Part, Piece, Predict, Task, Why};
+use super::{CHAPTERS, Exercise, LessonLine, ParsedLesson, ParsedPart, Piece, Predict, Task, Why};
 use crate::compose::labs::LABS;
 use crate::node::commands;
 use crate::script::DIRECTIVES;
@@ -31,16 +31,20 @@ const HEAD: [&str; 15] = [
 /// The newest version of lesson files that this build reads. A file without a `version` line has version 1.
 const VERSION: u32 = 1;
 
-/// Reads the lesson `id`. Line ends, trailing spaces and non-breaking spaces do no harm.
-pub fn read(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
-    parse(id, &trimmed(text)).or_else(|_| parse(id, &with_plain_spaces(text)))
+impl ParsedLesson {
+    /// Reads the lesson `id`. Line ends, trailing spaces and non-breaking spaces do no harm.
+    pub fn parse(id: &str, text: &str) -> Result<ParsedLesson, LessonFlaw> {
+        parse(id, &trimmed(text)).or_else(|_| parse(id, &with_plain_spaces(text)))
+    }
 }
 
-fn parse(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
+fn parse(id: &str, text: &str) -> Result<ParsedLesson, LessonFlaw> {
     let (head, body) = head_and_body(text)?;
     check_version(head)?;
-    let lesson = parse_substituted(id, substitute(text, SAMPLE)?.as_deref().unwrap_or(text))?;
-    Ok(Lesson { digest: digest(head, body), text: text.to_owned(), ..lesson })
+    let values = definitions(text);
+    let lesson =
+        parse_substituted(id, substitute(text, &values, SAMPLE)?.as_deref().unwrap_or(text))?;
+    Ok(ParsedLesson { digest: digest(head, body), text: text.to_owned(), values, ..lesson })
 }
 
 fn head_and_body(text: &str) -> Result<(&str, &str), LessonFlaw> {
@@ -48,9 +52,10 @@ fn head_and_body(text: &str) -> Result<(&str, &str), LessonFlaw> {
     inner.ok_or_else(|| LessonFlaw::new(1, "wrong-head"))
 }
 
-/// Reads a file whose drawn values are in place. The lesson has no digest yet.
-pub(super) fn parse_substituted(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
-    let mut lesson = Lesson { id: id.to_owned(), lab: LABS[0].name.into(), ..Lesson::default() };
+/// Reads a file whose drawn values are in place. The lesson has no digest and no `values` yet.
+pub(super) fn parse_substituted(id: &str, text: &str) -> Result<ParsedLesson, LessonFlaw> {
+    let mut lesson =
+        ParsedLesson { id: id.to_owned(), lab: LABS[0].name.into(), ..ParsedLesson::default() };
     let (head, body) = head_and_body(text)?;
     for (line, text) in (2..).zip(head.lines()) {
         said(&mut lesson, line, text)?;
@@ -58,9 +63,9 @@ pub(super) fn parse_substituted(id: &str, text: &str) -> Result<Lesson, LessonFl
     if lesson.title.is_empty() {
         return Err(LessonFlaw::new(1, "wrong-no-title"));
     }
-    for block in blocks(body, head.lines().count() + 3)? {
-        put(&mut lesson, block)?;
-    }
+    let blocks = blocks(body, head.lines().count() + 3)?;
+    blocks.iter().try_for_each(|block| put(&mut lesson, block))?;
+    set_views(&mut lesson.parts, head, &blocks)?;
     lesson.text = text.to_owned();
     if lesson.parts.is_empty() { Err(LessonFlaw::new(1, "wrong-no-part")) } else { Ok(lesson) }
 }
@@ -80,7 +85,7 @@ fn check_version(head: &str) -> Result<(), LessonFlaw> {
 }
 
 /// A line of the head.
-fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> {
+fn said(lesson: &mut ParsedLesson, line: usize, text: &str) -> Result<(), LessonFlaw> {
     let (name, value) =
         text.split_once(':').ok_or_else(|| LessonFlaw::new(line, "wrong-head-line"))?;
     let value = value.trim();
@@ -122,14 +127,18 @@ fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> 
             };
             lesson.run = Some(Box::new(Recording::read(value).map_err(why)?));
         }
-        // Read from the text when it is needed.
-        "replaces" | "keywords" | "id" => {}
-        "formerly" => _ = Expression::read(value, line)?,
+        // It only changes the digest.
+        "id" => {}
+        "replaces" => lesson
+            .replaces
+            .extend(value.split([' ', ',']).filter(|it| !it.is_empty()).map(str::to_owned)),
+        "keywords" => lesson.keywords.extend(value.split('|').map(|it| it.trim().to_owned())),
+        "formerly" => _ = lesson.former_goal.get_or_insert(Expression::read(value, line)?),
         name if PartView::FIELDS.contains(&name) => PartView::default().apply(&[(line, text)])?,
-        "server" if value.parse::<Profile>().is_ok() => {}
         "server" => {
             let names = Profile::ALL.iter().map(|profile| profile.name());
-            return Err(LessonFlaw::unknown(line, "wrong-server", value, names));
+            let unknown = |_| LessonFlaw::unknown(line, "wrong-server", value, names);
+            lesson.server.get_or_insert(value.parse().map_err(unknown)?);
         }
         other => {
             return Err(LessonFlaw::unknown(
@@ -143,14 +152,12 @@ fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> 
     Ok(())
 }
 
-fn put(lesson: &mut Lesson, block: LessonBlock<'_>) -> Result<(), LessonFlaw> {
+fn put(lesson: &mut ParsedLesson, block: &LessonBlock<'_>) -> Result<(), LessonFlaw> {
     let line = block.line;
-    match block.kind {
-        BlockKind::Heading(title) => {
-            lesson.parts.push(Part { title: title.to_owned(), ..Part::default() });
-        }
+    match &block.kind {
+        BlockKind::Heading(heading) => add_part(lesson, line, heading)?,
         BlockKind::Fence("begin", lines) if lesson.parts.is_empty() => {
-            lesson.begin = script(&lines)?
+            lesson.begin = script(lines)?
         }
         BlockKind::Fence("values", _) if lesson.parts.is_empty() => {}
         BlockKind::Fence("values", _) => return Err(LessonFlaw::new(line, "wrong-values-place")),
@@ -158,16 +165,33 @@ fn put(lesson: &mut Lesson, block: LessonBlock<'_>) -> Result<(), LessonFlaw> {
             return Err(LessonFlaw::new(line, "wrong-no-heading"));
         }
         BlockKind::Paragraph(text) => {
-            values(&text, line)?;
-            add(lesson, Piece::Text(text));
+            values(text, line)?;
+            add(lesson, Piece::Text(text.clone()));
         }
-        BlockKind::Fence(name, lines) => fence(lesson, line, name, &lines)?,
+        BlockKind::Fence(name, lines) => fence(lesson, line, name, lines)?,
     }
     Ok(())
 }
 
+/// `Title {#name}`. A name starts with a letter, so that it is never taken for a number.
+fn add_part(lesson: &mut ParsedLesson, line: usize, heading: &str) -> Result<(), LessonFlaw> {
+    let is_name = |name: &str| {
+        name.starts_with(|c: char| c.is_ascii_lowercase())
+            && name.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'))
+    };
+    let number = (lesson.parts.len() + 1).to_string();
+    let named = heading.strip_suffix('}').and_then(|it| it.rsplit_once(" {#"));
+    let (title, name) = named.filter(|it| is_name(it.1)).unwrap_or((heading, &number));
+    if lesson.part_named(name).is_some() {
+        return Err(LessonFlaw::new(line, "wrong-part-name-twice").with("name", name));
+    }
+    let (name, title) = (name.to_owned(), title.trim_end().to_owned());
+    lesson.parts.push(ParsedPart { name, title, line, ..ParsedPart::default() });
+    Ok(())
+}
+
 /// What stands below a task is read once it is done.
-fn add(lesson: &mut Lesson, piece: Piece) {
+fn add(lesson: &mut ParsedLesson, piece: Piece) {
     if let Some(part) = lesson.parts.last_mut() {
         let list = if part.task == Task::Read { &mut part.before } else { &mut part.after };
         list.push(piece);
@@ -177,7 +201,7 @@ fn add(lesson: &mut Lesson, piece: Piece) {
 type Lines<'a> = [(usize, &'a str)];
 
 fn fence(
-    lesson: &mut Lesson,
+    lesson: &mut ParsedLesson,
     line: usize,
     name: &str,
     lines: &Lines<'_>,
@@ -194,22 +218,25 @@ fn fence(
         add(lesson, piece);
         return Ok(());
     }
+    let Some(part) = lesson.parts.last_mut() else { return Ok(()) };
     let task = match name {
         "predict" => Some(Task::Predict(predict(line, lines)?)),
         "check" => Some(Task::Exercise(check(line, lines)?)),
         "answer" => {
-            question::parse(line, lines)?.iter().try_for_each(|it| values(&it.text, it.line))?;
+            let questions = question::parse(line, lines)?;
+            questions.iter().try_for_each(|it| values(&it.text, it.line))?;
+            part.questions.extend(questions);
             Some(Task::Exercise(Exercise::default()))
         }
         _ => None,
     };
-    let Some(part) = lesson.parts.last_mut() else { return Ok(()) };
     if let Some(task) = task {
         return set_task(part, line, task);
     }
     match (name, &mut part.task) {
         ("begin", _) => part.begin = script(lines)?,
-        ("view", _) => PartView::default().apply(lines)?,
+        // Read by `set_views`, once the task is known.
+        ("view", _) => {}
         ("hint", Task::Exercise(own)) => own.hints.push(paragraph(lines)),
         ("solution", Task::Exercise(own)) => own.solution = script(lines)?,
         ("wrong", Task::Exercise(own)) => own.wrong = script(lines)?,
@@ -222,7 +249,7 @@ fn fence(
 }
 
 /// An `answer` block is an exercise without goals, and may share its part with a `check` block.
-fn set_task(part: &mut Part, line: usize, task: Task) -> Result<(), LessonFlaw> {
+fn set_task(part: &mut ParsedPart, line: usize, task: Task) -> Result<(), LessonFlaw> {
     match (&mut part.task, task) {
         (Task::Read, task) => part.task = task,
         (Task::Exercise(own), Task::Exercise(new))
@@ -393,8 +420,7 @@ pub fn loose_line(text: &str) -> LessonLine {
 
 #[cfg(test)]
 mod tests {
-    use super::read;
-    use crate::teach::{LessonLine, Task};
+    use crate::teach::{LessonLine, Task, read};
 
     const HEAD: &str = "---\ntitle: One\nchapter: failures\n---\n## Part\n";
 

@@ -2,7 +2,8 @@
 //! are graded with this version's checks. If a built-in lesson now runs other lines, they are graded with its archived
 //! version instead.
 
-use super::{Expression, Lesson, Part, Task, TypedQuestion, read};
+use super::course::LessonRef;
+use super::{ParsedLesson, ParsedPart, Task, TypedQuestion};
 
 const KEY: &str = "replaces:";
 
@@ -14,15 +15,20 @@ const ARCHIVED: [(&str, &str); 4] = [
     ("260c8f11", include_str!("archived/replica-placement.md")),
 ];
 
-impl Lesson {
+impl ParsedLesson {
     /// The version that replays work on the earlier version `digest`, if this one cannot.
     #[inline(never)]
-    pub(crate) fn archived(&self, digest: &str) -> Option<Lesson> {
+    pub(crate) fn archived(&self, digest: &str) -> Option<ParsedLesson> {
         // `replaces` is in order, and an archived version also grades those before it.
         let mut since = self.replaces().skip_while(|it| *it != digest);
-        let (_, text) = since.find_map(|it| ARCHIVED.iter().find(|(own, _)| *own == it))?;
-        let archived = read(&self.id, text).ok().filter(|it| !it.starts_like(self))?;
-        Some(Lesson { title: self.title.clone(), ..archived })
+        let (_, text) = since
+            .find_map(|it| ARCHIVED.iter().find(|(own, _)| *own == LessonRef::decode(it).lesson))?;
+        let mut archived = ParsedLesson::parse(self.source_id(), text).ok()?;
+        if let Some(parts) = &self.excerpt {
+            archived = archived.excerpt(parts)?;
+        }
+        (!archived.starts_like(self))
+            .then(|| ParsedLesson { title: self.title.clone(), ..archived })
     }
 
     /// Whether a run that is at `part` of the earlier version `digest` can go on in this version.
@@ -35,14 +41,7 @@ impl Lesson {
 
     /// The digests of the earlier versions.
     pub(crate) fn replaces(&self) -> impl Iterator<Item = &str> {
-        let front_matter = self.text.lines().skip(1).take_while(|line| line.trim() != "---");
-        let lists = front_matter.filter_map(|line| line.trim_start().strip_prefix(KEY));
-        lists.flat_map(|list| list.split([' ', ',']).filter(|digest| !digest.is_empty()))
-    }
-
-    /// A check that also reaches the goals, for work that began in an earlier version.
-    pub(crate) fn former_goal(&self) -> Option<Expression> {
-        Expression::read(self.front_matter("formerly")?, 0).ok()
+        self.replaces.iter().map(String::as_str)
     }
 
     /// The digests of this version and of the earlier ones.
@@ -51,18 +50,18 @@ impl Lesson {
     }
 
     /// Whether what a student did in `other` replays the same way here: only checks and wording differ.
-    pub(crate) fn starts_like(&self, other: &Lesson) -> bool {
+    pub(crate) fn starts_like(&self, other: &ParsedLesson) -> bool {
         (&self.lab, self.from_boot, self.seed) == (&other.lab, other.from_boot, other.seed)
-            && (&self.begin, &self.run, self.server()) == (&other.begin, &other.run, other.server())
+            && (&self.begin, &self.run, self.server) == (&other.begin, &other.run, other.server)
             && self.draws_like(other)
             && self.parts.len() == other.parts.len()
             && self.parts.iter().zip(&other.parts).all(runs_same_lines)
             && (0..self.parts.len())
-                .all(|it| has_same_order(&self.questions(it), &other.questions(it)))
+                .all(|it| has_same_order(self.questions(it), other.questions(it)))
     }
 
     /// This exercise's file, marked as the successor of `earlier` and of all that it replaces.
-    pub(crate) fn text_replacing(&self, earlier: &Lesson) -> String {
+    pub(crate) fn text_replacing(&self, earlier: &ParsedLesson) -> String {
         let mut digests: Vec<&str> = Vec::new();
         for digest in earlier.replaces().chain([earlier.digest.as_str()]).chain(self.replaces()) {
             if digest != self.digest && !digests.contains(&digest) {
@@ -99,7 +98,7 @@ fn has_same_order(old: &[TypedQuestion], new: &[TypedQuestion]) -> bool {
         })
 }
 
-fn runs_same_lines((a, b): (&Part, &Part)) -> bool {
+fn runs_same_lines((a, b): (&ParsedPart, &ParsedPart)) -> bool {
     a.begin == b.begin
         && match (&a.task, &b.task) {
             (Task::Predict(a), Task::Predict(b)) => a.run == b.run,
@@ -109,12 +108,12 @@ fn runs_same_lines((a, b): (&Part, &Part)) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use crate::teach::exercise;
+    use crate::teach::parse_exercise;
 
     #[test]
     fn questions_may_be_corrected_but_not_moved() {
         let with = |questions: &str| {
-            exercise(&format!("---\ntitle: T\n---\n## P\n```answer\n{questions}\n```\n"))
+            parse_exercise(&format!("---\ntitle: T\n---\n## P\n```answer\n{questions}\n```\n"))
                 .expect("it parses")
         };
         let old = with("- A? => 1\n- B? => 2");

@@ -23,7 +23,7 @@ const MAX_VALUE_BYTES: usize = 4_000;
 const MAX_FILE_BYTES: usize = 1_000_000;
 
 /// The lines of a file's `values` block with their numbers, without comments.
-pub(super) fn definitions(text: &str) -> Vec<(usize, &str)> {
+pub(super) fn definitions(text: &str) -> Vec<(usize, String)> {
     let is_start = |line: &str| line.strip_prefix("```").is_some_and(|it| it.trim() == "values");
     if !text.lines().any(is_start) {
         return Vec::new();
@@ -32,17 +32,23 @@ pub(super) fn definitions(text: &str) -> Vec<(usize, &str)> {
         BlockKind::Fence("values", lines) => lines,
         _ => Vec::new(),
     });
-    lines.map(|(line, text)| (line, text.trim())).filter(|it| !it.1.starts_with('#')).collect()
+    lines
+        .map(|(line, text)| (line, text.trim().to_owned()))
+        .filter(|it| !it.1.starts_with('#'))
+        .collect()
 }
 
 /// The file with this student's values, line for line; None if it draws none.
 #[inline(never)]
-pub(super) fn substitute(text: &str, student: (&str, &str)) -> Result<Option<String>, LessonFlaw> {
-    let definitions = definitions(text);
+pub(super) fn substitute(
+    text: &str,
+    definitions: &[(usize, String)],
+    student: (&str, &str),
+) -> Result<Option<String>, LessonFlaw> {
     if definitions.is_empty() {
         return Ok(None);
     }
-    let values = DrawnValues::of(&definitions, student)?;
+    let values = DrawnValues::of(definitions, student)?;
     let mut file = String::new();
     for (line, text) in (1..).zip(text.lines()) {
         if definitions.iter().any(|it| it.0 == line) {
@@ -55,10 +61,10 @@ pub(super) fn substitute(text: &str, student: (&str, &str)) -> Result<Option<Str
     Ok(Some(file))
 }
 
-impl super::Lesson {
+impl super::ParsedLesson {
     /// The names and values that a student gets; empty if they cannot be drawn.
-    pub fn drawn_values(&self, name: &str, variant: &str) -> Vec<(String, String)> {
-        let values = DrawnValues::of(&definitions(&self.text), (name, variant)).unwrap_or_default();
+    pub(crate) fn drawn_values(&self, name: &str, variant: &str) -> Vec<(String, String)> {
+        let values = DrawnValues::of(&self.values, (name, variant)).unwrap_or_default();
         values.0.iter().map(|(name, value)| ((*name).to_owned(), value.to_plain())).collect()
     }
 }
@@ -70,12 +76,12 @@ struct ValueStatement<'a> {
     formula: Vec<ExpressionToken>,
 }
 
-fn statements<'a>(lines: &[(usize, &'a str)]) -> Result<Vec<ValueStatement<'a>>, LessonFlaw> {
+fn statements<'a>(lines: &'a [(usize, String)]) -> Result<Vec<ValueStatement<'a>>, LessonFlaw> {
     if let Some((line, _)) = lines.get(MAX_LINES) {
         return Err(LessonFlaw::new(*line, "wrong-values-count").with("most", MAX_LINES));
     }
     let mut all: Vec<ValueStatement<'_>> = Vec::new();
-    for &(line, text) in lines {
+    for &(line, ref text) in lines {
         let (name, formula) = match (text.strip_prefix("require "), text.split_once('=')) {
             (Some(condition), _) => (None, condition),
             (None, Some((name, formula))) if is_name(name.trim()) => (Some(name.trim()), formula),
@@ -98,10 +104,10 @@ struct DrawnValues<'a>(Vec<(&'a str, Evaluated)>);
 
 impl<'a> DrawnValues<'a> {
     fn of(
-        definitions: &[(usize, &'a str)],
+        definitions: &'a [(usize, String)],
         (name, variant): (&str, &str),
     ) -> Result<Self, LessonFlaw> {
-        let source: Vec<&str> = definitions.iter().map(|it| it.1).chain([variant]).collect();
+        let source: Vec<&str> = definitions.iter().map(|it| &*it.1).chain([variant]).collect();
         let seed = Seed(seed_of(&canonical_name(name), &source.join("\n")));
         DrawnValues::draw(&statements(definitions)?, seed)
     }

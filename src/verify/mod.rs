@@ -11,7 +11,7 @@ mod run;
 pub use report::{ExerciseFinding, ExerciseReport};
 pub use run::ExerciseRun;
 
-use crate::teach::{Exercise, Lesson, LessonLine, Task};
+use crate::teach::{Exercise, Lesson, LessonLine, ParsedLesson, Task};
 use report::Problem;
 use std::ops::Range;
 
@@ -30,6 +30,10 @@ struct Answers {
 /// Plays `template` as each of these students. The reports of adjacent ranges [merge](ExerciseReport::merge) into that
 /// of the whole range.
 pub fn verify_exercise(template: &Lesson, students: Range<usize>) -> ExerciseReport {
+    verify(&template.to_parsed(), students)
+}
+
+pub(crate) fn verify(template: &ParsedLesson, students: Range<usize>) -> ExerciseReport {
     let mut report = ExerciseReport::default();
     let mut previous = Vec::new();
     if template.is_individual() {
@@ -38,7 +42,7 @@ pub fn verify_exercise(template: &Lesson, students: Range<usize>) -> ExerciseRep
     for student in students {
         let name = student_name(student + 1);
         let mut own = ExerciseReport { students: 1, ..ExerciseReport::default() };
-        match ExerciseRun::open(template, &name) {
+        match ExerciseRun::start(template, &name) {
             Ok(mut run) => previous = verify_student(&mut run, &previous, &mut own),
             Err(finding) => own.findings.push(finding),
         }
@@ -51,8 +55,8 @@ fn student_name(number: usize) -> String {
     format!("Student {number}")
 }
 
-fn answers_of(template: &Lesson, name: &str) -> Vec<Answers> {
-    let Ok(mut run) = ExerciseRun::open(template, name) else { return Vec::new() };
+fn answers_of(template: &ParsedLesson, name: &str) -> Vec<Answers> {
+    let Ok(mut run) = ExerciseRun::start(template, name) else { return Vec::new() };
     let of_part = |part| {
         run.go_to(part);
         answers(&run)
@@ -71,11 +75,11 @@ fn verify_student(
     copied: &[Answers],
     report: &mut ExerciseReport,
 ) -> Vec<Answers> {
-    for problem in blocks::ignored(&run.lesson().text) {
+    for problem in blocks::ignored(&run.lesson.text) {
         report.add(run.finding(problem));
     }
     let mut own = Vec::new();
-    for (nth, part) in run.lesson().parts.clone().iter().enumerate() {
+    for (nth, part) in run.lesson.parts.clone().iter().enumerate() {
         run.go_to(nth);
         own.extend(run.is_individual().then(|| answers(run)));
         let mut problems: Vec<_> =
@@ -83,7 +87,7 @@ fn verify_student(
         problems.extend(run.failed_setup().into_iter().map(Problem::FailedCommand));
         let uses_random =
             |it: &LessonLine| matches!(it, LessonLine::Type(line) if line.contains("$RANDOM"));
-        if part.begin.iter().chain(&run.lesson().begin).any(uses_random) {
+        if part.begin.iter().chain(&run.lesson.begin).any(uses_random) {
             problems.push(Problem::ShellRandom);
         }
         match &part.task {

@@ -3,8 +3,8 @@
 use super::report::Problem;
 use super::run::ExerciseRun;
 use crate::teach::{
-    Evaluated, Exercise, Expression, ExpressionType, Lesson, LessonLine, NameKind, Piece, Task,
-    fill,
+    Evaluated, Exercise, Expression, ExpressionType, LessonLine, NameKind, ParsedLesson, Piece,
+    Task, fill,
 };
 use crate::words::Slot;
 
@@ -20,12 +20,12 @@ pub(super) fn allow_next_node(run: &mut ExerciseRun, exercise: &Exercise) {
 
 /// Call it after the part was played, because a solution may add nodes.
 pub(super) fn unknown(run: &ExerciseRun, part: usize) -> Vec<Problem> {
-    let (known, view) = (run.names(), run.lesson().view_of(part));
-    let expressions = expressions(run.lesson(), part);
+    let (known, view) = (run.names(), &run.lesson.parts[part].view);
+    let expressions = expressions(&run.lesson, part);
     // Hosts and zones can be highlighted too.
     let highlighted =
         view.highlighted_names.iter().filter(|name| known.iter().all(|it| it.1 != **name));
-    let drawn = view.only.iter().chain(highlighted).map(|name| (NameKind::Node, *name));
+    let drawn = view.only.iter().chain(highlighted).map(|name| (NameKind::Node, name.as_str()));
     let problem = |(kind, name): (NameKind, &str)| {
         let known: Vec<&str> =
             known.iter().filter(|it| it.0 == kind).map(|it| it.1.as_str()).collect();
@@ -60,14 +60,14 @@ fn unknown_slot(term: &Expression) -> Option<Problem> {
 }
 
 /// A part's checks, the answers to its questions, and the values in its text.
-fn expressions(lesson: &Lesson, nth: usize) -> Vec<Expression> {
+fn expressions(lesson: &ParsedLesson, nth: usize) -> Vec<Expression> {
     let part = &lesson.parts[nth];
     let checks = match &part.task {
         Task::Read => Vec::new(),
         Task::Predict(predict) => predict.choices.clone(),
         Task::Exercise(exercise) => [&exercise.goals[..], &exercise.rules].concat(),
     };
-    let questions = lesson.questions(nth).into_iter().map(|it| (it.text, it.value));
+    let questions = lesson.questions(nth).iter().map(|it| (it.text.clone(), it.value.clone()));
     let (labels, mut all): (Vec<_>, Vec<_>) = checks.into_iter().chain(questions).unzip();
     let paragraphs = part.before.iter().chain(&part.after).filter_map(|piece| match piece {
         Piece::Text(text) => Some(text),

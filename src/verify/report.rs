@@ -1,7 +1,7 @@
 //! What testing an exercise found, with line numbers and messages.
 
 use crate::say::{Arg, Lang, text};
-use crate::teach::{Lesson, LessonFlaw, NameKind};
+use crate::teach::{LessonFlaw, NameKind, ParsedLesson};
 use std::collections::BTreeMap;
 use std::mem::discriminant;
 
@@ -102,7 +102,7 @@ impl ExerciseReport {
 
 impl ExerciseFinding {
     pub(super) fn new(
-        template: &Lesson,
+        template: &ParsedLesson,
         part: usize,
         student: &str,
         problem: Problem,

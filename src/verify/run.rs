@@ -9,7 +9,7 @@ use crate::app::lessons::{ClassMsg, Given, PartPhase};
 use crate::seam::msg::Msg;
 use crate::seam::msg::navigation::NavigationMsg;
 use crate::seam::page::Page;
-use crate::teach::{Exercise, HandIn, Lesson, LessonLine, NameKind, OWN, Task};
+use crate::teach::{Exercise, HandIn, LessonLine, NameKind, OWN, ParsedLesson, Task};
 use std::collections::BTreeSet;
 
 /// The checks are evaluated this often, because one moment at which they all hold solves a task.
@@ -19,8 +19,9 @@ const STEP_MICROS: u64 = 100_000;
 #[derive(Debug)]
 pub struct ExerciseRun {
     session: Session,
-    template: Lesson,
-    lesson: Lesson,
+    template: ParsedLesson,
+    /// The exercise with this student's values.
+    pub(crate) lesson: ParsedLesson,
     student: String,
     part: usize,
     /// The names that existed in earlier tries of this part, which may have added nodes.
@@ -40,8 +41,11 @@ pub(super) fn duration(line: &LessonLine) -> u64 {
 
 impl ExerciseRun {
     /// Opens the first part, with this student's values and seed.
-    pub fn open(template: &Lesson, student: &str) -> Result<ExerciseRun, ExerciseFinding> {
-        let template = Lesson { id: OWN.into(), ..template.clone() };
+    pub(crate) fn start(
+        template: &ParsedLesson,
+        student: &str,
+    ) -> Result<ExerciseRun, ExerciseFinding> {
+        let template = template.to_own();
         let finding = |problem| ExerciseFinding::new(&template, 0, student, problem);
         let lesson =
             template.for_student(student, "").map_err(|it| finding(Problem::File(it.into())))?;
@@ -61,11 +65,6 @@ impl ExerciseRun {
             part: 0,
             earlier_names: BTreeSet::new(),
         })
-    }
-
-    /// The exercise with this student's values.
-    pub fn lesson(&self) -> &Lesson {
-        &self.lesson
     }
 
     /// Goes on to the start of a later part.

@@ -1,6 +1,8 @@
 //! The course: its file, playing it, continuing it, and its addresses.
 
 mod assigned;
+mod rearranged;
+mod released;
 
 use crate::browser::{Browser, lessons};
 use slotlab::compose::Files;
@@ -145,6 +147,7 @@ fn a_mistake_in_the_file_is_reported_with_its_line() {
     for wrong in [
         "steps: ask 0",
         "steps: ask 99",
+        "steps: ask.nothing",
         "steps: asc 1",
         "steps: ask 1, ask 1",
         "library: x",
@@ -245,7 +248,7 @@ fn skipped_steps_stay_open_at_the_end() {
     (0..4).for_each(|_| tab.class(ClassMsg::Next));
     assert!(tab.outline().text.contains("3 steps that you skipped"));
     tab.send(CourseMsg::Continue);
-    assert_eq!(tab.address(), "?course=1.2");
+    assert_eq!(tab.address(), "?course=moved.wrong-node");
 }
 
 #[test]

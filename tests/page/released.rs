@@ -41,7 +41,7 @@ fn open_run(name: &str) -> Tab {
 }
 
 #[track_caller]
-fn assert_value(tab: &Tab, key: &str, value: &'static str) {
+pub(crate) fn assert_value(tab: &Tab, key: &str, value: &'static str) {
     let mut world = tab.world().clone();
     let client = world.open(world.service().of(Slot::of(key.as_bytes())).owner.expect("an owner"));
     assert_eq!(world.call(client, &*format!("GET {key}")), Some(Reply::bulk(value)));
@@ -112,7 +112,7 @@ fn the_assignment_has_its_three_exercises() {
 }
 
 /// The wording of the notes in the last column may change, but not who has one.
-fn scores(csv: &str) -> Vec<(&str, bool)> {
+pub(crate) fn scores(csv: &str) -> Vec<(&str, bool)> {
     let rows = csv.trim_start_matches('\u{feff}').lines();
     let rows = rows.map(|row| row.rsplit_once("\",\"").expect("columns"));
     rows.map(|(scores, note)| (scores, note != "\"")).collect()

@@ -136,3 +136,16 @@ fn a_frame_says_when_nobody_saves_the_exercise() {
     frame.send(Msg::Dismiss);
     assert_eq!(notice(&frame), None);
 }
+
+#[test]
+fn released_suspend_data_resumes_with_its_first_part_solved() {
+    let frame = Frame::resume(
+        "exercise-hash-tags",
+        include_str!("../released/c3ae1202/scorm-suspend-data.txt"),
+    );
+    let attempt = frame.session.given().expect("it has begun");
+    assert_eq!(
+        (&*attempt.hand.name, attempt.has_solved(0), attempt.has_solved(1)),
+        ("One, Alpha", true, false)
+    );
+}

@@ -22,6 +22,12 @@ use std::path::PathBuf;
 /// Its fingerprint is not the one that its actions lead to, so it must open and say that it differs.
 const WITH_A_WRONG_RESULT: &str = "recording-3.json";
 
+const C3AE1202_TESTS: [&str; 3] = [
+    include_str!("course/released.rs"),
+    include_str!("course/rearranged.rs"),
+    include_str!("resume.rs"),
+];
+
 fn files_in(folder: impl Into<PathBuf>) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder.into()).expect("a folder");
     let paths = entries.map(|entry| entry.expect("an entry").path());
@@ -83,6 +89,9 @@ fn every_sample_opens() {
             _ if path.starts_with(released::FOLDER) => {
                 assert!(released::FILES.split(' ').any(|it| it == name), "no test opens {name}");
             }
+            _ if path.starts_with("tests/released/c3ae1202") => {
+                assert!(C3AE1202_TESTS.iter().any(|it| it.contains(name)), "no test opens {name}");
+            }
             (Some("run" | "recording"), _) => check_run(name, text),
             (Some("handin"), _) => check_hand_in(name, text),
             (Some("own"), _) => assert_eq!(digest(Handout::read(text)), "0f13d5ed", "{name}"),
@@ -133,7 +142,8 @@ fn every_recording_opens_as_a_file_and_says_whether_it_is_the_same() {
 fn every_exercise_link_can_be_started() {
     for (name, link) in samples(|name| name.contains("exercise") && name.ends_with(".txt")) {
         let (_, session) = student(link.trim(), "Ada", Lang::En);
-        assert!(format!("{:?}", view::of(&session).class).contains("7001 runs again"), "{name}");
+        let shown = format!("{:?}", view::of(&session).class);
+        assert!(["7001 runs again", "Store it"].iter().any(|it| shown.contains(it)), "{name}");
     }
 }
 

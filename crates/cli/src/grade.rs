@@ -12,10 +12,11 @@ pub(crate) use feedback::FeedbackArgs;
 pub(crate) use roster::RosterArgs;
 
 use crate::progress;
+use slotlab::internal::lesson;
 use slotlab::say::Lang;
 use slotlab::session::gradebook::Grader;
 use slotlab::shapes::files::Upload;
-use slotlab::view::{gradebook, grades};
+use slotlab::view::gradebook;
 use std::ffi::OsString;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -43,17 +44,15 @@ pub(crate) struct GradeOptions {
 /// Grades a class; the table, and a failure if an exercise is missing from it.
 pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String> {
     let lang = options.lang;
-    let (mut built_in, course) = exercises::built_in(lang);
+    let library = exercises::built_in(lang);
     let (mut selected, mut assignments) = (Vec::new(), Vec::new());
     for which in &options.exercises {
-        let (exercises, assignment) = exercises::find(which, &built_in, &course)?;
+        let (exercises, assignment) = exercises::find(which, &library, lang)?;
         selected.extend(exercises);
         assignments
             .extend(assignment.map(|it| Upload { path: String::new(), text: Ok(it.to_link()) }));
     }
-    built_in.extend_from_slice(course.excerpts());
-    let mut grader = Grader::new(built_in);
-    selected.iter().for_each(|exercise| grader.select(exercise.clone()));
+    let mut grader = lesson::grader(library.assignable(lang).cloned().collect(), &selected);
     if let Some(roster) = &options.roster {
         roster.load(lang, &mut grader)?;
     }
@@ -85,8 +84,7 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String
     let wants_details = !options.gradebook && options.roster.is_none();
     let feedback = options.feedback.output(lang, &grader, options.csv)?;
     let table = feedback.unwrap_or_else(|| match (&selected[..], wants_details, options.csv) {
-        ([one], true, true) => grades::csv(lang, one, &grader.marks(one)),
-        ([one], true, false) => grades::told(lang, one, &grader.marks(one)),
+        ([one], true, is_csv) => lesson::results_table(lang, &grader, one, is_csv),
         (.., true) => gradebook::csv(lang, &grader),
         (.., false) => gradebook::plain_text(lang, &grader),
     });

@@ -40,15 +40,19 @@ fn released_runs_keep_their_fingerprints() {
 #[test]
 fn released_runs_print_their_expected_lines() {
     for file in [
-        "builder.link",
-        "recording-valkey.json",
-        "recording-what-if.json",
-        "run-redis-7.0.link",
-        "run-redis-8.8.link",
-        "run-valkey-9.1.link",
-        "what-if.link",
+        "b53bc98d/builder.link",
+        "b53bc98d/recording-valkey.json",
+        "b53bc98d/recording-what-if.json",
+        "b53bc98d/run-redis-7.0.link",
+        "b53bc98d/run-redis-8.8.link",
+        "b53bc98d/run-valkey-9.1.link",
+        "b53bc98d/what-if.link",
+        "c3ae1202/recording-client.json",
+        "c3ae1202/recording-pinned.json",
+        "c3ae1202/run-client.link",
+        "c3ae1202/run-valkey-new-address.link",
     ] {
-        let path = format!("tests/released/b53bc98d/{file}");
+        let path = format!("tests/released/{file}");
         let (stem, _) = path.rsplit_once('.').expect("an extension");
         let printed = slotlab(&["replay", &path]);
         assert!(printed.ends_with(&read(&format!("{stem}.expected"))), "{file}: {printed}");
@@ -74,6 +78,31 @@ fn a_released_class_keeps_its_scores() {
         assert!(table.lines().any(|row| row.contains("=1+1") && row.contains(opened)), "{table}");
         assert_eq!(scores(&table.replacen(opened, "", 1)), scores(&read(&path(expected))));
     }
+}
+
+#[test]
+fn released_individual_exercises_and_the_course_keep_their_scores() {
+    let path = |name: &str| format!("tests/released/c3ae1202/{name}");
+    let grade = |hand_ins, assignment, option| {
+        slotlab(&["grade", &path(hand_ins), &path(assignment), "--csv", option])
+    };
+    for (hand_ins, assignment, expected) in [
+        ("handins.txt", "assignment.txt", "handins.csv"),
+        ("course-handin.txt", "course-assignment.txt", "course-handin.csv"),
+    ] {
+        assert_eq!(
+            scores(&grade(hand_ins, assignment, "--gradebook")),
+            scores(&read(&path(expected)))
+        );
+    }
+    assert_eq!(
+        grade("handins.txt", "assignment.txt", "--wrong-answers"),
+        read(&path("wrong-answers.csv"))
+    );
+    assert!(
+        slotlab(&["grade", &path("scorm-suspend-data.txt"), "--csv"])
+            .contains(r#""One, Alpha","50""#)
+    );
 }
 
 #[test]

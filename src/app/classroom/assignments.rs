@@ -5,7 +5,7 @@ use super::gradebook::{Gradebook, SavedAssignment};
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::seam::msg::roster::ScoreSource;
 use crate::seam::storage::checksum;
-use crate::teach::Lesson;
+use crate::teach::ParsedLesson;
 use crate::teach::assignment::MAX_EXERCISES;
 
 impl ClassroomHandler<'_> {
@@ -26,8 +26,9 @@ impl ClassroomHandler<'_> {
                 let before = assignment.exercises.len();
                 assignment.exercises.retain(|other| grader.column(other) != grader.column(&key));
                 if assignment.exercises.len() == before && before < MAX_EXERCISES {
-                    let is_individual =
-                        |key: &String| grader.catalog.find(key).is_some_and(Lesson::is_individual);
+                    let is_individual = |key: &String| {
+                        grader.catalog.find(key).is_some_and(ParsedLesson::is_individual)
+                    };
                     // Once students may have drawn values, the id never changes.
                     if assignment.id == 0
                         && is_individual(&key)
@@ -69,7 +70,7 @@ impl ClassroomHandler<'_> {
     /// Opens the assignment that consists of the course's steps, adding it if there is none.
     fn assign_course(&mut self) {
         let (course, saved) = (&self.class.course, &mut self.desk.grader.book.assignments);
-        let exercises: Vec<String> = course.excerpts().iter().map(|it| it.id.clone()).collect();
+        let exercises: Vec<String> = course.excerpts.iter().map(|it| it.id.clone()).collect();
         if exercises.is_empty() {
             return;
         }

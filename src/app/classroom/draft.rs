@@ -11,7 +11,7 @@ use crate::app::lessons::{Begin, see};
 use crate::app::run::Run;
 use crate::app::run::replay::played;
 use crate::sim::World;
-use crate::teach::{Expression, LessonFlaw, Seen, exercise};
+use crate::teach::{Expression, LessonFlaw, Seen, parse_exercise};
 use crate::timeline::Recording;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
@@ -155,7 +155,7 @@ impl ExerciseDraft {
     }
     /// What is still wrong with it.
     pub fn flaw(&self) -> Option<LessonFlaw> {
-        exercise(&self.text()).err()
+        parse_exercise(&self.text()).err()
     }
 }
 

@@ -1,7 +1,8 @@
 //! Grades the recorded answers of a hand-in, part by part.
 
 use crate::teach::{
-    AnswerLog, AnswerValue, ExpectedAnswer, HandIn, Lesson, RecordedAnswer, Task, TypedQuestion,
+    AnswerLog, AnswerValue, ExpectedAnswer, HandIn, ParsedLesson, RecordedAnswer, Task,
+    TypedQuestion,
 };
 use serde::{Deserialize, Serialize};
 
@@ -36,7 +37,7 @@ pub struct GradedAnswer {
 }
 
 impl GradeDetails {
-    pub(super) fn new(lesson: &Lesson, hand: &HandIn, log: &AnswerLog) -> GradeDetails {
+    pub(super) fn new(lesson: &ParsedLesson, hand: &HandIn, log: &AnswerLog) -> GradeDetails {
         let was_opened = |part: &usize| match &lesson.parts[*part].task {
             // Hand-ins without a log count the solution as the last hint.
             Task::Exercise(exercise) if log.is_empty() && !exercise.solution.is_empty() => {

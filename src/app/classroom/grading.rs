@@ -17,8 +17,8 @@ use crate::teach::course::LessonRef;
 use crate::teach::hand_in::Trouble;
 use crate::teach::limits::MAX_PART_EVENTS;
 use crate::teach::{
-    AnswerLog, AnswerValue, Exercise, ExerciseAttempt, Expression, HandIn, Lesson, OWN, PartError,
-    RecordedAnswer, Seen, Task, Work, seed_of,
+    AnswerLog, AnswerValue, Exercise, ExerciseAttempt, Expression, HandIn, OWN, ParsedLesson,
+    PartError, RecordedAnswer, Seen, Task, Work, seed_of,
 };
 use crate::timeline::{Recording, Setting};
 use crate::words::Time;
@@ -92,7 +92,7 @@ impl Judged {
     }
     /// A part that was not replayed: nothing was done in it, or it was refused.
     fn unplayed(
-        lesson: &Lesson,
+        lesson: &ParsedLesson,
         part: usize,
         exercise: &Exercise,
         error: Option<PartError>,
@@ -123,7 +123,7 @@ impl Grade {
 /// A hand-in that is played again.
 #[derive(Debug)]
 pub struct Grading {
-    exercise: Lesson,
+    exercise: ParsedLesson,
     session: Session,
     grade: Grade,
     log: AnswerLog,
@@ -151,19 +151,13 @@ struct Playing {
 }
 
 impl Grading {
-    /// Begins with a hand-in for this exercise.
-    pub fn new(exercise: &Lesson, hand: HandIn) -> Grading {
-        Grading::of_attempt(exercise, ExerciseAttempt::new(hand, AnswerLog::default()))
-    }
-
     /// Begins with a hand-in and its answers.
-    pub fn of_attempt(exercise: &Lesson, attempt: ExerciseAttempt) -> Grading {
+    pub(crate) fn of(exercise: &ParsedLesson, attempt: ExerciseAttempt) -> Grading {
         let ExerciseAttempt { hand, log } = attempt;
         let mut session = Session::empty(Page::default(), Shelf::default());
         // An archived version has no hints or solutions, so the current one tells which were opened.
         let details = GradeDetails::new(exercise, &hand, &log);
-        let version = exercise.archived(&hand.exercise).unwrap_or_else(|| exercise.clone());
-        let exercise = Lesson { id: OWN.into(), ..version };
+        let exercise = exercise.archived(&hand.exercise).as_ref().unwrap_or(exercise).to_own();
         (session.class.own, session.class.unseen) = (Some(exercise.clone()), true);
         // Work that began in an earlier version keeps that version's seed.
         let seed = |digest| exercise.seed.unwrap_or_else(|| seed_of(&hand.name, digest));
@@ -242,7 +236,7 @@ impl Grading {
         let log = AnswerLog { variant: self.log.variant.clone(), ..AnswerLog::default() };
         self.session.attend_as(OWN, Some(Given { hand, log, ..Given::default() }), None);
         // An exercise that cannot begin is its author's mistake.
-        self.exercise = self.session.class.lesson().ok_or(Trouble::Impossible)?.0.clone();
+        self.exercise = self.session.class.open_lesson().ok_or(Trouble::Impossible)?.0.clone();
         self.next = Some(self.exercise.steps().start);
         Ok(())
     }
@@ -284,7 +278,10 @@ impl Grading {
         let Some(archived) = archived else { return Some(grade) };
         let hand = HandIn { exercise: archived.digest.clone(), ..grade.hand.clone() };
         let current_grade = Some((grade, self.take_details()));
-        *self = Grading { current_grade, ..Grading::new(&archived, hand) };
+        *self = Grading {
+            current_grade,
+            ..Grading::of(&archived, ExerciseAttempt::new(hand, AnswerLog::default()))
+        };
         None
     }
 
@@ -339,7 +336,8 @@ impl Grading {
         else {
             return Err(PartError::Impossible);
         };
-        let former = self.exercise.former_goal().filter(|_| self.earlier_version().is_some());
+        let former =
+            self.exercise.former_goal.as_ref().filter(|_| self.earlier_version().is_some());
         let Some(run) = &mut self.session.run else { return Err(PartError::Impossible) };
         // A caller's piece may be larger than the whole budget.
         events = events.min(MAX_PART_EVENTS);
@@ -359,7 +357,7 @@ impl Grading {
             }
             let Some((time, action)) = next else {
                 let setting = setting(&self.exercise, &self.grade.hand.name);
-                let (judged, mistake) = judge(run, own, exercise, former.as_ref(), setting);
+                let (judged, mistake) = judge(run, own, exercise, former, setting);
                 self.details.mistakes.extend(mistake.map(|at| (judged.part, at)));
                 self.grade.tasks.push(judged);
                 return Ok(());
@@ -376,10 +374,10 @@ impl Grading {
 }
 
 /// The lab in which a student's run is watched.
-fn setting(exercise: &Lesson, student: &str) -> Box<Setting> {
+fn setting(exercise: &ParsedLesson, student: &str) -> Box<Setting> {
     let mut setting = match exercise.run.as_ref().and_then(|run| run.setting.clone()) {
         Some(setting) => setting,
-        None if exercise.server().is_some() => Box::new(Setting {
+        None if exercise.server.is_some() => Box::new(Setting {
             files: exercise.lab_files(crate::say::Lang::En).unwrap_or_default(),
             ..Setting::default()
         }),
@@ -463,9 +461,9 @@ const GRADING_EVENTS: u64 = 5_000;
 
 /// The parts that a hand-in solves.
 pub(crate) fn solved_parts(
-    exercise: &Lesson,
+    exercise: &ParsedLesson,
     attempt: ExerciseAttempt,
 ) -> Result<Vec<usize>, Trouble> {
-    let grade = Grading::of_attempt(exercise, attempt).finish(GRADING_EVENTS)?;
+    let grade = Grading::of(exercise, attempt).finish(GRADING_EVENTS)?;
     Ok(grade.tasks.iter().filter(|task| task.is_solved()).map(|task| task.part).collect())
 }

@@ -2,7 +2,7 @@
 
 use super::grading::{Grade, GradeDetails, Grading};
 use crate::teach::hand_in::Trouble;
-use crate::teach::{ExerciseAttempt, Lesson, OWN, read};
+use crate::teach::{ExerciseAttempt, OWN, ParsedLesson};
 use serde::{Deserialize, Serialize};
 
 /// All that another thread needs to grade a hand-in.
@@ -46,11 +46,9 @@ impl LentPaper {
     }
     pub(crate) fn begin(self) -> Result<Grading, Trouble> {
         let attempt = self.hand?;
-        let exercise = read(OWN, &self.exercise).expect("it was read before it was lent");
+        let exercise =
+            ParsedLesson::parse(OWN, &self.exercise).expect("it was read before it was lent");
         // The hand-in may be for an earlier version, whose digest also gave the student their seed.
-        Ok(Grading::of_attempt(
-            &Lesson { digest: attempt.hand.exercise.clone(), ..exercise },
-            attempt,
-        ))
+        Ok(Grading::of(&exercise.with_digest(&attempt.hand.exercise), attempt))
     }
 }

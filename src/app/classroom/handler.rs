@@ -10,7 +10,7 @@ use crate::app::storage::Storage;
 use crate::app::storage::records::Records;
 use crate::seam::page::Dialog;
 use crate::shapes::files::Upload;
-use crate::teach::{OWN, exercise};
+use crate::teach::{OWN, parse_exercise};
 use slotlab_seam::msg::desk::DeskMsg;
 
 /// Handles the teacher's messages. Its methods for one part of the dialog are in that part's file.
@@ -76,13 +76,14 @@ impl ClassroomHandler<'_> {
 
     #[inline(never)]
     fn update_catalog(&mut self) {
-        let given = self.class.find(OWN);
+        let given = self.class.named(OWN);
         let lang = self.class.book.as_ref().map(|(lang, _)| *lang);
         let source = Some((lang, given.map(|exercise| exercise.digest.clone())));
         if self.desk.catalog_source != source {
-            let own = self.desk.drawer.exercises.iter().filter_map(|it| exercise(&it.text).ok());
-            let built_in = self.class.lessons().iter().chain(self.class.course.excerpts());
-            let practice = lang.map(crate::teach::drill::exercises).unwrap_or_default();
+            let own =
+                self.desk.drawer.exercises.iter().filter_map(|it| parse_exercise(&it.text).ok());
+            let built_in = self.class.built_in();
+            let practice = lang.map(crate::teach::drill::templates).unwrap_or_default();
             let all = given.into_iter().chain(built_in).chain(practice).cloned().chain(own);
             self.desk.grader.catalog = Catalog::new(all.collect());
             self.desk.catalog_source = source;

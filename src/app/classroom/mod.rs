@@ -30,7 +30,7 @@ use crate::app::effects::Kept;
 use crate::app::labs::ids::LabId;
 use crate::app::storage::RecordCopy;
 use crate::say::Lang;
-use crate::teach::Lesson;
+use crate::teach::{Lesson, ParsedLesson};
 use gradebook::{DetailRows, Gradebook, Grader};
 use grading_job::{GradedPaper, LentPaper};
 use results::ClassMarks;
@@ -43,6 +43,8 @@ const STATE_KEY: &str = "desk";
 #[derive(Debug, Default)]
 pub struct Desk {
     /// The exercise that is chosen: it is handed out, and its details are shown.
+    pub(crate) chosen: Option<ParsedLesson>,
+    /// A copy of the chosen exercise.
     pub exercise: Option<Lesson>,
     /// The hand-ins for it that were replayed.
     pub marks: ClassMarks,
@@ -100,10 +102,11 @@ impl Desk {
         }
     }
     /// The exercise that is chosen, if this browser keeps it.
-    pub fn own_exercise(&self) -> Option<&Lesson> {
-        let is_kept =
-            |own: &&Lesson| self.drawer.exercises.iter().any(|kept| kept.digest == own.digest);
-        self.exercise.as_ref().filter(is_kept)
+    pub(crate) fn chosen_own(&self) -> Option<&ParsedLesson> {
+        let is_kept = |own: &&ParsedLesson| {
+            self.drawer.exercises.iter().any(|kept| kept.digest == own.digest)
+        };
+        self.chosen.as_ref().filter(is_kept)
     }
     /// Whether hand-ins are being replayed, or their results are not yet shown and saved.
     pub fn is_busy(&self) -> bool {
@@ -114,7 +117,7 @@ impl Desk {
     }
     /// How many hand-ins there are for the chosen exercise, replayed or not; without one, how many there are at all.
     pub fn count(&self) -> usize {
-        match self.exercise {
+        match self.chosen {
             Some(_) => self.details.len(),
             None if self.state.is_active => self.grader.book.entries.len(),
             None => 0,
@@ -141,16 +144,17 @@ impl Desk {
         let chosen = grader.catalog.find(&state.chosen);
         let shown = chosen.or_else(latest);
         let is_new =
-            |it: &&Lesson| self.exercise.as_ref().is_none_or(|old| old.digest != it.digest);
+            |it: &&ParsedLesson| self.chosen.as_ref().is_none_or(|old| old.digest != it.digest);
         if let (None, Some(latest)) = (chosen, shown.filter(is_new)) {
             // Its own link would give a late student other values than its assignment, and the solution.
             let has_it = |index: &usize| grader.is_in(Some(*index), &latest.digest);
             state.assignment =
                 state.assignment.or((0..grader.book.assignments.len()).rfind(has_it));
         }
-        self.exercise = shown.cloned();
-        grader.schedule(self.exercise.as_ref().map(|exercise| exercise.digest.as_str()));
-        self.details = self.exercise.as_ref().map(|it| grader.details(it)).unwrap_or_default();
+        self.chosen = shown.cloned();
+        self.exercise = shown.map(ParsedLesson::to_released);
+        grader.schedule(self.chosen.as_ref().map(|exercise| exercise.digest.as_str()));
+        self.details = self.chosen.as_ref().map(|it| grader.details(it)).unwrap_or_default();
         self.marks = ClassMarks::default();
         self.details.fill(grader, &mut self.marks);
     }

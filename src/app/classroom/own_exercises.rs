@@ -8,7 +8,7 @@ use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Wish;
 use crate::say::text;
 use crate::seam::storage::checksum;
-use crate::teach::{Lesson, exercise};
+use crate::teach::{ParsedLesson, parse_exercise};
 
 /// What saving another version of an exercise did.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -20,7 +20,7 @@ pub(crate) enum ExerciseNotice {
 
 impl ClassroomHandler<'_> {
     pub(super) fn on_exercise_editor(&mut self, msg: ExerciseEditorMsg) {
-        let chosen = self.desk.exercise.as_ref().map(|it| (it.digest.clone(), it.text.clone()));
+        let chosen = self.desk.chosen.as_ref().map(|it| (it.digest.clone(), it.text.clone()));
         match (msg, chosen) {
             (ExerciseEditorMsg::Open, chosen) => {
                 (self.desk.state.editor, self.desk.exercise_notice) = (chosen, None);
@@ -48,7 +48,7 @@ impl ClassroomHandler<'_> {
     #[inline(never)]
     fn copy_exercise(&mut self) -> Option<()> {
         // An excerpt of the course has the text of its whole lesson.
-        let original = exercise(&self.desk.exercise.as_ref()?.text).ok()?;
+        let original = parse_exercise(&self.desk.chosen.as_ref()?.text).ok()?;
         let saved = &self.desk.drawer.exercises;
         let numbered = |nth: usize| {
             let args = [("title", original.title.as_str().into()), ("nth", nth.into())];
@@ -58,7 +58,7 @@ impl ClassroomHandler<'_> {
         let title = titles.find(|title| saved.iter().all(|it| it.title != *title))?;
         let digests: String = saved.iter().map(|it| it.digest.as_str()).collect();
         let id = checksum(&format!("{} {digests}", self.shelf.date())) as u32;
-        let copy = exercise(&copied_file(&original.text, &title, id)?).ok()?;
+        let copy = parse_exercise(&copied_file(&original.text, &title, id)?).ok()?;
         self.save_exercise(&copy, None);
         self.choose_exercise(copy.digest);
         self.on_exercise_editor(ExerciseEditorMsg::Open);
@@ -68,7 +68,7 @@ impl ClassroomHandler<'_> {
     fn save_edited_exercise(&mut self) {
         let Some((digest, text)) = &self.desk.state.editor else { return };
         // The editor shows what is wrong with the text.
-        let Ok(edited) = exercise(text) else { return };
+        let Ok(edited) = parse_exercise(text) else { return };
         let earlier = self.desk.grader.catalog.find(digest).cloned();
         self.desk.state.editor = None;
         self.save_exercise(&edited, earlier.as_ref());
@@ -78,7 +78,7 @@ impl ClassroomHandler<'_> {
 
     /// Saves what was made from a moment, and hands it out: alone, or in the assignment that is open.
     pub(crate) fn hand_out_draft(&mut self, text: &str) {
-        let Ok(draft) = exercise(text) else { return };
+        let Ok(draft) = parse_exercise(text) else { return };
         (self.desk.state.is_active, self.desk.exercise_notice) = (true, None);
         self.sync_desk();
         let earlier = self.earlier_version(&draft);
@@ -89,15 +89,16 @@ impl ClassroomHandler<'_> {
     }
 
     /// The saved exercise of which this is another version: it has the same digest, or the same title and start.
-    pub(super) fn earlier_version(&self, new: &Lesson) -> Option<Lesson> {
-        let saved = self.desk.drawer.exercises.iter().filter_map(|it| exercise(&it.text).ok());
-        let is_version = |old: &Lesson| {
+    pub(super) fn earlier_version(&self, new: &ParsedLesson) -> Option<ParsedLesson> {
+        let saved =
+            self.desk.drawer.exercises.iter().filter_map(|it| parse_exercise(&it.text).ok());
+        let is_version = |old: &ParsedLesson| {
             old.digest == new.digest || (old.title == new.title && old.starts_like(new))
         };
         saved.filter(is_version).max_by_key(|old| old.digest == new.digest)
     }
 
-    pub(super) fn save_exercise(&mut self, new: &Lesson, earlier: Option<&Lesson>) {
+    pub(super) fn save_exercise(&mut self, new: &ParsedLesson, earlier: Option<&ParsedLesson>) {
         let (text, notice) = match earlier {
             None => (new.text.clone(), None),
             Some(old) if old.digest == new.digest => {
@@ -112,7 +113,9 @@ impl ClassroomHandler<'_> {
             Some(_) => (new.text_with_replaces(&[]), Some(ExerciseNotice::SavedAsNew)),
         };
         let replaced = earlier.filter(|_| notice == Some(ExerciseNotice::Regraded));
-        self.keep_exercise(&Lesson { text, ..new.clone() }, replaced.map(|old| &*old.digest));
+        let mut saved = new.clone();
+        saved.text = text;
+        self.keep_exercise(&saved, replaced.map(|old| &*old.digest));
         self.desk.exercise_notice = notice.or(self.desk.exercise_notice);
         self.desk.catalog_source = None;
         self.sync_desk();

@@ -5,12 +5,12 @@ use super::teacher_storage::TakenAway;
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Wish;
 use crate::shapes::files::Upload;
-use crate::teach::exercise;
+use crate::teach::parse_exercise;
 
 impl ClassroomHandler<'_> {
     /// Removes the hand-ins for the chosen exercise.
     pub(super) fn clear_exercise(&mut self) {
-        let chosen = self.desk.exercise.clone();
+        let chosen = self.desk.chosen.clone();
         let hand_ins = self.remove_entries(&|grader, entry| match &chosen {
             Some(chosen) => grader.column(&entry.exercise) == chosen.digest,
             None => true,
@@ -29,7 +29,7 @@ impl ClassroomHandler<'_> {
 
     /// Removes the chosen own exercise, and its hand-ins in this gradebook.
     pub(super) fn remove_exercise(&mut self) {
-        let Some(exercise) = self.desk.own_exercise().cloned() else { return };
+        let Some(exercise) = self.desk.chosen_own().cloned() else { return };
         let hand_ins =
             self.remove_entries(&|grader, entry| grader.column(&entry.exercise) == exercise.digest);
         self.desk.drawer.taken = Some(TakenAway::of(Some(&exercise), hand_ins));
@@ -60,7 +60,7 @@ impl ClassroomHandler<'_> {
 
     pub(super) fn restore_removed(&mut self) {
         let Some(TakenAway { text, hand_ins, .. }) = self.desk.drawer.taken.take() else { return };
-        if let Some(own) = text.and_then(|text| exercise(&text).ok()) {
+        if let Some(own) = text.and_then(|text| parse_exercise(&text).ok()) {
             if self.desk.grader.catalog.find(&own.digest).is_none() {
                 self.save_exercise(&own, None);
             }

@@ -7,7 +7,7 @@ use super::draft::ExerciseDraft;
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::{Kept, Wish};
 use crate::app::storage::{RecordKind, SavedRecord};
-use crate::teach::{Lesson, OWN};
+use crate::teach::{OWN, ParsedLesson};
 use crate::words::from_json;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -38,7 +38,10 @@ pub struct TakenAway {
 }
 
 impl TakenAway {
-    pub(crate) fn of(exercise: Option<&Lesson>, hand_ins: Vec<(String, String)>) -> TakenAway {
+    pub(crate) fn of(
+        exercise: Option<&ParsedLesson>,
+        hand_ins: Vec<(String, String)>,
+    ) -> TakenAway {
         let title = exercise.map(|own| own.title.clone()).unwrap_or_default();
         let text = exercise.filter(|own| own.id == OWN).map(|own| own.text.clone());
         TakenAway { title, text, hand_ins }
@@ -86,8 +89,8 @@ impl ClassroomHandler<'_> {
     }
 
     /// Saves an exercise, in one write with the removal of the version with the digest `earlier`.
-    pub(super) fn keep_exercise(&mut self, lesson: &Lesson, earlier: Option<&str>) {
-        let Lesson { digest, title, text, .. } = lesson.clone();
+    pub(super) fn keep_exercise(&mut self, lesson: &ParsedLesson, earlier: Option<&str>) {
+        let ParsedLesson { digest, title, text, .. } = lesson.clone();
         let copies = self.storage.copies(RecordKind::Exercise).into_iter();
         let replaced = copies.filter(|copy| copy.id == digest || Some(&*copy.id) == earlier);
         let replaced: Vec<String> = replaced.map(|copy| copy.key).collect();

@@ -35,16 +35,18 @@ impl Attended {
 
 impl Class {
     /// The picture and the controls of the open part, at its current phase.
-    pub(crate) fn part_view(&self) -> Option<PartView<'_>> {
-        self.lesson().map(|(lesson, at)| lesson.view_at(at.part, at.is_answered()))
+    pub(crate) fn part_view(&self) -> Option<&PartView> {
+        let (lesson, at) = self.open_lesson()?;
+        let part = lesson.parts.get(at.part)?;
+        Some(if at.is_answered() { &part.answered_view } else { &part.view })
     }
 }
 
 impl PartPicture {
     /// Returns the part's first view and its current one if the part or its phase has changed.
     #[inline(never)]
-    pub(crate) fn sync<'a>(&mut self, run: &Run, class: &'a Class) -> Option<[PartView<'a>; 2]> {
-        let (lesson, at) = class.lesson().filter(|_| !class.unseen)?;
+    pub(crate) fn sync<'a>(&mut self, run: &Run, class: &'a Class) -> Option<[&'a PartView; 2]> {
+        let (lesson, at) = class.open_lesson().filter(|_| !class.unseen)?;
         let part = Some((run.life(), at.part, at.begin()));
         if self.part != part {
             let service = run.world().service();
@@ -60,7 +62,7 @@ impl PartPicture {
             self.create = CreateSteps::of_run(run);
         }
         let is_new = before.is_none_or(|(was_answered, _)| was_answered != at.is_answered());
-        is_new.then(|| [lesson.view_of(at.part), view])
+        is_new.then(|| [&lesson.parts[at.part].view, view])
     }
 }
 

@@ -11,7 +11,7 @@ use crate::timeline::LaneId;
 
 /// A graded question and how far the learner is with it.
 pub(crate) struct QuestionState<'a> {
-    pub(crate) question: TypedQuestion,
+    pub(crate) question: &'a TypedQuestion,
     pub(crate) expected: &'a ExpectedAnswer,
     /// The learner's right answer, or else the last one.
     pub(crate) answer: Option<&'a str>,
@@ -36,11 +36,12 @@ impl Class {
 impl<'a> LessonState<'a> {
     #[inline(never)]
     pub(crate) fn questions(self) -> Vec<QuestionState<'a>> {
-        let Some((lesson, at)) = self.class.lesson().filter(|it| !it.1.expected.is_empty()) else {
+        let Some((lesson, at)) = self.class.open_lesson().filter(|it| !it.1.expected.is_empty())
+        else {
             return Vec::new();
         };
         let log = self.given().map_or(&at.answers, |given| &given.log);
-        let all = lesson.questions(at.part).into_iter().zip(&at.expected).enumerate();
+        let all = lesson.questions(at.part).iter().zip(&at.expected).enumerate();
         all.map(|(index, (question, expected))| {
             let tries = self.given().map(|_| question.tries);
             let answers = || log.typed(at.part, index).take(tries.unwrap_or(usize::MAX));
@@ -63,19 +64,22 @@ impl<'a> LessonState<'a> {
 }
 
 impl LessonHandler<'_> {
-    /// Takes an answer to a graded question. One of the wrong type costs no try.
+    /// Takes an answer to a graded question. One that is too long or of the wrong type costs no try.
     #[inline(never)]
     pub(crate) fn submit_answer(&mut self, index: usize, text: &str) {
         // Another tab may have used tries.
         self.keep_given();
         let text = text.trim().replace(char::is_control, " ");
-        let text: String = text.chars().take(MAX_ANSWER_CHARS).collect();
         let Some(at) = self.class.at.as_mut().filter(|at| at.stage == PartPhase::Work) else {
             return;
         };
         at.looked = (LaneId(0), 0, 0);
         let questions = self.lesson_state().questions();
         let Some(state) = questions.get(index).filter(|it| it.is_open()) else { return };
+        if MAX_ANSWER_CHARS < text.chars().count() {
+            self.class.screen.submitted = Some((index, Some(text)));
+            return;
+        }
         let is_valid =
             state.expected.accepts(&text).is_some() || state.question.choices.contains(&text);
         self.class.screen.submitted = Some((index, is_valid.then(|| text.clone())));

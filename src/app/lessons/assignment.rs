@@ -10,7 +10,8 @@ use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::teach::course::CourseStep;
 use crate::teach::{
-    ExerciseAttempt, HandIn, Handout, Homework, Lesson, LessonFlaw, OWN, Submission, Task, exercise,
+    ExerciseAttempt, HandIn, Handout, Homework, LessonFlaw, OWN, ParsedLesson, Submission, Task,
+    parse_exercise,
 };
 
 /// The key of the link, in `localStorage` and `sessionStorage`.
@@ -44,7 +45,7 @@ pub(crate) struct OpenAssignment {
 pub(crate) struct AssignedExercise {
     pub(crate) handout: Handout,
     /// What its file says; None for a built-in lesson.
-    file: Option<Result<Lesson, LessonFlaw>>,
+    file: Option<Result<ParsedLesson, LessonFlaw>>,
     /// The student's saved work, as it was when the list or the hand-in was last shown.
     pub(crate) attempt: Option<Given>,
 }
@@ -77,11 +78,11 @@ impl OpenAssignment {
         OpenAssignment::read(link, kept.noted.get(STUDENT_KEY))
     }
     /// What makes a lesson draw other values here than in another assignment; empty if it draws none.
-    pub(crate) fn variant(&self, lesson: &Lesson) -> String {
+    pub(crate) fn variant(&self, lesson: &ParsedLesson) -> String {
         if self.id != 0 && lesson.is_individual() { self.id.to_string() } else { String::new() }
     }
     /// Whether an attempt is at this lesson, with this assignment's values.
-    pub(crate) fn matches(&self, lesson: &Lesson, given: &Given) -> bool {
+    pub(crate) fn matches(&self, lesson: &ParsedLesson, given: &Given) -> bool {
         lesson.digest == given.hand.exercise && self.variant(lesson) == given.log.variant
     }
     /// Apart from `restore`, which runs at every start and must stay small.
@@ -94,28 +95,29 @@ impl OpenAssignment {
 
 impl AssignedExercise {
     fn new(handout: Handout) -> AssignedExercise {
-        let file = if let Handout::File(text) = &handout { Some(exercise(text)) } else { None };
+        let file =
+            if let Handout::File(text) = &handout { Some(parse_exercise(text)) } else { None };
         AssignedExercise { handout, file, attempt: None }
     }
     /// Its lesson, in the page's language if it is built in.
     pub(crate) fn lesson<'a>(
         &'a self,
         class: &'a Class,
-    ) -> Result<&'a Lesson, UnavailableExercise<'a>> {
+    ) -> Result<&'a ParsedLesson, UnavailableExercise<'a>> {
         if let Some(file) = &self.file {
             return file.as_ref().map_err(UnavailableExercise::BadFile);
         }
         let id = if let Handout::Known(id) = &self.handout { id.as_str() } else { "" };
-        let found = class.find(id).filter(|_| id != OWN);
+        let found = class.assigned(id).filter(|_| id != OWN);
         found.ok_or(UnavailableExercise::UnknownLesson(id))
     }
     /// How many of the lesson's tasks are solved, and how many it has.
-    pub(crate) fn score(&self, lesson: &Lesson) -> (usize, usize) {
+    pub(crate) fn score(&self, lesson: &ParsedLesson) -> (usize, usize) {
         let is_solved = |part: &usize| self.attempt.as_ref().is_some_and(|it| it.has_solved(*part));
         (tasks(lesson).filter(is_solved).count(), tasks(lesson).count())
     }
     /// Whether nothing is left to do in it. A lesson without tasks only has to be gone through.
-    pub(crate) fn is_finished(&self, lesson: &Lesson) -> bool {
+    pub(crate) fn is_finished(&self, lesson: &ParsedLesson) -> bool {
         match self.score(lesson) {
             (_, 0) => self.attempt.as_ref().is_some_and(|attempt| attempt.was_at_end),
             (solved, of) => solved == of,
@@ -124,7 +126,7 @@ impl AssignedExercise {
 }
 
 /// The parts of a lesson that are graded.
-pub(crate) fn tasks(lesson: &Lesson) -> impl Iterator<Item = usize> {
+pub(crate) fn tasks(lesson: &ParsedLesson) -> impl Iterator<Item = usize> {
     lesson.steps().filter(|part| matches!(lesson.parts[*part].task, Task::Exercise(_)))
 }
 
@@ -173,7 +175,7 @@ impl<'a> LessonState<'a> {
     }
 
     /// The first unfinished exercise after the open one, wrapping around.
-    pub(crate) fn next_assigned(self) -> Option<(usize, &'a Lesson)> {
+    pub(crate) fn next_assigned(self) -> Option<(usize, &'a ParsedLesson)> {
         let (open, given) = (self.assigned_position()?, self.given()?);
         let exercises = &self.class.assignment.as_ref()?.exercises;
         (open + 1..exercises.len()).chain(0..open).find_map(|nth| {
@@ -202,7 +204,7 @@ impl<'a> LessonState<'a> {
 impl LessonHandler<'_> {
     /// Leaving an exercise from its last part counts as having been through it, unless a prediction waits there.
     pub(crate) fn note_end_reached(&mut self) {
-        let is_at_end = self.class.lesson().is_some_and(|(lesson, at)| {
+        let is_at_end = self.class.open_lesson().is_some_and(|(lesson, at)| {
             at.part + 1 == lesson.parts.len() && !matches!(at.stage, PartPhase::Ask { .. })
         });
         if let Some(given) = self.given_mut() {

@@ -9,7 +9,7 @@ use crate::app::effects::Wish;
 use crate::app::lessons::handler::LessonHandler;
 use crate::script::fingerprint;
 use crate::teach::{
-    AnswerLog, ExerciseAttempt, HandIn, Handout, Lesson, OWN, Task, Work, exercise,
+    AnswerLog, ExerciseAttempt, HandIn, Handout, OWN, ParsedLesson, Task, Work, parse_exercise,
 };
 use serde::{Deserialize, Serialize};
 
@@ -89,7 +89,7 @@ impl LessonHandler<'_> {
 
     /// Opens the next hint or the solution. The hand-in records it, however often the part is restarted.
     pub(crate) fn open_hint(&mut self) {
-        let Some((lesson, at)) = self.class.lesson() else { return };
+        let Some((lesson, at)) = self.class.open_lesson() else { return };
         let Some(Task::Exercise(exercise)) = lesson.parts.get(at.part).map(|it| &it.task) else {
             return;
         };
@@ -135,7 +135,7 @@ impl super::Class {
     /// Reads an exercise that came with its file.
     pub(crate) fn take_own(&mut self, handout: &Handout) {
         if let Handout::File(text) = handout {
-            (self.own, self.flaw) = match exercise(text) {
+            (self.own, self.flaw) = match parse_exercise(text) {
                 Ok(lesson) => (Some(lesson), None),
                 Err(flaw) => (None, Some(flaw)),
             };
@@ -150,9 +150,9 @@ impl super::Class {
         self.at.as_ref().is_some_and(|at| at.id == OWN)
     }
     /// The exercise that a student was given and did not begin yet, once it is here.
-    pub fn offer(&self) -> Option<&Lesson> {
+    pub(crate) fn offered_lesson(&self) -> Option<&ParsedLesson> {
         match self.offered.as_ref()? {
-            Handout::Known(id) => self.find(id),
+            Handout::Known(id) => self.assigned(id),
             Handout::File(_) => self.offered_file.as_ref(),
         }
     }

@@ -1,22 +1,30 @@
-//! Progress in the course. Each chapter is one entry of [`Progress`], so it is saved, merged and exported with the lessons.
+//! Progress in the course. Steps are saved by name, and each chapter is shown as one entry of [`Progress`].
 //!
 //! In such an entry `unsolved` holds the steps that are not done. The course continues at the `part` of the latest one.
 
 use super::handler::LessonHandler;
+use super::saved_progress::{ProgressKey, SavedLesson, chapter_key};
 use super::{Class, LessonProgress, PartPhase, Progress};
 use crate::app::labs::ids::LabId;
 use crate::seam::msg::course::CourseMsg;
-use crate::teach::course::{Course, CourseStep, index_of};
-use crate::teach::{Lesson, Part, Piece, Task};
+use crate::teach::course::{CourseStep, step_name};
+use crate::teach::{ParsedLesson, ParsedPart, Piece, Task};
 
-/// What precedes a chapter's number in its key. No lesson's name contains a slash.
-const CHAPTER_KEY: &str = "course/";
+/// A step that a button or an address asks for.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) enum Destination {
+    Button(CourseMsg),
+    /// The value of `course=`.
+    CourseAddress(String),
+    /// The values of `lesson=` and `step=`.
+    LessonAddress(String, Option<String>),
+}
 
 /// The state of this tab that is not saved.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct CourseState {
-    /// Where to go once the lessons are loaded, and whether the address asked for it.
-    pub(crate) pending: Option<(CourseMsg, bool)>,
+    /// Where to go once the lessons are loaded.
+    pub(crate) pending: Option<Destination>,
     /// Whether the outline is open because the address is `?course`.
     pub(crate) is_addressed: bool,
     /// Whether the outline is open because the last step was left.
@@ -25,34 +33,17 @@ pub(crate) struct CourseState {
     recorded: Option<(LabId, usize, bool)>,
 }
 
-/// What an entry of [`Progress`] is about. The stored format has one map for both, with text keys.
-pub(super) enum ProgressKey<'a> {
-    Lesson(&'a str),
-    Chapter(usize),
-}
-
-impl ProgressKey<'_> {
-    pub(super) fn decode(stored: &str) -> ProgressKey<'_> {
-        let chapter = stored.strip_prefix(CHAPTER_KEY).and_then(index_of);
-        chapter.map_or(ProgressKey::Lesson(stored), ProgressKey::Chapter)
-    }
-}
-
-fn key(chapter: usize) -> String {
-    format!("{CHAPTER_KEY}{}", chapter + 1)
-}
-
-fn has_why(part: &Part) -> bool {
+fn has_why(part: &ParsedPart) -> bool {
     part.before.iter().chain(&part.after).any(|piece| matches!(piece, Piece::Why(_)))
 }
 
-fn asks_nothing(part: &Part) -> bool {
+fn asks_nothing(part: &ParsedPart) -> bool {
     part.task == Task::Read && !has_why(part)
 }
 
 impl Progress {
     pub(crate) fn chapter(&self, chapter: usize) -> Option<&LessonProgress> {
-        self.0.get(&key(chapter))
+        self.0.get(&chapter_key(chapter))
     }
 
     pub(crate) fn is_step_done(&self, at: CourseStep) -> bool {
@@ -67,17 +58,6 @@ impl Progress {
             Some((own.date, CourseStep { chapter, step: own.part }))
         });
         chapters.max().map(|(_, at)| at)
-    }
-
-    /// Makes `at` the step at which the course continues.
-    fn visit_step(&mut self, course: &Course, at: CourseStep, now: u64) -> &mut LessonProgress {
-        let (date, of) = (self.next_date(now), course.chapters[at.chapter].steps.len());
-        let entry = self.0.entry(key(at.chapter)).or_default();
-        entry.unsolved.extend(entry.of..of);
-        entry.unsolved.retain(|step| *step < of);
-        (entry.part, entry.of, entry.date, entry.done) =
-            (at.step, of, date, entry.unsolved.is_empty());
-        entry
     }
 }
 
@@ -101,7 +81,7 @@ impl Class {
     }
 
     /// The part at which a lesson or an excerpt opens.
-    pub(crate) fn part_to_continue(&self, lesson: &Lesson) -> usize {
+    pub(crate) fn part_to_continue(&self, lesson: &ParsedLesson) -> usize {
         if !lesson.is_excerpt() {
             return self.progress.of(&lesson.id).map_or(0, LessonProgress::next_part);
         }
@@ -110,8 +90,8 @@ impl Class {
     }
 
     /// The next lesson of the library that is not done, wrapping around.
-    pub(crate) fn lesson_after(&self, id: &str) -> Option<&Lesson> {
-        let (all, nth) = (self.lessons(), self.lessons().iter().position(|it| it.id == id)?);
+    pub(crate) fn lesson_after(&self, id: &str) -> Option<&ParsedLesson> {
+        let (all, nth) = (self.library(), self.library().iter().position(|it| it.id == id)?);
         let mut others = all[nth + 1..].iter().chain(&all[..nth]);
         others.find(|lesson| self.progress.of(&lesson.id).is_none_or(|known| !known.done))
     }
@@ -122,7 +102,7 @@ impl LessonHandler<'_> {
     #[inline(never)]
     pub(crate) fn record_step(&mut self) -> Option<()> {
         self.visit.as_ref().filter(|visit| visit.is_self_study())?;
-        let (lesson, at) = self.class.lesson()?;
+        let (lesson, at) = self.class.open_lesson()?;
         let (part, later) = lesson.parts.get(at.part..)?.split_first()?;
         let is_complete = match at.stage {
             PartPhase::Solved => true,
@@ -147,7 +127,7 @@ impl LessonHandler<'_> {
             None if is_text && is_last => self.note_progress(next),
             None if is_complete && is_last_answer => {
                 let id = self.class.at.as_ref()?.id.clone();
-                self.class.progress.0.get_mut(&id)?.done = true;
+                self.class.saved_progress.lessons.get_mut(&id)?.done = true;
                 self.touch_progress(&id);
             }
             None => {}
@@ -157,27 +137,37 @@ impl LessonHandler<'_> {
 
     /// Saves `step` as the one that Continue opens.
     pub(crate) fn continue_at(&mut self, step: CourseStep) {
-        self.class.progress.visit_step(&self.class.course, step, self.date);
+        self.visit_step(step, false);
         self.keep_progress();
     }
 
     /// Marks a step as done, and its lesson too once every part of that was done as a step. Does not save.
     pub(crate) fn complete_step(&mut self, step: CourseStep) -> Option<()> {
-        let chapter = self.class.progress.visit_step(&self.class.course, step, self.date);
-        chapter.unsolved.remove(&step.step);
-        chapter.done = chapter.unsolved.is_empty();
-        let (date, class) = (chapter.date, &*self.class);
-        let lesson = class.find(class.course.part(step)?.0.source_id())?;
-        let is_done = |part: usize| {
-            let done = class.course.steps().filter(|at| class.progress.is_step_done(*at));
-            let mut parts = done.filter_map(|at| class.course.part(at));
-            parts.any(|it| it.1 == part && it.0.source_id() == lesson.id)
+        let date = self.visit_step(step, true)?;
+        self.class.refresh_progress();
+        let class = &*self.class;
+        let lesson = class.named(class.course.part(step)?.0.source_id())?;
+        let is_done = |part: &ParsedPart| {
+            class
+                .saved_progress
+                .steps
+                .get(&step_name(&lesson.id, &part.name))
+                .is_some_and(|it| it.done)
         };
         let (id, of) = (lesson.id.clone(), lesson.parts.len());
-        if (0..of).all(is_done) {
+        if lesson.parts.iter().all(is_done) {
             let done = LessonProgress { of, done: true, date, ..LessonProgress::default() };
-            self.class.progress.0.insert(id, done);
+            self.class.saved_progress.lessons.insert(id, SavedLesson::new(&done, &[]));
         }
         Some(())
+    }
+
+    /// Makes `step` the one at which the course continues, and returns the date of that change.
+    fn visit_step(&mut self, step: CourseStep, is_done: bool) -> Option<u64> {
+        let progress = &mut self.class.saved_progress;
+        let date = progress.next_date(self.date);
+        let saved = progress.steps.entry(self.class.course.name_of(step)?).or_default();
+        (saved.date, saved.done) = (date, saved.done || is_done);
+        Some(date)
     }
 }

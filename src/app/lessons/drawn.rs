@@ -2,7 +2,7 @@
 
 use super::{Class, Given};
 use crate::teach::values::SAMPLE;
-use crate::teach::{Lesson, LessonFlaw};
+use crate::teach::{LessonFlaw, ParsedLesson};
 use serde::{Deserialize, Serialize};
 
 /// What the values are drawn from.
@@ -20,8 +20,8 @@ impl Class {
         id: &str,
         given: Option<&Given>,
         is_presented: bool,
-    ) -> Option<Result<(Lesson, Option<ValueSource>), LessonFlaw>> {
-        let template = self.find(id)?;
+    ) -> Option<Result<(ParsedLesson, Option<ValueSource>), LessonFlaw>> {
+        let template = self.named(id)?;
         if !template.is_individual() {
             return Some(Ok((template.clone(), None)));
         }
@@ -38,7 +38,7 @@ impl Class {
     pub(crate) fn redraw(&mut self) {
         self.drawn = self.at.as_ref().and_then(|at| {
             let ValueSource { name, variant } = at.values.as_ref()?;
-            self.find(&at.id)?.for_student(name, variant).ok()
+            self.named(&at.id)?.for_student(name, variant).ok()
         });
     }
 }

@@ -7,10 +7,10 @@ use crate::app::lessons::{Begin, Class, LessonVisit, PartPhase, see};
 use crate::app::storage::Storage;
 use crate::app::storage::records::Records;
 use crate::say::Lang;
-use crate::teach::{AnswerLog, Course, Lesson, Task, bundle, read};
+use crate::teach::library::LessonLibrary;
+use crate::teach::{AnswerLog, Cached, ParsedLesson, Task, bundled_files};
 use crate::timeline::LaneId;
 use crate::words::Millis;
-use crate::words::order::Arrange;
 
 /// The state of lessons, for changing. Methods about progress, presenting and attempts are in their files.
 pub(crate) struct LessonHandler<'a> {
@@ -42,7 +42,7 @@ impl LessonHandler<'_> {
         Records { storage: self.storage, effects: self.cx.effects, date: self.date }
     }
 
-    /// Takes in the lessons of a language. One that is wrong is left out; tests read them all.
+    /// Takes in the lessons of a language.
     pub(crate) fn open_book(&mut self, lang: Lang, text: Option<&str>) {
         self.class.asked = None;
         self.class.failed = text.is_none();
@@ -51,11 +51,11 @@ impl LessonHandler<'_> {
             self.class.asked = Some(lang);
             return;
         };
-        let mut lessons: Vec<Lesson> =
-            bundle(text).filter_map(|(id, text)| read(id, text).ok()).collect();
-        lessons.arrange_by(|lesson| (lesson.chapter, lesson.order));
-        self.class.course = Course::of_bundle(text, &lessons).unwrap_or_default();
+        let LessonLibrary { lessons, course, retired } = LessonLibrary::parse(bundled_files(text));
+        (self.class.course, self.class.retired) = (course, retired);
+        self.class.released_library = Cached::default();
         self.class.book = Some((lang, lessons));
+        self.class.refresh_progress();
         self.class.redraw();
     }
 
@@ -66,7 +66,7 @@ impl LessonHandler<'_> {
     }
 
     /// Makes the moment at the cursor the beginning of a part.
-    pub(crate) fn begin_part(&mut self, lesson: &Lesson, part: usize) -> Option<PartPhase> {
+    pub(crate) fn begin_part(&mut self, lesson: &ParsedLesson, part: usize) -> Option<PartPhase> {
         if let Some(given) = self.given_mut() {
             given.part = part;
         }
@@ -75,7 +75,7 @@ impl LessonHandler<'_> {
         // In a lane of its own it begins anew.
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
         let events_before = run.world().events_handled();
-        let questions = lesson.questions(part).into_iter();
+        let questions = lesson.questions(part).iter();
         let expected =
             questions.map(|it| it.expected(see(run, begin, |seen| it.value.value(seen)))).collect();
         if !self.class.unseen {

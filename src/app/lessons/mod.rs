@@ -22,6 +22,7 @@ pub(crate) mod progress;
 pub(crate) mod query;
 pub(crate) mod resume;
 pub(crate) mod saved_attempts;
+pub(crate) mod saved_progress;
 pub(crate) mod screen;
 pub(crate) mod view;
 
@@ -39,7 +40,8 @@ use crate::say::Lang;
 use crate::shapes::spec::ContainerIx;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::{
-    AnswerLog, Course, ExpectedAnswer, Handout, Lesson, LessonFlaw, OWN, PartError, Seen,
+    AnswerLog, Cached, Course, ExpectedAnswer, Handout, Lesson, LessonFlaw, OWN, ParsedLesson,
+    PartError, Seen,
 };
 use crate::timeline::LaneId;
 use crate::what_if::survival;
@@ -50,9 +52,12 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Class {
     /// The lessons, in their order, and their language.
-    pub(crate) book: Option<(Lang, Vec<Lesson>)>,
+    pub(crate) book: Option<(Lang, Vec<ParsedLesson>)>,
     /// The course in that language; without chapters until it is loaded.
     pub(crate) course: Course,
+    /// The editions and excerpts that only earlier assignments name.
+    retired: Vec<ParsedLesson>,
+    pub(crate) released_library: Cached<Vec<Lesson>>,
     pub(crate) course_state: course_progress::CourseState,
     /// The language that was asked for and is not here yet.
     pub(crate) asked: Option<Lang>,
@@ -60,19 +65,20 @@ pub struct Class {
     pub failed: bool,
     /// What is looked for.
     pub wanted: String,
-    /// How far the learner is in each.
+    /// How far the learner is in each, by position. It is derived from the saved progress, which goes by name.
     pub progress: Progress,
+    saved_progress: saved_progress::SavedProgress,
     /// In how many lessons a file that was taken had more, until something else is looked for.
     pub came: Option<usize>,
     /// Where the learner is now.
     pub at: Option<Attended>,
     /// The open lesson with the learner's values, if it is an individual exercise.
-    pub(crate) drawn: Option<Lesson>,
+    pub(crate) drawn: Option<ParsedLesson>,
     pub(crate) screen: screen::ScreenState,
     /// What a lesson did that did not work: a mistake of its author.
     pub trouble: Option<String>,
     /// An exercise that came with its file,
-    pub(crate) own: Option<Lesson>,
+    pub(crate) own: Option<ParsedLesson>,
     /// or what is wrong with that file.
     pub flaw: Option<LessonFlaw>,
     /// Whether nobody looks: a hand-in is played again.
@@ -80,7 +86,7 @@ pub struct Class {
     /// What was handed out and is not begun yet.
     pub offered: Option<Handout>,
     /// What its file says, if it came with one. `own` may be the exercise that is still open.
-    pub(crate) offered_file: Option<Lesson>,
+    pub(crate) offered_file: Option<ParsedLesson>,
     /// The assignment that was opened last.
     pub(crate) assignment: Option<assignment::OpenAssignment>,
     /// Why the assignment link that was just opened cannot be read.
@@ -223,23 +229,30 @@ impl Class {
         self.assignment = assignment::OpenAssignment::restore(kept);
     }
     /// The lessons, in their order; none while they are not here.
-    pub fn lessons(&self) -> &[Lesson] {
+    pub(crate) fn library(&self) -> &[ParsedLesson] {
         self.book.as_ref().map_or(&[], |(_, lessons)| lessons)
     }
+    /// The lessons, the excerpts of the course, and the earlier editions of both.
+    pub(crate) fn built_in(&self) -> impl Iterator<Item = &ParsedLesson> {
+        self.library().iter().chain(&self.course.excerpts).chain(&self.retired)
+    }
+    /// The exercise that an assignment or a link means by this [key](ParsedLesson::key).
+    pub(crate) fn assigned(&self, key: &str) -> Option<&ParsedLesson> {
+        self.built_in().find(|lesson| lesson.key() == key).or_else(|| self.named(key))
+    }
     /// The lesson, or the excerpt of the course, with this name.
-    pub fn find(&self, id: &str) -> Option<&Lesson> {
+    pub(crate) fn named(&self, id: &str) -> Option<&ParsedLesson> {
         if id == OWN {
             return self.own.as_ref();
         }
-        let mut loaded = self.lessons().iter().chain(self.course.excerpts());
-        loaded
+        self.built_in()
             .find(|lesson| lesson.id == id)
             .or_else(|| crate::teach::drill::find(self.book.as_ref()?.0, id))
     }
     /// The lesson that one goes through.
-    pub fn lesson(&self) -> Option<(&Lesson, &Attended)> {
+    pub(crate) fn open_lesson(&self) -> Option<(&ParsedLesson, &Attended)> {
         let at = self.at.as_ref()?;
-        let lesson = if at.values.is_some() { self.drawn.as_ref() } else { self.find(&at.id) };
+        let lesson = if at.values.is_some() { self.drawn.as_ref() } else { self.named(&at.id) };
         Some((lesson?, at))
     }
 }

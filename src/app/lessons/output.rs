@@ -21,7 +21,10 @@ pub(crate) fn matching_lines(run: &Run, words: &[String]) -> Vec<String> {
             lines.push(line);
         }
     }
-    lines.truncate(MAX_LINES);
+    if MAX_LINES < lines.len() {
+        lines.truncate(MAX_LINES);
+        lines.push("…".into());
+    }
     lines
 }
 

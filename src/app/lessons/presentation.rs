@@ -47,7 +47,7 @@ impl Class {
 impl<'a> LessonState<'a> {
     /// The line of the answer that nobody did yet.
     pub(crate) fn next_of_answer(self) -> Option<&'a LessonLine> {
-        let (lesson, at) = self.class.lesson()?;
+        let (lesson, at) = self.class.open_lesson()?;
         match &lesson.parts.get(at.part)?.task {
             Task::Exercise(exercise) => exercise.solution.get(at.presented.as_ref()?.lines),
             _ => None,

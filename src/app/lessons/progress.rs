@@ -1,14 +1,11 @@
-//! How far the learner is in each lesson. It is kept by the browser, as labs are.
+//! How far the learner is in each lesson. The page shows it by position, and `saved_progress` stores it by name.
 
 use super::PartPhase;
 use super::assignment::tasks;
-use super::course_progress::ProgressKey;
+use super::saved_progress::{ProgressKey, SavedLesson, SavedProgress};
 use crate::app::effects::Wish;
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
-use crate::app::storage::{ReadError, RecordKind, SavedRecord};
-use crate::words::from_json;
-use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -32,13 +29,6 @@ pub struct LessonProgress {
 }
 
 impl LessonProgress {
-    /// The later of two copies of a chapter, with every step done that is done in either.
-    fn merged_chapter(&self, other: &LessonProgress) -> LessonProgress {
-        let (earlier, later) = if self.date < other.date { (self, other) } else { (other, self) };
-        let mut merged = later.clone();
-        merged.unsolved.retain(|step| earlier.of <= *step || earlier.unsolved.contains(step));
-        LessonProgress { done: merged.unsolved.is_empty(), ..merged }
-    }
     /// Where one goes on: who has come to the end has only what they passed over left to do.
     pub(crate) fn next_part(&self) -> usize {
         let left = self.unsolved.first().filter(|_| self.done && self.part == 0);
@@ -50,56 +40,7 @@ impl LessonProgress {
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Progress(pub BTreeMap<String, LessonProgress>);
 
-/// Progress on its way to another browser.
-#[derive(Serialize, Deserialize)]
-struct Carried<T> {
-    /// What kind of file it is: [`PROGRESS`].
-    slotlab: String,
-    /// Absent in files of Slotlab 0.1.0, which have version 1.
-    version: Option<u32>,
-    lessons: T,
-}
-
-/// The kind that such a file calls itself.
-const PROGRESS: &str = "progress";
-/// The newest version of that file that this build reads.
-const FILE_VERSION: u32 = 1;
-
 impl Progress {
-    /// As a file, which any page of ours takes.
-    fn to_file(&self) -> String {
-        let carried =
-            Carried { slotlab: PROGRESS.into(), version: Some(FILE_VERSION), lessons: self };
-        serde_json::to_string_pretty(&carried).unwrap_or_default() + "\n"
-    }
-    /// What is in such a file; None if it is another one.
-    pub(crate) fn of_file(text: &str) -> Option<Result<Progress, ReadError>> {
-        let text = text.trim_start_matches('\u{feff}');
-        let header: Carried<Option<IgnoredAny>> = from_json(text).ok()?;
-        (header.slotlab == PROGRESS).then(|| match header.version {
-            Some(version) if FILE_VERSION < version => Err(ReadError::Newer(version)),
-            _ => from_json::<Carried<Progress>>(text)
-                .map(|file| file.lessons)
-                .map_err(|error| ReadError::Damaged(error.to_string())),
-        })
-    }
-    /// Takes over each lesson in which somebody went on later than here; how many.
-    pub(crate) fn join(&mut self, other: Progress) -> usize {
-        let mut newer = 0;
-        for (id, theirs) in other.0 {
-            let mine = self.0.get(&id);
-            let merged = match (mine, ProgressKey::decode(&id)) {
-                (Some(mine), ProgressKey::Chapter(_)) => mine.merged_chapter(&theirs),
-                (Some(mine), _) if theirs.date <= mine.date => continue,
-                _ => theirs,
-            };
-            if mine != Some(&merged) {
-                self.0.insert(id, merged);
-                newer += 1;
-            }
-        }
-        newer
-    }
     /// How far one is in a lesson; None if it was not begun.
     pub fn of(&self, id: &str) -> Option<&LessonProgress> {
         self.0.get(id)
@@ -118,20 +59,12 @@ impl Progress {
         let ProgressKey::Lesson(id) = ProgressKey::decode(id) else { return None };
         (!latest.done).then_some((id, latest))
     }
-    /// The date for a change: later than all others, even if this tab's clock is behind.
-    pub(super) fn next_date(&self, now: u64) -> u64 {
-        self.0.values().map(|own| own.date.saturating_add(1)).fold(now, u64::max)
-    }
-}
-
-impl SavedRecord for Progress {
-    const KIND: RecordKind = RecordKind::Progress;
 }
 
 impl LessonState<'_> {
     /// Whether a part that lies behind has an exercise which was left unsolved.
     pub(crate) fn has_skipped(self, part: usize) -> bool {
-        let Some((lesson, at)) = self.class.lesson() else { return false };
+        let Some((lesson, at)) = self.class.open_lesson() else { return false };
         match self.given() {
             Some(given) => tasks(lesson).any(|task| task == part) && !given.has_solved(part),
             None if at.presented.is_some() => false,
@@ -143,28 +76,29 @@ impl LessonState<'_> {
 impl LessonHandler<'_> {
     /// Merges the saved copies: for each lesson the latest counts.
     pub(crate) fn load_progress(&mut self) {
-        for saved in self.storage.load::<Progress>().into_iter().rev() {
-            self.class.progress.join(saved);
+        for saved in self.storage.load::<SavedProgress>().into_iter().rev() {
+            self.class.join_progress(saved);
         }
     }
 
     /// The learner goes on in another browser: here is how far they are.
     pub(crate) fn save_progress(&mut self) {
-        let (name, text) = ("slotlab-progress.json".into(), self.class.progress.to_file());
+        let (name, text) = ("slotlab-progress.json".into(), self.class.saved_progress.to_file());
         self.cx.effects.push(Wish::Save { name, text });
     }
 
     /// Saves a lesson as the one that the learner worked on last.
     pub(crate) fn touch_progress(&mut self, id: &str) {
-        let date = self.class.progress.next_date(self.date);
-        if let Some(known) = self.class.progress.0.get_mut(id) {
+        let date = self.class.saved_progress.next_date(self.date);
+        if let Some(known) = self.class.saved_progress.lessons.get_mut(id) {
             known.date = date;
             self.keep_progress();
         }
     }
 
     pub(crate) fn keep_progress(&mut self) {
-        let progress = self.class.progress.clone();
+        self.class.refresh_progress();
+        let progress = self.class.saved_progress.clone();
         self.records().save_record(ID, &progress);
     }
 
@@ -177,14 +111,14 @@ impl LessonHandler<'_> {
         if self.lesson_state().given().is_some() || self.class.presented().is_some() {
             return;
         }
-        let Some((lesson, at)) = self.class.lesson().filter(|it| !it.0.is_excerpt()) else {
+        let Some((lesson, at)) = self.class.open_lesson().filter(|it| !it.0.is_excerpt()) else {
             return;
         };
         let (id, of) = (at.id.clone(), lesson.parts.len());
         let mut known = self.class.progress.of(&id).cloned().unwrap_or_default();
         match at.stage {
             PartPhase::Work if at.part < part && !was_behind => _ = known.unsolved.insert(at.part),
-            PartPhase::Solved => _ = known.unsolved.remove(&at.part),
+            stage if stage.is_over() => _ = known.unsolved.remove(&at.part),
             _ => {}
         }
         let done = LessonProgress {
@@ -192,9 +126,10 @@ impl LessonHandler<'_> {
             of,
             done: known.done || of <= part,
             unsolved: known.unsolved,
-            date: self.class.progress.next_date(self.date),
+            date: self.class.saved_progress.next_date(self.date),
         };
-        self.class.progress.0.insert(id, done);
+        let saved = SavedLesson::new(&done, &lesson.part_names());
+        self.class.saved_progress.lessons.insert(id, saved);
         self.keep_progress();
     }
 }

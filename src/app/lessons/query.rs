@@ -59,7 +59,7 @@ impl<'a> LessonState<'a> {
 
     /// What must become true and what must stay true in this part, as it is at the cursor.
     pub(crate) fn checks(self) -> Option<(Vec<bool>, Vec<bool>)> {
-        let (lesson, at) = self.class.lesson()?;
+        let (lesson, at) = self.class.open_lesson()?;
         let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
         self.with_seen(|seen| {
             let all = |list: &[(String, crate::teach::Expression)]| {
@@ -70,7 +70,7 @@ impl<'a> LessonState<'a> {
     }
 
     pub(super) fn took_too_long(self) -> Option<bool> {
-        let (lesson, at) = self.class.lesson()?;
+        let (lesson, at) = self.class.open_lesson()?;
         let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
         let mut checks = exercise.goals.iter().chain(&exercise.rules);
         self.with_seen(|seen| checks.any(|(_, ask)| matches!(ask.miss(seen), Some((.., true)))))
@@ -78,7 +78,7 @@ impl<'a> LessonState<'a> {
 
     /// How many parts one has been through. Who was at the hand-in has been through all.
     pub(crate) fn parts_behind(self) -> usize {
-        let Some((lesson, at)) = self.class.lesson() else { return 0 };
+        let Some((lesson, at)) = self.class.open_lesson() else { return 0 };
         match self.given() {
             Some(given) if given.was_at_end => lesson.parts.len(),
             _ if at.presented.is_some() => at.part,

@@ -8,7 +8,7 @@ use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::app::storage::{RecordKind, SavedRecord, data};
 use crate::seam::storage::checksum;
-use crate::teach::Lesson;
+use crate::teach::ParsedLesson;
 
 /// The id under which Slotlab 0.1.0 saved its one attempt.
 const LEGACY_ID: &str = "last";
@@ -62,7 +62,7 @@ impl Given {
 
 impl LessonState<'_> {
     /// Whether this student has saved work on any version of the exercise.
-    pub(crate) fn has_attempt(self, name: &str, exercise: &Lesson) -> bool {
+    pub(crate) fn has_attempt(self, name: &str, exercise: &ParsedLesson) -> bool {
         let copies = self.storage.copies(RecordKind::Attempt);
         let assignment = self.class.assignment.as_ref().filter(|_| self.class.offered.is_none());
         let variant = assignment.map(|it| it.variant(exercise)).unwrap_or_default();

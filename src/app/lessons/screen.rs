@@ -45,7 +45,7 @@ impl Class {
 
     /// The open part's follow-up question, if it has not been answered.
     pub(crate) fn pending_follow_up(&self) -> Option<&Why> {
-        let (lesson, at) = self.lesson().filter(|(_, at)| at.why.is_none())?;
+        let (lesson, at) = self.open_lesson().filter(|(_, at)| at.why.is_none())?;
         lesson.parts.get(at.part)?.follow_up()
     }
 

@@ -87,19 +87,19 @@ impl Navigation {
         self.picture = PartPicture::default();
     }
     /// Applies what a part's current view changes in its first one.
-    fn show_part(&mut self, [first, current]: [PartView<'_>; 2]) {
+    fn show_part(&mut self, [first, current]: [&PartView; 2]) {
         if (first.kind, first.picture) != (current.kind, current.picture) {
             let topic = std::mem::replace(&mut self.topic, Topic::Failover);
             self.set_view(current.kind);
             self.topic = topic;
         }
         if first.followed_key != current.followed_key {
-            self.requests.follow_key(current.followed_key);
+            self.requests.follow_key(current.followed_key.as_deref());
         }
         self.requests.hides_redirects = current.hides(Detail::Slots);
         self.requests.hides_replication =
             [Detail::Replicas, Detail::Replication].iter().any(|it| current.hides(*it));
-        self.requests.only = current.only.iter().map(|name| (*name).to_owned()).collect();
+        self.requests.only.clone_from(&current.only);
     }
     /// Brings a lesson's picture and the view Requests up to date with the run.
     pub(crate) fn sync(

@@ -18,7 +18,8 @@ use crate::shapes::files::Upload;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::hand_in::{Trouble, name};
 use crate::teach::{
-    AnswerLog, ExerciseAttempt, HandIn, Handout, Homework, Lesson, LessonLine, OWN, Task, Work,
+    AnswerLog, ExerciseAttempt, HandIn, Handout, Homework, LessonLine, OWN, ParsedLesson, Task,
+    Work,
 };
 use slotlab_seam::msg::author::Draw;
 use slotlab_seam::msg::desk::DeskMsg;
@@ -39,7 +40,7 @@ impl Session {
     /// Begins what is offered, an exercise or an assignment, as a student with this name.
     pub(super) fn accept(&mut self, own_name: &str) {
         let own_name = name(own_name);
-        let lesson = self.class.offer().cloned();
+        let lesson = self.class.offered_lesson().cloned();
         let is_assignment = self.class.offered.is_none() && self.class.assignment.is_some();
         if own_name.is_empty() || (lesson.is_none() && !is_assignment) {
             return;
@@ -57,7 +58,7 @@ impl Session {
     /// Begins an exercise, or continues this student's saved work on it.
     fn begin_attempt(
         &mut self,
-        lesson: Lesson,
+        lesson: ParsedLesson,
         handout: &Handout,
         own_name: String,
         variant: String,
@@ -85,14 +86,24 @@ impl Session {
     }
 
     /// The saved work of this student on an exercise.
-    fn saved_attempt(&mut self, name: &str, exercise: &Lesson, variant: &str) -> Option<Given> {
+    fn saved_attempt(
+        &mut self,
+        name: &str,
+        exercise: &ParsedLesson,
+        variant: &str,
+    ) -> Option<Given> {
         self.lessons()
             .merged_attempt(name, &exercise.digest, variant)
             .or_else(|| self.migrate_attempt(name, exercise, variant))
     }
 
     /// Copies the work on the latest earlier version of a corrected exercise.
-    fn migrate_attempt(&mut self, name: &str, exercise: &Lesson, variant: &str) -> Option<Given> {
+    fn migrate_attempt(
+        &mut self,
+        name: &str,
+        exercise: &ParsedLesson,
+        variant: &str,
+    ) -> Option<Given> {
         let versions: Vec<&str> = exercise.replaces().collect();
         let earlier = versions
             .into_iter()
@@ -107,7 +118,13 @@ impl Session {
     #[inline(never)] // Keeps the grader out of the page's first download.
     pub(super) fn migrate_open_lesson(&mut self) -> Option<()> {
         let visit = self.shelf.get_mut(self.shelf.open().lab)?.lesson.as_mut()?;
-        let lesson = self.class.find(&visit.id)?;
+        if let Some(given) = visit.given.as_ref().filter(|_| visit.id != OWN) {
+            // Assigned work stays in the edition in which it began.
+            let is_begun = |it: &&ParsedLesson| it.versions().any(|it| it == given.hand.exercise);
+            visit.id.clone_from(&self.class.built_in().find(is_begun)?.id);
+            visit.bookmark.iter_mut().for_each(|it| it.at.id.clone_from(&visit.id));
+        }
+        let lesson = self.class.named(&visit.id)?;
         let is_earlier = |digest: &str| lesson.replaces().any(|it| it == digest);
         if let Some(given) = visit.given.as_deref_mut().filter(|it| is_earlier(&it.hand.exercise)) {
             *given = regraded(given.clone(), lesson)?;
@@ -150,7 +167,11 @@ impl Session {
     /// that has work, or after the last prediction.
     ///
     /// Begins the offered `exercise` where the hand-in in `text` stopped. An error leaves the session unchanged.
-    pub(crate) fn resume_hand_in(&mut self, exercise: &Lesson, text: &str) -> Result<(), Trouble> {
+    pub(crate) fn resume_hand_in(
+        &mut self,
+        exercise: &ParsedLesson,
+        text: &str,
+    ) -> Result<(), Trouble> {
         let attempt = ExerciseAttempt::read(text)?;
         let solved = solved_parts(exercise, attempt.clone())?;
         let ExerciseAttempt { hand, log } = attempt;
@@ -185,7 +206,7 @@ impl Session {
     }
 
     /// Brings the run to the beginning of a part as everybody's comes to it.
-    pub(super) fn come_anew(&mut self, lesson: &Lesson, part: usize) {
+    pub(super) fn come_anew(&mut self, lesson: &ParsedLesson, part: usize) {
         self.put_straight();
         // What was before `again` is forgotten by it.
         let is_fresh = |nth: &usize| lesson.parts[*nth].begin.contains(&LessonLine::Again);
@@ -211,7 +232,7 @@ impl Session {
     }
 
     /// To a part of an exercise that is played again.
-    pub(crate) fn come_on(&mut self, lesson: &Lesson, part: usize) {
+    pub(crate) fn come_on(&mut self, lesson: &ParsedLesson, part: usize) {
         let Some(at) = self.class.at.as_mut().filter(|at| at.part != part) else { return };
         // Parts in which there is only to read were passed over.
         if let Some(first) = at.begins.first().copied() {
@@ -325,7 +346,7 @@ impl Session {
     }
 
     /// A student who was at the end continues at the first unsolved task, unless the open part is one.
-    fn resume_skipped_task(&mut self, lesson: &Lesson) -> Option<()> {
+    fn resume_skipped_task(&mut self, lesson: &ParsedLesson) -> Option<()> {
         let given = self.given().filter(|given| given.was_at_end)?;
         let unsolved: Vec<usize> = tasks(lesson).filter(|part| !given.has_solved(*part)).collect();
         let part = *unsolved.first().filter(|_| !unsolved.contains(&given.part))?;
@@ -341,7 +362,7 @@ impl Session {
             self.class.assignment.as_ref().filter(|it| is_shown || !it.has_attempts)?;
         let name = assignment.student.clone().filter(|_| !self.class.assignment_lacks_lessons())?;
         let lesson = |it: &AssignedExercise| it.lesson(&self.class).ok().cloned();
-        let lessons: Vec<Option<Lesson>> = assignment.exercises.iter().map(lesson).collect();
+        let lessons: Vec<Option<ParsedLesson>> = assignment.exercises.iter().map(lesson).collect();
         for (nth, lesson) in lessons.into_iter().enumerate() {
             let attempt = lesson.and_then(|lesson| {
                 let variant = self.class.assignment.as_ref()?.variant(&lesson);
@@ -436,7 +457,7 @@ impl Session {
 }
 
 /// Work on an earlier version as work on `exercise`, whose checks decide what is solved.
-fn regraded(earlier: Given, exercise: &Lesson) -> Option<Given> {
+fn regraded(earlier: Given, exercise: &ParsedLesson) -> Option<Given> {
     let hand = HandIn { exercise: exercise.digest.clone(), ..earlier.hand };
     let solved =
         solved_parts(exercise, ExerciseAttempt::new(hand.clone(), earlier.log.clone())).ok()?;

@@ -2,12 +2,13 @@
 
 use super::lesson_lab;
 use crate::app::effects::{Visit, Wish};
+use crate::app::lessons::course_progress::Destination;
 use crate::app::{Notice, Session};
 use crate::say::word;
 use crate::seam::msg::course::CourseMsg;
 use crate::seam::page::Dialog;
 use crate::teach::course::{CourseStep, index_of};
-use crate::teach::{Lesson, LessonLine, Task};
+use crate::teach::{LessonLine, ParsedLesson, Task, editions};
 
 /// The time between two lines of a solution, in microseconds: enough for a reply.
 const REPLY_US: u64 = 400_000;
@@ -15,8 +16,8 @@ const REPLY_US: u64 = 400_000;
 #[inline(never)]
 pub(super) fn on_course(session: &mut Session, msg: CourseMsg) {
     match session.class.book {
-        Some(_) => go(session, msg),
-        None => wait_for_lessons(session, msg, false),
+        Some(_) => go(session, Destination::Button(msg)),
+        None => wait_for_lessons(session, Destination::Button(msg)),
     }
 }
 
@@ -33,22 +34,17 @@ pub(super) fn follow_address(session: &mut Session, pairs: &[(String, String)]) 
             session.class.course_state.is_addressed = true;
             return false;
         }
-        (Some(numbers), _) => {
-            let (chapter, step) = numbers.split_once('.').unwrap_or((numbers, "1"));
-            // What is no number is reported like any step that does not exist.
-            let index = |number| index_of(number).unwrap_or(usize::MAX);
-            CourseMsg::Step(index(chapter), index(step))
-        }
-        (None, Some(id)) => CourseMsg::Lesson(id.into(), value("step").and_then(index_of)),
+        (Some(step), _) => Destination::CourseAddress(step.into()),
+        (None, Some(id)) => Destination::LessonAddress(id.into(), value("step").map(str::to_owned)),
         (None, None) => return false,
     };
-    wait_for_lessons(session, target, true);
+    wait_for_lessons(session, target);
     true
 }
 
 /// The list of lessons shows that they are loading, or why not. Closing it cancels the request.
-fn wait_for_lessons(session: &mut Session, msg: CourseMsg, is_address: bool) {
-    session.class.course_state.pending = Some((msg, is_address));
+fn wait_for_lessons(session: &mut Session, target: Destination) {
+    session.class.course_state.pending = Some(target);
     if session.visit().is_none() && !session.is_opening() {
         session.show(Some(Dialog::Lessons));
     }
@@ -60,7 +56,7 @@ pub(super) fn follow_pending(session: &mut Session) {
     let state = &mut session.class.course_state;
     state.is_addressed &= is_listed;
     state.has_ended &= is_listed;
-    state.pending.take_if(|(_, is_address)| !*is_address && !is_listed);
+    state.pending.take_if(|it| matches!(it, Destination::Button(_)) && !is_listed);
     if state.pending.is_some() && session.class.book.is_some() && !session.is_opening() {
         go_to_pending(session);
     }
@@ -68,14 +64,15 @@ pub(super) fn follow_pending(session: &mut Session) {
 
 #[inline(never)]
 fn go_to_pending(session: &mut Session) {
-    let is_known = session.visit().is_some_and(|visit| session.class.find(&visit.id).is_some());
+    let is_known = session.visit().is_some_and(|visit| session.class.named(&visit.id).is_some());
     // After a reload, the lab that is being restored may be at this very step.
     if is_known && session.class.at.is_none() {
         return;
     }
-    let Some((msg, is_address)) = session.class.course_state.pending.take() else { return };
+    let Some(target) = session.class.course_state.pending.take() else { return };
     let earlier = session.effects.0.len();
-    go(session, msg);
+    let is_address = !matches!(target, Destination::Button(_));
+    go(session, target);
     for effect in session.effects.0.iter_mut().skip(earlier).filter(|_| is_address) {
         if let Wish::Address(visit, _) = effect {
             *visit = Visit::Same;
@@ -83,13 +80,20 @@ fn go_to_pending(session: &mut Session) {
     }
 }
 
-fn go(session: &mut Session, msg: CourseMsg) {
-    let opened = match msg {
-        CourseMsg::Continue => open_step(session, session.class.step_to_continue()),
-        CourseMsg::Step(chapter, step) => open_step(session, CourseStep { chapter, step }),
-        CourseMsg::Lesson(id, part) => open_lesson(session, &id, part),
-        CourseMsg::NextLesson => open_next_lesson(session),
-        _ => return,
+fn go(session: &mut Session, target: Destination) {
+    let opened = match target {
+        Destination::Button(msg) => match msg {
+            CourseMsg::Continue => open_step(session, session.class.step_to_continue()),
+            CourseMsg::Step(chapter, step) => open_step(session, CourseStep { chapter, step }),
+            CourseMsg::Lesson(id, part) => open_lesson(session, &id, part),
+            CourseMsg::NextLesson => open_next_lesson(session),
+            _ => return,
+        },
+        Destination::CourseAddress(step) => open_course_address(session, &step),
+        Destination::LessonAddress(id, step) => {
+            let part = step.and_then(|step| part_of_address(session.class.named(&id)?, &step));
+            open_lesson(session, &id, part)
+        }
     };
     if opened.is_none() {
         session.show(Some(Dialog::Lessons));
@@ -97,8 +101,34 @@ fn go(session: &mut Session, msg: CourseMsg) {
     }
 }
 
+/// `step` is a name, or the numbers that the step had in the first edition.
+fn open_course_address(session: &mut Session, step: &str) -> Option<()> {
+    let (chapter, number) = step.split_once('.').unwrap_or((step, "1"));
+    let name = match index_of(chapter).zip(index_of(number)) {
+        Some((chapter, step)) => editions::first_step_at(CourseStep { chapter, step })?,
+        None => step.to_owned(),
+    };
+    let course = &session.class.course;
+    let found = course.steps().find(|at| course.name_of(*at).as_ref() == Some(&name));
+    if let Some(step) = found {
+        return open_step(session, step);
+    }
+    // A step that has left the course opens in the library, unlocked as it was in the course.
+    let (id, part) = name.split_once('.')?;
+    let part = session.class.named(id)?.part_named(part)?;
+    open_lesson(session, id, None)?;
+    let at = session.class.at.as_mut()?;
+    at.passed = at.passed.max(part);
+    open_lesson(session, id, Some(part))
+}
+
+fn part_of_address(lesson: &ParsedLesson, step: &str) -> Option<usize> {
+    let numbered = || lesson.part_named(editions::first_part_at(&lesson.id, index_of(step)?)?);
+    lesson.part_named(step).or_else(numbered)
+}
+
 fn open_lesson(session: &mut Session, id: &str, part: Option<usize>) -> Option<()> {
-    let parts = session.class.lessons().iter().find(|lesson| lesson.id == id)?.parts.len();
+    let parts = session.class.library().iter().find(|lesson| lesson.id == id)?.parts.len();
     if session.visit().is_none_or(|visit| visit.id != id || !visit.is_self_study()) {
         lesson_lab::open(session, id);
     }
@@ -169,7 +199,12 @@ pub(super) fn next(session: &mut Session, step: CourseStep) {
 }
 
 /// Solves the exercise in part `before` if the step in `part` builds on its result.
-pub(super) fn solve_earlier(session: &mut Session, lesson: &Lesson, before: usize, part: usize) {
+pub(super) fn solve_earlier(
+    session: &mut Session,
+    lesson: &ParsedLesson,
+    before: usize,
+    part: usize,
+) {
     let Task::Exercise(exercise) = &lesson.parts[before].task else { return };
     let is_reset =
         lesson.parts[before + 1..=part].iter().any(|it| it.begin.contains(&LessonLine::Again));
@@ -182,7 +217,7 @@ pub(super) fn solve_earlier(session: &mut Session, lesson: &Lesson, before: usiz
 
 /// Before a line of the revealed solution, lets the rest of the wait above it pass: a lesson shows no clock.
 pub(super) fn finish_wait(session: &mut Session, line: &LessonLine) -> Option<()> {
-    let (lesson, at) = session.class.lesson()?;
+    let (lesson, at) = session.class.open_lesson()?;
     let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
     let is_revealed = exercise.hints_before_solution() < at.hints;
     let pair = exercise.solution.windows(2).find(|pair| is_revealed && pair[1] == *line)?;

@@ -13,7 +13,7 @@ use crate::app::labs::opening::{Opening, Whose, is_cluster, is_compose};
 use crate::app::labs::pasted_cluster::PasteDraft;
 use crate::app::labs::server_version;
 use crate::app::labs::uploads::project_files;
-use crate::app::lessons::Progress;
+use crate::app::lessons::saved_progress::SavedProgress;
 use crate::app::run::Run;
 use crate::app::storage::backup::is_backup;
 use crate::app::storage::{ReadError, backup};
@@ -270,7 +270,7 @@ impl Session {
             return self.offer_cluster(&texts.join("\n"));
         }
         if let [(_, text)] = all[..]
-            && let Some(progress) = Progress::of_file(text)
+            && let Some(progress) = SavedProgress::of_file(text)
         {
             return self.join_progress(progress);
         }
@@ -448,12 +448,12 @@ impl Session {
     }
 
     /// Progress from another browser; whoever went on later is right. The map says what came of it.
-    fn join_progress(&mut self, theirs: Result<Progress, ReadError>) {
+    fn join_progress(&mut self, theirs: Result<SavedProgress, ReadError>) {
         let theirs = match theirs {
             Ok(theirs) => theirs,
             Err(error) => return self.show_import_result(Err(error)),
         };
-        self.class.came = Some(self.class.progress.join(theirs));
+        self.class.came = Some(self.class.join_progress(theirs));
         self.lessons().keep_progress();
         self.show(Some(Dialog::Lessons));
     }

@@ -7,14 +7,14 @@ use crate::app::run::Run;
 use crate::app::run::replay::played;
 use crate::compose::print;
 use crate::seam::page::Dialog;
-use crate::teach::{Handout, Lesson, LessonFlaw};
+use crate::teach::{Handout, LessonFlaw, ParsedLesson};
 use crate::timeline::Recording;
 use crate::words::Seed;
 
 /// Opens a lesson in its unfinished part, or else at the start of its next part.
 pub(super) fn open(session: &mut Session, id: &str) {
-    let Some(lesson) = session.class.find(id) else { return };
-    let (view, title) = (lesson.view_of(0).kind, lesson.title.clone());
+    let Some(lesson) = session.class.named(id) else { return };
+    let (view, title) = (lesson.parts[0].view.kind, lesson.title.clone());
     session.write_down();
     let furthest = |session: &Session| session.shelf.last_run(unfinished(session, id).pop()?);
     let Some(spot) = furthest(session) else { return session.attend_as(id, None, None) };
@@ -39,7 +39,7 @@ pub(super) fn open(session: &mut Session, id: &str) {
 /// The labs in which a lesson can be continued, the furthest last. Each step of the course has its own.
 pub(super) fn unfinished(session: &Session, id: &str) -> Vec<LabId> {
     let mut labs = session.shelf.unfinished(id);
-    if let Some(excerpt) = session.class.find(id).filter(|lesson| lesson.is_excerpt()) {
+    if let Some(excerpt) = session.class.named(id).filter(|lesson| lesson.is_excerpt()) {
         let part_of = |lab| session.shelf.get(lab)?.lesson.as_ref()?.unfinished_part();
         labs.retain(|lab| part_of(*lab) == Some(session.class.part_to_continue(excerpt)));
     }
@@ -103,7 +103,7 @@ fn remove(session: &mut Session, lab: LabId) {
 }
 
 /// The run in which a lesson begins.
-pub(super) fn first_run(session: &mut Session, lesson: &Lesson, seed: Seed) -> Option<Run> {
+pub(super) fn first_run(session: &mut Session, lesson: &ParsedLesson, seed: Seed) -> Option<Run> {
     if let Some(recording) = &lesson.run {
         let mut run = played((**recording).clone())?;
         run.count_from(run.world().now());

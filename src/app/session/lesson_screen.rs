@@ -54,7 +54,7 @@ fn replay(session: &mut Session) {
 
 /// The lesson's lab stays as it is, with its bookmark.
 fn open_in_playground(session: &mut Session) {
-    let Some(title) = session.class.lesson().map(|(lesson, _)| lesson.title.clone()) else {
+    let Some(title) = session.class.open_lesson().map(|(lesson, _)| lesson.title.clone()) else {
         return;
     };
     let Some(run) = session.recording().and_then(played) else {

@@ -8,18 +8,18 @@ use crate::script::{ScriptError, ScriptRequest};
 use crate::seam::msg::Msg;
 use crate::seam::msg::application::ApplicationMsg;
 use crate::sim::Action;
-use crate::teach::Lesson;
+use crate::teach::ParsedLesson;
 use crate::teach::part_view::Control;
 
 /// Shows the view of the part that is about to begin. A view that the learner chose stays while views can be chosen.
-pub(super) fn show_part(session: &mut Session, lesson: &Lesson, part: usize) {
-    let view = lesson.view_of(part);
+pub(super) fn show_part(session: &mut Session, lesson: &ParsedLesson, part: usize) {
+    let view = &lesson.parts[part].view;
     let can_choose = view.offers(Control::Views) || session.navigation.was_requested;
     session.navigation.picture = PartPicture::default();
     if !can_choose || session.class.part_view().is_some_and(|last| last.kind != view.kind) {
         session.navigation.set_view(view.kind);
     }
-    session.navigation.requests.follow_key(view.followed_key);
+    session.navigation.requests.follow_key(view.followed_key.as_deref());
 }
 
 /// Runs a directive. An application that it starts replaces the running ones.
@@ -37,7 +37,7 @@ pub(super) fn run_directive(session: &mut Session, directive: &str) -> Result<()
 /// Leaves the lesson and starts a client in the learner's own lab. In the last part this completes the lesson.
 #[inline(never)]
 pub(super) fn open_playground(session: &mut Session, config: &ClientConfig) {
-    let last = session.class.lesson().filter(|(lesson, at)| at.part + 1 == lesson.parts.len());
+    let last = session.class.open_lesson().filter(|(lesson, at)| at.part + 1 == lesson.parts.len());
     if let Some(parts) = last.map(|(lesson, _)| lesson.parts.len()) {
         session.lessons().note_progress(parts);
     }

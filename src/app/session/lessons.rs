@@ -15,7 +15,7 @@ use crate::seam::msg::speed::Tempo;
 use crate::seam::msg::what_if::WhatIfMsg;
 use crate::seam::page::{Dialog, StageKind};
 use crate::teach::{
-    AnswerValue, ClientLine, Handout, Lesson, LessonLine, OWN, Seen, Task, what_if_tool,
+    AnswerValue, ClientLine, Handout, LessonLine, OWN, ParsedLesson, Seen, Task, what_if_tool,
 };
 use crate::timeline::Setting;
 use crate::words::{Seed, Time};
@@ -141,7 +141,7 @@ impl Session {
         self.enter(Spot { lab, run: 0 }, run);
         self.effects.push(effects::Wish::Address(effects::Visit::Step, lab.0));
         self.class.trouble = None;
-        self.navigation.show_cluster(lesson.view_of(0).kind);
+        self.navigation.show_cluster(lesson.parts[0].view.kind);
         let life = self.run.as_ref().map_or(0, Run::life);
         self.class.drawn = values.is_some().then(|| lesson.clone());
         self.class.at =
@@ -157,7 +157,7 @@ impl Session {
     }
 
     /// Through the parts before this one, to its beginning. `plays`: their predictions are played on the way.
-    fn walk_to(&mut self, lesson: &Lesson, part: usize, plays: bool) {
+    fn walk_to(&mut self, lesson: &ParsedLesson, part: usize, plays: bool) {
         for before in 0..part {
             self.come_to(lesson, before);
             if plays {
@@ -169,7 +169,7 @@ impl Session {
     }
 
     /// Brings the run to the beginning of a part, and the part onto the screen.
-    pub(super) fn come_to(&mut self, lesson: &Lesson, part: usize) {
+    pub(super) fn come_to(&mut self, lesson: &ParsedLesson, part: usize) {
         let is_rebooted = self.class.at.as_ref().is_some_and(|at| at.is_rebooted);
         if let Some(given) = self.given().filter(|_| is_rebooted) {
             // The grader starts from the exercise's own files, and so must the student.
@@ -214,7 +214,7 @@ impl Session {
         if let Some(step) = self.class.course_step() {
             return course_steps::next(self, step);
         }
-        let Some((lesson, at)) = self.class.lesson() else { return };
+        let Some((lesson, at)) = self.class.open_lesson() else { return };
         let (lesson, next, stage) = (lesson.clone(), at.part + 1, at.stage);
         self.lessons().note_work(false);
         // The next part begins where this one ended; behind the last, what was tried since stays on the stage.
@@ -236,7 +236,7 @@ impl Session {
 
     /// To a part that was come to, from its beginning.
     pub(super) fn go_to_part(&mut self, part: usize) {
-        let Some((lesson, at)) = self.class.lesson() else { return };
+        let Some((lesson, at)) = self.class.open_lesson() else { return };
         let (lesson, from) = (lesson.clone(), at.part);
         let is_over = at.stage.is_over();
         let is_locked = self.parts_behind() < part && !lesson.is_excerpt();
@@ -314,7 +314,7 @@ impl Session {
                 if let Some(given) = given.as_ref().filter(|_| id == OWN) {
                     self.class.take_own(&Handout::File(given.text.clone()));
                 }
-                if self.class.find(&id).is_some() && self.open_at_bookmark().is_none() {
+                if self.class.named(&id).is_some() && self.open_at_bookmark().is_none() {
                     self.attend_as(&id, given.map(|given| *given), presents);
                     self.lessons().note_hands(hands);
                 }
@@ -332,7 +332,7 @@ impl Session {
     fn open_at_bookmark(&mut self) -> Option<()> {
         let Bookmark { digest, at, asked } = *self.visit()?.bookmark.clone()?;
         let run = self.run.as_ref().filter(|run| run.life() == at.life)?;
-        self.class.find(&at.id).filter(|lesson| lesson.digest == digest)?;
+        self.class.named(&at.id).filter(|lesson| lesson.digest == digest)?;
         // Earlier parts began in other lanes: it is looked again when they are there.
         if run.owes() == 0 {
             self.playback.set_playing(matches!(at.stage, PartPhase::Watch(_)));
@@ -340,12 +340,12 @@ impl Session {
             self.asked = asked;
             self.class.at = Some(Attended { lab: self.shelf.open().lab, ..at });
             self.class.redraw();
-            let (lesson, at) = self.class.lesson()?;
-            let view = lesson.view_of(at.part);
-            if view.kind != lesson.view_of(0).kind {
+            let (lesson, at) = self.class.open_lesson()?;
+            let view = &lesson.parts[at.part].view;
+            if view.kind != lesson.parts[0].view.kind {
                 self.navigation.set_view(view.kind);
             }
-            self.navigation.requests.follow_key(view.followed_key);
+            self.navigation.requests.follow_key(view.followed_key.as_deref());
         }
         Some(())
     }
@@ -394,7 +394,7 @@ impl Session {
 
     /// Plays a prediction to its end, so that it is known; then it is watched from its beginning.
     pub(crate) fn foresee(&mut self) {
-        let Some((lesson, at)) = self.class.lesson() else { return };
+        let Some((lesson, at)) = self.class.open_lesson() else { return };
         let (PartPhase::Ask { guess }, Some(begin)) = (at.stage, at.begin()) else { return };
         let Some(Task::Predict(predict)) = lesson.parts.get(at.part).map(|part| &part.task) else {
             return;
@@ -469,7 +469,7 @@ impl Session {
 
     /// Puts a lesson on the wall, from its beginning.
     fn present(&mut self, id: &str) {
-        if let Some(own) = self.desk.exercise.as_ref().filter(|own| own.id == OWN && id == OWN) {
+        if let Some(own) = self.desk.chosen.as_ref().filter(|own| own.id == OWN && id == OWN) {
             self.class.own = Some(own.clone());
         }
         self.attend_as(id, None, Some(0));

@@ -6,8 +6,8 @@ use crate::app::lessons::Given;
 use crate::app::lessons::output::matching_lines;
 use crate::say::Lang;
 use crate::seam::page::Page;
-use crate::teach::drill::{Drill, PracticeFile, Topic, exercises};
-use crate::teach::{HandIn, Lesson, OWN, Piece};
+use crate::teach::drill::{Drill, PracticeFile, Topic, templates};
+use crate::teach::{HandIn, OWN, ParsedLesson, Piece};
 use crate::words::{Rng, Seed};
 
 impl Drill {
@@ -21,12 +21,12 @@ impl Drill {
 /// `lang` saves the page from loading another.
 #[inline(never)]
 pub(super) fn question(topic: Topic, seed: Seed, lang: Lang) -> Drill {
-    let (exercise, file) = (&exercises(lang)[topic as usize], PracticeFile::of(topic));
+    let (exercise, file) = (&templates(lang)[topic as usize], PracticeFile::of(topic));
     let (name, mut rng) = (seed.0.to_string(), Rng::new(seed, 0));
     let part = rng.below(file.questions.len() as u64) as usize;
     let session = open_hidden(exercise, &name, part, lang);
-    let (lesson, _) = session.class.lesson().expect("a practice exercise opens");
-    let mut choices = lesson.questions(part).remove(0).choices;
+    let (lesson, _) = session.class.open_lesson().expect("a practice exercise opens");
+    let mut choices = lesson.questions(part)[0].choices.clone();
     let shift = rng.below(choices.len() as u64) as usize;
     choices.rotate_left(shift);
     let answer = &session.class.expected_answers()[0];
@@ -48,10 +48,10 @@ pub(super) fn question(topic: Topic, seed: Seed, lang: Lang) -> Drill {
     }
 }
 
-fn open_hidden(exercise: &Lesson, name: &str, part: usize, lang: Lang) -> Session {
+fn open_hidden(exercise: &ParsedLesson, name: &str, part: usize, lang: Lang) -> Session {
     let mut session = Session::empty(Page::default(), Shelf::default());
     (session.page.lang, session.class.unseen) = (lang, true);
-    session.class.own = Some(Lesson { id: OWN.into(), ..exercise.clone() });
+    session.class.own = Some(exercise.to_own());
     let hand = HandIn { name: name.into(), seed: exercise.seed_for(name), ..HandIn::default() };
     session.attend_as(OWN, Some(Given { hand, part, ..Given::default() }), None);
     session

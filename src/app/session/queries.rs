@@ -32,7 +32,7 @@ use crate::seam::page::{NarrationPace, StageKind, Topic};
 use crate::seam::view::navigation::SideTab;
 use crate::shapes::Profile;
 use crate::shapes::spec::ContainerIx;
-use crate::teach::{Lesson, LessonLine, PartError, Seen, Submission, Work};
+use crate::teach::{LessonLine, ParsedLesson, PartError, Seen, Submission, Work};
 use crate::timeline::Recording;
 use crate::timeline::link::LONGEST_LINK;
 
@@ -126,7 +126,7 @@ impl Session {
         self.lesson_state().checks()
     }
     /// Whether this student has saved work on any version of the exercise.
-    pub(crate) fn has_attempt(&self, name: &str, exercise: &Lesson) -> bool {
+    pub(crate) fn has_attempt(&self, name: &str, exercise: &ParsedLesson) -> bool {
         self.lesson_state().has_attempt(name, exercise)
     }
     /// Which exercise of the assignment its student has open.
@@ -134,7 +134,7 @@ impl Session {
         self.lesson_state().assigned_position()
     }
     /// The first unfinished exercise after the open one, wrapping around.
-    pub(crate) fn next_assigned(&self) -> Option<(usize, &Lesson)> {
+    pub(crate) fn next_assigned(&self) -> Option<(usize, &ParsedLesson)> {
         self.lesson_state().next_assigned()
     }
     /// The hand-in for the assignment, if that is what the hand-in dialog is for and any exercise was begun.

@@ -426,7 +426,7 @@ impl Session {
             chosen.first_sketch.take();
             // Who asks from within one of the page's lessons means that lesson.
             let is_ours =
-                |id: &&String| self.class.lessons().iter().any(|lesson| lesson.id == **id);
+                |id: &&String| self.class.library().iter().any(|lesson| lesson.id == **id);
             if let Some(id) = self.class.at.as_ref().map(|at| &at.id).filter(is_ours) {
                 chosen.pick(Pick::Lesson(id.clone()));
             }

@@ -39,7 +39,7 @@ impl Session {
     }
 
     fn set_bookmark(&mut self) {
-        let Some((lesson, at)) = self.class.lesson().filter(|(_, at)| at.presented.is_none())
+        let Some((lesson, at)) = self.class.open_lesson().filter(|(_, at)| at.presented.is_none())
         else {
             return;
         };

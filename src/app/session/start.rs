@@ -348,7 +348,7 @@ impl Session {
     }
 
     fn prepare_article(&mut self) {
-        let has_book = !self.class.lessons().is_empty() || self.class.failed;
+        let has_book = !self.class.library().is_empty() || self.class.failed;
         let can = |cue: &mut Article| self.opening.is_none() && (cue.lesson.is_empty() || has_book);
         let Some(cue) = self.cue.take_if(can) else { return };
         let done = match cue.lesson.as_str() {
@@ -363,8 +363,8 @@ impl Session {
     }
 
     fn open_lesson(&mut self, name: &str) -> Result<(), String> {
-        if self.class.find(name).is_none() {
-            let all: Vec<&str> = self.class.lessons().iter().map(|own| own.id.as_str()).collect();
+        if self.class.named(name).is_none() {
+            let all: Vec<&str> = self.class.library().iter().map(|own| own.id.as_str()).collect();
             let args = [("name", name.into()), ("all", all.join(", ").into())];
             return Err(text(self.page.lang, "cue-no-lesson", &args));
         }

@@ -7,7 +7,7 @@ use super::{ReadError, SavedRecord, Storage};
 use crate::app::classroom::gradebook::Gradebook;
 use crate::app::classroom::teacher_storage::OwnExercise;
 use crate::app::effects::Wish;
-use crate::app::lessons::{Given, Progress};
+use crate::app::lessons::{Given, saved_progress::SavedProgress};
 use crate::app::storage::records::Records;
 use crate::words::from_json;
 use serde::{Deserialize, Serialize};
@@ -55,7 +55,7 @@ impl Records<'_> {
 
     pub(crate) fn import_all(&mut self, mut backup: Storage) -> usize {
         let mut added = self.import_records::<SavedLab>(&mut backup)
-            + self.import_records::<Progress>(&mut backup)
+            + self.import_records::<SavedProgress>(&mut backup)
             + self.import_records::<Given>(&mut backup)
             + self.import_records::<OwnExercise>(&mut backup)
             + self.import_records::<Gradebook>(&mut backup);

@@ -1,35 +1,31 @@
 //! The exercises that `slotlab grade` knows: the built-in lessons, and what `--exercise` names.
 
 use super::inputs::text_of;
-use include_dir::{Dir, File, include_dir};
+use include_dir::{Dir, include_dir};
+use slotlab::internal::lesson::{LessonLibrary, ParsedLesson, parse_exercise};
 use slotlab::say::Lang;
 use slotlab::teach::assignment::AssignmentError;
-use slotlab::teach::{Course, Handout, Homework, Lesson, exercise, read};
+use slotlab::teach::{Handout, Homework};
 use std::path::Path;
 
 static LESSONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/$SLOTLAB_ASSETS/www/lessons");
 
-/// The lessons that have something to solve, and the course.
-pub(super) fn built_in(lang: Lang) -> (Vec<Lesson>, Course) {
-    let lesson =
-        |file: &File<'_>| read(file.path().file_stem()?.to_str()?, file.contents_utf8()?).ok();
+pub(super) fn built_in(lang: Lang) -> LessonLibrary {
     let files = LESSONS.get_dir(lang.tag()).into_iter().flat_map(Dir::files);
-    let lessons: Vec<Lesson> = files.filter_map(lesson).collect();
-    let file = LESSONS.get_file(format!("{}/course.md", lang.tag())).and_then(File::contents_utf8);
-    let course = file.and_then(|text| Course::read(text, &lessons).ok()).unwrap_or_default();
-    let practice = slotlab::teach::drill::exercises(lang).iter().cloned();
-    (lessons.into_iter().filter(Lesson::is_exercise).chain(practice).collect(), course)
+    LessonLibrary::parse(
+        files.filter_map(|it| it.path().file_stem()?.to_str().zip(it.contents_utf8())),
+    )
 }
 
 /// The exercises in a file or a link, the lesson with this name, or those of the `course`; and their assignment, if any.
 pub(super) fn find(
     which: &str,
-    built_in: &[Lesson],
-    course: &Course,
-) -> Result<(Vec<Lesson>, Option<Homework>), String> {
+    library: &LessonLibrary,
+    lang: Lang,
+) -> Result<(Vec<ParsedLesson>, Option<Homework>), String> {
     let is_file = Path::new(which).is_file();
     if which == "course" && !is_file {
-        return Ok((course.excerpts().to_vec(), None));
+        return Ok((library.course_excerpts().to_vec(), None));
     }
     let text = if is_file { text_of(Path::new(which))? } else { which.to_owned() };
     let place: String = which.chars().take(if is_file { usize::MAX } else { 60 }).collect();
@@ -50,18 +46,16 @@ pub(super) fn find(
         }],
     };
     let lesson = |handout| match handout {
-        Handout::File(text) => exercise(&text).map_err(|error| format!("{place}: {error}")),
+        Handout::File(text) => parse_exercise(&text).map_err(|error| format!("{place}: {error}")),
         Handout::Known(name) => {
-            built_in.iter().chain(course.excerpts()).find(|it| it.id == name).cloned().ok_or_else(
-                || {
-                    let names: Vec<&str> =
-                        built_in.iter().map(|lesson| lesson.id.as_str()).collect();
-                    format!(
-                        "there is no exercise {name:?}: name its file, or one of {}",
-                        names.join(", ")
-                    )
-                },
-            )
+            library.assignable(lang).find(|it| it.key() == name).cloned().ok_or_else(|| {
+                let mut names: Vec<&str> = library.exercises(lang).map(ParsedLesson::key).collect();
+                names.sort_unstable();
+                format!(
+                    "there is no exercise {name:?}: name its file, or one of {}",
+                    names.join(", ")
+                )
+            })
         }
     };
     let lessons = handouts.into_iter().map(lesson).collect::<Result<_, _>>()?;

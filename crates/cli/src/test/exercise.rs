@@ -3,8 +3,8 @@
 use super::markdown::Document;
 use super::{Outcome, Problem, TestOptions};
 use rayon::prelude::*;
-use slotlab::teach::read;
-use slotlab::verify::{DEFAULT_STUDENTS, ExerciseReport, verify_exercise};
+use slotlab::internal::lesson::{ParsedLesson, parse_exercise, verify};
+use slotlab::verify::{DEFAULT_STUDENTS, ExerciseReport};
 use std::path::Path;
 
 /// Front matter does not tell, because articles have it too.
@@ -16,22 +16,22 @@ pub(super) fn is_exercise(text: &str, document: &Document) -> bool {
         // An article may label a block `solution` or `answer`.
         return text.starts_with("---") && languages.any(|it| ["check", "predict"].contains(&it));
     }
-    languages.any(|it| TASK_BLOCKS.contains(&it)) || slotlab::teach::exercise(text).is_ok()
+    languages.any(|it| TASK_BLOCKS.contains(&it)) || parse_exercise(text).is_ok()
 }
 
 pub(super) fn test(path: &Path, text: &str, options: &TestOptions) -> Result<Outcome, Problem> {
     if options.server.is_some() {
         return Err(Problem::new("--server is for articles: an exercise names its own version"));
     }
-    let lesson = slotlab::teach::exercise(text)
-        .or_else(|_| read("own", text))
+    let lesson = parse_exercise(text)
+        .or_else(|_| ParsedLesson::parse("own", text))
         .map_err(|error| Problem::at(error.line.saturating_sub(1), error.why(options.lang)))?;
     let students = options.seeds.unwrap_or(DEFAULT_STUDENTS);
     let per_thread = students.div_ceil(rayon::current_num_threads());
     let report = (0..students)
         .into_par_iter()
         .step_by(per_thread)
-        .map(|first| verify_exercise(&lesson, first..students.min(first + per_thread)))
+        .map(|first| verify(&lesson, first..students.min(first + per_thread)))
         .reduce(ExerciseReport::default, ExerciseReport::merge);
     let (file, lang) = (path.display(), options.lang);
     let findings =

@@ -6,7 +6,7 @@ use crate::app::classroom::grading::{Grade, Grading, Judged};
 use crate::app::classroom::grading_job::{LentPaper, PIECE};
 use crate::app::lessons::Class;
 use crate::teach::feedback_link::{ExerciseSource, ReturnedWork};
-use crate::teach::{ExerciseAttempt, exercise};
+use crate::teach::{ExerciseAttempt, parse_exercise};
 
 /// How many pieces of grading one step does.
 const PIECES_PER_STEP: usize = 4;
@@ -40,8 +40,8 @@ impl WorkReview {
     fn start(work: &ReturnedWork, class: &Class) -> Option<WorkReview> {
         let attempt = ExerciseAttempt::read(&work.hand_in).ok()?;
         let catalog = Catalog::new(vec![match &work.exercise {
-            ExerciseSource::Lesson(id) => class.find(id)?.clone(),
-            ExerciseSource::File(text) => exercise(text).ok()?,
+            ExerciseSource::Lesson(id) => class.assigned(id)?.clone(),
+            ExerciseSource::File(text) => parse_exercise(text).ok()?,
         }]);
         let template = catalog.find(&attempt.hand.exercise)?;
         let wording = LessonWording::new(

@@ -95,7 +95,7 @@ impl Grader {
 #[cfg(test)]
 mod tests {
     use super::{AdjustedValue, Grader};
-    use crate::teach::exercise;
+    use crate::teach::parse_exercise;
 
     #[test]
     fn a_comment_stays_with_its_namesake_when_a_student_is_added() {
@@ -110,7 +110,7 @@ mod tests {
     #[test]
     fn the_later_edit_of_each_value_survives_a_merge_and_a_new_roster() {
         let file = "---\ntitle: Grow\n---\n## Grow\n```check\n- Four => masters == 4\n```\n";
-        let lesson = exercise(file).expect("it is one");
+        let lesson = parse_exercise(file).expect("it is one");
         let score = |percent| AdjustedValue::Score { exercise: lesson.digest.clone(), percent };
         let mut grader = Grader::default();
         grader.select(lesson.clone());

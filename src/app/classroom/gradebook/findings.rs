@@ -5,7 +5,7 @@ use super::queue::job_key;
 use super::{GradebookEntry, Grader};
 use crate::app::classroom::grading::{Grade, GradeDetails, Judged, Wrong};
 use crate::teach::hand_in::LONGEST_PART;
-use crate::teach::{AnswerValue, Lesson, Task};
+use crate::teach::{AnswerValue, ParsedLesson, Task};
 use crate::words::order::Arrange;
 use serde::{Deserialize, Serialize};
 
@@ -57,7 +57,11 @@ impl MistakeKind {
 }
 
 impl HandInFindings {
-    pub(crate) fn new(exercise: &Lesson, grade: &Grade, details: &GradeDetails) -> HandInFindings {
+    pub(crate) fn new(
+        exercise: &ParsedLesson,
+        grade: &Grade,
+        details: &GradeDetails,
+    ) -> HandInFindings {
         let wrong = details.answers.iter().filter(|it| !it.is_right && it.expected.is_some());
         let answers = wrong.map(|it| StudentMistake {
             part: it.part,
@@ -93,7 +97,7 @@ fn wrong_action(task: &Judged, details: &GradeDetails) -> Option<StudentMistake>
     Some(StudentMistake { part, at, kind })
 }
 
-fn unmet_goal(task: &Judged, exercise: &Lesson) -> Option<StudentMistake> {
+fn unmet_goal(task: &Judged, exercise: &ParsedLesson) -> Option<StudentMistake> {
     let Task::Exercise(own) = &exercise.parts.get(task.part)?.task else { return None };
     let goal = task.goals.iter().take(own.goals.len()).position(|holds| !holds)?;
     let kind = MistakeKind::UnmetGoal(goal);

@@ -9,7 +9,9 @@ use crate::shapes::files::Upload;
 use crate::teach::assignment::{ASSIGNMENT, AssignmentError};
 use crate::teach::hand_in::Trouble;
 use crate::teach::scan::{FoundLink, find_links};
-use crate::teach::{EXERCISE, Handout, Homework, Lesson, LessonFlaw, OWN, Submission, exercise};
+use crate::teach::{
+    EXERCISE, Handout, Homework, LessonFlaw, OWN, ParsedLesson, Submission, parse_exercise,
+};
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,7 +23,7 @@ pub(crate) struct InputReport {
     /// Each with its source: a file, or a place in a text.
     pub(crate) items: Vec<(String, InputOutcome)>,
     /// The teacher's own exercises that came with it, for the page to save, and whether each was a file.
-    pub(crate) exercises: Vec<(Lesson, bool)>,
+    pub(crate) exercises: Vec<(ParsedLesson, bool)>,
     /// The last exercise that came with it; see [`exercise_key`].
     pub(crate) last_exercise: Option<String>,
 }
@@ -206,10 +208,11 @@ impl Grader {
     fn add_exercise(&mut self, handout: Handout, is_file: bool) -> Result<String, LessonFlaw> {
         let exercise = match handout {
             Handout::Known(name) => return Ok(name),
-            Handout::File(text) => exercise(&text)?,
+            Handout::File(text) => parse_exercise(&text)?,
         };
         // The file of an earlier version of a built-in lesson is an exercise of the teacher's own.
-        let is_known = |it: &&Lesson| !is_file || it.id == OWN || it.digest == exercise.digest;
+        let is_known =
+            |it: &&ParsedLesson| !is_file || it.id == OWN || it.digest == exercise.digest;
         let found = self.catalog.find(&exercise.digest).filter(is_known);
         let known = found.map(|it| it.digest == exercise.digest);
         if known.is_none() && exercise.replaces().all(|old| self.only.iter().all(|it| it != old)) {

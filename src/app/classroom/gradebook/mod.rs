@@ -33,7 +33,7 @@ pub(crate) use wrong_answers::CommonMistake;
 use super::grading_job::{GradedPaper, LentPaper};
 use super::results::{ClassMarks, SameRuns};
 use crate::teach::hand_in::Trouble;
-use crate::teach::{ExerciseAttempt, Lesson};
+use crate::teach::{ExerciseAttempt, ParsedLesson};
 use queue::{GradingQueue, job_key};
 use std::collections::BTreeMap;
 
@@ -57,11 +57,11 @@ pub struct Grader {
 
 impl Grader {
     /// An empty gradebook that knows these exercises.
-    pub fn new(exercises: Vec<Lesson>) -> Grader {
+    pub(crate) fn of(exercises: Vec<ParsedLesson>) -> Grader {
         Grader { catalog: Catalog::new(exercises), ..Grader::default() }
     }
     /// Grades only the exercises that are selected this way, in this order.
-    pub fn select(&mut self, exercise: Lesson) {
+    pub(crate) fn restrict_to(&mut self, exercise: ParsedLesson) {
         if !self.only.contains(&exercise.digest) {
             self.only.push(exercise.digest.clone());
         }
@@ -92,15 +92,16 @@ impl Grader {
         self.queue.progress()
     }
     /// The replayed hand-ins for one exercise.
-    pub fn marks(&self, exercise: &Lesson) -> ClassMarks {
+    pub(crate) fn marks_of(&self, exercise: &ParsedLesson) -> ClassMarks {
         let mut marks = ClassMarks::default();
         self.details(exercise).fill(self, &mut marks);
         marks
     }
 
     /// The exercise with which hand-ins for this digest are graded, if it is known and selected.
-    pub(crate) fn exercise(&self, digest: &str) -> Option<&Lesson> {
-        let is_selected = |it: &&Lesson| self.only.is_empty() || self.only.contains(&it.digest);
+    pub(crate) fn exercise(&self, digest: &str) -> Option<&ParsedLesson> {
+        let is_selected =
+            |it: &&ParsedLesson| self.only.is_empty() || self.only.contains(&it.digest);
         self.catalog.find(digest).filter(is_selected)
     }
     /// The digest of the column in which a hand-in for this digest stands.
@@ -168,7 +169,7 @@ impl Grader {
     }
 
     /// The rows of an exercise's detailed table.
-    pub(crate) fn details(&self, exercise: &Lesson) -> DetailRows {
+    pub(crate) fn details(&self, exercise: &ParsedLesson) -> DetailRows {
         let is_for_it = |entry: &&GradebookEntry| self.column(&entry.exercise) == exercise.digest;
         let row = |it: &GradebookEntry| (it.name.clone(), Ok(job_key(it.id, &exercise.digest)));
         let mut rows: Vec<_> = self.book.entries.iter().filter(is_for_it).map(row).collect();

@@ -10,7 +10,7 @@ use crate::app::storage::{RecordKind, SavedRecord, data};
 use crate::seam::storage::checksum;
 use crate::shapes::files::UploadError;
 use crate::teach::hand_in::Trouble;
-use crate::teach::{ExerciseAttempt, Lesson};
+use crate::teach::{ExerciseAttempt, ParsedLesson};
 use crate::words::order::Gather;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -109,7 +109,7 @@ impl GradebookEntry {
 }
 
 impl SavedScore {
-    pub(super) fn new(exercise: &Lesson, graded: &GradedPaper) -> SavedScore {
+    pub(super) fn new(exercise: &ParsedLesson, graded: &GradedPaper) -> SavedScore {
         let grade = &graded.came;
         let findings = grade.as_ref().map(|it| HandInFindings::new(exercise, it, &graded.details));
         SavedScore {

@@ -6,7 +6,7 @@
 use super::roster::composed;
 use super::{ClassRoster, GradebookEntry, Grader};
 use crate::app::lessons::assignment::tasks;
-use crate::teach::Lesson;
+use crate::teach::ParsedLesson;
 use crate::words::order::{Arrange, Gather};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use std::sync::Arc;
 #[derive(Debug)]
 pub(crate) struct ScoreTable<'a> {
     /// Each column's digest, and its exercise if that is known.
-    pub(crate) columns: Vec<(&'a str, Option<&'a Lesson>)>,
+    pub(crate) columns: Vec<(&'a str, Option<&'a ParsedLesson>)>,
     /// The roster in its order, then the others by name.
     pub(crate) students: Vec<StudentScores<'a>>,
     pub(crate) has_roster: bool,

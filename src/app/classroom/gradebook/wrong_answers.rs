@@ -1,13 +1,13 @@
 //! Counts the students who made each mistake. A student counts once, however often they tried or handed in.
 
 use super::{Grader, MistakeKind, ScoreTable};
-use crate::teach::{AnswerValue, Lesson};
+use crate::teach::{AnswerValue, ParsedLesson};
 use crate::words::order::Arrange;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Mistakes that count as the same.
 pub(crate) struct CommonMistake<'a> {
-    pub(crate) exercise: &'a Lesson,
+    pub(crate) exercise: &'a ParsedLesson,
     pub(crate) part: usize,
     /// Rows of the gradebook.
     pub(crate) students: BTreeSet<usize>,
@@ -47,7 +47,7 @@ impl Grader {
     fn mistakes_in<'a>(
         &'a self,
         table: &ScoreTable<'_>,
-        exercise: &'a Lesson,
+        exercise: &'a ParsedLesson,
     ) -> Vec<CommonMistake<'a>> {
         let mut groups: BTreeMap<(usize, MistakeKind), StudentsByMistake<'a>> = BTreeMap::new();
         let (mut handed_in, is_individual) = (BTreeSet::new(), exercise.is_individual());

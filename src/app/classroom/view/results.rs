@@ -13,7 +13,7 @@ use crate::app::classroom::results::{ClassMarks, Marked};
 use crate::say::{Arg, Lang, text, word};
 use crate::table_text::{aligned, csv_of};
 use crate::teach::hand_in::Trouble;
-use crate::teach::{Lesson, PartError, Task};
+use crate::teach::{ParsedLesson, PartError, Task};
 use std::collections::BTreeMap;
 
 /// The columns, in their order.
@@ -29,7 +29,7 @@ pub const COLUMNS: [&str; 8] = [
 ];
 
 /// A row for each hand-in.
-pub fn rows(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> Vec<GradeRow> {
+pub(crate) fn rows(lang: Lang, exercise: &ParsedLesson, marks: &ClassMarks) -> Vec<GradeRow> {
     let related = RelatedRows::new(marks);
     let texts: Vec<_> = (0..exercise.parts.len()).map(|part| check_texts(exercise, part)).collect();
     let with_checks = |(nth, marked): (usize, &Marked)| {
@@ -61,7 +61,7 @@ impl RelatedRows<'_> {
     }
 }
 
-fn row(lang: Lang, exercise: &Lesson, related: &RelatedRows<'_>, nth: usize) -> GradeRow {
+fn row(lang: Lang, exercise: &ParsedLesson, related: &RelatedRows<'_>, nth: usize) -> GradeRow {
     let Marked { from, came, .. } = &related.marks.0[nth];
     match came {
         Ok(grade) => graded(lang, exercise, related, nth, grade),
@@ -85,7 +85,7 @@ fn row(lang: Lang, exercise: &Lesson, related: &RelatedRows<'_>, nth: usize) -> 
 
 fn graded(
     lang: Lang,
-    exercise: &Lesson,
+    exercise: &ParsedLesson,
     related: &RelatedRows<'_>,
     nth: usize,
     grade: &Grade,
@@ -140,7 +140,7 @@ fn few(ways: &[&str]) -> String {
     format!("{}{}", said.join(", "), if more { ", …" } else { "" })
 }
 
-fn wrong(lang: Lang, exercise: &Lesson, grade: &Grade, wrong: &Wrong) -> String {
+fn wrong(lang: Lang, exercise: &ParsedLesson, grade: &Grade, wrong: &Wrong) -> String {
     match wrong {
         Wrong::Refused(did, says) => format!("{did}: {says}"),
         Wrong::Broke(did, nth) => {
@@ -189,7 +189,7 @@ pub(super) fn part_refused(lang: Lang, part: usize, why: PartError) -> String {
 }
 
 /// A part's goals, questions and rules, in the order of its grade.
-fn check_texts(exercise: &Lesson, part: usize) -> Vec<String> {
+fn check_texts(exercise: &ParsedLesson, part: usize) -> Vec<String> {
     let Task::Exercise(own) = &exercise.parts[part].task else { return Vec::new() };
     let goals = exercise.goal_texts(part);
     goals.iter().chain(own.rules.iter().map(|it| &it.0)).map(|it| plain(it)).collect()
@@ -214,10 +214,10 @@ pub fn trouble(lang: Lang, trouble: &Trouble) -> String {
 }
 
 /// The predictions of the class.
-pub fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<Bars> {
+pub(crate) fn bars(exercise: &ParsedLesson, marks: &ClassMarks) -> Vec<Bars> {
     let guesses: Vec<&Guess> =
         marks.0.iter().filter_map(|own| own.came.as_ref().ok()).flat_map(|g| &g.guesses).collect();
-    let ask = |(part, own): (usize, &crate::teach::Part)| {
+    let ask = |(part, own): (usize, &crate::teach::ParsedPart)| {
         let Task::Predict(predict) = &own.task else { return None };
         let here = || guesses.iter().filter(|guess| guess.part == part);
         let choice = |(nth, (says, _)): (usize, &(String, _))| {
@@ -231,7 +231,7 @@ pub fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<Bars> {
 }
 
 /// `Two masters down at once: 25 of 29 solved`
-pub fn headline(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
+pub(crate) fn headline(lang: Lang, exercise: &ParsedLesson, marks: &ClassMarks) -> String {
     let args = [
         ("title", Arg::from(exercise.title.as_str())),
         ("solved", marks.solved().into()),
@@ -241,7 +241,7 @@ pub fn headline(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
 }
 
 /// The table as a terminal shows it.
-pub fn told(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
+pub(crate) fn told(lang: Lang, exercise: &ParsedLesson, marks: &ClassMarks) -> String {
     let head = COLUMNS.map(|id| word(lang, id));
     let rows = rows(lang, exercise, marks);
     let lines = [head].into_iter().chain(rows.iter().map(GradeRow::cells));
@@ -250,7 +250,7 @@ pub fn told(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
 }
 
 /// The table for a spreadsheet: [`COLUMNS`], then the exercise and the score.
-pub fn csv(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
+pub(crate) fn csv(lang: Lang, exercise: &ParsedLesson, marks: &ClassMarks) -> String {
     let head = COLUMNS.iter().chain(&["grade-exercise", "grade-score"]).map(|id| word(lang, id));
     let line = |mut row: GradeRow| {
         let grade = marks.0[row.nth].came.as_ref().ok();

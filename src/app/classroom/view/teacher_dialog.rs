@@ -16,7 +16,7 @@ use crate::seam::page::Dialog;
 use crate::seam::view::author::AuthorView;
 use crate::seam::view::desk::HandOutView;
 use crate::teach::assignment::MAX_EXERCISES;
-use crate::teach::{Handout, Homework, Lesson, OWN, exercise};
+use crate::teach::{Handout, Homework, OWN, ParsedLesson, parse_exercise};
 use crate::words::order::Arrange;
 
 /// The desk, while it is open.
@@ -25,7 +25,7 @@ pub fn draw(session: &Session) -> Option<DeskView> {
         return None;
     }
     let (lang, desk) = (session.page.lang, &session.desk);
-    let chosen = desk.exercise.as_ref();
+    let chosen = desk.chosen.as_ref();
     let handout = handout_link(desk);
     let link = handout.as_ref().map(|handout| format!("{}{handout}", session.page.address));
     let (done, of) = (desk.marks.0.len(), desk.count());
@@ -45,7 +45,7 @@ pub fn draw(session: &Session) -> Option<DeskView> {
         only_here: embed_snippets::is_only_here(&session.page.address)
             .then(|| word(lang, "share-only-here")),
         present: chosen.map(|own| Msg::Class(ClassMsg::Present(own.id.clone()))),
-        is_own: desk.own_exercise().is_some(),
+        is_own: desk.chosen_own().is_some(),
         taken: desk.drawer.taken.as_ref().map(|own| {
             let args = [("title", own.title.as_str().into()), ("count", own.hand_ins.len().into())];
             text(lang, "desk-taken", &args)
@@ -67,7 +67,8 @@ pub fn draw(session: &Session) -> Option<DeskView> {
         },
         assignment: desk.state.assignment.map(|index| assignment_form(lang, desk, index)),
         last_assignment: desk.grader.book.assignments.len().saturating_sub(1),
-        editor: editor.map(|text| (text.clone(), exercise(text).err().map(|why| why.says(lang)))),
+        editor: editor
+            .map(|text| (text.clone(), parse_exercise(text).err().map(|why| why.says(lang)))),
         exercise_notice: desk.exercise_notice.map(|notice| match notice {
             ExerciseNotice::Reworded => word(lang, "editor-reworded"),
             ExerciseNotice::Regraded => word(lang, "editor-regraded"),
@@ -103,45 +104,49 @@ fn options(desk: &Desk) -> HandOutView {
 
 fn status(session: &Session) -> String {
     let (lang, desk, class) = (session.page.lang, &session.desk, &session.class);
-    match &desk.exercise {
+    match &desk.chosen {
         _ if desk.found_none => word(lang, "grade-none"),
         Some(_) if desk.count() == 0 => word(lang, "desk-empty"),
         Some(own) => headline(lang, own, &desk.marks),
         None if desk.count() == 0 => word(lang, "desk-choose"),
-        None if class.lessons().is_empty() && !class.failed => word(lang, "map-loading"),
+        None if class.library().is_empty() && !class.failed => word(lang, "map-loading"),
         None => word(lang, "desk-unknown"),
     }
 }
 
 /// Every exercise, the teacher's own first: its key, its title, and whether it is among `chosen`.
-/// The excerpts of the course are listed once it is assigned or handed in.
-fn exercises(desk: &Desk, chosen: &[&Lesson]) -> Vec<(String, String, bool)> {
+/// Excerpts of the course and earlier editions are listed once they are assigned or handed in.
+fn exercises(desk: &Desk, chosen: &[&ParsedLesson]) -> Vec<(String, String, bool)> {
     let (catalog, book) = (&desk.grader.catalog, &desk.grader.book);
     let assigned = book.assignments.iter().flat_map(|assignment| &assignment.exercises);
-    let mut keys = assigned.chain(book.entries.iter().map(|entry| &entry.exercise));
-    let uses_course = keys.any(|key| catalog.find(key).is_some_and(Lesson::is_excerpt));
-    let mut all: Vec<&Lesson> =
-        catalog.all().filter(|it| uses_course || !it.is_excerpt()).collect();
+    let keys = assigned.chain(book.entries.iter().map(|entry| &entry.exercise));
+    let used = keys.filter_map(|key| catalog.find(key));
+    let uses_course = used.clone().any(ParsedLesson::is_excerpt);
+    let is_listed = |it: &&ParsedLesson| match it.is_retired {
+        true => used.clone().any(|used| used.digest == it.digest),
+        false => uses_course || !it.is_excerpt(),
+    };
+    let mut all: Vec<&ParsedLesson> = catalog.all().filter(is_listed).collect();
     all.arrange_by(|exercise| exercise.id != OWN);
     let titles = gradebook::numbered(all.iter().map(|exercise| exercise.title.clone()));
-    let item = |(exercise, title): (&Lesson, String)| {
+    let item = |(exercise, title): (&ParsedLesson, String)| {
         let is_chosen = chosen.iter().any(|it| it.digest == exercise.digest);
         (exercise_key(exercise).to_owned(), title, is_chosen)
     };
     all.into_iter().zip(titles).map(item).collect()
 }
 
-fn handout(exercise: &Lesson) -> Handout {
+fn handout(exercise: &ParsedLesson) -> Handout {
     match exercise.id.as_str() {
         OWN => Handout::File(exercise.text.clone()),
-        id => Handout::Known(id.to_owned()),
+        _ => Handout::Known(exercise.key().to_owned()),
     }
 }
 
 /// The link of the assignment or the exercise that is handed out, from the `#` on. An exercise with unsaved edits has none.
 fn handout_link(desk: &Desk) -> Option<String> {
     let Some(index) = desk.state.assignment else {
-        let exercise = desk.exercise.as_ref()?;
+        let exercise = desk.chosen.as_ref()?;
         let is_edited = |(digest, text): &(String, String)| {
             *digest == exercise.digest && *text != exercise.text
         };
@@ -158,7 +163,7 @@ fn handout_link(desk: &Desk) -> Option<String> {
     (!assignment.exercises.is_empty()).then(|| assignment.to_link())
 }
 
-fn assigned<'a>(desk: &'a Desk, assignment: &SavedAssignment) -> Vec<&'a Lesson> {
+fn assigned<'a>(desk: &'a Desk, assignment: &SavedAssignment) -> Vec<&'a ParsedLesson> {
     assignment.exercises.iter().filter_map(|key| desk.grader.catalog.find(key)).collect()
 }
 

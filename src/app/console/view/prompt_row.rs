@@ -192,7 +192,7 @@ fn suggested(session: &Session, run: &Run, entry: Entering) -> Entering {
             let at = seconds(run.zero(), since);
             let why = text(lang, id, &[("node", run.name_of(silent).into()), ("at", at.into())]);
             // Who waits for an answer needs a prompt first; in a lesson time goes on by its own buttons.
-            let is_free = !entry.busy && session.class.lesson().is_none();
+            let is_free = !entry.busy && session.class.open_lesson().is_none();
             // Who went back to ask wants to know what the others say at that moment, not to get past it.
             let is_stuck = session.is_paused() && !session.past.asks_back_then();
             let plays = is_free && is_stuck && suggest::was_for(run, silent);

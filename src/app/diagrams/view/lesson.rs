@@ -20,7 +20,7 @@ use crate::teach::part_view::{Control, Detail, LessonPicture, PartView};
 const UNSCALED: (f64, f64) = (740.0, 430.0);
 
 /// The open part's view, while the stage shows the lesson's cluster.
-pub(crate) fn part(session: &Session) -> Option<PartView<'_>> {
+pub(crate) fn part(session: &Session) -> Option<&PartView> {
     session.class.part_view().filter(|_| session.navigation.topic == Topic::Failover)
 }
 

@@ -28,7 +28,7 @@ pub(super) struct LiveCluster<'a> {
     pub(super) spans: Vec<OwnedSlots>,
     pub(super) selected: Option<usize>,
     /// What a lesson highlights and hides; nothing outside a lesson.
-    pub(super) part: &'a PartView<'a>,
+    pub(super) part: &'a PartView,
     /// What the nodes were when the lesson's part began.
     pub(super) first: &'a PartPicture,
     pub(super) facts: NodeFacts<'a>,
@@ -41,7 +41,7 @@ impl<'a> LiveCluster<'a> {
         session: &'a Session,
         run: &'a Run,
         members: &'a Members<'a>,
-        part: &'a PartView<'a>,
+        part: &'a PartView,
     ) -> LiveCluster<'a> {
         let service = run.world().service();
         let own = slot_owners::of_shards(run, members, &service);

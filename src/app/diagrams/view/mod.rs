@@ -49,8 +49,9 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<Diagram> {
     let is_wanted = session.stage_kind() != StageKind::Ring || is_text || is_bar(session);
     let run = session.run.as_ref()?;
     match lesson::part(session).filter(|_| !is_bar(session) && session.drawing.is_none()) {
-        Some(part) => (is_wanted || part.picture.is_some())
-            .then(|| lesson::draw(session, run, members, &part)),
+        Some(part) => {
+            (is_wanted || part.picture.is_some()).then(|| lesson::draw(session, run, members, part))
+        }
         None => is_wanted.then(|| {
             let all = PartView::default();
             of_cluster(session, &LiveCluster::new(frame(session), session, run, members, &all))

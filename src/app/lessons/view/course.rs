@@ -153,7 +153,7 @@ fn chapter(session: &Session, nth: usize, current: Option<CourseStep>) -> Outlin
     .to_text();
     let status = if row.is_done { "course-chapter-done" } else { "map-new" };
     row.status = text(lang, status, &[("minutes", chapter.minutes.into())]);
-    let lessons = chapter.library.iter().filter_map(|id| class.find(id));
+    let lessons = chapter.library.iter().filter_map(|id| class.named(id));
     row.library = lessons.map(|lesson| lesson_list::card(session, lesson, false)).collect();
     row
 }

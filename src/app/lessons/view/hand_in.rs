@@ -8,7 +8,7 @@ use crate::app::lessons::{ClassMsg, Given};
 use crate::say::{Arg, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::page::Dialog;
-use crate::teach::{Part, Submission, Task};
+use crate::teach::{ParsedPart, Submission, Task};
 
 /// An exercise that was opened and not begun.
 pub fn offer(session: &Session) -> Option<Offer> {
@@ -31,13 +31,13 @@ fn single_offer(session: &Session) -> Option<Offer> {
     if let Some(flaw) = &class.flaw {
         return Some(none("exercise-wrong", flaw.says(lang)));
     }
-    let Some(lesson) = class.offer() else {
-        let (title, says) = match (class.lessons().is_empty(), class.failed) {
+    let Some(lesson) = class.offered_lesson() else {
+        let (title, says) = match (class.library().is_empty(), class.failed) {
             (true, false) => ("exercise-title", "map-loading"),
             (true, true) => ("exercise-wrong", "map-failed"),
             (false, _) => ("exercise-wrong", "exercise-unknown"),
         };
-        let can_retry = class.lessons().is_empty() && class.failed;
+        let can_retry = class.library().is_empty() && class.failed;
         return Some(Offer { can_retry, ..none(title, word(lang, says)) });
     };
     let parts = lesson.parts[lesson.steps()].iter().map(|part| part.title.as_str());
@@ -57,14 +57,14 @@ pub fn hand_in(session: &Session) -> Option<HandInView> {
 }
 
 fn single_hand_in(session: &Session) -> Option<HandInView> {
-    let (given, (lesson, at)) = (session.given()?, session.class.lesson()?);
+    let (given, (lesson, at)) = (session.given()?, session.class.open_lesson()?);
     let code = given.attempt().to_text();
     let fits = Submission::read(&code).is_ok();
     let args =
         [("name", Arg::from(given.hand.name.as_str())), ("title", lesson.title.as_str().into())];
     let tasks = lesson.parts.iter().enumerate().skip(lesson.steps().start);
     let tasks = tasks.filter(|(_, part)| matches!(part.task, Task::Exercise(_)));
-    let task = |(nth, part): (usize, &Part)| {
+    let task = |(nth, part): (usize, &ParsedPart)| {
         // The part that is open goes on where it is.
         let back = if nth == at.part { Msg::Dialog(None) } else { Msg::Class(ClassMsg::Part(nth)) };
         let is_solved = fits && given.has_solved(nth);

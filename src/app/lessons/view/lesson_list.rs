@@ -7,7 +7,7 @@ use crate::app::Session;
 use crate::app::lessons::Class;
 use crate::say::{Arg, Lang, text, word};
 use crate::seam::page::Dialog;
-use crate::teach::{ANSWERS, CHAPTERS, Lesson, Part, Piece};
+use crate::teach::{ANSWERS, CHAPTERS, ParsedLesson, ParsedPart, Piece};
 use crate::words::order::Arrange;
 use std::collections::BTreeSet;
 
@@ -36,11 +36,12 @@ pub fn draw(session: &Session) -> Option<Map> {
         return None;
     }
     let class = &session.class;
-    let lessons = class.lessons();
+    let lessons = class.library();
     let finds_course = asks_for_course(lang, class);
     let found = if finds_course { Vec::new() } else { find(lang, lessons, &class.wanted) };
     let has_results = finds_course || !found.is_empty();
-    let card = |lesson: &Lesson| card(session, lesson, found.iter().any(|own| own.id == lesson.id));
+    let card =
+        |lesson: &ParsedLesson| card(session, lesson, found.iter().any(|own| own.id == lesson.id));
     let chapters = (0..CHAPTERS.len()).map(|nth| {
         let own = lessons.iter().filter(|lesson| lesson.chapter == nth);
         let lessons: Vec<LessonCard> = own.map(card).collect();
@@ -58,7 +59,7 @@ pub fn draw(session: &Session) -> Option<Map> {
         _ => "map-paste",
     };
     // Who has just passed over an exercise is told so: that lesson is not counted.
-    let is_done = |lesson: &&Lesson| {
+    let is_done = |lesson: &&ParsedLesson| {
         let is_last = class.progress.last() == Some(&lesson.id);
         class
             .progress
@@ -86,7 +87,7 @@ pub fn draw(session: &Session) -> Option<Map> {
     })
 }
 
-pub(super) fn card(session: &Session, lesson: &Lesson, is_found: bool) -> LessonCard {
+pub(super) fn card(session: &Session, lesson: &ParsedLesson, is_found: bool) -> LessonCard {
     let lang = session.page.lang;
     let known = session.class.progress.of(&lesson.id);
     let stands = match known {
@@ -116,8 +117,8 @@ pub(super) fn card(session: &Session, lesson: &Lesson, is_found: bool) -> Lesson
 }
 
 /// What one reads in a lesson.
-fn prose(lesson: &Lesson) -> String {
-    let said = |part: &Part| {
+fn prose(lesson: &ParsedLesson) -> String {
+    let said = |part: &ParsedPart| {
         let pieces = part.before.iter().chain(&part.after).filter_map(|piece| match piece {
             Piece::Text(text) => Some(text.as_str()),
             _ => None,
@@ -128,17 +129,17 @@ fn prose(lesson: &Lesson) -> String {
 }
 
 /// How well a lesson's keywords fit. One within a longer text counts little: every stack trace names its library.
-fn keyword_score(lesson: &Lesson, wanted: &str) -> usize {
+fn keyword_score(lesson: &ParsedLesson, wanted: &str) -> usize {
     let score = |keyword: String| match wanted.strip_prefix(&keyword) {
         // At most a version follows.
         Some(rest) if !rest.contains(char::is_alphabetic) => 100,
         _ => 15 * usize::from(wanted.contains(&keyword)),
     };
-    lesson.keywords().map(str::to_lowercase).map(score).max().unwrap_or(0)
+    lesson.keywords.iter().map(|it| it.to_lowercase()).map(score).max().unwrap_or(0)
 }
 
 /// The lessons that fit what was pasted: whose error message is in it counts most.
-fn find<'a>(lang: Lang, lessons: &'a [Lesson], wanted: &str) -> Vec<&'a Lesson> {
+fn find<'a>(lang: Lang, lessons: &'a [ParsedLesson], wanted: &str) -> Vec<&'a ParsedLesson> {
     // A server's error is known by its code, whichever slot and address follow.
     let codes: Vec<&str> =
         wanted.split_whitespace().filter(|word| ANSWERS.contains(word)).collect();
@@ -150,7 +151,7 @@ fn find<'a>(lang: Lang, lessons: &'a [Lesson], wanted: &str) -> Vec<&'a Lesson> 
         .split(|c: char| !c.is_alphanumeric())
         .filter(|word| 2 < word.len() && !["the", "error", "redis", "err"].contains(word))
         .collect();
-    let weigh = |lesson: &Lesson| {
+    let weigh = |lesson: &ParsedLesson| {
         let whole = |symptom: &String| {
             let has_code = symptom.split(' ').next().is_some_and(|it| codes.contains(&it));
             let symptom = symptom.to_lowercase();
@@ -169,7 +170,7 @@ fn find<'a>(lang: Lang, lessons: &'a [Lesson], wanted: &str) -> Vec<&'a Lesson> 
         let is_named = lesson.title.to_lowercase().contains(&wanted);
         whole + 20 * usize::from(is_named) + 10 * has(&all) + 3 * has(&prose)
     };
-    let mut found: Vec<(usize, &Lesson)> = lessons
+    let mut found: Vec<(usize, &ParsedLesson)> = lessons
         .iter()
         .map(|lesson| (weigh(lesson), lesson))
         .filter(|(fits, _)| 0 < *fits)

@@ -2,11 +2,13 @@
 
 use crate::app::Session;
 use crate::app::lessons::ClassMsg;
+use crate::app::lessons::course_progress::Destination;
 use crate::app::navigation::query;
 use crate::say::{text, word};
 use crate::seam::msg::Msg;
 use crate::seam::msg::course::CourseMsg;
 use crate::seam::view::class::Button;
+use crate::teach::editions;
 
 /// In the course: the step's number in its chapter, from 1, and how many steps that has.
 pub(crate) fn position(session: &Session) -> Option<(usize, usize)> {
@@ -34,7 +36,8 @@ pub(crate) fn next(session: &Session) -> Option<Button> {
 
 fn next_lesson(session: &Session) -> Option<Button> {
     session.visit().filter(|visit| visit.is_self_study() && session.article.is_none())?;
-    let (lesson, _) = session.class.lesson().filter(|(it, at)| at.part + 1 == it.parts.len())?;
+    let (lesson, _) =
+        session.class.open_lesson().filter(|(it, at)| at.part + 1 == it.parts.len())?;
     let title = session.class.lesson_after(&lesson.id)?.title.as_str();
     let label = text(session.page.lang, "course-next-lesson", &[("title", title.into())]);
     Some(Button { label, msg: CourseMsg::NextLesson.into(), works: true })
@@ -50,13 +53,21 @@ pub(crate) fn back(session: &Session) -> Option<Msg> {
 }
 
 /// An assigned step has no address: opened from one, its work would not count.
-fn open_step(session: &Session) -> Option<CourseMsg> {
+///
+/// A step goes by its number while that is still the one of the first edition, and otherwise by its name.
+fn open_step(session: &Session) -> Option<Destination> {
     session.visit().filter(|visit| visit.is_self_study())?;
-    let at = session.class.at.as_ref()?;
-    Some(match session.class.course_step() {
-        Some(at) => CourseMsg::Step(at.chapter, at.step),
-        None => CourseMsg::Lesson(at.id.clone(), Some(at.part)),
-    })
+    if let Some(at) = session.class.course_step() {
+        let name = session.class.course.name_of(at)?;
+        let has_moved = editions::first_step_at(at).as_ref() != Some(&name);
+        let numbers = format!("{}.{}", at.chapter + 1, at.step + 1);
+        return Some(Destination::CourseAddress(if has_moved { name } else { numbers }));
+    }
+    let (lesson, at) = session.class.open_lesson()?;
+    let (id, name) = (lesson.source_id(), &lesson.parts.get(at.part)?.name);
+    let has_moved = editions::first_part_at(id, at.part) != Some(name);
+    let step = if has_moved { name.clone() } else { (at.part + 1).to_string() };
+    Some(Destination::LessonAddress(id.into(), Some(step)))
 }
 
 /// The address of the outline or of the open step, from its `?` on.
@@ -65,13 +76,12 @@ pub(crate) fn address(session: &Session) -> Option<String> {
     if state.is_addressed {
         return Some("?course".into());
     }
-    let number = |index: usize| index.saturating_add(1).to_string();
-    let pending = state.pending.clone().filter(|(_, is_address)| *is_address);
-    let pairs = match pending.map(|(msg, _)| msg).or_else(|| open_step(session))? {
-        CourseMsg::Step(chapter, step) => vec![("course", number(chapter) + "." + &number(step))],
-        CourseMsg::Lesson(id, Some(part)) => vec![("lesson", id), ("step", number(part))],
-        CourseMsg::Lesson(id, None) => vec![("lesson", id)],
-        _ => return None,
+    let pending = state.pending.clone().filter(|it| !matches!(it, Destination::Button(_)));
+    let pairs = match pending.or_else(|| open_step(session))? {
+        Destination::CourseAddress(step) => vec![("course", step)],
+        Destination::LessonAddress(id, Some(step)) => vec![("lesson", id), ("step", step)],
+        Destination::LessonAddress(id, None) => vec![("lesson", id)],
+        Destination::Button(_) => return None,
     };
     Some(format!("?{}", query(&pairs)))
 }

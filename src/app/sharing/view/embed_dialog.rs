@@ -28,7 +28,7 @@ pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
         (free && !session.fits()).then_some("embed-too-long")
     };
     let fits = too_long.is_none();
-    let lessons = session.class.lessons().iter().filter(|_| !free);
+    let lessons = session.class.library().iter().filter(|_| !free);
     let one_file = address.starts_with("file:") || address.ends_with("slotlab.html");
     let only_here = embed_snippets::is_only_here(address).then_some("embed-only-here");
     Some(EmbedView {
@@ -54,8 +54,8 @@ fn rows(session: &Session, chosen: &Embedding, launch: LoadWhen) -> Vec<(String,
     let say = |id: &str| word(session.page.lang, id);
     let Article { at, lesson, lang, theme, .. } = &chosen.article;
     let class = &session.class;
-    let offered = class.at.as_ref().and_then(|at| class.lessons().iter().find(|it| it.id == at.id));
-    let offered = class.find(lesson).or(offered).or(class.lessons().first());
+    let offered = class.at.as_ref().and_then(|at| class.library().iter().find(|it| it.id == at.id));
+    let offered = class.named(lesson).or(offered).or(class.library().first());
     let mut begins = vec![
         choice(say("embed-moment"), Pick::Moment, at.is_empty() && lesson.is_empty()),
         choice(say("embed-beginning"), Pick::Beginning, !at.is_empty()),

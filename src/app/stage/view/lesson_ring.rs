@@ -26,8 +26,8 @@ pub(crate) fn roles(
     members: &Members,
     current: Vec<FutureRole>,
 ) -> Vec<FutureRole> {
-    match session.class.lesson() {
-        Some((lesson, at)) => fixed_roles(session, members, &lesson.view_of(at.part), current),
+    match session.class.open_lesson() {
+        Some((lesson, at)) => fixed_roles(session, members, &lesson.parts[at.part].view, current),
         None => current,
     }
 }
@@ -74,7 +74,7 @@ fn fixed_roles(
 /// Draws the ring, as the open part of a lesson wants it if there is one.
 pub(crate) fn draw(session: &Session, scene: &Scene<'_>) -> (Stage, LabelLayout) {
     match lesson::part(session).zip(session.run.as_ref()) {
-        Some((part, run)) => draw_part(session, run, scene, &part),
+        Some((part, run)) => draw_part(session, run, scene, part),
         None => drawing::draw(scene),
     }
 }

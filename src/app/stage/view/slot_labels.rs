@@ -32,8 +32,9 @@ pub(crate) fn of_part(session: &Session, run: &Run, part: &PartView) -> Vec<Name
         return Vec::new();
     }
     let typed = typed_keys(run, &session.class);
-    let declared = part.followed_key.iter().chain(&part.keys).map(|key| key.as_bytes());
-    let hidden = part.followed_key.filter(|_| part.hides(Detail::Result)).map(str::as_bytes);
+    let declared = part.followed_key.iter().chain(&part.keys).map(String::as_bytes);
+    let hidden =
+        part.followed_key.as_deref().filter(|_| part.hides(Detail::Result)).map(str::as_bytes);
     let empty = |slot: &Slot| NamedSlot { slot: *slot, keys: Vec::new() };
     let mut named: Vec<NamedSlot> = part.highlighted_slots.iter().map(empty).collect();
     for key in declared.chain(typed.iter().map(|key| &key[..])).filter(|key| Some(*key) != hidden) {

@@ -7,6 +7,7 @@ typed-tries = { $n ->
         [one] 1 try left.
        *[other] { $n } tries left.
     }
+typed-too-long = An answer can have at most { $max } characters.
 typed-no-tries = No tries left.
 typed-needs-choice = Choose an answer.
 typed-needs-number = Enter a whole number.

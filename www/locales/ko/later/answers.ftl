@@ -4,6 +4,7 @@ typed-check = 확인
 typed-right = 정답입니다.
 typed-wrong = 오답입니다: { $answer }.
 typed-tries = 기회가 { $n }번 남았습니다.
+typed-too-long = 답은 { $max }자까지 입력할 수 있습니다.
 typed-no-tries = 남은 기회가 없습니다.
 typed-needs-choice = 답을 선택하세요.
 typed-needs-number = 정수를 입력하세요.

@@ -34,7 +34,7 @@ pub(crate) fn draw(session: &Session) -> GradebookView {
     let table = grader.table();
     let titles = titles(lang, grader, &table);
     let rows = rows(lang, grader, &table, &titles);
-    let chosen = desk.exercise.as_ref().map(|exercise| exercise.digest.as_str());
+    let chosen = desk.chosen.as_ref().map(|exercise| exercise.digest.as_str());
     let columns =
         table.columns.iter().zip(&titles).map(|((digest, exercise), title)| ScoreColumn {
             title: title.clone(),
@@ -46,7 +46,7 @@ pub(crate) fn draw(session: &Session) -> GradebookView {
         title => title.to_owned(),
     };
     let books = desk.books.iter().enumerate();
-    let is_loading = session.class.lessons().is_empty() && !session.class.failed;
+    let is_loading = session.class.library().is_empty() && !session.class.failed;
     let is_complete = !is_loading && !rows.is_empty() && rows.iter().all(|it| it.total.is_some());
     let is_unknown = table.columns.iter().any(|(_, exercise)| exercise.is_none()) && !is_loading;
     let warnings =

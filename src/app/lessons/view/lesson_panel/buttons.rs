@@ -65,7 +65,7 @@ impl Draw<'_> {
                 let id = if guess.is_some() { "lesson-run" } else { "lesson-just-watch" };
                 let mut main = self.step_button(id, ClassMsg::Lock);
                 if let Some(action) =
-                    guess.and(self.session.class.part_view()).and_then(|it| it.action)
+                    guess.and(self.session.class.part_view()).and_then(|it| it.action.as_deref())
                 {
                     main.label = action.to_owned();
                 }

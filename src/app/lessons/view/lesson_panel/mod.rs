@@ -25,7 +25,7 @@ use crate::seam::msg::Msg;
 use crate::seam::view::rich::Rich;
 use crate::teach::part_view::Detail;
 use crate::teach::what_if_tool;
-use crate::teach::{CHAPTERS, ClientLine, Exercise, Lesson, LessonLine, Part, Task};
+use crate::teach::{CHAPTERS, ClientLine, Exercise, LessonLine, ParsedLesson, ParsedPart, Task};
 use prose::Prose;
 
 /// The part of a lesson that is on the screen, if one is.
@@ -41,7 +41,7 @@ pub fn draw(session: &Session) -> Option<ClassView> {
     });
     let body = view.body();
     let mut before = view.prose(When::Begin).pieces(&part.before, at.why);
-    let mut labels = session.class.part_view()?.buttons.into_iter();
+    let mut labels = session.class.part_view()?.buttons.iter().map(String::as_str);
     prose::label_buttons(&mut before, &mut labels);
     if part.begin.contains(&LessonLine::Again)
         && !view.is_in_course()
@@ -84,14 +84,14 @@ pub fn draw(session: &Session) -> Option<ClassView> {
 struct Draw<'a> {
     session: &'a Session,
     lang: Lang,
-    lesson: &'a Lesson,
+    lesson: &'a ParsedLesson,
     at: &'a Attended,
-    part: &'a Part,
+    part: &'a ParsedPart,
 }
 
 impl Draw<'_> {
     fn new(session: &Session) -> Option<Draw<'_>> {
-        let (lesson, at) = session.class.lesson()?;
+        let (lesson, at) = session.class.open_lesson()?;
         Some(Draw {
             session,
             lang: session.page.lang,
@@ -118,7 +118,7 @@ impl Draw<'_> {
         if let Some(given) = self.session.given() {
             return super::hand_in::place(self.session, given);
         }
-        let lessons = self.session.class.lessons();
+        let lessons = self.session.class.library();
         let nth = lessons.iter().position(|own| own.id == self.lesson.id).unwrap_or(0);
         let chapter = chapter(self.lang, self.lesson.chapter);
         let args = [

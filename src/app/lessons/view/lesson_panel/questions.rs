@@ -6,6 +6,7 @@ use crate::app::view::build::build;
 use crate::say::text;
 use crate::seam::view::lesson::AnswerField;
 use crate::teach::ExpectedAnswer;
+use crate::teach::answer_log::MAX_ANSWER_CHARS;
 
 impl Draw<'_> {
     pub(super) fn answer_fields(&self) -> Vec<AnswerField> {
@@ -23,6 +24,9 @@ impl Draw<'_> {
         let submitted = submitted.filter(|it| it.0 == index && state.is_open());
         let verdict = match submitted.map_or(state.answer, |it| it.1.as_deref()) {
             _ if state.is_right => Some(self.say("typed-right")),
+            Some(answer) if MAX_ANSWER_CHARS < answer.chars().count() => {
+                Some(text(self.lang, "typed-too-long", &[("max", MAX_ANSWER_CHARS.into())]))
+            }
             Some(answer) => Some(text(
                 self.lang,
                 "typed-wrong",

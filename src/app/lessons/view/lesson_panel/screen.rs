@@ -60,7 +60,7 @@ pub(crate) fn allows(session: &Session, msg: &Msg) -> bool {
 
 /// Selects the answer with this index, if a question is open and has one.
 pub(crate) fn select_answer(session: &Session, index: usize) -> Option<Msg> {
-    let (lesson, at) = session.class.lesson().filter(|(_, at)| at.presented.is_none())?;
+    let (lesson, at) = session.class.open_lesson().filter(|(_, at)| at.presented.is_none())?;
     if let (Task::Predict(predict), PartPhase::Ask { .. }) =
         (&lesson.parts.get(at.part)?.task, at.stage)
     {
@@ -74,7 +74,7 @@ impl Draw<'_> {
     #[inline(never)]
     fn screen(&self, class: &ClassView, view: &View) -> LessonScreenView {
         let state = &self.session.class;
-        let part = state.part_view().unwrap_or_default();
+        let part = state.part_view().unwrap_or(&self.part.view);
         let (nth, of) =
             steps::position(self.session).unwrap_or((self.at.part + 1, self.lesson.parts.len()));
         build!(LessonScreenView {

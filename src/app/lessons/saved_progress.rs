@@ -1,0 +1,232 @@
+//! The learner's progress as it is saved, merged and exported. Steps go by name, so that they can be moved.
+//!
+//! Version 1 was a [`Progress`], with the positions of the first edition.
+
+use super::{Class, LessonProgress, Progress};
+use crate::app::storage::{ReadError, RecordKind, SavedRecord, data};
+use crate::teach::course::{CourseStep, index_of};
+use crate::teach::editions;
+use crate::words::from_json;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// The kind of a progress file.
+const FILE_KIND: &str = "progress";
+/// What precedes a chapter's number in a key of [`Progress`]. No lesson's name contains a slash.
+const CHAPTER_KEY: &str = "course/";
+
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct SavedProgress {
+    pub(super) lessons: BTreeMap<String, SavedLesson>,
+    /// The visited steps of the course, also those that have left it since.
+    pub(super) steps: BTreeMap<String, SavedStep>,
+}
+
+/// A [`LessonProgress`] with the names of parts.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(super) struct SavedLesson {
+    /// None at the start of the lesson.
+    next: Option<String>,
+    passed: Vec<String>,
+    unsolved: Vec<String>,
+    /// The number of parts, for an exercise that is not in the library.
+    of: usize,
+    pub(super) done: bool,
+    pub(super) date: u64,
+}
+
+#[derive(Clone, Copy, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub(super) struct SavedStep {
+    pub(super) done: bool,
+    /// When it was last the step to continue at, in milliseconds since 1970.
+    pub(super) date: u64,
+}
+
+#[derive(Deserialize)]
+struct FileHeader {
+    slotlab: String,
+    /// Absent in files of Slotlab 0.1.0, which have version 1.
+    version: Option<u32>,
+}
+
+#[derive(Deserialize)]
+struct FileVersion1 {
+    lessons: Progress,
+}
+
+#[derive(Serialize)]
+struct ProgressFile<'a> {
+    slotlab: &'a str,
+    version: u32,
+    lessons: &'a BTreeMap<String, SavedLesson>,
+    steps: &'a BTreeMap<String, SavedStep>,
+}
+
+/// What an entry of [`Progress`] is about. That type has one map for both, with text keys.
+pub(super) enum ProgressKey<'a> {
+    Lesson(&'a str),
+    Chapter(usize),
+}
+
+impl ProgressKey<'_> {
+    pub(super) fn decode(stored: &str) -> ProgressKey<'_> {
+        let chapter = stored.strip_prefix(CHAPTER_KEY).and_then(index_of);
+        chapter.map_or(ProgressKey::Lesson(stored), ProgressKey::Chapter)
+    }
+}
+
+pub(super) fn chapter_key(chapter: usize) -> String {
+    format!("{CHAPTER_KEY}{}", chapter + 1)
+}
+
+impl SavedLesson {
+    /// A part beyond `names` goes by its number.
+    pub(super) fn new(progress: &LessonProgress, names: &[&str]) -> SavedLesson {
+        let LessonProgress { part, of, done, date, ref unsolved } = *progress;
+        let name = |part: usize| {
+            names
+                .get(part)
+                .map_or_else(|| part.saturating_add(1).to_string(), |it| (*it).to_owned())
+        };
+        SavedLesson {
+            next: (part != 0).then(|| name(part)),
+            passed: (0..part.min(names.len())).map(name).collect(),
+            unsolved: unsolved.iter().copied().map(name).collect(),
+            of,
+            done,
+            date,
+        }
+    }
+
+    fn by_position(&self, names: &[&str]) -> LessonProgress {
+        let index =
+            |name: &String| names.iter().position(|it| it == name).or_else(|| index_of(name));
+        let part = self.next.as_ref().and_then(index).unwrap_or(0);
+        let of = if names.is_empty() { self.of } else { names.len() };
+        let mut progress = LessonProgress {
+            part,
+            of,
+            done: self.done,
+            date: self.date,
+            ..LessonProgress::default()
+        };
+        // A part that was inserted behind the learner counts as skipped.
+        let inserted = (0..part.min(names.len()))
+            .filter(|part| self.passed.iter().all(|it| index(it) != Some(*part)));
+        progress.unsolved.extend(self.unsolved.iter().filter_map(index).chain(inserted));
+        progress
+    }
+}
+
+impl SavedProgress {
+    pub(super) fn to_file(&self) -> String {
+        let SavedProgress { lessons, steps } = self;
+        let file =
+            ProgressFile { slotlab: FILE_KIND, version: Self::KIND.version(), lessons, steps };
+        serde_json::to_string_pretty(&file).unwrap_or_default() + "\n"
+    }
+
+    /// Reads a progress file; None if the text is something else.
+    pub(crate) fn of_file(text: &str) -> Option<Result<SavedProgress, ReadError>> {
+        let text = text.trim_start_matches('\u{feff}');
+        let header = from_json::<FileHeader>(text).ok().filter(|it| it.slotlab == FILE_KIND)?;
+        let read = match header.version.unwrap_or(1) {
+            version if Self::KIND.version() < version => {
+                return Some(Err(ReadError::Newer(version)));
+            }
+            ..=1 => from_json::<FileVersion1>(text).map(|file| Self::migrate(file.lessons)),
+            _ => from_json(text),
+        };
+        Some(read.map_err(|error| ReadError::Damaged(error.to_string())))
+    }
+
+    #[inline(never)]
+    fn migrate(progress: Progress) -> SavedProgress {
+        let mut saved = SavedProgress::default();
+        for (key, entry) in progress.0 {
+            let ProgressKey::Chapter(chapter) = ProgressKey::decode(&key) else {
+                let names = editions::of_lesson(&key).next().unwrap_or_default();
+                saved.lessons.insert(key, SavedLesson::new(&entry, &names));
+                continue;
+            };
+            let names = (0..entry.of)
+                .map_while(|step| editions::first_step_at(CourseStep { chapter, step }));
+            for (step, name) in names.enumerate() {
+                let (done, is_current) = (!entry.unsolved.contains(&step), step == entry.part);
+                if done || is_current {
+                    let date = entry.date.saturating_sub(u64::from(!is_current));
+                    saved.steps.insert(name, SavedStep { done, date });
+                }
+            }
+        }
+        saved
+    }
+
+    /// The date for a change: later than all others, even if this tab's clock is behind.
+    pub(super) fn next_date(&self, now: u64) -> u64 {
+        let dates =
+            self.lessons.values().map(|it| it.date).chain(self.steps.values().map(|it| it.date));
+        dates.map(|date| date.saturating_add(1)).fold(now, u64::max)
+    }
+
+    /// The progress in a chapter with these steps; None if none of them was visited.
+    fn chapter(&self, names: &[String]) -> Option<LessonProgress> {
+        let steps = names.iter().map(|name| self.steps.get(name)).enumerate();
+        let (date, part) = steps.clone().filter_map(|(index, it)| Some((it?.date, index))).max()?;
+        let mut chapter =
+            LessonProgress { part, of: names.len(), date, ..LessonProgress::default() };
+        chapter.unsolved.extend(steps.filter(|it| it.1.is_none_or(|it| !it.done)).map(|it| it.0));
+        chapter.done = chapter.unsolved.is_empty();
+        Some(chapter)
+    }
+}
+
+impl SavedRecord for SavedProgress {
+    const KIND: RecordKind = RecordKind::Progress;
+
+    fn read_legacy(_key: &str, text: &str) -> serde_json::Result<SavedProgress> {
+        from_json(text).map(SavedProgress::migrate)
+    }
+    fn read_older(_version: u32, text: &str) -> serde_json::Result<SavedProgress> {
+        data(text).map(SavedProgress::migrate)
+    }
+}
+
+impl Class {
+    /// Merges another copy: of a lesson the later entry counts, and a step is done if it is done in either. Returns how
+    /// many lessons and chapters have changed.
+    pub(crate) fn join_progress(&mut self, other: SavedProgress) -> usize {
+        let SavedProgress { lessons, steps } = &mut self.saved_progress;
+        for (id, theirs) in other.lessons {
+            if lessons.get(&id).is_none_or(|mine| mine.date < theirs.date) {
+                lessons.insert(id, theirs);
+            }
+        }
+        for (name, theirs) in other.steps {
+            let mine = steps.entry(name).or_default();
+            *mine = SavedStep { done: mine.done || theirs.done, date: mine.date.max(theirs.date) };
+        }
+        let before = std::mem::take(&mut self.progress);
+        self.refresh_progress();
+        self.progress.0.iter().filter(|(key, entry)| before.of(key) != Some(entry)).count()
+    }
+
+    /// Derives `progress`. Until the lessons are loaded, their latest editions give the positions.
+    pub(super) fn refresh_progress(&mut self) {
+        let mut progress = Progress::default();
+        for (id, saved) in &self.saved_progress.lessons {
+            let loaded = self.library().iter().find(|it| it.id == *id).map(|it| it.part_names());
+            let names = loaded.or_else(|| editions::of_lesson(id).last()).unwrap_or_default();
+            progress.0.insert(id.clone(), saved.by_position(&names));
+        }
+        let loaded = Some(self.course.step_names()).filter(|it| !it.is_empty());
+        for (index, names) in
+            loaded.or_else(|| editions::of_course().last()).iter().flatten().enumerate()
+        {
+            progress
+                .0
+                .extend(self.saved_progress.chapter(names).map(|it| (chapter_key(index), it)));
+        }
+        self.progress = progress;
+    }
+}

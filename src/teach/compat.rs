@@ -1,0 +1,203 @@
+//! The released `Lesson` and `Part`, and their conversions from and to the working model.
+
+use super::{
+    Course, LessonFlaw, LessonLine, ParsedLesson, ParsedPart, Piece, Task, TypedQuestion,
+    parse_exercise,
+};
+use crate::timeline::Recording;
+use std::sync::OnceLock;
+
+/// A lesson.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Lesson {
+    /// The file's name without its end.
+    pub id: String,
+    /// Its title.
+    pub title: String,
+    /// Its place in [`CHAPTERS`](super::CHAPTERS),
+    pub chapter: usize,
+    /// and its place among all lessons.
+    pub order: u32,
+    /// How long it takes, in minutes.
+    pub minutes: u32,
+    /// What somebody may look for who needs it: error messages, and words.
+    pub symptoms: Vec<String>,
+    /// The ready lab that it begins with.
+    pub lab: String,
+    /// Whether it begins when its containers are started, not when its cluster is whole.
+    pub from_boot: bool,
+    /// What makes its runs what they are; another seed has other luck.
+    pub seed: Option<u64>,
+    /// What is done before it begins.
+    pub begin: Vec<LessonLine>,
+    /// The moment that it begins at, if it begins in somebody's run and not in a ready lab.
+    pub run: Option<Box<Recording>>,
+    /// Its parts, in order.
+    pub parts: Vec<Part>,
+    /// What tells it from other exercises; the same in every language.
+    pub digest: String,
+    /// The file that it was read from.
+    pub text: String,
+}
+
+/// A part of a lesson: one screen of it, and at most one thing to do.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Part {
+    /// Its title.
+    pub title: String,
+    /// What is done before it begins.
+    pub begin: Vec<LessonLine>,
+    /// What is read first.
+    pub before: Vec<Piece>,
+    /// What there is to do.
+    pub task: Task,
+    /// What is read once that is done.
+    pub after: Vec<Piece>,
+}
+
+/// A converted value that a released method returns by reference. Clones and comparisons leave it out.
+#[derive(Debug, Default)]
+pub(crate) struct Cached<T>(OnceLock<Box<T>>);
+
+impl<T> Clone for Cached<T> {
+    fn clone(&self) -> Self {
+        Cached(OnceLock::new())
+    }
+}
+
+impl<T> PartialEq for Cached<T> {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Cached<Vec<Lesson>> {
+    pub(crate) fn of(&self, lessons: &[ParsedLesson]) -> &[Lesson] {
+        self.0.get_or_init(|| Box::new(lessons.iter().map(ParsedLesson::to_released).collect()))
+    }
+}
+
+impl ParsedLesson {
+    pub(crate) fn as_released(&self) -> &Lesson {
+        self.released.0.get_or_init(|| Box::new(self.to_released()))
+    }
+
+    pub(crate) fn to_released(&self) -> Lesson {
+        let part = |part: &ParsedPart| Part {
+            title: part.title.clone(),
+            begin: part.begin.clone(),
+            before: part.before.clone(),
+            task: part.task.clone(),
+            after: part.after.clone(),
+        };
+        Lesson {
+            id: self.id.clone(),
+            title: self.title.clone(),
+            chapter: self.chapter,
+            order: self.order,
+            minutes: self.minutes,
+            symptoms: self.symptoms.clone(),
+            lab: self.lab.clone(),
+            from_boot: self.from_boot,
+            seed: self.seed,
+            begin: self.begin.clone(),
+            run: self.run.clone(),
+            digest: self.digest.clone(),
+            text: self.text.clone(),
+            parts: self.parts.iter().map(part).collect(),
+        }
+    }
+}
+
+impl Lesson {
+    /// The caller may have changed any field, so the text supplies only what has no field.
+    pub(crate) fn to_parsed(&self) -> ParsedLesson {
+        let file = ParsedLesson::parse(&self.id, &self.text).unwrap_or_default();
+        let part = |(index, part): (usize, &Part)| ParsedPart {
+            title: part.title.clone(),
+            begin: part.begin.clone(),
+            before: part.before.clone(),
+            task: part.task.clone(),
+            after: part.after.clone(),
+            ..file.parts.get(index).cloned().unwrap_or_else(|| ParsedPart {
+                name: (index + 1).to_string(),
+                ..ParsedPart::default()
+            })
+        };
+        let parts = self.parts.iter().enumerate().map(part).collect();
+        ParsedLesson {
+            id: self.id.clone(),
+            title: self.title.clone(),
+            chapter: self.chapter,
+            order: self.order,
+            minutes: self.minutes,
+            symptoms: self.symptoms.clone(),
+            lab: self.lab.clone(),
+            from_boot: self.from_boot,
+            seed: self.seed,
+            begin: self.begin.clone(),
+            run: self.run.clone(),
+            text: self.text.clone(),
+            parts,
+            ..file
+        }
+        .with_digest(&self.digest)
+    }
+
+    /// Whether any part is an exercise.
+    pub fn is_exercise(&self) -> bool {
+        self.parts.iter().any(|part| matches!(part.task, Task::Exercise(_)))
+    }
+
+    /// Whether it draws values for each student.
+    pub fn is_individual(&self) -> bool {
+        self.to_parsed().is_individual()
+    }
+
+    /// This lesson with the values of a student. `variant` tells assignments apart, and is empty outside of one.
+    pub fn for_student(&self, name: &str, variant: &str) -> Result<Lesson, LessonFlaw> {
+        Ok(self.to_parsed().for_student(name, variant)?.to_released())
+    }
+
+    /// The seed of a student's run.
+    pub fn seed_for(&self, name: &str) -> u64 {
+        self.to_parsed().seed_for(name)
+    }
+
+    /// The names and values that a student gets; empty if they cannot be drawn.
+    pub fn drawn_values(&self, name: &str, variant: &str) -> Vec<(String, String)> {
+        self.to_parsed().drawn_values(name, variant)
+    }
+
+    /// The graded questions of a part.
+    pub fn questions(&self, part: usize) -> Vec<TypedQuestion> {
+        self.to_parsed().questions(part).to_vec()
+    }
+
+    /// The wording of a part's goals and then of its questions, in the order in which a grade lists them.
+    pub fn goal_texts(&self, part: usize) -> Vec<String> {
+        self.to_parsed().goal_texts(part)
+    }
+}
+
+impl Course {
+    /// Reads a course file, whose steps must be parts of `lessons`.
+    pub fn read(text: &str, lessons: &[Lesson]) -> Result<Course, LessonFlaw> {
+        Course::parse(text, &lessons.iter().map(Lesson::to_parsed).collect::<Vec<_>>())
+    }
+
+    /// The exercises that make up the course when it is assigned, in order.
+    pub fn excerpts(&self) -> &[Lesson] {
+        self.released.of(&self.excerpts)
+    }
+}
+
+/// Reads the lesson `id`. Line ends, trailing spaces and non-breaking spaces do no harm.
+pub fn read(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
+    Ok(ParsedLesson::parse(id, text)?.to_released())
+}
+
+/// An exercise from its file or its packed link. It must have something to do.
+pub fn exercise(text: &str) -> Result<Lesson, LessonFlaw> {
+    Ok(parse_exercise(text)?.to_released())
+}

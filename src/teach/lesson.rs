@@ -1,0 +1,102 @@
+//! The working model of a lesson. `read` fills it, and `compat` derives the released `Lesson` from it.
+
+use super::{Cached, Expression, Lesson, LessonLine, OWN, PartView, Piece, Task, TypedQuestion};
+use crate::timeline::Recording;
+
+/// A lesson or an exercise, with everything that its file says.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct ParsedLesson {
+    /// The file's name without its extension.
+    pub(crate) id: String,
+    pub(crate) title: String,
+    /// Its index in `CHAPTERS`.
+    pub(crate) chapter: usize,
+    pub(crate) order: u32,
+    pub(crate) minutes: u32,
+    /// Error messages and search terms that lead to it.
+    pub(crate) symptoms: Vec<String>,
+    /// Search terms that count less, such as the names of libraries.
+    pub(crate) keywords: Vec<String>,
+    /// The built-in lab that it starts in, unless it has a `run`.
+    pub(crate) lab: String,
+    pub(crate) server: Option<crate::shapes::Profile>,
+    /// Whether it begins when the containers start, before the cluster has formed.
+    pub(crate) from_boot: bool,
+    pub(crate) seed: Option<u64>,
+    pub(crate) begin: Vec<LessonLine>,
+    pub(crate) run: Option<Box<Recording>>,
+    /// The lines of its `values` block, with their numbers.
+    pub(super) values: Vec<(usize, String)>,
+    pub(crate) parts: Vec<ParsedPart>,
+    /// Identifies its setup and checks; the same in every language.
+    pub(crate) digest: String,
+    /// The digests of its earlier versions, the oldest first.
+    pub(super) replaces: Vec<String>,
+    /// A check that also reaches the goals, for work that began in an earlier version.
+    pub(crate) former_goal: Option<Expression>,
+    /// The parts that are shown and graded, if it is an excerpt.
+    pub(super) excerpt: Option<std::ops::Range<usize>>,
+    /// The lesson of which it is an excerpt or an earlier edition.
+    pub(super) source: Option<String>,
+    /// Its name in assignments, if the lesson has several editions.
+    pub(super) edition_key: Option<String>,
+    /// Whether it exists only for earlier assignments.
+    pub(crate) is_retired: bool,
+    /// Its file, for sharing, editing and drawing a student's values.
+    pub(crate) text: String,
+    pub(super) released: Cached<Lesson>,
+}
+
+impl ParsedLesson {
+    /// The name by which assignments, gradebooks and feedback links refer to a built-in exercise.
+    pub fn key(&self) -> &str {
+        self.edition_key.as_ref().unwrap_or(&self.id)
+    }
+
+    /// A copy that a session can open without the library.
+    pub(crate) fn to_own(&self) -> ParsedLesson {
+        ParsedLesson { id: OWN.into(), ..self.clone() }
+    }
+
+    pub(crate) fn part_names(&self) -> Vec<&str> {
+        self.parts.iter().map(|part| part.name.as_str()).collect()
+    }
+
+    pub(crate) fn part_named(&self, name: &str) -> Option<usize> {
+        self.parts.iter().position(|part| part.name == name)
+    }
+
+    /// The files of its built-in lab.
+    pub(crate) fn lab_files(&self, lang: crate::say::Lang) -> Option<crate::compose::Files> {
+        let files = crate::compose::labs::find(&self.lab)?.files_in(lang);
+        Some(
+            self.server
+                .into_iter()
+                .fold(files, |files, server| crate::compose::server_choice::switch(&files, server)),
+        )
+    }
+    /// Whether there is something to bring about in it.
+    pub fn is_exercise(&self) -> bool {
+        self.parts.iter().any(|part| matches!(part.task, Task::Exercise(_)))
+    }
+}
+
+/// One screen of a lesson, with at most one task.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(crate) struct ParsedPart {
+    /// Identifies it in its lesson: the heading's `{#name}`, or else its number.
+    pub(crate) name: String,
+    pub(crate) title: String,
+    /// The line of its heading.
+    pub(super) line: usize,
+    pub(crate) begin: Vec<LessonLine>,
+    /// Shown above the task.
+    pub(crate) before: Vec<Piece>,
+    pub(crate) task: Task,
+    /// Shown once the task is done.
+    pub(crate) after: Vec<Piece>,
+    pub(super) questions: Vec<TypedQuestion>,
+    pub(crate) view: PartView,
+    /// The view once the prediction runs or the exercise is solved.
+    pub(crate) answered_view: PartView,
+}

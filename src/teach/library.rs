@@ -1,0 +1,109 @@
+//! The built-in lessons and the course in one language, with the editions that earlier assignments refer to.
+
+use super::blocks::COURSE;
+use super::course::LessonRef;
+use super::{Course, ParsedLesson, drill, editions};
+use crate::say::Lang;
+use crate::words::order::Arrange;
+
+/// Everything that is read from `www/lessons/` in one language.
+#[derive(Debug, Default)]
+pub struct LessonLibrary {
+    pub(crate) lessons: Vec<ParsedLesson>,
+    pub(crate) course: Course,
+    /// Earlier editions of lessons, and excerpts that have left the course.
+    pub(crate) retired: Vec<ParsedLesson>,
+}
+
+impl LessonLibrary {
+    /// Reads files, each a name and a text. An invalid one is left out; tests read them all.
+    pub fn parse<'a>(files: impl Iterator<Item = (&'a str, &'a str)>) -> LessonLibrary {
+        let (mut library, mut course) = (LessonLibrary::default(), "");
+        for (name, text) in files {
+            if name == COURSE {
+                course = text;
+            } else if let Ok(lesson) = ParsedLesson::parse(name, text) {
+                library.add(lesson);
+            }
+        }
+        library.lessons.arrange_by(|lesson| (lesson.chapter, lesson.order));
+        library.course = Course::parse(course, &library.lessons).unwrap_or_default();
+        for (chapter, excerpts) in editions::course_excerpts().flat_map(|it| (1..).zip(it)) {
+            let mut step = 1;
+            for id in excerpts {
+                library.add_retired_excerpt(id, chapter, step);
+                step += LessonRef::decode(id).parts.map_or(0, |parts| parts.len());
+            }
+        }
+        library
+    }
+
+    /// The lessons that have something to solve, and the practice exercises.
+    pub fn exercises(&self, lang: Lang) -> impl Iterator<Item = &ParsedLesson> {
+        self.lessons.iter().filter(|it| it.is_exercise()).chain(drill::templates(lang))
+    }
+
+    /// The exercises that make up the course, in order.
+    pub fn course_excerpts(&self) -> &[ParsedLesson] {
+        &self.course.excerpts
+    }
+
+    /// Everything that an assignment can name.
+    pub fn assignable(&self, lang: Lang) -> impl Iterator<Item = &ParsedLesson> {
+        self.exercises(lang).chain(&self.course.excerpts).chain(&self.retired)
+    }
+
+    fn add(&mut self, lesson: ParsedLesson) {
+        let (published, names): (Vec<_>, _) =
+            (editions::of_lesson(&lesson.id).collect(), lesson.part_names());
+        let current = published.iter().position(|it| *it == names).unwrap_or(published.len());
+        let others = published.iter().enumerate().filter(|(index, _)| *index != current);
+        let earlier: Vec<_> = others
+            .filter_map(|(index, names)| {
+                let (id, source) =
+                    (format!("{}-v{}", lesson.id, index + 1), Some(lesson.id.clone()));
+                Some(ParsedLesson {
+                    id,
+                    source,
+                    is_retired: true,
+                    ..edition(&lesson, index, names)?
+                })
+            })
+            .collect();
+        let keyed = if earlier.is_empty() { None } else { edition(&lesson, current, &names) };
+        self.lessons.push(keyed.unwrap_or(lesson));
+        self.retired.extend(earlier);
+    }
+
+    fn add_retired_excerpt(&mut self, id: &str, chapter: usize, step: usize) -> Option<()> {
+        if self.course.excerpts.iter().chain(&self.retired).any(|it| it.id == id) {
+            return None;
+        }
+        let LessonRef { lesson, parts } = LessonRef::decode(id);
+        let lesson = self.lessons.iter().chain(&self.retired).find(|it| it.key() == lesson)?;
+        let title = format!("{chapter}.{step} {}", lesson.title);
+        self.retired.push(ParsedLesson { title, is_retired: true, ..lesson.excerpt(&parts?)? });
+        Some(())
+    }
+}
+
+/// The lesson with only these parts, in this order. It gets a file of its own, which has the digest of that edition.
+#[inline(never)]
+fn edition(lesson: &ParsedLesson, index: usize, names: &[&str]) -> Option<ParsedLesson> {
+    let lines: Vec<&str> = lesson.text.lines().collect();
+    let start = |part: usize| lesson.parts.get(part).map_or(lines.len(), |it| it.line - 1);
+    let mut file = lines.get(..start(0))?.to_vec();
+    for name in names {
+        let part = lesson.part_named(name)?;
+        file.extend(lines.get(start(part)..start(part + 1))?);
+    }
+    let mut edition = ParsedLesson::parse(&lesson.id, &file.join("\n")).ok()?;
+    // An earlier version of the second edition is listed as `v2:digest`.
+    let tag = format!("v{}", index + 1);
+    let tagged = lesson.replaces().map(|it| it.split_once(':').unwrap_or(("v1", it)));
+    let replaces: Vec<&str> = tagged.filter(|it| it.0 == tag).map(|it| it.1).collect();
+    edition.text = edition.text_with_replaces(&replaces);
+    edition.replaces = replaces.into_iter().map(str::to_owned).collect();
+    edition.edition_key = Some(editions::key(&lesson.id, index));
+    Some(edition)
+}

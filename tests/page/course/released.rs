@@ -1,0 +1,160 @@
+//! The files in `tests/released/c3ae1202` show what their README says. `crates/cli/tests/released.rs` has the outputs.
+
+use super::Tab;
+use crate::browser::Browser;
+use crate::released::{assert_value, scores};
+use crate::tab::assert_has;
+use slotlab::compose::Files;
+use slotlab::seam::msg::class::AssignmentMsg;
+use slotlab::seam::msg::desk::DeskMsg;
+use slotlab::seam::msg::lab::Change;
+use slotlab::seam::msg::navigation::NavigationMsg;
+use slotlab::seam::page::Dialog;
+use slotlab::session::Msg;
+use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::session::shelf::ShelfMsg;
+use slotlab::teach::{Handout, Homework, LessonLine, exercise};
+use slotlab::view;
+use std::collections::BTreeMap;
+
+pub(super) fn read(name: &str) -> String {
+    std::fs::read_to_string(format!("tests/released/c3ae1202/{name}")).expect(name)
+}
+
+pub(super) fn stored() -> Browser {
+    let stored: BTreeMap<String, String> =
+        serde_json::from_str(&read("local-storage.json")).expect("JSON");
+    let always = stored.into_iter().map(|(key, value)| (key.replacen("slotlab.", "", 1), value));
+    Browser { always: always.collect(), ..Browser::new() }
+}
+
+impl Tab {
+    pub(super) fn import(&mut self, text: &str) {
+        self.send(Msg::Files(Change::Take(Files::new().with("file.json", text))));
+    }
+
+    /// The gradebook as CSV, after these texts were added.
+    pub(super) fn gradebook(&mut self, texts: &[String]) -> String {
+        self.send(Msg::Dialog(Some(Dialog::Desk)));
+        texts.iter().for_each(|text| self.send(Msg::Desk(DeskMsg::Take(text.clone()))));
+        self.finish_grading();
+        view::of(&self.session).desk.expect("it is open").gradebook.csv
+    }
+
+    fn finish_grading(&mut self) {
+        while self.session.desk.is_busy() {
+            self.send(Msg::Frame { elapsed: 0 });
+        }
+    }
+}
+
+fn open_run(name: &str) -> crate::tab::Tab {
+    let mut tab = Tab::at("");
+    tab.send(Msg::Open(read(name)));
+    assert_eq!(tab.session.guest.as_ref().expect(name).same, Some(true), "{name}");
+    crate::tab::Tab { browser: tab.browser, session: tab.session }
+}
+
+#[test]
+fn runs_open_at_their_moments() {
+    let millis = |tab: &crate::tab::Tab| {
+        tab.world().now().micros_since(tab.session.run.as_ref().expect("a run").zero()) / 1000
+    };
+    let owns_slots =
+        |tab: &crate::tab::Tab, name| tab.world().service().owners().contains(&tab.node(name));
+    for tab in ["run-client.link", "recording-client.json"].map(open_run) {
+        assert_eq!((millis(&tab), tab.world().applications().count()), (9584, 1));
+        assert!(tab.world().node(tab.node("7001")).is_none() && owns_slots(&tab, "7001"));
+    }
+    let tab = open_run("run-valkey-new-address.link");
+    assert_eq!(millis(&tab), 31915);
+    assert!(tab.world().node(tab.node("7004")).is_some_and(|it| it.cluster().is_replica()));
+    assert_value(&tab, "city", "incheon");
+    let world = open_run("recording-pinned.json").world().clone();
+    let owners = format!(
+        "{:?}",
+        world.service().owners().iter().map(|it| world.name(*it)).collect::<Vec<_>>()
+    );
+    assert!(owners.contains("replica-2") && !owners.contains("master-2"), "{owners}");
+}
+
+#[test]
+fn the_assignment_has_its_exercises_without_solutions() {
+    let set = Homework::read(&read("assignment.txt")).expect("a link").expect("it opens");
+    let name = |handout: &Handout| match handout {
+        Handout::Known(name) => name.clone(),
+        Handout::File(text) => exercise(text).expect("it opens").digest,
+    };
+    assert_eq!((&*set.title, set.withholds_solutions), ("Week 2", true));
+    for file in ["own-exercise.md", "own-exercise.txt"] {
+        let own = name(&Handout::read(&read(file)).expect(file));
+        assert!(set.exercises.iter().map(name).eq([
+            "exercise-hash-tags",
+            "exercise-missing-slots",
+            &own
+        ]));
+    }
+}
+
+#[test]
+fn the_feedback_has_its_score_comment_and_mistake() {
+    let mut tab = Tab::at("");
+    tab.send(Msg::Open(read("feedback.txt")));
+    tab.finish_grading();
+    let report = format!("{:?}", view::extra(&tab.session, &view::of(&tab.session)).feedback);
+    for text in ["Delta Four", "55 of 100", "Give the keys one tag.", "mset a 1 b 2"] {
+        assert_has(&report, text);
+    }
+}
+
+fn assert_saved_data(browser: &Browser) {
+    let mut tab = Tab::open(browser.window(), "");
+    tab.class(ClassMsg::Leave);
+    assert_eq!(tab.course().progress[..2], [(4, 4), (3, 4)]);
+    tab.press_offer("Continue chapter 2");
+    assert_eq!((&*tab.address(), tab.phase()), ("?course=2.4", PartPhase::Work));
+    tab.class(ClassMsg::Do(LessonLine::Type("set {pen}:c 3".into())));
+    tab.browser.wait(&mut tab.session, 1);
+    assert_eq!(tab.phase(), PartPhase::Solved);
+    assert_eq!(scores(&tab.gradebook(&[])), scores(&read("gradebook.csv")));
+
+    tab.send(Msg::Dialog(None));
+    tab.send(Msg::Open(read("assignment.txt")));
+    tab.class(ClassMsg::Accept("Beta Two".into()));
+    tab.class(ClassMsg::Assignment(AssignmentMsg::Begin(2)));
+    tab.send(Msg::Navigate(NavigationMsg::Answer(0, "0".repeat(501))));
+    let screen = view::extra(&tab.session, &view::of(&tab.session)).lesson;
+    assert_has(&format!("{:?}", screen.answer_fields), "at most 500 characters. 1 try left");
+    tab.send(Msg::Navigate(NavigationMsg::Answer(0, "10271".into())));
+    assert_eq!(tab.phase(), PartPhase::Solved);
+
+    for title in ["Six nodes, one laptop", "Three zones, six hosts"] {
+        let labs = tab.session.shelf.used();
+        let lab = labs.iter().find(|it| it.1.title(tab.session.page.lang) == title).expect(title).0;
+        tab.send(Msg::Shelf(ShelfMsg::Go(lab)));
+    }
+    assert_value(
+        &crate::tab::Tab { browser: tab.browser, session: tab.session },
+        "city",
+        "incheon",
+    );
+}
+
+#[test]
+fn the_browser_storage_has_the_labs_the_gradebook_the_course_and_the_unfinished_work() {
+    assert_saved_data(&stored());
+}
+
+#[test]
+fn the_backup_and_the_progress_file_import_the_same_data() {
+    let [mut backup, mut progress] = [Tab::at(""), Tab::at("")];
+    backup.import(&read("backup.json"));
+    progress.import(&read("progress.json"));
+    backup.session.shelf.listed = true;
+    assert_has(
+        &view::of(&backup.session).shelf.list.expect("it is open").storage,
+        "Imported 7 items",
+    );
+    assert_eq!(progress.course().progress[..2], [(4, 4), (3, 4)]);
+    assert_saved_data(&backup.browser);
+}
