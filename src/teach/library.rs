@@ -18,16 +18,17 @@ pub struct LessonLibrary {
 impl LessonLibrary {
     /// Reads files, each a name and a text. An invalid one is left out; tests read them all.
     pub fn parse<'a>(files: impl Iterator<Item = (&'a str, &'a str)>) -> LessonLibrary {
-        let (mut library, mut course) = (LessonLibrary::default(), "");
+        let (mut library, mut course) = (LessonLibrary::default(), None);
         for (name, text) in files {
             if name == COURSE {
-                course = text;
+                course.get_or_insert(text);
             } else if let Ok(lesson) = ParsedLesson::parse(name, text) {
                 library.add(lesson);
             }
         }
         library.lessons.arrange_by(|lesson| (lesson.chapter, lesson.order));
-        library.course = Course::parse(course, &library.lessons).unwrap_or_default();
+        library.course =
+            course.and_then(|text| Course::parse(text, &library.lessons).ok()).unwrap_or_default();
         for (chapter, excerpts) in editions::course_excerpts().flat_map(|it| (1..).zip(it)) {
             let mut step = 1;
             for id in excerpts {

@@ -102,7 +102,7 @@ fn the_feedback_has_its_score_comment_and_mistake() {
     tab.send(Msg::Open(read("feedback.txt")));
     tab.finish_grading();
     let report = format!("{:?}", view::extra(&tab.session, &view::of(&tab.session)).feedback);
-    for text in ["Delta Four", "55 of 100", "Give the keys one tag.", "mset a 1 b 2"] {
+    for text in ["Delta Four", "55 / 100", "Give the keys one tag.", "mset a 1 b 2"] {
         assert_has(&report, text);
     }
 }

@@ -3,5 +3,5 @@
 pub mod draft;
 pub(crate) mod feedback;
 pub mod gradebook;
-pub mod results;
+pub(crate) mod results;
 pub mod teacher_dialog;
