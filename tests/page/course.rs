@@ -3,6 +3,7 @@
 mod assigned;
 mod rearranged;
 mod released;
+mod restored;
 
 use crate::browser::{Browser, lessons};
 use slotlab::compose::Files;

@@ -56,7 +56,6 @@ fn what_was_done_before_a_reload_counts_in_the_hand_in() {
     does(&mut browser, &mut session, &["start 7001"]);
     let mut session = reload(&mut browser, session);
     assert_eq!(stage(&session), PartPhase::Work);
-    browser.send(&mut session, Msg::TogglePlay);
     browser.wait(&mut session, 60);
     let graded =
         grade(session.given().expect("it is open").hand.clone()).expect("it can be played");

@@ -1,13 +1,14 @@
 //! What the picture of a lesson's part keeps between frames.
 
 use crate::app::builder::steps::CreateSteps;
+use crate::app::lessons::handler::APART;
 use crate::app::lessons::{Attended, Begin, Class, PartPhase};
 use crate::app::requests::hops::{role_of, shard_of};
 use crate::app::run::Run;
 use crate::app::run::forecast::FutureRole;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::Service;
 use crate::sim::history::{ClientKind, Operation};
+use crate::sim::{Service, World};
 use crate::teach::part_view::{LessonPicture, PartView};
 use bytes::Bytes;
 
@@ -49,10 +50,14 @@ impl PartPicture {
         let (lesson, at) = class.open_lesson().filter(|_| !class.unseen)?;
         let part = Some((run.life(), at.part, at.begin()));
         if self.part != part {
-            let service = run.world().service();
-            let (roles, owners) = (roles(run, &service), service.owners());
+            // A restored part is already past its beginning.
+            let start = at.begin().map(|it| it.at + APART).filter(|it| *it < run.world().now());
+            let earlier = start.and_then(|it| run.timeline().find_world(it, it, &|_| true));
+            let world = earlier.as_ref().unwrap_or(run.world());
+            let service = world.service();
+            let (roles, owners) = (roles(run, world, &service), service.owners());
             let is_replaced =
-                |ix: &ContainerIx| role_of(run.world(), *ix).1.is_some() && !owners.contains(ix);
+                |ix: &ContainerIx| role_of(world, *ix).1.is_some() && !owners.contains(ix);
             let replaced = run.servers().iter().copied().filter(is_replaced).collect();
             *self = PartPicture { part, roles, replaced, ..PartPicture::default() };
         }
@@ -67,12 +72,12 @@ impl PartPicture {
 }
 
 /// Each server's role, also in an unfinished cluster. Before any slot is assigned, it is the forecast one.
-fn roles(run: &Run, service: &Service) -> Vec<FutureRole> {
+fn roles(run: &Run, world: &World, service: &Service) -> Vec<FutureRole> {
     let (servers, owners) = (run.servers(), service.owners());
     let role = |(&ix, &forecast): (&ContainerIx, &FutureRole)| {
         let spans = service.spans.iter().rev().filter(|span| span.owner == Some(ix));
         let largest = spans.max_by_key(|span| span.last.number() - span.first.number());
-        let master = shard_of(run.world(), service, ix);
+        let master = shard_of(world, service, ix);
         match (largest, servers.iter().position(|it| *it == master && owners.contains(it))) {
             (Some(span), _) => {
                 FutureRole::Master { first: span.first.number(), last: span.last.number() }

@@ -89,6 +89,11 @@ impl Shelf {
         labs.arrange_by(|it| *it);
         labs.into_iter().map(|(_, id)| id).collect()
     }
+    /// A closed lab in which this part of a lesson was left without unfinished work.
+    pub(crate) fn left_at(&self, lesson: &str, part: usize) -> Option<LabId> {
+        let is_at = |lab: &Lab| lab.lesson.as_ref().is_some_and(|it| it.is_idle_at(lesson, part));
+        self.labs.iter().find(|(id, lab)| **id != self.open().lab && is_at(lab)).map(|it| *it.0)
+    }
     /// A lab.
     pub fn get(&self, lab: LabId) -> Option<&Lab> {
         self.labs.get(&lab)

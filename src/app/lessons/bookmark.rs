@@ -5,6 +5,7 @@
 
 use super::{Attended, LessonVisit, PartPhase};
 use crate::app::labs::ids::Spot;
+use crate::seam::page::{StageKind, Topic};
 use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
@@ -15,6 +16,31 @@ pub(crate) struct Bookmark {
     pub(crate) at: Attended,
     /// Whom the prompt asks, where no terminal was opened yet.
     pub(crate) asked: Option<ContainerIx>,
+    /// Absent in what earlier builds saved.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) screen: Option<SavedScreen>,
+}
+
+/// What a part shows beyond its run and its phase.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) struct SavedScreen {
+    pub(crate) topic: Topic,
+    pub(crate) view: StageKind,
+    pub(crate) is_text: bool,
+    pub(crate) clock: ClockState,
+    /// Whether a chapter of a failure is being narrated.
+    pub(crate) shows_chapter: bool,
+    pub(crate) is_follow_up_open: bool,
+    pub(crate) selected_answer: Option<usize>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) enum ClockState {
+    /// It starts with the learner's first action.
+    Waiting,
+    /// Also while an open menu holds it.
+    Running,
+    Paused,
 }
 
 impl LessonVisit {
@@ -32,6 +58,13 @@ impl LessonVisit {
             PartPhase::Read | PartPhase::Ask { .. } | PartPhase::Solved => false,
         };
         is_unfinished.then_some(at.part)
+    }
+
+    /// Whether it is self-study at this part, which is finished or not begun.
+    pub(crate) fn is_idle_at(&self, lesson: &str, part: usize) -> bool {
+        let is_at =
+            self.id == lesson && self.bookmark.as_ref().is_some_and(|it| it.at.part == part);
+        is_at && self.is_self_study() && self.unfinished_part().is_none()
     }
 
     /// Sets the lab that opens when the lesson is left.

@@ -24,7 +24,7 @@ pub(crate) struct LessonHandler<'a> {
 }
 
 /// What is done in a part is done after the moment at which it begins, so that one can go back before it.
-const APART: Millis = Millis(1);
+pub(crate) const APART: Millis = Millis(1);
 /// One sees that all is calm before something happens.
 const CALM: Millis = Millis(300);
 

@@ -1,4 +1,5 @@
-//! Opening and closing a lesson's lab. It is in no list, and is kept only while a part is unfinished.
+//! Opening and closing a lesson's lab. It is in no list, and is saved only while a part is unfinished. The labs of
+//! other course steps stay in memory, for Back and Forward.
 
 use crate::app::Session;
 use crate::app::effects::{Visit, Wish};
@@ -7,6 +8,7 @@ use crate::app::run::Run;
 use crate::app::run::replay::played;
 use crate::compose::print;
 use crate::seam::page::Dialog;
+use crate::teach::course::CourseStep;
 use crate::teach::{Handout, LessonFlaw, ParsedLesson};
 use crate::timeline::Recording;
 use crate::words::Seed;
@@ -14,22 +16,41 @@ use crate::words::Seed;
 /// Opens a lesson in its unfinished part, or else at the start of its next part.
 pub(super) fn open(session: &mut Session, id: &str) {
     let Some(lesson) = session.class.named(id) else { return };
-    let (view, title) = (lesson.parts[0].view.kind, lesson.title.clone());
+    let title = lesson.title.clone();
     session.write_down();
     let furthest = |session: &Session| session.shelf.last_run(unfinished(session, id).pop()?);
     let Some(spot) = furthest(session) else { return session.attend_as(id, None, None) };
     let back = leave_for_lesson(session);
     resolve_copies(session, id, &title);
     let spot = furthest(session).unwrap_or(spot);
+    session.lessons().touch_progress(id);
+    resume(session, spot, back);
+}
+
+/// Opens a step of the course as it was left in this tab; None if it has no such lab.
+pub(super) fn return_to(session: &mut Session, step: CourseStep) -> Option<()> {
+    let (lesson, part) = session.class.course.part(step)?;
+    let spot = session.shelf.last_run(session.shelf.left_at(&lesson.id, part)?)?;
+    let back = leave_for_lesson(session);
+    resume(session, spot, back);
+    Some(())
+}
+
+/// Discards that lab, because the step is opened in another way.
+pub(super) fn discard_left(session: &mut Session, id: &str, part: usize) {
+    while let Some(lab) = session.shelf.left_at(id, part) {
+        remove(session, lab);
+    }
+}
+
+fn resume(session: &mut Session, spot: Spot, back: Option<Spot>) {
     if let Some(visit) = session.shelf.get_mut(spot.lab).and_then(|lab| lab.lesson.as_mut()) {
         visit.set_back(back);
     }
     session.show(None);
     session.go_to(spot);
     session.play_at_once();
-    session.lessons().touch_progress(id);
     session.class.trouble = None;
-    session.navigation.show_cluster(view);
     session.effects.push(Wish::Address(Visit::Step, spot.lab.0));
     session.effects.push(Wish::Top);
     session.effects.push(Wish::Focus("lesson-title"));
@@ -80,11 +101,13 @@ pub(super) fn leave_for_lesson(session: &mut Session) -> Option<Spot> {
 /// Closes the open lesson's lab.
 pub(super) fn close(session: &mut Session) {
     session.lessons().keep_given();
-    if session.visit().is_some_and(|visit| visit.is_self_study()) {
+    let is_self_study = session.visit().is_some_and(|visit| visit.is_self_study());
+    if is_self_study {
         session.leave();
     }
+    let is_course_step = is_self_study && session.class.course_step().is_some();
     (session.run, session.class.at) = (None, None);
-    if session.visit().and_then(|visit| visit.unfinished_part()).is_none() {
+    if !is_course_step && session.visit().and_then(|visit| visit.unfinished_part()).is_none() {
         remove(session, session.shelf.open().lab);
     }
 }

@@ -3,11 +3,13 @@
 use crate::app::effects::{Visit, Wish};
 use crate::app::labs::ids::LabId;
 use crate::app::lessons::PartPhase;
+use crate::app::lessons::bookmark::{ClockState, SavedScreen};
+use crate::app::narration::current_story::Beside;
 use crate::app::run::replay::played;
 use crate::app::{Notice, Session};
 use crate::seam::msg::lesson::LessonMsg;
 use crate::seam::msg::speed::Tempo;
-use crate::seam::page::{Panels, StageKind, Topic};
+use crate::seam::page::{Panels, StageKind};
 
 #[inline(never)]
 pub(super) fn update(session: &mut Session, msg: LessonMsg) {
@@ -26,6 +28,59 @@ pub(super) fn begin_part(session: &mut Session) {
     let screen = &mut session.class.screen;
     (screen.is_follow_up_open, screen.selected_answer, screen.submitted) = (false, None, None);
     close_panels(session);
+}
+
+/// The screen of the open part, for its bookmark.
+pub(super) fn save(session: &Session) -> SavedScreen {
+    let clock = if session.is_paused() {
+        ClockState::Paused
+    } else if session.waits && !session.playback.playing {
+        ClockState::Waiting
+    } else {
+        ClockState::Running
+    };
+    SavedScreen {
+        topic: session.navigation.topic,
+        view: session.navigation.view(),
+        is_text: session.navigation.is_text,
+        clock,
+        shows_chapter: matches!(session.beside(), Some(Beside::Chapter(..))),
+        is_follow_up_open: session.class.screen.is_follow_up_open,
+        selected_answer: session.class.screen.selected_answer,
+    }
+}
+
+/// Shows the open part as it was left. Every way back into a part ends here.
+pub(super) fn restore(session: &mut Session, saved: Option<SavedScreen>) -> Option<()> {
+    begin_part(session);
+    let (view, at) = (session.class.part_view()?, session.class.at.as_ref()?);
+    session.navigation.show_cluster(view.kind);
+    session.navigation.requests.follow_key(view.followed_key.as_deref());
+    let last_action = session.run.as_ref()?.timeline().actions_played().last().map(|it| it.0);
+    let has_acted = at.begin().map(|it| it.at) < last_action;
+    let clock = match (at.stage, saved) {
+        (PartPhase::Watch(_), _) => {
+            session.playback.tempo = Tempo::Auto;
+            ClockState::Running
+        }
+        (_, Some(saved)) => saved.clock,
+        (PartPhase::Work | PartPhase::Solved, None) if has_acted => ClockState::Running,
+        (PartPhase::Work | PartPhase::Solved, None) => ClockState::Waiting,
+        (PartPhase::Read | PartPhase::Ask { .. } | PartPhase::Seen(_), None) => ClockState::Paused,
+    };
+    session.playback.set_playing(clock == ClockState::Running);
+    session.waits = clock == ClockState::Waiting;
+    if let Some(saved) = saved {
+        if saved.shows_chapter {
+            session.card.again();
+        }
+        session.navigation.open(saved.topic);
+        session.navigation.set_view(saved.view);
+        session.navigation.is_text = saved.is_text;
+        session.class.screen.is_follow_up_open = saved.is_follow_up_open;
+        session.class.screen.selected_answer = saved.selected_answer;
+    }
+    Some(())
 }
 
 /// An article and a teacher's exercise may have chosen their panels.
@@ -81,12 +136,7 @@ pub(super) fn return_to_lesson(session: &mut Session, visit: Visit) {
     let Some(spot) = session.class.screen.original(&session.shelf) else { return };
     session.go_to(spot);
     session.play_at_once();
-    session.navigation.open(Topic::Failover);
     session.look_at_class();
-    if let Some(kind) = session.class.part_view().map(|view| view.kind) {
-        session.navigation.set_view(kind);
-    }
-    close_panels(session);
     session.effects.push(Wish::Address(visit, spot.lab.0));
     session.effects.push(Wish::Focus("lesson-title"));
 }

@@ -330,22 +330,15 @@ impl Session {
 
     /// Goes on there; None if there is none that counts.
     fn open_at_bookmark(&mut self) -> Option<()> {
-        let Bookmark { digest, at, asked } = *self.visit()?.bookmark.clone()?;
+        let Bookmark { digest, at, asked, screen } = *self.visit()?.bookmark.clone()?;
         let run = self.run.as_ref().filter(|run| run.life() == at.life)?;
         self.class.named(&at.id).filter(|lesson| lesson.digest == digest)?;
         // Earlier parts began in other lanes: it is looked again when they are there.
         if run.owes() == 0 {
-            self.playback.set_playing(matches!(at.stage, PartPhase::Watch(_)));
-            self.waits = matches!(at.stage, PartPhase::Work | PartPhase::Solved);
             self.asked = asked;
             self.class.at = Some(Attended { lab: self.shelf.open().lab, ..at });
             self.class.redraw();
-            let (lesson, at) = self.class.open_lesson()?;
-            let view = &lesson.parts[at.part].view;
-            if view.kind != lesson.parts[0].view.kind {
-                self.navigation.set_view(view.kind);
-            }
-            self.navigation.requests.follow_key(view.followed_key.as_deref());
+            super::lesson_screen::restore(self, screen)?;
         }
         Some(())
     }

@@ -43,11 +43,13 @@ impl Session {
         else {
             return;
         };
+        let screen = Some(super::lesson_screen::save(self));
         if let Some(visit) = self.shelf.get_mut(at.lab).and_then(|lab| lab.lesson.as_mut()) {
             visit.bookmark = Some(Box::new(Bookmark {
                 digest: lesson.digest.clone(),
                 at: at.clone(),
                 asked: self.asked,
+                screen,
             }));
         }
     }

@@ -1,0 +1,147 @@
+//! At every step, a reload and Back followed by Forward give the same screen, and the step can still be solved.
+
+use super::{Tab, pairs, steps};
+use crate::browser::Browser;
+use slotlab::seam::msg::course::CourseMsg;
+use slotlab::seam::msg::lesson::LessonMsg;
+use slotlab::seam::msg::navigation::NavigationMsg;
+use slotlab::seam::page::Topic;
+use slotlab::session::Msg;
+use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::session::speed::{REAL_TIME, Tempo};
+use slotlab::session::spot::LabId;
+use slotlab::teach::{LessonLine, Piece, Task};
+use slotlab::view;
+
+/// A lab and an address.
+type HistoryEntry = (u64, String);
+
+impl Tab {
+    fn screen(&mut self) -> String {
+        // Animations are not restored.
+        self.session.page.still = true;
+        self.class(ClassMsg::Search(String::new()));
+        let view = view::of(&self.session);
+        let extra = view::extra(&self.session, &view);
+        let clock = (view.transport.playing, self.session.run.as_ref().map(|it| it.world().now()));
+        let ring = view.diagram.is_none().then_some(&view.stage);
+        let text = (&view.class, extra.lesson, extra.course.step, view.telling.is_some());
+        format!("{:?}", (clock, &view.navigation, text, &view.diagram, ring))
+    }
+
+    fn entry(&self) -> HistoryEntry {
+        (*self.browser.steps.last().expect("an entry"), self.address()[1..].to_owned())
+    }
+
+    /// A closing page stores what it was told in advance. The next one starts, reads its address and gets the lessons.
+    fn reloaded(&mut self) -> Tab {
+        let (noted, steps) = (self.browser.noted.clone(), self.browser.steps.clone());
+        let mut browser = Browser { noted, steps, ..self.browser.window() };
+        for effect in self.session.last_wishes() {
+            browser.carry_out(&mut self.session, effect);
+        }
+        Tab::open(browser, &self.entry().1)
+    }
+
+    fn pop_state(&mut self, (lab, query): &HistoryEntry) {
+        self.browser.steps = vec![*lab];
+        self.send(Msg::Navigate(NavigationMsg::Return(LabId(*lab), pairs(query))));
+    }
+
+    /// Returns the reloaded copy of this tab.
+    fn assert_restored(&mut self, previous: &HistoryEntry, moment: &str) -> Tab {
+        let (expected, entry) = (self.screen(), self.entry());
+        let mut reloaded = self.reloaded();
+        self.pop_state(previous);
+        self.pop_state(&entry);
+        for (found, way) in [(reloaded.screen(), "a reload"), (self.screen(), "Back and Forward")] {
+            let same = found.chars().zip(expected.chars()).take_while(|(a, b)| a == b).count();
+            let near = |text: &str| -> String {
+                text.chars().skip(same.saturating_sub(100)).take(200).collect()
+            };
+            assert_eq!(near(&found), near(&expected), "{} {moment}, after {way}", entry.1);
+        }
+        reloaded
+    }
+
+    /// Only frames pass, so a stopped clock fails.
+    fn wait_until_solved(&mut self) {
+        self.session.playback.tempo = Tempo::Fixed(REAL_TIME);
+        let is_solved = (0..120).any(|_| {
+            self.browser.wait(&mut self.session, 1);
+            self.phase() == PartPhase::Solved
+        });
+        assert!(is_solved, "{}", self.address());
+        self.session.playback.tempo = Tempo::Auto;
+    }
+
+    /// Does the open step with interruptions.
+    fn answer_interrupted(&mut self, previous: &HistoryEntry) {
+        let (lesson, at) = self.session.class.lesson().expect("a step is open");
+        let part = lesson.parts[at.part].clone();
+        self.class(ClassMsg::Guess(1));
+        self.assert_restored(previous, "at the start");
+        match &part.task {
+            Task::Read => {}
+            Task::Predict(_) => {
+                self.class(ClassMsg::Lock);
+                self.browser.wait(&mut self.session, 1);
+                let mut reloaded = self.assert_restored(previous, "midway");
+                reloaded.class(ClassMsg::End);
+                self.class(ClassMsg::End);
+                assert!(matches!(reloaded.phase(), PartPhase::Seen(it) if it.happened.is_some()));
+            }
+            Task::Exercise(exercise) => {
+                let last =
+                    exercise.solution.iter().rposition(|it| !matches!(it, LessonLine::Wait(_)));
+                for line in &exercise.solution[..=last.expect("a solution")] {
+                    self.class(ClassMsg::Do(LessonLine::Wait(400_000)));
+                    self.class(ClassMsg::Do(line.clone()));
+                    // The backend adds a frame to every action.
+                    self.send(Msg::Frame { elapsed: 0 });
+                }
+                self.assert_restored(previous, "midway").wait_until_solved();
+                self.wait_until_solved();
+            }
+        }
+        let has_follow_up =
+            part.before.iter().chain(&part.after).any(|it| matches!(it, Piece::Why(_)));
+        if has_follow_up {
+            self.class(ClassMsg::ToWhy);
+            self.send(LessonMsg::SelectAnswer(1));
+        }
+        self.assert_restored(previous, "at the end");
+        if has_follow_up {
+            self.class(ClassMsg::Why(1));
+        }
+    }
+}
+
+#[test]
+fn every_step_survives_a_reload_and_back_and_forward() {
+    // Nothing is stored, so the speed is Auto.
+    let mut tab = Tab::open(Browser { always: [].into(), ..Browser::new() }, "");
+    let mut previous = (tab.session.shelf.open().lab.0, String::new());
+    tab.send(CourseMsg::Continue);
+    for step in steps() {
+        assert_eq!(tab.entry().1, step);
+        tab.answer_interrupted(&previous);
+        previous = tab.entry();
+        tab.class(ClassMsg::Next);
+    }
+    assert_eq!(tab.outline().title, "You finished the course");
+}
+
+#[test]
+fn a_paused_step_keeps_its_play_button_and_an_open_report_stays_open() {
+    let mut tab = Tab::at("course=8.1");
+    let previous = tab.entry();
+    tab.class(ClassMsg::Next);
+    tab.class(ClassMsg::Do(LessonLine::Do("what-if".into())));
+    assert_eq!(view::of(&tab.reloaded().session).navigation.topic, Topic::WhatIf);
+    tab.class(ClassMsg::Next);
+    tab.send(Msg::Say("set a 1".into()));
+    tab.send(Msg::TogglePlay);
+    tab.assert_restored(&previous, "paused");
+    assert!(view::extra(&tab.session, &view::of(&tab.session)).lesson.time_button.is_some());
+}
