@@ -3,11 +3,11 @@
 //! A compatible change only adds lines. They do not depend on parameter names, on the order of members, or on
 //! the path by which a type is named.
 
+use crate::attributes::{derived, has_attribute, is_conditional};
+use crate::macros::patterns_and_bodies;
 use crate::modules::{Target, Tree, is_public};
-use crate::sources::is_test_only;
 use quote::{ToTokens, format_ident, quote};
 use std::collections::BTreeSet;
-use syn::punctuated::Punctuated;
 use syn::visit_mut::{self, VisitMut};
 use syn::{
     Attribute, Fields, FnArg, Generics, ImplItem, Item, ItemImpl, Signature, TraitItem, Type,
@@ -23,7 +23,7 @@ pub(crate) fn describe(tree: &Tree, labels: &[String], index: usize) -> BTreeSet
     let mut item = definition.item.clone();
     Normalizer { tree, labels, module: definition.module, own: None }.visit_item_mut(&mut item);
     let mut lines = of_item(&item);
-    for (module, block) in definition.impls.iter().filter(|(_, it)| !is_test_only(&it.attrs)) {
+    for (module, block) in definition.impls.iter().filter(|(_, it)| !is_conditional(&it.attrs)) {
         let mut copy = block.clone();
         let own = Some(&*block.self_ty);
         let mut normalizer = Normalizer { tree, labels, module: *module, own };
@@ -44,7 +44,14 @@ fn of_item(item: &Item) -> Vec<String> {
         Item::Enum(it) => of_enum(it),
         Item::Trait(it) => of_trait(it),
         Item::Type(it) => vec![format!("type{} = {}", generics(&it.generics), text(&it.ty))],
+        // Yew turns these functions into a type and into a function with another signature.
+        Item::Fn(it) if has_attribute(&it.attrs, "component") => function("component", &it.sig),
+        Item::Fn(it) if has_attribute(&it.attrs, "hook") => function("hook", &it.sig),
         Item::Fn(it) => function("fn", &it.sig),
+        Item::Macro(it) => {
+            let patterns = patterns_and_bodies(&it.mac.tokens).into_iter().step_by(2);
+            patterns.map(|pattern| format!("macro({})", text(&pattern.stream()))).collect()
+        }
         Item::Const(it) => vec![format!("const: {}", text(&it.ty))],
         Item::Static(it) => vec![format!("static: {}", text(&it.ty))],
         _ => Vec::new(),
@@ -127,7 +134,7 @@ fn of_impl(block: &ItemImpl) -> Vec<String> {
 
 fn of_member(member: &ImplItem) -> Vec<String> {
     match member {
-        ImplItem::Fn(it) if is_public(&it.vis) && !is_test_only(&it.attrs) => {
+        ImplItem::Fn(it) if is_public(&it.vis) && !is_conditional(&it.attrs) => {
             function(&format!("fn {}", it.sig.ident), &it.sig)
         }
         ImplItem::Const(it) if is_public(&it.vis) => vec![constant(&it.ident, &it.ty)],
@@ -153,14 +160,11 @@ fn function(head: &str, signature: &Signature) -> Vec<String> {
 }
 
 fn derives(attributes: &[Attribute]) -> Vec<String> {
-    let parser = Punctuated::<syn::Path, syn::Token![,]>::parse_terminated;
-    let lists = attributes.iter().filter(|it| it.path().is_ident("derive"));
-    let traits = lists.flat_map(|it| it.parse_args_with(parser).expect("a list of traits"));
-    traits.map(|path| format!("impl {}", text(&path.segments.last()))).collect()
+    derived(attributes).map(|name| format!("impl {name}")).collect()
 }
 
 fn is_exhaustive(attributes: &[Attribute]) -> bool {
-    !attributes.iter().any(|it| it.path().is_ident("non_exhaustive"))
+    !has_attribute(attributes, "non_exhaustive")
 }
 
 /// A list that must not grow.

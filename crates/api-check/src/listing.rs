@@ -1,121 +1,174 @@
-//! The public API as text, and what a later version of the sources breaks in it.
+//! The public API, and what a later version of the sources breaks in it.
 //!
 //! A definition has a label: its name, numbered if several share it. Later sources get their labels through the
 //! listed paths, so a definition can be moved or renamed behind a re-export. A type without a public path is
-//! labelled `library::Name`.
+//! labelled `unnamed::Name`, and is found through the declarations that mention it, whatever its name is then.
 
 use crate::declarations::describe;
 use crate::modules::{Target, Tree};
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
 
-/// The lines of each label: `at PATH` for each public path, and those of its declaration.
+/// Label prefix of a type that a program can use but not name.
+const UNNAMED: &str = "unnamed::";
+/// Label prefix of a definition that is no part of the API.
+const INTERNAL: &str = "internal::";
+/// Label prefix of a definition that corresponds to none in the listing.
+const UNLISTED: &str = "unlisted::";
+
+/// The API of all libraries.
 #[derive(Default)]
-pub(crate) struct Listing(BTreeMap<String, BTreeSet<String>>);
+pub(crate) struct Listing {
+    /// All paths of each module, by the first of them.
+    pub(crate) modules: BTreeMap<String, Vec<String>>,
+    /// The lines of each label: `at PATH` for each public path, and those of its declaration.
+    pub(crate) definitions: BTreeMap<String, BTreeSet<String>>,
+}
 
 impl Listing {
-    /// The API of these libraries.
-    pub(crate) fn of(tree: &Tree, libraries: &[&str]) -> Listing {
-        let paths = public_paths(tree, libraries);
-        let mut labels = private_labels(tree);
-        let mut counts = BTreeMap::new();
-        for &index in paths.values().collect::<BTreeSet<_>>() {
-            let name = &tree.definitions[index].name;
-            let count = *counts.entry(name).and_modify(|count| *count += 1).or_insert(1);
-            labels[index] = if count == 1 { name.clone() } else { format!("{name}_{count}") };
-        }
-        let mut listing = Listing::with_labels(tree, &paths, &labels);
-        // Without a path, a program can write no literal or pattern of the type.
-        for (_, lines) in listing.0.iter_mut().filter(|(label, _)| label.contains("::")) {
-            lines.retain(|line| !line.starts_with("exhaustive") && !line.starts_with("variant"));
-        }
-        listing
-    }
-
-    /// Reads what `Display` wrote.
-    pub(crate) fn parse(text: &str) -> Listing {
-        let (mut listing, mut label) = (Listing::default(), "");
-        for line in text.lines() {
-            if let Some(line) = line.strip_prefix(' ') {
-                listing.0.entry(label.to_owned()).or_default().insert(line.to_owned());
+    /// Lists the modules and definitions that have a path, and the types that their lines mention.
+    pub(crate) fn of(tree: &Tree) -> Listing {
+        let paths = Paths::of(tree);
+        let labels = labels(tree, |index| {
+            if paths.definitions.contains_key(&index) {
+                ""
+            } else if paths.internal.contains(&index) || tree.definitions[index].is_private() {
+                INTERNAL
             } else {
-                label = line;
+                UNNAMED
             }
+        });
+        let mut definitions = BTreeMap::new();
+        let mut queue: Vec<usize> = paths.definitions.keys().copied().collect();
+        while let Some(index) = queue.pop() {
+            let mut lines = paths.lines(tree, &labels, index);
+            lines.retain(|line| !words(line).any(|word| word.starts_with(INTERNAL)));
+            if !paths.definitions.contains_key(&index) {
+                // Without a path, a program can write no literal or pattern of the type.
+                lines
+                    .retain(|line| !line.starts_with("exhaustive") && !line.starts_with("variant"));
+            }
+            let mentioned = lines.iter().flat_map(|line| words(line));
+            let new =
+                mentioned.filter(|it| it.starts_with(UNNAMED) && !definitions.contains_key(*it));
+            queue.extend(new.filter_map(|word| labels.iter().position(|label| label == word)));
+            definitions.insert(labels[index].clone(), lines);
         }
-        listing
+        let modules = paths.modules.into_values().map(|paths| (paths[0].clone(), paths)).collect();
+        Listing { modules, definitions }
     }
 
     /// A message for each line that no longer holds in `tree`.
-    pub(crate) fn breaks(&self, tree: &Tree, libraries: &[&str]) -> Vec<String> {
-        let paths = public_paths(tree, libraries);
-        let mut labels = private_labels(tree);
-        for (label, lines) in &self.0 {
-            if let Some(&index) = paths_in(lines).find_map(|path| paths.get(path)) {
-                labels[index].clone_from(label);
-            }
-        }
-        let current = Listing::with_labels(tree, &paths, &labels);
-        let mut breaks = Vec::new();
-        for (label, released) in &self.0 {
+    pub(crate) fn breaks(&self, tree: &Tree) -> Vec<String> {
+        let paths = Paths::of(tree);
+        let modules: BTreeSet<&String> = paths.modules.values().flatten().collect();
+        let removed = self.modules.values().flatten().filter(|path| !modules.contains(path));
+        let mut breaks: Vec<String> = removed.map(|path| format!("mod {path}: removed")).collect();
+        let labels = self.labels_in(tree, &paths);
+        for (label, released) in &self.definitions {
             let name = paths_in(released).min_by_key(|path| path.len()).unwrap_or(label);
-            let Some(lines) = current.0.get(label) else {
+            let Some(index) = labels.iter().position(|it| it == label) else {
                 breaks.push(format!("{name}: removed"));
                 continue;
             };
-            let changes = released.difference(lines).filter_map(|line| change(line, lines));
+            let lines = paths.lines(tree, &labels, index);
+            let changes = released.difference(&lines).filter_map(|line| change(line, &lines));
             breaks.extend(changes.map(|change| format!("{name}: {change}")));
         }
         breaks
     }
 
-    /// Lists the definitions that have a path, and those that their lines mention.
-    fn with_labels(tree: &Tree, paths: &BTreeMap<String, usize>, labels: &[String]) -> Listing {
-        let mut listing = Listing::default();
-        for (path, &index) in paths {
-            listing.0.entry(labels[index].clone()).or_default().insert(format!("at {path}"));
-        }
-        let mut unlisted: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-        for (index, label) in labels.iter().enumerate() {
-            unlisted.entry(label).or_default().push(index);
-        }
-        let mut queue: Vec<String> = listing.0.keys().cloned().collect();
-        while let Some(label) = queue.pop() {
-            for index in unlisted.remove(&*label).unwrap_or_default() {
-                let lines = describe(tree, labels, index);
-                let ends_word = |it: char| !it.is_alphanumeric() && !"_:".contains(it);
-                let words = lines.iter().flat_map(|line| line.split(ends_word));
-                queue.extend(words.filter(|word| word.contains("::")).map(str::to_owned));
-                listing.0.entry(label.clone()).or_default().extend(lines);
+    /// The label that each definition of `tree` has in this listing.
+    fn labels_in(&self, tree: &Tree, paths: &Paths) -> Vec<String> {
+        let by_path: BTreeMap<&str, usize> = (paths.definitions.iter())
+            .flat_map(|(&index, paths)| paths.iter().map(move |path| (path.as_str(), index)))
+            .collect();
+        let mut labels = labels(tree, |_| UNLISTED);
+        let mut queue = Vec::new();
+        for (label, lines) in &self.definitions {
+            if let Some(&index) = paths_in(lines).find_map(|path| by_path.get(path)) {
+                labels[index].clone_from(label);
+                queue.push(index);
             }
         }
-        listing
-    }
-}
-
-impl fmt::Display for Listing {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (label, lines) in &self.0 {
-            writeln!(f, "{label}")?;
-            lines.iter().try_for_each(|line| writeln!(f, " {line}"))?;
+        while let Some(owner) = queue.pop() {
+            let released = self.definitions.get(&labels[owner]).into_iter().flatten();
+            for line in released.filter(|line| line.contains(UNNAMED)) {
+                let current = describe(tree, &labels, owner);
+                let found = current.iter().find_map(|it| unnamed_types(line, it));
+                for (unnamed, unlisted) in found.unwrap_or_default() {
+                    let index_of = |label| labels.iter().position(|it| it == label);
+                    if let (None, Some(index)) = (index_of(unnamed), index_of(unlisted)) {
+                        unnamed.clone_into(&mut labels[index]);
+                        queue.push(index);
+                    }
+                }
+            }
         }
-        Ok(())
+        labels
     }
 }
 
-fn public_paths(tree: &Tree, libraries: &[&str]) -> BTreeMap<String, usize> {
-    let paths = libraries.iter().flat_map(|library| tree.public_paths(library));
-    let definitions = paths.filter_map(|(path, target)| match target {
-        Target::Definition(index) => Some((path, index)),
-        Target::Module(_) | Target::External(_) => None,
+/// The public paths of each module and definition, shortest first.
+#[derive(Default)]
+struct Paths {
+    modules: BTreeMap<usize, Vec<String>>,
+    definitions: BTreeMap<usize, Vec<String>>,
+    /// The definitions that have a path through a module named `internal`. Such a path is never listed.
+    internal: BTreeSet<usize>,
+}
+
+impl Paths {
+    fn of(tree: &Tree) -> Paths {
+        let (mut paths, mut all) = (Paths::default(), tree.public_paths());
+        all.sort_by_cached_key(|(path, _)| (path.len(), path.clone()));
+        for (path, target) in all {
+            match (target, path.split("::").any(|name| name == "internal")) {
+                (Target::Module(index), false) => {
+                    paths.modules.entry(index).or_default().push(path)
+                }
+                (Target::Definition(index), false) => {
+                    paths.definitions.entry(index).or_default().push(path)
+                }
+                (Target::Definition(index), true) => _ = paths.internal.insert(index),
+                (Target::Module(_), true) | (Target::External(_), _) => {}
+            }
+        }
+        paths
+    }
+
+    /// A definition's paths and declaration.
+    fn lines(&self, tree: &Tree, labels: &[String], index: usize) -> BTreeSet<String> {
+        let paths = self.definitions.get(&index).into_iter().flatten();
+        paths.map(|path| format!("at {path}")).chain(describe(tree, labels, index)).collect()
+    }
+}
+
+/// A unique label for each definition.
+fn labels(tree: &Tree, prefix: impl Fn(usize) -> &'static str) -> Vec<String> {
+    let mut counts = BTreeMap::new();
+    let labels = tree.definitions.iter().enumerate().map(|(index, definition)| {
+        let label = format!("{}{}", prefix(index), definition.name);
+        let count = *counts.entry(label.clone()).and_modify(|count| *count += 1).or_insert(1);
+        if count == 1 { label } else { format!("{label}__{count}") }
     });
-    definitions.collect()
+    labels.collect()
 }
 
-fn private_labels(tree: &Tree) -> Vec<String> {
-    tree.definitions.iter().map(|it| format!("{}::{}", tree.library(it.module), it.name)).collect()
+/// If two lines differ only where `released` has unnamed types, each of those with what stands in its place.
+fn unnamed_types<'a>(released: &'a str, current: &'a str) -> Option<Vec<(&'a str, &'a str)>> {
+    let pairs: Vec<_> =
+        words(released).zip(words(current)).filter(|(old, new)| old != new).collect();
+    let corresponds =
+        pairs.iter().all(|(old, new)| old.starts_with(UNNAMED) && new.starts_with(UNLISTED));
+    (corresponds && words(released).count() == words(current).count()).then_some(pairs)
 }
 
-fn paths_in(lines: &BTreeSet<String>) -> impl Iterator<Item = &str> {
+fn words(line: &str) -> impl Iterator<Item = &str> {
+    line.split(|it: char| !it.is_alphanumeric() && !"_:".contains(it))
+}
+
+/// The paths among a definition's lines.
+pub(crate) fn paths_in(lines: &BTreeSet<String>) -> impl Iterator<Item = &str> {
     lines.iter().filter_map(|line| line.strip_prefix("at "))
 }
 

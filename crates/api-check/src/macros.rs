@@ -1,12 +1,14 @@
-//! Expands `macro_rules!` macros, which declare some public types.
+//! Expands `macro_rules!` macros, which declare some public types, and parts of two procedural macros.
 //!
 //! Absent: hygiene, and separators of more than one character.
 
+use crate::attributes::derived;
 use proc_macro2::{Group, Ident, TokenStream, TokenTree};
-use quote::ToTokens;
+use quote::{ToTokens, format_ident};
 use std::collections::BTreeMap;
 use syn::parse::discouraged::{AnyDelimiter, Speculative};
 use syn::parse::{ParseStream, Parser};
+use syn::{ForeignItem, ForeignItemFn, Item, ItemStruct, parse_quote};
 
 /// A part of a rule's pattern or body.
 enum Part {
@@ -19,11 +21,34 @@ enum Part {
 /// The tokens of each variable, by its name and its index in each enclosing repetition.
 type Bindings = BTreeMap<(String, Vec<usize>), TokenStream>;
 
+/// The functions of a `#[wasm_bindgen] extern` block, or the hidden module of a `#[derive(Properties)]`, whose
+/// contents follow from the struct's fields.
+pub(crate) fn generated_items(item: &Item) -> Vec<Item> {
+    let function = |item: &ForeignItem| match item {
+        ForeignItem::Fn(ForeignItemFn { vis, sig, .. }) => Some(parse_quote!(#vis #sig {})),
+        _ => None,
+    };
+    match item {
+        Item::ForeignMod(block) => block.items.iter().filter_map(function).collect(),
+        Item::Struct(ItemStruct { attrs, vis, ident, .. })
+            if derived(attrs).any(|it| it == "Properties") =>
+        {
+            let name = format_ident!("_{ident}");
+            vec![parse_quote!(#vis mod #name {})]
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// The pattern and the body of each rule, alternating.
+pub(crate) fn patterns_and_bodies(rules: &TokenStream) -> Vec<Group> {
+    let group = |token| if let TokenTree::Group(group) = token { Some(group) } else { None };
+    rules.clone().into_iter().filter_map(group).collect()
+}
+
 /// The output of the first rule that matches the arguments.
 pub(crate) fn expand(rules: &TokenStream, arguments: &TokenStream) -> Option<TokenStream> {
-    let group = |token| if let TokenTree::Group(group) = token { Some(group) } else { None };
-    let groups: Vec<Group> = rules.clone().into_iter().filter_map(group).collect();
-    groups.chunks(2).find_map(|rule| {
+    patterns_and_bodies(rules).chunks(2).find_map(|rule| {
         let matcher = |input: ParseStream<'_>| bind(&rule[0], input, &[]);
         let bindings = matcher.parse2(arguments.clone()).ok()?;
         Some(substitute(&rule[1], &bindings, &[]))
@@ -93,6 +118,7 @@ fn fragment(input: ParseStream<'_>, kind: &str) -> syn::Result<TokenStream> {
         "literal" => input.parse::<syn::Lit>()?.into_token_stream(),
         "ty" | "path" => input.parse::<syn::Type>()?.into_token_stream(),
         "expr" => input.parse::<syn::Expr>()?.into_token_stream(),
+        "vis" => input.parse::<syn::Visibility>()?.into_token_stream(),
         "meta" => input.parse::<syn::Meta>()?.into_token_stream(),
         _ => input.parse::<TokenTree>()?.into_token_stream(),
     })

@@ -3,9 +3,14 @@
 //! `cargo test --package slotlab-api-check` compares the workspace with `released.txt`.
 //! `api-check FOLDER` prints the listing of a checkout, and `api-check FOLDER LISTING` what that checkout breaks.
 //!
-//! Absent: auto traits such as `Send`, the output of procedural macros, and the values of constants.
+//! A release passes this check before its listing replaces the previous one, so one listing covers the earlier
+//! releases too. Paths through a module named `internal` are no part of the API.
+//!
+//! Absent: auto traits such as `Send`, most output of procedural macros, and the values of constants.
 
+mod attributes;
 mod declarations;
+mod format;
 mod listing;
 mod macros;
 mod modules;
@@ -17,27 +22,17 @@ use listing::Listing;
 use std::path::Path;
 use std::process::ExitCode;
 
-/// The libraries that programs depend on. The others count as far as these expose them.
-const LIBRARIES: [&str; 9] = [
-    "slotlab",
-    "slotlab_engine",
-    "slotlab_seam",
-    "slotlab_ui",
-    "slotlab_ui_dialogs",
-    "slotlab_ui_kit",
-    "slotlab_ui_panels",
-    "slotlab_ui_stage",
-    "slotlab_ui_story",
-];
-
-fn main() -> std::io::Result<ExitCode> {
+fn main() -> Result<ExitCode, String> {
     let mut arguments = std::env::args().skip(1);
-    let tree = sources::load(Path::new(&arguments.next().unwrap_or_else(|| ".".into())));
-    let Some(released) = arguments.next() else {
-        print!("{}", Listing::of(&tree, &LIBRARIES));
+    let folder = arguments.next().unwrap_or_else(|| ".".into());
+    let tree = sources::load(Path::new(&folder))
+        .map_err(|error| format!("{folder} is no workspace: {error}"))?;
+    let Some(file) = arguments.next() else {
+        print!("{}", Listing::of(&tree));
         return Ok(ExitCode::SUCCESS);
     };
-    let breaks = Listing::parse(&std::fs::read_to_string(released)?).breaks(&tree, &LIBRARIES);
+    let text = std::fs::read_to_string(&file).map_err(|error| format!("{file}: {error}"))?;
+    let breaks = Listing::parse(&text).map_err(|error| format!("{file}: {error}"))?.breaks(&tree);
     breaks.iter().for_each(|line| println!("{line}"));
     Ok(ExitCode::from(u8::from(!breaks.is_empty())))
 }

@@ -1,5 +1,6 @@
 //! The module tree of all libraries, and what each name in it refers to.
 
+use crate::attributes::has_attribute;
 use crate::macros;
 use std::collections::BTreeMap;
 use syn::{Ident, Item, ItemImpl, ItemMacro, Type, UseTree, Visibility};
@@ -9,6 +10,7 @@ use syn::{Ident, Item, ItemImpl, ItemMacro, Type, UseTree, Visibility};
 pub(crate) enum Namespace {
     Type,
     Value,
+    Macro,
 }
 
 /// What a path refers to.
@@ -21,7 +23,7 @@ pub(crate) enum Target {
     External(String),
 }
 
-/// A type, trait, function or constant.
+/// A type, trait, function, constant or exported macro.
 pub(crate) struct Definition {
     pub(crate) name: String,
     pub(crate) module: usize,
@@ -30,11 +32,27 @@ pub(crate) struct Definition {
     pub(crate) impls: Vec<(usize, ItemImpl)>,
 }
 
+impl Definition {
+    /// Whether other crates cannot use it. They can use what a private type alias or constant stands for.
+    pub(crate) fn is_private(&self) -> bool {
+        !matches!(self.item, Item::Type(_) | Item::Const(_))
+            && name_of(&self.item).is_some_and(|(_, visibility, _)| !is_public(visibility))
+    }
+}
+
 #[derive(Clone, PartialEq)]
 struct Binding {
     target: Target,
     is_public: bool,
     is_from_glob: bool,
+    /// The index of the import that made it.
+    origin: Option<usize>,
+}
+
+impl Binding {
+    fn declared(target: Target, is_public: bool) -> Binding {
+        Binding { target, is_public, is_from_glob: false, origin: None }
+    }
 }
 
 struct Module {
@@ -66,12 +84,17 @@ pub(crate) struct Tree {
     pub(crate) definitions: Vec<Definition>,
     modules: Vec<Module>,
     roots: BTreeMap<String, usize>,
+    /// The library behind each dependency that a manifest renames.
+    renames: BTreeMap<String, String>,
 }
 
 impl Tree {
-    /// From the name and the items of each library.
-    pub(crate) fn new(libraries: Vec<(String, Vec<Item>)>) -> Tree {
-        let (mut tree, mut pending) = (Tree::default(), Pending::default());
+    /// From the name and the items of each library, and the renamed dependencies.
+    pub(crate) fn new(
+        libraries: Vec<(String, Vec<Item>)>,
+        renames: BTreeMap<String, String>,
+    ) -> Tree {
+        let (mut tree, mut pending) = (Tree { renames, ..Tree::default() }, Pending::default());
         for (name, items) in libraries {
             let root = tree.add_module(name.clone(), None);
             tree.roots.insert(name, root);
@@ -82,32 +105,36 @@ impl Tree {
             items.into_iter().for_each(|item| tree.add(module, item, &mut pending));
         }
         // An import can depend on any other, so repeat until none changes a name.
-        while 0 < pending.imports.iter().map(|import| tree.import(import)).sum::<usize>() {}
+        let imports = || pending.imports.iter().enumerate();
+        while 0 < imports().map(|(index, import)| tree.import(index, import)).sum::<usize>() {}
         pending.impls.into_iter().for_each(|(module, block)| tree.attach(module, block));
         tree
     }
 
-    /// The name of the library that a module is in.
-    pub(crate) fn library(&self, module: usize) -> &str {
-        &self.modules[module].library
-    }
-
-    /// Every public path of a library. That of a function or constant ends in `()`.
-    pub(crate) fn public_paths(&self, library: &str) -> Vec<(String, Target)> {
+    /// Every public path. That of a function or constant ends in `()`, and that of a macro in `!`.
+    pub(crate) fn public_paths(&self) -> Vec<(String, Target)> {
         let mut paths = Vec::new();
-        let mut queue = vec![(library.to_owned(), vec![self.roots[library]])];
+        let mut queue =
+            Vec::from_iter(self.roots.iter().map(|(name, &root)| (name.clone(), vec![root])));
         while let Some((prefix, ancestors)) = queue.pop() {
             let names = self.modules[ancestors[0]].names.iter();
             for ((name, namespace), binding) in names.filter(|(_, binding)| binding.is_public) {
-                let suffix = if *namespace == Namespace::Value { "()" } else { "" };
-                let path = format!("{prefix}::{name}{suffix}");
-                if let Target::Module(inner) = binding.target
-                    && !ancestors.contains(&inner)
-                {
-                    queue.push((path.clone(), [&[inner], &ancestors[..]].concat()));
+                let path = match namespace {
+                    Namespace::Type => format!("{prefix}::{name}"),
+                    Namespace::Value => format!("{prefix}::{name}()"),
+                    Namespace::Macro => format!("{prefix}::{name}!"),
+                };
+                match binding.target {
+                    Target::Module(inner) if ancestors.contains(&inner) => {}
+                    Target::Module(inner) => {
+                        queue.push((path, [&[inner], &ancestors[..]].concat()))
+                    }
+                    Target::Definition(_) | Target::External(_) => {
+                        paths.push((path, binding.target.clone()))
+                    }
                 }
-                paths.push((path, binding.target.clone()));
             }
+            paths.push((prefix, Target::Module(ancestors[0])));
         }
         paths
     }
@@ -122,7 +149,8 @@ impl Tree {
         let (name, prefix) = path.split_last()?;
         let external = |path| (namespace == Namespace::Type).then_some(Target::External(path));
         if prefix.is_empty() {
-            let library = || self.roots.get(name).map(|root| Target::Module(*root));
+            let package = self.renames.get(name).unwrap_or(name);
+            let library = || self.roots.get(package).map(|root| Target::Module(*root));
             let outer = || external(name.clone()).map(|path| library().unwrap_or(path));
             return self.lookup(from, name, namespace).or_else(outer);
         }
@@ -150,40 +178,52 @@ impl Tree {
     }
 
     fn add(&mut self, module: usize, item: Item, pending: &mut Pending) {
+        if let Item::Macro(ItemMacro { ident: Some(name), attrs, .. }) = &item
+            && has_attribute(attrs, "macro_export")
+        {
+            let root = self.roots[&self.modules[module].library];
+            let target = self.define(module, name.to_string(), item.clone());
+            self.bind(root, (name.to_string(), Namespace::Macro), Binding::declared(target, true));
+        }
+        for generated in macros::generated_items(&item) {
+            self.add(module, generated, pending);
+        }
         let name =
             name_of(&item).map(|(name, vis, space)| (name.to_string(), is_public(vis), space));
         let Some((name, is_public, namespace)) = name else { return pending.add(module, item) };
         let target = if let Item::Mod(inner) = item {
-            let child = self.add_module(self.library(module).to_owned(), Some(module));
+            let child = self.add_module(self.modules[module].library.clone(), Some(module));
             let items = inner.content.into_iter().flat_map(|(_, items)| items);
             items.for_each(|item| self.add(child, item, pending));
             Target::Module(child)
         } else {
-            self.definitions.push(Definition {
-                name: name.clone(),
-                module,
-                item,
-                impls: Vec::new(),
-            });
-            Target::Definition(self.definitions.len() - 1)
+            self.define(module, name.clone(), item)
         };
-        self.bind(module, (name, namespace), Binding { target, is_public, is_from_glob: false });
+        self.bind(module, (name, namespace), Binding::declared(target, is_public));
+    }
+
+    fn define(&mut self, module: usize, name: String, item: Item) -> Target {
+        self.definitions.push(Definition { name, module, item, impls: Vec::new() });
+        Target::Definition(self.definitions.len() - 1)
     }
 
     /// Returns how many names changed.
-    fn import(&mut self, import: &Import) -> usize {
+    fn import(&mut self, index: usize, import: &Import) -> usize {
         let &Import { module, is_public, ref path, ref name } = import;
-        let mut found = Vec::new();
-        for namespace in [Namespace::Type, Namespace::Value] {
+        let (mut found, origin) = (Vec::new(), Some(index));
+        for namespace in [Namespace::Type, Namespace::Value, Namespace::Macro] {
             match (name, self.resolve(module, path, namespace)) {
                 (Some(name), Some(target)) => {
-                    let binding = Binding { target, is_public, is_from_glob: false };
+                    let binding = Binding { target, is_public, is_from_glob: false, origin };
                     found.push(((name.clone(), namespace), binding));
                 }
                 (None, Some(Target::Module(source))) => {
                     found.extend(self.modules[source].names.iter().map(|(key, binding)| {
                         let is_public = is_public && binding.is_public;
-                        (key.clone(), Binding { is_public, is_from_glob: true, ..binding.clone() })
+                        (
+                            key.clone(),
+                            Binding { is_public, is_from_glob: true, origin, ..binding.clone() },
+                        )
                     }));
                 }
                 _ => {}
@@ -198,7 +238,11 @@ impl Tree {
             (!it.is_from_glob, it.is_public, !matches!(it.target, Target::External(_)))
         };
         let names = &mut self.modules[module].names;
-        let replaces = names.get(&key).is_none_or(|old| rank(old) < rank(&new));
+        // An import may first find a name from a glob, which another import then shadows.
+        let corrects = |old: &Binding| {
+            old.origin == new.origin && *old != new && !matches!(new.target, Target::External(_))
+        };
+        let replaces = names.get(&key).is_none_or(|old| rank(old) < rank(&new) || corrects(old));
         if replaces {
             names.insert(key, new);
         }

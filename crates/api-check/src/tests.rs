@@ -2,7 +2,7 @@
 
 use crate::listing::Listing;
 use crate::modules::Tree;
-use crate::{LIBRARIES, sources};
+use crate::sources;
 use std::path::Path;
 
 const SAMPLE: &str = "
@@ -19,16 +19,29 @@ const SAMPLE: &str = "
     pub mod alias { pub use crate::Shape; }
     macro_rules! codes { ($($name:ident),*) => { pub enum Code { $($name),* } }; }
     codes!(Red, Green);
+    pub mod empty {}
+    extern { pub fn imported(); }
+    pub mod tools { pub fn cut() {} } pub use tools as kit;
+    #[macro_export] macro_rules! each { ($make:ident) => {}; }
+    #[derive(Properties)] pub struct Props {} #[component] pub fn Panel(props: &Props) {}
+    pub mod internal { pub enum Working { One } impl From<Working> for crate::Point {} }
+    pub use old_name::Shared;
 ";
 
 fn tree(source: &str) -> Tree {
-    Tree::new(vec![("lib".into(), syn::parse_file(source).expect("Rust").items)])
+    let libraries = [("lib", source), ("old_name", "pub struct Shared;")].map(|(name, source)| {
+        let mut items = syn::parse_file(source).expect("Rust").items;
+        sources::inline_modules(&mut items, Path::new(""));
+        (name.to_owned(), items)
+    });
+    let rename = sources::renamed_dependency(r#"new-name = { path = "a", package = "old-name" }"#);
+    Tree::new(libraries.into(), rename.into_iter().collect())
 }
 
 fn breaks_after(from: &str, to: &str) -> String {
     assert!(SAMPLE.contains(from), "{from}");
-    let released = Listing::parse(&Listing::of(&tree(SAMPLE), &["lib"]).to_string());
-    released.breaks(&tree(&SAMPLE.replace(from, to)), &["lib"]).join("\n")
+    let released = Listing::parse(&Listing::of(&tree(SAMPLE)).to_string()).expect("a listing");
+    released.breaks(&tree(&SAMPLE.replace(from, to))).join("\n")
 }
 
 #[test]
@@ -36,7 +49,7 @@ fn the_released_api_is_intact() {
     let text = include_str!("../released.txt");
     assert!(text.contains(" at slotlab::sim::World"), "the listing is incomplete");
     let tree = sources::load(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."));
-    let breaks = Listing::parse(text).breaks(&tree, &LIBRARIES);
+    let breaks = Listing::parse(text).expect("a listing").breaks(&tree.expect("the workspace"));
     assert!(breaks.is_empty(), "see \"The public API\" in CONTRIBUTING.md:\n{}", breaks.join("\n"));
 }
 
@@ -64,6 +77,16 @@ fn breaking_edits_are_reported() {
         ("Ring(u8)", "Ring(u8, u8)", "became `variant Ring(u8, u8)`"),
         ("size: u8", "size: u16", "became `field size: u16`"),
         ("Red, Green", "Red, Green, Blue", "lib::Code: `exhaustive` gained Blue"),
+        ("pub mod empty", "mod empty", "mod lib::empty: removed"),
+        ("pub use tools as kit;", "pub mod kit {}", "`at lib::kit::cut()` is gone"),
+        ("crate::Shape;", "crate::Open as Shape;", "`at lib::alias::Shape` is gone"),
+        ("pub fn cut", "#[cfg(unix)] pub fn cut", "lib::kit::cut(): removed"),
+        ("pub fn imported", "fn imported", "lib::imported(): removed"),
+        ("#[macro_export]", "", "lib::each!: removed"),
+        ("$make:ident", "$make:literal", "became `macro("),
+        ("#[component]", "", "`component(&Props)` is gone"),
+        ("struct Props {}", "struct New {} pub use New as Props;", "mod lib::_Props: removed"),
+        ("-> hidden::Unnamed", "-> internal::Working", "`field size: u8` is gone"),
     ] {
         let breaks = breaks_after(from, to);
         assert!(breaks.contains(message), "{from} -> {to}: {breaks}");
@@ -85,6 +108,21 @@ fn compatible_edits_pass() {
         ("fn draw(&self);", "fn draw(&self) {} fn erase(&self) {}"),
         ("mod hidden", "pub mod hidden"),
         ("size: u8", "size: u8, more: u8"),
+        ("Unnamed", "Renamed"),
+        ("struct Unnamed { pub size: u8 }", "struct New { pub size: u8 } pub use New as Unnamed;"),
+        (
+            "mod tools { pub fn cut() {} }",
+            "mod new { pub fn trim() {} pub use trim as cut; } pub use new as tools;",
+        ),
+        ("pub use tools as kit;", "pub mod kit { pub use crate::tools::*; }"),
+        (
+            "pub use crate::Shape;",
+            "mod a { pub struct Shape; } mod b { pub use super::a::*; pub use super::Late as Shape; } pub use b::Shape; pub use crate::Shape as Late;",
+        ),
+        ("old_name::", "new_name::"),
+        ("One", "One, Two"),
+        ("impl From<Working> for crate::Point {}", ""),
+        ("pub mod internal", "mod internal"),
     ] {
         assert_eq!(breaks_after(from, to), "", "{from} -> {to}");
     }
