@@ -17,11 +17,9 @@ use crate::app::view::View;
 use crate::app::{Session, view};
 use crate::export;
 use crate::say::Lang;
+use crate::seam::internal::{Message, Request, Update, ViewChanges};
 use crate::seam::msg::Msg;
-use crate::seam::{
-    Cadence, Changes, Down, ExtraChanges, ExtraView, Farewell, Hello, Packed, Parting, Response,
-    Up, pack,
-};
+use crate::seam::{Cadence, Farewell, Packed, Parting, pack};
 use crate::timeline::Flaw;
 use crate::what_if::{Job, Output};
 use std::mem::take;
@@ -54,7 +52,7 @@ struct Heard {
 
 /// The session, and what the page knows of it.
 #[derive(Debug)]
-pub struct Backstage {
+pub struct Backend {
     session: Session,
     gauges: Gauges,
     /// The talk with the article around the page.
@@ -65,10 +63,7 @@ pub struct Backstage {
     drawing_took: u64,
     /// For which state of the files, in which language, the rail was drawn.
     edited: Option<(u64, Lang)>,
-    sent: Changes,
-    /// The extra parts of the last view, until they are sent.
-    extra: Option<ExtraView>,
-    sent_extra: ExtraChanges,
+    sent: ViewChanges,
     /// Until when on the session's wall every frame of the screen is wanted.
     lively: u64,
     /// What the page's farewell does not know yet.
@@ -107,30 +102,23 @@ const MOST_MEMORY: u64 = 1 << 30;
 /// Nobody notices a farewell that is written in this time, in wall microseconds.
 const QUICK_US: u64 = 50_000;
 
-impl Backstage {
+impl Backend {
     /// Starts a session; the answer has all parts of its view.
-    pub fn start(Hello { kept, page }: Hello, gauges: Gauges) -> (Backstage, Up) {
-        Backstage::with_session(Session::start(&kept, page), gauges)
-    }
-
-    /// Like [`Backstage::start`], for a session that the caller has started and configured.
-    pub fn with_session(session: Session, gauges: Gauges) -> (Backstage, Up) {
-        let mut backstage = Backstage {
+    pub fn new(session: Session, gauges: Gauges) -> (Backend, Update) {
+        let mut backend = Backend {
             session,
             gauges,
             door: None,
             drawn: None,
             drawing_took: 0,
             edited: None,
-            sent: Changes::default(),
-            extra: None,
-            sent_extra: ExtraChanges::default(),
+            sent: ViewChanges::default(),
             lively: 0,
             behind: Behind::Act,
             farewell: (0, 0),
         };
-        let up = backstage.answer(true);
-        (backstage, up)
+        let update = backend.answer(true);
+        (backend, update)
     }
 
     /// The session as it is.
@@ -139,33 +127,30 @@ impl Backstage {
     }
 
     /// The teacher's desk, for other threads that help with its hand-ins.
-    pub fn desk(&mut self) -> &mut Desk {
+    pub fn classroom(&mut self) -> &mut Desk {
         &mut self.session.desk
     }
 
     /// Tells whether other workers run the jobs of the topic "What if". Returns whether there are jobs for them.
-    #[doc(hidden)]
     pub fn set_pool(&mut self, has_pool: bool) -> bool {
         self.session.what_if.set_pool(has_pool);
         self.session.what_if.is_running()
     }
 
     /// A job for such a worker, with its id.
-    #[doc(hidden)]
     pub fn lend_job(&mut self) -> Option<(u64, Job)> {
         self.session.what_if.lend()
     }
 
     /// Takes the output of the job with this id.
-    #[doc(hidden)]
     pub fn accept_output(&mut self, id: u64, output: Output) {
         self.session.what_if.accept(id, output);
     }
 
     /// Does what the page says.
-    pub fn hear(&mut self, down: Down) -> Up {
-        match down {
-            Down::Msg(Msg::Frame { elapsed }) => {
+    pub fn handle(&mut self, request: Request) -> Update {
+        match request {
+            Request::Message(Message::Basic(Msg::Frame { elapsed })) => {
                 let anew = self.frame(elapsed);
                 if anew {
                     self.behind =
@@ -173,21 +158,21 @@ impl Backstage {
                 }
                 return self.answer(anew);
             }
-            Down::Msg(Msg::Shoot { moves }) => {
-                let mut up = self.answer(false);
-                up.changes.reel = Packed::of(&animation::of_session(&self.session, moves));
+            Request::Message(Message::Basic(Msg::Shoot { moves })) => {
+                let mut update = self.answer(false);
+                update.changes.reel = Packed::of(&animation::of_session(&self.session, moves));
                 // The next view takes it away.
                 self.sent.reel = Packed::default();
-                return up;
+                return update;
             }
-            Down::Msg(msg) => self.session.update(msg),
-            Down::NodeKey { node, key } => {
+            Request::Message(msg) => self.session.dispatch(msg),
+            Request::NodeKey { node, key } => {
                 if let Some(msg) = node_actions::for_key(&self.session, &node, &key) {
                     self.session.update(msg);
                 }
             }
-            Down::Door => self.door = Some(Door::default()),
-            Down::Asked(text) => {
+            Request::ConnectArticle => self.door = Some(Door::default()),
+            Request::Article(text) => {
                 if let Some(door) = &mut self.door {
                     door.hear(&text, &mut self.session);
                 }
@@ -200,15 +185,6 @@ impl Backstage {
         }
         self.behind = Behind::Act;
         self.answer(true)
-    }
-
-    /// Adds to an answer the extra parts that have changed since the last call.
-    pub fn complete(&mut self, up: Up) -> Response {
-        let mut response = Response::from(up);
-        if let Some(extra) = self.extra.take() {
-            response.extra = ExtraChanges::since(&extra, &mut self.sent_extra);
-        }
-        response
     }
 
     /// Lets time pass; whether more than the moment may look different.
@@ -296,24 +272,23 @@ impl Backstage {
         }
     }
 
-    fn answer(&mut self, anew: bool) -> Up {
+    fn answer(&mut self, anew: bool) -> Update {
         let door = self.door.as_mut().filter(|_| anew);
-        let told = door.map(|door| door.tell(&mut self.session)).unwrap_or_default();
-        let wishes = self.session.take_wishes().into_iter().map(|wish| self.fill(wish)).collect();
-        let mut changes = if anew { self.draw() } else { Changes::default() };
+        let replies = door.map(|door| door.tell(&mut self.session)).unwrap_or_default();
+        let effects = self.session.take_wishes().into_iter().map(|wish| self.fill(wish)).collect();
+        let mut changes = if anew { self.draw() } else { ViewChanges::default() };
         if anew || !self.session.page.still {
             self.draw_moment(&mut changes);
         }
-        changes.sift(&mut self.sent);
+        changes.omit_sent(&mut self.sent);
         let parting = self.parting(changes.moment.is_new());
-        Up { changes, wishes, parting, told, cadence: self.cadence() }
+        Update { changes, effects, parting, replies, cadence: self.cadence() }
     }
 
-    fn draw(&mut self) -> Changes {
+    fn draw(&mut self) -> ViewChanges {
         let (session, began) = (&self.session, (self.gauges.wall)());
         let view = view::of(session);
-        self.extra = Some(view::extra(session, &view));
-        let mut changes = parts_of(&view);
+        let mut changes = view.pack();
         changes.reel = Packed::of(&None);
         self.drawing_took = (self.gauges.wall)().saturating_sub(began);
         let edited = (session.bench.revision(), session.page.lang);
@@ -324,9 +299,9 @@ impl Backstage {
         changes
     }
 
-    fn draw_moment(&self, changes: &mut Changes) {
+    fn draw_moment(&self, changes: &mut ViewChanges) {
         let Some((view, ..)) = &self.drawn else { return };
-        let mut moment = frame::draw(&self.session, view);
+        let mut moment = frame::draw(&self.session, &view.stage, &view.taken, &view.timeline);
         let mut packets = take(&mut moment.packets);
         let moves = self.runs() && !self.session.page.still;
         let traffic = if moves { packets.take_traffic() } else { Traffic::default() };
@@ -383,14 +358,3 @@ impl Backstage {
         Some(Farewell(wishes))
     }
 }
-
-macro_rules! parts_of {
-    ($($name:ident: $part:ty),*; $($own:ident: $paced:ty),*) => {
-        /// All that crosses of a view. A part that is missing from the seam's list does not compile.
-        fn parts_of(View { $($name,)* taken: _ }: &View) -> Changes {
-            Changes { $($name: Packed::of($name),)* ..Changes::default() }
-        }
-    };
-}
-
-crate::seam::with_parts!(parts_of);

@@ -15,8 +15,8 @@ use crate::app::run::view::server_state::Members;
 use crate::app::sharing::view::share_dialog;
 use crate::app::{Session, console, view};
 use crate::script::ScriptRequest;
+use crate::seam::internal::Message;
 use crate::seam::msg::Msg;
-use crate::seam::msg::navigation::NavigationMsg;
 use crate::teach::Task;
 use crate::teach::hand_in::Trouble;
 use crate::words::{Millis, Time, from_json};
@@ -270,7 +270,7 @@ fn obey(order: ApiOrder, session: &mut Session) -> Result<ApiOutcome, String> {
                 session.update(Msg::TogglePlay);
             }
         }
-        ApiOrder::Undo => session.update(Msg::Navigate(NavigationMsg::UndoAction)),
+        ApiOrder::Undo => session.dispatch(Message::UndoAction),
         ApiOrder::Begin { name } => {
             session.class.offer().ok_or(NO_EXERCISE)?;
             session.update(Msg::Class(ClassMsg::Accept(name)));

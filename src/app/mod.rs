@@ -39,7 +39,7 @@ use crate::app::effects::Effects;
 use crate::app::undo::history::saved::Histories;
 use crate::compose::Files;
 use crate::seam::article::Article;
-use crate::seam::msg::Msg;
+use crate::seam::internal::Message;
 use crate::seam::msg::why::Question;
 use crate::seam::page::Page;
 use crate::shapes::spec::ContainerIx;
@@ -189,7 +189,7 @@ pub struct Session {
     histories: Histories,
     recorder: undo::page_steps::Recorder,
     /// What leads to a lane that is not there yet.
-    later: Option<Msg>,
+    later: Option<Message>,
     /// The question of a drill, while somebody practises.
     pub practice: Option<drill::Practice>,
     /// So many questions were asked in this visit.

@@ -1,6 +1,7 @@
 //! What the page shows, as data: texts, geometry and buttons.
 
-pub use crate::app::view::{View, extra, notice, of};
+pub use super::whole_view::{View, extra, of};
+pub use crate::app::view::notice;
 
 #[doc(hidden)]
 pub use slotlab_seam::view::{beside, rich, stroke};
@@ -20,11 +21,11 @@ pub use crate::app::{
     narration::view::chapter_symbols as part, narration::view::chapter_text as telling,
     narration::view::initial_caption as beginning, narration::view::log_sentence as sentence,
     narration::view::summary_card as story_card, playback::view::buttons as transport,
-    playback::view::frame as moment, playback::view::magnifier as loupe,
-    playback::view::time_format as clock, run::view::blocked_links as cuts,
-    run::view::cluster_status as state, sharing::view::animation as reel,
-    sharing::view::embed_dialog as embed, sharing::view::embed_snippets as article,
-    sharing::view::qr, sharing::view::share_dialog as share, stage::view::client_sign as client,
+    playback::view::magnifier as loupe, playback::view::time_format as clock,
+    run::view::blocked_links as cuts, run::view::cluster_status as state,
+    sharing::view::animation as reel, sharing::view::embed_dialog as embed,
+    sharing::view::embed_snippets as article, sharing::view::qr,
+    sharing::view::share_dialog as share, stage::view::client_sign as client,
     stage::view::geometry as curve, stage::view::label_layout as labels,
     stage::view::network_rules as wall, stage::view::node_angles as home,
     stage::view::packet_path as way, stage::view::packet_routes as ground,
@@ -39,6 +40,12 @@ pub mod class {
         Button, CheckView, ClassView, Counted, Hint, MomentLink, PartMark, PieceView, TaskView,
         draw, presentation as present,
     };
+}
+
+#[doc(hidden)]
+pub mod moment {
+    pub use crate::app::playback::view::frame::Moment;
+    pub use crate::compat::whole_view::moment as draw;
 }
 
 #[doc(hidden)]

@@ -6,8 +6,8 @@ use crate::app::Session;
 use crate::app::console::failure::{Failure, failures};
 use crate::app::labs::store::Shelf;
 use crate::app::lessons::{ClassMsg, Given, PartPhase};
+use crate::seam::internal::Message;
 use crate::seam::msg::Msg;
-use crate::seam::msg::navigation::NavigationMsg;
 use crate::seam::page::Page;
 use crate::teach::{Exercise, HandIn, Lesson, LessonLine, NameKind, OWN, Task};
 use std::collections::BTreeSet;
@@ -144,7 +144,7 @@ impl ExerciseRun {
 
     pub(super) fn answer(&mut self, typed: &[String]) {
         for (question, text) in typed.iter().enumerate() {
-            self.send(Msg::Navigate(NavigationMsg::Answer(question, text.clone())));
+            self.session.dispatch(Message::Answer(question, text.clone()));
         }
     }
 

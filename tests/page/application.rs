@@ -3,7 +3,7 @@
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use slotlab::client::Preset;
-use slotlab::seam::ExtraView;
+use slotlab::internal::page::View;
 use slotlab::seam::msg::application::ApplicationMsg;
 use slotlab::seam::page::{ConsoleTab, Topic};
 use slotlab::seam::view::application::ApplicationView;
@@ -23,8 +23,8 @@ impl Tab {
         tab.skip(4000);
         tab
     }
-    pub(crate) fn extra(&self) -> ExtraView {
-        view::extra(&self.session, &self.view())
+    pub(crate) fn extra(&self) -> View {
+        slotlab::internal::page::view(&self.session)
     }
     pub(crate) fn panel(&self) -> ApplicationView {
         self.extra().application.expect("the panel is open")

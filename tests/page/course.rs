@@ -71,7 +71,7 @@ impl Tab {
         self.send(Msg::Class(msg));
     }
     fn course(&self) -> CourseView {
-        view::extra(&self.session, &view::of(&self.session)).course
+        slotlab::internal::page::view(&self.session).course
     }
     fn outline(&self) -> CourseOutline {
         self.course().outline.expect("the outline is open")

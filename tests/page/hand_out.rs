@@ -79,7 +79,7 @@ impl Tab {
     }
     fn draft_error(&self) -> String {
         let view = view::of(&self.1);
-        let error = view::extra(&self.1, &view).hand_out.draft_error;
+        let error = slotlab::internal::page::view(&self.1).hand_out.draft_error;
         assert_eq!(view.author.expect("it is open").works, error.is_empty());
         error
     }

@@ -93,7 +93,7 @@ fn assignment(id: u32, withholds_solutions: bool) -> String {
 const BEGIN: ClassMsg = ClassMsg::Assignment(AssignmentMsg::Begin(0));
 
 fn status(session: &Session, question: usize) -> String {
-    view::extra(session, &view::of(session)).lesson.answer_fields[question].status.clone()
+    slotlab::internal::page::view(session).lesson.answer_fields[question].status.clone()
 }
 
 fn graded(attempt: ExerciseAttempt) -> (Grade, GradeDetails) {

@@ -7,7 +7,7 @@ use slotlab::session::{Msg, Session};
 use slotlab::view;
 
 fn playground(session: &Session) -> PlaygroundView {
-    view::extra(session, &view::of(session)).playground.expect("it is no article")
+    slotlab::internal::page::view(session).playground.expect("it is no article")
 }
 
 fn shown(session: &Session) -> Vec<ToolGroup> {

@@ -1,6 +1,8 @@
 //! Page and engine as two programs: everything here crosses as bytes, as it does in a browser.
 
 use slotlab::backstage::{Backstage, Gauges};
+use slotlab::seam::internal::{Message, Navigation};
+use slotlab::seam::msg::navigation::NavigationMsg;
 use slotlab::seam::{Cadence, Down, Farewell, Hello, Parting, Up, pack, unpack};
 use slotlab::session::page::{Dialog, Panel};
 use slotlab::session::wish::{Kept, Wish};
@@ -179,4 +181,29 @@ fn marks_that_are_made_within_one_frame_are_shown() {
     let (mut engine, _) = start(Kept { always: browser.always.clone(), link, ..Kept::default() });
     let desk = tell(&mut engine, &Down::Msg(FRAME)).changes.desk.open().flatten();
     assert_eq!(desk.map(|desk| desk.rows.len()), Some(1));
+}
+
+#[test]
+fn the_released_backend_keeps_extra_parts_until_they_are_taken() {
+    let (mut engine, first) = start(Kept::default());
+    assert!(engine.complete(first).extra.course.is_new());
+    tell(&mut engine, &Down::Msg(Msg::Navigate(NavigationMsg::AllTools(true))));
+    let later = tell(&mut engine, &Down::Msg(Msg::Input("s".into())));
+    let extra = engine.complete(later).extra;
+    let playground = extra.playground.open().flatten().expect("it has changed");
+    assert!(playground.has_all_tools && !extra.course.is_new());
+    let session = engine.session();
+    assert_eq!(view::extra(session, &view::of(session)).playground, Some(playground));
+}
+
+#[test]
+fn released_messages_convert_both_ways() {
+    for (released, working) in [
+        (Msg::Undo, Message::Basic(Msg::Undo)),
+        (Msg::Navigate(NavigationMsg::Slot(7)), Message::Navigate(Navigation::Slot(7))),
+        (Msg::Navigate(NavigationMsg::Answer(1, "a".into())), Message::Answer(1, "a".into())),
+    ] {
+        assert_eq!(Message::from(released.clone()), working);
+        assert_eq!(working.into_released(), Some(released));
+    }
 }

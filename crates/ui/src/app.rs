@@ -1,31 +1,32 @@
 //! The page: the one component that talks with the engine, and does what that wants from the browser.
 
+use crate::connection::Connection;
 use crate::events::{self, PageEvent};
-use crate::parts::{ExtraParts, Parts};
+use crate::layout::{PIECES, Screen, ScreenRefs};
 use crate::port::{ArticlePort, Bell};
-use crate::screen::{PIECES, Screen, ScreenRefs};
 use crate::traffic::Painter;
-use crate::wire::EngineLink;
 use crate::{browser, carry, keyboard};
 use gloo_timers::callback::Timeout;
+use slotlab_seam::internal::{Message, Navigation, Request, Update};
 use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::navigation::NavigationMsg;
 use slotlab_seam::page::NarrationPace;
 use slotlab_seam::wish::{Kept, Wish};
-use slotlab_seam::{Down, Farewell, Hello, Up};
+use slotlab_seam::{Farewell, Hello};
+use slotlab_ui_kit::internal::{ContextParts, Parts};
 use yew::prelude::*;
 
 /// The page.
 #[derive(Debug)]
 pub(super) struct App {
-    wire: EngineLink,
+    wire: Connection,
     /// None until the engine has answered.
     parts: Option<Parts>,
-    extra: ExtraParts,
     /// What the browser has kept, or would have if it could.
     kept: Kept,
     farewell: Farewell,
     /// One for as long as the page lives, so that a part whose view is the same is not drawn again.
+    dispatch: Callback<Message>,
+    /// The same for released properties.
     on_msg: Callback<Msg>,
     places: ScreenRefs,
     sizes: crate::sizes::SizeWatcher,
@@ -61,10 +62,10 @@ impl Component for App {
             wire: greet(ctx, &kept),
             pieces,
             parts: None,
-            extra: ExtraParts::default(),
             kept,
             farewell: Farewell::default(),
-            on_msg: ctx.link().callback(PageEvent::Msg),
+            dispatch: ctx.link().callback(PageEvent::Message),
+            on_msg: ctx.link().callback(PageEvent::from),
             places: ScreenRefs::default(),
             sizes: crate::sizes::SizeWatcher::new(ctx.link().callback(|()| PageEvent::Resized)),
             painter: Painter::default(),
@@ -94,14 +95,13 @@ impl Component for App {
 
     fn update(&mut self, ctx: &Context<Self>, input: PageEvent) -> bool {
         match input {
-            PageEvent::Answer(response) => {
+            PageEvent::Answer(update) => {
                 if self.parts.is_none() && self.pieces.is_some() {
                     next_piece(ctx);
                 }
                 let (acts, mut differs) = (self.wire.acts, false);
-                for response in self.wire.receive(*response) {
-                    differs |= self.extra.renew(&response.extra);
-                    differs |= self.show(response.up) || acts != self.wire.acts;
+                for update in self.wire.receive(update.cadence, *update) {
+                    differs |= self.show(update) || acts != self.wire.acts;
                 }
                 self.paint();
                 return differs || self.focus.is_some();
@@ -113,14 +113,14 @@ impl Component for App {
                 }
                 return true;
             }
-            PageEvent::Msg(msg) => self.take(msg),
+            PageEvent::Message(msg) => self.take(msg),
             PageEvent::Frame => self.wire.frame(),
             PageEvent::Resized => self.measure(),
             PageEvent::Key(event) => {
                 let keymap = self.parts.as_ref().map(|parts| &parts.keymap);
                 if let Some(down) = keymap.and_then(|keymap| keyboard::pressed(&event, keymap)) {
                     event.prevent_default();
-                    self.wire.say(&down);
+                    self.wire.send(&down.into());
                 } else if keyboard::begins_a_command(&event) {
                     // The browser writes the letter where the focus is by then.
                     browser::focus("cli");
@@ -128,15 +128,15 @@ impl Component for App {
             }
             PageEvent::Door(port) => {
                 self.port = Some(port);
-                self.wire.say(&Down::Door);
+                self.wire.send(&Request::ConnectArticle);
             }
-            PageEvent::Asked(text) => self.wire.say(&Down::Asked(text)),
+            PageEvent::Asked(text) => self.wire.send(&Request::Article(text)),
             PageEvent::NewEngine => {
                 self.wire = greet(ctx, &self.kept);
                 self.measure();
                 self.follow_address();
                 if self.port.is_some() {
-                    self.wire.say(&Down::Door);
+                    self.wire.send(&Request::ConnectArticle);
                 }
             }
         }
@@ -145,10 +145,13 @@ impl Component for App {
 
     fn view(&self, _: &Context<Self>) -> Html {
         let Some(parts) = self.parts.clone() else { return html! {} };
+        let context = parts.context();
         html! {
-            <ContextProvider<ExtraParts> context={self.extra.clone()}>
-                <Screen {parts} acts={self.wire.acts} pieces={self.pieces} places={self.places.clone()} on_msg={&self.on_msg} />
-            </ContextProvider<ExtraParts>>
+            <ContextProvider<Callback<Message>> context={&self.dispatch}>
+                <ContextProvider<ContextParts> {context}>
+                    <Screen {parts} acts={self.wire.acts} pieces={self.pieces} places={self.places.clone()} on_msg={&self.on_msg} />
+                </ContextProvider<ContextParts>>
+            </ContextProvider<Callback<Message>>>
         }
     }
 }
@@ -158,11 +161,11 @@ fn next_piece(ctx: &Context<App>) {
     Timeout::new(0, move || link.send_message(PageEvent::Piece)).forget();
 }
 
-fn greet(ctx: &Context<App>, kept: &Kept) -> EngineLink {
+fn greet(ctx: &Context<App>, kept: &Kept) -> Connection {
     let hello = Hello { page: browser::page(kept), kept: kept.clone() };
     // The language is read now, while the page has nothing else to do.
     browser::dress(hello.page.lang, hello.page.theme);
-    EngineLink::connect(
+    Connection::open(
         &hello,
         ctx.link().callback(PageEvent::Answer),
         ctx.link().callback(|()| PageEvent::Frame),
@@ -191,18 +194,20 @@ impl App {
 
     fn measure(&mut self) {
         if let Some(msg) = browser::sizes(&self.places.stage, &self.places.track) {
-            self.take(msg);
+            self.take(msg.into());
         }
     }
 
-    fn take(&mut self, msg: Msg) {
+    fn take(&mut self, msg: Message) {
         match &msg {
             // Safari opens the clipboard and the keyboard only while the press is being handled.
-            Msg::Copy(text) => return carry::copy_text(text),
-            Msg::Navigate(NavigationMsg::Return(..)) => self.is_returning = true,
-            Msg::Prompt => browser::focus("cli"),
-            Msg::Leave => self.farewell.take().into_iter().for_each(|wish| self.carry_out(wish)),
-            Msg::Elsewhere { key, value } => {
+            Message::Basic(Msg::Copy(text)) => return carry::copy_text(text),
+            Message::Navigate(Navigation::Return(..)) => self.is_returning = true,
+            Message::Basic(Msg::Prompt) => browser::focus("cli"),
+            Message::Basic(Msg::Leave) => {
+                self.farewell.take().into_iter().for_each(|wish| self.carry_out(wish))
+            }
+            Message::Basic(Msg::Elsewhere { key, value }) => {
                 let key = key.clone();
                 self.note(&match value.clone() {
                     Some(value) => Wish::Keep { key, value },
@@ -211,20 +216,20 @@ impl App {
             }
             _ => {}
         }
-        self.wire.say(&Down::Msg(msg));
+        self.wire.send(&Request::Message(msg));
     }
 
     /// Takes in an answer; whether anything looks different.
-    fn show(&mut self, up: Up) -> bool {
-        let differs = self.parts.as_mut().is_none_or(|parts| parts.renew(&up.changes));
-        self.parts = self.parts.take().or_else(|| Parts::new(&up.changes));
-        up.wishes.into_iter().for_each(|wish| self.carry_out(wish));
+    fn show(&mut self, update: Update) -> bool {
+        let differs = self.parts.as_mut().is_none_or(|parts| parts.renew(&update.changes));
+        self.parts = self.parts.take().or_else(|| Parts::new(&update.changes));
+        update.effects.into_iter().for_each(|wish| self.carry_out(wish));
         self.update_address();
-        if let Some(parting) = up.parting {
+        if let Some(parting) = update.parting {
             self.farewell.follow(parting);
         }
         if let Some(port) = &self.port {
-            up.told.iter().for_each(|text| port.say(text));
+            update.replies.iter().for_each(|text| port.say(text));
         }
         differs
     }
@@ -233,7 +238,7 @@ impl App {
     fn follow_address(&mut self) {
         self.has_read_address = true;
         let stored = self.kept.always.get(NarrationPace::STORAGE_KEY).map(String::as_str);
-        self.take(Msg::Navigate(NavigationMsg::Start(
+        self.take(Message::Navigate(Navigation::Start(
             carry::asked(),
             NarrationPace::stored(stored),
         )));
@@ -255,7 +260,7 @@ impl App {
 
     fn paint(&mut self) {
         if let Some(parts) = self.parts.as_ref().filter(|parts| parts.diagram.is_none()) {
-            self.painter.paint(&self.places.canvas, parts);
+            slotlab_ui_stage::internal::paint(&mut self.painter, &self.places.canvas, parts);
         }
     }
 
@@ -291,7 +296,7 @@ impl App {
                     slotlab_ui_kit::storage::request_persistence(self.on_msg.clone());
                 }
                 if let Some(answer) = browser::store(wish) {
-                    self.take(answer);
+                    self.take(answer.into());
                 }
             }
             // It crosses the seam with its text, as `HandOver`.

@@ -2,9 +2,8 @@
 
 use crate::port::ArticlePort;
 use crate::{browser, carry};
-use slotlab_seam::Response;
+use slotlab_seam::internal::{Message, Navigation, Update};
 use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::navigation::NavigationMsg;
 use slotlab_seam::msg::shelf::LabId;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -15,9 +14,9 @@ use yew::Callback;
 #[derive(Debug)]
 pub(super) enum PageEvent {
     /// From a component, or from the browser.
-    Msg(Msg),
+    Message(Message),
     /// From the engine.
-    Answer(Box<Response>),
+    Answer(Box<Update>),
     /// It is time for a frame.
     Frame,
     /// A key, wherever the focus is.
@@ -34,6 +33,12 @@ pub(super) enum PageEvent {
     NewEngine,
 }
 
+impl From<Msg> for PageEvent {
+    fn from(msg: Msg) -> PageEvent {
+        PageEvent::Message(msg.into())
+    }
+}
+
 /// What an event of the window means.
 type Meaning = fn(Event) -> Option<PageEvent>;
 
@@ -41,22 +46,22 @@ const EVENTS: [(&str, Meaning); 9] = [
     ("keydown", |event| event.dyn_into().ok().map(PageEvent::Key)),
     ("paste", |event| {
         let text = carry::pasted(&event).filter(|_| !browser::is_typing())?;
-        Some(PageEvent::Msg(Msg::Paste(text)))
+        Some(PageEvent::from(Msg::Paste(text)))
     }),
-    ("pagehide", |_| Some(PageEvent::Msg(Msg::Leave))),
-    ("visibilitychange", |_| browser::is_hidden().then_some(PageEvent::Msg(Msg::Leave))),
+    ("pagehide", |_| Some(PageEvent::from(Msg::Leave))),
+    ("visibilitychange", |_| browser::is_hidden().then_some(PageEvent::from(Msg::Leave))),
     ("popstate", |_| {
-        let entry = NavigationMsg::Return(LabId(carry::lab()?), carry::asked());
-        Some(PageEvent::Msg(Msg::Navigate(entry)))
+        let entry = Navigation::Return(LabId(carry::lab()?), carry::asked());
+        Some(PageEvent::Message(Message::Navigate(entry)))
     }),
     ("hashchange", |_| {
         // A step of the browser's history that was made here knows its lab.
         let link = carry::link().filter(|_| carry::lab().is_none())?;
-        Some(PageEvent::Msg(Msg::Open(link)))
+        Some(PageEvent::from(Msg::Open(link)))
     }),
-    ("storage", |event| browser::elsewhere(event.unchecked_ref()).map(PageEvent::Msg)),
+    ("storage", |event| browser::elsewhere(event.unchecked_ref()).map(PageEvent::from)),
     // These two are of `www/wire.js`.
-    ("slotlab:engine-stopped", |_| Some(PageEvent::Msg(Msg::Leave))),
+    ("slotlab:engine-stopped", |_| Some(PageEvent::from(Msg::Leave))),
     ("slotlab:new-engine", |_| Some(PageEvent::NewEngine)),
 ];
 
@@ -67,7 +72,7 @@ pub(super) fn listen(hear: &Callback<PageEvent>) {
         on(name, move |event| _ = hear.emit(event));
     }
     for name in ["dragover", "drop"] {
-        let on_msg = hear.reform(PageEvent::Msg);
+        let on_msg = hear.reform(PageEvent::from);
         on(name, move |event| dragged(event.unchecked_ref(), &on_msg));
     }
 }

@@ -5,10 +5,12 @@
 //!
 //! Absent: meaning. What a thing is called, whether a button works and why not, is decided in `view`.
 
+pub use compat::screen;
 use slotlab_ui_dialogs::{
     author, desk, drill, exercise, explanation, help, ledger, map, opening, paste, share,
 };
-use slotlab_ui_kit::{browser, carry, keyboard, term, wire};
+use slotlab_ui_kit::internal::connection;
+use slotlab_ui_kit::{browser, carry, keyboard, term};
 pub use slotlab_ui_kit::{parts, shared};
 use slotlab_ui_panels::{console, inspector, key_list, more, side_tabs, toast, top};
 pub use slotlab_ui_panels::{indent, rail};
@@ -17,12 +19,13 @@ use slotlab_ui_stage::{diagram, embed, key_marks, menu, stage, traffic};
 use slotlab_ui_story::{chapters, create_steps, lead, navigation, status, timeline};
 
 mod app;
+mod compat;
 mod events;
+mod layout;
 mod panic;
 mod pieces;
 pub mod port;
 mod rehearsal;
-pub mod screen;
 mod sizes;
 
 /// Shows the page in `<div id="app">` and keeps it alive. The panel of `www/broken.js` lies beside it.
@@ -32,7 +35,7 @@ pub fn mount() {
         .and_then(|window| window.document())
         .and_then(|document| document.get_element_by_id("app"))
         .expect("index.html has an element with the id app");
-    slotlab_seam::say::fetch_with(wire::text);
+    slotlab_seam::say::fetch_with(connection::text);
     yew::Renderer::<app::App>::with_root(root).render();
     gloo_timers::callback::Timeout::new(0, || _ = rehearsal::play()).forget();
 }

@@ -3,31 +3,32 @@
 //! A browser compiles each function when it is first called, which takes a phone a second for the first screen. That
 //! second is better spent before the engine has come than after, and in pieces, between which a touch is answered.
 
-use crate::parts::Parts;
+use crate::connection;
+use crate::layout::{self, ScreenProps};
 use crate::pieces::take_after;
-use crate::screen::{self, ScreenProps};
 use crate::shared::Shared;
-use crate::wire;
 use gloo_timers::callback::Timeout;
+use slotlab_seam::Crossing;
+use slotlab_seam::internal::Update;
 use slotlab_seam::say::Lang;
 use slotlab_seam::view::outline::Outline;
-use slotlab_seam::{Crossing, Up};
+use slotlab_ui_kit::internal::Parts;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
 /// None if nothing was recorded.
 pub(super) fn play() -> Option<()> {
-    let recorded = Some(wire::text("rehearsal")).filter(|text| !text.is_empty())?;
+    let recorded = Some(connection::text("rehearsal")).filter(|text| !text.is_empty())?;
     let bytes: Vec<u8> = recorded.chars().map(|letter| letter as u8).collect();
-    let mut parts = Parts::new(&Up::from_bytes(&bytes).changes)?;
+    let mut parts = Parts::new(&Update::from_bytes(&bytes).changes)?;
     let document = web_sys::window()?.document()?;
     // No other language than the reader's is here yet.
     let lang = Lang::of_tag(&document.document_element()?.get_attribute("lang")?);
     parts.outline = Shared::new(Outline { lang, ..(*parts.outline).clone() });
     let props = yew::props!(ScreenProps { parts });
-    for component in take_after(&mut screen::layout(&props, None), &mut 0) {
+    for component in take_after(&mut layout::layout(&props, None), &mut 0) {
         let (unseen, document) = (document.create_element("div").ok()?, document.clone());
-        let piece = ChildrenProps { children: screen::with_terms(&props, component) };
+        let piece = ChildrenProps { children: layout::with_terms(&props, component) };
         let draw = move || {
             // On a fast line the engine is there first.
             if let Ok(None) = document.query_selector("#app > *") {

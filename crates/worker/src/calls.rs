@@ -4,8 +4,9 @@
 
 use std::cell::RefCell;
 
-use slotlab::backstage::Backstage;
-use slotlab::seam::{Crossing, Down, Hello, pack, unpack};
+use slotlab::internal::page::Backend;
+use slotlab::seam::internal::Request;
+use slotlab::seam::{Crossing, Hello, pack, unpack};
 use slotlab::session::Session;
 use slotlab::session::class::pile::LentPaper;
 use slotlab::what_if::{Job, Runner};
@@ -14,35 +15,33 @@ use crate::host::{GAUGES, give, take};
 
 thread_local! {
     /// There is a session once the engine was greeted.
-    static BACKSTAGE: RefCell<Option<Backstage>> = const { RefCell::new(None) };
+    static BACKEND: RefCell<Option<Backend>> = const { RefCell::new(None) };
     /// In a worker of the pool: it keeps a settled cluster from one job to the next.
     static RUNNER: RefCell<Runner> = RefCell::default();
 }
 
-/// The `Response` that answers a `Hello`, and after that a `Down`.
+/// The `Update` that answers a `Hello`, and after that a `Request`.
 #[unsafe(no_mangle)]
 extern "C" fn hear() {
     let said = take();
-    let response = BACKSTAGE.with_borrow_mut(|backstage| match backstage {
-        Some(backstage) => {
-            let up = backstage.hear(Down::from_bytes(&said));
-            backstage.complete(up)
-        }
+    let update = BACKEND.with_borrow_mut(|backend| match backend {
+        Some(backend) => backend.handle(Request::from_bytes(&said)),
         None => {
             let Hello { kept, page } = Hello::from_bytes(&said);
             let mut session = Session::start(&kept, page);
             session.enable_atomic_writes();
-            let (started, up) = Backstage::with_session(session, GAUGES);
-            backstage.insert(started).complete(up)
+            let (started, update) = Backend::new(session, GAUGES);
+            *backend = Some(started);
+            update
         }
     });
-    give(&response.to_bytes());
+    give(&update.to_bytes());
 }
 
 /// A hand-in for another worker to [`grade`], if many wait.
 #[unsafe(no_mangle)]
 extern "C" fn lend() {
-    if let Some(lent) = BACKSTAGE.with_borrow_mut(|backstage| backstage.as_mut()?.desk().lend()) {
+    if let Some(lent) = BACKEND.with_borrow_mut(|backend| backend.as_mut()?.classroom().lend()) {
         give(&pack(&lent));
     }
 }
@@ -57,9 +56,9 @@ extern "C" fn grade() {
 #[unsafe(no_mangle)]
 extern "C" fn take_back() {
     let graded = unpack(&take());
-    BACKSTAGE.with_borrow_mut(|backstage| {
-        if let Some(backstage) = backstage {
-            backstage.desk().take_back(graded);
+    BACKEND.with_borrow_mut(|backend| {
+        if let Some(backend) = backend {
+            backend.classroom().take_back(graded);
         }
     });
 }
@@ -68,9 +67,7 @@ extern "C" fn take_back() {
 #[unsafe(no_mangle)]
 extern "C" fn set_pool() {
     let has_pool = take() == [1];
-    if BACKSTAGE
-        .with_borrow_mut(|backstage| backstage.as_mut().is_some_and(|it| it.set_pool(has_pool)))
-    {
+    if BACKEND.with_borrow_mut(|backend| backend.as_mut().is_some_and(|it| it.set_pool(has_pool))) {
         give(&[1]);
     }
 }
@@ -78,7 +75,7 @@ extern "C" fn set_pool() {
 /// A job for a worker of the pool, if there is one. It is JSON, since a spec leaves out fields.
 #[unsafe(no_mangle)]
 extern "C" fn lend_job() {
-    if let Some(job) = BACKSTAGE.with_borrow_mut(|backstage| backstage.as_mut()?.lend_job()) {
+    if let Some(job) = BACKEND.with_borrow_mut(|backend| backend.as_mut()?.lend_job()) {
         give(&serde_json::to_vec(&job).expect("a job has no map with other keys than texts"));
     }
 }
@@ -99,6 +96,5 @@ extern "C" fn run_job() {
 #[unsafe(no_mangle)]
 extern "C" fn accept_output() {
     let (id, output) = serde_json::from_slice(&take()).expect("both workers are of one build");
-    BACKSTAGE
-        .with_borrow_mut(|backstage| backstage.as_mut().map(|it| it.accept_output(id, output)));
+    BACKEND.with_borrow_mut(|backend| backend.as_mut().map(|it| it.accept_output(id, output)));
 }

@@ -3,7 +3,7 @@
 
 #![expect(unsafe_code, reason = "the script reads and writes the program's memory")]
 
-use slotlab::backstage::Gauges;
+use slotlab::internal::page::Gauges;
 use slotlab::say;
 use slotlab::shapes::files::set_cp949_decoder;
 

@@ -9,10 +9,10 @@ use crate::app::labs::ids::{LabId, Spot};
 use crate::app::navigation::default_view;
 use crate::app::undo::history::MOST_STEPS;
 use crate::app::undo::page_steps::{Depth, Field, Location, PageState, PageStep, Settings};
+use crate::seam::internal::{Message, Navigation};
 use crate::seam::msg::Msg;
 use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::seam::msg::hashing::HashMsg;
-use crate::seam::msg::navigation::NavigationMsg;
 use crate::seam::msg::shelf::ShelfMsg;
 use crate::seam::msg::what_if::WhatIfMsg;
 use crate::seam::msg::why::Question;
@@ -38,7 +38,7 @@ struct Before {
 }
 
 /// Handles a message, and records what it changes on the page.
-pub(super) fn record(session: &mut Session, msg: Msg, handle: fn(&mut Session, Msg)) {
+pub(super) fn record(session: &mut Session, msg: Message, handle: fn(&mut Session, Message)) {
     if std::mem::replace(&mut session.recorder.is_recording, true) {
         return handle(session, msg);
     }
@@ -50,32 +50,35 @@ pub(super) fn record(session: &mut Session, msg: Msg, handle: fn(&mut Session, M
     }
 }
 
-fn before(session: &mut Session, msg: &Msg) -> Option<Before> {
+fn before(session: &mut Session, msg: &Message) -> Option<Before> {
     let cause = match msg {
-        Msg::Frame { .. } | Msg::Resized { .. } | Msg::Elsewhere { .. } | Msg::Class(_) => {
+        Message::Basic(
+            Msg::Frame { .. } | Msg::Resized { .. } | Msg::Elsewhere { .. } | Msg::Class(_),
+        ) => {
             return None;
         }
-        Msg::Undo | Msg::Redo => Cause::UndoOrRedo,
-        Msg::Navigate(NavigationMsg::Start(..)) => Cause::PageLoad,
-        Msg::Navigate(NavigationMsg::Return(..)) | Msg::Shelf(ShelfMsg::Return(_)) => {
-            Cause::BackOrForward
-        }
+        Message::Basic(Msg::Undo | Msg::Redo) => Cause::UndoOrRedo,
+        Message::Navigate(Navigation::Start(..)) => Cause::PageLoad,
+        Message::Navigate(Navigation::Return(..))
+        | Message::Basic(Msg::Shelf(ShelfMsg::Return(_))) => Cause::BackOrForward,
         _ => Cause::User,
     };
     if session.builder.steps().is_none() {
         match msg {
-            Msg::Build(BuildMsg::Steps(msg)) => session.recorder.create_steps = Some(msg.clone()),
-            Msg::Why(Some(Question::Line(line, _))) => {
+            Message::Basic(Msg::Build(BuildMsg::Steps(msg))) => {
+                session.recorder.create_steps = Some(msg.clone())
+            }
+            Message::Basic(Msg::Why(Some(Question::Line(line, _)))) => {
                 session.recorder.create_steps = Some(CreateStepsMsg::OfLab(line.clone()));
             }
             _ => {}
         }
     }
     let field = match msg {
-        Msg::Build(BuildMsg::Set(field, _)) => Some(Field::Layout(*field)),
-        Msg::Hash(HashMsg::Key(index, _)) => Some(Field::Key(*index)),
-        Msg::Hash(HashMsg::List(_)) => Some(Field::KeyList),
-        Msg::WhatIf(WhatIfMsg::Type(name, _)) => Some(Field::Option(name.clone())),
+        Message::Basic(Msg::Build(BuildMsg::Set(field, _))) => Some(Field::Layout(*field)),
+        Message::Basic(Msg::Hash(HashMsg::Key(index, _))) => Some(Field::Key(*index)),
+        Message::Basic(Msg::Hash(HashMsg::List(_))) => Some(Field::KeyList),
+        Message::Basic(Msg::WhatIf(WhatIfMsg::Type(name, _))) => Some(Field::Option(name.clone())),
         _ => None,
     };
     Some(Before {

@@ -12,6 +12,7 @@ use crate::app::{Notice, Session, application};
 use crate::client::{ApplicationSpec, ClientConfig};
 use crate::compose::server_choice;
 use crate::say::word;
+use crate::seam::internal::Message;
 use crate::seam::msg::Msg;
 use crate::seam::msg::application::{ApplicationMsg, ReplayMsg};
 use crate::seam::msg::requests::RequestsMsg;
@@ -272,8 +273,9 @@ pub(super) fn advance(session: &mut Session) {
 }
 
 /// Completes a new branch before a message that could act on it or save it.
-pub(super) fn before(session: &mut Session, msg: &Msg) {
-    let can_wait = matches!(msg, Msg::Frame { .. } | Msg::Resized { .. } | Msg::Storage(_));
+pub(super) fn before(session: &mut Session, msg: &Message) {
+    let can_wait =
+        matches!(msg, Message::Basic(Msg::Frame { .. } | Msg::Resized { .. } | Msg::Storage(_)));
     while !can_wait && session.replays.branch.is_some() {
         advance(session);
     }

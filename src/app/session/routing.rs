@@ -1,6 +1,6 @@
-//! Sends each message to the feature that handles it, and hands the effects to the browser.
+//! Sends each message to the feature that handles it.
 
-use super::{history, lesson_screen, navigation, replay, tools};
+use super::{course_steps, feedback, history, lesson_screen, navigation, replay, tools};
 use crate::app::console::input;
 use crate::app::console::queue::CommandQueue;
 use crate::app::controls::client_side;
@@ -15,6 +15,7 @@ use crate::app::run::pending_branches;
 use crate::app::sharing::embed_options::{Embedding, Pick};
 use crate::app::sharing::recording::SharedMoment;
 use crate::app::{Notice, Session, explanation};
+use crate::seam::internal::Message;
 use crate::seam::msg::Msg;
 use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::seam::msg::hashing::HashMsg;
@@ -27,20 +28,26 @@ use crate::shapes::spec::ContainerIx;
 impl Session {
     /// The next state.
     pub fn update(&mut self, msg: Msg) {
+        self.dispatch(msg.into());
+    }
+
+    /// Handles a message, and records it for Undo and the browser's history.
+    pub(crate) fn dispatch(&mut self, msg: Message) {
         history::record(self, msg, Session::handle);
     }
 
-    fn handle(&mut self, msg: Msg) {
+    fn handle(&mut self, msg: Message) {
         replay::before(self, &msg);
         tools::before(self, &msg);
-        let (before, is_frame) = (self.mark(&msg), matches!(msg, Msg::Frame { .. }));
+        let (before, is_frame) =
+            (self.mark(&msg), matches!(msg, Message::Basic(Msg::Frame { .. })));
         // It was an answer to the last press; the next one is about something else.
         if before.is_some() && self.notice == Some(Notice::NothingAhead) {
             self.notice = None;
         }
-        let seeks = matches!(msg, Msg::Seek(_));
+        let seeks = matches!(msg, Message::Basic(Msg::Seek(_)));
         let (panels, files) = (self.side_panels(), self.bench.revision());
-        self.take(msg);
+        self.route(msg);
         let before = self.run_queue(before);
         self.follow_shell_edits();
         self.follow_changes(&panels, files);
@@ -61,7 +68,7 @@ impl Session {
         self.look_at_class();
         self.classroom().sync_desk();
         if self.desk.feedback.is_active() {
-            super::feedback::sync(self);
+            feedback::sync(self);
         }
         tools::after(self);
         self.console().keep_detour(is_frame);
@@ -77,11 +84,27 @@ impl Session {
         }
     }
 
-    #[expect(clippy::too_many_lines, reason = "a table: one line says what a message does")]
-    pub(super) fn take(&mut self, msg: Msg) {
+    fn route(&mut self, msg: Message) {
         if self.must_wait(&msg) {
             return;
         }
+        match msg {
+            Message::Basic(msg) => self.take(msg),
+            Message::Navigate(msg) => navigation::update(self, msg),
+            Message::UndoAction => history::undo_action(self),
+            Message::CopyConf => self.copy_conf(),
+            Message::AllTools(is_on) => self.tools.show_all(is_on, &mut self.effects),
+            Message::Application(msg) => replay::on_application(self, msg),
+            Message::Replay(msg) => replay::on_replay(self, msg),
+            Message::Lesson(msg) => lesson_screen::update(self, msg),
+            Message::Answer(question, text) => self.lessons().submit_answer(question, &text),
+            Message::Course(msg) => course_steps::on_course(self, msg),
+            Message::Feedback(msg) => feedback::update(self, msg),
+        }
+    }
+
+    #[expect(clippy::too_many_lines, reason = "a table: one line says what a message does")]
+    pub(super) fn take(&mut self, msg: Msg) {
         if let Some(step) = self.drawing.as_ref().and_then(|draft| draft.intercept(&msg)) {
             return self.on_partition(step);
         }
@@ -203,7 +226,7 @@ impl Session {
                 self.navigation.open(Topic::Failover);
             }
             Msg::Topic(topic) => self.navigation.open(topic),
-            Msg::Navigate(msg) => navigation::update(self, msg),
+            Msg::Navigate(_) => self.route(msg.into()),
             Msg::Build(msg) => self.on_build(msg),
             Msg::WhatIf(msg) => self.on_what_if(msg),
             Msg::Host(msg) => self.on_host(msg),
@@ -449,30 +472,5 @@ impl Session {
     fn dismiss_warnings(&mut self) {
         self.warnings.hides_unsaved |= self.warns_unsaved();
         (self.notice, self.warnings.skipped) = (None, None);
-    }
-
-    /// Asks for records as [`Wish::Store`], which the driver applies with `StorageWrite::apply` and confirms with
-    /// `StorageMsg::Saved`. Without this they come as [`Wish::Keep`] and [`Wish::Forget`], and take up to twice
-    /// the space. Call it before taking the first wishes.
-    pub fn enable_atomic_writes(&mut self) {
-        self.storage.has_atomic_writes = true;
-    }
-
-    /// What [`Msg::Leave`](crate::seam::msg::Msg::Leave) would wish now.
-    pub fn last_wishes(&mut self) -> Vec<Wish> {
-        let before = self.effects.0.len();
-        self.storage.is_preview = true;
-        if self.article.is_none() {
-            self.keep_open();
-        }
-        let wishes =
-            self.storage.for_driver(self.effects.take_from(before, self.article.is_some()));
-        self.storage.is_preview = false;
-        wishes
-    }
-
-    /// What the browser has to do now, in this order. Whoever takes it does it.
-    pub fn take_wishes(&mut self) -> Vec<Wish> {
-        self.storage.for_driver(self.effects.take_from(0, self.article.is_some()))
     }
 }

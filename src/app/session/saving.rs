@@ -338,4 +338,29 @@ impl Session {
         }
         before
     }
+
+    /// Asks for records as [`Wish::Store`], which the driver applies with `StorageWrite::apply` and confirms with
+    /// `StorageMsg::Saved`. Without this they come as [`Wish::Keep`] and [`Wish::Forget`], and take up to twice
+    /// the space. Call it before taking the first wishes.
+    pub fn enable_atomic_writes(&mut self) {
+        self.storage.has_atomic_writes = true;
+    }
+
+    /// What [`Msg::Leave`](crate::seam::msg::Msg::Leave) would wish now.
+    pub fn last_wishes(&mut self) -> Vec<Wish> {
+        let before = self.effects.0.len();
+        self.storage.is_preview = true;
+        if self.article.is_none() {
+            self.keep_open();
+        }
+        let wishes =
+            self.storage.for_driver(self.effects.take_from(before, self.article.is_some()));
+        self.storage.is_preview = false;
+        wishes
+    }
+
+    /// What the browser has to do now, in this order. Whoever takes it does it.
+    pub fn take_wishes(&mut self) -> Vec<Wish> {
+        self.storage.for_driver(self.effects.take_from(0, self.article.is_some()))
+    }
 }

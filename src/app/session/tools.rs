@@ -3,11 +3,12 @@
 use crate::app::Session;
 use crate::app::navigation::default_view;
 use crate::app::playground::used_by;
-use crate::seam::msg::Msg;
+use crate::seam::internal::Message;
 use crate::seam::view::playground::ToolGroup;
 
 /// A lesson has its own controls, so nothing done there reveals a tool.
-pub(super) fn before(session: &mut Session, msg: &Msg) {
+pub(super) fn before(session: &mut Session, msg: &Message) {
+    let Message::Basic(msg) = msg else { return };
     if let Some(group) = used_by(msg).filter(|_| session.class.at.is_none()) {
         session.tools.reveal(group);
     }

@@ -9,17 +9,20 @@ use crate::app::run::branch_switch::RunMark;
 use crate::app::undo::history::{Transition, UndoStep, UndoToast};
 use crate::app::undo::user_action::Deed;
 use crate::compose::labs::LABS;
+use crate::seam::internal::{Message, Navigation};
 use crate::seam::msg::Msg;
-use crate::seam::msg::navigation::NavigationMsg;
 use crate::timeline::LaneId;
 
 impl Session {
     /// What runs, before a message; frames are no deed.
-    pub(crate) fn mark(&self, msg: &Msg) -> Option<RunMark> {
-        let may = !matches!(msg, Msg::Frame { .. } | Msg::Resized { .. } | Msg::Undo | Msg::Redo);
-        let may = may
-            && !matches!(msg, Msg::Navigate(NavigationMsg::UndoAction | NavigationMsg::Return(..)));
-        let may = may && !matches!(msg, Msg::Class(step) if !step.is_deed());
+    pub(crate) fn mark(&self, msg: &Message) -> Option<RunMark> {
+        let may = match msg {
+            Message::Basic(Msg::Frame { .. } | Msg::Resized { .. } | Msg::Undo | Msg::Redo)
+            | Message::UndoAction
+            | Message::Navigate(Navigation::Return(..)) => false,
+            Message::Basic(Msg::Class(step)) => step.is_deed(),
+            _ => true,
+        };
         self.run.as_ref().filter(|_| may).map(|run| run.mark())
     }
 
@@ -214,18 +217,18 @@ impl Session {
             run.catch_up(events);
         }
         if let Some(msg) = self.later.take() {
-            self.update(msg);
+            self.dispatch(msg);
         }
     }
 
     /// Whether a message leads to a lane that is not there yet: it is done when it is.
-    pub(super) fn must_wait(&mut self, msg: &Msg) -> bool {
+    pub(super) fn must_wait(&mut self, msg: &Message) -> bool {
         let lane = match msg {
-            Msg::Lane(lane) => Some(*lane),
-            Msg::Undo | Msg::Navigate(NavigationMsg::UndoAction) => {
+            Message::Basic(Msg::Lane(lane)) => Some(*lane),
+            Message::Basic(Msg::Undo) | Message::UndoAction => {
                 self.past.way_back().and_then(Transition::lane)
             }
-            Msg::Redo => self.past.way_forth().and_then(Transition::lane),
+            Message::Basic(Msg::Redo) => self.past.way_forth().and_then(Transition::lane),
             _ => return false,
         };
         let waits = self.run.as_mut().is_some_and(|run| run.request_lane(lane));

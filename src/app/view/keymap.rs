@@ -10,10 +10,10 @@ use crate::app::labs::store::ShelfMsg;
 use crate::app::lessons::view::lesson_panel::{presentation, screen};
 use crate::app::playback::view::timeline::branches;
 use crate::app::{Session, lessons};
+use crate::seam::internal::Navigation;
 use crate::seam::msg::Msg;
 use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::seam::msg::hashing::HashMsg;
-use crate::seam::msg::navigation::NavigationMsg;
 use crate::seam::page::{Dialog, Panel, StageKind, Topic};
 
 /// The keys of this moment.
@@ -113,7 +113,7 @@ fn view(session: &Session, key: &str) -> Option<Msg> {
         .as_ref()
         .is_some_and(|at| matches!(at.stage, lessons::PartPhase::Ask { .. }));
     let has_views = session.article.is_none() || session.navigation.was_requested;
-    (has_views && !asks).then_some(Msg::Navigate(NavigationMsg::View(*view)))
+    (has_views && !asks).then_some(Msg::from(Navigation::View(*view)))
 }
 
 /// In the steps of create, the keys of time go through the steps.

@@ -11,38 +11,18 @@ pub mod page_layout;
 pub mod text_width;
 pub mod top_bar;
 
-use crate::app::classroom::view::draft::AuthorView;
-use crate::app::classroom::view::teacher_dialog::DeskView;
-use crate::app::classroom::view::{draft, teacher_dialog};
-use crate::app::console::view::Console;
-use crate::app::controls::view::inspector::{Inspector, ServerChoice};
-use crate::app::controls::view::node_actions::Advice;
-use crate::app::controls::view::node_menu::Menu;
-use crate::app::controls::view::partition_card::PartitionNote;
+use crate::app::classroom::view::{draft, feedback, gradebook, teacher_dialog};
 use crate::app::controls::view::{inspector, node_actions, node_menu, partition_card};
-use crate::app::labs::view::lab_list::ShelfMenu;
-use crate::app::labs::view::paste_dialog::Paste;
 use crate::app::labs::view::{lab_list, paste_dialog};
-use crate::app::lessons::view::drill::DrillView;
-use crate::app::lessons::view::first_steps::StepsView;
-use crate::app::lessons::view::glossary::TermCard;
-use crate::app::lessons::view::hand_in::{HandInView, Offer};
-use crate::app::lessons::view::lesson_list::Map;
-use crate::app::lessons::view::lesson_panel::ClassView;
-use crate::app::lessons::view::{drill, first_steps, glossary, hand_in, lesson_list, lesson_panel};
-use crate::app::narration::view::caption::Caption;
-use crate::app::narration::view::chapter_row::Chapters;
-use crate::app::narration::view::chapter_text::Telling;
+use crate::app::lessons::view::{
+    course, drill, first_steps, glossary, hand_in, lesson_list, lesson_panel,
+};
 use crate::app::narration::view::hints;
-use crate::app::narration::view::summary_card::StoryCard;
 use crate::app::narration::view::{caption, chapter_row, chapter_text, last_command, summary_card};
-use crate::app::playback::view::buttons::Transport;
-use crate::app::playback::view::timeline::TimelineView;
 use crate::app::playback::view::{buttons, timeline};
 use crate::app::run::view::blocked_links::Cuts;
 use crate::app::run::view::server_state::Members;
 use crate::app::run::view::slot_owners;
-use crate::app::sharing::view::share_dialog::{GuestCard, OpeningView, Share};
 use crate::app::sharing::view::{embed_dialog, share_dialog};
 use crate::app::stage::view::current_roles;
 use crate::app::stage::view::drawing::Stage;
@@ -51,118 +31,37 @@ use crate::app::stage::view::layout::Layout;
 use crate::app::stage::view::lesson_ring;
 use crate::app::stage::view::ring::gossip_legend;
 use crate::app::stage::view::scene::Scene;
-use crate::app::undo::view::Undo;
 use crate::app::{Notice, Session, console, undo};
-use crate::app::{application, replay};
+use crate::app::{application, playground, replay};
 use crate::app::{builder, diagrams, explanation, hashing, navigation, what_if};
 use crate::say::word;
-use crate::seam::ExtraView;
+use crate::seam::internal::ViewChanges;
 use crate::seam::page::Topic;
-use crate::seam::view::builder::BuildView;
-use crate::seam::view::diagram::Diagram;
-use crate::seam::view::explanation::Explanation;
-use crate::seam::view::hashing::{HashView, KeyListView};
-use crate::seam::view::hints::Hints;
-use crate::seam::view::navigation::NavigationView;
-use crate::seam::view::what_if::WhatIfView;
-use help::HelpButton;
-use keymap::Keymap;
-use page_layout::Outline;
-use top_bar::Top;
+use crate::seam::{Packed, view};
 
-/// The page, but for what changes with every frame (`Moment`) and what changes only when the
-/// learner edits (`Rail`).
-#[derive(Clone, PartialEq, Debug)]
-pub struct View {
-    /// Language, theme, what is open.
-    pub outline: Outline,
-    /// What keys do.
-    pub keymap: Keymap,
-    /// The top bar.
-    pub top: Top,
-    /// The ring.
-    pub stage: Stage,
-    /// What is taken on it: the words of packets avoid it. This stays with the engine.
-    pub taken: LabelLayout,
-    /// What just became true, in a sentence.
-    pub caption: Caption,
-    /// The lesson that one goes through.
-    pub class: Option<ClassView>,
-    /// All lessons, while they are looked at.
-    pub map: Option<Map>,
-    /// The question of a drill, while it is open.
-    pub drill: Option<DrillView>,
-    /// An exercise that was handed out and is not begun.
-    pub offer: Option<Offer>,
-    /// What is handed in, while it is shown.
-    pub hand_in: Option<HandInView>,
-    /// An exercise that is being made.
-    pub author: Option<AuthorView>,
-    /// The teacher's desk, while it is open.
-    pub desk: Option<DeskView>,
-    /// The first minute's steps, unless they were closed.
-    pub steps: Option<StepsView>,
-    /// What waits for somebody: a new server, or what was wrong with a pasted cluster.
-    pub advice: Option<Advice>,
-    /// The chapter that is told now.
-    pub telling: Option<Telling>,
-    /// The failure that was told last, until its card is closed.
-    pub card: Option<StoryCard>,
-    /// The chapters of the failure on the screen.
-    pub chapters: Chapters,
-    /// The buttons of time.
-    pub transport: Transport,
-    /// The timeline.
-    pub timeline: TimelineView,
-    /// The selected server.
-    pub inspector: Option<Inspector>,
-    /// The servers to choose one from, if none is selected and the panel is open.
-    pub nodes: Vec<ServerChoice>,
-    /// The console.
-    pub console: Console,
-    /// The menu of a node, if it is open.
-    pub menu: Option<Menu>,
-    /// The open lab's name, and the list of all labs.
-    pub shelf: ShelfMenu,
-    /// What can be taken back, and what was just done.
-    pub undo: Undo,
-    /// The card of a term, if one was asked for.
-    pub term: Option<TermCard>,
-    /// What a line between nodes means, if there is one.
-    pub partition: Option<PartitionNote>,
-    /// What the help offers to do, while it is open.
-    pub deeds: Vec<HelpButton>,
-    /// The topic "Hash a key", while it is open.
-    pub hashing: Option<HashView>,
-    /// Its key list, while that is open.
-    pub key_list: Option<KeyListView>,
-    /// The open topic and view.
-    pub navigation: NavigationView,
-    /// What the stage shows instead of the ring.
-    pub diagram: Option<Diagram>,
-    /// The topic "Build a cluster", while it is open.
-    pub builder: Option<BuildView>,
-    /// The topic "What if", while it is open.
-    pub what_if: Option<WhatIfView>,
-    /// The answer to "Why?", while it is open.
-    pub explanation: Option<Explanation>,
-    /// Notes above the narration.
-    pub hints: Hints,
-    /// What did not work.
-    pub notice: Option<String>,
-    /// The moment that is shared.
-    pub share: Option<Share>,
-    /// The same on its way into an article.
-    pub embed: Option<embed_dialog::EmbedView>,
-    /// The cluster that is being pasted.
-    pub pasted: Option<Paste>,
-    /// The recording that is being opened.
-    pub opening: Option<OpeningView>,
-    /// Whose run it is, if not the learner's own.
-    pub guest: Option<GuestCard>,
+macro_rules! define_view {
+    ($($name:ident: $part:ty),*; $($separate:ident: $other:ty),*) => {
+        /// The page, except what changes with every frame (`Moment`) or only with an edit (`Rail`).
+        #[derive(Clone, PartialEq, Debug)]
+        pub struct View {
+            $(#[doc = "See its type."] pub $name: $part,)*
+            /// The areas of the stage that packet labels avoid. It is not sent to the page.
+            pub taken: LabelLayout,
+        }
+
+        impl View {
+            /// Every part, serialized for the page.
+            pub(crate) fn pack(&self) -> ViewChanges {
+                ViewChanges { $($name: Packed::of(&self.$name),)* ..ViewChanges::default() }
+            }
+        }
+    };
 }
 
+crate::seam::with_view_parts!(define_view);
+
 /// What the page shows for `session`.
+#[expect(clippy::too_many_lines, reason = "a table: one line for each part")]
 pub fn of(session: &Session) -> View {
     let members = session.run.as_ref().map(Members::of).unwrap_or_default();
     let (stage, taken) = draw_stage(session, &members);
@@ -170,7 +69,9 @@ pub fn of(session: &Session) -> View {
     let (builder, preview) = builder::view::draw(session).unzip();
     let diagram = preview.or_else(|| diagrams::view::draw(session, &members));
     let discs = if diagram.is_some() { &[] } else { &stage.discs[..] };
-    View {
+    let run = session.run.as_ref();
+    let comparison = session.replays.comparison.as_ref().filter(|_| session.offers_replay());
+    let mut view = View {
         navigation: navigation::view::draw(session),
         explanation: explanation::view::draw(session),
         hints: hints::draw(session),
@@ -215,39 +116,35 @@ pub fn of(session: &Session) -> View {
         guest: share_dialog::guest(session),
         console: console::view::draw(session),
         notice: alerts::after(notice(session), session),
-    }
+        feedback: feedback::draw(session),
+        course: course::draw(session),
+        application: run
+            .filter(|_| session.shows_application())
+            .map(|run| application::view::panel::draw(session, run)),
+        offers: run.map(|_| application::view::panel::offers(session)).unwrap_or_default(),
+        replay: run.and(comparison).and_then(|it| replay::view::draw(session, it)),
+        playground: None,
+        hand_out: Default::default(),
+        roster: Default::default(),
+        lesson: Default::default(),
+        flagged_writes: Default::default(),
+    };
+    add_derived_parts(session, &mut view);
+    view
 }
 
-/// The parts of the page that `view`, the session's [`View`], has no field for.
-pub fn extra(session: &Session, view: &View) -> ExtraView {
-    let feedback = crate::app::classroom::view::feedback::draw(session);
-    let playground = crate::app::playground::view::draw(session, view);
-    let hand_out = teacher_dialog::hand_out(session, view.author.as_ref());
-    let course = crate::app::lessons::view::course::draw(session);
-    let roster = view.desk.as_ref().map_or_else(Default::default, |_| {
-        crate::app::classroom::view::gradebook::roster::draw(
-            session.page.lang,
-            &session.desk.grader,
-        )
-    });
-    let Some(run) = &session.run else {
-        return build::build!(ExtraView { feedback, hand_out, playground, course, roster });
-    };
-    let comparison = session.replays.comparison.as_ref().filter(|_| session.offers_replay());
-    build::build!(ExtraView {
-        application: session
-            .shows_application()
-            .then(|| application::view::panel::draw(session, run)),
-        playground,
-        hand_out,
-        lesson: lesson_panel::screen::draw(session, view),
-        course,
-        roster,
-        offers: application::view::panel::offers(session),
-        replay: comparison.and_then(|it| replay::view::draw(session, it)),
-        feedback,
-        flagged_writes: timeline::writes::flagged(&view.timeline, session.page.lang, run),
-    })
+/// Computes the parts that depend on other parts.
+fn add_derived_parts(session: &Session, view: &mut View) {
+    let lang = session.page.lang;
+    view.playground = playground::view::draw(session, view);
+    view.hand_out = teacher_dialog::hand_out(session, view.author.as_ref());
+    if view.desk.is_some() {
+        view.roster = gradebook::roster::draw(lang, &session.desk.grader);
+    }
+    if let Some(run) = &session.run {
+        view.lesson = lesson_panel::screen::draw(session, view);
+        view.flagged_writes = timeline::writes::flagged(&view.timeline, lang, run);
+    }
 }
 
 /// What did not work, in a sentence.

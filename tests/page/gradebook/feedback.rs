@@ -39,7 +39,7 @@ impl Page {
         }
     }
     fn feedback(&self) -> FeedbackView {
-        view::extra(&self.1, &view::of(&self.1)).feedback
+        slotlab::internal::page::view(&self.1).feedback
     }
     fn report(&self) -> FeedbackReport {
         self.feedback().report.expect("it is shown")

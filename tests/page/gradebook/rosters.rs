@@ -38,7 +38,7 @@ impl Teacher {
         self.desk(message(RosterMsg::Files(uploads("roster.csv", text.as_bytes()))));
     }
     fn roster(&self) -> RosterView {
-        view::extra(&self.1, &view::of(&self.1)).roster
+        slotlab::internal::page::view(&self.1).roster
     }
     fn students(&self) -> String {
         let rows = self.view().gradebook.rows;

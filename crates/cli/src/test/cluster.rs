@@ -5,7 +5,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
 use slotlab::api::Door;
-use slotlab::seam::msg::navigation::NavigationMsg;
+use slotlab::seam::internal::Navigation;
 use slotlab::seam::page::NarrationPace;
 use slotlab::session::article::Article;
 use slotlab::session::page::Page;
@@ -64,7 +64,7 @@ impl Cluster {
         let kept = Kept { article: Some(article), link, ..Kept::default() };
         let mut session = Session::start(&kept, page);
         let error = slotlab::view::notice(&session);
-        session.update(Msg::Navigate(NavigationMsg::Start(pairs, NarrationPace::stored(None))));
+        session.update(Msg::from(Navigation::Start(pairs, NarrationPace::stored(None))));
         let error = error.or_else(|| slotlab::view::notice(&session));
         let mut cluster = Cluster { session, door: Door::default(), error };
         if let Some(source) = source {

@@ -16,7 +16,10 @@ pub mod keys;
 pub mod lab;
 pub mod lens;
 pub mod lesson;
-pub mod navigation;
+#[doc(hidden)]
+pub mod navigation {
+    pub use crate::compat::message::NavigationMsg;
+}
 mod page;
 pub mod partition;
 pub mod paste;

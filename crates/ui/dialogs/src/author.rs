@@ -8,7 +8,7 @@ use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::author::{DraftCheck, Draw};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::author::AuthorView;
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::use_context_parts;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -32,7 +32,7 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
     let first = use_node_ref();
     use_focus(&first);
     let say = |id: &str| word(*lang, id);
-    let extra = use_extra_parts();
+    let context = use_context_parts();
     let title = on_msg.reform(|event: InputEvent| Msg::Author(Draw::Title(input::value(&event))));
     let task = on_msg.reform(|event: InputEvent| {
         let field = event.target_dyn_into::<HtmlTextAreaElement>();
@@ -67,7 +67,7 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
                 <button class="btn pri" disabled={!author.works} aria-describedby="author-error" onclick={draw(on_msg, Draw::HandOut)}>{ say("desk-hand-out") }</button>
                 <button class="btn" disabled={!author.works} aria-describedby="author-error" onclick={draw(on_msg, Draw::Save)}>{ say("share-save") }</button>
                 <button class="btn" onclick={draw(on_msg, Draw::Anew)}>{ say("author-anew") }</button>
-                <span class="sec" id="author-error">{ &extra.hand_out.draft_error }</span>
+                <span class="sec" id="author-error">{ &context.hand_out.draft_error }</span>
             </p>
         </DialogFrame>
     }

@@ -7,7 +7,7 @@ use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::feedback::{ExerciseFeedback, FeedbackEditor, FeedbackReport};
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::use_context_parts;
 use slotlab_ui_kit::task_feedback::{button_row, task_card};
 use yew::prelude::*;
 
@@ -23,8 +23,8 @@ pub struct FeedbackProps {
 /// The open feedback, if there is any.
 #[component]
 pub fn FeedbackDialog(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
-    let extra = use_extra_parts();
-    let Some(report) = &extra.feedback.report else { return Html::default() };
+    let context = use_context_parts();
+    let Some(report) = &context.feedback.report else { return Html::default() };
     html! { <ReportDialog key={report.title.clone()} report={report.clone()} lang={*lang} {on_msg} /> }
 }
 

@@ -13,7 +13,7 @@ use slotlab_seam::msg::{Msg, drill};
 use slotlab_seam::page::Dialog;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::map::{LessonCard, LessonStatus, Map, MapChapter};
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`MapView`].
@@ -31,7 +31,7 @@ pub struct MapViewProps {
 #[component]
 pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
     let (search, close) = (use_node_ref(), use_node_ref());
-    let (main, course) = (use_node_ref(), use_extra_parts().course);
+    let (main, course) = (use_node_ref(), use_context_parts().course);
     use_start(&close, &close);
     let first = if map.wanted.is_empty() { main.clone() } else { search.clone() };
     use_effect_with(course.outline.is_some(), move |_| give(first.cast()));

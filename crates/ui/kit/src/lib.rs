@@ -6,6 +6,7 @@ pub mod browser;
 pub mod carry;
 pub mod choice;
 pub mod choose;
+mod compat;
 #[doc(hidden)]
 pub mod course_bars;
 pub mod deeds;
@@ -14,9 +15,10 @@ pub mod focus;
 pub mod glyph;
 pub mod icon;
 pub mod input;
+#[doc(hidden)]
+pub mod internal;
 pub mod keyboard;
 pub mod partition;
-pub mod parts;
 pub mod picture;
 pub mod shared;
 pub mod storage;
@@ -24,4 +26,5 @@ pub mod storage;
 pub mod task_feedback;
 pub mod term;
 mod term_card;
-pub mod wire;
+
+pub use compat::{parts, wire};

@@ -6,12 +6,12 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
+use slotlab_seam::internal::{Message, Navigation};
 use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::navigation::NavigationMsg;
 use slotlab_seam::page::{ConsoleTab, Dialog, Panel, StageKind, Theme, Topic};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::navigation::NavigationView;
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
 use yew::prelude::*;
 
 /// Properties of [`More`].
@@ -59,9 +59,9 @@ pub fn More(MoreProps { framed, navigation, lang, theme, on_msg }: &MoreProps) -
             if let Some(navigation) = navigation.as_ref().filter(|it| it.has_views) {
                 <h3>{ word(*lang, "views") }</h3>
                 <div class="more-group">
-                    { for StageKind::ALL.iter().map(|&it| plain(it.label(), Msg::Navigate(NavigationMsg::View(it)))) }
+                    { for StageKind::ALL.iter().map(|&it| plain(it.label(), Msg::from(Navigation::View(it)))) }
                     <button class="btn" aria-pressed={navigation.is_text.to_string()}
-                        onclick={leave(on_msg, Msg::Navigate(NavigationMsg::AsText(!navigation.is_text)))}>{ word(*lang, "view-as-text") }</button>
+                        onclick={leave(on_msg, Msg::from(Navigation::AsText(!navigation.is_text)))}>{ word(*lang, "view-as-text") }</button>
                     if !navigation.is_text { <button class="btn" onclick={save(navigation.view)}>{ word(*lang, "view-save") }</button> }
                 </div>
             }
@@ -93,15 +93,15 @@ pub(super) struct AllToolsProps {
 /// Shows every tool of the playground, or only those in use.
 #[component]
 pub(super) fn AllTools(AllToolsProps { lang, on_msg }: &AllToolsProps) -> Html {
-    let extra = use_extra_parts();
-    let Some(view) = &*extra.playground else { return html! {} };
+    let (context, dispatch) = (use_context_parts(), use_dispatch(on_msg));
+    let Some(view) = &*context.playground else { return html! {} };
     let (is_on, label) = (view.has_all_tools, word(*lang, "all-tools"));
-    let onclick = on_msg.reform(move |_: MouseEvent| {
+    let onclick = dispatch.reform(move |_: MouseEvent| {
         // A narrow top bar has this button only while it is off.
         if browser::is_on(".top .all-tools") {
             browser::focus_on(".top .narrow-only");
         }
-        Msg::Navigate(NavigationMsg::AllTools(!is_on))
+        Message::AllTools(!is_on)
     });
     html! {
         <button class="btn all-tools" aria-pressed={is_on.to_string()} title={label.clone()} {onclick}>

@@ -18,7 +18,7 @@ use slotlab_seam::page::{ConsoleTab, Panel};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::console::{Console, Entering, WayOn};
 use slotlab_seam::view::playground::ToolGroup;
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::use_context_parts;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::HtmlInputElement;
@@ -111,8 +111,8 @@ fn hint((key, does): &(&'static str, String)) -> Html {
 #[component]
 fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     let entry = &console.entry;
-    let extra = use_extra_parts();
-    let is_collapsed = extra.playground.iter().any(|it| it.hidden.contains(&ToolGroup::Console));
+    let context = use_context_parts();
+    let is_collapsed = context.playground.iter().any(|it| it.hidden.contains(&ToolGroup::Console));
     let label = word(*lang, if is_collapsed { "type-a-command" } else { "command-line" });
     let press = on_key(console.clone(), on_msg.clone());
     let field = use_node_ref();

@@ -12,7 +12,7 @@ use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::rail::{Rail, RemarkView};
 use slotlab_seam::view::share::GuestCard;
 use slotlab_ui_kit::choice::buttons;
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::use_context_parts;
 use std::cell::Cell;
 use yew::prelude::*;
 
@@ -35,7 +35,7 @@ pub struct RailViewProps {
 #[component]
 pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProps) -> Html {
     let say = |id: &str| word(*lang, id);
-    let extra = use_extra_parts();
+    let context = use_context_parts();
     let frame = use_node_ref();
     use_cover(&frame, *open);
     // A first screen need not wait for an editor; once there, it keeps its cursor and its undo.
@@ -56,8 +56,8 @@ pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProp
             <FileTabs rail={rail.clone()} lang={*lang} on_msg={on_msg} />
             <Editor rail={rail.clone()} lang={*lang} on_msg={on_msg} />
             { remarks_view(rail, *lang, on_msg) }
-            if !extra.offers.in_files.is_empty() {
-                <div class="next-step">{ buttons(&extra.offers.in_files, on_msg) }</div>
+            if !context.offers.in_files.is_empty() {
+                <div class="next-step">{ buttons(&context.offers.in_files, on_msg) }</div>
             }
             <p class="foot-says" id="boot-says">{ &rail.boot_says }</p>
             <div class="foot">

@@ -2,8 +2,8 @@
 
 use crate::focus::step_among;
 use crate::shared::Shared;
+use slotlab_seam::internal::Navigation;
 use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::navigation::NavigationMsg;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::navigation::{NavigationView, SideTab};
 use yew::prelude::*;
@@ -23,7 +23,7 @@ pub struct SideTabsProps {
 #[component]
 pub fn SideTabs(SideTabsProps { navigation, lang, on_msg }: &SideTabsProps) -> Html {
     let tab = |&tab: &SideTab| {
-        let onclick = on_msg.reform(move |_| Msg::Navigate(NavigationMsg::Tab(tab)));
+        let onclick = on_msg.reform(move |_| Msg::from(Navigation::Tab(tab)));
         html! { <button role="tab" aria-selected={(tab == navigation.front).to_string()} {onclick}>{ word(*lang, tab.label()) }</button> }
     };
     html! {

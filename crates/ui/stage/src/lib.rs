@@ -14,6 +14,8 @@ pub mod diagram;
 pub mod disc;
 pub mod embed;
 pub mod hand;
+#[doc(hidden)]
+pub mod internal;
 pub mod key_marks;
 pub mod label;
 mod long_press;

@@ -25,7 +25,7 @@ use slotlab_seam::view::class::{
 use slotlab_seam::view::lesson::LessonScreenView;
 use slotlab_seam::view::telling::Telling;
 use slotlab_seam::wish::Wish;
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`ClassPanel`].
@@ -45,7 +45,7 @@ pub struct ClassPanelProps {
 #[component]
 pub fn ClassPanel(props: &ClassPanelProps) -> Html {
     let ClassPanelProps { class, lang, on_msg, .. } = props;
-    let screen = use_extra_parts().lesson;
+    let screen = use_context_parts().lesson;
     let follow_up = follow_up(props).filter(|_| screen.shows_follow_up);
     use_effect_with(follow_up.is_some(), |is_shown| {
         if *is_shown && browser::is_on("#lesson-main") {

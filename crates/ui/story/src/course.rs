@@ -4,7 +4,7 @@ use crate::icon::{Icon, IconView};
 use slotlab_seam::msg::Msg;
 use slotlab_seam::say::Lang;
 use slotlab_ui_kit::course_bars::course_bars;
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`CourseOffer`] and [`CourseHeader`].
@@ -19,7 +19,7 @@ pub struct CourseProps {
 /// The card that starts or continues the course.
 #[component]
 pub fn CourseOffer(CourseProps { lang, on_msg }: &CourseProps) -> Html {
-    let course = use_extra_parts().course;
+    let course = use_context_parts().course;
     let Some(offer) = &course.offer else { return Html::default() };
     let msg = offer.button.msg.clone();
     html! {
@@ -36,7 +36,7 @@ pub fn CourseOffer(CourseProps { lang, on_msg }: &CourseProps) -> Html {
 /// The open chapter, as a button that lists all chapters, and the progress.
 #[component]
 pub fn CourseHeader(CourseProps { lang, on_msg }: &CourseProps) -> Html {
-    let course = use_extra_parts().course;
+    let course = use_context_parts().course;
     let Some(header) = &course.header else { return Html::default() };
     let msg = header.button.msg.clone();
     html! {

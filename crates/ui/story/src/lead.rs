@@ -31,7 +31,7 @@ use slotlab_seam::view::steps::StepsView;
 use slotlab_seam::view::story_card::StoryCard;
 use slotlab_seam::view::telling::Telling;
 use slotlab_ui_kit::choice::button;
-use slotlab_ui_kit::parts::{ExtraParts, use_extra_parts};
+use slotlab_ui_kit::internal::{ContextParts, use_context_parts};
 use yew::prelude::*;
 
 /// Properties of [`Lead`].
@@ -83,8 +83,8 @@ pub struct LeadProps {
 #[component]
 pub fn Lead(props: &LeadProps) -> Html {
     let LeadProps { telling, task, lang, on_msg, .. } = props;
-    let extra = use_extra_parts();
-    use_effect_with(extra.application.is_none().then(|| subject(props)), |_| browser::to_top());
+    let context = use_context_parts();
+    use_effect_with(context.application.is_none().then(|| subject(props)), |_| browser::to_top());
     let hashing = props.hashing.as_deref().and_then(Option::as_ref);
     if let Some(builder) = props.builder.as_ref().filter(|it| it.is_some()) {
         return html! {
@@ -102,19 +102,19 @@ pub fn Lead(props: &LeadProps) -> Html {
             </section>
         };
     }
-    narration(props, &extra)
+    narration(props, &context)
 }
 
 /// The column outside lessons and the builder.
-fn narration(props: &LeadProps, extra: &ExtraParts) -> Html {
+fn narration(props: &LeadProps, context: &ContextParts) -> Html {
     let LeadProps { guest, advice, telling, card, steps, partition, caption, .. } = props;
     let LeadProps { task, lang, on_msg, .. } = props;
     let hashing = props.hashing.as_deref().and_then(Option::as_ref);
     let draws = (**partition).as_ref().filter(|note| note.drawing);
     let told = draws.is_some()
-        || extra.application.is_some()
+        || context.application.is_some()
         || hashing.is_none() && (telling.is_some() || card.is_some());
-    let has_progress = extra.course.progress.iter().any(|(done, _)| 0 < *done);
+    let has_progress = context.course.progress.iter().any(|(done, _)| 0 < *done);
     let hints = props.hints.as_deref().filter(|_| hashing.is_none());
     html! {
         <section class={classes!("lead", told.then_some("told"), has_progress.then_some("has-progress"))} tabindex="-1" aria-label={word(*lang, "lead")}>
@@ -122,10 +122,10 @@ fn narration(props: &LeadProps, extra: &ExtraParts) -> Html {
                 <p class="task">{ task }</p>
             }
             { greeting(guest, *lang, on_msg) }
-            { for extra.feedback.watched.iter().map(|it| slotlab_ui_kit::task_feedback::task_card(it, *lang, on_msg)) }
+            { for context.feedback.watched.iter().map(|it| slotlab_ui_kit::task_feedback::task_card(it, *lang, on_msg)) }
             { for hints.and_then(|hints| hints.watching.as_ref()).map(|it| watching(it, on_msg)) }
             if props.has_assignment { { back_to_assignment(*lang, on_msg) } }
-            if extra.lesson.can_return { { crate::class::return_button(*lang, on_msg) } }
+            if context.lesson.can_return { { crate::class::return_button(*lang, on_msg) } }
             if props.drafting {
                 <p><button class="btn" onclick={on_msg.reform(|_| Msg::Author(Draw::Open))}>{ word(*lang, "author-back") }</button></p>
             }
@@ -137,28 +137,28 @@ fn narration(props: &LeadProps, extra: &ExtraParts) -> Html {
             }
             { for hints.filter(|_| draws.is_none()).map(notes) }
             { for hints.map(|hints| client_side(hints, *lang, on_msg)) }
-            if let Some(offer) = &extra.offers.on_new_version { <p class="version-offer">{ button(offer, on_msg) }</p> }
-            if draws.is_none() && !extra.offers.libraries.is_empty() { { application::picker(&extra.offers.libraries, *lang, on_msg) } }
+            if let Some(offer) = &context.offers.on_new_version { <p class="version-offer">{ button(offer, on_msg) }</p> }
+            if draws.is_none() && !context.offers.libraries.is_empty() { { application::picker(&context.offers.libraries, *lang, on_msg) } }
             if let Some(note) = draws {
                 <PartitionNoteView note={note.clone()} {on_msg} />
             } else if let Some(view) = hashing {
                 <HashSteps view={view.clone()} lang={*lang} {on_msg} />
-            } else if let Some(view) = &*extra.application {
+            } else if let Some(view) = &*context.application {
                 { application::panel(view, *lang, on_msg) }
             } else if telling.is_some() {
                 <TellingView {telling} lang={*lang} on_msg={on_msg.clone()} />
-                { for props.pace.map(|pace| pace_buttons(pace, extra.playground.is_none(), *lang, on_msg)) }
+                { for props.pace.map(|pace| pace_buttons(pace, context.playground.is_none(), *lang, on_msg)) }
             } else if card.is_some() {
                 <StoryCardView {card} lang={*lang} {on_msg} />
-                { next_step(steps, extra, *lang, on_msg) }
+                { next_step(steps, context, *lang, on_msg) }
             } else if let Some(note) = &**partition {
                 <PartitionNoteView note={note.clone()} {on_msg} />
-                { next_step(steps, extra, *lang, on_msg) }
+                { next_step(steps, context, *lang, on_msg) }
             } else if let (Some(steps), None) = (&**steps, &**advice) {
                 <StepsList steps={steps.clone()} lang={*lang} {on_msg} />
             }
             <Status {caption} />
-            if offers_course(props, extra) { <CourseOffer lang={*lang} {on_msg} /> }
+            if offers_course(props, context) { <CourseOffer lang={*lang} {on_msg} /> }
         </section>
     }
 }
@@ -171,9 +171,9 @@ fn back_to_assignment(lang: Lang, on_msg: &Callback<Msg>) -> Html {
 }
 
 /// The first tour has the offer in its bar. Otherwise it is in the text, while nothing else asks for attention.
-fn offers_course(props: &LeadProps, extra: &ExtraParts) -> bool {
-    extra.playground.iter().any(|it| !it.is_first_tour)
-        && extra.application.is_none()
+fn offers_course(props: &LeadProps, context: &ContextParts) -> bool {
+    context.playground.iter().any(|it| !it.is_first_tour)
+        && context.application.is_none()
         && props.hashing.as_deref().is_none_or(Option::is_none)
         && props.telling.is_none()
         && props.partition.is_none()
@@ -183,7 +183,7 @@ fn offers_course(props: &LeadProps, extra: &ExtraParts) -> bool {
 /// Whoever goes through steps goes on, whatever else is told.
 fn next_step(
     steps: &Option<StepsView>,
-    extra: &ExtraParts,
+    context: &ContextParts,
     lang: Lang,
     on_msg: &Callback<Msg>,
 ) -> Html {
@@ -191,7 +191,7 @@ fn next_step(
         Some(steps) if steps.goes_on => {
             html! { <NextStep steps={steps.clone()} {lang} {on_msg} /> }
         }
-        Some(steps) if extra.playground.iter().any(|it| it.is_first_tour) => tour_result(steps),
+        Some(steps) if context.playground.iter().any(|it| it.is_first_tour) => tour_result(steps),
         _ => html! {},
     }
 }

@@ -3,8 +3,8 @@
 use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
+use slotlab_seam::internal::Navigation;
 use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::navigation::NavigationMsg;
 use slotlab_seam::page::{StageKind, Topic};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::navigation::NavigationView;
@@ -59,11 +59,11 @@ fn views(navigation: &NavigationView, lang: Lang, on_msg: &Callback<Msg>) -> Htm
     let (open, is_text) = (navigation.view, navigation.is_text);
     let choice = |&view: &StageKind| Choice {
         label: word(lang, view.label()),
-        msg: Some(Msg::Navigate(NavigationMsg::View(view))),
+        msg: Some(Msg::from(Navigation::View(view))),
         on: view == open,
     };
     let choices: Vec<Choice> = StageKind::ALL.iter().map(choice).collect();
-    let toggle = on_msg.reform(move |_: MouseEvent| Msg::Navigate(NavigationMsg::AsText(!is_text)));
+    let toggle = on_msg.reform(move |_: MouseEvent| Msg::from(Navigation::AsText(!is_text)));
     html! {
         <nav class="views" aria-label={word(lang, "views")}>
             <div class="seg">{ for choices.iter().map(|it| segment(it, on_msg)) }</div>

@@ -10,7 +10,7 @@ use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::moment::Moment;
 use slotlab_seam::view::replay::{ComparedRun, DowntimeRow, ReplayView};
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`ReplayPanel`].
@@ -30,8 +30,8 @@ pub struct ReplayPanelProps {
 /// The comparison, if one is open.
 #[component]
 pub fn ReplayPanel(props: &ReplayPanelProps) -> Html {
-    let extra = use_extra_parts();
-    html! { if let Some(view) = &*extra.replay { { panel(view, props) } } }
+    let context = use_context_parts();
+    html! { if let Some(view) = &*context.replay { { panel(view, props) } } }
 }
 
 fn percent(fraction: f64) -> String {

@@ -7,7 +7,7 @@ use slotlab_seam::msg::Msg;
 use slotlab_seam::page::Dialog;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::steps::{Step, StepButton, StepStatus, StepsView};
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`StepsList`].
@@ -25,10 +25,10 @@ pub struct StepsListProps {
 #[component]
 pub fn StepsList(StepsListProps { steps, lang, on_msg }: &StepsListProps) -> Html {
     let say = |id: &str| word(*lang, id);
-    let extra = use_extra_parts();
+    let context = use_context_parts();
     // The playground has the step's button below the text.
-    let inline = extra.playground.is_none().then_some(on_msg);
-    let is_welcome = !steps.news && extra.playground.iter().any(|it| it.is_first_tour);
+    let inline = context.playground.is_none().then_some(on_msg);
+    let is_welcome = !steps.news && context.playground.iter().any(|it| it.is_first_tour);
     let close = on_msg.reform(|_| {
         browser::focus_on(".lead");
         Msg::Steps(false)
@@ -72,7 +72,7 @@ pub struct NextStepProps {
 /// The next step alone, below something that has the room of the others; or what came of the last one.
 #[component]
 pub fn NextStep(NextStepProps { steps, lang, on_msg }: &NextStepProps) -> Html {
-    let inline = use_extra_parts().playground.is_none().then_some(on_msg);
+    let inline = use_context_parts().playground.is_none().then_some(on_msg);
     let next = steps.steps.iter().find(|step| step.stands == StepStatus::Current);
     html! {
         <section class="next-step" id={inline.map(|_| "next-step")} aria-label={steps.nth.clone()}>

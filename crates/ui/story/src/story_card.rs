@@ -9,7 +9,7 @@ use slotlab_seam::view::story_card::{Besides, FigureRow, StoryCard};
 use slotlab_seam::view::telling::Help;
 use slotlab_seam::words::Time;
 use slotlab_ui_kit::choice::buttons;
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`StoryCardView`].
@@ -26,7 +26,7 @@ pub struct StoryCardProps {
 /// The card.
 #[component]
 pub fn StoryCardView(StoryCardProps { card, lang, on_msg }: &StoryCardProps) -> Html {
-    let extra = use_extra_parts();
+    let context = use_context_parts();
     let Some(card) = &**card else { return html! {} };
     let (story, plain) = (card.story, card.plain.clone());
     let copy = on_msg.reform(move |_: MouseEvent| Msg::Copy(plain.clone()));
@@ -51,7 +51,7 @@ pub fn StoryCardView(StoryCardProps { card, lang, on_msg }: &StoryCardProps) -> 
             if !card.besides.is_empty() {
                 <p class="besides">{ word(*lang, "card-besides") }{ for card.besides.iter().map(|other| besides(other, on_msg)) }</p>
             }
-            if !extra.offers.in_summary.is_empty() { { buttons(&extra.offers.in_summary, on_msg) } }
+            if !context.offers.in_summary.is_empty() { { buttons(&context.offers.in_summary, on_msg) } }
             <dl>{ for card.rows.iter().map(|row| number(row, on_msg)) }</dl>
             if !is_stuck { { help(card.help.as_ref(), on_msg) } }
             <div class="row-of">

@@ -6,7 +6,7 @@ use crate::steps::button_content;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::steps::StepButton;
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`TourBar`].
@@ -24,8 +24,8 @@ pub struct TourBarProps {
 /// The bar, while there is a next step.
 #[component]
 pub fn TourBar(TourBarProps { is_narrating, lang, on_msg }: &TourBarProps) -> Html {
-    let extra = use_extra_parts();
-    let Some(view) = &*extra.playground else { return html! {} };
+    let context = use_context_parts();
+    let Some(view) = &*context.playground else { return html! {} };
     let Some(button) = view.main.clone() else { return html! {} };
     html! {
         <section id="next-step" class={classes!("tour-bar", view.is_first_tour.then_some("first-tour"))} aria-label={word(*lang, "steps-next")}>

@@ -2,7 +2,7 @@
 
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::writes::{Fate, WriteFlag, WritesLane};
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
 /// Where the lane lies, in pixels from the top of the track.
@@ -41,12 +41,12 @@ pub(super) struct FlaggedTicksProps {
 /// The marks of flagged writes, which cover those of their fates.
 #[component]
 pub(super) fn FlaggedTicks(FlaggedTicksProps { width }: &FlaggedTicksProps) -> Html {
-    let extra = use_extra_parts();
+    let context = use_context_parts();
     let tick = |(x, flag): &(f64, WriteFlag)| {
         let x = format!("{:.3}%", x / width.max(1.0) * 100.0);
         html! { <svg {x} y={LANE.to_string()} overflow="visible">{ flag_shape(*flag) }</svg> }
     };
-    extra.flagged_writes.ticks.iter().map(tick).collect()
+    context.flagged_writes.ticks.iter().map(tick).collect()
 }
 
 fn flag_shape(flag: WriteFlag) -> Html {
@@ -70,14 +70,14 @@ pub struct WritesLegendProps {
 /// How many writes came to what.
 #[component]
 pub fn WritesLegend(WritesLegendProps { writes, lang }: &WritesLegendProps) -> Html {
-    let extra = use_extra_parts();
+    let context = use_context_parts();
     html! {
         <div class="legend-of-writes">
             <b>{ word(*lang, "writes") }</b>
             { for writes.legend.iter().map(|(fate, text)| html! {
                 <span><svg viewBox="-6 -7 12 14" aria-hidden="true">{ shape(*fate) }</svg>{ text }</span>
             }) }
-            { for extra.flagged_writes.legend.iter().map(|(flag, text)| html! {
+            { for context.flagged_writes.legend.iter().map(|(flag, text)| html! {
                 <span><svg viewBox="-6 -7 12 14" aria-hidden="true">{ flag_shape(*flag) }</svg>{ text }</span>
             }) }
         </div>

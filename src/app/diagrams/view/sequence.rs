@@ -9,8 +9,8 @@ use super::migration_rows::{self, MigrationRow};
 use crate::app::narration::view::log_sentence;
 use crate::app::view::text_width::{Typeface, fit};
 use crate::say::{seconds, text, word};
+use crate::seam::internal::Navigation;
 use crate::seam::msg::Msg;
-use crate::seam::msg::navigation::NavigationMsg;
 use crate::seam::view::diagram::{Diagram, Shape, Target};
 use crate::seam::view::partition::Choice;
 use crate::shapes::Fact;
@@ -359,7 +359,7 @@ impl<'a> Lanes<'a> {
         if is_cause == Some(true) && !is_pressed {
             spoken += &format!(" ({})", word(cluster.frame.lang, "sequence-cause"));
         }
-        let msg = Msg::Navigate(NavigationMsg::Event((!is_pressed).then_some(row[0].id.0)));
+        let msg = Msg::from(Navigation::Event((!is_pressed).then_some(row[0].id.0)));
         let class = is_cause
             .map_or("event-row", |it| if it { "event-row cause" } else { "event-row unrelated" });
         Target { is_pressed, ..button(class, spoken, shapes, msg) }

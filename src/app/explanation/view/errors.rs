@@ -8,9 +8,9 @@ use crate::node::Node;
 use crate::node::commands::keys_of;
 use crate::node::slot_migration::MigrationJob;
 use crate::say::{Arg, Lang, text, word};
+use crate::seam::internal::Navigation;
 use crate::seam::msg::Msg;
 use crate::seam::msg::hashing::HashMsg;
-use crate::seam::msg::navigation::NavigationMsg;
 use crate::seam::page::StageKind;
 use crate::seam::view::explanation::Explanation;
 use crate::seam::view::partition::Choice;
@@ -93,7 +93,7 @@ pub(super) fn draw(
         .map(|key| link(word(lang, "explain-hash"), Msg::Hash(HashMsg::Show(key.clone()))));
     let view = view.map(|view| {
         let label = text(lang, "explain-view", &[("view", word(lang, view.label()).into())]);
-        link(label, Msg::Navigate(NavigationMsg::View(view)))
+        link(label, Msg::from(Navigation::View(view)))
     });
     let title = word(lang, &format!("{id}.title"));
     (

@@ -3,8 +3,8 @@
 use crate::app::numbers::grouped;
 use crate::app::run::Run;
 use crate::say::{Arg, Lang, text, word};
+use crate::seam::internal::Navigation;
 use crate::seam::msg::Msg;
-use crate::seam::msg::navigation::NavigationMsg;
 use crate::seam::page::StageKind;
 use crate::seam::view::explanation::Explanation;
 use crate::seam::view::partition::Choice;
@@ -46,11 +46,8 @@ pub(super) fn draw(lang: Lang, run: &Run, node: &NodeLine, at: Time) -> Explanat
         ("slot".into(), open.to_string(), Rich::of(&says))
     }));
     let label = text(lang, "explain-view", &[("view", word(lang, "view-beliefs").into())]);
-    let beliefs = Choice {
-        label,
-        msg: Some(Msg::Navigate(NavigationMsg::View(StageKind::Beliefs))),
-        on: false,
-    };
+    let beliefs =
+        Choice { label, msg: Some(Msg::from(Navigation::View(StageKind::Beliefs))), on: false };
     Explanation {
         title: text(lang, "field-title", &args),
         line: node.to_string(),

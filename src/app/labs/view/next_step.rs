@@ -6,9 +6,9 @@ use crate::app::labs::missing_conf;
 use crate::app::run::Run;
 use crate::compose::{Code, Severity};
 use crate::say::{Lang, text, word};
+use crate::seam::internal::COPY_CONF;
 use crate::seam::msg::Msg;
 use crate::seam::msg::lab::Change;
-use crate::seam::msg::navigation::NavigationMsg;
 use crate::seam::page::{Panel, Topic};
 use crate::seam::view::deeds::{Advice, NodeButton};
 use crate::seam::view::partition::Choice;
@@ -117,8 +117,7 @@ fn missing_files(session: &Session) -> Option<Advice> {
                 ("ports", ports.into()),
                 ("count", copies.ports.len().into()),
             ];
-            let copy =
-                button(text(lang, "next-copy", &args), Msg::Navigate(NavigationMsg::CopyConf));
+            let copy = button(text(lang, "next-copy", &args), COPY_CONF);
             NodeButton { says: word(lang, "next-copy-says"), ..copy }
         }
         None => file_button(lang, "file-make", first),

@@ -10,19 +10,25 @@ use crate::app::narration::view::chapter_row;
 use crate::app::run::{GHOST_US, LOUD_GHOST_US, Run};
 use crate::app::stage::view::drawing::Stage;
 use crate::app::stage::view::geometry::Point;
+use crate::app::stage::view::label_layout::LabelLayout;
 use crate::app::stage::view::packet_routes::Ground;
 use crate::app::stage::view::packets;
 use crate::app::stage::view::packets::captions::Speech;
 use crate::app::stage::view::packets::{Flight, Glyph, PacketSight, Packets};
-use crate::app::view::View;
 use crate::say::{Arg, Lang, text, word};
 use crate::seam::msg::Msg;
+use crate::seam::view::timeline::TimelineView;
 use crate::shapes::message::MessageKind;
 use crate::sim::{Action, PacketId, PacketKind, PacketNote, Place};
 use crate::words::{Millis, Time};
 
 /// This frame of a session.
-pub fn draw(session: &Session, view: &View) -> Moment {
+pub(crate) fn draw(
+    session: &Session,
+    stage: &Stage,
+    taken: &LabelLayout,
+    timeline: &TimelineView,
+) -> Moment {
     let Some(run) = &session.run else { return Moment::default() };
     let (clock, pace) = buttons::clock(session);
     Moment {
@@ -31,8 +37,8 @@ pub fn draw(session: &Session, view: &View) -> Moment {
         past: buttons::is_past(session),
         bar: chapter_row::bar(session),
         loupe: magnifier::draw(session),
-        head: view.timeline.x(run.world().now()),
-        packets: packets(session, run, view),
+        head: timeline.x(run.world().now()),
+        packets: packets(session, run, stage, taken),
     }
 }
 
@@ -62,7 +68,7 @@ impl Map<'_> {
     }
 }
 
-fn packets(session: &Session, run: &Run, View { stage, taken, .. }: &View) -> Packets {
+fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> Packets {
     // Packets that stand still would distract from a lesson's question, and from its result.
     let is_still = |stage| match stage {
         PartPhase::Ask { .. } | PartPhase::Solved => true,

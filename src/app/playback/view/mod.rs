@@ -1,7 +1,7 @@
 //! View data for the timeline, its buttons and each frame.
 
 pub mod buttons;
-pub mod frame;
+pub(crate) mod frame;
 pub mod magnifier;
 pub mod time_format;
 pub(crate) mod timeline;

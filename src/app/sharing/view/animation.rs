@@ -82,7 +82,9 @@ fn failure(session: &mut Session) -> Result<Vec<Shot>, String> {
 
 fn shot(session: &Session) -> Shot {
     let view = view::of(session);
-    let packets = crate::app::playback::view::frame::draw(session, &view).packets;
+    let packets =
+        crate::app::playback::view::frame::draw(session, &view.stage, &view.taken, &view.timeline)
+            .packets;
     let (title, says) = match (view.telling, view.card) {
         (Some(telling), _) => (telling.title, telling.says.to_text()),
         (None, Some(card)) => (card.title, card.reason),

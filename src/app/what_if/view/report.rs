@@ -3,8 +3,8 @@
 use super::{button, link, rows};
 use crate::app::Session;
 use crate::say::{Lang, word};
+use crate::seam::internal::UNDO_ACTION;
 use crate::seam::msg::Msg;
-use crate::seam::msg::navigation::NavigationMsg;
 use crate::seam::msg::what_if::WhatIfMsg;
 use crate::seam::page::Topic;
 use crate::seam::view::partition::Choice;
@@ -57,7 +57,7 @@ pub(super) fn add<'a>(
             title: word(lang, "what-if-applied"),
             steps: fix.steps,
             result: Vec::new(),
-            buttons: vec![link(lang, "what-if-undo", Msg::Navigate(NavigationMsg::UndoAction))],
+            buttons: vec![link(lang, "what-if-undo", UNDO_ACTION)],
         });
     }
     if report.is_done() && report.cases.len() <= MAX_COPIED_CASES {

@@ -9,7 +9,7 @@ use slotlab_seam::msg::desk::{DeskMsg, ExerciseEditorMsg, HandOutMsg};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::desk::{AssignmentForm, DeskView};
 use slotlab_seam::view::qr::Code;
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
 /// The section. `first` is the control that takes the focus; `copied` is the link that was copied last.
@@ -119,7 +119,7 @@ fn AssignmentFields(
     AssignmentFieldsProps { form, first, lang, on_msg }: &AssignmentFieldsProps,
 ) -> Html {
     let say = |id: &str| word(*lang, id);
-    let options = use_extra_parts().hand_out;
+    let options = use_context_parts().hand_out;
     let withholds = options.withholds_solutions;
     let effect = if withholds { "hand-out-withheld" } else { "hand-out-not-withheld" };
     let change = |msg: HandOutMsg| Msg::Desk(DeskMsg::HandOut(msg));

@@ -7,7 +7,7 @@ use slotlab_seam::msg::desk::{DeskMsg, GradebookMsg};
 use slotlab_seam::msg::roster::{RosterChoice, RosterMsg};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::roster::{RosterExportView, RosterSelect, RosterView};
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -20,7 +20,7 @@ pub(super) struct RosterPanelProps {
 
 #[component]
 pub(super) fn RosterPanel(RosterPanelProps { text, lang, on_msg }: &RosterPanelProps) -> Html {
-    let parts = use_extra_parts();
+    let parts = use_context_parts();
     let (view, say): (&RosterView, _) = (&parts.roster, |id: &str| word(*lang, id));
     // It opens for a new file or an error, and only the teacher closes it.
     let details = use_node_ref();

@@ -6,13 +6,13 @@ use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::feedback::FeedbackMsg;
 use slotlab_seam::say::{Lang, text, word};
 use slotlab_seam::view::feedback::WrongAnswerRow;
-use slotlab_ui_kit::parts::use_extra_parts;
+use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
 #[component]
 pub(super) fn WrongAnswers(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
-    let extra = use_extra_parts();
-    let Some(class) = &extra.feedback.class else { return Html::default() };
+    let context = use_context_parts();
+    let Some(class) = &context.feedback.class else { return Html::default() };
     let say = |id: &str| word(*lang, id);
     let send = |msg: FeedbackMsg| on_msg.reform(move |_: MouseEvent| msg.clone().into());
     let choose = on_msg

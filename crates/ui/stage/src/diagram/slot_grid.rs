@@ -1,7 +1,7 @@
 //! Selecting one of the 128 × 128 slots with a pointer or with keys.
 
+use slotlab_seam::internal::Navigation;
 use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::navigation::NavigationMsg;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::diagram::{SLOTS_PER_ROW, SlotGrid};
 use slotlab_seam::words::Slot;
@@ -19,7 +19,7 @@ pub(super) fn view(
     lang: Lang,
     on_msg: &Callback<Msg>,
 ) -> Html {
-    let select = |slot: u16| Msg::Navigate(NavigationMsg::Slot(slot));
+    let select = |slot: u16| Msg::from(Navigation::Slot(slot));
     let svg = svg.clone();
     let onclick = on_msg.reform(move |event: MouseEvent| {
         select(grid.slot_at(point_on(&svg, width.round(), event.client_x(), event.client_y())))

@@ -10,6 +10,7 @@ use crate::shared::Shared;
 use pens::Pens;
 use slotlab_seam::page::Theme;
 use slotlab_seam::view::curve::Point;
+use slotlab_seam::view::outline::Outline;
 use slotlab_seam::view::packets::{GHOST_US, Ghost, LOUD_GHOST_US, Traffic};
 use slotlab_seam::view::stage::Stage;
 use std::f64::consts::TAU;
@@ -53,14 +54,24 @@ struct Easel {
 impl Painter {
     /// Brings the canvas up to date. A browser that has none shows packets when time stands still.
     pub fn paint(&mut self, canvas: &NodeRef, parts: &Parts) -> Option<()> {
-        let (traffic, stage, now) = (&parts.traffic, &parts.stage, browser::wall()?);
+        self.paint_traffic(canvas, &parts.traffic, &parts.stage, &parts.outline)
+    }
+
+    pub(crate) fn paint_traffic(
+        &mut self,
+        canvas: &NodeRef,
+        traffic: &Shared<Traffic>,
+        stage: &Stage,
+        outline: &Outline,
+    ) -> Option<()> {
+        let now = browser::wall()?;
         if !self.is_due(traffic, now) {
             return None;
         }
         // On a wall the stage is drawn larger than it is.
-        let zoom = if parts.outline.on_wall { 1.5 } else { 1.0 };
+        let zoom = if outline.on_wall { 1.5 } else { 1.0 };
         let sharp = (web_sys::window()?.device_pixel_ratio() * zoom).min(2.0);
-        let fit = (stage.width, stage.height, sharp, parts.outline.theme);
+        let fit = (stage.width, stage.height, sharp, outline.theme);
         if self.easel.as_ref().is_none_or(|easel| easel.fit != fit) {
             (self.easel, self.trails) = (Easel::new(&canvas.cast()?, fit), Vec::new());
         }

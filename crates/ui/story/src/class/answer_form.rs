@@ -4,10 +4,11 @@ use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::input::value;
 use crate::term::RichText;
+use slotlab_seam::internal::Message;
 use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::navigation::NavigationMsg;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::lesson::AnswerField;
+use slotlab_ui_kit::internal::use_dispatch;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -24,7 +25,7 @@ pub(super) fn AnswerForm(props: &AnswerFormProps) -> Html {
     let AnswerFormProps { index, field, lang, on_msg } = props;
     let draft = use_state(|| None::<String>);
     let answer = draft.as_ref().filter(|_| field.is_open).unwrap_or(&field.answer).clone();
-    let msg = Msg::Navigate(NavigationMsg::Answer(*index, answer.clone()));
+    let msg = Message::Answer(*index, answer.clone());
     let (question, status) = (format!("question-{index}"), format!("verdict-{index}"));
     let submitted = use_state(|| None::<String>);
     let is_unchecked =
@@ -36,7 +37,7 @@ pub(super) fn AnswerForm(props: &AnswerFormProps) -> Html {
         verdict.iter().for_each(|(id, _)| browser::scroll_to(id, false))
     });
     let sent = answer.clone();
-    let onsubmit = on_msg.reform(move |event: SubmitEvent| {
+    let onsubmit = use_dispatch(on_msg).reform(move |event: SubmitEvent| {
         event.prevent_default();
         submitted.set(Some(sent.clone()));
         msg.clone()

@@ -9,9 +9,9 @@ use crate::app::run::view::cluster_status::has_outage;
 use crate::app::view::View;
 use crate::app::view::build::build;
 use crate::say::text;
+use crate::seam::internal::{Message, Navigation};
 use crate::seam::msg::Msg;
 use crate::seam::msg::lesson::LessonMsg;
-use crate::seam::msg::navigation::NavigationMsg;
 use crate::seam::page::Panel;
 use crate::seam::view::lesson::{AnsweredQuestion, LessonScreenView};
 use crate::teach::Task;
@@ -45,7 +45,7 @@ pub(crate) fn allows(session: &Session, msg: &Msg) -> bool {
         Msg::AddServer => Control::Add,
         Msg::Application(_) => Control::Application,
         Msg::Partition(_) => Control::Partition,
-        Msg::Navigate(NavigationMsg::View(_)) => Control::Views,
+        _ if matches!(msg.clone().into(), Message::Navigate(Navigation::View(_))) => Control::Views,
         Msg::Panel(panel) if session.page.open.has(*panel) => return true,
         Msg::Panel(Panel::Files) => Control::Files,
         Msg::Panel(Panel::Node) => Control::Nodes,

@@ -4,16 +4,16 @@ mod header;
 mod picture;
 
 use crate::inspector::InspectorView;
+use crate::layout::{ScreenProps, dialog};
 use crate::opening::OpeningDialog;
-use crate::parts::{Parts, use_extra_parts};
 use crate::rail::RailView;
-use crate::screen::{ScreenProps, dialog};
 use crate::status::Notice;
 use crate::term;
 use slotlab_seam::page::{Dialog, Panel, Topic};
 use slotlab_seam::view::class::{ClassView, TaskView};
 use slotlab_seam::view::lesson::LessonScreenView;
 use slotlab_seam::view::outline::Outline;
+use slotlab_ui_kit::internal::Parts;
 use slotlab_ui_story::class::ClassPanel;
 use yew::prelude::*;
 
@@ -30,14 +30,13 @@ pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenPro
 #[component]
 fn LessonScreen(props: &ScreenProps) -> Html {
     let ScreenProps { parts, on_msg, .. } = props;
-    let extra = use_extra_parts();
     let Some(class) = &*parts.class else { return html! {} };
     let Outline { lang, open, .. } = *parts.outline;
     html! {
-        <div class={classes(parts, class, &extra.lesson)} onpointermove={Callback::from(term::remember)}>
-            { header::view(parts, class, &extra, on_msg) }
+        <div class={classes(parts, class, &parts.lesson)} onpointermove={Callback::from(term::remember)}>
+            { header::view(parts, class, on_msg) }
             <ClassPanel class={class.clone()} telling={&parts.telling} {lang} {on_msg} />
-            { picture::view(props, class, &extra.lesson) }
+            { picture::view(props, class, &parts.lesson) }
             if open.has(Panel::Files) { <RailView open=true rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} /> }
             if open.has(Panel::Node) { <InspectorView open=true inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} /> }
             <Notice notice={&parts.notice} {lang} {on_msg} />

@@ -1,10 +1,51 @@
-//! The view in parts, of which only those cross the seam that differ from what crossed last.
+//! The released forms of an [`Update`]. Both lists of parts are frozen: add a part to `with_view_parts`.
 
-use super::crossing::{Crossing, crossing};
-use crate::view;
-use bytes::Bytes;
+use crate::crossing::{Crossing, crossing};
+use crate::internal::{Update, ViewChanges};
+use crate::wish::Wish;
+use crate::{Cadence, Packed, Parting, view};
 use serde::{Deserialize, Serialize};
-use std::marker::PhantomData;
+use std::mem::take;
+
+/// What the engine answers.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Up {
+    /// What looks different.
+    pub changes: Changes,
+    /// What the browser has to do now.
+    pub wishes: Vec<Wish>,
+    /// What it has to do if the page is left, as far as that has changed.
+    pub parting: Option<Parting>,
+    /// What the article is told.
+    pub told: Vec<String>,
+    /// When the engine wants the next frame.
+    pub cadence: Cadence,
+}
+
+/// An [`Up`] with the parts that [`Changes`] has no field for. Its bytes begin with those of the `Up`.
+#[derive(Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Response {
+    /// The answer.
+    pub up: Up,
+    /// The extra parts that are new.
+    pub extra: ExtraChanges,
+}
+
+impl From<Up> for Response {
+    fn from(up: Up) -> Response {
+        Response { up, extra: ExtraChanges::default() }
+    }
+}
+
+impl From<Update> for Response {
+    fn from(Update { mut changes, effects, parting, replies, cadence }: Update) -> Response {
+        let (extra, changes) = (take_extra(&mut changes), take_changes(&mut changes));
+        Response { up: Up { changes, wishes: effects, parting, told: replies, cadence }, extra }
+    }
+}
+
+crossing!(Up, Response);
 
 /// Hands the list of all parts to a macro, so that both sides of the seam are made from one list: first those of
 /// a `View`, then those that are drawn at a pace of their own. `view` must be in scope.
@@ -64,39 +105,6 @@ macro_rules! with_parts {
     };
 }
 
-/// A part as bytes, or nothing if it is as it was. Bytes are compared: no part is copied or needs code for that.
-#[derive(Debug, Serialize, Deserialize)]
-#[serde(bound = "")]
-pub struct Packed<T>(Option<Bytes>, PhantomData<T>);
-
-impl<T> Default for Packed<T> {
-    fn default() -> Packed<T> {
-        Packed(None, PhantomData)
-    }
-}
-
-impl<T: Crossing> Packed<T> {
-    /// A part that may be new.
-    pub fn of(part: &T) -> Packed<T> {
-        Packed(Some(part.to_bytes().into()), PhantomData)
-    }
-    /// Whether the page does not have it yet.
-    pub fn is_new(&self) -> bool {
-        self.0.is_some()
-    }
-    /// The part, if it is new.
-    pub fn open(&self) -> Option<T> {
-        self.0.as_deref().map(T::from_bytes)
-    }
-}
-
-fn sift(now: &mut Option<Bytes>, sent: &mut Option<Bytes>) {
-    now.take_if(|now| Some(now) == sent.as_mut());
-    if now.is_some() {
-        sent.clone_from(now);
-    }
-}
-
 macro_rules! changes {
     ($($name:ident: $part:ty),*; $($own:ident: $paced:ty),*) => {
         /// The parts that are new; in the first answer, all of them.
@@ -106,13 +114,15 @@ macro_rules! changes {
             $(#[doc = "Drawn apart from the `View`."] pub $own: Packed<$paced>,)*
         }
 
-        crossing!($($part,)* $($paced),*);
+        fn take_changes(all: &mut ViewChanges) -> Changes {
+            Changes { $($name: take(&mut all.$name),)* $($own: take(&mut all.$own),)* }
+        }
 
         impl Changes {
             /// Leaves out what was `sent` already, and notes the rest there.
             pub fn sift(&mut self, sent: &mut Changes) {
-                $(sift(&mut self.$name.0, &mut sent.$name.0);)*
-                $(sift(&mut self.$own.0, &mut sent.$own.0);)*
+                $(self.$name.omit_if_sent(&mut sent.$name);)*
+                $(self.$own.omit_if_sent(&mut sent.$own);)*
             }
         }
     };
@@ -120,8 +130,7 @@ macro_rules! changes {
 
 with_parts!(changes);
 
-/// Like [`with_parts`], for the list that can grow: every type made from it is `non_exhaustive`.
-/// A part needs a `Default`, which is what the page shows without it.
+/// Like [`with_parts`], for the parts of an [`ExtraView`].
 #[doc(hidden)]
 #[macro_export]
 macro_rules! with_extra_parts {
@@ -157,13 +166,15 @@ macro_rules! extra_changes {
             $(#[doc = "As in [`ExtraView`]."] pub $name: Packed<$part>,)*
         }
 
-        crossing!($($part),*);
+        fn take_extra(all: &mut ViewChanges) -> ExtraChanges {
+            ExtraChanges { $($name: take(&mut all.$name),)* }
+        }
 
         impl ExtraChanges {
             /// The parts of `view` that were not `sent` yet, which are then noted there.
             pub fn since(view: &ExtraView, sent: &mut ExtraChanges) -> ExtraChanges {
                 let mut changes = ExtraChanges { $($name: Packed::of(&view.$name),)* };
-                $(sift(&mut changes.$name.0, &mut sent.$name.0);)*
+                $(changes.$name.omit_if_sent(&mut sent.$name);)*
                 changes
             }
         }

@@ -1,14 +1,13 @@
 //! A lesson's picture, with its caption above it and its moments or its prompt below.
 
 use crate::console::ConsoleView;
-use crate::parts::Parts;
-use crate::screen::{ScreenProps, stage};
+use crate::layout::{ScreenProps, stage};
 use crate::status::Status;
 use crate::timeline::TimelineRow;
 use crate::toast::UndoButton;
+use slotlab_seam::internal::Navigation;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::lesson::LessonMsg;
-use slotlab_seam::msg::navigation::NavigationMsg;
 use slotlab_seam::page::{Panel, StageKind, Topic};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::class::{ClassView, MomentLink, TaskView};
@@ -17,6 +16,7 @@ use slotlab_seam::view::partition::Choice;
 use slotlab_ui_kit::choice::ChoiceSelect;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::internal::Parts;
 use slotlab_ui_kit::partition::PartitionNoteView;
 use slotlab_ui_stage::controls::RingControls;
 use slotlab_ui_stage::what_if::WhatIfPanel;
@@ -95,7 +95,7 @@ fn tools(parts: &Parts, screen: &LessonScreenView, on_msg: &Callback<Msg>) -> Ht
     }
     let choice = |&view: &StageKind| Choice {
         label: word(lang, view.label()),
-        msg: Some(Msg::Navigate(NavigationMsg::View(view))),
+        msg: Some(Msg::from(Navigation::View(view))),
         on: view == parts.navigation.view,
     };
     html! {

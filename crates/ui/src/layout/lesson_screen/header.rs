@@ -1,13 +1,12 @@
 //! The lesson screen's header and its More menu.
 
+use crate::layout::ScreenProps;
 use crate::more::{Languages, leave, theme_switch};
-use crate::parts::{ExtraParts, Parts, use_extra_parts};
-use crate::screen::ScreenProps;
 use crate::top::Logo;
+use slotlab_seam::internal::Navigation;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::class::ClassMsg;
 use slotlab_seam::msg::lesson::LessonMsg;
-use slotlab_seam::msg::navigation::NavigationMsg;
 use slotlab_seam::page::{ConsoleTab, Dialog, Panel};
 use slotlab_seam::say::word;
 use slotlab_seam::view::class::{ClassView, PartMark};
@@ -15,25 +14,21 @@ use slotlab_seam::view::outline::Outline;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::internal::Parts;
 use slotlab_ui_story::course::CourseHeader;
 use yew::prelude::*;
 
-pub(super) fn view(
-    parts: &Parts,
-    class: &ClassView,
-    extra: &ExtraParts,
-    on_msg: &Callback<Msg>,
-) -> Html {
+pub(super) fn view(parts: &Parts, class: &ClassView, on_msg: &Callback<Msg>) -> Html {
     let say = |id: &str| word(parts.outline.lang, id);
     html! {
         <header class="lesson-header">
             <div class="brand"><Logo /><h1 class="name">{ say("brand") }</h1></div>
-            if extra.course.header.is_some() {
+            if parts.course.header.is_some() {
                 <CourseHeader lang={parts.outline.lang} {on_msg} />
             } else {
                 { position(parts, class, on_msg) }
                 <span class="grow" />
-                <span class="lesson-step">{ &extra.lesson.step }</span>
+                <span class="lesson-step">{ &parts.lesson.step }</span>
             }
             <button class="btn bare to-playground" onclick={on_msg.reform(|_| LessonMsg::OpenInPlayground.into())}>
                 <IconView icon={Icon::Window} /><span>{ say("lesson-open-playground") }</span>
@@ -80,7 +75,7 @@ fn is_only_lesson(outline: &Outline) -> bool {
 
 #[component]
 pub(super) fn LessonMenu(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
-    let (close, extra) = (use_node_ref(), use_extra_parts());
+    let close = use_node_ref();
     use_focus(&close);
     let Some(class) = &*parts.class else { return html! {} };
     let Outline { lang, theme, .. } = *parts.outline;
@@ -97,9 +92,9 @@ pub(super) fn LessonMenu(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Htm
     html! {
         <DialogFrame name="more" title={word(lang, "lesson-more")} {lang} {close} {on_msg}>
             { row(Icon::Undo, "lesson-part-again", Msg::Class(ClassMsg::Part(current))) }
-            { row(Icon::Menu, if is_table { "lesson-as-picture" } else { "lesson-as-table" }, Msg::Navigate(NavigationMsg::AsText(!is_table))) }
+            { row(Icon::Menu, if is_table { "lesson-as-picture" } else { "lesson-as-table" }, Msg::from(Navigation::AsText(!is_table))) }
             { row(Icon::Window, "lesson-open-playground", LessonMsg::OpenInPlayground.into()) }
-            if extra.lesson.has_all_controls {
+            if parts.lesson.has_all_controls {
                 { row(Icon::Layers, "console-log", Msg::Console(ConsoleTab::Log)) }
                 { row(Icon::Eye, "sheet-node", Msg::Panel(Panel::Node)) }
             }
@@ -114,7 +109,7 @@ pub(super) fn LessonMenu(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Htm
             } else if !is_only_lesson(&parts.outline) {
                 { row(Icon::Left, "lesson-back", Msg::Class(ClassMsg::Leave)) }
             }
-            if !steps.is_empty() && extra.course.header.is_none() { <h3>{ word(lang, "lesson-parts") }</h3>{ for steps } }
+            if !steps.is_empty() && parts.course.header.is_none() { <h3>{ word(lang, "lesson-parts") }</h3>{ for steps } }
         </DialogFrame>
     }
 }

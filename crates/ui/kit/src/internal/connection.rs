@@ -4,8 +4,9 @@
 //! answer never puts an older text into a field; keys that follow an act wait for what it brings (`www/ahead.js`).
 
 use crate::browser;
+use slotlab_seam::internal::{Message, Request, Update};
 use slotlab_seam::msg::Msg;
-use slotlab_seam::{Cadence, Crossing, Down, Hello, Response, Up};
+use slotlab_seam::{Cadence, Crossing, Hello};
 use std::collections::VecDeque;
 use wasm_bindgen::prelude::*;
 use yew::Callback;
@@ -38,12 +39,12 @@ enum Sent {
     Act,
 }
 
-/// The connection with the engine.
+/// The connection with the backend. `T` is the form in which updates are held back.
 #[derive(Debug)]
-pub struct EngineLink {
+pub struct Connection<T = Update> {
     sent: VecDeque<Sent>,
     /// Answers that are older than what a field has.
-    held: Vec<Response>,
+    held: Vec<T>,
     cadence: Cadence,
     /// When the last frame was, in wall microseconds.
     framed: Option<u64>,
@@ -53,27 +54,21 @@ pub struct EngineLink {
     pub acts: u64,
 }
 
-impl EngineLink {
+impl<T> Connection<T> {
     /// Greets an engine that has just started.
-    pub fn open(hello: &Hello, answered: Callback<Box<Up>>, frame: Callback<()>) -> EngineLink {
-        let answered = Callback::from(move |it: Box<Response>| answered.emit(Box::new(it.up)));
-        EngineLink::connect(hello, answered, frame)
-    }
-
-    /// Like [`EngineLink::open`], with the extra parts of each answer.
-    pub fn connect(
+    pub fn open(
         hello: &Hello,
-        answered: Callback<Box<Response>>,
+        answered: Callback<Box<Update>>,
         frame: Callback<()>,
-    ) -> EngineLink {
-        let answered = Closure::<dyn Fn(Vec<u8>)>::new(move |up: Vec<u8>| {
-            answered.emit(Box::new(Response::from_bytes(&up)))
+    ) -> Connection<T> {
+        let answered = Closure::<dyn Fn(Vec<u8>)>::new(move |bytes: Vec<u8>| {
+            answered.emit(Box::new(Update::from_bytes(&bytes)))
         });
         let frame = Closure::<dyn Fn()>::new(move || frame.emit(()));
         connect(&answered.into_js_value(), &frame.into_js_value());
         send(hello.to_bytes());
         let sent = [Sent::Routine].into();
-        EngineLink {
+        Connection {
             sent,
             held: Vec::new(),
             cadence: Cadence::Rests,
@@ -84,15 +79,18 @@ impl EngineLink {
     }
 
     /// Tells the engine.
-    pub fn say(&mut self, down: &Down) {
-        self.is_measured |= matches!(down, Down::Msg(Msg::Resized { .. }));
-        self.sent.push_back(match down {
-            Down::Msg(Msg::Frame { .. }) | Down::Door | Down::Asked(_) => Sent::Routine,
+    pub fn send(&mut self, request: &Request) {
+        self.is_measured |=
+            matches!(request, Request::Message(Message::Basic(Msg::Resized { .. })));
+        self.sent.push_back(match request {
+            Request::Message(Message::Basic(Msg::Frame { .. }))
+            | Request::ConnectArticle
+            | Request::Article(_) => Sent::Routine,
             _ if browser::is_input() => Sent::Letter,
             _ if browser::is_typing() => Sent::Entry,
             _ => Sent::Act,
         });
-        send(down.to_bytes());
+        send(request.to_bytes());
         self.report();
     }
 
@@ -104,30 +102,24 @@ impl EngineLink {
         let now = browser::wall();
         let elapsed = self.framed.zip(now).map_or(0, |(last, now)| now.saturating_sub(last));
         self.framed = now;
-        self.say(&Down::Msg(Msg::Frame { elapsed }));
+        self.send(&Request::Message(Message::Basic(Msg::Frame { elapsed })));
     }
 
     /// Takes an answer; those that are to be shown now, in their order.
-    pub fn hear(&mut self, up: Up) -> Vec<Up> {
-        self.receive(up.into()).into_iter().map(|response| response.up).collect()
-    }
-
-    /// Like [`EngineLink::hear`], with the extra parts of each answer.
-    pub fn receive(&mut self, response: Response) -> Vec<Response> {
-        let up = &response.up;
+    pub fn receive(&mut self, cadence: Cadence, update: T) -> Vec<T> {
         self.acts += u64::from(self.sent.pop_front() != Some(Sent::Routine));
-        if self.cadence == Cadence::Rests && up.cadence != Cadence::Rests {
+        if self.cadence == Cadence::Rests && cadence != Cadence::Rests {
             // The rest before it is no time of the run's.
             self.framed = browser::wall();
         }
-        self.cadence = up.cadence;
-        match up.cadence {
+        self.cadence = cadence;
+        match cadence {
             Cadence::Rests => ask_for_frame(90, false),
             Cadence::Drifts => ask_for_frame(58, false),
             Cadence::Plays => ask_for_frame(0, false),
             Cadence::Works => ask_for_frame(1, true),
         }
-        self.held.push(response);
+        self.held.push(update);
         self.report();
         let typed_since = self.waits_for(&[Sent::Letter, Sent::Entry]);
         if typed_since { Vec::new() } else { std::mem::take(&mut self.held) }

@@ -1,5 +1,6 @@
-//! The view in parts, each shared and kept until the engine sends another.
+//! The parts of the view as released components take them: in their properties, and from a context.
 
+use crate::internal;
 use crate::shared::Shared;
 use slotlab_seam::{Changes, ExtraChanges, view};
 
@@ -21,6 +22,25 @@ macro_rules! parts {
                 $($(self.$name.renew(changes.$name.open()))|*)|*
             }
         }
+
+        impl internal::Parts {
+            /// Joins the two released forms.
+            pub fn from_released(parts: Parts, extra: ExtraParts) -> internal::Parts {
+                internal::Parts {
+                    $($($name: parts.$name,)*)*
+                    application: extra.application,
+                    playground: extra.playground,
+                    lesson: extra.lesson,
+                    course: extra.course,
+                    hand_out: extra.hand_out,
+                    roster: extra.roster,
+                    offers: extra.offers,
+                    feedback: extra.feedback,
+                    replay: extra.replay,
+                    flagged_writes: extra.flagged_writes,
+                }
+            }
+        }
     };
 }
 
@@ -28,7 +48,7 @@ slotlab_seam::with_parts!(parts);
 
 macro_rules! extra_parts {
     ($($name:ident: $part:ty),*) => {
-        /// The parts of the growable list. Components get them with [`use_extra_parts`].
+        /// The parts that released properties have no field for. See [`use_extra_parts`].
         #[derive(Clone, PartialEq, Debug, Default)]
         #[non_exhaustive]
         pub struct ExtraParts {
@@ -39,6 +59,13 @@ macro_rules! extra_parts {
             /// Takes over what is new; whether anything was.
             pub fn renew(&mut self, changes: &ExtraChanges) -> bool {
                 $(self.$name.renew(changes.$name.open()))|*
+            }
+        }
+
+        impl internal::Parts {
+            /// The context for released components.
+            pub fn context(&self) -> ExtraParts {
+                ExtraParts { $($name: self.$name.clone(),)* }
             }
         }
     };

@@ -24,7 +24,6 @@ use crate::menu::NodeMenu;
 use crate::more::More;
 use crate::navigation::NavigationBar;
 use crate::opening::OpeningDialog;
-use crate::parts::{Parts, use_extra_parts};
 use crate::paste::PasteDialog;
 use crate::pieces::take_after;
 use crate::rail::RailView;
@@ -43,6 +42,7 @@ use slotlab_seam::view::navigation::{NavigationView, SideTab};
 use slotlab_seam::view::outline::Outline;
 use slotlab_seam::view::playground::PlaygroundView;
 use slotlab_seam::view::steps::StepStatus;
+use slotlab_ui_kit::internal::Parts;
 use slotlab_ui_stage::what_if::WhatIfPanel;
 use slotlab_ui_story::replay::ReplayPanel;
 use slotlab_ui_story::tour_bar::TourBar;
@@ -58,32 +58,31 @@ pub struct ScreenRefs {
 
 /// Properties of [`Screen`].
 #[derive(Properties, PartialEq)]
-pub struct ScreenProps {
+pub(crate) struct ScreenProps {
     /// What to show.
-    pub parts: Parts,
+    pub(crate) parts: Parts,
     /// How much the learner has done.
     #[prop_or_default]
-    pub acts: u64,
+    pub(crate) acts: u64,
     /// How many of its components are drawn; None for all.
     #[prop_or_default]
-    pub pieces: Option<usize>,
+    pub(crate) pieces: Option<usize>,
     /// Where it notes its elements.
     #[prop_or_default]
-    pub places: ScreenRefs,
+    pub(crate) places: ScreenRefs,
     /// Where it sends what the learner did.
     #[prop_or_default]
-    pub on_msg: Callback<Msg>,
+    pub(crate) on_msg: Callback<Msg>,
 }
 
 /// The screen.
 #[component]
-pub fn Screen(props: &ScreenProps) -> Html {
-    let extra = use_extra_parts();
+pub(crate) fn Screen(props: &ScreenProps) -> Html {
     let is_lesson = lesson_screen::is_open(&props.parts);
     let mut all = if is_lesson {
         lesson_screen::layout(props)
     } else {
-        layout(props, (*extra.playground).as_ref())
+        layout(props, (*props.parts.playground).as_ref())
     };
     if let Some(mut kept) = props.pieces {
         take_after(&mut all, &mut kept);

@@ -1,0 +1,151 @@
+//! The released forms of a [`Request`] and a [`Message`].
+//!
+//! Released view types and component properties hold a [`Msg`], so the messages that were released convert both ways.
+
+use crate::crossing::{Crossing, crossing};
+use crate::internal::{Message, Navigation, Request};
+use crate::msg::Msg;
+use crate::msg::application::{ApplicationMsg, ReplayMsg};
+use crate::msg::course::CourseMsg;
+use crate::msg::feedback::FeedbackMsg;
+use crate::msg::lesson::LessonMsg;
+use crate::msg::requests::RequestsMsg;
+use crate::page::{NarrationPace, StageKind};
+use crate::view::navigation::SideTab;
+use serde::{Deserialize, Serialize};
+
+/// What the page says from then on.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum Down {
+    /// The learner did something, or the browser reports it.
+    Msg(Msg),
+    /// A key was pressed on a node.
+    NodeKey {
+        /// The node's name.
+        node: String,
+        /// As browsers name it.
+        key: String,
+    },
+    /// The article around the page wants to talk.
+    Door,
+    /// It said something.
+    Asked(String),
+}
+
+crossing!(Down);
+
+impl From<Down> for Request {
+    fn from(down: Down) -> Request {
+        match down {
+            Down::Msg(msg) => Request::Message(msg.into()),
+            Down::NodeKey { node, key } => Request::NodeKey { node, key },
+            Down::Door => Request::ConnectArticle,
+            Down::Asked(json) => Request::Article(json),
+        }
+    }
+}
+
+/// Navigation, and the released messages that [`Msg`] has no variant for. It gets no more variants.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum NavigationMsg {
+    Start(Vec<(String, String)>, NarrationPace),
+    Return(crate::msg::shelf::LabId, Vec<(String, String)>),
+    UndoAction,
+    CopyConf,
+    Feedback(FeedbackMsg),
+    Application(ApplicationMsg),
+    Replay(ReplayMsg),
+    AllTools(bool),
+    Lesson(LessonMsg),
+    Answer(usize, String),
+    View(StageKind),
+    AsText(bool),
+    Tab(SideTab),
+    Slot(u16),
+    Event(Option<u64>),
+    Requests(RequestsMsg),
+    Course(CourseMsg),
+}
+
+/// Converts between variants of the same name: first those of `Navigation`, then those of `Message`.
+macro_rules! conversions {
+    ($($navigation:ident $fields:tt),*; $($other:ident $(($($field:ident),*))?),*) => {
+        impl From<Msg> for Message {
+            fn from(msg: Msg) -> Message {
+                let Msg::Navigate(msg) = msg else { return Message::Basic(msg) };
+                match msg {
+                    $(NavigationMsg::$navigation $fields => Message::Navigate(Navigation::$navigation $fields),)*
+                    $(NavigationMsg::$other $(($($field),*))? => Message::$other $(($($field),*))?,)*
+                }
+            }
+        }
+
+        impl From<Navigation> for Msg {
+            fn from(navigation: Navigation) -> Msg {
+                Msg::Navigate(match navigation {
+                    $(Navigation::$navigation $fields => NavigationMsg::$navigation $fields,)*
+                })
+            }
+        }
+
+        impl Message {
+            /// The released form. A message that is newer than [`NavigationMsg`] has none.
+            pub fn into_released(self) -> Option<Msg> {
+                match self {
+                    Message::Basic(msg) => Some(msg),
+                    Message::Navigate(navigation) => Some(navigation.into()),
+                    $(Message::$other $(($($field),*))? => Some(Msg::Navigate(NavigationMsg::$other $(($($field),*))?)),)*
+                }
+            }
+        }
+    };
+}
+
+conversions! {
+    Start(query, pace), Return(lab, query), View(view), AsText(is_text), Tab(tab), Slot(slot), Event(id), Requests(msg);
+    UndoAction, CopyConf, AllTools(is_on), Application(msg), Replay(msg), Lesson(msg), Answer(question, text),
+    Course(msg), Feedback(msg)
+}
+
+/// [`Message::UndoAction`], for a released button.
+pub const UNDO_ACTION: Msg = Msg::Navigate(NavigationMsg::UndoAction);
+/// [`Message::CopyConf`], for a released button.
+pub const COPY_CONF: Msg = Msg::Navigate(NavigationMsg::CopyConf);
+
+impl From<RequestsMsg> for Msg {
+    fn from(msg: RequestsMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Requests(msg))
+    }
+}
+
+impl From<ApplicationMsg> for Msg {
+    fn from(msg: ApplicationMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Application(msg))
+    }
+}
+
+impl From<ReplayMsg> for Msg {
+    fn from(msg: ReplayMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Replay(msg))
+    }
+}
+
+impl From<CourseMsg> for Msg {
+    fn from(msg: CourseMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Course(msg))
+    }
+}
+
+impl From<LessonMsg> for Msg {
+    fn from(msg: LessonMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Lesson(msg))
+    }
+}
+
+impl From<FeedbackMsg> for Msg {
+    fn from(msg: FeedbackMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Feedback(msg))
+    }
+}

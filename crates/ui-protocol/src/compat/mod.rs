@@ -1,0 +1,4 @@
+//! Released protocol types, and their conversions to and from the working types in `internal`.
+
+pub(crate) mod message;
+pub(crate) mod view;

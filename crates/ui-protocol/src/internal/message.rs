@@ -1,0 +1,76 @@
+//! What the page sends to the backend.
+
+use crate::crossing::{Crossing, crossing};
+use crate::msg::Msg;
+use crate::msg::application::{ApplicationMsg, ReplayMsg};
+use crate::msg::course::CourseMsg;
+use crate::msg::feedback::FeedbackMsg;
+use crate::msg::lesson::LessonMsg;
+use crate::msg::requests::RequestsMsg;
+use crate::msg::shelf::LabId;
+use crate::page::{NarrationPace, StageKind};
+use crate::view::navigation::SideTab;
+use serde::{Deserialize, Serialize};
+
+/// An input of the backend, after its `Hello`.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum Request {
+    /// A message for the session.
+    Message(Message),
+    /// A key was pressed on the node with this name.
+    NodeKey { node: String, key: String },
+    /// The embedding article opened its channel.
+    ConnectArticle,
+    /// The article sent this JSON.
+    Article(String),
+}
+
+crossing!(Request);
+
+/// Everything that the user does or the browser reports. A new feature adds a variant here.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum Message {
+    /// A released message that needs no conversion. Build it with `Message::from`.
+    Basic(Msg),
+    /// Changes the address, the view or a selection.
+    Navigate(Navigation),
+    /// Undoes the last change of the lab, even if the topic or the view has changed since.
+    UndoAction,
+    /// Creates the missing configuration files as copies of an existing one, each with its own port.
+    CopyConf,
+    /// Shows all of the playground's tools, or only those in use.
+    AllTools(bool),
+    /// Chooses the client library or its options.
+    Application(ApplicationMsg),
+    /// Opens or controls a replay.
+    Replay(ReplayMsg),
+    /// A control of the lesson screen.
+    Lesson(LessonMsg),
+    /// Answers the graded question with this index in the open step of a lesson.
+    Answer(usize, String),
+    /// Goes to a step of the course or of a lesson.
+    Course(CourseMsg),
+    /// Opens, edits or exports feedback.
+    Feedback(FeedbackMsg),
+}
+
+/// Following the page's address, switching views and tabs, and selecting something in a view.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum Navigation {
+    /// The page has started, with these query parameters and this stored pace.
+    Start(Vec<(String, String)>, NarrationPace),
+    /// The browser's Back or Forward has led to this lab, with these query parameters.
+    Return(LabId, Vec<(String, String)>),
+    /// Shows another view.
+    View(StageKind),
+    /// Shows the view as tables, or as a picture again.
+    AsText(bool),
+    /// Brings a tab of the side panel to the front.
+    Tab(SideTab),
+    /// Selects a slot in the view Slots.
+    Slot(u16),
+    /// Selects a log entry in the view Sequence, by its id, to highlight its causes.
+    Event(Option<u64>),
+    /// Selects something in the view Requests.
+    Requests(RequestsMsg),
+}

@@ -1,0 +1,110 @@
+//! What the backend sends to the page: the parts of the view that changed, and effects.
+
+use crate::crossing::{Crossing, crossing};
+use crate::wish::Wish;
+use crate::{Cadence, Packed, Parting, view};
+use serde::{Deserialize, Serialize};
+
+/// The answer to one request.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Update {
+    /// The parts that changed. The first update has all of them.
+    pub changes: ViewChanges,
+    /// What the browser has to do now.
+    pub effects: Vec<Wish>,
+    /// What it has to save when the page closes, if that has changed.
+    pub parting: Option<Parting>,
+    /// Messages for the embedding article.
+    pub replies: Vec<String>,
+    /// When the backend needs the next frame.
+    pub cadence: Cadence,
+}
+
+/// Calls a macro with every part of the view, so that backend and page are built from one list. The parts after the
+/// semicolon are computed separately, such as on every frame. `view` must be in scope. No part of the API.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! with_view_parts {
+    ($make:ident) => {
+        $make! {
+            outline: view::outline::Outline,
+            keymap: view::keymap::Keymap,
+            transport: view::transport::Transport,
+            top: view::top::Top,
+            stage: view::stage::Stage,
+            caption: view::caption::Caption,
+            steps: Option<view::steps::StepsView>,
+            advice: Option<view::deeds::Advice>,
+            telling: Option<view::telling::Telling>,
+            card: Option<view::story_card::StoryCard>,
+            chapters: view::chapters::Chapters,
+            timeline: view::timeline::TimelineView,
+            inspector: Option<view::inspector::Inspector>,
+            nodes: Vec<view::inspector::ServerChoice>,
+            console: view::console::Console,
+            menu: Option<view::menu::Menu>,
+            shelf: view::shelf::ShelfMenu,
+            partition: Option<view::partition::PartitionNote>,
+            class: Option<view::class::ClassView>,
+            map: Option<view::map::Map>,
+            drill: Option<view::drill::DrillView>,
+            offer: Option<view::exercise::Offer>,
+            hand_in: Option<view::exercise::HandInView>,
+            desk: Option<view::desk::DeskView>,
+            author: Option<view::author::AuthorView>,
+            undo: view::undo::Undo,
+            term: Option<view::terms::TermCard>,
+            deeds: Vec<view::help::HelpButton>,
+            hashing: Option<view::hashing::HashView>,
+            key_list: Option<view::hashing::KeyListView>,
+            navigation: view::navigation::NavigationView,
+            diagram: Option<view::diagram::Diagram>,
+            builder: Option<view::builder::BuildView>,
+            what_if: Option<view::what_if::WhatIfView>,
+            explanation: Option<view::explanation::Explanation>,
+            hints: view::hints::Hints,
+            notice: Option<String>,
+            share: Option<view::share::Share>,
+            embed: Option<view::embed::EmbedView>,
+            pasted: Option<view::paste::Paste>,
+            opening: Option<view::share::OpeningView>,
+            guest: Option<view::share::GuestCard>,
+            application: Option<view::application::ApplicationView>,
+            playground: Option<view::playground::PlaygroundView>,
+            lesson: view::lesson::LessonScreenView,
+            course: view::course::CourseView,
+            hand_out: view::desk::HandOutView,
+            roster: view::roster::RosterView,
+            offers: view::application::ApplicationOffers,
+            feedback: view::feedback::FeedbackView,
+            replay: Option<view::replay::ReplayView>,
+            flagged_writes: view::writes::FlaggedWrites;
+            rail: view::rail::Rail,
+            reel: Option<view::reel::Reel>,
+            moment: view::moment::Moment,
+            packets: view::packets::Packets,
+            traffic: view::packets::Traffic
+        }
+    };
+}
+
+macro_rules! view_changes {
+    ($($($name:ident: $part:ty),*);*) => {
+        /// Each part of the view, if it changed.
+        #[derive(Debug, Default, Serialize, Deserialize)]
+        pub struct ViewChanges {
+            $($(pub $name: Packed<$part>,)*)*
+        }
+
+        crossing!(Update $($(, $part)*)*);
+
+        impl ViewChanges {
+            /// Removes the parts that equal those in `sent`, and stores the others there.
+            pub fn omit_sent(&mut self, sent: &mut ViewChanges) {
+                $($(self.$name.omit_if_sent(&mut sent.$name);)*)*
+            }
+        }
+    };
+}
+
+with_view_parts!(view_changes);

@@ -1,0 +1,43 @@
+//! One serialized part of the view.
+
+use crate::crossing::Crossing;
+use bytes::Bytes;
+use serde::{Deserialize, Serialize};
+use std::marker::PhantomData;
+
+/// A part as bytes, or nothing if it is as it was. Bytes are compared: no part is copied or needs code for that.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(bound = "")]
+pub struct Packed<T>(Option<Bytes>, PhantomData<T>);
+
+impl<T> Default for Packed<T> {
+    fn default() -> Packed<T> {
+        Packed(None, PhantomData)
+    }
+}
+
+impl<T: Crossing> Packed<T> {
+    /// A part that may be new.
+    pub fn of(part: &T) -> Packed<T> {
+        Packed(Some(part.to_bytes().into()), PhantomData)
+    }
+    /// Whether the page does not have it yet.
+    pub fn is_new(&self) -> bool {
+        self.0.is_some()
+    }
+    /// The part, if it is new.
+    pub fn open(&self) -> Option<T> {
+        self.0.as_deref().map(T::from_bytes)
+    }
+    /// Empties it if it equals `sent`, and otherwise stores it there.
+    pub(crate) fn omit_if_sent(&mut self, sent: &mut Packed<T>) {
+        omit_if_sent(&mut self.0, &mut sent.0);
+    }
+}
+
+fn omit_if_sent(now: &mut Option<Bytes>, sent: &mut Option<Bytes>) {
+    now.take_if(|now| Some(now) == sent.as_mut());
+    if now.is_some() {
+        sent.clone_from(now);
+    }
+}

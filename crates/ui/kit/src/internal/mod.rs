@@ -1,0 +1,22 @@
+//! Working types that the page's crates share. No part of the API: they can change in any release.
+
+pub mod connection;
+mod parts;
+
+pub use crate::compat::parts::{ExtraParts as ContextParts, use_extra_parts as use_context_parts};
+pub use parts::Parts;
+
+use slotlab_seam::internal::Message;
+use slotlab_seam::msg::Msg;
+use yew::Callback;
+
+/// The callback for any message. Outside Slotlab's page, the released messages go to `on_msg`.
+#[yew::hook]
+pub fn use_dispatch(on_msg: &Callback<Msg>) -> Callback<Message> {
+    let on_msg = on_msg.clone();
+    yew::use_context::<Callback<Message>>().unwrap_or_else(|| {
+        Callback::from(move |it: Message| {
+            it.into_released().into_iter().for_each(|msg| on_msg.emit(msg))
+        })
+    })
+}

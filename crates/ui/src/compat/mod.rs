@@ -1,0 +1,3 @@
+//! Released components, which convert their properties for the working ones.
+
+pub mod screen;

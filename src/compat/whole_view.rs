@@ -1,0 +1,44 @@
+//! The released `View` and `ExtraView`: two selections from the working view.
+
+use crate::app::playback::view::frame::{self, Moment};
+use crate::app::stage::view::label_layout::LabelLayout;
+use crate::app::{self, Session};
+use crate::seam::{ExtraView, view};
+
+macro_rules! released_view {
+    ($($name:ident: $part:ty),*; $($separate:ident: $other:ty),*) => {
+        /// The page, except what changes with every frame (`Moment`) or only with an edit (`Rail`).
+        #[derive(Clone, PartialEq, Debug)]
+        pub struct View {
+            $(#[doc = "See its type."] pub $name: $part,)*
+            /// The areas of the stage that packet labels avoid.
+            pub taken: LabelLayout,
+        }
+
+        /// What the page shows for `session`.
+        pub fn of(session: &Session) -> View {
+            let all = app::view::of(session);
+            View { $($name: all.$name,)* taken: all.taken }
+        }
+    };
+}
+
+crate::seam::with_parts!(released_view);
+
+macro_rules! released_extra {
+    ($($name:ident: $part:ty),*) => {
+        /// The parts of the page that the session's [`View`] has no field for.
+        pub fn extra(session: &Session, _: &View) -> ExtraView {
+            let (all, mut extra) = (app::view::of(session), ExtraView::default());
+            $(extra.$name = all.$name;)*
+            extra
+        }
+    };
+}
+
+crate::seam::with_extra_parts!(released_extra);
+
+/// This frame of a session.
+pub fn moment(session: &Session, view: &View) -> Moment {
+    frame::draw(session, &view.stage, &view.taken, &view.timeline)
+}
