@@ -1,6 +1,7 @@
 //! The words of a check: names, texts, numbers, spans of time, signs.
 
 use super::flaw::LessonFlaw;
+use crate::internal::duration;
 
 /// A word of a check.
 #[derive(Clone, PartialEq, Debug)]
@@ -24,8 +25,6 @@ const SIGNS: [&str; 14] =
 /// What people bring along from other languages, and what that is here.
 const HABITS: [(char, &str); 5] =
     [('=', "=="), ('&', "and"), ('|', "or"), ('!', "not"), ('\'', "\"")];
-/// How many microseconds a unit has.
-const UNITS: [(&str, u64); 4] = [("us", 1), ("ms", 1_000), ("s", 1_000_000), ("min", 60_000_000)];
 
 /// The words of a check in this line, or why they are none.
 pub(super) fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, LessonFlaw> {
@@ -86,15 +85,7 @@ fn word(text: &str, line: usize) -> Result<ExpressionToken, LessonFlaw> {
 
 /// `10s`, `1.5s`, `500ms` in microseconds.
 pub(super) fn span(text: &str) -> Option<u64> {
-    let text = text.replace(' ', "");
-    let end = text.find(|c: char| c.is_ascii_alphabetic())?;
-    let (number, unit) = text.split_at(end);
-    let (_, size) = UNITS.into_iter().find(|(name, _)| *name == unit)?;
-    let (whole, part) = number.split_once('.').unwrap_or((number, ""));
-    let part = format!("{part:0<6}");
-    let part: u64 = part.get(..6)?.parse().ok()?;
-    let whole: u64 = whole.parse().ok()?;
-    whole.checked_mul(size)?.checked_add(part * size / 1_000_000)
+    duration::parse_micros(text, None)
 }
 
 /// Splits `text => check` at the last arrow that is not in one of the check's strings.

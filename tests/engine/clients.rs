@@ -2,6 +2,7 @@
 
 mod behaviour;
 mod config;
+mod durations;
 mod measured;
 
 use slotlab::client::{ClientState, Preset};

@@ -2,6 +2,7 @@
 
 use crate::app::labs::server_version;
 use crate::client::ClientConfig;
+use crate::internal::duration;
 use crate::say::{Lang, text};
 use crate::seam::msg::Msg;
 use crate::seam::msg::application::ReplayMsg;
@@ -35,8 +36,9 @@ impl Change {
             ("client", client) => ClientConfig::parse(&client.replace(',', " "))
                 .map(Change::Client)
                 .map_err(|error| error.message(lang)),
-            ("node-timeout", millis) => {
-                let millis = millis.parse().ok().filter(|it| NODE_TIMEOUTS_MS.contains(it));
+            ("node-timeout", timeout) => {
+                let micros = duration::parse_micros(timeout, Some(Millis(1)));
+                let millis = micros.map(|it| it / 1000).filter(|it| NODE_TIMEOUTS_MS.contains(it));
                 millis.map(|it| Change::NodeTimeout(Millis(it))).ok_or_else(unknown)
             }
             ("server", name) => {

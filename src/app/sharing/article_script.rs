@@ -2,8 +2,10 @@
 //!
 //! It is done once, as soon as the run is there. What does not work is said on the page, where its author sees it.
 
+use crate::internal::duration;
 use crate::say::{Lang, text};
 use crate::teach::LessonLine;
+use crate::words::Millis;
 
 /// An address can ask for no more lines, and for no more virtual microseconds, than these.
 const MOST_LINES: usize = 100;
@@ -30,10 +32,10 @@ pub(crate) fn lines(script: &str, lang: Lang) -> Result<Vec<LessonLine>, String>
 
 /// A moment in seconds as microseconds, or why it is none.
 pub(crate) fn moment(at: &str, lang: Lang) -> Result<u64, String> {
-    let micros = at.trim_end_matches(['s', ' ']).parse::<f64>().map(|seconds| seconds * 1e6);
-    let Some(micros) = micros.ok().filter(|it| (0.0..=LONGEST_US as f64).contains(it)) else {
+    let micros = duration::parse_micros(at, Some(Millis::from_s(1)));
+    let Some(micros) = micros.filter(|it| *it <= LONGEST_US) else {
         let args = [("at", at.into()), ("seconds", (LONGEST_US / 1_000_000).into())];
         return Err(text(lang, "cue-moment", &args));
     };
-    Ok(micros as u64)
+    Ok(micros)
 }

@@ -1,5 +1,6 @@
 //! The options of client libraries, and their values.
 
+use crate::internal::duration;
 use crate::words::Millis;
 use std::fmt;
 
@@ -159,7 +160,10 @@ impl ClientOption {
             _ if is_off => Off,
             ("on" | "true" | "yes", _) | ("1", On) => self.enabled,
             (_, Count(_)) => Count(text.parse().ok()?),
-            _ => Duration(parse_duration(&text, self.unit)?),
+            _ => {
+                let micros = duration::parse_micros(&text, Some(self.unit));
+                Duration(Millis(micros.filter(|it| it.is_multiple_of(1000))? / 1000))
+            }
         };
         let is_valid = match (value, range) {
             (Duration(it), (Duration(min), Duration(max))) => (min..=max).contains(&it),
@@ -174,21 +178,4 @@ impl ClientOption {
 pub(super) fn is_same_name(a: &str, b: &str) -> bool {
     let letters = |name: &str| name.trim().replace(['-', '_', ' '], "").to_ascii_lowercase();
     letters(a) == letters(b)
-}
-
-/// A decimal number with an optional unit, if it is a whole number of milliseconds.
-fn parse_duration(text: &str, default_unit: Millis) -> Option<Millis> {
-    let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
-    let unit = match text[end..].trim_start() {
-        "" => default_unit.0,
-        "ms" => 1,
-        "s" | "sec" => 1000,
-        "m" | "min" => 60_000,
-        "h" => 3_600_000,
-        _ => return None,
-    };
-    let (whole, fraction) = text[..end].split_once('.').unwrap_or((&text[..end], ""));
-    let scaled = format!("{whole}{fraction}").parse::<u64>().ok()?.checked_mul(unit)?;
-    let scale = 10_u64.checked_pow(u32::try_from(fraction.len()).ok()?)?;
-    scaled.is_multiple_of(scale).then_some(Millis(scaled / scale))
 }

@@ -1,10 +1,14 @@
 //! The words of a directive, and what they can mean: places, spans of time, numbers.
 
+use crate::internal::duration;
 use crate::script::ScriptError;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::words::quote;
 use std::collections::VecDeque;
+
+/// About 35 years, so that adding it to a time cannot overflow.
+const MAX_DURATION_US: u64 = 1 << 50;
 
 /// The words that are left, and the lines under the directive.
 pub(super) struct Words {
@@ -65,22 +69,7 @@ impl Words {
 /// `2s`, `1.5s`, `100ms`, `30us` in microseconds.
 pub(super) fn span_us(text: &str) -> Result<u64, ScriptError> {
     let bad = || format!("{text:?} is not a span of time such as 2s, 1.5s, 100ms or 30us");
-    let (number, unit) = match text {
-        _ if text.ends_with("us") => (&text[..text.len() - 2], 1),
-        _ if text.ends_with("ms") => (&text[..text.len() - 2], 1000),
-        _ if text.ends_with('s') => (&text[..text.len() - 1], 1_000_000),
-        _ => return Err(bad()),
-    };
-    let (whole, part) = number.split_once('.').unwrap_or((number, ""));
-    let whole: u64 = whole.parse().map_err(|_| bad())?;
-    let mut fraction = 0;
-    let mut place = unit;
-    for digit in part.chars() {
-        place /= 10;
-        fraction += u64::from(digit.to_digit(10).ok_or_else(bad)?) * place;
-    }
-    let whole = whole.checked_mul(unit).filter(|us| *us < 1 << 50).ok_or_else(bad)?;
-    Ok(whole + fraction)
+    duration::parse_micros(text, None).filter(|us| *us < MAX_DURATION_US).ok_or_else(bad)
 }
 
 /// The container with this name, service, port, or address.
