@@ -210,6 +210,7 @@ fn without_comment(text: &str) -> &str {
 pub(crate) fn sleep_us(text: &str) -> Option<u64> {
     let text = without_comment(text).to_ascii_lowercase();
     let wait = match text.split_whitespace().collect::<Vec<_>>()[..] {
+        ["sleep", minutes] if minutes.ends_with('m') => format!("wait {minutes}"),
         ["sleep" | "start-sleep", seconds]
         | ["sleep" | "start-sleep", "-s" | "-seconds", seconds]
         | ["timeout", "/t", seconds]

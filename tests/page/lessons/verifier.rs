@@ -137,6 +137,7 @@ fn values_that_do_not_change_the_solution_do_not_prevent_copying() {
 #[test]
 fn a_solution_may_wait_with_sleep() {
     assert_eq!(verify_exercise(&changed("wait 20 s", "$ sleep 20"), 0..1).findings, []);
+    assert_eq!(verify_exercise(&changed("wait 20 s", "$ sleep 0.5m"), 0..1).findings, []);
     assert!(!verify_exercise(&changed("wait 20 s", "$ sleep 1"), 0..1).passes());
 }
 
