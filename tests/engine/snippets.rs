@@ -50,6 +50,8 @@ fn values_are_written_as_each_library_reads_them() {
         ("go-redis:9.22 MaxRedirects=0", "MaxRedirects: -1,"),
         ("go-redis:9.22 timeout=500ms", "ReadTimeout: 500 * time.Millisecond,"),
         ("go-redis:9.22 timeout=off", "import (\n\t\"github.com"),
+        ("go-redis:9.22 timeout=off", "ReadTimeout: -2,"),
+        ("lettuce disconnectedBehavior=on", ".DisconnectedBehavior.REJECT_COMMANDS)"),
         ("jedis:7.5 timeout=off", ".socketTimeoutMillis(0)"),
         ("jedis:7.5 timeout=1s", ".maxTotalRetriesDuration(Duration.ofSeconds(10))"),
         ("lettuce:7.7 adaptive=off", ".disableAllAdaptiveRefreshTriggers()"),

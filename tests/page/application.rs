@@ -90,6 +90,18 @@ fn the_client_survives_a_restart_a_partition_a_link_and_a_reload() {
 }
 
 #[test]
+fn the_panel_names_the_model_of_a_nearby_version_and_unmeasured_options() {
+    let mut tab = Tab::writing("lettuce:6.6");
+    tab.set_client_option("RedisURI.timeout", "2 s");
+    assert_has(&tab.view().navigation.query, "client=lettuce:6.6&");
+    assert_has(&tab.view().undo.undo.expect("a step"), "Lettuce 6.8 in place of lettuce:6.6");
+    let notes = tab.panel().notes;
+    assert_has(&notes[0], "lettuce:6.6 is simulated with the model of Lettuce 6.8");
+    assert_has(&notes[1], "not measured with RedisURI.timeout=2s");
+    assert_eq!(tab.reopened().running_clients(), ["lettuce:6.8 requested=6.6 RedisURI.timeout=2s"]);
+}
+
+#[test]
 fn a_bad_address_gets_the_known_names() {
     for (query, known) in [
         ("client=letuce", "go-redis:9.22"),

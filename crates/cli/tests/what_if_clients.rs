@@ -174,6 +174,23 @@ fn search_finds_a_duplicate_only_if_the_client_resends() {
 }
 
 #[test]
+fn search_rules_out_duplicates_only_where_that_was_measured() {
+    for (client, fault, expected_code, expected_note) in [
+        ("lettuce:6.8~replayFilter=on", "disconnect", 1, "does not prevent duplicate"),
+        ("lettuce:6.8~disconnectedBehavior=REJECT_COMMANDS", "disconnect", 0, "never resends"),
+        ("lettuce:6.6~disconnectedBehavior=on", "disconnect", 0, "Test the real library"),
+        ("jedis~maxAttempts=1", "disconnect", 0, "Test the real library"),
+        ("go-redis~ReadTimeout=-1", "pause", 1, "keeps the default of 5s"),
+    ] {
+        let flags = format!("--seeds 3 --faults {fault} --client {client}");
+        let (code, all) =
+            result(&format!("search --nodes 6 --replicas 1 --goal duplicate-write {flags}"));
+        assert!(code == expected_code && all["note"].to_string().contains(expected_note), "{all}");
+        assert_eq!(all["assumptions"]["client"]["unmeasured"][0], "recovery");
+    }
+}
+
+#[test]
 fn a_client_that_cannot_be_used_exits_with_2_and_says_what_can() {
     for (line, known) in [
         ("check --client letuce", "go-redis:9.22"),
@@ -284,8 +301,10 @@ fn a_value_that_the_real_library_reads_differently_gets_a_note() {
     ] {
         for (client, note, is_expected) in [
             ("go-redis~MaxRedirects=0", "MaxRedirects: -1", true),
-            ("go-redis~ReadTimeout=0", "ReadTimeout: -1", true),
-            ("go-redis~ReadTimeout=1", ": -1", false),
+            ("go-redis~ReadTimeout=0", "ReadTimeout: -2", true),
+            ("lettuce:7.5~timeout=1s", "model of Lettuce 7.7", true),
+            ("go-redis~ReadTimeout=1", ": -", false),
+            ("jedis~maxAttempts=4", "not measured with maxAttempts=4", true),
             ("jedis~timeout=10s", "maxTotalRetriesDuration=50s", true),
             ("jedis~timeout=1s~maxAttempts=10", "maxTotalRetriesDuration", false),
         ] {

@@ -10,6 +10,7 @@ use crate::app::context::Context;
 use crate::app::controls::client_side;
 use crate::app::effects::Kept;
 use crate::client::ClientConfig;
+use crate::internal::client::{changed_options, requested_name};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place};
 use crate::words::Millis;
@@ -55,9 +56,9 @@ impl ApplicationPanel {
 
 /// A client as parameters of the page's address.
 pub(crate) fn address_of(config: &ClientConfig) -> Vec<(&'static str, String)> {
-    let options: Vec<String> =
-        config.changed().iter().map(|(option, value)| format!("{}={value}", option.name)).collect();
-    let mut pairs = vec![("client", config.preset().name().to_owned())];
+    let options = changed_options(config);
+    let name = requested_name(config).unwrap_or_else(|| config.preset().name().to_owned());
+    let mut pairs = vec![("client", name)];
     pairs.extend((!options.is_empty()).then(|| ("client-option", options.join(","))));
     pairs
 }

@@ -20,6 +20,7 @@ use crate::app::labs::ids::{LabId, Spot};
 use crate::app::run::Run;
 use crate::client::ClientConfig;
 use crate::compose::Files;
+use crate::internal::client::changed_options;
 use crate::say::{Lang, text, word};
 use crate::seam::msg::what_if::WhatIfMsg;
 use crate::sim::{Action, World};
@@ -176,7 +177,7 @@ impl WhatIf {
     /// The client options that the report has confirmed, as a value of the option `client-option`.
     fn advised_options(&self) -> Option<String> {
         let found = self.report()?.advice.as_ref()?.confirmed()?;
-        Some(output::client::changed_options(found.client).join(","))
+        Some(changed_options(found.client).join(","))
     }
 
     /// Whether the open tool waits for a cluster that is up and has settled.

@@ -1,7 +1,10 @@
 //! The results for the chosen client library as sentences, cells, JSON and CSV. All are empty without one.
 
 use super::{Spread, count_range, exact_seconds, optional, seconds, time_range};
-use crate::client::{ClientConfig, ClientOption, Library, OptionKind, OptionValue};
+use crate::client::{ClientConfig, OptionKind, OptionValue};
+use crate::internal::client::{
+    Measurement, changed_options, notes, requested_name, unmeasured_note,
+};
 use crate::say::{Lang, text, word};
 use crate::what_if::advice::Advice;
 use crate::what_if::application::{ClientCause, MAP_AGE, RECOVERY_LIMIT, interval};
@@ -16,15 +19,12 @@ const CSV_HEAD: &str = "client_downtime_min_ms client_downtime_median_ms client_
 /// `Lettuce 6.8 (RedisURI.timeout=1s)`
 pub(crate) fn label(client: &ClientConfig) -> String {
     let title = client.preset().title();
-    match &changed_options(client)[..] {
+    let details: Vec<_> =
+        requested_name(client).into_iter().chain(changed_options(client)).collect();
+    match &details[..] {
         [] => title.to_owned(),
-        options => format!("{title} ({})", options.join(", ")),
+        details => format!("{title} ({})", details.join(", ")),
     }
-}
-
-/// `NAME=VALUE` for each option that differs from its default.
-pub(crate) fn changed_options(client: &ClientConfig) -> Vec<String> {
-    assignments(client, &ClientConfig::new(client.preset()))
 }
 
 /// `NAME=VALUE` for each option in which `client` differs from `base`.
@@ -143,6 +143,7 @@ pub(super) fn advice(lang: Lang, cluster: &Cluster, advice: &Advice) -> String {
     if old != new && found.client.policy().resends() {
         sentences.push(word(lang, "what-if-advice.duplicates"));
     }
+    sentences.extend(unmeasured_note(lang, found.client));
     sentences.join(" ")
 }
 
@@ -166,17 +167,9 @@ fn longest_downtime(tallies: &[&Tally]) -> Option<Millis> {
     tallies.iter().filter_map(|it| Some(it.client_downtime()?[2])).max()
 }
 
-/// Where the real library would behave differently if it were given just these values.
+/// Where the real library may behave differently if it were given just these values.
 pub(super) fn option_notes(lang: Lang, client: &ClientConfig) -> Vec<String> {
-    let note = |(option, value): (&ClientOption, _)| {
-        matches!(value, OptionValue::Off | OptionValue::Count(0))
-            .then(|| text(lang, "what-if-option-zero", &[("name", option.name.into())]))
-    };
-    match client.preset().library {
-        Library::GoRedis => client.changed().into_iter().filter_map(note).collect(),
-        Library::Jedis => Vec::from_iter(deadline_note(lang, client)),
-        _ => Vec::new(),
-    }
+    notes(lang, client).into_iter().chain(deadline_note(lang, client)).collect()
 }
 
 /// Jedis derives a deadline that is not set from the timeout and the attempts; its model does not.
@@ -206,11 +199,26 @@ pub(super) struct ConfigJson {
     name: &'static str,
     /// Those that differ from the library's defaults.
     options: BTreeMap<&'static str, String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    requested: Option<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    unmeasured: Vec<&'static str>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    notes: Vec<String>,
 }
 
 pub(super) fn config_json(client: &ClientConfig) -> ConfigJson {
     let options = client.changed().into_iter().map(|(it, value)| (it.name, value.to_string()));
-    ConfigJson { name: client.preset().name(), options: options.collect() }
+    let measurements =
+        [(Measurement::Recovery, "recovery"), (Measurement::Duplicates, "duplicates")];
+    let missing = measurements.into_iter().filter(|(it, _)| it.is_missing(client));
+    ConfigJson {
+        name: client.preset().name(),
+        options: options.collect(),
+        requested: requested_name(client),
+        unmeasured: missing.map(|(_, name)| name).collect(),
+        notes: option_notes(Lang::En, client),
+    }
 }
 
 #[derive(Serialize)]

@@ -139,6 +139,8 @@ struct ValueJson<'a> {
     needless_failovers: usize,
     #[serde(skip_serializing_if = "Option::is_none")]
     pause: Option<client::ClientJson>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    client: Option<client::ConfigJson>,
 }
 
 #[derive(Serialize)]
@@ -193,6 +195,7 @@ impl Comparison {
                 .then(|| case_json(&self.cluster, &self.cases[0], &row.tally())),
             needless_failovers: row.needless_failovers(),
             pause: client::tally_json(&row.pause_tally()),
+            client: row.client().map(client::config_json),
         });
         let assumptions = assumptions_json(&self.cluster);
         json(&ComparisonJson {

@@ -1,6 +1,7 @@
 //! A search's result as a story, as text and as JSON.
 
 use super::{AssumptionsJson, assumptions_json, client, exact_seconds, json, seconds, settings};
+use crate::internal::client::Measurement;
 use crate::say::{Arg, Lang, text, word};
 use crate::shapes::spec::ContainerIx;
 use crate::what_if::search::run::{Finding, Hit};
@@ -26,11 +27,20 @@ pub(crate) fn intro(lang: Lang, search: &Search) -> String {
     let id = match (&search.goal, &search.cluster.client) {
         _ if search.has_hit() => "what-if-found.note",
         (Goal::DuplicateWrite, None) => "what-if-no-resend.default",
-        (Goal::DuplicateWrite, Some(client)) if !client.policy().resends() => "what-if-no-resend",
+        (Goal::DuplicateWrite, Some(client)) if !client.policy().resends() => {
+            if Measurement::Duplicates.is_missing(client) {
+                "what-if-no-resend.unmeasured"
+            } else {
+                "what-if-no-resend"
+            }
+        }
         _ => "what-if-not-found.note",
     };
-    let notes = search.cluster.client.iter().flat_map(|it| client::option_notes(lang, it));
-    [word(lang, id)].into_iter().chain(notes).collect::<Vec<_>>().join(" ")
+    [vec![word(lang, id)], client_notes(lang, search)].concat().join(" ")
+}
+
+fn client_notes(lang: Lang, search: &Search) -> Vec<String> {
+    search.cluster.client.iter().flat_map(|it| client::option_notes(lang, it)).collect()
 }
 
 /// A goal's name in words; a check stays as it is.
@@ -149,9 +159,11 @@ struct SearchJson<'a> {
 }
 
 impl Search {
-    /// The result in one line.
+    /// The result in one line, with any notes about its client.
     pub fn headline(&self, lang: Lang) -> String {
-        headline(lang, self) + "\n"
+        let notes = client_notes(lang, self).join(" ");
+        let separator = if notes.is_empty() { "" } else { ". " };
+        format!("{}{separator}{notes}\n", headline(lang, self))
     }
 
     /// The result as plain text, with the steps that reach the goal. `link` is an optional URL of

@@ -94,7 +94,6 @@ fn every_library_follows_a_slot_migration_without_an_error() {
 #[test]
 fn turning_retries_off_replaces_the_duplicate_with_an_error() {
     for (client, error) in [
-        ("lettuce option replayFilter=on", "Connection disconnected"),
         ("jedis option maxAttempts=1", "No more cluster attempts left."),
         ("redis-py option retry=0", "ConnectionError: Connection closed by server."),
         ("ioredis option retryDelayOnFailover=0", "Error: Connection is closed."),
@@ -105,6 +104,28 @@ fn turning_retries_off_replaces_the_duplicate_with_an_error() {
         assert_eq!(lab.errors(), [error]);
         assert_eq!(lab.count(Operation::is_duplicated), 0, "{client}");
         assert_eq!(lab.count(Operation::is_failed_but_applied), 1, "{client}");
+    }
+}
+
+/// Source: `validateWrite` and `writeToDisconnectedBuffer` (DefaultEndpoint.java 6.8.2).
+#[test]
+fn lettuce_queues_drops_or_rejects_a_call_while_it_is_disconnected() {
+    let start = Lab::new(15_000);
+    for (options, error) in [
+        ("disconnectedBehavior=DEFAULT", None),
+        ("replayFilter=on", Some("Command timed out after 2 second(s)")),
+        (
+            "disconnectedBehavior=on replayFilter=on",
+            Some("Currently not connected. Commands are rejected."),
+        ),
+    ] {
+        let mut lab = start.clone();
+        let client = format!("'lettuce:6.8 timeout=2s {options}'");
+        lab.act(&format!("application client {client} incr c count 2 every 1s"), 950);
+        lab.call(MASTER, "CLIENT KILL TYPE normal");
+        lab.wait(3000);
+        assert_eq!(lab.errors(), error.as_slice(), "{options}");
+        assert_eq!(lab.count(|it| it.times_applied() == 0), lab.errors().len(), "{options}");
     }
 }
 

@@ -13,6 +13,9 @@ fn names_and_values_have_several_spellings() {
         (" lettuce:6.8.2\r\n", "lettuce:6.8"),
         ("Lettuce 6 TIMEOUT=1500", "lettuce:6.8 RedisURI.timeout=1500ms"),
         ("lettuce:7 period=true adaptive=on", "lettuce:7.7 enablePeriodicRefresh=60s"),
+        ("go-redis timeout=-1", "go-redis:9.22 ReadTimeout=-1"),
+        ("go-redis timeout=-2", "go-redis:9.22 ReadTimeout=off"),
+        ("lettuce:6.8.2.RELEASE", "lettuce:6.8"),
         ("redis_py:5 timeout=0.5", "redis-py:5.2 socket_timeout=500ms"),
         ("redis-py socket-timeout=None", "redis-py:8.2 socket_timeout=off"),
     ] {
@@ -21,11 +24,38 @@ fn names_and_values_have_several_spellings() {
 }
 
 #[test]
+fn a_nearby_version_gets_the_nearest_model_and_a_note() {
+    let mut runner = Runner::default();
+    runner.run("ready 3+3");
+    runner.run("run 1s quiet");
+    for (text, model) in [
+        ("lettuce:6.6", "lettuce:6.8"),
+        ("lettuce:6.8.1", "lettuce:6.8"),
+        ("lettuce:7.5.2.RELEASE", "lettuce:7.7"),
+        ("jedis:5.2", "jedis:7.5"),
+        ("redis-py:7.1", "redis-py:5.2"),
+        ("ioredis@^5.4.1", "ioredis:5.11"),
+        ("node-redis:7.x", "node-redis:6.4"),
+        ("go-redis:v9.7.0", "go-redis:9.21"),
+        ("go-redis:8.30", "go-redis:9.21"),
+        ("go-redis:9.22.1", "go-redis:9.22"),
+        ("go-redis:9", "go-redis:9.22"),
+    ] {
+        let config = ClientConfig::parse(text).expect(text);
+        let note = runner.run(&format!("application client {text}"));
+        assert!(note.contains(&format!("model of {}", config.preset().title())), "{note}");
+        let stored = config.to_string();
+        assert_eq!(stored.split(' ').next(), Some(model));
+        assert_eq!(ClientConfig::parse(&stored), Ok(config));
+    }
+}
+
+#[test]
 fn an_error_names_what_is_accepted() {
     for (arguments, hint) in [
         ("client predis", "jedis:7.5"),
-        ("client go-redis:9", "go-redis:9.21, go-redis:9.22"),
-        ("client go-redis:9.2", "go-redis:9.21, go-redis:9.22"),
+        ("client go-redis:6", "go-redis:9.21, go-redis:9.22"),
+        ("client go-redis:9.two", "go-redis:9.21, go-redis:9.22"),
         ("client jedis option speed=1", "maxAttempts"),
         ("client jedis option maxAttempts=0", "100"),
         ("client jedis option period=1", "100ms"),

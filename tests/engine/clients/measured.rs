@@ -1,11 +1,21 @@
-//! Repeats every run of `tests/oracle/clients/runs.csv`. `--nocapture` prints the comparison.
+//! Repeats every run of `tests/oracle/clients/`. `--nocapture` prints the comparison.
 
-use super::Lab;
+use super::{Lab, MASTER};
+use slotlab::client::ClientConfig;
+use slotlab::internal::client::Measurement;
 use slotlab::shapes::Profile;
 use slotlab::sim::history::Operation;
-use std::collections::BTreeMap;
+use slotlab::words::{Reply, Time};
+use std::collections::{BTreeMap, BTreeSet};
 
 const RUNS: &str = include_str!("../../oracle/clients/runs.csv");
+/// One `INCR` during a fault, and the counter after it.
+const INCR_RUNS: &str = include_str!("../../oracle/clients/incr.csv");
+const LIVE_CONFIGS: &str = include_str!("../../live/snippets/configs.txt");
+
+fn rows(csv: &str) -> impl Iterator<Item = Vec<&str>> {
+    csv.lines().skip(1).map(|line| line.split(',').collect())
+}
 
 #[derive(Debug)]
 struct Run {
@@ -29,22 +39,19 @@ fn measured(row: &[&str]) -> Run {
     }
 }
 
-fn simulated(row: &[&str]) -> Run {
-    let (fault, run) = (row[1], row[2].parse::<u64>().expect("a number"));
+fn client(row: &[&str]) -> String {
     let options = row[4].split_terminator("; ").map(|option| match option {
-        "adaptive refresh" => " option adaptive=true",
-        "timeout 1 s" => " option timeout=1s",
-        "socket timeout 1 s" => " option socketTimeout=1s",
-        "refresh period 5 s" => " option period=5s",
+        "adaptive refresh" => " adaptive=true",
+        "timeout 1 s" => " timeout=1s",
+        "socket timeout 1 s" => " socketTimeout=1s",
+        "refresh period 5 s" => " period=5s",
         _ => panic!("unknown option {option}"),
     });
-    let client: String = [row[3]].into_iter().chain(options).collect();
-    let node_timeout = if row[5].is_empty() { 15_000 } else { 2000 };
-    let profile = Profile::of_image(row[0]).expect("a simulated version");
-    let mut lab = Lab::of(profile, node_timeout, run, &[]).with(&client);
-    // The fault's position between two calls, and in a refresh period, was not recorded.
-    lab.wait(100 + (run - 1) * if row[4].contains("period") { 1020 } else { 20 });
-    let at = match fault {
+    [row[3]].into_iter().chain(options).collect()
+}
+
+fn inject(lab: &mut Lab, fault: &str) -> Time {
+    match fault {
         "killed" => lab.act("kill 7002", 0),
         "frozen" => lab.act("pause 7002", 0),
         "connection closed" => lab.close_before_reply(),
@@ -54,7 +61,18 @@ fn simulated(row: &[&str]) -> Run {
             at
         }
         _ => panic!("unknown fault {fault}"),
-    };
+    }
+}
+
+fn simulated(row: &[&str]) -> Run {
+    let (fault, run) = (row[1], row[2].parse::<u64>().expect("a number"));
+    let client = client(row).replace(' ', " option ");
+    let node_timeout = if row[5].is_empty() { 15_000 } else { 2000 };
+    let profile = Profile::of_image(row[0]).expect("a simulated version");
+    let mut lab = Lab::of(profile, node_timeout, run, &[]).with(&client);
+    // The fault's position between two calls, and in a refresh period, was not recorded.
+    lab.wait(100 + (run - 1) * if row[4].contains("period") { 1020 } else { 20 });
+    let at = inject(&mut lab, fault);
     let recovery = lab.downtime(at, 80_000).map(|ms| (ms as usize + 50) / 100);
     if recovery.is_some() {
         lab.wait(4000);
@@ -119,4 +137,45 @@ fn the_presets_reproduce_the_runs_of_real_libraries() {
     let late = percent("failed but applied", |run| Some(run.failed_but_applied));
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(90 <= times && 90 <= errors && late == 100, "{times}%, {errors}%, {late}%");
+}
+
+#[test]
+fn one_incr_counts_as_it_did_with_the_real_libraries() {
+    let start = Lab::new(15_000);
+    for row in rows(INCR_RUNS) {
+        let mut lab = start.clone();
+        // The first call opens the connection, and the second meets the fault.
+        lab.act(&format!("application client '{}' incr c count 2 every 1s", row[0]), 900);
+        assert_eq!(lab.call(MASTER, "DEL c"), Reply::Int(1));
+        inject(&mut lab, row[1]);
+        lab.wait(2000);
+        assert_eq!(lab.call(MASTER, "GET c"), Reply::bulk(row[3].to_owned()), "{row:?}");
+        assert_eq!(lab.errors().concat(), row[4], "{row:?}");
+    }
+}
+
+#[test]
+fn exactly_the_configurations_that_were_run_count_as_measured() {
+    let (without_failover, with_failover): (Vec<_>, Vec<_>) =
+        rows(RUNS).partition(|row| row[5].is_empty());
+    let live: Vec<_> = LIVE_CONFIGS.lines().filter(|line| !line.starts_with('#')).collect();
+    let incr = rows(INCR_RUNS).map(|row| row[0]).collect();
+    for (measurement, runs, others) in [
+        (Measurement::Recovery, with_failover, live),
+        (Measurement::Duplicates, without_failover, incr),
+    ] {
+        let mut distinct = BTreeSet::new();
+        for text in runs.iter().map(|row| client(row)).chain(others.into_iter().map(String::from)) {
+            let config = ClientConfig::parse(&text).expect(&text);
+            assert!(!measurement.is_missing(&config), "{measurement:?}: {text}");
+            distinct.insert(config.to_string());
+        }
+        assert_eq!(
+            distinct.len(),
+            super::libraries().count() + measurement.configurations().count()
+        );
+        for text in ["lettuce:6.8.1", "lettuce:7 timeout=2s", "lettuce:6 timeout=1s"] {
+            assert!(measurement.is_missing(&ClientConfig::parse(text).expect(text)), "{text}");
+        }
+    }
 }

@@ -8,6 +8,7 @@ mod shell;
 use crate::clock::PacedClock;
 use crate::record::{self, PAGE};
 use crate::world::Simulation;
+use slotlab::internal::client::directive_notes;
 use slotlab::say::Lang;
 use slotlab::script::{DIRECTIVES, PATIENCE, ScriptRequest, live, refused, told};
 use slotlab::sim::ClientId;
@@ -109,7 +110,8 @@ fn directive(simulation: &mut Simulation, line: &str, from: ClientId) -> OrderRe
                     return Some(error(&refused(&simulation.world, &refusal)));
                 }
             }
-            Some(Reply::OK)
+            let notes = directive_notes(&actions);
+            Some(if notes.is_empty() { Reply::OK } else { lines(&notes) })
         }
         Ok(ScriptRequest::Catch(catch)) => {
             let until = simulation.world.now() + PATIENCE;
@@ -133,6 +135,7 @@ fn script_of(simulation: &mut Simulation, script: &str) -> Reply {
             }
             Ok(ScriptRequest::Said(more)) => said += &more,
             Ok(ScriptRequest::Act(actions)) => {
+                said += &directive_notes(&actions);
                 for action in &actions {
                     if let Err(refusal) = simulation.act(action) {
                         let why = refused(&simulation.world, &refusal);

@@ -4,9 +4,14 @@ use super::error::ClientError;
 use super::option::{ClientOption, OptionKind, OptionValue};
 use super::policy::Policy;
 use super::presets::Preset;
+use super::presets::version::Version;
 use crate::words::Millis;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::fmt;
+
+/// The requested version is stored beside the preset's name, so that adding a nearer preset does
+/// not change a stored run.
+const REQUESTED_PREFIX: &str = "requested=";
 
 /// A [`Preset`] and the values of its options. The default is Slotlab's own client.
 ///
@@ -17,6 +22,8 @@ pub struct ClientConfig {
     preset: &'static Preset,
     /// One for each of the preset's options.
     values: Vec<OptionValue>,
+    /// The version that the user named, if the preset is only the nearest to it.
+    pub(super) requested: Option<Version>,
 }
 
 impl Default for ClientConfig {
@@ -28,15 +35,17 @@ impl Default for ClientConfig {
 impl ClientConfig {
     /// A preset with its default options.
     pub fn new(preset: &'static Preset) -> ClientConfig {
-        ClientConfig { preset, values: preset.options.iter().map(|it| it.default).collect() }
+        let values = preset.options.iter().map(|it| it.default).collect();
+        ClientConfig { preset, values, requested: None }
     }
 
     /// Slotlab's own client. Stored runs may have a timeout outside the option's range.
     pub(crate) fn default_with_timeout(timeout: Millis) -> ClientConfig {
-        ClientConfig { preset: Preset::DEFAULT, values: vec![OptionValue::Duration(timeout)] }
+        ClientConfig { values: vec![OptionValue::Duration(timeout)], ..ClientConfig::default() }
     }
 
     /// Reads `lettuce:6.8`, `lettuce:6.8.2`, `lettuce:6`, or `lettuce` for the newest version.
+    /// A nearby version, such as `lettuce:6.6`, gets the nearest preset.
     /// Options may follow as `NAME=VALUE`, separated by spaces.
     ///
     /// # Errors
@@ -46,8 +55,16 @@ impl ClientConfig {
         let words: Vec<&str> = text.split_whitespace().collect();
         let (name, options) =
             words.split_at(words.iter().position(|it| it.contains('=')).unwrap_or(words.len()));
-        let mut config = ClientConfig::new(Preset::find(&name.join(" "))?);
-        options.iter().try_for_each(|option| config.assign(option))?;
+        let (preset, requested) = Preset::find(&name.join(" "))?;
+        let mut config = ClientConfig { requested, ..ClientConfig::new(preset) };
+        for option in options {
+            match option.strip_prefix(REQUESTED_PREFIX).and_then(Version::parse) {
+                Some(version) if preset.measured_version.is_some() => {
+                    config.requested = Some(version)
+                }
+                _ => config.assign(option)?,
+            }
+        }
         Ok(config)
     }
 
@@ -95,7 +112,10 @@ impl ClientConfig {
     /// The behaviour that results from the preset and the options.
     pub fn policy(&self) -> Policy {
         let mut policy = *self.preset.policy;
-        self.options().for_each(|(option, value)| policy.apply(option.meaning, value));
+        for (option, value) in self.options() {
+            let is_ignored = matches!(value, OptionValue::Ignored(_));
+            policy.apply(option.meaning, if is_ignored { option.default } else { value });
+        }
         policy
     }
 
@@ -107,10 +127,21 @@ impl ClientConfig {
     }
 }
 
+/// The library and version that the user named, if the preset is only the nearest: `lettuce:6.6`.
+pub fn requested_name(config: &ClientConfig) -> Option<String> {
+    Some(format!("{}:{}", config.preset.library_name(), config.requested.as_ref()?))
+}
+
+/// `NAME=VALUE` for each option that differs from its default.
+pub fn changed_options(config: &ClientConfig) -> Vec<String> {
+    config.changed().iter().map(|(option, value)| format!("{}={value}", option.name)).collect()
+}
+
 impl fmt::Display for ClientConfig {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.preset.name())?;
-        self.changed().iter().try_for_each(|(option, value)| write!(f, " {}={value}", option.name))
+        self.requested.iter().try_for_each(|version| write!(f, " {REQUESTED_PREFIX}{version}"))?;
+        changed_options(self).iter().try_for_each(|option| write!(f, " {option}"))
     }
 }
 

@@ -15,7 +15,7 @@ pub enum ClientError {
         /// The names of all presets.
         known: Vec<&'static str>,
     },
-    /// The version matches none of the library's presets, or more than one.
+    /// The version is malformed, or far from all of the library's presets.
     UnknownVersion {
         /// The library and version as they were given.
         name: String,
@@ -68,7 +68,7 @@ fn invalid_value(lang: Lang, option: &ClientOption, value: &str) -> String {
     let id = match max {
         OptionValue::Off | OptionValue::On => "client-error-switch",
         OptionValue::Count(_) => "client-error-count",
-        OptionValue::Duration(_) => "client-error-duration",
+        OptionValue::Duration(_) | OptionValue::Ignored(_) => "client-error-duration",
     };
     let choices: Vec<String> = option.choices.iter().map(ToString::to_string).collect();
     let args = [

@@ -5,7 +5,7 @@
 //! application that writes through it.
 
 mod address;
-mod config;
+pub(crate) mod config;
 mod error;
 mod failure;
 #[doc(hidden)]

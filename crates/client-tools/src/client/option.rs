@@ -41,10 +41,13 @@ pub enum OptionKind {
     RetryDeadline,
     /// The pause before a command is resent after a connection error. Off: it is not resent.
     RetryDelay,
-    /// Whether unanswered commands fail instead of being resent after a reconnect.
+    /// Lettuce's `replayFilter`: whether new commands for a disconnected node are dropped, so that
+    /// their calls time out. Unanswered commands are still resent.
     DisableReplay,
     /// Whether commands for a disconnected node fail instead of being queued.
     DisableOfflineQueue,
+    /// Whether both unanswered and new commands fail when their node is disconnected.
+    RejectWhileDisconnected,
 }
 
 /// The value of an option. Its `Display` text is accepted by [`ClientOption::parse`].
@@ -59,6 +62,8 @@ pub enum OptionValue {
     Duration(Millis),
     /// A number of tries or redirections.
     Count(u32),
+    /// A number that the library replaces with the default, such as `-1` for go-redis's timeout.
+    Ignored(i32),
 }
 
 /// One option of a library version.
@@ -77,6 +82,8 @@ pub struct ClientOption {
     pub choices: &'static [OptionValue],
     /// The unit of a duration that is given as a bare number.
     pub(super) unit: Millis,
+    /// The library's own words for values. They take precedence over the common syntax.
+    spellings: &'static [(&'static str, OptionValue)],
     /// What `true` means.
     pub(super) enabled: OptionValue,
 }
@@ -100,6 +107,7 @@ impl fmt::Display for OptionValue {
             OptionValue::Duration(Millis(ms)) if ms % 1000 == 0 => write!(f, "{}s", ms / 1000),
             OptionValue::Duration(Millis(ms)) => write!(f, "{ms}ms"),
             OptionValue::Count(count) => write!(f, "{count}"),
+            OptionValue::Ignored(number) => write!(f, "{number}"),
         }
     }
 }
@@ -113,13 +121,19 @@ impl ClientOption {
         choices: &'static [OptionValue],
     ) -> ClientOption {
         let (unit, enabled) = (Millis(1), OptionValue::On);
-        ClientOption { name, aliases, meaning, default, choices, unit, enabled }
+        ClientOption { name, aliases, meaning, default, choices, unit, spellings: &[], enabled }
     }
     pub(super) const fn in_seconds(self) -> ClientOption {
         ClientOption { unit: Millis::from_s(1), ..self }
     }
     pub(super) const fn enabled_as(self, enabled: OptionValue) -> ClientOption {
         ClientOption { enabled, ..self }
+    }
+    pub(super) const fn with_spellings(
+        self,
+        spellings: &'static [(&'static str, OptionValue)],
+    ) -> ClientOption {
+        ClientOption { spellings, ..self }
     }
     pub(super) const fn with_default(self, default: OptionValue) -> ClientOption {
         ClientOption { default, ..self }
@@ -145,7 +159,8 @@ impl ClientOption {
             Kind::RejectInFlight
             | Kind::AdaptiveRefresh
             | Kind::DisableReplay
-            | Kind::DisableOfflineQueue => (Off, On),
+            | Kind::DisableOfflineQueue
+            | Kind::RejectWhileDisconnected => (Off, On),
         }
     }
 
@@ -154,6 +169,10 @@ impl ClientOption {
     pub fn parse(&self, text: &str) -> Option<OptionValue> {
         use OptionValue::{Count, Duration, Off, On};
         let (text, range) = (text.trim().to_ascii_lowercase(), self.range());
+        if let Some((_, value)) = self.spellings.iter().find(|it| it.0.eq_ignore_ascii_case(&text))
+        {
+            return Some(*value);
+        }
         let is_off = ["off", "false", "no", "none", "null", "0", "-1"].contains(&text.as_str());
         let value = match (text.as_str(), range.1) {
             (_, Count(_)) if is_off => Count(0),

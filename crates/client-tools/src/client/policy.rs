@@ -141,10 +141,18 @@ pub(super) struct Reconnect {
     pub(super) delay: Delay,
     /// Whether it connects to every master at once. Otherwise it only restores used connections.
     pub(super) is_eager: bool,
-    /// Whether commands wait for the connection.
-    pub(super) queues: bool,
+    pub(super) offline: Offline,
     /// Whether unanswered commands are sent again.
     pub(super) replays: bool,
+}
+
+/// What happens to a new command while the client reconnects.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Offline {
+    Queue,
+    /// It is never sent, and its call waits for the timeout.
+    Drop,
+    Reject,
 }
 
 /// The limits on the tries of one call.
@@ -378,16 +386,25 @@ impl Policy {
                     *it = duration.map_or(Reaction::FAIL, |pause| it.after(Delay::Fixed(pause.0)));
                 }
             }
-            OptionKind::DisableReplay => {
-                if let Disconnected::Reconnect(it) = &mut self.connections.when_disconnected {
-                    it.replays = !is_on;
-                }
-            }
+            OptionKind::DisableReplay
+            | OptionKind::DisableOfflineQueue
+            | OptionKind::RejectWhileDisconnected
+                if !is_on => {}
+            OptionKind::DisableReplay => self.change_reconnect(|it| it.offline = Offline::Drop),
             OptionKind::DisableOfflineQueue => {
-                if let Disconnected::Reconnect(it) = &mut self.connections.when_disconnected {
-                    it.queues = !is_on;
-                }
+                self.change_reconnect(|it| it.offline = Offline::Reject)
             }
+            OptionKind::RejectWhileDisconnected => {
+                self.change_reconnect(|it| (it.offline, it.replays) = (Offline::Reject, false));
+                // There is no queue to move to another node.
+                self.on_removed = Reaction::FAIL;
+            }
+        }
+    }
+
+    fn change_reconnect(&mut self, change: fn(&mut Reconnect)) {
+        if let Disconnected::Reconnect(reconnect) = &mut self.connections.when_disconnected {
+            change(reconnect);
         }
     }
 }

@@ -72,6 +72,8 @@ pub enum WaitReason {
     Backoff,
     /// The slot map is being loaded.
     Refresh,
+    /// Its timeout: the client has discarded the command.
+    Dropped,
 }
 
 impl ClientState {

@@ -63,6 +63,7 @@ pub use marks::{line, load_report, sentence, who, write_told};
 pub use story::told;
 
 use crate::compose::Files;
+use crate::internal::client::directive_notes;
 use crate::sim::{Action, ClientId, EntryId, Refusal, World};
 use crate::timeline::Timeline;
 use directives::Does;
@@ -130,7 +131,7 @@ impl Runner {
 
     /// Does actions in turn and shows what came of them at once.
     fn act_each(&mut self, actions: Vec<Action>) -> Result<String, ScriptError> {
-        let mut said = String::new();
+        let mut said = directive_notes(&actions);
         for action in actions {
             said += &self.act(action)?;
         }

@@ -144,6 +144,7 @@ impl Explanation<'_> {
         let id = match (call.reason, call.node) {
             (WaitReason::Reply, Some(_)) => "application-waits-reply",
             (WaitReason::Queued, Some(_)) => "application-waits-queued",
+            (WaitReason::Dropped, _) => "application-waits-dropped",
             (WaitReason::Refresh, _) => "application-waits-refresh",
             _ => "application-waits-retry",
         };

@@ -10,6 +10,7 @@ use crate::app::run::incident::{Incident, count_flags};
 use crate::app::run::{Run, host_access};
 use crate::app::view::build::build;
 use crate::client::{ClientConfig, ClientOption, Preset, snippet};
+use crate::internal::client;
 use crate::say::{Lang, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::msg::application::{ApplicationMsg, ReplayMsg};
@@ -106,7 +107,15 @@ pub(crate) fn draw(session: &Session, run: &Run) -> ApplicationView {
         let options = edited.preset().options.iter();
         view.options = options.map(|it| option_row(lang, it, own.as_ref(), &edited)).collect();
         view.snippet = snippet_view(session, run, &edited);
-        let model = [snippet::describe(lang, edited.preset()), snippet::evidence(lang, &edited)];
+        // Both runs of a replay are shown, so both clients get their notes.
+        for note in session.client().iter().chain([&edited]).flat_map(|it| client::notes(lang, it))
+        {
+            if !view.notes.contains(&note) {
+                view.notes.push(note);
+            }
+        }
+        let defaults = ClientConfig::new(edited.preset());
+        let model = [snippet::describe(lang, edited.preset()), snippet::evidence(lang, &defaults)];
         view.model = model.iter().map(|it| Rich::marked(it)).collect();
     }
     view

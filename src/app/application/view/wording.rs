@@ -2,6 +2,7 @@
 
 use crate::app::run::incident::Downtime;
 use crate::client::{ClientConfig, Library, OptionValue, Preset};
+use crate::internal::client::requested_name;
 use crate::say::{Lang, text, word};
 use crate::seam::view::writes::WriteFlag;
 use crate::story::tell::Teller;
@@ -45,7 +46,12 @@ pub(crate) fn library(lang: Lang, preset: &Preset) -> String {
 
 /// `Lettuce 6.8, RedisURI.timeout 1 s`
 pub(crate) fn client(lang: Lang, config: &ClientConfig) -> String {
-    [vec![library(lang, config.preset())], changed_options(lang, config)].concat().join(", ")
+    let mut title = library(lang, config.preset());
+    if let Some(name) = requested_name(config) {
+        title =
+            text(lang, "client-in-place-of", &[("client", title.into()), ("name", name.into())]);
+    }
+    [vec![title], changed_options(lang, config)].concat().join(", ")
 }
 
 pub(crate) fn changed_options(lang: Lang, config: &ClientConfig) -> Vec<String> {

@@ -5,12 +5,12 @@ use crate::app::what_if::options::{
     Tool,
 };
 use crate::client::{ClientConfig, ClientOption, Library, OptionValue, Preset};
+use crate::internal::client::changed_options;
 use crate::say::{Lang, word};
 use crate::seam::msg::Msg;
 use crate::seam::msg::what_if::WhatIfMsg;
 use crate::seam::view::partition::Choice;
 use crate::seam::view::what_if::{Field, TextArea, WhatIfView};
-use crate::what_if::output::client::changed_options;
 use crate::what_if::output::search::goal_label;
 use crate::what_if::output::{case_title, scope};
 use crate::what_if::{

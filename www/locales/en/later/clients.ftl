@@ -3,7 +3,7 @@
 ## Errors
 
 client-error-library = Unknown client library "{ $name }". Known clients: { $known }.
-client-error-version = Unknown or ambiguous version "{ $name }". Known versions: { $known }.
+client-error-version = No model is close to the version "{ $name }". Known versions: { $known }.
 client-error-option = Unknown option "{ $name }" for { $client }. Known options: { $known }.
 client-error-assignment = The client option "{ $name }" has no value. Write NAME=VALUE.
 client-error-switch = { $name } must be on or off, not "{ $value }".
@@ -26,7 +26,8 @@ client-help-max-retries = Retries per command
 client-help-max-attempts = Attempts per command, including the first
 client-help-retry-deadline = Stop retrying after
 client-help-retry-delay = Wait before resending a command
-client-help-disable-replay = Do not resend after a reconnect
+client-help-disable-replay = Drop new commands while disconnected
+client-help-reject-while-disconnected = REJECT_COMMANDS: fail on a disconnect
 client-help-disable-offline-queue = Fail at once while disconnected
 
 ## Default behaviour
@@ -46,8 +47,16 @@ client-about-go-redis = By default, { $client } reloads its slot map after a red
 ## What was compared
 
 client-evidence = This is a model of { $client }. Its recovery from a killed or frozen master and its duplicate writes were compared with release { $version } on real servers, with default options.
-client-evidence-every-option = Recovery was also compared with each option changed, but not for every value or combination.
-client-evidence-lettuce = Adaptive refresh, and a 1 s timeout with a 5 s refresh period, were compared too. Other settings follow the library's source code.
-client-evidence-defaults-only = Changed options follow the library's source code and were not compared.
 client-evidence-limits = Partitions and resharding were not compared. Concurrent calls and pipelines are not simulated.
 client-evidence-none = This is a generic model of a client. It was not compared with a real library.
+
+## Notes on a result
+
+client-in-place-of = { $client } in place of { $name }
+client-note-version = { $name } is simulated with the model of { $client }, which was measured with release { $version }. Your release may have other defaults and options.
+client-note-unmeasured = The real library was not measured with { $options }. The result follows its source code and is no guarantee.
+    .recovery = The real library's recovery was not measured with { $options }, so the downtime is no guarantee.
+    .duplicates = Duplicate writes were not measured with { $options }, so the real library may apply a write twice where the model does not.
+client-note-replay-filter = replayFilter does not prevent duplicate writes: Lettuce still resends unanswered commands. The option for that is disconnectedBehavior=REJECT_COMMANDS.
+client-note-go-ignored = In a go-redis cluster client, “{ $name }: -1” keeps the default of { $default }. Use -2 to turn the timeout off.
+client-note-go-zero = This result is for “{ $name }: { $value }” in Go. In go-redis 0 selects the default; if your code has 0, leave the option out here.

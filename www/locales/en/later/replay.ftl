@@ -44,6 +44,7 @@ application-reload-due = The next reload is due in { $span }.
 application-no-reload = No periodic reload is scheduled.
 application-waits-reply = A call has waited { $span } for a reply from { $node }.
 application-waits-queued = A call has waited { $span } in the queue for { $node }.
+application-waits-dropped = A call has waited { $span } for a command that the client dropped.
 application-waits-refresh = A call that began { $span } ago is waiting for the slot map.
 application-waits-retry = A call that began { $span } ago is still trying.
 application-downtime = Application downtime

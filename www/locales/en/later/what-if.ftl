@@ -376,7 +376,6 @@ what-if-finding-data = So is all of the data that the shard had before.
 ## Client libraries
 
 what-if-option-without-client = A client option needs a client library. Choose one first (--client on the command line).
-what-if-option-zero = This result is for “{ $name }: -1” in Go. In go-redis 0 selects the default; if your code has 0, leave the option out here.
 what-if-option-deadline = This result is for maxTotalRetriesDuration={ $simulated }. If your code does not set it, Jedis uses the timeout times the attempts: add the option maxTotalRetriesDuration={ $derived } here.
 what-if-client-no-writes = Even without a fault { $client } cannot write to { $node }: its calls get no reply. Check that clients can reach the addresses that the nodes announce.
     .error = Even without a fault { $client } cannot write to { $node }. The caller gets: { $error }
@@ -434,6 +433,7 @@ what-if-finding-duplicates = { $count ->
     } applied twice: the client got no reply, and resent a command that the node had already received.
 what-if-no-resend = With these options this client never resends a command that a node may have received, so it cannot apply one twice. The caller gets an error or keeps waiting, and a retry in your own code can still duplicate the write.
     .default = No client library is chosen, and the built-in client never resends a command, so it cannot apply one twice. Choose a library (--client on the command line).
+    .unmeasured = The model does not resend commands with these options, but that was not measured for this release and configuration. Test the real library before you rule out duplicates.
 what-if-field-client = Client library
     .none = None (cluster only)
 what-if-field-client-options = Client options

@@ -3,7 +3,7 @@
 ## Errors
 
 client-error-library = 알 수 없는 클라이언트 라이브러리입니다: "{ $name }". 사용할 수 있는 클라이언트: { $known }.
-client-error-version = 알 수 없거나 모호한 버전입니다: "{ $name }". 사용할 수 있는 버전: { $known }.
+client-error-version = 이 버전에 가까운 모델이 없습니다: "{ $name }". 사용할 수 있는 버전: { $known }.
 client-error-option = { $client } 모델에 없는 옵션입니다: "{ $name }". 사용할 수 있는 옵션: { $known }.
 client-error-assignment = 클라이언트 옵션 "{ $name }"에 값이 없습니다. NAME=VALUE 형식으로 입력하세요.
 client-error-switch = { $name } 값은 on 또는 off여야 합니다. 입력한 값: "{ $value }".
@@ -26,7 +26,8 @@ client-help-max-retries = 명령당 재시도 횟수
 client-help-max-attempts = 명령당 시도 횟수(첫 시도 포함)
 client-help-retry-deadline = 재시도 제한 시간
 client-help-retry-delay = 연결이 끊긴 뒤 재전송까지의 시간
-client-help-disable-replay = 재연결 후 재전송 안 함
+client-help-disable-replay = 연결이 끊긴 동안 새 명령 버림
+client-help-reject-while-disconnected = REJECT_COMMANDS: 연결이 끊기면 실패 처리
 client-help-disable-offline-queue = 연결이 끊긴 동안 즉시 실패 처리
 
 ## Default behaviour
@@ -46,8 +47,16 @@ client-about-go-redis = { $client } 버전은 기본 설정에서 리다이렉�
 ## What was compared
 
 client-evidence = { $client }의 동작을 재현한 모델입니다. 마스터가 종료되거나 멈췄을 때의 복구와 중복 쓰기를 실제 서버에서 기본 설정의 { $version } 버전과 비교했습니다.
-client-evidence-every-option = 각 옵션을 바꿨을 때의 복구도 비교했지만, 모든 값과 조합을 비교하지는 않았습니다.
-client-evidence-lettuce = 적응형 갱신, 그리고 타임아웃 1초와 갱신 주기 5초의 조합도 비교했습니다. 그 밖의 설정은 라이브러리 소스 코드를 따릅니다.
-client-evidence-defaults-only = 변경한 옵션의 동작은 라이브러리 소스 코드를 따르며, 실제로 비교하지는 않았습니다.
 client-evidence-limits = 네트워크 파티션과 리샤딩은 비교하지 않았습니다. 동시 호출과 파이프라인은 시뮬레이션하지 않습니다.
 client-evidence-none = 특정 라이브러리를 재현하지 않은 일반적인 클라이언트 모델입니다. 실제 라이브러리와 비교하지 않았습니다.
+
+## Notes on a result
+
+client-in-place-of = { $name } 대신 { $client }
+client-note-version = { $name } 대신 { $client } 모델로 시뮬레이션합니다. 이 모델은 { $version } 버전으로 측정했으므로 사용 중인 버전과 기본값이나 옵션이 다를 수 있습니다.
+client-note-unmeasured = { $options } 설정은 실제 라이브러리로 측정하지 않았습니다. 소스 코드를 바탕으로 한 결과이므로 실제 동작을 보장하지 않습니다.
+    .recovery = { $options } 설정의 복구 동작은 실제 라이브러리로 측정하지 않았으므로 중단 시간이 실제와 다를 수 있습니다.
+    .duplicates = { $options } 설정의 중복 쓰기는 측정하지 않았습니다. 모델과 달리 실제 라이브러리에서는 쓰기가 두 번 적용될 수 있습니다.
+client-note-replay-filter = replayFilter는 중복 쓰기를 막지 못합니다. Lettuce는 응답받지 못한 명령을 여전히 재전송합니다. 재전송을 끄는 옵션은 disconnectedBehavior=REJECT_COMMANDS입니다.
+client-note-go-ignored = go-redis 클러스터 클라이언트에서는 “{ $name }: -1”로 설정해도 기본값({ $default })이 적용됩니다. 타임아웃을 끄려면 -2를 사용하세요.
+client-note-go-zero = Go 코드의 “{ $name }: { $value }”에 해당하는 결과입니다. go-redis에서 0은 기본값을 뜻하므로, 코드의 값이 0이라면 여기서는 이 옵션을 빼세요.

@@ -44,6 +44,7 @@ application-reload-due = 다음 갱신은 { $span } 뒤입니다.
 application-no-reload = 예정된 주기적 갱신도 없습니다.
 application-waits-reply = 호출 하나가 { $span }째 { $node }의 응답을 기다립니다.
 application-waits-queued = 호출 하나가 { $span }째 { $node }의 대기열에 있습니다.
+application-waits-dropped = 호출 하나가 클라이언트가 버린 명령을 { $span }째 기다립니다.
 application-waits-refresh = { $span } 전에 시작한 호출이 슬롯 맵을 기다립니다.
 application-waits-retry = { $span } 전에 시작한 호출이 아직 시도 중입니다.
 application-downtime = 애플리케이션 중단

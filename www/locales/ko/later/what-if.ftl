@@ -473,7 +473,6 @@ what-if-link-impossible = 클러스터가 너무 크거나 지시어가 잘못�
 ## Client libraries
 
 what-if-option-without-client = 클라이언트 옵션을 쓰려면 먼저 클라이언트 라이브러리를 고르세요(명령줄에서는 --client).
-what-if-option-zero = Go 코드의 “{ $name }: -1”에 해당하는 결과입니다. go-redis에서 0은 기본값을 뜻하므로, 코드의 값이 0이라면 여기서는 이 옵션을 빼세요.
 what-if-option-deadline = maxTotalRetriesDuration={ $simulated } 기준의 결과입니다. 코드에서 이 값을 설정하지 않았다면 Jedis는 타임아웃에 시도 횟수를 곱한 값을 쓰므로, 여기에 maxTotalRetriesDuration={ $derived } 옵션을 추가하세요.
 what-if-client-no-writes = 장애가 없어도 { $client } 클라이언트가 { $node }에 쓰지 못합니다. 호출에 응답이 없습니다. 노드가 알리는 주소에 클라이언트가 접속할 수 있는지 확인하세요.
     .error = 장애가 없어도 { $client } 클라이언트가 { $node }에 쓰지 못합니다. 호출한 쪽이 받는 오류: { $error }
@@ -528,6 +527,7 @@ what-if-goal-duplicate-write = 쓰기의 중복 적용
 what-if-finding-duplicates = 쓰기 { $count }건이 두 번 적용됐습니다. 응답을 받지 못한 클라이언트가 노드에 이미 도착한 명령을 다시 보냈습니다.
 what-if-no-resend = 현재 옵션에서 이 클라이언트는 노드에 도착했을 수 있는 명령을 다시 보내지 않으므로 중복 적용이 생기지 않습니다. 호출한 쪽은 오류를 받거나 계속 기다리며, 애플리케이션 코드에서 재시도하면 중복될 수 있습니다.
     .default = 클라이언트 라이브러리를 고르지 않았습니다. 기본 클라이언트는 명령을 다시 보내지 않으므로 중복 적용이 생기지 않습니다. 라이브러리를 고르세요(명령줄에서는 --client).
+    .unmeasured = 현재 옵션에서 모델은 명령을 다시 보내지 않지만, 이 버전과 설정으로 측정한 적은 없습니다. 중복이 없다고 판단하기 전에 실제 라이브러리로 테스트하세요.
 what-if-field-client = 클라이언트 라이브러리
     .none = 없음(클러스터만)
 what-if-field-client-options = 클라이언트 옵션

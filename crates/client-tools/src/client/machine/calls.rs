@@ -5,7 +5,7 @@ use super::{Call, ClusterClient, Counts, Next, Stage, Timer, Waiter};
 use crate::cli::io::LinkId;
 use crate::client::address::NodeAddress;
 use crate::client::failure::Failure;
-use crate::client::policy::{Disconnected, Order};
+use crate::client::policy::{Disconnected, Offline, Order};
 use crate::words::{Argv, Millis, Reply, Slot, Time};
 
 /// The timeout of `WAIT`, in milliseconds.
@@ -64,11 +64,15 @@ impl ClusterClient {
         }
         (call.node, call.is_guess, call.is_asking) = (Some(node.clone()), is_guess, is_asking);
         let link = self.link_to(&node);
-        if self.is_reconnecting(link) && self.policy.reconnect().is_some_and(|it| !it.queues) {
-            return self.on_failure(id, &Failure::Offline);
+        let reconnect = self.policy.reconnect().filter(|_| self.is_reconnecting(link));
+        match reconnect.map_or(Offline::Queue, |it| it.offline) {
+            Offline::Reject => self.on_failure(id, &Failure::Offline),
+            Offline::Drop => self.set_stage(id, Stage::Dropped),
+            Offline::Queue => {
+                self.set_stage(id, Stage::Queued(link));
+                self.enqueue(link, Waiter::Call(id));
+            }
         }
-        self.set_stage(id, Stage::Queued(link));
-        self.enqueue(link, Waiter::Call(id));
     }
 
     fn look_up(&mut self, slot: Slot) -> Option<NodeAddress> {
@@ -186,7 +190,7 @@ impl ClusterClient {
         let failure = match call.stage {
             Stage::Sent if !timeouts.covers_sent => return,
             Stage::Sent => Failure::CallTimeout(timeout),
-            Stage::Backoff(..) | Stage::Refresh(_) | Stage::Queued(_) => {
+            Stage::Backoff(..) | Stage::Refresh(_) | Stage::Queued(_) | Stage::Dropped => {
                 Failure::QueueTimeout(timeout)
             }
         };

@@ -5,7 +5,7 @@ use super::{ClusterClient, Link, Phase, Stage, Timer, Waiter};
 use crate::cli::io::LinkId;
 use crate::client::address::NodeAddress;
 use crate::client::failure::{Failure, Messages};
-use crate::client::policy::{Disconnected, Reconnect, Routing, shorter};
+use crate::client::policy::{Disconnected, Offline, Reconnect, Routing, shorter};
 use crate::words::{Argv, Millis, Reply};
 use std::collections::VecDeque;
 use std::mem::take;
@@ -230,7 +230,9 @@ impl ClusterClient {
         link.phase = Phase::Paused;
         let mut failed = Vec::new();
         // Without replay, the queue is written right behind the handshake and fails with it.
-        if !policy.queues || !policy.replays && link.pending.front() == Some(&Waiter::Handshake) {
+        if policy.offline == Offline::Reject
+            || !policy.replays && link.pending.front() == Some(&Waiter::Handshake)
+        {
             failed = take(&mut link.queue);
         }
         for (index, waiter) in take(&mut link.pending).into_iter().enumerate() {

@@ -90,6 +90,8 @@ enum Stage {
     Backoff(Reload, Next),
     Refresh(Next),
     Queued(LinkId),
+    /// The command was discarded, but its caller still waits for a reply.
+    Dropped,
     Sent,
 }
 
@@ -241,6 +243,7 @@ impl ClusterClient {
             Stage::Refresh(_) => WaitReason::Refresh,
             Stage::Queued(link) if self.is_reconnecting(*link) => WaitReason::Queued,
             Stage::Queued(_) => WaitReason::Connecting,
+            Stage::Dropped => WaitReason::Dropped,
             Stage::Sent => WaitReason::Reply,
         };
         let node = call.node.as_ref().and_then(node_at);

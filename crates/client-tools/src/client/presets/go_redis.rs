@@ -2,7 +2,7 @@
 
 use super::{Library, Preset, millis, seconds};
 use crate::client::failure::Messages;
-use crate::client::option::OptionValue::{Count, Off};
+use crate::client::option::OptionValue::{Count, Ignored, Off};
 use crate::client::option::{ClientOption, OptionKind};
 use crate::client::policy::{
     BASE, Connections, Delay, Disconnected, Policy, Reaction, Reload, Target, Triggers,
@@ -49,6 +49,7 @@ const RELOAD_INTERVAL: ClientOption = ClientOption::new(
     &[seconds(1), seconds(5), seconds(10), seconds(30), seconds(60)],
 )
 .in_seconds();
+/// The cluster's options turn -1 into 0, which each node's options turn into the default.
 const TIMEOUT: ClientOption = ClientOption::new(
     "ReadTimeout",
     &["timeout", "socketTimeout"],
@@ -56,7 +57,8 @@ const TIMEOUT: ClientOption = ClientOption::new(
     seconds(3),
     &[Off, millis(500), seconds(1), seconds(3), seconds(5), seconds(10)],
 )
-.in_seconds();
+.in_seconds()
+.with_spellings(&[("-1", Ignored(-1)), ("-2", Off)]);
 const REDIRECTS: ClientOption = ClientOption::new(
     "MaxRedirects",
     &["retries"],

@@ -5,8 +5,8 @@ use crate::client::failure::Messages;
 use crate::client::option::OptionValue::{Count, Off, On};
 use crate::client::option::{ClientOption, OptionKind};
 use crate::client::policy::{
-    BASE, Budget, Connections, Delay, Disconnected, Discovery, Order, Policy, Reaction, Reconnect,
-    Reload, Timeouts, Triggers,
+    BASE, Budget, Connections, Delay, Disconnected, Discovery, Offline, Order, Policy, Reaction,
+    Reconnect, Reload, Timeouts, Triggers,
 };
 use crate::words::Millis;
 
@@ -15,7 +15,7 @@ pub(super) const V6: Preset = Preset {
     title: "Lettuce 6.8",
     library: Library::Lettuce,
     measured_version: Some("6.8.2"),
-    options: &[TIMEOUT, PERIOD, ADAPTIVE, REDIRECTS, REPLAY_FILTER],
+    options: &[TIMEOUT, PERIOD, ADAPTIVE, REDIRECTS, REPLAY_FILTER, REJECT],
     policy: &POLICY,
 };
 
@@ -24,7 +24,7 @@ pub(super) const V7: Preset = Preset {
     title: "Lettuce 7.7",
     library: Library::Lettuce,
     measured_version: Some("7.7.0"),
-    options: &[TIMEOUT, PERIOD, ADAPTIVE.with_default(On), REDIRECTS, REPLAY_FILTER],
+    options: &[TIMEOUT, PERIOD, ADAPTIVE.with_default(On), REDIRECTS, REPLAY_FILTER, REJECT],
     policy: &Policy { triggers: Triggers { gap: Millis::from_s(5), ..POLICY.triggers }, ..POLICY },
 };
 
@@ -72,6 +72,15 @@ const REDIRECTS: ClientOption = ClientOption::new(
 );
 const REPLAY_FILTER: ClientOption =
     ClientOption::new("replayFilter", &[], OptionKind::DisableReplay, Off, SWITCH);
+/// Listed after the filter, which it overrides.
+const REJECT: ClientOption = ClientOption::new(
+    "disconnectedBehavior",
+    &[],
+    OptionKind::RejectWhileDisconnected,
+    Off,
+    SWITCH,
+)
+.with_spellings(&[("REJECT_COMMANDS", On), ("ACCEPT_COMMANDS", Off), ("DEFAULT", Off)]);
 
 const TIMED_OUT: &str = "Command timed out after {duration}";
 const UNABLE_TO_CONNECT: &str = "Unable to connect to {host}/<unresolved>:{port}";
@@ -85,7 +94,7 @@ const POLICY: Policy = Policy {
             // Netty's timer wheel advances every 100 ms.
             delay: Delay::Doubling { first: 1, cap: 30_000, tick: 100, jitter: 0 },
             is_eager: false,
-            queues: true,
+            offline: Offline::Queue,
             replays: true,
         }),
         close_removed_after: Some(Millis(0)),
@@ -104,6 +113,7 @@ const POLICY: Policy = Policy {
         reset: "java.net.SocketException: Connection reset",
         call_timeout: TIMED_OUT,
         queue_timeout: TIMED_OUT,
+        offline: "Currently not connected. Commands are rejected.",
         uncovered: "Cannot determine a partition for slot {slot}.",
         no_map: Some("Unable to establish a connection to Redis Cluster"),
         ..Messages::PLAIN

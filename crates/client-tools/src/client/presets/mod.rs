@@ -8,8 +8,10 @@ mod go_redis;
 mod ioredis;
 mod jedis;
 mod lettuce;
+pub(crate) mod measured;
 mod node_redis;
 mod redis_py;
+pub(super) mod version;
 
 use super::error::ClientError;
 use super::option::OptionValue::{self, Off, On};
@@ -17,6 +19,7 @@ use super::option::{ClientOption, is_same_name};
 use super::policy::Policy;
 use crate::words::Millis;
 use std::fmt;
+use version::Version;
 
 /// A client library.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -99,28 +102,32 @@ impl Preset {
         })
     }
 
-    pub(super) fn find(name: &str) -> Result<&'static Preset, ClientError> {
+    /// The name without its version.
+    pub(super) fn library_name(&self) -> &'static str {
+        self.name.split(':').next().unwrap_or_default()
+    }
+
+    /// The preset for `LIBRARY[:VERSION]`, and that version unless it names just this preset.
+    pub(super) fn find(name: &str) -> Result<(&'static Preset, Option<Version>), ClientError> {
         let (library, version) =
             name.split_once([':', '@']).or_else(|| name.split_once(' ')).unwrap_or((name, ""));
-        let versions = Preset::ALL.iter().filter(|preset| {
-            is_same_name(preset.name.split(':').next().unwrap_or_default(), library)
-        });
-        let Some(newest) = versions.clone().next_back() else {
+        let presets: Vec<_> =
+            Preset::ALL.iter().filter(|it| is_same_name(it.library_name(), library)).collect();
+        let Some(&newest) = presets.last() else {
             let known = Preset::ALL.iter().map(Preset::name).collect();
             return Err(ClientError::UnknownLibrary { name: library.to_owned(), known });
         };
         if library == name {
-            return Ok(newest);
+            return Ok((newest, None));
         }
-        let mut matching = versions.clone().filter(|preset| {
-            let version = version.trim().trim_start_matches('v');
-            let rest = preset.measured_version.and_then(|it| it.strip_prefix(version));
-            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
-        });
-        matching.next().filter(|_| matching.next().is_none()).ok_or_else(|| {
-            let known = versions.map(Preset::name).collect();
+        let unknown = || {
+            let known = presets.iter().map(|it| it.name).collect();
             ClientError::UnknownVersion { name: name.to_owned(), known }
-        })
+        };
+        let version = Version::parse(version).ok_or_else(unknown)?;
+        let nearest = version.nearest(&presets).ok_or_else(unknown)?;
+        let is_exact = presets.iter().filter(|it| version.matches(it)).count() == 1;
+        Ok((nearest, (!is_exact).then_some(version)))
     }
 }
 

@@ -5,8 +5,8 @@ use crate::client::failure::Messages;
 use crate::client::option::OptionValue::{Count, Off};
 use crate::client::option::{ClientOption, OptionKind};
 use crate::client::policy::{
-    BASE, Budget, Connections, Delay, Disconnected, Discovery, Policy, Reaction, Reconnect, Reload,
-    Timeouts,
+    BASE, Budget, Connections, Delay, Disconnected, Discovery, Offline, Policy, Reaction,
+    Reconnect, Reload, Timeouts,
 };
 use crate::words::Millis;
 
@@ -85,7 +85,7 @@ const REDIRECTIONS: ClientOption = ClientOption::new(
 const DOUBLING: Delay = Delay::Doubling { first: 50, cap: 2000, tick: 1, jitter: 200 };
 
 const fn policy(delay: Delay, messages: &'static Messages) -> Policy {
-    let reconnect = Reconnect { delay, is_eager: true, queues: true, replays: false };
+    let reconnect = Reconnect { delay, is_eager: true, offline: Offline::Queue, replays: false };
     Policy {
         discovery: Discovery { avoids_failed: true, ..BASE.discovery },
         timeouts: Timeouts {

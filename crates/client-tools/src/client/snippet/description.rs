@@ -1,6 +1,6 @@
 //! Sentences about presets and their options.
 
-use super::was_run;
+use super::notes::notes;
 use crate::client::config::ClientConfig;
 use crate::client::option::{ClientOption, OptionKind, OptionValue};
 use crate::client::presets::{Library, Preset};
@@ -26,6 +26,7 @@ pub fn option_help(lang: Lang, option: &ClientOption) -> String {
         OptionKind::RetryDelay => "client-help-retry-delay",
         OptionKind::DisableReplay => "client-help-disable-replay",
         OptionKind::DisableOfflineQueue => "client-help-disable-offline-queue",
+        OptionKind::RejectWhileDisconnected => "client-help-reject-while-disconnected",
     };
     word(lang, id)
 }
@@ -62,13 +63,9 @@ pub fn describe(lang: Lang, preset: &Preset) -> String {
 pub fn evidence(lang: Lang, config: &ClientConfig) -> String {
     let preset = config.preset();
     let Some(version) = preset.measured_version else { return word(lang, "client-evidence-none") };
-    let options = match preset.library {
-        _ if config.changed().is_empty() => None,
-        library if was_run(library) => Some("client-evidence-every-option"),
-        Library::Lettuce => Some("client-evidence-lettuce"),
-        _ => Some("client-evidence-defaults-only"),
-    };
     let args = [("client", preset.title().into()), ("version", version.into())];
-    let ids = [Some("client-evidence"), options, Some("client-evidence-limits")];
-    ids.iter().flatten().map(|id| text(lang, id, &args)).collect::<Vec<_>>().join(" ")
+    let mut sentences = vec![text(lang, "client-evidence", &args)];
+    sentences.extend(notes(lang, config));
+    sentences.push(word(lang, "client-evidence-limits"));
+    sentences.join(" ")
 }

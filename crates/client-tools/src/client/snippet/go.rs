@@ -32,7 +32,7 @@ func main() {{
     )
 }
 
-fn literal(value: OptionValue) -> String {
+pub(super) fn literal(value: OptionValue) -> String {
     match value {
         OptionValue::Duration(Millis(ms)) if ms % 1000 == 0 => {
             format!("{} * time.Second", ms / 1000)
@@ -40,6 +40,7 @@ fn literal(value: OptionValue) -> String {
         OptionValue::Duration(Millis(ms)) => format!("{ms} * time.Millisecond"),
         // Zero would select the default.
         OptionValue::Count(0) => "-1".into(),
-        _ => plain(value, "-1"),
+        // Only `ReadTimeout` can be off.
+        _ => plain(value, "-2"),
     }
 }

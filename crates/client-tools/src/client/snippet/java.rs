@@ -4,6 +4,8 @@ use super::literal::{SeedAddress, each, plain};
 use crate::client::config::ClientConfig;
 use crate::client::option::{OptionKind, OptionValue};
 
+const REJECT_COMMANDS: &str = "ClusterClientOptions.DisconnectedBehavior.REJECT_COMMANDS";
+
 pub(super) fn lettuce(config: &ClientConfig, seeds: &[SeedAddress<'_>]) -> String {
     let mut statements = vec![seed_list("RedisURI.create", seeds)];
     let (mut refresh, mut client) = (Vec::new(), Vec::new());
@@ -22,6 +24,9 @@ pub(super) fn lettuce(config: &ClientConfig, seeds: &[SeedAddress<'_>]) -> Strin
                 refresh.push("disableAllAdaptiveRefreshTriggers()".into())
             }
             OptionKind::DisableReplay => client.push(format!("{name}(command -> true)")),
+            OptionKind::RejectWhileDisconnected => {
+                client.push(format!("{name}({REJECT_COMMANDS})"))
+            }
             _ => client.push(format!("{name}({})", plain(value, "false"))),
         }
     }

@@ -53,6 +53,7 @@ pub(super) fn plain(value: OptionValue, off: &str) -> String {
         OptionValue::On => "true".into(),
         OptionValue::Duration(duration) => duration.0.to_string(),
         OptionValue::Count(count) => count.to_string(),
+        OptionValue::Ignored(number) => number.to_string(),
     }
 }
 

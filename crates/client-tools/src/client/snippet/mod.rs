@@ -8,6 +8,7 @@ mod go;
 mod java;
 mod javascript;
 mod literal;
+pub(crate) mod notes;
 mod python;
 mod spring;
 

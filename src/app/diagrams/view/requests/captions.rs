@@ -145,6 +145,7 @@ fn summary(scene: &Scene, operation: &Operation) -> Option<(String, String)> {
         _ if operation.is_duplicated() => "requests-duplicate-caption",
         _ if operation.is_failed_but_applied() => "requests-applied-caption",
         Some(WaitReason::Queued) => "requests-queued-caption",
+        Some(WaitReason::Dropped) => "requests-dropped-caption",
         Some(WaitReason::Connecting) => "requests-connecting-caption",
         Some(WaitReason::Backoff) => "requests-backoff-caption",
         Some(WaitReason::Refresh) => "requests-refresh-caption",
