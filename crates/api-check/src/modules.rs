@@ -214,6 +214,7 @@ impl Tree {
         for namespace in [Namespace::Type, Namespace::Value, Namespace::Macro] {
             match (name, self.resolve(module, path, namespace)) {
                 (Some(name), Some(target)) => {
+                    let is_public = is_public && !self.is_private(module, path, namespace);
                     let binding = Binding { target, is_public, is_from_glob: false, origin };
                     found.push(((name.clone(), namespace), binding));
                 }
@@ -230,6 +231,17 @@ impl Tree {
             }
         }
         found.into_iter().map(|(key, binding)| usize::from(self.bind(module, key, binding))).sum()
+    }
+
+    /// A `pub use` of a function does not export the private module that has the same name.
+    fn is_private(&self, from: usize, path: &[String], namespace: Namespace) -> bool {
+        let Some((name, prefix)) = path.split_last() else { return false };
+        let module = match self.resolve(from, prefix, Namespace::Type) {
+            Some(Target::Module(module)) => module,
+            Some(Target::Definition(_) | Target::External(_)) => return false,
+            None => from,
+        };
+        self.modules[module].names.get(&(name.clone(), namespace)).is_some_and(|it| !it.is_public)
     }
 
     /// Returns whether the name changed. A path looks external until the imports that it goes through are resolved.

@@ -20,6 +20,7 @@ const SAMPLE: &str = "
     macro_rules! codes { ($($name:ident),*) => { pub enum Code { $($name),* } }; }
     codes!(Red, Green);
     pub mod empty {}
+    mod files { mod zip { pub fn zip() {} } pub use zip::zip; } pub use files::zip;
     extern { pub fn imported(); }
     pub mod tools { pub fn cut() {} } pub use tools as kit;
     #[macro_export] macro_rules! each { ($make:ident) => {}; }
@@ -120,6 +121,7 @@ fn compatible_edits_pass() {
             "mod a { pub struct Shape; } mod b { pub use super::a::*; pub use super::Late as Shape; } pub use b::Shape; pub use crate::Shape as Late;",
         ),
         ("old_name::", "new_name::"),
+        ("mod zip { pub fn zip() {} } pub use zip::zip;", "pub fn zip() {}"),
         ("One", "One, Two"),
         ("impl From<Working> for crate::Point {}", ""),
         ("pub mod internal", "mod internal"),
