@@ -1,148 +1,48 @@
-//! The anti-affinity optimiser: keeps replicas off the host of their master, if it can.
+//! Anti-affinity: spreads each shard (a master and its replicas) over hosts, so that it survives losing one.
 //!
-//! It swaps the masters of two replicas at random and takes a swap back only if it made things
-//! worse. With nothing to gain (all nodes on one host) it therefore shuffles the replicas to the end
-//! of its budget: which is why the plan of a tutorial differs from its own `Adding replica` lines.
-//! The luck is the C library's, seeded with the second of the run, and the order of the offenders is
-//! that of a hash table of ids, so the result is a function of ids and second.
+//! A random search improves the draft of `assign.rs`:
 //!
+//! 1. Score the placement. At 0, no host has two nodes of one shard, and the search ends.
+//! 2. Pick an offender (a replica on the same host as another node of its shard) and any other replica.
+//! 3. Swap their masters, and undo that only if the score got worse.
+//!
+//! On a single host every swap scores the same and is kept. That is why a tutorial's final pairs differ from
+//! its `Adding replica` lines.
+//!
+//! Invariants: each master keeps its number of replicas; the same draft, node IDs and time give the same result.
 //! In Redis: `clusterManagerOptimizeAntiAffinity`, `clusterManagerGetAntiAffinityScore`.
 
 use crate::manager::allocate::group_by_host;
 use crate::manager::glibc_rand::GlibcRand;
 use crate::manager::siphash_dict::{Dict, siphash_1_2};
 use crate::words::NodeId;
+use std::mem::take;
 
-/// What a group with its master and one replica on the same host costs.
+/// The penalty for a replica on its master's host. Replicas that only share a host with each other cost 1 each.
 pub const SAME_HOST_AS_MASTER: u64 = 10_000;
-/// Swaps tried, for each node.
+/// Ends the search where a score of 0 is impossible.
 const SWAPS_PER_NODE: usize = 500;
 
-/// Nodes with their hosts, ids and masters; all by their places among the arguments.
+/// A node's index among the addresses given to `--cluster create`.
+type NodeIndex = usize;
+
+/// Where each node runs, and which master it replicates.
 #[derive(Clone, Debug)]
 pub struct Placement {
-    hosts: Vec<Vec<usize>>,
+    nodes_by_host: Vec<Vec<NodeIndex>>,
+    /// `None` for a master. The search changes nothing else.
+    master_of: Vec<Option<NodeIndex>>,
     ids: Vec<NodeId>,
-    /// The number of a node's id: the place of the first node with it. Nodes given twice share it.
-    id_of: Vec<usize>,
-    hash_of: Vec<u64>,
-    /// The number of the id it replicates.
-    replicates: Vec<Option<usize>>,
+    id_hashes: Vec<u64>,
+    /// The node itself, unless the same server was given twice.
+    first_with_same_id: Vec<NodeIndex>,
 }
 
-impl Placement {
-    /// Nodes at `hosts` with `ids`; `masters[n]` is the id of the node that `n` replicates.
-    pub fn new(hosts: &[&str], ids: &[NodeId], masters: &[Option<NodeId>]) -> Placement {
-        let number = |id: &NodeId| ids.iter().position(|other| other == id);
-        let id_of = ids.iter().filter_map(number).collect();
-        let replicates = masters.iter().map(|master| master.as_ref().and_then(number)).collect();
-        let hash_of = ids.iter().map(|id| siphash_1_2(id.to_string().as_bytes())).collect();
-        Placement { hosts: group_by_host(hosts), ids: ids.to_vec(), id_of, hash_of, replicates }
-    }
-    /// The id of the node that each node replicates.
-    pub fn masters(&self) -> impl Iterator<Item = Option<NodeId>> + '_ {
-        self.replicates.iter().map(|master| master.map(|number| self.ids[number]))
-    }
-
-    /// How bad it is: 10,000 for each node beyond the first that shares a host with its master, 1
-    /// for each replica that shares a host with another of the same master only.
-    pub fn score(&self) -> u64 {
-        let mut tally = vec![Group::default(); self.id_of.len()];
-        let mut score = 0;
-        for host in &self.hosts {
-            for &node in host {
-                tally[self.group_of(node)].add(self.replicates[node].is_none());
-            }
-            for &node in host {
-                score += std::mem::take(&mut tally[self.group_of(node)]).score();
-            }
-        }
-        score
-    }
-    /// The first replica of each group of two or more on a host, in the order of the host's hash
-    /// table.
-    fn offenders(&self) -> Vec<usize> {
-        let mut offenders = Vec::new();
-        let mut tally = vec![Members::default(); self.id_of.len()];
-        for nodes in &self.hosts {
-            let mut groups = Dict::new();
-            for &node in nodes {
-                let group = self.group_of(node);
-                let replica = self.replicates[node].map(|_| node);
-                tally[group].count += 1;
-                tally[group].first_replica = tally[group].first_replica.or(replica);
-                groups.find(group, self.hash_of[group]);
-                groups.replace(group, self.hash_of[group]);
-            }
-            let members = groups.keys().map(|group| std::mem::take(&mut tally[group]));
-            offenders.extend(members.filter(|m| m.count >= 2).filter_map(|m| m.first_replica));
-        }
-        offenders
-    }
-    /// The id by which a node is grouped: its master's, or its own.
-    fn group_of(&self, node: usize) -> usize {
-        self.replicates[node].unwrap_or(self.id_of[node])
-    }
-}
-
-/// Those of a group that are on one host.
-#[derive(Clone, Copy, Default)]
-struct Members {
-    count: usize,
-    first_replica: Option<usize>,
-}
-
-/// The nodes of one master on one host, as they are scored.
-#[derive(Clone, Copy, Default)]
-struct Group {
-    size: u64,
-    with_master: bool,
-}
-
-impl Group {
-    fn add(&mut self, is_master: bool) {
-        self.size += 1;
-        self.with_master |= is_master;
-    }
-    fn score(self) -> u64 {
-        match (self.size, self.with_master) {
-            (0 | 1, _) => 0,
-            (size, true) => SAME_HOST_AS_MASTER * (size - 1),
-            (size, false) => size,
-        }
-    }
-}
-
-/// The offenders of placements that were met before: three replicas on one host go through the same six, 3,000 times.
-#[derive(Default)]
-struct Judged(Vec<(Vec<Option<usize>>, Vec<usize>)>);
-
-impl Judged {
-    const MOST: usize = 24;
-
-    fn offenders(&mut self, placement: &Placement) -> &[usize] {
-        let known = self.0.iter().position(|(own, _)| *own == placement.replicates);
-        let nth = known.unwrap_or_else(|| {
-            self.0.truncate(Judged::MOST - 1);
-            self.0.push((placement.replicates.clone(), placement.offenders()));
-            self.0.len() - 1
-        });
-        &self.0[nth].1
-    }
-}
-
-/// Swaps masters until the score is 0 or the budget is used up; the score at the end.
-///
-/// `second` is Unix time, the seed of `srand`.
-pub fn optimise(placement: &mut Placement, second: u64) -> u64 {
-    optimise_observed(placement, second, &mut |_| {})
-}
-
-/// One attempt of the optimiser.
+/// One attempt of the search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Swap {
-    /// The two replicas that exchange masters, by their places among the arguments.
+    /// The two replicas that exchange masters, by their indices among the arguments.
     pub replicas: [usize; 2],
     /// The score before.
     pub before: u64,
@@ -150,39 +50,163 @@ pub struct Swap {
     pub after: u64,
 }
 
+/// Runs the search and returns the final score. redis-cli seeds its random numbers with `unix_time_s`.
+pub fn optimise(placement: &mut Placement, unix_time_s: u64) -> u64 {
+    optimise_observed(placement, unix_time_s, &mut |_| {})
+}
+
 /// As [`optimise`], and reports each attempt.
 pub fn optimise_observed(
     placement: &mut Placement,
-    second: u64,
+    unix_time_s: u64,
     observe: &mut dyn FnMut(Swap),
 ) -> u64 {
-    let mut rand = GlibcRand::new(second as u32);
+    let mut rng = GlibcRand::new(unix_time_s as u32);
     let mut score = placement.score();
-    let mut judged = Judged::default();
-    for _ in 0..SWAPS_PER_NODE * placement.id_of.len() {
-        let offenders = judged.offenders(placement);
-        if score == 0 || offenders.is_empty() {
-            break;
-        }
-        let first = offenders[rand.index(offenders.len())];
-        let others = placement.replicates.iter().enumerate();
-        let others: Vec<usize> = others
-            .filter(|(node, m)| *node != first && m.is_some())
-            .map(|(node, _)| node)
-            .collect();
-        if others.is_empty() {
-            break;
-        }
-        let second = others[rand.index(others.len())];
-        placement.replicates.swap(first, second);
-        let swapped = placement.score();
-        observe(Swap { replicas: [first, second], before: score, after: swapped });
-        // Kept when nothing is gained either: the best plan may need several swaps together.
-        if swapped > score {
-            placement.replicates.swap(first, second);
+    let mut cache = OffenderCache::default();
+    for _ in 0..SWAPS_PER_NODE * placement.ids.len() {
+        // A score of 0 leaves no offender.
+        let Some(offender) = pick(&mut rng, cache.offenders(placement)) else { break };
+        let Some(partner) = pick(&mut rng, &placement.replicas_except(offender)) else { break };
+        placement.master_of.swap(offender, partner);
+        let new_score = placement.score();
+        observe(Swap { replicas: [offender, partner], before: score, after: new_score });
+        // An equal score is kept too: an improvement may take several swaps.
+        if new_score <= score {
+            score = new_score;
         } else {
-            score = swapped;
+            placement.master_of.swap(offender, partner);
         }
     }
     score
+}
+
+fn pick(rng: &mut GlibcRand, nodes: &[NodeIndex]) -> Option<NodeIndex> {
+    (!nodes.is_empty()).then(|| nodes[rng.index(nodes.len())])
+}
+
+impl Placement {
+    /// Node `n` runs on `hosts[n]`, has the ID `ids[n]` and replicates `masters[n]`.
+    pub fn new(hosts: &[&str], ids: &[NodeId], masters: &[Option<NodeId>]) -> Placement {
+        let index_of = |id: &NodeId| ids.iter().position(|other| other == id);
+        Placement {
+            nodes_by_host: group_by_host(hosts),
+            master_of: masters.iter().map(|master| master.as_ref().and_then(index_of)).collect(),
+            ids: ids.to_vec(),
+            id_hashes: ids.iter().map(|id| siphash_1_2(id.to_string().as_bytes())).collect(),
+            first_with_same_id: ids.iter().filter_map(index_of).collect(),
+        }
+    }
+
+    /// The ID of each node's master.
+    pub fn masters(&self) -> impl Iterator<Item = Option<NodeId>> + '_ {
+        self.master_of.iter().map(|master| master.map(|node| self.ids[node]))
+    }
+
+    /// The sum of the penalties of every shard on every host. Lower is better.
+    pub fn score(&self) -> u64 {
+        let mut by_shard = vec![Colocated::default(); self.ids.len()];
+        let mut score = 0;
+        for nodes in &self.nodes_by_host {
+            self.count_by_shard(nodes, &mut by_shard);
+            for &node in nodes {
+                // Taking the entry counts the shard once, and clears it for the next host.
+                score += take(&mut by_shard[self.shard_of(node)]).penalty();
+            }
+        }
+        score
+    }
+
+    /// One replica for each shard and host that have a penalty.
+    fn offenders(&self) -> Vec<NodeIndex> {
+        let mut by_shard = vec![Colocated::default(); self.ids.len()];
+        let mut offenders = Vec::new();
+        for nodes in &self.nodes_by_host {
+            self.count_by_shard(nodes, &mut by_shard);
+            for shard in self.shard_table(nodes).keys() {
+                offenders.extend(take(&mut by_shard[shard]).offender());
+            }
+        }
+        offenders
+    }
+
+    fn replicas_except(&self, excluded: NodeIndex) -> Vec<NodeIndex> {
+        let nodes = 0..self.master_of.len();
+        nodes.filter(|&node| node != excluded && self.master_of[node].is_some()).collect()
+    }
+
+    /// A shard is identified by its master.
+    fn shard_of(&self, node: NodeIndex) -> NodeIndex {
+        self.master_of[node].unwrap_or(self.first_with_same_id[node])
+    }
+
+    fn count_by_shard(&self, nodes: &[NodeIndex], by_shard: &mut [Colocated]) {
+        for &node in nodes {
+            let colocated = &mut by_shard[self.shard_of(node)];
+            colocated.count += 1;
+            match self.master_of[node] {
+                None => colocated.includes_master = true,
+                Some(_) => colocated.first_replica = colocated.first_replica.or(Some(node)),
+            }
+        }
+    }
+
+    /// The shards of these nodes in redis-cli's hash table, whose order decides which offender a random
+    /// number picks.
+    fn shard_table(&self, nodes: &[NodeIndex]) -> Dict {
+        let mut table = Dict::new();
+        for shard in nodes.iter().map(|&node| self.shard_of(node)) {
+            // Even a lookup changes the order, because it advances the table's rehashing.
+            table.find(shard, self.id_hashes[shard]);
+            table.replace(shard, self.id_hashes[shard]);
+        }
+        table
+    }
+}
+
+/// The nodes of one shard on one host.
+#[derive(Clone, Copy, Default)]
+struct Colocated {
+    count: u64,
+    includes_master: bool,
+    first_replica: Option<NodeIndex>,
+}
+
+impl Colocated {
+    fn penalty(self) -> u64 {
+        match (self.count, self.includes_master) {
+            (0 | 1, _) => 0,
+            (count, true) => SAME_HOST_AS_MASTER * (count - 1),
+            (count, false) => count,
+        }
+    }
+
+    fn offender(self) -> Option<NodeIndex> {
+        self.first_replica.filter(|_| 0 < self.penalty())
+    }
+}
+
+/// Only saves time: six nodes on one host go through the same six placements for 3,000 swaps.
+#[derive(Default)]
+struct OffenderCache(Vec<CacheEntry>);
+
+struct CacheEntry {
+    master_of: Vec<Option<NodeIndex>>,
+    offenders: Vec<NodeIndex>,
+}
+
+impl OffenderCache {
+    /// All placements of four replicas.
+    const MAX_ENTRIES: usize = 24;
+
+    fn offenders(&mut self, placement: &Placement) -> &[NodeIndex] {
+        let known = self.0.iter().position(|entry| entry.master_of == placement.master_of);
+        let position = known.unwrap_or_else(|| {
+            self.0.truncate(OffenderCache::MAX_ENTRIES - 1);
+            let master_of = placement.master_of.clone();
+            self.0.push(CacheEntry { master_of, offenders: placement.offenders() });
+            self.0.len() - 1
+        });
+        &self.0[position].offenders
+    }
 }

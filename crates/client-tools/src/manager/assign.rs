@@ -1,67 +1,71 @@
-//! The first draft of who replicates whom: for each master the next free nodes of other hosts.
+//! Replica assignment, first draft: each master takes the next free nodes, preferably on other hosts.
 //!
-//! In Redis: the second half of `clusterManagerCommandCreate`, before the optimiser.
+//! These pairs are redis-cli's `Adding replica` lines. No choice looks ahead, so the last master may find
+//! only nodes of its own host; `affinity.rs` then tries to repair that.
+//!
+//! Invariants: nothing is random; no node is assigned twice.
+//! In Redis: the second half of `clusterManagerCommandCreate`.
 
-/// A replica and its master, by their places among the arguments, in the order of assignment.
+/// `(replica, master)`. A node is its index among the addresses given to `--cluster create`.
 pub type Pair = (usize, usize);
 
-/// The draft.
+/// The draft, in the order in which the pairs were made.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Assignment {
-    /// `replicas` for each master, as far as the nodes go.
+    /// The requested replicas of each master, as far as there are nodes.
     pub pairs: Vec<Pair>,
-    /// One more for each master, of the nodes left over; `None` if none were.
+    /// At most one more replica for each master; `None` if no node was left over.
     pub extra: Option<Vec<Pair>>,
 }
 
-/// Gives each of `masters` its replicas out of `rest`; `hosts` are those of all nodes.
-pub fn assign(hosts: &[&str], masters: &[usize], rest: &[usize], replicas: usize) -> Assignment {
-    let mut free: Vec<Option<usize>> = rest.iter().copied().map(Some).collect();
-    // A rotation that makes it likelier that a master's replica is on the next host.
-    if !free.is_empty() {
-        free.rotate_left(1);
-    }
-    let mut pool = Pool { hosts, free, available: rest.len() };
-    let pairs = pool.deal(masters, replicas);
-    // With more spares than masters the last ones stay masters without slots.
-    let extra = (pool.available > 0).then(|| pool.deal(masters, replicas.min(1)));
+/// Gives each of `masters` its replicas out of `candidates`. `hosts[node]` is the host of a node.
+pub fn assign(
+    hosts: &[&str],
+    masters: &[usize],
+    candidates: &[usize],
+    replicas_per_master: usize,
+) -> Assignment {
+    let mut free = FreeNodes::new(hosts, candidates);
+    let pairs = free.assign_to(masters, replicas_per_master);
+    // There is only one extra round: nodes that are still free after it stay masters without slots.
+    let extra =
+        (!free.nodes.is_empty()).then(|| free.assign_to(masters, replicas_per_master.min(1)));
     Assignment { pairs, extra }
 }
 
-/// The nodes that replicate nobody yet.
-struct Pool<'a> {
+/// The nodes that have no role yet, in the order in which masters consider them.
+struct FreeNodes<'a> {
     hosts: &'a [&'a str],
-    free: Vec<Option<usize>>,
-    /// How many are left; taking one by its place also drops those passed over.
-    available: usize,
+    nodes: Vec<usize>,
 }
 
-impl Pool<'_> {
-    fn deal(&mut self, masters: &[usize], each: usize) -> Vec<Pair> {
+impl<'a> FreeNodes<'a> {
+    /// Masters and candidates usually both come in host order: A, B, C. Then A and B would take each other's
+    /// candidates and leave C its own. Rotated to B, C, A, every master gets one from the next host.
+    fn new(hosts: &'a [&'a str], candidates: &[usize]) -> FreeNodes<'a> {
+        let mut nodes = candidates.to_vec();
+        if !nodes.is_empty() {
+            nodes.rotate_left(1);
+        }
+        FreeNodes { hosts, nodes }
+    }
+
+    /// A master gets all its replicas before the next master gets any.
+    fn assign_to(&mut self, masters: &[usize], replicas_per_master: usize) -> Vec<Pair> {
         let mut pairs = Vec::new();
         for &master in masters {
-            for _ in 0..each {
-                if self.available == 0 {
-                    break;
-                }
-                let Some(replica) = self.take_for(master) else { break };
-                self.available -= 1;
-                pairs.push((replica, master));
+            for _ in 0..replicas_per_master.min(self.nodes.len()) {
+                pairs.push((self.take_replica_for(master), master));
             }
         }
         pairs
     }
-    /// The first free node of another host, else the first free node.
-    fn take_for(&mut self, master: usize) -> Option<usize> {
-        let elsewhere =
-            |node: &Option<usize>| node.is_some_and(|node| self.hosts[node] != self.hosts[master]);
-        if let Some(at) = self.free.iter().position(elsewhere) {
-            return self.free[at].take();
-        }
-        let at = self.free.iter().position(Option::is_some)?;
-        let node = self.free[at];
-        self.free.drain(..=at);
-        node
+
+    /// Takes the first node that would survive a failure of the master's host, or else the first node.
+    fn take_replica_for(&mut self, master: usize) -> usize {
+        let is_on_other_host = |&node: &usize| self.hosts[node] != self.hosts[master];
+        let position = self.nodes.iter().position(is_on_other_host).unwrap_or(0);
+        self.nodes.remove(position)
     }
 }
 
