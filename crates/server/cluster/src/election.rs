@@ -1,46 +1,62 @@
-//! A replica's attempt to become master: when to begin, whether it may, what stands in its way.
+//! Election: how a replica replaces its failed master.
 //!
-//! The attempt is kept as Redis keeps it: numbers that no end of an election resets. That is why a
-//! winner that became a replica again can win once more with the old votes; real clusters do it too.
+//! 1. It waits, and the less data it has, the longer (`election_delay_ms`).
+//! 2. It increments the current epoch and asks every master for a vote (`vote.rs`).
+//! 3. With votes from a majority of the masters, it takes over the slots (`promotion.rs`).
+//! 4. Otherwise the election expires, and it starts again from 1.
 //!
-//! In Redis: `clusterHandleSlaveFailover`, `clusterGetSlaveRank`. Spec: failover 1, 2.
+//! Invariants: each attempt asks once, in a new epoch; only masters with slots count as voters.
+//! In Redis: `clusterHandleSlaveFailover`. Spec: failover 1, 2.
+//! Absent: Valkey's additions (`valkey`), and log text (`log`).
+
+mod log;
+mod valkey;
 
 use super::peer_ix::PeerIx;
-use super::ranking::EMPTY_REPLICA_DELAY;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
 use crate::hall::io::Outbox;
-use crate::hall::log::Level;
 use crate::shapes::fact::CannotWhy;
 use crate::shapes::message::Header;
 use crate::shapes::{Epoch, Fact};
 use crate::words::Millis;
 
-/// The unit of the delay. One lets FAIL arrive everywhere first, up to one more is random so that replicas hardly ever
-/// begin together, and each rank adds two, so that the replica with the most data goes first.
-const DELAY_UNIT: u64 = 500;
-/// With ranked elections the unit is at most this part of the node timeout.
-const UNITS_PER_TIMEOUT: u64 = 30;
-/// Obstacles are not reported until the failure is a node timeout and this old.
-const NO_LOG_BEFORE: u64 = 5000;
+/// The unit of the election delay.
+const DELAY_UNIT_MS: u64 = 500;
+/// More than any jitter, so that chance never reverses the order of two ranks.
+const UNITS_PER_RANK: u64 = 2;
 
-/// The numbers of the last attempt.
+/// How long a replica waits before it asks for votes. In Redis: 500 ms + 0..500 ms + rank × 1000 ms.
+///
+/// - One `unit` lets FAIL arrive first: a master that has not heard of the failure denies its vote.
+/// - `jitter`, a random part of a unit, keeps replicas from asking together and splitting the votes.
+/// - `rank` counts the master's replicas that have more data, so the one that loses least asks first.
+fn election_delay_ms(unit: u64, jitter: u64, rank: u32) -> u64 {
+    unit + jitter + u64::from(rank) * UNITS_PER_RANK * unit
+}
+
+/// The latest attempt.
+///
+/// Not an enum of phases, because Redis keeps these numbers after the election. A winner that soon becomes a
+/// replica again can therefore win once more with the old votes, as in real clusters.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Election {
-    /// When it begins, or began.
+    /// When the delay ends, or ended.
     start: Stamp,
-    /// Whether votes were asked for.
-    sent: bool,
+    has_asked: bool,
     votes: u32,
+    /// The rank that the delay accounts for.
     rank: u32,
+    /// Valkey only: how many other failed shards the delay accounts for.
     master_rank: u32,
+    /// The epoch in which this replica asked for votes.
     epoch: Epoch,
-    /// What was in the way when that was last reported.
+    /// The latest reason for not proceeding, so that the log does not repeat it.
     obstacle: Option<CannotWhy>,
     obstacle_reported: Stamp,
 }
 
-/// What the failover step does now.
+/// What the replica does next.
 enum Step {
     Blocked(CannotWhy),
     Schedule,
@@ -49,52 +65,15 @@ enum Step {
 }
 
 impl Cluster {
-    /// The failed (or willing) master whose place this replica may take.
-    fn place_to_take(&self, no_failover: bool) -> Option<PeerIx> {
-        let me = self.me();
-        let master = me.master().filter(|_| me.is_replica())?;
-        let manual = self.manual.can_start();
-        let vacant = self.peer(master).has_failed() && !no_failover;
-        ((manual || vacant) && !self.peer(master).slots().is_empty()).then_some(master)
-    }
-
-    fn delay_unit(&self, turn: &BusTurn<'_>) -> u64 {
-        if self.rules.ranked_elections {
-            (turn.config.cluster_node_timeout.0 / UNITS_PER_TIMEOUT).clamp(1, DELAY_UNIT)
-        } else {
-            DELAY_UNIT
-        }
-    }
-
-    /// Forgets the last attempt, in the versions that do.
-    pub(super) fn reset_election(&mut self) {
-        if self.rules.elections_reset {
-            self.election = Election::default();
-        }
-    }
-
-    /// Another node has claimed the epoch of the running election, or a later one: this node starts again at once.
-    pub(super) fn reset_outdated_election(&mut self, other: PeerIx, out: &mut Outbox) {
-        let (epoch, claimed) = (self.election.epoch, self.peer(other).config_epoch());
-        if !(self.rules.elections_reset
-            && self.election.sent
-            && epoch <= claimed
-            && self.peer(other).master() != self.me().master())
-        {
-            return;
-        }
-        self.log_topology(out, |it| format!("Failover election in progress for epoch {epoch}, but received a claim from node {} with an equal or higher epoch {claimed}. Resetting the election since we cannot win an election in the past.", it.label(other)));
-        self.reset_election();
-        self.todo.failover = true;
-    }
-
-    /// One look at the election: at every tick of a replica, and when a vote came.
+    /// Advances the election. A replica calls this at every tick, and after each vote.
     pub(super) fn failover_step(&mut self, turn: &mut BusTurn<'_>) {
-        let Some(master) = self.place_to_take(turn.config.replica_no_failover) else {
+        let Some(master) = self.master_to_replace(turn.config.replica_no_failover) else {
             self.election.obstacle = None;
             return;
         };
-        self.raise_rank(turn);
+        if self.may_update_delay(turn) {
+            self.update_delay(turn);
+        }
         match self.next_step(turn) {
             Step::Blocked(why) => self.note_obstacle(master, why, turn),
             Step::Schedule => self.schedule_election(turn),
@@ -103,179 +82,141 @@ impl Cluster {
         }
     }
 
-    /// In the order of Redis's checks.
+    /// This replica's master, if it has slots and has failed or is ready for a manual failover.
+    fn master_to_replace(&self, no_failover: bool) -> Option<PeerIx> {
+        let master = self.me().master().filter(|_| self.me().is_replica())?;
+        let automatic = self.peer(master).has_failed() && !no_failover;
+        let has_slots = !self.peer(master).slots().is_empty();
+        (has_slots && (automatic || self.manual.can_start())).then_some(master)
+    }
+
+    /// Decides, in the order of Redis's checks; changes nothing.
     fn next_step(&self, turn: &BusTurn<'_>) -> Step {
         let election = &self.election;
+        // Two node timeouts, and at least two seconds.
         let voting_time = turn.config.voting_time().0;
-        let now_ms = Stamp::from(turn.now);
-        let age = now_ms.since(election.start);
+        let now = Stamp::from(turn.now);
+        let age = now.since(election.start);
         if self.data_is_too_old(turn) {
             Step::Blocked(CannotWhy::DataTooOld)
-        } else if age > voting_time.saturating_mul(2) {
+        } else if voting_time.saturating_mul(2) < age {
+            // There was no attempt yet, or so long ago that its voters may vote again.
             Step::Schedule
-        } else if now_ms < election.start {
+        } else if now < election.start {
             Step::Blocked(CannotWhy::WaitingDelay)
-        } else if age > voting_time {
+        } else if voting_time < age {
             Step::Blocked(CannotWhy::Expired)
-        } else if !election.sent {
+        } else if !election.has_asked {
             Step::AskForVotes
-        } else if election.votes >= self.quorum() {
-            Step::Promote
-        } else {
+        } else if election.votes < self.quorum() {
             Step::Blocked(CannotWhy::WaitingVotes)
+        } else {
+            Step::Promote
         }
     }
 
-    /// A replica whose data are much older than the failure had better not be master.
+    /// A replica that lost its master long before the failure lacks too many writes to replace it.
     fn data_is_too_old(&self, turn: &BusTurn<'_>) -> bool {
-        let (timeout, factor) =
-            (turn.config.cluster_node_timeout.0, u64::from(turn.config.replica_validity_factor));
-        let age = turn.beside.data_age_ms(turn.now);
-        let age = if age > timeout { age - timeout } else { age };
-        let limit = turn.config.oldest_data().0;
-        factor != 0 && age > limit && !self.manual.can_start()
+        if turn.config.replica_validity_factor == 0 || self.manual.can_start() {
+            return false;
+        }
+        let timeout = turn.config.cluster_node_timeout.0;
+        let silence = turn.beside.data_age_ms(turn.now);
+        // Detecting the failure takes a node timeout, which is not held against the replica.
+        let age = if timeout < silence { silence - timeout } else { silence };
+        turn.config.oldest_data().0 < age
     }
 
     fn schedule_election(&mut self, turn: &mut BusTurn<'_>) {
-        let (offset, unit) = (turn.beside.offset(), self.delay_unit(turn));
-        let (manual, ranked) = (self.manual.is_pending(), self.rules.ranked_elections);
-        let random = turn.rng.below(unit);
-        let (rank, master_rank) =
-            if manual { (0, 0) } else { (self.rank(offset), self.master_rank()) };
-        let delay = if manual {
-            0
-        } else if self.is_best_ranked(offset) {
-            turn.out.log.write(
-                Level::Notice,
-                "This is the best ranked replica and can initiate the election immediately.",
-            );
-            0
+        if self.rules.ranked_elections {
+            return self.schedule_ranked_election(turn);
+        }
+        let jitter = turn.rng.below(DELAY_UNIT_MS);
+        if self.manual.is_pending() {
+            // The operator chose this replica, so there is no FAIL and no rival to wait for.
+            self.todo.failover = true;
+            self.start_waiting(0, 0, turn);
         } else {
-            let empty = if ranked && offset == 0 { EMPTY_REPLICA_DELAY } else { 0 };
-            random + unit * u64::from(1 + 2 * rank + master_rank) + empty
-        };
-        let election = &mut self.election;
-        election.start = Stamp::from(turn.now + Millis(delay));
-        (election.votes, election.sent, election.rank, election.master_rank) =
-            (0, false, rank, master_rank);
-        self.todo.failover |= manual && !ranked;
-        self.note_with_text(Fact::ElectionScheduled { delay, rank, offset }, turn.out, |_| {
-            format!("Start of election delayed for {delay} milliseconds (rank #{rank}, primary rank #{master_rank}, offset {offset}).")
-        });
-        self.broadcast_pong_to_ring(turn);
-        if ranked && delay == 0 {
-            self.ask_for_votes(turn);
+            let rank = self.rank(turn.beside.offset());
+            self.start_waiting(election_delay_ms(DELAY_UNIT_MS, jitter, rank), rank, turn);
         }
     }
 
-    /// Another replica turned out to have more data: this one waits longer. Only the best ranked one stops waiting.
-    fn raise_rank(&mut self, turn: &mut BusTurn<'_>) {
-        let waiting = !self.election.sent && !self.manual.is_pending();
-        if !waiting || matches!(self.next_step(turn), Step::Schedule) || self.data_is_too_old(turn)
-        {
-            return;
-        }
-        let (offset, unit) = (turn.beside.offset(), self.delay_unit(turn));
-        let (rank, master_rank) = (self.rank(offset), self.master_rank());
-        let (now, is_best) = (Stamp::from(turn.now), self.is_best_ranked(offset));
-        let election = &mut self.election;
-        if rank > election.rank {
-            let added = u64::from(rank - election.rank) * 2 * unit;
-            election.start = Stamp::new(election.start.ms() + added);
-            election.rank = rank;
+    fn start_waiting(&mut self, delay_ms: u64, rank: u32, turn: &mut BusTurn<'_>) {
+        let start = Stamp::from(turn.now + Millis(delay_ms));
+        self.election = Election { start, rank, has_asked: false, votes: 0, ..self.election };
+        self.note_scheduled(delay_ms, turn.beside.offset(), turn.out);
+        // The other replicas need this one's offset to work out their ranks.
+        self.broadcast_pong_to_ring(turn);
+    }
+
+    /// Whether an automatic election is scheduled and has not begun.
+    fn may_update_delay(&self, turn: &BusTurn<'_>) -> bool {
+        !self.election.has_asked
+            && !self.manual.is_pending()
+            && !matches!(
+                self.next_step(turn),
+                Step::Schedule | Step::Blocked(CannotWhy::DataTooOld)
+            )
+    }
+
+    /// Waits longer if another replica turns out to have more data.
+    fn update_delay(&mut self, turn: &mut BusTurn<'_>) {
+        let rank = self.rank(turn.beside.offset());
+        if self.election.rank < rank {
+            let added =
+                u64::from(rank - self.election.rank) * UNITS_PER_RANK * self.delay_unit(turn);
+            self.election.start = Stamp::new(self.election.start.ms() + added);
+            self.election.rank = rank;
             turn.out.note(Fact::RankUpdated { rank, added });
         }
-        if master_rank > election.master_rank {
-            let added = u64::from(master_rank - election.master_rank) * unit;
-            election.start = Stamp::new(election.start.ms() + added);
-            election.master_rank = master_rank;
-            turn.out.log.write(Level::Notice, format_args!(
-                "Failed primary rank updated to #{master_rank}, added {added} milliseconds of delay."
-            ));
-        }
-        if is_best && now < election.start {
-            election.start = now;
-            turn.out.log.write(
-                Level::Notice,
-                "Myself become the best ranked replica, initiate the election immediately.",
-            );
-        }
+        self.update_ranked_delay(turn);
     }
 
     fn ask_for_votes(&mut self, turn: &mut BusTurn<'_>) {
+        // A master votes once in an epoch, so each attempt needs a new one.
         self.current_epoch = self.current_epoch.next();
-        let epoch = self.current_epoch;
-        self.election.epoch = epoch;
-        self.election.sent = true;
-        self.note_with_text(
-            Fact::ElectionStarted { epoch, needed: self.quorum() },
-            turn.out,
-            |it| {
-                format!(
-                    "Starting a failover election for epoch {epoch}, node config epoch is {}",
-                    it.shown_epoch(PeerIx::MYSELF)
-                )
-            },
-        );
-        // Without a delay the request may overtake the FAIL message, so voters must not wait for that.
+        self.election.epoch = self.current_epoch;
+        self.election.has_asked = true;
+        self.note_started(turn.out);
+        // Voters must not insist on FAIL if there is none, or if an undelayed request may overtake it.
         let force_ack = self.manual.is_pending() || self.is_best_ranked(turn.beside.offset());
         self.broadcast_auth_request(force_ack, turn);
         self.save_for_sure();
         self.save_and_update_state();
     }
 
-    /// A vote, if it is a master's with slots and for this election.
+    /// Counts a vote, if it comes from a master with slots and is not left over from an earlier attempt.
     pub(super) fn on_auth_ack(&mut self, from: PeerIx, header: &Header, out: &mut Outbox) {
-        let needed = self.quorum();
-        let peer = self.peer(from);
-        let counts = peer.is_master() && !peer.slots().is_empty();
-        let id = peer.id();
-        if counts && header.current_epoch >= self.election.epoch {
+        let voter = self.peer(from);
+        let may_vote = voter.is_master() && !voter.slots().is_empty();
+        if may_vote && self.election.epoch <= header.current_epoch {
+            let (from, needed) = (voter.id(), self.quorum());
             self.election.votes += 1;
             self.todo.failover = true;
-            out.note(Fact::VoteReceived { from: id, votes: self.election.votes, needed });
+            out.note(Fact::VoteReceived { from, votes: self.election.votes, needed });
         }
     }
 
     fn win(&mut self, turn: &mut BusTurn<'_>) {
         let epoch = self.election.epoch;
         turn.out.note(Fact::ElectionWon { epoch });
+        // The higher config epoch makes every node prefer this claim to the old master's.
         if self.me().config_epoch() < epoch {
             self.roster.set_config_epoch(PeerIx::MYSELF, epoch);
-            turn.out.log.write(
-                Level::Warning,
-                format_args!("configEpoch set to {epoch} after successful failover"),
-            );
+            log::config_epoch_set(epoch, turn.out);
         }
         self.take_masters_place(turn);
     }
+}
 
-    /// Says what is in the way, but not at every tick.
-    fn note_obstacle(&mut self, master: PeerIx, why: CannotWhy, turn: &mut BusTurn<'_>) {
-        let now = Stamp::from(turn.now);
-        let failed_for = now.since(self.peer(master).fail_time());
-        let quiet = turn.config.cluster_node_timeout.0 + NO_LOG_BEFORE;
-        let election = &mut self.election;
-        let again = election.obstacle == Some(why)
-            && now.since(election.obstacle_reported) < self.rules.obstacle_log_period;
-        if again {
-            return;
-        }
-        election.obstacle = Some(why);
-        if self.peer(master).has_failed()
-            && failed_for < quiet
-            && !self.rules.logs_obstacles_at_once
-        {
-            return;
-        }
-        self.election.obstacle_reported = now;
-        turn.out.note(Fact::CannotFailOver { why });
-        if self.rules.logs_quorum && matches!(why, CannotWhy::WaitingVotes | CannotWhy::Expired) {
-            let (needed, votes) = (self.quorum(), self.election.votes);
-            turn.out.log.write(
-                Level::Notice,
-                format_args!("Needed quorum: {needed}. Number of votes received so far: {votes}"),
-            );
-        }
+#[cfg(test)]
+mod tests {
+    use super::{DELAY_UNIT_MS, election_delay_ms};
+
+    #[test]
+    fn the_delays_of_two_ranks_never_overlap() {
+        let range = |rank| [0, 499].map(|jitter| election_delay_ms(DELAY_UNIT_MS, jitter, rank));
+        assert_eq!([0, 1, 2].map(range), [[500, 999], [1500, 1999], [2500, 2999]]);
     }
 }

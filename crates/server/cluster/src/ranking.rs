@@ -1,13 +1,10 @@
-//! Valkey's election delay: it follows the node timeout and two ranks, and the best replica skips it.
+//! Ranks: which replica asks for votes first and, in Valkey, which of several failed shards.
 //!
-//! In Valkey: `clusterHandleReplicaFailover`, `clusterGetReplicaRank`, `clusterGetFailedPrimaryRank`.
+//! In Redis: `clusterGetSlaveRank`. In Valkey: `clusterGetReplicaRank`, `clusterGetFailedPrimaryRank`.
 
 use super::Cluster;
 use super::peer_ix::PeerIx;
 use crate::shapes::message::Flags;
-
-/// A replica that has none of the stream waits so many milliseconds longer.
-pub(super) const EMPTY_REPLICA_DELAY: u64 = 500;
 
 impl Cluster {
     /// How many other replicas of this master have more of its stream. In Valkey a smaller id wins a tie.

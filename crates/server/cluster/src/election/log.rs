@@ -1,0 +1,68 @@
+//! What a replica logs about its election. Nothing here affects the outcome.
+//!
+//! In Redis: `clusterLogCantFailover`, and the log calls of `clusterHandleSlaveFailover`.
+
+use super::Election;
+use crate::hall::io::Outbox;
+use crate::hall::log::Level;
+use crate::peer_ix::PeerIx;
+use crate::shapes::fact::CannotWhy;
+use crate::shapes::{Epoch, Fact};
+use crate::stamp::Stamp;
+use crate::{BusTurn, Cluster};
+
+/// A normal failover logs no obstacle: the failure must be older than the node timeout plus this.
+const QUIET_PERIOD_MS: u64 = 5000;
+
+pub(super) fn config_epoch_set(epoch: Epoch, out: &mut Outbox) {
+    out.log.write(
+        Level::Warning,
+        format_args!("configEpoch set to {epoch} after successful failover"),
+    );
+}
+
+impl Cluster {
+    pub(super) fn note_scheduled(&self, delay: u64, offset: u64, out: &mut Outbox) {
+        let Election { rank, master_rank, .. } = self.election;
+        self.note_with_text(Fact::ElectionScheduled { delay, rank, offset }, out, |_| {
+            format!("Start of election delayed for {delay} milliseconds (rank #{rank}, primary rank #{master_rank}, offset {offset}).")
+        });
+    }
+
+    pub(super) fn note_started(&self, out: &mut Outbox) {
+        let epoch = self.election.epoch;
+        self.note_with_text(Fact::ElectionStarted { epoch, needed: self.quorum() }, out, |it| {
+            let own = it.shown_epoch(PeerIx::MYSELF);
+            format!("Starting a failover election for epoch {epoch}, node config epoch is {own}")
+        });
+    }
+
+    /// Reports why the election cannot proceed, without repeating it at every tick.
+    pub(super) fn note_obstacle(&mut self, master: PeerIx, why: CannotWhy, turn: &mut BusTurn<'_>) {
+        let now = Stamp::from(turn.now);
+        let failed_for = now.since(self.peer(master).fail_time());
+        let quiet = turn.config.cluster_node_timeout.0 + QUIET_PERIOD_MS;
+        let election = &mut self.election;
+        let again = election.obstacle == Some(why)
+            && now.since(election.obstacle_reported) < self.rules.obstacle_log_period;
+        if again {
+            return;
+        }
+        election.obstacle = Some(why);
+        if self.peer(master).has_failed()
+            && failed_for < quiet
+            && !self.rules.logs_obstacles_at_once
+        {
+            return;
+        }
+        self.election.obstacle_reported = now;
+        turn.out.note(Fact::CannotFailOver { why });
+        if self.rules.logs_quorum && matches!(why, CannotWhy::WaitingVotes | CannotWhy::Expired) {
+            let (needed, votes) = (self.quorum(), self.election.votes);
+            turn.out.log.write(
+                Level::Notice,
+                format_args!("Needed quorum: {needed}. Number of votes received so far: {votes}"),
+            );
+        }
+    }
+}
