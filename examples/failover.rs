@@ -1,25 +1,19 @@
-//! Boot a cluster, kill a master, read the log: `cargo run --example failover`.
+//! Kills a master and prints each step of the failover: `cargo run --example failover`.
 
-use slotlab::script::line;
-use slotlab::shapes::Config;
-use slotlab::sim::{Action, Entry, World};
-use slotlab::words::{Millis, Seed, Time};
+use slotlab::{Cluster, Error, Slot};
+use std::time::Duration;
 
-fn main() {
-    // Three masters with a replica each. The same seed tells the same story, to the microsecond.
-    let config =
-        Config { cluster_enabled: true, cluster_node_timeout: Millis(2000), ..Config::default() };
-    let mut world = World::ready(Time::from_unix_s(1_726_896_960), 3, 3, &config, Seed(7));
-    // A replica that never had its master's data would not stand for election.
-    world.run_until(world.now() + Millis::from_s(10), &mut ());
+fn main() -> Result<(), Error> {
+    let mut cluster = Cluster::builder().config("cluster-node-timeout", "2000").build()?;
+    let slot = Slot::of(b"user:1");
+    let master = cluster.master_of(slot).expect("every slot is assigned");
+    println!("Slot {slot} is on {master}, with the replicas {:?}.", cluster.replicas_of(slot));
 
-    let mut log: Vec<Entry> = Vec::new();
-    let master = world.find("7001").expect("servers are named after their ports");
-    world.apply(&Action::Kill(master), &mut log).expect("it runs");
-    world.run_until(world.now() + Millis::from_s(6), &mut log);
-
-    // The others are lines of the servers' own logs, as `docker compose logs` shows them.
-    for entry in log.iter().filter(|entry| entry.logged().is_none()) {
-        println!("{}", line(&world, entry));
+    cluster.kill(master)?;
+    let downtime = cluster.wait_until(Duration::from_secs(30), Cluster::is_healthy)?;
+    for (time, event) in cluster.events() {
+        println!("{:6.3}s  {event}", time.as_secs_f64());
     }
+    println!("The cluster recovered after {downtime:?}.");
+    Ok(())
 }

@@ -11,6 +11,7 @@ mod compose_config;
 mod compose_output;
 mod eviction;
 mod export;
+mod facade;
 mod fingerprints;
 mod history;
 mod manager;

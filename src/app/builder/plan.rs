@@ -1,8 +1,8 @@
 //! What `--cluster create` decides for a list of nodes, computed by the functions that the simulated redis-cli uses.
 
+use crate::facade::plan::Draft;
 use crate::manager::affinity::{Placement, Swap, optimise_observed};
-use crate::manager::allocate::{group_by_host, interleave, slot_ranges};
-use crate::manager::assign::assign;
+use crate::manager::allocate::group_by_host;
 use crate::words::NodeId;
 use crate::words::order::Arrange;
 
@@ -69,15 +69,11 @@ impl Plan {
     /// The plan that create makes in this second of Unix time.
     pub(super) fn compute(nodes: Vec<PlannedNode>, replicas: usize, second: u64) -> Plan {
         let mut plan = Plan { nodes, swaps: None };
-        let turns = plan.turns();
-        let (masters, rest) = turns.split_at(plan.nodes.len() / (replicas + 1));
-        let draft = assign(&plan.hosts(), masters, rest, replicas);
-        for (&master, range) in masters.iter().zip(slot_ranges(masters.len())) {
+        let draft = Draft::new(&plan.hosts(), replicas);
+        for (master, range) in draft.masters {
             plan.nodes[master].slots = Some(range);
         }
-        for &(replica, master) in draft.pairs.iter().chain(draft.extra.iter().flatten()) {
-            plan.nodes[replica].draft = Some(master);
-        }
+        plan.nodes.iter_mut().zip(draft.master_of).for_each(|(node, master)| node.draft = master);
         let (pairs, swaps) = plan.optimise(second);
         plan.nodes.iter_mut().zip(pairs).for_each(|(node, master)| node.master = master);
         Plan { swaps: Some(swaps), ..plan }
@@ -106,10 +102,6 @@ impl Plan {
     /// The nodes of each host.
     pub(crate) fn groups(&self) -> Vec<Vec<usize>> {
         group_by_host(&self.hosts())
-    }
-    /// The order in which create takes the nodes.
-    pub(crate) fn turns(&self) -> Vec<usize> {
-        interleave(&self.groups())
     }
     /// In the order of their slots.
     pub(crate) fn masters(&self) -> Vec<usize> {

@@ -23,6 +23,10 @@ impl World {
     /// replicas, which are assigned to the masters in turn. Each server is named after its port and
     /// uses `config`, which must have `cluster_enabled` set.
     ///
+    /// **This is not how `redis-cli --cluster create` allocates slots or assigns replicas.** The
+    /// second of three masters gets 5461-10921 here, and 5461-10922 in Redis. For Redis's layout,
+    /// use `slotlab::Cluster::builder` and `into_world`.
+    ///
     /// The servers start as time advances from `start`, each with a `nodes.conf` that describes the
     /// cluster. Run until [`World::is_settled`] before injecting faults: a replica cannot be
     /// elected before its first synchronization.
