@@ -161,8 +161,8 @@ fn gather(lang: Lang, name: &str, compose: &str, others: &[Download]) -> Result<
 
 /// Paths that leave the project's folder are never downloaded.
 fn missing_files(workbench: &Workbench) -> impl Iterator<Item = String> {
-    let remarks = workbench.reading().remarks.iter();
-    remarks.filter_map(incoming_files::missing).filter_map(|path| clean(&path))
+    let remarks = workbench.project().diagnostics.iter();
+    remarks.filter_map(incoming_files::missing_path).filter_map(|path| clean(&path))
 }
 
 /// A project with errors is opened as long as it runs: the article may be about those errors.
@@ -171,7 +171,7 @@ fn project(lang: Lang, name: &str, files: Files) -> Result<EmbedSource, LoadErro
     if workbench.reading().spec.as_ref().is_some_and(|spec| spec.servers().next().is_some()) {
         return Ok(EmbedSource::Project { name: name.to_owned(), files });
     }
-    let mut remarks = workbench.reading().remarks.iter();
+    let mut remarks = workbench.project().diagnostics.iter();
     let Some(error) = remarks.find(|remark| remark.severity() == Severity::Error) else {
         return Err(failed(lang, name, word(lang, "source-no-servers")));
     };

@@ -61,7 +61,7 @@ mod procedure;
 pub(crate) mod rehearsal;
 mod report;
 mod search;
-mod secrets;
+pub(crate) mod secrets;
 mod service;
 mod settings;
 mod simulation;

@@ -286,8 +286,16 @@ pub fn mask_line(line: &str) -> String {
 
 /// Masks the passwords that a project's diagnostics quote.
 pub fn mask_remarks(remarks: &mut [Remark], spec: Option<&Spec>) {
+    mask_args(remarks.iter_mut().flat_map(|remark| &mut remark.args), spec);
+}
+
+/// Masks the passwords in the arguments of diagnostics.
+pub fn mask_args<'a>(
+    args: impl Iterator<Item = &'a mut (&'static str, String)>,
+    spec: Option<&Spec>,
+) {
     let secrets = spec.into_iter().fold(Secrets::default(), Secrets::with_spec);
-    for (name, value) in remarks.iter_mut().flat_map(|remark| &mut remark.args) {
+    for (name, value) in args {
         let text = if *name == "line" { mask_line(value) } else { value.clone() };
         *value = secrets.clone().with_script(&text).mask_startup_error(&text);
     }

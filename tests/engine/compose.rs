@@ -2,6 +2,7 @@
 //! `REWRITE=1` records what is read now.
 
 use slotlab::compose::{self, Code, Files, Reading, Remark, labs};
+use slotlab::internal::diagnostic::LoadedProject;
 use slotlab::say::Lang;
 use slotlab::shapes::spec::{Container, Program};
 use slotlab::sim::{Entry, Life, What, World};
@@ -403,4 +404,36 @@ fn a_ready_lab_differs_between_languages_in_its_comments_alone() {
     }
     let edited = labs::LABS[0].files().with("redis-master-1.conf", "port 7001");
     assert_eq!(labs::translated(&edited, Lang::Ko), None, "somebody's own file");
+}
+
+#[test]
+fn a_diagnostic_with_its_own_code_keeps_its_released_form() {
+    let pinned = "x-slotlab-create-output: out.txt\nservices:\n  a:\n    image: redis:7.0.15\n";
+    let files = |yaml: &str| Files::new().with("compose.yml", yaml);
+    for (files, name, released, argument) in [
+        (files("apiVersion: v1\nkind: Pod\n"), "kubernetes-manifest", "no-services", "kubernetes"),
+        (files(pinned), "create-output-missing", "source-missing", "out.txt"),
+        (
+            files(pinned).with("out.txt", "M:"),
+            "create-output-incomplete",
+            "wrong-type",
+            "create-output",
+        ),
+    ] {
+        let (project, reading) = (LoadedProject::read(&files), compose::read(&files));
+        let diagnostic = project.diagnostics.iter().find(|it| it.code.name() == name).expect(name);
+        let remark = reading.remarks.iter().find(|it| it.code.name() == released).expect(released);
+        assert_eq!(remark.args.last().map(|(_, value)| value.as_str()), Some(argument));
+        assert_eq!(remark.told(Lang::En), diagnostic.told(Lang::En));
+    }
+}
+
+#[test]
+fn too_many_diagnostics_name_the_limit_and_hide_no_first_error() {
+    let unset: String = (0..250).map(|n| format!("x-{n}: $UNSET_{n}\n")).collect();
+    let files = Files::new().with("compose.yml", &format!("{unset}services: {{}}\n"));
+    let project = LoadedProject::read(&files);
+    let count = |name| project.diagnostics.iter().filter(|it| it.code.name() == name).count();
+    assert_eq!((count("limit-exceeded"), count("no-services")), (1, 1));
+    assert_eq!(project.remarks.len(), 200);
 }

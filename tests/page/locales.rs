@@ -1,6 +1,6 @@
 //! The sentences: each exists in both languages, each is used, each fact has one.
 
-use slotlab::compose::Code;
+use slotlab::internal::diagnostic::DiagnosticCode;
 use slotlab::say::{self, Lang, ids};
 use slotlab::shapes::Fact;
 use slotlab::view::terms::{self, TERMS};
@@ -90,7 +90,7 @@ fn every_fact_and_every_reason_has_a_sentence_and_none_is_left_over() {
 #[test]
 fn every_remark_has_a_sentence_and_none_is_left_over() {
     let wanted: BTreeSet<String> =
-        Code::ALL.iter().map(|code| format!("remark-{}", code.name())).collect();
+        DiagnosticCode::all().map(|code| format!("remark-{}", code.name())).collect();
     let known = ids(Lang::En).into_iter().filter(|id| id.starts_with("remark-"));
     assert_eq!(wanted, known.collect());
 }

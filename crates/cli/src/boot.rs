@@ -14,14 +14,15 @@ use crate::source::{LabArgs, Simulated};
 use crate::state;
 use slotlab::cli::pins;
 use slotlab::compose::server_choice::{self, ServerChoice};
-use slotlab::compose::{self, Files, Remark};
+use slotlab::compose::{self, Files};
+use slotlab::internal::diagnostic::{Diagnostic, LoadedProject, mask_args};
 use slotlab::say::Lang;
 use slotlab::script;
 use slotlab::shapes::Profile;
 use slotlab::shapes::Spec;
 use slotlab::shapes::spec::{ContainerIx, Program};
 use slotlab::sim::{Action, Place};
-use slotlab::what_if::{Host, mask_line, mask_remarks};
+use slotlab::what_if::{Host, mask_line};
 use slotlab::words::{Time, quote};
 use std::collections::BTreeMap;
 use std::net::{SocketAddr, SocketAddrV4};
@@ -167,9 +168,9 @@ pub(crate) fn lab(
         eprintln!("slotlab: {warning}");
     }
     let setup = Setup::read_for_project(setup, &mut files, &caller, lang)?;
-    let mut reading = compose::read_for(&caller, &files);
-    mask_remarks(&mut reading.remarks, reading.spec.as_ref());
-    for remark in reading.remarks.iter().filter(|_| !lab.quiet || reading.spec.is_none()) {
+    let LoadedProject { reading, mut diagnostics } = LoadedProject::read_for(&caller, &files, None);
+    mask_args(diagnostics.iter_mut().flat_map(|it| &mut it.args), reading.spec.as_ref());
+    for remark in diagnostics.iter().filter(|_| !lab.quiet || reading.spec.is_none()) {
         eprintln!("{}", told(remark, lang));
     }
     if let (None, Some(setup)) = (&reading.spec, &setup) {
@@ -184,7 +185,7 @@ pub(crate) fn lab(
 }
 
 /// `compose.yaml:12: warning: what is wrong. What it means. How to mend it.`
-fn told(remark: &Remark, lang: Lang) -> String {
+fn told(remark: &Diagnostic, lang: Lang) -> String {
     let place = match (&*remark.at.file, remark.at.line) {
         ("", _) => String::new(),
         (file, 0) => format!("{file}: "),

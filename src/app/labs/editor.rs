@@ -6,6 +6,7 @@ pub use slotlab_seam::msg::lab::Change;
 
 use crate::compose::labs::{self, LABS};
 use crate::compose::{self, Files, Reading};
+use crate::internal::diagnostic::LoadedProject;
 use crate::say::Lang;
 use crate::server_names;
 use crate::shapes::Spec;
@@ -22,7 +23,7 @@ pub struct Workbench {
     open: String,
     /// The line that was asked for, from 1.
     line: u32,
-    reading: Reading,
+    reading: LoadedProject,
     /// Counts changes of what the rail shows.
     revision: u64,
 }
@@ -41,9 +42,13 @@ impl BenchSnapshot {
 }
 
 /// A lab without any file misses none: its servers are started from the console.
-fn read(files: &Files) -> Reading {
-    let reading = compose::read(files);
-    if is_blank(files) { Reading { remarks: Vec::new(), ..reading } } else { reading }
+fn read(files: &Files) -> LoadedProject {
+    let project = LoadedProject::read(files);
+    if !is_blank(files) {
+        return project;
+    }
+    let reading = Reading { remarks: Vec::new(), ..project.reading };
+    LoadedProject { reading, diagnostics: Vec::new() }
 }
 
 fn is_blank(files: &Files) -> bool {
@@ -92,6 +97,10 @@ impl Workbench {
     pub fn reading(&self) -> &Reading {
         &self.reading
     }
+    /// The same, with all diagnostics.
+    pub(crate) fn project(&self) -> &LoadedProject {
+        &self.reading
+    }
     /// The servers that read the open file when they start, and those that do not, by name.
     pub fn readers(&self) -> (Vec<String>, Vec<String>) {
         let Some(spec) = &self.reading.spec else { return Default::default() };
@@ -117,7 +126,7 @@ impl Workbench {
     pub(crate) fn speak(&mut self, lang: Lang) {
         let translated = labs::translated(&self.files, lang);
         if let Some(files) = translated.filter(|files| *files != self.files) {
-            self.reading = compose::read(&files);
+            self.reading = LoadedProject::read(&files);
             self.files = files;
             self.revision += 1;
         }

@@ -5,23 +5,25 @@
 
 use crate::app::labs::editor::Workbench;
 use crate::compose::lab::LAB_FILE;
-use crate::compose::{self, Code, Files, Reading, Remark};
+use crate::compose::{Code, Files, Remark};
+use crate::internal::diagnostic::{Diagnostic, LoadedProject};
 
 /// The file that a remark misses.
 pub fn missing(remark: &Remark) -> Option<String> {
-    match remark.code {
-        Code::NoComposeFile => Some("docker-compose.yml".into()),
-        Code::ConfigMissing | Code::EnvFileMissing | Code::SourceMissing => {
-            let file = remark.args.iter().find(|(name, _)| *name == "file");
-            file.map(|(_, file)| file.trim_start_matches("./").to_owned())
-        }
-        _ => None,
+    missing_path(&Diagnostic::from_released(remark))
+}
+
+/// The path of the file whose absence a diagnostic reports.
+pub(crate) fn missing_path(diagnostic: &Diagnostic) -> Option<String> {
+    if diagnostic.code == Code::NoComposeFile {
+        return Some("docker-compose.yml".into());
     }
+    diagnostic.missing_file().map(|file| file.trim_start_matches("./").to_owned())
 }
 
 /// The files that a project misses.
-fn misses(reading: &Reading) -> Vec<String> {
-    reading.remarks.iter().filter_map(missing).collect()
+fn misses(project: &LoadedProject) -> Vec<String> {
+    project.diagnostics.iter().filter_map(missing_path).collect()
 }
 
 /// Where the project misses a file that ends so, if that is one place.
@@ -44,7 +46,7 @@ fn in_place(files: &Files, missed: &[String]) -> Files {
 /// A project, with the files of its own that came before it.
 pub(crate) fn with_loose(mut files: Files, loose: &Files) -> Files {
     if !loose.is_empty() {
-        let missed = misses(&compose::read(&files));
+        let missed = misses(&LoadedProject::read(&files));
         for (path, text) in in_place(loose, &missed).iter() {
             if missed.iter().any(|missed| missed == path) {
                 files.insert(path, text);
@@ -56,7 +58,7 @@ pub(crate) fn with_loose(mut files: Files, loose: &Files) -> Files {
 
 /// Further files for a project, each at the path where it is missed or has an older version.
 pub(crate) fn placed(files: &Files, bench: &Workbench) -> Files {
-    let files = in_place(files, &misses(bench.reading()));
+    let files = in_place(files, &misses(bench.project()));
     let own: Vec<String> = bench.files().iter().map(|(path, _)| path.to_owned()).collect();
     in_place(&files, &own)
 }
@@ -69,7 +71,7 @@ pub(crate) fn with_project_name(files: Files, folder: Option<&str>) -> Files {
     let Some(folder) = folder.filter(is_plain).filter(|_| files.get(LAB_FILE).is_none()) else {
         return files;
     };
-    let reading = compose::read(&files);
+    let reading = LoadedProject::read(&files);
     let (default, network) =
         (format!("{}-", reading.lab.project), format!("{}_", folder.to_lowercase()));
     let names_containers = reading

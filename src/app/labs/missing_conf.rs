@@ -2,7 +2,8 @@
 
 use super::editor::Workbench;
 use super::incoming_files::missing;
-use crate::compose::{Code, Files, Reading, Remark};
+use crate::compose::{Code, Files, Reading};
+use crate::internal::diagnostic::{Diagnostic, LoadedProject};
 use crate::shapes::Spec;
 use crate::shapes::spec::{Container, Program};
 
@@ -31,12 +32,12 @@ pub(crate) fn paths(reading: &Reading) -> Vec<String> {
 }
 
 /// The remarks to show. The first missing file leads, and stands for the others and for their consequences.
-pub(crate) fn diagnoses(reading: &Reading) -> Vec<Remark> {
-    let Some(first) = reading.remarks.iter().find(|it| it.code == Code::ConfigMissing) else {
-        return reading.remarks.clone();
+pub(crate) fn diagnoses(project: &LoadedProject) -> Vec<Diagnostic> {
+    let Some(first) = project.diagnostics.iter().find(|it| it.code == Code::ConfigMissing) else {
+        return project.diagnostics.clone();
     };
-    let is_other = |it: &&Remark| it.code != first.code && !CONSEQUENCES.contains(&it.code);
-    [first].into_iter().chain(reading.remarks.iter().filter(is_other)).cloned().collect()
+    let is_other = |it: &&Diagnostic| it.code != first.code && !it.code.is_any(&CONSEQUENCES);
+    [first].into_iter().chain(project.diagnostics.iter().filter(is_other)).cloned().collect()
 }
 
 /// A pasted `redis.conf` as the first file that is missing.

@@ -5,6 +5,19 @@
 remark-file-too-large = This file has { $bytes } bytes; the limit is { $limit }.
     .meaning = The file is ignored.
     .mend = Paste only the part that describes the cluster.
+remark-limit-exceeded = This exceeds Slotlab’s limit of { $max } { $unit ->
+        [ports] published ports per service
+        [stages] build stages
+        [images] images built on each other
+        [image-bytes] bytes of files per image
+        [variable-bytes] bytes of variables for docker exec
+        [lines] lines per generated configuration file
+        [includes] included files
+        [levels] levels of nested variables
+       *[diagnostics] diagnostics
+    }.
+    .meaning = The rest is left out here. Docker and Redis have no such limit.
+    .mend = Remove what the cluster does not need.
 remark-not-text = This line contains bytes that are not valid text.
     .meaning = They are shown as �, so the value is wrong.
     .mend = Save the file as UTF-8.
@@ -48,19 +61,18 @@ remark-yaml-bomb = Aliases, variables, “extends” or “include” expand to 
 remark-duplicate-key = Duplicate key “{ $key }”; the first is on line { $first }.
     .meaning = docker compose rejects the file. Here the later one is used.
     .mend = Remove one of the two.
-remark-wrong-type = { $wanted ->
-        [create-output] “{ $key }” must name a file with the M: and S: lines that create printed, with complete node ids.
-        [create-nodes] The output in “{ $key }” lists other nodes than this project has.
-        [create-pairs] This project’s create cannot produce the pairs in “{ $key }”.
-       *[other] Invalid value for “{ $key }”; expected: { $wanted }.
-    }
+remark-wrong-type = Invalid value for “{ $key }”; expected: { $wanted }.
     .meaning = The value is ignored.
-    .mend = { $wanted ->
-        [create-output] Save the whole output of redis-cli --cluster create in that file.
-        [create-nodes] Compare its addresses and ports with those of the create command.
-        [create-pairs] Check --cluster-replicas, the order of the nodes and the ids after “replicates”.
-       *[other] Use the format that docker compose expects.
-    }
+    .mend = Use the format that docker compose expects.
+remark-create-output-incomplete = “{ $key }” must name a file with the M: and S: lines that create printed, with complete node ids.
+    .meaning = The value is ignored.
+    .mend = Save the whole output of redis-cli --cluster create in that file.
+remark-create-output-nodes = The output in “{ $key }” lists other nodes than this project has.
+    .meaning = The value is ignored.
+    .mend = Compare its addresses and ports with those of the create command.
+remark-create-output-pairs = This project’s create cannot produce the pairs in “{ $key }”.
+    .meaning = The value is ignored.
+    .mend = Check --cluster-replicas, the order of the nodes and the ids after “replicates”.
 remark-several-documents = A second document begins here.
     .meaning = Only the first one is read.
     .mend = Remove the line “---”, or paste one document.
@@ -89,10 +101,10 @@ remark-no-compose-file = There is no docker-compose.yml.
     .meaning = There is nothing to build.
     .mend = Add a file named docker-compose.yml or compose.yaml, or name another file in the console: docker compose -f FILE up -d
 remark-source-missing = “{ $key }” refers to { $file }, which is not in this project.
-    .meaning = { $key ->
-        [x-slotlab-create-output] Node ids and pairs are not pinned.
-       *[other] docker compose rejects the project. Here that file is skipped.
-    }
+    .meaning = docker compose rejects the project. Here that file is skipped.
+    .mend = Add the file or correct its path, which is relative to the referring file.
+remark-create-output-missing = “{ $key }” refers to { $file }, which is not in this project.
+    .meaning = Node ids and pairs are not pinned.
     .mend = Add the file or correct its path, which is relative to the referring file.
 remark-source-circle = { $name } includes itself through a cycle.
     .meaning = docker compose rejects the project. Here this reference is ignored.
@@ -118,15 +130,12 @@ remark-unknown-key = docker compose does not know “{ $key }”.
 remark-key-ignored = “{ $key }” is not simulated.
     .meaning = The simulated project may differ from yours at this point.
     .mend = Write those settings inline.
-remark-no-services = { $format ->
-        [kubernetes] This is a Kubernetes manifest, not a Compose file.
-       *[compose] There are no services.
-    }
+remark-no-services = There are no services.
     .meaning = There is nothing to build.
-    .mend = { $format ->
-        [kubernetes] Paste the output of CLUSTER NODES and kubectl get pods -o wide instead, or pass it to --state.
-       *[compose] List the containers under “services:”.
-    }
+    .mend = List the containers under “services:”.
+remark-kubernetes-manifest = This is a Kubernetes manifest, not a Compose file.
+    .meaning = There is nothing to build.
+    .mend = Paste the output of CLUSTER NODES and kubectl get pods -o wide instead, or pass it to --state.
 remark-no-redis = No service runs redis-server.
     .meaning = There are no nodes, so there is no cluster.
     .mend = Give at least three services a redis image and “cluster-enabled yes”.

@@ -5,6 +5,19 @@
 remark-file-too-large = 파일 크기가 { $bytes }바이트입니다. 최대 { $limit }바이트까지만 읽습니다.
     .meaning = 이 파일은 없는 것으로 취급합니다.
     .mend = 클러스터를 설명하는 부분만 붙여 넣으세요.
+remark-limit-exceeded = Slotlab의 한도를 넘었습니다: { $unit ->
+        [ports] 서비스당 게시 포트 { $max }개
+        [stages] 빌드 단계 { $max }개
+        [images] 이어서 빌드하는 이미지 { $max }개
+        [image-bytes] 이미지당 파일 { $max }바이트
+        [variable-bytes] docker exec에 전달하는 변수 { $max }바이트
+        [lines] 생성된 설정 파일당 { $max }줄
+        [includes] include 파일 { $max }개
+        [levels] 변수 중첩 { $max }단계
+       *[diagnostics] 진단 { $max }개
+    }.
+    .meaning = 한도를 넘는 부분은 여기서 생략됩니다. Docker와 Redis에는 이런 한도가 없습니다.
+    .mend = 클러스터에 필요 없는 부분을 지우세요.
 remark-not-text = 이 줄에 텍스트가 아닌 바이트가 있습니다.
     .meaning = �로 표시되며, 의도한 값과 달라집니다.
     .mend = 파일을 UTF-8로 저장하세요.
@@ -48,19 +61,18 @@ remark-yaml-bomb = 별칭, 변수, extends, include로 불러오는 값이나 �
 remark-duplicate-key = “{ $key }”가 두 번 나옵니다. 첫 번째는 { $first }번째 줄입니다.
     .meaning = docker compose는 이 파일을 거부합니다. 여기서는 나중 것을 씁니다.
     .mend = 둘 중 하나를 지우세요.
-remark-wrong-type = { $wanted ->
-        [create-output] “{ $key }”에는 create가 출력한 M:, S: 줄이 든 파일을 지정해야 합니다. 노드 ID는 줄이면 안 됩니다.
-        [create-nodes] “{ $key }”의 출력에 나오는 노드가 이 프로젝트의 노드와 다릅니다.
-        [create-pairs] 이 프로젝트의 create로는 “{ $key }”에 적힌 짝이 나올 수 없습니다.
-       *[other] “{ $key }”에는 이 값을 쓸 수 없습니다. 필요한 형식: { $wanted }
-    }
+remark-wrong-type = “{ $key }”에는 이 값을 쓸 수 없습니다. 필요한 형식: { $wanted }
     .meaning = 이 값은 무시됩니다.
-    .mend = { $wanted ->
-        [create-output] redis-cli --cluster create의 출력 전체를 그 파일에 저장하세요.
-        [create-nodes] 출력의 주소와 포트를 create 명령과 비교해 보세요.
-        [create-pairs] --cluster-replicas, 노드 순서, “replicates” 뒤의 ID를 확인하세요.
-       *[other] docker compose가 아는 형식으로 쓰세요.
-    }
+    .mend = docker compose가 아는 형식으로 쓰세요.
+remark-create-output-incomplete = “{ $key }”에는 create가 출력한 M:, S: 줄이 든 파일을 지정해야 합니다. 노드 ID는 줄이면 안 됩니다.
+    .meaning = 이 값은 무시됩니다.
+    .mend = redis-cli --cluster create의 출력 전체를 그 파일에 저장하세요.
+remark-create-output-nodes = “{ $key }”의 출력에 나오는 노드가 이 프로젝트의 노드와 다릅니다.
+    .meaning = 이 값은 무시됩니다.
+    .mend = 출력의 주소와 포트를 create 명령과 비교해 보세요.
+remark-create-output-pairs = 이 프로젝트의 create로는 “{ $key }”에 적힌 짝이 나올 수 없습니다.
+    .meaning = 이 값은 무시됩니다.
+    .mend = --cluster-replicas, 노드 순서, “replicates” 뒤의 ID를 확인하세요.
 remark-several-documents = 여기서 두 번째 문서가 시작됩니다.
     .meaning = 첫 번째 문서만 읽습니다.
     .mend = “---” 줄을 지우거나 문서 하나만 붙여 넣으세요.
@@ -89,10 +101,10 @@ remark-no-compose-file = docker-compose.yml이 없습니다.
     .meaning = 만들 것이 없습니다.
     .mend = docker-compose.yml 또는 compose.yaml 파일을 추가하거나, 콘솔에서 다른 파일을 지정하세요: docker compose -f 파일 up -d
 remark-source-missing = “{ $key }”에 적힌 { JOSA($file, "이", "가") } 여기에 없습니다.
-    .meaning = { $key ->
-        [x-slotlab-create-output] 노드 ID와 짝이 고정되지 않습니다.
-       *[other] docker compose는 프로젝트를 거부합니다. 여기서는 그 파일의 내용을 빼고 읽습니다.
-    }
+    .meaning = docker compose는 프로젝트를 거부합니다. 여기서는 그 파일의 내용을 빼고 읽습니다.
+    .mend = 파일을 추가하거나 경로를 고치세요. 경로는 이 줄이 있는 파일의 폴더를 기준으로 합니다.
+remark-create-output-missing = “{ $key }”에 적힌 { JOSA($file, "이", "가") } 여기에 없습니다.
+    .meaning = 노드 ID와 짝이 고정되지 않습니다.
     .mend = 파일을 추가하거나 경로를 고치세요. 경로는 이 줄이 있는 파일의 폴더를 기준으로 합니다.
 remark-source-circle = { JOSA($name, "이", "가") } 결국 자기 자신을 불러옵니다.
     .meaning = docker compose는 프로젝트를 거부합니다. 여기서는 이 줄에서 순환을 끊습니다.
@@ -118,15 +130,12 @@ remark-unknown-key = docker compose는 “{ $key }”를 모릅니다.
 remark-key-ignored = “{ $key }”는 여기서 처리하지 않습니다.
     .meaning = 이 부분은 실제 프로젝트와 다를 수 있습니다.
     .mend = 이 키가 가져올 내용을 직접 적으세요.
-remark-no-services = { $format ->
-        [kubernetes] Compose 파일이 아니라 Kubernetes 매니페스트입니다.
-       *[compose] 서비스가 없습니다.
-    }
+remark-no-services = 서비스가 없습니다.
     .meaning = 만들 것이 없습니다.
-    .mend = { $format ->
-        [kubernetes] 대신 CLUSTER NODES와 kubectl get pods -o wide의 출력을 붙여 넣거나 --state로 전달하세요.
-       *[compose] “services:” 아래에 컨테이너를 적으세요.
-    }
+    .mend = “services:” 아래에 컨테이너를 적으세요.
+remark-kubernetes-manifest = Compose 파일이 아니라 Kubernetes 매니페스트입니다.
+    .meaning = 만들 것이 없습니다.
+    .mend = 대신 CLUSTER NODES와 kubectl get pods -o wide의 출력을 붙여 넣거나 --state로 전달하세요.
 remark-no-redis = redis-server를 실행하는 서비스가 없습니다.
     .meaning = 노드가 없으니 살펴볼 클러스터도 없습니다.
     .mend = 서비스 세 개 이상에 redis 이미지와 “cluster-enabled yes”를 설정하세요.

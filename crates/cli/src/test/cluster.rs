@@ -5,6 +5,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
 use slotlab::api::Door;
+use slotlab::internal::diagnostic::LoadedProject;
 use slotlab::seam::internal::Navigation;
 use slotlab::seam::page::NarrationPace;
 use slotlab::session::article::Article;
@@ -118,9 +119,8 @@ impl Cluster {
 
     /// An article may be about a project's other errors. With this one, `--update` would replace its real node ids.
     fn pin_error(&self) -> Option<String> {
-        let key = ("key", PIN_KEY.to_owned());
-        let remark =
-            self.session.bench.reading().remarks.iter().find(|it| it.args.contains(&key))?;
+        let project = LoadedProject::read(self.session.bench.files());
+        let remark = project.diagnostics.iter().find(|it| it.arg("key") == Some(PIN_KEY))?;
         Some(remark.told(self.session.page.lang).says)
     }
 

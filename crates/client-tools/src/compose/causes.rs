@@ -1,7 +1,8 @@
 //! Names the cause of an error where the parser's own words hide it: an invisible character, or what copying from a
 //! web page leaves behind.
 
-use super::remark::{Code, FilePlace, Remark, Remarks};
+use super::diagnostic::{Diagnostic, DiagnosticCode};
+use super::remark::{Code, FilePlace, Remarks};
 use crate::shapes::files::{Encoding, Files, split_encoding};
 
 /// What the message calls an invisible character.
@@ -17,18 +18,19 @@ fn invisible(letter: char) -> Option<&'static str> {
 }
 
 /// The remark about the first invisible character of a line.
-fn invisible_in(line: &str, at: &FilePlace) -> Option<Remark> {
+fn invisible_in(line: &str, at: &FilePlace) -> Option<Diagnostic> {
     let (letter, name) = line.chars().find_map(|letter| Some((letter, invisible(letter)?)))?;
     let args =
         vec![("character", name.to_owned()), ("code", format!("U+{:04X}", u32::from(letter)))];
-    Some(Remark { at: at.clone(), code: Code::InvisibleCharacter, args })
+    Some(Diagnostic { at: at.clone(), code: Code::InvisibleCharacter.into(), args })
 }
 
 /// Replaces errors by their causes.
 pub(super) fn name_causes(files: &Files, remarks: &mut Remarks) {
     name_manifests(files, remarks);
     remarks.refine(|remark| {
-        let cause = match remark.code {
+        let DiagnosticCode::Released(code) = remark.code else { return Some(remark) };
+        let cause = match code {
             Code::ConfigFatal => remark.arg("line").and_then(|line| invisible_in(line, &remark.at)),
             Code::EnvLineBroken => {
                 remark.arg("text").and_then(|line| invisible_in(line, &remark.at))
@@ -65,21 +67,24 @@ fn name_manifests(files: &Files, remarks: &mut Remarks) {
         if !files.get(&remark.at.file).is_some_and(is_manifest) {
             return Some(remark);
         }
-        Some(Remark {
+        Some(Diagnostic {
             at: remark.at.line(1),
-            code: Code::NoServices,
-            args: vec![("format", "kubernetes".into())],
+            code: DiagnosticCode::KubernetesManifest,
+            args: Vec::new(),
         })
     });
 }
 
 /// What makes a whole YAML file unreadable.
-fn yaml_cause(text: &str, remark: &Remark) -> Option<Remark> {
+fn yaml_cause(text: &str, remark: &Diagnostic) -> Option<Diagnostic> {
     let lines = || {
         (1..).zip(text.lines()).filter(|(_, line)| !line.trim_matches([' ', '\t']).starts_with('#'))
     };
-    let at =
-        |number: u32, code: Code| Remark { at: remark.at.line(number), code, args: Vec::new() };
+    let at = |number: u32, code: Code| Diagnostic {
+        at: remark.at.line(number),
+        code: code.into(),
+        args: Vec::new(),
+    };
     if let Some((number, _)) = lines().find(|(_, line)| line.trim_start().starts_with("```")) {
         return Some(at(number, Code::YamlFence));
     }

@@ -9,8 +9,10 @@
 mod build;
 mod caller;
 mod causes;
+mod compat;
 mod conf;
 mod contents;
+pub(crate) mod diagnostic;
 mod dockerfile;
 mod env;
 #[doc(hidden)]
@@ -47,6 +49,7 @@ use crate::shapes::start::Start;
 use crate::words::from_json;
 use crate::words::order::Gather;
 use build::Surroundings;
+use diagnostic::{Diagnostic, LoadedProject};
 use env::Env;
 use host_paths::HostPaths;
 use model::Project;
@@ -104,13 +107,13 @@ pub fn read(files: &Files) -> Reading {
 
 /// Like [`read`], with the environment and options of a `docker compose` invocation.
 pub fn read_for(caller: &Caller, files: &Files) -> Reading {
-    read_with(caller, files, None)
+    read_with(caller, files, None).reading
 }
 
 /// Reads a project that joins the containers of `running`: it keeps their networks and addresses, and needs no server.
 #[doc(hidden)]
 pub fn read_beside(caller: &Caller, files: &Files, running: &Spec) -> Reading {
-    read_with(caller, files, Some(running))
+    read_with(caller, files, Some(running)).reading
 }
 
 /// The command, variables and files that the containers of a service start with.
@@ -144,7 +147,7 @@ pub fn service_images(caller: &Caller, files: &Files) -> BTreeMap<String, String
     build::service_images(&project, &around).into_iter().gather()
 }
 
-fn read_with(caller: &Caller, files: &Files, running: Option<&Spec>) -> Reading {
+fn read_with(caller: &Caller, files: &Files, running: Option<&Spec>) -> LoadedProject {
     let mut remarks = Remarks::default();
     let files = readable(files, &caller.files, &mut remarks);
     let mut lab = lab(&files, caller, &mut remarks);
@@ -170,7 +173,10 @@ fn read_with(caller: &Caller, files: &Files, running: Option<&Spec>) -> Reading 
         server_choice::check(&files, spec, &mut remarks);
     }
     causes::name_causes(&files, &mut remarks);
-    Reading { spec, configs: configs.unwrap_or_default(), remarks: remarks.sorted(), lab }
+    let diagnostics = remarks.into_diagnostics();
+    let remarks = diagnostics.iter().filter_map(Diagnostic::to_released).collect();
+    let reading = Reading { spec, configs: configs.unwrap_or_default(), remarks, lab };
+    LoadedProject { reading, diagnostics }
 }
 
 /// The compose files as written, and the variables that they saw.

@@ -3,6 +3,7 @@
 //! A [`Remark`] holds a location, a [`Code`] and arguments. Its text is `remark-<code>` in
 //! `www/locales/*/remarks.ftl`, where `.meaning` gives the consequence and `.mend` the fix.
 
+use super::diagnostic::{Diagnostic, DiagnosticCode};
 use crate::words::order::Arrange;
 use serde::Serialize;
 use std::sync::Arc;
@@ -41,11 +42,6 @@ pub struct Remark {
 }
 
 impl Remark {
-    /// The value of an argument.
-    pub(super) fn arg(&self, name: &str) -> Option<&str> {
-        self.args.iter().find(|(key, _)| *key == name).map(|(_, value)| value.as_str())
-    }
-
     /// The severity, which depends only on the code.
     pub fn severity(&self) -> Severity {
         self.code.severity()
@@ -67,7 +63,7 @@ pub enum Severity {
 /// Remarks, as they are collected.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
-pub struct Remarks(Vec<Remark>);
+pub struct Remarks(Vec<Diagnostic>);
 
 impl Remarks {
     /// A text with a mistake in every line must not become a list that nobody can read.
@@ -93,13 +89,43 @@ impl Remarks {
         code: Code,
         args: [(&'static str, String); N],
     ) {
-        let remark = Remark { at: at.clone(), code, args: args.into() };
-        let is_same = |other: &Remark| {
-            let is_one_cause = other.at == remark.at || Remarks::ONE_CAUSE.contains(&code);
+        self.report(at, code.into(), args.into());
+    }
+    /// Like [`Remarks::add`], for any code.
+    pub(super) fn report(
+        &mut self,
+        at: &FilePlace,
+        code: DiagnosticCode,
+        args: Vec<(&'static str, String)>,
+    ) {
+        let remark = Diagnostic { at: at.clone(), code, args };
+        let is_same = |other: &Diagnostic| {
+            let is_one_cause = other.at == remark.at || code.is_any(&Remarks::ONE_CAUSE);
             other.code == code && other.args == remark.args && is_one_cause
         };
-        if self.0.len() < Remarks::MOST && !self.0.iter().any(is_same) {
-            self.0.push(remark);
+        if self.0.iter().any(is_same) {
+            return;
+        }
+        if self.0.len() < Remarks::MOST {
+            return self.0.push(remark);
+        }
+        // A project with an error must not appear to have only warnings.
+        let is_error = |it: &Diagnostic| it.severity() == Severity::Error;
+        if is_error(&remark)
+            && !self.0.iter().any(is_error)
+            && let Some(last) =
+                self.0.iter_mut().rfind(|it| it.code != DiagnosticCode::LimitExceeded)
+        {
+            *last = remark;
+        }
+        self.add_limit(at, "diagnostics", Remarks::MOST);
+    }
+    /// Reports one of Slotlab's own limits, once per unit, even if the list is full.
+    pub(in crate::compose) fn add_limit(&mut self, at: &FilePlace, unit: &'static str, max: usize) {
+        let code = DiagnosticCode::LimitExceeded;
+        if !self.0.iter().any(|it| it.code == code && it.arg("unit") == Some(unit)) {
+            let args = vec![("unit", unit.to_owned()), ("max", max.to_string())];
+            self.0.push(Diagnostic { at: at.clone(), code, args });
         }
     }
     /// Adds one unless its code was used already: what is true of every service is said of the first.
@@ -114,7 +140,7 @@ impl Remarks {
         }
     }
     /// Replaces each remark by the one that `precise` makes of it, or drops it.
-    pub(super) fn refine(&mut self, mut precise: impl FnMut(Remark) -> Option<Remark>) {
+    pub(super) fn refine(&mut self, mut precise: impl FnMut(Diagnostic) -> Option<Diagnostic>) {
         for remark in std::mem::take(&mut self.0).into_iter().filter_map(&mut precise) {
             if !self.0.contains(&remark) {
                 self.0.push(remark);
@@ -131,7 +157,11 @@ impl Remarks {
         self.0.iter().any(|remark| remark.code == code)
     }
     /// All of them in the order of files and lines.
-    pub fn sorted(mut self) -> Vec<Remark> {
+    pub fn sorted(self) -> Vec<Remark> {
+        self.into_diagnostics().iter().filter_map(Diagnostic::to_released).collect()
+    }
+    /// Like [`Remarks::sorted`], with every code.
+    pub(super) fn into_diagnostics(mut self) -> Vec<Diagnostic> {
         self.0.arrange(|a, b| (&a.at, a.severity(), a.code).cmp(&(&b.at, b.severity(), b.code)));
         self.0
     }

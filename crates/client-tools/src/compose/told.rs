@@ -1,5 +1,6 @@
 //! A remark in words.
 
+use super::diagnostic::Diagnostic;
 use super::remark::Remark;
 use crate::say::{Arg, Lang, text};
 
@@ -14,6 +15,13 @@ pub struct ToldRemark {
 
 impl Remark {
     /// Its sentences.
+    pub fn told(&self, lang: Lang) -> ToldRemark {
+        Diagnostic::from_released(self).told(lang)
+    }
+}
+
+impl Diagnostic {
+    /// Its message, consequence and fix.
     pub fn told(&self, lang: Lang) -> ToldRemark {
         let args: Vec<(&str, Arg)> =
             self.args.iter().map(|(name, value)| (*name, Arg::from(value.as_str()))).collect();

@@ -1,1 +1,3 @@
-//! Working types: diagnostic.
+//! A Compose project with all its diagnostics.
+
+pub use crate::compose::diagnostic::{Diagnostic, DiagnosticCode, LoadedProject};

@@ -1,7 +1,7 @@
 //! Directives that make something to work with.
 
 use crate::compose::labs::{self, LABS};
-use crate::compose::{self, Remark};
+use crate::internal::diagnostic::{Diagnostic, LoadedProject};
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
 use crate::shapes::Profile;
@@ -52,15 +52,18 @@ pub fn loopback_of(
     Ok(spec)
 }
 
-fn remark_line(remark: &Remark) -> String {
-    let args: Vec<String> =
-        remark.args.iter().map(|(name, value)| format!("{name}={value}")).collect();
+fn remark_line(remark: &Diagnostic) -> String {
+    // Transcripts contain the released codes.
+    let (code, args) = match remark.to_released() {
+        Some(released) => (format!("{:?}", released.code), released.args),
+        None => (format!("{:?}", remark.code), remark.args.clone()),
+    };
+    let args: Vec<String> = args.iter().map(|(name, value)| format!("{name}={value}")).collect();
     let text = format!(
-        "{}:{} {:?} {:?} {}",
+        "{}:{} {:?} {code} {}",
         remark.at.file,
         remark.at.line,
         remark.severity(),
-        remark.code,
         args.join(" ")
     );
     format!("{}\n", text.trim_end())
@@ -192,9 +195,9 @@ impl Runner {
     pub(super) fn up(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let seed = if words.eat("seed") { words.number()? } else { 1 };
         words.done()?;
-        let reading = compose::read(&self.files);
+        let LoadedProject { reading, diagnostics } = LoadedProject::read(&self.files);
         let mut said = String::new();
-        for remark in &reading.remarks {
+        for remark in &diagnostics {
             said += &remark_line(remark);
         }
         let Some(spec) = reading.spec else { return Err(format!("nothing to run\n{said}")) };

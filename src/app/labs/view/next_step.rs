@@ -74,7 +74,7 @@ fn next(session: &Session) -> Option<Advice> {
 
 fn file_problem(session: &Session) -> Option<Advice> {
     let (lang, files, reading) =
-        (session.page.lang, session.bench.files(), session.bench.reading());
+        (session.page.lang, session.bench.files(), session.bench.project());
     let configs = reading.configs.values().map(String::as_str);
     let mut needed = files.compose_file().map(|(path, _)| path).into_iter().chain(configs);
     if let Some(path) = needed.find(|path| files.get(path).is_some_and(|it| it.trim().is_empty())) {
@@ -82,9 +82,9 @@ fn file_problem(session: &Session) -> Option<Advice> {
         return Some(Advice { says, deeds: vec![file_button(lang, "next-open", path)] });
     }
     missing_files(session).or_else(|| {
-        let error = reading.remarks.iter().find(|it| it.severity() == Severity::Error);
+        let error = reading.diagnostics.iter().find(|it| it.severity() == Severity::Error);
         let remark =
-            error.or(reading.remarks.iter().find(|it| it.code == Code::ClusterDisabled))?;
+            error.or(reading.diagnostics.iter().find(|it| it.code == Code::ClusterDisabled))?;
         let told = remark.told(lang);
         let says = format!("{} {}", told.says, told.more.join(" "));
         Some(Advice { says, deeds: vec![file_button(lang, "next-open", &remark.at.file)] })

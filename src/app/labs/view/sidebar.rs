@@ -4,9 +4,10 @@ pub use slotlab_seam::view::rail::{FileTab, Rail, RemarkView, SourceLine, Spread
 
 use super::next_step;
 use crate::app::Session;
-use crate::app::labs::incoming_files::missing;
+use crate::app::labs::incoming_files::missing_path;
 use crate::app::labs::missing_conf;
-use crate::compose::{Remark, Severity};
+use crate::compose::Severity;
+use crate::internal::diagnostic::Diagnostic;
 use crate::say::{Arg, Lang, text, word};
 use crate::shapes::files::split_encoding;
 
@@ -18,7 +19,7 @@ const COLOURED: usize = 200_000;
 /// The rail of a session.
 pub fn draw(session: &Session) -> Rail {
     let bench = &session.bench;
-    let remarks = &missing_conf::diagnoses(bench.reading());
+    let remarks = &missing_conf::diagnoses(bench.project());
     let mut views: Vec<_> = remarks.iter().map(|it| remark_view(session.page.lang, it)).collect();
     if let paths @ [_, _, ..] = &missing_conf::paths(bench.reading())[..] {
         views[0].says = next_step::missing_sentence(session.page.lang, paths);
@@ -92,9 +93,9 @@ fn class(severity: Severity) -> &'static str {
     }
 }
 
-fn file_tab(path: &str, open: &str, remarks: &[Remark]) -> FileTab {
+fn file_tab(path: &str, open: &str, remarks: &[Diagnostic]) -> FileTab {
     let mine: Vec<Severity> =
-        remarks.iter().filter(|r| &*r.at.file == path).map(Remark::severity).collect();
+        remarks.iter().filter(|r| &*r.at.file == path).map(Diagnostic::severity).collect();
     FileTab {
         path: path.to_owned(),
         open: path == open,
@@ -102,14 +103,14 @@ fn file_tab(path: &str, open: &str, remarks: &[Remark]) -> FileTab {
     }
 }
 
-fn lines(path: &str, source: &str, remarks: &[Remark]) -> Vec<SourceLine> {
+fn lines(path: &str, source: &str, remarks: &[Diagnostic]) -> Vec<SourceLine> {
     if COLOURED < source.len() {
         return Vec::new();
     }
     let yaml = path.ends_with(".yml") || path.ends_with(".yaml");
     let at = |line: u32| {
         let here = remarks.iter().filter(|r| &*r.at.file == path && r.at.line == line);
-        here.map(Remark::severity).min().map_or("", class)
+        here.map(Diagnostic::severity).min().map_or("", class)
     };
     source
         .split('\n')
@@ -140,14 +141,14 @@ fn pieces(line: &str, yaml: bool) -> Vec<(&'static str, String)> {
     pieces
 }
 
-fn remark_view(lang: Lang, remark: &Remark) -> RemarkView {
+fn remark_view(lang: Lang, remark: &Diagnostic) -> RemarkView {
     let told = remark.told(lang);
     let file = remark.at.file.to_string();
     RemarkView {
         severity: class(remark.severity()),
         says: told.says,
         more: told.more.join(" "),
-        make: missing(remark).map(|file| {
+        make: missing_path(remark).map(|file| {
             let make = text(lang, "file-make", &[("name", file.as_str().into())]);
             (file, make)
         }),

@@ -101,8 +101,12 @@ fn other_version(lang: Lang, run: &Run) -> Option<Rich> {
 
 /// Until something is done in a project that follows its tags: a tag that names another release than the one that runs.
 fn nearest_version(session: &Session, run: &Run) -> Option<Rich> {
-    let remark =
-        session.bench.reading().remarks.iter().find(|remark| remark.code == Code::ImageOther)?;
+    let remark = session
+        .bench
+        .project()
+        .diagnostics
+        .iter()
+        .find(|remark| remark.code == Code::ImageOther)?;
     let is_new =
         run.deeds() == 0 && server_choice::read(session.bench.files()) == Some(ServerChoice::Image);
     is_new.then(|| Rich::of(&remark.told(session.page.lang).says))

@@ -6,10 +6,11 @@ use super::Planned;
 use super::job::{Create, MOST_NODES, address};
 use super::reach::Ways;
 use crate::cli::pins::{is_reachable_by_swaps, pin_pairs};
+use crate::compose::diagnostic::DiagnosticCode;
 use crate::compose::env::shorten;
 use crate::compose::model::fields::PlacedText;
 use crate::compose::model::{CREATE_OUTPUT, Project};
-use crate::compose::remark::{Code, Remarks};
+use crate::compose::remark::Remarks;
 use crate::manager::affinity::Placement;
 use crate::manager::allocate::{group_by_host, interleave};
 use crate::manager::assign::assign;
@@ -31,13 +32,6 @@ pub(super) struct PinnedNode {
     container: usize,
     id: NodeId,
     master: Option<NodeId>,
-}
-
-/// Why the output cannot be used.
-enum Mismatch {
-    Incomplete,
-    Nodes,
-    Pairs,
 }
 
 /// The nodes of the output that the project names, if it names any.
@@ -74,21 +68,22 @@ fn read_file(
     let key = ("key", CREATE_OUTPUT.to_owned());
     let file = clean(&path.value).unwrap_or_else(|| shorten(&path.value));
     let found = match files.get(&file) {
-        Some(text) => entries(text).ok_or(Mismatch::Incomplete).and_then(|it| locate(&it, ways)),
+        Some(text) => entries(text)
+            .ok_or(DiagnosticCode::CreateOutputIncomplete)
+            .and_then(|it| locate(&it, ways)),
         // The output itself was pasted in place of its path.
-        None if path.value.contains('\n') => Err(Mismatch::Incomplete),
+        None if path.value.contains('\n') => Err(DiagnosticCode::CreateOutputIncomplete),
         None => {
-            remarks.add(&path.at, Code::SourceMissing, [key, ("file", file)]);
+            remarks.report(
+                &path.at,
+                DiagnosticCode::CreateOutputMissing,
+                vec![key, ("file", file)],
+            );
             return Vec::new();
         }
     };
-    found.unwrap_or_else(|mismatch| {
-        let wanted = match mismatch {
-            Mismatch::Incomplete => "create-output",
-            Mismatch::Nodes => "create-nodes",
-            Mismatch::Pairs => "create-pairs",
-        };
-        remarks.add(&path.at, Code::WrongType, [key, ("wanted", wanted.into())]);
+    found.unwrap_or_else(|code| {
+        remarks.report(&path.at, code, vec![key]);
         Vec::new()
     })
 }
@@ -122,17 +117,20 @@ fn entries(text: &str) -> Option<Vec<Entry<'_>>> {
 }
 
 /// Finds each entry's server: among the arguments of the project's own create, or else by its address.
-fn locate(entries: &[Entry], ways: &Ways) -> Result<Vec<PinnedNode>, Mismatch> {
+fn locate(entries: &[Entry], ways: &Ways) -> Result<Vec<PinnedNode>, DiagnosticCode> {
     let planned = ways.planned.iter().enumerate();
     let Some(job) = planned.flat_map(|(ix, it)| Create::all(ix, it)).next() else {
         let all = || entries.iter().map(|entry| (entry, entry.address));
         let from_one = (0..ways.planned.len()).find_map(|from| resolve(all(), ways, from));
-        return from_one.or_else(|| by_port(entries, ways)).ok_or(Mismatch::Nodes);
+        return from_one
+            .or_else(|| by_port(entries, ways))
+            .ok_or(DiagnosticCode::CreateOutputNodes);
     };
-    let ordered = in_argument_order(entries, &job.nodes).ok_or(Mismatch::Nodes)?;
+    let ordered =
+        in_argument_order(entries, &job.nodes).ok_or(DiagnosticCode::CreateOutputNodes)?;
     let named = ordered.into_iter().zip(job.nodes.iter().copied());
-    let nodes = resolve(named, ways, job.ix).ok_or(Mismatch::Nodes)?;
-    if can_produce(&job, &nodes) { Ok(nodes) } else { Err(Mismatch::Pairs) }
+    let nodes = resolve(named, ways, job.ix).ok_or(DiagnosticCode::CreateOutputNodes)?;
+    if can_produce(&job, &nodes) { Ok(nodes) } else { Err(DiagnosticCode::CreateOutputPairs) }
 }
 
 /// Docker may have assigned other IP addresses on the author's machine; then the order and the ports decide.

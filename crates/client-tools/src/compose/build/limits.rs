@@ -1,8 +1,9 @@
 //! Reports the simulator's limits as such, so that nothing that follows from them is called a mistake.
 
 use super::Planned;
+use crate::compose::diagnostic::Diagnostic;
 use crate::compose::host_paths::is_absolute;
-use crate::compose::remark::{Code, Remark, Remarks};
+use crate::compose::remark::{Code, Remarks};
 use crate::shapes::files::clean;
 use crate::shapes::spec::Server;
 
@@ -19,17 +20,13 @@ pub(super) fn is_tls_only(server: &Server) -> bool {
 pub(super) fn report(planned: &mut [Planned], remarks: &mut Remarks) {
     let mut outside = Vec::new();
     remarks.refine(|remark| {
-        let is_missing =
-            matches!(remark.code, Code::ConfigMissing | Code::SourceMissing | Code::EnvFileMissing);
-        let path = remark
-            .arg("file")
-            .filter(|path| is_missing && (is_absolute(path) || clean(path).is_none()));
+        let path = remark.missing_file().filter(|path| is_absolute(path) || clean(path).is_none());
         let Some(path) = path.map(str::to_owned) else { return Some(remark) };
         outside.push(remark.at.clone());
         // The first one stands for all: a project's paths share their root.
-        (outside.len() == 1).then(|| Remark {
+        (outside.len() == 1).then(|| Diagnostic {
             at: remark.at,
-            code: Code::PathOutside,
+            code: Code::PathOutside.into(),
             args: vec![("path", path)],
         })
     });

@@ -4,7 +4,8 @@
 //! settings, host labels and no jobs. Whenever Docker reads the files again, only what the script has changed since the
 //! baseline is applied, as in a three-way merge.
 
-use crate::compose::{self, Caller, Files, Reading, Remark};
+use crate::compose::{self, Caller, Files, Reading};
+use crate::internal::diagnostic::{Diagnostic, LoadedProject};
 use crate::shapes::spec::{Container, Program};
 use crate::shapes::{Config, Spec};
 use std::collections::BTreeMap;
@@ -62,7 +63,7 @@ impl Source {
 pub(super) struct Baseline {
     pub(super) source: Arc<Source>,
     defined: Spec,
-    remarks: Vec<Remark>,
+    remarks: Vec<Diagnostic>,
     pub(super) running: Spec,
 }
 
@@ -74,7 +75,8 @@ impl Baseline {
     /// Reads the files with all their profiles; `None` if they define nothing.
     pub(super) fn read(caller: Caller, files: Files, running: &Spec) -> Option<Baseline> {
         let caller = Caller { profiles: vec!["*".into()], ..caller };
-        let Reading { spec, remarks, .. } = compose::read_beside(&caller, &files, running);
+        let LoadedProject { reading: Reading { spec, .. }, diagnostics: remarks } =
+            LoadedProject::read_for(&caller, &files, Some(running));
         let defined = spec?;
         Some(Baseline {
             running: restored(running.clone(), &defined),
@@ -89,7 +91,7 @@ impl Baseline {
         named(&self.defined, name).is_some()
     }
 
-    pub(super) fn has_remark(&self, remark: &Remark) -> bool {
+    pub(super) fn has_remark(&self, remark: &Diagnostic) -> bool {
         self.remarks.iter().any(|it| it.code == remark.code && it.args == remark.args)
     }
 

@@ -4,7 +4,8 @@
 
 use super::baseline::{Baseline, Source};
 use crate::cli::io::{CliAnswer, Output, OutputStream};
-use crate::compose::{Caller, Files, Reading};
+use crate::compose::{Caller, Files};
+use crate::internal::diagnostic::LoadedProject;
 use crate::shapes::action::{Action, Place};
 use crate::shell::{Observation, Position};
 use crate::sim::World;
@@ -152,13 +153,13 @@ impl World {
         client: ClientId,
         caller: &Caller,
         files: &Files,
-    ) -> Reading {
-        let mut reading = crate::compose::read_beside(caller, files, &self.spec);
+    ) -> LoadedProject {
+        let mut project = LoadedProject::read_for(caller, files, Some(&self.spec));
         let baseline = self.procedure_of(client).and_then(|it| it.baseline.as_ref());
-        if let Some((baseline, spec)) = baseline.zip(reading.spec.as_mut()) {
+        if let Some((baseline, spec)) = baseline.zip(project.reading.spec.as_mut()) {
             baseline.merge_into(spec);
         }
-        reading
+        project
     }
 
     /// A client and the scripts that started it.

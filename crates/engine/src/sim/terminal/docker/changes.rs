@@ -1,14 +1,15 @@
 //! What a procedure has changed in its project: which containers Compose recreates, and which changes are not simulated.
 
 use super::args::Invocation;
-use crate::compose::{Caller, Code, Files, Reading, Remark};
+use crate::compose::{Caller, Code, Files};
+use crate::internal::diagnostic::{Diagnostic, DiagnosticCode, LoadedProject};
 use crate::shapes::Profile;
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::sim::terminal::baseline::Source;
 use crate::sim::{ClientId, World};
 
 /// Warnings that a terminal shows, because they say what is not simulated.
-pub(super) const LIMITS: [Code; 7] = [
+const LIMITS: [Code; 7] = [
     Code::UnknownImage,
     Code::CommandNotUnderstood,
     Code::BuildUnknown,
@@ -18,15 +19,24 @@ pub(super) const LIMITS: [Code; 7] = [
     Code::Sentinel,
 ];
 
+/// Whether a diagnostic reports a limit of the simulation, and no mistake in the project.
+pub(super) fn is_limit(code: DiagnosticCode) -> bool {
+    code == DiagnosticCode::LimitExceeded || code.is_any(&LIMITS)
+}
+
 impl World {
     /// Ends a procedure that has added something to its project that is not simulated.
-    pub(super) fn check_new_remarks(&mut self, client: ClientId, reading: &Reading) -> Option<()> {
+    pub(super) fn check_new_remarks(
+        &mut self,
+        client: ClientId,
+        reading: &LoadedProject,
+    ) -> Option<()> {
         let baseline = self.procedure_of(client)?.baseline.as_ref();
-        let is_new_limit = |remark: &&Remark| {
-            (LIMITS.contains(&remark.code) || remark.code == Code::DirectiveNotSimulated)
+        let is_new_limit = |remark: &&Diagnostic| {
+            (is_limit(remark.code) || remark.code == Code::DirectiveNotSimulated)
                 && baseline.is_none_or(|it| !it.has_remark(remark))
         };
-        let Remark { at, args, .. } = reading.remarks.iter().find(is_new_limit)?;
+        let Diagnostic { at, args, .. } = reading.diagnostics.iter().find(is_new_limit)?;
         let place = format!("{}:{}", at.file, at.line);
         // The directive's arguments may hold a password.
         let name = args.iter().find(|it| it.0 == "line").and_then(|it| it.1.split(' ').next());
@@ -42,7 +52,7 @@ impl World {
         client: ClientId,
         call: &Invocation,
         (caller, files): (&Caller, Files),
-        reading: &Reading,
+        reading: &LoadedProject,
         chosen: &[ContainerIx],
     ) -> Vec<ContainerIx> {
         self.check_new_remarks(client, reading);

@@ -2,13 +2,14 @@
 //! that images, mounts and configuration files are read in one way.
 
 use super::args::Invocation;
-use super::changes::LIMITS;
+use super::changes::is_limit;
 use super::json::{Json, object};
 use super::task::{Deployment, Then};
 use super::up::{notes, one_off, yaml};
 use super::{Context, container_id};
 use crate::compose::print::daemon_refuses;
 use crate::compose::{self, Code, Files};
+use crate::internal::diagnostic::LoadedProject;
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::shell::note;
@@ -242,15 +243,16 @@ impl World {
         };
         let files = self.with_server_choice(files, &caller);
         let images = compose::service_images(&caller, &files);
-        let reading = compose::read_beside(&caller, &files, &self.spec);
-        if reading.remarks.iter().any(|it| LIMITS.contains(&it.code)) {
+        let loaded = LoadedProject::read_for(&caller, &files, Some(&self.spec));
+        if loaded.diagnostics.iter().any(|it| is_limit(it.code)) {
             self.note_unsupported(cx.client, &cx.call.argv.join(" "));
         }
         // The other servers are not in this file.
-        let notes = notes(&reading, |remark| {
+        let notes = notes(&loaded, |remark| {
             !remark.code.name().starts_with("create-") && remark.code != Code::BusPortClosed
         });
-        let spec = reading
+        let spec = loaded
+            .reading
             .spec
             .filter(|spec| !spec.containers.is_empty())
             .ok_or_else(|| Failure::Error(notes.clone()))?;

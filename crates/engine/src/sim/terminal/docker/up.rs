@@ -1,11 +1,12 @@
 //! `docker compose up`, `run`, `scale` and `config`: they read the host's files as they are now.
 
 use super::args::Invocation;
-use super::changes::LIMITS;
+use super::changes::is_limit;
 use super::json::{Json, object};
 use super::task::{Deployment, Then};
 use super::{Context, containers, long_id};
-use crate::compose::{self, Code, Files, Reading, Remark, Severity};
+use crate::compose::{self, Code, Files, Severity};
+use crate::internal::diagnostic::{Diagnostic, LoadedProject};
 use crate::shapes::Spec;
 use crate::shapes::action::Action;
 use crate::shapes::spec::{ContainerIx, Program, Restart};
@@ -22,8 +23,8 @@ pub(super) fn yaml(value: &Json) -> String {
 }
 
 /// The lines that stand for the errors of a reading, and for what it does not simulate.
-pub(super) fn notes(reading: &Reading, shows: impl Fn(&Remark) -> bool) -> String {
-    let line = |remark: &Remark| {
+pub(super) fn notes(reading: &LoadedProject, shows: impl Fn(&Diagnostic) -> bool) -> String {
+    let line = |remark: &Diagnostic| {
         let file = remark.at.file.trim_start_matches(compose::HOST_FOLDER);
         let place = match remark.at.line {
             _ if *remark.at.file == *OPTIONS_FILE => String::new(),
@@ -36,13 +37,13 @@ pub(super) fn notes(reading: &Reading, shows: impl Fn(&Remark) -> bool) -> Strin
             &args.chain([("place", place.as_str())]).collect::<Vec<_>>(),
         )
     };
-    let matters = |remark: &&Remark| {
-        LIMITS.contains(&remark.code) || remark.severity() == Severity::Error && shows(remark)
+    let matters = |remark: &&Diagnostic| {
+        is_limit(remark.code) || remark.severity() == Severity::Error && shows(remark)
     };
     // One cause in several services is told once.
     let mut told = std::collections::BTreeSet::new();
-    let is_new = |remark: &&Remark| told.insert((remark.code.name(), remark.args.clone()));
-    reading.remarks.iter().filter(matters).filter(is_new).map(line).collect()
+    let is_new = |remark: &&Diagnostic| told.insert((remark.code.name(), remark.args.clone()));
+    reading.diagnostics.iter().filter(matters).filter(is_new).map(line).collect()
 }
 
 impl World {
@@ -70,7 +71,7 @@ impl World {
         }
         let Some(spec) = self
             .read_project(call, cx, String::new(), true)
-            .and_then(|(_, _, reading)| reading.spec)
+            .and_then(|(_, _, loaded)| loaded.reading.spec)
         else {
             return of_project(&self.spec.project);
         };
@@ -91,7 +92,7 @@ impl World {
         cx: &Context,
         services: String,
         all_profiles: bool,
-    ) -> Option<(Origin, Files, Reading)> {
+    ) -> Option<(Origin, Files, LoadedProject)> {
         let services = services + &self.image_services();
         let options = if services.is_empty() { services } else { format!("services:\n{services}") };
         let files = self.project_files(&cx.session, &cx.data_files, &options);
@@ -342,9 +343,9 @@ fn scaled(&(service, count): &(&str, &str)) -> String {
 }
 
 /// Refuses a service that the project does not have.
-fn check_services(named: &[&str], reading: &Reading, spec: &Spec) -> Result<(), Failure> {
+fn check_services(named: &[&str], reading: &LoadedProject, spec: &Spec) -> Result<(), Failure> {
     let is_unknown = |name: &&&str| {
-        reading.remarks.iter().any(|it| it.code == Code::ImageMissing && it.args[0].1 == **name)
+        reading.diagnostics.iter().any(|it| it.code == Code::ImageMissing && it.args[0].1 == **name)
     };
     let is_missing =
         |name: &&&str| is_unknown(name) || spec.containers.iter().all(|own| own.service != **name);

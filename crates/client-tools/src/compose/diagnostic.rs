@@ -1,0 +1,131 @@
+//! The working form of a diagnostic. New codes go here, because the released [`Code`] cannot grow.
+//!
+//! The text of a code is `remark-<name>` in `www/locales/*/remarks.ftl`.
+
+use super::{Caller, Code, FilePlace, Files, Reading, Severity};
+use crate::shapes::Spec;
+
+macro_rules! diagnostic_codes {
+    ($( $(#[$doc:meta])* $variant:ident = $severity:ident $name:literal; )*) => {
+        /// The kind of a diagnostic. A name in braces stands for that argument.
+        #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+        pub enum DiagnosticCode {
+            /// A code of the public API.
+            Released(Code),
+            $( $(#[$doc])* $variant, )*
+        }
+
+        impl DiagnosticCode {
+            /// Every code.
+            pub fn all() -> impl Iterator<Item = Self> {
+                Code::ALL.iter().copied().map(Self::Released).chain([$(Self::$variant),*])
+            }
+            /// The code's name, such as `file-too-large`.
+            pub const fn name(self) -> &'static str {
+                match self {
+                    Self::Released(code) => code.name(),
+                    $( Self::$variant => $name, )*
+                }
+            }
+            /// The severity of diagnostics with this code.
+            pub const fn severity(self) -> Severity {
+                match self {
+                    Self::Released(code) => code.severity(),
+                    $( Self::$variant => Severity::$severity, )*
+                }
+            }
+        }
+    };
+}
+
+diagnostic_codes! {
+    /// The project exceeds Slotlab's limit of `{max}` `{unit}`, and the rest is left out.
+    LimitExceeded = Warning "limit-exceeded";
+    /// The file is a Kubernetes manifest.
+    KubernetesManifest = Error "kubernetes-manifest";
+    /// `{key}` names `{file}` as the output of `--cluster create`, but it is not in the project.
+    CreateOutputMissing = Error "create-output-missing";
+    /// The output that `{key}` names lacks the list of nodes, or has shortened node IDs.
+    CreateOutputIncomplete = Error "create-output-incomplete";
+    /// The output that `{key}` names lists other nodes than the project has.
+    CreateOutputNodes = Error "create-output-nodes";
+    /// The project's `--cluster create` cannot produce the pairs in the output that `{key}` names.
+    CreateOutputPairs = Error "create-output-pairs";
+}
+
+impl DiagnosticCode {
+    /// Whether it is one of these released codes.
+    pub fn is_any(self, codes: &[Code]) -> bool {
+        matches!(self, Self::Released(code) if codes.contains(&code))
+    }
+}
+
+impl From<Code> for DiagnosticCode {
+    fn from(code: Code) -> Self {
+        Self::Released(code)
+    }
+}
+
+impl PartialEq<Code> for DiagnosticCode {
+    fn eq(&self, code: &Code) -> bool {
+        *self == Self::Released(*code)
+    }
+}
+
+/// An error, warning or hint about a project's files.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Diagnostic {
+    /// Where the problem is.
+    pub at: FilePlace,
+    /// The kind of problem.
+    pub code: DiagnosticCode,
+    /// The arguments of its message.
+    pub args: Vec<(&'static str, String)>,
+}
+
+impl Diagnostic {
+    /// The value of an argument.
+    pub fn arg(&self, name: &str) -> Option<&str> {
+        self.args.iter().find(|(key, _)| *key == name).map(|(_, value)| value.as_str())
+    }
+
+    /// The severity, which depends only on the code.
+    pub fn severity(&self) -> Severity {
+        self.code.severity()
+    }
+
+    /// The path of a file that the project names and lacks.
+    pub fn missing_file(&self) -> Option<&str> {
+        let is_missing = self.code == DiagnosticCode::CreateOutputMissing
+            || self.code.is_any(&[Code::ConfigMissing, Code::EnvFileMissing, Code::SourceMissing]);
+        self.arg("file").filter(|_| is_missing)
+    }
+}
+
+/// A project that was read. It dereferences to the released [`Reading`].
+#[derive(Clone, PartialEq, Debug)]
+pub struct LoadedProject {
+    /// The specification and settings. Its `remarks` are only for users of the API.
+    pub reading: Reading,
+    /// All diagnostics, sorted by file and line.
+    pub diagnostics: Vec<Diagnostic>,
+}
+
+impl LoadedProject {
+    /// Reads a project without any environment or options.
+    pub fn read(files: &Files) -> LoadedProject {
+        LoadedProject::read_for(&Caller::default(), files, None)
+    }
+
+    /// Reads a project for a `docker compose` invocation. It joins the containers of `running`.
+    pub fn read_for(caller: &Caller, files: &Files, running: Option<&Spec>) -> LoadedProject {
+        super::read_with(caller, files, running)
+    }
+}
+
+impl std::ops::Deref for LoadedProject {
+    type Target = Reading;
+    fn deref(&self) -> &Reading {
+        &self.reading
+    }
+}
