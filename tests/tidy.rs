@@ -3,6 +3,8 @@
 //! They read the source as text: a rule that needs more than that belongs into clippy or a type. Every
 //! failure lists all offences at once, as `file:line: what is wrong`.
 
+#[path = "tidy/actions.rs"]
+mod actions;
 #[path = "tidy/app.rs"]
 mod app;
 #[path = "tidy/imports.rs"]
@@ -32,7 +34,7 @@ const LAYERS: &[&[&str]] = &[
     &["story"],
     &["script"],
     &["export"],
-    &["hosts", "server_names", "table_text"],
+    &["facade", "hosts", "server_names", "table_text"],
     // A check can ask for a report, and a search can have a check as its goal.
     &["teach", "what_if"],
     &["app"],

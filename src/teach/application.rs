@@ -2,8 +2,8 @@
 
 use super::evaluated::Evaluated;
 use super::seen::{Seen, number, place};
-use crate::client::ApplicationSpec;
-use crate::sim::What;
+use crate::internal::action::SimAction;
+use crate::internal::sim::EntryExt;
 use crate::sim::history::{ApplicationOutage, ClientKind, Operation};
 use crate::sim::service::SlotAnswer;
 
@@ -29,9 +29,9 @@ impl<'a> Seen<'a> {
             self.since <= *at && service.spans.iter().any(|span| span.answer != SlotAnswer::Served)
         });
         let mut later = self.entries().filter(|it| failure.is_some_and(|(at, _)| *at < it.at));
-        Evaluated::Truth(later.any(
-            |it| matches!(&it.what, What::Action(action) if ApplicationSpec::of(action).is_some()),
-        ))
+        Evaluated::Truth(
+            later.any(|it| matches!(it.action(), Some(SimAction::StartApplication { .. }))),
+        )
     }
 
     pub(super) fn application_client(&self) -> Evaluated {

@@ -4,10 +4,10 @@
 //! a part that exceeds them is refused alone.
 
 use super::hand_in::{LONGEST_PART, Work};
+use crate::internal::action::{ActionCategory, SimAction};
 use crate::shapes::Spec;
 use crate::sim::Action;
 use serde::{Deserialize, Serialize};
-use std::borrow::Cow;
 
 /// The most events that are simulated in one part.
 pub(crate) const MAX_PART_EVENTS: u64 = 6_000_000;
@@ -63,15 +63,26 @@ impl Work {
 }
 
 /// The commands that an action carries; empty for a fault.
-fn typed_text(action: &Action) -> Cow<'_, str> {
-    match action {
-        Action::Shell { line, .. } | Action::Type { line, .. } => line.into(),
-        Action::OpenClient { argv, .. } | Action::Command { argv, .. } => argv.join(" ").into(),
-        Action::RunJob { argv, stdin, .. } => {
-            format!("{}\n{}", argv.join(" "), stdin.as_deref().unwrap_or_default()).into()
+fn typed_text(action: &Action) -> String {
+    match SimAction::decode(action) {
+        SimAction::Shell { line, .. }
+        | SimAction::Type { line, .. }
+        | SimAction::Script { line, .. } => line,
+        SimAction::OpenClient { argv, .. } | SimAction::Command { argv, .. } => argv.join(" "),
+        SimAction::RunJob { argv, stdin, .. } => {
+            format!("{}\n{}", argv.join(" "), stdin.unwrap_or_default())
         }
-        Action::Bytes { bytes, .. } => String::from_utf8_lossy(bytes),
-        _ => "".into(),
+        // A file can be run as a script.
+        SimAction::CopyFiles { files, .. } => {
+            let words = files.into_iter().flat_map(|(path, text)| [path, text.unwrap_or_default()]);
+            words.collect::<Vec<_>>().join(" ")
+        }
+        SimAction::Bytes { bytes, .. } => String::from_utf8_lossy(&bytes).into(),
+        // Its keys and credentials count towards the size.
+        other if other.category() == ActionCategory::Workload => {
+            serde_json::to_string(action).unwrap_or_default()
+        }
+        _ => String::new(),
     }
 }
 

@@ -1,11 +1,12 @@
 //! A run as checks see it: the world at a moment, and what became true since a part of a lesson began.
 
+use crate::internal::action::SimAction;
+use crate::internal::sim::{EntryExt, EntryKind};
 use crate::node::Node;
 use crate::node::keyspace::Value as Stored;
 use crate::node::slot_migration::JobState;
 use crate::shapes::Fact;
 use crate::shapes::fact::ManualMode;
-use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Service, SlotAnswer, SlotSpan};
 use crate::sim::{Action, Entry, What, Who, World};
@@ -106,19 +107,22 @@ impl<'a> Seen<'a> {
     }
     /// Whether somebody used this way.
     pub(super) fn used(&self, deed: &str) -> bool {
-        self.entries().any(|entry| match (&entry.what, deed) {
-            (What::Fact(Fact::ManualRequested { mode }), _) => match deed {
+        self.entries().any(|entry| match (entry.kind(), deed) {
+            (EntryKind::Fact(Fact::ManualRequested { mode }), _) => match deed {
                 "FAILOVER" => true,
                 "FORCE" => *mode == ManualMode::Force,
                 "TAKEOVER" => *mode == ManualMode::Takeover,
                 _ => false,
             },
-            (What::Action(Action::Start(_) | Action::Restart(_)), "START") => true,
-            (What::Action(Action::Kill(_) | Action::KillProcess(_) | Action::Crash(_)), "KILL") => {
-                true
-            }
-            (What::Action(action), "START" | "KILL") => NewAddress::of(action).is_some(),
-            (What::Action(Action::Heal | Action::Lift(_)), "HEAL") => true,
+            (EntryKind::Action(SimAction::Start(_) | SimAction::Restart(_)), "START") => true,
+            (
+                EntryKind::Action(
+                    SimAction::Kill(_) | SimAction::KillProcess(_) | SimAction::Crash(_),
+                ),
+                "KILL",
+            ) => true,
+            (EntryKind::Action(SimAction::NewAddress(_)), "START" | "KILL") => true,
+            (EntryKind::Action(SimAction::Heal | SimAction::Lift(_)), "HEAL") => true,
             _ => false,
         })
     }

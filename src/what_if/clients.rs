@@ -3,11 +3,12 @@
 use super::application;
 use super::cluster::{Cluster, Member};
 use super::secrets::logins;
+use crate::internal::sim::{EntryExt, EntryKind};
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::writer::Writer;
 use crate::shapes::{Config, Fact};
 use crate::sim::history::{ClientKind, Operation, Outcome, Survival};
-use crate::sim::{Action, Entry, Log, Place, What, World};
+use crate::sim::{Action, Entry, Log, Place, World};
 use crate::words::{Argv, Millis, Slot};
 
 /// A connection's interval is whole milliseconds. From this length on, rounding changes the rate by 1% at most.
@@ -167,13 +168,10 @@ pub(super) struct RunLog {
 
 impl Log for RunLog {
     fn entry(&mut self, entry: Entry) {
-        match &entry.what {
-            What::Fact(Fact::Promoted { .. }) => self.promotions += 1,
-            What::Fact(Fact::Fail { .. }) => self.has_fail = true,
-            What::Action(
-                Action::OpenClient { .. } | Action::RunJob { .. } | Action::Shell { .. },
-            ) => {}
-            What::Action(_) => self.container_actions += 1,
+        match entry.kind() {
+            EntryKind::Fact(Fact::Promoted { .. }) => self.promotions += 1,
+            EntryKind::Fact(Fact::Fail { .. }) => self.has_fail = true,
+            EntryKind::Action(action) if action.is_fault() => self.container_actions += 1,
             _ => {}
         }
         if let Some(entries) = &mut self.entries {

@@ -4,7 +4,7 @@ use slotlab::node::Node;
 use slotlab::node::io::{Effect, Outbox};
 use slotlab::shapes::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
 use slotlab::shapes::spec::{ContainerIx, Program, Server};
-use slotlab::shapes::{Config, Spec};
+use slotlab::shapes::{Config, Fact, Spec};
 use slotlab::sim::{Action, ContainerState, Entry, World};
 use slotlab::words::{Argv, Millis, Reply, Seed, Time};
 use std::net::Ipv4Addr;
@@ -70,7 +70,9 @@ fn restart(node: &Node, config: Config, now: Time) -> (Node, String, bool) {
     let (server, mut out) = (Server { config, ..Server::default() }, Outbox::default());
     let node = Node::boot(now, &server, &node.disk(), Seed(2), &mut out);
     let log = out.log.lines.iter().map(|line| line.text.clone() + "\n").collect();
-    (node, log, out.effects.iter().any(|it| matches!(it, Effect::Exit { code: 1 })))
+    let exits = out.effects.iter().any(|it| matches!(it, Effect::Exit { code: 1 }));
+    assert_eq!(out.facts.iter().any(|it| matches!(it, Fact::Refused { .. })), exits);
+    (node, log, exits)
 }
 
 #[test]
@@ -156,4 +158,27 @@ Reconnecting to PRIMARY 127.0.0.1:7001 after failure";
     call(&mut world, SECOND, "config set rdb-version-check relaxed");
     assert_eq!(migrate(&mut world.clone()).as_error(), None);
     assert!(replicate(&mut world).contains("Loading RDB produced by Redis version 8.8.0"));
+}
+
+#[test]
+fn the_log_says_that_another_version_wrote_a_data_file() {
+    let at = [7001, 7002].map(|port| (Ipv4Addr::LOCALHOST, port));
+    let mut spec = Spec::loopback(Time::from_unix_s(1_726_896_960), &Config::default(), &at);
+    for (container, profile) in spec.containers.iter_mut().zip([Redis88, Redis70]) {
+        let Program::Server(server) = &mut container.program else { panic!("no server") };
+        (server.config, server.disk) = (server.config.clone().with_profile(profile), "one".into());
+    }
+    let (mut world, mut log) = (World::new(&spec, Seed(1)), Vec::<Entry>::new());
+    wait(&mut world, 3);
+    call(&mut world, FIRST, "save");
+    for action in [Action::Kill(SECOND), Action::Kill(FIRST), Action::Start(SECOND)] {
+        world.apply(&action, &mut log).expect("it is possible");
+    }
+    world.run_until(world.now() + Millis::from_s(3), &mut log);
+    let refused = log.iter().find(|it| matches!(it.fact(), Some(Fact::Refused { .. })));
+    assert_eq!(
+        slotlab::script::sentence(&world, refused.expect("it does not start")),
+        "7002 does not start: Can't handle RDB format version 14 \
+         (another server version wrote its data file)"
+    );
 }

@@ -11,7 +11,7 @@ use std::path::Path;
 
 /// Ids that code puts together: the part before the variant's name, and the enums it is made from.
 const MADE: &[(&str, &[&str])] = &[
-    ("fact-", &["Fact"]),
+    ("fact-", &["Fact", "LogEvent"]),
     ("why-", &["ClearedWhy", "DownWhy", "ReplicaWhy", "Denial", "CannotWhy", "FullWhy"]),
     ("mode-", &["ManualMode"]),
     ("from-", &["DiskKind"]),
@@ -173,9 +173,13 @@ fn a_sentence_names_nodes_as_people_do() {
 /// The variants of an enum of `shapes::fact` or of a field's, read from its source: there is no list to
 /// forget.
 fn variants(name: &str) -> Vec<String> {
-    let source = ["crates/common/src/shapes/fact.rs", "crates/common/src/shapes/config/limits.rs"]
-        .map(|path| fs::read_to_string(path).expect("the facts"))
-        .concat();
+    let source = [
+        "crates/common/src/shapes/fact.rs",
+        "crates/common/src/internal/event.rs",
+        "crates/common/src/shapes/config/limits.rs",
+    ]
+    .map(|path| fs::read_to_string(path).expect("the facts"))
+    .concat();
     let (_, rest) = source.split_once(&format!("pub enum {name} {{")).expect("the enum");
     let (body, _) = rest.split_once("\n}").expect("its end");
     let variant = |line: &str| {

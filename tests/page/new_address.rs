@@ -28,6 +28,8 @@ fn each_menu_item_does_what_its_command_does_and_survives_a_reload() {
             assert!(!shown.contains("redis-cli slotlab-new-address"));
         }
         let run = clicked.session.run.as_ref().expect("it runs");
+        let log = run.log().iter().filter_map(|it| slotlab::view::sentence::of(Lang::En, run, it));
+        assert_has(&log.collect::<String>(), "7001 will start at 127.0.0.");
         let files = export::folder(&Files::new(), run.world(), run.log(), Lang::En);
         let (_, script) = files.iter().find(|(name, _)| *name == "lab.sh").expect("a script");
         assert_has(script, "skipped, Docker has no equivalent: new-address redis-master-1");

@@ -21,11 +21,12 @@ use crate::programs::Programs;
 use crate::record::Record;
 use crate::split::{RequestPiece, Splitter};
 use bytes::Bytes;
+use slotlab::internal::action::{ActionCategory, SimAction};
+use slotlab::internal::sim::{EntryExt, EntryKind};
 use slotlab::script::{Catch, line};
-use slotlab::shapes::new_address::NewAddress;
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::service::Samples;
-use slotlab::sim::{Action, ClientId, Done, Entry, Log, OutsideReply, Refusal, What, World};
+use slotlab::sim::{Action, ClientId, Done, Entry, Log, OutsideReply, Refusal, World};
 use slotlab::story::Stories;
 use slotlab::timeline::Recording;
 use slotlab::words::resp::Protocol;
@@ -120,37 +121,32 @@ struct Collector {
     prints: Prints,
     /// A server may have opened or closed its port.
     stirred: bool,
+    /// Whether a server has moved since the addresses were last translated.
+    has_new_addresses: bool,
     /// What programs print whose end somebody outside waits for.
     programs: Programs,
 }
 
 impl Log for Collector {
     fn entry(&mut self, entry: Entry) {
-        self.stirred |= matches!(
-            entry.what,
-            What::Life(_)
-                | What::Fact(_)
-                | What::Action(Action::Rule(_) | Action::Lift(_) | Action::Heal)
-        );
+        let is_news = match entry.kind() {
+            EntryKind::Life(_) | EntryKind::Fact(_) | EntryKind::Event(_) => true,
+            EntryKind::Action(action) => action.is_fault(),
+            _ => false,
+        };
+        self.stirred |= is_news;
+        self.has_new_addresses |= matches!(entry.action(), Some(SimAction::NewAddress(_)));
         self.programs.hear(&entry);
-        if let What::Life(_)
-        | What::Fact(_)
-        | What::Write(_)
-        | What::Action(Action::Rule(_) | Action::Lift(_) | Action::Heal) = entry.what
-        {
+        if is_news || matches!(entry.kind(), EntryKind::Write(_)) {
             self.fresh.push(entry.clone());
         }
-        let told = match (self.prints, &entry.what) {
-            (Prints::Nothing, _) | (Prints::Facts, What::Logged(_)) => false,
-            (Prints::Logs, what) => matches!(what, What::Logged(_)),
+        let told = match (self.prints, entry.kind()) {
+            (Prints::Nothing, _) | (Prints::Facts, EntryKind::Logged(_)) => false,
+            (Prints::Logs, kind) => matches!(kind, EntryKind::Logged(_)),
             // Each command of each client would be too much.
-            (Prints::Facts, What::Action(action)) => !matches!(
-                action,
-                Action::Dial { .. }
-                    | Action::Bytes { .. }
-                    | Action::Took { .. }
-                    | Action::CloseClient(_)
-            ),
+            (Prints::Facts, EntryKind::Action(action)) => {
+                action.category() != ActionCategory::Connection
+            }
             (Prints::Facts, _) => true,
         };
         if told {
@@ -395,7 +391,7 @@ impl Simulation {
     pub(crate) fn act(&mut self, action: &Action) -> Result<Done, Refusal> {
         let done = self.record.act(&mut self.world, action, &mut self.ears);
         self.services.look(&self.world);
-        if done.is_ok() && NewAddress::of(action).is_some() {
+        if std::mem::take(&mut self.ears.has_new_addresses) {
             self.translate_new_addresses();
         }
         done

@@ -3,10 +3,11 @@
 
 use crate::app::run::{Run, action_impact};
 use crate::client::{ApplicationSpec, ClientConfig, WorkloadKind};
-use crate::shapes::new_address::NewAddress;
+use crate::internal::action::SimAction;
+use crate::internal::sim::EntryExt;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::ClientKind;
-use crate::sim::{Action, Entry, Group, Place, What};
+use crate::sim::{Action, Entry, Group, Place};
 use crate::words::Time;
 
 /// The deeds among actions, each with its moment. A line for the shell is one, whatever it does in that moment.
@@ -25,45 +26,58 @@ pub(crate) fn deeds(run: &Run, acts: &[(u64, Action)]) -> Vec<String> {
 
 /// `start 7001`, `cluster failover`; None for what changes nothing.
 pub(crate) fn deed(run: &Run, action: &Action) -> Option<String> {
+    summary(run, &SimAction::decode(action))
+}
+
+fn summary(run: &Run, action: &SimAction) -> Option<String> {
     let on = |name: &str, ix: &ContainerIx| Some(format!("{name} {}", run.name_of(*ix)));
-    if let Some(fault) = NewAddress::of(action) {
-        return Some(fault.directive(|ix| run.name_of(ix)));
-    }
-    if let Some(spec) = ApplicationSpec::of(action) {
-        return Some(application(&spec));
-    }
     match action {
-        Action::Shell { line, .. } => Some(line.clone()),
+        SimAction::Shell { line, .. } => Some(line.clone()),
         _ if !action_impact::changes(action) => None,
-        Action::Kill(ix) if run.world().has_docker() => on("kill-container", ix),
-        Action::Kill(ix) | Action::KillProcess(ix) => on("kill", ix),
-        Action::Crash(ix) => on("crash", ix),
-        Action::Terminate(ix) | Action::Stop(ix) => on("stop", ix),
-        Action::Start(ix) => on("start", ix),
-        Action::Restart(ix) => on("restart", ix),
-        Action::Remove { node, .. } => on("remove", node),
-        Action::Pause(ix) => on("pause", ix),
-        Action::Resume(ix) => on("resume", ix),
-        Action::LoseDisk(ix) => on("lose-disk", ix),
-        Action::LosePower(all) => on("lose-power", all.first()?),
-        Action::Clock { node, .. } => on("clock", node),
-        Action::AddServer { .. } => Some("add".into()),
-        Action::Rule(rule) => Some(format!("partition {}", group(run, &rule.from))),
-        Action::Lift(_) | Action::Heal => Some("heal".into()),
-        Action::Latency(_) => Some("latency".into()),
-        Action::DropPacket(_) => Some("drop".into()),
-        Action::DelayPacket(..) => Some("delay".into()),
-        _ => command(action),
+        SimAction::Kill(ix) if run.world().has_docker() => on("kill-container", ix),
+        SimAction::Kill(ix) | SimAction::KillProcess(ix) => on("kill", ix),
+        SimAction::Crash(ix) => on("crash", ix),
+        SimAction::Terminate(ix) | SimAction::Stop(ix) => on("stop", ix),
+        SimAction::Start(ix) => on("start", ix),
+        SimAction::Restart(ix) => on("restart", ix),
+        SimAction::Remove { node, .. } => on("remove", node),
+        SimAction::Pause(ix) => on("pause", ix),
+        SimAction::Resume(ix) => on("resume", ix),
+        SimAction::LoseDisk(ix) => on("lose-disk", ix),
+        SimAction::LosePower(all) => on("lose-power", all.first()?),
+        SimAction::Clock { node, .. } => on("clock", node),
+        SimAction::AddServer { .. } => Some("add".into()),
+        SimAction::Rule(rule) => Some(format!("partition {}", group(run, &rule.from))),
+        SimAction::Lift(_) | SimAction::Heal => Some("heal".into()),
+        SimAction::Latency(_) => Some("latency".into()),
+        SimAction::DropPacket(_) => Some("drop".into()),
+        SimAction::DelayPacket(..) => Some("delay".into()),
+        SimAction::NewAddress(fault) => Some(fault.directive(|ix| run.name_of(ix))),
+        SimAction::StartApplication { spec, .. } => Some(application(spec)),
+        SimAction::StartWriter { .. } => Some("application".into()),
+        SimAction::Script { .. }
+        | SimAction::Type { .. }
+        | SimAction::Command { .. }
+        | SimAction::OpenClient { .. }
+        | SimAction::RunJob { .. } => command(action),
+        SimAction::DeliverNow(_)
+        | SimAction::StartLoad { .. }
+        | SimAction::Dial { .. }
+        | SimAction::Bytes { .. }
+        | SimAction::Took { .. }
+        | SimAction::CloseClient(_)
+        | SimAction::Interrupt(_)
+        | SimAction::CopyFiles { .. }
+        | SimAction::InvalidScript { .. } => None,
     }
 }
 
 /// The command line, if the action is one.
-fn command(action: &Action) -> Option<String> {
+fn command(action: &SimAction) -> Option<String> {
     match action {
-        _ if action.uses_terminal_shell() => action.as_script().map(str::to_owned),
-        Action::Type { line, .. } => Some(line.clone()),
-        Action::Command { argv, .. } => Some(argv.join(" ")),
-        Action::OpenClient { argv, .. } | Action::RunJob { argv, .. } => {
+        SimAction::Script { line, .. } | SimAction::Type { line, .. } => Some(line.clone()),
+        SimAction::Command { argv, .. } => Some(argv.join(" ")),
+        SimAction::OpenClient { argv, .. } | SimAction::RunJob { argv, .. } => {
             Some(format!("redis-cli {}", argv.join(" ")))
         }
         _ => None,
@@ -107,30 +121,28 @@ pub(crate) fn refused(run: &Run, log: &[Entry]) -> Option<(String, String, Time)
     refusals(run, log).find_map(|(action, code, error, at)| {
         // Other errors of a read, such as CLUSTERDOWN, are how a student examines the cluster.
         let read = || command(action).filter(|_| code == Some("CROSSSLOT"));
-        Some((deed(run, action).or_else(read)?, error, at))
+        Some((summary(run, action).or_else(read)?, error, at))
     })
 }
 
 /// The first command that failed with this error code, even if it only reads, and when it was sent.
 pub(super) fn failed_with(run: &Run, log: &[Entry], code: &str) -> Option<(String, Time)> {
     let (action, .., at) = refusals(run, log).find(|(_, own, ..)| *own == Some(code))?;
-    Some((deed(run, action).or_else(|| command(action))?, at))
+    Some((summary(run, action).or_else(|| command(action))?, at))
 }
 
 /// Each refused action with its error's code and message, and its time.
 fn refusals<'a>(
     run: &'a Run,
     log: &'a [Entry],
-) -> impl Iterator<Item = (&'a Action, Option<&'a str>, String, Time)> {
+) -> impl Iterator<Item = (&'a SimAction, Option<&'a str>, String, Time)> {
     let operations = run.world().history().operations();
     operations.filter(|it| it.kind == ClientKind::RedisCli && !it.is_auxiliary).filter_map(
         move |operation| {
             let error = operation.reply()?.as_error()?;
             let before = &log[..log.partition_point(|entry| entry.id <= operation.after)];
-            let (action, at) = before.iter().rev().find_map(|entry| match &entry.what {
-                What::Action(action) => Some((action, entry.at)),
-                _ => None,
-            })?;
+            let (action, at) =
+                before.iter().rev().find_map(|entry| Some((entry.action()?, entry.at)))?;
             Some((action, operation.error_code(), error.trim().to_owned(), at))
         },
     )

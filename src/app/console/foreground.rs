@@ -7,7 +7,7 @@ use super::shell;
 use super::shell::{LineEffect, ShellReply, address};
 use super::terminal::{Foreground, Terminal, command, fresh_prompt, tells_inner_name};
 use crate::app::run::Run;
-use crate::shapes::new_address::NewAddress;
+use crate::internal::action::{ScriptMode, SimAction};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Entry, EntryId, Place, What};
 
@@ -69,7 +69,11 @@ impl Run {
         let spec = self.world().spec();
         let (at, mut argv) = command(spec, node, follow);
         let is_inside = |(_, action): &(_, Action)| {
-            matches!(action, Action::OpenClient { at: Place::Container(_), .. })
+            matches!(
+                SimAction::decode(action),
+                SimAction::OpenClient { at: Place::Container(_), .. }
+                    | SimAction::Script { at: Place::Container(_), mode: ScriptMode::Terminal, .. }
+            )
         };
         let stays =
             tells_inner_name(spec, node) && self.timeline().actions_played().iter().any(is_inside);
@@ -81,11 +85,11 @@ impl Run {
     /// The password of a server, if the learner has said it before: a prompt that the page moves stays logged in.
     pub(crate) fn given_password(&self, node: ContainerIx) -> Option<&str> {
         let password = self.world().node(node)?.config().requirepass.as_ref()?;
-        let says = |(_, action): &(_, Action)| match action {
-            Action::OpenClient { argv, .. } => argv
+        let says = |(_, action): &(_, Action)| match SimAction::decode(action) {
+            SimAction::OpenClient { argv, .. } => argv
                 .windows(2)
                 .any(|two| ["-a", "--pass"].contains(&&*two[0]) && two[1] == *password),
-            Action::Type { line, .. } => {
+            SimAction::Type { line, .. } => {
                 line.to_lowercase().starts_with("auth ") && line.contains(password)
             }
             _ => false,
@@ -94,10 +98,12 @@ impl Run {
     }
 
     /// What an action means for the keyboard, as it is seen before it is done.
-    pub(crate) fn keys(&self, action: &Action) -> KeyboardChange {
+    pub(crate) fn keys(&self, action: &SimAction) -> KeyboardChange {
         match action {
-            Action::Type { client, .. } => KeyboardChange::Typed(*client, self.prompt_of(*client)),
-            Action::Shell { at, line } => {
+            SimAction::Type { client, .. } => {
+                KeyboardChange::Typed(*client, self.prompt_of(*client))
+            }
+            SimAction::Shell { at, line } => {
                 // If a script follows, it takes this answer back.
                 let mut answer = shell::direct_answer(self, line, *at);
                 if matches!(answer.then, LineEffect::Enter(_) | LineEffect::Leave) {
@@ -105,20 +111,15 @@ impl Run {
                 }
                 KeyboardChange::Shell(shell::current_prompt(self.world(), *at), Box::new(answer))
             }
-            _ if action.uses_terminal_shell() => match action.as_script() {
-                Some(line) if self.was_typed() => {
-                    KeyboardChange::Script(line.trim_end().ends_with('&'))
-                }
-                _ => KeyboardChange::None,
-            },
-            Action::OpenClient { at, argv } => KeyboardChange::Opened(
+            SimAction::Script { line, .. } if self.was_typed() => {
+                KeyboardChange::Script(line.trim_end().ends_with('&'))
+            }
+            SimAction::OpenClient { at, argv } => KeyboardChange::Opened(
                 whose(self, *at, argv),
                 crate::cli::args::reads_commands(argv),
             ),
             // One that nobody typed is no business of the keyboard.
-            Action::RunJob { at, argv, .. }
-                if self.was_typed() && NewAddress::of(action).is_none() =>
-            {
+            SimAction::RunJob { at, argv, .. } if self.was_typed() => {
                 KeyboardChange::Opened(whose(self, *at, argv), false)
             }
             _ => KeyboardChange::None,

@@ -20,6 +20,7 @@ use crate::app::effects::Wish;
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
 use crate::compose::Files;
+use crate::internal::action::SimAction;
 use crate::seam::msg::Msg;
 use crate::seam::page::{ConsoleTab, Panel};
 use crate::shapes::spec::ContainerIx;
@@ -181,7 +182,8 @@ impl ConsoleHandler<'_> {
             self.cx.act(Action::Shell { at, line });
             return;
         };
-        let is_script = actions.iter().any(Action::uses_terminal_shell);
+        let is_script =
+            actions.iter().any(|it| matches!(SimAction::decode(it), SimAction::Script { .. }));
         let mut all =
             if is_script { run.world().file_updates(self.files, &line, at) } else { Vec::new() };
         all.push(Action::Shell { at, line });

@@ -13,12 +13,11 @@ use crate::app::run::Run;
 use crate::app::run::incident::{Downtime, Incident, RECOVERY_LIMIT};
 use crate::app::run::log_importance::Weight;
 use crate::app::run::story_steps::{Beat, view_of};
-use crate::client::{ApplicationSpec, Library};
+use crate::client::Library;
+use crate::internal::action::{ActionCategory, SimAction};
 use crate::seam::msg::Msg;
 use crate::seam::msg::speed::{LADDER, Tempo};
 use crate::seam::page::NarrationPace;
-use crate::shapes::new_address::NewAddress;
-use crate::shapes::writer::Writer;
 use crate::sim::Action;
 use crate::words::{Millis, Time};
 
@@ -307,17 +306,7 @@ fn client_wait_limit(run: &Run) -> Option<Time> {
 
 /// Whether somebody waits for an answer to it.
 fn is_asked(action: &Action) -> bool {
-    Writer::of(action).is_none()
-        && ApplicationSpec::of(action).is_none()
-        && NewAddress::of(action).is_none()
-        && matches!(
-            action,
-            Action::Type { .. }
-                | Action::Command { .. }
-                | Action::OpenClient { .. }
-                | Action::RunJob { .. }
-                | Action::Shell { .. }
-        )
+    SimAction::decode(action).category() == ActionCategory::Command
 }
 
 /// Runs towards `target` in slices until it is reached or so many events were handled.

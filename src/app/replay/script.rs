@@ -5,6 +5,7 @@ use crate::app::application::setup::{with_client, with_first_seed};
 use crate::app::run::Run;
 use crate::app::run::incident::Incident;
 use crate::client::{ApplicationSpec, ClientConfig};
+use crate::internal::action::SimAction;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Place};
 use crate::words::{Millis, Slot, Time};
@@ -69,9 +70,8 @@ impl Script {
     fn set_client(&mut self, run: &Run, incident: Incident, config: &ClientConfig) {
         let first = self.application(run, incident);
         for Step { action, .. } in self.steps.range_mut(first..) {
-            if let Some(spec) = ApplicationSpec::of(action) {
-                let place = action.container().map_or(Place::Host, Place::Container);
-                *action = with_client(run, spec, config).start(place);
+            if let SimAction::StartApplication { at, spec } = SimAction::decode(action) {
+                *action = with_client(run, *spec, config).start(at);
             }
         }
     }
@@ -79,12 +79,12 @@ impl Script {
     fn switch_side(&mut self, run: &Run, incident: Incident) {
         let index = self.application(run, incident);
         let action = &mut self.steps[index].action;
-        let Some(spec) = ApplicationSpec::of(action) else { return };
+        let SimAction::StartApplication { spec, .. } = SimAction::decode(action) else { return };
         let behind = cut_off(run, incident);
         let outside = run.servers().iter().find(|ix| !behind.contains(ix));
         *action = match outside.filter(|_| is_behind(run, incident)) {
-            Some(node) => with_first_seed(spec, *node).start(Place::Host),
-            None => with_first_seed(spec, incident.node).start(Place::Container(incident.node)),
+            Some(node) => with_first_seed(*spec, *node).start(Place::Host),
+            None => with_first_seed(*spec, incident.node).start(Place::Container(incident.node)),
         };
     }
 

@@ -5,11 +5,11 @@
 
 use super::log_importance::{Weight, weight};
 use crate::cli::args;
-use crate::client::ApplicationSpec;
+use crate::internal::action::{ActionCategory, SimAction};
+use crate::internal::sim::EntryExt;
 use crate::node::commands::find;
 use crate::node::commands::table::CommandFlags;
-use crate::shapes::new_address::NewAddress;
-use crate::sim::{Action, Entry, What};
+use crate::sim::{Action, Entry};
 
 /// Commands that neither read nor write keys, and change nothing that another client sees.
 const HARMLESS: [&str; 38] = [
@@ -81,7 +81,7 @@ const HARMFUL: [&str; 22] = [
 const LOOKS: [&str; 4] = ["backup", "check", "help", "info"];
 
 /// Whether an action changes anything.
-pub(crate) fn changes(action: &Action) -> bool {
+pub(crate) fn changes(action: &SimAction) -> bool {
     has_effect(action, writes)
 }
 
@@ -91,34 +91,34 @@ pub(crate) fn changes_cluster(action: &Action) -> bool {
     let administers = |words: &[String]| {
         writes(words) && ADMINISTRATIVE.iter().any(|name| words[0].eq_ignore_ascii_case(name))
     };
-    ApplicationSpec::of(action).is_none()
-        && !matches!(action, Action::StartLoad { .. })
-        && has_effect(action, administers)
+    let action = &SimAction::decode(action);
+    action.category() != ActionCategory::Workload && has_effect(action, administers)
 }
 
 /// Decides whether a Redis command counts as a change.
 type CommandFilter = fn(&[String]) -> bool;
 
-fn has_effect(action: &Action, counts: CommandFilter) -> bool {
+fn has_effect(action: &SimAction, counts: CommandFilter) -> bool {
     match action {
-        _ if action.uses_terminal_shell() => {
-            action.as_script().is_some_and(|line| !only_looks(line, counts))
-        }
-        _ if NewAddress::of(action).is_some() || ApplicationSpec::of(action).is_some() => true,
+        SimAction::Script { line, .. } => !only_looks(line, counts),
         // What a shell's line does are actions of their own.
-        Action::Shell { .. }
-        | Action::Interrupt(_)
-        | Action::Dial { .. }
-        | Action::Bytes { .. }
-        | Action::Took { .. } => false,
-        Action::Type { line, .. } => typed(line, counts),
-        Action::Command { argv, .. } => counts(argv),
-        Action::OpenClient { argv, .. } => starts(argv, counts),
-        Action::RunJob { argv, stdin, .. } => {
+        SimAction::Shell { .. } => false,
+        SimAction::CloseClient(_) => true,
+        SimAction::Type { line, .. } => typed(line, counts),
+        SimAction::Command { argv, .. } => counts(argv),
+        SimAction::OpenClient { argv, .. } => starts(argv, counts),
+        SimAction::RunJob { argv, stdin, .. } => {
             starts(argv, counts)
                 || stdin.iter().flat_map(|lines| lines.lines()).any(|it| typed(it, counts))
         }
-        _ => true,
+        _ => match action.category() {
+            ActionCategory::Connection | ActionCategory::Terminal => false,
+            ActionCategory::Container
+            | ActionCategory::NetworkRule
+            | ActionCategory::Delivery
+            | ActionCategory::Command
+            | ActionCategory::Workload => true,
+        },
     }
 }
 
@@ -175,14 +175,14 @@ fn writes(words: &[String]) -> bool {
 
 /// The one of several actions that says best what was done.
 pub(crate) fn main_one<'a>(acts: &[&'a Entry]) -> Option<&'a Entry> {
-    let is = |wanted: fn(&Action) -> bool| {
+    let is = |wanted: fn(&SimAction) -> bool| {
         let mut acts = acts.iter();
-        acts.find(|entry| matches!(&entry.what, What::Action(action) if wanted(action))).copied()
+        acts.find(|entry| entry.action().is_some_and(wanted)).copied()
     };
     let loud = acts.iter().filter(|entry| weight(entry) == Weight::Major).count();
     // A server that dies, loses its files and starts lost its files; a line that stops two says so.
-    is(|action| matches!(action, Action::LoseDisk(_)))
-        .or_else(|| is(|action| matches!(action, Action::Shell { .. })).filter(|_| loud != 1))
+    is(|action| matches!(action, SimAction::LoseDisk(_)))
+        .or_else(|| is(|action| matches!(action, SimAction::Shell { .. })).filter(|_| loud != 1))
         .or_else(|| acts.iter().max_by_key(|entry| weight(entry)).copied())
 }
 

@@ -10,6 +10,7 @@
 //! one.
 
 use super::{Run, action_impact};
+use crate::internal::sim::EntryExt;
 use crate::sim::{Action, Entry, EntryId, What, Who};
 use crate::timeline::{self, LaneId};
 use crate::words::Time;
@@ -78,10 +79,7 @@ impl Run {
             // What a script does may fail, and its output tells.
             .filter(|entry| entry.cause.is_none())
             .collect();
-        let changes = |entry: &&Entry| match &entry.what {
-            What::Action(action) => action_impact::changes(action),
-            _ => false,
-        };
+        let changes = |entry: &&Entry| entry.action().is_some_and(action_impact::changes);
         let deed = if acts.iter().any(changes) { action_impact::main_one(&acts) } else { None };
         let here = self.timeline.current_lane();
         let parted = (here != mark.place.lane).then_some(mark.place.lane);

@@ -2,6 +2,7 @@
 
 use super::Run;
 use crate::client::ApplicationSpec;
+use crate::internal::action::SimAction;
 use crate::seam::view::writes::WriteFlag;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::{ClientKind, Operation, Outcome};
@@ -206,10 +207,13 @@ impl Run {
     pub(crate) fn last_application(&self, until: Time) -> Option<ApplicationStart> {
         let actions = self.timeline().actions().iter().enumerate().rev();
         actions.filter(|(_, (at, _))| *at <= until).find_map(|(index, (_, action))| {
+            let SimAction::StartApplication { at, spec } = SimAction::decode(action) else {
+                return None;
+            };
             Some(ApplicationStart {
-                spec: ApplicationSpec::of(action)?,
+                spec: *spec,
                 index,
-                place: action.container().map_or(Place::Host, Place::Container),
+                place: at,
                 client: self.client_started_by(index),
             })
         })

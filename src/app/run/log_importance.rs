@@ -1,9 +1,11 @@
 //! How much an entry of the log matters: what a step stops at, what a skim stops at, what the
 //! timeline marks.
 
+use crate::internal::action::{ActionCategory, ScriptMode, SimAction};
+use crate::internal::event::LogEvent;
+use crate::internal::sim::{EntryExt, EntryKind};
 use crate::shapes::Fact;
-use crate::shapes::new_address::NewAddress;
-use crate::sim::{Action, Entry, Life, What, WriteOutcome};
+use crate::sim::{Entry, Life, WriteOutcome};
 
 /// How much an entry matters.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -18,15 +20,18 @@ pub enum Weight {
 
 /// The weight of an entry.
 pub fn weight(entry: &Entry) -> Weight {
-    match &entry.what {
-        What::Fact(fact) => of_fact(fact),
-        What::Action(action) => of_action(action),
-        What::Life(life) => of_life(*life),
-        What::Logged(_) | What::Output(_) | What::Reply(_) | What::NoReply(_) | What::Ended(_) => {
-            Weight::Quiet
-        }
-        What::Load(_) => Weight::Plain,
-        What::Write(write) => match write.came {
+    match entry.kind() {
+        EntryKind::Fact(fact) => of_fact(fact),
+        EntryKind::Action(action) => of_action(action),
+        EntryKind::Event(event) => of_event(event),
+        EntryKind::Life(life) => of_life(*life),
+        EntryKind::Logged(_)
+        | EntryKind::Output(_)
+        | EntryKind::Reply(_)
+        | EntryKind::NoReply(_)
+        | EntryKind::Ended(_) => Weight::Quiet,
+        EntryKind::Load(_) => Weight::Plain,
+        EntryKind::Write(write) => match write.came {
             WriteOutcome::Lost => Weight::Major,
             WriteOutcome::Fine
             | WriteOutcome::Redirected { .. }
@@ -94,23 +99,26 @@ fn of_fact(fact: &Fact) -> Weight {
     }
 }
 
-fn of_action(action: &Action) -> Weight {
-    match action {
-        _ if NewAddress::of(action).is_some() => Weight::Major,
-        _ if action.as_copied_files().is_some() => Weight::Quiet,
-        Action::OpenClient { .. }
-        | Action::CloseClient(_)
-        | Action::Interrupt(_)
-        | Action::Dial { .. }
-        | Action::Bytes { .. }
-        | Action::Took { .. } => Weight::Quiet,
-        Action::Shell { .. }
-        | Action::Type { .. }
-        | Action::Command { .. }
-        | Action::RunJob { .. }
-        | Action::StartLoad { .. }
-        | Action::StartApplication { .. } => Weight::Plain,
-        _ => Weight::Major,
+fn of_event(event: &LogEvent) -> Weight {
+    match event {
+        LogEvent::PowerLost | LogEvent::DataFileUnreadable { .. } => Weight::Major,
+        LogEvent::NewAddressAssigned { .. } => Weight::Plain,
+    }
+}
+
+fn of_action(action: &SimAction) -> Weight {
+    // The typed line that starts these has its own entry.
+    if let SimAction::OpenClient { .. } | SimAction::Script { mode: ScriptMode::Terminal, .. } =
+        action
+    {
+        return Weight::Quiet;
+    }
+    match action.category() {
+        ActionCategory::Container | ActionCategory::NetworkRule | ActionCategory::Delivery => {
+            Weight::Major
+        }
+        ActionCategory::Command | ActionCategory::Workload => Weight::Plain,
+        ActionCategory::Connection | ActionCategory::Terminal => Weight::Quiet,
     }
 }
 

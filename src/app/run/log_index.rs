@@ -7,6 +7,8 @@
 
 use super::log_importance::{Weight, weight};
 use crate::app::console::terminal::is_manager;
+use crate::internal::action::{ScriptMode, SimAction};
+use crate::internal::sim::{EntryExt, EntryKind};
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::docker::{ComposeUp, refusal};
@@ -163,19 +165,22 @@ impl Index {
     }
 
     fn hear_person(&mut self, place: usize, entry: &Entry, log: &[Entry]) {
-        let before = place.checked_sub(1).map(|before| &log[before].what);
-        let typed = matches!(before, Some(What::Action(Action::Shell { .. })));
-        match &entry.what {
-            What::Action(Action::Type { .. } | Action::Shell { .. }) => {
+        let before = place.checked_sub(1).and_then(|before| log[before].action());
+        let typed = matches!(before, Some(SimAction::Shell { .. }));
+        match entry.kind() {
+            EntryKind::Action(SimAction::Type { .. } | SimAction::Shell { .. }) => {
                 self.terminals.push(place);
                 self.typed.push(place);
             }
-            What::Action(Action::RunJob { stdin: Some(_), .. }) => self.typed.push(place),
+            EntryKind::Action(
+                SimAction::RunJob { stdin: Some(_), .. }
+                | SimAction::Script { mode: ScriptMode::Procedure, .. },
+            ) => self.typed.push(place),
             // In a run of somebody who had no shell: the command line is the only sign of it.
-            What::Action(Action::OpenClient { argv, .. }) if is_manager(argv) && !typed => {
+            EntryKind::Action(SimAction::OpenClient { argv, .. }) if is_manager(argv) && !typed => {
                 self.terminals.push(place);
             }
-            What::Action(Action::Bytes { .. } | Action::Interrupt(_)) => {
+            EntryKind::Action(SimAction::Bytes { .. } | SimAction::Interrupt(_)) => {
                 self.terminals.push(place);
             }
             _ => {}

@@ -22,6 +22,7 @@ pub(crate) mod view;
 pub use slotlab_seam::view::packets::{GHOST_US, LOUD_GHOST_US};
 
 use crate::compose::hosts::DeclaredHost;
+use crate::internal::action::SimAction;
 use crate::server_names;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
@@ -310,14 +311,7 @@ impl Run {
         let done = self.do_it(action.clone())?;
         // A program that starts now may have ended by the next sample.
         self.read_operations();
-        let place = match action {
-            Action::OpenClient { at, .. }
-            | Action::RunJob { at, .. }
-            | Action::StartLoad { at, .. }
-            | Action::StartApplication { at, .. } => *at,
-            Action::Command { node, .. } => Place::Container(*node),
-            _ => Place::Host,
-        };
+        let place = action.container().map_or(Place::Host, Place::Container);
         self.places.extend(done.client.map(|client| (client, place)));
         if let (Action::Dial { to }, Some(client)) = (action, done.client) {
             self.dialed.insert(client, *to);
@@ -333,7 +327,7 @@ impl Run {
     /// Acts, and keeps what follows from the action and this moment for those who look at the keyboard.
     /// Where that makes a new lane it gets a book of its own.
     fn do_it(&mut self, action: Action) -> Result<Done, Refusal> {
-        let (from, keys) = (self.timeline.current_lane(), self.keys(&action));
+        let (from, keys) = (self.timeline.current_lane(), self.keys(&SimAction::decode(&action)));
         let done = self.timeline.act(action)?;
         self.done += 1;
         if self.timeline.current_lane() != from {

@@ -14,6 +14,7 @@ use crate::app::labs::server_version;
 use crate::app::labs::store::Away;
 use crate::app::narration::current_story::ToldStory;
 use crate::compose::server_choice::{self, ServerChoice};
+use crate::internal::action::SimAction;
 
 use crate::app::playback::zoom::Lens;
 use crate::app::run::branch_switch::RunMark;
@@ -142,7 +143,7 @@ impl Session {
         let (Some(run), Some(spec)) = (&self.run, &self.bench.reading().spec) else { return false };
         let is_own_lab = self.class.at.is_none() && self.article.is_none();
         let did_something = |(_, action): &(_, Action)| {
-            action_impact::changes(action)
+            action_impact::changes(&SimAction::decode(action))
                 || matches!(action, Action::Shell { line, .. } if is_plain_up(line))
         };
         let running = &run.world().spec().containers;

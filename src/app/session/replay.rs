@@ -9,8 +9,10 @@ use crate::app::replay::comparison::Comparison;
 use crate::app::undo::history::Transition;
 use crate::app::undo::user_action::Deed;
 use crate::app::{Notice, Session, application};
-use crate::client::{ApplicationSpec, ClientConfig};
+use crate::client::ClientConfig;
 use crate::compose::server_choice;
+use crate::internal::action::SimAction;
+use crate::internal::sim::EntryExt;
 use crate::say::word;
 use crate::seam::internal::Message;
 use crate::seam::msg::Msg;
@@ -18,7 +20,7 @@ use crate::seam::msg::application::{ApplicationMsg, ReplayMsg};
 use crate::seam::msg::requests::RequestsMsg;
 use crate::seam::msg::speed::Tempo;
 use crate::seam::page::{StageKind, Topic};
-use crate::sim::{Entry, What};
+use crate::sim::Entry;
 use crate::story::Fault;
 use crate::words::Time;
 
@@ -258,7 +260,8 @@ pub(super) fn advance(session: &mut Session) {
             session.replays.deferred.take().into_iter().for_each(|msg| on_replay(session, msg));
         }
     } else if let Some(branch) = session.replays.branch.take_if(|branch| branch.advance(run)) {
-        let is_start = |entry: &&Entry| matches!(&entry.what, What::Action(it) if ApplicationSpec::of(it).is_some());
+        let is_start =
+            |entry: &&Entry| matches!(entry.action(), Some(SimAction::StartApplication { .. }));
         let start = run.timeline().whole_log().iter().rfind(is_start).cloned();
         let back = Transition::Lane { life: run.life(), to: branch.original, aside: true };
         session.replays.skipped = Some((run.timeline().current_lane(), branch.script.skipped));

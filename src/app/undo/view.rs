@@ -10,9 +10,11 @@ use crate::app::controls::slot_migration::Arrival;
 use crate::app::narration::view::log_sentence;
 use crate::app::run::Run;
 use crate::app::run::log_importance::{Weight, weight};
+use crate::internal::action::SimAction;
+use crate::internal::sim::{EntryExt, EntryKind};
 use crate::say::{Arg, Lang, text, word};
 use crate::seam::msg::Msg;
-use crate::sim::{Action, Entry, What};
+use crate::sim::Entry;
 
 /// Undo and redo of a session.
 pub fn draw(session: &Session) -> Undo {
@@ -86,13 +88,18 @@ fn deed_said(session: &Session, deed: &Deed) -> String {
 
 /// The log tells of an application when it ends, not when it is told to; and a `redis-cli` by what it prints.
 fn acted(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
-    match &entry.what {
-        What::Action(Action::CloseClient(_)) => Some(word(lang, "deed-application-stopped")),
-        What::Action(Action::RunJob { stdin: Some(lines), .. }) => {
+    match entry.kind() {
+        EntryKind::Action(SimAction::CloseClient(_)) => {
+            Some(word(lang, "deed-application-stopped"))
+        }
+        EntryKind::Action(SimAction::RunJob { stdin: Some(lines), .. }) => {
             Some(text(lang, "deed-piped", &[("count", lines.lines().count().into())]))
         }
-        What::Action(Action::OpenClient { argv, .. }) => {
+        EntryKind::Action(SimAction::OpenClient { argv, .. }) => {
             Some(text(lang, "did-run-job", &[("line", argv.join(" ").into())]))
+        }
+        EntryKind::Action(SimAction::Script { line, .. }) => {
+            Some(text(lang, "did-type", &[("line", line.as_str().into())]))
         }
         _ => log_sentence::of(lang, run, entry),
     }
@@ -181,7 +188,7 @@ fn is_loud(deed: &Deed) -> bool {
     match deed {
         Deed::Acted(entry) => {
             // What is piped leaves no line in the console.
-            let piped = matches!(entry.what, What::Action(Action::RunJob { stdin: Some(_), .. }));
+            let piped = matches!(entry.action(), Some(SimAction::RunJob { stdin: Some(_), .. }));
             piped || Weight::Major <= weight(entry)
         }
         Deed::Edited(_) | Deed::Made(_) | Deed::Named(_) | Deed::Switched(_) => false,

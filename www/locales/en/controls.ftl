@@ -19,7 +19,6 @@ did-add-server = You added a new server
 did-lift-harm = The network of { $who } is back to normal
 did-lift = You healed a partition
 did-start-application = An application starts writing
-life-lost-power = { $who } lost power
 did-remove = You removed the container { $container } ({ $who })
 life-removed = The container of { $who } was removed
 refused-no-rule = That partition is already healed.

@@ -19,7 +19,6 @@ did-add-server = 새 서버를 추가했습니다
 did-lift-harm = { $who }의 네트워크가 원래대로 돌아왔습니다
 did-lift = 네트워크 단절을 복구했습니다
 did-start-application = 애플리케이션이 쓰기를 시작합니다
-life-lost-power = { $who }의 전원이 꺼졌습니다
 did-remove = 컨테이너 { JOSA($container, "을", "를") } 삭제했습니다 ({ $who })
 life-removed = { $who }의 컨테이너가 삭제됐습니다
 refused-no-rule = 이미 다시 연결된 구간입니다.

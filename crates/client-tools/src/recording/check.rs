@@ -3,7 +3,7 @@
 //! Limits are named here; [`crate::recording::link`] has those of the text. What cannot be known
 //! beforehand (an action that the world refuses, memory) comes out when it is played.
 
-use crate::client::ApplicationSpec;
+use crate::internal::action::{SimAction, check_encoding};
 use crate::recording::Recording;
 use crate::shapes::action::{Action, ClockChange, Verdict};
 use crate::shapes::flaw::Flaw;
@@ -52,7 +52,7 @@ impl Recording {
         self.setting.as_ref().map_or(Ok(()), |setting| setting.check())?;
         self.check_order()?;
         for (index, (_, action)) in self.actions.iter().enumerate() {
-            if let Some(Err(error)) = ApplicationSpec::of_job(action) {
+            if let Err(error) = check_encoding(action) {
                 return Err(Flaw::Impossible(format!("actions[{index}]: {error}")));
             }
         }
@@ -76,8 +76,13 @@ impl Recording {
 
 /// Whether its durations are such that a sum of moments stays one.
 fn is_bounded(action: &Action) -> bool {
-    match action {
-        Action::Rule(rule) => match rule.verdict {
+    // Without a rest or a wait its writes would take no time, and there would be no end of them.
+    if let Action::StartApplication { application, .. } = action {
+        let spans = [application.every.0, application.patience.0];
+        return spans.iter().all(|span| (1..=LONGEST_MS).contains(span));
+    }
+    match &SimAction::decode(action) {
+        SimAction::Rule(rule) => match rule.verdict {
             Verdict::Slow(more) => more <= LONGEST_US,
             Verdict::Drop
             | Verdict::Reject
@@ -85,47 +90,48 @@ fn is_bounded(action: &Action) -> bool {
             | Verdict::Lossy(_)
             | Verdict::Pass => true,
         },
-        Action::Latency(Latency { base_us, jitter_us }) => {
+        SimAction::Latency(Latency { base_us, jitter_us }) => {
             *base_us <= LONGEST_US && *jitter_us <= LONGEST_US
         }
-        Action::DelayPacket(_, Millis(span)) => *span <= LONGEST_MS,
-        Action::StartLoad { load, .. } => load.every.0 <= LONGEST_MS,
-        // Without a rest or a wait its writes would take no time, and there would be no end of them.
-        Action::StartApplication { application, .. } => {
-            let spans = [application.every.0, application.patience.0];
-            spans.iter().all(|span| (1..=LONGEST_MS).contains(span))
-        }
-        Action::Clock { change, .. } => match change {
+        SimAction::DelayPacket(_, Millis(span)) => *span <= LONGEST_MS,
+        SimAction::StartLoad { load, .. } => load.every.0 <= LONGEST_MS,
+        SimAction::Clock { change, .. } => match change {
             ClockChange::Jump(ms) => ms.unsigned_abs() <= LONGEST_MS,
             ClockChange::Drift(drift) => drift.unsigned_abs() <= MOST_DRIFT,
             ClockChange::Right => true,
         },
-        Action::Kill(_)
-        | Action::Crash(_)
-        | Action::KillProcess(_)
-        | Action::Terminate(_)
-        | Action::Stop(_)
-        | Action::Start(_)
-        | Action::Restart(_)
-        | Action::Pause(_)
-        | Action::Resume(_)
-        | Action::Remove { .. }
-        | Action::LoseDisk(_)
-        | Action::LosePower(_)
-        | Action::AddServer { .. }
-        | Action::Lift(_)
-        | Action::Heal
-        | Action::DropPacket(_)
-        | Action::DeliverNow(_)
-        | Action::OpenClient { .. }
-        | Action::Shell { .. }
-        | Action::Type { .. }
-        | Action::Interrupt(_)
-        | Action::CloseClient(_)
-        | Action::Command { .. }
-        | Action::RunJob { .. }
-        | Action::Dial { .. }
-        | Action::Bytes { .. }
-        | Action::Took { .. } => true,
+        // Decoding has checked their intervals.
+        SimAction::StartApplication { .. } | SimAction::StartWriter { .. } => true,
+        SimAction::Kill(_)
+        | SimAction::Crash(_)
+        | SimAction::KillProcess(_)
+        | SimAction::Terminate(_)
+        | SimAction::Stop(_)
+        | SimAction::Start(_)
+        | SimAction::Restart(_)
+        | SimAction::Pause(_)
+        | SimAction::Resume(_)
+        | SimAction::Remove { .. }
+        | SimAction::LoseDisk(_)
+        | SimAction::LosePower(_)
+        | SimAction::AddServer { .. }
+        | SimAction::NewAddress(_)
+        | SimAction::Lift(_)
+        | SimAction::Heal
+        | SimAction::DropPacket(_)
+        | SimAction::DeliverNow(_)
+        | SimAction::OpenClient { .. }
+        | SimAction::Shell { .. }
+        | SimAction::Type { .. }
+        | SimAction::Interrupt(_)
+        | SimAction::CloseClient(_)
+        | SimAction::Command { .. }
+        | SimAction::RunJob { .. }
+        | SimAction::Script { .. }
+        | SimAction::CopyFiles { .. }
+        | SimAction::InvalidScript { .. }
+        | SimAction::Dial { .. }
+        | SimAction::Bytes { .. }
+        | SimAction::Took { .. } => true,
     }
 }

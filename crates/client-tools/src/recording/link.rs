@@ -13,8 +13,8 @@
 //! Absent: the page's own address.
 
 use crate::cli::pins::CreatePins;
-use crate::client::ApplicationSpec;
 use crate::compose::server_choice::has_later_version;
+use crate::internal::action::recording_version;
 use crate::recording::check::MOST_ACTIONS;
 use crate::recording::revisions::SwitchedLab;
 use crate::recording::{Recording, Setting, revisions};
@@ -22,8 +22,6 @@ use crate::shapes::Spec;
 use crate::shapes::action::Action;
 use crate::shapes::flaw::Flaw;
 pub use crate::shapes::history::{MARK, MOST_JSON};
-use crate::shapes::new_address::NewAddress;
-use crate::shapes::writer::Writer;
 use crate::words::Seed;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -49,19 +47,17 @@ impl Recording {
     /// As a file has it.
     pub fn to_json(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
+        let of_spec = if CreatePins::of(&self.spec) != CreatePins::default() {
+            5
+        } else if has_later_version(&self.spec) {
+            3
+        } else {
+            1
+        };
+        let of_actions = self.actions.iter().map(|(_, action)| recording_version(action));
+        let version = of_actions.fold(of_spec, u32::max);
         match json.strip_suffix('}') {
-            Some(fields) if CreatePins::of(&self.spec) != CreatePins::default() => {
-                format!(r#"{fields},"version":5}}"#)
-            }
-            Some(fields) if self.actions.iter().any(|(_, action)| needs_version_4(action)) => {
-                format!(r#"{fields},"version":4}}"#)
-            }
-            Some(fields) if has_later_version(&self.spec) => {
-                format!(r#"{fields},"version":3}}"#)
-            }
-            Some(fields) if self.actions.iter().any(|(_, action)| needs_version_2(action)) => {
-                format!(r#"{fields},"version":2}}"#)
-            }
+            Some(fields) if 1 < version => format!(r#"{fields},"version":{version}}}"#),
             _ => json,
         }
     }
@@ -106,14 +102,6 @@ impl Recording {
         recording.check()?;
         Ok(recording)
     }
-}
-
-fn needs_version_4(action: &Action) -> bool {
-    NewAddress::of(action).is_some() || ApplicationSpec::of_job(action).is_some()
-}
-
-fn needs_version_2(action: &Action) -> bool {
-    action.uses_terminal_shell() || Writer::of(action).is_some()
 }
 
 /// JSON as compressed base64url, in version 1 of whichever format it is.

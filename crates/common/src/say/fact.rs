@@ -26,7 +26,7 @@ pub fn why(lang: Lang, who: &str, denial: &Denial) -> String {
     sentence(lang, "why", who, &value, &|id| id.to_string())
 }
 
-fn sentence(
+pub(crate) fn sentence(
     lang: Lang,
     prefix: &str,
     who: &str,

@@ -16,6 +16,7 @@ mod upload;
 
 pub use bundle::{built_in, fetch_with, ids, nearest_first};
 pub use clock::{moment, seconds, since};
+pub(crate) use fact::sentence as variant_sentence;
 pub use fact::{fact, why};
 pub use upload::upload_error;
 

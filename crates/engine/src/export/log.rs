@@ -1,7 +1,9 @@
 //! The log for other programs: a moment, who, what kind, and the sentence.
 
+use crate::internal::event::LogEvent;
+use crate::internal::sim::{EntryExt, EntryKind};
 use crate::script::{sentence, who};
-use crate::sim::{Entry, What, World};
+use crate::sim::{Entry, World};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -20,16 +22,19 @@ fn rows<'a>(world: &'a World, entries: &'a [Entry]) -> impl Iterator<Item = Row>
         at_us: entry.at.micros_since(world.spec().start),
         unix_ms: entry.at.unix_ms(),
         who: who(world, entry.who),
-        kind: match entry.what {
-            What::Fact(_) => "fact",
-            What::Logged(_) => "log",
-            What::Action(_) => "action",
-            What::Life(_) => "container",
-            What::Output(_) => "output",
-            What::Reply(_) | What::NoReply(_) => "reply",
-            What::Ended(_) => "ended",
-            What::Load(_) => "load",
-            What::Write(_) => "write",
+        kind: match entry.kind() {
+            EntryKind::Event(LogEvent::PowerLost | LogEvent::NewAddressAssigned { .. }) => {
+                "container"
+            }
+            EntryKind::Fact(_) | EntryKind::Event(LogEvent::DataFileUnreadable { .. }) => "fact",
+            EntryKind::Logged(_) => "log",
+            EntryKind::Action(_) => "action",
+            EntryKind::Life(_) => "container",
+            EntryKind::Output(_) => "output",
+            EntryKind::Reply(_) | EntryKind::NoReply(_) => "reply",
+            EntryKind::Ended(_) => "ended",
+            EntryKind::Load(_) => "load",
+            EntryKind::Write(_) => "write",
         },
         says: sentence(world, entry),
     })

@@ -6,12 +6,13 @@
 use super::node_ids::NodeIds;
 use super::typed::TypedLines;
 use crate::cli::args::reads_commands;
-use crate::client::ApplicationSpec;
+use crate::internal::action::SimAction;
+use crate::internal::sim::EntryExt;
 use crate::say::{Lang, word};
+use crate::script::sentence;
 use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::{ContainerIx, Program};
-use crate::shapes::writer::Writer;
-use crate::sim::{Action, Entry, EntryId, Group, Place, Rule, Verdict, What, World};
+use crate::sim::{Entry, EntryId, Group, Place, Rule, Verdict, World};
 use crate::words::quote::for_shell;
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -78,16 +79,13 @@ pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
     let typed = TypedLines::read(entries);
     let mut terminals: BTreeMap<EntryId, String> = BTreeMap::new();
     for entry in entries {
-        let What::Action(action) = &entry.what else { continue };
-        // What a script does is done by its line, and the folder has the files.
-        if entry.cause.is_some() || action.as_copied_files().is_some() {
-            continue;
-        }
+        // What a script does is done by its line.
+        let Some(action) = entry.action().filter(|_| entry.cause.is_none()) else { continue };
         let told = match action {
-            _ if action.uses_terminal_shell() => {
-                vec![Line::Do(said(typed.answers(entry.id), &shell_line(world, action)))]
+            SimAction::Script { at, line, .. } => {
+                vec![Line::Do(said(typed.answers(entry.id), &shell_line(world, *at, line)))]
             }
-            Action::OpenClient { at, argv } => {
+            SimAction::OpenClient { at, argv } => {
                 let cli = cli(world, *at, argv);
                 if reads_commands(argv) {
                     terminals.insert(entry.id, cli);
@@ -96,7 +94,7 @@ pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
                     vec![Line::Do(said(typed.answers(entry.id), &cli))]
                 }
             }
-            Action::Type { client, line } => match typed.start_of(*client) {
+            SimAction::Type { client, line } => match typed.start_of(*client) {
                 Some(start) => terminals
                     .get(&start)
                     .map(|cli| Line::Do(said(std::slice::from_ref(line), cli)))
@@ -104,10 +102,7 @@ pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
                     .collect(),
                 None => vec![Line::Says(line.clone())],
             },
-            action => match NewAddress::of(action) {
-                Some(fault) => vec![new_address(world, &fault)],
-                None => lines(world, action),
-            },
+            action => lines(world, entry, action),
         };
         let seconds = entry.at.micros_since(world.spec().start) / 1_000_000;
         for line in told {
@@ -156,51 +151,51 @@ fn new_address(world: &World, fault: &NewAddress) -> Line {
     Line::Do(format!(": {}", for_shell(&format!("skipped, Docker has no equivalent: {directive}"))))
 }
 
-fn lines(world: &World, action: &Action) -> Vec<Line> {
+#[expect(clippy::too_many_lines, reason = "a table: the commands for each action")]
+fn lines(world: &World, entry: &Entry, action: &SimAction) -> Vec<Line> {
     let named = |ix: &ContainerIx| for_shell(name(world, *ix));
     let docker =
         |does: &str, ix: &ContainerIx| vec![Line::Do(format!("docker {does} {}", named(ix)))];
     match action {
-        Action::KillProcess(ix) if shares_its_network(world, *ix) => {
+        SimAction::KillProcess(ix) if shares_its_network(world, *ix) => {
             [Line::Says(PAUSED_INSTEAD.into())].into_iter().chain(docker("pause", ix)).collect()
         }
-        Action::Kill(ix) | Action::KillProcess(ix) => docker("kill", ix),
-        Action::Stop(ix) => docker("stop", ix),
-        Action::Start(ix) => vec![Line::Do(start(world, *ix))],
-        Action::Restart(ix) => docker("restart", ix),
-        Action::Pause(ix) => docker("pause", ix),
-        Action::Resume(ix) => docker("unpause", ix),
-        Action::Terminate(ix) => vec![Line::Do(format!("docker exec {} kill 1", named(ix)))],
-        Action::Crash(ix) => {
+        SimAction::Kill(ix) | SimAction::KillProcess(ix) => docker("kill", ix),
+        SimAction::Stop(ix) => docker("stop", ix),
+        SimAction::Start(ix) => vec![Line::Do(start(world, *ix))],
+        SimAction::Restart(ix) => docker("restart", ix),
+        SimAction::Pause(ix) => docker("pause", ix),
+        SimAction::Resume(ix) => docker("unpause", ix),
+        SimAction::Terminate(ix) => vec![Line::Do(format!("docker exec {} kill 1", named(ix)))],
+        SimAction::Crash(ix) => {
             vec![Line::Do(format!("crash {}", named(ix)))]
         }
-        Action::LosePower(all) => {
+        SimAction::LosePower(all) => {
             let names: Vec<String> = all.iter().map(named).collect();
             vec![Line::Do(format!("docker kill {}", names.join(" ")))]
         }
-        Action::Remove { node, volumes } => {
+        SimAction::Remove { node, volumes } => {
             let service = world.spec().container(*node).map_or("", |own| own.service.as_str());
             let volumes = if *volumes { " -v" } else { "" };
             vec![Line::Do(format!("docker compose rm -s -f{volumes} {}", for_shell(service)))]
         }
-        Action::LoseDisk(ix) => vec![Line::Do(format!(
+        SimAction::LoseDisk(ix) => vec![Line::Do(format!(
             "docker run --rm --volumes-from {} {} sh -c 'rm -rf /data/*'",
             named(ix),
             image(world)
         ))],
-        Action::Rule(rule) => cuts(world, rule),
-        Action::Heal | Action::Lift(_) => vec![Line::Do("heal".into())],
-        Action::Command { node, argv } => {
+        SimAction::Rule(rule) => cuts(world, rule),
+        SimAction::Heal | SimAction::Lift(_) => vec![Line::Do("heal".into())],
+        SimAction::Command { node, argv } => {
             let mut words = vec!["-p".to_owned(), port(world, *node)];
             words.extend(argv.clone());
             vec![Line::Do(cli(world, Place::Container(*node), &words))]
         }
-        Action::RunJob { argv, .. }
-            if Writer::of(action).is_some() || ApplicationSpec::of_job(action).is_some() =>
-        {
-            vec![Line::Says(argv.join(" "))]
-        }
-        Action::RunJob { at, argv, stdin } => {
+        SimAction::NewAddress(fault) => vec![new_address(world, fault)],
+        SimAction::StartApplication { .. }
+        | SimAction::StartWriter { .. }
+        | SimAction::InvalidScript { .. } => vec![Line::Says(sentence(world, entry))],
+        SimAction::RunJob { at, argv, stdin } => {
             let job = cli(world, *at, argv);
             match stdin {
                 None => vec![Line::Do(job)],
@@ -210,31 +205,34 @@ fn lines(world: &World, action: &Action) -> Vec<Line> {
                 }
             }
         }
-        Action::Shell { line, .. } => vec![Line::Says(format!("$ {line}"))],
-        Action::OpenClient { .. }
-        | Action::Type { .. }
-        | Action::Interrupt(_)
-        | Action::CloseClient(_)
-        | Action::Bytes { .. }
-        | Action::Took { .. } => Vec::new(),
-        Action::Clock { .. }
-        | Action::AddServer { .. }
-        | Action::Latency(_)
-        | Action::DropPacket(_)
-        | Action::DelayPacket(..)
-        | Action::DeliverNow(_)
-        | Action::Dial { .. }
-        | Action::StartLoad { .. }
-        | Action::StartApplication { .. } => vec![Line::Says(format!("{action:?}"))],
+        SimAction::Shell { line, .. } => vec![Line::Says(format!("$ {line}"))],
+        SimAction::OpenClient { .. }
+        | SimAction::Script { .. }
+        | SimAction::CopyFiles { .. }
+        | SimAction::Type { .. }
+        | SimAction::Interrupt(_)
+        | SimAction::CloseClient(_)
+        | SimAction::Bytes { .. }
+        | SimAction::Took { .. } => Vec::new(),
+        SimAction::Clock { .. }
+        | SimAction::AddServer { .. }
+        | SimAction::Latency(_)
+        | SimAction::DropPacket(_)
+        | SimAction::DelayPacket(..)
+        | SimAction::DeliverNow(_)
+        | SimAction::Dial { .. }
+        | SimAction::StartLoad { .. } => vec![Line::Says(format!("{action:?}"))],
     }
 }
 
 /// A line of the terminal's shell. On the host `eval` keeps its variables for the next one.
-fn shell_line(world: &World, action: &Action) -> String {
-    let line = for_shell(action.as_script().unwrap_or_default());
-    match action.container() {
-        None => format!("eval {line}"),
-        Some(ix) => format!("docker exec -i {} sh -c {line}", for_shell(name(world, ix))),
+fn shell_line(world: &World, at: Place, line: &str) -> String {
+    let line = for_shell(line);
+    match at {
+        Place::Host => format!("eval {line}"),
+        Place::Container(ix) => {
+            format!("docker exec -i {} sh -c {line}", for_shell(name(world, ix)))
+        }
     }
 }
 

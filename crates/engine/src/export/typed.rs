@@ -1,7 +1,9 @@
 //! Which redis-cli was typed to: whoever types the same again starts it with all of its lines at once.
 
 use crate::cli::args::reads_commands;
-use crate::sim::{Action, ClientId, Entry, EntryId, What, Who};
+use crate::internal::action::{ScriptMode, SimAction};
+use crate::internal::sim::EntryExt;
+use crate::sim::{ClientId, Entry, EntryId, Who};
 use std::collections::BTreeMap;
 
 /// What was typed to each redis-cli that somebody started, by the entry that tells of its start.
@@ -20,12 +22,18 @@ impl TypedLines {
         let mut fresh: Vec<EntryId> = Vec::new();
         let mut programs: Vec<EntryId> = Vec::new();
         for entry in entries {
-            match (&entry.what, entry.who) {
-                (What::Action(Action::OpenClient { argv, .. }), _) if reads_commands(argv) => {
+            match (entry.action(), entry.who) {
+                (Some(SimAction::OpenClient { argv, .. }), _) if reads_commands(argv) => {
                     fresh.push(entry.id);
                 }
-                (What::Action(Action::OpenClient { .. }), _) => programs.push(entry.id),
-                (What::Action(Action::Type { client, line }), _) => {
+                (
+                    Some(
+                        SimAction::OpenClient { .. }
+                        | SimAction::Script { mode: ScriptMode::Terminal, .. },
+                    ),
+                    _,
+                ) => programs.push(entry.id),
+                (Some(SimAction::Type { client, line }), _) => {
                     if !typed.started.contains_key(client) && !fresh.is_empty() {
                         typed.started.insert(*client, fresh.remove(0));
                     }

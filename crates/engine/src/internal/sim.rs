@@ -1,1 +1,3 @@
-//! Working types: sim.
+//! The working view of the event log.
+
+pub use crate::sim::entry::kind::{EntryExt, EntryKind};

@@ -14,9 +14,11 @@ use super::persistence::{Disk, Persistence};
 use super::replication::Replication;
 use super::slot_migration::SlotMigrations;
 use crate::data::Keyspace;
+use crate::internal::event::LogEvent;
 use crate::shapes::spec::Server;
 use crate::shapes::{Config, Fact};
 use crate::words::{ReplId, Rng, Seed, Time};
+use slotlab_hall::internal::OutboxExt;
 use std::collections::VecDeque;
 
 /// The configuration that it runs with. The version is the image's, also for a file that another has rewritten.
@@ -103,7 +105,7 @@ impl Node {
             Ok(()) => node.load(now, disk, out),
             Err(_) if exits => {}
             Err(text) => {
-                out.note(Fact::Refused { text });
+                out.emit(LogEvent::DataFileUnreadable { text });
                 out.effects.push(Effect::Exit { code: 1 });
             }
         }

@@ -1,8 +1,10 @@
 //! Lines of the log.
 
 use crate::cli::io::Output;
+use crate::internal::action::SimAction;
+use crate::internal::sim::{EntryExt, EntryKind};
 use crate::say::{self, Arg, Lang};
-use crate::sim::{Entry, Life, Report, What, Who, World, Write as Told, WriteOutcome};
+use crate::sim::{Entry, Life, Place, Report, What, Who, World, Write as Told, WriteOutcome};
 
 /// Formats a log entry in English, prefixed with the seconds since the start of the simulation.
 ///
@@ -29,19 +31,83 @@ pub fn who(world: &World, who: Who) -> String {
 /// Formats a log entry in English, like [`line()`] but without the elapsed time.
 pub fn sentence(world: &World, entry: &Entry) -> String {
     let who = who(world, entry.who);
-    match &entry.what {
-        What::Fact(fact) => say::fact(Lang::En, &who, fact, &|id| world.name_of(id)),
-        What::Logged(own) => format!("{who} | {}", own.shown(entry.at)),
-        What::Action(action) => format!("{who}: {action:?}"),
-        What::Life(life) => format!("{who}: {}", deed(*life)),
-        What::Output(Output { bytes, .. }) => {
+    match entry.kind() {
+        EntryKind::Fact(fact) => say::fact(Lang::En, &who, fact, &|id| world.name_of(id)),
+        EntryKind::Logged(own) => format!("{who} | {}", own.shown(entry.at)),
+        EntryKind::Action(action) => format!("{who}: {}", describe(world, action)),
+        EntryKind::Event(event) => match entry.what {
+            // Scripts wait for these words.
+            What::Life(life) => format!("{who}: {}", deed(life)),
+            _ => event.sentence(Lang::En, &who, &|id| world.name_of(id)),
+        },
+        EntryKind::Life(life) => format!("{who}: {}", deed(*life)),
+        EntryKind::Output(Output { bytes, .. }) => {
             format!("{who} prints {:?}", String::from_utf8_lossy(bytes))
         }
-        What::Reply(reply) => format!("{who} gets {reply:?}"),
-        What::NoReply(why) => format!("{who} gets no reply: {why}"),
-        What::Load(report) => format!("{who}: {}", load_report(Lang::En, report)),
-        What::Write(write) => format!("{who}: {}", write_told(Lang::En, write)),
-        What::Ended(code) => format!("{who} ends with exit code {code}"),
+        EntryKind::Reply(reply) => format!("{who} gets {reply:?}"),
+        EntryKind::NoReply(why) => format!("{who} gets no reply: {why}"),
+        EntryKind::Load(report) => format!("{who}: {}", load_report(Lang::En, report)),
+        EntryKind::Write(write) => format!("{who}: {}", write_told(Lang::En, write)),
+        EntryKind::Ended(code) => format!("{who} ends with exit code {code}"),
+    }
+}
+
+fn describe(world: &World, action: &SimAction) -> String {
+    let place = |at: &Place| match at {
+        Place::Host => "on the host".to_owned(),
+        Place::Container(ix) => format!("in {}", world.name(*ix)),
+    };
+    match action {
+        SimAction::NewAddress(fault) => {
+            let names: Vec<&str> = fault.nodes.iter().map(|ix| world.name(*ix)).collect();
+            let disk = if fault.keeps_disk { "" } else { ", with an empty disk" };
+            format!("restart {} at a new address{disk}", names.join(", "))
+        }
+        SimAction::StartApplication { at, spec } => {
+            format!("start an application {} with {}", place(at), spec.config)
+        }
+        SimAction::StartWriter { at, writer } => {
+            format!("start a writer {} for the hash tag {:?}", place(at), writer.tag)
+        }
+        SimAction::Script { at, line, .. } => format!("run {line:?} {}", place(at)),
+        SimAction::CopyFiles { files, .. } => {
+            let paths: Vec<&str> = files.iter().map(|(path, _)| path.as_str()).collect();
+            format!("update files on the host: {}", paths.join(", "))
+        }
+        SimAction::InvalidScript { .. } => "bash -c is not run: it needs one argument".into(),
+        // Transcripts contain this text.
+        SimAction::Kill(_)
+        | SimAction::Crash(_)
+        | SimAction::KillProcess(_)
+        | SimAction::Terminate(_)
+        | SimAction::Stop(_)
+        | SimAction::Start(_)
+        | SimAction::Restart(_)
+        | SimAction::Remove { .. }
+        | SimAction::Pause(_)
+        | SimAction::Resume(_)
+        | SimAction::LoseDisk(_)
+        | SimAction::LosePower(_)
+        | SimAction::Clock { .. }
+        | SimAction::AddServer { .. }
+        | SimAction::Rule(_)
+        | SimAction::Lift(_)
+        | SimAction::Heal
+        | SimAction::Latency(_)
+        | SimAction::DropPacket(_)
+        | SimAction::DelayPacket(..)
+        | SimAction::DeliverNow(_)
+        | SimAction::OpenClient { .. }
+        | SimAction::RunJob { .. }
+        | SimAction::Shell { .. }
+        | SimAction::Type { .. }
+        | SimAction::Command { .. }
+        | SimAction::StartLoad { .. }
+        | SimAction::Dial { .. }
+        | SimAction::Bytes { .. }
+        | SimAction::Took { .. }
+        | SimAction::CloseClient(_)
+        | SimAction::Interrupt(_) => format!("{action:?}"),
     }
 }
 

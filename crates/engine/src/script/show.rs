@@ -1,5 +1,6 @@
 //! Directives that show something and change nothing.
 
+use crate::internal::sim::{EntryExt, EntryKind};
 use crate::script::fingerprint::fingerprint;
 use crate::script::marks::line;
 use crate::script::words::Words;
@@ -107,7 +108,7 @@ impl Runner {
 
 /// Whether an entry is a line of the log: not what the script did itself, nor what a program prints.
 fn is_told(entry: &Entry) -> bool {
-    !matches!(entry.what, What::Action(_) | What::Output(_) | What::Logged(_))
+    !matches!(entry.kind(), EntryKind::Action(_) | EntryKind::Output(_) | EntryKind::Logged(_))
 }
 
 pub(super) fn nodes(world: &World, words: &mut Words) -> Result<String, ScriptError> {

@@ -4,8 +4,13 @@
 //! start of the run, so a replay gives the same IDs. [`script::line`](crate::script::line) formats
 //! an entry as text.
 
+mod compat;
+pub(crate) mod kind;
+
 use super::workload::{Report, Write};
 use crate::cli::Output;
+use crate::internal::action::SimAction;
+use crate::internal::event::LogEvent;
 use crate::node::io::Port;
 use crate::node::log::Line;
 use crate::shapes::action::{Action, Place};
@@ -15,6 +20,9 @@ use crate::words::resp::Protocol;
 use crate::words::{NodeId, Reply, Time};
 use serde::{Deserialize, Serialize};
 use std::fmt;
+
+/// The exit code that Docker finds after a loss of power.
+pub(in crate::sim) const POWER_LOSS_EXIT_CODE: i32 = 255;
 
 /// The subject of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
@@ -127,8 +135,19 @@ impl Cause {
 /// One entry of the event log. It dereferences to [`Noted`], which has its fields.
 ///
 /// Entries are reference-counted, so cloning one is cheap.
-#[derive(Clone, PartialEq)]
-pub struct Entry(triomphe::Arc<Noted>);
+#[derive(Clone)]
+pub struct Entry(triomphe::Arc<Record>);
+
+struct Record {
+    noted: Noted,
+    /// Present for every action and [`LogEvent`]. `noted.what` is then its released form.
+    payload: Option<Box<Payload>>,
+}
+
+enum Payload {
+    Action(SimAction),
+    Event(LogEvent),
+}
 
 /// The fields of an [`Entry`].
 #[derive(PartialEq)]
@@ -147,14 +166,24 @@ pub struct Noted {
 
 impl From<Noted> for Entry {
     fn from(noted: Noted) -> Entry {
-        Entry(triomphe::Arc::new(noted))
+        let payload = match &noted.what {
+            What::Action(stored) => Some(Box::new(Payload::Action(SimAction::decode(stored)))),
+            _ => None,
+        };
+        Entry(triomphe::Arc::new(Record { noted, payload }))
+    }
+}
+
+impl PartialEq for Entry {
+    fn eq(&self, other: &Entry) -> bool {
+        self.0.noted == other.0.noted
     }
 }
 
 impl std::ops::Deref for Entry {
     type Target = Noted;
     fn deref(&self) -> &Noted {
-        &self.0
+        &self.0.noted
     }
 }
 
@@ -172,6 +201,16 @@ impl fmt::Debug for Entry {
 }
 
 impl Entry {
+    pub(in crate::sim) fn of_event(
+        id: EntryId,
+        at: Time,
+        who: Who,
+        event: LogEvent,
+        cause: Option<Cause>,
+    ) -> Entry {
+        let noted = Noted { id, at, who, what: compat::released(&event), cause };
+        Entry(triomphe::Arc::new(Record { noted, payload: Some(Box::new(Payload::Event(event))) }))
+    }
     /// The earlier entry that triggered this one, if any. [`why`](super::why()) also finds the
     /// causes of failover steps that a timer triggered.
     pub fn because(&self) -> Option<EntryId> {

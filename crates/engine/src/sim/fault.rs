@@ -3,17 +3,15 @@
 //! Invariant: an action that is refused changes nothing, not even the log.
 
 use super::World;
+use super::entry::kind::EntryExt;
 use super::entry::{Cause, Life, Log, Trace, What, Who};
-use super::ids::Done;
-use super::ids::{EntryId, PacketId};
+use super::ids::{ClientId, Done, EntryId, PacketId};
 use super::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_AGAIN_US};
 use super::runtime::{Mode, RuntimeState};
-use super::workload::{Application, Load};
-use crate::client::ApplicationSpec;
+use crate::client::WorkloadKind;
+use crate::internal::action::SimAction;
 use crate::shapes::action::{Action, Place, Refusal};
-use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::ContainerIx;
-use crate::shapes::writer::Writer;
 use crate::words::order::Arrange;
 
 impl World {
@@ -45,71 +43,40 @@ impl World {
         cause: Option<Cause>,
         log: &mut dyn Log,
     ) -> Result<Done, Refusal> {
+        let logged = self.next_entry(Who::Person, What::Action(action.clone()), cause);
+        let action = logged.action().expect("it is the entry of an action");
         self.check(action)?;
-        let entry =
-            self.note(Who::Person, What::Action(action.clone()), &mut Trace::of(cause, log));
-        if let Some(fault) = NewAddress::of(action) {
-            self.restart_at_new_address(&fault, entry, log);
-            return Ok(Done { entry, client: None });
-        }
-        let client = match action {
-            _ if action.uses_terminal_shell() => self.run_terminal_action(action, entry, log),
-            Action::OpenClient { at, argv } => {
-                Some(self.open_terminal(*at, argv, Some(entry), log))
-            }
-            Action::RunJob { at, argv, stdin } => {
-                Some(match (Writer::of(action), ApplicationSpec::of(action)) {
-                    (Some(writer), _) => self.start_writer(*at, writer, entry, log),
-                    (_, Some(spec)) => self.start_application(*at, spec, entry, log),
-                    _ => self.start_job(*at, argv, stdin.as_deref(), None, Some(entry), log),
-                })
-            }
-            Action::Command { node, argv } => Some(self.send_command(*node, argv, entry, log)),
-            Action::Dial { to } => Some(self.dial_from_outside(*to, entry, log)),
-            Action::StartLoad { at, door, load } => {
-                Some(self.start_load(*at, *door, load, entry, log))
-            }
-            Action::StartApplication { at, .. } => ApplicationSpec::of(action)
-                .map(|spec| self.start_application(*at, spec, entry, log)),
-            _ => {
-                self.act(action, entry, log);
-                None
-            }
-        };
-        Ok(Done { entry, client })
+        let entry = self.append(logged.clone(), log);
+        Ok(Done { entry, client: self.act(action, entry, log) })
     }
 
     /// Whether an action is possible now.
     #[expect(clippy::too_many_lines, reason = "a table: what each action needs to be possible")]
-    fn check(&self, action: &Action) -> Result<(), Refusal> {
-        if let Some(fault) = NewAddress::of(action) {
-            return self.check_new_address(&fault.nodes);
-        }
-        for seed in ApplicationSpec::of(action).into_iter().flat_map(|spec| spec.seeds) {
-            self.server(seed).ok_or(Refusal::NotAServer(seed))?;
-        }
+    fn check(&self, action: &SimAction) -> Result<(), Refusal> {
         match action {
-            Action::Kill(ix)
-            | Action::Crash(ix)
-            | Action::KillProcess(ix)
-            | Action::Terminate(ix)
-            | Action::Stop(ix) => self.check_running(*ix),
-            Action::Restart(ix) => self.check_exists(*ix),
-            Action::Remove { node, .. } => match self.spec.container(*node) {
+            SimAction::Kill(ix)
+            | SimAction::Crash(ix)
+            | SimAction::KillProcess(ix)
+            | SimAction::Terminate(ix)
+            | SimAction::Stop(ix) => self.check_running(*ix),
+            SimAction::Restart(ix) => self.check_exists(*ix),
+            SimAction::Remove { node, .. } => match self.spec.container(*node) {
                 Some(_) if !matches!(self.runtime(*node).state, RuntimeState::Absent) => Ok(()),
                 Some(_) => Err(Refusal::NotRunning(*node)),
                 None => Err(Refusal::NoSuchContainer(*node)),
             },
-            Action::Start(ix) => match self.check_running(*ix) {
+            SimAction::Start(ix) => match self.check_running(*ix) {
                 Ok(()) => Err(Refusal::AlreadyRunning(*ix)),
                 Err(Refusal::NotRunning(_)) => Ok(()),
                 Err(other) => Err(other),
             },
-            Action::Pause(ix) => {
+            SimAction::Pause(ix) => {
                 self.check_frozen(*ix, false).map_err(|_| Refusal::AlreadyPaused(*ix))
             }
-            Action::Resume(ix) => self.check_frozen(*ix, true).map_err(|_| Refusal::NotPaused(*ix)),
-            Action::LoseDisk(ix) => match self.check_running(*ix) {
+            SimAction::Resume(ix) => {
+                self.check_frozen(*ix, true).map_err(|_| Refusal::NotPaused(*ix))
+            }
+            SimAction::LoseDisk(ix) => match self.check_running(*ix) {
                 Ok(()) => Err(Refusal::DiskInUse(*ix)),
                 Err(Refusal::NotRunning(_)) if self.server(*ix).is_none() => {
                     Err(Refusal::NotAServer(*ix))
@@ -117,62 +84,82 @@ impl World {
                 Err(Refusal::NotRunning(_)) => Ok(()),
                 Err(other) => Err(other),
             },
-            Action::LosePower(all) => {
+            SimAction::LosePower(all) => {
                 let mut running = all.iter().map(|&ix| self.check_running(ix));
                 running.find(Result::is_ok).unwrap_or(match all.first() {
                     Some(&ix) => Err(Refusal::NotRunning(ix)),
                     None => Err(Refusal::NoSuchContainer(ContainerIx(u16::MAX))),
                 })
             }
-            Action::Clock { node, .. } => self.check_exists(*node),
-            Action::AddServer { like } => self.check_addition(*like),
-            Action::Lift(rule) => {
+            SimAction::Clock { node, .. } => self.check_exists(*node),
+            SimAction::AddServer { like } => self.check_addition(*like),
+            SimAction::Lift(rule) => {
                 if self.network.rules.contains(rule) {
                     Ok(())
                 } else {
                     Err(Refusal::NoSuchRule)
                 }
             }
-            Action::Rule(_)
-            | Action::Heal
-            | Action::Latency(_)
-            | Action::Dial { .. }
-            | Action::Shell { .. } => Ok(()),
-            Action::DropPacket(id) | Action::DelayPacket(id, _) | Action::DeliverNow(id) => {
+            SimAction::Rule(_)
+            | SimAction::Heal
+            | SimAction::Latency(_)
+            | SimAction::Dial { .. }
+            | SimAction::Shell { .. } => Ok(()),
+            SimAction::DropPacket(id)
+            | SimAction::DelayPacket(id, _)
+            | SimAction::DeliverNow(id) => {
                 let there = self.network.packets.iter().any(|packet| packet.id == *id);
                 if there { Ok(()) } else { Err(Refusal::NoSuchPacket(*id)) }
             }
-            Action::OpenClient { at, .. } | Action::RunJob { at, .. } => match at {
-                Place::Host => Ok(()),
-                Place::Container(ix) => self.check_running(*ix),
-            },
-            Action::StartLoad { at, door, load: Load { keys, .. } }
-            | Action::StartApplication { at, door, application: Application { keys, .. } } => {
-                self.server(*door).ok_or(Refusal::NotAServer(*door))?;
-                if *keys == 0 {
-                    return Err(Refusal::NoKeys);
-                }
-                match at {
-                    Place::Host => Ok(()),
-                    Place::Container(ix) => self.check_running(*ix),
-                }
+            SimAction::NewAddress(fault) => self.check_new_address(&fault.nodes),
+            SimAction::OpenClient { at, .. }
+            | SimAction::RunJob { at, .. }
+            | SimAction::Script { at, .. }
+            | SimAction::CopyFiles { at, .. }
+            | SimAction::InvalidScript { at }
+            | SimAction::StartWriter { at, .. } => self.check_place(*at),
+            SimAction::StartLoad { at, door, load } => {
+                self.check_workload(*at, &[*door], 0 < load.keys)
             }
-            Action::Type { client, .. }
-            | Action::Bytes { client, .. }
-            | Action::Took { client, .. }
-            | Action::Interrupt(client)
-            | Action::CloseClient(client) => {
+            SimAction::StartApplication { at, spec } => {
+                let has_keys = !matches!(spec.workload, WorkloadKind::Lists { keys: 0, .. });
+                self.check_workload(*at, &spec.seeds, has_keys)
+            }
+            SimAction::Type { client, .. }
+            | SimAction::Bytes { client, .. }
+            | SimAction::Took { client, .. }
+            | SimAction::Interrupt(client)
+            | SimAction::CloseClient(client) => {
                 if self.clients.is_open(*client) {
                     Ok(())
                 } else {
                     Err(Refusal::NoSuchClient(*client))
                 }
             }
-            Action::Command { node, argv } => {
+            SimAction::Command { node, argv } => {
                 self.check_running(*node)?;
                 self.server(*node).ok_or(Refusal::NotAServer(*node))?;
                 if argv.is_empty() { Err(Refusal::EmptyCommand) } else { Ok(()) }
             }
+        }
+    }
+
+    fn check_workload(
+        &self,
+        at: Place,
+        seeds: &[ContainerIx],
+        has_keys: bool,
+    ) -> Result<(), Refusal> {
+        for &seed in seeds {
+            self.server(seed).ok_or(Refusal::NotAServer(seed))?;
+        }
+        if has_keys { self.check_place(at) } else { Err(Refusal::NoKeys) }
+    }
+
+    fn check_place(&self, at: Place) -> Result<(), Refusal> {
+        match at {
+            Place::Host => Ok(()),
+            Place::Container(ix) => self.check_running(ix),
         }
     }
 
@@ -195,55 +182,75 @@ impl World {
         if frozen == wanted { Ok(()) } else { Err(Refusal::NotRunning(ix)) }
     }
 
-    /// Carries out an action that starts no client.
-    fn act(&mut self, action: &Action, entry: EntryId, log: &mut dyn Log) {
+    /// Carries out an action, and returns the client that it starts.
+    #[expect(clippy::too_many_lines, reason = "a table: what each action does")]
+    fn act(&mut self, action: &SimAction, entry: EntryId, log: &mut dyn Log) -> Option<ClientId> {
         match action {
-            Action::Kill(ix) => self.kill(*ix, true, entry, log),
-            Action::Crash(ix) => self.kill(*ix, false, entry, log),
-            Action::KillProcess(ix) => self.kill_process(*ix, entry, log),
-            Action::Terminate(ix) => self.terminate(*ix, false, entry, log),
-            Action::Stop(ix) => self.terminate(*ix, true, entry, log),
-            Action::Start(ix) if self.is_to_be_made(*ix) => self.make(*ix),
-            Action::Start(ix) => self.start(*ix, &mut Trace::after(entry, log)),
-            Action::Remove { node, volumes } => self.remove(*node, *volumes, entry, log),
-            Action::Restart(ix) => self.restart(*ix, entry, log),
-            Action::Pause(ix) => self.pause(*ix, entry, log),
-            Action::Resume(ix) => self.resume(*ix, entry, log),
-            Action::LoseDisk(ix) => self.lose_disk(*ix, entry, log),
-            Action::LosePower(all) => self.lose_power(all, entry, log),
-            Action::Clock { node, change } => self.change_clock(*node, *change),
-            Action::AddServer { like } => self.add_server(*like, entry, log),
-            Action::Rule(rule) => self.network.rules.push_front(rule.clone()),
-            Action::Lift(rule) => {
+            SimAction::Kill(ix) => self.kill(*ix, true, entry, log),
+            SimAction::Crash(ix) => self.kill(*ix, false, entry, log),
+            SimAction::KillProcess(ix) => self.kill_process(*ix, entry, log),
+            SimAction::Terminate(ix) => self.terminate(*ix, false, entry, log),
+            SimAction::Stop(ix) => self.terminate(*ix, true, entry, log),
+            SimAction::Start(ix) if self.is_to_be_made(*ix) => self.make(*ix),
+            SimAction::Start(ix) => self.start(*ix, &mut Trace::after(entry, log)),
+            SimAction::Remove { node, volumes } => self.remove(*node, *volumes, entry, log),
+            SimAction::Restart(ix) => self.restart(*ix, entry, log),
+            SimAction::Pause(ix) => self.pause(*ix, entry, log),
+            SimAction::Resume(ix) => self.resume(*ix, entry, log),
+            SimAction::LoseDisk(ix) => self.lose_disk(*ix, entry, log),
+            SimAction::LosePower(all) => self.lose_power(all, entry, log),
+            SimAction::Clock { node, change } => self.change_clock(*node, *change),
+            SimAction::AddServer { like } => self.add_server(*like, entry, log),
+            SimAction::NewAddress(fault) => self.restart_at_new_address(fault, entry, log),
+            SimAction::Rule(rule) => self.network.rules.push_front(rule.clone()),
+            SimAction::Lift(rule) => {
                 let place = self.network.rules.iter().position(|other| other == rule);
                 place.and_then(|place| self.network.rules.remove(place));
             }
-            Action::Heal => self.network.rules.clear(),
-            Action::Latency(latency) => self.network.latency = *latency,
-            Action::DropPacket(id) => self.drop_packet(*id),
-            Action::DelayPacket(id, span) => self.delay_packet(*id, span.micros()),
-            Action::DeliverNow(id) => self.hurry_packet(*id),
-            Action::Type { client, line } if self.is_script(*client) => {
+            SimAction::Heal => self.network.rules.clear(),
+            SimAction::Latency(latency) => self.network.latency = *latency,
+            SimAction::DropPacket(id) => self.drop_packet(*id),
+            SimAction::DelayPacket(id, span) => self.delay_packet(*id, span.micros()),
+            SimAction::DeliverNow(id) => self.hurry_packet(*id),
+            SimAction::Type { client, line } if self.is_script(*client) => {
                 self.type_to_script(*client, line, entry, log)
             }
-            Action::Type { client, line } => self.type_line(*client, line, entry, log),
-            Action::Interrupt(client) if self.is_script(*client) => {
+            SimAction::Type { client, line } => self.type_line(*client, line, entry, log),
+            SimAction::Interrupt(client) if self.is_script(*client) => {
                 self.interrupt_script(*client, entry, log)
             }
-            Action::Interrupt(client) => self.interrupt(*client, entry, log),
-            Action::CloseClient(client) => self.end_client(*client, log),
-            Action::Bytes { client, bytes } => {
+            SimAction::Interrupt(client) => self.interrupt(*client, entry, log),
+            SimAction::CloseClient(client) => self.end_client(*client, log),
+            SimAction::Bytes { client, bytes } => {
                 self.outside_says(*client, bytes.clone(), Some(entry), log);
             }
-            Action::Took { client, bytes } => self.outside_took(*client, *bytes, log),
-            Action::Shell { .. }
-            | Action::OpenClient { .. }
-            | Action::RunJob { .. }
-            | Action::Command { .. }
-            | Action::Dial { .. }
-            | Action::StartLoad { .. }
-            | Action::StartApplication { .. } => {}
+            SimAction::Took { client, bytes } => self.outside_took(*client, *bytes, log),
+            SimAction::CopyFiles { files, .. } => self.copy_files(files),
+            SimAction::Shell { .. } | SimAction::InvalidScript { .. } => {}
+            SimAction::Script { at, line, mode } => {
+                return self.start_script(*at, line, *mode, entry, log);
+            }
+            SimAction::OpenClient { at, argv } => {
+                return Some(self.open_terminal(*at, argv, Some(entry), log));
+            }
+            SimAction::RunJob { at, argv, stdin } => {
+                return Some(self.start_job(*at, argv, stdin.as_deref(), None, Some(entry), log));
+            }
+            SimAction::Command { node, argv } => {
+                return Some(self.send_command(*node, argv, entry, log));
+            }
+            SimAction::Dial { to } => return Some(self.dial_from_outside(*to, entry, log)),
+            SimAction::StartLoad { at, door, load } => {
+                return Some(self.start_load(*at, *door, load, entry, log));
+            }
+            SimAction::StartApplication { at, spec } => {
+                return Some(self.start_application(*at, (**spec).clone(), entry, log));
+            }
+            SimAction::StartWriter { at, writer } => {
+                return Some(self.start_writer(*at, (**writer).clone(), entry, log));
+            }
         }
+        None
     }
 
     pub(in crate::sim) fn lose_disk(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {

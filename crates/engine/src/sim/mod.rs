@@ -80,6 +80,7 @@ pub use workload::{Application, Load, Report, Write, WriteOutcome};
 
 pub use inspect::{ClientView, ContainerState};
 
+use crate::internal::event::LogEvent;
 use crate::node::cluster::LoadedConf;
 use crate::node::io::Outbox;
 use crate::node::persistence::Disk;
@@ -95,6 +96,7 @@ use kernel::Kernels;
 use network::NetworkState;
 use reunion::Reunion;
 use runtime::{Face, Runtime};
+use slotlab_hall::internal::OutboxExt;
 use std::any::Any;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -220,7 +222,7 @@ impl World {
             departed: Arc::default(),
             stirs: 0,
             rounds: 0,
-            outbox: Outbox::default(),
+            outbox: Outbox::for_world(),
             hosts: None,
             annotation: None,
             terminal: Arc::default(),
@@ -324,8 +326,22 @@ impl World {
 
     /// Adds an entry to the log and gives its number.
     fn note(&mut self, who: Who, what: What, trace: &mut Trace<'_>) -> EntryId {
+        self.append(self.next_entry(who, what, trace.cause), trace.log)
+    }
+
+    /// Adds an event to the log and gives its number.
+    fn emit(&mut self, who: Who, event: LogEvent, trace: &mut Trace<'_>) -> EntryId {
+        let entry = Entry::of_event(EntryId(self.entries + 1), self.now, who, event, trace.cause);
+        self.append(entry, trace.log)
+    }
+
+    fn next_entry(&self, who: Who, what: What, cause: Option<Cause>) -> Entry {
+        Noted { id: EntryId(self.entries + 1), at: self.now, who, what, cause }.into()
+    }
+
+    fn append(&mut self, entry: Entry, log: &mut dyn Log) -> EntryId {
         self.entries += 1;
-        match (&what, who) {
+        match (&entry.what, entry.who) {
             (What::Life(_), _) => self.note_claim_change(),
             (What::Action(_), _) => self.stirs += 1,
             (What::Fact(Fact::Forgotten { peer }), _) => self.take_claim_back(*peer),
@@ -334,10 +350,9 @@ impl World {
             }
             _ => {}
         }
-        let id = EntryId(self.entries);
-        let entry = Noted { id, at: self.now, who, what, cause: trace.cause }.into();
+        let id = entry.id;
         self.record(&entry);
-        trace.log.entry(entry);
+        log.entry(entry);
         id
     }
 }

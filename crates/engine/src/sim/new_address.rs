@@ -10,9 +10,10 @@
 use super::World;
 use super::agenda::Event;
 use super::connection::End;
-use super::entry::{Life, Log, Trace};
+use super::entry::{Log, Trace, Who};
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
+use crate::internal::event::LogEvent;
 use crate::shapes::action::Refusal;
 use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::{ContainerIx, Namespace, NamespaceIx, Program};
@@ -122,13 +123,15 @@ impl World {
             } else {
                 self.lose_disk(ix, because, log);
             }
+            // Every method changes at least one address.
+            let (ip, in_ms) = (changes[0].new, NewAddress::DELAY.0);
             Arc::make_mut(&mut self.address_changes).entry(ix).or_default().extend(changes);
             let runtime = self.runtime_mut(ix);
             runtime.incarnation += 1;
             (runtime.state, runtime.restarting, runtime.removing) =
                 (RuntimeState::Starting, false, None);
-            let planned = Life::RestartPlanned { in_ms: NewAddress::DELAY.0 };
-            self.life_entry(ix, planned, &mut Trace::after(because, log));
+            let event = LogEvent::NewAddressAssigned { ip, in_ms };
+            self.emit(Who::Container(ix), event, &mut Trace::after(because, log));
             self.agenda.add(self.now + NewAddress::DELAY, Event::Start(self.pid(ix)));
         }
     }

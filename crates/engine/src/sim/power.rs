@@ -10,15 +10,14 @@
 
 use super::World;
 use super::connection::{End, side};
-use super::entry::{Life, Log, Trace};
+use super::entry::{Log, POWER_LOSS_EXIT_CODE, Trace, Who};
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
+use crate::internal::event::LogEvent;
 use crate::node::io::ConnId;
 use crate::shapes::action::Place;
 use crate::shapes::spec::ContainerIx;
 
-/// The exit code that Docker finds after such an end.
-const LOST: i32 = 255;
 /// No namespace has such a generation: who stands there is not connected.
 const NOWHERE: u32 = u32::MAX;
 
@@ -82,14 +81,15 @@ impl World {
             return;
         }
         runtime.went_dark = true;
-        let before = std::mem::replace(&mut runtime.state, RuntimeState::Exited(LOST));
+        let before =
+            std::mem::replace(&mut runtime.state, RuntimeState::Exited(POWER_LOSS_EXIT_CODE));
         if let (RuntimeState::Serving(process), Some(server)) = (&before, self.server(ix)) {
             let disk = server.disk.clone();
             self.disks.insert(disk, process.node.disk());
             self.leave_claim(ix, process);
         }
         self.network.listeners.retain(|_, (listener, _)| *listener != ix);
-        self.life_entry(ix, Life::Exited(LOST), &mut Trace::after(because, log));
+        self.emit(Who::Container(ix), LogEvent::PowerLost, &mut Trace::after(because, log));
     }
 
     /// Nobody holds its ends any more; only those on other machines do not know.

@@ -22,6 +22,7 @@ use crate::node::io::{ConnId, Effect, Input};
 use crate::shapes::Message;
 use crate::shapes::spec::ContainerIx;
 use crate::words::{Millis, Time};
+use slotlab_hall::internal::OutboxExt;
 use std::mem::take;
 use triomphe::Arc;
 
@@ -148,12 +149,20 @@ impl World {
     fn note_news(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) -> Option<EntryId> {
         let mut because = trace.because();
         self.look_at(self.pid(ix));
-        for fact in take(&mut self.outbox.facts) {
-            because = Some(self.note(Who::Container(ix), What::Fact(fact), trace));
+        let who = Who::Container(ix);
+        let mut facts = take(&mut self.outbox.facts).into_iter().enumerate().peekable();
+        for (position, event) in self.outbox.take_events() {
+            while let Some((_, fact)) = facts.next_if(|(index, _)| *index < position) {
+                self.note(who, What::Fact(fact), trace);
+            }
+            because = Some(self.emit(who, event, trace));
+        }
+        for (_, fact) in facts {
+            because = Some(self.note(who, What::Fact(fact), trace));
         }
         for line in take(&mut self.outbox.log.lines) {
             let line = self.dated(ix, line);
-            self.note(Who::Container(ix), What::Logged(line), trace);
+            self.note(who, What::Logged(line), trace);
         }
         because
     }

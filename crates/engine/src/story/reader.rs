@@ -5,13 +5,14 @@
 
 use super::house::{House, Suspicion};
 use super::{ChapterKind, Fault, Story, StoryOutcome};
+use crate::internal::action::{ActionCategory, SimAction};
+use crate::internal::sim::EntryExt;
 use crate::shapes::fact::CannotWhy;
 use crate::shapes::fact::ReplicaWhy;
-use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Config, Fact};
 use crate::sim::history::History;
-use crate::sim::{Action, Entry, EntryId, Life, Service, What, Who, World, WriteOutcome};
+use crate::sim::{Entry, EntryId, Life, Service, What, Who, World, WriteOutcome};
 use crate::timeline::Timeline;
 use crate::words::{Millis, NodeId, Time};
 use std::sync::Arc;
@@ -113,19 +114,12 @@ impl Stories {
         self.count_writes(history, entry.at);
         self.heard = Some(entry.id);
         let sign = Sign { at: entry.at, entry: entry.id };
+        if let Some(action) = entry.action() {
+            return self.read_action(world, action, sign);
+        }
         match (&entry.what, entry.who) {
             (What::Life(life), Who::Container(ix)) => self.live(ix, *life, sign),
             (What::Fact(fact), Who::Container(ix)) => self.learn(world, ix, fact, sign),
-            (What::Action(Action::Rule(_) | Action::Lift(_) | Action::Heal), _) => {
-                self.ruled = Some((entry.at, entry.id));
-                return;
-            }
-            (What::Action(action), _) => {
-                if let Some(fault) = NewAddress::of(action).filter(|fault| fault.keeps_disk) {
-                    self.note_new_addresses(world, &fault.nodes);
-                }
-                return;
-            }
             (What::Write(write), _) if write.came != WriteOutcome::Lost => {
                 self.wrote = Some(entry.at);
                 return;
@@ -133,6 +127,17 @@ impl Stories {
             _ => return,
         }
         self.weigh(world, entry.at);
+    }
+
+    fn read_action(&mut self, world: &World, action: &SimAction, sign: Sign) {
+        match (action.category(), action) {
+            (ActionCategory::NetworkRule, _) => self.ruled = Some((sign.at, sign.entry)),
+            (_, SimAction::NewAddress(fault)) if fault.keeps_disk => {
+                self.note_new_addresses(world, &fault.nodes)
+            }
+            // The effects of other actions have entries of their own.
+            _ => {}
+        }
     }
 
     /// Takes in what clients get from a moment on, after all entries of that moment.

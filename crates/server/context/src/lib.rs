@@ -6,6 +6,8 @@
 
 pub mod conn_table;
 pub mod dataset;
+#[doc(hidden)]
+pub mod internal;
 pub mod io;
 pub mod log;
 pub mod replica_links;

@@ -1,10 +1,11 @@
-//! Memory that is used again and again to build packets.
+//! The private part of an outbox: memory that is reused to build packets, and the round's events.
 //!
-//! All nodes of a world share it, so it is in the fastest cache whoever speaks. Invariant: nothing in it means
-//! anything between two packets; a snapshot begins with none.
+//! All nodes of a world share it, so it is in the fastest cache whoever speaks. Invariant: the memory for packets
+//! means nothing between two of them; a snapshot begins with none.
 
 use crate::shapes::Message;
 use crate::shapes::message::{Body, Header, HeaderCards, MessageKind};
+use slotlab_common::internal::event::LogEvent;
 use std::fmt;
 use triomphe::{Arc, UniqueArc};
 
@@ -24,6 +25,8 @@ pub struct Scratch {
     teller: usize,
     /// PINGs and PONGs that were read, and that nobody else has, by kind.
     spare: [Vec<UniqueArc<Message>>; 2],
+    /// The events of this round, each with the number of facts before it. `None` outside a world.
+    pub(crate) events: Option<Vec<(usize, LogEvent)>>,
 }
 
 /// Whom one packet has named.
@@ -48,7 +51,7 @@ impl Sample<'_> {
 
 impl Clone for Scratch {
     fn clone(&self) -> Scratch {
-        Scratch::default()
+        Scratch { events: self.events.clone(), ..Scratch::default() }
     }
 }
 

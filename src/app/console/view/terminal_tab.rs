@@ -13,6 +13,8 @@ use crate::app::run::Run;
 use crate::app::run::log_index::until;
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
+use crate::internal::action::SimAction;
+use crate::internal::sim::{EntryExt, EntryKind};
 use crate::seam::page::Page;
 use crate::sim::{Action, ClientId, Entry, EntryId, What, Who};
 use crate::timeline::Answered;
@@ -87,23 +89,23 @@ pub(super) struct Screen {
 impl Screen {
     pub(super) fn show(&mut self, page: &Page, run: &Run, place: usize) {
         let entry = &run.log()[place];
-        match &entry.what {
-            What::Action(Action::Type { line: typed, client }) => {
+        match entry.kind() {
+            EntryKind::Action(SimAction::Type { line: typed, client }) => {
                 self.end_pipe();
                 self.front = Some(*client);
                 let asked = self.lines.pop_if(|_| self.open).map(|question| question.text());
                 let prompt = asked.unwrap_or_else(|| run.prompt(entry).to_owned());
                 self.typed(run, entry, prompt, typed);
             }
-            What::Action(Action::Shell { line: typed, .. }) => {
+            EntryKind::Action(SimAction::Shell { line: typed, .. }) => {
                 self.end_pipe();
                 self.typed(run, entry, run.prompt(entry).to_owned(), &typed.replace('\u{3}', "^C"));
                 self.reply(page, run, place);
             }
-            What::Action(Action::OpenClient { argv, .. }) => {
+            EntryKind::Action(SimAction::OpenClient { argv, .. }) => {
                 self.typed(run, entry, "$ ".to_owned(), &format!("redis-cli {}", argv.join(" ")));
             }
-            What::Output(output) => {
+            EntryKind::Output(output) => {
                 self.name_question(run, place);
                 let text = String::from_utf8_lossy(&output.bytes);
                 // What `clear` prints.
@@ -121,7 +123,7 @@ impl Screen {
                     }
                 }
             }
-            What::Action(Action::Bytes { client, bytes }) => {
+            EntryKind::Action(SimAction::Bytes { client, bytes }) => {
                 let to = run.dialed(*client).map(|to| to.to_string()).unwrap_or_default();
                 for said in self.outside.hear(*client, bytes) {
                     self.typed(run, entry, format!("{to} #{}> ", client.0), &said);

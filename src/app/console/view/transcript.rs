@@ -11,12 +11,11 @@ use crate::app::run::log_importance::{Weight, weight};
 use crate::app::run::log_index::until;
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::format;
-use crate::client::ApplicationSpec;
+use crate::internal::action::SimAction;
+use crate::internal::sim::{EntryExt, EntryKind};
 use crate::say::{Lang, text, word};
 use crate::seam::page::Page;
-use crate::shapes::new_address::NewAddress;
-use crate::shapes::writer::Writer;
-use crate::sim::{Action, ClientId, Entry, What, Who};
+use crate::sim::{ClientId, Entry, Who};
 use crate::words::{Reply, Time};
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -90,32 +89,28 @@ impl Paper {
             let lines = text.lines().map(|text| line(run, entry.at, text, class));
             self.screen.lines.extend(lines);
         };
-        match (&entry.what, entry.who) {
-            (What::Action(action), _) if action.uses_terminal_shell() => {
-                if let Some(line) = action.as_script().filter(|_| self.typed != Some(entry.at)) {
-                    self.expects = true;
-                    says(&format!("$ {line}"), "cmd");
-                }
+        match (entry.kind(), entry.who) {
+            (EntryKind::Action(SimAction::Script { line, .. }), _)
+                if self.typed != Some(entry.at) =>
+            {
+                self.expects = true;
+                says(&format!("$ {line}"), "cmd");
             }
-            (What::Action(action), _)
-                if Writer::of(action).is_some()
-                    || ApplicationSpec::of(action).is_some()
-                    || NewAddress::of(action).is_some() => {}
-            (What::Action(Action::RunJob { argv, stdin, .. }), _)
+            (EntryKind::Action(SimAction::RunJob { argv, stdin, .. }), _)
                 if self.typed != Some(entry.at) =>
             {
                 self.expects = true;
                 says(&piped(argv, stdin.as_deref()), "cmd");
             }
-            (What::Action(Action::Command { node, argv }), _) => {
+            (EntryKind::Action(SimAction::Command { node, argv }), _) => {
                 says(&format!("{}> {}", run.name_of(*node), argv.join(" ")), "cmd");
             }
-            (What::Output(output), Who::Client(client)) if self.pressed.contains(&client) => {
+            (EntryKind::Output(output), Who::Client(client)) if self.pressed.contains(&client) => {
                 says(&String::from_utf8_lossy(&output.bytes), "out");
             }
-            (What::Reply(reply), _) => says(&answered(reply), "out"),
-            (What::NoReply(why), _) => says(why, "out"),
-            (What::Ended(_), Who::Client(client))
+            (EntryKind::Reply(reply), _) => says(&answered(reply), "out"),
+            (EntryKind::NoReply(why), _) => says(why, "out"),
+            (EntryKind::Ended(_), Who::Client(client))
                 if run.index().ended(client, run.log().len()).is_some() =>
             {
                 self.screen.end_pipe();
@@ -126,12 +121,12 @@ impl Paper {
 
     /// What became true, where it breaks no line.
     fn note(&mut self, lang: Lang, run: &Run, entry: &Entry) {
-        let follows = match &entry.what {
-            What::Action(Action::Shell { .. }) => {
+        let follows = match entry.kind() {
+            EntryKind::Action(SimAction::Shell { .. }) => {
                 self.typed = Some(entry.at);
                 true
             }
-            What::Action(_) => self.typed == Some(entry.at),
+            EntryKind::Action(_) => self.typed == Some(entry.at),
             _ => false,
         };
         let matters = Weight::Major <= weight(entry) && !follows;

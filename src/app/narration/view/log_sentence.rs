@@ -3,14 +3,15 @@
 use crate::app::application::view::wording;
 use crate::app::controls::partition::{Cut, CutDirection, Harm, Scope};
 use crate::app::run::Run;
-use crate::client::{ApplicationSpec, ClientConfig};
+use crate::client::ClientConfig;
+use crate::internal::action::{ScriptMode, SimAction};
+use crate::internal::sim::{EntryExt, EntryKind};
 use crate::say::{self, Arg, Lang, text, word};
 use crate::script::{load_report, write_told};
 use crate::shapes::Fact;
 use crate::shapes::new_address::NewAddress;
 use crate::shapes::spec::ContainerIx;
-use crate::shapes::writer::Writer;
-use crate::sim::{Action, ClockChange, Entry, Life, Place, Rule, What, Who};
+use crate::sim::{ClockChange, Entry, Life, Place, Rule, Who};
 use crate::words::Slot;
 
 /// The sentence of an entry; None for what a terminal or a server prints, which is not ours to say.
@@ -19,8 +20,8 @@ pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
         Who::Container(ix) => run.name_of(ix),
         Who::Person | Who::Client(_) => String::new(),
     };
-    match &entry.what {
-        What::Fact(Fact::SlotsMoved { to, first, count, .. }) => {
+    match entry.kind() {
+        EntryKind::Fact(Fact::SlotsMoved { to, first, count, .. }) => {
             let last = range_end(run, entry, *first, *count);
             let args = [
                 ("who", who.into()),
@@ -35,14 +36,17 @@ pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
                 &args,
             ))
         }
-        What::Fact(fact) => Some(say::fact(lang, &who, fact, &|id| run.node_name(id))),
-        What::Life(life) => Some(of_life(lang, &who, *life)),
-        What::Action(action) => of_action(lang, run, action),
-        What::Load(report) => Some(load_report(lang, report)),
-        What::Write(write) => Some(write_told(lang, write)),
-        What::Logged(_) | What::Output(_) | What::Reply(_) | What::NoReply(_) | What::Ended(_) => {
-            None
-        }
+        EntryKind::Fact(fact) => Some(say::fact(lang, &who, fact, &|id| run.node_name(id))),
+        EntryKind::Event(event) => Some(event.sentence(lang, &who, &|id| run.node_name(id))),
+        EntryKind::Life(life) => Some(of_life(lang, &who, *life)),
+        EntryKind::Action(action) => of_action(lang, run, action),
+        EntryKind::Load(report) => Some(load_report(lang, report)),
+        EntryKind::Write(write) => Some(write_told(lang, write)),
+        EntryKind::Logged(_)
+        | EntryKind::Output(_)
+        | EntryKind::Reply(_)
+        | EntryKind::NoReply(_)
+        | EntryKind::Ended(_) => None,
     }
 }
 
@@ -62,7 +66,6 @@ fn of_life(lang: Lang, who: &str, life: Life) -> String {
         Life::Started => ("life-started", 0),
         Life::Ready => ("life-ready", 0),
         Life::Exited(137) => ("life-killed", 137),
-        Life::Exited(255) => ("life-lost-power", 255),
         Life::Exited(code) => ("life-exited", u64::from(code.unsigned_abs())),
         Life::RestartPlanned { in_ms } => ("life-restart-planned", in_ms),
         Life::NoNetworkToJoin => ("life-no-network", 0),
@@ -84,82 +87,75 @@ fn of_new_address(lang: Lang, run: &Run, fault: &NewAddress) -> String {
     text(lang, id, &[("who", first.into()), ("count", fault.nodes.len().into())])
 }
 
-/// The sentence of an action; None for a client's connection or keystroke.
-pub(crate) fn of_action(lang: Lang, run: &Run, action: &Action) -> Option<String> {
-    match (NewAddress::of(action), ApplicationSpec::of(action)) {
-        (Some(fault), _) => Some(of_new_address(lang, run, &fault)),
-        (_, Some(spec)) if spec.config == ClientConfig::default() => {
-            Some(word(lang, "did-start-application"))
-        }
-        (_, Some(spec)) => Some(text(
-            lang,
-            "application-started",
-            &[("client", wording::client(lang, &spec.config).into())],
-        )),
-        (None, None) => of_variant(lang, run, action),
+fn of_application(lang: Lang, config: &ClientConfig) -> String {
+    if *config == ClientConfig::default() {
+        return word(lang, "did-start-application");
     }
+    text(lang, "application-started", &[("client", wording::client(lang, config).into())])
 }
 
-fn of_variant(lang: Lang, run: &Run, action: &Action) -> Option<String> {
+/// The sentence of an action; None for a client's connection or keystroke.
+pub(crate) fn of_action(lang: Lang, run: &Run, action: &SimAction) -> Option<String> {
     let on = |id: &str, ix: ContainerIx| {
         let container = run.world().spec().container(ix).map(|c| c.name.as_str()).unwrap_or("");
         let args = [("who", Arg::from(run.name_of(ix))), ("container", container.into())];
         Some(text(lang, id, &args))
     };
     match action {
-        Action::Kill(ix) if run.world().has_docker() => on("did-kill-container", *ix),
-        Action::Kill(ix) | Action::KillProcess(ix) => on("did-kill-process", *ix),
-        Action::Crash(ix) => on("did-crash", *ix),
-        Action::Terminate(ix) => on("did-terminate", *ix),
-        Action::Stop(ix) => on("did-stop", *ix),
-        Action::Start(ix) => on("did-start", *ix),
-        Action::Restart(ix) => on("did-restart", *ix),
-        Action::Remove { node, .. } => on("did-remove", *node),
-        Action::Pause(ix) => on("did-pause", *ix),
-        Action::Resume(ix) => on("did-resume", *ix),
-        Action::LoseDisk(ix) => on("did-lose-disk", *ix),
-        Action::LosePower(all) => {
+        SimAction::Kill(ix) if run.world().has_docker() => on("did-kill-container", *ix),
+        SimAction::Kill(ix) | SimAction::KillProcess(ix) => on("did-kill-process", *ix),
+        SimAction::Crash(ix) => on("did-crash", *ix),
+        SimAction::Terminate(ix) => on("did-terminate", *ix),
+        SimAction::Stop(ix) => on("did-stop", *ix),
+        SimAction::Start(ix) => on("did-start", *ix),
+        SimAction::Restart(ix) => on("did-restart", *ix),
+        SimAction::Remove { node, .. } => on("did-remove", *node),
+        SimAction::Pause(ix) => on("did-pause", *ix),
+        SimAction::Resume(ix) => on("did-resume", *ix),
+        SimAction::LoseDisk(ix) => on("did-lose-disk", *ix),
+        SimAction::LosePower(all) => {
             let names: Vec<String> =
                 run.world().all_on(all).into_iter().map(|ix| run.name_of(ix)).collect();
             Some(text(lang, "did-lose-power", &[("who", names.join(", ").into())]))
         }
-        Action::Clock { node, change } => Some(of_clock(lang, &run.name_of(*node), *change)),
-        Action::AddServer { .. } => Some(word(lang, "did-add-server")),
-        Action::Lift(rule) => Some(of_lift(lang, run, rule)),
-        Action::StartApplication { .. } => Some(word(lang, "did-start-application")),
-        Action::Rule(rule) => Some(of_rule(lang, run, rule)),
-        Action::Heal => Some(word(lang, "did-heal")),
-        Action::Latency(_) => Some(word(lang, "did-latency")),
-        Action::DropPacket(_) => Some(word(lang, "did-drop-packet")),
-        Action::DelayPacket(..) => Some(word(lang, "did-delay-packet")),
-        Action::DeliverNow(_) => Some(word(lang, "did-deliver-now")),
-        Action::Shell { line, .. } | Action::Type { line, .. } => {
+        SimAction::Clock { node, change } => Some(of_clock(lang, &run.name_of(*node), *change)),
+        SimAction::AddServer { .. } => Some(word(lang, "did-add-server")),
+        SimAction::Lift(rule) => Some(of_lift(lang, run, rule)),
+        SimAction::NewAddress(fault) => Some(of_new_address(lang, run, fault)),
+        SimAction::StartApplication { spec, .. } => Some(of_application(lang, &spec.config)),
+        SimAction::StartWriter { .. } => Some(word(lang, "did-start-application")),
+        SimAction::Rule(rule) => Some(of_rule(lang, run, rule)),
+        SimAction::Heal => Some(word(lang, "did-heal")),
+        SimAction::Latency(_) => Some(word(lang, "did-latency")),
+        SimAction::DropPacket(_) => Some(word(lang, "did-drop-packet")),
+        SimAction::DelayPacket(..) => Some(word(lang, "did-delay-packet")),
+        SimAction::DeliverNow(_) => Some(word(lang, "did-deliver-now")),
+        SimAction::Shell { line, .. }
+        | SimAction::Type { line, .. }
+        | SimAction::Script { line, mode: ScriptMode::Job | ScriptMode::Procedure, .. } => {
             Some(text(lang, "did-type", &[("line", line.as_str().into())]))
         }
-        Action::Command { node, argv } => {
+        SimAction::Command { node, argv } => {
             let args = [("who", Arg::from(run.name_of(*node))), ("line", argv.join(" ").into())];
             Some(text(lang, "did-command", &args))
         }
-        Action::RunJob { .. } if Writer::of(action).is_some() => {
-            Some(word(lang, "did-start-application"))
-        }
-        Action::RunJob { .. } if action.uses_terminal_shell() => {
-            Some(text(lang, "did-type", &[("line", action.as_script()?.into())]))
-        }
-        Action::RunJob { argv, .. } => {
+        SimAction::RunJob { argv, .. } => {
             Some(text(lang, "did-run-job", &[("line", argv.join(" ").into())]))
         }
-        Action::StartLoad { load, .. } => {
+        SimAction::StartLoad { load, .. } => {
             let args =
                 [("writes", u64::from(load.writes).into()), ("keys", u64::from(load.keys).into())];
             Some(text(lang, "did-start-load", &args))
         }
-        Action::OpenClient { .. }
-        | Action::Interrupt(_)
-        | Action::CloseClient(_)
-        | Action::Dial { .. }
-        | Action::Bytes { .. }
-        | Action::Took { .. } => None,
+        SimAction::OpenClient { .. }
+        | SimAction::Script { mode: ScriptMode::Terminal, .. }
+        | SimAction::CopyFiles { .. }
+        | SimAction::InvalidScript { .. }
+        | SimAction::Interrupt(_)
+        | SimAction::CloseClient(_)
+        | SimAction::Dial { .. }
+        | SimAction::Bytes { .. }
+        | SimAction::Took { .. } => None,
     }
 }
 

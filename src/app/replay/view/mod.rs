@@ -10,6 +10,7 @@ use crate::app::narration::view::log_sentence;
 use crate::app::run::Run;
 use crate::app::run::incident::{ApplicationImpact, Downtime, cluster_downtime};
 use crate::app::view::build::build;
+use crate::internal::action::SimAction;
 use crate::say::{Lang, moment, text, word};
 use crate::seam::msg::application::ReplayMsg;
 use crate::seam::view::partition::Choice;
@@ -111,7 +112,7 @@ pub(crate) fn skipped_note(
     delay: u64,
 ) -> Option<String> {
     let name = |(at, action): &(Time, Action)| {
-        let name = log_sentence::of_action(lang, run, action);
+        let name = log_sentence::of_action(lang, run, &SimAction::decode(action));
         let name = name.unwrap_or_else(|| word(lang, "replay-client-action"));
         format!("{name} ({})", moment(lang, run.zero().plus_micros(delay), *at))
     };

@@ -2,10 +2,11 @@
 
 use super::docker::task::DockerTask;
 use super::files::DataFile;
-use super::procedure::{Procedure, ProcedureEnd};
+use super::procedure::ProcedureEnd;
 use super::{Outcome, Spawn};
 use crate::cli::io::{Output, OutputStream};
-use crate::shapes::action::{Action, Place};
+use crate::internal::action::ScriptMode;
+use crate::shapes::action::Place;
 use crate::shapes::start::Start;
 use crate::shell::{
     Pause, ScriptRun, ShellSession, Syscall, SyscallResult, not_simulated, note, program,
@@ -109,27 +110,30 @@ impl World {
         }
     }
 
-    /// Starts a line, or copies files to the host.
-    pub(in crate::sim) fn run_terminal_action(
+    pub(in crate::sim) fn copy_files(&mut self, files: &[(String, Option<String>)]) {
+        let files: Vec<_> = files.iter().map(|(path, text)| (&**path, text.as_deref())).collect();
+        self.copy_to_host(&files);
+    }
+
+    /// Starts a command line in the terminal's shell.
+    pub(in crate::sim) fn start_script(
         &mut self,
-        action: &Action,
+        at: Place,
+        line: &str,
+        mode: ScriptMode,
         entry: EntryId,
         log: &mut dyn Log,
     ) -> Option<ClientId> {
-        if let Some(files) = action.as_copied_files() {
-            self.copy_to_host(&files);
-            return None;
-        }
         let spawn = Spawn {
-            at: action.container().map_or(Place::Host, Place::Container),
-            argv: vec!["eval".to_owned(), action.as_script()?.replace("\r\n", "\n")],
+            at,
+            argv: vec!["eval".to_owned(), line.replace("\r\n", "\n")],
             input: None,
-            tty: matches!(action, Action::OpenClient { .. }),
+            tty: mode == ScriptMode::Terminal,
             variables: Default::default(),
             folder: None,
             ends_container: None,
         };
-        let procedure = Procedure::text_of(action);
+        let procedure = (mode == ScriptMode::Procedure).then_some(line);
         if procedure.is_some() {
             self.begin_procedure();
         }

@@ -84,13 +84,6 @@ impl Procedure {
         Action::RunJob { at: Place::Host, argv, stdin: Some(String::new()) }
     }
 
-    /// The script of an action from [`Procedure::action`].
-    pub(super) fn text_of(action: &Action) -> Option<&str> {
-        action
-            .as_script()
-            .filter(|_| matches!(action, Action::RunJob { at: Place::Host, stdin: Some(_), .. }))
-    }
-
     /// Why it has ended by `now`, if it has.
     pub fn end(&self, now: Time) -> Option<&ProcedureEnd> {
         let is_over = self.deadline <= now || MAX_CALLS < self.calls;

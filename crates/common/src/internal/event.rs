@@ -1,0 +1,26 @@
+//! The events that the released `Fact` and `Life` have no variant for. New events go here.
+
+use crate::say::{self, Lang};
+use crate::words::NodeId;
+use serde::Serialize;
+use std::net::Ipv4Addr;
+
+/// An event in the log. Its text is `fact-<variant>` in `www/locales/*/facts.ftl`, with the fields
+/// as arguments.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+pub enum LogEvent {
+    /// The container's host lost power.
+    PowerLost,
+    /// The server will start at the address `ip` in `in_ms` milliseconds.
+    NewAddressAssigned { ip: Ipv4Addr, in_ms: u64 },
+    /// The server cannot start on a data file of another version, and printed `text`.
+    DataFileUnreadable { text: String },
+}
+
+impl LogEvent {
+    /// The event as a sentence about `who`. `names` gives the name of a node.
+    pub fn sentence(&self, lang: Lang, who: &str, names: &dyn Fn(NodeId) -> String) -> String {
+        let value = serde_json::to_value(self).expect("events are plain data");
+        say::variant_sentence(lang, "fact", who, &value, names)
+    }
+}

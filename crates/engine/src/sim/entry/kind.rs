@@ -1,0 +1,58 @@
+//! A log entry with its action decoded, and with the events that [`What`] cannot hold.
+
+use super::{Entry, Life, Payload, What};
+use crate::cli::Output;
+use crate::internal::action::SimAction;
+use crate::internal::event::LogEvent;
+use crate::node::log::Line;
+use crate::shapes::Fact;
+use crate::sim::workload::{Report, Write};
+use crate::words::Reply;
+
+/// What an entry records. Except for the first two, the variants are those of [`What`].
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum EntryKind<'a> {
+    Action(&'a SimAction),
+    Event(&'a LogEvent),
+    Fact(&'a Fact),
+    Logged(&'a Line),
+    Life(&'a Life),
+    Output(&'a Output),
+    Reply(&'a Reply),
+    NoReply(&'a str),
+    Ended(i32),
+    Load(&'a Report),
+    Write(&'a Write),
+}
+
+/// The methods of an [`Entry`] that are no part of the API.
+pub trait EntryExt {
+    /// What the entry records.
+    fn kind(&self) -> EntryKind<'_>;
+
+    /// The action, if the entry records one.
+    fn action(&self) -> Option<&SimAction> {
+        if let EntryKind::Action(action) = self.kind() { Some(action) } else { None }
+    }
+}
+
+impl EntryExt for Entry {
+    #[inline]
+    fn kind(&self) -> EntryKind<'_> {
+        match (self.0.payload.as_deref(), &self.what) {
+            (Some(Payload::Action(action)), _) => EntryKind::Action(action),
+            (Some(Payload::Event(event)), _) => EntryKind::Event(event),
+            (None, What::Action(_)) => unreachable!("an action is decoded when its entry is made"),
+            (None, What::Fact(fact)) => EntryKind::Fact(fact),
+            (None, What::Logged(line)) => EntryKind::Logged(line),
+            (None, What::Life(life)) => EntryKind::Life(life),
+            (None, What::Output(output)) => EntryKind::Output(output),
+            (None, What::Reply(reply)) => EntryKind::Reply(reply),
+            (None, What::NoReply(why)) => EntryKind::NoReply(why),
+            (None, What::Ended(code)) => EntryKind::Ended(*code),
+            (None, What::Load(report)) => EntryKind::Load(report),
+            (None, What::Write(write)) => EntryKind::Write(write),
+        }
+    }
+}

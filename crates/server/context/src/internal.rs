@@ -1,0 +1,50 @@
+//! How a server reports a [`LogEvent`]. No part of the API: it can change in any release.
+
+use crate::io::Outbox;
+use crate::shapes::Fact;
+pub use slotlab_common::internal::event::LogEvent;
+
+/// The methods of an [`Outbox`] that are no part of the API.
+pub trait OutboxExt {
+    /// An outbox whose owner takes the events after each round.
+    fn for_world() -> Self;
+    /// False if a user of the API drives the node, and so reads only `facts`.
+    fn is_for_world(&self) -> bool;
+    /// Reports an event. The caller writes the lines that Redis logs for it.
+    fn emit(&mut self, event: LogEvent);
+    /// Takes the events, each with the number of facts that precede it.
+    fn take_events(&mut self) -> Vec<(usize, LogEvent)>;
+}
+
+impl OutboxExt for Outbox {
+    fn for_world() -> Outbox {
+        let mut out = Outbox::default();
+        out.scratch.events = Some(Vec::new());
+        out
+    }
+
+    fn is_for_world(&self) -> bool {
+        self.scratch.events.is_some()
+    }
+
+    fn emit(&mut self, event: LogEvent) {
+        // The world looks for events only in a round with news, so other rounds cost nothing.
+        self.stirred = true;
+        match &mut self.scratch.events {
+            Some(events) => events.push((self.facts.len(), event)),
+            None => self.facts.extend(released_fact(&event)),
+        }
+    }
+
+    fn take_events(&mut self) -> Vec<(usize, LogEvent)> {
+        self.scratch.events.as_mut().map(std::mem::take).unwrap_or_default()
+    }
+}
+
+/// The fact that users of the released API get for an event, if any.
+pub fn released_fact(event: &LogEvent) -> Option<Fact> {
+    match event {
+        LogEvent::DataFileUnreadable { text } => Some(Fact::Refused { text: text.clone() }),
+        LogEvent::PowerLost | LogEvent::NewAddressAssigned { .. } => None,
+    }
+}
