@@ -1,5 +1,7 @@
 //! The history of client operations, held against what clients can read.
 
+mod driven_directly;
+mod entries;
 mod operations;
 mod survival;
 

@@ -19,9 +19,9 @@ use std::net::SocketAddrV4;
 
 /// An application ends after this many writes, which bounds its memory.
 const MAX_LIST_WRITES: u32 = 50_000;
-const MAX_KEY_WRITES: u32 = 1_000_000;
+pub(super) const MAX_KEY_WRITES: u32 = 1_000_000;
 /// This many values at the end of a list are read when one may be missing.
-const READ_LEN: u32 = 64;
+pub(super) const READ_LEN: u32 = 64;
 /// The least pause of a [`Writer`] after a failed write.
 const WRITER_BACKOFF: Millis = Millis(250);
 /// The timer for the pause between calls. The client never uses this number.

@@ -3,6 +3,7 @@
 //! Their policies never wait for two things at once. Whoever drives such a program applies its timeout.
 
 use super::application::{ApplicationEffect, ApplicationProcess};
+use super::compat::LossDetector;
 use super::write::Write;
 use crate::cli::io::{CliAnswer, CliStep, LinkId, Request, Then};
 use crate::client::ApplicationSpec;
@@ -10,7 +11,7 @@ use crate::client::machine::{ClientEffect, ClientInput};
 use crate::client::presets::built_in::WRITER_TIMEOUT;
 use crate::shapes::workload::Application;
 use crate::shapes::writer::Writer;
-use crate::words::{Millis, Time};
+use crate::words::{Argv, Millis, Time};
 use std::net::SocketAddrV4;
 
 /// What the next answer refers to.
@@ -58,6 +59,9 @@ pub struct RunningApplication {
     process: ApplicationProcess,
     timeout: Millis,
     awaited: Option<Awaited>,
+    /// The command that the next reply answers.
+    sent: Option<Argv>,
+    losses: LossDetector,
     writes: Vec<Write>,
 }
 
@@ -66,10 +70,22 @@ impl RunningApplication {
     pub fn new(application: &Application, number: u32, seed: SocketAddrV4) -> RunningApplication {
         let spec = ApplicationSpec::built_in(application, Vec::new());
         let process = ApplicationProcess::new(spec, number, &[seed], application.seed);
-        RunningApplication::of(process, application.patience)
+        let losses = LossDetector::ReadBack(Default::default());
+        RunningApplication::of(process, application.patience, losses)
     }
-    fn of(process: ApplicationProcess, timeout: Millis) -> RunningApplication {
-        RunningApplication { process, timeout, awaited: None, writes: Vec::new() }
+    fn of(
+        process: ApplicationProcess,
+        timeout: Millis,
+        losses: LossDetector,
+    ) -> RunningApplication {
+        RunningApplication {
+            process,
+            timeout,
+            awaited: None,
+            sent: None,
+            losses,
+            writes: Vec::new(),
+        }
     }
     /// How long it waits for a connection or a reply.
     pub fn patience(&self) -> Millis {
@@ -81,18 +97,26 @@ impl RunningApplication {
     }
     /// Takes the answer to the last request and runs until the next one.
     pub fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
+        if let (Some(command), CliAnswer::Reply(reply)) = (self.sent.take(), &answer) {
+            self.writes.extend(self.losses.on_reply(&command, reply));
+        }
         let input = self.awaited.map_or(ApplicationProcess::START, |it| it.input(answer));
         self.process.handle(now, input);
         let mut next = None;
         while let Some(effect) = self.process.next_effect() {
             match effect {
                 ApplicationEffect::Client(effect) => next = next.or(Awaited::request(effect)),
-                ApplicationEffect::Returned(write, _) => self.writes.extend(write),
+                ApplicationEffect::Returned(write, _) => {
+                    self.writes.extend(write.inspect(|write| self.losses.on_write(write)))
+                }
                 ApplicationEffect::Called(..) | ApplicationEffect::Exit => {}
             }
         }
         let (awaited, request) = next.unzip();
         self.awaited = awaited;
+        if let Some(Request::Call { argv, .. }) = &request {
+            self.sent = Some(argv.clone());
+        }
         CliStep { printed: Vec::new(), then: request.map_or(Then::Exit(0), Then::Ask) }
     }
     /// Takes the writes that were not reported yet.
@@ -113,7 +137,8 @@ impl RunningWriter {
     /// `number` makes its key unique, and `addresses` are those of the writer's nodes.
     pub fn new(writer: Writer, number: u32, addresses: Vec<SocketAddrV4>) -> RunningWriter {
         let process = ApplicationProcess::of_writer(writer, number, &addresses);
-        RunningWriter(RunningApplication::of(process, WRITER_TIMEOUT))
+        let losses = LossDetector::Length(Vec::new());
+        RunningWriter(RunningApplication::of(process, WRITER_TIMEOUT, losses))
     }
     /// Runs until the first request.
     pub fn start(&mut self, now: Time) -> CliStep {

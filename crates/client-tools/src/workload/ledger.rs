@@ -89,7 +89,7 @@ impl Findings {
     }
 }
 
-fn is(reply: &Reply, value: u32) -> bool {
+pub(super) fn is(reply: &Reply, value: u32) -> bool {
     matches!(reply, Reply::Bulk(bytes) if bytes[..] == *value.to_string().as_bytes())
 }
 

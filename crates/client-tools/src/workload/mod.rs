@@ -17,6 +17,7 @@
 
 mod application;
 mod blocking;
+mod compat;
 mod ledger;
 mod write;
 

@@ -1,4 +1,4 @@
-//! Released methods that Slotlab does not call. Lost writes are in the world's history of operations.
+//! Lost writes for a node that is driven directly. A world finds them in its history of operations.
 
 use super::Replication;
 use crate::data::Keyspace;

@@ -4,11 +4,13 @@
 
 use crate::data::Keyspace;
 use crate::node::Node;
+use crate::node::commands::keys_of;
 use crate::node::dataset::Saved;
 use crate::node::io::{ConnId, Outbox};
 use crate::node::replication::{FromMaster, LoadMode, Replication};
 use crate::shapes::stream::ClientData;
 use crate::words::Time;
+use slotlab_hall::internal::OutboxExt;
 
 impl Node {
     /// Once a second, first at the start of the process.
@@ -120,6 +122,10 @@ impl Node {
     fn take_dataset(&mut self, now: Time, out: &mut Outbox) {
         let Some((file, history)) = self.replication.loading_file() else { return };
         let snapshot = file.shared();
+        // A world reports each loss earlier, from its history of operations.
+        if !out.is_for_world() {
+            self.replication.note_lost_writes(&self.keyspace, &snapshot, keys_of, out);
+        }
         // What no file has counts as a change.
         if self.loads_from_socket() {
             self.persistence.changed(1);
