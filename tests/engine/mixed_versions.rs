@@ -178,7 +178,7 @@ fn the_log_says_that_another_version_wrote_a_data_file() {
     let refused = log.iter().find(|it| matches!(it.fact(), Some(Fact::Refused { .. })));
     assert_eq!(
         slotlab::script::sentence(&world, refused.expect("it does not start")),
-        "7002 does not start: Can't handle RDB format version 14 \
+        "127.0.0.1:7002 does not start: Can't handle RDB format version 14 \
          (another server version wrote its data file)"
     );
 }
