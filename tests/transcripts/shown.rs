@@ -1,8 +1,7 @@
 //! Which facts a reader of the transcripts has seen: every kind, and every reason, has to be among them.
 
+use slotlab::internal::sim::{EntryExt, EntryKind};
 use slotlab::script::{Runner, line};
-use slotlab::shapes::Fact;
-use slotlab::sim::What;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
@@ -25,8 +24,13 @@ impl Shown {
             *self = Shown { ids: std::mem::take(&mut self.ids), ..Shown::default() };
         }
         for entry in &log[self.read..] {
-            let What::Fact(fact) = &entry.what else { continue };
-            let ids = ids_of(fact);
+            let value = match entry.kind() {
+                EntryKind::Fact(fact) => serde_json::to_value(fact),
+                EntryKind::Event(event) => serde_json::to_value(event),
+                _ => continue,
+            };
+            let mut ids = Vec::new();
+            collect("fact", &value.expect("events are plain data"), &mut ids);
             if !ids.iter().all(|id| self.ids.contains(id)) {
                 self.lines.insert(line(history.world(), entry), ids);
             }
@@ -50,13 +54,6 @@ impl Shown {
             ids.map(|(id, _)| id).filter(|id| id.starts_with(|c: char| c.is_ascii_lowercase()));
         ids.filter(|id| !self.ids.contains(*id)).map(str::to_owned).collect()
     }
-}
-
-fn ids_of(fact: &Fact) -> Vec<String> {
-    let value = serde_json::to_value(fact).expect("facts are plain data");
-    let mut ids = Vec::new();
-    collect("fact", &value, &mut ids);
-    ids
 }
 
 /// A variant is its name, or an object with its name and its fields; a field may be a variant again.
