@@ -95,6 +95,7 @@ fn of_application(lang: Lang, config: &ClientConfig) -> String {
 }
 
 /// The sentence of an action; None for a client's connection or keystroke.
+#[expect(clippy::too_many_lines, reason = "a table: the sentence of each action")]
 pub(crate) fn of_action(lang: Lang, run: &Run, action: &SimAction) -> Option<String> {
     let on = |id: &str, ix: ContainerIx| {
         let container = run.world().spec().container(ix).map(|c| c.name.as_str()).unwrap_or("");
