@@ -1,6 +1,7 @@
 //! The spec from which copies of a running cluster start, and the settings that a restart would undo.
 
 use crate::hosts::Host;
+use crate::node::Node;
 use crate::shapes::Spec;
 use crate::shapes::config::Mutability;
 use crate::shapes::spec::{ContainerIx, Program};
@@ -36,7 +37,12 @@ pub(super) fn copy_spec(
     };
     let mut spec = Spec { latency: world.latency(), known: None, ..world.spec().clone() };
     if MAX_OWN_FILES < spec.servers().count() {
-        spec.known = conf_of(master).map(|conf| shared_conf(&conf).into());
+        let newer = world.nodes().filter(|(_, node)| is_outdated(world, master, node));
+        let newer = newer.filter_map(|(ix, _)| {
+            conf_of(ix)?.lines().find(|line| line.contains(" myself,")).map(str::to_owned)
+        });
+        let newer: Vec<String> = newer.collect();
+        spec.known = conf_of(master).map(|conf| shared_conf(&conf, &newer).into());
     }
     spec.namespaces.iter_mut().for_each(|namespace| namespace.drawn.clear());
     let host_of: BTreeMap<ContainerIx, &Host> =
@@ -84,10 +90,29 @@ pub(super) fn copy_spec(
     spec
 }
 
+/// Whether `observer` has yet to learn a node's role or slots, which takes up to half a node timeout.
+fn is_outdated(world: &World, observer: ContainerIx, node: &Node) -> bool {
+    let Some(view) = world.node(observer).map(Node::cluster) else { return false };
+    let own = node.cluster();
+    view.find(&own.myself()).map(|ix| view.peer(ix)).is_some_and(|seen| {
+        seen.master().map(|ix| view.peer(ix).id()) != own.my_master()
+            || seen.slots() != own.me().slots()
+    })
+}
+
 /// A node's `nodes.conf` as one that all can read: nobody is `myself`, and no slot is open.
-fn shared_conf(conf: &str) -> String {
-    let line =
-        |line: &str| line.split(" [").next().unwrap_or(line).replacen("myself,", "", 1) + "\n";
+///
+/// The `newer` lines replace those with the same id, except for the address: a node may not know its own.
+fn shared_conf(conf: &str, newer: &[String]) -> String {
+    let address_end = |fields: &str| fields.find([',', ' ']).unwrap_or(fields.len());
+    let newer: BTreeMap<&str, &str> = newer.iter().filter_map(|it| it.split_once(' ')).gather();
+    let line = |line: &str| {
+        let (id, seen) = line.split_once(' ').unwrap_or((line, ""));
+        let own = newer.get(id).unwrap_or(&seen);
+        let (address, rest) = (&seen[..address_end(seen)], &own[address_end(own)..]);
+        let rest = rest.split(" [").next().unwrap_or(rest).replacen("myself,", "", 1);
+        format!("{id} {address}{rest}\n")
+    };
     conf.lines().map(line).collect()
 }
 

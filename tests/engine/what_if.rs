@@ -283,3 +283,16 @@ fn the_number_of_replicas_can_be_compared() {
         .collect();
     assert_eq!(verdicts, ["stays-down", "fails-over", "fails-over"]);
 }
+
+#[test]
+fn a_large_cluster_gets_a_verdict_before_gossip_has_spread_its_roles() {
+    let addresses: String = (7001..=7036).map(|port| format!("127.0.0.1:{port} ")).collect();
+    let line = format!("--cluster create {addresses}--cluster-replicas 1 --cluster-yes");
+    let argv = line.split(' ').map(String::from).collect();
+    let create = Action::RunJob { at: slotlab::sim::Place::Host, argv, stdin: None };
+    let spec = slotlab::script::loopback(7001, 36, &[]).expect("a spec");
+    let world = slotlab::what_if::start_cluster(&spec, Some(&create));
+    assert!(!world.is_settled());
+    let report = report(Cluster::capture(&world, &[]).expect("it is up"), 1);
+    assert!(list(&report["cases"]).iter().any(|case| case["verdict"] == "fails-over"));
+}
