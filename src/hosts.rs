@@ -11,14 +11,10 @@ pub(crate) use declare::move_server;
 
 use crate::compose::Files;
 use crate::compose::hosts::{self, DeclaredHost};
+use crate::internal::variables::Variables;
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, NamespaceIx, Program};
 use serde::{Deserialize, Serialize};
-
-/// The environment variables that place a container which `lab.json` cannot list.
-pub(crate) const HOST_VARIABLE: &str = "SLOTLAB_HOST";
-pub(crate) const ZONE_VARIABLE: &str = "SLOTLAB_ZONE";
-const PLACEMENT_VARIABLE: &str = "SLOTLAB_PLACEMENT";
 
 /// A machine whose servers fail together.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
@@ -42,13 +38,13 @@ impl Host {
     }
 
     /// The variables that put a container on this host.
-    pub(crate) fn variables(&self) -> [(String, String); 3] {
-        [
-            (HOST_VARIABLE, self.name.as_str()),
-            (ZONE_VARIABLE, self.zone.as_str()),
-            (PLACEMENT_VARIABLE, self.placement.name()),
-        ]
-        .map(|(name, value)| (name.to_owned(), value.to_owned()))
+    pub(crate) fn variables(&self) -> Variables<'_> {
+        Variables {
+            host: Some(&self.name),
+            zone: Some(&self.zone),
+            placement: Some(Ok(self.placement)),
+            ..Variables::default()
+        }
     }
 
     /// The hosts of a Compose project: those that its `lab.json` declares, and further hosts for
@@ -105,9 +101,9 @@ pub(crate) fn group(
         if host_of[usize::from(ix.0)].is_some() {
             continue;
         }
-        let variable = |name: &str| spec.container(ix)?.variables.get(name).cloned();
-        let (label, beside) = (variable(HOST_VARIABLE), announcing_alike(spec, ix));
-        let name = label.clone().or_else(|| listed_host(spec, ix).map(str::to_owned));
+        let variables = spec.container(ix).map(Variables::of).unwrap_or_default();
+        let (label, beside) = (variables.host, announcing_alike(spec, ix));
+        let name = label.or(variables.listed_address.map(|(host, _)| host)).map(str::to_owned);
         let known = match &name {
             Some(name) => hosts.iter().position(|host| host.name == *name),
             None => neighbours(ix).iter().chain(&beside).find_map(|it| host_of[usize::from(it.0)]),
@@ -120,13 +116,13 @@ pub(crate) fn group(
                     && all.iter().any(|it| namespace(spec, *it) != namespace(spec, ix));
                 1 < beside.len() || is_network || name.is_none() && servers.len() <= all.len()
             };
-            let placement = match variable(PLACEMENT_VARIABLE) {
-                Some(value) => Placement::named(&value).unwrap_or(guess),
+            let placement = match variables.placement {
+                Some(placement) => placement.unwrap_or(guess),
                 None if label.is_some() || is_machine() => Placement::Known,
                 None => guess,
             };
             let name = name.unwrap_or_else(|| free_name(&hosts));
-            let zone = variable(ZONE_VARIABLE).unwrap_or_default();
+            let zone = variables.zone.unwrap_or_default().to_owned();
             hosts.push(Host { name, zone, servers: Vec::new(), placement });
         }
         let host = known.unwrap_or(hosts.len() - 1);
@@ -191,7 +187,7 @@ fn announcing_alike(spec: &Spec, ix: ContainerIx) -> Vec<ContainerIx> {
 
 /// Whether [`Spec::machine_of`] alone gives a server's host, in a lab without `hosts`.
 pub(crate) fn is_placed_by_network(spec: &Spec, ix: ContainerIx) -> bool {
-    let is_labelled = spec.container(ix).is_some_and(|it| it.variables.contains_key(HOST_VARIABLE));
+    let is_labelled = spec.container(ix).is_some_and(|it| Variables::of(it).host.is_some());
     !is_labelled && listed_host(spec, ix).is_none() && announcing_alike(spec, ix).len() < 2
 }
 

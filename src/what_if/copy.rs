@@ -51,7 +51,7 @@ pub(super) fn copy_spec(
         container.depends_on.clear();
         container.down = !is_running(world, ix) && !stopped_owners.contains(&ix);
         if let Some(host) = host_of.get(&ix) {
-            container.variables.extend(host.variables());
+            container.variables.extend(host.variables().entries());
         }
         match &mut container.program {
             program if stopped_owners.contains(&ix) => {

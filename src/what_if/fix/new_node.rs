@@ -120,9 +120,10 @@ impl NewNode {
         let network = self.network.as_deref().unwrap_or("host");
         let mut docker =
             ["--name", &self.container, "--network", network].map(String::from).to_vec();
-        let listed = self.address().filter(|_| is_pasted);
-        let listed = listed.map(|it| (Container::LISTED_ADDRESS.to_owned(), it));
-        for (name, value) in self.host.variables().into_iter().chain(listed) {
+        let mut variables = self.host.variables();
+        variables.listed_address =
+            self.ip.as_deref().filter(|_| is_pasted).map(|ip| (ip, self.port));
+        for (name, value) in variables.entries() {
             if !value.is_empty() {
                 docker.extend(["-e".into(), format!("{name}={value}")]);
             }

@@ -1,7 +1,8 @@
 //! The cluster that a script has made of a copy, with hosts and names for the nodes that it has added.
 
 use super::new_node::uses_docker;
-use crate::hosts::{HOST_VARIABLE, Host, group, network_owner};
+use crate::hosts::{Host, group, network_owner};
+use crate::internal::variables::Variables;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::what_if::{Cluster, Error, listing};
@@ -36,11 +37,11 @@ impl Cluster {
             let variables = &mut spec.containers[usize::from(ix.0)].variables;
             let mut hosts = self.hosts.iter().chain(&self.planned_hosts);
             let known = hosts.find(|host| host.servers.contains(&ix)).cloned();
-            let is_labelled = variables.contains_key(HOST_VARIABLE);
+            let is_labelled = Variables::read(variables).host.is_some();
             if let Some(host) =
                 known.or_else(|| self.host_by_address(world, ix).filter(|_| !is_labelled))
             {
-                variables.extend(host.variables());
+                variables.extend(host.variables().entries());
             }
         }
         group(&spec, Some(&[]), &|_| None)

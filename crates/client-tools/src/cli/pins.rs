@@ -3,15 +3,12 @@
 //! `redis-cli` seeds its swaps with the time. A spec can name their outcome, or the offset of the clock that seeds
 //! them. Both are variables of the first server's container, so every copy of a spec has them. Programs do not see them.
 
+use crate::internal::variables::{Json, Variables};
 use crate::shapes::Spec;
 use crate::words::order::Gather;
-use crate::words::{NodeId, Time, from_json};
+use crate::words::{NodeId, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-
-const PAIRS: &str = "SLOTLAB_CREATE_PAIRS";
-const CLOCK_OFFSET: &str = "SLOTLAB_CREATE_OFFSET_US";
-pub(crate) const VARIABLES: [&str; 2] = [PAIRS, CLOCK_OFFSET];
 
 /// What a spec fixes about `--cluster create`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -24,10 +21,10 @@ pub struct CreatePins {
 impl CreatePins {
     /// The pins of a spec.
     pub fn of(spec: &Spec) -> CreatePins {
-        let variable = |name| spec.containers.iter().find_map(|it| it.variables.get(name));
+        let all = || spec.containers.iter().map(Variables::of);
         CreatePins {
-            pairs: variable(PAIRS).and_then(|json| read_pairs(json)),
-            clock_offset_us: variable(CLOCK_OFFSET).and_then(|it| it.parse().ok()).unwrap_or(0),
+            pairs: all().find_map(|it| it.create_pairs?.decode()).map(Arc::from),
+            clock_offset_us: all().find_map(|it| it.create_offset_us).unwrap_or(0),
         }
     }
 
@@ -53,11 +50,6 @@ impl CreatePins {
     }
 }
 
-#[inline(never)]
-fn read_pairs(json: &str) -> Option<Arc<[(NodeId, NodeId)]>> {
-    from_json::<Vec<(NodeId, NodeId)>>(json).ok().map(Arc::from)
-}
-
 /// Swaps change neither a node's role nor a master's number of replicas.
 pub(crate) fn is_reachable_by_swaps(draft: &[Option<NodeId>], result: &[Option<NodeId>]) -> bool {
     let count = |all: &[Option<NodeId>], master: &Option<NodeId>| {
@@ -69,13 +61,13 @@ pub(crate) fn is_reachable_by_swaps(draft: &[Option<NodeId>], result: &[Option<N
 
 /// Makes create give each of these replicas its master.
 pub(crate) fn pin_pairs(spec: &mut Spec, pairs: &[(NodeId, NodeId)]) {
-    set(spec, PAIRS, serde_json::to_string(pairs).unwrap_or_default());
+    set(spec, |it| it.create_pairs = Some(Json::new(&pairs.to_vec())));
 }
 
 /// Leaves the pairs to create's swaps again.
 pub fn unpin_pairs(spec: &mut Spec) {
     for container in &mut spec.containers {
-        container.variables.remove(PAIRS);
+        Variables::update(&mut container.variables, |it| it.create_pairs = None);
     }
 }
 
@@ -83,11 +75,11 @@ pub fn unpin_pairs(spec: &mut Spec) {
 pub fn move_start(spec: &mut Spec, start: Time) {
     let shift = spec.start.0.wrapping_sub(start.0) as i64;
     let offset = CreatePins::of(spec).clock_offset_us.saturating_add(shift);
-    set(spec, CLOCK_OFFSET, offset.to_string());
+    set(spec, |it| it.create_offset_us = Some(offset));
     spec.start = start;
 }
 
-fn set(spec: &mut Spec, name: &str, value: String) {
+fn set(spec: &mut Spec, change: impl FnOnce(&mut Variables<'_>)) {
     let Some((first, _)) = spec.servers().next() else { return };
-    spec.containers[usize::from(first.0)].variables.insert(name.into(), value);
+    Variables::update(&mut spec.containers[usize::from(first.0)].variables, change);
 }

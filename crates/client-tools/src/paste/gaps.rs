@@ -9,71 +9,44 @@ use super::note::{self, PasteNote, list};
 use super::status::Status;
 use super::{PasteSource, Pasted, PastedView};
 use crate::compose::hosts::DeclaredHost;
+use crate::internal::variables::{Json, ListingGap as Gap, Variables};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::shapes::{Profile, Spec};
 use crate::words::order::Gather;
-use crate::words::{NodeId, Slot, SlotSet, from_json};
-use serde::{Deserialize, Serialize};
+use crate::words::{NodeId, Slot, SlotSet};
 use std::collections::{BTreeMap, BTreeSet};
 
-pub(super) const VARIABLE: &str = "SLOTLAB_GAPS";
-/// All gaps together must fit into the 4 KB of variables that a container keeps.
+/// Every link to the lab carries the details.
 const MAX_DETAIL_BYTES: usize = 200;
 
-/// The names are stored in labs.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-enum Gap {
-    UnreadLines,
-    Incomplete,
-    Partitioned,
-    Suspected,
-    NoAddress,
-    NoMaster,
-    Handshake,
-    Disagreement,
-    HalfOpen,
-    NotSynced,
-    Down,
-    PodStopped,
-    MixedVersions,
-    Settings,
-    Zones,
-    Refuses,
-    /// Lines that are no part of a listing. They qualify a verdict, and do not withhold it.
-    Skipped,
-}
-
-impl Gap {
-    fn note(self, detail: String) -> PasteNote {
-        let id = match self {
-            Gap::UnreadLines | Gap::Skipped => "listing-unread",
-            Gap::Incomplete => "listing-incomplete",
-            Gap::Partitioned => "listing-partitioned",
-            Gap::Suspected => "listing-suspected",
-            Gap::NoAddress => "listing-no-address",
-            Gap::NoMaster => "listing-no-master",
-            Gap::Handshake => "listing-handshake",
-            Gap::Disagreement => "listing-disagreement",
-            Gap::HalfOpen => "listing-half-open",
-            Gap::NotSynced => "listing-not-synced",
-            Gap::Down => "listing-down",
-            Gap::PodStopped => "listing-pod-stopped",
-            Gap::MixedVersions => "listing-mixed-versions",
-            Gap::Settings => "listing-settings",
-            Gap::Zones => "listing-zones",
-            Gap::Refuses => "listing-refuses",
-        };
-        PasteNote::new(0, id, [("names", detail)])
-    }
+fn gap_note(gap: Gap, detail: String) -> PasteNote {
+    let id = match gap {
+        Gap::UnreadLines | Gap::Skipped => "listing-unread",
+        Gap::Incomplete => "listing-incomplete",
+        Gap::Partitioned => "listing-partitioned",
+        Gap::Suspected => "listing-suspected",
+        Gap::NoAddress => "listing-no-address",
+        Gap::NoMaster => "listing-no-master",
+        Gap::Handshake => "listing-handshake",
+        Gap::Disagreement => "listing-disagreement",
+        Gap::HalfOpen => "listing-half-open",
+        Gap::NotSynced => "listing-not-synced",
+        Gap::Down => "listing-down",
+        Gap::PodStopped => "listing-pod-stopped",
+        Gap::MixedVersions => "listing-mixed-versions",
+        Gap::Settings => "listing-settings",
+        Gap::Zones => "listing-zones",
+        Gap::Refuses => "listing-refuses",
+    };
+    PasteNote::new(0, id, [("names", detail)])
 }
 
 /// The gaps of the listing that a spec was made from; empty if it was not pasted.
 #[inline(never)]
 pub fn gaps(spec: &Spec) -> Vec<PasteNote> {
     let gaps = read(spec).into_iter().filter(|(gap, _)| *gap != Gap::Skipped);
-    gaps.map(|(gap, detail)| gap.note(detail)).collect()
+    gaps.map(|(gap, detail)| gap_note(gap, detail)).collect()
 }
 
 /// The numbers of the pasted lines that were not understood, if there are any.
@@ -83,9 +56,10 @@ pub fn skipped_lines(spec: &Spec) -> Option<String> {
 }
 
 fn read(spec: &Spec) -> Vec<(Gap, String)> {
-    let stored = spec.containers.iter().find_map(|it| it.variables.get(VARIABLE));
-    from_json(stored.map_or("[]", String::as_str))
-        .unwrap_or_else(|_| vec![(Gap::Incomplete, String::new())])
+    let stored = spec.containers.iter().find_map(|it| Variables::of(it).listing_gaps);
+    stored
+        .map_or(Some(Vec::new()), |json| json.decode())
+        .unwrap_or_else(|| vec![(Gap::Incomplete, String::new())])
 }
 
 /// The gaps of a listing, each with the nodes, lines or slots that it is about.
@@ -118,10 +92,13 @@ impl Gaps {
         gaps
     }
 
-    /// The value of [`VARIABLE`]; `None` without gaps.
-    pub(super) fn stored(&self) -> Option<String> {
+    /// The variables that hold them.
+    pub(super) fn stored(&self) -> Variables<'static> {
         let gaps: Vec<(Gap, String)> = self.details().collect();
-        serde_json::to_string(&gaps).ok().filter(|_| !gaps.is_empty())
+        Variables {
+            listing_gaps: (!gaps.is_empty()).then(|| Json::new(&gaps)),
+            ..Variables::default()
+        }
     }
 
     /// The remarks for whoever opens the lab, except those that reading the text has made.
@@ -129,7 +106,7 @@ impl Gaps {
         let new = self
             .details()
             .filter(|it| !matches!(it.0, Gap::UnreadLines | Gap::Skipped | Gap::HalfOpen));
-        let mut notes: Vec<PasteNote> = new.map(|(gap, detail)| gap.note(detail)).collect();
+        let mut notes: Vec<PasteNote> = new.map(|(gap, detail)| gap_note(gap, detail)).collect();
         if !self.lost_addresses.is_empty() {
             let names = list(self.lost_addresses.iter().cloned());
             notes.push(PasteNote::new(0, "paste-lost-address", [("names", names)]));

@@ -162,12 +162,13 @@ pub(super) fn listed_host(ip: &str) -> &str {
 
 /// A node's `host:port` as reports name it.
 pub(super) fn listed_address(node: &NodeLine) -> String {
+    format!("{}:{}", stored_host(node), node.address.port)
+}
+
+/// The host of [`listed_address`].
+pub(super) fn stored_host(node: &NodeLine) -> String {
     const MAX_DNS_NAME_BYTES: usize = 255;
-    format!(
-        "{}:{}",
-        shortened(listed_host(&node.address.ip), MAX_DNS_NAME_BYTES),
-        node.address.port
-    )
+    shortened(listed_host(&node.address.ip), MAX_DNS_NAME_BYTES)
 }
 
 /// Whether a container can have this address.

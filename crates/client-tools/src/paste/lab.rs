@@ -4,8 +4,8 @@
 //! Each node knows what its own view says, or else what the best one does. Everything that is not in the text (keys,
 //! timeouts, passwords) is as a fresh server has it, and the compose file says so.
 
-use super::gaps::{self, Gaps};
-use super::homes::{Homes, MachineAddress, Subnet, is_local, is_name, listed_address};
+use super::gaps::Gaps;
+use super::homes::{Homes, MachineAddress, Subnet, is_local, is_name, stored_host};
 use super::listing::Listing;
 use super::members::{Member, hostname, members, own_views, playable, teller};
 use super::note::{PasteNote, list};
@@ -15,15 +15,16 @@ use super::{
 use crate::compose::lab::LAB_FILE;
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Files, LabFile, hosts};
+use crate::internal::variables::Variables;
 use crate::say::{Lang, word};
 use crate::shapes::Profile;
 use crate::shapes::message::Flags;
-use crate::shapes::spec::Container;
 use crate::shapes::topology::NodeLine;
 use crate::words::NodeId;
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
+use std::mem::take;
 
 /// The most nodes that are played: more than Redis is made for.
 pub const MOST_NODES: usize = 1000;
@@ -249,7 +250,7 @@ fn header(pasted: &Pasted, shared: bool, notes: &[PasteNote], lang: Lang) -> Str
 }
 
 /// The first server gets the `gaps`.
-fn services(members: &[Member<'_>], profile: Profile, mut gaps: Option<String>) -> String {
+fn services(members: &[Member<'_>], profile: Profile, mut gaps: Variables<'_>) -> String {
     let (mut text, image) = (String::from("services:\n"), profile.image());
     let mut published = BTreeSet::new();
     let mut machines: BTreeMap<&str, Vec<&Member<'_>>> = BTreeMap::new();
@@ -269,7 +270,7 @@ fn services(members: &[Member<'_>], profile: Profile, mut gaps: Option<String>) 
         {
             inside
                 .iter()
-                .for_each(|member| service(&mut text, member, image, &network, gaps.take()));
+                .for_each(|member| service(&mut text, member, image, &network, take(&mut gaps)));
             continue;
         }
         let machine = format!("machine-{}", nth + 1);
@@ -278,7 +279,9 @@ fn services(members: &[Member<'_>], profile: Profile, mut gaps: Option<String>) 
             "  {machine}:\n    image: {image}\n    command: sleep infinity\n{network}"
         );
         let network = format!("    network_mode: \"service:{machine}\"\n");
-        inside.iter().for_each(|member| service(&mut text, member, image, &network, gaps.take()));
+        inside
+            .iter()
+            .for_each(|member| service(&mut text, member, image, &network, take(&mut gaps)));
     }
     text
 }
@@ -349,7 +352,7 @@ fn service(
     member: &Member<'_>,
     image: &str,
     network: &str,
-    gaps: Option<String>,
+    gaps: Variables<'_>,
 ) {
     let Member { line, service, home, bus_port, is_down, awaits_failover, no_failover, conf } =
         member;
@@ -380,9 +383,9 @@ fn service(
         "  {service}:\n    image: {image}\n    command: {command}\n{profile}    volumes:\n      \
          - ./redis.conf:/etc/redis.conf:ro\n{data}{network}    environment:\n"
     );
-    for (name, value) in
-        [(Container::LISTED_ADDRESS, Some(listed_address(line))), (gaps::VARIABLE, gaps)]
-    {
-        text.extend(value.map(|value| format!("      {name}: {}\n", quoted(&value))));
+    let host = stored_host(line);
+    let variables = Variables { listed_address: Some((&host, line.address.port)), ..gaps };
+    for (name, value) in variables.entries() {
+        let _infallible = writeln!(text, "      {name}: {}", quoted(&value));
     }
 }

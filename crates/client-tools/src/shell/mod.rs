@@ -58,13 +58,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use tape::{ShellStop, ShellTape};
 
-/// With this variable a script's carriage returns are characters, as in a real shell. Specs without it ignore them.
-pub(crate) const KEEP_CR: &str = "SLOTLAB_KEEP_CR";
-/// With this variable a shell without a script waits for input, as in a container with `tty` or `stdin_open`.
-pub(crate) const STDIN_OPEN: &str = "SLOTLAB_STDIN_OPEN";
-/// With this variable a script goes on only when a daemonized server listens. Specs without it go on at once.
-pub(crate) const AWAIT_DAEMON: &str = "SLOTLAB_AWAIT_DAEMON";
-
 /// Why a script does not go on by itself.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Pause {

@@ -7,6 +7,7 @@ use super::session::ProgramCall;
 use super::state::{ShellOptions, Target};
 use super::syntax::CommandList;
 use super::tape::{ShellFlow, ShellStop, Syscall, SyscallResult};
+use crate::internal::variables::Variables;
 use std::sync::Arc;
 
 /// Programs that only start what follows, with so many words of their own before it.
@@ -192,7 +193,7 @@ impl Shell<'_> {
 
     /// A script's text as the parser gets it.
     pub(super) fn script_text(&mut self, path: &str, text: &str) -> String {
-        if !text.contains("\r\n") || !self.start.variables.contains_key(super::KEEP_CR) {
+        if !text.contains("\r\n") || !Variables::read(&self.start.variables).keeps_cr {
             return text.replace("\r\n", "\n");
         }
         let path = self.state.whole(path);
@@ -293,7 +294,7 @@ impl Shell<'_> {
             if self.state.reads_terminal {
                 return self.read_eval_loop();
             }
-            if self.state.input.is_empty() && self.start.variables.contains_key(super::STDIN_OPEN) {
+            if self.state.input.is_empty() && Variables::read(&self.start.variables).is_stdin_open {
                 return self.ask(Syscall::Forever).map(drop);
             }
             let text = std::mem::replace(&mut self.state.input, "".into());
@@ -406,7 +407,7 @@ impl Shell<'_> {
         // A real one listens before the next program has connected; with `&` it does not.
         if background
             && !self.state.background
-            && self.start.variables.contains_key(super::AWAIT_DAEMON)
+            && Variables::read(&self.start.variables).awaits_daemon
         {
             self.ask(Syscall::Sleep(DAEMON_START))?;
         }

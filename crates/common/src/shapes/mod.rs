@@ -21,7 +21,6 @@ pub mod fact;
 pub mod files;
 pub mod flaw;
 pub mod history;
-mod listed;
 mod machine;
 pub mod message;
 #[doc(hidden)]
@@ -33,6 +32,7 @@ pub mod spec;
 pub mod start;
 pub mod stream;
 pub mod topology;
+pub(crate) mod variables;
 pub mod workload;
 #[doc(hidden)]
 pub mod writer;

@@ -5,11 +5,12 @@ use super::rehearse::{SecondStart, rehearse_restart};
 use super::server::Built;
 use super::{Planned, Surroundings, paths};
 use crate::compose::gaps::{
-    GapKind, REQUIRED_COMMANDS, ServerGap, VARIABLE, is_compatibility_simulated,
+    GapKind, REQUIRED_COMMANDS, ServerGap, gap_at, is_compatibility_simulated,
 };
 use crate::compose::model::Project;
 use crate::compose::model::mounts::MountSource;
 use crate::compose::server_choice::ServerChoice;
+use crate::internal::variables::{Json, Variables};
 use crate::shapes::Profile;
 use crate::shapes::spec::Container;
 use std::collections::BTreeMap;
@@ -44,17 +45,14 @@ pub(super) fn record(
             renamed_command(built),
             drive_target(it),
             read_only_mount(it, built),
-            it.service
-                .file_limit
-                .as_ref()
-                .map(|it| ServerGap::new(GapKind::Setting, &it.at, &it.value)),
+            it.service.file_limit.as_ref().map(|it| gap_at(GapKind::Setting, &it.at, &it.value)),
             unread_config(it, built),
             mixed_versions(it, &releases),
             tmpfs(it, built, project),
             storage(it, built),
             (1 < writers[&loaded_file(built)])
-                .then(|| ServerGap::new(GapKind::SharedFiles, &it.service.at, &built.folder)),
-            key.map(|key| ServerGap::new(GapKind::Lifecycle, &key.at, &key.value)),
+                .then(|| gap_at(GapKind::SharedFiles, &it.service.at, &built.folder)),
+            key.map(|key| gap_at(GapKind::Lifecycle, &key.at, &key.value)),
         ];
         if it.recipe.direct().is_none() {
             let outer = it.inside.unwrap_or(ix);
@@ -64,8 +62,11 @@ pub(super) fn record(
             gaps.extend(script_gaps(it, built, restart));
         }
         let gaps: Vec<ServerGap> = gaps.into_iter().flatten().collect();
-        let stored = serde_json::to_string(&gaps).ok().filter(|_| !gaps.is_empty());
-        container.variables.extend(stored.map(|text| (VARIABLE.to_owned(), text)));
+        if !gaps.is_empty() {
+            Variables::update(&mut container.variables, |it| {
+                it.server_gaps = Some(Json::new(&gaps))
+            });
+        }
     }
 }
 
@@ -79,19 +80,19 @@ fn mixed_versions(it: &Planned, releases: &[(&str, Profile)]) -> Option<ServerGa
     let own = release(it)?;
     let other = releases.iter().find(|other| !is_compatibility_simulated(own, **other))?;
     let at = it.service.image.as_ref().map_or(&it.service.at, |image| &image.at);
-    Some(ServerGap::new(GapKind::Versions, at, &format!("{}, {}", own.0, other.0)))
+    Some(gap_at(GapKind::Versions, at, &format!("{}, {}", own.0, other.0)))
 }
 
 fn renamed_command(built: &Built) -> Option<ServerGap> {
     let (name, at) =
         built.loaded.renamed.iter().find(|it| REQUIRED_COMMANDS.contains(&it.0.as_str()))?;
-    Some(ServerGap::new(GapKind::Setting, at, &format!("rename-command {name}")))
+    Some(gap_at(GapKind::Setting, at, &format!("rename-command {name}")))
 }
 
 /// `d:/data` is read as one Windows path, and not as the volume `d` that it was meant to be.
 fn drive_target(it: &Planned) -> Option<ServerGap> {
     let mount = it.service.mounts.iter().find(|mount| mount.target.contains(':'))?;
-    Some(ServerGap::new(GapKind::Setting, &mount.at, mount.target.trim_start_matches('/')))
+    Some(gap_at(GapKind::Setting, &mount.at, mount.target.trim_start_matches('/')))
 }
 
 /// A configuration that is mounted where only the real Bitnami image looks for it.
@@ -102,7 +103,7 @@ fn unread_config(it: &Planned, built: &Built) -> Option<ServerGap> {
     };
     let mount = it.service.mounts.iter().find(|mount| is_config(&mount.target))?;
     let is_unread = built.file.is_none() && built.loaded.place("include").is_none();
-    is_unread.then(|| ServerGap::new(GapKind::Setting, &mount.at, &mount.target))
+    is_unread.then(|| gap_at(GapKind::Setting, &mount.at, &mount.target))
 }
 
 fn is_inside(path: &str, folder: &str) -> bool {
@@ -112,18 +113,18 @@ fn is_inside(path: &str, folder: &str) -> bool {
 fn tmpfs(it: &Planned, built: &Built, project: &Project) -> Option<ServerGap> {
     data_files(built).iter().find_map(|path| {
         let Some((mount, _)) = paths::covering(it.service, path) else {
-            return is_inside(path, "/dev/shm").then(|| ServerGap::new(GapKind::Tmpfs, built.place("dir"), "/dev/shm"));
+            return is_inside(path, "/dev/shm").then(|| gap_at(GapKind::Tmpfs, built.place("dir"), "/dev/shm"));
         };
         let is_tmpfs = mount.source == MountSource::Tmpfs
             || matches!(&mount.source, MountSource::Volume(name) if project.tmpfs_volumes.contains(name));
-        is_tmpfs.then(|| ServerGap::new(GapKind::Tmpfs, &mount.at, &format!("tmpfs {}", mount.target)))
+        is_tmpfs.then(|| gap_at(GapKind::Tmpfs, &mount.at, &format!("tmpfs {}", mount.target)))
     })
 }
 
 fn read_only_mount(it: &Planned, built: &Built) -> Option<ServerGap> {
     let mut mounts = built.paths.iter().filter_map(|path| paths::covering(it.service, path));
     let (mount, _) = mounts.find(|(mount, _)| mount.is_read_only)?;
-    Some(ServerGap::new(GapKind::Setting, &mount.at, &format!("{}:ro", mount.target)))
+    Some(gap_at(GapKind::Setting, &mount.at, &format!("{}:ro", mount.target)))
 }
 
 fn storage(it: &Planned, built: &Built) -> Option<ServerGap> {
@@ -136,14 +137,14 @@ fn storage(it: &Planned, built: &Built) -> Option<ServerGap> {
         mount.map(|(mount, _)| mount.target.as_str()).or(image_volume)
     });
     if it.service.is_read_only && data.and(conf).is_none() {
-        return Some(ServerGap::new(GapKind::Setting, &it.service.at, "read_only"));
+        return Some(gap_at(GapKind::Setting, &it.service.at, "read_only"));
     }
     let kind = if data == conf {
         data.is_none().then_some(GapKind::NoVolume)?
     } else {
         GapKind::SplitStorage
     };
-    Some(ServerGap::new(kind, built.place("dir"), &format!("dir {}", built.paths[0])))
+    Some(gap_at(kind, built.place("dir"), &format!("dir {}", built.paths[0])))
 }
 
 /// The place on some disk from which a server loads its data.
@@ -202,10 +203,8 @@ fn script_gaps(it: &Planned, built: &Built, restart: &SecondStart) -> [Option<Se
         Some(text) => (**text != *PLACEHOLDER).then(|| format!("> {path}")),
     });
     [
-        lost.as_ref()
-            .or(restart.deletion.as_ref())
-            .map(|what| ServerGap::new(GapKind::Deletes, at, what)),
-        restart.fails.then(|| ServerGap::new(GapKind::StartsOnce, at, "command")),
-        restart.is_supervised.then(|| ServerGap::new(GapKind::Supervised, at, "autorestart")),
+        lost.as_ref().or(restart.deletion.as_ref()).map(|what| gap_at(GapKind::Deletes, at, what)),
+        restart.fails.then(|| gap_at(GapKind::StartsOnce, at, "command")),
+        restart.is_supervised.then(|| gap_at(GapKind::Supervised, at, "autorestart")),
     ]
 }

@@ -8,8 +8,9 @@ use crate::compose::contents::Contents;
 use crate::compose::env::shorten;
 use crate::compose::model::ComposeService;
 use crate::compose::remark::{Code, FilePlace, Remarks};
+use crate::internal::variables::Variables;
 use crate::shapes::start::Start;
-use crate::shell::{AWAIT_DAEMON, KEEP_CR, STDIN_OPEN, program};
+use crate::shell::program;
 use crate::words::Millis;
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
@@ -202,16 +203,20 @@ impl Recipe {
             addresses: home.addresses,
             ..self.start(home.mounted)
         };
-        start.variables.insert(KEEP_CR.into(), "1".into());
-        start.variables.extend(service.has_stdin.then(|| (STDIN_OPEN.into(), "1".into())));
+        Variables::update(&mut start.variables, |it| {
+            it.keeps_cr = true;
+            it.is_stdin_open |= service.has_stdin;
+        });
         let found = rehearse(start.clone(), home.resolve);
-        if found.crlf_scripts.is_empty() {
-            start.variables.remove(KEEP_CR);
-        }
-        if start.argv.iter().chain(start.files.values()).any(|text| text.contains("daemonize yes"))
-        {
-            start.variables.insert(AWAIT_DAEMON.into(), "1".into());
-        }
+        let has_daemon = start
+            .argv
+            .iter()
+            .chain(start.files.values())
+            .any(|text| text.contains("daemonize yes"));
+        Variables::update(&mut start.variables, |it| {
+            it.keeps_cr = !found.crlf_scripts.is_empty();
+            it.awaits_daemon |= has_daemon;
+        });
         for path in &found.crlf_scripts {
             let file = start.files.get(path).and_then(|text| (home.origin)(text));
             let at = file.map_or_else(
