@@ -1,6 +1,6 @@
-// The syntax of a `redis-cluster` code block, for block-reader.js and for `slotlab test`.
+// The syntax of a `redis-cluster` code block, for block-reader.js and for `slotlab test`. The console shares its prompts.
 //
-// The command line embeds this file (crates/cli/src/test/grammar.rs). It reads each line of the form `name: /pattern/,`,
+// Rust reads each line of the form `name: /pattern/,` (crates/cli/src/test/grammar.rs, crates/client-tools/build.rs),
 // so a pattern has no flags, lookaround or backreferences.
 (globalThis.slotlabParts ??= {}).blockGrammar = {
   // The optional first line.
@@ -16,7 +16,7 @@
   // 127.0.0.1:7001>, node-1:6379(TX)>, 7001>
   redisPrompt: /^\s*(?:(?:redis|valkey) )?((?:[\w.-]+:|\[[\w:]+\]:)?\d{2,5})(?:\[\d+\])?(?:\([\w ]+\))?> */,
   // $, me@pc:~/a$, [root@pc a]#, me@mac a %, /data #, bash-5.1#, me@pc ~>, └─$, each also after "(venv) "
-  unixPrompt: /^\s*(?:\([\w.-]+\) )?(?:\$>?|[%❯]|└─[$#]|[\w.-]+@[\w.-]+ [~/][^\s>]*(?: \([^)]+\))?(?: \[\d+\])?>|➜ +\S+(?: git:\(\S+\))?(?: ✗)?|\[[\w.-]+@[^\]]+\] ?[$#%]|[\w.-]+@[\w.-]+(?::[^$#%]*| [^\s$#%]+)? ?[$#%]|[\w.-]+:\S+ [\w.-]+\$|(?:~\S*|[/][\w.-]*) ?[$#%❯]|(?:ba|z)?sh-[\d.]+[$#])(?: +|$)/,
+  unixPrompt: /^\s*(?:\([\w.-]+\) )?(?:\$>?|[%❯]|└─[$#]|[\w.-]+@[\w.-]+ [~/][^\s>]*(?: \([^)]+\))?(?: \[\d+\])?>|➜ +\S+(?: git:\(\S+\))?(?: ✗)?|\[[\w.-]+@[^\]]+\] ?[$#%]|[^\s@"'=:$#%]+@[^\s"':$#%]+(?::[^$#%❯]*| [^\s$#%]+(?: \([^)]+\))?)? ?[$#%❯]|(?:[/][\w.-]+)+[/]\w+ #|[\w.-]+:\S+ [\w.-]+\$|(?:~\S*|[/][\w.-]*) ?[$#%❯]|(?:ba|z)?sh-[\d.]+[$#])(?: +|$)/,
   // $docker ps
   unspacedPrompt: /^(\s*\$)(?:[a-z][\w-]+|\.[/]\S+)(?: |$)/,
   // C:\Work>, PS C:\a b>, PS /home/me>

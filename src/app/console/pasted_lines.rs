@@ -3,6 +3,7 @@
 //! Text with prompts is a transcript. Its other lines are output, and are counted but not run.
 
 use super::shell::command::is_for_a_shell;
+use crate::internal::shell::{self as prompt, Prompt, without_second_prompt};
 use crate::shell::is_incomplete;
 
 /// For whom a command is, as far as its prompt says.
@@ -11,7 +12,7 @@ pub(crate) enum Reader {
     /// Whoever has the keyboard.
     Any,
     Shell,
-    /// `redis-cli`, connected to this `host:port`.
+    /// `redis-cli`, connected to this `host:port` or port.
     Redis(String),
 }
 
@@ -34,42 +35,16 @@ pub(crate) struct Commands {
 
 /// The prompt that a line begins with, and the rest. `hash`: whether `# ` is one, rather than a comment.
 fn split_prompt(line: &str, hash: bool) -> Option<(Reader, &str)> {
-    let line = line.trim_start();
-    let (end, sign) = line.char_indices().find(|(_, letter)| "$#%>❯".contains(*letter))?;
-    let (before, after) = (&line[..end], &line[end + sign.len_utf8()..]);
-    let after = if before.is_empty() && sign == '$' {
-        after.strip_prefix('>').unwrap_or(after)
-    } else {
-        after
+    let (prompt, command) = prompt::split_prompt(line.trim_start(), hash)?;
+    let reader = match prompt {
+        Prompt::Redis(address) => Reader::Redis(address.to_owned()),
+        // Typed lines come here too: `$cli ping` has a variable, and `ls> file` a redirection.
+        Prompt::Unspaced if !is_for_a_shell(command) => return None,
+        Prompt::Plain if is_for_a_shell(&line.replacen('>', " >", 1)) => return None,
+        Prompt::Shell | Prompt::Unspaced => Reader::Shell,
+        Prompt::Plain => Reader::Any,
     };
-    let is_drive = before.trim_start_matches("PS ").get(1..3) == Some(":\\");
-    let address = before.split(['[', '(']).next().unwrap_or(before);
-    let is_redis = address
-        .rsplit_once(':')
-        .is_some_and(|(host, port)| !host.contains(' ') && port.parse::<u16>().is_ok());
-    let names_machine = before.split_whitespace().count() <= 3 && !is_for_a_shell(before)
-        || before
-            .split_whitespace()
-            .next()
-            .is_some_and(|first| first.contains('@') && !first.contains('='))
-        || before.starts_with(['/', '~']) && before.ends_with(' ') && sign == '#';
-    let first = before.trim_start_matches('(').split([' ', ':']).next().unwrap_or_default();
-    let reader = match sign {
-        '>' if is_redis => Reader::Redis(address.to_owned()),
-        '>' if is_drive => Reader::Shell,
-        _ if !after.is_empty() && !after.starts_with(' ') => return None,
-        '>' if before.is_empty() || before == "redis" => Reader::Any,
-        '#' if before.is_empty() => return hash.then_some((Reader::Shell, after.trim_start())),
-        '>' => return None,
-        _ if before.is_empty() => Reader::Shell,
-        _ if names_machine
-            && (first.contains('@') || first.starts_with(['/', '~']) || first.contains("sh-")) =>
-        {
-            Reader::Shell
-        }
-        _ => return None,
-    };
-    Some((reader, after.trim_start()))
+    Some((reader, command.trim_start()))
 }
 
 /// Splits `text`. `begun` is what was typed before it; `for_shell`: whether a shell has the keyboard.
@@ -80,13 +55,15 @@ pub(crate) fn split(text: &str, begun: Option<Command>, for_shell: bool) -> Comm
         .replace("\r\n", "\n");
     let lines: Vec<&str> = text.split(['\n', '\r']).collect();
     let is_root_line = |line: &&str| {
-        line.trim_start()
-            .strip_prefix("# ")
-            .is_some_and(|rest| rest.starts_with("docker") || rest.starts_with("redis-"))
+        let is_tool = |command: &str| {
+            ["docker", "redis-", "valkey-"].iter().any(|it| command.starts_with(it))
+        };
+        split_prompt(line, false).is_none()
+            && split_prompt(line, true).is_some_and(|(_, it)| is_tool(it))
     };
     let hash = lines.iter().any(is_root_line) && !lines.iter().any(|line| is_for_a_shell(line));
     let is_comment = |line: &str| {
-        line.trim().is_empty()
+        prompt::is_comment(line) && split_prompt(line, hash).is_none()
             || line.trim_start().starts_with("```")
             || !hash && line.trim_start().starts_with('#')
     };
@@ -97,10 +74,7 @@ pub(crate) fn split(text: &str, begun: Option<Command>, for_shell: bool) -> Comm
     for line in lines {
         let mut command = match (found.unfinished.take(), split_prompt(line, hash)) {
             (Some(begun), _) => {
-                let line = line
-                    .strip_prefix('>')
-                    .filter(|_| is_transcript)
-                    .map_or(line, |rest| rest.strip_prefix(' ').unwrap_or(rest));
+                let line = if is_transcript { without_second_prompt(line) } else { line };
                 Command { text: joined(&begun.text, line), ..begun }
             }
             (None, _) if is_comment(line) => continue,

@@ -50,7 +50,7 @@ impl ConsoleHandler<'_> {
             }
             (Reader::Shell, _) if !is_in_script && text != "exit" => self.tell_shell(front, text),
             (Reader::Redis(address), Foreground::Shell(_)) => {
-                let (host, port) = address.rsplit_once(':').unwrap_or(("127.0.0.1", "6379"));
+                let (host, port) = address.rsplit_once(':').unwrap_or(("127.0.0.1", &address));
                 self.tell_shell(
                     front,
                     format!("redis-cli -c -h {} -p {port}", crate::words::quote::for_shell(host)),

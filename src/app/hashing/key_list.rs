@@ -1,5 +1,6 @@
 //! A list of keys, read from plain lines or from the output of `KEYS` and `redis-cli --scan`.
 
+use crate::internal::shell::{Prompt, split_prompt};
 use crate::words::order::Arrange;
 use crate::words::slot::{checksum, hash_tag};
 use crate::words::{Slot, quote};
@@ -100,14 +101,13 @@ fn is_padding(letter: char) -> bool {
 
 /// A prompt with its command, or a line in which redis-cli reports something.
 fn is_redis_cli_text(line: &str) -> bool {
-    const STARTS: [&str; 5] = ["$ redis-cli ", "(empty ", "(error) ", "-> Redirected ", "redis> "];
-    let is_prompt = line.split_once('>').is_some_and(|(address, command)| {
-        let is_address =
-            address.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());
-        is_address
-            && !address.contains(['"', ' '])
-            && (command.is_empty() || command.starts_with(' '))
-    });
+    const STARTS: [&str; 4] = ["(empty ", "(error) ", "-> Redirected ", "redis> "];
+    // A key can look like a prompt, as `user:12>name` and `$price` do.
+    let may_have_prompt = line.contains(' ') || line.ends_with('>');
+    let is_prompt = may_have_prompt
+        && split_prompt(line, false).is_some_and(|(prompt, command)| {
+            matches!(prompt, Prompt::Redis(_)) || command.contains("-cli ")
+        });
     is_prompt || STARTS.iter().any(|start| line.starts_with(start))
 }
 

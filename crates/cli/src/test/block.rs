@@ -3,6 +3,7 @@
 //! `embed/parts/block-reader.js` takes the same steps with the same grammar, and `tests/articles/blocks.txt` tests both.
 
 use super::grammar::{is, pattern, plain_line};
+use slotlab::internal::shell::{Prompt, is_comment, split_prompt, without_second_prompt};
 use std::collections::BTreeMap;
 
 const MAX_COMMAND_LINES: usize = 200;
@@ -34,12 +35,6 @@ pub(super) struct Command {
     pub(super) is_compared: bool,
 }
 
-#[derive(Clone, Copy, Default)]
-struct Prompt<'a> {
-    length: usize,
-    target: &'a str,
-}
-
 impl Block {
     /// Reads a block that begins in the file's line with the index `offset`.
     pub(super) fn read(text: &str, offset: usize) -> Block {
@@ -57,7 +52,7 @@ impl Block {
 }
 
 fn read_commands(lines: &[String], offset: usize) -> Vec<Command> {
-    let has_shell_prompt = |line| prompt_of(line, false).is_some_and(|it| it.target == SHELL);
+    let has_shell_prompt = |line| prompt_of(line, false).is_some_and(|(target, _)| target == SHELL);
     let is_root = lines.iter().any(|line| is("rootCommand", line))
         && !lines.iter().any(|line| is("shellCommand", line) || has_shell_prompt(line));
     let prompts: Vec<_> = lines.iter().map(|line| prompt_of(line, is_root)).collect();
@@ -65,8 +60,8 @@ fn read_commands(lines: &[String], offset: usize) -> Vec<Command> {
     let (mut commands, mut next) = (Vec::new(), 0);
     while let Some(line) = lines.get(next) {
         let (index, has_prompt) = (next, prompts[next].is_some());
-        let Prompt { length, target } = prompts[next].unwrap_or_default();
-        let first = line[length..].trim();
+        let (target, first) = prompts[next].unwrap_or(("", line));
+        let first = first.trim();
         next += 1;
         if is("comment", first) || !has_prompt && is("reply", line) {
             continue;
@@ -100,28 +95,13 @@ fn read_commands(lines: &[String], offset: usize) -> Vec<Command> {
     commands
 }
 
-/// Whether a line at the end of a command's output is the author's, and not part of it.
-pub(super) fn is_comment(line: &str) -> bool {
-    is("comment", line) && !is("infoSection", line)
-}
-
-/// Whether a line begins with a prompt.
-pub(super) fn has_prompt(line: &str) -> bool {
-    prompt_of(line, false).is_some()
-}
-
-fn prompt_of(line: &str, is_root: bool) -> Option<Prompt<'_>> {
-    if let Some(redis) = pattern("redisPrompt").captures(line) {
-        return Some(Prompt { length: redis[0].len(), target: redis.get(1)?.as_str() });
-    }
-    if let Some(unspaced) = pattern("unspacedPrompt").captures(line) {
-        return Some(Prompt { length: unspaced[1].len(), target: SHELL });
-    }
-    let find = |name, target| Some(Prompt { length: pattern(name).find(line)?.end(), target });
-    find("unixPrompt", SHELL)
-        .or_else(|| find("windowsPrompt", SHELL))
-        .or_else(|| find("rootPrompt", SHELL).filter(|_| is_root && is_comment(line)))
-        .or_else(|| find("plainPrompt", ""))
+/// The [`Command::target`] of a line with a prompt, and its command.
+fn prompt_of(line: &str, is_root: bool) -> Option<(&str, &str)> {
+    split_prompt(line, is_root).map(|(prompt, command)| match prompt {
+        Prompt::Redis(address) => (address, command),
+        Prompt::Shell | Prompt::Unspaced => (SHELL, command),
+        Prompt::Plain => ("", command),
+    })
 }
 
 /// A shell command, and how many of the following lines belong to it; None if it never ends.
@@ -129,7 +109,7 @@ fn join_lines(first: &str, following: &[String], has_prompt: bool) -> Option<(St
     let (mut text, mut taken) = (first.to_owned(), 0);
     while is_unfinished(&text) {
         let line = following.get(taken).filter(|_| taken < MAX_COMMAND_LINES)?;
-        let line = if has_prompt { pattern("secondPrompt").replace(line, "") } else { line.into() };
+        let line = if has_prompt { without_second_prompt(line) } else { line };
         text = if is("continuation", &text) && !is("hereDocument", &text) {
             format!("{} {}", pattern("continuation").replace(&text, ""), line.trim())
         } else {

@@ -2,9 +2,9 @@
 
 use super::Problem;
 use super::article::Mismatch;
-use super::block::{has_prompt, is_comment};
 use super::diff::{ANY_TEXT, Edit};
 use super::markdown::Document;
+use slotlab::internal::shell::{is_comment, split_prompt};
 use std::fs;
 use std::path::Path;
 
@@ -64,7 +64,7 @@ fn apply(original: &str, mismatches: &[Mismatch<'_>]) -> String {
 fn escape(line: &str, is_last: bool) -> String {
     let text = line.trim_start();
     let is_fence = text.starts_with("```") || text.starts_with("~~~");
-    if is_fence || has_prompt(line) || is_last && is_comment(line) {
+    if is_fence || split_prompt(line, false).is_some() || is_last && is_comment(line) {
         return format!("{ANY_TEXT}{text}");
     }
     line.to_owned()

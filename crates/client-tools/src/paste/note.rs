@@ -114,8 +114,7 @@ fn is_entry(line: &str) -> bool {
 
 /// `$ redis-cli cluster nodes`, `127.0.0.1:7001>`, `[root@host ~]# cat nodes.conf`, `PS C:\> ...`
 fn is_prompt(line: &str) -> bool {
-    let is_sign =
-        |word: &str| word.ends_with(['$', '>', '%', '#']) && word != "#" && !word.starts_with('<');
-    let is_typed = line.split_whitespace().take(3).any(is_sign) && !line.starts_with("> ");
+    let is_typed =
+        crate::shell::prompt::split_prompt(line.trim(), false).is_some() && !line.starts_with("> ");
     (is_typed || line.contains("-cli ")) && !line.contains("connected")
 }

@@ -26,6 +26,7 @@ mod ping;
 mod print;
 mod program_name;
 mod programs;
+pub(crate) mod prompt;
 mod regex;
 mod run;
 mod sed;

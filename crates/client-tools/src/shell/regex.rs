@@ -106,6 +106,12 @@ impl Regex {
         self.search(text, from, &mut (MOST as usize * WORK_PER_STEP)).ok()?
     }
 
+    /// The match that begins with the text, for Slotlab's own patterns.
+    pub(super) fn find_at_start(&self, text: &[char]) -> Option<Captures> {
+        let mut work = usize::MAX;
+        Search::new(self, text, 0).longest_at(0, &mut work).ok()?
+    }
+
     /// Whether a line has a match, paid from `work`.
     pub(super) fn matches(&self, text: &str, work: &mut usize) -> ShellFlow<bool> {
         charge(work, text.len())?;
@@ -119,9 +125,7 @@ impl Regex {
         from: usize,
         work: &mut usize,
     ) -> ShellFlow<Option<Captures>> {
-        let slots = vec![None; 2 * self.groups + 2];
-        let mut search =
-            Search { regex: self, text, from, slots, visited: Vec::new(), stack: Vec::new() };
+        let mut search = Search::new(self, text, from);
         for start in from..=text.len() {
             if let Some(found) = search.longest_at(start, work)? {
                 return Ok(Some(found));
@@ -188,7 +192,12 @@ struct Search<'a> {
     stack: Vec<Backtrack>,
 }
 
-impl Search<'_> {
+impl<'a> Search<'a> {
+    fn new(regex: &'a Regex, text: &'a [char], from: usize) -> Self {
+        let slots = vec![None; 2 * regex.groups + 2];
+        Search { regex, text, from, slots, visited: Vec::new(), stack: Vec::new() }
+    }
+
     fn longest_at(&mut self, start: usize, work: &mut usize) -> ShellFlow<Option<Captures>> {
         let mut best: Option<(usize, Captures)> = None;
         self.slots[0] = Some(start);

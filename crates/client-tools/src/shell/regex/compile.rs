@@ -227,8 +227,10 @@ impl<'a> Compiler<'a> {
         let slot = 2 * self.groups;
         let mut code = self.alternatives().filter(|_| self.operator(')'))?;
         self.depth -= 1;
-        let Some(kind) = kind.filter(|kind| *kind != "?:") else {
-            return Some(around(Save(slot), &code, Save(slot + 1)));
+        let kind = match kind {
+            None => return Some(around(Save(slot), &code, Save(slot + 1))),
+            Some("?:") => return Some(code),
+            Some(kind) => kind,
         };
         let is_plain = code.iter().all(|it| matches!(it, Char(_) | Any | Set(_)));
         let (behind, negated) = (kind.contains('<'), kind.contains('!'));

@@ -1,0 +1,1 @@
+../../../../../embed/parts/block-grammar.js

@@ -1,0 +1,94 @@
+//! The prompt at the start of a copied line, for the console, pasted listings and `slotlab test`.
+//!
+//! The patterns are those of `embed/parts/block-grammar.js`, which articles use too. They run on the shell's regular
+//! expressions, which the page has already.
+
+use super::regex::{Dialect, Extent, Regex, Syntax};
+use std::sync::OnceLock;
+
+static REDIS: Pattern = Pattern::new(env!("GRAMMAR_redisPrompt"));
+static UNSPACED: Pattern = Pattern::new(env!("GRAMMAR_unspacedPrompt"));
+static UNIX: Pattern = Pattern::new(env!("GRAMMAR_unixPrompt"));
+static WINDOWS: Pattern = Pattern::new(env!("GRAMMAR_windowsPrompt"));
+static ROOT: Pattern = Pattern::new(env!("GRAMMAR_rootPrompt"));
+static PLAIN: Pattern = Pattern::new(env!("GRAMMAR_plainPrompt"));
+static SECOND: Pattern = Pattern::new(env!("GRAMMAR_secondPrompt"));
+static COMMENT: Pattern = Pattern::new(env!("GRAMMAR_comment"));
+static INFO_SECTION: Pattern = Pattern::new(env!("GRAMMAR_infoSection"));
+
+/// Every prompt and comment has one of these. A plain command therefore needs no regular expression, and does not wait
+/// for that part of the page to load.
+const SIGNS: &str = "$#%>?@/❯➜┌";
+
+/// What stands before a command.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Prompt<'a> {
+    /// That of `redis-cli`, with its `host:port` or port.
+    Redis(&'a str),
+    /// That of a shell.
+    Shell,
+    /// `$` without a space, which may also begin a variable.
+    Unspaced,
+    /// `>` or `name>`, which says nothing about its program.
+    Plain,
+}
+
+/// A line's prompt, and what follows it. `is_root` says whether `# ` is a prompt, rather than a comment.
+pub fn split_prompt(line: &str, is_root: bool) -> Option<(Prompt<'_>, &str)> {
+    if let Some(found) = REDIS.find(line) {
+        return Some((Prompt::Redis(found.group), found.rest));
+    }
+    if let Some(found) = UNSPACED.find(line) {
+        return Some((Prompt::Unspaced, &line[found.group.len()..]));
+    }
+    let root = || ROOT.find(line).filter(|_| is_root && is_comment(line));
+    match UNIX.find(line).or_else(|| WINDOWS.find(line)).or_else(root) {
+        Some(found) => Some((Prompt::Shell, found.rest)),
+        None => Some((Prompt::Plain, PLAIN.find(line)?.rest)),
+    }
+}
+
+/// A continued line without its prompt, such as `> `.
+pub fn without_second_prompt(line: &str) -> &str {
+    SECOND.find(line).map_or(line, |found| found.rest)
+}
+
+/// Whether a line is blank, a comment, or the upper line of a prompt. A heading of `INFO` is output.
+pub fn is_comment(line: &str) -> bool {
+    line.trim().is_empty() || COMMENT.find(line).is_some() && INFO_SECTION.find(line).is_none()
+}
+
+struct Pattern {
+    source: &'static str,
+    regex: OnceLock<Option<Regex>>,
+}
+
+struct Match<'a> {
+    /// The pattern's capturing group, if it has one.
+    group: &'a str,
+    rest: &'a str,
+}
+
+impl Pattern {
+    const fn new(source: &'static str) -> Pattern {
+        Pattern { source, regex: OnceLock::new() }
+    }
+
+    fn find<'a>(&self, line: &'a str) -> Option<Match<'a>> {
+        line.contains(|letter| SIGNS.contains(letter)).then(|| self.search(line))?
+    }
+
+    #[inline(never)]
+    fn search<'a>(&self, line: &'a str) -> Option<Match<'a>> {
+        let compile =
+            || Regex::any_of(&[self.source], Syntax::Perl, Dialect::Grep, Extent::Any, false);
+        let regex = self.regex.get_or_init(compile).as_ref().expect("the grammar is valid");
+        // In JavaScript, `\w` matches only ASCII.
+        let masked =
+            |it: char| if !it.is_ascii() && it.is_alphanumeric() { '\u{fffd}' } else { it };
+        let spans = regex.find_at_start(&line.chars().map(masked).collect::<Vec<_>>())?;
+        let offset = |nth| line.char_indices().nth(nth).map_or(line.len(), |(at, _)| at);
+        let (from, to) = spans[1..].iter().find_map(|span| *span).unwrap_or_default();
+        Some(Match { group: &line[offset(from)..offset(to)], rest: &line[offset(spans[0]?.1)..] })
+    }
+}
