@@ -1,5 +1,7 @@
 //! Scripts and what they print, recorded in real shells: `testdata/shell`.
 
+mod limits;
+
 use slotlab::shapes::start::Start;
 use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use std::fs;

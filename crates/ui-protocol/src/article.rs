@@ -67,6 +67,13 @@ impl Control {
 /// A longer task is no sentence beside a picture; in characters.
 const LONGEST_TASK: usize = 400;
 
+fn shortened_task(task: String) -> String {
+    if task.chars().count() <= LONGEST_TASK {
+        return task;
+    }
+    task.chars().take(LONGEST_TASK - 1).chain(['…']).collect()
+}
+
 impl Article {
     /// Reads the pairs behind an address's `?`; None if it is not shown in an article. What nobody knows is
     /// left alone: it may be for a later version.
@@ -88,7 +95,7 @@ impl Article {
                 .filter(|name| !name.is_empty())
                 .map(str::to_owned)
                 .collect(),
-            task: text("task").chars().take(LONGEST_TASK).collect(),
+            task: shortened_task(text("task")),
             steps: value("steps").is_none_or(|steps| steps != "no"),
             script: text("script"),
             at: text("at"),

@@ -196,14 +196,15 @@ impl SheetReader {
 }
 
 fn paddings(styles: Node<'_, '_>) -> Vec<usize> {
-    const MAX_DIGITS: usize = 32;
+    /// Excel's limit for the length of a number format.
+    const MAX_DIGITS: usize = 255;
     let padding = |format: Node<'_, '_>| {
         let code = format.attribute("formatCode").filter(|it| it.bytes().all(|it| it == b'0'))?;
         Some((format.attribute("numFmtId")?.to_owned(), code.len().min(MAX_DIGITS)))
     };
-    let formats: Vec<_> = elements(styles, "numFmt").filter_map(padding).take(MAX_DIGITS).collect();
-    let digits =
-        |id: Option<&str>| formats.iter().find(|it| Some(&*it.0) == id).map_or(0, |it| it.1);
+    let mut formats = std::collections::BTreeMap::new();
+    formats.extend(elements(styles, "numFmt").filter_map(padding));
+    let digits = |id: Option<&str>| id.and_then(|id| formats.get(id).copied()).unwrap_or(0);
     let cell_styles = elements(styles, "cellXfs").flat_map(|list| elements(list, "xf"));
     cell_styles.map(|style| digits(style.attribute("numFmtId"))).collect()
 }

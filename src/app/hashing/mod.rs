@@ -73,14 +73,21 @@ impl Hashing {
     }
 
     pub(crate) fn update(&mut self, msg: HashMsg, cx: &mut Context<'_>) {
-        let clipped = |key: String| key.chars().take(MAX_KEY_CHARS).collect::<String>();
         match msg {
+            HashMsg::Show(key) | HashMsg::Key(_, key) if MAX_KEY_CHARS < key.chars().count() => {
+                let error = crate::say::text(
+                    cx.page.lang,
+                    "hash-key-too-long",
+                    &[("chars", MAX_KEY_CHARS.into())],
+                );
+                *cx.notice = Some(crate::app::Notice::Miscued(error));
+            }
             HashMsg::Show(key) => {
-                (self.keys, self.selected) = (vec![clipped(key)], 0);
+                (self.keys, self.selected) = (vec![key], 0);
                 cx.effects.push(Wish::Top);
             }
             HashMsg::Key(index, key) if index < self.keys.len() => {
-                (self.keys[index], self.selected) = (clipped(key), index);
+                (self.keys[index], self.selected) = (key, index);
                 self.save_keys(cx);
             }
             HashMsg::Select(index) if index < self.keys.len() => self.selected = index,

@@ -17,9 +17,7 @@ const MAX_SEEDS: u64 = 200;
 const MAX_SEARCH_RUNS: u64 = 100_000;
 pub(super) const DEFAULT_SEARCH_RUNS: u64 = 500;
 const DEFAULT_REHEARSAL_SEEDS: u64 = 5;
-/// The most characters that a field of one line accepts.
-const MAX_LENGTH: usize = 1000;
-/// The options of several lines. Every tool depends on them, and they have no limit.
+/// The options of several lines. Every tool depends on them.
 const MULTILINE: [&str; 3] = ["conf", "host", "zone"];
 /// The value of `vary` and of `goal` that stands for the text in `directive` or `check`.
 pub(super) const OTHER: &str = "other";
@@ -138,8 +136,7 @@ impl Options {
     pub(super) fn set(&mut self, name: &str, value: &str) {
         match what_if_option(name) {
             Some(name) if value.is_empty() => _ = self.0.remove(name),
-            Some(name) if MULTILINE.contains(&name) => _ = self.0.insert(name, value.into()),
-            Some(name) => _ = self.0.insert(name, value.chars().take(MAX_LENGTH).collect()),
+            Some(name) => _ = self.0.insert(name, value.into()),
             None => {}
         }
     }

@@ -188,7 +188,9 @@ impl Loaded {
     pub(super) fn report_ignored(&self, reported: &mut BTreeSet<String>, remarks: &mut Remarks) {
         if let Some((_, at)) = self.newer.first() {
             let names: BTreeSet<&str> = self.newer.iter().map(|(name, _)| name.as_str()).gather();
-            let names = names.into_iter().take(MAX_NAMED).collect::<Vec<_>>().join(", ");
+            let more = (MAX_NAMED < names.len()).then_some("…");
+            let names =
+                names.into_iter().take(MAX_NAMED).chain(more).collect::<Vec<_>>().join(", ");
             remarks.add_once(at, Code::DirectiveNewer, [("names", names)]);
         }
         // TLS has diagnostics of its own, as it concerns ports and clients too.

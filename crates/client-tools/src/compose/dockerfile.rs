@@ -356,7 +356,7 @@ impl Builder<'_> {
             ..Start::default()
         };
         let mut run = ScriptRun::new(start).guessing();
-        let mut unknown = None;
+        let (mut unknown, mut has_ended) = (None, false);
         for _ in 0..MOST {
             match run.go() {
                 Pause::Ask(Syscall::Unknown(name)) => {
@@ -366,12 +366,20 @@ impl Builder<'_> {
                 Pause::Ask(Syscall::Resolve(_)) => run.hear(SyscallResult::Found(None)),
                 Pause::Ask(Syscall::Cli { .. }) => run.hear(SyscallResult::says("")),
                 Pause::Ask(_) => run.hear(SyscallResult::Done(true)),
-                Pause::Ended(_) | Pause::Spent => break,
+                Pause::Ended(_) => {
+                    has_ended = true;
+                    break;
+                }
+                Pause::Spent => break,
             }
         }
         stage.files =
             run.files().iter().map(|(path, text)| (path.clone(), text.to_string())).collect();
         self.folders.extend(run.session().folders().iter().cloned());
+        if !has_ended {
+            stage.unclear = true;
+            self.remarks.add(at, Code::ScriptSpent, [("service", "RUN".into())]);
+        }
         if let Some(name) = unknown {
             stage.unclear = true;
             self.remarks.add_once(at, Code::BuildUnknown, [("command", shorten(&name))]);

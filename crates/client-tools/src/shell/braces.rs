@@ -1,11 +1,8 @@
 //! Braces of bash: one word that stands for many.
 
-use super::budget::{WIDEST, afford};
+use super::budget::{afford, check_words, checked_width};
 use super::syntax::{Word, WordPart};
 use super::tape::ShellFlow;
-
-/// The most words that a range makes.
-const MOST_BRACED: i64 = 4096;
 
 /// `n{1..3}`, `{a,b}`: the words that one with braces stands for.
 pub(super) fn braces(word: &Word) -> ShellFlow<Vec<Word>> {
@@ -19,6 +16,8 @@ pub(super) fn braces(word: &Word) -> ShellFlow<Vec<Word>> {
             done.push(word);
             continue;
         };
+        let choices = choices?;
+        check_words((done.len() + open.len() + choices.len()) as u64)?;
         for choice in choices.iter().rev() {
             let text = format!("{}{choice}{}", &text[..from], &text[to..]);
             let mut parts = word.0.clone();
@@ -33,17 +32,19 @@ pub(super) fn braces(word: &Word) -> ShellFlow<Vec<Word>> {
 
 /// About so many bytes a copy takes, the same on every machine.
 fn weight(part: &WordPart) -> usize {
-    64 + if let WordPart::Text { text, .. } = part { text.len() } else { 0 }
+    if let WordPart::Text { text, .. } = part { 8 + text.len() } else { 64 }
 }
 
 /// Where the first braces are that mean a choice, and what there is to choose from.
-fn braced(text: &str) -> Option<(usize, usize, Vec<String>)> {
+fn braced(text: &str) -> Option<(usize, usize, ShellFlow<Vec<String>>)> {
     for (open, _) in text.match_indices('{') {
         let close = open + text[open..].find('}')?;
         let inside = &text[open + 1..close];
         let choices = match inside.split_once("..") {
             Some((from, to)) => range(from, to),
-            None if inside.contains(',') => Some(inside.split(',').map(str::to_owned).collect()),
+            None if inside.contains(',') => {
+                Some(Ok(inside.split(',').map(str::to_owned).collect()))
+            }
             None => None,
         };
         if let Some(choices) = choices {
@@ -54,22 +55,30 @@ fn braced(text: &str) -> Option<(usize, usize, Vec<String>)> {
 }
 
 /// `01..30`, `a..f`, `0..10..2`
-fn range(from: &str, to: &str) -> Option<Vec<String>> {
+fn range(from: &str, to: &str) -> Option<ShellFlow<Vec<String>>> {
     let (to, step) = to.split_once("..").unwrap_or((to, "1"));
     let step = step.parse::<i64>().ok()?.checked_abs()?.max(1);
     if let ([from], [to]) = (from.as_bytes(), to.as_bytes())
         && from.is_ascii_alphabetic()
         && to.is_ascii_alphabetic()
     {
-        return Some((*from..=*to).map(|letter| char::from(letter).to_string()).collect());
+        let letter = |code| char::from(code as u8).to_string();
+        return Some(
+            sequence((*from).into(), (*to).into(), step).map(|all| all.map(letter).collect()),
+        );
     }
     let padded = [from, to].iter().any(|number| 1 < number.len() && number.starts_with('0'));
-    let width = if padded { from.len().max(to.len()).min(WIDEST) } else { 0 };
-    let (from, to): (i64, i64) = (from.parse().ok()?, to.parse().ok()?);
-    let count = from.checked_sub(to)?.checked_abs()? / step;
-    if MOST_BRACED < count {
-        return None;
-    }
-    let sign = if to < from { -step } else { step };
-    Some((0..=count).map(|nth| format!("{:0width$}", from + nth * sign)).collect())
+    let width = if padded { from.len().max(to.len()) } else { 0 };
+    Some(sequence(from.parse().ok()?, to.parse().ok()?, step).and_then(|all| {
+        afford(checked_width(width)?.saturating_mul(all.len()))?;
+        Ok(all.map(|number| format!("{number:0width$}")).collect())
+    }))
+}
+
+/// The numbers from `from` up or down to `to`.
+fn sequence(from: i64, to: i64, step: i64) -> ShellFlow<impl ExactSizeIterator<Item = i64>> {
+    let count = (from.abs_diff(to) / step.unsigned_abs()).saturating_add(1);
+    check_words(count)?;
+    let step = if to < from { -step } else { step };
+    Ok((0..count as usize).map(move |nth| from.wrapping_add(step.wrapping_mul(nth as i64))))
 }

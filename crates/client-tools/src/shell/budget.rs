@@ -1,23 +1,46 @@
 //! How much a script may do, make and nest, so that none fills the memory or the stack.
 
+use super::limit::Limit;
 use super::tape::{ShellFlow, ShellStop};
 
-/// A script may do so much, in commands and in pieces of text.
-pub(super) const MOST: u64 = 50_000;
+/// A step is a command, a word or 64 bytes of text. A loop over all 16,384 slots gets 24 for each round.
+pub(super) const MAX_STEPS: u64 = 400_000;
+/// The steps of one text program or pattern.
+pub(super) const MAX_WORK: u64 = 50_000;
+pub(super) const TOO_MUCH_WORK: ShellStop = ShellStop::Exceeded(Limit::Work(MAX_WORK));
 /// A typed line may do this much more for each wait.
 pub(super) const STEPS_PER_WAIT: u64 = 200;
-/// A procedure may do this much between two waits.
-pub(super) const PROCEDURE_STEPS_PER_WAIT: u64 = 4 * MOST;
-/// A procedure may do this much in all.
-pub(super) const MAX_PROCEDURE_STEPS: u64 = 100 * MOST;
-/// The longest text that it can pay for. What multiplies a text stops when that is longer, and its bill ends the script.
-pub(super) const LONGEST: usize = MOST as usize * 64;
+/// A procedure may do this much in all, and [`MAX_STEPS`] between two waits.
+pub(super) const MAX_PROCEDURE_STEPS: u64 = 5_000_000;
+/// A copy that replaces its original takes no more memory, so it is much cheaper than new text.
+pub(super) const COPIED_BYTES_PER_STEP: usize = 16 << 10;
+/// The longest text, in bytes.
+pub(super) const LONGEST: usize = 3_200_000;
+/// The most words of a brace expansion, and elements of an array that is filled by index.
+const MAX_WORDS: usize = 100_000;
 /// So many commands, programs and tests may be open, of whatever kind: the page's stack is one megabyte.
 pub(super) const MOST_OPEN: u32 = 150;
-/// Nothing is padded to more letters.
+/// A text program that pads to more letters is not simulated.
 pub(super) const WIDEST: usize = 1000;
+/// The most that `format!` accepts as a width or precision.
+const MAX_COLUMNS: usize = 65_535;
+/// A pipe is filled before it is read, so `yes` has to end. No program asks more questions than this.
+pub(super) const YES_LINES: usize = 16;
 
-/// Ends the script before a text of so many bytes is made that it could not pay for.
+/// Ends the script unless it is within the limit.
+pub(super) fn check(is_within: bool, limit: Limit) -> ShellFlow<()> {
+    if is_within { Ok(()) } else { Err(ShellStop::Exceeded(limit)) }
+}
+
+/// Ends the script if a text of this length is too long.
 pub(super) fn afford(bytes: usize) -> ShellFlow<()> {
-    if bytes < LONGEST { Ok(()) } else { Err(ShellStop::Spent) }
+    check(bytes <= LONGEST, Limit::Bytes(LONGEST))
+}
+
+pub(super) fn check_words(count: u64) -> ShellFlow<()> {
+    check(count <= MAX_WORDS as u64, Limit::Words(MAX_WORDS))
+}
+
+pub(super) fn checked_width(width: usize) -> ShellFlow<usize> {
+    check(width <= MAX_COLUMNS, Limit::Columns(MAX_COLUMNS)).map(|()| width)
 }

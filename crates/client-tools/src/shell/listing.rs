@@ -97,6 +97,6 @@ impl Shell<'_> {
                 (false, _) => {}
             }
         }
-        self.spend(glob.bill()).map(|()| Some(0))
+        self.spend(glob.bill()?).map(|()| Some(0))
     }
 }

@@ -14,6 +14,7 @@ mod budget;
 mod date;
 mod interactive;
 mod launchers;
+mod limit;
 mod listing;
 mod make;
 mod number;
@@ -107,7 +108,7 @@ impl ScriptRun {
             tape: ShellTape::default(),
             guesses: false,
             interactive: false,
-            max_steps: budget::MOST,
+            max_steps: budget::MAX_STEPS,
             steps: 0,
             procedure: None,
         }
@@ -172,9 +173,7 @@ impl ScriptRun {
     #[doc(hidden)]
     pub fn extend_budget(&mut self) {
         self.max_steps = match self.procedure {
-            Some(_) => {
-                (self.steps + budget::PROCEDURE_STEPS_PER_WAIT).min(budget::MAX_PROCEDURE_STEPS)
-            }
+            Some(_) => (self.steps + budget::MAX_STEPS).min(budget::MAX_PROCEDURE_STEPS),
             None => self.max_steps + budget::STEPS_PER_WAIT,
         };
     }
@@ -214,6 +213,9 @@ impl ScriptRun {
             Some(list) => shell.with_exit_trap(|shell| shell.list(list)),
             None => shell.call(&self.start.argv),
         };
+        if let Err(ShellStop::Exceeded(limit)) = stop {
+            shell.report_limit(limit);
+        }
         if !matches!(stop, Err(ShellStop::Ask(_))) {
             shell.tape.observation.position = shell.state.position;
         }
@@ -223,7 +225,7 @@ impl ScriptRun {
         self.last = ShellSession::of(&shell.state);
         match stop {
             Err(ShellStop::Ask(ask)) => Pause::Ask(ask),
-            Err(ShellStop::Spent | ShellStop::TimedOut) => Pause::Spent,
+            Err(ShellStop::Exceeded(_) | ShellStop::TimedOut) => Pause::Spent,
             Err(ShellStop::Exit(code) | ShellStop::Return(code)) => Pause::Ended(code),
             Ok(()) | Err(ShellStop::Break(_) | ShellStop::Continue(_)) => Pause::Ended(status),
         }

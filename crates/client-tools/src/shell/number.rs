@@ -2,23 +2,32 @@
 //!
 //! Absent: assignments inside of an expression but `i++`, `i--`, `i += 1` and the like as a whole.
 
+use super::budget::check;
+use super::limit::Limit;
 use super::state::ShellState;
+use super::tape::ShellFlow;
 
 /// Each comma and each assignment is a level of the stack.
 const MOST_PARTS: usize = 100;
+const MAX_DEPTH: u32 = 50;
 
 /// The value of an expression; `None` if it is none. It may change a variable.
-pub(super) fn value(state: &mut ShellState, text: &str) -> Option<i64> {
+pub(super) fn value(state: &mut ShellState, text: &str) -> ShellFlow<Option<i64>> {
+    check(text.matches([',', '=']).count() <= MOST_PARTS, Limit::Levels(MOST_PARTS as u32))?;
+    let mut depth = 0;
+    let value = evaluate(state, text, &mut depth);
+    check(depth <= MAX_DEPTH, Limit::Levels(MAX_DEPTH)).map(|()| value)
+}
+
+/// After an error, `depth` is the nesting at which it occurred.
+fn evaluate(state: &mut ShellState, text: &str, depth: &mut u32) -> Option<i64> {
     let text = text.trim();
     if text.is_empty() {
         return Some(0);
     }
-    if MOST_PARTS < text.matches([',', '=']).count() {
-        return None;
-    }
     if let Some((left, right)) = text.split_once(',') {
-        value(state, left)?;
-        return value(state, right);
+        evaluate(state, left, depth)?;
+        return evaluate(state, right, depth);
     }
     for (sign, step) in [("++", 1), ("--", -1)] {
         if let Some(name) = text.strip_suffix(sign).filter(|name| is_name(name.trim())) {
@@ -39,7 +48,7 @@ pub(super) fn value(state: &mut ShellState, text: &str) -> Option<i64> {
         let name = left.trim_end_matches(['+', '-', '*', '/', '%']).trim();
         if is_name(name) {
             let sign = left.chars().last().filter(|sign| "+-*/%".contains(*sign));
-            let right = value(state, right)?;
+            let right = evaluate(state, right, depth)?;
             let result = match sign {
                 Some(sign) => apply(&sign.to_string(), number(state, name), right)?,
                 None => right,
@@ -48,7 +57,7 @@ pub(super) fn value(state: &mut ShellState, text: &str) -> Option<i64> {
             return Some(result);
         }
     }
-    let mut reader = Reader { state, text: text.as_bytes(), at: 0, depth: 0 };
+    let mut reader = Reader { state, text: text.as_bytes(), at: 0, depth };
     let value = reader.choice()?;
     reader.space();
     (reader.at == reader.text.len()).then_some(value)
@@ -83,7 +92,7 @@ struct Reader<'a> {
     state: &'a ShellState,
     text: &'a [u8],
     at: usize,
-    depth: u32,
+    depth: &'a mut u32,
 }
 
 impl Reader<'_> {
@@ -99,18 +108,18 @@ impl Reader<'_> {
         there
     }
     fn choice(&mut self) -> Option<i64> {
-        self.depth += 1;
-        if 50 < self.depth {
+        *self.depth += 1;
+        if MAX_DEPTH < *self.depth {
             return None;
         }
         let test = self.level(0)?;
         if !self.takes("?") {
-            self.depth -= 1;
+            *self.depth -= 1;
             return Some(test);
         }
         let yes = self.choice()?;
         let no = if self.takes(":") { self.choice()? } else { return None };
-        self.depth -= 1;
+        *self.depth -= 1;
         Some(if test == 0 { no } else { yes })
     }
     fn level(&mut self, level: usize) -> Option<i64> {
@@ -149,8 +158,12 @@ impl Reader<'_> {
     }
     fn signed(&mut self, of: fn(i64) -> i64) -> Option<i64> {
         self.at += 1;
-        self.depth += 1;
-        if 50 < self.depth { None } else { self.unary().map(of) }
+        *self.depth += 1;
+        if MAX_DEPTH < *self.depth {
+            None
+        } else {
+            self.unary().map(of).inspect(|_| *self.depth -= 1)
+        }
     }
     fn atom(&mut self) -> Option<i64> {
         let rest = &self.text[self.at..];

@@ -29,11 +29,11 @@ impl Shell<'_> {
             "printf" => {
                 match words {
                     [flag, name, rest @ ..] if flag == "-v" => {
-                        let text = print::printf(rest);
+                        let text = print::printf(rest)?;
                         self.spend(text.len() / 64)?;
                         self.state.set(name, text);
                     }
-                    _ => self.out(&print::printf(words))?,
+                    _ => self.out(&print::printf(words)?)?,
                 }
                 0
             }
@@ -83,7 +83,7 @@ impl Shell<'_> {
             "let" => {
                 let mut value = 0;
                 for word in words {
-                    value = super::number::value(&mut self.state, word).unwrap_or(0);
+                    value = super::number::value(&mut self.state, word)?.unwrap_or(0);
                 }
                 i32::from(value == 0)
             }
@@ -95,10 +95,10 @@ impl Shell<'_> {
                 {
                     self.note_unsupported(&format!("{name} {}", words.join(" ")));
                 }
-                let input = std::mem::replace(&mut self.state.input, "".into());
+                let input = self.take_input();
                 let name = words.iter().rfind(|word| !word.starts_with('-')).cloned();
                 let values = input.lines().map(str::to_owned).collect();
-                let variable = super::state::Variable { values, exported: false };
+                let variable = super::state::Variable { values: Arc::new(values), exported: false };
                 let name = name.unwrap_or_else(|| "MAPFILE".into());
                 Arc::make_mut(&mut self.state.variables).insert(name, variable);
                 0
@@ -173,7 +173,7 @@ impl Shell<'_> {
                 && !is_local
                 && let Some(variable) = Arc::make_mut(&mut self.state.variables).get_mut(name)
             {
-                variable.values.clear();
+                variable.values = Arc::default();
             }
             self.state.hidden.push((name.to_owned(), outer));
         }
@@ -234,9 +234,11 @@ impl Shell<'_> {
         }
         let input = self.state.input.clone();
         let (line, rest) = input.split_once('\n').unwrap_or((&input, ""));
-        self.spend(input.len() / 256)?;
+        self.spend(line.len() / 64 + rest.len() / super::budget::COPIED_BYTES_PER_STEP)?;
         let ended = !input.contains('\n') && (self.interactive || input.is_empty());
-        self.state.input = rest.into();
+        if !self.state.has_endless_input() {
+            self.state.input = rest.into();
+        }
         let between = self.state.get("IFS").unwrap_or(" \t\n").to_owned();
         let is_between = |letter: char| between.contains(letter);
         let mut left =
@@ -244,7 +246,7 @@ impl Shell<'_> {
         if array {
             let values =
                 left.split(is_between).filter(|word| !word.is_empty()).map(str::to_owned).collect();
-            let variable = super::state::Variable { values, exported: false };
+            let variable = super::state::Variable { values: Arc::new(values), exported: false };
             Arc::make_mut(&mut self.state.variables).insert(names.remove(0), variable);
             return Ok(i32::from(ended));
         }

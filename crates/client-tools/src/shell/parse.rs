@@ -6,6 +6,7 @@
 
 mod lex;
 
+use super::limit::Limit;
 use super::syntax::{
     AndOrList, Assign, AssignedValue, CommandKind, CommandList, Connector, Pipeline, Redirect,
     RedirectKind, ShellCommand, Word, WordPart,
@@ -29,6 +30,13 @@ pub(super) fn parse_procedure(text: &str) -> Result<CommandList, u32> {
     let mut lexer = Lexer::new(text);
     lexer.is_procedure = true;
     parse_all(&mut lexer).ok().filter(|_| !lexer.is_unfinished).ok_or(lexer.token_line)
+}
+
+/// Fails if a script is nested too deeply to be read.
+pub(super) fn check_depth(text: &str) -> Result<(), Limit> {
+    let mut lexer = Lexer::new(text);
+    let is_too_deep = parse_all(&mut lexer).is_err() && lex::DEPTH <= lexer.depth;
+    if is_too_deep { Err(Limit::Levels(lex::DEPTH)) } else { Ok(()) }
 }
 
 /// Whether more lines could complete a script.

@@ -1,6 +1,7 @@
 //! Patterns of the shell: `*`, `?`, `[a-z]`; a backslash makes a letter mean itself.
 
-use super::budget::{LONGEST, MOST};
+use super::budget::{LONGEST, MAX_WORK, TOO_MUCH_WORK};
+use super::tape::ShellFlow;
 use std::cell::Cell;
 
 /// So many looks at a letter cost a script one step.
@@ -18,13 +19,13 @@ impl Glob {
         Glob { signs: pattern.chars().collect(), looks: Cell::new(0) }
     }
     /// The steps that its work so far costs.
-    pub(super) fn bill(&self) -> usize {
-        self.looks.get() / LOOKS_A_STEP
+    pub(super) fn bill(&self) -> ShellFlow<usize> {
+        if self.look(0) { Ok(self.looks.get() / LOOKS_A_STEP) } else { Err(TOO_MUCH_WORK) }
     }
     /// Counts looks; whether they can be paid for.
     fn look(&self, looks: usize) -> bool {
         self.looks.set(self.looks.get().saturating_add(looks));
-        self.bill() < MOST as usize
+        self.looks.get() / LOOKS_A_STEP < MAX_WORK as usize
     }
 
     /// Whether a whole text matches. There is one way back, to the last star.

@@ -1,7 +1,8 @@
 //! `echo` and `printf`.
 
-use super::budget::{LONGEST, WIDEST};
+use super::budget::{afford, checked_width};
 use super::syntax::unescaped;
+use super::tape::ShellFlow;
 
 /// What `echo` prints. That of `sh` knows backslashes by itself, that of bash with `-e`.
 pub(super) fn echo(mut words: &[String], bash: bool) -> String {
@@ -67,29 +68,28 @@ fn hex_bytes(letters: &mut std::iter::Peekable<std::str::Chars<'_>>) -> String {
 }
 
 /// What `printf` prints: the format again and again until all words are used.
-pub(super) fn printf(words: &[String]) -> String {
+pub(super) fn printf(words: &[String]) -> ShellFlow<String> {
     let words = words.strip_prefix(&["--".to_owned()]).unwrap_or(words);
-    let Some((format, mut words)) = words.split_first() else { return String::new() };
+    let Some((format, mut words)) = words.split_first() else { return Ok(String::new()) };
     let mut out = String::new();
     loop {
         let left = words.len();
-        out += &once(format, &mut words);
-        if words.is_empty() || words.len() == left || LONGEST < out.len() {
-            return out;
+        out += &once(format, &mut words)?;
+        afford(out.len())?;
+        if words.is_empty() || words.len() == left {
+            return Ok(out);
         }
     }
 }
 
-fn once(format: &str, words: &mut &[String]) -> String {
+fn once(format: &str, words: &mut &[String]) -> ShellFlow<String> {
     let mut out = String::new();
     let format = escaped(format);
     let mut rest = format.as_str();
-    while let Some((before, after)) = rest.split_once('%')
-        && out.len() <= LONGEST
-    {
+    while let Some((before, after)) = rest.split_once('%') {
         out += before;
         let len = after.find(|letter: char| letter.is_ascii_alphabetic() || letter == '%');
-        let Some(len) = len else { return out };
+        let Some(len) = len else { return Ok(out) };
         let (flags, letter) = (&after[..len], &after[len..=len]);
         rest = &after[len + 1..];
         if letter == "%" {
@@ -98,22 +98,24 @@ fn once(format: &str, words: &mut &[String]) -> String {
         }
         let word = words.first().cloned().unwrap_or_default();
         *words = words.get(1..).unwrap_or_default();
-        out += &padded(flags, letter, &word);
+        out += &padded(flags, letter, &word)?;
+        afford(out.len())?;
     }
-    out + rest
+    Ok(out + rest)
 }
 
 /// `%-10s`, `%02d`, `%.2f`
-pub(super) fn padded(flags: &str, letter: &str, word: &str) -> String {
+fn padded(flags: &str, letter: &str, word: &str) -> ShellFlow<String> {
     let (width, digits) = flags.split_once('.').unwrap_or((flags, ""));
     let digits: Option<usize> = digits.parse().ok();
     let number = || word.trim().parse::<f64>().unwrap_or(0.0);
+    let integer = || word.trim().parse().unwrap_or_else(|_| number() as i64);
     let text = match letter {
-        "d" | "i" | "u" => format!("{}", number() as i64),
-        "x" => format!("{:x}", number() as i64),
-        "X" => format!("{:X}", number() as i64),
-        "o" => format!("{:o}", number() as i64),
-        "f" | "g" | "e" => format!("{:.*}", digits.unwrap_or(6).min(30), number()),
+        "d" | "i" | "u" => format!("{}", integer()),
+        "x" => format!("{:x}", integer()),
+        "X" => format!("{:X}", integer()),
+        "o" => format!("{:o}", integer()),
+        "f" | "g" | "e" => format!("{:.*}", checked_width(digits.unwrap_or(6))?, number()),
         "c" => word.chars().take(1).collect(),
         "b" => escaped(word),
         "q" => format!("'{word}'"),
@@ -121,11 +123,10 @@ pub(super) fn padded(flags: &str, letter: &str, word: &str) -> String {
     };
     let left = width.contains('-');
     let zero = width.trim_start_matches(['-', '+', ' ']).starts_with('0') && letter != "s";
-    let width: usize =
-        width.trim_start_matches(['-', '+', ' ', '0']).parse().unwrap_or(0).min(WIDEST);
-    match (left, zero) {
+    let width = checked_width(width.trim_start_matches(['-', '+', ' ', '0']).parse().unwrap_or(0))?;
+    Ok(match (left, zero) {
         (true, _) => format!("{text:width$}"),
         (_, true) => format!("{text:0>width$}"),
         _ => format!("{text:>width$}"),
-    }
+    })
 }

@@ -2,7 +2,7 @@
 
 use super::parse;
 use super::program_name::program;
-use super::run::{DEEPEST, Shell};
+use super::run::Shell;
 use super::session::ProgramCall;
 use super::state::{ShellOptions, Target};
 use super::syntax::CommandList;
@@ -205,6 +205,7 @@ impl Shell<'_> {
 
     /// A script that cannot be parsed: broken, or with syntax that is not known here.
     fn unreadable(&mut self, name: &str, text: &str) -> ShellFlow<()> {
+        parse::check_depth(text).map_err(ShellStop::Exceeded)?;
         let place = parse::parse_procedure(text)
             .err()
             .map_or_else(|| name.to_owned(), |line| format!("{name}:{line}"));
@@ -323,9 +324,7 @@ impl Shell<'_> {
         stops: bool,
     ) -> ShellFlow<()> {
         self.spend(1 + text.len() / 256)?;
-        if DEEPEST < self.state.calls {
-            return Err(ShellStop::Spent);
-        }
+        self.check_call_depth()?;
         let Some(list) = self.parse_cached(text) else {
             return self.unreadable(args.first().map_or(shell, String::as_str), text);
         };
@@ -362,9 +361,7 @@ impl Shell<'_> {
     /// Runs a text in this shell: `eval`, `source`.
     pub(super) fn here(&mut self, text: &str) -> ShellFlow<()> {
         self.spend(1 + text.len() / 256)?;
-        if DEEPEST < self.state.calls {
-            return Err(ShellStop::Spent);
-        }
+        self.check_call_depth()?;
         let Some(list) = self.parse_cached(text) else { return self.unreadable("eval", text) };
         self.state.calls += 1;
         let result = self.list(&list);

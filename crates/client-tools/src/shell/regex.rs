@@ -8,15 +8,15 @@ mod compile;
 
 pub(super) use compile::{class, escape};
 
-use super::budget::{LONGEST, MOST};
-use super::tape::{ShellFlow, ShellStop};
+use super::budget::{LONGEST, MAX_WORK, TOO_MUCH_WORK};
+use super::tape::ShellFlow;
 
 /// Work is counted in characters looked at; so many cost a script one step.
 pub(super) const WORK_PER_STEP: usize = 512;
 
 /// Takes `cost` from the remaining `work`, and ends the script if there is not enough.
 pub(super) fn charge(work: &mut usize, cost: usize) -> ShellFlow<()> {
-    *work = work.checked_sub(cost).ok_or(ShellStop::Spent)?;
+    *work = work.checked_sub(cost).ok_or(TOO_MUCH_WORK)?;
     Ok(())
 }
 
@@ -101,9 +101,9 @@ impl Regex {
         self.groups
     }
 
-    /// The first match at or after `from`. A search that no script could pay for finds nothing.
-    pub(super) fn find(&self, text: &[char], from: usize) -> Option<Captures> {
-        self.search(text, from, &mut (MOST as usize * WORK_PER_STEP)).ok()?
+    /// The first match at or after `from`.
+    pub(super) fn find(&self, text: &[char], from: usize) -> ShellFlow<Option<Captures>> {
+        self.search(text, from, &mut (MAX_WORK as usize * WORK_PER_STEP))
     }
 
     /// The match that begins with the text, for Slotlab's own patterns.
@@ -269,7 +269,7 @@ impl<'a> Search<'a> {
                 Instruction::Jump(offset) => step = offset,
             }
             if LONGEST / 8 < self.stack.len() {
-                return Err(ShellStop::Spent);
+                return Err(TOO_MUCH_WORK);
             }
             pc = pc.wrapping_add_signed(step);
         }

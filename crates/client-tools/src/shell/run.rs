@@ -7,7 +7,8 @@ mod expand;
 mod simple;
 mod streams;
 
-use super::budget::MOST_OPEN;
+use super::budget::{MOST_OPEN, check};
+use super::limit::Limit;
 use super::number;
 use super::pattern::Glob;
 use super::state::ShellState;
@@ -17,7 +18,7 @@ use crate::shapes::start::Start;
 use std::sync::Arc;
 
 /// Functions and scripts may call each other so deep.
-pub(super) const DEEPEST: u32 = 30;
+const DEEPEST: u32 = 30;
 /// A loop that waits for something which nobody can know is over after so many rounds.
 const GUESSED: usize = 3;
 
@@ -45,7 +46,11 @@ impl Shell<'_> {
     /// Counts what is done.
     pub(super) fn spend(&mut self, steps: usize) -> ShellFlow<()> {
         self.state.steps += steps as u64;
-        if self.state.steps < self.max_steps { Ok(()) } else { Err(ShellStop::Spent) }
+        check(self.state.steps < self.max_steps, Limit::Steps(self.max_steps))
+    }
+    /// Ends the script if it may not call another function or script.
+    pub(super) fn check_call_depth(&self) -> ShellFlow<()> {
+        check(self.state.calls <= DEEPEST, Limit::Levels(DEEPEST))
     }
     /// Works with a pattern, and pays for it.
     pub(super) fn matching<T>(
@@ -55,16 +60,14 @@ impl Shell<'_> {
     ) -> ShellFlow<T> {
         let glob = Glob::new(pattern);
         let done = work(self, &glob)?;
-        self.spend(glob.bill()).map(|()| done)
+        self.spend(glob.bill()?).map(|()| done)
     }
     /// Does something that may come to itself again.
     pub(super) fn deeper<T>(
         &mut self,
         run: impl FnOnce(&mut Self) -> ShellFlow<T>,
     ) -> ShellFlow<T> {
-        if MOST_OPEN <= self.open {
-            return Err(ShellStop::Spent);
-        }
+        check(self.open < MOST_OPEN, Limit::Levels(MOST_OPEN))?;
         self.open += 1;
         let result = run(self);
         self.open -= 1;
@@ -75,7 +78,7 @@ impl Shell<'_> {
         let (mut place, from) = self.tape.enter(&mut self.state);
         for (at, item) in list.iter().enumerate().skip(from) {
             self.item(item)?;
-            self.tape.mark(&mut place, at + 1, &self.state);
+            self.tape.save_work(&mut place, at + 1, &self.state);
         }
         Ok(())
     }
@@ -120,10 +123,10 @@ impl Shell<'_> {
     fn pipeline(&mut self, pipeline: &Pipeline) -> ShellFlow<()> {
         let Some((last, before)) = pipeline.commands.split_last() else { return Ok(()) };
         let (input, reads_terminal) = (self.state.input.clone(), self.state.reads_terminal);
+        let yes_output = self.state.yes_output.clone();
         let (mut failure, mut statuses) = (0, Vec::new());
         for command in before {
-            let text = self.catch(|shell| shell.apart(|shell| shell.command(command)))?;
-            (self.state.input, self.state.reads_terminal) = (text.into(), false);
+            self.fill_pipe(command)?;
             statuses.push(self.state.status);
             if self.state.pipefail && self.state.status != 0 {
                 failure = self.state.status;
@@ -134,6 +137,7 @@ impl Shell<'_> {
             _ => {
                 self.apart(|shell| shell.command(last))?;
                 (self.state.input, self.state.reads_terminal) = (input, reads_terminal);
+                self.state.yes_output = yes_output;
             }
         }
         statuses.push(self.state.status);
@@ -143,6 +147,19 @@ impl Shell<'_> {
         }
         if pipeline.negated {
             self.state.status = i32::from(self.state.status == 0);
+        }
+        Ok(())
+    }
+
+    /// Makes a command's output the standard input.
+    fn fill_pipe(&mut self, command: &ShellCommand) -> ShellFlow<()> {
+        let (mut place, from) = self.tape.enter_part(&mut self.state);
+        if from == 0 {
+            let text = self.catch(|shell| shell.apart(|shell| shell.command(command)))?;
+            let endless = self.state.yes_output.clone().filter(|it| **it == text);
+            self.state.input = endless.unwrap_or_else(|| text.into());
+            self.state.reads_terminal = false;
+            self.tape.save_work(&mut place, 1, &self.state);
         }
         Ok(())
     }
@@ -241,24 +258,18 @@ impl Shell<'_> {
         words: Option<&[super::syntax::Word]>,
         body: &CommandList,
     ) -> ShellFlow<()> {
-        let expand = |shell: &mut Self| -> ShellFlow<Arc<[String]>> {
-            Ok(match words {
-                Some(words) => shell.words(words)?.into(),
-                None => shell.state.args.get(1..).unwrap_or_default().into(),
-            })
-        };
-        let values = if self.interactive {
-            // The loop is resumed after every program. Expanding `$(seq 10000)` each time would take quadratic time.
-            let (mut place, from) = self.tape.enter(&mut self.state);
-            if from == 0 {
-                let values = expand(self)?;
-                self.state.loop_values.push(values);
-                self.tape.checkpoint(&mut place, 1, &self.state);
-            }
-            self.state.loop_values.pop().unwrap_or_default()
-        } else {
-            expand(self)?
-        };
+        // Recorded runs depend on this count, through `$RANDOM`.
+        self.state.entered += u64::from(self.interactive);
+        let (mut place, from) = self.tape.enter_part(&mut self.state);
+        if from == 0 {
+            let values = match words {
+                Some(words) => self.words(words)?.into(),
+                None => self.state.args.get(1..).unwrap_or_default().into(),
+            };
+            self.state.loop_values.push(values);
+            self.tape.save_work(&mut place, 1, &self.state);
+        }
+        let values = self.state.loop_values.pop().unwrap_or_default();
         self.state.status = 0;
         self.repeat(|shell, round| {
             let Some(value) = values.get(round) else { return Ok(false) };
@@ -269,7 +280,7 @@ impl Shell<'_> {
 
     pub(super) fn number(&mut self, word: &super::syntax::Word) -> ShellFlow<i64> {
         let text = self.one(word)?;
-        match number::value(&mut self.state, &text) {
+        match number::value(&mut self.state, &text)? {
             Some(value) => Ok(value),
             None => {
                 // These are valid in bash.
@@ -297,9 +308,9 @@ impl Shell<'_> {
         let always = !until && is_true(test);
         let mut status = 0;
         self.repeat(|shell, round| {
-            let heard = shell.tape.played;
+            let heard = shell.state.answers;
             let holds = shell.holds(test)? != until;
-            let asked = heard != shell.tape.played;
+            let asked = heard != shell.state.answers;
             if shell.guesses && GUESSED <= round && holds && (asked || always) {
                 // Only a break ends it, and none came; or what it waits for comes some day.
                 return if always { shell.ask(Syscall::Forever).map(|_| false) } else { Ok(false) };

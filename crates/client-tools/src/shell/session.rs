@@ -105,7 +105,7 @@ impl ShellSession {
 
     /// Exports a variable.
     pub fn export(&mut self, name: &str, value: &str) {
-        let variable = Variable { values: vec![value.to_owned()], exported: true };
+        let variable = Variable { values: vec![value.to_owned()].into(), exported: true };
         Arc::make_mut(&mut self.variables).insert(name.to_owned(), variable);
     }
 

@@ -12,7 +12,7 @@ use std::sync::Arc;
 /// A variable; an array has several values.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Variable {
-    pub(super) values: Vec<String>,
+    pub(super) values: Arc<Vec<String>>,
     /// Whether programs see it.
     pub(super) exported: bool,
 }
@@ -89,6 +89,12 @@ pub(super) struct ShellState {
     pub(super) shown: usize,
     /// How many lists and loops were entered: a number for the next one.
     pub(super) entered: u64,
+    /// The same for the parts of commands that can have a checkpoint.
+    pub(super) parts: u64,
+    /// How many system calls were answered.
+    pub(super) answers: u64,
+    /// What `yes` printed last. As an input, this very allocation stands for an endless stream.
+    pub(super) yes_output: Option<Arc<str>>,
     /// How much was done, in commands and in kilobytes.
     pub(super) steps: u64,
     /// How many functions and scripts are open.
@@ -116,7 +122,8 @@ pub(super) struct ShellState {
 impl ShellState {
     /// The state before the first command.
     pub(super) fn new(start: &Start) -> ShellState {
-        let exported = |value: &String| Variable { values: vec![value.clone()], exported: true };
+        let exported =
+            |value: &String| Variable { values: vec![value.clone()].into(), exported: true };
         let mut variables: BTreeMap<String, Variable> =
             start.variables.iter().map(|(name, value)| (name.clone(), exported(value))).gather();
         variables.entry("HOSTNAME".into()).or_insert_with(|| exported(&start.hostname));
@@ -144,6 +151,9 @@ impl ShellState {
             caught: Vec::new(),
             shown: 0,
             entered: 0,
+            parts: 0,
+            answers: 0,
+            yes_output: None,
             steps: 0,
             calls: 0,
             bash: false,
@@ -232,6 +242,10 @@ impl ShellState {
     pub(super) fn set_seconds(&mut self, seconds: i64) {
         self.options.seconds_offset = seconds.saturating_sub((self.elapsed_us / 1_000_000) as i64);
     }
+    /// Whether the standard input is a pipe from `yes`.
+    pub(super) fn has_endless_input(&self) -> bool {
+        self.yes_output.as_ref().is_some_and(|it| Arc::ptr_eq(it, &self.input))
+    }
     /// Gives variables the values that they had; `None` unsets one.
     pub(super) fn restore_variables(&mut self, saved: Vec<(String, Option<Variable>)>) {
         for (name, variable) in saved.into_iter().rev() {
@@ -249,9 +263,10 @@ impl ShellState {
     }
     pub(super) fn set(&mut self, name: &str, value: String) {
         let variable = Arc::make_mut(&mut self.variables).entry(name.to_owned()).or_default();
-        match variable.values.first_mut() {
+        let values = Arc::make_mut(&mut variable.values);
+        match values.first_mut() {
             Some(first) => *first = value,
-            None => variable.values.push(value),
+            None => values.push(value),
         }
     }
     pub(super) fn export(&mut self, name: &str) {

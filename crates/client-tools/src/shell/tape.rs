@@ -7,12 +7,16 @@
 //!
 //! Invariant: a script asks and prints the same things when it hears the same answers.
 
+use super::limit::Limit;
 use super::observation::Observation;
 use super::session::ProgramCall;
 use super::state::ShellState;
 use super::syntax::CommandList;
 use crate::words::{Millis, Time};
 use std::sync::Arc;
+
+/// Work of more steps is saved in a checkpoint. Repeating `seq 16384` for each round of a loop would take quadratic time.
+const MAX_REPEATED_STEPS: u64 = 100;
 
 /// What a script cannot do by itself.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -93,8 +97,7 @@ pub(super) enum ShellStop {
     Return(i32),
     Break(u32),
     Continue(u32),
-    /// It has done more than any script should.
-    Spent,
+    Exceeded(Limit),
     /// The limit of `timeout` has passed.
     TimedOut,
 }
@@ -128,7 +131,7 @@ enum Heard {
 #[derive(Clone, Debug, Default)]
 pub(super) struct ShellTape {
     heard: Vec<Heard>,
-    pub(super) played: usize,
+    played: usize,
     delivered: usize,
     /// What was printed and not taken yet; whether it is an error.
     pub(super) fresh: Vec<(bool, String)>,
@@ -151,6 +154,8 @@ pub(super) struct RunningBlock {
     began: usize,
     /// How much was heard at the last point.
     left: usize,
+    /// The steps taken up to the last point.
+    steps: u64,
 }
 
 impl ShellTape {
@@ -174,10 +179,11 @@ impl ShellTape {
                 if effects.consumed_input {
                     state.input = "".into();
                 }
+                state.answers += 1;
                 self.played += 1;
                 Ok(answer.clone())
             }
-            Some(Heard::Point { .. }) => Err(ShellStop::Spent),
+            Some(Heard::Point { .. }) => Err(ShellStop::Exceeded(Limit::Steps(state.steps))),
             None => {
                 self.observation.position = state.position;
                 self.observation.is_tested = state.is_tested();
@@ -189,7 +195,15 @@ impl ShellTape {
     /// A list or a loop begins: perhaps where an earlier run has left it.
     pub(super) fn enter(&mut self, state: &mut ShellState) -> (RunningBlock, usize) {
         state.entered += 1;
-        let (of, began) = (state.entered, self.played);
+        self.resume(state.entered, state)
+    }
+    /// The same for a part of a command. Parts are numbered apart, because `entered` also seeds `$RANDOM`.
+    pub(super) fn enter_part(&mut self, state: &mut ShellState) -> (RunningBlock, usize) {
+        state.parts += 1;
+        self.resume(u64::MAX - state.parts, state)
+    }
+    fn resume(&mut self, of: u64, state: &mut ShellState) -> (RunningBlock, usize) {
+        let began = self.played;
         let mut from = 0;
         if let Some(Heard::Point { of: other, at, state: then }) = self.heard.get(began)
             && *other == of
@@ -198,7 +212,7 @@ impl ShellTape {
             *state = (**then).clone();
             self.played += 1;
         }
-        (RunningBlock { of, began, left: self.played }, from)
+        (RunningBlock { of, began, left: self.played, steps: state.steps }, from)
     }
     /// So far it has come: what was heard on the way is not needed any more.
     pub(super) fn mark(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
@@ -207,12 +221,18 @@ impl ShellTape {
         }
     }
 
-    /// The same even if nothing was heard: what was computed on the way is not computed again.
-    pub(super) fn checkpoint(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
+    /// The same, also if nothing was heard but much was computed.
+    pub(super) fn save_work(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
+        if self.played != place.left || place.steps + MAX_REPEATED_STEPS < state.steps {
+            self.checkpoint(place, at, state);
+        }
+    }
+
+    fn checkpoint(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
         let point = Heard::Point { of: place.of, at, state: Box::new(state.clone()) };
         self.heard.splice(place.began..self.played, [point]);
         self.played = place.began + 1;
-        place.left = self.played;
+        (place.left, place.steps) = (self.played, state.steps);
     }
     /// Shows a text, unless an earlier run did.
     pub(super) fn show(&mut self, nth: usize, error: bool, text: String) {

@@ -96,7 +96,7 @@ impl Shell<'_> {
             }
             _ => {
                 let mut value = |text: &str| number::value(&mut self.state, text);
-                let (Some(a), Some(b)) = (value(left), value(right)) else {
+                let (Some(a), Some(b)) = (value(left)?, value(right)?) else {
                     self.err("sh: test: Illegal number\n")?;
                     return Ok(false);
                 };
@@ -119,16 +119,16 @@ impl Shell<'_> {
     /// `=~`, which sets `BASH_REMATCH`.
     fn match_regex(&mut self, text: &str, pattern: &str) -> ShellFlow<bool> {
         let Some(regex) = Regex::new(pattern, true, false) else {
-            self.note_unsupported(&format!("=~ {pattern}"));
+            self.not_simulated(&format!("=~ {pattern}"))?;
             return Err(ShellStop::Exit(2));
         };
         let letters: Vec<char> = text.chars().collect();
-        let found = regex.find(&letters, 0);
+        let found = regex.find(&letters, 0)?;
         let spans = found.iter().flatten().map(|span| span.unwrap_or_default());
         self.spend(spans.clone().count() * text.len() / 64)?;
         let values = spans.map(|(from, to)| letters[from..to].iter().collect()).collect();
         Arc::make_mut(&mut self.state.variables)
-            .insert("BASH_REMATCH".into(), Variable { values, exported: false });
+            .insert("BASH_REMATCH".into(), Variable { values: Arc::new(values), exported: false });
         Ok(found.is_some())
     }
 

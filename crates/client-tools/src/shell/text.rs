@@ -14,9 +14,11 @@ mod sort;
 pub(super) mod tool;
 mod tr;
 
-use super::budget::MOST;
+use super::budget::{MAX_WORK, YES_LINES};
+use super::limit::Limit;
 use super::regex::WORK_PER_STEP;
 use super::run::Shell;
+use super::state::Target;
 use super::tape::{ShellFlow, Syscall};
 use super::{awk, sed};
 use tool::{Tool, ToolError};
@@ -46,8 +48,8 @@ impl Shell<'_> {
             "yes" => files::yes,
             _ => return Ok(None),
         };
-        let budget =
-            self.max_steps.saturating_sub(self.state.steps).min(MOST) as usize * WORK_PER_STEP;
+        let budget = MAX_WORK as usize * WORK_PER_STEP;
+        let had_endless_input = self.state.has_endless_input();
         let mut tool = Tool::new(&mut self.state, name, budget);
         let result = run(&mut tool, words);
         let Tool { printed, status, work, never_ends, .. } = tool;
@@ -59,6 +61,14 @@ impl Shell<'_> {
         }
         for (is_error, text) in printed {
             if is_error { self.err(&text) } else { self.out(&text) }?;
+        }
+        let is_cut_short = match name {
+            "yes" => !matches!(self.state.out, Target::Caught(_)),
+            "head" => false,
+            _ => had_endless_input && self.state.input.is_empty(),
+        };
+        if is_cut_short {
+            self.report_limit(Limit::YesLines(YES_LINES));
         }
         if never_ends {
             self.ask(Syscall::Forever)?;

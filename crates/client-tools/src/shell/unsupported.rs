@@ -1,7 +1,11 @@
 //! Records where the shell only approximates a real machine. A typed line goes on there, but a procedure must not.
 
+use super::budget::YES_LINES;
+use super::interactive::{NOTE_PREFIX, note};
+use super::limit::Limit;
 use super::run::Shell;
 use super::tape::Syscall;
+use std::sync::Arc;
 
 /// Parts of the names of a server's data files, which the shell does not see.
 const DATA_FILES: [&str; 3] = [".rdb", ".aof", "appendonly"];
@@ -12,6 +16,31 @@ impl Shell<'_> {
             .observation
             .unsupported
             .get_or_insert_with(|| (self.state.position, what.to_owned()));
+    }
+
+    /// Names an exceeded limit. No redirection hides that.
+    #[inline(never)]
+    pub(super) fn report_limit(&mut self, limit: Limit) {
+        let (max, variant, unit) = limit.parts();
+        // A procedure that runs out of steps is reported as one that does not end.
+        if !matches!(limit, Limit::Steps(_)) {
+            self.note_unsupported(&format!("more than {max} {unit}"));
+        }
+        let text = if self.interactive {
+            note("shell-note-limit", &[("max", &max.to_string()), ("unit", variant)])
+        } else {
+            format!("{NOTE_PREFIX}the script exceeds Slotlab's limit of {max} {unit}\n")
+        };
+        self.state.shown += 1;
+        self.tape.show(self.state.shown, true, text);
+    }
+
+    /// Reads the standard input to its end, which that of a real `yes` does not have.
+    pub(super) fn take_input(&mut self) -> Arc<str> {
+        if self.state.has_endless_input() {
+            self.report_limit(Limit::YesLines(YES_LINES));
+        }
+        std::mem::take(&mut self.state.input)
     }
 
     /// Background commands run in sequence, which would hide that they overlap.

@@ -107,7 +107,7 @@ impl Shell<'_> {
                 _ => return self.unknown(&format!("xargs {flag}")),
             }
         }
-        let input = std::mem::replace(&mut self.state.input, "".into());
+        let input = self.take_input();
         let mut command = words.get(at..).unwrap_or_default().to_vec();
         if command.is_empty() {
             command.push("echo".into());
@@ -122,8 +122,10 @@ impl Shell<'_> {
         let each = if mark.is_some() { 1 } else { each.clamp(1, items.len().max(1)) };
         let mut groups: Vec<&[&str]> = items.chunks(each).collect();
         groups.extend((items.is_empty() && may_be_empty && mark.is_none()).then_some(&[][..]));
-        let mut has_failed = false;
-        for group in groups {
+        self.state.status = 0;
+        let (mut place, from) = self.tape.enter_part(&mut self.state);
+        for (round, group) in groups.into_iter().enumerate().skip(from) {
+            let has_failed = self.state.status != 0;
             let argv = match &mark {
                 Some(mark) => {
                     let marks: usize = command.iter().map(|word| word.matches(mark).count()).sum();
@@ -137,9 +139,9 @@ impl Shell<'_> {
                 }
             };
             self.call(&argv)?;
-            has_failed |= self.state.status != 0;
+            self.state.status = if has_failed || self.state.status != 0 { 123 } else { 0 };
+            self.tape.mark(&mut place, round + 1, &self.state);
         }
-        self.state.status = if has_failed { 123 } else { 0 };
         Ok(())
     }
 }

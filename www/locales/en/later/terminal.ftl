@@ -22,7 +22,17 @@ shell-instead-jq = Use docker inspect -f, grep or awk.
 shell-instead-make = Type the commands of the Makefile’s target.
 
 shell-note-syntax = The shell cannot read this: it has a syntax error, or uses select or coproc, which are not simulated.
-shell-note-steps = The script was stopped: it exceeds the simulator’s limit of steps between two waits.
+shell-note-limit = This exceeds Slotlab’s limit of { $max } { $unit ->
+        [work] steps in one text program or pattern
+        [bytes] bytes in one text
+        [words] words in a range or an array
+        [columns] columns in a formatted value
+        [levels] levels of nesting
+        [yes] lines from yes
+        [networks] networks
+       *[steps] steps in a script
+    }.
+shell-note-hidden-files = With more than { $max } servers, Slotlab shows a running server’s nodes.conf only inside its container.
 shell-note-ls = ls -l: owners, sizes and dates are not simulated.
 shell-note-skipped = { $line }: not simulated, and not needed here. Skipped.
 shell-note-built = The image is ready. The build’s output is not simulated.

@@ -16,7 +16,17 @@ shell-instead-jq = docker inspect -f나 grep, awk를 사용하세요.
 shell-instead-make = Makefile의 타깃에 적힌 명령을 직접 입력하세요.
 
 shell-note-syntax = 셸이 읽을 수 없습니다. 문법 오류가 있거나, 시뮬레이션하지 않는 select나 coproc을 사용했습니다.
-shell-note-steps = 스크립트를 중단했습니다. 기다리지 않고 실행할 수 있는 단계 수의 한도를 넘었습니다.
+shell-note-limit = Slotlab의 한도를 넘었습니다: { $unit ->
+        [work] 텍스트 프로그램이나 패턴 하나에 { $max }단계
+        [bytes] 텍스트 하나에 { $max }바이트
+        [words] 범위나 배열 하나에 { $max }개
+        [columns] 서식을 지정한 값 하나에 { $max }칸
+        [levels] 중첩 { $max }단계
+        [yes] yes의 출력 { $max }줄
+        [networks] 네트워크 { $max }개
+       *[steps] 스크립트 하나에 { $max }단계
+    }.
+shell-note-hidden-files = 서버가 { $max }개를 넘으면 Slotlab은 실행 중인 서버의 nodes.conf를 그 컨테이너 안에서만 보여 줍니다.
 shell-note-ls = ls -l: 소유자, 크기, 날짜는 시뮬레이션하지 않습니다.
 shell-note-skipped = { $line }: 시뮬레이션하지 않으며 여기서는 필요하지 않아 건너뜁니다.
 shell-note-built = 이미지가 준비되었습니다. 빌드 출력은 시뮬레이션하지 않습니다.

@@ -71,9 +71,11 @@ pub(super) struct SecondStart {
 
 /// Words that make a command delete files, as in `find -exec rm`.
 const DELETING: [&str; 6] = ["rm", "mv", "unlink", "shred", "truncate", "-delete"];
-/// The most questions of a script.
+/// The most questions of a script, other than calls of `redis-cli`.
 const MOST: usize = 2000;
-/// The longest sleep that is believed: a day.
+/// Enough to call `redis-cli` for each slot.
+const MAX_CLI_CALLS: usize = 20_000;
+/// A script that sleeps for a day is run as a script, and not as one delayed call.
 const LONGEST: Millis = Millis(86_400_000);
 
 /// Runs what a container starts with; `resolve` knows the addresses behind names.
@@ -114,7 +116,10 @@ pub(super) fn rehearse_restart(mut start: Start) -> SecondStart {
 fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> Rehearsal {
     let mut found = Rehearsal::default();
     let (mut slept, mut waited) = (Millis(0), false);
-    for _ in 0..MOST {
+    for asked in 0.. {
+        if MOST + found.calls.len() <= asked || MAX_CLI_CALLS < found.calls.len() {
+            break;
+        }
         let pause = run.go();
         found.is_more |= !run.take_printed().is_empty();
         let ask = match pause {
@@ -153,6 +158,7 @@ fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> 
             }
             Syscall::Sleep(span) => {
                 slept = Millis(slept.0.saturating_add(span.0)).min(LONGEST);
+                found.is_more |= slept == LONGEST;
                 SyscallResult::Done(true)
             }
             Syscall::Resolve(name) => {

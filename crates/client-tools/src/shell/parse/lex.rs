@@ -23,7 +23,7 @@ const SIGNS: [&str; 21] = [
 ];
 
 /// The deepest nesting.
-const DEPTH: u32 = 60;
+pub(super) const DEPTH: u32 = 60;
 
 /// A text and where one is in it.
 #[derive(Debug)]

@@ -10,6 +10,7 @@ use crate::shell::syntax::{How, Word, WordPart};
 use crate::shell::tape::{ShellFlow, ShellStop};
 use crate::shell::{number, pattern};
 use crate::words::order::Arrange;
+use std::sync::Arc;
 
 /// Variables that bash sets, and this shell does not.
 const UNSUPPORTED_VARIABLES: &str = "BASHPID BASH_COMMAND BASH_LINENO BASH_VERSINFO BASH_VERSION \
@@ -82,10 +83,10 @@ impl Shell<'_> {
         let mut all = Vec::new();
         for word in words {
             let braced = if self.state.bash { braces(word)? } else { vec![word.clone()] };
-            self.spend(braced.len())?;
             for word in &braced {
                 let fields = self.fields(word)?;
-                self.spend(fields.iter().map(|field| field.text.len() / 64 + 1).sum())?;
+                let steps: usize = fields.iter().map(|field| field.text.len() / 64 + 1).sum();
+                self.spend(steps.max(1))?;
                 for field in fields {
                     let found =
                         if field.wild { self.files_like(&field.pattern)? } else { Vec::new() };
@@ -276,8 +277,8 @@ impl Shell<'_> {
             let nth: usize = name.parse().unwrap_or(usize::MAX);
             return Ok(Values::One(state.args.get(nth).cloned()));
         }
-        let values: Vec<String> = match name {
-            "PIPESTATUS" => state.pipe_status.iter().map(i32::to_string).collect(),
+        let values: Arc<Vec<String>> = match name {
+            "PIPESTATUS" => Arc::new(state.pipe_status.iter().map(i32::to_string).collect()),
             _ => state.variables.get(name).map(|own| own.values.clone()).unwrap_or_default(),
         };
         if values.is_empty() && UNSUPPORTED_VARIABLES.split(' ').any(|it| it == name) {
@@ -285,8 +286,8 @@ impl Shell<'_> {
         }
         let at = match index.map(|index| (index, index.letters())) {
             None => 0,
-            Some((_, Some("@"))) => return Ok(Values::Many(values, false)),
-            Some((_, Some("*"))) => return Ok(Values::Many(values, true)),
+            Some((_, Some("@"))) => return Ok(Values::Many(values.to_vec(), false)),
+            Some((_, Some("*"))) => return Ok(Values::Many(values.to_vec(), true)),
             Some((index, _)) => {
                 let at = self.number(index)?;
                 usize::try_from(if at < 0 { at + values.len() as i64 } else { at })
@@ -357,7 +358,7 @@ impl Shell<'_> {
             }),
             How::Slice { from, length } => {
                 let from = self.one(from)?;
-                let from = number::value(&mut self.state, &from).unwrap_or(0);
+                let from = number::value(&mut self.state, &from)?.unwrap_or(0);
                 let length = match length {
                     Some(length) => Some(self.number(length)?),
                     None => None,
@@ -455,7 +456,7 @@ impl Shell<'_> {
                 *path = path.strip_prefix(&inside).unwrap_or(path).to_owned();
             }
         }
-        self.spend(glob.bill()).map(|()| found)
+        self.spend(glob.bill()?).map(|()| found)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Simple commands: assignments, and calls of programs and functions.
 
-use super::{DEEPEST, Shell};
-use crate::shell::state::Variable;
+use super::Shell;
+use crate::shell::budget::{COPIED_BYTES_PER_STEP, afford, check_words};
 use crate::shell::syntax::{Assign, AssignedValue, ShellCommand, Word, WordPart};
 use crate::shell::tape::{ShellFlow, ShellStop};
 use std::sync::Arc;
@@ -64,44 +64,52 @@ impl Shell<'_> {
 
     fn assign(&mut self, assign: &Assign) -> ShellFlow<()> {
         let Assign { name, index, append, value } = assign;
-        let mut variable: Variable = self.state.variables.get(name).cloned().unwrap_or_default();
-        match (value, index) {
-            (AssignedValue::Many(words), _) => {
+        let word = match value {
+            AssignedValue::One(word) => word,
+            AssignedValue::Many(words) => {
                 let words = self.words(words)?;
+                let values = self.values_mut(name);
                 if !append {
-                    variable.values.clear();
+                    values.clear();
                 }
-                variable.values.extend(words);
+                values.extend(words);
+                return Ok(());
             }
-            (AssignedValue::One(word), index) => {
-                let at = match index {
-                    Some(index) => usize::try_from(self.number(index)?).unwrap_or(0).min(10_000),
-                    None => 0,
-                };
-                let text = self.one(word)?;
-                if name == "SECONDS" {
-                    self.state.set_seconds(text.parse().unwrap_or(0));
-                }
-                if variable.values.len() < at {
-                    // Arrays have no gaps here.
-                    self.note_unsupported(&format!("{name}[{at}]="));
-                }
-                if variable.values.len() <= at {
-                    variable.values.resize(at + 1, String::new());
-                }
-                let old = &mut variable.values[at];
-                if *append {
-                    old.push_str(&text)
-                } else {
-                    *old = text
-                }
-                let len = old.len();
-                self.spend(len / 64)?;
-            }
+        };
+        let count = self.state.variables.get(name).map_or(0, |it| it.values.len());
+        let at = index.as_ref().map_or(Ok(0), |index| self.number(index))?;
+        let Ok(at) = u64::try_from(if at < 0 { at + count as i64 } else { at }) else {
+            self.err(&format!("bash: {name}[{at}]: bad array subscript\n"))?;
+            return Err(ShellStop::Exit(1));
+        };
+        check_words(at + 1)?;
+        let (at, text) = (at as usize, self.one(word)?);
+        if name == "SECONDS" {
+            self.state.set_seconds(text.parse().unwrap_or(0));
         }
+        if count < at {
+            // Arrays have no gaps here.
+            self.note_unsupported(&format!("{name}[{at}]="));
+            self.spend(at - count)?;
+        }
+        let values = self.values_mut(name);
+        values.resize(values.len().max(at + 1), String::new());
+        let before = values[at].len();
+        if *append {
+            values[at] += &text
+        } else {
+            values[at] = text
+        }
+        let after = values[at].len();
+        afford(after)?;
+        self.spend(after.saturating_sub(before) / 64 + after / COPIED_BYTES_PER_STEP)
+    }
+
+    /// The values of a variable that is being assigned.
+    fn values_mut(&mut self, name: &str) -> &mut Vec<String> {
+        let variable = Arc::make_mut(&mut self.state.variables).entry(name.to_owned()).or_default();
         variable.exported |= self.state.options.allexport;
-        Arc::make_mut(&mut self.state.variables).insert(name.clone(), variable);
-        Ok(())
+        Arc::make_mut(&mut variable.values)
     }
 
     /// Calls a function.
@@ -110,9 +118,7 @@ impl Shell<'_> {
         body: &ShellCommand,
         argv: &[String],
     ) -> ShellFlow<()> {
-        if DEEPEST < self.state.calls {
-            return Err(ShellStop::Spent);
-        }
+        self.check_call_depth()?;
         let zero = self.state.args.first().cloned().unwrap_or_default();
         let args = std::iter::once(zero).chain(argv.iter().skip(1).cloned()).collect();
         let before = std::mem::replace(&mut self.state.args, Arc::new(args));

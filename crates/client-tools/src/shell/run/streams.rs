@@ -1,6 +1,7 @@
 //! Standard input, output and error: writing to them, capturing them and redirecting them.
 
 use super::Shell;
+use crate::shell::budget::{COPIED_BYTES_PER_STEP, afford};
 use crate::shell::state::Target;
 use crate::shell::syntax::{CommandKind, CommandList, Redirect, RedirectKind, Word, WordPart};
 use crate::shell::tape::{ShellFlow, ShellStop};
@@ -88,6 +89,7 @@ impl Shell<'_> {
         if text.is_empty() {
             return Ok(());
         }
+        afford(text.len())?;
         self.spend(text.len() / 64)?;
         match target {
             Target::Nowhere => {}
@@ -103,13 +105,15 @@ impl Shell<'_> {
             }
             Target::Caught(place) => {
                 if let Some(caught) = self.state.caught.get_mut(*place) {
+                    afford(caught.len() + text.len())?;
                     caught.push_str(text);
                 }
             }
             Target::File(path) => {
                 // What is there is copied.
                 let there = self.state.files.get(path).map_or(0, |text| text.len());
-                self.spend(there / 256)?;
+                afford(there + text.len())?;
+                self.spend(there / COPIED_BYTES_PER_STEP)?;
                 self.state.write(path, text, true);
             }
         }

@@ -2,10 +2,8 @@
 
 use super::args::Args;
 use super::tool::{Tool, ToolResult, require, supported};
+use crate::shell::budget::{YES_LINES, afford};
 use crate::shell::parse::is_name;
-
-/// A pipe is filled before it is read, so `yes` has to end. No program asks more questions than this.
-const YES_LINES: usize = 16;
 
 pub(super) fn cat(tool: &mut Tool, words: &[String]) -> ToolResult {
     let declared = "n|number A|show-all E|show-ends T|show-tabs v|show-nonprinting e t u";
@@ -65,6 +63,13 @@ pub(super) fn head_or_tail(tool: &mut Tool, words: &[String]) -> ToolResult {
     let number: u64 = supported(count.strip_prefix('-').unwrap_or(count).parse().ok())?;
     let number = usize::try_from(number).unwrap_or(usize::MAX);
     let titles = args.last_of(&["q", "v"]).map_or(1 < args.files().len(), |(name, _)| name == "v");
+    if is_head && tool.state.has_endless_input() {
+        require(!count.starts_with('-'))?;
+        let bytes = tool.state.input.len();
+        let copies = number.div_ceil(if unit == "n" { YES_LINES } else { bytes });
+        afford(copies.saturating_mul(bytes))?;
+        tool.state.input = tool.state.input.repeat(copies).into();
+    }
     // Only the end of a pipe ends `tail -f`.
     tool.never_ends = follows && (!args.operands.is_empty() || tool.state.input.is_empty());
     let mut gap = "";
@@ -170,5 +175,8 @@ fn variable(text: &str) -> Option<(&str, &str)> {
 
 pub(super) fn yes(tool: &mut Tool, words: &[String]) -> ToolResult {
     let line = if words.is_empty() { "y".into() } else { words.join(" ") };
-    (0..YES_LINES).try_for_each(|_| tool.print_line(&line))
+    afford(line.len() * YES_LINES)?;
+    let text = (line + "\n").repeat(YES_LINES);
+    tool.state.yes_output = Some(text.as_str().into());
+    tool.print(&text)
 }

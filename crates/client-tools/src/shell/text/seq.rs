@@ -3,9 +3,7 @@
 use super::args::Args;
 use super::format::Conversion;
 use super::tool::{Tool, ToolResult, require, supported};
-use crate::shell::tape::ShellStop;
-
-const MAX_LINES: u64 = 20_000;
+use crate::shell::budget::{afford, checked_width};
 
 pub(super) fn seq(tool: &mut Tool, words: &[String]) -> ToolResult {
     // A negative number is an operand, not an option.
@@ -29,8 +27,9 @@ pub(super) fn seq(tool: &mut Tool, words: &[String]) -> ToolResult {
     };
     let (from, by, to) = (scaled(first)?, scaled(step)?, scaled(last)?);
     require(by != 0 && scale < 10)?;
-    if (from < to) == (0 < by) && MAX_LINES < to.abs_diff(from) / by.unsigned_abs() {
-        return Err(ShellStop::Spent.into());
+    if (from < to) == (0 < by) {
+        // Each number takes at least a byte.
+        afford(usize::try_from(to.abs_diff(from) / by.unsigned_abs()).unwrap_or(usize::MAX))?;
     }
     let whole_digits = |text: &str| text.split('.').next().map_or(0, |whole| whole.len().max(1));
     let width = if args.has("w") { whole_digits(first).max(whole_digits(last)) } else { 0 };
@@ -44,7 +43,8 @@ pub(super) fn seq(tool: &mut Tool, words: &[String]) -> ToolResult {
             continue;
         }
         let sign = if value < 0 { "-" } else { "" };
-        let (size, width) = (value.unsigned_abs(), width.saturating_sub(sign.len()).min(100));
+        let (size, width) =
+            (value.unsigned_abs(), checked_width(width)?.saturating_sub(sign.len()));
         tool.print(&format!("{sign}{:0width$}", size / unit))?;
         if 0 < shown {
             tool.print(&format!(".{:0scale$}", size % unit)[..=shown])?;

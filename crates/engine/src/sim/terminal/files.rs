@@ -14,7 +14,7 @@ use std::sync::Arc;
 /// The path of the compose file that stands for a line's options.
 pub(super) const OPTIONS_FILE: &str = ".options.yml";
 
-/// With more servers their `nodes.conf` files are too large to render for every line.
+/// With more servers, the `nodes.conf` files of the running ones are too large to render for every line.
 const MAX_DATA_FILES: usize = 100;
 
 /// Commands and subcommands that may read the project without naming a file.
@@ -300,7 +300,7 @@ impl World {
         for (ix, server) in self.spec.servers() {
             let container = self.spec.container(ix).and_then(|own| own.inside).unwrap_or(ix);
             let path = match (at, server.disk.strip_prefix("./")) {
-                (Place::Host, _) if !shows_all => continue,
+                (Place::Host, _) if !shows_all && self.is_up(ix) => continue,
                 (Place::Host, Some(path)) => match path.strip_prefix(HOST_FOLDER) {
                     Some(path) => path.to_owned(),
                     None => absolute(&self.project_folder(), path),
@@ -334,6 +334,7 @@ impl World {
     /// A stopped server's `nodes.conf` can be edited, and deleting it deletes the server's data. A change of a running
     /// server's file is not simulated.
     pub(super) fn apply_data_file_changes(&mut self, client: ClientId, trace: &mut Trace<'_>) {
+        self.note_hidden_data_files(client, trace);
         let Some(job) = self.job_mut(client) else { return };
         let files = job.run.session().files();
         let changed =
@@ -355,6 +356,22 @@ impl World {
                     trace,
                 );
             }
+        }
+    }
+
+    /// Names [`MAX_DATA_FILES`] after an error that mentions a file which it may hide.
+    fn note_hidden_data_files(&mut self, client: ClientId, trace: &mut Trace<'_>) {
+        let Some(job) = self.job(client) else { return };
+        let may_be_hidden = |(_, error): &(u32, String)| {
+            MAX_DATA_FILES < self.spec.servers().count()
+                && self
+                    .spec
+                    .servers()
+                    .any(|(_, it)| error.contains(&*it.config.cluster_config_file))
+        };
+        if job.run.observation().errors.iter().any(may_be_hidden) {
+            let text = note("shell-note-hidden-files", &[("max", &MAX_DATA_FILES.to_string())]);
+            self.print(client, true, text, trace);
         }
     }
 

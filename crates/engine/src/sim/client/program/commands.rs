@@ -25,8 +25,6 @@ const ECHO: i32 = 7;
 const REFUSED: &str = "Connection refused";
 /// What stays for ever looks up so seldom.
 const FOR_EVER: Millis = Millis(7 * 24 * 3_600_000);
-/// What a script says that does more than is allowed.
-const SPENT: &str = "sh: too many steps: the script ends here\n";
 
 /// A running script.
 #[derive(Clone, Debug)]
@@ -67,7 +65,11 @@ impl Commands {
     pub(super) fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
         if let Some(cli) = &mut self.cli {
             let step = cli.process.resume(now, answer);
-            return self.follow(now, step, Vec::new());
+            let mut printed = Vec::new();
+            return match self.follow(now, step, &mut printed) {
+                Some(then) => CliStep { printed, then },
+                None => self.go_on(now, printed),
+            };
         }
         let said = match answer {
             CliAnswer::Resolved(address) => Said::Found(address),
@@ -97,10 +99,7 @@ impl Commands {
             let ask = match pause {
                 Pause::Ask(ask) => ask,
                 Pause::Ended(code) => return CliStep { printed, then: Then::Exit(code) },
-                Pause::Spent => {
-                    printed.push(Output { stream: OutputStream::Stderr, bytes: SPENT.into() });
-                    return CliStep { printed, then: Then::Exit(1) };
-                }
+                Pause::Spent => return CliStep { printed, then: Then::Exit(1) },
             };
             let request = match &ask {
                 Syscall::Cli { argv, input, password, shown } => {
@@ -113,7 +112,10 @@ impl Commands {
                     let (input, kept) = (input.clone().into(), Default::default());
                     let cli = self.cli.insert(Cli { process, input, shown: *shown, kept });
                     let step = cli.process.start(now);
-                    return self.follow(now, step, printed);
+                    match self.follow(now, step, &mut printed) {
+                        Some(then) => return CliStep { printed, then },
+                        None => continue,
+                    }
                 }
                 Syscall::Unknown(_) => {
                     self.run.hear(Said::says(""));
@@ -142,10 +144,10 @@ impl Commands {
         }
     }
 
-    /// What `redis-cli` does is the script's doing; when it ends, the script goes on.
-    fn follow(&mut self, now: Time, mut step: CliStep, mut printed: Vec<Output>) -> CliStep {
+    /// What `redis-cli` waits for; `None` once it has ended, so that the script can go on.
+    fn follow(&mut self, now: Time, mut step: CliStep, printed: &mut Vec<Output>) -> Option<Then> {
         loop {
-            let Some(cli) = &mut self.cli else { return step };
+            let cli = self.cli.as_mut()?;
             for output in step.printed {
                 let at = usize::from(output.stream == OutputStream::Stderr);
                 if cli.shown[at] {
@@ -159,7 +161,7 @@ impl Commands {
                     let [out, err] = std::mem::take(&mut cli.kept);
                     self.cli = None;
                     self.run.hear(Said::Ended { code, out, err });
-                    return self.go_on(now, printed);
+                    return None;
                 }
                 Then::Ask(Request::ReadLine { .. }) if !cli.input.is_empty() => {
                     let end = cli.input.iter().position(|&byte| byte == b'\n');
@@ -171,7 +173,7 @@ impl Commands {
                     CliAnswer::Line(Some(cli.input.split_to(most.min(cli.input.len()))))
                 }
                 // What it reads behind the end is the world's business.
-                Then::Ask(request) => return CliStep { printed, then: Then::Ask(request) },
+                Then::Ask(request) => return Some(Then::Ask(request)),
             };
             step = cli.process.resume(now, answer);
         }

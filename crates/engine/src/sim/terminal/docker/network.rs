@@ -8,6 +8,7 @@ use crate::compose::print::daemon_refuses;
 use crate::shapes::Spec;
 use crate::shapes::action::{Action, Group, Rule, Verdict};
 use crate::shapes::spec::{ContainerIx, Network};
+use crate::shell::note;
 use crate::sim::entry::Log;
 use crate::sim::terminal::{Failure, Outcome};
 use crate::sim::{ContainerState, World};
@@ -15,7 +16,7 @@ use crate::words::order::Arrange;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
-/// Docker's address pools hold no more networks.
+/// Removed networks count too, since they stay in the spec.
 const MAX_NETWORKS: usize = 30;
 const POOL_OVERLAPS: &str =
     "invalid pool request: Pool overlaps with other one on this address space";
@@ -193,6 +194,13 @@ impl World {
             let (start, end) = range(own.subnet, own.prefix);
             own.name != name && first <= end && start <= last
         };
+        if MAX_NETWORKS <= self.spec.networks.len() {
+            let max = MAX_NETWORKS.to_string();
+            return Err(Failure::Error(note(
+                "shell-note-limit",
+                &[("max", &max), ("unit", "networks")],
+            )));
+        }
         let (subnet, prefix) = match call.value("subnet") {
             Some(text) => {
                 let parsed = text
@@ -203,7 +211,9 @@ impl World {
                     .ok_or_else(|| call.unsupported(&format!("--subnet {text}")))?
             }
             None => {
-                let mut pools = (18..32).map(|second| (Ipv4Addr::new(172, second, 0, 0), 16));
+                let large = (18..32).map(|second| (Ipv4Addr::new(172, second, 0, 0), 16));
+                let mut pools =
+                    large.chain((1..16).map(|nth| (Ipv4Addr::new(192, 168, 16 * nth, 0), 20)));
                 let free = pools.find(|&(ip, prefix)| {
                     !self.spec.networks.iter().any(|own| overlaps(own, range(ip, prefix)))
                 });
@@ -213,9 +223,7 @@ impl World {
             }
         };
         let (first, last) = range(subnet, prefix);
-        if self.networks().any(|own| overlaps(own, (first, last)))
-            || MAX_NETWORKS <= self.spec.networks.len()
-        {
+        if self.networks().any(|own| overlaps(own, (first, last))) {
             return Err(refused(POOL_OVERLAPS));
         }
         let gateway = Ipv4Addr::from_bits(first + 1);
