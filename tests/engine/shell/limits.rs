@@ -1,6 +1,7 @@
 //! Ranges of slots fit the shell's limits, and whatever exceeds a limit says which.
 
 use slotlab::compose::{self, Files};
+use slotlab::internal::diagnostic::LoadedProject;
 use slotlab::shapes::start::Start;
 use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use slotlab::what_if::start_cluster;
@@ -67,5 +68,46 @@ fn a_script_names_the_limit_that_it_exceeds() {
     ] {
         let (errors, _) = run(script);
         assert!(errors.contains(&format!("Slotlab's limit of {limit}")), "{script}: {errors}");
+    }
+}
+
+#[test]
+fn a_project_names_the_limit_that_it_exceeds() {
+    let build = |name: &str, base: &str| {
+        format!("  {name}: {{image: {name}, build: {{dockerfile_inline: FROM {base}}}}}\n")
+    };
+    let images =
+        [("redis1", "redis2"), ("redis2", "redis3"), ("redis3", "redis4"), ("redis4", "redis")];
+    let server = |key: &str| format!("  a:\n    image: redis:7.0.15\n    {key}\n");
+    let written =
+        |lines: &str| server(&format!("command: sh -c 'touch /b; {lines} > /a; redis-server /a'"));
+    let dockerfile =
+        |text: &str| server(&format!("build: {{context: ., dockerfile_inline: {text:?}}}"));
+    let copies =
+        (0..5).fold("FROM redis\n".to_owned(), |text, nth| format!("{text}COPY large /{nth}\n"));
+    for (unit, services) in [
+        ("ports", server("ports: ['1-9000:1-9000']")),
+        ("levels", server(&format!("user: {}a{}", "${A:-".repeat(20), "}".repeat(20)))),
+        (
+            "variable-bytes",
+            server(&format!("environment: [A={}, SLOTLAB_HOST=h]", "a".repeat(5000))),
+        ),
+        ("lines", written("yes \"\" | head -40000")),
+        ("includes", written("yes include /b | head -101")),
+        ("stages", dockerfile(&"FROM redis\n".repeat(102))),
+        ("image-bytes", dockerfile(&copies)),
+        ("images", images.map(|(name, base)| build(name, base)).concat()),
+    ] {
+        let files = Files::new()
+            .with("compose.yaml", &format!("services:\n{services}"))
+            .with("large", &"a".repeat(1_000_000));
+        let LoadedProject { reading, diagnostics } = LoadedProject::read(&files);
+        assert!(
+            diagnostics.iter().any(|it| it.arg("unit") == Some(unit)),
+            "{unit}: {diagnostics:?}"
+        );
+        if unit == "variable-bytes" {
+            assert_eq!(reading.spec.expect("a spec").containers[0].variables["SLOTLAB_HOST"], "h");
+        }
     }
 }

@@ -50,13 +50,17 @@ pub(super) struct Loaded {
     bytes: usize,
     /// How many files were included.
     included: usize,
+    /// How many of them are open.
+    depth: usize,
 }
 
 /// The most bytes of directives that are read, comments not counted: redis.conf as it is shipped has
 /// 2 KiB of them.
 const LARGEST: usize = 32 << 10;
-/// So many files are not included but by one that includes itself, which ends a real server, too.
+/// The most files that a server includes.
 const MOST_INCLUDED: usize = 100;
+/// With more open files at that limit, one of them includes itself, which ends a real server too.
+const MAX_USUAL_DEPTH: usize = 5;
 /// How many directives of newer versions one diagnostic names.
 const MAX_NAMED: usize = 20;
 
@@ -103,6 +107,9 @@ impl Loaded {
         find: &Find,
         remarks: &mut Remarks,
     ) {
+        if text.lines().nth(LARGEST).is_some() {
+            remarks.add_limit(at, "lines", LARGEST);
+        }
         for line in text.lines().take(LARGEST) {
             self.read_line(line, at, find, remarks);
         }
@@ -224,23 +231,27 @@ impl Loaded {
             self.fatal = Some(cannot_read(file));
             return;
         };
-        let before = self.lines;
+        let (before, depth) = (self.lines, self.depth);
         for IncludedFile { text, at: place } in found {
             self.included += 1;
             if MOST_INCLUDED < self.included {
+                if depth <= MAX_USUAL_DEPTH && self.fatal.is_none() {
+                    remarks.add_limit(at, "includes", MOST_INCLUDED);
+                    break;
+                }
                 // It reads itself until its stack ends.
                 let args = [("text", "Segmentation fault".into()), ("line", line.to_owned())];
                 remarks.add(at, Code::ConfigFatal, args);
                 self.fatal = Some(String::new());
                 return;
             }
-            self.lines = 0;
+            (self.lines, self.depth) = (0, depth + 1);
             match place {
                 Some(place) => self.read_file(&text, &place, find, remarks),
                 None => self.read_written(&text, at, find, remarks),
             }
         }
-        self.lines = before;
+        (self.lines, self.depth) = (before, depth);
     }
 
     fn refuse(&mut self, line: &str, complaint: &str, at: &FilePlace, remarks: &mut Remarks) {

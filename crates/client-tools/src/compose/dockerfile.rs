@@ -61,6 +61,7 @@ pub(super) fn build(
         let at = at.line(at.line.max(1) + line);
         builder.step(&instruction, &rest, &at);
         if MOST < builder.stages.len() {
+            builder.remarks.add_limit(&at, "stages", MOST);
             break;
         }
     }
@@ -279,6 +280,8 @@ impl Builder<'_> {
             size += text.len();
             if size < LARGEST {
                 stage.files.insert(path, text);
+            } else {
+                self.remarks.add_limit(at, "image-bytes", LARGEST);
             }
         }
     }

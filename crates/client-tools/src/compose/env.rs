@@ -84,7 +84,11 @@ impl Env {
                 out.push('$');
                 1
             } else if let Some(inside) = after.strip_prefix('{') {
-                let Some(len) = closing_brace(inside).filter(|_| 0 < depth) else {
+                if depth == 0 {
+                    remarks.add_limit(at, "levels", DEPTH as usize);
+                    return out + &rest[dollar..];
+                }
+                let Some(len) = closing_brace(inside) else {
                     remarks.add(at, Code::InterpolationBroken, [("text", shorten(rest))]);
                     return out + &rest[dollar..];
                 };

@@ -11,7 +11,7 @@ use crate::compose::remark::{Code, Remarks};
 pub(super) const ENV_BYTES: usize = 4 << 20;
 
 /// How many of a project's images may be built on top of each other.
-const MAX_IMAGE_DEPTH: u32 = 2;
+const MAX_IMAGE_DEPTH: u32 = 3;
 
 /// Finds images, pulled or built.
 pub(super) struct ImageStore<'a> {
@@ -42,9 +42,8 @@ impl ImageStore<'_> {
         depth: u32,
         remarks: &mut Remarks,
     ) -> Option<Contents> {
-        let base = |name: &str, remarks: &mut Remarks| {
-            self.built_as(name, service, depth.checked_sub(1)?, remarks)
-        };
+        let base =
+            |name: &str, remarks: &mut Remarks| self.built_as(name, service, depth - 1, remarks);
         Some(dockerfile::build(
             service.build.as_ref()?,
             self.around.files,
@@ -74,7 +73,12 @@ impl ImageStore<'_> {
                 .iter()
                 .any(|sign| format!("{}{sign}{}:latest", self.prefix, other.name) == wanted),
         };
-        self.build(self.project.services.iter().find(is_builder)?, depth, remarks)
+        let builder = self.project.services.iter().find(is_builder)?;
+        if depth == 0 {
+            remarks.add_limit(&user.at, "images", MAX_IMAGE_DEPTH as usize);
+            return None;
+        }
+        self.build(builder, depth, remarks)
     }
 }
 

@@ -113,20 +113,36 @@ pub(super) fn command_place(service: &ComposeService) -> &FilePlace {
 /// Programs that only start what follows.
 const WRAPPERS: [&str; 5] = ["tini", "dumb-init", "exec", "--", "-g"];
 
+/// The size of the variables that a container keeps for `docker exec`. Every link carries them.
+const MAX_VARIABLE_BYTES: usize = 4096;
+
 impl Recipe {
-    /// The variables for `docker exec`: redis-cli's password, and the first 4 KB of what the project sets. Every link
-    /// carries them, for each container.
-    pub(super) fn for_exec(&self) -> BTreeMap<String, String> {
+    /// redis-cli's password, and then the variables that the project sets.
+    fn own_variables(&self) -> impl Iterator<Item = (&String, &String)> {
         let own = self
             .variables
             .iter()
             .filter(|(name, value)| self.image.variables.get(*name) != Some(value));
-        let all = self.variables.get_key_value("REDISCLI_AUTH").into_iter().chain(own);
-        all.scan(4096usize, |room, (name, value)| {
-            *room = room.checked_sub(name.len() + value.len())?;
+        self.variables.get_key_value("REDISCLI_AUTH").into_iter().chain(own)
+    }
+
+    /// The variables for `docker exec`: those that fit, and Slotlab's own, on which verdicts depend.
+    pub(super) fn for_exec(&self) -> BTreeMap<String, String> {
+        let fitting = self.own_variables().scan(MAX_VARIABLE_BYTES, |left, (name, value)| {
+            *left = left.checked_sub(name.len() + value.len())?;
             Some((name.clone(), value.clone()))
-        })
-        .gather()
+        });
+        let mut required = Variables::read(&self.variables).entries();
+        required.retain(|(name, value)| self.image.variables.get(name) != Some(value));
+        fitting.chain(required).gather()
+    }
+
+    /// Reports that `docker exec` lacks variables. Only an image with Redis runs anything here.
+    pub(super) fn check_variables(&self, service: &ComposeService, remarks: &mut Remarks) {
+        let bytes: usize = self.own_variables().map(|(name, value)| name.len() + value.len()).sum();
+        if self.image.has_redis && MAX_VARIABLE_BYTES < bytes {
+            remarks.add_limit(&service.at, "variable-bytes", MAX_VARIABLE_BYTES);
+        }
     }
 
     /// What its containers start with, given the files that are mounted.

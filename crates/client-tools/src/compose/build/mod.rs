@@ -255,6 +255,7 @@ fn launch_all<'a>(
     for ix in 0..planned.len() {
         let it = &planned[ix];
         let (service, recipe) = (it.service, it.recipe.clone());
+        recipe.check_variables(service, remarks);
         if let Some(launch) = recipe.direct() {
             if launch == Launch::Other {
                 recipe.tell_image(service, remarks);

@@ -17,10 +17,7 @@ pub(in crate::compose) struct PublishedPort {
     pub(in crate::compose) last_host_port: u16,
 }
 
-/// The longest range that is believed.
-const LONGEST: u16 = 4096;
-
-/// A service with more published ports than this is a joke or an attack.
+/// The most published ports of a service.
 const MOST: usize = 8192;
 
 /// Reads the list under `ports:`.
@@ -37,7 +34,10 @@ pub(super) fn read(value: &YamlValue, remarks: &mut Remarks) -> Vec<PublishedPor
             text(item, "ports", remarks).map(|text| short(&text))
         };
         match range {
-            Some(Some(range)) if ports.len() < MOST => {
+            Some(Some(range)) if range.udp => {}
+            Some(Some(range))
+                if ports.len() + usize::from(range.container.1 - range.container.0) < MOST =>
+            {
                 let new = range.each(&item.at).into_iter();
                 ports.extend(new.filter(|port| {
                     port.publish.host_port == 0
@@ -48,7 +48,7 @@ pub(super) fn read(value: &YamlValue, remarks: &mut Remarks) -> Vec<PublishedPor
                         ))
                 }));
             }
-            Some(Some(_)) => {}
+            Some(Some(_)) => remarks.add_limit(&item.at, "ports", MOST),
             Some(None) => {
                 let text = item.text().map(shorten).unwrap_or_default();
                 remarks.add(&item.at, Code::PortInvalid, [("text", text)]);
@@ -69,7 +69,7 @@ struct Range {
 
 impl Range {
     fn each(&self, at: &FilePlace) -> Vec<PublishedPort> {
-        let (first, last) = if self.udp { (1, 0) } else { self.container };
+        let (first, last) = self.container;
         (first..=last)
             .map(|container_port| {
                 let (host, last_host) = self.host.unwrap_or((0, 0));
@@ -146,5 +146,5 @@ fn long(value: &YamlValue, remarks: &mut Remarks) -> Option<Option<Range>> {
 fn range(text: &str) -> Option<(u16, u16)> {
     let (first, last) = text.split_once('-').unwrap_or((text, text));
     let (first, last): (u16, u16) = (first.trim().parse().ok()?, last.trim().parse().ok()?);
-    (0 < first && first <= last && last - first < LONGEST).then_some((first, last))
+    (0 < first && first <= last).then_some((first, last))
 }
