@@ -9,7 +9,7 @@ use crate::internal::action::ScriptMode;
 use crate::shapes::action::Place;
 use crate::shapes::start::Start;
 use crate::shell::{
-    Pause, ScriptRun, ShellSession, Syscall, SyscallResult, not_simulated, note, program,
+    Pause, ScriptRun, ShellSession, Syscall, SyscallResult, not_simulated, program,
 };
 use crate::sim::World;
 use crate::sim::agenda::Event;
@@ -24,7 +24,7 @@ const MIN_RUN_TIME: Millis = Millis(1);
 const PROCESS_TIME: Millis = Millis(5);
 /// How often a script looks whether Docker is done.
 const POLL_INTERVAL: Millis = Millis(10);
-/// The most output of one program that a pipe holds; the shell's step limit refuses more.
+/// The most output of one program that a pipe holds; the shell's text limit refuses more.
 const MAX_CAPTURED_BYTES: usize = 4 << 20;
 
 /// A line that runs.
@@ -203,7 +203,6 @@ impl World {
                 Pause::Ended(code) => return self.exit_script(client, code, trace),
                 Pause::Spent => {
                     self.end_procedure(client, ProcedureEnd::LimitExceeded);
-                    self.print(client, true, note("shell-note-steps", &[]), trace);
                     return self.exit_script(client, 1, trace);
                 }
             };
