@@ -3,7 +3,7 @@
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use slotlab::client::Preset;
-use slotlab::seam::ExtraView;
+use slotlab::internal::page::View;
 use slotlab::seam::msg::application::ApplicationMsg;
 use slotlab::seam::page::{ConsoleTab, Topic};
 use slotlab::seam::view::application::ApplicationView;
@@ -23,8 +23,8 @@ impl Tab {
         tab.skip(4000);
         tab
     }
-    pub(crate) fn extra(&self) -> ExtraView {
-        view::extra(&self.session, &self.view())
+    pub(crate) fn extra(&self) -> View {
+        slotlab::internal::page::view(&self.session)
     }
     pub(crate) fn panel(&self) -> ApplicationView {
         self.extra().application.expect("the panel is open")
@@ -87,6 +87,18 @@ fn the_client_survives_a_restart_a_partition_a_link_and_a_reload() {
     guest.browser.settle(&mut guest.session);
     assert_eq!(guest.running_clients(), client);
     assert_eq!(tab.reopened().running_clients(), client);
+}
+
+#[test]
+fn the_panel_names_the_model_of_a_nearby_version_and_unmeasured_options() {
+    let mut tab = Tab::writing("lettuce:6.6");
+    tab.set_client_option("RedisURI.timeout", "2 s");
+    assert_has(&tab.view().navigation.query, "client=lettuce:6.6&");
+    assert_has(&tab.view().undo.undo.expect("a step"), "Lettuce 6.8 in place of lettuce:6.6");
+    let notes = tab.panel().notes;
+    assert_has(&notes[0], "lettuce:6.6 is simulated with the model of Lettuce 6.8");
+    assert_has(&notes[1], "not measured with RedisURI.timeout=2s");
+    assert_eq!(tab.reopened().running_clients(), ["lettuce:6.8 requested=6.6 RedisURI.timeout=2s"]);
 }
 
 #[test]

@@ -9,15 +9,18 @@ use crate::app::replay::comparison::Comparison;
 use crate::app::undo::history::Transition;
 use crate::app::undo::user_action::Deed;
 use crate::app::{Notice, Session, application};
-use crate::client::{ApplicationSpec, ClientConfig};
+use crate::client::ClientConfig;
 use crate::compose::server_choice;
+use crate::internal::action::SimAction;
+use crate::internal::sim::EntryExt;
 use crate::say::word;
+use crate::seam::internal::Message;
 use crate::seam::msg::Msg;
 use crate::seam::msg::application::{ApplicationMsg, ReplayMsg};
 use crate::seam::msg::requests::RequestsMsg;
 use crate::seam::msg::speed::Tempo;
 use crate::seam::page::{StageKind, Topic};
-use crate::sim::{Entry, What};
+use crate::sim::Entry;
 use crate::story::Fault;
 use crate::words::Time;
 
@@ -257,7 +260,8 @@ pub(super) fn advance(session: &mut Session) {
             session.replays.deferred.take().into_iter().for_each(|msg| on_replay(session, msg));
         }
     } else if let Some(branch) = session.replays.branch.take_if(|branch| branch.advance(run)) {
-        let is_start = |entry: &&Entry| matches!(&entry.what, What::Action(it) if ApplicationSpec::of(it).is_some());
+        let is_start =
+            |entry: &&Entry| matches!(entry.action(), Some(SimAction::StartApplication { .. }));
         let start = run.timeline().whole_log().iter().rfind(is_start).cloned();
         let back = Transition::Lane { life: run.life(), to: branch.original, aside: true };
         session.replays.skipped = Some((run.timeline().current_lane(), branch.script.skipped));
@@ -272,8 +276,9 @@ pub(super) fn advance(session: &mut Session) {
 }
 
 /// Completes a new branch before a message that could act on it or save it.
-pub(super) fn before(session: &mut Session, msg: &Msg) {
-    let can_wait = matches!(msg, Msg::Frame { .. } | Msg::Resized { .. } | Msg::Storage(_));
+pub(super) fn before(session: &mut Session, msg: &Message) {
+    let can_wait =
+        matches!(msg, Message::Basic(Msg::Frame { .. } | Msg::Resized { .. } | Msg::Storage(_)));
     while !can_wait && session.replays.branch.is_some() {
         advance(session);
     }

@@ -1,5 +1,6 @@
 //! The options of client libraries, and their values.
 
+use crate::internal::duration;
 use crate::words::Millis;
 use std::fmt;
 
@@ -40,10 +41,13 @@ pub enum OptionKind {
     RetryDeadline,
     /// The pause before a command is resent after a connection error. Off: it is not resent.
     RetryDelay,
-    /// Whether unanswered commands fail instead of being resent after a reconnect.
+    /// Lettuce's `replayFilter`: whether new commands for a disconnected node are dropped, so that
+    /// their calls time out. Unanswered commands are still resent.
     DisableReplay,
     /// Whether commands for a disconnected node fail instead of being queued.
     DisableOfflineQueue,
+    /// Whether both unanswered and new commands fail when their node is disconnected.
+    RejectWhileDisconnected,
 }
 
 /// The value of an option. Its `Display` text is accepted by [`ClientOption::parse`].
@@ -58,6 +62,8 @@ pub enum OptionValue {
     Duration(Millis),
     /// A number of tries or redirections.
     Count(u32),
+    /// A number that the library replaces with the default, such as `-1` for go-redis's timeout.
+    Ignored(i32),
 }
 
 /// One option of a library version.
@@ -76,6 +82,8 @@ pub struct ClientOption {
     pub choices: &'static [OptionValue],
     /// The unit of a duration that is given as a bare number.
     pub(super) unit: Millis,
+    /// The library's own words for values. They take precedence over the common syntax.
+    spellings: &'static [(&'static str, OptionValue)],
     /// What `true` means.
     pub(super) enabled: OptionValue,
 }
@@ -99,6 +107,7 @@ impl fmt::Display for OptionValue {
             OptionValue::Duration(Millis(ms)) if ms % 1000 == 0 => write!(f, "{}s", ms / 1000),
             OptionValue::Duration(Millis(ms)) => write!(f, "{ms}ms"),
             OptionValue::Count(count) => write!(f, "{count}"),
+            OptionValue::Ignored(number) => write!(f, "{number}"),
         }
     }
 }
@@ -112,13 +121,19 @@ impl ClientOption {
         choices: &'static [OptionValue],
     ) -> ClientOption {
         let (unit, enabled) = (Millis(1), OptionValue::On);
-        ClientOption { name, aliases, meaning, default, choices, unit, enabled }
+        ClientOption { name, aliases, meaning, default, choices, unit, spellings: &[], enabled }
     }
     pub(super) const fn in_seconds(self) -> ClientOption {
         ClientOption { unit: Millis::from_s(1), ..self }
     }
     pub(super) const fn enabled_as(self, enabled: OptionValue) -> ClientOption {
         ClientOption { enabled, ..self }
+    }
+    pub(super) const fn with_spellings(
+        self,
+        spellings: &'static [(&'static str, OptionValue)],
+    ) -> ClientOption {
+        ClientOption { spellings, ..self }
     }
     pub(super) const fn with_default(self, default: OptionValue) -> ClientOption {
         ClientOption { default, ..self }
@@ -144,7 +159,8 @@ impl ClientOption {
             Kind::RejectInFlight
             | Kind::AdaptiveRefresh
             | Kind::DisableReplay
-            | Kind::DisableOfflineQueue => (Off, On),
+            | Kind::DisableOfflineQueue
+            | Kind::RejectWhileDisconnected => (Off, On),
         }
     }
 
@@ -153,13 +169,20 @@ impl ClientOption {
     pub fn parse(&self, text: &str) -> Option<OptionValue> {
         use OptionValue::{Count, Duration, Off, On};
         let (text, range) = (text.trim().to_ascii_lowercase(), self.range());
+        if let Some((_, value)) = self.spellings.iter().find(|it| it.0.eq_ignore_ascii_case(&text))
+        {
+            return Some(*value);
+        }
         let is_off = ["off", "false", "no", "none", "null", "0", "-1"].contains(&text.as_str());
         let value = match (text.as_str(), range.1) {
             (_, Count(_)) if is_off => Count(0),
             _ if is_off => Off,
             ("on" | "true" | "yes", _) | ("1", On) => self.enabled,
             (_, Count(_)) => Count(text.parse().ok()?),
-            _ => Duration(parse_duration(&text, self.unit)?),
+            _ => {
+                let micros = duration::parse_micros(&text, Some(self.unit));
+                Duration(Millis(micros.filter(|it| it.is_multiple_of(1000))? / 1000))
+            }
         };
         let is_valid = match (value, range) {
             (Duration(it), (Duration(min), Duration(max))) => (min..=max).contains(&it),
@@ -174,21 +197,4 @@ impl ClientOption {
 pub(super) fn is_same_name(a: &str, b: &str) -> bool {
     let letters = |name: &str| name.trim().replace(['-', '_', ' '], "").to_ascii_lowercase();
     letters(a) == letters(b)
-}
-
-/// A decimal number with an optional unit, if it is a whole number of milliseconds.
-fn parse_duration(text: &str, default_unit: Millis) -> Option<Millis> {
-    let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
-    let unit = match text[end..].trim_start() {
-        "" => default_unit.0,
-        "ms" => 1,
-        "s" | "sec" => 1000,
-        "m" | "min" => 60_000,
-        "h" => 3_600_000,
-        _ => return None,
-    };
-    let (whole, fraction) = text[..end].split_once('.').unwrap_or((&text[..end], ""));
-    let scaled = format!("{whole}{fraction}").parse::<u64>().ok()?.checked_mul(unit)?;
-    let scale = 10_u64.checked_pow(u32::try_from(fraction.len()).ok()?)?;
-    scaled.is_multiple_of(scale).then_some(Millis(scaled / scale))
 }

@@ -14,6 +14,7 @@ mod budget;
 mod date;
 mod interactive;
 mod launchers;
+mod limit;
 mod listing;
 mod make;
 mod number;
@@ -26,6 +27,7 @@ mod ping;
 mod print;
 mod program_name;
 mod programs;
+pub(crate) mod prompt;
 mod regex;
 mod run;
 mod sed;
@@ -57,13 +59,6 @@ use state::ShellState;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use tape::{ShellStop, ShellTape};
-
-/// With this variable a script's carriage returns are characters, as in a real shell. Specs without it ignore them.
-pub(crate) const KEEP_CR: &str = "SLOTLAB_KEEP_CR";
-/// With this variable a shell without a script waits for input, as in a container with `tty` or `stdin_open`.
-pub(crate) const STDIN_OPEN: &str = "SLOTLAB_STDIN_OPEN";
-/// With this variable a script goes on only when a daemonized server listens. Specs without it go on at once.
-pub(crate) const AWAIT_DAEMON: &str = "SLOTLAB_AWAIT_DAEMON";
 
 /// Why a script does not go on by itself.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -113,7 +108,7 @@ impl ScriptRun {
             tape: ShellTape::default(),
             guesses: false,
             interactive: false,
-            max_steps: budget::MOST,
+            max_steps: budget::MAX_STEPS,
             steps: 0,
             procedure: None,
         }
@@ -178,9 +173,7 @@ impl ScriptRun {
     #[doc(hidden)]
     pub fn extend_budget(&mut self) {
         self.max_steps = match self.procedure {
-            Some(_) => {
-                (self.steps + budget::PROCEDURE_STEPS_PER_WAIT).min(budget::MAX_PROCEDURE_STEPS)
-            }
+            Some(_) => (self.steps + budget::MAX_STEPS).min(budget::MAX_PROCEDURE_STEPS),
             None => self.max_steps + budget::STEPS_PER_WAIT,
         };
     }
@@ -220,6 +213,9 @@ impl ScriptRun {
             Some(list) => shell.with_exit_trap(|shell| shell.list(list)),
             None => shell.call(&self.start.argv),
         };
+        if let Err(ShellStop::Exceeded(limit)) = stop {
+            shell.report_limit(limit);
+        }
         if !matches!(stop, Err(ShellStop::Ask(_))) {
             shell.tape.observation.position = shell.state.position;
         }
@@ -229,7 +225,7 @@ impl ScriptRun {
         self.last = ShellSession::of(&shell.state);
         match stop {
             Err(ShellStop::Ask(ask)) => Pause::Ask(ask),
-            Err(ShellStop::Spent | ShellStop::TimedOut) => Pause::Spent,
+            Err(ShellStop::Exceeded(_) | ShellStop::TimedOut) => Pause::Spent,
             Err(ShellStop::Exit(code) | ShellStop::Return(code)) => Pause::Ended(code),
             Ok(()) | Err(ShellStop::Break(_) | ShellStop::Continue(_)) => Pause::Ended(status),
         }

@@ -2,11 +2,12 @@
 
 use super::parse;
 use super::program_name::program;
-use super::run::{DEEPEST, Shell};
+use super::run::Shell;
 use super::session::ProgramCall;
 use super::state::{ShellOptions, Target};
 use super::syntax::CommandList;
 use super::tape::{ShellFlow, ShellStop, Syscall, SyscallResult};
+use crate::internal::variables::Variables;
 use std::sync::Arc;
 
 /// Programs that only start what follows, with so many words of their own before it.
@@ -192,7 +193,7 @@ impl Shell<'_> {
 
     /// A script's text as the parser gets it.
     pub(super) fn script_text(&mut self, path: &str, text: &str) -> String {
-        if !text.contains("\r\n") || !self.start.variables.contains_key(super::KEEP_CR) {
+        if !text.contains("\r\n") || !Variables::read(&self.start.variables).keeps_cr {
             return text.replace("\r\n", "\n");
         }
         let path = self.state.whole(path);
@@ -204,6 +205,7 @@ impl Shell<'_> {
 
     /// A script that cannot be parsed: broken, or with syntax that is not known here.
     fn unreadable(&mut self, name: &str, text: &str) -> ShellFlow<()> {
+        parse::check_depth(text).map_err(ShellStop::Exceeded)?;
         let place = parse::parse_procedure(text)
             .err()
             .map_or_else(|| name.to_owned(), |line| format!("{name}:{line}"));
@@ -293,7 +295,7 @@ impl Shell<'_> {
             if self.state.reads_terminal {
                 return self.read_eval_loop();
             }
-            if self.state.input.is_empty() && self.start.variables.contains_key(super::STDIN_OPEN) {
+            if self.state.input.is_empty() && Variables::read(&self.start.variables).is_stdin_open {
                 return self.ask(Syscall::Forever).map(drop);
             }
             let text = std::mem::replace(&mut self.state.input, "".into());
@@ -322,9 +324,7 @@ impl Shell<'_> {
         stops: bool,
     ) -> ShellFlow<()> {
         self.spend(1 + text.len() / 256)?;
-        if DEEPEST < self.state.calls {
-            return Err(ShellStop::Spent);
-        }
+        self.check_call_depth()?;
         let Some(list) = self.parse_cached(text) else {
             return self.unreadable(args.first().map_or(shell, String::as_str), text);
         };
@@ -361,9 +361,7 @@ impl Shell<'_> {
     /// Runs a text in this shell: `eval`, `source`.
     pub(super) fn here(&mut self, text: &str) -> ShellFlow<()> {
         self.spend(1 + text.len() / 256)?;
-        if DEEPEST < self.state.calls {
-            return Err(ShellStop::Spent);
-        }
+        self.check_call_depth()?;
         let Some(list) = self.parse_cached(text) else { return self.unreadable("eval", text) };
         self.state.calls += 1;
         let result = self.list(&list);
@@ -406,7 +404,7 @@ impl Shell<'_> {
         // A real one listens before the next program has connected; with `&` it does not.
         if background
             && !self.state.background
-            && self.start.variables.contains_key(super::AWAIT_DAEMON)
+            && Variables::read(&self.start.variables).awaits_daemon
         {
             self.ask(Syscall::Sleep(DAEMON_START))?;
         }

@@ -8,15 +8,15 @@ mod compile;
 
 pub(super) use compile::{class, escape};
 
-use super::budget::{LONGEST, MOST};
-use super::tape::{ShellFlow, ShellStop};
+use super::budget::{LONGEST, MAX_WORK, TOO_MUCH_WORK};
+use super::tape::ShellFlow;
 
 /// Work is counted in characters looked at; so many cost a script one step.
 pub(super) const WORK_PER_STEP: usize = 512;
 
 /// Takes `cost` from the remaining `work`, and ends the script if there is not enough.
 pub(super) fn charge(work: &mut usize, cost: usize) -> ShellFlow<()> {
-    *work = work.checked_sub(cost).ok_or(ShellStop::Spent)?;
+    *work = work.checked_sub(cost).ok_or(TOO_MUCH_WORK)?;
     Ok(())
 }
 
@@ -101,9 +101,15 @@ impl Regex {
         self.groups
     }
 
-    /// The first match at or after `from`. A search that no script could pay for finds nothing.
-    pub(super) fn find(&self, text: &[char], from: usize) -> Option<Captures> {
-        self.search(text, from, &mut (MOST as usize * WORK_PER_STEP)).ok()?
+    /// The first match at or after `from`.
+    pub(super) fn find(&self, text: &[char], from: usize) -> ShellFlow<Option<Captures>> {
+        self.search(text, from, &mut (MAX_WORK as usize * WORK_PER_STEP))
+    }
+
+    /// The match that begins with the text, for Slotlab's own patterns.
+    pub(super) fn find_at_start(&self, text: &[char]) -> Option<Captures> {
+        let mut work = usize::MAX;
+        Search::new(self, text, 0).longest_at(0, &mut work).ok()?
     }
 
     /// Whether a line has a match, paid from `work`.
@@ -119,9 +125,7 @@ impl Regex {
         from: usize,
         work: &mut usize,
     ) -> ShellFlow<Option<Captures>> {
-        let slots = vec![None; 2 * self.groups + 2];
-        let mut search =
-            Search { regex: self, text, from, slots, visited: Vec::new(), stack: Vec::new() };
+        let mut search = Search::new(self, text, from);
         for start in from..=text.len() {
             if let Some(found) = search.longest_at(start, work)? {
                 return Ok(Some(found));
@@ -188,7 +192,12 @@ struct Search<'a> {
     stack: Vec<Backtrack>,
 }
 
-impl Search<'_> {
+impl<'a> Search<'a> {
+    fn new(regex: &'a Regex, text: &'a [char], from: usize) -> Self {
+        let slots = vec![None; 2 * regex.groups + 2];
+        Search { regex, text, from, slots, visited: Vec::new(), stack: Vec::new() }
+    }
+
     fn longest_at(&mut self, start: usize, work: &mut usize) -> ShellFlow<Option<Captures>> {
         let mut best: Option<(usize, Captures)> = None;
         self.slots[0] = Some(start);
@@ -260,7 +269,7 @@ impl Search<'_> {
                 Instruction::Jump(offset) => step = offset,
             }
             if LONGEST / 8 < self.stack.len() {
-                return Err(ShellStop::Spent);
+                return Err(TOO_MUCH_WORK);
             }
             pc = pc.wrapping_add_signed(step);
         }

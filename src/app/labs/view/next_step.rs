@@ -6,9 +6,9 @@ use crate::app::labs::missing_conf;
 use crate::app::run::Run;
 use crate::compose::{Code, Severity};
 use crate::say::{Lang, text, word};
+use crate::seam::internal::COPY_CONF;
 use crate::seam::msg::Msg;
 use crate::seam::msg::lab::Change;
-use crate::seam::msg::navigation::NavigationMsg;
 use crate::seam::page::{Panel, Topic};
 use crate::seam::view::deeds::{Advice, NodeButton};
 use crate::seam::view::partition::Choice;
@@ -74,7 +74,7 @@ fn next(session: &Session) -> Option<Advice> {
 
 fn file_problem(session: &Session) -> Option<Advice> {
     let (lang, files, reading) =
-        (session.page.lang, session.bench.files(), session.bench.reading());
+        (session.page.lang, session.bench.files(), session.bench.project());
     let configs = reading.configs.values().map(String::as_str);
     let mut needed = files.compose_file().map(|(path, _)| path).into_iter().chain(configs);
     if let Some(path) = needed.find(|path| files.get(path).is_some_and(|it| it.trim().is_empty())) {
@@ -82,9 +82,9 @@ fn file_problem(session: &Session) -> Option<Advice> {
         return Some(Advice { says, deeds: vec![file_button(lang, "next-open", path)] });
     }
     missing_files(session).or_else(|| {
-        let error = reading.remarks.iter().find(|it| it.severity() == Severity::Error);
+        let error = reading.diagnostics.iter().find(|it| it.severity() == Severity::Error);
         let remark =
-            error.or(reading.remarks.iter().find(|it| it.code == Code::ClusterDisabled))?;
+            error.or(reading.diagnostics.iter().find(|it| it.code == Code::ClusterDisabled))?;
         let told = remark.told(lang);
         let says = format!("{} {}", told.says, told.more.join(" "));
         Some(Advice { says, deeds: vec![file_button(lang, "next-open", &remark.at.file)] })
@@ -117,8 +117,7 @@ fn missing_files(session: &Session) -> Option<Advice> {
                 ("ports", ports.into()),
                 ("count", copies.ports.len().into()),
             ];
-            let copy =
-                button(text(lang, "next-copy", &args), Msg::Navigate(NavigationMsg::CopyConf));
+            let copy = button(text(lang, "next-copy", &args), COPY_CONF);
             NodeButton { says: word(lang, "next-copy-says"), ..copy }
         }
         None => file_button(lang, "file-make", first),

@@ -4,7 +4,8 @@
 
 use super::baseline::{Baseline, Source};
 use crate::cli::io::{CliAnswer, Output, OutputStream};
-use crate::compose::{Caller, Files, Reading};
+use crate::compose::{Caller, Files};
+use crate::internal::diagnostic::LoadedProject;
 use crate::shapes::action::{Action, Place};
 use crate::shell::{Observation, Position};
 use crate::sim::World;
@@ -83,13 +84,6 @@ impl Procedure {
         Action::RunJob { at: Place::Host, argv, stdin: Some(String::new()) }
     }
 
-    /// The script of an action from [`Procedure::action`].
-    pub(super) fn text_of(action: &Action) -> Option<&str> {
-        action
-            .as_script()
-            .filter(|_| matches!(action, Action::RunJob { at: Place::Host, stdin: Some(_), .. }))
-    }
-
     /// Why it has ended by `now`, if it has.
     pub fn end(&self, now: Time) -> Option<&ProcedureEnd> {
         let is_over = self.deadline <= now || MAX_CALLS < self.calls;
@@ -152,13 +146,13 @@ impl World {
         client: ClientId,
         caller: &Caller,
         files: &Files,
-    ) -> Reading {
-        let mut reading = crate::compose::read_beside(caller, files, &self.spec);
+    ) -> LoadedProject {
+        let mut project = LoadedProject::read_for(caller, files, Some(&self.spec));
         let baseline = self.procedure_of(client).and_then(|it| it.baseline.as_ref());
-        if let Some((baseline, spec)) = baseline.zip(reading.spec.as_mut()) {
+        if let Some((baseline, spec)) = baseline.zip(project.reading.spec.as_mut()) {
             baseline.merge_into(spec);
         }
-        reading
+        project
     }
 
     /// A client and the scripts that started it.

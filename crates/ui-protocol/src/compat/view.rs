@@ -1,0 +1,184 @@
+//! The released forms of an [`Update`]. Both lists of parts are frozen: add a part to `with_view_parts`.
+
+use crate::crossing::{Crossing, crossing};
+use crate::internal::{Update, ViewChanges};
+use crate::wish::Wish;
+use crate::{Cadence, Packed, Parting, view};
+use serde::{Deserialize, Serialize};
+use std::mem::take;
+
+/// What the engine answers.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Up {
+    /// What looks different.
+    pub changes: Changes,
+    /// What the browser has to do now.
+    pub wishes: Vec<Wish>,
+    /// What it has to do if the page is left, as far as that has changed.
+    pub parting: Option<Parting>,
+    /// What the article is told.
+    pub told: Vec<String>,
+    /// When the engine wants the next frame.
+    pub cadence: Cadence,
+}
+
+/// An [`Up`] with the parts that [`Changes`] has no field for. Its bytes begin with those of the `Up`.
+#[derive(Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Response {
+    /// The answer.
+    pub up: Up,
+    /// The extra parts that are new.
+    pub extra: ExtraChanges,
+}
+
+impl From<Up> for Response {
+    fn from(up: Up) -> Response {
+        Response { up, extra: ExtraChanges::default() }
+    }
+}
+
+impl From<Update> for Response {
+    fn from(Update { mut changes, effects, parting, replies, cadence }: Update) -> Response {
+        let (extra, changes) = (take_extra(&mut changes), take_changes(&mut changes));
+        Response { up: Up { changes, wishes: effects, parting, told: replies, cadence }, extra }
+    }
+}
+
+crossing!(Up, Response);
+
+/// Hands the list of all parts to a macro, so that both sides of the seam are made from one list: first those of
+/// a `View`, then those that are drawn at a pace of their own. `view` must be in scope.
+#[macro_export]
+macro_rules! with_parts {
+    ($make:ident) => {
+        $make! {
+            outline: view::outline::Outline,
+            keymap: view::keymap::Keymap,
+            transport: view::transport::Transport,
+            top: view::top::Top,
+            stage: view::stage::Stage,
+            caption: view::caption::Caption,
+            steps: Option<view::steps::StepsView>,
+            advice: Option<view::deeds::Advice>,
+            telling: Option<view::telling::Telling>,
+            card: Option<view::story_card::StoryCard>,
+            chapters: view::chapters::Chapters,
+            timeline: view::timeline::TimelineView,
+            inspector: Option<view::inspector::Inspector>,
+            nodes: Vec<view::inspector::ServerChoice>,
+            console: view::console::Console,
+            menu: Option<view::menu::Menu>,
+            shelf: view::shelf::ShelfMenu,
+            partition: Option<view::partition::PartitionNote>,
+            class: Option<view::class::ClassView>,
+            map: Option<view::map::Map>,
+            drill: Option<view::drill::DrillView>,
+            offer: Option<view::exercise::Offer>,
+            hand_in: Option<view::exercise::HandInView>,
+            desk: Option<view::desk::DeskView>,
+            author: Option<view::author::AuthorView>,
+            undo: view::undo::Undo,
+            term: Option<view::terms::TermCard>,
+            deeds: Vec<view::help::HelpButton>,
+            hashing: Option<view::hashing::HashView>,
+            key_list: Option<view::hashing::KeyListView>,
+            navigation: view::navigation::NavigationView,
+            diagram: Option<view::diagram::Diagram>,
+            builder: Option<view::builder::BuildView>,
+            what_if: Option<view::what_if::WhatIfView>,
+
+            explanation: Option<view::explanation::Explanation>,
+            hints: view::hints::Hints,
+            notice: Option<String>,
+            share: Option<view::share::Share>,
+            embed: Option<view::embed::EmbedView>,
+            pasted: Option<view::paste::Paste>,
+            opening: Option<view::share::OpeningView>,
+            guest: Option<view::share::GuestCard>;
+            rail: view::rail::Rail,
+            reel: Option<view::reel::Reel>,
+            moment: view::moment::Moment,
+            packets: view::packets::Packets,
+            traffic: view::packets::Traffic
+        }
+    };
+}
+
+macro_rules! changes {
+    ($($name:ident: $part:ty),*; $($own:ident: $paced:ty),*) => {
+        /// The parts that are new; in the first answer, all of them.
+        #[derive(Debug, Default, Serialize, Deserialize)]
+        pub struct Changes {
+            $(#[doc = "As in `View`."] pub $name: Packed<$part>,)*
+            $(#[doc = "Drawn apart from the `View`."] pub $own: Packed<$paced>,)*
+        }
+
+        fn take_changes(all: &mut ViewChanges) -> Changes {
+            Changes { $($name: take(&mut all.$name),)* $($own: take(&mut all.$own),)* }
+        }
+
+        impl Changes {
+            /// Leaves out what was `sent` already, and notes the rest there.
+            pub fn sift(&mut self, sent: &mut Changes) {
+                $(self.$name.omit_if_sent(&mut sent.$name);)*
+                $(self.$own.omit_if_sent(&mut sent.$own);)*
+            }
+        }
+    };
+}
+
+with_parts!(changes);
+
+/// Like [`with_parts`], for the parts of an [`ExtraView`].
+#[doc(hidden)]
+#[macro_export]
+macro_rules! with_extra_parts {
+    ($make:ident) => {
+        $make! {
+            application: Option<view::application::ApplicationView>,
+            playground: Option<view::playground::PlaygroundView>,
+            lesson: view::lesson::LessonScreenView,
+            course: view::course::CourseView,
+            hand_out: view::desk::HandOutView,
+            roster: view::roster::RosterView,
+            offers: view::application::ApplicationOffers,
+            feedback: view::feedback::FeedbackView,
+            replay: Option<view::replay::ReplayView>,
+            flagged_writes: view::writes::FlaggedWrites
+        }
+    };
+}
+
+macro_rules! extra_changes {
+    ($($name:ident: $part:ty),*) => {
+        /// The parts of the page that `View` has no field for.
+        #[derive(Clone, PartialEq, Debug, Default)]
+        #[non_exhaustive]
+        pub struct ExtraView {
+            $(#[doc = "See its type."] pub $name: $part,)*
+        }
+
+        /// The parts of an [`ExtraView`] that are new.
+        #[derive(Debug, Default, Serialize, Deserialize)]
+        #[non_exhaustive]
+        pub struct ExtraChanges {
+            $(#[doc = "As in [`ExtraView`]."] pub $name: Packed<$part>,)*
+        }
+
+        fn take_extra(all: &mut ViewChanges) -> ExtraChanges {
+            ExtraChanges { $($name: take(&mut all.$name),)* }
+        }
+
+        impl ExtraChanges {
+            /// The parts of `view` that were not `sent` yet, which are then noted there.
+            pub fn since(view: &ExtraView, sent: &mut ExtraChanges) -> ExtraChanges {
+                let mut changes = ExtraChanges { $($name: Packed::of(&view.$name),)* };
+                $(changes.$name.omit_if_sent(&mut sent.$name);)*
+                changes
+            }
+        }
+    };
+}
+
+with_extra_parts!(extra_changes);

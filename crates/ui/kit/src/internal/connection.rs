@@ -1,0 +1,141 @@
+//! The page's side of the seam: what was sent and is not answered yet, and when an answer may be shown.
+//!
+//! The engine answers later, and whoever types does not wait. Invariants: one frame at most is on its way; an
+//! answer never puts an older text into a field; keys that follow an act wait for what it brings (`www/ahead.js`).
+
+use crate::browser;
+use slotlab_seam::internal::{Message, Request, Update};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::{Cadence, Crossing, Hello};
+use std::collections::VecDeque;
+use wasm_bindgen::prelude::*;
+use yew::Callback;
+
+#[wasm_bindgen(raw_module = "../www/wire.js")]
+extern "C" {
+    fn connect(answered: &JsValue, frame: &JsValue);
+    fn send(said: Vec<u8>);
+    #[wasm_bindgen(js_name = askForFrame)]
+    fn ask_for_frame(after_ms: u32, unseen_too: bool);
+    fn awaits(anything: bool, act: bool);
+}
+
+#[wasm_bindgen(raw_module = "../www/host.js")]
+extern "C" {
+    /// A text that is no part of the program: a language by its tag, `ledger` or `rehearsal`.
+    pub fn text(name: &str) -> String;
+}
+
+/// What waits for its answer.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Sent {
+    /// Time passed, or the article spoke.
+    Routine,
+    /// A field has another text.
+    Letter,
+    /// Anything else that was done in a field: it may change the text.
+    Entry,
+    /// Anything else.
+    Act,
+}
+
+/// The connection with the backend. `T` is the form in which updates are held back.
+#[derive(Debug)]
+pub struct Connection<T = Update> {
+    sent: VecDeque<Sent>,
+    /// Answers that are older than what a field has.
+    held: Vec<T>,
+    cadence: Cadence,
+    /// When the last frame was, in wall microseconds.
+    framed: Option<u64>,
+    /// Whether the engine was told how large the page is: no view before that fits.
+    is_measured: bool,
+    /// How many of the learner's messages were answered.
+    pub acts: u64,
+}
+
+impl<T> Connection<T> {
+    /// Greets an engine that has just started.
+    pub fn open(
+        hello: &Hello,
+        answered: Callback<Box<Update>>,
+        frame: Callback<()>,
+    ) -> Connection<T> {
+        let answered = Closure::<dyn Fn(Vec<u8>)>::new(move |bytes: Vec<u8>| {
+            answered.emit(Box::new(Update::from_bytes(&bytes)))
+        });
+        let frame = Closure::<dyn Fn()>::new(move || frame.emit(()));
+        connect(&answered.into_js_value(), &frame.into_js_value());
+        send(hello.to_bytes());
+        let sent = [Sent::Routine].into();
+        Connection {
+            sent,
+            held: Vec::new(),
+            cadence: Cadence::Rests,
+            framed: None,
+            is_measured: false,
+            acts: 0,
+        }
+    }
+
+    /// Tells the engine.
+    pub fn send(&mut self, request: &Request) {
+        self.is_measured |=
+            matches!(request, Request::Message(Message::Basic(Msg::Resized { .. })));
+        self.sent.push_back(match request {
+            Request::Message(Message::Basic(Msg::Frame { .. }))
+            | Request::ConnectArticle
+            | Request::Article(_) => Sent::Routine,
+            _ if browser::is_input() => Sent::Letter,
+            _ if browser::is_typing() => Sent::Entry,
+            _ => Sent::Act,
+        });
+        send(request.to_bytes());
+        self.report();
+    }
+
+    /// Tells it how much time has passed, unless it is still busy: it is asked again when it has answered.
+    pub fn frame(&mut self) {
+        if !self.sent.is_empty() {
+            return;
+        }
+        let now = browser::wall();
+        let elapsed = self.framed.zip(now).map_or(0, |(last, now)| now.saturating_sub(last));
+        self.framed = now;
+        self.send(&Request::Message(Message::Basic(Msg::Frame { elapsed })));
+    }
+
+    /// Takes an answer; those that are to be shown now, in their order.
+    pub fn receive(&mut self, cadence: Cadence, update: T) -> Vec<T> {
+        self.acts += u64::from(self.sent.pop_front() != Some(Sent::Routine));
+        if self.cadence == Cadence::Rests && cadence != Cadence::Rests {
+            // The rest before it is no time of the run's.
+            self.framed = browser::wall();
+        }
+        self.cadence = cadence;
+        match cadence {
+            Cadence::Rests => ask_for_frame(90, false),
+            Cadence::Drifts => ask_for_frame(58, false),
+            Cadence::Plays => ask_for_frame(0, false),
+            Cadence::Works => ask_for_frame(1, true),
+        }
+        self.held.push(update);
+        self.report();
+        let typed_since = self.waits_for(&[Sent::Letter, Sent::Entry]);
+        if typed_since { Vec::new() } else { std::mem::take(&mut self.held) }
+    }
+
+    /// Whether something that the user did has no answer yet.
+    pub fn is_waiting(&self) -> bool {
+        self.waits_for(&[Sent::Letter, Sent::Entry, Sent::Act])
+    }
+
+    fn waits_for(&self, kinds: &[Sent]) -> bool {
+        self.sent.iter().any(|sent| kinds.contains(sent))
+    }
+
+    fn report(&self) {
+        let act = self.waits_for(&[Sent::Entry, Sent::Act]);
+        awaits(act || !self.is_measured || self.waits_for(&[Sent::Letter]), act);
+    }
+}

@@ -1,0 +1,311 @@
+//! The whole screen: where each part of the view stands.
+
+mod lesson_screen;
+
+use crate::author::AuthorDialog;
+use crate::browser;
+use crate::chapters::ChapterRow;
+use crate::console::ConsoleView;
+use crate::create_steps::StepBar;
+use crate::desk::DeskDialog;
+use crate::diagram::DiagramView;
+use crate::drill::DrillDialog;
+use crate::embed::EmbedDialog;
+use crate::exercise::{HandInDialog, OfferDialog};
+use crate::explanation::ExplanationDialog;
+use crate::help::Help;
+use crate::inspector::InspectorView;
+use crate::key_list::KeyListPanel;
+use crate::key_marks;
+use crate::lead::Lead;
+use crate::ledger::Ledger;
+use crate::map::MapView;
+use crate::menu::NodeMenu;
+use crate::more::More;
+use crate::navigation::NavigationBar;
+use crate::opening::OpeningDialog;
+use crate::paste::PasteDialog;
+use crate::pieces::take_after;
+use crate::rail::RailView;
+use crate::share::ShareDialog;
+use crate::side_tabs::SideTabs;
+use crate::stage::StageView;
+use crate::status::Notice;
+use crate::term::{self, Glossary};
+use crate::timeline::TimelineRow;
+use crate::toast::ToastView;
+use crate::top::TopBar;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::page::{Dialog, Panel, Panels, Topic};
+use slotlab_seam::say::word;
+use slotlab_seam::view::navigation::{NavigationView, SideTab};
+use slotlab_seam::view::outline::Outline;
+use slotlab_seam::view::playground::PlaygroundView;
+use slotlab_seam::view::steps::StepStatus;
+use slotlab_ui_kit::internal::Parts;
+use slotlab_ui_stage::what_if::WhatIfPanel;
+use slotlab_ui_story::replay::ReplayPanel;
+use slotlab_ui_story::tour_bar::TourBar;
+use yew::prelude::*;
+
+/// The elements that are measured or painted on.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct ScreenRefs {
+    pub(super) stage: NodeRef,
+    pub(super) track: NodeRef,
+    pub(super) canvas: NodeRef,
+}
+
+/// Properties of [`Screen`].
+#[derive(Properties, PartialEq)]
+pub(crate) struct ScreenProps {
+    /// What to show.
+    pub(crate) parts: Parts,
+    /// How much the learner has done.
+    #[prop_or_default]
+    pub(crate) acts: u64,
+    /// How many of its components are drawn; None for all.
+    #[prop_or_default]
+    pub(crate) pieces: Option<usize>,
+    /// Where it notes its elements.
+    #[prop_or_default]
+    pub(crate) places: ScreenRefs,
+    /// Where it sends what the learner did.
+    #[prop_or_default]
+    pub(crate) on_msg: Callback<Msg>,
+}
+
+/// The screen.
+#[component]
+pub(crate) fn Screen(props: &ScreenProps) -> Html {
+    let is_lesson = lesson_screen::is_open(&props.parts);
+    let mut all = if is_lesson {
+        lesson_screen::layout(props)
+    } else {
+        layout(props, (*props.parts.playground).as_ref())
+    };
+    if let Some(mut kept) = props.pieces {
+        take_after(&mut all, &mut kept);
+    }
+    with_terms(props, all)
+}
+
+/// How many components it has while no dialog is open.
+pub(super) const PIECES: usize = 14;
+
+/// Within it, terms explain themselves.
+pub(super) fn with_terms(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner: Html) -> Html {
+    let context =
+        Glossary { lang: parts.outline.lang, card: parts.term.clone(), on_msg: on_msg.clone() };
+    html! { <ContextProvider<Glossary> {context}>{ inner }</ContextProvider<Glossary>> }
+}
+
+pub(super) fn layout(
+    ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps,
+    playground: Option<&PlaygroundView>,
+) -> Html {
+    let Outline { lang, theme, open, ref article, .. } = *parts.outline;
+    let navigation = &parts.navigation;
+    let class = classes!(
+        classes(&parts.outline),
+        layout_classes(navigation),
+        playground.map(playground_classes),
+        parts.diagram.is_some().then_some("has-diagram")
+    );
+    html! {
+        <div {class} onpointermove={Callback::from(term::remember)}>
+            // A link: whoever types without looking presses no button with a space.
+            <a class="skip to-step" href="#next-step" onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
+            <a class="skip" href="#stage">{ word(lang, "skip-to-stage") }</a>
+            <TopBar top={&parts.top} shelf={&parts.shelf} undo={&parts.undo} {open} framed={article.is_some()} learns={parts.class.is_some()}
+                in_assignment={parts.class.iter().any(|class| class.assignment.is_some())} servers={navigation.servers.clone()} {lang} {theme} {on_msg} />
+            <NavigationBar {navigation} in_lesson={parts.class.is_some()} {lang} {on_msg} />
+            if !navigation.tabs.is_empty() { <SideTabs {navigation} {lang} {on_msg} /> }
+            <RailView open={open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} />
+            <div class="scene"><div class="set">
+                { text_column(parts, on_msg) }
+                if !navigation.shows(SideTab::Text) { <p class="step-line" role="status">{ current_step(parts) }</p> }
+                { stage(parts, *acts, places, on_msg) }
+                <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} {lang} {on_msg} />
+            </div></div>
+            <InspectorView open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
+            if let Some(list) = &*parts.key_list { <KeyListPanel list={list.clone()} {lang} {on_msg} /> }
+            <ChapterRow chapters={&parts.chapters} bar={parts.moment.bar} {lang} {on_msg} />
+            <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={&parts.moment} {lang}
+                track={places.track.clone()} {on_msg} /></div>
+            if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} {on_msg} /> }
+            <ConsoleView console={&parts.console} {lang} {on_msg} />
+            <Notice notice={&parts.notice} {lang} {on_msg} />
+            { dialog(parts, on_msg) }
+            if let Some(opening) = &*parts.opening {
+                <OpeningDialog key={opening.title.clone()} opening={opening.clone()} {lang} {on_msg} />
+            }
+        </div>
+    }
+}
+
+fn text_column(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+    let (Outline { lang, article, .. }, navigation) = (&*parts.outline, &parts.navigation);
+    let lang = *lang;
+    html! {
+        <div class="text-column">
+            if parts.what_if.is_some() {
+                <WhatIfPanel view={&parts.what_if} task={article.as_ref().map(|article| article.task.clone())} {lang} {on_msg} />
+            } else {
+                <Lead drafting={parts.outline.drafting} has_assignment={parts.outline.has_assignment} class={&parts.class} hashing={parts.hashing.clone()}
+                builder={parts.builder.clone()} hints={parts.hints.clone()} pace={navigation.pace.filter(|_| article.is_none())}
+                task={article.as_ref().map(|article| article.task.clone())} guest={&parts.guest} advice={&parts.advice} telling={&parts.telling} card={&parts.card} steps={&parts.steps} partition={&parts.partition} caption={&parts.caption} {lang} {on_msg} />
+            }
+            <ToastView undo={&parts.undo} {on_msg} />
+            <TourBar is_narrating={parts.telling.is_some()} {lang} {on_msg} />
+        </div>
+    }
+}
+
+fn playground_classes(view: &PlaygroundView) -> Classes {
+    let hidden: Classes = view.hidden.iter().map(|group| group.hidden_class()).collect();
+    classes!("playground", (!view.has_all_tools).then_some("few-tools"), hidden)
+}
+
+/// The ring or a diagram.
+pub(super) fn stage(parts: &Parts, acts: u64, places: &ScreenRefs, on_msg: &Callback<Msg>) -> Html {
+    let (lang, navigation) = (parts.outline.lang, &parts.navigation);
+    html! {
+        <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
+            if parts.diagram.is_some() {
+                <DiagramView key={navigation.view.name()} diagram={&parts.diagram} tools={parts.stage.tools.clone()} {lang} {on_msg} />
+            } else {
+                <StageView stage={&parts.stage} packets={&parts.packets} {acts} {lang} {on_msg} />
+            }
+            <canvas class="traffic" ref={places.canvas.clone()} aria-hidden="true" />
+            { for parts.hashing.iter().map(|it| key_marks::layer(&it.marks)) }
+            <NodeMenu menu={&parts.menu} {lang} {on_msg} />
+        </main>
+    }
+}
+
+/// The dialog that is open.
+pub(super) fn dialog(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+    let Outline { lang, theme, .. } = *parts.outline;
+    match parts.outline.dialog {
+        None => match &*parts.explanation {
+            Some(it) => html! { <ExplanationDialog explanation={it.clone()} {lang} {on_msg} /> },
+            None => html! {},
+        },
+        Some(Dialog::Help) => html! { <Help {lang} deeds={&parts.deeds} {on_msg} /> },
+        Some(Dialog::More) => {
+            html! { <More framed={parts.outline.article.is_some()} navigation={parts.navigation.clone()} {lang} {theme} {on_msg} /> }
+        }
+        Some(Dialog::Share) => match &*parts.share {
+            Some(share) => html! { <ShareDialog share={share.clone()} {lang} {on_msg} /> },
+            None => html! {},
+        },
+        Some(Dialog::Embed) => match &*parts.embed {
+            Some(embed) => {
+                html! { <EmbedDialog embed={embed.clone()} reel={&parts.reel} {lang} {on_msg} /> }
+            }
+            None => html! {},
+        },
+        Some(Dialog::Paste) => match &*parts.pasted {
+            Some(paste) => html! { <PasteDialog paste={paste.clone()} {lang} {on_msg} /> },
+            None => html! {},
+        },
+        Some(Dialog::Lessons) => match &*parts.map {
+            Some(map) => html! { <MapView map={map.clone()} {lang} {on_msg} /> },
+            None => html! {},
+        },
+        Some(Dialog::Drill) => match &*parts.drill {
+            Some(drill) => html! { <DrillDialog drill={drill.clone()} {lang} {on_msg} /> },
+            None => html! {},
+        },
+        Some(Dialog::Exercise) => match &*parts.offer {
+            Some(offer) => {
+                html! { <OfferDialog key={offer.title.clone()} offer={offer.clone()} {lang} {on_msg} /> }
+            }
+            None => html! {},
+        },
+        Some(Dialog::HandIn) => match &*parts.hand_in {
+            Some(hand) => html! { <HandInDialog hand={hand.clone()} {lang} {on_msg} /> },
+            None => html! { <slotlab_ui_dialogs::feedback::FeedbackDialog {lang} {on_msg} /> },
+        },
+        Some(Dialog::Desk) => match &*parts.desk {
+            Some(desk) => html! { <DeskDialog desk={desk.clone()} {lang} {on_msg} /> },
+            None => html! {},
+        },
+        Some(Dialog::Author) => match &*parts.author {
+            Some(author) => html! { <AuthorDialog author={author.clone()} {lang} {on_msg} /> },
+            None => html! {},
+        },
+        Some(Dialog::Ledger) => {
+            html! { <Ledger {lang} filter={parts.outline.ledger.clone()} {on_msg} /> }
+        }
+    }
+}
+
+/// To the button of the first steps or of a lesson that is next. Where there is none, the style sheet hides the link.
+fn to_next_step(event: MouseEvent) {
+    event.prevent_default();
+    browser::focus_on(
+        ".tour-button, .first .cur .btn, .next-step .btn, .class .on .pri, .pace .btn",
+    );
+}
+
+fn classes(outline: &Outline) -> Classes {
+    let Panels { files, console, node } = outline.open;
+    let article = outline.article.as_ref();
+    let without = article.iter().flat_map(|article| &article.without);
+    classes!(
+        "app",
+        article.map(|_| "framed"),
+        article.filter(|article| !article.lesson.is_empty()).map(|_| "one-lesson"),
+        article.filter(|article| article.ring_alone).map(|_| "ring-alone"),
+        without.map(|control| format!("no-{}", control.name())).collect::<Classes>(),
+        outline.on_wall.then_some("on-wall"),
+        outline.warns.then_some("warns"),
+        files.then_some("has-files"),
+        console.then_some("has-console"),
+        node.then_some("has-node")
+    )
+}
+
+/// Where the panels are, and which parts of the page are hidden.
+fn layout_classes(navigation: &NavigationView) -> Classes {
+    let behind = |tab: SideTab, class: &'static str| (!navigation.shows(tab)).then_some(class);
+    classes!(
+        navigation.panel_layout.class(),
+        behind(SideTab::Text, "behind-text"),
+        behind(SideTab::Files, "behind-files"),
+        behind(SideTab::Node, "behind-node"),
+        behind(SideTab::KeyList, "behind-key-list"),
+        (navigation.topic == Topic::Build).then_some("builds"),
+        (navigation.topic == Topic::WhatIf).then_some("analyses"),
+        (!navigation.query.is_empty()).then_some("navigated"),
+        navigation.hides_time.then_some("hides-time"),
+        navigation.hides_tools.then_some("hides-tools")
+    )
+}
+
+/// One line that stands for the text while another tab covers it.
+fn current_step(parts: &Parts) -> String {
+    let titles = [
+        parts.hashing.as_ref().map(|it| &it.spoken),
+        parts.what_if.as_ref().map(|it| &it.title),
+        parts.telling.as_ref().map(|it| &it.title),
+        parts.class.as_ref().map(|it| &it.title),
+        parts.card.as_ref().map(|it| &it.title),
+        Some(&parts.caption.text).filter(|text| !text.is_empty()),
+        parts
+            .steps
+            .iter()
+            .flat_map(|it| &it.steps)
+            .find(|it| it.stands == StepStatus::Current)
+            .map(|it| &it.title),
+    ];
+    titles
+        .into_iter()
+        .flatten()
+        .next()
+        .filter(|_| parts.builder.is_none())
+        .cloned()
+        .unwrap_or_default()
+}
