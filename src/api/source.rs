@@ -17,7 +17,7 @@ use crate::say::{self, Lang, text, word};
 use crate::script;
 use crate::shapes::files::{Upload, UploadError, clean, decode_text};
 use crate::shapes::history::MOST_FILES;
-use crate::teach::{Handout, Homework, exercise};
+use crate::teach::{Handout, Homework, parse_exercise};
 use crate::timeline::{Flaw, Recording};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
@@ -104,7 +104,7 @@ fn read(lang: Lang, downloads: &[Download]) -> Result<EmbedSource, LoadError> {
     let content = main.text(lang)?;
     match Handout::read(&content) {
         Some(Handout::File(file)) => {
-            exercise(&file).map_err(|error| failed(lang, name, error.says(lang)))?;
+            parse_exercise(&file).map_err(|error| failed(lang, name, error.says(lang)))?;
             return Ok(EmbedSource::Exercise(content));
         }
         _ if is_compose(&content) => {

@@ -43,7 +43,8 @@ pub(super) fn settings(session: &Session, config: &ClientConfig) -> Vec<PieceVie
     let (lang, Some(run)) = (session.page.lang, &session.run) else { return Vec::new() };
     let address = |ix| run.world().door_from(Place::Host, ix).to_string();
     let seeds: Vec<String> = run.servers().iter().take(SEEDS).map(|ix| address(*ix)).collect();
-    let mut pieces = Vec::new();
+    let notes = crate::internal::client::notes(lang, config);
+    let mut pieces: Vec<_> = notes.iter().map(|note| PieceView::Text(Rich::marked(note))).collect();
     for snippet in snippets(config, &seeds) {
         let args = [("title", snippet.title.into())];
         let caption = if snippet.was_run { "lesson-snippet" } else { "lesson-snippet-not-run" };
