@@ -259,7 +259,7 @@ impl Backend {
         let run = self.session.run.as_ref();
         let (entries, owed) = run.map_or((0, 0), |run| (run.log().len(), run.owes()));
         let Session { playback, desk, .. } = &self.session;
-        let graded = (desk.exercise.is_some() || desk.feedback.is_active()) && !desk.is_busy();
+        let graded = (desk.chosen.is_some() || desk.feedback.is_active()) && !desk.is_busy();
         let create_step = self.session.builder.steps().map(|steps| steps.step);
         Heard {
             entries,

@@ -2,7 +2,6 @@
 
 pub mod diagnostic;
 pub mod lesson;
-pub mod prompt;
 
 pub use slotlab_engine::internal::*;
 

@@ -12,7 +12,6 @@ use slotlab::session::Msg;
 use slotlab::session::partition::PartitionMsg;
 use slotlab::session::speed::Tempo;
 use slotlab::sim::{Action, Place};
-use slotlab::view;
 
 const STUCK: &str = "The cluster has recovered.\nYour application has not.";
 

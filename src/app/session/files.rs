@@ -306,7 +306,7 @@ impl Session {
         if let Some(name) = name {
             self.rename_lab(self.shelf.open().lab, name);
         }
-        let mut remarks = self.bench.reading().remarks.iter();
+        let mut remarks = self.bench.project().diagnostics.iter();
         let fails = remarks.any(|remark| remark.code.severity() == Severity::Error);
         if fails && self.page.has_room_beside() {
             self.page.update(Msg::Show(Panel::Files));

@@ -3,7 +3,8 @@
 use crate::app::Session;
 use crate::app::controls::client_side::applications;
 use crate::app::diagrams::part_picture::PartPicture;
-use crate::client::{ApplicationSpec, ClientConfig};
+use crate::client::ClientConfig;
+use crate::internal::action::SimAction;
 use crate::script::{ScriptError, ScriptRequest};
 use crate::seam::msg::Msg;
 use crate::seam::msg::application::ApplicationMsg;
@@ -26,7 +27,9 @@ pub(super) fn show_part(session: &mut Session, lesson: &ParsedLesson, part: usiz
 pub(super) fn run_directive(session: &mut Session, directive: &str) -> Result<(), ScriptError> {
     let Some(run) = &session.run else { return Ok(()) };
     let ScriptRequest::Act(actions) = run.directive(directive)? else { return Ok(()) };
-    let starts_application = actions.iter().any(|action| ApplicationSpec::of(action).is_some());
+    let starts_application = actions
+        .iter()
+        .any(|action| matches!(SimAction::decode(action), SimAction::StartApplication { .. }));
     let replaced = if starts_application { applications(run) } else { Vec::new() };
     for action in replaced.into_iter().map(Action::CloseClient).chain(actions) {
         session.context().act(action);

@@ -9,7 +9,6 @@ use slotlab::session::Msg;
 use slotlab::session::desk::{DeskMsg, GradebookMsg, HandOutMsg};
 use slotlab::shapes::files::{Upload, UploadBatch, UploadError, zip};
 use slotlab::teach::{AnswerLog, ExerciseAttempt, Handout, Homework};
-use slotlab::view;
 
 const MOODLE: &str = include_str!("../rosters/moodle.csv");
 const CANVAS: &str = include_str!("../rosters/canvas.csv");

@@ -113,7 +113,7 @@ mod tests {
         let lesson = parse_exercise(file).expect("it is one");
         let score = |percent| AdjustedValue::Score { exercise: lesson.digest.clone(), percent };
         let mut grader = Grader::default();
-        grader.select(lesson.clone());
+        grader.restrict_to(lesson.clone());
         grader.set_roster("Ada\nBob".into());
         assert!(
             !grader.adjust("Eve", score(Some(1)), 1) && !grader.adjust("Ada", score(Some(101)), 1)

@@ -5,9 +5,7 @@ use crate::client::config::{ClientConfig, changed_options, requested_name};
 use crate::client::option::{ClientOption, OptionKind, OptionValue};
 use crate::client::presets::Library;
 use crate::client::presets::measured::Measurement;
-use crate::client::spec::ApplicationSpec;
 use crate::say::{Lang, text, word};
-use crate::shapes::action::Action;
 
 /// Every note about the version and the options.
 #[inline(never)]
@@ -28,12 +26,6 @@ pub fn version_note(lang: Lang, config: &ClientConfig) -> Option<String> {
         ("version", config.preset().measured_version?.into()),
     ];
     Some(text(lang, "client-note-version", &args))
-}
-
-/// A line with the [`version_note`] of each application that a directive's actions start.
-pub fn directive_notes(actions: &[Action]) -> String {
-    let specs = actions.iter().filter_map(ApplicationSpec::of);
-    specs.filter_map(|spec| Some(version_note(Lang::En, &spec.config)? + "\n")).collect()
 }
 
 /// Says what was never measured with these options.
