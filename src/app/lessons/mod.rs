@@ -67,6 +67,8 @@ pub struct Class {
     pub wanted: String,
     /// How far the learner is in each, by position. It is derived from the saved progress, which goes by name.
     pub progress: Progress,
+    /// `progress` as it was derived, to notice when a program changes that public field.
+    derived_progress: Progress,
     saved_progress: saved_progress::SavedProgress,
     /// In how many lessons a file that was taken had more, until something else is looked for.
     pub came: Option<usize>,

@@ -227,6 +227,15 @@ impl Class {
                 .0
                 .extend(self.saved_progress.chapter(names).map(|it| (chapter_key(index), it)));
         }
+        self.derived_progress.clone_from(&progress);
         self.progress = progress;
+    }
+
+    /// Takes over what a program has written into the released field `progress`.
+    pub(crate) fn adopt_released_progress(&mut self) {
+        if self.progress != self.derived_progress {
+            self.saved_progress = SavedProgress::migrate(self.progress.clone());
+            self.refresh_progress();
+        }
     }
 }

@@ -28,6 +28,7 @@ use crate::shapes::spec::ContainerIx;
 impl Session {
     /// The next state.
     pub fn update(&mut self, msg: Msg) {
+        self.class.adopt_released_progress();
         self.dispatch(msg.into());
     }
 

@@ -1,6 +1,6 @@
 //! The files in `tests/released/c3ae1202` show what their README says. `crates/cli/tests/released.rs` has the outputs.
 
-use super::Tab;
+use super::{Tab, pairs};
 use crate::browser::Browser;
 use crate::released::{assert_value, scores};
 use crate::tab::assert_has;
@@ -9,7 +9,7 @@ use slotlab::seam::msg::class::AssignmentMsg;
 use slotlab::seam::msg::desk::DeskMsg;
 use slotlab::seam::msg::lab::Change;
 use slotlab::seam::msg::navigation::NavigationMsg;
-use slotlab::seam::page::Dialog;
+use slotlab::seam::page::{Dialog, NarrationPace};
 use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::shelf::ShelfMsg;
@@ -157,4 +157,15 @@ fn the_backup_and_the_progress_file_import_the_same_data() {
     );
     assert_eq!(progress.course().progress[..2], [(4, 4), (3, 4)]);
     assert_saved_data(&backup.browser);
+}
+
+#[test]
+fn progress_that_a_program_writes_into_the_session_is_kept() {
+    let mut tab = Tab::at("course");
+    let done =
+        slotlab::session::class::LessonProgress { done: true, date: 1, ..Default::default() };
+    tab.session.class.progress.0.insert("ask".into(), done);
+    tab.send(Msg::Navigate(NavigationMsg::Start(pairs("course=1.2"), NarrationPace::Quick)));
+    assert!(1 < tab.session.class.progress.0.len(), "the visit was recorded");
+    assert!(tab.session.class.progress.of("ask").is_some_and(|it| it.done));
 }
