@@ -54,7 +54,7 @@ pub mod shell {
     };
 }
 
-// The rest adds names from the first release; `tests/api/aliases.rs` checks them.
+// The rest adds names from the first release.
 #[doc(hidden)]
 pub use self::OpenMenu as Menu;
 

@@ -103,7 +103,7 @@ pub mod timeline {
     };
 }
 
-// The rest adds names from the first release; `tests/api/aliases.rs` checks them.
+// The rest adds names from the first release.
 #[doc(hidden)]
 pub mod console {
     pub use self::{ConsoleLine as Line, InkSpan as Span};

@@ -2,7 +2,7 @@
 //!
 //! A re-exported module cannot be given more names, so each module with aliases is declared again
 //! around a glob import. The aliases are not in `slotlab-tools` itself because `cli::Process` would
-//! make `cli` depend on `manager`. `tests/api/aliases.rs` checks them.
+//! make `cli` depend on `manager`.
 
 /// `redis-cli` as a program that does no I/O itself.
 ///

@@ -390,6 +390,6 @@ pub fn directive(name: &str) -> Option<&'static ConfigDirective> {
     DIRECTIVES.iter().find(|directive| directive.is_called(name))
 }
 
-// Names from the first release; `tests/api/aliases.rs` checks them.
+// Names from the first release.
 #[doc(hidden)]
 pub use self::{ConfigDirective as Directive, Mutability as When};

@@ -269,6 +269,6 @@ impl FromStr for OpenSlot {
     }
 }
 
-// Names from the first release; `tests/api/aliases.rs` checks them.
+// Names from the first release.
 #[doc(hidden)]
 pub use self::SlotDirection as Way;

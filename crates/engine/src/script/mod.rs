@@ -190,6 +190,6 @@ pub fn refused(world: &World, refusal: &Refusal) -> ScriptError {
     }
 }
 
-// Names from the first release; `tests/api/aliases.rs` checks them.
+// Names from the first release.
 #[doc(hidden)]
 pub use self::{ScriptError as Trouble, ScriptRequest as Deed};

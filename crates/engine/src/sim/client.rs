@@ -418,6 +418,6 @@ impl World {
     }
 }
 
-// Names from the first release; `tests/api/aliases.rs` checks them.
+// Names from the first release.
 #[doc(hidden)]
 pub use self::DialState as Line;

@@ -255,6 +255,6 @@ fn row(container: &Container, task: &Task, now: Time) -> Option<UpRow> {
     })
 }
 
-// Names from the first release; `tests/api/aliases.rs` checks them.
+// Names from the first release.
 #[doc(hidden)]
 pub use self::ComposeUp as Up;

@@ -366,7 +366,7 @@ impl Log for () {
     fn entry(&mut self, _: Entry) {}
 }
 
-// Names from the first release; `tests/api/aliases.rs` checks them.
+// Names from the first release.
 #[doc(hidden)]
 pub use self::OutsideReply as Answer;
 #[doc(hidden)]

@@ -273,7 +273,7 @@ impl Timeline {
     }
 }
 
-// Names from the first release; `tests/api/aliases.rs` checks them.
+// Names from the first release.
 #[doc(hidden)]
 pub mod flaw {
     pub use super::Flaw;

@@ -260,6 +260,6 @@ impl Cluster {
     }
 }
 
-// Names from the first release; `tests/api/aliases.rs` checks them.
+// Names from the first release.
 #[doc(hidden)]
 pub use self::{BusLink as Link, FailureReport as Report};

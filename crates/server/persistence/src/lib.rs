@@ -237,6 +237,6 @@ impl Persistence {
     }
 }
 
-// Names from the first release; `tests/api/aliases.rs` checks them.
+// Names from the first release.
 #[doc(hidden)]
 pub use crate::hall::dataset::{Saved, Snapshot};

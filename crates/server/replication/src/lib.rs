@@ -344,7 +344,7 @@ impl ReplicaLinks for Replication {
     }
 }
 
-// Names from the first release; `tests/api/aliases.rs` checks them.
+// Names from the first release.
 #[doc(hidden)]
 pub mod history {
     pub use crate::hall::dataset::{Former, History};

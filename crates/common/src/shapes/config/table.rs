@@ -284,6 +284,6 @@ pub static DIRECTIVES: &[ConfigDirective] = &[
     row("zset-max-listpack-value", Kept("64"), MEMORY).alias("zset-max-ziplist-value"),
 ];
 
-// Names from the first release; `tests/api/aliases.rs` checks them.
+// Names from the first release.
 #[doc(hidden)]
 pub use self::{ConfigDirective as Directive, Mutability as When};

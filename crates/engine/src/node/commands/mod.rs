@@ -160,7 +160,7 @@ pub static COMMANDS: &[&[Command]] = &[
     data::picks::rows(),
 ];
 
-// Names from the first release; `tests/api/aliases.rs` checks them.
+// Names from the first release.
 #[doc(hidden)]
 pub use crate::data::{Answer, Refused};
 #[doc(hidden)]

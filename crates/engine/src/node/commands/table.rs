@@ -33,7 +33,7 @@ pub(super) const fn node(
     }
 }
 
-// Names from the first release; `tests/api/aliases.rs` checks them.
+// Names from the first release.
 #[doc(hidden)]
 pub use self::CommandFlags as Flags;
 #[doc(hidden)]

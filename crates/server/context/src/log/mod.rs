@@ -189,6 +189,6 @@ impl ServerLog {
     }
 }
 
-// Names from the first release; `tests/api/aliases.rs` checks them.
+// Names from the first release.
 #[doc(hidden)]
 pub use self::{LogFilter as Voice, LogWriter as Writer, ServerLog as Journal};
