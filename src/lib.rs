@@ -78,7 +78,7 @@ pub use slotlab_engine::{client, compose, node, script, shapes, sim, words};
 
 // So is all that the page knows of it. Its messages and views are also named where they are handled and made.
 #[doc(hidden)]
-pub use slotlab_seam as seam;
+pub use slotlab_protocol as protocol;
 
 #[doc(hidden)]
 pub mod api;
@@ -100,3 +100,6 @@ pub use compat::{backstage, session, view};
 
 #[doc(hidden)]
 pub mod internal;
+
+#[doc(hidden)]
+pub use self::protocol as seam;

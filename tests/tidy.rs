@@ -95,7 +95,7 @@ fn a_module_uses_only_its_own_and_lower_layers() {
 
 #[test]
 fn a_room_is_built_without_the_node_and_the_other_rooms() {
-    let offences = built_on_more_than(&ROOMS, &["-common ", "-data ", "-hall "]);
+    let offences = built_on_more_than(&ROOMS, &["-common ", "-data ", "-context "]);
     report("return a value, and let crates/engine/src/node/between carry it", &offences);
 }
 
@@ -144,8 +144,8 @@ fn only_the_page_knows_the_browser() {
 #[test]
 fn the_page_is_built_without_the_engine() {
     let packages = [&PAGE[..], &["crates/common/src", "crates/ui-protocol/src"]].concat();
-    let offences = built_on_more_than(&packages, &["-common ", "-seam ", "-ui-"]);
-    report("the page would carry the engine; send it across the seam", &offences);
+    let offences = built_on_more_than(&packages, &["-common ", "-protocol ", "-ui-"]);
+    report("the page would carry the engine; send it through the UI protocol", &offences);
 }
 
 #[test]

@@ -11,8 +11,8 @@ mod setup;
 mod source;
 mod state;
 
-pub use slotlab_seam::article::VERSION;
-pub use slotlab_seam::request::{ApiOrder, ApiRequest};
+pub use slotlab_protocol::article::VERSION;
+pub use slotlab_protocol::request::{ApiOrder, ApiRequest};
 
 pub use door::Door;
 pub(crate) use door::block::sleep_us;

@@ -2,8 +2,8 @@
 
 use super::source::{LoadError, LoadRequest, MAX_REQUEST_BYTES};
 use crate::app::Session;
-use crate::seam::msg::Msg;
-use crate::seam::page::Theme;
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Theme;
 use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 

@@ -4,7 +4,7 @@ use crate::app::Notice;
 use crate::app::effects::Effects;
 use crate::app::playback::state::Playback;
 use crate::app::run::Run;
-use crate::seam::page::Page;
+use crate::protocol::page::Page;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Done, Place};
 

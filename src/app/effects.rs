@@ -1,6 +1,6 @@
 //! Effects: what the browser is asked to do, as data ([`Wish`]).
 
-pub use slotlab_seam::wish::{Kept, Visit, Wish};
+pub use slotlab_protocol::wish::{Kept, Visit, Wish};
 
 /// The effects that the browser has not taken yet, in order.
 #[derive(Debug, Default)]

@@ -5,7 +5,7 @@ pub use crate::backend::Gauges;
 use crate::app::Session;
 use crate::app::classroom::Desk;
 use crate::backend::Backend;
-use crate::seam::{Down, ExtraChanges, Hello, Response, Up};
+use crate::protocol::{Down, ExtraChanges, Hello, Response, Up};
 use crate::what_if::{Job, Output};
 
 /// A session, and what the page knows of it.
@@ -35,7 +35,7 @@ impl Backstage {
                 $(if extra.$name.is_new() { self.extra.$name = extra.$name; })*
             };
         }
-        crate::seam::with_extra_parts!(keep_new);
+        crate::protocol::with_extra_parts!(keep_new);
         up
     }
     /// Adds to an answer the extra parts that have changed since the last call.

@@ -2,8 +2,8 @@
 
 pub use crate::app::controls::handler::OpenMenu;
 pub use crate::app::{Notice, Session};
-pub use slotlab_seam::msg::{self, Msg, speed};
-pub use slotlab_seam::{article, page};
+pub use slotlab_protocol::msg::{self, Msg, speed};
+pub use slotlab_protocol::{article, page};
 
 #[doc(hidden)]
 pub use crate::app::{

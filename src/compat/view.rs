@@ -4,7 +4,7 @@ pub use super::whole_view::{View, extra, of};
 pub use crate::app::view::notice;
 
 #[doc(hidden)]
-pub use slotlab_seam::view::{beside, rich, stroke};
+pub use slotlab_protocol::view::{beside, rich, stroke};
 
 #[doc(hidden)]
 pub use crate::app::{
@@ -125,13 +125,13 @@ pub mod inspector {
 #[doc(hidden)]
 pub mod lanes {
     pub use super::timeline::lanes::{LanesLabel as Label, MOST, OtherLane, draw, drawn, label};
-    pub use slotlab_seam::view::lanes::THIS_RUN;
+    pub use slotlab_protocol::view::lanes::THIS_RUN;
 }
 
 #[doc(hidden)]
 pub mod ledger {
     pub use self::{ClaimArea as Area, ClaimRow as Row, StateFilter as Choice};
-    pub use slotlab_seam::view::ledger::*;
+    pub use slotlab_protocol::view::ledger::*;
 }
 
 #[doc(hidden)]

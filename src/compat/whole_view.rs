@@ -3,7 +3,7 @@
 use crate::app::playback::view::frame::{self, Moment};
 use crate::app::stage::view::label_layout::LabelLayout;
 use crate::app::{self, Session};
-use crate::seam::{ExtraView, view};
+use crate::protocol::{ExtraView, view};
 
 macro_rules! released_view {
     ($($name:ident: $part:ty),*; $($separate:ident: $other:ty),*) => {
@@ -23,7 +23,7 @@ macro_rules! released_view {
     };
 }
 
-crate::seam::with_parts!(released_view);
+crate::protocol::with_parts!(released_view);
 
 macro_rules! released_extra {
     ($($name:ident: $part:ty),*) => {
@@ -36,7 +36,7 @@ macro_rules! released_extra {
     };
 }
 
-crate::seam::with_extra_parts!(released_extra);
+crate::protocol::with_extra_parts!(released_extra);
 
 /// This frame of a session.
 pub fn moment(session: &Session, view: &View) -> Moment {

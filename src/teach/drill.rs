@@ -3,7 +3,7 @@
 //! One file serves all languages: `[[id]]` stands for a message of the locale files, which gets the drawn values as its
 //! arguments. Absent: running an exercise to get one [`Drill`] (`app::session::practice`).
 
-pub use slotlab_seam::msg::drill::Topic;
+pub use slotlab_protocol::msg::drill::Topic;
 
 use super::{Lesson, ParsedLesson};
 use crate::say::{Arg, Lang, text, word};

@@ -4,7 +4,7 @@
 
 use super::handout::without_solutions;
 use super::{OWN, ParsedLesson};
-use crate::seam::msg::feedback::{FEEDBACK, MAX_COMMENT_CHARS};
+use crate::protocol::msg::feedback::{FEEDBACK, MAX_COMMENT_CHARS};
 use crate::timeline::Flaw;
 use crate::timeline::link::{LONGEST_LINK, pack_version, unpack_version};
 use serde::{Deserialize, Serialize};

@@ -3,7 +3,7 @@
 //! `#handin=1.` and then JSON, packed by zlib, in the letters of base64url, as a run travels; zlib's checksum finds a
 //! text that lost or changed a letter. Invariant: reading is total, and what comes of it is bounded.
 
-pub use slotlab_seam::msg::class::HAND_IN;
+pub use slotlab_protocol::msg::class::HAND_IN;
 
 use crate::shapes::Spec;
 use crate::sim::Action;

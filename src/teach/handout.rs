@@ -1,6 +1,6 @@
 //! An exercise as a link: the name of a lesson that every page has, or the whole file.
 
-pub use slotlab_seam::msg::class::EXERCISE;
+pub use slotlab_protocol::msg::class::EXERCISE;
 
 use super::whitespace::{trimmed, with_plain_spaces};
 use super::{LessonFlaw, ParsedLesson};

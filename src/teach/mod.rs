@@ -49,7 +49,7 @@ mod topology;
 pub(crate) mod values;
 mod whitespace;
 
-pub use slotlab_seam::msg::class::LessonLine;
+pub use slotlab_protocol::msg::class::LessonLine;
 
 pub use answer_log::{AnswerLog, AnswerValue, RecordedAnswer};
 pub use ask::Expression;

@@ -5,7 +5,7 @@
 
 use super::blocks::{BlockKind, LessonBlock};
 use super::{LessonFlaw, ParsedPart, Task};
-use crate::seam::page::StageKind;
+use crate::protocol::page::StageKind;
 use crate::words::Slot;
 
 /// A picture that only lessons have.

@@ -1,7 +1,7 @@
 //! Finds blocks and glossary links that have no effect. The parser accepts them, so that exercises which were handed out still open.
 
 use super::report::Problem;
-use crate::seam::view::rich::{Rich, RichPiece};
+use crate::protocol::view::rich::{Rich, RichPiece};
 
 /// A later block with one of these names replaces an earlier one in its part.
 const SINGLE: [&str; 3] = ["begin", "solution", "wrong"];

@@ -6,9 +6,9 @@ use crate::app::Session;
 use crate::app::console::failure::{Failure, failures};
 use crate::app::labs::store::Shelf;
 use crate::app::lessons::{ClassMsg, Given, PartPhase};
-use crate::seam::internal::Message;
-use crate::seam::msg::Msg;
-use crate::seam::page::Page;
+use crate::protocol::internal::Message;
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Page;
 use crate::teach::{Exercise, HandIn, LessonLine, NameKind, OWN, ParsedLesson, Task};
 use std::collections::BTreeSet;
 

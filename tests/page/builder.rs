@@ -1,10 +1,10 @@
 //! The topic "Build a cluster", and `--cluster create` step by step.
 
 use crate::tab::{Tab, assert_has};
+use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg, LayoutField};
+use slotlab::protocol::page::{StageKind, Topic};
+use slotlab::protocol::view::builder::{BuildView, CreateStepView, LayoutForm};
 use slotlab::say::Lang;
-use slotlab::seam::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg, LayoutField};
-use slotlab::seam::page::{StageKind, Topic};
-use slotlab::seam::view::builder::{BuildView, CreateStepView, LayoutForm};
 use slotlab::session::Msg;
 use slotlab::shapes::files::Upload;
 use slotlab::words::{Rng, Seed};

@@ -3,8 +3,8 @@
 use crate::browser;
 use crate::browser::Browser;
 use slotlab::compose::Files;
+use slotlab::protocol;
 use slotlab::say::Lang;
-use slotlab::seam;
 use slotlab::session::class::author::{DraftCheck, Draw};
 use slotlab::session::class::grade::{Grade, Grading, Wrong};
 use slotlab::session::class::marks::ClassMarks;
@@ -300,8 +300,9 @@ fn marks_are_the_same_whoever_helps_and_whatever_is_lost_on_the_way() {
         session.desk.marks.clone()
     };
     let elsewhere = |session: &mut Session| {
-        let lent: LentPaper = seam::unpack(&seam::pack(&session.desk.lend().expect("many wait")));
-        seam::pack(&lent.grade())
+        let lent: LentPaper =
+            protocol::unpack(&protocol::pack(&session.desk.lend().expect("many wait")));
+        protocol::pack(&lent.grade())
     };
     let mut session = Browser::new().load();
     fill(&mut session, 0);
@@ -313,7 +314,7 @@ fn marks_are_the_same_whoever_helps_and_whatever_is_lost_on_the_way() {
     fill(&mut session, 0);
     let [first, _lost, third] = [(); 3].map(|()| elsewhere(&mut session));
     for graded in [third, first, of_another_class] {
-        session.desk.take_back(seam::unpack(&graded));
+        session.desk.take_back(protocol::unpack(&graded));
     }
     session.update(Msg::Frame { elapsed: 0 });
     assert_eq!(session.desk.marks.0.len(), 1, "the first is not played once more");

@@ -1,7 +1,7 @@
 //! The empty lab names the next step, and gives one diagnosis for each cause.
 
 use crate::tab::{Tab, assert_has};
-use slotlab::seam::msg::lab::EMPTY_LAB;
+use slotlab::protocol::msg::lab::EMPTY_LAB;
 use slotlab::session::Msg;
 
 const COMPOSE: &str = include_str!("../../www/labs/tutorial-6/docker-compose.yml");

@@ -2,11 +2,11 @@
 
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::why::{ERRORS, Question, has_explanation};
+use slotlab::protocol::page::{ConsoleTab, NarrationPace};
+use slotlab::protocol::view::explanation::Explanation;
 use slotlab::say::Lang;
-use slotlab::seam::msg::navigation::NavigationMsg;
-use slotlab::seam::msg::why::{ERRORS, Question, has_explanation};
-use slotlab::seam::page::{ConsoleTab, NarrationPace};
-use slotlab::seam::view::explanation::Explanation;
 use slotlab::session::Msg;
 use slotlab::session::page::Dialog;
 use slotlab::session::partition::PartitionMsg;

@@ -4,8 +4,8 @@ mod feedback;
 mod rosters;
 
 use crate::browser::Browser;
+use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::say::Lang;
-use slotlab::seam::msg::storage::StorageMsg;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::class::author::{DraftCheck, Draw};
 use slotlab::session::desk::{DeskMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};

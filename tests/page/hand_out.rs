@@ -2,10 +2,10 @@
 
 use crate::browser::Browser;
 use crate::classroom::{does, stage, student};
+use slotlab::protocol::msg::class::AssignmentMsg;
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::view::class::PieceView;
 use slotlab::say::Lang;
-use slotlab::seam::msg::class::AssignmentMsg;
-use slotlab::seam::msg::navigation::NavigationMsg;
-use slotlab::seam::view::class::PieceView;
 use slotlab::session::class::author::{DraftCheck, Draw};
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::desk::{DeskMsg, ExerciseEditorMsg, HandOutMsg};

@@ -1,10 +1,10 @@
 //! The topic "Hash a key". Slots and counts were checked against Redis 7.0.15.
 
 use crate::browser::Browser;
+use slotlab::protocol::msg::hashing::HashMsg;
+use slotlab::protocol::page::Topic;
+use slotlab::protocol::view::hashing::{HashView, KeyListView};
 use slotlab::say::Lang;
-use slotlab::seam::msg::hashing::HashMsg;
-use slotlab::seam::page::Topic;
-use slotlab::seam::view::hashing::{HashView, KeyListView};
 use slotlab::session::class::ClassMsg;
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};

@@ -1,11 +1,11 @@
 //! Undo and the browser's Back reverse changes of topic, view and a topic's settings.
 
 use crate::tab::{Tab, assert_has};
-use slotlab::seam::msg::builder::{BuildMsg, CreateStepsMsg, LayoutField};
-use slotlab::seam::msg::hashing::HashMsg;
-use slotlab::seam::msg::navigation::NavigationMsg;
-use slotlab::seam::msg::what_if::WhatIfMsg;
-use slotlab::seam::page::{NarrationPace, StageKind, Topic};
+use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg, LayoutField};
+use slotlab::protocol::msg::hashing::HashMsg;
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::what_if::WhatIfMsg;
+use slotlab::protocol::page::{NarrationPace, StageKind, Topic};
 use slotlab::session::Msg;
 
 fn shown(tab: &Tab) -> (String, bool) {

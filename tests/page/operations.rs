@@ -1,8 +1,8 @@
 //! Adding a node and moving slots are narrated with chapters, marks and a summary.
 
 use crate::tab::{Tab, assert_has};
-use slotlab::seam::msg::console::Press;
-use slotlab::seam::page::NarrationPace;
+use slotlab::protocol::msg::console::Press;
+use slotlab::protocol::page::NarrationPace;
 use slotlab::session::Msg;
 use slotlab::session::speed::Tempo;
 use slotlab::sim::{Action, Place};

@@ -2,8 +2,8 @@
 
 use slotlab::compose::Files;
 use slotlab::compose::hosts::{self, Placement};
+use slotlab::protocol::msg::builder::HostMsg;
 use slotlab::say::Lang;
-use slotlab::seam::msg::builder::HostMsg;
 use slotlab::session::lab::Change;
 use slotlab::session::page::{Dialog, Page};
 use slotlab::session::paste::PasteMsg;

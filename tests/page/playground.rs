@@ -1,8 +1,8 @@
 //! The playground's tools appear when they are needed, and its main button leads through the first tour.
 
 use crate::browser::Browser;
-use slotlab::seam::msg::navigation::NavigationMsg;
-use slotlab::seam::view::playground::{PlaygroundView, ToolGroup};
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::view::playground::{PlaygroundView, ToolGroup};
 use slotlab::session::{Msg, Session};
 use slotlab::view;
 

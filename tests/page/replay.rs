@@ -1,11 +1,11 @@
 //! Replay with one change.
 
 use crate::tab::{Tab, assert_has};
+use slotlab::protocol::msg::application::{ApplicationMsg, ReplayMsg};
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::page::NarrationPace;
+use slotlab::protocol::view::replay::ReplayView;
 use slotlab::script::fingerprint;
-use slotlab::seam::msg::application::{ApplicationMsg, ReplayMsg};
-use slotlab::seam::msg::navigation::NavigationMsg;
-use slotlab::seam::page::NarrationPace;
-use slotlab::seam::view::replay::ReplayView;
 use slotlab::session::Msg;
 use slotlab::session::partition::PartitionMsg;
 use slotlab::shapes::Profile;

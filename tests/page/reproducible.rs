@@ -3,9 +3,9 @@
 use crate::tab::Tab;
 use slotlab::cli::pins;
 use slotlab::compose::{self, Files, Severity};
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::page::NarrationPace;
 use slotlab::say::Lang;
-use slotlab::seam::msg::navigation::NavigationMsg;
-use slotlab::seam::page::NarrationPace;
 use slotlab::shapes::Spec;
 use slotlab::sim::{Action, Place, World};
 use slotlab::timeline::Recording;

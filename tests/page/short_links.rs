@@ -2,9 +2,9 @@
 
 use crate::browser::Browser;
 use slotlab::compose::{self, labs::LABS};
+use slotlab::protocol::storage::checksum;
 use slotlab::say::Lang;
 use slotlab::script::flaw;
-use slotlab::seam::storage::checksum;
 use slotlab::session::class::author::{DraftCheck, Draw};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};

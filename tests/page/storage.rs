@@ -2,7 +2,7 @@
 
 use crate::browser::Browser;
 use slotlab::compose::Files;
-use slotlab::seam::msg::storage::StorageMsg;
+use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::session::lab::Change;
 use slotlab::session::shelf::ShelfMsg;
 use slotlab::session::{Msg, Session};

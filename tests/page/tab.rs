@@ -1,9 +1,9 @@
 //! One open page, for the tests of the topics and views.
 
 use crate::browser::Browser;
-use slotlab::seam::msg::navigation::NavigationMsg;
-use slotlab::seam::page::{NarrationPace, StageKind};
-use slotlab::seam::view::diagram::{Diagram, Table};
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::page::{NarrationPace, StageKind};
+use slotlab::protocol::view::diagram::{Diagram, Table};
 use slotlab::session::partition::PartitionMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;

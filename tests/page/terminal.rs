@@ -5,7 +5,7 @@
 //! read line by line. `TRANSCRIPTS=FOLDER` plays other files.
 
 use crate::tab::Tab;
-use slotlab::seam::msg::console::Press;
+use slotlab::protocol::msg::console::Press;
 use slotlab::session::Msg;
 use slotlab::session::lab::Change;
 use slotlab::session::page::ConsoleTab;

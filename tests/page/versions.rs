@@ -2,11 +2,11 @@
 
 use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
+use slotlab::protocol::article::Article;
+use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::page::{NarrationPace, StageKind};
 use slotlab::script::fingerprint;
-use slotlab::seam::article::Article;
-use slotlab::seam::msg::builder::{BuildMsg, CreateStepsMsg};
-use slotlab::seam::msg::navigation::NavigationMsg;
-use slotlab::seam::page::{NarrationPace, StageKind};
 use slotlab::session::class::ClassMsg;
 use slotlab::session::lab::Change;
 use slotlab::session::page::Page;

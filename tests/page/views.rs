@@ -4,11 +4,11 @@ mod drawings;
 mod requests;
 
 use crate::tab::{Tab, assert_has};
-use slotlab::seam::msg::builder::{BuildMsg, HostMsg};
-use slotlab::seam::msg::navigation::NavigationMsg;
-use slotlab::seam::page::{Panel, StageKind, Topic};
-use slotlab::seam::view::diagram::Shape;
-use slotlab::seam::view::navigation::{PanelLayout, SideTab};
+use slotlab::protocol::msg::builder::{BuildMsg, HostMsg};
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::page::{Panel, StageKind, Topic};
+use slotlab::protocol::view::diagram::Shape;
+use slotlab::protocol::view::navigation::{PanelLayout, SideTab};
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::page::Dialog;
@@ -153,7 +153,7 @@ fn in_a_pasted_cluster_one_address_is_one_host_until_the_user_corrects_it() {
     };
     let mut tab = Tab::new();
     tab.send(Msg::Paste(line(1, "0-5460") + &line(2, "5461-10922") + &line(3, "10923-16383")));
-    tab.send(Msg::Cluster(slotlab::seam::msg::paste::PasteMsg::Open));
+    tab.send(Msg::Cluster(slotlab::protocol::msg::paste::PasteMsg::Open));
     assert_eq!(hosts(&mut tab), ["10.0.1.1", "10.0.1.2", "10.0.1.3"]);
     tab.send(Msg::Host(HostMsg::Move(1, 0)));
     tab.send(Msg::Host(HostMsg::Zone(0, "zone-a".into())));

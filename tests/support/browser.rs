@@ -2,8 +2,8 @@
 
 #![allow(dead_code, reason = "each test uses a part of it")]
 
-use slotlab::seam::msg::storage::StorageMsg;
-use slotlab::seam::storage::StorageBackend;
+use slotlab::protocol::msg::storage::StorageMsg;
+use slotlab::protocol::storage::StorageBackend;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::page::Page;
 use slotlab::session::speed::{REAL_TIME, Tempo};

@@ -7,11 +7,11 @@ use crate::port::{ArticlePort, Bell};
 use crate::traffic::Painter;
 use crate::{browser, carry, keyboard};
 use gloo_timers::callback::Timeout;
-use slotlab_seam::internal::{Message, Navigation, Request, Update};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::page::NarrationPace;
-use slotlab_seam::wish::{Kept, Wish};
-use slotlab_seam::{Farewell, Hello};
+use slotlab_protocol::internal::{Message, Navigation, Request, Update};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::page::NarrationPace;
+use slotlab_protocol::wish::{Kept, Wish};
+use slotlab_protocol::{Farewell, Hello};
 use slotlab_ui_kit::internal::{ContextParts, Parts};
 use yew::prelude::*;
 

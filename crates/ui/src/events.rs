@@ -2,9 +2,9 @@
 
 use crate::port::ArticlePort;
 use crate::{browser, carry};
-use slotlab_seam::internal::{Message, Navigation, Update};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::shelf::LabId;
+use slotlab_protocol::internal::{Message, Navigation, Update};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::shelf::LabId;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{DragEvent, Event, KeyboardEvent};

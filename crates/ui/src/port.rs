@@ -4,7 +4,7 @@
 //! one end of a channel. Only the window around the frame may.
 
 use js_sys::{Object, Reflect};
-use slotlab_seam::article::VERSION;
+use slotlab_protocol::article::VERSION;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, MessagePort, Window};

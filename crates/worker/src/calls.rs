@@ -5,8 +5,8 @@
 use std::cell::RefCell;
 
 use slotlab::internal::page::Backend;
-use slotlab::seam::internal::Request;
-use slotlab::seam::{Crossing, Hello, pack, unpack};
+use slotlab::protocol::internal::Request;
+use slotlab::protocol::{Crossing, Hello, pack, unpack};
 use slotlab::session::Session;
 use slotlab::session::class::pile::LentPaper;
 use slotlab::what_if::{Job, Runner};

@@ -14,7 +14,7 @@ use crate::app::run::Run;
 use crate::app::session::block_command::{
     enforce_log_limit, enter, is_redis, is_unknown_node, skip_narration, type_command,
 };
-use crate::seam::msg::Msg;
+use crate::protocol::msg::Msg;
 use crate::sim::ClientId;
 use crate::teach::{LessonLine, loose_line};
 use crate::words::{Millis, Time};

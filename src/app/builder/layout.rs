@@ -1,7 +1,7 @@
 //! The numbers that describe a cluster to build, and where its nodes stand.
 
 use crate::hosts::zone_name;
-use crate::seam::msg::builder::LayoutField;
+use crate::protocol::msg::builder::LayoutField;
 use crate::shapes::Profile;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;

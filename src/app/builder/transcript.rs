@@ -4,7 +4,7 @@
 
 use super::plan::{Plan, PlannedNode};
 use crate::paste::without_colours;
-use crate::seam::msg::why::CREATE_LINES;
+use crate::protocol::msg::why::CREATE_LINES;
 use crate::words::{NodeId, Slot};
 
 pub(crate) const MAX_LINES: usize = 5_000;

@@ -3,8 +3,8 @@
 use super::HandOutMsg;
 use super::gradebook::{Gradebook, SavedAssignment};
 use crate::app::classroom::handler::ClassroomHandler;
-use crate::seam::msg::roster::ScoreSource;
-use crate::seam::storage::checksum;
+use crate::protocol::msg::roster::ScoreSource;
+use crate::protocol::storage::checksum;
 use crate::teach::ParsedLesson;
 use crate::teach::assignment::MAX_EXERCISES;
 

@@ -4,7 +4,7 @@
 //! whether what the author did since makes it true, for else it may be impossible. Absent: which checks are offered
 //! (`classroom::view::draft`).
 
-pub use slotlab_seam::msg::author::{DraftCheck, Draw};
+pub use slotlab_protocol::msg::author::{DraftCheck, Draw};
 
 use crate::app::effects::{Effects, Wish};
 use crate::app::lessons::{Begin, see};

@@ -8,10 +8,10 @@ use crate::app::labs::store::Shelf;
 use crate::app::lessons::Class;
 use crate::app::storage::Storage;
 use crate::app::storage::records::Records;
-use crate::seam::page::Dialog;
+use crate::protocol::page::Dialog;
 use crate::shapes::files::Upload;
 use crate::teach::{OWN, parse_exercise};
-use slotlab_seam::msg::desk::DeskMsg;
+use slotlab_protocol::msg::desk::DeskMsg;
 
 /// Handles the teacher's messages. Its methods for one part of the dialog are in that part's file.
 pub(crate) struct ClassroomHandler<'a> {

@@ -22,7 +22,7 @@ pub(crate) mod saved_gradebooks;
 pub mod teacher_storage;
 pub(crate) mod view;
 
-pub use slotlab_seam::msg::desk::{DeskMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
+pub use slotlab_protocol::msg::desk::{DeskMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
 
 pub(crate) use own_exercises::ExerciseNotice;
 

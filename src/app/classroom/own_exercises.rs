@@ -6,8 +6,8 @@
 use super::ExerciseEditorMsg;
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Wish;
+use crate::protocol::storage::checksum;
 use crate::say::text;
-use crate::seam::storage::checksum;
 use crate::teach::{ParsedLesson, parse_exercise};
 
 /// What saving another version of an exercise did.

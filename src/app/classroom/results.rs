@@ -3,7 +3,7 @@
 //! "The same" is a reason to ask, not a verdict: it is said with its reason, and the teacher judges.
 
 use super::grading::Grade;
-use crate::seam::storage::checksum;
+use crate::protocol::storage::checksum;
 use crate::teach::HandIn;
 use crate::teach::hand_in::Trouble;
 use crate::words::order::Gather;

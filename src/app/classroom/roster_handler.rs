@@ -4,7 +4,7 @@ use super::gradebook::InputOutcome;
 use super::handler::ClassroomHandler;
 use super::roster_upload::upload_csv;
 use crate::app::effects::Wish;
-use crate::seam::msg::roster::RosterMsg;
+use crate::protocol::msg::roster::RosterMsg;
 use crate::shapes::files::Upload;
 
 impl ClassroomHandler<'_> {

@@ -5,8 +5,8 @@ use crate::app::classroom::feedback::feedback_for;
 use crate::app::classroom::gradebook::{
     ExportedScore, Grader, ScoreTable, StudentScores, exercise_key,
 };
+use crate::protocol::msg::roster::ScoreSource;
 use crate::say::{Lang, text, word};
-use crate::seam::msg::roster::ScoreSource;
 
 /// A score that can be exported: the mean of some columns of the gradebook.
 #[derive(Clone)]

@@ -3,7 +3,7 @@
 //! Who gets the line is [`Foreground`]'s business, what a shell makes of it `shell`'s. While time stands still a
 //! command takes the time that its answer takes. Absent: what it looks like.
 
-pub use slotlab_seam::msg::console::{HEIGHT, Press};
+pub use slotlab_protocol::msg::console::{HEIGHT, Press};
 
 use super::shell;
 use super::shell::command::is_for_a_shell;
@@ -21,8 +21,8 @@ use crate::app::run::Run;
 use crate::app::run::log_index::until;
 use crate::compose::Files;
 use crate::internal::action::SimAction;
-use crate::seam::msg::Msg;
-use crate::seam::page::{ConsoleTab, Panel};
+use crate::protocol::msg::Msg;
+use crate::protocol::page::{ConsoleTab, Panel};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, EntryId, Place, What};
 use crate::words::{Millis, Time};

@@ -3,7 +3,7 @@
 //! Pure text; it lasts for the visit, whatever runs. Absent: where the cursor stands, which the browser
 //! knows; [`edit`] has the keys of a terminal that a browser's field lacks.
 
-pub use slotlab_seam::msg::console::edit;
+pub use slotlab_protocol::msg::console::edit;
 
 /// The line, and the lines before it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

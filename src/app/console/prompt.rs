@@ -9,7 +9,7 @@ use crate::app::console::shell::{availability, suggest};
 use crate::app::console::terminal::Foreground;
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
-use crate::seam::page::Page;
+use crate::protocol::page::Page;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{ClientId, Place};
 use crate::story::StoryOutcome;

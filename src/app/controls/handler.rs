@@ -9,13 +9,13 @@ use crate::app::controls::slot_selection;
 use crate::app::controls::slot_selection::{Handful, piece};
 use crate::app::effects::Wish;
 use crate::app::playback::state::Interaction;
-use crate::seam::msg::Msg;
+use crate::protocol::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Group, Rule};
 use crate::words::Slot;
 use crate::words::order::Gather;
-use slotlab_seam::msg::handful::SlotsMsg;
-use slotlab_seam::msg::partition::PartitionMsg;
+use slotlab_protocol::msg::handful::SlotsMsg;
+use slotlab_protocol::msg::partition::PartitionMsg;
 
 /// The menu of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]

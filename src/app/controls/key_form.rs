@@ -3,7 +3,7 @@
 //! What would be written is known before it is sent, so that the page can show where each key goes. Absent:
 //! the sending, which is `redis-cli`'s business: one command is typed, many are piped into it.
 
-pub use slotlab_seam::msg::keys::{KeySpread, KeysMsg};
+pub use slotlab_protocol::msg::keys::{KeySpread, KeysMsg};
 
 /// What was filled in, and which key is looked at.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -13,8 +13,8 @@ use crate::app::console::terminal::Foreground;
 use crate::app::controls::handler::{ControlsHandler, ControlsRequest};
 use crate::app::effects::Wish;
 use crate::node::Node;
-use crate::seam::msg::Msg;
-use crate::seam::page::InspectorTab;
+use crate::protocol::msg::Msg;
+use crate::protocol::page::InspectorTab;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place};
 

@@ -3,7 +3,7 @@
 //! It is a rule of the network and nothing else, so whoever made the rule, it can be read back as a line.
 //! Absent: drawing one (`partition_draft`).
 
-pub use slotlab_seam::msg::partition::{CutDirection, Harm, Scope};
+pub use slotlab_protocol::msg::partition::{CutDirection, Harm, Scope};
 
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Group, Place, Rule};

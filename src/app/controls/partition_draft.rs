@@ -3,12 +3,12 @@
 //! While it is drawn, time stands still. What a finished line does is rules of the network and nothing
 //! else, so whoever made them, a line can be changed, moved and healed.
 
-pub use slotlab_seam::msg::partition::PartitionMsg;
+pub use slotlab_protocol::msg::partition::PartitionMsg;
 
 use super::partition::{Cut, CutDirection, Harm, Scope};
 use super::slot_selection;
 use crate::app::run::Run;
-use crate::seam::msg::Msg;
+use crate::protocol::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use std::collections::BTreeSet;
 

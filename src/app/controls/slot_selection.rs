@@ -3,7 +3,7 @@
 //! A pointer carries them there; who has none chooses the master in a card. Time stands still meanwhile.
 //! Absent: the way that they go then (`slot_migration`), and where all that is drawn.
 
-pub use slotlab_seam::msg::handful::SlotsMsg;
+pub use slotlab_protocol::msg::handful::SlotsMsg;
 
 use crate::app::run::Run;
 use crate::shapes::spec::ContainerIx;

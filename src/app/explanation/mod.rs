@@ -4,7 +4,7 @@ pub(crate) mod view;
 
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
-use crate::seam::msg::why::is_create_line;
+use crate::protocol::msg::why::is_create_line;
 use crate::sim::{Action, Entry, What};
 use crate::words::Time;
 

@@ -9,7 +9,7 @@ pub(crate) mod view;
 use crate::app::context::Context;
 use crate::app::effects::{Kept, Wish};
 use crate::app::warnings::SkipReason;
-use crate::seam::msg::hashing::HashMsg;
+use crate::protocol::msg::hashing::HashMsg;
 use crate::shapes::files::Upload;
 use crate::words::from_json;
 use key_list::KeyList;

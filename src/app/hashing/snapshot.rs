@@ -2,7 +2,7 @@
 
 use super::Hashing;
 use crate::app::context::Context;
-use crate::seam::msg::hashing::HashMsg;
+use crate::protocol::msg::hashing::HashMsg;
 use std::sync::Arc;
 
 #[derive(Clone, PartialEq, Debug)]

@@ -2,7 +2,7 @@
 //!
 //! Invariant: whatever is typed is kept; nothing that a file says can lose its text.
 
-pub use slotlab_seam::msg::lab::Change;
+pub use slotlab_protocol::msg::lab::Change;
 
 use crate::compose::labs::{self, LABS};
 use crate::compose::{self, Files, Reading};

@@ -1,6 +1,6 @@
 //! A cluster that somebody pastes: what is recognised in the text while it is typed, and the lab that it becomes.
 
-pub use slotlab_seam::msg::paste::PasteMsg;
+pub use slotlab_protocol::msg::paste::PasteMsg;
 
 use crate::paste::lab::PastedProject;
 use crate::paste::{self, Listing, PasteNote, Summary};

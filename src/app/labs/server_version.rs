@@ -2,9 +2,9 @@
 
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Caller, Files};
+use crate::protocol::msg::Msg;
+use crate::protocol::view::partition::Choice;
 use crate::say::{Lang, text};
-use crate::seam::msg::Msg;
-use crate::seam::view::partition::Choice;
 use crate::shapes::Profile;
 
 /// `Redis 8.8`

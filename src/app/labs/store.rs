@@ -4,7 +4,7 @@
 //! to. Invariants: no lab is lost or replaced by opening, booting or reloading anything; two windows never
 //! write the same lab. Absent: where it is kept (`storage`), and going from one to another (`session::opening`).
 
-pub use slotlab_seam::msg::shelf::ShelfMsg;
+pub use slotlab_protocol::msg::shelf::ShelfMsg;
 
 use super::editor::Workbench;
 use super::ids::{LabId, Spot};

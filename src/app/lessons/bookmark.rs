@@ -5,7 +5,7 @@
 
 use super::{Attended, LessonVisit, PartPhase};
 use crate::app::labs::ids::Spot;
-use crate::seam::page::{StageKind, Topic};
+use crate::protocol::page::{StageKind, Topic};
 use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 

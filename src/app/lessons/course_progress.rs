@@ -6,7 +6,7 @@ use super::handler::LessonHandler;
 use super::saved_progress::{ProgressKey, SavedLesson, chapter_key};
 use super::{Class, LessonProgress, PartPhase, Progress};
 use crate::app::labs::ids::LabId;
-use crate::seam::msg::course::CourseMsg;
+use crate::protocol::msg::course::CourseMsg;
 use crate::teach::course::{CourseStep, step_name};
 use crate::teach::{ParsedLesson, ParsedPart, Piece, Task};
 

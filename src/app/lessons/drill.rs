@@ -1,6 +1,6 @@
 //! Drills: one question after the other, as long as somebody likes.
 
-pub use slotlab_seam::msg::drill::DrillMsg;
+pub use slotlab_protocol::msg::drill::DrillMsg;
 
 use crate::teach::drill::{Drill, Topic};
 use crate::words::Seed;

@@ -26,7 +26,7 @@ pub(crate) mod saved_progress;
 pub(crate) mod screen;
 pub(crate) mod view;
 
-pub use slotlab_seam::msg::class::ClassMsg;
+pub use slotlab_protocol::msg::class::ClassMsg;
 
 pub use attempt::Given;
 pub use presentation::Presented;

@@ -7,7 +7,7 @@ use super::Given;
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::app::storage::{RecordKind, SavedRecord, data};
-use crate::seam::storage::checksum;
+use crate::protocol::storage::checksum;
 use crate::teach::ParsedLesson;
 
 /// The id under which Slotlab 0.1.0 saved its one attempt.

@@ -5,7 +5,7 @@
 
 use crate::app::playback::state::Playback;
 use crate::app::run::Run;
-use crate::seam::msg::speed::Tempo;
+use crate::protocol::msg::speed::Tempo;
 use crate::shapes::spec::ContainerIx;
 use crate::story::{ChapterKind, Story, StoryOutcome};
 use crate::words::Time;

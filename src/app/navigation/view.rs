@@ -3,9 +3,9 @@
 use super::panel_layout;
 use crate::app::Session;
 use crate::app::lessons::PartPhase;
-use crate::seam::msg::speed::Tempo;
-use crate::seam::page::Topic;
-use crate::seam::view::navigation::NavigationView;
+use crate::protocol::msg::speed::Tempo;
+use crate::protocol::page::Topic;
+use crate::protocol::view::navigation::NavigationView;
 
 pub(crate) fn draw(session: &Session) -> NavigationView {
     let (state, is_embedded) = (&session.navigation, session.article.is_some());

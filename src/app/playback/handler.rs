@@ -15,9 +15,9 @@ use crate::app::run::log_importance::Weight;
 use crate::app::run::story_steps::{Beat, view_of};
 use crate::client::Library;
 use crate::internal::action::{ActionCategory, SimAction};
-use crate::seam::msg::Msg;
-use crate::seam::msg::speed::{LADDER, Tempo};
-use crate::seam::page::NarrationPace;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::speed::{LADDER, Tempo};
+use crate::protocol::page::NarrationPace;
 use crate::sim::Action;
 use crate::words::{Millis, Time};
 

@@ -5,8 +5,8 @@ use crate::app::effects::Effects;
 use crate::app::narration::operation_text;
 use crate::app::run::Run;
 use crate::app::run::story_steps::Beat;
+use crate::protocol::page::NarrationPace;
 use crate::say::Lang;
-use crate::seam::page::NarrationPace;
 use crate::story::tell::Teller;
 
 /// The time to read one letter, in microseconds: about 230 English words a minute.

@@ -2,8 +2,8 @@
 
 use super::auto_speed::Director;
 use super::lookahead::Scout;
-use crate::seam::msg::speed::Tempo;
-use crate::seam::page::NarrationPace;
+use crate::protocol::msg::speed::Tempo;
+use crate::protocol::page::NarrationPace;
 
 /// A frame longer than this (a hidden tab) counts as this, in wall microseconds.
 const LONGEST_FRAME_US: u64 = 100_000;

@@ -2,7 +2,7 @@
 //!
 //! While time runs the stretch follows the playhead, a page at a time. Invariant: it lies within the run.
 
-pub use slotlab_seam::msg::lens::Zoom;
+pub use slotlab_protocol::msg::lens::Zoom;
 
 use crate::app::run::Run;
 use crate::words::Time;

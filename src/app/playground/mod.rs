@@ -7,8 +7,8 @@ pub(crate) mod view;
 use crate::app::effects::{Effects, Kept, Wish};
 use crate::app::run::Run;
 use crate::app::run::action_impact::changes_cluster;
-use crate::seam::msg::Msg;
-use crate::seam::view::playground::ToolGroup;
+use crate::protocol::msg::Msg;
+use crate::protocol::view::playground::ToolGroup;
 
 /// `www/first.js` reads it too.
 const STORAGE_KEY: &str = "tools";

@@ -5,11 +5,11 @@ use crate::app::lessons::view::first_steps::has_own_tour;
 use crate::app::run::Run;
 use crate::app::view::View;
 use crate::app::view::build::build;
+use crate::protocol::msg::Msg;
+use crate::protocol::page::{Dialog, Topic};
+use crate::protocol::view::playground::{PlaygroundView, ToolGroup};
+use crate::protocol::view::steps::{StepButton, StepStatus, StepsView};
 use crate::say::word;
-use crate::seam::msg::Msg;
-use crate::seam::page::{Dialog, Topic};
-use crate::seam::view::playground::{PlaygroundView, ToolGroup};
-use crate::seam::view::steps::{StepButton, StepStatus, StepsView};
 
 /// None in an article, whose author chooses the controls, and in a lesson.
 pub(crate) fn draw(session: &Session, view: &View) -> Option<PlaygroundView> {

@@ -3,9 +3,9 @@
 use crate::app::labs::server_version;
 use crate::client::ClientConfig;
 use crate::internal::duration;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::application::ReplayMsg;
 use crate::say::{Lang, text};
-use crate::seam::msg::Msg;
-use crate::seam::msg::application::ReplayMsg;
 use crate::shapes::{Config, Profile, Spec};
 use crate::what_if::{NODE_TIMEOUT, configure};
 use crate::words::Millis;

@@ -12,7 +12,7 @@ pub(crate) mod view;
 use crate::app::application::address_of;
 use crate::app::run::Run;
 use crate::app::run::incident::Incident;
-use crate::seam::msg::application::ReplayMsg;
+use crate::protocol::msg::application::ReplayMsg;
 use crate::shapes::Config;
 use crate::sim::Action;
 use crate::story::Fault;

@@ -3,8 +3,8 @@
 use super::index::is_typed;
 use super::text;
 use crate::app::run::Run;
+use crate::protocol::msg::requests::RequestFilter;
 use crate::say::seconds;
-use crate::seam::msg::requests::RequestFilter;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::history::{Operation, Outcome};

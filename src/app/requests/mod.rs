@@ -9,7 +9,7 @@ pub(crate) mod list;
 pub(crate) mod text;
 
 use crate::app::run::Run;
-use crate::seam::msg::requests::RequestsMsg;
+use crate::protocol::msg::requests::RequestsMsg;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::history::Operation;

@@ -7,8 +7,8 @@ use crate::hosts::{
     Host, Placement, free_name, group, is_placed_by_network, move_server, namespace, network_owner,
 };
 use crate::paste::Listing;
+use crate::protocol::msg::builder::HostMsg;
 use crate::script::{ScriptError, ScriptRequest, live};
-use crate::seam::msg::builder::HostMsg;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;

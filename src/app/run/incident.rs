@@ -3,7 +3,7 @@
 use super::Run;
 use crate::client::ApplicationSpec;
 use crate::internal::action::SimAction;
-use crate::seam::view::writes::WriteFlag;
+use crate::protocol::view::writes::WriteFlag;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::sim::{Action, ClientId, Place};

@@ -19,7 +19,7 @@ pub mod replay;
 pub mod story_steps;
 pub(crate) mod view;
 
-pub use slotlab_seam::view::packets::{GHOST_US, LOUD_GHOST_US};
+pub use slotlab_protocol::view::packets::{GHOST_US, LOUD_GHOST_US};
 
 use crate::compose::hosts::DeclaredHost;
 use crate::internal::action::SimAction;

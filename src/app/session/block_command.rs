@@ -6,7 +6,7 @@ use crate::app::console::shell::{address, availability};
 use crate::app::console::terminal::Foreground;
 use crate::app::run::Run;
 use crate::node::commands;
-use crate::seam::msg::Msg;
+use crate::protocol::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Place;
 

@@ -11,9 +11,9 @@ use crate::app::lessons::attempt::Given;
 use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::app::storage::backup::is_backup;
 use crate::compose::Files;
-use crate::seam::msg::Msg;
-use crate::seam::msg::class::AssignmentMsg;
-use crate::seam::page::Dialog;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::class::AssignmentMsg;
+use crate::protocol::page::Dialog;
 use crate::shapes::files::Upload;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::hand_in::{Trouble, name};
@@ -21,8 +21,8 @@ use crate::teach::{
     AnswerLog, ExerciseAttempt, HandIn, Handout, Homework, LessonLine, OWN, ParsedLesson, Task,
     Work,
 };
-use slotlab_seam::msg::author::Draw;
-use slotlab_seam::msg::desk::DeskMsg;
+use slotlab_protocol::msg::author::Draw;
+use slotlab_protocol::msg::desk::DeskMsg;
 
 impl Session {
     /// Opens what a link or a file hands out: who comes with it says their name first.

@@ -4,9 +4,9 @@ use super::lesson_lab;
 use crate::app::effects::{Visit, Wish};
 use crate::app::lessons::course_progress::Destination;
 use crate::app::{Notice, Session};
+use crate::protocol::msg::course::CourseMsg;
+use crate::protocol::page::Dialog;
 use crate::say::word;
-use crate::seam::msg::course::CourseMsg;
-use crate::seam::page::Dialog;
 use crate::teach::course::{CourseStep, index_of};
 use crate::teach::{LessonLine, ParsedLesson, Task, editions};
 

@@ -5,9 +5,9 @@ use crate::app::lessons::first_steps::Steps;
 use crate::app::{Notice, Session};
 use crate::compose::Files;
 use crate::compose::server_choice;
-use crate::seam::article::Article;
-use crate::seam::msg::Msg;
-use crate::seam::page::Topic;
+use crate::protocol::article::Article;
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Topic;
 
 /// A file that has been read and validated.
 pub(crate) enum EmbedSource {

@@ -17,10 +17,10 @@ use crate::app::storage::records::Records;
 use crate::app::what_if::WhatIf;
 use crate::app::what_if::source::finish_creation;
 use crate::compose::Files;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::what_if::WhatIfMsg;
+use crate::protocol::page::{Dialog, Topic};
 use crate::say::word;
-use crate::seam::msg::Msg;
-use crate::seam::msg::what_if::WhatIfMsg;
-use crate::seam::page::{Dialog, Topic};
 use crate::words::Millis;
 
 /// A macro, because a method would borrow all of the session.

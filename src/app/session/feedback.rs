@@ -9,9 +9,9 @@ use crate::app::classroom::gradebook::AdjustedValue;
 use crate::app::classroom::labels::titles;
 use crate::app::effects::Wish;
 use crate::app::sharing::article_script::ANSWER_US;
-use crate::seam::msg::Msg;
-use crate::seam::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
-use crate::seam::page::{Dialog, Topic};
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
+use crate::protocol::page::{Dialog, Topic};
 use crate::teach::OWN;
 use crate::teach::feedback_link::{ExerciseResult, StudentFeedback};
 

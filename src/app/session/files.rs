@@ -22,13 +22,13 @@ use crate::app::undo::user_action::Deed;
 use crate::compose::lab::LAB_FILE;
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Files, Severity};
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg};
+use crate::protocol::msg::feedback::FEEDBACK;
+use crate::protocol::msg::why::CREATE_LINES;
+use crate::protocol::page::StageKind;
+use crate::protocol::page::{Dialog, Panel, Topic};
 use crate::say::{text, word};
-use crate::seam::msg::Msg;
-use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg};
-use crate::seam::msg::feedback::FEEDBACK;
-use crate::seam::msg::why::CREATE_LINES;
-use crate::seam::page::StageKind;
-use crate::seam::page::{Dialog, Panel, Topic};
 use crate::shapes::Profile;
 use crate::shapes::files::Upload;
 use crate::sim::{Place, World};
@@ -39,8 +39,8 @@ use crate::timeline::Recording;
 use crate::timeline::link::MARK;
 use crate::words::Millis;
 use crate::{compose, export, paste};
-use slotlab_seam::msg::lab::Change;
-use slotlab_seam::msg::paste::PasteMsg;
+use slotlab_protocol::msg::lab::Change;
+use slotlab_protocol::msg::paste::PasteMsg;
 
 /// So many servers come up while one waits for the next picture.
 const MOST_AT_ONCE: usize = 100;
@@ -227,7 +227,7 @@ impl Session {
         if self.page.dialog == Some(Dialog::Desk) {
             return self.at_desk(DeskMsg::Files(uploads));
         }
-        let uploads = crate::seam::workbook::without_sheets(uploads);
+        let uploads = crate::protocol::workbook::without_sheets(uploads);
         if self.shows_key_list() {
             let (hashing, mut cx) = self.hashing();
             let skipped = hashing.take_uploads(uploads, &mut cx);

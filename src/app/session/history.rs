@@ -9,14 +9,14 @@ use crate::app::labs::ids::{LabId, Spot};
 use crate::app::navigation::default_view;
 use crate::app::undo::history::MOST_STEPS;
 use crate::app::undo::page_steps::{Depth, Field, Location, PageState, PageStep, Settings};
-use crate::seam::internal::{Message, Navigation};
-use crate::seam::msg::Msg;
-use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
-use crate::seam::msg::hashing::HashMsg;
-use crate::seam::msg::shelf::ShelfMsg;
-use crate::seam::msg::what_if::WhatIfMsg;
-use crate::seam::msg::why::Question;
-use crate::seam::page::{StageKind, Topic};
+use crate::protocol::internal::{Message, Navigation};
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use crate::protocol::msg::hashing::HashMsg;
+use crate::protocol::msg::shelf::ShelfMsg;
+use crate::protocol::msg::what_if::WhatIfMsg;
+use crate::protocol::msg::why::Question;
+use crate::protocol::page::{StageKind, Topic};
 
 #[derive(Clone, Copy, PartialEq)]
 enum Cause {

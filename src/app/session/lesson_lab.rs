@@ -7,7 +7,7 @@ use crate::app::labs::ids::{LabId, Spot};
 use crate::app::run::Run;
 use crate::app::run::replay::played;
 use crate::compose::print;
-use crate::seam::page::Dialog;
+use crate::protocol::page::Dialog;
 use crate::teach::course::CourseStep;
 use crate::teach::{Handout, LessonFlaw, ParsedLesson};
 use crate::timeline::Recording;

@@ -7,9 +7,9 @@ use crate::app::lessons::bookmark::{ClockState, SavedScreen};
 use crate::app::narration::current_story::Beside;
 use crate::app::run::replay::played;
 use crate::app::{Notice, Session};
-use crate::seam::msg::lesson::LessonMsg;
-use crate::seam::msg::speed::Tempo;
-use crate::seam::page::{Panels, StageKind};
+use crate::protocol::msg::lesson::LessonMsg;
+use crate::protocol::msg::speed::Tempo;
+use crate::protocol::page::{Panels, StageKind};
 
 #[inline(never)]
 pub(super) fn update(session: &mut Session, msg: LessonMsg) {

@@ -10,16 +10,16 @@ use crate::app::run::Run;
 use crate::app::undo::history::Past;
 use crate::app::{Notice, Session, effects};
 use crate::compose::labs::LABS;
-use crate::seam::msg::Msg;
-use crate::seam::msg::speed::Tempo;
-use crate::seam::msg::what_if::WhatIfMsg;
-use crate::seam::page::{Dialog, StageKind};
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::speed::Tempo;
+use crate::protocol::msg::what_if::WhatIfMsg;
+use crate::protocol::page::{Dialog, StageKind};
 use crate::teach::{
     AnswerValue, ClientLine, Handout, LessonLine, OWN, ParsedLesson, Seen, Task, what_if_tool,
 };
 use crate::timeline::Setting;
 use crate::words::{Seed, Time};
-use slotlab_seam::msg::class::ClassMsg;
+use slotlab_protocol::msg::class::ClassMsg;
 
 /// So long after the last thing that is told the rest passes at once, in wall microseconds.
 const REST_US: u64 = 2_500_000;
@@ -58,7 +58,7 @@ impl Session {
                     return lesson_stage::open_playground(self, &config);
                 }
                 // An open report would cover the effect.
-                self.navigation.open(crate::seam::page::Topic::Failover);
+                self.navigation.open(crate::protocol::page::Topic::Failover);
                 course_steps::finish_wait(self, &line);
                 let trouble = self.perform(&line);
                 self.class.trouble = trouble;
@@ -191,7 +191,7 @@ impl Session {
             }
             self.perform_all(&lesson.parts[part].begin);
         }
-        self.navigation.open(crate::seam::page::Topic::Failover);
+        self.navigation.open(crate::protocol::page::Topic::Failover);
         lesson_stage::show_part(self, lesson, part);
         let Some(stage) = self.lessons().begin_part(lesson, part) else { return };
         self.transport().follow_cursor();
@@ -230,7 +230,7 @@ impl Session {
                 course_steps::push_history(self);
             }
             false if self.given().is_some() => self.show_hand_in(),
-            false => self.show(Some(crate::seam::page::Dialog::Lessons)),
+            false => self.show(Some(crate::protocol::page::Dialog::Lessons)),
         }
     }
 

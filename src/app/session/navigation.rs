@@ -3,7 +3,7 @@
 use super::{course_steps, history, lesson_screen};
 use crate::app::Session;
 use crate::app::effects::Visit;
-use crate::seam::internal::Navigation;
+use crate::protocol::internal::Navigation;
 use crate::sim::EntryId;
 use crate::words::Slot;
 

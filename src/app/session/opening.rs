@@ -29,11 +29,11 @@ use crate::app::{Notice, Session};
 use crate::compose::lab::LAB_FILE;
 use crate::compose::labs::{LABS, ReadyLab};
 use crate::compose::{Files, hosts, labs, print};
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::lab::EMPTY_LAB;
+use crate::protocol::page::{ConsoleTab, Panel, StageKind, Topic};
 use crate::say::Lang;
 use crate::script::fingerprint;
-use crate::seam::msg::Msg;
-use crate::seam::msg::lab::EMPTY_LAB;
-use crate::seam::page::{ConsoleTab, Panel, StageKind, Topic};
 use crate::shapes::{Config, Spec};
 use crate::sim::{Action, Place};
 

@@ -15,14 +15,14 @@ use crate::app::run::pending_branches;
 use crate::app::sharing::embed_options::{Embedding, Pick};
 use crate::app::sharing::recording::SharedMoment;
 use crate::app::{Notice, Session, explanation};
-use crate::seam::internal::Message;
-use crate::seam::msg::Msg;
-use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
-use crate::seam::msg::hashing::HashMsg;
-use crate::seam::msg::partition::PartitionMsg;
-use crate::seam::msg::why::Question;
-use crate::seam::page::{Dialog, Panel, StageKind, Topic};
-use crate::seam::view::navigation::SideTab;
+use crate::protocol::internal::Message;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use crate::protocol::msg::hashing::HashMsg;
+use crate::protocol::msg::partition::PartitionMsg;
+use crate::protocol::msg::why::Question;
+use crate::protocol::page::{Dialog, Panel, StageKind, Topic};
+use crate::protocol::view::navigation::SideTab;
 use crate::shapes::spec::ContainerIx;
 
 impl Session {

@@ -17,9 +17,9 @@ use crate::app::undo::history::{Past, Transition};
 use crate::app::undo::user_action::Deed;
 use crate::app::{Notice, Session};
 use crate::compose::labs::LABS;
+use crate::protocol::msg::storage::StorageMsg;
+use crate::protocol::storage::StorageWrite;
 use crate::say::text;
-use crate::seam::msg::storage::StorageMsg;
-use crate::seam::storage::StorageWrite;
 
 impl Session {
     /// Writes down what is open.
@@ -348,7 +348,7 @@ impl Session {
         self.storage.has_atomic_writes = true;
     }
 
-    /// What [`Msg::Leave`](crate::seam::msg::Msg::Leave) would wish now.
+    /// What [`Msg::Leave`](crate::protocol::msg::Msg::Leave) would wish now.
     pub fn last_wishes(&mut self) -> Vec<Wish> {
         let before = self.effects.0.len();
         self.storage.is_preview = true;

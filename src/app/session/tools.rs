@@ -3,8 +3,8 @@
 use crate::app::Session;
 use crate::app::navigation::default_view;
 use crate::app::playground::used_by;
-use crate::seam::internal::Message;
-use crate::seam::view::playground::ToolGroup;
+use crate::protocol::internal::Message;
+use crate::protocol::view::playground::ToolGroup;
 
 /// A lesson has its own controls, so nothing done there reveals a tool.
 pub(super) fn before(session: &mut Session, msg: &Message) {

@@ -9,8 +9,8 @@ use crate::app::run::branch_switch::RunMark;
 use crate::app::undo::history::{Transition, UndoStep, UndoToast};
 use crate::app::undo::user_action::Deed;
 use crate::compose::labs::LABS;
-use crate::seam::internal::{Message, Navigation};
-use crate::seam::msg::Msg;
+use crate::protocol::internal::{Message, Navigation};
+use crate::protocol::msg::Msg;
 use crate::timeline::LaneId;
 
 impl Session {

@@ -1,10 +1,10 @@
 //! What an author chooses for the lab in their article. Absent: the lines that come of it (`sharing::view::embed_snippets`).
 
-pub use slotlab_seam::msg::embedding::{LoadWhen, Pick};
+pub use slotlab_protocol::msg::embedding::{LoadWhen, Pick};
 
 use super::article_script::REPLAY;
+use crate::protocol::article::Article;
 use crate::say::Lang;
-use crate::seam::article::Article;
 use std::cell::OnceCell;
 
 /// The height of an embed that is as high as its content.

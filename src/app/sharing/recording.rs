@@ -5,8 +5,8 @@
 
 use crate::app::run::Run;
 use crate::compose::{Files, labs};
+use crate::protocol::page::Page;
 use crate::script::fingerprint;
-use crate::seam::page::Page;
 use crate::timeline::{Recording, Setting};
 
 /// A moment that can be told to others; made when the dialog opens, for time stands still meanwhile.

@@ -5,7 +5,7 @@
 //! only with its record, or to free space once it has a newer copy. Slotlab 0.1.0 ignores `saved.*`.
 
 use crate::compose::Files;
-use crate::seam::storage::checksum;
+use crate::protocol::storage::checksum;
 use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

@@ -12,7 +12,7 @@ use crate::app::storage::Storage;
 use crate::app::storage::records::Records;
 use crate::app::undo::history::Past;
 use crate::compose::{Files, labs};
-use crate::seam::storage::checksum;
+use crate::protocol::storage::checksum;
 use crate::timeline::link::{LINK_VERSION, MARK, split_version};
 use crate::timeline::{Branches, Recording};
 use crate::words::from_json;

@@ -1,6 +1,6 @@
 //! Saved data: a copy in memory of the records in the browser's storage, and the writes that change them.
 //!
-//! Invariants: a tab writes only its own keys (see `seam::storage`), so a record can have several copies, which its
+//! Invariants: a tab writes only its own keys (see `protocol::storage`), so a record can have several copies, which its
 //! feature merges or lists side by side. Newer or unreadable data is never replaced or removed. A record that the
 //! browser refused stays here, marked as unsaved, and is part of an export.
 
@@ -16,7 +16,7 @@ mod single_keys;
 pub(crate) use entry::{ReadError, RecordKind};
 
 use crate::app::labs::ids::Spot;
-use crate::seam::storage::{StorageWrite, checksum};
+use crate::protocol::storage::{StorageWrite, checksum};
 use crate::words::from_json;
 use crate::words::order::{Arrange, Gather};
 use entry::{PREFIX, RecordHeader, StoredValue};

@@ -3,8 +3,8 @@
 use crate::app::builder::layout::ClusterLayout;
 use crate::app::hashing::snapshot::HashSnapshot;
 use crate::app::what_if::snapshot::WhatIfSnapshot;
-use crate::seam::msg::builder::{CreateStepsMsg, LayoutField};
-use crate::seam::page::{StageKind, Topic};
+use crate::protocol::msg::builder::{CreateStepsMsg, LayoutField};
+use crate::protocol::page::{StageKind, Topic};
 
 /// What is open.
 #[derive(Clone, Copy, PartialEq, Debug)]

@@ -1,6 +1,6 @@
 //! What can be taken back and done again: the top bar's button, and what is said right after.
 
-pub use slotlab_seam::view::undo::{Toast, Undo};
+pub use slotlab_protocol::view::undo::{Toast, Undo};
 
 use super::history::UndoToast;
 use super::page_steps::PageStep;
@@ -12,8 +12,8 @@ use crate::app::run::Run;
 use crate::app::run::log_importance::{Weight, weight};
 use crate::internal::action::SimAction;
 use crate::internal::sim::{EntryExt, EntryKind};
+use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text, word};
-use crate::seam::msg::Msg;
 use crate::sim::Entry;
 
 /// Undo and redo of a session.

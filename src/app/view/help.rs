@@ -1,15 +1,15 @@
 //! What the help offers to do: each with the messages that do it.
 
-pub use slotlab_seam::view::help::HelpButton;
+pub use slotlab_protocol::view::help::HelpButton;
 
 use crate::app::Session;
 use crate::app::controls::key_form;
 use crate::app::controls::partition_draft::PartitionMsg;
 use crate::app::lessons::view::glossary::Try;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use crate::protocol::page::{Dialog, InspectorTab, Panel};
 use crate::say::word;
-use crate::seam::msg::Msg;
-use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
-use crate::seam::page::{Dialog, InspectorTab, Panel};
 
 /// Makes a cluster of the servers of the lab that has none yet.
 const CREATE: &str = "redis-cli --cluster create 127.0.0.1:7001 127.0.0.1:7002 127.0.0.1:7003 \

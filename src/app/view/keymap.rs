@@ -2,7 +2,7 @@
 //!
 //! A table and not a question: a browser wants to know at once whether a key is the page's or its own.
 
-pub use slotlab_seam::view::keymap::Keymap;
+pub use slotlab_protocol::view::keymap::Keymap;
 
 use crate::app::controls::partition_draft::PartitionMsg;
 use crate::app::controls::slot_selection;
@@ -10,11 +10,11 @@ use crate::app::labs::store::ShelfMsg;
 use crate::app::lessons::view::lesson_panel::{presentation, screen};
 use crate::app::playback::view::timeline::branches;
 use crate::app::{Session, lessons};
-use crate::seam::internal::Navigation;
-use crate::seam::msg::Msg;
-use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
-use crate::seam::msg::hashing::HashMsg;
-use crate::seam::page::{Dialog, Panel, StageKind, Topic};
+use crate::protocol::internal::Navigation;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use crate::protocol::msg::hashing::HashMsg;
+use crate::protocol::page::{Dialog, Panel, StageKind, Topic};
 
 /// The keys of this moment.
 pub fn draw(session: &Session) -> Keymap {

@@ -34,10 +34,10 @@ use crate::app::stage::view::scene::Scene;
 use crate::app::{Notice, Session, console, undo};
 use crate::app::{application, playground, replay};
 use crate::app::{builder, diagrams, explanation, hashing, navigation, what_if};
+use crate::protocol::internal::ViewChanges;
+use crate::protocol::page::Topic;
+use crate::protocol::{Packed, view};
 use crate::say::word;
-use crate::seam::internal::ViewChanges;
-use crate::seam::page::Topic;
-use crate::seam::{Packed, view};
 
 macro_rules! define_view {
     ($($name:ident: $part:ty),*; $($separate:ident: $other:ty),*) => {
@@ -58,7 +58,7 @@ macro_rules! define_view {
     };
 }
 
-crate::seam::with_view_parts!(define_view);
+crate::protocol::with_view_parts!(define_view);
 
 /// What the page shows for `session`.
 #[expect(clippy::too_many_lines, reason = "a table: one line for each part")]

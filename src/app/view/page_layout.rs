@@ -1,6 +1,6 @@
 //! How the page as a whole is laid out and dressed.
 
-pub use slotlab_seam::view::outline::Outline;
+pub use slotlab_protocol::view::outline::Outline;
 
 use crate::app::Session;
 use crate::compose::Severity;

@@ -1,12 +1,12 @@
 //! The top bar: the state of the cluster.
 
-pub use slotlab_seam::view::top::Top;
+pub use slotlab_protocol::view::top::Top;
 
 use crate::app::Session;
 use crate::app::run::view::cluster_status;
 use crate::app::run::view::cluster_status::PillState;
+use crate::protocol::page::{ConsoleTab, Topic};
 use crate::say::word;
-use crate::seam::page::{ConsoleTab, Topic};
 
 /// The top bar of a session.
 pub fn draw(session: &Session) -> Top {

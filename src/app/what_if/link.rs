@@ -3,7 +3,7 @@
 use super::options::Options;
 use crate::app::navigation::query;
 use crate::compose::Files;
-use crate::seam::page::Topic;
+use crate::protocol::page::Topic;
 use crate::timeline::link::LONGEST_LINK;
 use crate::what_if::{Cluster, Secrets, parse_directives, record_idle, replace_in_directives};
 

@@ -4,8 +4,8 @@ use super::error::TaskError;
 use crate::app::run::Run;
 use crate::client::ClientConfig;
 use crate::compose::Files;
+use crate::protocol::view::navigation::what_if_option;
 use crate::say::Lang;
-use crate::seam::view::navigation::what_if_option;
 use crate::what_if::{
     Analysis, CLIENT, CLIENT_OPTION, Cluster, Comparison, Goal, Host, LATENCY, NODE_TIMEOUT,
     RUNS_PER_SEED, Rehearsal, Report, Script, Search, Thresholds, WAIT, WRITE_RATE, option_setting,

@@ -2,9 +2,9 @@
 
 use super::compare::{headline, label, needless_failovers, value};
 use super::{case_title, client, downtime, lost_writes, seconds};
+use crate::protocol::view::curve::Point;
+use crate::protocol::view::diagram::Shape;
 use crate::say::{Lang, text, word};
-use crate::seam::view::curve::Point;
-use crate::seam::view::diagram::Shape;
 use crate::what_if::Comparison;
 use crate::what_if::compare::Row;
 use crate::what_if::settings::millis;

@@ -6,10 +6,10 @@ use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
 use slotlab::api::Door;
 use slotlab::compose::labs;
+use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::page::{NarrationPace, Topic};
 use slotlab::say::Lang;
-use slotlab::seam::msg::builder::{BuildMsg, CreateStepsMsg};
-use slotlab::seam::msg::navigation::NavigationMsg;
-use slotlab::seam::page::{NarrationPace, Topic};
 use slotlab::session::article::Article;
 use slotlab::session::embedding::Pick;
 use slotlab::session::page::{Dialog, Page};
@@ -92,7 +92,7 @@ fn a_snippet_opens_the_topic_the_view_and_the_key() {
 
 #[test]
 fn a_snippet_has_all_compared_keys_and_the_selected_one() {
-    use slotlab::seam::msg::hashing::HashMsg::{Add, Key, Select};
+    use slotlab::protocol::msg::hashing::HashMsg::{Add, Key, Select};
     let mut author = open("?topic=hash&key=a");
     for msg in [Add, Key(1, "{가} \"b\", c\\".into()), Add, Select(1)] {
         author.update(Msg::Hash(msg));

@@ -1,10 +1,10 @@
 //! The course as an assignment: handing it out, working through it, and grading it.
 
 use super::{SHORT, Tab, course, library, steps};
+use slotlab::protocol::msg::class::AssignmentMsg;
+use slotlab::protocol::msg::desk::{DeskMsg, HandOutMsg};
+use slotlab::protocol::page::Dialog;
 use slotlab::say::Lang;
-use slotlab::seam::msg::class::AssignmentMsg;
-use slotlab::seam::msg::desk::{DeskMsg, HandOutMsg};
-use slotlab::seam::page::Dialog;
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::gradebook::Grader;

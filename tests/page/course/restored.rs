@@ -2,10 +2,10 @@
 
 use super::{Tab, pairs, steps};
 use crate::browser::Browser;
-use slotlab::seam::msg::course::CourseMsg;
-use slotlab::seam::msg::lesson::LessonMsg;
-use slotlab::seam::msg::navigation::NavigationMsg;
-use slotlab::seam::page::Topic;
+use slotlab::protocol::msg::course::CourseMsg;
+use slotlab::protocol::msg::lesson::LessonMsg;
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::page::Topic;
 use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::speed::{REAL_TIME, Tempo};

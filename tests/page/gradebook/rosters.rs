@@ -2,9 +2,9 @@
 
 use super::{Teacher, digest, file, hand, set};
 use crate::browser::Browser;
-use slotlab::seam::msg::roster::{RosterChoice, RosterMsg};
-use slotlab::seam::view::roster::RosterView;
-use slotlab::seam::workbook;
+use slotlab::protocol::msg::roster::{RosterChoice, RosterMsg};
+use slotlab::protocol::view::roster::RosterView;
+use slotlab::protocol::workbook;
 use slotlab::session::Msg;
 use slotlab::session::desk::{DeskMsg, GradebookMsg, HandOutMsg};
 use slotlab::shapes::files::{Upload, UploadBatch, UploadError, zip};

@@ -2,8 +2,8 @@
 
 use super::findings::{Findings, number_before};
 use super::writes::{Write, count};
-use slotlab::seam::view::story_card::StoryCard;
-use slotlab::seam::view::writes::Fate;
+use slotlab::protocol::view::story_card::StoryCard;
+use slotlab::protocol::view::writes::Fate;
 use slotlab::session::run::Run;
 use slotlab::sim::{Action, What};
 use slotlab::view::View;

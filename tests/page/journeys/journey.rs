@@ -6,7 +6,7 @@ use super::step::Step;
 use super::writes::{self, EverLost, Write};
 use super::{counts, status};
 use crate::tab::Tab;
-use slotlab::seam::page::Topic;
+use slotlab::protocol::page::Topic;
 use slotlab::session::Msg;
 use slotlab::session::card::Beside;
 

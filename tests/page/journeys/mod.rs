@@ -15,7 +15,7 @@ mod step;
 mod writes;
 
 use journey::{Journey, shorten};
-use slotlab::seam::view::writes::Fate;
+use slotlab::protocol::view::writes::Fate;
 use slotlab::story::{Stories, StoryOutcome};
 use std::collections::BTreeMap;
 use std::ops::Range;

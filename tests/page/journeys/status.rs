@@ -2,8 +2,8 @@
 
 use super::findings::{Findings, number_before};
 use super::probe::{ALL_SLOTS, Answer, Cluster};
-use slotlab::seam::view::disc::Disc;
-use slotlab::seam::view::marks::Lack;
+use slotlab::protocol::view::disc::Disc;
+use slotlab::protocol::view::marks::Lack;
 use slotlab::session::run::Run;
 use slotlab::sim::ContainerState;
 use slotlab::view::View;

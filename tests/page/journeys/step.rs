@@ -1,10 +1,10 @@
 //! What a user does in one step of a journey.
 
 use crate::tab::Tab;
-use slotlab::seam::msg::application::{ApplicationMsg, ReplayMsg};
-use slotlab::seam::msg::partition::{CutDirection, Harm, PartitionMsg};
-use slotlab::seam::msg::what_if::WhatIfMsg;
-use slotlab::seam::page::{NarrationPace, Topic};
+use slotlab::protocol::msg::application::{ApplicationMsg, ReplayMsg};
+use slotlab::protocol::msg::partition::{CutDirection, Harm, PartitionMsg};
+use slotlab::protocol::msg::what_if::WhatIfMsg;
+use slotlab::protocol::page::{NarrationPace, Topic};
 use slotlab::session::Msg;
 use slotlab::session::speed::{REAL_TIME, Tempo};
 use slotlab::shapes::action::ClockChange;

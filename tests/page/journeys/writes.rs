@@ -4,7 +4,7 @@
 //! after an error reply or without a connection, and unanswered if it was sent and no reply came.
 
 use super::probe::{Cluster, slot_of};
-use slotlab::seam::view::writes::Fate;
+use slotlab::protocol::view::writes::Fate;
 use slotlab::session::run::Run;
 use slotlab::sim::{Action, Entry, What, Who, WriteOutcome};
 use slotlab::words::{Reply, Time};

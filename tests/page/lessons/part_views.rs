@@ -5,8 +5,8 @@ mod positions;
 
 use super::begin;
 use crate::classroom::student;
+use slotlab::protocol::page::StageKind;
 use slotlab::say::Lang;
-use slotlab::seam::page::StageKind;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::read;

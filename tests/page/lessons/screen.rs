@@ -3,8 +3,8 @@
 use super::{begin, screen, stage};
 use crate::browser::Browser;
 use crate::classroom::{does, student};
+use slotlab::protocol::msg::lesson::LessonMsg;
 use slotlab::say::Lang;
-use slotlab::seam::msg::lesson::LessonMsg;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{ExpressionType, Predicate, TABLE};

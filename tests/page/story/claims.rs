@@ -1,9 +1,9 @@
 //! A sentence appears only if it holds at the moment on the screen.
 
 use crate::tab::{Tab, assert_has};
+use slotlab::protocol::msg::partition::{PartitionMsg, Scope};
+use slotlab::protocol::page::StageKind;
 use slotlab::say::Lang;
-use slotlab::seam::msg::partition::{PartitionMsg, Scope};
-use slotlab::seam::page::StageKind;
 use slotlab::session::Msg;
 use slotlab::sim::Action;
 use slotlab::story::ChapterKind;

@@ -1,12 +1,12 @@
 //! Lines, arrows and marks show what happens, and cover no name.
 
 use crate::tab::{Tab, assert_has};
-use slotlab::seam::msg::hashing::HashMsg;
-use slotlab::seam::msg::navigation::NavigationMsg;
-use slotlab::seam::msg::paste::PasteMsg;
-use slotlab::seam::page::StageKind;
-use slotlab::seam::view::curve::Point;
-use slotlab::seam::view::diagram::{Diagram, Shape};
+use slotlab::protocol::msg::hashing::HashMsg;
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::paste::PasteMsg;
+use slotlab::protocol::page::StageKind;
+use slotlab::protocol::view::curve::Point;
+use slotlab::protocol::view::diagram::{Diagram, Shape};
 use slotlab::session::Msg;
 use slotlab::sim::Action;
 

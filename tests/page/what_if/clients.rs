@@ -2,7 +2,7 @@
 
 use super::{FAILS, choose, column, finish, follow, open, pasted, press, run, send, type_in};
 use crate::tab::assert_has;
-use slotlab::seam::msg::what_if::WhatIfMsg;
+use slotlab::protocol::msg::what_if::WhatIfMsg;
 
 #[test]
 fn a_stuck_client_is_fixed_with_the_advised_options() {

@@ -3,8 +3,8 @@
 use super::{cases, column, follow, open, report, send, text_area, three_zones, type_in};
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
-use slotlab::seam::msg::what_if::WhatIfMsg;
-use slotlab::seam::wish::Wish;
+use slotlab::protocol::msg::what_if::WhatIfMsg;
+use slotlab::protocol::wish::Wish;
 use slotlab::session::Msg;
 use slotlab::sim::Action;
 use slotlab::timeline::Recording;

@@ -3,9 +3,9 @@
 use super::{choose, column, follow, frame, press, run, send, text_area, type_in};
 use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
-use slotlab::seam::msg::lab::Change;
-use slotlab::seam::msg::what_if::WhatIfMsg;
-use slotlab::seam::page::Topic;
+use slotlab::protocol::msg::lab::Change;
+use slotlab::protocol::msg::what_if::WhatIfMsg;
+use slotlab::protocol::page::Topic;
 use slotlab::session::Msg;
 
 const STOP_REPLICA: &str = "docker compose stop host-1b\nsleep 2\ndocker compose start host-1b\n";

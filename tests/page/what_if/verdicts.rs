@@ -6,9 +6,9 @@ use super::{
 };
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
-use slotlab::seam::msg::builder::BuildMsg;
-use slotlab::seam::msg::what_if::WhatIfMsg;
-use slotlab::seam::view::what_if::WhatIfView;
+use slotlab::protocol::msg::builder::BuildMsg;
+use slotlab::protocol::msg::what_if::WhatIfMsg;
+use slotlab::protocol::view::what_if::WhatIfView;
 use slotlab::session::Msg;
 use slotlab::shapes::Profile;
 use slotlab::sim::Action;

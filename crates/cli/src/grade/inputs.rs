@@ -1,7 +1,7 @@
 //! The files that `slotlab grade` is given. One that cannot be read is an upload with the reason, so that it is
 //! accounted for and the others are graded.
 
-use slotlab::seam::workbook;
+use slotlab::protocol::workbook;
 use slotlab::shapes::files::{Upload, UploadBatch, UploadError, decode_text, is_noise};
 use std::collections::BTreeSet;
 use std::ffi::{OsStr, OsString};

@@ -3,8 +3,8 @@
 use super::inputs;
 use crate::flags::{Flags, option, path, repeated, switch};
 use clap::{Arg, value_parser};
+use slotlab::protocol::msg::roster::{ColumnRole, RosterChoice};
 use slotlab::say::Lang;
-use slotlab::seam::msg::roster::{ColumnRole, RosterChoice};
 use slotlab::session::gradebook::Grader;
 use slotlab::view::gradebook::roster_errors;
 use std::path::PathBuf;

@@ -70,8 +70,8 @@ mod tests;
 pub use slotlab_clients as clients;
 #[doc(inline)]
 pub use slotlab_cluster as cluster;
-pub use slotlab_hall::{VERSION, dataset, io, log};
-pub(crate) use slotlab_hall::{conn_table, turn};
+pub use slotlab_context::{VERSION, dataset, io, log};
+pub(crate) use slotlab_context::{conn_table, turn};
 use slotlab_migrate as migrate;
 #[doc(inline)]
 pub use slotlab_persistence as persistence;

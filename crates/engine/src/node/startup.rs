@@ -18,7 +18,7 @@ use crate::internal::event::LogEvent;
 use crate::shapes::spec::Server;
 use crate::shapes::{Config, Fact};
 use crate::words::{ReplId, Rng, Seed, Time};
-use slotlab_hall::internal::OutboxExt;
+use slotlab_context::internal::OutboxExt;
 use std::collections::VecDeque;
 
 /// The configuration that it runs with. The version is the image's, also for a file that another has rewritten.

@@ -96,7 +96,7 @@ use kernel::Kernels;
 use network::NetworkState;
 use reunion::Reunion;
 use runtime::{Face, Runtime};
-use slotlab_hall::internal::OutboxExt;
+use slotlab_context::internal::OutboxExt;
 use std::any::Any;
 use std::collections::BTreeMap;
 use std::sync::Arc;

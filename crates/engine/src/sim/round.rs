@@ -22,7 +22,7 @@ use crate::node::io::{ConnId, Effect, Input};
 use crate::shapes::Message;
 use crate::shapes::spec::ContainerIx;
 use crate::words::{Millis, Time};
-use slotlab_hall::internal::OutboxExt;
+use slotlab_context::internal::OutboxExt;
 use std::mem::take;
 use triomphe::Arc;
 

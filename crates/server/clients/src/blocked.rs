@@ -3,8 +3,8 @@
 //! In Redis: `blockingState` (server.h), `blockClient`, `blockForKeys` (blocked.c).
 
 use super::Clients;
+use crate::context::io::ConnId;
 use crate::data::wait::{KeyWait, Wants};
-use crate::hall::io::ConnId;
 use crate::words::order::Arrange;
 use crate::words::{Argv, Time};
 use bytes::Bytes;

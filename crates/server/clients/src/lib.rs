@@ -30,13 +30,13 @@ pub use transaction::Queued;
 pub use transaction::Transaction;
 
 use slotlab_common::{shapes, words};
+use slotlab_context as context;
 use slotlab_data as data;
-use slotlab_hall as hall;
 
+use crate::context::io::ConnId;
+use crate::context::replica_links::ReplicaLinks;
+use crate::context::turn::Turn;
 use crate::data::db::{Effects, KeyEvent};
-use crate::hall::io::ConnId;
-use crate::hall::replica_links::ReplicaLinks;
-use crate::hall::turn::Turn;
 use crate::shapes::stream::ClientData;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Reply, Time};

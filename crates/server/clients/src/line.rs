@@ -3,10 +3,10 @@
 //! What of a request has come in part is not shown. In Redis: `catClientInfoString`, `getClientType` (networking.c).
 
 use super::{Client, Clients, Tracking};
+use crate::context::io::ConnId;
+use crate::context::replica_links::ReplicaLinks;
 use crate::data::arguments::{is, text};
 use crate::data::memory::size_class;
-use crate::hall::io::ConnId;
-use crate::hall::replica_links::ReplicaLinks;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Time};
 

@@ -4,8 +4,8 @@
 //! In Redis: `addReply`, `closeClientOnOutputBufferLimitReached` (networking.c), `clientsCron` (server.c).
 
 use super::{ClientTurn, ClientType, Clients, Occasion};
-use crate::hall::io::{ConnId, Outbox};
-use crate::hall::log::Level::Warning;
+use crate::context::io::{ConnId, Outbox};
+use crate::context::log::Level::Warning;
 use crate::shapes::config::ClientClass;
 use crate::shapes::stream::ClientData;
 use crate::shapes::{Config, Fact};

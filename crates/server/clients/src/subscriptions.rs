@@ -3,8 +3,8 @@
 //! In Redis: pubsub.c, notify.c. Spec: redirections 7. Absent: other nodes; the bus tells them.
 
 use super::{ClientTurn, Clients};
+use crate::context::io::ConnId;
 use crate::data::matches;
-use crate::hall::io::ConnId;
 use crate::words::{Reply, Slot};
 use bytes::Bytes;
 use std::collections::BTreeMap;

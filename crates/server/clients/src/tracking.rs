@@ -11,7 +11,7 @@
 //! a flush in the target's.
 
 use super::{ClientTurn, Clients};
-use crate::hall::io::ConnId;
+use crate::context::io::ConnId;
 use crate::words::order::Arrange;
 use crate::words::resp::Protocol;
 use crate::words::{Reply, Rng};

@@ -3,9 +3,9 @@
 //! In Redis: `multiState` (server.h), multi.c.
 
 use super::{ClientTurn, Clients};
+use crate::context::io::ConnId;
 use crate::data::KeyPlaces;
 use crate::data::row::CommandFlags;
-use crate::hall::io::ConnId;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Reply};
 use std::collections::VecDeque;

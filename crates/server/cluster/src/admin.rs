@@ -5,8 +5,8 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusTurn, Cluster, Consequence};
-use crate::hall::io::Outbox;
-use crate::hall::log::Level;
+use crate::context::io::Outbox;
+use crate::context::log::Level;
 use crate::shapes::fact::ReplicaWhy;
 use crate::shapes::{Epoch, Fact};
 use crate::words::{NodeId, Slot, SlotSet};

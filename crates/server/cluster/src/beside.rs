@@ -3,7 +3,7 @@
 //! A consequence is drawn at once, in the middle of a packet or a tick, as Redis does: the PONG of a replica that
 //! has won carries the offset that it has as a master. Whoever draws it cannot reach the cluster, which is borrowed.
 
-use crate::hall::turn::Turn;
+use crate::context::turn::Turn;
 use crate::words::{HostPort, NodeId, Slot, SlotSet, Time};
 use bytes::Bytes;
 

@@ -9,7 +9,7 @@ use super::record::BusLink;
 use super::rounds::{PASSIVE, Watch};
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster, Consequence, Peer};
-use crate::hall::io::Outbox;
+use crate::context::io::Outbox;
 use crate::shapes::Fact;
 use crate::shapes::message::Flags;
 use crate::words::Millis;

@@ -15,7 +15,7 @@ mod valkey;
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
-use crate::hall::io::Outbox;
+use crate::context::io::Outbox;
 use crate::shapes::fact::CannotWhy;
 use crate::shapes::message::Header;
 use crate::shapes::{Epoch, Fact};

@@ -5,7 +5,7 @@
 
 use super::Cluster;
 use super::peer_ix::PeerIx;
-use crate::hall::io::Outbox;
+use crate::context::io::Outbox;
 use crate::shapes::message::Header;
 use crate::shapes::{Epoch, Fact};
 

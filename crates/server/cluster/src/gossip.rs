@@ -12,7 +12,7 @@ use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
-use crate::hall::io::Outbox;
+use crate::context::io::Outbox;
 use crate::shapes::message::{Flags, Gossip};
 use crate::shapes::{Card, Fact};
 use crate::words::{Millis, Time};

@@ -12,7 +12,7 @@ use super::roster::Peer;
 use super::stamp::Stamp;
 use super::wires::Wire;
 use super::{BusTurn, Cluster, Consequence};
-use crate::hall::io::{ConnId, Outbox};
+use crate::context::io::{ConnId, Outbox};
 use crate::shapes::message::{Flags, Header, MessageKind};
 use crate::shapes::{Card, Fact};
 use crate::words::{Host, HostPort, NodeId};

@@ -73,8 +73,8 @@ pub use roster::{FailureReport, Peer};
 pub use stamp::Stamp;
 
 use slotlab_common::{shapes, words};
+use slotlab_context as context;
 use slotlab_data as data;
-use slotlab_hall as hall;
 
 use crate::shapes::Epoch;
 use crate::shapes::profile::Rules;

@@ -10,7 +10,7 @@
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
-use crate::hall::io::{ConnId, Outbox};
+use crate::context::io::{ConnId, Outbox};
 use crate::shapes::Fact;
 use crate::shapes::fact::ManualMode;
 use crate::shapes::message::{Body, Header, MessageKind};

@@ -7,7 +7,7 @@
 use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
 use super::{BusTurn, Cluster, Consequence};
-use crate::hall::io::Outbox;
+use crate::context::io::Outbox;
 use crate::shapes::fact::ReplicaWhy;
 use crate::shapes::message::Flags;
 use crate::shapes::{Card, Fact};

@@ -2,7 +2,7 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusTurn, Cluster};
-use crate::hall::io::Outbox;
+use crate::context::io::Outbox;
 use crate::shapes::Fact;
 use crate::words::{Slot, SlotSet};
 use std::collections::BTreeMap;

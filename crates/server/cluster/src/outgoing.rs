@@ -13,7 +13,7 @@ use super::Cluster;
 use super::buffer::{EMPTY, Room, SendBuffer};
 use super::record::BusLink;
 use super::stamp::Stamp;
-use crate::hall::io::{ConnId, Outbox};
+use crate::context::io::{ConnId, Outbox};
 use crate::shapes::{Fact, Message};
 use std::collections::BTreeMap;
 use triomphe::Arc;

@@ -7,7 +7,7 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusTurn, Cluster, Consequence};
-use crate::hall::io::Outbox;
+use crate::context::io::Outbox;
 use crate::shapes::fact::{ReplicaWhy, Role};
 use crate::shapes::message::Header;
 use crate::shapes::{Epoch, Fact};

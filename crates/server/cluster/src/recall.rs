@@ -5,8 +5,8 @@
 //! In Redis: `clusterLoadConfig`. Spec: bus 9.
 //! Absent: the stack trace of a crash, and all that follows it.
 
-use crate::hall::io::{Effect, Outbox};
-use crate::hall::log::{Level::Warning, Line};
+use crate::context::io::{Effect, Outbox};
+use crate::context::log::{Level::Warning, Line};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
 use crate::shapes::{Card, Epoch, Fact};

@@ -8,7 +8,7 @@ use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::wires::Wire;
 use super::{BusTurn, Cluster, Consequence};
-use crate::hall::io::{ConnId, Outbox};
+use crate::context::io::{ConnId, Outbox};
 use crate::shapes::fact::Role;
 use crate::shapes::message::{Body, Flags, Gossip, Header, MessageKind};
 use crate::shapes::{Fact, Message};

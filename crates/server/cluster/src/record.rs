@@ -2,7 +2,7 @@
 
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
-use crate::hall::io::ConnId;
+use crate::context::io::ConnId;
 use crate::shapes::Card;
 use std::sync::Arc;
 

@@ -7,7 +7,7 @@
 use super::Cluster;
 use super::record::BusLink;
 use super::stamp::Stamp;
-use crate::hall::io::ConnId;
+use crate::context::io::ConnId;
 use crate::shapes::Cards;
 use crate::words::{HostPort, Millis, NodeId, Rng, Time};
 use std::net::SocketAddr;

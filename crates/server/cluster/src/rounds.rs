@@ -127,8 +127,8 @@ impl Watch {
 
 #[cfg(test)]
 mod tests {
-    use crate::hall::io::{ConnId, Outbox};
-    use crate::hall::turn::Turn;
+    use crate::context::io::{ConnId, Outbox};
+    use crate::context::turn::Turn;
     use crate::shapes::Config;
     use crate::words::{Millis, NodeId, Rng, Seed, Slot, Time};
     use crate::{Cluster, Consequence, DataSide};

@@ -9,7 +9,7 @@
 use super::peer_ix::PeerIx;
 use super::tie::{Inbound, Outbound};
 use super::{BusTurn, Cluster};
-use crate::hall::io::ConnId;
+use crate::context::io::ConnId;
 use crate::shapes::Message;
 use crate::shapes::message::{Body, Flags, MessageKind};
 use std::hint::{black_box, select_unpredictable};

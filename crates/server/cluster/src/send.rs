@@ -8,7 +8,7 @@ use super::peer_ix::PeerIx;
 use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
-use crate::hall::io::{ConnId, Outbox};
+use crate::context::io::{ConnId, Outbox};
 use crate::shapes::Message;
 use crate::shapes::message::{Body, Flags, Header, HeaderCards, MessageKind};
 use bytes::Bytes;

@@ -4,7 +4,7 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusTurn, Cluster};
-use crate::hall::log::Level::Notice;
+use crate::context::log::Level::Notice;
 use crate::shapes::Fact;
 use crate::shapes::fact::{ReplicaWhy, Role};
 use crate::shapes::message::Header;

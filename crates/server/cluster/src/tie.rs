@@ -3,7 +3,7 @@
 //! It is apart from the `record`, so that what a hundred nodes need of each other for every packet fits into a cache.
 
 use super::peer_ix::PeerIx;
-use crate::hall::io::ConnId;
+use crate::context::io::ConnId;
 use crate::words::SlotSet;
 use std::sync::Arc;
 

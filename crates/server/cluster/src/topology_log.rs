@@ -2,8 +2,8 @@
 
 use super::Cluster;
 use super::peer_ix::PeerIx;
-use crate::hall::io::Outbox;
-use crate::hall::log::Level::{Notice, Warning};
+use crate::context::io::Outbox;
+use crate::context::log::Level::{Notice, Warning};
 use crate::shapes::Fact;
 use crate::shapes::fact::ReplicaWhy;
 use crate::words::NodeId;

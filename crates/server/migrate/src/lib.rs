@@ -4,12 +4,12 @@
 //! seconds. In Redis: `migrateCommand`, `migrateGetSocket` (cluster.c). Spec: commands 4.
 
 use slotlab_common::{shapes, words};
+use slotlab_context as context;
 use slotlab_data as data;
-use slotlab_hall as hall;
 
+use crate::context::io::{ConnId, Outbox, Port};
+use crate::context::turn::Turn;
 use crate::data::{Keyspace, dump};
-use crate::hall::io::{ConnId, Outbox, Port};
-use crate::hall::turn::Turn;
 use crate::shapes::stream::ClientData;
 use crate::words::{Argv, Millis, Reply, Time};
 use bytes::Bytes;

@@ -7,12 +7,12 @@
 //! `loadAppendOnlyFiles`, `aofOpenIfNeededOnServerStart` (rdb.c, aof.c 7.0.15).
 
 use super::{DiskTurn, Persistence};
-use crate::hall::dataset::{Saved, Snapshot, tell_of_saving};
-use crate::hall::dataset::{
+use crate::context::dataset::{Saved, Snapshot, tell_of_saving};
+use crate::context::dataset::{
     log_rdb_header, log_rdb_refusal, tell_of_cow, tell_of_keys, used_memory,
 };
-use crate::hall::log::Level::{Notice, Warning};
-use crate::hall::log::LogWriter;
+use crate::context::log::Level::{Notice, Warning};
+use crate::context::log::LogWriter;
 use crate::shapes::profile::RdbFormat;
 use crate::words::Time;
 

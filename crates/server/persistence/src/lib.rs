@@ -16,14 +16,14 @@ mod load;
 mod stats;
 
 use slotlab_common::{shapes, words};
+use slotlab_context as context;
 use slotlab_data as data;
-use slotlab_hall as hall;
 
+use crate::context::dataset::History;
+use crate::context::io::Outbox;
+use crate::context::log::Level::Notice;
+use crate::context::turn::Turn;
 use crate::data::Keyspace;
-use crate::hall::dataset::History;
-use crate::hall::io::Outbox;
-use crate::hall::log::Level::Notice;
-use crate::hall::turn::Turn;
 use crate::shapes::profile::RdbFormat;
 use crate::shapes::{Config, Profile};
 use crate::words::{Argv, Time};
@@ -239,4 +239,4 @@ impl Persistence {
 
 // Names from the first release.
 #[doc(hidden)]
-pub use crate::hall::dataset::{Saved, Snapshot};
+pub use crate::context::dataset::{Saved, Snapshot};

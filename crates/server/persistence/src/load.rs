@@ -3,13 +3,13 @@
 //! In Redis: `loadDataFromDisk`. Spec: replication 9, bus 9.
 
 use super::{Disk, DiskTurn, Persistence};
-use crate::data::Keyspace;
-use crate::hall::dataset::{
+use crate::context::dataset::{
     CACHED_MYSELF, History, Saved, log_rdb_header, log_rdb_refusal, tell_of_keys, travel_time,
     used_memory,
 };
-use crate::hall::io::Outbox;
-use crate::hall::log::Level::{Notice, Warning};
+use crate::context::io::Outbox;
+use crate::context::log::Level::{Notice, Warning};
+use crate::data::Keyspace;
 use crate::shapes::Fact;
 use crate::shapes::fact::DiskKind;
 use crate::words::{Millis, Time};

@@ -1,9 +1,9 @@
 //! Lost writes for a node that is driven directly. A world finds them in its history of operations.
 
 use super::Replication;
+use crate::context::dataset::{History, Snapshot};
+use crate::context::io::Outbox;
 use crate::data::Keyspace;
-use crate::hall::dataset::{History, Snapshot};
-use crate::hall::io::Outbox;
 use crate::shapes::Fact;
 use crate::words::Argv;
 use crate::words::order::Gather;

@@ -5,8 +5,8 @@
 use super::downstream::{Replica, ReplicaState};
 use super::link::{ConnectWhy, MasterLink};
 use super::{Replication, SyncTurn};
-use crate::hall::io::{ConnId, Outbox};
-use crate::hall::log::Level::{Notice, Warning};
+use crate::context::io::{ConnId, Outbox};
+use crate::context::log::Level::{Notice, Warning};
 use crate::shapes::Config;
 use crate::shapes::stream::{ClientData, ReplData};
 use crate::words::Time;

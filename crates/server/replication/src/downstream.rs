@@ -5,13 +5,13 @@
 //! `replicaStartCommandStream`. Spec: replication 3 to 5.
 
 use super::{Replication, SyncTurn};
+use crate::context::dataset::tell_of_saving;
+use crate::context::dataset::{Saved, Snapshot, tell_of_cow, travel_time};
+use crate::context::io::{ConnId, Outbox};
+use crate::context::log::Level::{Notice, Warning};
+use crate::context::log::LogWriter;
+use crate::context::turn::Turn;
 use crate::data::Keyspace;
-use crate::hall::dataset::tell_of_saving;
-use crate::hall::dataset::{Saved, Snapshot, tell_of_cow, travel_time};
-use crate::hall::io::{ConnId, Outbox};
-use crate::hall::log::Level::{Notice, Warning};
-use crate::hall::log::LogWriter;
-use crate::hall::turn::Turn;
 use crate::shapes::Fact;
 use crate::shapes::profile::RdbFormat;
 use crate::shapes::stream::{ClientData, ReplData};

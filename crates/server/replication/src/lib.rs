@@ -33,14 +33,14 @@ pub use stream::GETACK;
 pub use upstream::FromMaster;
 
 use slotlab_common::{shapes, words};
+use slotlab_context as context;
 use slotlab_data as data;
-use slotlab_hall as hall;
 
-use crate::hall::dataset::{CACHED_MYSELF, Former, History};
-use crate::hall::io::ConnId;
-use crate::hall::log::Level::Notice;
-use crate::hall::replica_links::ReplicaLinks;
-use crate::hall::turn::Turn;
+use crate::context::dataset::{CACHED_MYSELF, Former, History};
+use crate::context::io::ConnId;
+use crate::context::log::Level::Notice;
+use crate::context::replica_links::ReplicaLinks;
+use crate::context::turn::Turn;
 use crate::words::{HostPort, NodeId, ReplId, Rng, Time};
 use backlog::Backlog;
 use downstream::{Fork, Replica};
@@ -347,5 +347,5 @@ impl ReplicaLinks for Replication {
 // Names from the first release.
 #[doc(hidden)]
 pub mod history {
-    pub use crate::hall::dataset::{Former, History};
+    pub use crate::context::dataset::{Former, History};
 }

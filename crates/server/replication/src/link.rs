@@ -2,8 +2,8 @@
 //!
 //! In Redis: `repl_state` and the fields around it (server.h). Spec: replication 4.
 
-use crate::hall::dataset::Saved;
-use crate::hall::io::ConnId;
+use crate::context::dataset::Saved;
+use crate::context::io::ConnId;
 use crate::words::{HostPort, ReplId, Time};
 
 /// Whose replica a node is, and how far that has come.

@@ -5,8 +5,8 @@
 use super::downstream::{Replica, ReplicaState};
 use super::link::ConnectWhy;
 use super::{Replication, SyncTurn};
-use crate::hall::io::Outbox;
-use crate::hall::log::Level::{Notice, Warning};
+use crate::context::io::Outbox;
+use crate::context::log::Level::{Notice, Warning};
 use crate::shapes::fact::FullWhy;
 use crate::words::ReplId;
 

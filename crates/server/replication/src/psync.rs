@@ -5,8 +5,8 @@
 use super::backlog::Backlog;
 use super::downstream::{Replica, ReplicaState};
 use super::{Replication, SyncTurn};
-use crate::hall::io::ConnId;
-use crate::hall::log::Level::Notice;
+use crate::context::io::ConnId;
+use crate::context::log::Level::Notice;
 use crate::shapes::Fact;
 use crate::shapes::fact::FullWhy;
 use crate::shapes::stream::{ClientData, ReplData};

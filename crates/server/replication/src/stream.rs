@@ -6,7 +6,7 @@
 use super::Replication;
 use super::backlog::Backlog;
 use super::downstream::{Replica, ReplicaState};
-use crate::hall::io::{ConnId, Effect, Outbox};
+use crate::context::io::{ConnId, Effect, Outbox};
 use crate::shapes::stream::{ClientData, ReplData};
 use crate::words::Argv;
 

@@ -10,12 +10,12 @@ use super::backlog::Backlog;
 use super::link::{ConnectWhy, HandshakeStep, MasterLink, Transfer, Upstream};
 use super::log::DISCARDED;
 use super::{Replication, SyncTurn};
-use crate::hall::dataset::{
+use crate::context::dataset::{
     History, Saved, Snapshot, log_rdb_header, log_rdb_refusal, tell_of_keys, travel_time,
     used_memory,
 };
-use crate::hall::io::{ConnId, Outbox};
-use crate::hall::log::Level::{Notice, Warning};
+use crate::context::io::{ConnId, Outbox};
+use crate::context::log::Level::{Notice, Warning};
 use crate::shapes::profile::RdbFormat;
 use crate::shapes::stream::Dataset;
 use crate::shapes::{Config, Fact};

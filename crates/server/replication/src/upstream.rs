@@ -7,8 +7,8 @@
 use super::link::{ConnectWhy, HandshakeStep, MasterLink};
 use super::log::tell_of_lost_master;
 use super::{Replication, SyncTurn};
-use crate::hall::io::{ConnId, Outbox, Port};
-use crate::hall::log::Level::{Notice, Warning};
+use crate::context::io::{ConnId, Outbox, Port};
+use crate::context::log::Level::{Notice, Warning};
 use crate::shapes::Fact;
 use crate::shapes::stream::{ClientData, Dataset, ReplData};
 use crate::words::{Argv, ReplId, Reply, Time};

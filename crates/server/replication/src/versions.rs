@@ -1,8 +1,8 @@
 //! What replication does only after Redis 7.0: FACK for WAITAOF, the RDB channel, and a handover at shutdown.
 
 use super::{Replication, SyncTurn};
-use crate::hall::io::ConnId;
-use crate::hall::log::Level::Notice;
+use crate::context::io::ConnId;
+use crate::context::log::Level::Notice;
 use crate::shapes::stream::ClientData;
 use crate::words::Reply;
 use crate::words::resp::Protocol;

@@ -3,10 +3,10 @@
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::exercise::{ExerciseList, ExerciseRow};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::exercise::{ExerciseList, ExerciseRow};
 use yew::prelude::*;
 
 /// Properties of [`AssignmentDialog`].

@@ -9,10 +9,10 @@ mod wrong_answers;
 use crate::choose::ChooseFiles;
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::desk::DeskMsg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::desk::DeskView;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::desk::DeskMsg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::desk::DeskView;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

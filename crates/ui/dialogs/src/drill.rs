@@ -4,10 +4,10 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::drill::DrillMsg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::drill::{DrillChoice, DrillView};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::drill::DrillMsg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::drill::{DrillChoice, DrillView};
 use yew::prelude::*;
 
 /// Properties of [`DrillDialog`].

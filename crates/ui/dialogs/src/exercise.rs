@@ -4,10 +4,10 @@ use crate::assignment::{AssignmentDialog, exercises, send, warnings};
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::exercise::{HandInView, HandedTask, Offer};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::exercise::{HandInView, HandedTask, Offer};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

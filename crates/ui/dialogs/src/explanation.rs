@@ -3,10 +3,10 @@
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::term::RichText;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::Lang;
-use slotlab_seam::view::explanation::Explanation;
-use slotlab_seam::view::rich::Rich;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::Lang;
+use slotlab_protocol::view::explanation::Explanation;
+use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::choice::buttons;
 use yew::prelude::*;
 

@@ -3,10 +3,10 @@
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::input;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::feedback::{ExerciseFeedback, FeedbackEditor, FeedbackReport};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::feedback::{ExerciseFeedback, FeedbackEditor, FeedbackReport};
 use slotlab_ui_kit::internal::use_context_parts;
 use slotlab_ui_kit::task_feedback::{button_row, task_card};
 use yew::prelude::*;

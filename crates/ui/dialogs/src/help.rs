@@ -9,11 +9,11 @@ use crate::keyboard::TABLE;
 use crate::legend::Legend;
 use crate::shared::Shared;
 use crate::term::Term;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::page::Dialog;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::help::HelpButton;
-use slotlab_seam::view::terms;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::page::Dialog;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::help::HelpButton;
+use slotlab_protocol::view::terms;
 use yew::prelude::*;
 
 /// Properties of [`Help`].

@@ -3,11 +3,11 @@
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::{input, wire};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::page::LedgerFilter;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::ledger;
-use slotlab_seam::view::ledger::{ClaimArea, StateFilter};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::page::LedgerFilter;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::ledger;
+use slotlab_protocol::view::ledger::{ClaimArea, StateFilter};
 use yew::prelude::*;
 
 /// Properties of [`Ledger`].

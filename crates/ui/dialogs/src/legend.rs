@@ -1,8 +1,8 @@
 //! The legend: everything that the stage draws, by the stage's own classes and shapes, with its name.
 
 use crate::glyph::GlyphView;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::packets::Glyph;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::packets::Glyph;
 use yew::prelude::*;
 
 /// Properties of [`Legend`].

@@ -8,11 +8,11 @@ use crate::focus::{give, use_start};
 use crate::icon::{Icon, IconView};
 use crate::input;
 use course_outline::{outline_view, send, show_library};
-use slotlab_seam::msg::class::ClassMsg;
-use slotlab_seam::msg::{Msg, drill};
-use slotlab_seam::page::Dialog;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::map::{LessonCard, LessonStatus, Map, MapChapter};
+use slotlab_protocol::msg::class::ClassMsg;
+use slotlab_protocol::msg::{Msg, drill};
+use slotlab_protocol::page::Dialog;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::map::{LessonCard, LessonStatus, Map, MapChapter};
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 

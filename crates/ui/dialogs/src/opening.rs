@@ -1,9 +1,9 @@
 //! How far a recording is that is being opened, or why it cannot be.
 
 use crate::focus::{keep_inside, use_focus};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::share::OpeningView;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::share::OpeningView;
 use yew::prelude::*;
 
 /// Properties of [`OpeningDialog`].

@@ -1,7 +1,7 @@
 //! An exercise for places without this page: the whole page as one file, and a package for Moodle and Canvas.
 
 use crate::carry;
-use slotlab_seam::say::{Lang, word};
+use slotlab_protocol::say::{Lang, word};
 use yew::prelude::*;
 
 /// Properties of [`Packed`].

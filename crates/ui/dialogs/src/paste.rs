@@ -3,10 +3,10 @@
 use crate::choose::ChooseFiles;
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::paste::PasteMsg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::paste::Paste;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::paste::PasteMsg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::paste::Paste;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

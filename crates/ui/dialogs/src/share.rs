@@ -4,11 +4,11 @@ use crate::carry;
 use crate::choose::ChooseFiles;
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::author::Draw;
-use slotlab_seam::page::Dialog;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::share::Share;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::author::Draw;
+use slotlab_protocol::page::Dialog;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::share::Share;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 

@@ -5,16 +5,16 @@
 
 use crate::carry;
 use js_sys::{Function, Reflect};
-use slotlab_seam::article::Article;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::console::HEIGHT;
-use slotlab_seam::msg::storage::StorageMsg;
-use slotlab_seam::page::{Page, Theme};
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::storage::StorageBackend;
-use slotlab_seam::view::curve::Point;
-use slotlab_seam::wish::{Kept, Wish};
-use slotlab_seam::words::order::Gather;
+use slotlab_protocol::article::Article;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::console::HEIGHT;
+use slotlab_protocol::msg::storage::StorageMsg;
+use slotlab_protocol::page::{Page, Theme};
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::storage::StorageBackend;
+use slotlab_protocol::view::curve::Point;
+use slotlab_protocol::wish::{Kept, Wish};
+use slotlab_protocol::words::order::Gather;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement, Storage, StorageEvent, Window};

@@ -1,8 +1,8 @@
 //! Buttons and drop-down lists for the choices that a view offers.
 
 use crate::input::{sometimes, value};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::view::partition::Choice;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::view::partition::Choice;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

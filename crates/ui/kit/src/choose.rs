@@ -1,7 +1,7 @@
 //! A button with which files are chosen from the learner's machine. They can be dropped on the page, too.
 
 use crate::carry;
-use slotlab_seam::msg::Msg;
+use slotlab_protocol::msg::Msg;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! Buttons for what can be done to a node: its name, its key, the real command, and what comes of it.
 
 use crate::input::sometimes;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::view::deeds::NodeButton;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::view::deeds::NodeButton;
 use yew::prelude::*;
 
 /// Properties of [`Rows`].

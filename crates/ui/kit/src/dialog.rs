@@ -2,8 +2,8 @@
 
 use crate::focus::keep_inside;
 use crate::icon::{Icon, IconView};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, word};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
 use yew::prelude::*;
 
 /// Properties of [`DialogFrame`].

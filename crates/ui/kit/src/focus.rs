@@ -2,7 +2,7 @@
 //! that closes.
 
 use crate::browser;
-use slotlab_seam::wish::Wish;
+use slotlab_protocol::wish::Wish;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusEvent, HtmlElement, KeyboardEvent, Node};
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! The shapes of packets, around the origin.
 
-use slotlab_seam::view::packets::Glyph;
+use slotlab_protocol::view::packets::Glyph;
 use yew::prelude::*;
 
 const DIAMOND: &str = "M0-11 11 0 0 11-11 0Z";

@@ -1,6 +1,6 @@
 //! From browser events to messages.
 
-use slotlab_seam::msg::Msg;
+use slotlab_protocol::msg::Msg;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, EventTarget, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::Callback;

@@ -3,10 +3,10 @@
 //! Single letters work only while no text field has the focus. Absent: what a key does now (`app::view::keymap`).
 
 use crate::browser;
-use slotlab_seam::Down;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::view::deeds;
-use slotlab_seam::view::keymap::Keymap;
+use slotlab_protocol::Down;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::view::deeds;
+use slotlab_protocol::view::keymap::Keymap;
 use web_sys::KeyboardEvent;
 
 /// What the help shows: keys, and what they do.

@@ -2,12 +2,12 @@
 
 use crate::browser;
 use crate::shared::Shared;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::partition::PartitionMsg;
-use slotlab_seam::view::curve::Point;
-use slotlab_seam::view::partition::{Choice, PartitionNote};
-use slotlab_seam::view::stage::Stage;
-use slotlab_seam::view::stroke::behind;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::partition::PartitionMsg;
+use slotlab_protocol::view::curve::Point;
+use slotlab_protocol::view::partition::{Choice, PartitionNote};
+use slotlab_protocol::view::stage::Stage;
+use slotlab_protocol::view::stroke::behind;
 use std::fmt::Write;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;

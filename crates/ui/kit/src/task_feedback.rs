@@ -2,11 +2,11 @@
 
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::class::Button;
-use slotlab_seam::view::feedback::TaskFeedback;
-use slotlab_seam::view::rich::Rich;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::class::Button;
+use slotlab_protocol::view::feedback::TaskFeedback;
+use slotlab_protocol::view::rich::Rich;
 use yew::prelude::*;
 
 /// The task.

@@ -8,12 +8,12 @@
 use crate::shared::Shared;
 use crate::term_card::TermCardView;
 use gloo_timers::callback::Timeout;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::page::Asked;
-use slotlab_seam::say::Lang;
-use slotlab_seam::view::rich::{Rich, RichPiece};
-use slotlab_seam::view::terms;
-use slotlab_seam::view::terms::TermCard;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::page::Asked;
+use slotlab_protocol::say::Lang;
+use slotlab_protocol::view::rich::{Rich, RichPiece};
+use slotlab_protocol::view::terms;
+use slotlab_protocol::view::terms::TermCard;
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};

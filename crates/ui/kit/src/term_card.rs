@@ -1,9 +1,9 @@
 //! The card of an explained word: above everything, beside its word, inside the window.
 
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::Lang;
-use slotlab_seam::view::beside::{ScreenRect, beside};
-use slotlab_seam::view::terms::TermCard;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::Lang;
+use slotlab_protocol::view::beside::{ScreenRect, beside};
+use slotlab_protocol::view::terms::TermCard;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement, Node, window};

@@ -10,11 +10,11 @@ use crate::lines::{Lines, keys, to_last};
 use crate::prompt::Prompt;
 use crate::shared::Shared;
 use crate::splitter::Splitter;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::page::{ConsoleTab, Panel};
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::shapes::spec::ContainerIx;
-use slotlab_seam::view::console::Console;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::page::{ConsoleTab, Panel};
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::shapes::spec::ContainerIx;
+use slotlab_protocol::view::console::Console;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

@@ -9,10 +9,10 @@ use crate::icon::{Icon, IconView};
 use crate::indent::{self, Stroke};
 use crate::input::value;
 use crate::shared::Shared;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::lab::Change;
-use slotlab_seam::say::{Lang, text, word};
-use slotlab_seam::view::rail::{Rail, SourceLine};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::lab::Change;
+use slotlab_protocol::say::{Lang, text, word};
+use slotlab_protocol::view::rail::{Rail, SourceLine};
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 

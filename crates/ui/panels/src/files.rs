@@ -4,10 +4,10 @@ use crate::choose::ChooseFiles;
 use crate::icon::{Icon, IconView};
 use crate::name_field::NameField;
 use crate::shared::Shared;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::lab::Change;
-use slotlab_seam::say::{Lang, text, word};
-use slotlab_seam::view::rail::{FileTab, Rail};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::lab::Change;
+use slotlab_protocol::say::{Lang, text, word};
+use slotlab_protocol::view::rail::{FileTab, Rail};
 use yew::prelude::*;
 
 /// Properties of [`FileTabs`] and [`FileTools`].

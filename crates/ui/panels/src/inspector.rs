@@ -7,12 +7,12 @@ use crate::keys::KeysTab;
 use crate::shared::Shared;
 use crate::term::RichText;
 use crate::why::WhyButton;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::why::Question;
-use slotlab_seam::page::{InspectorTab, Panel};
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::disc::Disc;
-use slotlab_seam::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::why::Question;
+use slotlab_protocol::page::{InspectorTab, Panel};
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::disc::Disc;
+use slotlab_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
 use yew::prelude::*;
 
 /// Properties of [`InspectorView`].

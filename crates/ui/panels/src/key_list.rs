@@ -3,10 +3,10 @@
 use crate::choose::ChooseFiles;
 use crate::icon::{Icon, IconView};
 use crate::input::value;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::hashing::HashMsg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::hashing::{
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::hashing::HashMsg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::hashing::{
     FullSlot, Growth, KeyListView, MasterShare, MasterTag, MovedKeys,
 };
 use yew::prelude::*;

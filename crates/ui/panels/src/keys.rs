@@ -1,11 +1,11 @@
 //! The tab of keys: a form that says where a key goes before it is sent, the list, and a value.
 
 use crate::input::value;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::hashing::HashMsg;
-use slotlab_seam::msg::keys::KeysMsg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::keys::{FormView, KeyRow, KeysListing, ValueView};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::hashing::HashMsg;
+use slotlab_protocol::msg::keys::KeysMsg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::keys::{FormView, KeyRow, KeysListing, ValueView};
 use yew::prelude::*;
 
 /// Properties of [`KeysTab`].

@@ -3,9 +3,9 @@
 use crate::shared::Shared;
 use crate::term::RichText;
 use crate::why;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::view::console::{Console, ConsoleLine, InkSpan};
-use slotlab_seam::view::rich::Rich;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::view::console::{Console, ConsoleLine, InkSpan};
+use slotlab_protocol::view::rich::Rich;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;

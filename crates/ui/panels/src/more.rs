@@ -6,11 +6,11 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
-use slotlab_seam::internal::{Message, Navigation};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::page::{ConsoleTab, Dialog, Panel, StageKind, Theme, Topic};
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::navigation::NavigationView;
+use slotlab_protocol::internal::{Message, Navigation};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::page::{ConsoleTab, Dialog, Panel, StageKind, Theme, Topic};
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::navigation::NavigationView;
 use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
 use yew::prelude::*;
 

@@ -9,12 +9,12 @@ use crate::icon::{Icon, IconView};
 use crate::name_field::NameField;
 use crate::shared::Shared;
 use gloo_timers::callback::Timeout;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::shelf::ShelfMsg;
-use slotlab_seam::msg::storage::StorageMsg;
-use slotlab_seam::page::Dialog;
-use slotlab_seam::say::{Lang, text, word};
-use slotlab_seam::view::shelf::{LabListing, Mine, Ready, ShelfMenu};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::shelf::ShelfMsg;
+use slotlab_protocol::msg::storage::StorageMsg;
+use slotlab_protocol::page::Dialog;
+use slotlab_protocol::say::{Lang, text, word};
+use slotlab_protocol::view::shelf::{LabListing, Mine, Ready, ShelfMenu};
 use yew::prelude::*;
 
 /// Properties of [`LabButton`].

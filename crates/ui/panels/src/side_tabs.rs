@@ -2,10 +2,10 @@
 
 use crate::focus::step_among;
 use crate::shared::Shared;
-use slotlab_seam::internal::Navigation;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::navigation::{NavigationView, SideTab};
+use slotlab_protocol::internal::Navigation;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::navigation::{NavigationView, SideTab};
 use yew::prelude::*;
 
 /// Properties of [`SideTabs`].

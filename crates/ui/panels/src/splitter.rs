@@ -1,7 +1,7 @@
 //! The upper edge of the console's panel: it is dragged with a pointer or a finger, or moved with keys.
 
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, word};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 

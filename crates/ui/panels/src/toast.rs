@@ -4,9 +4,9 @@
 
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::undo::Undo;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::undo::Undo;
 use yew::prelude::*;
 
 /// Properties of [`ToastView`].

@@ -1,10 +1,10 @@
 //! The button "Why?" beside a line of output or a row of the Node panel.
 
 use crate::term::Glossary;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::why::{Question, has_explanation};
-use slotlab_seam::say::word;
-use slotlab_seam::view::console::ConsoleLine;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::why::{Question, has_explanation};
+use slotlab_protocol::say::word;
+use slotlab_protocol::view::console::ConsoleLine;
 use yew::prelude::*;
 
 /// So many characters of a line tell its button from the others for a screen reader.

@@ -4,7 +4,7 @@ pub use crate::layout::ScreenRefs;
 
 use crate::layout;
 use crate::parts::{Parts, use_extra_parts};
-use slotlab_seam::msg::Msg;
+use slotlab_protocol::msg::Msg;
 use slotlab_ui_kit::internal;
 use yew::prelude::*;
 

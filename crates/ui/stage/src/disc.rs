@@ -4,9 +4,9 @@ use crate::focus::step_among;
 use crate::long_press;
 use crate::pointed::{Pointed, Pointing, TipTrigger};
 use crate::term::has_moved;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::view::disc::{Disc, DiscMark};
-use slotlab_seam::view::width::{Typeface, width};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::view::disc::{Disc, DiscMark};
+use slotlab_protocol::view::width::{Typeface, width};
 use web_sys::{KeyboardEvent, PointerEvent};
 use yew::prelude::*;
 

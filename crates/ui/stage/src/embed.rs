@@ -8,12 +8,12 @@ use crate::shared::Shared;
 use crate::still::PictureFormat;
 use crate::ways::Ways;
 use gloo_timers::callback::Timeout;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::embedding::Pick;
-use slotlab_seam::say::{Lang, text, word};
-use slotlab_seam::view::embed::EmbedView;
-use slotlab_seam::view::partition::Choice;
-use slotlab_seam::view::reel::Reel;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::embedding::Pick;
+use slotlab_protocol::say::{Lang, text, word};
+use slotlab_protocol::view::embed::EmbedView;
+use slotlab_protocol::view::partition::Choice;
+use slotlab_protocol::view::reel::Reel;
 use yew::prelude::*;
 
 /// Properties of [`EmbedDialog`].

@@ -1,6 +1,6 @@
 //! The hashed keys and the key list on the ring. The text beside the stage says the same.
 
-use slotlab_seam::view::hashing::RingMarks;
+use slotlab_protocol::view::hashing::RingMarks;
 use yew::prelude::*;
 
 /// A layer over the stage. Not inlined, so that it stays out of the code that the first screen needs.

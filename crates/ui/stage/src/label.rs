@@ -1,6 +1,6 @@
 //! Words that have a place on the stage.
 
-use slotlab_seam::view::labels::Label;
+use slotlab_protocol::view::labels::Label;
 use yew::prelude::*;
 
 /// Words where the view says.

@@ -3,8 +3,8 @@
 
 use crate::focus::{on_left, use_visit};
 use crate::place::use_place;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::view::packets::Flight;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::view::packets::Flight;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 

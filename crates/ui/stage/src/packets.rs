@@ -6,8 +6,8 @@ use crate::glyph::{GlyphView, LOST};
 use crate::label::label;
 use crate::pointed::{Pointed, Pointing, TipTrigger};
 use crate::shared::Shared;
-use slotlab_seam::view::curve::Point;
-use slotlab_seam::view::packets::{Flight, Ghost, Packets};
+use slotlab_protocol::view::curve::Point;
+use slotlab_protocol::view::packets::{Flight, Ghost, Packets};
 use yew::prelude::*;
 
 /// Properties of both layers.

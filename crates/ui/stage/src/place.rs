@@ -1,7 +1,7 @@
 //! Puts what floats over the stage where the view says. The policy forbids `style` attributes; a script
 //! may set a style.
 
-use slotlab_seam::view::labels::Area;
+use slotlab_protocol::view::labels::Area;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

@@ -3,9 +3,9 @@
 use crate::focus::step_among;
 use crate::term::has_moved;
 use crate::tip::Tip;
-use slotlab_seam::shapes::spec::ContainerIx;
-use slotlab_seam::view::packets::Packets;
-use slotlab_seam::view::stage::Stage;
+use slotlab_protocol::shapes::spec::ContainerIx;
+use slotlab_protocol::view::packets::Packets;
+use slotlab_protocol::view::stage::Stage;
 use yew::prelude::*;
 
 /// What the pointer or the focus is on; numbers are places in the stage's lists.

@@ -9,15 +9,15 @@ use crate::partition::LineLayer;
 use crate::pointed::{Explained, Pointed, Pointing, use_tip};
 use crate::shared::Shared;
 use crate::tools::StageTool;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::Lang;
-use slotlab_seam::view::client::ClientSign;
-use slotlab_seam::view::hand::Grip;
-use slotlab_seam::view::packets::Packets;
-use slotlab_seam::view::rails::{ReplicationRail, Stem};
-use slotlab_seam::view::ring::{Arc, ArcService, Curved, KeyTick};
-use slotlab_seam::view::stage::Stage;
-use slotlab_seam::view::wall::Wall;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::Lang;
+use slotlab_protocol::view::client::ClientSign;
+use slotlab_protocol::view::hand::Grip;
+use slotlab_protocol::view::packets::Packets;
+use slotlab_protocol::view::rails::{ReplicationRail, Stem};
+use slotlab_protocol::view::ring::{Arc, ArcService, Curved, KeyTick};
+use slotlab_protocol::view::stage::Stage;
+use slotlab_protocol::view::wall::Wall;
 use yew::prelude::*;
 
 /// Properties of [`StageView`].

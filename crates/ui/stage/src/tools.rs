@@ -2,9 +2,9 @@
 
 use crate::icon::{Icon, IconView};
 use crate::place::use_area;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::partition::PartitionMsg;
-use slotlab_seam::view::tool::{Tool, ToolSign};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::partition::PartitionMsg;
+use slotlab_protocol::view::tool::{Tool, ToolSign};
 use yew::prelude::*;
 
 /// Properties of [`StageTool`].

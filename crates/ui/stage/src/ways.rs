@@ -1,9 +1,9 @@
 //! What puts a moment into an article: one chooses where one writes, and gets what that place lets in.
 
 use crate::still::PictureFormat;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::article::{First, Snippet};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::article::{First, Snippet};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

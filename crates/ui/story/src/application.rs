@@ -3,12 +3,12 @@
 use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::application::ApplicationMsg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::application::{ApplicationView, OptionRow, SnippetView};
-use slotlab_seam::view::partition::Choice;
-use slotlab_seam::wish::Wish;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::application::ApplicationMsg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::application::{ApplicationView, OptionRow, SnippetView};
+use slotlab_protocol::view::partition::Choice;
+use slotlab_protocol::wish::Wish;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons, segment};
 use yew::prelude::*;
 

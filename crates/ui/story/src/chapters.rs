@@ -2,9 +2,9 @@
 
 use crate::shared::Shared;
 use crate::symbol::Symbol;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::chapters::{ChapterBox, Chapters};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::chapters::{ChapterBox, Chapters};
 use yew::prelude::*;
 
 /// Properties of [`ChapterRow`].

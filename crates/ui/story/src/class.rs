@@ -15,16 +15,16 @@ use crate::telling::TellingView;
 use crate::term::RichText;
 use answer_form::AnswerForm;
 use present::CountedView;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::class::{ClassMsg, LessonLine};
-use slotlab_seam::msg::lesson::LessonMsg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::class::{
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::class::{ClassMsg, LessonLine};
+use slotlab_protocol::msg::lesson::LessonMsg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::class::{
     Button, CheckView, ClassView, Hint, MomentLink, PieceView, TaskView,
 };
-use slotlab_seam::view::lesson::LessonScreenView;
-use slotlab_seam::view::telling::Telling;
-use slotlab_seam::wish::Wish;
+use slotlab_protocol::view::lesson::LessonScreenView;
+use slotlab_protocol::view::telling::Telling;
+use slotlab_protocol::wish::Wish;
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 

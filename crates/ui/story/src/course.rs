@@ -1,8 +1,8 @@
 //! The course's card in the playground, and its chapter and progress in a lesson's header.
 
 use crate::icon::{Icon, IconView};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::Lang;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::Lang;
 use slotlab_ui_kit::course_bars::course_bars;
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;

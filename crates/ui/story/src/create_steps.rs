@@ -5,11 +5,11 @@ use crate::icon::{Icon, IconView};
 use crate::input::sometimes;
 use crate::shared::Shared;
 use crate::term::RichText;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::builder::{BuildMsg, CreateStepsMsg};
-use slotlab_seam::say::{Lang, text, word};
-use slotlab_seam::view::builder::{BuildView, CreateStepView, OutputLine};
-use slotlab_seam::view::partition::Choice;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_protocol::say::{Lang, text, word};
+use slotlab_protocol::view::builder::{BuildView, CreateStepView, OutputLine};
+use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
 use yew::prelude::*;
 

@@ -1,11 +1,11 @@
 //! What stands around the narration: notes above it, and below it the buttons that set its pace.
 
 use crate::term::RichText;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::page::NarrationPace;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::hints::Hints;
-use slotlab_seam::view::partition::Choice;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::page::NarrationPace;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::hints::Hints;
+use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::{button, segment};
 use yew::prelude::*;
 

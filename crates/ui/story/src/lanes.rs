@@ -3,10 +3,10 @@
 use crate::shared::Shared;
 use crate::symbol::symbol;
 use crate::writes;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::view::lanes::{OtherLane, THIS_RUN};
-use slotlab_seam::view::marks::{Lack, TrackMark, Window};
-use slotlab_seam::view::timeline::TimelineView;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::view::lanes::{OtherLane, THIS_RUN};
+use slotlab_protocol::view::marks::{Lack, TrackMark, Window};
+use slotlab_protocol::view::timeline::TimelineView;
 use web_sys::PointerEvent;
 use yew::prelude::*;
 

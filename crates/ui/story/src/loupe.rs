@@ -1,6 +1,6 @@
 //! The loupe beside the track.
 
-use slotlab_seam::view::loupe::Loupe;
+use slotlab_protocol::view::loupe::Loupe;
 use yew::prelude::*;
 
 /// Properties of [`LoupeView`].

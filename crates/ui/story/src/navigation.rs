@@ -3,12 +3,12 @@
 use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
-use slotlab_seam::internal::Navigation;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::page::{StageKind, Topic};
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::navigation::NavigationView;
-use slotlab_seam::view::partition::Choice;
+use slotlab_protocol::internal::Navigation;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::page::{StageKind, Topic};
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::navigation::NavigationView;
+use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::carry;
 use slotlab_ui_kit::choice::{ChoiceSelect, segment};
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use crate::focus::{focus_child, focused_child, on_left};
 use crate::icon::{Icon, IconView};
-use slotlab_seam::msg::Msg;
+use slotlab_protocol::msg::Msg;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! Which run this is, and the list of all that one can go to.
 
 use crate::picker::{Picker, PickerItem};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, text, word};
-use slotlab_seam::view::lanes::LanesLabel;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, text, word};
+use slotlab_protocol::view::lanes::LanesLabel;
 use yew::prelude::*;
 
 /// Properties of [`RunMenu`].

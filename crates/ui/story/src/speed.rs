@@ -1,10 +1,10 @@
 //! The speed, chosen from a list.
 
 use crate::picker::{Picker, PickerItem};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::speed::Tempo;
-use slotlab_seam::say::{Lang, text, word};
-use slotlab_seam::view::transport;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::speed::Tempo;
+use slotlab_protocol::say::{Lang, text, word};
+use slotlab_protocol::view::transport;
 use yew::prelude::*;
 
 /// Properties of [`SpeedMenu`].

@@ -3,10 +3,10 @@
 use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::page::Dialog;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::steps::{Step, StepButton, StepStatus, StepsView};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::page::Dialog;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::steps::{Step, StepButton, StepStatus, StepsView};
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 

@@ -3,11 +3,11 @@
 use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, StoryPiece, word};
-use slotlab_seam::view::story_card::{Besides, FigureRow, StoryCard};
-use slotlab_seam::view::telling::Help;
-use slotlab_seam::words::Time;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, StoryPiece, word};
+use slotlab_protocol::view::story_card::{Besides, FigureRow, StoryCard};
+use slotlab_protocol::view::telling::Help;
+use slotlab_protocol::words::Time;
 use slotlab_ui_kit::choice::buttons;
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;

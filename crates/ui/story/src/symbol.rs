@@ -2,7 +2,7 @@
 //!
 //! Shape tells them apart, then colour. They are drawn around the origin, in a circle of 8 units.
 
-use slotlab_seam::view::part::StoryPart;
+use slotlab_protocol::view::part::StoryPart;
 use yew::prelude::*;
 
 const CROSS: &str = "M-2.8-2.8 2.8 2.8M2.8-2.8-2.8 2.8";

@@ -3,9 +3,9 @@
 use crate::shared::Shared;
 use crate::story_card::help;
 use crate::term::RichText;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::telling::{Telling, Vote, Voter};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::telling::{Telling, Vote, Voter};
 use yew::prelude::*;
 
 /// Properties of [`TellingView`].

@@ -10,12 +10,12 @@ use crate::speed::SpeedMenu;
 use crate::track::Track;
 use crate::transport::{Clock, Transport};
 use crate::writes::WritesLegend;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::lens::Zoom;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::moment::Moment;
-use slotlab_seam::view::timeline::TimelineView;
-use slotlab_seam::view::transport;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::lens::Zoom;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::moment::Moment;
+use slotlab_protocol::view::timeline::TimelineView;
+use slotlab_protocol::view::transport;
 use yew::prelude::*;
 
 /// Properties of [`TimelineRow`].

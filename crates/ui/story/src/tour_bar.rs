@@ -3,9 +3,9 @@
 use crate::browser;
 use crate::course::CourseOffer;
 use crate::steps::button_content;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::steps::StepButton;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::steps::StepButton;
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 

@@ -5,11 +5,11 @@
 use crate::input::sometimes;
 use crate::lanes::LaneView;
 use crate::shared::Shared;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::lens::Zoom;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::lanes::THIS_RUN;
-use slotlab_seam::view::timeline::TimelineView;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::lens::Zoom;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::lanes::THIS_RUN;
+use slotlab_protocol::view::timeline::TimelineView;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;

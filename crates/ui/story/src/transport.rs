@@ -1,8 +1,8 @@
 //! The buttons of time, and the clock.
 
 use crate::icon::{Icon, IconView};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, word};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
 use yew::prelude::*;
 
 /// Properties of [`Transport`].

@@ -1,7 +1,7 @@
 //! The application's writes: a lane of small marks below the track, and what they mean beside it.
 
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::writes::{Fate, WriteFlag, WritesLane};
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::writes::{Fate, WriteFlag, WritesLane};
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 

@@ -11,13 +11,15 @@ use crate::app::run::{Run, host_access};
 use crate::app::view::build::build;
 use crate::client::{ClientConfig, ClientOption, Preset, snippet};
 use crate::internal::client;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::application::{ApplicationMsg, ReplayMsg};
+use crate::protocol::view::application::{
+    ApplicationOffers, ApplicationView, OptionRow, SnippetView,
+};
+use crate::protocol::view::partition::Choice;
+use crate::protocol::view::rich::Rich;
+use crate::protocol::view::writes::WriteFlag;
 use crate::say::{Lang, text, word};
-use crate::seam::msg::Msg;
-use crate::seam::msg::application::{ApplicationMsg, ReplayMsg};
-use crate::seam::view::application::{ApplicationOffers, ApplicationView, OptionRow, SnippetView};
-use crate::seam::view::partition::Choice;
-use crate::seam::view::rich::Rich;
-use crate::seam::view::writes::WriteFlag;
 use crate::sim::Action;
 use crate::sim::history::Operation;
 use crate::what_if::strictest;

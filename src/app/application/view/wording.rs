@@ -3,8 +3,8 @@
 use crate::app::run::incident::Downtime;
 use crate::client::{ClientConfig, Library, OptionValue, Preset};
 use crate::internal::client::requested_name;
+use crate::protocol::view::writes::WriteFlag;
 use crate::say::{Lang, text, word};
-use crate::seam::view::writes::WriteFlag;
 use crate::story::tell::Teller;
 use crate::words::{Millis, Time};
 

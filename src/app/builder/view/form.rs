@@ -4,9 +4,9 @@ use super::checks;
 use crate::app::builder::layout::{FIELDS, LayoutError, MAX_NODES};
 use crate::app::builder::{BuildError, Builder, project};
 use crate::app::labs::server_version;
+use crate::protocol::msg::builder::LayoutField;
+use crate::protocol::view::builder::{LayoutForm, NumberField};
 use crate::say::{Lang, text, word};
-use crate::seam::msg::builder::LayoutField;
-use crate::seam::view::builder::{LayoutForm, NumberField};
 
 pub(super) fn draw(lang: Lang, builder: &Builder) -> LayoutForm {
     let layout = builder.layout();

@@ -13,8 +13,8 @@ use crate::app::run::Run;
 use crate::app::run::view::slot_owners::hue;
 use crate::app::stage::view::slot_labels::NamedSlot;
 use crate::hosts::Host;
+use crate::protocol::view::diagram::Diagram;
 use crate::say::word;
-use crate::seam::view::diagram::Diagram;
 use crate::shapes::spec::ContainerIx;
 use crate::teach::part_view::{Detail, PartView};
 

@@ -13,10 +13,10 @@ use super::Screen;
 use super::transcript::{MAX_LINES, MAX_NODES, TranscriptError};
 use crate::app::Session;
 use crate::app::diagrams::view::{frame, is_bar, not_created, slot_map};
+use crate::protocol::page::{StageKind, Topic};
+use crate::protocol::view::builder::BuildView;
+use crate::protocol::view::diagram::Diagram;
 use crate::say::{text, word};
-use crate::seam::page::{StageKind, Topic};
-use crate::seam::view::builder::BuildView;
-use crate::seam::view::diagram::Diagram;
 use planned::Planned;
 
 /// The text column and the stage; None in another topic.

@@ -7,9 +7,9 @@ use crate::app::diagrams::view::canvas::{
 };
 use crate::app::numbers::grouped;
 use crate::app::view::text_width::{Typeface, fit};
+use crate::protocol::view::curve::Point;
+use crate::protocol::view::diagram::{Diagram, Table};
 use crate::say::{text, word};
-use crate::seam::view::curve::Point;
-use crate::seam::view::diagram::{Diagram, Table};
 
 /// The space between the two panels.
 const BETWEEN: f64 = 24.0;

@@ -6,9 +6,9 @@ use crate::app::diagrams::view::grid::{Grid, GridHost, GridNode, GridRow, Link};
 use crate::app::diagrams::view::slot_map::SlotRange;
 use crate::app::numbers::grouped;
 use crate::app::run::view::slot_owners::hue;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::builder::BuildMsg;
 use crate::say::{text, word};
-use crate::seam::msg::Msg;
-use crate::seam::msg::builder::BuildMsg;
 use crate::words::order::Arrange;
 
 pub(super) struct Planned<'a> {

@@ -9,12 +9,12 @@ use crate::app::diagrams::view::slot_map::SlotMap;
 use crate::app::run::forecast::FutureRole;
 use crate::app::stage::view::geometry;
 use crate::app::stage::view::layout::Layout;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::builder::BuildMsg;
+use crate::protocol::view::curve::angle_of;
+use crate::protocol::view::diagram::{Diagram, Shape};
+use crate::protocol::view::partition::Choice;
 use crate::say::{text, word};
-use crate::seam::msg::Msg;
-use crate::seam::msg::builder::BuildMsg;
-use crate::seam::view::curve::angle_of;
-use crate::seam::view::diagram::{Diagram, Shape};
-use crate::seam::view::partition::Choice;
 use crate::words::Slot;
 
 pub(super) fn hosts(planned: &Planned<'_>, layout: &ClusterLayout) -> Diagram {

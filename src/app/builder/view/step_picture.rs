@@ -6,8 +6,8 @@ use crate::app::builder::steps::{CreateSteps, Step};
 use crate::app::diagrams::view::canvas::{MAX_DETAILED_NODES, empty};
 use crate::app::diagrams::view::grid::{Grid, GridRow, Link};
 use crate::app::run::view::slot_owners::hue;
+use crate::protocol::view::diagram::Diagram;
 use crate::say::{text, word};
-use crate::seam::view::diagram::Diagram;
 
 pub(super) fn draw(planned: &Planned<'_>, steps: &CreateSteps, step: Step) -> Diagram {
     let (frame, plan) = (planned.frame, planned.plan);

@@ -7,12 +7,12 @@ use crate::app::builder::transcript::Line;
 use crate::app::explanation::view::lesson_link;
 use crate::app::numbers::grouped;
 use crate::manager::affinity::SAME_HOST_AS_MASTER;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use crate::protocol::view::builder::{CreateStepView, OutputLine};
+use crate::protocol::view::partition::Choice;
+use crate::protocol::view::rich;
 use crate::say::{Arg, Lang, text, word};
-use crate::seam::msg::Msg;
-use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
-use crate::seam::view::builder::{CreateStepView, OutputLine};
-use crate::seam::view::partition::Choice;
-use crate::seam::view::rich;
 use crate::words::Slot;
 
 /// A sentence names at most so many nodes.

@@ -4,8 +4,8 @@ use super::wording::LessonWording;
 use super::{columns_of, feedback_for};
 use crate::app::classroom::gradebook::{CommonMistake, Grader, ScoreTable, StudentScores};
 use crate::app::classroom::labels::titles;
+use crate::protocol::view::feedback::WrongAnswerRow;
 use crate::say::{Lang, text, word};
-use crate::seam::view::feedback::WrongAnswerRow;
 use crate::table_text::csv_of;
 
 pub(crate) fn wrong_answer_row(

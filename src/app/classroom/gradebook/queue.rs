@@ -4,7 +4,7 @@
 
 use crate::app::classroom::grading::Grading;
 use crate::app::classroom::grading_job::{GradedPaper, PIECE};
-use crate::seam::storage::checksum;
+use crate::protocol::storage::checksum;
 use crate::teach::hand_in::Trouble;
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};

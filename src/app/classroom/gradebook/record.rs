@@ -7,7 +7,7 @@ use crate::app::classroom::grading::Grade;
 use crate::app::classroom::grading_job::GradedPaper;
 use crate::app::classroom::results::timed_run;
 use crate::app::storage::{RecordKind, SavedRecord, data};
-use crate::seam::storage::checksum;
+use crate::protocol::storage::checksum;
 use crate::shapes::files::UploadError;
 use crate::teach::hand_in::Trouble;
 use crate::teach::{ExerciseAttempt, ParsedLesson};

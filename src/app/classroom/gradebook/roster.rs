@@ -1,7 +1,7 @@
 //! The students whom a teacher expects, read from a table or a list of names.
 //!
 //! Only the text and the teacher's choices are saved; the rest is derived from them. Absent: decoding files
-//! (`shapes::files`, `seam::workbook`) and sentences (`view::gradebook::roster`).
+//! (`shapes::files`, `protocol::workbook`) and sentences (`view::gradebook::roster`).
 
 mod columns;
 mod composition;
@@ -16,7 +16,7 @@ pub(crate) use composition::composed;
 pub(crate) use export::ExportedScore;
 pub(crate) use sheet::{MAX_HEADER_ROW, MAX_ROSTER_BYTES, cell_at, clean_cell};
 
-use crate::seam::msg::roster::{ColumnRole, ScoreSource};
+use crate::protocol::msg::roster::{ColumnRole, ScoreSource};
 use crate::words::order::Gather;
 use columns::RosterColumns;
 use matching::StudentIndex;

@@ -1,7 +1,7 @@
 //! Changes to a gradebook's roster, and the cache that keeps it from being parsed for every frame.
 
 use super::{ClassRoster, Grader, MAX_ROSTER_BYTES, RosterOptions};
-use crate::seam::msg::roster::RosterChoice;
+use crate::protocol::msg::roster::RosterChoice;
 use crate::shapes::files::{Upload, UploadError};
 use std::sync::{Arc, Mutex, PoisonError};
 

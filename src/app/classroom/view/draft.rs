@@ -1,13 +1,13 @@
 //! An exercise that is made of a moment: what can be checked there, and two lights that say whether it works.
 
-pub use slotlab_seam::view::author::AuthorView;
+pub use slotlab_protocol::view::author::AuthorView;
 
 use crate::app::Session;
 use crate::app::classroom::draft::{DraftCheck, ExerciseDraft, Stand};
 use crate::app::playback::view::time_format::seconds;
 use crate::app::run::Run;
+use crate::protocol::page::Dialog;
 use crate::say::{Arg, Lang, text, word};
-use crate::seam::page::Dialog;
 use crate::teach::{Predicate, TABLE};
 use crate::words::Slot;
 

@@ -10,14 +10,14 @@ use crate::app::classroom::gradebook::{MistakeKind, StudentMistake, percent};
 use crate::app::classroom::grading::Judged;
 use crate::app::sharing::view::{embed_snippets, share_dialog};
 use crate::app::view::build::build;
-use crate::say::{Lang, moment, text, word};
-use crate::seam::msg::Msg;
-use crate::seam::msg::feedback::FeedbackMsg;
-use crate::seam::page::Dialog;
-use crate::seam::view::class::Button;
-use crate::seam::view::feedback::{
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::feedback::FeedbackMsg;
+use crate::protocol::page::Dialog;
+use crate::protocol::view::class::Button;
+use crate::protocol::view::feedback::{
     ExerciseFeedback, FeedbackEditor, FeedbackReport, FeedbackView, TaskFeedback,
 };
+use crate::say::{Lang, moment, text, word};
 use crate::teach::feedback_link::{ExerciseResult, FeedbackError};
 use crate::words::Time;
 

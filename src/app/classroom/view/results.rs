@@ -2,7 +2,7 @@
 //!
 //! Absent: what counts as solved (`classroom::grading`).
 
-pub use slotlab_seam::view::grades::{Bars, GradeOutcome, GradeRow};
+pub use slotlab_protocol::view::grades::{Bars, GradeOutcome, GradeRow};
 
 use crate::app::classroom::feedback::wording::LessonWording;
 use crate::app::classroom::gradebook::percent;

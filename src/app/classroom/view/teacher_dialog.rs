@@ -1,6 +1,6 @@
 //! The teacher's dialog: what is handed out, the gradebook, and the details of one exercise.
 
-pub use slotlab_seam::view::desk::{AssignmentForm, DeskView, progress};
+pub use slotlab_protocol::view::desk::{AssignmentForm, DeskView, progress};
 
 use super::gradebook;
 use super::results::{COLUMNS, GradeRow, bars, csv, headline, rows};
@@ -10,11 +10,11 @@ use crate::app::classroom::{Desk, ExerciseNotice};
 use crate::app::lessons::ClassMsg;
 use crate::app::sharing::view::{embed_snippets, qr, share_dialog};
 use crate::app::view::build::build;
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Dialog;
+use crate::protocol::view::author::AuthorView;
+use crate::protocol::view::desk::HandOutView;
 use crate::say::{Lang, text, word};
-use crate::seam::msg::Msg;
-use crate::seam::page::Dialog;
-use crate::seam::view::author::AuthorView;
-use crate::seam::view::desk::HandOutView;
 use crate::teach::assignment::MAX_EXERCISES;
 use crate::teach::{Handout, Homework, OWN, ParsedLesson, parse_exercise};
 use crate::words::order::Arrange;

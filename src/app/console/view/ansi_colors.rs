@@ -4,7 +4,7 @@
 //! the next line. Whatever else a terminal is told (to move, to clear) is left out. Absent: how a
 //! colour looks (`www/css`).
 
-pub use slotlab_seam::view::console::{Ink, InkSpan};
+pub use slotlab_protocol::view::console::{Ink, InkSpan};
 
 /// Adds text to a line; of the colour of what stands before it, it belongs to that.
 pub(super) fn push(spans: &mut Vec<InkSpan>, text: &str, ink: Ink) {

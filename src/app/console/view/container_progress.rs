@@ -9,7 +9,7 @@ use crate::app::console::shell::command::DockerTool;
 use crate::app::console::shell::container_commands::{ErrandPlan, ErrandStep};
 use crate::app::run::Run;
 use crate::compose::print::{self, RowProgress, UpRow};
-use crate::seam::page::Page;
+use crate::protocol::page::Page;
 use crate::words::Time;
 
 /// What stands below the line at `place`.

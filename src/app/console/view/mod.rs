@@ -15,7 +15,7 @@ mod shell_output;
 mod terminal_tab;
 mod transcript;
 
-pub use slotlab_seam::view::console::{Console, ConsoleLine};
+pub use slotlab_protocol::view::console::{Console, ConsoleLine};
 
 pub(crate) use ansi_colors::plain;
 pub use ansi_colors::{Ink, InkSpan};
@@ -26,7 +26,7 @@ use super::shell::suggest::way_in;
 use crate::app::Session;
 use crate::app::playback::view::time_format::seconds;
 use crate::app::run::Run;
-use crate::seam::page::ConsoleTab;
+use crate::protocol::page::ConsoleTab;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::ClientId;
 use crate::words::Time;

@@ -1,6 +1,6 @@
 //! The prompt row: the line to type into, what is suggested there, and the last answer above it.
 
-pub use slotlab_seam::view::console::{Entering, WayOn};
+pub use slotlab_protocol::view::console::{Entering, WayOn};
 
 use super::{ConsoleLine, seconds, terminal_tab};
 use crate::app::Session;

@@ -15,7 +15,7 @@ use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
 use crate::internal::action::SimAction;
 use crate::internal::sim::{EntryExt, EntryKind};
-use crate::seam::page::Page;
+use crate::protocol::page::Page;
 use crate::sim::{Action, ClientId, Entry, EntryId, What, Who};
 use crate::timeline::Answered;
 

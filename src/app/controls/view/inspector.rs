@@ -1,6 +1,6 @@
 //! The Node panel: the truth about one server, what it believes, its keys, and what can be done to it.
 
-pub use slotlab_seam::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
+pub use slotlab_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
 
 use super::node_menu::what_it_is;
 use super::{keys, node_actions};
@@ -11,10 +11,10 @@ use crate::app::run::Run;
 use crate::app::run::log_index::until;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
 use crate::app::stage::view::node::Disc;
+use crate::protocol::page::InspectorTab;
+use crate::protocol::view::rich;
+use crate::protocol::view::rich::Rich;
 use crate::say::{Arg, Lang, text, word};
-use crate::seam::page::InspectorTab;
-use crate::seam::view::rich;
-use crate::seam::view::rich::Rich;
 use crate::shapes::message::Flags;
 use crate::words::SlotSet;
 use crate::words::order::Arrange;

@@ -3,7 +3,7 @@
 //! Before anything is sent it says where it goes: slot, master, and whether that answers. Absent: keys of
 //! other servers; whoever looks for one finds its master by it.
 
-pub use slotlab_seam::view::keys::{FormView, KeyRow, KeysListing, ValueView};
+pub use slotlab_protocol::view::keys::{FormView, KeyRow, KeysListing, ValueView};
 
 use crate::app::Session;
 use crate::app::controls::key_form::{KeySpread, KeysForm};
@@ -11,8 +11,8 @@ use crate::app::run::Run;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
 use crate::node::Node;
 use crate::node::keyspace::Value;
+use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text, word};
-use crate::seam::msg::Msg;
 use crate::shapes::message::Flags;
 use crate::words::Slot;
 use std::collections::BTreeMap;

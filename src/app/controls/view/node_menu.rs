@@ -1,6 +1,6 @@
 //! The card of a node, beside it on the stage: what it is, and what can be done to it.
 
-pub use slotlab_seam::view::menu::Menu;
+pub use slotlab_protocol::view::menu::Menu;
 
 use super::node_actions;
 use crate::app::Session;

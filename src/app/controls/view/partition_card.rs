@@ -1,7 +1,7 @@
 //! What a partition means, beside the ring: who is cut off, what they can still do, and the way back.
 //! While a line is drawn, how to draw it.
 
-pub use slotlab_seam::view::partition::{Choice, PartitionNote};
+pub use slotlab_protocol::view::partition::{Choice, PartitionNote};
 
 use super::partition_effects::Speaker;
 use crate::app::Session;
@@ -14,8 +14,8 @@ use crate::app::run::view::blocked_links::Cuts;
 use crate::app::run::view::server_state::Members;
 use crate::app::stage::view::drawing::Stage;
 use crate::app::stage::view::node::Disc;
+use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text, word};
-use crate::seam::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, What};
 

@@ -3,7 +3,7 @@
 //! Said is what follows from it now: a side without most masters refuses, but only once it has noticed; and the
 //! larger side refuses as well while nobody answers for the slots of those who are gone.
 
-pub use slotlab_seam::view::partition::ClientGets;
+pub use slotlab_protocol::view::partition::ClientGets;
 
 use crate::app::controls::partition::{Cut, Harm, Scope};
 use crate::app::run::Run;

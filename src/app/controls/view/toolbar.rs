@@ -5,15 +5,15 @@
 //! shorter one stands below, for a finger knows no tip; what one of them does moves none of them. In a window
 //! that has no room for one it is left out, the cut last: its key and the nodes' cards still do it.
 
-pub use slotlab_seam::view::tool::{Tool, ToolSign};
+pub use slotlab_protocol::view::tool::{Tool, ToolSign};
 
 use crate::app::controls::partition_draft::PartitionMsg;
 use crate::app::stage::view::geometry::Point;
 use crate::app::stage::view::label_layout::Area;
 use crate::app::stage::view::scene::Scene;
 use crate::app::view::text_width::{Typeface, width};
+use crate::protocol::msg::Msg;
 use crate::say::word;
-use crate::seam::msg::Msg;
 
 /// As large as a finger, in pixels.
 const SIDE: f64 = 44.0;

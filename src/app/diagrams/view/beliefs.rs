@@ -5,9 +5,9 @@ use super::live::LiveCluster;
 use super::spread;
 use crate::app::run::view::server_state::PeerBelief;
 use crate::app::view::text_width::{Typeface, fit};
+use crate::protocol::view::curve::Point;
+use crate::protocol::view::diagram::{Diagram, Shape, Table};
 use crate::say::{text, word};
-use crate::seam::view::curve::Point;
-use crate::seam::view::diagram::{Diagram, Shape, Table};
 use crate::shapes::message::Flags;
 
 const HEADER: f64 = 28.0;

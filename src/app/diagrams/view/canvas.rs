@@ -1,10 +1,10 @@
 //! Building blocks of the diagrams. All lengths are in pixels.
 
 use crate::app::view::text_width::{Typeface, fit, width};
+use crate::protocol::msg::Msg;
+use crate::protocol::view::curve::Point;
+use crate::protocol::view::diagram::{Diagram, Shape, Table, Target};
 use crate::say::{Lang, word};
-use crate::seam::msg::Msg;
-use crate::seam::view::curve::Point;
-use crate::seam::view::diagram::{Diagram, Shape, Table, Target};
 
 /// With more nodes, a view shows groups instead of single nodes.
 pub(crate) const MAX_DETAILED_NODES: usize = 30;

@@ -4,9 +4,9 @@ use super::canvas::{
     Frame, MARGIN, MAX_DETAILED_NODES, NodeMark, arrow, at, button, label, line, pill, rounded,
 };
 use crate::app::view::text_width::{Typeface, fit};
+use crate::protocol::view::curve::Point;
+use crate::protocol::view::diagram::{Diagram, Shape, Target};
 use crate::say::text;
-use crate::seam::view::curve::Point;
-use crate::seam::view::diagram::{Diagram, Shape, Target};
 use crate::words::order::Arrange;
 
 pub(super) const GAP: f64 = 10.0;

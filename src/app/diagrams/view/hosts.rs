@@ -8,11 +8,11 @@ use crate::app::run::view::blocked_links::Cuts;
 use crate::app::run::view::slot_owners::{OwnedSlots, hue};
 use crate::app::what_if::view::Preview;
 use crate::hosts::{Host, zone_name};
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::builder::HostMsg;
+use crate::protocol::view::diagram::Diagram;
+use crate::protocol::view::partition::Choice;
 use crate::say::{Lang, text, word};
-use crate::seam::msg::Msg;
-use crate::seam::msg::builder::HostMsg;
-use crate::seam::view::diagram::Diagram;
-use crate::seam::view::partition::Choice;
 use crate::words::order::Arrange;
 
 /// `assumed` hosts are shown in place of those of the lab, and cannot be changed here.

@@ -10,10 +10,10 @@ use crate::app::run::view::server_state::Members;
 use crate::app::stage::view::label_layout::{LabelLayout, around};
 use crate::app::stage::view::slot_labels::{self, NamedSlot};
 use crate::app::{Session, builder};
+use crate::protocol::msg::Msg;
+use crate::protocol::page::{StageKind, Topic};
+use crate::protocol::view::diagram::{Diagram, SLOTS_PER_ROW, Target};
 use crate::say::word;
-use crate::seam::msg::Msg;
-use crate::seam::page::{StageKind, Topic};
-use crate::seam::view::diagram::{Diagram, SLOTS_PER_ROW, Target};
 use crate::teach::part_view::{Control, Detail, LessonPicture, PartView};
 
 /// On a larger stage the picture is magnified. In pixels.

@@ -4,9 +4,9 @@ use super::canvas::{Frame, MARGIN, arrow, at, label, rounded};
 use super::grid::{GAP, Grid, GridNode, HEADER, Link, ZONE_HEADER, host_frame};
 use crate::app::run::view::slot_owners::hue;
 use crate::app::view::text_width::{Typeface, fit, width};
+use crate::protocol::view::curve::Point;
+use crate::protocol::view::diagram::{Diagram, Shape, Target};
 use crate::say::{text, word};
-use crate::seam::view::curve::Point;
-use crate::seam::view::diagram::{Diagram, Shape, Target};
 use crate::teach::part_view::{Detail, PartView};
 
 /// The height of two lines of text beside a node, in pixels.

@@ -3,8 +3,8 @@
 use super::canvas::{Frame, MARGIN, NodeMark, at, label, pill, rect_path, rounded};
 use crate::app::numbers::grouped;
 use crate::app::view::text_width::{Typeface, fit, width};
+use crate::protocol::view::diagram::{Diagram, SLOTS_PER_ROW, Shape, SlotGrid};
 use crate::say::{text, word};
-use crate::seam::view::diagram::{Diagram, SLOTS_PER_ROW, Shape, SlotGrid};
 use crate::words::Slot;
 
 const ROW: usize = SLOTS_PER_ROW as usize;

@@ -10,9 +10,9 @@ use crate::app::stage::view::label_layout::{
 use crate::app::stage::view::layout::Ring;
 use crate::app::stage::view::slot_labels::NamedSlot;
 use crate::app::view::text_width::Typeface;
+use crate::protocol::view::curve::angle_of;
+use crate::protocol::view::diagram::{Diagram, Shape, Target};
 use crate::say::{text, word};
-use crate::seam::view::curve::angle_of;
-use crate::seam::view::diagram::{Diagram, Shape, Target};
 use crate::words::Slot;
 
 /// The band's width, as in the style sheet. In pixels.

@@ -2,11 +2,11 @@
 
 use super::live::LiveCluster;
 use super::slot_map::SlotMap;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::hashing::HashMsg;
+use crate::protocol::view::diagram::Diagram;
+use crate::protocol::view::partition::Choice;
 use crate::say::text;
-use crate::seam::msg::Msg;
-use crate::seam::msg::hashing::HashMsg;
-use crate::seam::view::diagram::Diagram;
-use crate::seam::view::partition::Choice;
 use crate::words::Slot;
 
 /// So many keys of the selected slot are named.

@@ -5,12 +5,12 @@ mod node_fields;
 
 use crate::app::Session;
 use crate::app::run::Run;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::class::ClassMsg;
+use crate::protocol::msg::why::{Question, error_of, node_line};
+use crate::protocol::view::explanation::Explanation;
+use crate::protocol::view::partition::Choice;
 use crate::say::text;
-use crate::seam::msg::Msg;
-use crate::seam::msg::class::ClassMsg;
-use crate::seam::msg::why::{Question, error_of, node_line};
-use crate::seam::view::explanation::Explanation;
-use crate::seam::view::partition::Choice;
 
 pub(crate) fn draw(session: &Session) -> Option<Explanation> {
     answer(session, session.run.as_ref()?, session.question.as_ref()?)

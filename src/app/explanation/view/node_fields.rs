@@ -2,13 +2,13 @@
 
 use crate::app::numbers::grouped;
 use crate::app::run::Run;
+use crate::protocol::internal::Navigation;
+use crate::protocol::msg::Msg;
+use crate::protocol::page::StageKind;
+use crate::protocol::view::explanation::Explanation;
+use crate::protocol::view::partition::Choice;
+use crate::protocol::view::rich::{self, Rich};
 use crate::say::{Arg, Lang, text, word};
-use crate::seam::internal::Navigation;
-use crate::seam::msg::Msg;
-use crate::seam::page::StageKind;
-use crate::seam::view::explanation::Explanation;
-use crate::seam::view::partition::Choice;
-use crate::seam::view::rich::{self, Rich};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::{NodeLine, SlotDirection};
 use crate::words::Time;

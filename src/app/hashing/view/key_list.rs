@@ -4,10 +4,10 @@ use super::{Owners, grouped};
 use crate::app::hashing::growth::{self, Moves};
 use crate::app::hashing::key_list::{CrowdedSlot, KeyList, MAX_KEYS};
 use crate::app::hashing::{Hashing, MAX_WRITTEN};
-use crate::say::{Arg, Lang, text, word};
-use crate::seam::view::hashing::{
+use crate::protocol::view::hashing::{
     FullSlot, Growth, KeyListView, MasterShare, MasterTag, MovedKeys,
 };
+use crate::say::{Arg, Lang, text, word};
 use crate::words::Slot;
 use crate::words::slot::hash_tag;
 

@@ -9,10 +9,10 @@ use crate::app::Session;
 use crate::app::numbers::grouped;
 use crate::app::run::view::server_state::Members;
 use crate::app::run::view::slot_owners;
+use crate::protocol::page::Topic;
+use crate::protocol::view::hashing::{HashView, KeyListView, MasterTag};
+use crate::protocol::view::stage::Stage;
 use crate::say::{Lang, word};
-use crate::seam::page::Topic;
-use crate::seam::view::hashing::{HashView, KeyListView, MasterTag};
-use crate::seam::view::stage::Stage;
 use crate::sim::service::SlotSpan;
 use crate::words::Slot;
 

@@ -3,9 +3,9 @@
 use super::Owners;
 use crate::app::hashing::Hashing;
 use crate::app::stage::view::node_angles::angle_of;
+use crate::protocol::view::hashing::RingMarks;
+use crate::protocol::view::stage::Stage;
 use crate::say::Lang;
-use crate::seam::view::hashing::RingMarks;
-use crate::seam::view::stage::Stage;
 use crate::words::Slot;
 
 /// So many neighbouring slots share one mark, which is about a pixel wide.

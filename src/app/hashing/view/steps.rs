@@ -2,9 +2,9 @@
 
 use super::{Owners, grouped, ring_marks, with_slots};
 use crate::app::hashing::{Hashing, MAX_FIELDS};
+use crate::protocol::view::hashing::{HashView, HashedByte};
+use crate::protocol::view::stage::Stage;
 use crate::say::{Arg, Lang, text, word};
-use crate::seam::view::hashing::{HashView, HashedByte};
-use crate::seam::view::stage::Stage;
 use crate::words::Slot;
 use crate::words::slot::{checksum, hash_tag};
 

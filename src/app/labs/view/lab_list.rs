@@ -1,6 +1,6 @@
 //! The lab that is open, and the list of all labs: ready ones and one's own.
 
-pub use slotlab_seam::view::shelf::{LabListing, Mine, Ready, ShelfMenu};
+pub use slotlab_protocol::view::shelf::{LabListing, Mine, Ready, ShelfMenu};
 
 use crate::app::Session;
 use crate::app::labs::ids::{LabId, Spot};
@@ -9,8 +9,8 @@ use crate::app::storage::ReadError;
 use crate::app::storage::lab_format::{KeptRun, Lab};
 use crate::app::storage::open_lab::MOST_ACTIONS;
 use crate::compose::labs::{LABS, ReadyLab};
+use crate::protocol::msg::lab::EMPTY_LAB;
 use crate::say::{Lang, text, word};
-use crate::seam::msg::lab::EMPTY_LAB;
 use crate::words::Time;
 
 /// The labs of a session.

@@ -1,6 +1,6 @@
 //! The dialog into which a cluster is pasted: what was recognised, and what is otherwise in the lab.
 
-pub use slotlab_seam::view::paste::Paste;
+pub use slotlab_protocol::view::paste::Paste;
 
 use crate::app::Session;
 use crate::paste::{PasteNote, Summary};

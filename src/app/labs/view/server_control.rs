@@ -3,9 +3,9 @@
 use crate::app::Session;
 use crate::app::builder::steps::CreateSteps;
 use crate::app::labs::server_version::choices;
+use crate::protocol::page::Topic;
+use crate::protocol::view::partition::Choice;
 use crate::say::word;
-use crate::seam::page::Topic;
-use crate::seam::view::partition::Choice;
 
 pub(crate) fn draw(session: &Session) -> Vec<Choice> {
     let is_building = session.navigation.topic == Topic::Build;

@@ -1,6 +1,6 @@
 //! The Lab rail: files, the open file with its remarks at their lines, and Boot.
 
-pub use slotlab_seam::view::rail::{FileTab, Rail, RemarkView, SourceLine, SpreadView};
+pub use slotlab_protocol::view::rail::{FileTab, Rail, RemarkView, SourceLine, SpreadView};
 
 use super::next_step;
 use crate::app::Session;

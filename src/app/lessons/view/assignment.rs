@@ -4,13 +4,13 @@ use super::attempt_warnings;
 use crate::app::Session;
 use crate::app::lessons::ClassMsg;
 use crate::app::lessons::assignment::{AssignedExercise, OpenAssignment, UnavailableExercise};
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::class::AssignmentMsg;
 use crate::say::{Arg, Lang, text, word};
-use crate::seam::msg::Msg;
-use crate::seam::msg::class::AssignmentMsg;
 use crate::teach::Submission;
 use crate::teach::assignment::{AssignmentError, MAX_EXERCISES};
-use slotlab_seam::view::class::{AssignmentNav, Button};
-use slotlab_seam::view::exercise::{ExerciseList, ExerciseRow, HandInView, Offer};
+use slotlab_protocol::view::class::{AssignmentNav, Button};
+use slotlab_protocol::view::exercise::{ExerciseList, ExerciseRow, HandInView, Offer};
 
 /// The dialog of an assignment; None if it is about a single exercise.
 pub(crate) fn offer(session: &Session) -> Option<Offer> {

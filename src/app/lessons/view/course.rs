@@ -3,14 +3,14 @@
 use super::{lesson_list, steps};
 use crate::app::Session;
 use crate::app::lessons::{Class, ClassMsg};
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::class::AssignmentMsg;
+use crate::protocol::msg::course::CourseMsg;
+use crate::protocol::page::Dialog;
+use crate::protocol::view::class::Button;
+use crate::protocol::view::course::{CourseLink, CourseOutline, CourseView, OutlineChapter};
+use crate::protocol::view::rich::Rich;
 use crate::say::{Arg, Lang, text, word};
-use crate::seam::msg::Msg;
-use crate::seam::msg::class::AssignmentMsg;
-use crate::seam::msg::course::CourseMsg;
-use crate::seam::page::Dialog;
-use crate::seam::view::class::Button;
-use crate::seam::view::course::{CourseLink, CourseOutline, CourseView, OutlineChapter};
-use crate::seam::view::rich::Rich;
 use crate::teach::course::CourseStep;
 
 /// How many chapters the card shows before the course is loaded. A test compares it with the file.

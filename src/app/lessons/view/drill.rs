@@ -1,14 +1,14 @@
 //! A drill on the screen: a question, what can be answered, and why it is so.
 
-pub use slotlab_seam::view::drill::{DrillChoice, DrillView};
+pub use slotlab_protocol::view::drill::{DrillChoice, DrillView};
 
 use crate::app::Session;
 use crate::app::lessons::drill::DrillMsg;
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Dialog;
+use crate::protocol::view::rich;
+use crate::protocol::view::rich::Rich;
 use crate::say::{Arg, text, word};
-use crate::seam::msg::Msg;
-use crate::seam::page::Dialog;
-use crate::seam::view::rich;
-use crate::seam::view::rich::Rich;
 use crate::teach::drill::Topic;
 
 /// The drill, while it is open.

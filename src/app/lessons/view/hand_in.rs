@@ -1,13 +1,15 @@
 //! An exercise that was handed out, as a student sees it: the name that is asked for, and what is handed in.
 
-pub use slotlab_seam::view::exercise::{ExerciseList, ExerciseRow, HandInView, HandedTask, Offer};
+pub use slotlab_protocol::view::exercise::{
+    ExerciseList, ExerciseRow, HandInView, HandedTask, Offer,
+};
 
 use super::{assignment, attempt_warnings};
 use crate::app::Session;
 use crate::app::lessons::{ClassMsg, Given};
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Dialog;
 use crate::say::{Arg, text, word};
-use crate::seam::msg::Msg;
-use crate::seam::page::Dialog;
 use crate::teach::{ParsedPart, Submission, Task};
 
 /// An exercise that was opened and not begun.

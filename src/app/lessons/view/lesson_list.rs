@@ -1,12 +1,12 @@
 //! The map of all lessons: chapters, what was done, and a search by what somebody pasted.
 
-pub use slotlab_seam::view::map::{LessonCard, LessonStatus, Map, MapChapter};
+pub use slotlab_protocol::view::map::{LessonCard, LessonStatus, Map, MapChapter};
 
 use super::lesson_panel::{chapter, chapter_id};
 use crate::app::Session;
 use crate::app::lessons::Class;
+use crate::protocol::page::Dialog;
 use crate::say::{Arg, Lang, text, word};
-use crate::seam::page::Dialog;
 use crate::teach::{ANSWERS, CHAPTERS, ParsedLesson, ParsedPart, Piece};
 use crate::words::order::Arrange;
 use std::collections::BTreeSet;

@@ -4,7 +4,7 @@
 //! While a failure is told that is its chapter, once each; afterwards the whole story, once. What must not
 //! wait (nobody is served, everybody is served again, an acknowledged write is lost) is said apart.
 
-pub use slotlab_seam::view::caption::Caption;
+pub use slotlab_protocol::view::caption::Caption;
 
 use super::chapter_text::{Reach, reach};
 use super::narrator::with_teller;

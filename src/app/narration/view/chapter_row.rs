@@ -1,7 +1,7 @@
 //! The chapters row: the failure that is told, part by part. What was seen can be gone to; what usually
 //! follows stands there without a time, for nothing is foretold.
 
-pub use slotlab_seam::view::chapters::{ChapterBox, Chapters};
+pub use slotlab_protocol::view::chapters::{ChapterBox, Chapters};
 
 use super::chapter_symbols::{StoryPart, usual};
 use super::{chapter_symbols, operation};

@@ -1,6 +1,6 @@
 //! The parts of a failure as one sees them at a glance: a symbol and a word each. Votes are one.
 
-pub use slotlab_seam::view::part::StoryPart;
+pub use slotlab_protocol::view::part::StoryPart;
 
 use crate::story::{ChapterKind, Fault, Story};
 

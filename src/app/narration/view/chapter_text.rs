@@ -1,6 +1,6 @@
 //! What the director says beside the stage: the chapter on the screen, what it means, and who has voted.
 
-pub use slotlab_seam::view::telling::{Help, Telling, Vote, Voter};
+pub use slotlab_protocol::view::telling::{Help, Telling, Vote, Voter};
 
 use super::chapter_row::Chapters;
 use super::narrator::with_teller;
@@ -9,9 +9,9 @@ use crate::app::Session;
 use crate::app::narration::current_story::{Beside, goes_on};
 use crate::app::narration::operation_text;
 use crate::app::run::Run;
+use crate::protocol::msg::Msg;
+use crate::protocol::view::rich::Rich;
 use crate::say::{Arg, text};
-use crate::seam::msg::Msg;
-use crate::seam::view::rich::Rich;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ContainerState};
 use crate::story::tell::Teller;

@@ -3,8 +3,8 @@
 use crate::app::run::Run;
 use crate::app::run::log_importance::Weight;
 use crate::app::run::log_index::until;
+use crate::protocol::view::rich::{self, Rich};
 use crate::say::Lang;
-use crate::seam::view::rich::{self, Rich};
 use crate::sim::history::{ClientKind, Operation};
 use crate::sim::{Action, What};
 use crate::words::order::Arrange;

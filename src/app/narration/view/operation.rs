@@ -9,12 +9,12 @@ use crate::app::run::operations::migration::Migration;
 use crate::app::run::operations::sample::{Transfer, slot_count};
 use crate::app::run::operations::{Kind, Operation, Phase};
 use crate::app::run::view::open_slots::why_not_fixable;
+use crate::protocol::msg::Msg;
+use crate::protocol::view::chapters::{ChapterBox, Chapters};
+use crate::protocol::view::part::StoryPart;
+use crate::protocol::view::story_card::{FigureRow, StoryCard};
+use crate::protocol::view::telling::Help;
 use crate::say::{Lang, StoryPiece, text, word};
-use crate::seam::msg::Msg;
-use crate::seam::view::chapters::{ChapterBox, Chapters};
-use crate::seam::view::part::StoryPart;
-use crate::seam::view::story_card::{FigureRow, StoryCard};
-use crate::seam::view::telling::Help;
 use crate::shapes::spec::ContainerIx;
 use crate::words::Time;
 

@@ -1,7 +1,7 @@
 //! The card of a failure that was told: who took over and why, or why nobody did, and what it cost. Every
 //! number leads to its moment, and the card stays; its headline is always that of the moment on the screen.
 
-pub use slotlab_seam::view::story_card::{Besides, FigureRow, StoryCard};
+pub use slotlab_protocol::view::story_card::{Besides, FigureRow, StoryCard};
 
 use super::chapter_text::{Reach, help, reach};
 use super::last_command::{known_keys, lost_a_write_to, pinned_keys, writes_since};

@@ -1,12 +1,12 @@
 //! The buttons of time, the clock, and what stands below it: how time passes.
 
-pub use slotlab_seam::view::transport::{Transport, speed};
+pub use slotlab_protocol::view::transport::{Transport, speed};
 
 use super::time_format;
 use crate::app::Session;
 use crate::app::run::Run;
+use crate::protocol::msg::speed::{LADDER, Tempo};
 use crate::say::{text, word};
-use crate::seam::msg::speed::{LADDER, Tempo};
 use crate::words::Millis;
 
 /// What a session has of them.

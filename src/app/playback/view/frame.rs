@@ -1,6 +1,6 @@
 //! What changes with every frame: the clock, the playhead, the packets.
 
-pub use slotlab_seam::view::moment::Moment;
+pub use slotlab_protocol::view::moment::Moment;
 
 use super::{buttons, magnifier};
 use crate::app::Session;
@@ -15,9 +15,9 @@ use crate::app::stage::view::packet_routes::Ground;
 use crate::app::stage::view::packets;
 use crate::app::stage::view::packets::captions::Speech;
 use crate::app::stage::view::packets::{Flight, Glyph, PacketSight, Packets};
+use crate::protocol::msg::Msg;
+use crate::protocol::view::timeline::TimelineView;
 use crate::say::{Arg, Lang, text, word};
-use crate::seam::msg::Msg;
-use crate::seam::view::timeline::TimelineView;
 use crate::shapes::message::MessageKind;
 use crate::sim::{Action, PacketId, PacketKind, PacketNote, Place};
 use crate::words::{Millis, Time};

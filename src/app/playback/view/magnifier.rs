@@ -1,6 +1,6 @@
 //! The loupe: a fifth of a millisecond beside the track, while packets decide.
 
-pub use slotlab_seam::view::loupe::Loupe;
+pub use slotlab_protocol::view::loupe::Loupe;
 
 use super::time_format;
 use crate::app::Session;

@@ -3,13 +3,13 @@
 //! It is played in a session that nobody sees, and the director says how long each chapter stands. Absent: the
 //! drawing (`ui::still`).
 
-pub use slotlab_seam::view::reel::{Look, Reel, STAGE, Shot};
+pub use slotlab_protocol::view::reel::{Look, Reel, STAGE, Shot};
 
 use crate::app::effects::Kept;
 use crate::app::{Session, view};
-use crate::seam::article::Article;
-use crate::seam::msg::Msg;
-use crate::seam::page::Page;
+use crate::protocol::article::Article;
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Page;
 /// From one frame to the next, in wall microseconds. The session takes a longer frame for a page that hung.
 const STEP: u64 = 100_000;
 /// The last frame is looked at for longer, in milliseconds.

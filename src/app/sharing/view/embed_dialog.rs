@@ -1,6 +1,6 @@
 //! The dialog in which a moment goes into an article: what can be chosen, how it will look, what to paste.
 
-pub use slotlab_seam::view::embed::EmbedView;
+pub use slotlab_protocol::view::embed::EmbedView;
 
 use super::embed_snippets::Embedded;
 use super::{animation, embed_snippets};
@@ -8,10 +8,10 @@ use crate::app::Session;
 use crate::app::controls::view::partition_card::Choice;
 use crate::app::sharing::embed_options::{AUTO_HEIGHT, Embedding, LoadWhen, Pick};
 use crate::app::stage::view::drawing::Stage;
+use crate::protocol::article::{Article, Control};
+use crate::protocol::msg::Msg;
+use crate::protocol::page::{Dialog, Theme, Topic};
 use crate::say::{Lang, word};
-use crate::seam::article::{Article, Control};
-use crate::seam::msg::Msg;
-use crate::seam::page::{Dialog, Theme, Topic};
 
 /// The dialog, if it is open.
 pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {

@@ -1,7 +1,7 @@
 //! Ways into an article: what its author pastes, by the place where they write. Each place lets in something else, so
 //! each has its own way, and a sentence that says which.
 
-pub use slotlab_seam::view::article::{First, PICTURE, Snippet};
+pub use slotlab_protocol::view::article::{First, PICTURE, Snippet};
 
 use super::{animation, poster};
 use crate::app::Session;
@@ -10,9 +10,9 @@ use crate::app::navigation::address::{Audience, RING_WITH_TEXT};
 use crate::app::sharing::embed_options::{AUTO_HEIGHT, Embedding, LoadWhen};
 use crate::app::stage::view::drawing::Stage;
 use crate::compose::labs;
+use crate::protocol::article::{Article, Control};
+use crate::protocol::page::{StageKind, Topic};
 use crate::say::word;
-use crate::seam::article::{Article, Control};
-use crate::seam::page::{StageKind, Topic};
 
 /// What a place lets in.
 #[derive(Clone, Copy, Debug)]

@@ -1,6 +1,6 @@
 //! An address as a QR code: what hangs on the wall is opened by phone.
 
-pub use slotlab_seam::view::qr::Code;
+pub use slotlab_protocol::view::qr::Code;
 
 use crate::say::{Lang, text};
 use qrcodegen::{QrCode, QrCodeEcc};

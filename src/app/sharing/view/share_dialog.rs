@@ -1,6 +1,6 @@
 //! Sharing a moment, opening a recording, and how far that is.
 
-pub use slotlab_seam::view::share::{GuestCard, OpeningView, Share};
+pub use slotlab_protocol::view::share::{GuestCard, OpeningView, Share};
 
 use super::embed_snippets;
 use crate::app::Session;
@@ -11,10 +11,10 @@ use crate::app::playback::view::time_format::seconds;
 use crate::app::run::Run;
 use crate::app::sharing::guest::Guest;
 use crate::compose::labs::LABS;
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Topic;
 use crate::say::{Lang, text, word};
 use crate::script;
-use crate::seam::msg::Msg;
-use crate::seam::page::Topic;
 use crate::timeline::link::{LONGEST_LINK, MAX_CHAT_LINK};
 
 /// So much of what a student did is said beside their run.

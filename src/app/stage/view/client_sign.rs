@@ -1,6 +1,6 @@
 //! Where commands come from: a small sign at the lower edge, above the prompt.
 
-pub use slotlab_seam::view::client::ClientSign;
+pub use slotlab_protocol::view::client::ClientSign;
 
 use super::geometry::Point;
 use super::layout::{Layout, Seat};

@@ -3,7 +3,7 @@
 //! Angles are in degrees, 0 at the top, clockwise, as slots run. Coordinates are pixels; the drawing
 //! is never scaled.
 
-pub use slotlab_seam::view::curve::Point;
+pub use slotlab_protocol::view::curve::Point;
 
 use crate::words::order::Arrange;
 use std::fmt::Write;

@@ -5,7 +5,7 @@
 //! another text, and none is cut by the stage's edge; what has no such place is left out, for its words
 //! are in a tip and spoken, too.
 
-pub use slotlab_seam::view::labels::{Anchor, Area, Label, LabelLine};
+pub use slotlab_protocol::view::labels::{Anchor, Area, Label, LabelLine};
 
 use super::geometry::Point;
 use crate::app::view::text_width::{Typeface, width};

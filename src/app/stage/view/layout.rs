@@ -3,7 +3,7 @@
 //! Angles follow from what the servers are to each other (`current_roles`), pixels from the stage's own size.
 //! Invariants: nobody stands on anybody, and a node without a role moves nobody.
 
-pub use slotlab_seam::view::stage::Ring;
+pub use slotlab_protocol::view::stage::Ring;
 
 use super::geometry::Point;
 use super::node_angles;

@@ -3,7 +3,7 @@
 //! Every rule that exists is drawn, whoever made it. A wall runs as far from both sides as it can, so it
 //! crosses no node; it says which way is open.
 
-pub use slotlab_seam::view::wall::{Arrow, Wall};
+pub use slotlab_protocol::view::wall::{Arrow, Wall};
 
 use super::contour;
 use super::geometry::Point;

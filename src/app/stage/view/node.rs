@@ -1,6 +1,6 @@
 //! A node on the stage: its drawing follows its role and state.
 
-pub use slotlab_seam::view::disc::{Disc, DiscMark};
+pub use slotlab_protocol::view::disc::{Disc, DiscMark};
 
 use super::geometry;
 use super::geometry::Point;

@@ -1,6 +1,6 @@
 //! Ways between nodes that stay: replication, and from a node outside the ring to the slots it serves.
 
-pub use slotlab_seam::view::rails::{ReplicationRail, Stem};
+pub use slotlab_protocol::view::rails::{ReplicationRail, Stem};
 
 use super::geometry::Point;
 use super::layout::Seat;

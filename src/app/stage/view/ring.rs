@@ -1,6 +1,6 @@
 //! The ring: 16,384 slots as arcs, what each is called, and the keys that fall into them.
 
-pub use slotlab_seam::view::ring::{Arc, ArcService, Curved, KeyTick, OnTheWay};
+pub use slotlab_protocol::view::ring::{Arc, ArcService, Curved, KeyTick, OnTheWay};
 
 use super::geometry;
 use super::geometry::Point;

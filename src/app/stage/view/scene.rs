@@ -1,6 +1,6 @@
 //! All that the stage and each thing on it are drawn from.
 
-pub use slotlab_seam::view::stage::Seated;
+pub use slotlab_protocol::view::stage::Seated;
 
 use super::client_sign::ClientSign;
 use super::geometry::Point;

@@ -10,8 +10,8 @@ use crate::app::diagrams::view::canvas::Frame;
 use crate::app::requests::text::argument;
 use crate::app::run::Run;
 use crate::app::view::text_width::{Typeface, fit};
+use crate::protocol::view::diagram::Table;
 use crate::say::{Lang, text};
-use crate::seam::view::diagram::Table;
 use crate::teach::part_view::{Detail, PartView};
 use crate::words::Slot;
 

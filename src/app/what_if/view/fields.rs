@@ -6,11 +6,11 @@ use crate::app::what_if::options::{
 };
 use crate::client::{ClientConfig, ClientOption, Library, OptionValue, Preset};
 use crate::internal::client::changed_options;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::what_if::WhatIfMsg;
+use crate::protocol::view::partition::Choice;
+use crate::protocol::view::what_if::{Field, TextArea, WhatIfView};
 use crate::say::{Lang, word};
-use crate::seam::msg::Msg;
-use crate::seam::msg::what_if::WhatIfMsg;
-use crate::seam::view::partition::Choice;
-use crate::seam::view::what_if::{Field, TextArea, WhatIfView};
 use crate::what_if::output::search::goal_label;
 use crate::what_if::output::{case_title, scope};
 use crate::what_if::{

@@ -2,13 +2,13 @@
 
 use super::{button, link, rows};
 use crate::app::Session;
+use crate::protocol::internal::UNDO_ACTION;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::what_if::WhatIfMsg;
+use crate::protocol::page::Topic;
+use crate::protocol::view::partition::Choice;
+use crate::protocol::view::what_if::{FixCard, WhatIfView};
 use crate::say::{Lang, word};
-use crate::seam::internal::UNDO_ACTION;
-use crate::seam::msg::Msg;
-use crate::seam::msg::what_if::WhatIfMsg;
-use crate::seam::page::Topic;
-use crate::seam::view::partition::Choice;
-use crate::seam::view::what_if::{FixCard, WhatIfView};
 use crate::what_if::output::fix::FixText;
 use crate::what_if::output::headline::Headline;
 use crate::what_if::output::report::{headline, intro, tables};

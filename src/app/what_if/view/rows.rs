@@ -1,10 +1,10 @@
 //! The tables of a report or a rehearsal, as the page shows them.
 
 use crate::app::Session;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::what_if::WhatIfMsg;
+use crate::protocol::view::what_if::{CaseGroup, CaseRow};
 use crate::say::{Lang, text};
-use crate::seam::msg::Msg;
-use crate::seam::msg::what_if::WhatIfMsg;
-use crate::seam::view::what_if::{CaseGroup, CaseRow};
 use crate::what_if::output::table::{Row, Table};
 use crate::what_if::{Verdict, output};
 

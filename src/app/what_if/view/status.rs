@@ -6,10 +6,10 @@ use crate::app::what_if::error::TaskError;
 use crate::app::what_if::options::{Tool, ToolAnalysis};
 use crate::app::what_if::source::may_pass;
 use crate::app::what_if::task::{Task, TaskState};
+use crate::protocol::msg::what_if::WhatIfMsg;
+use crate::protocol::view::partition::Choice;
+use crate::protocol::view::what_if::WhatIfView;
 use crate::say::{text, word};
-use crate::seam::msg::what_if::WhatIfMsg;
-use crate::seam::view::partition::Choice;
-use crate::seam::view::what_if::WhatIfView;
 use crate::what_if::{Analysis, Error, output};
 use std::time::Duration;
 

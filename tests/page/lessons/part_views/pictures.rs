@@ -2,9 +2,9 @@
 
 use crate::classroom::student;
 use crate::tab::{Tab, assert_has};
+use slotlab::protocol::view::curve::Point;
+use slotlab::protocol::view::diagram::Shape;
 use slotlab::say::Lang;
-use slotlab::seam::view::curve::Point;
-use slotlab::seam::view::diagram::Shape;
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
 

@@ -3,9 +3,9 @@
 use super::pictures::{LAPTOP, PHONE};
 use crate::lessons::{all, begin, does};
 use crate::side;
+use slotlab::protocol::view::curve::Point;
+use slotlab::protocol::view::diagram::{Shape, Target};
 use slotlab::say::Lang;
-use slotlab::seam::view::curve::Point;
-use slotlab::seam::view::diagram::{Shape, Target};
 use slotlab::session::class::ClassMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{Lesson, Task};

@@ -10,7 +10,7 @@ use crate::node::io::{ConnId, Outbox};
 use crate::node::replication::{FromMaster, LoadMode, Replication};
 use crate::shapes::stream::ClientData;
 use crate::words::Time;
-use slotlab_hall::internal::OutboxExt;
+use slotlab_context::internal::OutboxExt;
 
 impl Node {
     /// Once a second, first at the start of the process.

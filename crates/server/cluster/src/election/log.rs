@@ -3,8 +3,8 @@
 //! In Redis: `clusterLogCantFailover`, and the log calls of `clusterHandleSlaveFailover`.
 
 use super::Election;
-use crate::hall::io::Outbox;
-use crate::hall::log::Level;
+use crate::context::io::Outbox;
+use crate::context::log::Level;
 use crate::peer_ix::PeerIx;
 use crate::shapes::fact::CannotWhy;
 use crate::shapes::{Epoch, Fact};

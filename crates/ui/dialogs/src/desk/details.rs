@@ -3,12 +3,12 @@
 use super::send;
 use crate::icon::{Icon, IconView};
 use crate::input;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::desk::DeskMsg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::desk::DeskView;
-use slotlab_seam::view::gradebook::ScoreColumn;
-use slotlab_seam::view::grades::{Bars, GradeOutcome, GradeRow};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::desk::DeskMsg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::desk::DeskView;
+use slotlab_protocol::view::gradebook::ScoreColumn;
+use slotlab_protocol::view::grades::{Bars, GradeOutcome, GradeRow};
 use yew::prelude::*;
 
 /// The section, for a gradebook that has columns.

@@ -3,12 +3,12 @@
 use super::send;
 use crate::icon::{Icon, IconView};
 use crate::input;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::desk::{DeskMsg, GradebookMsg};
-use slotlab_seam::msg::feedback::FeedbackMsg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::desk::{DeskView, progress};
-use slotlab_seam::view::gradebook::{GradebookView, StudentRow};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::desk::{DeskMsg, GradebookMsg};
+use slotlab_protocol::msg::feedback::FeedbackMsg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::desk::{DeskView, progress};
+use slotlab_protocol::view::gradebook::{GradebookView, StudentRow};
 use yew::prelude::*;
 
 fn change(msg: GradebookMsg) -> Msg {

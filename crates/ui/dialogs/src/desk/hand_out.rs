@@ -3,12 +3,12 @@
 use super::send;
 use crate::input;
 use crate::packed::Packed;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::author::Draw;
-use slotlab_seam::msg::desk::{DeskMsg, ExerciseEditorMsg, HandOutMsg};
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::desk::{AssignmentForm, DeskView};
-use slotlab_seam::view::qr::Code;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::author::Draw;
+use slotlab_protocol::msg::desk::{DeskMsg, ExerciseEditorMsg, HandOutMsg};
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::desk::{AssignmentForm, DeskView};
+use slotlab_protocol::view::qr::Code;
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 

@@ -2,11 +2,11 @@
 
 use crate::choose::ChooseFiles;
 use crate::input;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::desk::{DeskMsg, GradebookMsg};
-use slotlab_seam::msg::roster::{RosterChoice, RosterMsg};
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::roster::{RosterExportView, RosterSelect, RosterView};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::desk::{DeskMsg, GradebookMsg};
+use slotlab_protocol::msg::roster::{RosterChoice, RosterMsg};
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::roster::{RosterExportView, RosterSelect, RosterView};
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 

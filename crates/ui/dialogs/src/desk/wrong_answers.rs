@@ -2,10 +2,10 @@
 
 use crate::feedback::FeedbackProps;
 use crate::input;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::feedback::FeedbackMsg;
-use slotlab_seam::say::{Lang, text, word};
-use slotlab_seam::view::feedback::WrongAnswerRow;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::feedback::FeedbackMsg;
+use slotlab_protocol::say::{Lang, text, word};
+use slotlab_protocol::view::feedback::WrongAnswerRow;
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 

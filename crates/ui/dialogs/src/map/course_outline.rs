@@ -2,10 +2,10 @@
 
 use crate::icon::{Icon, IconView};
 use crate::map::card_view;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::course::CourseMsg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::course::{CourseOutline, OutlineChapter};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::course::CourseMsg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::course::{CourseOutline, OutlineChapter};
 use slotlab_ui_kit::course_bars::course_bars;
 use yew::prelude::*;
 

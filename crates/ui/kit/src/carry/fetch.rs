@@ -1,9 +1,9 @@
 //! Fetches files that are published beside the page.
 
 use js_sys::{Function, Promise, Reflect};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::class::ClassMsg;
-use slotlab_seam::say::Lang;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::class::ClassMsg;
+use slotlab_protocol::say::Lang;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::Callback;

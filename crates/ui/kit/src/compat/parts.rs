@@ -2,7 +2,7 @@
 
 use crate::internal;
 use crate::shared::Shared;
-use slotlab_seam::{Changes, ExtraChanges, view};
+use slotlab_protocol::{Changes, ExtraChanges, view};
 
 macro_rules! parts {
     ($($($name:ident: $part:ty),*);*) => {
@@ -44,7 +44,7 @@ macro_rules! parts {
     };
 }
 
-slotlab_seam::with_parts!(parts);
+slotlab_protocol::with_parts!(parts);
 
 macro_rules! extra_parts {
     ($($name:ident: $part:ty),*) => {
@@ -71,7 +71,7 @@ macro_rules! extra_parts {
     };
 }
 
-slotlab_seam::with_extra_parts!(extra_parts);
+slotlab_protocol::with_extra_parts!(extra_parts);
 
 /// The extra parts from the context, or their defaults if nothing provides them.
 #[yew::hook]

@@ -3,8 +3,8 @@
 pub use crate::internal::connection::text;
 
 use crate::internal::connection::Connection;
-use slotlab_seam::internal::Update;
-use slotlab_seam::{Down, Hello, Response, Up};
+use slotlab_protocol::internal::Update;
+use slotlab_protocol::{Down, Hello, Response, Up};
 use yew::Callback;
 
 /// The connection with the backend.

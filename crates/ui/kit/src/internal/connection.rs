@@ -4,9 +4,9 @@
 //! answer never puts an older text into a field; keys that follow an act wait for what it brings (`www/ahead.js`).
 
 use crate::browser;
-use slotlab_seam::internal::{Message, Request, Update};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::{Cadence, Crossing, Hello};
+use slotlab_protocol::internal::{Message, Request, Update};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::{Cadence, Crossing, Hello};
 use std::collections::VecDeque;
 use wasm_bindgen::prelude::*;
 use yew::Callback;

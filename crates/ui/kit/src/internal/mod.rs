@@ -6,8 +6,8 @@ mod parts;
 pub use crate::compat::parts::{ExtraParts as ContextParts, use_extra_parts as use_context_parts};
 pub use parts::Parts;
 
-use slotlab_seam::internal::Message;
-use slotlab_seam::msg::Msg;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::msg::Msg;
 use yew::Callback;
 
 /// The callback for any message. Outside Slotlab's page, the released messages go to `on_msg`.

@@ -1,8 +1,8 @@
 //! The view in parts, each shared and kept until the engine sends another.
 
 use crate::shared::Shared;
-use slotlab_seam::internal::ViewChanges;
-use slotlab_seam::view;
+use slotlab_protocol::internal::ViewChanges;
+use slotlab_protocol::view;
 
 macro_rules! define_parts {
     ($($($name:ident: $part:ty),*);*) => {
@@ -25,4 +25,4 @@ macro_rules! define_parts {
     };
 }
 
-slotlab_seam::with_view_parts!(define_parts);
+slotlab_protocol::with_view_parts!(define_parts);

@@ -1,10 +1,10 @@
 //! A searchable list over a diagram: requests, the keys of a node, or the items of a value.
 
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::requests::RequestsMsg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::diagram::SearchList;
-use slotlab_seam::view::partition::Choice;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::requests::RequestsMsg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::diagram::SearchList;
+use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::browser::focus_on;
 use slotlab_ui_kit::choice::segment;
 use slotlab_ui_kit::focus::{keep_inside, step_among, use_start};

@@ -6,10 +6,10 @@ mod slot_grid;
 mod steps;
 
 pub(crate) use picture::Picture;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::Lang;
-use slotlab_seam::view::diagram::{Diagram, Table};
-use slotlab_seam::view::tool::Tool;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::Lang;
+use slotlab_protocol::view::diagram::{Diagram, Table};
+use slotlab_protocol::view::tool::Tool;
 use slotlab_ui_kit::choice::{self, ChoiceSelect};
 use slotlab_ui_kit::shared::Shared;
 use web_sys::Element;

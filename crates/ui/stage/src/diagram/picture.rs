@@ -1,10 +1,10 @@
 //! A diagram's shapes as SVG. Its targets are pressed, reached with the arrow keys, or dragged to another host.
 
 use super::{DiagramProps, slot_grid};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::builder::HostMsg;
-use slotlab_seam::view::curve::Point;
-use slotlab_seam::view::diagram::{Diagram, Shape, Target};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::builder::HostMsg;
+use slotlab_protocol::view::curve::Point;
+use slotlab_protocol::view::diagram::{Diagram, Shape, Target};
 use slotlab_ui_kit::browser::point_on;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::input::sometimes;

@@ -1,10 +1,10 @@
 //! Selecting one of the 128 × 128 slots with a pointer or with keys.
 
-use slotlab_seam::internal::Navigation;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::diagram::{SLOTS_PER_ROW, SlotGrid};
-use slotlab_seam::words::Slot;
+use slotlab_protocol::internal::Navigation;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::diagram::{SLOTS_PER_ROW, SlotGrid};
+use slotlab_protocol::words::Slot;
 use slotlab_ui_kit::browser::point_on;
 use slotlab_ui_kit::input::sometimes;
 use yew::prelude::*;

@@ -1,10 +1,10 @@
 //! A diagram with numbered steps: the caption above the picture, and a button for each step below it.
 
 use super::list::ListPanel;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::diagram::{Diagram, StepStrip};
-use slotlab_seam::view::partition::Choice;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::diagram::{Diagram, StepStrip};
+use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};

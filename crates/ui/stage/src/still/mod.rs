@@ -14,8 +14,8 @@ use crate::shared::Shared;
 use crate::stage::StageViewProps;
 use film::{Frame, cut};
 use markup::{MarkupNode, read};
-use slotlab_seam::page::Theme;
-use slotlab_seam::view::reel::{Reel, STAGE, Shot};
+use slotlab_protocol::page::Theme;
+use slotlab_protocol::view::reel::{Reel, STAGE, Shot};
 use std::collections::BTreeSet;
 use yew::Callback;
 

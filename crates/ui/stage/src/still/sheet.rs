@@ -1,6 +1,6 @@
 //! The rules of the page's style sheets that a drawing uses, so that it looks the same alone.
 
-use slotlab_seam::page::Theme;
+use slotlab_protocol::page::Theme;
 use std::collections::BTreeSet;
 
 const TOKENS: &str = include_str!(concat!("../../", env!("SLOTLAB_ASSETS"), "/www/css/tokens.css"));

@@ -1,9 +1,9 @@
 //! A table of a report or a rehearsal. The arrow keys select a case, and Enter watches it.
 
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::what_if::WhatIfMsg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::what_if::{CaseGroup, CaseRow};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::what_if::WhatIfMsg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::what_if::{CaseGroup, CaseRow};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::sometimes;

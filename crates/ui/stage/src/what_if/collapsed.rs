@@ -1,7 +1,7 @@
 //! An analysis in a lesson: all its results, and only the controls that run it and show a failure.
 
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::what_if::WhatIfView;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::what_if::WhatIfView;
 use yew::prelude::*;
 
 /// So many failing cases keep their Watch button.

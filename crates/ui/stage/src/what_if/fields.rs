@@ -1,9 +1,9 @@
 //! The options of an analysis. Enter in a text field runs it, and Ctrl+Enter in a text area.
 
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::what_if::WhatIfMsg;
-use slotlab_seam::view::partition::Choice;
-use slotlab_seam::view::what_if::{Field, TextArea};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::what_if::WhatIfMsg;
+use slotlab_protocol::view::partition::Choice;
+use slotlab_protocol::view::what_if::{Field, TextArea};
 use slotlab_ui_kit::choice::{ChoiceSelect, button};
 use slotlab_ui_kit::input::{sometimes, value};
 use yew::prelude::*;

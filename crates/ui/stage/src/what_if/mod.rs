@@ -5,11 +5,11 @@ mod collapsed;
 mod fields;
 
 use crate::diagram::{Picture, table};
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::what_if::WhatIfMsg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::diagram::Diagram;
-use slotlab_seam::view::what_if::{FixCard, WhatIfView};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::what_if::WhatIfMsg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::diagram::Diagram;
+use slotlab_protocol::view::what_if::{FixCard, WhatIfView};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::choice::{button, buttons, segment};
 use slotlab_ui_kit::icon::{Icon, IconView};

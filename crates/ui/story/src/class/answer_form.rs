@@ -4,10 +4,10 @@ use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::input::value;
 use crate::term::RichText;
-use slotlab_seam::internal::Message;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::say::{Lang, word};
-use slotlab_seam::view::lesson::AnswerField;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::lesson::AnswerField;
 use slotlab_ui_kit::internal::use_dispatch;
 use yew::prelude::*;
 

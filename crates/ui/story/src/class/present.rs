@@ -4,11 +4,11 @@ use crate::class::moment;
 use crate::icon::{Icon, IconView};
 use crate::input;
 use crate::term::RichText;
-use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::class::ClassMsg;
-use slotlab_seam::say::{Lang, text, word};
-use slotlab_seam::view::class::{Counted, MomentLink};
-use slotlab_seam::view::rich::Rich;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::class::ClassMsg;
+use slotlab_protocol::say::{Lang, text, word};
+use slotlab_protocol::view::class::{Counted, MomentLink};
+use slotlab_protocol::view::rich::Rich;
 use yew::prelude::*;
 
 /// Properties of [`CountedView`].

@@ -6,7 +6,7 @@
 use super::columns::maximum_column;
 use super::sheet::cell_at;
 use super::{ClassRoster, ColumnRole, vocabulary};
-use crate::seam::msg::feedback::FEEDBACK;
+use crate::protocol::msg::feedback::FEEDBACK;
 
 /// What is written into a student's row.
 #[derive(Debug)]

@@ -11,7 +11,7 @@ pub use crate::app::classroom::roster_upload::{missing_exercises, upload_csv};
 pub use account::account;
 pub use feedback::wrong_answers_text;
 pub use roster_messages::{roster_errors, roster_report};
-pub use slotlab_seam::view::gradebook::{GradebookView, ScoreColumn, StudentRow};
+pub use slotlab_protocol::view::gradebook::{GradebookView, ScoreColumn, StudentRow};
 
 use super::results::trouble;
 use crate::app::Session;

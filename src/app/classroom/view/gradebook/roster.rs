@@ -8,9 +8,9 @@ use crate::app::classroom::gradebook::{
 };
 use crate::app::classroom::roster_upload as upload;
 use crate::app::view::build::build;
+use crate::protocol::msg::roster::{ColumnRole, RosterChoice};
+use crate::protocol::view::roster::{RosterExportView, RosterSelect, RosterView};
 use crate::say::{Lang, word};
-use crate::seam::msg::roster::{ColumnRole, RosterChoice};
-use crate::seam::view::roster::{RosterExportView, RosterSelect, RosterView};
 
 const PREVIEW_ROWS: usize = 5;
 

@@ -3,8 +3,8 @@
 use crate::app::classroom::gradebook::{
     ClassRoster, Grader, MAX_ROSTER_BYTES, RosterError, RosterFile, ScoreTable, cell_at, clean_cell,
 };
+use crate::protocol::msg::roster::ColumnRole;
 use crate::say::{Lang, text, upload_error, word};
-use crate::seam::msg::roster::ColumnRole;
 use crate::shapes::files::UploadError;
 
 /// Why the roster's file or its columns cannot be used.

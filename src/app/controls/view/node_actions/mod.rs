@@ -12,7 +12,7 @@ mod new_address;
 mod repair;
 mod replicate;
 
-pub use slotlab_seam::view::deeds::{Advice, Deeds, NodeButton, by_key, is_key};
+pub use slotlab_protocol::view::deeds::{Advice, Deeds, NodeButton, by_key, is_key};
 
 use crate::app::Session;
 use crate::app::controls::drain;
@@ -20,8 +20,8 @@ use crate::app::labs::view::next_step;
 use crate::app::run::Run;
 use crate::app::run::host_access::shell_to;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
+use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text};
-use crate::seam::msg::Msg;
 use crate::shapes::message::Flags;
 use crate::shapes::spec::{ContainerIx, Restart};
 use crate::sim::terminal::docker::containers;

@@ -1,8 +1,8 @@
 //! The menu's items that restart one node, or all running nodes, at a new address.
 
 use super::{At, NodeButton, Row};
+use crate::protocol::msg::Msg;
 use crate::say::text;
-use crate::seam::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
 

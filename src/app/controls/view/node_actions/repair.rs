@@ -5,8 +5,8 @@ use super::{Advice, At, NodeButton};
 use crate::app::run::Run;
 use crate::app::run::host_access::address;
 use crate::app::run::view::server_state::{Member, Members};
+use crate::protocol::msg::Msg;
 use crate::say::{Lang, text, word};
-use crate::seam::msg::Msg;
 use crate::sim::ContainerState;
 
 /// First the slots without service, then who else is down, then slots on their way: `fix` needs all masters.

@@ -3,7 +3,7 @@
 use super::{At, NodeButton, Row};
 use crate::app::run::host_access::shell_to;
 use crate::app::run::view::server_state::Member;
-use crate::seam::msg::Msg;
+use crate::protocol::msg::Msg;
 
 /// A larger cluster gets no buttons, since they would fill the menu.
 const MAX_MASTERS: usize = 6;

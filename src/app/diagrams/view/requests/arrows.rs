@@ -6,8 +6,8 @@ use super::scene::Scene;
 use crate::app::diagrams::view::canvas::{at, label, line, pill};
 use crate::app::requests::hops::{Hop, HopKind};
 use crate::app::requests::text;
-use crate::seam::view::curve::Point;
-use crate::seam::view::diagram::Shape;
+use crate::protocol::view::curve::Point;
+use crate::protocol::view::diagram::Shape;
 use crate::shapes::spec::ContainerIx;
 
 /// The hops between the client and a node, with their indexes.

@@ -12,7 +12,7 @@ use crate::app::requests::hops::HopKind;
 use crate::app::requests::index::is_typed;
 use crate::app::requests::text;
 use crate::app::view::text_width::{Typeface, width};
-use crate::seam::msg::requests::RequestsMsg;
+use crate::protocol::msg::requests::RequestsMsg;
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::teach::part_view::Detail;
 

@@ -2,9 +2,9 @@
 
 use crate::app::diagrams::view::canvas::{at, button, label, rounded};
 use crate::app::view::text_width::{Typeface, fit, width};
-use crate::seam::msg::requests::RequestsMsg;
-use crate::seam::view::curve::Point;
-use crate::seam::view::diagram::{Shape, Target};
+use crate::protocol::msg::requests::RequestsMsg;
+use crate::protocol::view::curve::Point;
+use crate::protocol::view::diagram::{Shape, Target};
 use crate::shapes::spec::ContainerIx;
 
 #[derive(Clone, Copy, Debug)]

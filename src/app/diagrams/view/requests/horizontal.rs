@@ -6,7 +6,7 @@ use super::scene::Scene;
 use super::shards::{self, MAX_LISTED, MAX_OPEN, NodeGroup, Shard};
 use super::{arrows, client_card};
 use crate::app::diagrams::view::canvas::{MARGIN, at};
-use crate::seam::view::diagram::Shape;
+use crate::protocol::view::diagram::Shape;
 use crate::shapes::spec::ContainerIx;
 
 const MAX_WIDTH: f64 = 1120.0;

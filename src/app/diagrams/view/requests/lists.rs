@@ -5,10 +5,10 @@ use super::{captions, keys};
 use crate::app::numbers::grouped;
 use crate::app::requests::list::{List, PAGE_ROWS, Row, Subject};
 use crate::app::requests::text;
-use crate::seam::msg::Msg;
-use crate::seam::msg::requests::{RequestFilter, RequestsMsg};
-use crate::seam::view::diagram::SearchList;
-use crate::seam::view::partition::Choice;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::requests::{RequestFilter, RequestsMsg};
+use crate::protocol::view::diagram::SearchList;
+use crate::protocol::view::partition::Choice;
 use crate::words::Slot;
 
 const FILTERS: [(RequestFilter, &str); 3] = [

@@ -6,7 +6,7 @@ use super::shards::{self, Shard};
 use super::{arrows, captions, client_card, node_card, slot_map};
 use crate::app::requests::hops::Hop;
 use crate::app::requests::text;
-use crate::seam::view::diagram::Table;
+use crate::protocol::view::diagram::Table;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::{Attempt, Response};
 use crate::teach::part_view::Detail;

@@ -2,17 +2,17 @@
 
 mod lab_tours;
 
-pub use slotlab_seam::view::steps::{Step, StepButton, StepStatus, StepsView};
+pub use slotlab_protocol::view::steps::{Step, StepButton, StepStatus, StepsView};
 
 use crate::app::Session;
 use crate::app::console::shell::suggest::reconnect_line;
 use crate::app::lessons::first_steps::StepsProgress;
 use crate::app::run::Run;
 use crate::app::run::view::server_state::Members;
+use crate::protocol::msg::Msg;
+use crate::protocol::view::rich;
+use crate::protocol::view::rich::Rich;
 use crate::say::{Arg, Lang, text, word};
-use crate::seam::msg::Msg;
-use crate::seam::view::rich;
-use crate::seam::view::rich::Rich;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
 

@@ -5,8 +5,8 @@
 use crate::app::console::terminal::command;
 use crate::app::run::Run;
 use crate::node::Node;
+use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text, word};
-use crate::seam::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ContainerState, Place};
 use crate::words::Slot;

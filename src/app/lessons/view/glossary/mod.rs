@@ -6,13 +6,13 @@
 mod demonstration;
 mod occurrences;
 
-pub use slotlab_seam::view::terms::{TERMS, Term, TermCard, find, found, search};
+pub use slotlab_protocol::view::terms::{TERMS, Term, TermCard, find, found, search};
 
 use crate::app::Session;
 use crate::app::narration::view::narrator::with_teller;
 use crate::app::playback::view::time_format::seconds;
+use crate::protocol::msg::Msg;
 use crate::say::{text, word};
-use crate::seam::msg::Msg;
 use crate::shapes::Fact;
 use crate::sim::Entry;
 pub(crate) use demonstration::Try;

@@ -3,9 +3,9 @@
 use super::{Button, Draw, checks};
 use crate::app::lessons::view::{assignment, steps};
 use crate::app::lessons::{ClassMsg, PartPhase};
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Dialog;
 use crate::say::text;
-use crate::seam::msg::Msg;
-use crate::seam::page::Dialog;
 use crate::teach::{Exercise, Piece, Task};
 
 impl Draw<'_> {

@@ -12,7 +12,7 @@ mod prose;
 mod questions;
 pub(crate) mod screen;
 
-pub use slotlab_seam::view::class::{Button, CheckView, ClassView, Hint, PartMark, TaskView};
+pub use slotlab_protocol::view::class::{Button, CheckView, ClassView, Hint, PartMark, TaskView};
 
 pub use moments::MomentLink;
 pub use presentation::Counted;
@@ -20,9 +20,9 @@ pub use prose::PieceView;
 
 use crate::app::Session;
 use crate::app::lessons::{Attended, ClassMsg, PartPhase, When};
+use crate::protocol::msg::Msg;
+use crate::protocol::view::rich::Rich;
 use crate::say::{Arg, Lang, text, word};
-use crate::seam::msg::Msg;
-use crate::seam::view::rich::Rich;
 use crate::teach::part_view::Detail;
 use crate::teach::what_if_tool;
 use crate::teach::{CHAPTERS, ClientLine, Exercise, LessonLine, ParsedLesson, ParsedPart, Task};

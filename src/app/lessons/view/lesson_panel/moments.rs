@@ -1,6 +1,6 @@
 //! How what was predicted came about: its moments, each of which one can go to.
 
-pub use slotlab_seam::view::class::MomentLink;
+pub use slotlab_protocol::view::class::MomentLink;
 
 use super::{PieceView, Rich, TaskView};
 use crate::app::Session;
@@ -9,7 +9,7 @@ use crate::app::lessons::Seeing;
 use crate::app::narration::view::narrator::with_teller;
 use crate::app::playback::view::time_format::row;
 use crate::app::run::Run;
-use crate::seam::msg::Msg;
+use crate::protocol::msg::Msg;
 use crate::sim::{Action, What, Who};
 use crate::story::{ChapterKind, StoryOutcome};
 use crate::words::Time;

@@ -1,13 +1,13 @@
 //! A part of a lesson on the wall. One press (also of a presenter's remote control) shows the next thing, and one
 //! takes it back; nothing tells it before.
 
-pub use slotlab_seam::view::class::Counted;
+pub use slotlab_protocol::view::class::Counted;
 
 use super::{Button, Draw, MomentLink, TaskView, line, moments};
 use crate::app::Session;
 use crate::app::lessons::{ClassMsg, PartPhase, Presented, Seeing};
+use crate::protocol::msg::Msg;
 use crate::say::{Arg, text};
-use crate::seam::msg::Msg;
 use crate::teach::{Predict, Task};
 use crate::words::Time;
 

@@ -1,15 +1,15 @@
 //! What is read in a lesson, with values of the run in it.
 
-pub use slotlab_seam::view::class::PieceView;
+pub use slotlab_protocol::view::class::PieceView;
 
 use super::checks::shown;
 use crate::app::Session;
 use crate::app::console::view::so_far;
 use crate::app::lessons::output::matching_lines;
 use crate::app::lessons::{ClassMsg, When};
+use crate::protocol::msg::Msg;
+use crate::protocol::view::rich::Rich;
 use crate::say::text;
-use crate::seam::msg::Msg;
-use crate::seam::view::rich::Rich;
 use crate::sim::{Action, What};
 use crate::teach::part_view::Control;
 use crate::teach::{ClientLine, Expression, LessonLine, Piece, Seen, Why, fill};

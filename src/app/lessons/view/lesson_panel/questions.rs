@@ -3,8 +3,8 @@
 use super::{Draw, PieceView};
 use crate::app::lessons::answers::QuestionState;
 use crate::app::view::build::build;
+use crate::protocol::view::lesson::AnswerField;
 use crate::say::text;
-use crate::seam::view::lesson::AnswerField;
 use crate::teach::ExpectedAnswer;
 use crate::teach::answer_log::MAX_ANSWER_CHARS;
 

@@ -8,12 +8,12 @@ use crate::app::narration::current_story::Beside;
 use crate::app::run::view::cluster_status::has_outage;
 use crate::app::view::View;
 use crate::app::view::build::build;
+use crate::protocol::internal::{Message, Navigation};
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::lesson::LessonMsg;
+use crate::protocol::page::Panel;
+use crate::protocol::view::lesson::{AnsweredQuestion, LessonScreenView};
 use crate::say::text;
-use crate::seam::internal::{Message, Navigation};
-use crate::seam::msg::Msg;
-use crate::seam::msg::lesson::LessonMsg;
-use crate::seam::page::Panel;
-use crate::seam::view::lesson::{AnsweredQuestion, LessonScreenView};
 use crate::teach::Task;
 use crate::teach::part_view::Control;
 

@@ -4,7 +4,7 @@
 //! ones made are drawn; the others can be gone to one after the other, or chosen from a list. A run keeps
 //! its number, whichever the cursor is on.
 
-pub use slotlab_seam::view::lanes::{LaneChoice, LanesLabel, OtherLane};
+pub use slotlab_protocol::view::lanes::{LaneChoice, LanesLabel, OtherLane};
 
 use std::cell::LazyCell;
 

@@ -4,7 +4,7 @@
 //! Invariant: no mark lies on another. Where there is no room the one that tells most stays, and names the
 //! others; they come out as one zooms in.
 
-pub use slotlab_seam::view::marks::{Lack, TrackMark, Window};
+pub use slotlab_protocol::view::marks::{Lack, TrackMark, Window};
 
 use super::TimelineView;
 use crate::app::narration::view::{chapter_symbols, operation};

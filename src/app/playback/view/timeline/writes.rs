@@ -2,7 +2,7 @@
 //!
 //! Invariant: where writes lie close the worst is seen. The lane appears once an application writes.
 
-pub use slotlab_seam::view::writes::{Fate, WritesLane};
+pub use slotlab_protocol::view::writes::{Fate, WritesLane};
 
 use super::TimelineView;
 use crate::app::Session;
@@ -10,8 +10,8 @@ use crate::app::application::view::wording;
 use crate::app::run::Run;
 use crate::app::run::incident::{count_flags, has_flag};
 use crate::app::run::log_index::until;
+use crate::protocol::view::writes::FlaggedWrites;
 use crate::say::{Arg, Lang, text};
-use crate::seam::view::writes::FlaggedWrites;
 use crate::sim::history::{Operation, Outcome};
 
 /// None while the client waits, or if it was stopped before sending.

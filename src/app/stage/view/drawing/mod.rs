@@ -5,7 +5,7 @@
 
 pub mod slot_selection;
 
-pub use slotlab_seam::view::stage::Stage;
+pub use slotlab_protocol::view::stage::Stage;
 
 use super::label_layout::{Area, LabelLayout};
 use super::node::Disc;

@@ -1,6 +1,6 @@
 //! Slots in hand: where they lie on the ring, what a pointer carries, and the card that asks where they go.
 
-pub use slotlab_seam::view::hand::{Hand, MoveCard};
+pub use slotlab_protocol::view::hand::{Hand, MoveCard};
 
 use crate::app::controls::slot_selection::{Handful, PIECE, SlotsMsg};
 use crate::app::controls::view::node_menu;
@@ -8,8 +8,8 @@ use crate::app::stage::view::geometry;
 use crate::app::stage::view::geometry::Point;
 use crate::app::stage::view::node_angles::angle_of;
 use crate::app::stage::view::scene::Scene;
+use crate::protocol::msg::Msg;
 use crate::say::{Arg, text, word};
-use crate::seam::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 
 /// The height of a card with some masters, in pixels; with many it scrolls.

@@ -3,7 +3,7 @@
 //! A message has its words once, however many get it, and they stand still while it flies. Invariant: they
 //! cover nothing at all; where there is no such place they are left out, for a packet's tip has them, too.
 
-pub use slotlab_seam::view::packets::Utterance;
+pub use slotlab_protocol::view::packets::Utterance;
 
 use super::{PacketSight, way};
 use crate::app::stage::view::label_layout::{LabelLine, LabelWords, around};

@@ -5,7 +5,7 @@
 
 pub mod captions;
 
-pub use slotlab_seam::view::packets::{Flight, Ghost, Glyph, Packets, Traffic};
+pub use slotlab_protocol::view::packets::{Flight, Ghost, Glyph, Packets, Traffic};
 
 use super::geometry::Point;
 use super::packet_path::Way;

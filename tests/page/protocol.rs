@@ -1,9 +1,9 @@
 //! Page and engine as two programs: everything here crosses as bytes, as it does in a browser.
 
 use slotlab::backstage::{Backstage, Gauges};
-use slotlab::seam::internal::{Message, Navigation};
-use slotlab::seam::msg::navigation::NavigationMsg;
-use slotlab::seam::{Cadence, Down, Farewell, Hello, Parting, Up, pack, unpack};
+use slotlab::protocol::internal::{Message, Navigation};
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::{Cadence, Down, Farewell, Hello, Parting, Up, pack, unpack};
 use slotlab::session::page::{Dialog, Panel};
 use slotlab::session::wish::{Kept, Wish};
 use slotlab::session::{Msg, Notice, Session};
@@ -43,7 +43,7 @@ fn the_page_has_the_view_of_the_session_after_every_act() {
             }
         };
     }
-    let follow = slotlab::seam::with_parts!(follow);
+    let follow = slotlab::protocol::with_parts!(follow);
     let (mut engine, _) = start(Kept::default());
     let mut seen = view::of(engine.session());
     let first = seen.stage.discs[0].ix;
