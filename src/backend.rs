@@ -98,7 +98,7 @@ const FEW_SERVERS: usize = 40;
 /// What nobody has asked for (a fresher view, a fresher farewell) gets one part in so many of the time.
 const SPARE: u64 = 25;
 /// The most memory that this may take, in bytes.
-const MOST_MEMORY: u64 = 1 << 30;
+const MAX_MEMORY: u64 = 1 << 30;
 /// Nobody notices a farewell that is written in this time, in wall microseconds.
 const QUICK_US: u64 = 50_000;
 
@@ -197,7 +197,7 @@ impl Backend {
         let until = (self.gauges.wall)() + WORK_US;
         while self.works() && (self.gauges.wall)() < until {
             self.session.update(Msg::Frame { elapsed: 0 });
-            if MOST_MEMORY < (self.gauges.memory)() {
+            if MAX_MEMORY < (self.gauges.memory)() {
                 self.session.update(Msg::Fail(Flaw::TooMuch));
             }
         }

@@ -16,7 +16,7 @@ use std::{panic, thread};
 use targets::{Inputs, TARGETS, Target};
 
 /// Nothing that is bounded takes so long, however busy the machine.
-const PATIENCE: Duration = Duration::from_secs(120);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(120);
 /// What the page has.
 const STACK: usize = 1 << 20;
 
@@ -33,7 +33,7 @@ fn check(target: Target, inputs: Inputs) {
         .expect("a thread");
     for input in inputs {
         let shown = input[..input.len().min(2000)].escape_ascii();
-        assert_eq!(played.recv_timeout(PATIENCE), Ok(true), "{}: {shown}", target.name);
+        assert_eq!(played.recv_timeout(WAIT_TIMEOUT), Ok(true), "{}: {shown}", target.name);
     }
 }
 

@@ -25,11 +25,11 @@ use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
 /// So many requests wait at most.
-const MOST_WAITING: usize = 100;
+const MAX_WAITING: usize = 100;
 /// A jump into the future goes no farther: all until then is simulated at once.
 const FARTHEST: Millis = Millis::from_s(600);
 /// What has printed for so long is answered with what there is, in wall microseconds.
-const PATIENCE_US: u64 = 10_000_000;
+const TIMEOUT_US: u64 = 10_000_000;
 /// The request for a code block's command includes the article's output.
 const MAX_BLOCK_REQUEST_BYTES: usize = 1 << 20;
 const NO_EXERCISE: &str = "there is no exercise in the frame's address";
@@ -93,8 +93,8 @@ impl Door {
         }
         match read_request(text) {
             Err((id, error)) => self.answer(id, ApiOutcome::Error { error }),
-            Ok((id, _)) if MOST_WAITING <= self.waiting.len() => {
-                let error = format!("{MOST_WAITING} requests wait already");
+            Ok((id, _)) if MAX_WAITING <= self.waiting.len() => {
+                let error = format!("{MAX_WAITING} requests wait already");
                 self.answer(id, ApiOutcome::Error { error });
             }
             Ok(request) => self.waiting.push_back(request),
@@ -120,7 +120,7 @@ impl Door {
             if let Some((id, since)) = self.typed {
                 let printed = console::view::printed(session);
                 let open = printed.is_none();
-                if open && session.playback.wall < since + PATIENCE_US {
+                if open && session.playback.wall < since + TIMEOUT_US {
                     return;
                 }
                 let lines = printed.unwrap_or_else(|| console::view::so_far(session));

@@ -16,7 +16,7 @@ use crate::compose::{Files, Severity};
 use crate::say::{self, Lang, text, word};
 use crate::script;
 use crate::shapes::files::{Upload, UploadError, clean, decode_text};
-use crate::shapes::history::MOST_FILES;
+use crate::shapes::history::MAX_FILES;
 use crate::teach::{Handout, Homework, parse_exercise};
 use crate::timeline::{Flaw, Recording};
 use base64::Engine;
@@ -81,7 +81,7 @@ impl Download {
             404 | 410 => word(lang, "source-not-found"),
             413 => {
                 let (each, total) = (("each", MAX_FILE_MB.into()), ("total", MAX_TOTAL_MB.into()));
-                text(lang, "source-too-large", &[each, total, ("count", MOST_FILES.into())])
+                text(lang, "source-too-large", &[each, total, ("count", MAX_FILES.into())])
             }
             status => text(lang, "source-http-error", &[("status", u64::from(status).into())]),
         };

@@ -124,7 +124,8 @@ pub mod inspector {
 
 #[doc(hidden)]
 pub mod lanes {
-    pub use super::timeline::lanes::{LanesLabel as Label, MOST, OtherLane, draw, drawn, label};
+    pub use self::MAX as MOST;
+    pub use super::timeline::lanes::{LanesLabel as Label, MAX, OtherLane, draw, drawn, label};
     pub use slotlab_protocol::view::lanes::THIS_RUN;
 }
 

@@ -17,7 +17,7 @@ const VERSION: u32 = 1;
 /// The longest text of one.
 pub const LONGEST: usize = 200_000;
 /// The most bytes that it unpacks to.
-const MOST_JSON: usize = 2 << 20;
+const MAX_JSON: usize = 2 << 20;
 /// The longest name.
 pub const LONGEST_NAME: usize = 80;
 /// The longest that a part may take, in simulated microseconds: six hours.
@@ -119,7 +119,7 @@ pub(super) fn unpack_json(text: &str, newest: u32) -> Result<(u32, Vec<u8>), Tro
         return Err(Trouble::TooMuch);
     }
     match unpack_version(text, newest) {
-        Ok((_, json)) if MOST_JSON < json.len() => Err(Trouble::TooMuch),
+        Ok((_, json)) if MAX_JSON < json.len() => Err(Trouble::TooMuch),
         Ok(read) => Ok(read),
         Err(timeline::Flaw::OtherForm { .. }) => Err(Trouble::OtherForm),
         Err(timeline::Flaw::TooLarge { .. }) => Err(Trouble::TooMuch),

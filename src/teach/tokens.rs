@@ -19,7 +19,7 @@ pub(super) enum ExpressionToken {
 }
 
 /// Each may be a level of the reader's stack.
-const MOST_TOKENS: usize = 200;
+const MAX_TOKENS: usize = 200;
 const SIGNS: [&str; 14] =
     ["==", "!=", "<=", ">=", "<", ">", "(", ")", ",", "+", "-", "*", "/", "%"];
 /// What people bring along from other languages, and what that is here.
@@ -31,8 +31,8 @@ pub(super) fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, Le
     let mut found = Vec::new();
     let mut rest = text.trim_start();
     while let Some(first) = rest.chars().next() {
-        if MOST_TOKENS <= found.len() {
-            return Err(LessonFlaw::new(line, "wrong-long").with("most", MOST_TOKENS));
+        if MAX_TOKENS <= found.len() {
+            return Err(LessonFlaw::new(line, "wrong-long").with("most", MAX_TOKENS));
         }
         let sign = SIGNS.into_iter().find(|sign| rest.starts_with(sign));
         if let Some(sign) = sign {

@@ -21,12 +21,12 @@ use std::{env, fs, thread};
 /// How many are tried unless somebody wants more.
 const USUAL: u64 = 4000;
 /// Nothing that is bounded takes so long, however busy the machine: a minute was not enough for one.
-const PATIENCE: Duration = Duration::from_secs(300);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(300);
 /// So long a project's cluster lives, and one in so many projects has one.
 const LIFE: Millis = Millis(1500);
 const BOOTED: u64 = 8;
 /// More events than these are no sign of an end that does not come, only slow.
-const MOST_EVENTS: u64 = 20_000;
+const MAX_EVENTS: u64 = 20_000;
 
 /// Pieces of scripts.
 const SCRIPT: &str = include_str!("nonsense/script.txt");
@@ -191,7 +191,7 @@ fn open(files: &Files, boots: bool) {
     if boots {
         let mut world = World::new(&spec, Seed(1));
         let until = spec.start + LIFE;
-        while world.events_handled() < MOST_EVENTS && world.step_event(until, &mut ()) {}
+        while world.events_handled() < MAX_EVENTS && world.step_event(until, &mut ()) {}
     }
 }
 
@@ -237,7 +237,7 @@ fn try_all(cases: u64, mut next: impl FnMut(u64) -> (String, Box<dyn FnOnce()>) 
         }
     });
     loop {
-        match tried.recv_timeout(PATIENCE) {
+        match tried.recv_timeout(WAIT_TIMEOUT) {
             Ok(None) => {}
             Ok(Some(failed)) => panic!("{failed}"),
             Err(RecvTimeoutError::Disconnected) => return,

@@ -15,7 +15,7 @@ use std::fs;
 use std::path::Path;
 
 /// How long a command is typed again, and how long a cluster takes at most.
-const PATIENCE: Millis = Millis(120_000);
+const WAIT_TIMEOUT: Millis = Millis(120_000);
 
 /// What a program prints.
 #[derive(Default)]
@@ -56,7 +56,7 @@ impl Play {
         let mut printed = Printed::default();
         let done = self.world.apply(&Action::RunJob { at, argv, stdin: None }, &mut printed);
         let Some(job) = done.ok().and_then(|done| done.client) else { return "not running".into() };
-        let until = self.world.now() + PATIENCE;
+        let until = self.world.now() + WAIT_TIMEOUT;
         while !printed.ended.contains(&job) && self.world.step_event(until, &mut printed) {}
         let mine = printed.all.into_iter().filter(|(client, _)| *client == job);
         String::from_utf8_lossy(&mine.flat_map(|(_, text)| text).collect::<Vec<u8>>()).into_owned()
@@ -64,7 +64,7 @@ impl Play {
 
     /// Types a line until its answer holds all that is wanted.
     fn types(&mut self, line: &str, wanted: &[&str]) -> Result<(), String> {
-        let until = self.world.now() + PATIENCE;
+        let until = self.world.now() + WAIT_TIMEOUT;
         loop {
             let said = self.answer(line);
             if wanted.iter().all(|wanted| said.contains(wanted)) {
@@ -80,7 +80,7 @@ impl Play {
     /// Waits for a cluster that all its nodes see as whole.
     fn cluster(&mut self, wanted: (usize, usize)) -> Result<(), String> {
         let mut seen = (0, 0);
-        for _ in 0..PATIENCE.0 / 1000 {
+        for _ in 0..WAIT_TIMEOUT.0 / 1000 {
             self.run(Millis(1000));
             let nodes: Vec<_> = self.world.nodes().map(|(_, node)| node.cluster()).collect();
             let masters = nodes.iter().filter(|own| own.me().is_master() && own.me().owns_slots());

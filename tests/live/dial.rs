@@ -6,11 +6,11 @@ use std::thread::sleep;
 use std::time::Duration;
 
 /// How often a server that does not listen yet is tried again, every 100 ms.
-const PATIENCE: usize = 200;
+const WAIT_TIMEOUT: usize = 200;
 
 /// Connects to a port of the loopback, as soon as somebody listens.
 pub(crate) fn connect(port: u16, read_timeout: Duration) -> TcpStream {
-    for _ in 0..PATIENCE {
+    for _ in 0..WAIT_TIMEOUT {
         if let Ok(stream) = TcpStream::connect(("127.0.0.1", port)) {
             stream.set_nodelay(true).expect("a TCP option");
             stream.set_read_timeout(Some(read_timeout)).expect("a TCP option");

@@ -44,7 +44,7 @@ const A_DAY: &[&str] = &[
     "--cluster check {0}",
 ];
 /// How many slots are moved at once, at most.
-const MOST_SLOTS: u64 = 40;
+const MAX_SLOTS: u64 = 40;
 /// Keys in the cluster: enough for several in some slots.
 const KEYS: usize = 3000;
 
@@ -57,7 +57,7 @@ fn a_day_of_the_real_redis_cli_is_a_day_of_ours() {
     let mut rng = Rng::new(Seed(seed), 0);
     let mut pair = Pair::of_clusters(3, 8, KEYS);
     for line in A_DAY {
-        let line = line.replace('#', &(1 + rng.below(MOST_SLOTS)).to_string());
+        let line = line.replace('#', &(1 + rng.below(MAX_SLOTS)).to_string());
         let outcome = pair.play(&line);
         let said = if outcome.is_ok() { "the same" } else { "different" };
         say(&format!("live: {line}: {said}"));

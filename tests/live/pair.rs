@@ -15,7 +15,7 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 /// How long a cluster may take to agree.
-const PATIENCE: Duration = Duration::from_secs(30);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(30);
 const GLANCE: Duration = Duration::from_millis(100);
 /// Agreement may come a moment before the last ping with it.
 const SETTLED: Millis = Millis::from_s(1);
@@ -85,7 +85,7 @@ impl Pair {
     fn wait_for_sync(&mut self, replica: usize) {
         let began = Instant::now();
         while !self.ask(replica, "INFO replication").contains("master_link_status:up") {
-            assert!(began.elapsed() < PATIENCE, "a real replica does not get its dataset");
+            assert!(began.elapsed() < WAIT_TIMEOUT, "a real replica does not get its dataset");
             sleep(GLANCE);
         }
     }
@@ -152,10 +152,10 @@ impl Pair {
                 break;
             }
             let said = views.iter().map(|view| format!("{view}\n")).collect::<String>();
-            assert!(began.elapsed() < PATIENCE, "the real nodes do not agree:\n{said}");
+            assert!(began.elapsed() < WAIT_TIMEOUT, "the real nodes do not agree:\n{said}");
             sleep(GLANCE);
         }
-        for _ in 0..PATIENCE.as_millis() / GLANCE.as_millis() {
+        for _ in 0..WAIT_TIMEOUT.as_millis() / GLANCE.as_millis() {
             let views = self.servers.iter().map(|server| {
                 match self.engine.tell(&server.address(), "CLUSTER NODES") {
                     Some(Reply::Bulk(text) | Reply::Verbatim(text)) => {

@@ -11,7 +11,7 @@ use std::thread::sleep;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 /// How long a server may take to answer.
-const PATIENCE: Duration = Duration::from_secs(30);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Past the capture of the test harness.
 pub(crate) fn say(line: &str) {
@@ -85,7 +85,7 @@ impl Server {
     }
     /// Its id, as soon as it answers.
     pub(crate) fn id(&self) -> Result<NodeId, String> {
-        let deadline = SystemTime::now() + PATIENCE;
+        let deadline = SystemTime::now() + WAIT_TIMEOUT;
         while SystemTime::now() < deadline {
             if TcpStream::connect(self.address()).is_ok()
                 && let Some(line) = ask(self, "CLUSTER MYID").lines().nth(1)

@@ -17,7 +17,7 @@ use std::net::SocketAddr;
 
 /// Between two looks whether something has happened, and how long it is waited for.
 const GLANCE: Millis = Millis(100);
-const PATIENCE: Millis = Millis::from_s(30);
+const WAIT_TIMEOUT: Millis = Millis::from_s(30);
 /// After this the cluster was looked at again.
 const SETTLED: Millis = Millis::from_s(3);
 
@@ -49,7 +49,7 @@ impl House {
         let views = views(recording, &ids);
         let mut orders = Orders::of_keys(scanned(recording));
         views.values().for_each(|view| orders.add(view));
-        let engine = Engine::boot(&servers, at - PATIENCE - PATIENCE);
+        let engine = Engine::boot(&servers, at - WAIT_TIMEOUT - WAIT_TIMEOUT);
         let mut house = House { engine, ids, orders };
         house.join(recording);
         house.load(recording);
@@ -151,7 +151,7 @@ impl House {
     }
 
     fn wait_for(&mut self, done: impl Fn(&mut House) -> bool) {
-        let limit = self.engine.now() + PATIENCE;
+        let limit = self.engine.now() + WAIT_TIMEOUT;
         while self.engine.now() < limit && !done(self) {
             self.engine.wait(GLANCE);
         }

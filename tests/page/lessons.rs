@@ -81,15 +81,15 @@ fn work(browser: &mut Browser, session: &mut Session, exercise: &Exercise, at: &
 
 /// Whoever only looks comes to the answer, too, before they look elsewhere.
 fn watch(browser: &mut Browser, session: &mut Session, at: &str) {
-    const PATIENCE: u64 = 45;
-    for _ in 0..PATIENCE {
+    const WAIT_TIMEOUT: u64 = 45;
+    for _ in 0..WAIT_TIMEOUT {
         if let PartPhase::Seen(_) = stage(session) {
             return;
         }
         browser.wait(session, 1);
     }
     let now = session.run.as_ref().map(|run| run.world().now());
-    panic!("{at}: after {PATIENCE} s one still watches; {:?}, now {now:?}", stage(session));
+    panic!("{at}: after {WAIT_TIMEOUT} s one still watches; {:?}, now {now:?}", stage(session));
 }
 
 fn predict(browser: &mut Browser, session: &mut Session, at: &str) {

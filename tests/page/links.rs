@@ -11,9 +11,9 @@ use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::{ContainerIx, Latency};
 use slotlab::shapes::{Config, Spec};
 use slotlab::sim::{Action, ClientId, Group, PacketId, Place, Refusal, Rule, Verdict, World};
-use slotlab::timeline::check::{LONGEST_DAYS, MOST_ACTIONS, MOST_SERVERS};
-use slotlab::timeline::link::{MARK, MOST_JSON};
-use slotlab::timeline::setting::{MOST_BYTES, MOST_FILES};
+use slotlab::timeline::check::{LONGEST_DAYS, MAX_ACTIONS, MAX_SERVERS};
+use slotlab::timeline::link::{MARK, MAX_JSON};
+use slotlab::timeline::setting::{MAX_BYTES, MAX_FILES};
 use slotlab::timeline::{Flaw, Recording, Setting, Timeline};
 use slotlab::words::{Millis, Rng, Seed, Time};
 use std::net::Ipv4Addr;
@@ -173,23 +173,23 @@ fn link_of(bytes: &[u8]) -> String {
 
 #[test]
 fn a_bomb_is_not_unpacked() {
-    let bomb = link_of(&vec![b' '; MOST_JSON + 1]);
+    let bomb = link_of(&vec![b' '; MAX_JSON + 1]);
     assert!(bomb.len() < 100_000, "it is small: {}", bomb.len());
-    check(&bomb, &Flaw::TooLarge { most: MOST_JSON });
-    check(&"x".repeat(MOST_JSON + 1), &Flaw::TooLarge { most: MOST_JSON });
+    check(&bomb, &Flaw::TooLarge { most: MAX_JSON });
+    check(&"x".repeat(MAX_JSON + 1), &Flaw::TooLarge { most: MAX_JSON });
 }
 
 #[test]
 fn each_limit_is_kept() {
-    let many = Recording { spec: spec(MOST_SERVERS as u16 + 1), ..recording(vec![]) };
-    let (count, most) = (MOST_SERVERS + 1, MOST_SERVERS);
+    let many = Recording { spec: spec(MAX_SERVERS as u16 + 1), ..recording(vec![]) };
+    let (count, most) = (MAX_SERVERS + 1, MAX_SERVERS);
     check(&many.to_link(), &Flaw::TooManyContainers { count, most });
-    let full = Recording { spec: spec(MOST_SERVERS as u16), ..recording(vec![]) };
+    let full = Recording { spec: spec(MAX_SERVERS as u16), ..recording(vec![]) };
     assert!(Recording::read(&full.to_link()).is_ok());
 
-    let busy = recording(vec![(0, Action::Heal); MOST_ACTIONS + 1]);
-    check(&busy.to_link(), &Flaw::TooManyActions { most: MOST_ACTIONS });
-    assert!(Recording::read(&recording(vec![(0, Action::Heal); MOST_ACTIONS]).to_link()).is_ok());
+    let busy = recording(vec![(0, Action::Heal); MAX_ACTIONS + 1]);
+    check(&busy.to_link(), &Flaw::TooManyActions { most: MAX_ACTIONS });
+    assert!(Recording::read(&recording(vec![(0, Action::Heal); MAX_ACTIONS]).to_link()).is_ok());
 
     let week = LONGEST_DAYS * 24 * 60 * 60 * 1_000_000;
     let long = |at| Recording { at, ..recording(vec![]) };
@@ -351,10 +351,10 @@ fn files_in_a_link_are_bounded_and_stay_in_their_project() {
         let setting = Some(Box::new(Setting { files, ..Setting::default() }));
         Recording { setting, ..recording(vec![]) }
     };
-    let many = (0..=MOST_FILES).fold(Files::new(), |files, n| files.with(&format!("{n}"), ""));
+    let many = (0..=MAX_FILES).fold(Files::new(), |files, n| files.with(&format!("{n}"), ""));
     check(&with(many).to_link(), &Flaw::Impossible("setting".into()));
-    let large = Files::new().with("a", "x".repeat(MOST_BYTES));
-    check(&with(large).to_link(), &Flaw::TooLarge { most: MOST_BYTES });
+    let large = Files::new().with("a", "x".repeat(MAX_BYTES));
+    check(&with(large).to_link(), &Flaw::TooLarge { most: MAX_BYTES });
     let text = with(own_files()).to_json().replace("notes/why.txt", "../../why.txt");
     let read = Recording::read(&text).expect("it can be read");
     let files = read.setting.expect("it has files").files;

@@ -20,7 +20,7 @@ use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinHandle;
 
 /// The most connections at all doors together: more than `maxclients`, so that a node gets to say its own no.
-const MOST_SOCKETS: usize = 10_240;
+const MAX_SOCKETS: usize = 10_240;
 /// How much is read at once. In Redis: `PROTO_IOBUF_LEN`.
 const PIECE: usize = 16 * 1024;
 /// How many pieces of one connection may wait for the world.
@@ -41,7 +41,7 @@ pub(crate) async fn keep(
     on_open: impl FnOnce(),
 ) {
     let sockets = Arc::new(AtomicU64::new(0));
-    let seats = Arc::new(Semaphore::new(MOST_SOCKETS));
+    let seats = Arc::new(Semaphore::new(MAX_SOCKETS));
     let mut open: BTreeMap<SocketAddr, JoinHandle<()>> = BTreeMap::new();
     let control = control.set_nonblocking(true).and_then(|()| TcpListener::from_std(control));
     tokio::spawn(welcome(

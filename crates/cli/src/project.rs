@@ -2,7 +2,7 @@
 //!
 //! All text files in the project's folder are read, the near ones first, and whatever its files name
 //! outside of it (`../conf/redis.conf`). Where that is so, paths are told from the folder that holds all.
-//! Invariant: no more than [`MOST`] files and as many that they name, and none that is no text, however large the folder is.
+//! Invariant: no more than [`MAX`] files and as many that they name, and none that is no text, however large the folder is.
 
 use crate::source::LabArgs;
 use crate::text_file;
@@ -12,7 +12,7 @@ use std::path::{Component, Path, PathBuf};
 use std::{env, fs};
 
 /// The most files of a project.
-const MOST: usize = 2000;
+const MAX: usize = 2000;
 /// The largest file; a compose file of a thousand services is smaller.
 const LARGEST: u64 = 2 << 20;
 /// Folders that no compose project reads, and that hold more than all others together.
@@ -156,7 +156,7 @@ impl Found {
                 } else if !SKIPPED.contains(&&*name) && !path.is_symlink() {
                     folders.push_back(path);
                 }
-                if MOST <= self.seen.len() {
+                if MAX <= self.seen.len() {
                     return;
                 }
             }
@@ -165,7 +165,7 @@ impl Found {
 
     /// A file, if it is a text.
     fn add(&mut self, path: &Path) {
-        if !path.is_file() || 2 * MOST <= self.seen.len() || !self.seen.insert(path.to_owned()) {
+        if !path.is_file() || 2 * MAX <= self.seen.len() || !self.seen.insert(path.to_owned()) {
             return;
         }
         match text_file::read_project_file(path, LARGEST) {
@@ -187,10 +187,10 @@ impl Found {
             .iter()
             .filter(is_needed)
             .map(|(path, reason)| format!("skipped {}: {reason}", path.display()));
-        let is_full = MOST <= self.seen.len();
+        let is_full = MAX <= self.seen.len();
         let full = is_full.then(|| {
             format!(
-                "{}: only the first {MOST} files were read, and those that they name",
+                "{}: only the first {MAX} files were read, and those that they name",
                 folder.display()
             )
         });

@@ -9,8 +9,8 @@ use slotlab::shapes::Spec;
 use slotlab::sim::service::Samples;
 use slotlab::sim::{Action, Done, Entry, Log, Refusal, World};
 use slotlab::story::Stories;
-use slotlab::timeline::check::MOST_ACTIONS;
-use slotlab::timeline::link::{LONGEST_LINK, MARK, MOST_JSON};
+use slotlab::timeline::check::MAX_ACTIONS;
+use slotlab::timeline::link::{LONGEST_LINK, MARK, MAX_JSON};
 use slotlab::timeline::{Flaw, Recording};
 use slotlab::view::console::transcript;
 use slotlab::view::share::length_warning;
@@ -37,7 +37,7 @@ impl Record {
     /// Nothing has happened yet.
     pub(crate) fn new(spec: &Spec, seed: Seed) -> Record {
         let recording = Recording::new(spec.clone(), seed);
-        let room = Some(MOST_JSON.saturating_sub(recording.to_json().len() + AT_END));
+        let room = Some(MAX_JSON.saturating_sub(recording.to_json().len() + AT_END));
         Record { recording, start: spec.start, room }
     }
 
@@ -65,7 +65,7 @@ impl Record {
     }
 
     fn room_after(&self, action: &Action) -> Option<usize> {
-        let room = self.room.filter(|_| self.recording.actions.len() < MOST_ACTIONS)?;
+        let room = self.room.filter(|_| self.recording.actions.len() < MAX_ACTIONS)?;
         room.checked_sub(serde_json::to_vec(action).ok()?.len() + AROUND_ACTION)
     }
 
@@ -195,7 +195,7 @@ fn read(path: &Path) -> Result<Recording, String> {
 
 /// The text of a recording's file, which is twice as large in UTF-16.
 pub(crate) fn read_text(path: &Path) -> Result<String, String> {
-    crate::text_file::read(path, 2 * MOST_JSON as u64)
+    crate::text_file::read(path, 2 * MAX_JSON as u64)
 }
 
 /// Tells whether a replay came to the same moment.

@@ -3,7 +3,7 @@
 use crate::flags::{Flags, number, option, path, repeated, switch};
 use clap::{Arg, ValueHint};
 use slotlab::shapes::Profile;
-use slotlab::timeline::check::MOST_SERVERS;
+use slotlab::timeline::check::MAX_SERVERS;
 
 const DEFAULT_PORT: u16 = 7001;
 
@@ -113,9 +113,9 @@ pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<Simulated, String>
         (Some(0), false) => Err("--nodes must be at least 1".into()),
         // Servers that are not joined exchange no packets, so more of them can be served.
         (Some(count), false)
-            if MOST_SERVERS < usize::from(count) && !(empty && command == "serve") =>
+            if MAX_SERVERS < usize::from(count) && !(empty && command == "serve") =>
         {
-            Err(format!("--nodes must be at most {MOST_SERVERS}"))
+            Err(format!("--nodes must be at most {MAX_SERVERS}"))
         }
         (Some(_), false) if replicas != 0 && empty => {
             Err("--empty cannot be combined with --replicas".into())

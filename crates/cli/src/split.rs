@@ -12,7 +12,7 @@ use slotlab::words::request::{Limits, Requests};
 const NAME: &[u8] = b"slotlab";
 
 /// The most words of a request of ours.
-const MOST_WORDS: u64 = 64;
+const MAX_WORDS: u64 = 64;
 /// The most bytes of each: no node sees them, so no limit of a node holds for them.
 const LONGEST_WORD: u64 = 64 * 1024;
 
@@ -223,7 +223,7 @@ fn whose(bytes: &[u8]) -> Whose {
             let Some(len) = lines.next() else { return if_begins(count, b"*") };
             let words =
                 std::str::from_utf8(&count[1..]).ok().and_then(|n| n.trim_end().parse().ok());
-            if words.is_none_or(|words: u64| words == 0 || MOST_WORDS < words) {
+            if words.is_none_or(|words: u64| words == 0 || MAX_WORDS < words) {
                 return Whose::Others;
             }
             let Some(word) = lines.next() else { return if_begins(len, b"$7\r") };

@@ -76,13 +76,13 @@ pub(crate) enum SocketEvent {
 }
 
 /// How long events may be handled before the sockets are listened to again.
-const PATIENCE: Duration = Duration::from_millis(20);
+const WAIT_TIMEOUT: Duration = Duration::from_millis(20);
 /// How many events are handled between two looks at the wall clock.
 const STRIDE: u32 = 256;
 /// Later than this, on the wall, the clock waits for the world.
 const LATEST: Duration = Duration::from_secs(1);
 /// The most messages of a turn.
-const MOST_MESSAGES: usize = 4096;
+const MAX_MESSAGES: usize = 4096;
 
 /// Reads the requests of a connection.
 #[derive(Debug)]
@@ -253,14 +253,14 @@ impl Simulation {
                 Err(RecvTimeoutError::Disconnected) => Some(SocketEvent::Stop),
             };
             let began = Instant::now();
-            for message in first.into_iter().chain(messages.try_iter().take(MOST_MESSAGES)) {
+            for message in first.into_iter().chain(messages.try_iter().take(MAX_MESSAGES)) {
                 if let SocketEvent::Stop = message {
                     self.settle();
                     return (self.record, self.world);
                 }
                 self.hear(message);
                 // Who talks without end must not keep the world from hanging up on it.
-                if PATIENCE < began.elapsed() {
+                if WAIT_TIMEOUT < began.elapsed() {
                     break;
                 }
             }
@@ -287,7 +287,7 @@ impl Simulation {
             if !self.catches.is_empty() {
                 self.catch();
             }
-            if handled % STRIDE == 0 && PATIENCE < began.elapsed() {
+            if handled % STRIDE == 0 && WAIT_TIMEOUT < began.elapsed() {
                 let late = due.micros_since(self.world.now()) as f64 / 1e6 / self.clock.speed();
                 if LATEST.as_secs_f64() < late {
                     self.clock = PacedClock::start(self.world.now(), self.clock.speed());

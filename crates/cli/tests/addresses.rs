@@ -1,7 +1,7 @@
 //! A client that enters the simulation stays in it: every address that it can follow is a port of `slotlab serve`.
 
 use crate::support::needs::{Need, skipped};
-use crate::support::{PATIENCE, Real, ports, redis_cli, text};
+use crate::support::{Real, WAIT_TIMEOUT, ports, redis_cli, text};
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -59,7 +59,7 @@ fn cli(host: &str, port: u16, line: &str) -> String {
 fn wait_until(mut condition: impl FnMut() -> bool) {
     let began = Instant::now();
     while !condition() {
-        assert!(began.elapsed() < 3 * PATIENCE, "the condition never held");
+        assert!(began.elapsed() < 3 * WAIT_TIMEOUT, "the condition never held");
         std::thread::sleep(Duration::from_millis(50));
     }
 }
@@ -141,7 +141,7 @@ fn every_reply_that_names_a_node_names_a_local_port() {
 
     // Order is kept in a pipeline and in a transaction, and a value is never translated.
     let mut stream = TcpStream::connect((host, port)).expect("it listens");
-    stream.set_read_timeout(Some(PATIENCE)).expect("a timeout");
+    stream.set_read_timeout(Some(WAIT_TIMEOUT)).expect("a timeout");
     let value = format!("MOVED 15495 127.0.0.1:{}", port + 2);
     let requests =
         format!("ECHO \"{value}\"\r\nGET a\r\nMULTI\r\nCLUSTER SLOTS\r\nEXEC\r\nQUIT\r\n");
@@ -203,7 +203,7 @@ fn a_lab_redirects_to_published_ports_and_explains_a_missing_one() {
 
     // Translated replies are shorter than the server's: it must not wait for the missing bytes.
     let mut stream = TcpStream::connect((host, port)).expect("it listens");
-    stream.set_read_timeout(Some(PATIENCE)).expect("a timeout");
+    stream.set_read_timeout(Some(WAIT_TIMEOUT)).expect("a timeout");
     let mut replies = BufReader::new(stream.try_clone().expect("two halves")).lines();
     for _ in 0..60 {
         stream.write_all("GET c\r\n".repeat(1_000).as_bytes()).expect("it reads");

@@ -3,7 +3,7 @@
 //! `tests/cases/README.md` describes their `expect.json`. Waiting is measured on the simulated clock.
 
 use crate::support::needs::{Need, skipped};
-use crate::support::{PATIENCE, redis_cli, side, text};
+use crate::support::{WAIT_TIMEOUT, redis_cli, side, text};
 use fancy_regex::Regex;
 use serde_json::{Value, json};
 use std::fs::{self, File};
@@ -78,7 +78,7 @@ impl Lab {
             Lab { process: process.expect("slotlab starts"), host, output, ports: Vec::new() };
         let began = Instant::now();
         while lab.ports.is_empty() && lab.process.try_wait().expect("it can be asked").is_none() {
-            assert!(began.elapsed() < 3 * PATIENCE, "{}: {}", folder.display(), lab.printed());
+            assert!(began.elapsed() < 3 * WAIT_TIMEOUT, "{}: {}", folder.display(), lab.printed());
             sleep(Duration::from_millis(20));
             let printed = lab.printed();
             let serving = printed
@@ -135,7 +135,7 @@ impl Lab {
         while !holds() {
             let is_over = match self.running_ms() {
                 Some(now) => *first.get_or_insert(now) + SETTLED_MS < now,
-                None => PATIENCE < began.elapsed(),
+                None => WAIT_TIMEOUT < began.elapsed(),
             };
             if is_over {
                 return holds();

@@ -1,6 +1,6 @@
 //! The example article is true, and `slotlab serve` has the cluster that an article has with the same seed.
 
-use crate::support::{PATIENCE, Served, ask, ports, slotlab, temporary_file};
+use crate::support::{Served, WAIT_TIMEOUT, ask, ports, slotlab, temporary_file};
 use std::time::{Duration, Instant};
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/article");
@@ -38,7 +38,7 @@ fn master_of(port: u16) -> String {
         if let Some(line) = info.lines().find(|line| line.starts_with("master_port:")) {
             return line.to_owned();
         }
-        assert!(began.elapsed() < PATIENCE, "{info}");
+        assert!(began.elapsed() < WAIT_TIMEOUT, "{info}");
         std::thread::sleep(Duration::from_millis(20));
     }
 }

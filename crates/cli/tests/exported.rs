@@ -4,7 +4,7 @@
 //! redis-cli finds the servers where they were.
 
 use crate::support::needs::{Need, skipped};
-use crate::support::{PATIENCE, Served, connect, redis_cli, text};
+use crate::support::{Served, WAIT_TIMEOUT, connect, redis_cli, text};
 use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 /// Whether all is well at a port, as soon as it is.
 fn is_ok(port: u16) -> bool {
     let began = Instant::now();
-    while began.elapsed() < PATIENCE {
+    while began.elapsed() < WAIT_TIMEOUT {
         let said = redis_cli(&["-p", &port.to_string(), "CLUSTER", "INFO"]);
         if text(&said.stdout).contains("cluster_state:ok") {
             return true;

@@ -1,7 +1,7 @@
 //! Clients that mean no good: the others are served all the same. `OPENINGS=1000000` opens more connections.
 
 use crate::support::needs::{Need, skipped};
-use crate::support::{PATIENCE, Served, connect, talk, text};
+use crate::support::{Served, WAIT_TIMEOUT, connect, talk, text};
 use slotlab::timeline::Recording;
 use slotlab::words::{Rng, Seed};
 use std::io::{Read, Write};
@@ -30,7 +30,7 @@ fn garbage_and_half_requests_on_ever_new_connections_keep_nobody_out() {
             stream.write_all(&[b"PING\r\n", *half, &garbage].concat()).expect("it is open");
         }
         for stream in &streams {
-            stream.set_read_timeout(Some(PATIENCE)).expect("a timeout can be set");
+            stream.set_read_timeout(Some(WAIT_TIMEOUT)).expect("a timeout can be set");
             stream.peek(&mut [0]).expect("an answer");
         }
         assert!(is_serving(&served));

@@ -5,7 +5,7 @@
 //! counted.
 
 use crate::support::needs::{Need, skipped};
-use crate::support::{PATIENCE, Real, Served, connect, talk, text};
+use crate::support::{Real, Served, WAIT_TIMEOUT, connect, talk, text};
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::time::{Duration, Instant};
@@ -55,7 +55,7 @@ fn config(port: u16, name: &str, value: &str) -> String {
 fn wait_until(so: impl Fn() -> bool) {
     let began = Instant::now();
     while !so() {
-        assert!(began.elapsed() < PATIENCE, "it takes too long");
+        assert!(began.elapsed() < WAIT_TIMEOUT, "it takes too long");
         std::thread::sleep(Duration::from_millis(50));
     }
 }
@@ -81,7 +81,7 @@ fn subscriber(port: u16) -> TcpStream {
 
 /// What is left to read until the other side ends it.
 fn rest(mut stream: &TcpStream) -> Vec<u8> {
-    stream.set_read_timeout(Some(PATIENCE)).expect("a timeout can be set");
+    stream.set_read_timeout(Some(WAIT_TIMEOUT)).expect("a timeout can be set");
     let mut heard = Vec::new();
     // A reset is an end, too.
     _ = stream.read_to_end(&mut heard);
@@ -156,11 +156,11 @@ fn a_client_that_asks_and_never_reads_is_closed() {
     both.same(|port| config(port, "client-output-buffer-limit", "normal 1mb 0 0"));
     for port in both.ports() {
         let mut deaf = connect(port);
-        deaf.set_write_timeout(Some(PATIENCE)).expect("a timeout can be set");
+        deaf.set_write_timeout(Some(WAIT_TIMEOUT)).expect("a timeout can be set");
         let began = Instant::now();
         // It ends with a reset: nobody listens any more.
         while deaf.write_all(&b"GET k\r\n".repeat(50)).is_ok() {
-            assert!(began.elapsed() < PATIENCE, "port {port}");
+            assert!(began.elapsed() < WAIT_TIMEOUT, "port {port}");
         }
     }
 }
@@ -204,7 +204,7 @@ fn a_subscriber_that_never_reads_is_closed() {
         while !answers.ends_with(b":0\r\n") {
             speaker.write_all(&publish(1000).repeat(BATCH)).expect("it is open");
             speaker.read_exact(&mut answers).expect("it is answered");
-            assert!(began.elapsed() < PATIENCE, "port {port}");
+            assert!(began.elapsed() < WAIT_TIMEOUT, "port {port}");
         }
     }
 }

@@ -1,7 +1,7 @@
 //! `SLOTLAB` on a connection, and a record that comes to the same moment again.
 
 use crate::support::needs::{Need, skipped};
-use crate::support::{PATIENCE, Served, connect, redis_cli, talk, text};
+use crate::support::{Served, WAIT_TIMEOUT, connect, redis_cli, talk, text};
 use slotlab::sim::Action;
 use slotlab::timeline::Recording;
 use slotlab::words::{Rng, Seed};
@@ -18,7 +18,7 @@ const SILENCE: Duration = Duration::from_millis(500);
 fn until(what: &str, mut true_now: impl FnMut() -> bool) {
     let began = Instant::now();
     while !true_now() {
-        assert!(began.elapsed() < PATIENCE, "it never came true: {what}");
+        assert!(began.elapsed() < WAIT_TIMEOUT, "it never came true: {what}");
         sleep(Duration::from_millis(50));
     }
 }
@@ -64,7 +64,7 @@ fn a_killed_node_refuses_and_a_paused_one_is_silent() {
     assert_eq!(served.order(first, &["pause", &third.to_string()]), "OK\n");
     assert_eq!(ask(third, "PING", SILENCE), None, "it accepts and says nothing");
     assert_eq!(served.order(first, &["resume", &third.to_string()]), "OK\n");
-    assert_eq!(ask(third, "PING", PATIENCE).as_deref(), Some("+PONG\r\n"));
+    assert_eq!(ask(third, "PING", WAIT_TIMEOUT).as_deref(), Some("+PONG\r\n"));
 
     assert_eq!(served.order(first, &["partition", "host", "|", &third.to_string()]), "OK\n");
     assert_eq!(ask(third, "PING", SILENCE), None, "nothing passes");
@@ -99,7 +99,7 @@ fn the_servers_own_logs_are_printed_and_need_no_reader() {
     drop(printed);
     for _ in 0..3 {
         // Each of these is logged, to nobody.
-        assert_eq!(ask(port, "CLUSTER RESET HARD", PATIENCE).as_deref(), Some("+OK\r\n"));
+        assert_eq!(ask(port, "CLUSTER RESET HARD", WAIT_TIMEOUT).as_deref(), Some("+OK\r\n"));
     }
 }
 

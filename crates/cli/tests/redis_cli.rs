@@ -5,7 +5,7 @@
 //! nodes: dots are left out and such lines sorted.
 
 use crate::support::needs::{Need, skipped};
-use crate::support::{PATIENCE, Real, Served, ports, redis_cli, say, talk, text};
+use crate::support::{Real, Served, WAIT_TIMEOUT, ports, redis_cli, say, talk, text};
 use crate::transcript;
 use std::time::{Duration, Instant};
 
@@ -111,7 +111,7 @@ impl Bench {
             if joined.iter().all(|(is_ok, nodes)| *is_ok && agrees(nodes)) {
                 return;
             }
-            assert!(began.elapsed() < 3 * PATIENCE, "no agreement after {step}: {joined:#?}");
+            assert!(began.elapsed() < 3 * WAIT_TIMEOUT, "no agreement after {step}: {joined:#?}");
             std::thread::sleep(Duration::from_millis(100));
         }
     }

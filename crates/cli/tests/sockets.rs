@@ -1,6 +1,6 @@
 //! How a real socket ends under each fault: end of file, reset or refusal.
 
-use crate::support::{PATIENCE, Served, connect, text};
+use crate::support::{Served, WAIT_TIMEOUT, connect, text};
 use std::io::{ErrorKind, Read, Write};
 use std::net::TcpStream;
 
@@ -18,7 +18,7 @@ fn read(stream: &mut TcpStream) -> Result<String, ErrorKind> {
 
 fn open(port: u16) -> TcpStream {
     let mut stream = connect(port);
-    stream.set_read_timeout(Some(PATIENCE)).expect("a timeout can be set");
+    stream.set_read_timeout(Some(WAIT_TIMEOUT)).expect("a timeout can be set");
     assert_eq!(ask(&mut stream, "PING").as_deref(), Ok("+PONG\r\n"));
     stream
 }

@@ -3,7 +3,7 @@
 //! A story is a list of lines: who says what; after each, everything that anybody heard is compared.
 
 use crate::support::needs::{Need, skipped};
-use crate::support::{PATIENCE, Real, Served, connect};
+use crate::support::{Real, Served, WAIT_TIMEOUT, connect};
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, ErrorKind, Read, Write};
 use std::net::TcpStream;
@@ -85,7 +85,7 @@ impl Stage {
 
 /// Sends a request whose reply is one line.
 fn ask(mut stream: &TcpStream, request: &[u8]) -> String {
-    stream.set_read_timeout(Some(PATIENCE)).expect("a timeout can be set");
+    stream.set_read_timeout(Some(WAIT_TIMEOUT)).expect("a timeout can be set");
     stream.write_all(request).expect("it is open");
     let mut reply = String::new();
     BufReader::new(stream).read_line(&mut reply).expect("it answers");
@@ -124,7 +124,7 @@ fn check(need: Need, story: &str) {
         let [theirs, ours] = loop {
             let replies = stages.each_mut().map(|stage| stage.replies(line));
             // After one difference the test has failed, and waits no more.
-            if replies[0] == replies[1] || !different.is_empty() || PATIENCE < began.elapsed() {
+            if replies[0] == replies[1] || !different.is_empty() || WAIT_TIMEOUT < began.elapsed() {
                 break replies;
             }
             std::thread::sleep(Duration::from_millis(20));

@@ -1,7 +1,7 @@
 //! `--server`, and the real tool of the installed server against a simulated cluster of its version.
 
 use crate::support::needs::{Need, skipped};
-use crate::support::{PATIENCE, Served, programs, redis_cli, talk, text};
+use crate::support::{Served, WAIT_TIMEOUT, programs, redis_cli, talk, text};
 use slotlab::shapes::Profile;
 use std::process::Command;
 use std::thread::sleep;
@@ -69,7 +69,7 @@ fn the_real_tool_creates_checks_and_reshards() {
     let addresses: Vec<String> = all.map(|port| format!("127.0.0.1:{port}")).collect();
     run(format!("--cluster create {} --cluster-replicas 1 --cluster-yes", addresses.join(" ")));
     let until = |line: String, part: &str| {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + WAIT_TIMEOUT;
         while !text(&redis_cli(&line.split(' ').collect::<Vec<_>>()).stdout).contains(part) {
             assert!(Instant::now() < deadline, "{line} never says {part}");
             sleep(POLL_INTERVAL);
@@ -90,7 +90,7 @@ fn the_real_tool_creates_checks_and_reshards() {
         ))
     };
     let check = || {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + WAIT_TIMEOUT;
         loop {
             let output = redis_cli(&["--cluster", "check", &addresses[0]]);
             if output.status.success() || deadline < Instant::now() {

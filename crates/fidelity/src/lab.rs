@@ -79,7 +79,7 @@ impl Log for Watch {
 }
 
 /// How long the experimenter waits for a reply.
-const PATIENCE_MS: u64 = 50;
+const TIMEOUT_MS: u64 = 50;
 
 /// A running cluster and what was heard of it.
 pub(crate) struct Lab {
@@ -221,7 +221,7 @@ impl Lab {
     pub(crate) fn command(&mut self, name: &str, line: &str) -> Option<Reply> {
         self.watch.replies.clear();
         self.send(name, line);
-        for _ in 0..PATIENCE_MS {
+        for _ in 0..TIMEOUT_MS {
             self.run(1);
             if let Some(reply) = self.watch.replies.pop() {
                 return Some(reply);

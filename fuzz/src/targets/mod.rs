@@ -47,7 +47,7 @@ pub(crate) const TARGETS: &[Target] = &[
 ];
 
 /// More events than these are no sign of an end that does not come, only slow.
-const MOST_EVENTS: u64 = 1500;
+const MAX_EVENTS: u64 = 1500;
 
 impl Target {
     /// Asked while compiling, this leaves the other targets out of a fuzzer, which looks at a counter for each
@@ -68,7 +68,7 @@ impl Target {
 }
 
 fn live(world: &mut World, until: Time) {
-    while world.events_handled() < MOST_EVENTS && world.step_event(until, &mut ()) {}
+    while world.events_handled() < MAX_EVENTS && world.step_event(until, &mut ()) {}
 }
 
 const fn same(a: &[u8], b: &[u8]) -> bool {

@@ -47,7 +47,7 @@ pub enum Unfold {
 }
 
 /// For so long a command may move a clock that stands still.
-const PATIENCE: Millis = Millis(100);
+const WAIT_TIMEOUT: Millis = Millis(100);
 
 /// Handles what is typed and pressed in the console.
 pub(crate) struct ConsoleHandler<'a> {
@@ -208,7 +208,7 @@ impl ConsoleHandler<'_> {
         }
         let wall = self.cx.playback.wall;
         let Some(run) = &mut self.cx.run else { return };
-        let end = run.world().now() + PATIENCE;
+        let end = run.world().now() + WAIT_TIMEOUT;
         while run.world().now() < end && !run.is_at_prompt(client) {
             run.advance(run.world().now().plus_micros(100), wall);
         }

@@ -21,7 +21,7 @@ pub struct Typing {
 }
 
 /// More lines are forgotten.
-const MOST_LINES: usize = 1000;
+const MAX_LINES: usize = 1000;
 
 impl Typing {
     pub(crate) fn set(&mut self, line: String) {
@@ -41,7 +41,7 @@ impl Typing {
     pub(crate) fn remember(&mut self, line: &str) {
         if !line.trim().is_empty() && self.history.last().is_none_or(|last| last != line) {
             self.history.push(line.to_owned());
-            let extra = self.history.len().saturating_sub(MOST_LINES);
+            let extra = self.history.len().saturating_sub(MAX_LINES);
             self.history.drain(..extra);
         }
     }

@@ -28,7 +28,7 @@ impl Default for KeysForm {
 }
 
 /// Never more at once: they are all in the log.
-pub const MOST: u32 = 1000;
+pub const MAX: u32 = 1000;
 
 impl KeysForm {
     /// The names that would be written to, each once, in order.
@@ -57,13 +57,13 @@ impl KeysForm {
         }
     }
     fn count(&self) -> u32 {
-        self.count.clamp(1, MOST)
+        self.count.clamp(1, MAX)
     }
     pub(crate) fn fill(&mut self, deed: &KeysMsg) {
         match deed {
             KeysMsg::Name(name) => self.name.clone_from(name),
             KeysMsg::Value(value) => self.value.clone_from(value),
-            KeysMsg::Count(count) => self.count = (*count).clamp(1, MOST),
+            KeysMsg::Count(count) => self.count = (*count).clamp(1, MAX),
             KeysMsg::Spread(spread) => self.spread = *spread,
             KeysMsg::Open(open) => self.open.clone_from(open),
             KeysMsg::Delete(key) if self.open.as_ref() == Some(key) => self.open = None,
@@ -85,6 +85,9 @@ pub fn word(text: &str) -> String {
     let escaped = text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n");
     format!("\"{escaped}\"")
 }
+
+#[doc(hidden)]
+pub use self::MAX as MOST;
 
 #[cfg(test)]
 mod tests {

@@ -27,7 +27,7 @@ const PAUSE: Millis = Millis(2000);
 /// More slots than this go by `reshard`, if it would take the same ones.
 const PIPED: usize = 1000;
 /// Whoever moves slots may take so long, in virtual time, before nobody waits for it any more.
-const PATIENCE: Millis = Millis(120_000);
+const WAIT_TIMEOUT: Millis = Millis(120_000);
 /// As many keys as `redis-cli` moves at once.
 const KEYS_AT_ONCE: usize = 10;
 
@@ -167,7 +167,7 @@ impl Moving {
         let has_some = |ix| own(ix).is_some_and(|own| within().any(|slot| own.contains(slot)));
         if has_some(self.from) || !has_some(self.to) {
             let now = run.world().now();
-            if now < self.began + PATIENCE {
+            if now < self.began + WAIT_TIMEOUT {
                 self.steps.push_back(END);
                 self.due = now + BREATH;
             }

@@ -29,9 +29,9 @@ pub(crate) struct Away {
 }
 
 /// So many runs are kept whole; older ones are played again.
-const MOST_AWAY: usize = 3;
+const MAX_AWAY: usize = 3;
 /// So many runs of a lab are kept.
-const MOST_RUNS: usize = 6;
+const MAX_RUNS: usize = 6;
 
 /// All labs.
 #[derive(Debug, Default)]
@@ -60,12 +60,12 @@ pub struct Shelf {
 /// Keeping rests so long in between, in milliseconds: typing and dragging do a hundred things a second.
 const REST_MS: u64 = 1000;
 /// Numbers stay below this, so that JavaScript can hold them.
-const MOST_LABS: u64 = 1 << 53;
+const MAX_LABS: u64 = 1 << 53;
 
 impl Shelf {
     /// Without labs; `storage::lab_records` reads them.
     pub(crate) fn new(kept: &Kept) -> Shelf {
-        Shelf { fresh: kept.luck % MOST_LABS, date: (kept.date, 0), ..Shelf::default() }
+        Shelf { fresh: kept.luck % MAX_LABS, date: (kept.date, 0), ..Shelf::default() }
     }
     /// The labs in which somebody did something, the last one first.
     pub fn used(&self) -> Vec<(LabId, &Lab)> {
@@ -112,7 +112,7 @@ impl Shelf {
     }
     /// A number for a new lab.
     pub(crate) fn number(&mut self) -> LabId {
-        self.fresh = (self.fresh + 1) % MOST_LABS;
+        self.fresh = (self.fresh + 1) % MAX_LABS;
         // An engine that is restarted in the same tab counts from the same number.
         if self.labs.contains_key(&LabId(self.fresh)) { self.number() } else { LabId(self.fresh) }
     }
@@ -180,7 +180,7 @@ impl Shelf {
         if let Some(run) = run {
             lab.runs.retain(|old| old.nth != run.nth && 0 < old.acts);
             lab.runs.push(run);
-            let extra = lab.runs.len().saturating_sub(MOST_RUNS);
+            let extra = lab.runs.len().saturating_sub(MAX_RUNS);
             lab.runs.drain(..extra);
         }
         if self.cramped == Some(id) {
@@ -206,7 +206,7 @@ impl Shelf {
     /// Keeps a run whole for a while.
     pub(crate) fn leave(&mut self, away: Away) {
         self.away.push(away);
-        let extra = self.away.len().saturating_sub(MOST_AWAY);
+        let extra = self.away.len().saturating_sub(MAX_AWAY);
         self.away.drain(..extra);
     }
     /// Takes back a run that was kept whole.

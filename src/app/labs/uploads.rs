@@ -2,7 +2,7 @@
 
 use crate::app::warnings::SkipReason;
 use crate::shapes::files::{Files, Upload, clean};
-use crate::shapes::history::MOST_FILES;
+use crate::shapes::history::MAX_FILES;
 use crate::words::order::Arrange;
 
 /// The uploads that fit into one project, and the paths of the others.
@@ -16,7 +16,7 @@ pub(crate) fn project_files(mut uploads: Vec<Upload>) -> (Files, Vec<(String, Sk
             (Err(error), _) => SkipReason::Unreadable(error),
             (_, None) => SkipReason::OutsideProject,
             (_, Some(inside)) if files.get(&inside).is_some() => SkipReason::Duplicate,
-            _ if entry.is_none() && loose == MOST_FILES => SkipReason::ProjectFull,
+            _ if entry.is_none() && loose == MAX_FILES => SkipReason::ProjectFull,
             (Ok(text), Some(inside)) => {
                 loose += usize::from(entry.is_none());
                 files.insert(&inside, text);

@@ -25,7 +25,7 @@ pub struct Presented {
 }
 
 /// More hands are no class.
-const MOST_HANDS: u32 = 999;
+const MAX_HANDS: u32 = 999;
 
 impl Presented {
     /// Who put up a hand for this choice.
@@ -70,7 +70,7 @@ impl LessonHandler<'_> {
         if let Some(at) =
             self.class.at.as_ref().filter(|at| matches!(at.stage, PartPhase::Ask { .. }))
         {
-            self.note_hands(vec![((at.part, choice), hands.min(MOST_HANDS))]);
+            self.note_hands(vec![((at.part, choice), hands.min(MAX_HANDS))]);
         }
     }
 

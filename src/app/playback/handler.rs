@@ -26,7 +26,7 @@ const HORIZON: Millis = Millis::from_s(120);
 
 /// At 1× so much time that was lost to work is made up for, in microseconds: nodes that began together ping in waves,
 /// and between two of them the engine has time to spare. After a longer frame nobody was looking.
-const MOST_BEHIND_US: u64 = 4_000_000;
+const MAX_BEHIND_US: u64 = 4_000_000;
 
 /// At the speed Auto, time passes this much faster while only the application is still down.
 const CLIENT_WAIT_SPEED: u64 = 20;
@@ -64,9 +64,9 @@ impl PlaybackHandler<'_> {
                 // Never more than twice as fast.
                 let target = from.plus_micros(step + behind.min(step));
                 advance_within(run, target, playback.wall, playback.budget);
-                if step == elapsed && really < MOST_BEHIND_US {
+                if step == elapsed && really < MAX_BEHIND_US {
                     let done = run.world().now().micros_since(from);
-                    playback.behind = (behind + really).saturating_sub(done).min(MOST_BEHIND_US);
+                    playback.behind = (behind + really).saturating_sub(done).min(MAX_BEHIND_US);
                 }
                 playback.director.follow(elapsed, run.beats());
             }

@@ -12,7 +12,7 @@ use crate::sim::World;
 use crate::words::{Millis, Seed, Time};
 
 /// For so long a cluster may take to form.
-const PATIENCE: Millis = Millis::from_s(20);
+const WAIT_TIMEOUT: Millis = Millis::from_s(20);
 /// Masters that come back serve nothing for two seconds.
 const SETTLED: Millis = Millis(3000);
 /// How often it is looked whether it has.
@@ -94,7 +94,7 @@ struct Finding {
 impl Finding {
     fn new(origin: &World) -> Finding {
         let start = origin.now();
-        let end = start + World::made_within(origin.spec()) + PATIENCE;
+        let end = start + World::made_within(origin.spec()) + WAIT_TIMEOUT;
         Finding { made: start, most: (0, 0), start, serves: None, end }
     }
     /// When to look again; None once it is found.

@@ -38,7 +38,7 @@ impl RunMark {
 }
 
 /// Events that a lane is played on for at most when it is gone to: a fraction of a second.
-const MOST_EVENTS: u64 = 150_000;
+const MAX_EVENTS: u64 = 150_000;
 
 impl Run {
     pub(crate) fn mark(&self) -> RunMark {
@@ -148,7 +148,7 @@ impl Run {
     fn arrive(&mut self, now: Time) -> bool {
         let horizon = self.timeline.horizon();
         self.seek(now.min(horizon));
-        let mut events = MOST_EVENTS;
+        let mut events = MAX_EVENTS;
         let arrived = now <= horizon || self.approach(now, &mut events);
         self.seek(if arrived { now } else { horizon });
         arrived

@@ -47,7 +47,7 @@ impl FutureRole {
 }
 
 /// How far to look ahead for a cluster whose nodes all see it as ok.
-const PATIENCE: Millis = Millis::from_s(20);
+const WAIT_TIMEOUT: Millis = Millis::from_s(20);
 /// How often it is looked whether it has formed.
 const LOOK: Millis = Millis(250);
 
@@ -72,7 +72,7 @@ pub struct Forecast {
 impl Forecast {
     /// From `origin` on, where `actions` will be done.
     pub fn new(origin: &World, servers: &[ContainerIx], actions: &[(Time, Action)]) -> Forecast {
-        let end = origin.now() + World::made_within(origin.spec()) + PATIENCE;
+        let end = origin.now() + World::made_within(origin.spec()) + WAIT_TIMEOUT;
         let soon = actions.iter().take_while(|(at, _)| *at < end);
         let mut actions: Vec<(Time, Action)> = soon.cloned().collect();
         actions.reverse();

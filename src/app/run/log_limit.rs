@@ -14,14 +14,14 @@ const LONGEST_FLOOD: usize = 20_000;
 const THINNEST: usize = 4;
 
 /// So many entries a lane may have: five times all that an application writes,
-const MOST_OF_A_LANE: usize = 250_000;
+const MAX_PER_LANE: usize = 250_000;
 /// and so many more for each server, for each tells of all others.
-const MOST_OF_A_SERVER: usize = 750;
+const MAX_PER_SERVER: usize = 750;
 
 impl Run {
     /// Whether the cursor is at the end of a lane that should not grow any more.
     pub(crate) fn is_full(&self) -> bool {
-        let most = MOST_OF_A_LANE + MOST_OF_A_SERVER * self.servers().len();
+        let most = MAX_PER_LANE + MAX_PER_SERVER * self.servers().len();
         most < self.timeline.whole_log().len() && self.timeline.horizon() <= self.world().now()
     }
 

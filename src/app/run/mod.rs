@@ -91,7 +91,7 @@ pub struct Run {
     /// The results of the lesson checks that run a report.
     pub(crate) survival: SurvivalCache,
 }
-const MOST_GHOSTS: usize = 512;
+const MAX_GHOSTS: usize = 512;
 /// A container is not started again sooner: in between, its job can be seen.
 const LOOK_EVERY: Millis = Millis(100);
 
@@ -414,7 +414,7 @@ impl Run {
             world.arrived().rev().take_while(|note| since < note.ended_at()).cloned().collect()
         };
         self.arrived.extend(fresh.into_iter().rev().map(|note| (wall, note)));
-        while self.arrived.len() > MOST_GHOSTS {
+        while self.arrived.len() > MAX_GHOSTS {
             self.arrived.pop_front();
         }
         self.seen_until = self.world().now();

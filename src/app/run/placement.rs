@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// A cluster that serves all slots is taken as it is after so long, though a master has none.
-const PATIENCE: Millis = Millis::from_s(5);
+const WAIT_TIMEOUT: Millis = Millis::from_s(5);
 
 /// The seats of a lane.
 #[derive(Clone, PartialEq, Debug)]
@@ -130,7 +130,7 @@ impl Seats {
             let me = node.cluster().me();
             me.is_replica() || !me.slots().is_empty()
         };
-        members().all(has_part) || since + PATIENCE <= world.now()
+        members().all(has_part) || since + WAIT_TIMEOUT <= world.now()
     }
 
     /// Shards are numbered in the order of their slots.

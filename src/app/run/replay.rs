@@ -13,7 +13,7 @@ use crate::words::Time;
 /// Events that one piece handles.
 pub(crate) const PIECE: u64 = 500;
 /// The most entries that the log of a played run may have, for the page keeps them all.
-pub const MOST_ENTRIES: usize = 1_000_000;
+pub const MAX_ENTRIES: usize = 1_000_000;
 
 /// A recording that is being played.
 #[derive(Debug)]
@@ -62,7 +62,7 @@ impl Replay {
             self.run = run.map(Box::new);
             return Ok(None);
         };
-        if MOST_ENTRIES < run.timeline().whole_log().len() {
+        if MAX_ENTRIES < run.timeline().whole_log().len() {
             return Err(Flaw::TooMuch);
         }
         let all = run.repeat_all(&self.actions, &mut self.played, &mut events);
@@ -81,10 +81,13 @@ impl Replay {
 }
 
 /// A moment that takes more pieces to come to is no beginning of an exercise.
-const MOST_PIECES: usize = 4_000;
+const MAX_PIECES: usize = 4_000;
 
 /// The moment with which an exercise begins.
 pub(crate) fn played(recording: Recording) -> Option<Run> {
     let mut replay = Replay::new(recording);
-    Some(*(0..MOST_PIECES).find_map(|_| replay.play().transpose())?.ok()?)
+    Some(*(0..MAX_PIECES).find_map(|_| replay.play().transpose())?.ok()?)
 }
+
+#[doc(hidden)]
+pub use self::MAX_ENTRIES as MOST_ENTRIES;

@@ -43,7 +43,7 @@ use slotlab_protocol::msg::lab::Change;
 use slotlab_protocol::msg::paste::PasteMsg;
 
 /// So many servers come up while one waits for the next picture.
-const MOST_AT_ONCE: usize = 100;
+const MAX_AT_ONCE: usize = 100;
 /// By then masters that came back serve, and replicas have their data: a second to connect, five of
 /// `repl-diskless-sync-delay`, and one until the master looks at its clock.
 const SETTLED: Millis = Millis(7500);
@@ -420,7 +420,7 @@ impl Session {
         let Some(files) = self.pasted.take().and_then(|draft| draft.project.files) else { return };
         self.show(None);
         let spec = compose::read(&files).spec;
-        match spec.filter(|spec| MOST_AT_ONCE < spec.servers().count()) {
+        match spec.filter(|spec| MAX_AT_ONCE < spec.servers().count()) {
             Some(spec) => {
                 let at = (World::made_within(&spec).0 + SETTLED.0) * 1000;
                 let recording = Recording { at, zero: at, ..Recording::new(spec, self.seed) };

@@ -7,7 +7,7 @@ use crate::app::builder::Builder;
 use crate::app::effects::{Visit, Wish};
 use crate::app::labs::ids::{LabId, Spot};
 use crate::app::navigation::default_view;
-use crate::app::undo::history::MOST_STEPS;
+use crate::app::undo::history::MAX_STEPS;
 use crate::app::undo::page_steps::{Depth, Field, Location, PageState, PageStep, Settings};
 use crate::protocol::internal::{Message, Navigation};
 use crate::protocol::msg::Msg;
@@ -116,7 +116,7 @@ fn after(session: &mut Session, before: Before) {
         let steps = &mut session.past.page;
         let before = steps.done.pop_if(|_| continues).map_or(before.state, |step| step.before);
         steps.done.push(PageStep { before, after: now.clone(), depth });
-        steps.done.drain(..steps.done.len().saturating_sub(MOST_STEPS));
+        steps.done.drain(..steps.done.len().saturating_sub(MAX_STEPS));
         steps.undone.clear();
     }
     let steps = &mut session.past.page;

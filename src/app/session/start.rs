@@ -316,7 +316,7 @@ impl Session {
         link: Option<&str>,
         stage: (f64, f64),
     ) -> Option<Session> {
-        const MOST_PIECES: usize = 200;
+        const MAX_PIECES: usize = 200;
         let kept = Kept { link: link.map(str::to_owned), ..Kept::default() };
         let mut session = Session::in_article(
             article,
@@ -324,7 +324,7 @@ impl Session {
             Page { stage, lang: self.page.lang, ..Page::default() },
         );
         session.class.book.clone_from(&self.class.book);
-        for _ in 0..MOST_PIECES {
+        for _ in 0..MAX_PIECES {
             if session.cue.is_none() {
                 return Some(session);
             }

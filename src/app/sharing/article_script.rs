@@ -8,7 +8,7 @@ use crate::teach::LessonLine;
 use crate::words::Millis;
 
 /// An address can ask for no more lines, and for no more virtual microseconds, than these.
-const MOST_LINES: usize = 100;
+const MAX_LINES: usize = 100;
 const LONGEST_US: u64 = 600_000_000;
 /// So long a line that is typed has for its answer, in virtual microseconds.
 pub(crate) const ANSWER_US: u64 = 20_000;
@@ -23,8 +23,8 @@ pub(crate) fn lines(script: &str, lang: Lang) -> Result<Vec<LessonLine>, String>
     let lines = script.split([';', '\n']).map(str::trim).filter(|line| !line.is_empty());
     let lines: Vec<LessonLine> = lines.map(crate::teach::loose_line).collect();
     let waits = lines.iter().map(|line| if let LessonLine::Wait(span) = line { *span } else { 0 });
-    if MOST_LINES < lines.len() || LONGEST_US < waits.fold(0, u64::saturating_add) {
-        let args = [("lines", MOST_LINES.into()), ("seconds", (LONGEST_US / 1_000_000).into())];
+    if MAX_LINES < lines.len() || LONGEST_US < waits.fold(0, u64::saturating_add) {
+        let args = [("lines", MAX_LINES.into()), ("seconds", (LONGEST_US / 1_000_000).into())];
         return Err(text(lang, "cue-too-long", &args));
     }
     Ok(lines)

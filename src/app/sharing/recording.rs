@@ -17,7 +17,7 @@ pub struct SharedMoment {
 }
 
 /// So many actions are told after each of them, for a panic; more take too long.
-const MOST_REPORTED: usize = 2_000;
+const MAX_REPORTED: usize = 2_000;
 
 impl Run {
     /// The run up to where it was seen.
@@ -48,6 +48,6 @@ pub(crate) fn of(run: &Run, lab_name: &str, files: &Files, page: &Page) -> Recor
 
 /// The moment as a link for a crash report; None if too much was done.
 pub(crate) fn report(run: &Run) -> Option<String> {
-    let few = run.timeline().actions_played().len() <= MOST_REPORTED;
+    let few = run.timeline().actions_played().len() <= MAX_REPORTED;
     few.then(|| run.with_zero(run.timeline().recording()).to_link())
 }

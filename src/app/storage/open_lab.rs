@@ -20,7 +20,7 @@ pub(crate) struct Open {
 }
 
 /// A run with more actions takes too long to be written down again and again.
-pub(crate) const MOST_ACTIONS: usize = 20_000;
+pub(crate) const MAX_ACTIONS: usize = 20_000;
 
 /// The stored form of a run; None if it has too many actions.
 pub(crate) fn told(run: &Run, nth: u32, date: u64) -> Option<KeptRun> {
@@ -28,8 +28,8 @@ pub(crate) fn told(run: &Run, nth: u32, date: u64) -> Option<KeptRun> {
     let now = run.world().now();
     let others = run.timeline().branches();
     // With too many of them this lane is kept alone, and undo begins anew.
-    let fit = others.as_ref().is_none_or(|others| count + others.actions() <= MOST_ACTIONS);
-    (count <= MOST_ACTIONS).then(|| KeptRun {
+    let fit = others.as_ref().is_none_or(|others| count + others.actions() <= MAX_ACTIONS);
+    (count <= MAX_ACTIONS).then(|| KeptRun {
         lanes: others.filter(|_| fit).map(|others| others.to_text()).unwrap_or_default(),
         aside: if fit { run.aside.clone() } else { BTreeSet::new() },
         numbers: if fit { run.numbers.clone() } else { Vec::new() },

@@ -3,7 +3,7 @@
 use crate::app::Session;
 use crate::app::warnings::SkipReason;
 use crate::say::{Lang, text, upload_error, word};
-use crate::shapes::history::MOST_FILES;
+use crate::shapes::history::MAX_FILES;
 
 /// So many files are named for each reason; the others are counted.
 const MAX_NAMES: usize = 5;
@@ -48,7 +48,7 @@ fn reason(lang: Lang, reason: &SkipReason) -> String {
         SkipReason::Duplicate => word(lang, "upload-duplicate"),
         SkipReason::OutsideProject => word(lang, "upload-outside"),
         SkipReason::ProjectFull => {
-            text(lang, "upload-project-full", &[("files", MOST_FILES.into())])
+            text(lang, "upload-project-full", &[("files", MAX_FILES.into())])
         }
     }
 }

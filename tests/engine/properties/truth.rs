@@ -5,7 +5,7 @@ use slotlab::sim::{self, Action, ClientId, Entry, Log, World};
 use slotlab::words::{Millis, Reply, Slot};
 
 /// For so long a client waits for its answer. Packets of a program outside take no time.
-const PATIENCE: Millis = Millis(100);
+const WAIT_TIMEOUT: Millis = Millis(100);
 
 /// What a client hears.
 #[derive(Default)]
@@ -60,7 +60,7 @@ fn ask(
     let bytes = format!("SET {key} 1\r\n").into();
     // Whoever was refused already has no connection to say it on.
     _ = world.apply(&Action::Bytes { client, bytes }, &mut ears);
-    let until = world.now() + PATIENCE;
+    let until = world.now() + WAIT_TIMEOUT;
     let stirs = world.stirs();
     while ears.0.is_empty() && world.step_event(until, &mut ears) {
         if world.stirs() != stirs && world.service() != *before {

@@ -131,7 +131,7 @@ impl Client {
         self.in_transaction
     }
     /// How long its answer may take; one that waits longer is left waiting.
-    pub(crate) fn patience(&self) -> Millis {
+    pub(crate) fn timeout(&self) -> Millis {
         const AT_ONCE: Millis = Millis(30);
         const USUAL: Millis = Millis(400);
         if self.mute != 0 || self.silences().is_some() {

@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 
 /// A scan that takes longer goes round in a circle.
 const ROUNDS: usize = 2000;
-const PATIENCE: Millis = Millis(5000);
+const WAIT_TIMEOUT: Millis = Millis(5000);
 
 impl Pair {
     /// Two answers differ: if the order of a hash table or luck may be why, that is looked up on the
@@ -204,7 +204,7 @@ impl Pair {
             self.real.send(line, argv);
             return self.real.next(line).unwrap_or(Value::Closed);
         }
-        self.ours.ask(line, argv, PATIENCE);
+        self.ours.ask(line, argv, WAIT_TIMEOUT);
         self.ours.take(line).pop_front().unwrap_or(Value::Closed)
     }
 }

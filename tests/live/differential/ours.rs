@@ -14,7 +14,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 /// By then everybody knows everybody, and the replica has its data.
 const BOOT: Millis = Millis(40_000);
 /// How long a command of the test itself may take.
-const PATIENCE: Millis = Millis(20_000);
+const WAIT_TIMEOUT: Millis = Millis(20_000);
 
 /// The nodes, and connections to them.
 #[derive(Clone)]
@@ -88,14 +88,14 @@ impl Ours {
         self.world.run_until(until, &mut ());
     }
     /// Sends on a connection of the test, and waits for something to be heard on it.
-    pub(crate) fn ask(&mut self, line: usize, argv: &Argv, patience: Millis) {
+    pub(crate) fn ask(&mut self, line: usize, argv: &Argv, timeout: Millis) {
         self.traffic[line / CONNECTIONS].sent += argv.encoded_len();
         self.world.send(self.lines[line].client, argv.clone());
-        self.wait_for(line, patience);
+        self.wait_for(line, timeout);
     }
     /// Waits until something is heard on a connection.
-    pub(crate) fn wait_for(&mut self, line: usize, patience: Millis) {
-        let deadline = self.world.now() + patience;
+    pub(crate) fn wait_for(&mut self, line: usize, timeout: Millis) {
+        let deadline = self.world.now() + timeout;
         loop {
             self.listen(line);
             let heard = !self.lines[line].heard.is_empty();
@@ -114,7 +114,7 @@ impl Ours {
         let client = self.control[node];
         self.traffic[node].sent += argv.encoded_len();
         self.world.send(client, argv.clone());
-        let deadline = self.world.now() + PATIENCE;
+        let deadline = self.world.now() + WAIT_TIMEOUT;
         loop {
             if let Some((reply, protocol)) = self.world.receive_reply(client) {
                 let bytes = reply.encode(protocol);
@@ -128,7 +128,7 @@ impl Ours {
     }
     /// Its number and address, as the server sees them.
     pub(crate) fn handle(&mut self, line: usize) -> Handle {
-        self.ask(line, &Argv::from("CLIENT INFO"), PATIENCE);
+        self.ask(line, &Argv::from("CLIENT INFO"), WAIT_TIMEOUT);
         Handle::of(&self.take(line).pop_front().unwrap_or(Value::Closed))
     }
     /// What the test has said to a node and heard from it.

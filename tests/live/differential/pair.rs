@@ -58,7 +58,7 @@ pub(crate) struct Difference {
 }
 
 /// How long ours may take for what a real one has said already.
-const PATIENCE: Millis = Millis(3000);
+const WAIT_TIMEOUT: Millis = Millis(3000);
 /// So many commands before a difference are told with it.
 const BEFORE: usize = 8;
 /// Our clock may be ahead by so much.
@@ -189,9 +189,9 @@ impl Pair {
         {
             self.pauses = Some((node, Instant::now() + Duration::from_millis(PAUSE)));
         }
-        let patience = self.clients[line].patience();
+        let timeout = self.clients[line].timeout();
         self.real.send(line, &filled(&argv, &self.handles[0]));
-        self.ours.ask(line, &filled(&argv, &self.handles[1]), patience);
+        self.ours.ask(line, &filled(&argv, &self.handles[1]), timeout);
         if says_more(&argv) {
             self.ours.rest(Millis(2));
         }
@@ -306,7 +306,7 @@ impl Pair {
                 real[line].push(value);
             }
             while ours[line].len() < real[line].len() {
-                self.ours.wait_for(line, PATIENCE);
+                self.ours.wait_for(line, WAIT_TIMEOUT);
                 let more = self.ours.take(line);
                 if more.is_empty() {
                     break;

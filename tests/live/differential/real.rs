@@ -11,7 +11,7 @@ use std::thread::sleep;
 use std::time::Duration;
 
 /// How often something is asked again, every 100 ms, before the test gives up.
-const PATIENCE: usize = 200;
+const WAIT_TIMEOUT: usize = 200;
 /// How long an answer may take that ours has already.
 const ANSWERED: Duration = Duration::from_secs(3);
 
@@ -103,7 +103,7 @@ impl Real {
             let (info, shards) = (said("CLUSTER INFO"), said("CLUSTER SHARDS"));
             info.contains("cluster_state:ok") && !shards.contains("loading")
         };
-        for _ in 0..PATIENCE {
+        for _ in 0..WAIT_TIMEOUT {
             if (0..NODES).all(|node| agreed(self, node)) {
                 return;
             }

@@ -7,7 +7,7 @@ use std::io::{ErrorKind, Read, Write};
 use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
-/// A read looks up so often whether its patience has ended.
+/// A read looks up so often whether its timeout has ended.
 const GLANCE: Duration = Duration::from_millis(50);
 
 /// A connection.
@@ -53,13 +53,13 @@ impl Socket {
         _ = self.stream.write_all(&bytes);
     }
     /// The next value, if one comes in time; the end of the connection is told once.
-    pub(crate) fn next(&mut self, patience: Duration) -> Option<Value> {
+    pub(crate) fn next(&mut self, timeout: Duration) -> Option<Value> {
         let began = Instant::now();
         loop {
             if let Some(value) = self.whole() {
                 return Some(value);
             }
-            if self.gone || patience < began.elapsed() {
+            if self.gone || timeout < began.elapsed() {
                 return None;
             }
             if self.fill() {

@@ -12,7 +12,7 @@ use crate::policy::CONTENT_SECURITY_POLICY;
 
 /// A request larger than this is not from a browser that wants a page.
 const LARGEST_REQUEST: u64 = 64 * 1024;
-const PATIENCE: Duration = Duration::from_secs(30);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// What comes back, whole.
 pub(super) struct Answer {
@@ -48,7 +48,7 @@ pub(super) fn serve(
 }
 
 fn converse(stream: TcpStream, answer: &impl Fn(&str) -> Answer) -> std::io::Result<()> {
-    stream.set_read_timeout(Some(PATIENCE))?;
+    stream.set_read_timeout(Some(WAIT_TIMEOUT))?;
     let mut reader = BufReader::new((&stream).take(LARGEST_REQUEST));
     let mut request = String::new();
     reader.read_line(&mut request)?;

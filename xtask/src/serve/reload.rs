@@ -18,8 +18,8 @@ pub(super) const NO_PAGE_YET: &str = "<!doctype html><html lang=\"en\"><head>\
     <body><p>Slotlab is being built. The page appears here by itself.</p></body></html>";
 
 const SCRIPT: &str = include_str!("reload.js");
-const PATIENCE: Duration = Duration::from_secs(20);
-const MOST_LINES: usize = 60;
+const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
+const MAX_LINES: usize = 60;
 
 /// Adds the script to a page.
 pub(super) fn inject(html: &str) -> String {
@@ -75,7 +75,7 @@ impl Builds {
         let same = |last: &mut Last| known.is_some_and(|known| last.number == known);
         let (last, _) = self
             .changed
-            .wait_timeout_while(self.lock(), PATIENCE, same)
+            .wait_timeout_while(self.lock(), WAIT_TIMEOUT, same)
             .unwrap_or_else(PoisonError::into_inner);
         format!("{}\n{}", last.number, last.error.as_deref().unwrap_or_default())
     }
@@ -89,7 +89,7 @@ impl Builds {
 fn from_first_error(words: &str) -> String {
     let skipped = words.lines().take_while(|line| !line.starts_with("error")).count();
     let first = if skipped == words.lines().count() { 0 } else { skipped };
-    words.lines().skip(first).take(MOST_LINES).collect::<Vec<_>>().join("\n")
+    words.lines().skip(first).take(MAX_LINES).collect::<Vec<_>>().join("\n")
 }
 
 #[cfg(test)]

@@ -10,7 +10,7 @@ use crate::record::{self, PAGE};
 use crate::world::Simulation;
 use slotlab::internal::client::directive_notes;
 use slotlab::say::Lang;
-use slotlab::script::{DIRECTIVES, PATIENCE, ScriptRequest, live, refused, told};
+use slotlab::script::{DIRECTIVES, ScriptRequest, WAIT_TIMEOUT, live, refused, told};
 use slotlab::sim::ClientId;
 use slotlab::words::{Argv, Reply, quote};
 
@@ -114,7 +114,7 @@ fn directive(simulation: &mut Simulation, line: &str, from: ClientId) -> OrderRe
             Some(if notes.is_empty() { Reply::OK } else { lines(&notes) })
         }
         Ok(ScriptRequest::Catch(catch)) => {
-            let until = simulation.world.now() + PATIENCE;
+            let until = simulation.world.now() + WAIT_TIMEOUT;
             simulation.wait_for(from, catch, until);
             None
         }

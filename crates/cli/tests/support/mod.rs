@@ -19,7 +19,7 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 /// How long a server may take to listen, and a connection to say something.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(20);
+pub(crate) const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Past the capture of the test harness.
 pub(crate) fn say(line: &str) {
@@ -163,7 +163,7 @@ pub(crate) fn temporary_file(name: &str, contents: impl AsRef<[u8]>) -> String {
 /// Sends an inline command on a new connection, and returns a reply that is a line or a string.
 pub(crate) fn ask(port: u16, command: &str) -> String {
     let mut stream = connect(port);
-    stream.set_read_timeout(Some(PATIENCE)).expect("a timeout can be set");
+    stream.set_read_timeout(Some(WAIT_TIMEOUT)).expect("a timeout can be set");
     stream.write_all(format!("{command}\r\n").as_bytes()).expect("it is sent");
     let (mut reader, mut reply) = (BufReader::new(stream), String::new());
     reader.read_line(&mut reply).expect("a reply");
@@ -191,7 +191,7 @@ pub(crate) fn connect(port: u16) -> TcpStream {
     loop {
         match TcpStream::connect(("127.0.0.1", port)) {
             Ok(stream) => return stream,
-            Err(error) => assert!(began.elapsed() < PATIENCE, "port {port}: {error}"),
+            Err(error) => assert!(began.elapsed() < WAIT_TIMEOUT, "port {port}: {error}"),
         }
         sleep(Duration::from_millis(20));
     }
@@ -200,7 +200,7 @@ pub(crate) fn connect(port: u16) -> TcpStream {
 /// Says `bytes` at `port` and reads until the other side closes.
 pub(crate) fn talk(port: u16, bytes: &[u8]) -> Vec<u8> {
     let mut stream = connect(port);
-    stream.set_read_timeout(Some(PATIENCE)).expect("a timeout can be set");
+    stream.set_read_timeout(Some(WAIT_TIMEOUT)).expect("a timeout can be set");
     let (mut write, bytes) = (stream.try_clone().expect("two halves"), bytes.to_vec());
     // The other side may close before it has heard all.
     let writer = std::thread::spawn(move || _ = write.write_all(&bytes));

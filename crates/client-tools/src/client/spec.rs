@@ -114,12 +114,12 @@ impl ApplicationSpec {
 
     fn as_built_in(&self) -> Option<Application> {
         let WorkloadKind::Lists { keys, seed } = self.workload else { return None };
-        let patience = self.config.value_of(OptionKind::SocketTimeout)?.duration()?;
+        let timeout = self.config.value_of(OptionKind::SocketTimeout)?.duration()?;
         let is_plain = self.count.is_none() && self.wait == 0 && self.credentials.is_empty();
         (is_plain && self.config.preset().library == Library::Slotlab).then_some(Application {
             every: self.interval,
             keys,
-            patience,
+            patience: timeout,
             seed,
         })
     }

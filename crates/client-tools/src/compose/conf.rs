@@ -58,7 +58,7 @@ pub(super) struct Loaded {
 /// 2 KiB of them.
 const LARGEST: usize = 32 << 10;
 /// The most files that a server includes.
-const MOST_INCLUDED: usize = 100;
+const MAX_INCLUDED: usize = 100;
 /// With more open files at that limit, one of them includes itself, which ends a real server too.
 const MAX_USUAL_DEPTH: usize = 5;
 /// How many directives of newer versions one diagnostic names.
@@ -234,9 +234,9 @@ impl Loaded {
         let (before, depth) = (self.lines, self.depth);
         for IncludedFile { text, at: place } in found {
             self.included += 1;
-            if MOST_INCLUDED < self.included {
+            if MAX_INCLUDED < self.included {
                 if depth <= MAX_USUAL_DEPTH && self.fatal.is_none() {
-                    remarks.add_limit(at, "includes", MOST_INCLUDED);
+                    remarks.add_limit(at, "includes", MAX_INCLUDED);
                     break;
                 }
                 // It reads itself until its stack ends.

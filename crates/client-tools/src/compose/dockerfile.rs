@@ -16,7 +16,7 @@ use crate::words::from_json;
 use std::collections::BTreeSet;
 
 /// The most stages, and the most questions of one RUN.
-const MOST: usize = 100;
+const MAX: usize = 100;
 /// The most bytes of text that an image holds.
 const LARGEST: usize = 4 << 20;
 
@@ -60,8 +60,8 @@ pub(super) fn build(
     for (line, instruction, rest) in instructions(text) {
         let at = at.line(at.line.max(1) + line);
         builder.step(&instruction, &rest, &at);
-        if MOST < builder.stages.len() {
-            builder.remarks.add_limit(&at, "stages", MOST);
+        if MAX < builder.stages.len() {
+            builder.remarks.add_limit(&at, "stages", MAX);
             break;
         }
     }
@@ -360,7 +360,7 @@ impl Builder<'_> {
         };
         let mut run = ScriptRun::new(start).guessing();
         let (mut unknown, mut has_ended) = (None, false);
-        for _ in 0..MOST {
+        for _ in 0..MAX {
             match run.go() {
                 Pause::Ask(Syscall::Unknown(name)) => {
                     unknown.get_or_insert(name);

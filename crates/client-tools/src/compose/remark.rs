@@ -67,7 +67,7 @@ pub struct Remarks(Vec<Diagnostic>);
 
 impl Remarks {
     /// A text with a mistake in every line must not become a list that nobody can read.
-    const MOST: usize = 200;
+    const MAX: usize = 200;
 
     /// What these say has one cause and one fix, however many services meet it.
     const ONE_CAUSE: [Code; 9] = [
@@ -106,7 +106,7 @@ impl Remarks {
         if self.0.iter().any(is_same) {
             return;
         }
-        if self.0.len() < Remarks::MOST {
+        if self.0.len() < Remarks::MAX {
             return self.0.push(remark);
         }
         // A project with an error must not appear to have only warnings.
@@ -118,7 +118,7 @@ impl Remarks {
         {
             *last = remark;
         }
-        self.add_limit(at, "diagnostics", Remarks::MOST);
+        self.add_limit(at, "diagnostics", Remarks::MAX);
     }
     /// Reports one of Slotlab's own limits, once per unit, even if the list is full.
     pub(in crate::compose) fn add_limit(&mut self, at: &FilePlace, unit: &'static str, max: usize) {

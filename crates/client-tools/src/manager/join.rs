@@ -15,14 +15,14 @@ use std::sync::Arc;
 /// Between two looks at the nodes: a dot.
 const A_DOT: Millis = Millis(1000);
 /// Dots before it is said who may be unreachable.
-const PATIENCE: usize = 20;
+const MAX_DOTS: usize = 20;
 /// More dots for each node.
-const PATIENCE_PER_NODE: f32 = 0.15;
+const MAX_DOTS_PER_NODE: f32 = 0.15;
 
 /// Looks at the nodes once a second until they agree.
 pub fn wait_until_joined(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
     shell.plain("Waiting for the cluster to join\n");
-    let patience = PATIENCE + (nodes.len() as f32 * PATIENCE_PER_NODE) as usize;
+    let timeout = MAX_DOTS + (nodes.len() as f32 * MAX_DOTS_PER_NODE) as usize;
     let mut dots = 0;
     while !agree(shell, nodes)? {
         shell.once(|shell| {
@@ -30,7 +30,7 @@ pub fn wait_until_joined(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<(
             shell.tape.ask(Request::Sleep(A_DOT))
         })?;
         dots += 1;
-        if dots > patience {
+        if dots > timeout {
             shell.once(|shell| say_who_is_lost(shell, nodes))?;
             dots = 0;
         }

@@ -13,7 +13,7 @@
 use super::ids::Ids;
 use super::note::{self, PasteNote};
 use super::words::{self, PastedWord};
-use super::{MOST_NODES, PasteSource, PastedView, plain};
+use super::{MAX_NODES, PasteSource, PastedView, plain};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::{NodeLine, OpenSlot, SlotDirection};
 use crate::words::order::Gather;
@@ -62,7 +62,7 @@ pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
             let place = *places.entry(node.id).or_insert(next);
             match view.known.nodes.get_mut(place) {
                 Some(known) => *known = node,
-                None if next < MOST_NODES => view.known.nodes.push(node),
+                None if next < MAX_NODES => view.known.nodes.push(node),
                 None => break,
             }
             last = Some(place);

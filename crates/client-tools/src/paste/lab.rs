@@ -27,9 +27,9 @@ use std::fmt::Write;
 use std::mem::take;
 
 /// The most nodes that are played: more than Redis is made for.
-pub const MOST_NODES: usize = 1000;
+pub const MAX_NODES: usize = 1000;
 /// Up to so many nodes each has a file of its own, with a line about each; more share one.
-const MOST_FILES: usize = 100;
+const MAX_FILES: usize = 100;
 /// What the shared one is called.
 const KNOWN: &str = "nodes.conf";
 
@@ -55,8 +55,8 @@ impl Listing {
         let pasted = &addresses::completed(&self.pasted, &mut notes);
         let Some(best) = pasted.best() else { return PastedProject { files: None, notes } };
         let nodes = playable(pasted, best, &mut notes);
-        if nodes.is_empty() || MOST_NODES < nodes.len() {
-            let args = [("count", nodes.len().to_string()), ("most", MOST_NODES.to_string())];
+        if nodes.is_empty() || MAX_NODES < nodes.len() {
+            let args = [("count", nodes.len().to_string()), ("most", MAX_NODES.to_string())];
             let id = if nodes.is_empty() { "paste-no-address" } else { "paste-too-large" };
             return PastedProject { files: None, notes: vec![PasteNote::new(0, id, args)] };
         }
@@ -69,7 +69,7 @@ impl Listing {
         notes.extend(gaps.notes().into_iter().chain(self.version_note()));
         let common = common_view(best, &members);
         write_confs(pasted, &common, &homes, &mut members, &mut notes);
-        let shared = MOST_FILES < members.len();
+        let shared = MAX_FILES < members.len();
         let compose = header(&self.pasted, shared, &notes, lang)
             + &services(&members, self.profile(), gaps.stored())
             + &networks(&members, &homes.subnets);
@@ -126,7 +126,7 @@ fn write_confs(
     members: &mut [Member<'_>],
     notes: &mut Vec<PasteNote>,
 ) {
-    let (views, shared) = (own_views(pasted), MOST_FILES < members.len());
+    let (views, shared) = (own_views(pasted), MAX_FILES < members.len());
     let is_suspected = |node: &NodeLine| node.flags.has(Flags::FAIL.with(Flags::PFAIL));
     let mut is_partitioned = false;
     for member in members {
@@ -389,3 +389,6 @@ fn service(
         let _infallible = writeln!(text, "      {name}: {}", quoted(&value));
     }
 }
+
+#[doc(hidden)]
+pub use self::MAX_NODES as MOST_NODES;

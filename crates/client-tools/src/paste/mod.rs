@@ -57,7 +57,7 @@ use std::net::IpAddr;
 /// The most bytes that are read.
 pub const LARGEST: usize = 5 << 20;
 /// The most nodes of all views together that are kept.
-const MOST_NODES: usize = 100_000;
+const MAX_NODES: usize = 100_000;
 /// The longest text in which wrapped lines are looked for, since that reads it several times.
 const MAX_WRAPPED_BYTES: usize = 1 << 20;
 

@@ -7,7 +7,7 @@
 use super::ids::Ids;
 use super::note::{self, PasteNote};
 use super::words::{self, PastedWord};
-use super::{MOST_NODES, PasteSource, PastedView, plain};
+use super::{MAX_NODES, PasteSource, PastedView, plain};
 use crate::shapes::message::{Epoch, Flags};
 use crate::shapes::topology::{Address, NodeLine, OpenSlot, SlotDirection};
 use crate::words::{NodeId, Slot, SlotSet};
@@ -40,8 +40,8 @@ pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
     notes.extend(note::skipped(text, |number, _| used.contains(&number)));
     notes.extend(reader.ids.note());
     notes.extend(reader.has_tls.then(|| PasteNote::new(0, "paste-tls", [])));
-    if MOST_NODES < reader.count {
-        notes.push(PasteNote::new(0, "paste-too-many", [("most", MOST_NODES.to_string())]));
+    if MAX_NODES < reader.count {
+        notes.push(PasteNote::new(0, "paste-too-many", [("most", MAX_NODES.to_string())]));
     }
     reader.views
 }
@@ -156,7 +156,7 @@ impl<'a> Reader<'a> {
 
     fn add(&mut self, line: u32, node: NodeLine, unresolved_master: Option<PastedWord<'a>>) {
         self.count += 1;
-        if MOST_NODES < self.count {
+        if MAX_NODES < self.count {
             return;
         }
         let has_teller = |view: &PastedView| view.teller().is_some();

@@ -12,13 +12,13 @@ use crate::words::{NodeId, Slot};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most views that are compared.
-const MOST_VIEWS: usize = 60;
+const MAX_VIEWS: usize = 60;
 /// The most sentences.
-const MOST: usize = 40;
+const MAX: usize = 40;
 
 /// What the views do not agree on.
 pub fn quarrels(pasted: &Pasted) -> Vec<PasteNote> {
-    let views = &pasted.views[..pasted.views.len().min(MOST_VIEWS)];
+    let views = &pasted.views[..pasted.views.len().min(MAX_VIEWS)];
     if views.len() < 2 {
         return Vec::new();
     }
@@ -63,12 +63,12 @@ pub fn quarrels(pasted: &Pasted) -> Vec<PasteNote> {
             let args = [("node", name(&id)), ("sides", list(strangers))];
             notes.push(PasteNote::new(0, "quarrel-unknown", args));
         }
-        if MOST <= notes.len() {
+        if MAX <= notes.len() {
             break;
         }
     }
     notes.extend(slots(views, &tellers, &name));
-    notes.truncate(MOST);
+    notes.truncate(MAX);
     notes
 }
 
@@ -99,7 +99,7 @@ fn slots(
         if owners.iter().all(|own| own[slot] == owners[0][slot]) {
             continue;
         }
-        let (seen, is_full) = (at(slot), MOST <= runs.len());
+        let (seen, is_full) = (at(slot), MAX <= runs.len());
         match runs.last_mut() {
             Some((_, last, same)) if *last + 1 == slot && *same == seen => *last = slot,
             _ if is_full => break,

@@ -3,7 +3,7 @@
 use super::homes::listed_address;
 use super::note::PasteNote;
 use super::values::{PastedValue, Placed};
-use super::{MOST_NODES, PasteSource, PastedView, address, ids, plain};
+use super::{MAX_NODES, PasteSource, PastedView, address, ids, plain};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::words::{NodeId, Slot, SlotSet};
@@ -52,7 +52,7 @@ pub(super) fn read(values: &[Placed<'_>], notes: &mut Vec<PasteNote>) -> Vec<Pas
             _ if !in_nodes => in_slots = false,
             _ => {
                 let value = values.get(at + 1).map(|(_, value)| *value);
-                if name == "id" && view.known.nodes.len() + shard.nodes.len() < MOST_NODES {
+                if name == "id" && view.known.nodes.len() + shard.nodes.len() < MAX_NODES {
                     view.line = if view.line == 0 { line } else { view.line };
                 }
                 shard.take(name, value, at);
@@ -156,7 +156,7 @@ impl Shard {
         let has_master =
             |failed| nodes.iter().any(|it| is_master(it) && it.flags.has(Flags::FAIL) == failed);
         let promoted = id.filter(|_| runs.is_empty() && has_master(true) && has_master(false));
-        let room = MOST_NODES.saturating_sub(view.known.nodes.len());
+        let room = MAX_NODES.saturating_sub(view.known.nodes.len());
         view.known.nodes.extend(nodes.into_iter().take(room));
         promoted
     }

@@ -6,7 +6,7 @@
 //! Before version 4 nobody told ids: then a node gets one that is made from its address.
 
 use super::values::{PastedValue, Placed};
-use super::{MOST_NODES, PasteSource, PastedView, address, ids, plain};
+use super::{MAX_NODES, PasteSource, PastedView, address, ids, plain};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::words::{NodeId, Slot, SlotSet};
@@ -57,7 +57,7 @@ impl Found {
         if let Some(&place) = self.places.get(&node.id) {
             return Some(place);
         }
-        if MOST_NODES <= self.nodes.len() {
+        if MAX_NODES <= self.nodes.len() {
             return None;
         }
         if master.is_some() {

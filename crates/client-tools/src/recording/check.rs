@@ -11,19 +11,19 @@ use crate::shapes::spec::Latency;
 use crate::words::Millis;
 
 /// The most containers, as a compose project may have them: a thousand nodes, and the machines they are on.
-pub const MOST_CONTAINERS: usize = 2000;
+pub const MAX_CONTAINERS: usize = 2000;
 /// The most servers: a thousand are played about as fast as the clock goes, and what a world takes grows with the
 /// square of their number.
-pub const MOST_SERVERS: usize = 1000;
+pub const MAX_SERVERS: usize = 1000;
 /// The most actions: as many commands as `redis-benchmark` sends in its usual two tests.
-pub const MOST_ACTIONS: usize = 200_000;
+pub const MAX_ACTIONS: usize = 200_000;
 /// The longest run.
 pub const LONGEST_DAYS: u64 = 7;
 const LONGEST_US: u64 = LONGEST_DAYS * 24 * 60 * 60 * 1_000_000;
 /// The longest of all durations in actions.
 const LONGEST_MS: u64 = LONGEST_US / 1000;
 /// The worst of all clocks runs at half speed, or half as fast again: parts in a million.
-const MOST_DRIFT: u32 = 500_000;
+const MAX_DRIFT: u32 = 500_000;
 
 impl Recording {
     /// Whether it can be played, as far as can be seen without playing it.
@@ -31,15 +31,15 @@ impl Recording {
         let adds = |(_, action): &&(u64, Action)| matches!(action, Action::AddServer { .. });
         let added = self.actions.iter().filter(adds).count();
         let count = self.spec.containers.len() + added;
-        if MOST_CONTAINERS < count {
-            return Err(Flaw::TooManyContainers { count, most: MOST_CONTAINERS });
+        if MAX_CONTAINERS < count {
+            return Err(Flaw::TooManyContainers { count, most: MAX_CONTAINERS });
         }
         let servers = self.spec.servers().count() + added;
-        if MOST_SERVERS < servers {
-            return Err(Flaw::TooManyContainers { count: servers, most: MOST_SERVERS });
+        if MAX_SERVERS < servers {
+            return Err(Flaw::TooManyContainers { count: servers, most: MAX_SERVERS });
         }
-        if MOST_ACTIONS < self.actions.len() {
-            return Err(Flaw::TooManyActions { most: MOST_ACTIONS });
+        if MAX_ACTIONS < self.actions.len() {
+            return Err(Flaw::TooManyActions { most: MAX_ACTIONS });
         }
         if LONGEST_US < self.at.max(self.zero) {
             return Err(Flaw::TooLong { days: LONGEST_DAYS });
@@ -97,7 +97,7 @@ fn is_bounded(action: &Action) -> bool {
         SimAction::StartLoad { load, .. } => load.every.0 <= LONGEST_MS,
         SimAction::Clock { change, .. } => match change {
             ClockChange::Jump(ms) => ms.unsigned_abs() <= LONGEST_MS,
-            ClockChange::Drift(drift) => drift.unsigned_abs() <= MOST_DRIFT,
+            ClockChange::Drift(drift) => drift.unsigned_abs() <= MAX_DRIFT,
             ClockChange::Right => true,
         },
         // Decoding has checked their intervals.
@@ -135,3 +135,8 @@ fn is_bounded(action: &Action) -> bool {
         | SimAction::Took { .. } => true,
     }
 }
+
+#[doc(hidden)]
+pub use self::{
+    MAX_ACTIONS as MOST_ACTIONS, MAX_CONTAINERS as MOST_CONTAINERS, MAX_SERVERS as MOST_SERVERS,
+};

@@ -9,19 +9,19 @@
 //! new address or an application with a client library. Version 5 has pins for `--cluster create`.
 //!
 //! Invariant: reading is total. Whatever the text, the answer is a recording that has passed
-//! [`Recording::check`], or a [`Flaw`]; what it takes is bounded by [`MOST_JSON`] and [`MOST_ACTIONS`].
+//! [`Recording::check`], or a [`Flaw`]; what it takes is bounded by [`MAX_JSON`] and [`MAX_ACTIONS`].
 //! Absent: the page's own address.
 
 use crate::cli::pins::CreatePins;
 use crate::compose::server_choice::has_later_version;
 use crate::internal::action::recording_version;
-use crate::recording::check::MOST_ACTIONS;
+use crate::recording::check::MAX_ACTIONS;
 use crate::recording::revisions::SwitchedLab;
 use crate::recording::{Recording, Setting, revisions};
 use crate::shapes::Spec;
 use crate::shapes::action::Action;
 use crate::shapes::flaw::Flaw;
-pub use crate::shapes::history::{MARK, MOST_JSON};
+pub use crate::shapes::history::{MARK, MAX_JSON};
 use crate::words::Seed;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -90,8 +90,8 @@ impl Recording {
 
     /// Reads a link (the address, or its end from `#run=` on) or a file, and checks what it says.
     pub fn read(text: &str) -> Result<Recording, Flaw> {
-        if MOST_JSON < text.len() {
-            return Err(Flaw::TooLarge { most: MOST_JSON });
+        if MAX_JSON < text.len() {
+            return Err(Flaw::TooLarge { most: MAX_JSON });
         }
         let text = text.trim_start_matches('\u{feff}').trim();
         let recording = match text.find(MARK) {
@@ -149,8 +149,8 @@ fn unpacked_letters(text: &str) -> Result<Vec<u8>, Flaw> {
     let letter = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
     let letters = text.split(|c| !letter(c)).next().unwrap_or_default();
     let packed = BASE64_URL_SAFE_NO_PAD.decode(letters).map_err(|_| Flaw::Damaged)?;
-    decompress_to_vec_zlib_with_limit(&packed, MOST_JSON).map_err(|failed| match failed.status {
-        TINFLStatus::HasMoreOutput => Flaw::TooLarge { most: MOST_JSON },
+    decompress_to_vec_zlib_with_limit(&packed, MAX_JSON).map_err(|failed| match failed.status {
+        TINFLStatus::HasMoreOutput => Flaw::TooLarge { most: MAX_JSON },
         _ => Flaw::Damaged,
     })
 }
@@ -219,7 +219,7 @@ fn few<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<(u64, Action)>, D::Erro
         }
         fn visit_seq<A: SeqAccess<'de>>(self, mut all: A) -> Result<Self::Value, A::Error> {
             let mut kept = Vec::new();
-            while kept.len() <= MOST_ACTIONS {
+            while kept.len() <= MAX_ACTIONS {
                 match all.next_element()? {
                     Some(action) => kept.push(action),
                     None => return Ok(kept),
@@ -231,3 +231,6 @@ fn few<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<(u64, Action)>, D::Erro
     }
     from.deserialize_seq(Few)
 }
+
+#[doc(hidden)]
+pub use self::MAX_JSON as MOST_JSON;

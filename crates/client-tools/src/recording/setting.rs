@@ -5,7 +5,7 @@
 
 use crate::compose::Files;
 use crate::shapes::flaw::Flaw;
-pub use crate::shapes::history::MOST_FILES;
+pub use crate::shapes::history::MAX_FILES;
 use serde::{Deserialize, Serialize};
 
 /// What lay around a run.
@@ -30,23 +30,26 @@ pub struct Setting {
 }
 
 /// The most bytes in all files, with their paths.
-pub const MOST_BYTES: usize = 2 << 20;
+pub const MAX_BYTES: usize = 2 << 20;
 /// No name is longer, in bytes.
 const LONGEST_NAME: usize = 400;
 /// There are fewer panels than this.
-const MOST_PANELS: usize = 16;
+const MAX_PANELS: usize = 16;
 
 impl Setting {
     /// Whether it is such that a page can hold it.
     pub(super) fn check(&self) -> Result<(), Flaw> {
         let bytes: usize = self.files.iter().map(|(path, text)| path.len() + text.len()).sum();
-        if MOST_BYTES < bytes {
-            return Err(Flaw::TooLarge { most: MOST_BYTES });
+        if MAX_BYTES < bytes {
+            return Err(Flaw::TooLarge { most: MAX_BYTES });
         }
         let names = [&self.name, &self.ready, &self.lang].into_iter().chain(&self.panels);
-        let fits = self.files.iter().count() <= MOST_FILES
-            && self.panels.len() <= MOST_PANELS
+        let fits = self.files.iter().count() <= MAX_FILES
+            && self.panels.len() <= MAX_PANELS
             && names.map(String::len).all(|length| length <= LONGEST_NAME);
         if fits { Ok(()) } else { Err(Flaw::Impossible("setting".into())) }
     }
 }
+
+#[doc(hidden)]
+pub use self::{MAX_BYTES as MOST_BYTES, MAX_FILES as MOST_FILES};

@@ -19,7 +19,7 @@ pub(super) const LONGEST: usize = 3_200_000;
 /// The most words of a brace expansion, and elements of an array that is filled by index.
 const MAX_WORDS: usize = 100_000;
 /// So many commands, programs and tests may be open, of whatever kind: the page's stack is one megabyte.
-pub(super) const MOST_OPEN: u32 = 150;
+pub(super) const MAX_OPEN: u32 = 150;
 /// A text program that pads to more letters is not simulated.
 pub(super) const WIDEST: usize = 1000;
 /// The most that `format!` accepts as a width or precision.

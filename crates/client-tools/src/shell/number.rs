@@ -8,12 +8,12 @@ use super::state::ShellState;
 use super::tape::ShellFlow;
 
 /// Each comma and each assignment is a level of the stack.
-const MOST_PARTS: usize = 100;
+const MAX_PARTS: usize = 100;
 const MAX_DEPTH: u32 = 50;
 
 /// The value of an expression; `None` if it is none. It may change a variable.
 pub(super) fn value(state: &mut ShellState, text: &str) -> ShellFlow<Option<i64>> {
-    check(text.matches([',', '=']).count() <= MOST_PARTS, Limit::Levels(MOST_PARTS as u32))?;
+    check(text.matches([',', '=']).count() <= MAX_PARTS, Limit::Levels(MAX_PARTS as u32))?;
     let mut depth = 0;
     let value = evaluate(state, text, &mut depth);
     check(depth <= MAX_DEPTH, Limit::Levels(MAX_DEPTH)).map(|()| value)

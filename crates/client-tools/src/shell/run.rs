@@ -7,7 +7,7 @@ mod expand;
 mod simple;
 mod streams;
 
-use super::budget::{MOST_OPEN, check};
+use super::budget::{MAX_OPEN, check};
 use super::limit::Limit;
 use super::number;
 use super::pattern::Glob;
@@ -67,7 +67,7 @@ impl Shell<'_> {
         &mut self,
         run: impl FnOnce(&mut Self) -> ShellFlow<T>,
     ) -> ShellFlow<T> {
-        check(self.open < MOST_OPEN, Limit::Levels(MOST_OPEN))?;
+        check(self.open < MAX_OPEN, Limit::Levels(MAX_OPEN))?;
         self.open += 1;
         let result = run(self);
         self.open -= 1;

@@ -88,8 +88,12 @@ impl RunningApplication {
         }
     }
     /// How long it waits for a connection or a reply.
-    pub fn patience(&self) -> Millis {
+    pub fn timeout(&self) -> Millis {
         self.timeout
+    }
+    #[doc(hidden)]
+    pub fn patience(&self) -> Millis {
+        self.timeout()
     }
     /// Runs until the first request.
     pub fn start(&mut self, now: Time) -> CliStep {

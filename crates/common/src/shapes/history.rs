@@ -11,7 +11,10 @@ pub struct LaneId(pub usize);
 pub const MARK: &str = "#run=";
 /// The most bytes of JSON that are read.
 #[doc(hidden)]
-pub const MOST_JSON: usize = 32 << 20;
+pub const MAX_JSON: usize = 32 << 20;
 /// The most files that travel.
 #[doc(hidden)]
-pub const MOST_FILES: usize = 200;
+pub const MAX_FILES: usize = 200;
+
+#[doc(hidden)]
+pub use self::{MAX_FILES as MOST_FILES, MAX_JSON as MOST_JSON};

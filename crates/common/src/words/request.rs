@@ -14,9 +14,9 @@ use std::fmt;
 /// The longest line: an inline request, or a count without its end.
 const LONGEST_LINE: usize = 64 * 1024;
 /// The most words of a request.
-const MOST_WORDS: i64 = i32::MAX as i64;
+const MAX_WORDS: i64 = i32::MAX as i64;
 /// What a client may send before it has logged in.
-const MOST_WORDS_BEFORE_LOGIN: i64 = 10;
+const MAX_WORDS_BEFORE_LOGIN: i64 = 10;
 const LARGEST_BULK_BEFORE_LOGIN: usize = 16_384;
 
 /// The size limits that apply to a client's next request.
@@ -165,9 +165,9 @@ impl Requests {
     /// `*3`; the words come after.
     fn take_count(&mut self, limits: Limits) -> Found<Vec<Bytes>> {
         let Some(end) = self.find_end_of_count() else { return self.wait(Malformed::CountTooBig) };
-        let count = int(&self.rest()[1..end]).filter(|count| *count <= MOST_WORDS);
+        let count = int(&self.rest()[1..end]).filter(|count| *count <= MAX_WORDS);
         let count = count.ok_or(Malformed::InvalidCount)?;
-        if limits.must_log_in && MOST_WORDS_BEFORE_LOGIN < count {
+        if limits.must_log_in && MAX_WORDS_BEFORE_LOGIN < count {
             return Err(Malformed::UnauthenticatedCount);
         }
         self.read += end + 2;

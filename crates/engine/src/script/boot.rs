@@ -16,7 +16,7 @@ const START: Time = Time::from_unix_s(1_726_896_960);
 /// The first server's port; the next has the next.
 const FIRST_PORT: u16 = 7001;
 /// More servers than this take too long for a test.
-const MOST_SERVERS: u64 = 1000;
+const MAX_SERVERS: u64 = 1000;
 
 /// Builds a specification of `count` cluster-enabled Redis 7.0 servers that have not met yet.
 ///
@@ -97,9 +97,9 @@ fn shape(text: &str) -> Result<(u64, u64), ScriptError> {
     match (masters.parse(), replicas.parse()) {
         (Ok(masters), Ok(replicas))
             if masters != 0
-                && masters <= MOST_SERVERS
-                && replicas <= MOST_SERVERS
-                && masters + replicas <= MOST_SERVERS =>
+                && masters <= MAX_SERVERS
+                && replicas <= MAX_SERVERS
+                && masters + replicas <= MAX_SERVERS =>
         {
             Ok((masters, replicas))
         }
@@ -163,8 +163,8 @@ impl Runner {
     }
 
     fn boot(&mut self, count: u64, words: &mut Words) -> Result<(), ScriptError> {
-        if count == 0 || MOST_SERVERS < count {
-            return Err(format!("between 1 and {MOST_SERVERS} servers"));
+        if count == 0 || MAX_SERVERS < count {
+            return Err(format!("between 1 and {MAX_SERVERS} servers"));
         }
         let seed = if words.eat("seed") { words.number()? } else { 1 };
         let profile = profile(words)?;

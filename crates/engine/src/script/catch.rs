@@ -6,7 +6,7 @@ use crate::sim::{Action, World};
 use crate::words::Millis;
 
 /// How long the `drop` and `delay` directives wait for a matching packet, in simulated time.
-pub const PATIENCE: Millis = Millis::from_s(60);
+pub const WAIT_TIMEOUT: Millis = Millis::from_s(60);
 
 /// A pending `drop` or `delay` directive: which packet to wait for, and what to do to it.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -45,7 +45,7 @@ impl Runner {
     /// Lets time pass until the packet is there.
     pub(super) fn catch(&mut self, catch: &Catch) -> Result<String, ScriptError> {
         let history = self.history()?;
-        let limit = history.now() + PATIENCE;
+        let limit = history.now() + WAIT_TIMEOUT;
         loop {
             if let Some((action, said)) = catch.in_flight(history.world()) {
                 self.act(action)?;

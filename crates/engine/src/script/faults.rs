@@ -98,8 +98,8 @@ pub(super) fn clock(world: &World, words: &mut Words) -> Actions {
         }
         "fast" | "slow" => {
             let percent = words.number()?;
-            let drift = i32::try_from(percent).ok().filter(|percent| *percent <= MOST_DRIFT);
-            let drift = drift.ok_or_else(|| format!("at most {MOST_DRIFT} percent"))? * 10_000;
+            let drift = i32::try_from(percent).ok().filter(|percent| *percent <= MAX_DRIFT);
+            let drift = drift.ok_or_else(|| format!("at most {MAX_DRIFT} percent"))? * 10_000;
             ClockChange::Drift(if how == "fast" { drift } else { -drift })
         }
         "right" => ClockChange::Right,
@@ -110,7 +110,7 @@ pub(super) fn clock(world: &World, words: &mut Words) -> Actions {
 }
 
 /// No clock runs at less than half speed, in percent.
-const MOST_DRIFT: i32 = 50;
+const MAX_DRIFT: i32 = 50;
 
 /// A server like the first one, or like the one that is named.
 pub(super) fn add(world: &World, words: &mut Words) -> Actions {

@@ -9,7 +9,7 @@ use crate::sim::{Action, ClientId, Load, Report, What, Who};
 use crate::words::{Millis, Seed};
 
 /// A workload that takes longer than this is left alone.
-const PATIENCE: Millis = Millis(600_000);
+const WAIT_TIMEOUT: Millis = Millis(600_000);
 
 impl Runner {
     /// The server that a client is told of: the one behind `via`, or the first that runs.
@@ -60,7 +60,7 @@ impl Runner {
         since: usize,
     ) -> Result<String, ScriptError> {
         let history = self.history()?;
-        let limit = history.now() + PATIENCE;
+        let limit = history.now() + WAIT_TIMEOUT;
         loop {
             let found = history.log()[since..].iter().rev().find_map(|entry| match &entry.what {
                 What::Load(report) if entry.who == Who::Client(client) => Some(report),
@@ -79,9 +79,9 @@ impl Runner {
 }
 
 pub(super) fn short(number: u64) -> Result<u32, ScriptError> {
-    const MOST: u64 = 1_000_000;
-    if MOST < number {
-        return Err(format!("at most {MOST}"));
+    const MAX: u64 = 1_000_000;
+    if MAX < number {
+        return Err(format!("at most {MAX}"));
     }
     Ok(number as u32)
 }

@@ -54,7 +54,7 @@ mod words;
 pub use application::parse_application;
 pub use blocks::{Block, blocks, rewritten};
 pub use boot::{loopback, loopback_of};
-pub use catch::{Catch, PATIENCE};
+pub use catch::{Catch, WAIT_TIMEOUT};
 pub use directives::{DIRECTIVES, Directive};
 pub use fingerprint::fingerprint;
 pub use flaw::{flaw, refusal};
@@ -192,4 +192,4 @@ pub fn refused(world: &World, refusal: &Refusal) -> ScriptError {
 
 // Names from the first release.
 #[doc(hidden)]
-pub use self::{ScriptError as Trouble, ScriptRequest as Deed};
+pub use self::{ScriptError as Trouble, ScriptRequest as Deed, WAIT_TIMEOUT as PATIENCE};

@@ -7,7 +7,7 @@ use crate::timeline::LaneId;
 use crate::words::Millis;
 
 /// How long `until` and `settle` wait, in microseconds.
-const PATIENCE_US: u64 = 120_000_000;
+const TIMEOUT_US: u64 = 120_000_000;
 
 impl Runner {
     pub(super) fn let_pass(&mut self, words: &mut Words) -> Result<String, ScriptError> {
@@ -24,15 +24,15 @@ impl Runner {
 
     pub(super) fn until(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let mut wanted = words.rest();
-        let mut patience = PATIENCE_US;
+        let mut timeout = TIMEOUT_US;
         if let [.., within, span] = wanted.as_slice()
             && within == "within"
         {
-            patience = span_us(span)?;
+            timeout = span_us(span)?;
             wanted.truncate(wanted.len() - 2);
         }
         let history = self.history()?;
-        let limit = history.now().plus_micros(patience);
+        let limit = history.now().plus_micros(timeout);
         loop {
             let seen = history.log().len();
             let next = history.world().next_event_time().filter(|&at| at <= limit);
@@ -55,7 +55,7 @@ impl Runner {
         words.done()?;
         let history = self.history()?;
         let start = history.now();
-        let limit = start.plus_micros(PATIENCE_US);
+        let limit = start.plus_micros(TIMEOUT_US);
         while history.now() < limit {
             if history.world().is_settled() {
                 let took = history.now().since(start);

@@ -53,7 +53,7 @@ impl Runner {
     }
 
     pub(super) fn log(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        const MOST: usize = 20;
+        const MAX: usize = 20;
         let wanted = words.rest();
         let history = self.history()?;
         let lines = history
@@ -63,7 +63,7 @@ impl Runner {
             .map(|entry| line(history.world(), entry));
         let lines: Vec<String> =
             lines.filter(|said| wanted.iter().all(|word| said.contains(word.as_str()))).collect();
-        let skipped = lines.len().saturating_sub(MOST);
+        let skipped = lines.len().saturating_sub(MAX);
         Ok(lines[skipped..].iter().map(|said| format!("{said}\n")).collect())
     }
 

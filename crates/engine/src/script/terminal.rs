@@ -6,13 +6,13 @@ use crate::sim::{Action, ClientId, Place, What, Who, World};
 use crate::words::Millis;
 
 /// A job that takes longer than this is left alone.
-const PATIENCE: Millis = Millis(600_000);
+const WAIT_TIMEOUT: Millis = Millis(600_000);
 /// How long `type` waits for the prompt.
-const PROMPT_PATIENCE: Millis = Millis(10_000);
+const PROMPT_TIMEOUT: Millis = Millis(10_000);
 /// How long `in` waits for it: what takes longer is to be heard later.
 const GLANCE: Millis = Millis(200);
 /// The longest `<x:100>`.
-const MOST_FILLING: usize = 1024 * 1024;
+const MAX_FILLING: usize = 1024 * 1024;
 
 impl Runner {
     pub(super) fn cli(&mut self, words: &mut Words) -> Result<String, ScriptError> {
@@ -46,7 +46,7 @@ impl Runner {
         let seen = history.log().len();
         let done = history.act(action).map_err(|refusal| refusal.to_string())?;
         let client = done.client.ok_or("it is not a job")?;
-        let limit = history.now() + PATIENCE;
+        let limit = history.now() + WAIT_TIMEOUT;
         loop {
             let ended = history.log()[seen..].iter().rev().find_map(|entry| match entry.what {
                 What::Ended(code) if entry.who == Who::Client(client) => Some(code),
@@ -85,7 +85,7 @@ impl Runner {
         let seen = history.log().len();
         let done = history.act(Action::OpenClient { at, argv }).map_err(|why| why.to_string())?;
         let client = done.client.ok_or("it is not a terminal")?;
-        let said = self.wait_for_prompt(client, seen, PROMPT_PATIENCE)?;
+        let said = self.wait_for_prompt(client, seen, PROMPT_TIMEOUT)?;
         if let Some(name) = name {
             self.looked_at(name, client)?;
         }
@@ -103,7 +103,7 @@ impl Runner {
         let seen = history.log().len();
         let line = with_ids(history.world(), line)?;
         history.act(Action::Type { client, line }).map_err(|why| why.to_string())?;
-        self.wait_for_prompt(client, seen, PROMPT_PATIENCE)
+        self.wait_for_prompt(client, seen, PROMPT_TIMEOUT)
     }
 
     pub(super) fn type_as(&mut self, words: &mut Words) -> Result<String, ScriptError> {
@@ -150,10 +150,10 @@ impl Runner {
         &mut self,
         client: ClientId,
         seen: usize,
-        patience: Millis,
+        timeout: Millis,
     ) -> Result<String, ScriptError> {
         let history = self.history()?;
-        let limit = history.now() + patience;
+        let limit = history.now() + timeout;
         let prompt = loop {
             match history.world().clients().find(|view| view.id == client) {
                 None => break "(closed)".into(),
@@ -199,8 +199,8 @@ fn with_ids(world: &World, word: &str) -> Result<String, ScriptError> {
         Ok(id.to_string())
     })?;
     replaced(&with_ids, "<x:", |count| {
-        let count = count.parse().ok().filter(|&count| count <= MOST_FILLING);
-        Ok("x".repeat(count.ok_or_else(|| format!("<x: takes up to {MOST_FILLING}"))?))
+        let count = count.parse().ok().filter(|&count| count <= MAX_FILLING);
+        Ok("x".repeat(count.ok_or_else(|| format!("<x: takes up to {MAX_FILLING}"))?))
     })
 }
 

@@ -22,7 +22,7 @@ const LONGEST_BACKOFF_MS: u64 = 60_000;
 /// Running so long makes Docker forget earlier failures.
 const RAN_WELL: Millis = Millis(10_000);
 /// How long `docker stop` waits for SIGTERM to be obeyed.
-const STOP_PATIENCE: Millis = Millis(10_000);
+const STOP_TIMEOUT: Millis = Millis(10_000);
 /// The exit code of a process that SIGKILL ended.
 pub(in crate::sim) const KILLED: i32 = 137;
 
@@ -280,22 +280,22 @@ impl World {
     pub(in crate::sim) fn terminate(
         &mut self,
         ix: ContainerIx,
-        patience: bool,
+        timeout: bool,
         because: EntryId,
         log: &mut dyn Log,
     ) {
         let runtime = self.runtime_mut(ix);
-        runtime.stopped = patience;
+        runtime.stopped = timeout;
         let pid = runtime.pid(ix);
-        if patience {
-            self.agenda.add(self.now + STOP_PATIENCE, Event::KillStopped(pid));
+        if timeout {
+            self.agenda.add(self.now + STOP_TIMEOUT, Event::KillStopped(pid));
         }
         match &self.runtime(ix).state {
             RuntimeState::Serving(_) => {
                 self.tell(pid, Input::Terminate, &mut Trace::after(because, log));
             }
             RuntimeState::Absent | RuntimeState::Created | RuntimeState::Starting => {
-                self.kill(ix, patience, because, log);
+                self.kill(ix, timeout, because, log);
             }
             RuntimeState::Loading | RuntimeState::Job(_) | RuntimeState::Idle => {
                 self.process_ended(pid, 143, Some(because), log);

@@ -14,7 +14,7 @@ use std::net::Ipv4Addr;
 const LANE_IDS: u64 = 3;
 /// So many servers have a file each, and look for each other. More would take a minute for that, and their files 130 MB
 /// of a recording: they find one file, and have their links (`reunion`).
-const MOST_APART: u16 = 400;
+const MAX_APART: u16 = 400;
 
 impl World {
     /// Creates a cluster that is already formed, on `127.0.0.1` with ports from 7001.
@@ -79,7 +79,7 @@ impl World {
         let lines: Vec<NodeLine> = (0..count).map(line).collect();
         let conf =
             |nodes| format!("{}vars currentEpoch {masters} lastVoteEpoch 0\n", Topology { nodes });
-        if MOST_APART < count {
+        if MAX_APART < count {
             spec.known = Some(conf(lines).into());
             return World::new(&spec, seed);
         }

@@ -11,7 +11,7 @@ use std::hint::select_unpredictable;
 /// Microseconds of a turn of the wheel: more than a packet takes, unless somebody has slowed it down.
 const SPAN: u64 = 128;
 /// Cells are used again when the wheel is empty, which it soon is when it takes no more.
-const MOST_CELLS: usize = 4096;
+const MAX_CELLS: usize = 4096;
 
 /// A packet's place among those in flight, and its turn among all that has its time.
 #[derive(Clone, Copy, Debug)]
@@ -55,7 +55,7 @@ impl Wheel {
     /// Adds an arrival behind those of its time; false if that is too far, or there is no room.
     #[inline]
     pub(in crate::sim) fn add(&mut self, at: Time, turn: u64, slot: u32) -> bool {
-        if SPAN <= at.0.wrapping_sub(self.cursor.0) || MOST_CELLS <= self.cells.len() {
+        if SPAN <= at.0.wrapping_sub(self.cursor.0) || MAX_CELLS <= self.cells.len() {
             return false;
         }
         let (cell, (word, bit)) = (self.cells.len() as u16, mark(at));

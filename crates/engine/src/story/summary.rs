@@ -1,6 +1,6 @@
 //! The whole of a story in some sentences: what happened, who took over or why nobody can, what it cost.
 
-use super::tell::{MOST_RANGES, StoryPiece, Teller, ranges};
+use super::tell::{MAX_RANGES, StoryPiece, Teller, ranges};
 use super::{Chapter, ChapterKind, Fault, Hindrance, Measure, Number, Story, StoryOutcome};
 use crate::say::Arg;
 use crate::shapes::spec::ContainerIx;
@@ -95,7 +95,7 @@ impl Teller<'_> {
         let found = |measure| numbers.iter().find(|number| number.measure == measure);
         if let (Some(number), Some(outage)) = (found(Measure::WithoutService), story.outage) {
             let begins = number.value < JUST_BEGUN_US;
-            let id = match (outage.to.is_some(), story.slots.len() <= MOST_RANGES) {
+            let id = match (outage.to.is_some(), story.slots.len() <= MAX_RANGES) {
                 (true, _) if story.is_orderly() => "story-waited",
                 (false, _) if story.is_orderly() => "story-waits",
                 (true, true) => "story-outage",

@@ -85,7 +85,7 @@ impl Teller<'_> {
     /// `7002 and 7003`; many are told by their number.
     pub fn masters(&self, all: &[ContainerIx]) -> String {
         match all.len() {
-            ..=MOST_NAMES => self.names(all),
+            ..=MAX_NAMES => self.names(all),
             count => self.text("story-masters", &[("count", count.into())]),
         }
     }
@@ -109,7 +109,7 @@ impl Teller<'_> {
     /// `slots 0–5460`
     pub fn slots(&self, all: &[(Slot, Slot)]) -> String {
         let parts = [("count", Arg::from(count(all))), ("list", ranges(all).into())];
-        let few = all.len() <= MOST_RANGES;
+        let few = all.len() <= MAX_RANGES;
         self.text(if few { "story-slots" } else { "story-many-slots" }, &parts)
     }
 
@@ -206,9 +206,9 @@ fn election_delay(story: &Story) -> &'static str {
 }
 
 /// More masters than this are told by their number.
-const MOST_NAMES: usize = 3;
+const MAX_NAMES: usize = 3;
 /// More ranges than this are told by their number.
-pub(super) const MOST_RANGES: usize = 3;
+pub(super) const MAX_RANGES: usize = 3;
 
 pub(super) fn ranges(all: &[(Slot, Slot)]) -> String {
     let range = |(first, last): &(Slot, Slot)| {

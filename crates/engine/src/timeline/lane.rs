@@ -45,9 +45,9 @@ const BUDGET: u64 = 2_000_000;
 /// Never fewer than this.
 const FEWEST: u64 = 3;
 /// Never more than this.
-const MOST: u64 = 128;
+const MAX: u64 = 128;
 /// So many answers to programs outside are kept, the last ones.
-const MOST_ANSWERS: usize = 2_000;
+const MAX_ANSWERS: usize = 2_000;
 
 impl Lane {
     pub(super) fn new(origin: &LanePoint) -> Lane {
@@ -116,8 +116,8 @@ impl Lane {
         self.log.extend(fresh.entries.into_iter().filter(|entry| last < Some(entry.id)));
         let last = self.answers.last().map(|answer| answer.nth);
         self.answers.extend(fresh.answers.into_iter().filter(|answer| last < Some(answer.nth)));
-        if 2 * MOST_ANSWERS < self.answers.len() {
-            self.answers.drain(..self.answers.len() - MOST_ANSWERS);
+        if 2 * MAX_ANSWERS < self.answers.len() {
+            self.answers.drain(..self.answers.len() - MAX_ANSWERS);
         }
     }
 
@@ -203,7 +203,7 @@ impl Lane {
     }
 
     fn thin_out(&mut self, world: &World) {
-        let most = (BUDGET / world.weight().max(1)).clamp(FEWEST, MOST);
+        let most = (BUDGET / world.weight().max(1)).clamp(FEWEST, MAX);
         if (self.snapshots.len() as u64) < most {
             return;
         }

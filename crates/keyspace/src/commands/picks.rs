@@ -17,7 +17,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
 }
 
 /// More than this a browser could not hold; a real server would be killed for want of memory.
-const MOST_REPEATED: u64 = 1 << 20;
+const MAX_REPEATED: u64 = 1 << 20;
 
 /// How many to pick, and whether with what belongs to them.
 pub(super) struct Wanted {
@@ -56,8 +56,8 @@ impl Wanted {
         if 0 <= self.count {
             return Ok(different(often.min(len as u64) as usize, len, rng));
         }
-        if MOST_REPEATED < often {
-            return Err(Refused::text(format!("ERR more than {MOST_REPEATED} are not simulated")));
+        if MAX_REPEATED < often {
+            return Err(Refused::text(format!("ERR more than {MAX_REPEATED} are not simulated")));
         }
         Ok((0..often).map(|_| rng.below(len as u64) as usize).collect())
     }

@@ -8,9 +8,9 @@ use super::REGISTERS;
 
 /// The largest value that a run can have.
 const LARGEST_VALUE: u8 = 32;
-const MOST_VALUES: usize = 4;
+const MAX_VALUES: usize = 4;
 /// The most zeros in one byte.
-const MOST_ZEROS: usize = 64;
+const MAX_ZEROS: usize = 64;
 /// How many runs are looked at for two that can be joined.
 const LOOKED_AT: usize = 5;
 
@@ -30,7 +30,7 @@ impl RegisterRun {
     }
     /// Whether it takes two bytes: many zeros.
     pub fn is_long(self) -> bool {
-        self.value == 0 && MOST_ZEROS < self.len
+        self.value == 0 && MAX_ZEROS < self.len
     }
 }
 
@@ -120,7 +120,7 @@ impl Runs {
             let Some([one, other]) = self.0.get(at..at + 2) else { return };
             let len = one.len + other.len;
             let equal = one.value != 0 && one.value == other.value;
-            if equal && len <= MOST_VALUES {
+            if equal && len <= MAX_VALUES {
                 self.0[at + 1].len = len;
                 self.0.remove(at);
             } else {

@@ -70,7 +70,7 @@ impl Cluster {
             return;
         }
         let now = Stamp::from(turn.now);
-        let patience = turn.config.cluster_node_timeout.max(MIN_HANDSHAKE_TIME);
+        let timeout = turn.config.cluster_node_timeout.max(MIN_HANDSHAKE_TIME);
         let mut missing = Vec::new();
         for (ix, peer) in self.roster.iter() {
             if peer.flags().has(Flags::MYSELF.with(Flags::NOADDR)) {
@@ -84,7 +84,7 @@ impl Cluster {
         self.rounds.settled = missing.is_empty() && self.pfail_count == 0;
         for ix in missing {
             let peer = self.peer(ix);
-            if peer.in_handshake() && now.since(peer.created()) > patience.0 {
+            if peer.in_handshake() && now.since(peer.created()) > timeout.0 {
                 if let Some(ip) = peer.ip() {
                     turn.out.note(Fact::HandshakeExpired { ip, port: peer.port() });
                 }
@@ -130,7 +130,7 @@ impl Cluster {
             "whoever is due is listed"
         );
         let Some(mut soon) = soon else { return false };
-        for watches in soon.chunks_mut(Picks::MOST) {
+        for watches in soon.chunks_mut(Picks::MAX) {
             let due = Picks::of(watches, |watch| watch.is_due(stamp));
             for at in due.clone() {
                 self.warm_rows_of(watches[at].ix);

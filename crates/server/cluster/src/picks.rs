@@ -6,11 +6,11 @@ pub(super) struct Picks(u64);
 
 impl Picks {
     /// So many rows it can choose from.
-    pub(super) const MOST: usize = u64::BITS as usize;
+    pub(super) const MAX: usize = u64::BITS as usize;
 
     #[inline]
     pub(super) fn of<T>(rows: &[T], is_picked: impl Fn(&T) -> bool) -> Picks {
-        debug_assert!(rows.len() <= Picks::MOST);
+        debug_assert!(rows.len() <= Picks::MAX);
         Picks(rows.iter().rfold(0, |picks, row| picks << 1 | u64::from(is_picked(row))))
     }
 }

@@ -97,7 +97,7 @@ impl Rounds {
         self.soon.clear();
         self.earliest = 0;
         warm(roster.all_bits());
-        for seats in roster.directory().seats().chunks(Picks::MOST) {
+        for seats in roster.directory().seats().chunks(Picks::MAX) {
             let is_listed = |&word: &u16| {
                 let index = PeerSeat(word).index();
                 !roster.all_bits()[index].has_answered_since(lately)

@@ -10,7 +10,7 @@ use std::fmt;
 use triomphe::{Arc, UniqueArc};
 
 /// A node pings so many at once only when something has happened.
-const MOST_SPARE: usize = 256;
+const MAX_SPARE: usize = 256;
 
 /// What is kept from packet to packet.
 #[doc(hidden)]
@@ -94,7 +94,7 @@ impl Scratch {
     pub fn take_back(&mut self, packet: Arc<Message>) {
         if let Ok(packet) = Arc::try_unique(packet)
             && let Some(spare) = self.spare.get_mut(packet.kind() as usize)
-            && spare.len() < MOST_SPARE
+            && spare.len() < MAX_SPARE
         {
             spare.push(packet);
         }

@@ -123,7 +123,7 @@ fn graded(
 /// What was done, with what was done again counted.
 fn few(ways: &[&str]) -> String {
     /// More say no more.
-    const MOST: usize = 6;
+    const MAX: usize = 6;
     let mut said: Vec<(&str, usize)> = Vec::new();
     for way in ways {
         match said.last_mut() {
@@ -131,12 +131,12 @@ fn few(ways: &[&str]) -> String {
             _ => said.push((way, 1)),
         }
     }
-    let more = MOST < said.len();
+    let more = MAX < said.len();
     let one = |(way, count): &(&str, usize)| match count {
         1 => (*way).to_owned(),
         _ => format!("{way} (×{count})"),
     };
-    let said: Vec<String> = said.iter().take(MOST).map(one).collect();
+    let said: Vec<String> = said.iter().take(MAX).map(one).collect();
     format!("{}{}", said.join(", "), if more { ", …" } else { "" })
 }
 

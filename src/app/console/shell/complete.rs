@@ -55,11 +55,11 @@ fn commands(line: &str) -> Vec<String> {
 
 /// Keys that the nodes have, as far as there are few.
 fn keys(run: &Run, stem: &str) -> Vec<String> {
-    const MOST: usize = 64;
+    const MAX: usize = 64;
     let nodes = run.world().nodes();
     let entries = nodes.flat_map(|(_, node)| node.keyspace().by_age());
     let names = entries.map(|(name, _)| String::from_utf8_lossy(name).into_owned());
-    let all: BTreeSet<String> = names.filter(|name| name.starts_with(stem)).take(MOST).collect();
+    let all: BTreeSet<String> = names.filter(|name| name.starts_with(stem)).take(MAX).collect();
     all.into_iter().collect()
 }
 

@@ -4,7 +4,7 @@
 //! decided by [`ComposeUp`] and the index; the words are those of [`print`] and of the servers' own logs.
 
 use super::ansi_colors::plain;
-use super::{ConsoleLine, MOST_LINES, line};
+use super::{ConsoleLine, MAX_LINES, line};
 use crate::app::Session;
 use crate::app::run::Run;
 use crate::app::run::log_index::{Printed, Says, until};
@@ -44,7 +44,7 @@ pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
     let printed = run.index().printed();
     let printed = &printed[..printed.partition_point(|line| line.place < log.len())];
     let theirs = printed.iter().rev().filter(|line| of.is_none_or(|(ix, _)| line.of == ix));
-    let last: Vec<&Printed> = theirs.take(MOST_LINES).collect();
+    let last: Vec<&Printed> = theirs.take(MAX_LINES).collect();
     let width = longest_name(spec);
     // It was printed before, but nobody followed.
     let at = |printed: &Printed| log[printed.place].at.max(over);

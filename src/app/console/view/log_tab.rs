@@ -10,7 +10,7 @@ use crate::say::Lang;
 use crate::words::order::Arrange;
 
 /// Each sentence is made anew with every look: as many as one reads.
-const MOST_SENTENCES: usize = 500;
+const MAX_SENTENCES: usize = 500;
 
 /// The last lines.
 pub(super) fn lines(lang: Lang, run: &Run) -> Vec<ConsoleLine> {
@@ -21,9 +21,9 @@ pub(super) fn lines(lang: Lang, run: &Run) -> Vec<ConsoleLine> {
         Some(line(run, entry.at, log_sentence::of(lang, run, entry)?, "say"))
     };
     let mut lines: Vec<ConsoleLine> =
-        places[first_of_last(places.len(), MOST_SENTENCES)..].iter().filter_map(said).collect();
-    let calls = outcomes::log_lines(lang, run, MOST_SENTENCES);
+        places[first_of_last(places.len(), MAX_SENTENCES)..].iter().filter_map(said).collect();
+    let calls = outcomes::log_lines(lang, run, MAX_SENTENCES);
     lines.extend(calls.into_iter().map(|(at, text)| line(run, at, text, "say")));
     lines.arrange_by(|line| line.at);
-    lines.split_off(first_of_last(lines.len(), MOST_SENTENCES))
+    lines.split_off(first_of_last(lines.len(), MAX_SENTENCES))
 }

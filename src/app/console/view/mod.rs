@@ -32,7 +32,7 @@ use crate::sim::ClientId;
 use crate::words::Time;
 
 /// The last lines only: a console is not an archive.
-const MOST_LINES: usize = 2000;
+const MAX_LINES: usize = 2000;
 /// So many go at once, so that the others do not move with each new one.
 const STEP: usize = 500;
 
@@ -104,7 +104,7 @@ fn line(run: &Run, at: Time, text: impl Into<String>, class: &'static str) -> Co
 
 /// The last lines; a time that the line above says is not said again.
 fn last(mut lines: Vec<ConsoleLine>) -> Vec<ConsoleLine> {
-    lines.drain(..first_of_last(lines.len(), MOST_LINES));
+    lines.drain(..first_of_last(lines.len(), MAX_LINES));
     for n in (1..lines.len()).rev() {
         if lines[n].time == lines[n - 1].time {
             lines[n].time.clear();

@@ -1,7 +1,7 @@
 //! What the shell says itself: the logs of containers, the help, and what there is instead.
 
 use super::ansi_colors::plain;
-use super::{ConsoleLine, MOST_LINES, line};
+use super::{ConsoleLine, MAX_LINES, line};
 use crate::app::console::shell::command::{DockerTool, Logs, Unknown};
 use crate::app::console::shell::pipe_filters::Filter;
 use crate::app::console::shell::usage::TABLE;
@@ -24,7 +24,7 @@ pub(super) fn logs(run: &Run, place: usize, logs: &Logs, filters: &[Filter]) -> 
         let [from, to] = [from, to].map(|at| printed.partition_point(|own| own.place < at));
         printed[from..to].iter().filter(|own| logs.of.contains(&own.of))
     };
-    let most = logs.tail.unwrap_or(MOST_LINES);
+    let most = logs.tail.unwrap_or(MAX_LINES);
     let mut before: Vec<_> = of(0, place).rev().take(most).collect();
     before.reverse();
     let after = of(place, end.max(place));

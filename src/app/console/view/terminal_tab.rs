@@ -3,7 +3,7 @@
 use super::ansi_colors::{Ink, Pen, push};
 use super::external_clients::OutsideRequests;
 use super::{
-    ConsoleLine, MOST_LINES, container_names, container_progress, first_of_last, line, shell_output,
+    ConsoleLine, MAX_LINES, container_names, container_progress, first_of_last, line, shell_output,
 };
 use crate::app::Session;
 use crate::app::console::shell::ShellReply;
@@ -20,12 +20,12 @@ use crate::sim::{Action, ClientId, Entry, EntryId, What, Who};
 use crate::timeline::Answered;
 
 /// Entries that are looked at: a line may be of many, as the dots of a reshard.
-const MOST_ENTRIES: usize = 3 * MOST_LINES;
+const MAX_ENTRIES: usize = 3 * MAX_LINES;
 
 /// The last lines.
 pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
     let places = on_screen(session, run);
-    read(&session.page, run, &places[first_of_last(places.len(), MOST_ENTRIES)..]).lines
+    read(&session.page, run, &places[first_of_last(places.len(), MAX_ENTRIES)..]).lines
 }
 
 /// The last line that was typed, and what came of it.
@@ -38,7 +38,7 @@ pub(super) fn last_without(session: &Session, run: &Run, programs: &[ClientId]) 
     let places = on_screen(session, run);
     let typed = until(run.index().typed(), run.log().len()).last().copied().unwrap_or_default();
     let first = places.partition_point(|&place| place < typed);
-    let first = first.max(places.len().saturating_sub(MOST_ENTRIES));
+    let first = first.max(places.len().saturating_sub(MAX_ENTRIES));
     let mut places = places[first..].to_vec();
     places.retain(|&place| programs.iter().all(|&it| run.log()[place].who != Who::Client(it)));
     read(&session.page, run, &places)
@@ -198,7 +198,7 @@ impl Screen {
     pub(super) fn show_answer(&mut self, run: &Run, answer: &Answered) {
         let reply = as_received(answer.reply.clone(), answer.protocol);
         let text = format(&reply, ReplyFormat::Standard, false);
-        for text in String::from_utf8_lossy(&text).lines().take(MOST_LINES) {
+        for text in String::from_utf8_lossy(&text).lines().take(MAX_LINES) {
             let prompt = format!("#{} ", answer.to.0);
             self.lines.push(ConsoleLine { prompt, ..line(run, answer.at, text, class(text)) });
         }

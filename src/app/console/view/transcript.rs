@@ -21,7 +21,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 
 /// So many lines of what is piped into a program are told.
-const MOST_PIPED: usize = 20;
+const MAX_PIPED: usize = 20;
 /// What stands before a sentence of ours, so that nobody takes it for an answer.
 const OURS: &str = "· ";
 
@@ -149,10 +149,10 @@ fn piped(argv: &[String], stdin: Option<&str>) -> String {
     let mut typed = format!("$ redis-cli {}", argv.join(" "));
     let Some(stdin) = stdin else { return typed };
     typed += " <<END";
-    for line in stdin.lines().take(MOST_PIPED) {
+    for line in stdin.lines().take(MAX_PIPED) {
         let _infallible = write!(typed, "\n{line}");
     }
-    let more = stdin.lines().count().saturating_sub(MOST_PIPED);
+    let more = stdin.lines().count().saturating_sub(MAX_PIPED);
     if more != 0 {
         let _infallible = write!(typed, "\n… {more}");
     }

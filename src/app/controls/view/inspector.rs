@@ -128,7 +128,7 @@ fn key_count(run: &Run, member: &Member) -> String {
 }
 
 /// At most so many lines of a body: the rest is a command away.
-const MOST_LINES: usize = 200;
+const MAX_LINES: usize = 200;
 
 fn body(session: &Session, run: &Run, members: &Members, member: &Member) -> TabView {
     let lang = session.page.lang;
@@ -155,11 +155,11 @@ fn log(lang: Lang, run: &Run, member: &Member) -> TabView {
     let mut lines: Vec<(String, String)> = of
         .map(|&place| &log[place])
         .filter_map(|e| Some((seconds(run.zero(), e.at), log_sentence::of(lang, run, e)?)))
-        .take(MOST_LINES)
+        .take(MAX_LINES)
         .collect();
     lines.reverse();
     let logged = until(run.index().logged(member.ix), log.len());
-    let last = &logged[logged.len().saturating_sub(MOST_LINES / 2)..];
+    let last = &logged[logged.len().saturating_sub(MAX_LINES / 2)..];
     let shown = |&place: &usize| log[place].logged().map(|line| line.shown(log[place].at) + "\n");
     if lines.is_empty() {
         TabView::Empty(word(lang, "log-none"))
@@ -177,7 +177,7 @@ fn raw(run: &Run, member: &Member) -> String {
 }
 
 /// So many ranges of slots are listed of each node: after a few moves there are many.
-const MOST_RANGES: usize = 4;
+const MAX_RANGES: usize = 4;
 
 fn rows(members: &Members, member: &Member) -> Vec<BeliefRow> {
     let mut rows: Vec<BeliefRow> = member
@@ -203,7 +203,7 @@ fn rows(members: &Members, member: &Member) -> Vec<BeliefRow> {
 
 fn ranges(slots: &SlotSet) -> Vec<String> {
     let all = slots.ranges();
-    let shown = if all.len() <= MOST_RANGES + 1 { all.len() } else { MOST_RANGES };
+    let shown = if all.len() <= MAX_RANGES + 1 { all.len() } else { MAX_RANGES };
     let mut ranges: Vec<String> = all[..shown]
         .iter()
         .map(

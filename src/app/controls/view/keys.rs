@@ -18,7 +18,7 @@ use crate::words::Slot;
 use std::collections::BTreeMap;
 
 /// At most so many keys, and parts of a value, are listed.
-const MOST: usize = 100;
+const MAX: usize = 100;
 /// At most so many characters of one are shown.
 const LONGEST: usize = 600;
 
@@ -32,13 +32,13 @@ pub fn draw(
     let (lang, node) = (session.page.lang, run.world().node(member.ix)?);
     let now = run.world().now().unix_ms();
     let all = node.keyspace().by_age();
-    let shown = all.iter().rev().take(MOST).map(|(key, entry)| KeyRow {
+    let shown = all.iter().rev().take(MAX).map(|(key, entry)| KeyRow {
         key: String::from_utf8_lossy(key).into_owned(),
         slot: Slot::of(key).to_string(),
         kind: kind(lang, &entry.value, entry.expires, now),
         open: session.keys.open.as_ref().is_some_and(|open| open.as_bytes() == &key[..]),
     });
-    let left = all.len().saturating_sub(MOST);
+    let left = all.len().saturating_sub(MAX);
     let note = match (all.is_empty(), left) {
         (true, _) => word(lang, "keys-none"),
         (_, 0) => String::new(),
@@ -151,7 +151,7 @@ fn value(
     let moves = masters.map(|other| {
         (other.name.clone(), Msg::MoveSlots { first: number, last: number, to: other.ix })
     });
-    let lines: Vec<(String, String)> = content(&entry.value).take(MOST).collect();
+    let lines: Vec<(String, String)> = content(&entry.value).take(MAX).collect();
     let left = parts.saturating_sub(lines.len());
     let rest = match left {
         0 => String::new(),

@@ -7,7 +7,7 @@ use crate::app::labs::ids::{LabId, Spot};
 use crate::app::playback::view::time_format::seconds;
 use crate::app::storage::ReadError;
 use crate::app::storage::lab_format::{KeptRun, Lab};
-use crate::app::storage::open_lab::MOST_ACTIONS;
+use crate::app::storage::open_lab::MAX_ACTIONS;
 use crate::compose::labs::{LABS, ReadyLab};
 use crate::protocol::msg::lab::EMPTY_LAB;
 use crate::say::{Lang, text, word};
@@ -41,7 +41,7 @@ fn storage_status(lang: Lang, session: &Session) -> String {
         (true, false) => Some("notice-full"),
         (false, _) => (!storage.is_persistent).then_some("storage-evictable"),
     };
-    let args = [("most", MOST_ACTIONS.into())];
+    let args = [("most", MAX_ACTIONS.into())];
     let too_long = session.has_unsaved_run().then(|| text(lang, "storage-run-too-long", &args));
     imported
         .into_iter()

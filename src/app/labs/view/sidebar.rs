@@ -12,7 +12,7 @@ use crate::say::{Arg, Lang, text, word};
 use crate::shapes::files::split_encoding;
 
 /// So many servers are named.
-const MOST_NAMES: usize = 8;
+const MAX_NAMES: usize = 8;
 /// Longer files are shown without colours: a drawing of 10 MB helps nobody.
 const COLOURED: usize = 200_000;
 
@@ -48,15 +48,15 @@ pub fn draw(session: &Session) -> Rail {
 }
 
 /// So many settings are named.
-const MOST_SETTINGS: usize = 2;
+const MAX_SETTINGS: usize = 2;
 
 fn spread(session: &Session) -> Option<SpreadView> {
     let spread = session.spread()?;
     let count = spread.all.unwrap_or(spread.files.len());
     let id = if spread.all.is_some() { "file-spread-all" } else { "file-spread" };
     let mut settings = spread.settings;
-    if MOST_SETTINGS < settings.len() {
-        settings.truncate(MOST_SETTINGS);
+    if MAX_SETTINGS < settings.len() {
+        settings.truncate(MAX_SETTINGS);
         settings.push("…".into());
     }
     let label = text(session.page.lang, id, &[("count", count.into())]);
@@ -69,8 +69,8 @@ fn readers(session: &Session) -> String {
     let (mine, others) = session.bench.readers();
     let count = mine.len() + others.len();
     let list = |names: &[String]| match names.len() {
-        0..=MOST_NAMES => names.join(", "),
-        _ => format!("{}, …", names[..MOST_NAMES].join(", ")),
+        0..=MAX_NAMES => names.join(", "),
+        _ => format!("{}, …", names[..MAX_NAMES].join(", ")),
     };
     let args = [
         ("count", Arg::from(count)),

@@ -12,7 +12,7 @@ use crate::words::order::Arrange;
 use std::collections::BTreeSet;
 
 /// So many lessons are offered to who looks for something.
-const MOST_FOUND: usize = 3;
+const MAX_FOUND: usize = 3;
 
 /// Whether the search asks for an introduction: apart from filler words, it has only the course's keywords.
 pub(super) fn asks_for_course(lang: Lang, class: &Class) -> bool {
@@ -179,5 +179,5 @@ fn find<'a>(lang: Lang, lessons: &'a [ParsedLesson], wanted: &str) -> Vec<&'a Pa
     // Who has the message itself is not sent to lessons that share a word with it.
     let best = found.first().map_or(0, |(fits, _)| *fits);
     found.retain(|(fits, _)| best <= 2 * fits);
-    found.into_iter().map(|(_, lesson)| lesson).take(MOST_FOUND).collect()
+    found.into_iter().map(|(_, lesson)| lesson).take(MAX_FOUND).collect()
 }

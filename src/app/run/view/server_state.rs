@@ -329,14 +329,14 @@ fn is_isolated(world: &World, ix: ContainerIx) -> bool {
 fn candidate(run: &Run, ix: ContainerIx) -> Option<Candidate> {
     let log = run.log();
     let mine = until(run.index().of(ix), log.len());
-    let patience = run.world().node(ix)?.config().voting_time().micros();
+    let timeout = run.world().node(ix)?.config().voting_time().micros();
     let mut heard = None;
     for &place in mine.iter().rev().take(64) {
         match &log[place].what {
             What::Fact(Fact::VoteReceived { votes, .. }) => heard = heard.or(Some(*votes)),
             // Whoever has too few votes by then gives up. In Redis: `auth_timeout`.
             What::Fact(Fact::ElectionStarted { .. })
-                if patience < run.world().now().micros_since(log[place].at) =>
+                if timeout < run.world().now().micros_since(log[place].at) =>
             {
                 return None;
             }

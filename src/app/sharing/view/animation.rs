@@ -15,7 +15,7 @@ const STEP: u64 = 100_000;
 /// The last frame is looked at for longer, in milliseconds.
 const REST: u64 = 3_000;
 /// No failure is told for longer than this, in frames.
-const MOST: usize = 300;
+const MAX: usize = 300;
 
 /// Plays a recording: a link, or the text of a file. An error is a sentence.
 pub fn of(recording: &str, look: Look) -> Result<Reel, String> {
@@ -67,7 +67,7 @@ fn failure(session: &mut Session) -> Result<Vec<Shot>, String> {
     if !session.playback.playing {
         session.update(Msg::TogglePlay);
     }
-    while frames.len() < MOST {
+    while frames.len() < MAX {
         frames.push(shot(session));
         if session.playback.director.is_done() {
             break;

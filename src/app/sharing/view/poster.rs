@@ -8,7 +8,7 @@ use crate::app::stage::view::drawing::Stage;
 use crate::app::stage::view::ring::ArcService;
 
 /// More things make an address too long.
-const MOST: usize = 40;
+const MAX: usize = 40;
 
 /// The sketch of a stage; empty if it has too much on it.
 pub(crate) fn of(stage: &Stage) -> String {
@@ -25,5 +25,5 @@ pub(crate) fn of(stage: &Stage) -> String {
         format!("{},{:.0},{:.0} {:.0},{name}", disc.class, disc.radius, disc.at.x, disc.at.y)
     });
     let all: Vec<String> = arcs.chain(nodes).collect();
-    if all.len() <= MOST { all.join("_") } else { String::new() }
+    if all.len() <= MAX { all.join("_") } else { String::new() }
 }

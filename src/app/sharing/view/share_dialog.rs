@@ -18,7 +18,7 @@ use crate::script;
 use crate::timeline::link::{LONGEST_LINK, MAX_CHAT_LINK};
 
 /// So much of what a student did is said beside their run.
-const MOST_DEEDS: usize = 4;
+const MAX_DEEDS: usize = 4;
 /// What takes no longer than this is not announced, in wall microseconds.
 const SOON_US: u64 = 300_000;
 
@@ -98,11 +98,11 @@ pub fn guest(session: &Session) -> Option<GuestCard> {
         greeting: (guest.greets && session.what_if.watching.is_none()).then(|| {
             match &guest.student {
                 Some((name, way)) => {
-                    let more = if MOST_DEEDS < way.len() { " …" } else { "" };
+                    let more = if MAX_DEEDS < way.len() { " …" } else { "" };
                     let way = if way.is_empty() {
                         word(lang, "grade-nothing")
                     } else {
-                        way[..way.len().min(MOST_DEEDS)].join(" → ") + more
+                        way[..way.len().min(MAX_DEEDS)].join(" → ") + more
                     };
                     let at = seconds(run.zero(), guest.at);
                     text(

@@ -99,7 +99,7 @@ const SAID_MS: u64 = 12_000;
 /// and where it takes room from what is told. The button for it stays in sight.
 const SAID_SHORT_MS: u64 = 5_000;
 /// So many steps can be taken back.
-pub(crate) const MOST_STEPS: usize = 200;
+pub(crate) const MAX_STEPS: usize = 200;
 
 impl Past {
     pub(crate) fn of(done: Vec<UndoStep>, undone: Vec<UndoStep>) -> Past {
@@ -201,7 +201,7 @@ impl Past {
         self.kept = run.and_then(|run| self.keep_undone(run));
         self.undone.clear();
         self.done.push(step);
-        let extra = self.done.len().saturating_sub(MOST_STEPS);
+        let extra = self.done.len().saturating_sub(MAX_STEPS);
         self.done.drain(..extra);
         self.page.undone.clear();
         self.page.done.iter_mut().for_each(|it| it.depth.0 = it.depth.0.saturating_sub(extra));

@@ -10,7 +10,7 @@ use crate::timeline::link::{pack_version, unpack_version};
 use std::collections::BTreeMap;
 
 /// The most bytes of steps that are kept, before they are packed; the oldest go.
-const MOST_BYTES: usize = 400_000;
+const MAX_BYTES: usize = 400_000;
 
 impl Past {
     /// The newest version of its text that this build reads.
@@ -18,7 +18,7 @@ impl Past {
 
     /// As text that is kept; empty if there is nothing.
     pub(crate) fn to_text(&self) -> String {
-        let mut room = MOST_BYTES;
+        let mut room = MAX_BYTES;
         let mut told = |steps: &[UndoStep]| -> Vec<String> {
             let steps = steps.iter().rev().filter_map(|step| serde_json::to_string(step).ok());
             let fits = |json: &String| {

@@ -3,7 +3,7 @@
 //! Output that does not fit the project is an error, and pins nothing.
 
 use super::Planned;
-use super::job::{Create, MOST_NODES, address};
+use super::job::{Create, MAX_NODES, address};
 use super::reach::Ways;
 use crate::cli::pins::{is_reachable_by_swaps, pin_pairs};
 use crate::compose::diagnostic::DiagnosticCode;
@@ -100,7 +100,7 @@ fn entries(text: &str) -> Option<Vec<Entry<'_>>> {
             entries.last_mut()?.master = Some(words.next()?.parse().ok()?);
         } else if matches!(word, "M:" | "S:" | "R:") {
             let (id, address) = (words.next()?.parse().ok()?, address(words.next()?)?);
-            if MOST_NODES <= entries.len() || entries.iter().any(|it| it.id == id) {
+            if MAX_NODES <= entries.len() || entries.iter().any(|it| it.id == id) {
                 break;
             }
             entries.push(Entry { id, address, is_replica: word != "M:", master: None });

@@ -18,7 +18,7 @@ const BUS_OFFSET: u16 = 10_000;
 const FEWEST_MASTERS: usize = 3;
 
 /// More nodes of one command are not looked up: there are never so many containers.
-pub(super) const MOST_NODES: usize = 2000;
+pub(super) const MAX_NODES: usize = 2000;
 
 /// A `redis-cli --cluster create`.
 pub(super) struct Create<'a> {
@@ -139,7 +139,7 @@ impl<'a> Create<'a> {
         let replicas = value("--cluster-replicas").and_then(|text| text.parse().ok()).unwrap_or(0);
         let yes = after.iter().any(|word| word == "--cluster-yes");
         let piped = stdin.is_some_and(|text| text.starts_with("yes"));
-        let nodes = named.into_iter().filter_map(|word| address(word)).take(MOST_NODES).collect();
+        let nodes = named.into_iter().filter_map(|word| address(word)).take(MAX_NODES).collect();
         let (confirmed, sleep) = (yes || piped, Millis(0));
         Some(Create { ix, it, nodes, replicas, confirmed, sleep, waited: false, ends: true })
     }

@@ -45,7 +45,7 @@ use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 /// The most containers of a project.
-const MOST_CONTAINERS: usize = 2000;
+const MAX_CONTAINERS: usize = 2000;
 
 /// What a project is built with, besides its compose files.
 pub(super) struct Surroundings<'a> {
@@ -208,9 +208,9 @@ fn plan<'a>(
     if let Some(last) = services
         .iter()
         .max_by_key(|service| service.replicas)
-        .filter(|_| (MOST_CONTAINERS as u64) < count)
+        .filter(|_| (MAX_CONTAINERS as u64) < count)
     {
-        let args = [("count", count.to_string()), ("limit", MOST_CONTAINERS.to_string())];
+        let args = [("count", count.to_string()), ("limit", MAX_CONTAINERS.to_string())];
         remarks.add(&last.at, Code::TooManyContainers, args);
         return None;
     }
@@ -241,7 +241,7 @@ fn plan<'a>(
 }
 
 /// The most containers whose scripts are followed.
-const MOST_SCRIPTS: usize = 300;
+const MAX_SCRIPTS: usize = 300;
 
 /// Finds out what each container runs. Programs beside the first one are put behind all containers.
 fn launch_all<'a>(
@@ -264,7 +264,7 @@ fn launch_all<'a>(
             continue;
         }
         scripts += 1;
-        if MOST_SCRIPTS < scripts {
+        if MAX_SCRIPTS < scripts {
             let service = [("service", service.name.clone())];
             remarks.add_once(command_place(it.service), Code::ScriptSpent, service);
             planned[ix].unclear = true;

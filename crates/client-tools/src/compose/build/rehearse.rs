@@ -72,7 +72,7 @@ pub(super) struct SecondStart {
 /// Words that make a command delete files, as in `find -exec rm`.
 const DELETING: [&str; 6] = ["rm", "mv", "unlink", "shred", "truncate", "-delete"];
 /// The most questions of a script, other than calls of `redis-cli`.
-const MOST: usize = 2000;
+const MAX: usize = 2000;
 /// Enough to call `redis-cli` for each slot.
 const MAX_CLI_CALLS: usize = 20_000;
 /// A script that sleeps for a day is run as a script, and not as one delayed call.
@@ -117,7 +117,7 @@ fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> 
     let mut found = Rehearsal::default();
     let (mut slept, mut waited) = (Millis(0), false);
     for asked in 0.. {
-        if MOST + found.calls.len() <= asked || MAX_CLI_CALLS < found.calls.len() {
+        if MAX + found.calls.len() <= asked || MAX_CLI_CALLS < found.calls.len() {
             break;
         }
         let pause = run.go();

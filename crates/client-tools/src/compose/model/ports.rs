@@ -18,7 +18,7 @@ pub(in crate::compose) struct PublishedPort {
 }
 
 /// The most published ports of a service.
-const MOST: usize = 8192;
+const MAX: usize = 8192;
 
 /// Reads the list under `ports:`.
 pub(super) fn read(value: &YamlValue, remarks: &mut Remarks) -> Vec<PublishedPort> {
@@ -36,7 +36,7 @@ pub(super) fn read(value: &YamlValue, remarks: &mut Remarks) -> Vec<PublishedPor
         match range {
             Some(Some(range)) if range.udp => {}
             Some(Some(range))
-                if ports.len() + usize::from(range.container.1 - range.container.0) < MOST =>
+                if ports.len() + usize::from(range.container.1 - range.container.0) < MAX =>
             {
                 let new = range.each(&item.at).into_iter();
                 ports.extend(new.filter(|port| {
@@ -48,7 +48,7 @@ pub(super) fn read(value: &YamlValue, remarks: &mut Remarks) -> Vec<PublishedPor
                         ))
                 }));
             }
-            Some(Some(_)) => remarks.add_limit(&item.at, "ports", MOST),
+            Some(Some(_)) => remarks.add_limit(&item.at, "ports", MAX),
             Some(None) => {
                 let text = item.text().map(shorten).unwrap_or_default();
                 remarks.add(&item.at, Code::PortInvalid, [("text", text)]);

@@ -5,7 +5,7 @@
 //! given files is remarked on and left out, where compose would refuse the whole project.
 //!
 //! Invariants: every path in the tree is relative to the project's folder; no more than [`COPIED`]
-//! values are copied and no more than [`MOST_FILES`] files read, however the files name each other.
+//! values are copied and no more than [`MAX_FILES`] files read, however the files name each other.
 //! In compose: compose-go's loader. Absent: files of other machines (`include: oci://...`).
 
 mod extend;
@@ -28,7 +28,7 @@ use std::sync::Arc;
 const COPIED: usize = 200_000;
 
 /// The most compose files that are read for one project.
-const MOST_FILES: usize = 100;
+const MAX_FILES: usize = 100;
 
 /// The tree of the project's compose files, and of all that they include and extend.
 pub(super) fn load(
@@ -52,7 +52,7 @@ pub(super) fn load(
         bases: BTreeMap::new(),
         wholes: BTreeMap::new(),
         copies: COPIED,
-        reads: MOST_FILES,
+        reads: MAX_FILES,
         scopes: 0,
     };
     let root = loader.merged(&paths, &mut Scope { env, dir, number: 0 }, &mut Vec::new());
@@ -184,7 +184,7 @@ impl Loader<'_> {
             yaml::read(&file, text, self.remarks, &mut say)
         };
         let Some(reads) = self.reads.checked_sub(roots.len().max(1)) else {
-            let limit = [("limit", MOST_FILES.to_string())];
+            let limit = [("limit", MAX_FILES.to_string())];
             self.remarks.add(&FilePlace::file(path), Code::YamlBomb, limit);
             self.reads = 0;
             return Vec::new();

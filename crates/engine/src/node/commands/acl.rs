@@ -160,13 +160,13 @@ fn dryrun(node: &Node, call: &Call<'_>) -> Answer {
 }
 
 fn genpass(node: &mut Node, call: &Call<'_>) -> Answer {
-    const MOST_BITS: i64 = 4096;
+    const MAX_BITS: i64 = 4096;
     let bits = match &call.argv[2..] {
         [] => 256,
         [bits] => int(bits)?,
         _ => return Err(too_many(call)),
     };
-    if !(1..=MOST_BITS).contains(&bits) {
+    if !(1..=MAX_BITS).contains(&bits) {
         return Err(Refused::text(
             "ERR ACL GENPASS argument must be the number of bits for the output password, a \
              positive number up to 4096",

@@ -19,7 +19,7 @@ use bytes::Bytes;
 use std::collections::VecDeque;
 
 /// The most words of an entry, and the longest.
-const MOST_WORDS: usize = 32;
+const MAX_WORDS: usize = 32;
 const LONGEST_WORD: usize = 128;
 
 const SLOW: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE).or(CommandFlags::ADMIN);
@@ -115,11 +115,11 @@ fn shown(call: &Call<'_>) -> Vec<Bytes> {
             [&word[..LONGEST_WORD], more.as_bytes()].concat().into()
         }
     };
-    let mut words: Vec<Bytes> = call.argv.iter().take(MOST_WORDS).enumerate().map(cut).collect();
-    if MOST_WORDS < call.argv.len()
+    let mut words: Vec<Bytes> = call.argv.iter().take(MAX_WORDS).enumerate().map(cut).collect();
+    if MAX_WORDS < call.argv.len()
         && let Some(last) = words.last_mut()
     {
-        let more = call.argv.len() - MOST_WORDS + 1;
+        let more = call.argv.len() - MAX_WORDS + 1;
         *last = format!("... ({more} more arguments)").into();
     }
     words

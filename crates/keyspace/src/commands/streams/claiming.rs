@@ -130,14 +130,14 @@ fn min_idle(word: &[u8], of: &str) -> Result<i64, Refused> {
 /// What follows the start in XAUTOCLAIM.
 fn count(claim: &mut Claim, options: &[Bytes]) -> Result<i64, Refused> {
     const USUALLY: i64 = 100;
-    const MOST: i64 = i64::MAX / 16;
+    const MAX: i64 = i64::MAX / 16;
     let mut count = USUALLY;
     let mut rest = options;
     loop {
         rest = match rest {
             [] => return Ok(count),
             [word, value, others @ ..] if is(word, "count") => {
-                let several = int(value).ok().filter(|n| (1..=MOST).contains(n));
+                let several = int(value).ok().filter(|n| (1..=MAX).contains(n));
                 count = several.ok_or_else(|| Refused::text("ERR COUNT must be > 0"))?;
                 others
             }

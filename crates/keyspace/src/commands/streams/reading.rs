@@ -59,7 +59,7 @@ impl Reading {
                     )));
                 }
                 [word, value, others @ ..] if is(word, "block") => {
-                    reading.block = Some(patience(value)?);
+                    reading.block = Some(timeout(value)?);
                     others
                 }
                 [word, value, others @ ..] if is(word, "count") => {
@@ -99,7 +99,7 @@ impl Reading {
     }
 }
 
-fn patience(word: &Bytes) -> Result<u64, Refused> {
+fn timeout(word: &Bytes) -> Result<u64, Refused> {
     let not_integer = |_| Refused::text("ERR timeout is not an integer or out of range");
     u64::try_from(int(word).map_err(not_integer)?)
         .map_err(|_| Refused::text("ERR timeout is negative"))

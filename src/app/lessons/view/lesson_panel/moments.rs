@@ -16,9 +16,9 @@ use crate::words::Time;
 use crate::words::order::Arrange;
 
 /// More moments are no explanation.
-const MOST: usize = 12;
+const MAX: usize = 12;
 const MAX_REPLY_LINES: usize = 2;
-const MOST_CAUSES: usize = 3;
+const MAX_CAUSES: usize = 3;
 
 /// The moments of what was watched, and why nobody took over, if nobody did.
 pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, String) {
@@ -52,7 +52,7 @@ pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, Stri
     found.extend(typed(run, seeing, within));
     found.arrange_by(|(at, ..)| *at);
     found.dedup();
-    let extra = found.len().saturating_sub(MOST);
+    let extra = found.len().saturating_sub(MAX);
     found.drain(..extra);
     let now = run.world().now();
     let last = found.iter().rposition(|(at, ..)| *at <= now);
@@ -71,7 +71,7 @@ pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, Stri
         });
     // One cause for two dead masters makes one wonder what is different about the other.
     causes.dedup();
-    (moments.collect(), causes[causes.len().saturating_sub(MOST_CAUSES)..].join(" "))
+    (moments.collect(), causes[causes.len().saturating_sub(MAX_CAUSES)..].join(" "))
 }
 
 /// Adds why nobody took over, and the commands with their replies unless the text shows output itself.

@@ -22,7 +22,7 @@ const BELOW: f64 = 84.0;
 /// From one line to the next, in pixels.
 const APART: f64 = 26.0;
 /// At most so many are drawn.
-pub const MOST: usize = 3;
+pub const MAX: usize = 3;
 /// A lane that has just parted is so long, in pixels.
 const TURN: f64 = 12.0;
 
@@ -30,7 +30,7 @@ const TURN: f64 = 12.0;
 pub fn drawn(run: &Run) -> Vec<LaneView> {
     let here = run.timeline().current_lane();
     let mut others: Vec<LaneView> = run.lanes().filter(|lane| lane.id != here).collect();
-    others.drain(..others.len().saturating_sub(MOST));
+    others.drain(..others.len().saturating_sub(MAX));
     others
 }
 
@@ -159,3 +159,6 @@ fn fit(text: String, room: f64) -> (String, f64) {
     let wide = width_of(&cut);
     (cut, wide)
 }
+
+#[doc(hidden)]
+pub use self::MAX as MOST;

@@ -21,7 +21,7 @@ pub trait Speech {
 }
 
 /// At most so many speak at a time.
-const MOST: usize = 6;
+const MAX: usize = 6;
 
 /// The words of what flies and of what arrived, those that matter most first.
 pub(super) fn said(
@@ -44,7 +44,7 @@ pub(super) fn said(
     let mut all: Vec<Utterance> = Vec::new();
     for (sight, past) in loud {
         let key = (sight.ends.0, sight.glyph);
-        if all.len() == MOST || all.iter().any(|said| said.key == key) {
+        if all.len() == MAX || all.iter().any(|said| said.key == key) {
             continue;
         }
         let Some([says, more]) = speech.words(sight, past) else { continue };

@@ -41,9 +41,9 @@ pub struct PacketSight {
 }
 
 /// At most so many packets in flight: above it a picture is noise.
-const MOST: usize = 64;
+const MAX: usize = 64;
 /// At most so many ghosts: at high speeds gossip would cover the ring.
-const MOST_GHOSTS: usize = 28;
+const MAX_GHOSTS: usize = 28;
 
 /// Draws what is in flight and what arrived. `still`: nothing may move, so that what flies is an arrow
 /// from the one to the other, with its shape halfway. Words avoid what the ground has already.
@@ -54,7 +54,7 @@ pub fn draw(
     still: bool,
     speech: &dyn Speech,
 ) -> Packets {
-    for (sights, most) in [(&mut flying, MOST), (&mut arrived, MOST_GHOSTS)] {
+    for (sights, most) in [(&mut flying, MAX), (&mut arrived, MAX_GHOSTS)] {
         sights.arrange_by(|sight| (sight.glyph.rank(), std::cmp::Reverse(sight.id)));
         sights.truncate(most);
     }
@@ -189,7 +189,7 @@ mod tests {
         let center = Point { x: 50.0, y: 50.0 };
         let drawn =
             draw(flying, Vec::new(), Ground { center, walls: &[], desk: &desk() }, false, &Plain);
-        assert_eq!(drawn.flights.len(), MOST);
+        assert_eq!(drawn.flights.len(), MAX);
         assert_eq!(drawn.flights[0].glyph, Glyph::AuthAck);
     }
 

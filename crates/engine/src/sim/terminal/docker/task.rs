@@ -5,7 +5,7 @@ use super::command::{Errand, Verb};
 use super::container_id;
 use super::lifecycle::{ErrandPlan, ErrandStep, ErrandTime, plan};
 use crate::compose::print::{self, RowProgress, UpRow};
-use crate::recording::check::{MOST_CONTAINERS, MOST_SERVERS};
+use crate::recording::check::{MAX_CONTAINERS, MAX_SERVERS};
 use crate::shapes::Spec;
 use crate::shapes::action::{Action, Place};
 use crate::shapes::spec::{ContainerIx, Until};
@@ -100,12 +100,12 @@ impl World {
             deployment.chosen.iter().filter(|ix| self.deployed(&deployment.spec, **ix).is_none());
         let added = new.count()
             + deployment.spec.containers.iter().filter(|own| own.inside.is_some()).count();
-        if MOST_CONTAINERS < self.containers.len() + added
-            || MOST_SERVERS < self.spec.servers().count() + added
+        if MAX_CONTAINERS < self.containers.len() + added
+            || MAX_SERVERS < self.spec.servers().count() + added
         {
             return Outcome::with_errors(
                 String::new(),
-                note("shell-note-containers", &[("limit", &MOST_SERVERS.to_string())]),
+                note("shell-note-containers", &[("limit", &MAX_SERVERS.to_string())]),
             );
         }
         let to = deployment
