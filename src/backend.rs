@@ -38,7 +38,7 @@ pub struct Gauges {
 struct Heard {
     entries: usize,
     chapters: usize,
-    /// Kept lanes that are not there yet.
+    /// Kept branches that are not there yet.
     owed: usize,
     /// Whether the teacher's desk knows its exercise, and has all marks: a few take less than a frame.
     graded: bool,

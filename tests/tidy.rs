@@ -43,8 +43,8 @@ const LAYERS: &[&[&str]] = &[
     &["compat"],
 ];
 
-/// The rooms of a node, and the hall that they share.
-const ROOMS: [&str; 6] = [
+/// The subsystems of a node, and the hall that they share.
+const SUBSYSTEMS: [&str; 6] = [
     "crates/server/context/src",
     "crates/server/clients/src",
     "crates/server/cluster/src",
@@ -59,7 +59,7 @@ const ENGINE: [&str; 7] = ["node", "cli", "manager", "workload", "recording", "s
 /// Where the layers are: what all speak of, what needs no learner, and what needs no browser.
 const LAYERED: [&str; 4] =
     ["crates/common/src", "crates/client-tools/src", "crates/engine/src", "src"];
-/// The same, and what crosses to the page: no browser, no clock, no luck.
+/// The same, and what crosses to the page: no browser, no clock, no randomness.
 const PURE: [&str; 7] = [
     "crates/common/src",
     "crates/keyspace/src",
@@ -94,8 +94,8 @@ fn a_module_uses_only_its_own_and_lower_layers() {
 }
 
 #[test]
-fn a_room_is_built_without_the_node_and_the_other_rooms() {
-    let offences = built_on_more_than(&ROOMS, &["-common ", "-data ", "-context "]);
+fn a_room_is_built_without_the_node_and_the_other_subsystems() {
+    let offences = built_on_more_than(&SUBSYSTEMS, &["-common ", "-data ", "-context "]);
     report("return a value, and let crates/engine/src/node/between carry it", &offences);
 }
 
@@ -295,7 +295,7 @@ impl File {
 /// What is shipped, package by package.
 fn product() -> Vec<&'static str> {
     let packages = PURE.into_iter().filter(|folder| *folder != "crates/server");
-    packages.chain(ROOMS).chain(PAGE).chain(["crates/cli/src"]).collect()
+    packages.chain(SUBSYSTEMS).chain(PAGE).chain(["crates/cli/src"]).collect()
 }
 
 /// Those of our packages that these depend on, and that have none of the allowed parts in their name.

@@ -16,7 +16,7 @@ const LETTERS: [&str; 6] = ["é", "€", "😀", "\u{a0}", "²", "İ"];
 type Swap = (Arc<[u8]>, Range<usize>, &'static str);
 static PLANNED: Mutex<Vec<Swap>> = Mutex::new(Vec::new());
 
-/// Leaves one thing not to luck: each number of the seeds becomes each edge, once for all that follow the same words.
+/// Leaves one thing not to randomness: each number of the seeds becomes each edge, once for all that follow the same words.
 pub(crate) fn begin_with_edges(seeds: &[Vec<u8>]) {
     let (mut planned, mut seen) = (PLANNED.lock().expect("one thread"), BTreeSet::new());
     for seed in seeds {
@@ -43,8 +43,8 @@ pub fn mutate(input: &mut [u8], size: usize, most: usize, seed: u32) -> usize {
         input[..size].copy_from_slice(&text[..size]);
         return size;
     }
-    let mut luck = Rng::new(Seed(seed.into()), 0);
-    match change(&input[..size], &mut |count| luck.below(count as u64) as usize) {
+    let mut rng = Rng::new(Seed(seed.into()), 0);
+    match change(&input[..size], &mut |count| rng.below(count as u64) as usize) {
         Some((old, new)) if size - old.len() + new.len() <= most => {
             input.copy_within(old.end..size, old.start + new.len());
             input[old.start..][..new.len()].copy_from_slice(&new);

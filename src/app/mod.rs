@@ -188,7 +188,7 @@ pub struct Session {
     /// and the same for the other labs.
     histories: Histories,
     recorder: undo::page_steps::Recorder,
-    /// What leads to a lane that is not there yet.
+    /// What leads to a branch that is not there yet.
     later: Option<Message>,
     /// The question of a drill, while somebody practises.
     pub practice: Option<drill::Practice>,

@@ -97,10 +97,9 @@ pub mod stage {
 
 #[doc(hidden)]
 pub mod timeline {
+    pub use self::branches as lanes;
     pub use self::marks::{TrackMark as Mark, Window};
-    pub use crate::app::playback::view::timeline::{
-        TimelineView, branches as lanes, draw, marks, writes,
-    };
+    pub use crate::app::playback::view::timeline::{TimelineView, branches, draw, marks, writes};
 }
 
 // The rest adds names from the first release.
@@ -123,10 +122,13 @@ pub mod inspector {
 }
 
 #[doc(hidden)]
-pub mod lanes {
+pub mod branches {
     pub use self::MAX as MOST;
-    pub use super::timeline::lanes::{LanesLabel as Label, MAX, OtherLane, draw, drawn, label};
-    pub use slotlab_protocol::view::lanes::THIS_RUN;
+    pub use self::OtherBranch as OtherLane;
+    pub use super::timeline::branches::{
+        BranchesLabel as Label, MAX, OtherBranch, draw, drawn, label,
+    };
+    pub use slotlab_protocol::view::branches::THIS_RUN;
 }
 
 #[doc(hidden)]
@@ -158,3 +160,6 @@ pub mod story {
     pub use super::caption::Caption;
     pub use crate::app::narration::view::last_command::*;
 }
+
+#[doc(hidden)]
+pub use self::branches as lanes;

@@ -30,7 +30,7 @@ pub struct HandIn {
     pub name: String,
     /// Which exercise: [`Lesson::digest`](super::Lesson::digest).
     pub exercise: String,
-    /// The luck of the run.
+    /// The randomness of the run.
     pub seed: u64,
     /// In which part which choice was guessed.
     #[serde(default)]

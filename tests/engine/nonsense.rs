@@ -47,82 +47,82 @@ const LINES: &str = include_str!("nonsense/lines.txt");
 const TAILS: &str = ":\n |\n >-\n &a\n #\n\t\n'\n{\n]";
 
 /// A line of a text; `\n` in it is one.
-fn one(luck: &mut Rng, from: &str) -> String {
+fn one(rng: &mut Rng, from: &str) -> String {
     let count = from.lines().count() as u64;
-    from.lines().nth(luck.below(count) as usize).unwrap_or_default().replace("\\n", "\n")
+    from.lines().nth(rng.below(count) as usize).unwrap_or_default().replace("\\n", "\n")
 }
 
-fn script(luck: &mut Rng) -> String {
-    let pieces = 1 + luck.below(16);
-    (0..pieces).map(|_| one(luck, SCRIPT)).collect::<Vec<_>>().join(" ")
+fn script(rng: &mut Rng) -> String {
+    let pieces = 1 + rng.below(16);
+    (0..pieces).map(|_| one(rng, SCRIPT)).collect::<Vec<_>>().join(" ")
 }
 
 /// A value at this depth: a word, a list or a map.
-fn value(luck: &mut Rng, depth: usize, out: &mut String) {
+fn value(rng: &mut Rng, depth: usize, out: &mut String) {
     let indent = "  ".repeat(depth);
-    match luck.below(if depth < 5 { 10 } else { 5 }) {
-        0..5 => *out += &format!(" {}\n", one(luck, VALUES)),
-        5 => *out += &format!(" {:?}\n", script(luck)),
+    match rng.below(if depth < 5 { 10 } else { 5 }) {
+        0..5 => *out += &format!(" {}\n", one(rng, VALUES)),
+        5 => *out += &format!(" {:?}\n", script(rng)),
         6 => {
             out.push('\n');
-            for _ in 0..luck.below(4) {
-                *out += &format!("{indent}- {}\n", one(luck, VALUES));
+            for _ in 0..rng.below(4) {
+                *out += &format!("{indent}- {}\n", one(rng, VALUES));
             }
         }
         _ => {
             out.push('\n');
-            for _ in 0..luck.below(6) {
-                *out += &format!("{indent}{}:", one(luck, KEYS));
-                value(luck, depth + 1, out);
+            for _ in 0..rng.below(6) {
+                *out += &format!("{indent}{}:", one(rng, KEYS));
+                value(rng, depth + 1, out);
             }
         }
     }
 }
 
-fn made(luck: &mut Rng) -> String {
+fn made(rng: &mut Rng) -> String {
     let mut text = String::from("services:\n");
-    for name in ["a", "b", "c"].iter().take(1 + luck.below(3) as usize) {
-        text += &format!("  {name}:\n    image: {}\n    command:", one(luck, IMAGES));
-        match luck.below(3) {
-            0 => text += &format!(" sh -c {:?}\n", script(luck)),
-            _ => text += &format!(" {}\n", one(luck, COMMANDS)),
+    for name in ["a", "b", "c"].iter().take(1 + rng.below(3) as usize) {
+        text += &format!("  {name}:\n    image: {}\n    command:", one(rng, IMAGES));
+        match rng.below(3) {
+            0 => text += &format!(" sh -c {:?}\n", script(rng)),
+            _ => text += &format!(" {}\n", one(rng, COMMANDS)),
         }
-        for _ in 0..luck.below(5) {
-            text += &format!("    {}:", one(luck, KEYS));
-            value(luck, 3, &mut text);
+        for _ in 0..rng.below(5) {
+            text += &format!("    {}:", one(rng, KEYS));
+            value(rng, 3, &mut text);
         }
     }
-    for _ in 0..luck.below(3) {
-        text += &format!("{}:", one(luck, KEYS));
-        value(luck, 1, &mut text);
+    for _ in 0..rng.below(3) {
+        text += &format!("{}:", one(rng, KEYS));
+        value(rng, 1, &mut text);
     }
     text
 }
 
 /// A text with a few things wrong.
-fn damaged(luck: &mut Rng, text: &str) -> String {
+fn damaged(rng: &mut Rng, text: &str) -> String {
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
-    for _ in 0..1 + luck.below(5) {
+    for _ in 0..1 + rng.below(5) {
         if lines.is_empty() {
             break;
         }
-        let at = luck.below(lines.len() as u64) as usize;
-        let other = luck.below(lines.len() as u64) as usize;
-        match luck.below(9) {
+        let at = rng.below(lines.len() as u64) as usize;
+        let other = rng.below(lines.len() as u64) as usize;
+        match rng.below(9) {
             0 => _ = lines.remove(at),
             1 => lines.insert(at, lines[other].clone()),
             2 => lines.swap(at, other),
             3 => lines[at].insert_str(0, "  "),
             4 => lines[at] = lines[at].trim_start().to_owned(),
-            5 => lines[at].push_str(&one(luck, TAILS)),
+            5 => lines[at].push_str(&one(rng, TAILS)),
             6 => {
                 let key = lines[at].split(':').next().unwrap_or_default().to_owned();
-                lines[at] = format!("{key}: {}", one(luck, VALUES));
+                lines[at] = format!("{key}: {}", one(rng, VALUES));
             }
             7 => lines.truncate(at + 1),
             _ => {
                 let words: Vec<&str> = lines[at].split(' ').collect();
-                let gone = luck.below(words.len() as u64) as usize;
+                let gone = rng.below(words.len() as u64) as usize;
                 let kept = words.iter().enumerate().filter(|(nth, _)| *nth != gone);
                 lines[at] = kept.map(|(_, word)| *word).collect::<Vec<_>>().join(" ");
             }
@@ -156,26 +156,26 @@ fn real() -> Vec<Files> {
     all
 }
 
-fn project(luck: &mut Rng, real: &[Files]) -> Files {
-    let lines = |luck: &mut Rng| {
-        let count = luck.below(6);
-        (0..count).map(|_| one(luck, LINES) + "\n").collect::<String>()
+fn project(rng: &mut Rng, real: &[Files]) -> Files {
+    let lines = |rng: &mut Rng| {
+        let count = rng.below(6);
+        (0..count).map(|_| one(rng, LINES) + "\n").collect::<String>()
     };
-    if luck.below(2) == 0 {
-        let mut files = Files::new().with("docker-compose.yml", made(luck));
+    if rng.below(2) == 0 {
+        let mut files = Files::new().with("docker-compose.yml", made(rng));
         for name in ["redis.conf", ".env", "Dockerfile"] {
-            if luck.below(2) == 0 {
-                files.insert(name, lines(luck));
+            if rng.below(2) == 0 {
+                files.insert(name, lines(rng));
             }
         }
-        files.insert("start.sh", script(luck));
+        files.insert("start.sh", script(rng));
         return files;
     }
-    let files = &real[luck.below(real.len() as u64) as usize];
+    let files = &real[rng.below(real.len() as u64) as usize];
     let mut all = Files::new();
     for (name, text) in files.iter() {
-        let is_hurt = luck.below(2) == 0 || name.ends_with("yml");
-        all.insert(name, if is_hurt { damaged(luck, text) } else { text.to_owned() });
+        let is_hurt = rng.below(2) == 0 || name.ends_with("yml");
+        all.insert(name, if is_hurt { damaged(rng, text) } else { text.to_owned() });
     }
     all
 }
@@ -250,10 +250,10 @@ fn try_all(cases: u64, mut next: impl FnMut(u64) -> (String, Box<dyn FnOnce()>) 
 
 #[test]
 fn no_project_makes_the_reader_or_its_cluster_panic_or_go_on_for_ever() {
-    let mut luck = Rng::new(Seed(number("NONSENSE_SEED", 7)), 0);
+    let mut rng = Rng::new(Seed(number("NONSENSE_SEED", 7)), 0);
     let real = real();
     try_all(number("NONSENSE", USUAL) / 2, move |nth| {
-        let files = project(&mut luck, &real);
+        let files = project(&mut rng, &real);
         let told = files.iter().map(|(name, text)| format!("=== {name}\n{text}\n")).collect();
         (told, Box::new(move || open(&files, nth % BOOTED == 0)))
     });
@@ -261,9 +261,9 @@ fn no_project_makes_the_reader_or_its_cluster_panic_or_go_on_for_ever() {
 
 #[test]
 fn no_line_makes_the_shell_panic_or_go_on_for_ever() {
-    let mut luck = Rng::new(Seed(number("NONSENSE_SEED", 7)), 1);
+    let mut rng = Rng::new(Seed(number("NONSENSE_SEED", 7)), 1);
     try_all(number("NONSENSE", USUAL) / 2, move |nth| {
-        let (shell, script) = (if nth % 2 == 0 { "sh" } else { "bash" }, script(&mut luck));
+        let (shell, script) = (if nth % 2 == 0 { "sh" } else { "bash" }, script(&mut rng));
         (format!("{shell}: {script}"), Box::new(move || run(shell, &script)))
     });
 }

@@ -186,21 +186,21 @@ fn several_views_show_where_they_disagree() {
 }
 
 /// A text that a mistake or a terminal has changed.
-fn spoilt(text: &str, luck: &mut Rng) -> String {
+fn spoilt(text: &str, rng: &mut Rng) -> String {
     let mut bytes = text.as_bytes().to_vec();
-    for _ in 0..=luck.below(6) {
+    for _ in 0..=rng.below(6) {
         let len = bytes.len().max(1) as u64;
-        let (at, other) = (luck.below(len) as usize, luck.below(len) as usize);
+        let (at, other) = (rng.below(len) as usize, rng.below(len) as usize);
         let (from, to) = (at.min(other), at.max(other).min(at.min(other) + 200));
-        match luck.below(6) {
+        match rng.below(6) {
             0 => bytes.truncate(at),
             1 => drop(bytes.drain(from..to)),
             2 => {
                 let piece = bytes[from..to].to_vec();
-                let place = luck.below(bytes.len().max(1) as u64) as usize;
+                let place = rng.below(bytes.len().max(1) as u64) as usize;
                 bytes.splice(place..place, piece);
             }
-            3 => bytes[at..].iter_mut().take(1).for_each(|byte| *byte = luck.below(256) as u8),
+            3 => bytes[at..].iter_mut().take(1).for_each(|byte| *byte = rng.below(256) as u8),
             4 => bytes
                 .splice(at..at, b"99999999999999999999 0-16383 16383-0 ".to_vec())
                 .for_each(drop),
@@ -219,7 +219,7 @@ fn spoilt(text: &str, luck: &mut Rng) -> String {
 
 #[test]
 fn no_text_stops_it() {
-    let mut luck = Rng::new(Seed(7), 0);
+    let mut rng = Rng::new(Seed(7), 0);
     let texts: Vec<String> = fs::read_dir("tests/pasted")
         .expect("the folder")
         .flatten()
@@ -227,10 +227,10 @@ fn no_text_stops_it() {
         .collect();
     for _ in 0..300 {
         for text in &texts {
-            let pasted = paste::read(&spoilt(text, &mut luck));
+            let pasted = paste::read(&spoilt(text, &mut rng));
             paste::quarrels(&pasted);
             let project = lab::project(&pasted, Lang::Ko);
-            if let Some(files) = project.files.filter(|_| luck.below(20) == 0) {
+            if let Some(files) = project.files.filter(|_| rng.below(20) == 0) {
                 let spec = compose::read(&files).spec;
                 assert!(spec.is_none_or(|spec| spec.check().is_ok()), "{files:#?}");
             }

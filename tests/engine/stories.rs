@@ -24,15 +24,15 @@ fn history(seed: u64) -> (Timeline, Vec<(Time, Stories)>) {
     let application = Application::default();
     let (at, door) = (Place::Host, ContainerIx(0));
     history.act(Action::StartApplication { at, door, application }).expect("anybody may write");
-    let (mut luck, mut stories, mut known) =
+    let (mut rng, mut stories, mut known) =
         (Rng::new(Seed(seed), 77), Stories::default(), Vec::new());
     for step in 0..140 {
         if step % 12 == 5 {
-            let ix = ContainerIx(luck.below(7) as u16);
+            let ix = ContainerIx(rng.below(7) as u16);
             let cut = Action::partition(Group::of([ix]), Group::all_but([ix]), true);
             let faults =
                 [Action::Kill(ix), Action::Start(ix), Action::Pause(ix), Action::Resume(ix), cut];
-            let fault = faults[luck.below(5) as usize].clone();
+            let fault = faults[rng.below(5) as usize].clone();
             // What is not possible now changes nothing.
             _ = history.act(if step % 36 == 29 { Action::Heal } else { fault });
         }
@@ -68,7 +68,7 @@ fn a_story_cut_at_a_moment_is_what_was_known_then() {
 
 #[test]
 fn why_a_replica_asked_first_is_not_denied_by_its_numbers() {
-    let (mut luck, mut late) = (0, 0);
+    let (mut rng, mut late) = (0, 0);
     for seed in 0..12 {
         let (history, _) = history(seed);
         let mut stories = Stories::default();
@@ -77,7 +77,7 @@ fn why_a_replica_asked_first_is_not_denied_by_its_numbers() {
             for election in &story.elections {
                 match story.reason(election) {
                     Some(Reason::Luck(mine, _, theirs)) => {
-                        luck += 1;
+                        rng += 1;
                         assert!(mine.delay <= theirs.delay, "seed {seed}: {mine:?}, {theirs:?}");
                     }
                     Some(Reason::Second(other)) => {
@@ -90,8 +90,8 @@ fn why_a_replica_asked_first_is_not_denied_by_its_numbers() {
             }
         }
     }
-    assert!(0 < luck, "chance decided now and then");
-    println!("{luck} by luck, {late} too late");
+    assert!(0 < rng, "chance decided now and then");
+    println!("{rng} by luck, {late} too late");
 }
 
 /// Whoever starts a killed master again at once, or a little later, reads to the end what came of it.

@@ -2,7 +2,7 @@
 //!
 //! What each printed, its exit code, and who has which slots and how many keys afterwards. Put aside are
 //! the dots of a join and the sizes of RDB files; covering slots with a random node is played in a second
-//! that has the recorded luck, and where several seconds were needed, the node is left out.
+//! that has the recorded random choice, and where several seconds were needed, the node is left out.
 
 use crate::Case;
 use crate::folder::Folder;
@@ -17,7 +17,7 @@ use slotlab::words::{Millis, SlotSet, Time};
 
 /// So long after the turn of the second a command begins.
 const INTO_THE_SECOND: Millis = Millis(50);
-/// In how many seconds a recorded luck must come.
+/// In how many seconds a recorded random choice must come.
 const SECONDS: u64 = 60;
 
 /// Every command of the folder.
@@ -106,8 +106,8 @@ fn lucky_second(recording: &Value, since: u64) -> Option<u64> {
     let blocks = said.lines().filter_map(|line| line.strip_prefix("M: ")?.split(' ').nth(1));
     let masters: Vec<&str> = blocks.collect();
     (since..since + SECONDS).find(|second| {
-        let luck = GlibcRand::new(*second as u32).index(masters.len());
-        masters[luck] == chosen
+        let random = GlibcRand::new(*second as u32).index(masters.len());
+        masters[random] == chosen
     })
 }
 
@@ -118,8 +118,9 @@ fn same_transcript(recording: &Value, ours: &Transcript) -> Result<(), String> {
         let screen = String::from_utf8_lossy(&screen).replace("\r\n", "\n");
         return compare("the screen", &screen, &ours.screen);
     }
-    let steady =
-        |said: &str| if takes_seconds(recording) { without_luck(said) } else { without_dots(said) };
+    let steady = |said: &str| {
+        if takes_seconds(recording) { without_randomness(said) } else { without_dots(said) }
+    };
     compare("stdout", &steady(text(recording, "stdout")), &steady(&ours.stdout))?;
     compare("stderr", &without_sizes(text(recording, "stderr")), &without_sizes(&ours.stderr))
 }
@@ -134,7 +135,7 @@ fn takes_seconds(recording: &Value) -> bool {
     nodes.len() > 1
 }
 
-fn without_luck(said: &str) -> String {
+fn without_randomness(said: &str) -> String {
     // The first stands behind the question.
     let line = |line: &str| match line.split_once(">>> Covering slot ") {
         Some((before, rest)) => format!("{before}{}\n", rest.split(' ').next().unwrap_or("")),

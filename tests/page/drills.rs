@@ -1,4 +1,4 @@
-//! Drills: whatever the luck, one choice is what the servers say, and the page can ask and explain it.
+//! Drills: whatever the randomness, one choice is what the servers say, and the page can ask and explain it.
 
 use slotlab::say::Lang;
 use slotlab::session::drill::DrillMsg;

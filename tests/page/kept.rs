@@ -11,7 +11,7 @@ use slotlab::session::shelf::ShelfMsg;
 use slotlab::session::spot::LabId;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
-use slotlab::timeline::LaneId;
+use slotlab::timeline::BranchId;
 use slotlab::view::{self, timeline::TimelineView};
 
 fn now(session: &Session) -> u64 {
@@ -59,7 +59,7 @@ fn three_runs(browser: &mut Browser) -> Session {
         kill(browser, &mut session, place, 0);
         seek(browser, &mut session, seen);
     }
-    browser.send(&mut session, Msg::Lane(LaneId(0)));
+    browser.send(&mut session, Msg::Lane(BranchId(0)));
     session
 }
 
@@ -75,10 +75,10 @@ fn a_reload_keeps_every_run_of_the_timeline() {
     assert_eq!(timeline(&session).label, before.label);
     assert_eq!(timeline(&session).lanes, before.lanes, "their marks and names, too");
     assert!(!is_up(&session, 0) && is_up(&session, 1) && is_up(&session, 2));
-    for lane in [1, 2] {
-        browser.send(&mut session, Msg::Lane(LaneId(lane)));
+    for branch in [1, 2] {
+        browser.send(&mut session, Msg::Lane(BranchId(branch)));
         seek(&mut browser, &mut session, 8);
-        assert!(is_up(&session, 0) && !is_up(&session, lane), "run {}", lane + 1);
+        assert!(is_up(&session, 0) && !is_up(&session, branch), "run {}", branch + 1);
     }
     let mut again = browser.reload(session);
     settle(&mut browser, &mut again);

@@ -269,22 +269,22 @@ fn a_piece_ends_even_where_virtual_time_stands_still() {
 
 #[test]
 fn no_bytes_whatsoever_panic() {
-    let mut luck = Rng::new(Seed(1), 1);
+    let mut rng = Rng::new(Seed(1), 1);
     let link = eventful().to_link();
     let json = eventful().to_json();
     for _ in 0..400 {
-        let noise: Vec<u8> = (0..luck.below(200)).map(|_| luck.next_u64() as u8).collect();
+        let noise: Vec<u8> = (0..rng.below(200)).map(|_| rng.next_u64() as u8).collect();
         let text = String::from_utf8_lossy(&noise).into_owned();
         assert!(Recording::read(&text).is_err());
         assert!(Recording::read(&format!("{MARK}1.{text}")).is_err());
         assert!(Recording::read(&link_of(&noise)).is_err());
-        let at = luck.below(link.len() as u64) as usize;
+        let at = rng.below(link.len() as u64) as usize;
         assert!(Recording::read(&format!("{}{text}", &link[..at])).is_err());
         // JSON that was changed may still be a recording; then it is played or refused.
         let mut changed = json.clone().into_bytes();
-        for _ in 0..=luck.below(3) {
-            let at = luck.below(changed.len() as u64) as usize;
-            changed[at] = b"0123456789\"{}[],:neA"[luck.below(20) as usize];
+        for _ in 0..=rng.below(3) {
+            let at = rng.below(changed.len() as u64) as usize;
+            changed[at] = b"0123456789\"{}[],:neA"[rng.below(20) as usize];
         }
         _ = Recording::read(&String::from_utf8_lossy(&changed));
     }
@@ -292,15 +292,15 @@ fn no_bytes_whatsoever_panic() {
 
 #[test]
 fn a_recording_that_was_changed_is_played_or_refused() {
-    let mut luck = Rng::new(Seed(2), 1);
+    let mut rng = Rng::new(Seed(2), 1);
     let json = eventful().to_json();
     let digits: Vec<usize> =
         json.bytes().enumerate().filter(|(_, b)| b.is_ascii_digit()).map(|(at, _)| at).collect();
     let mut played = 0;
     for _ in 0..30 {
         let mut changed = json.clone().into_bytes();
-        for _ in 0..=luck.below(4) {
-            changed[digits[luck.below(digits.len() as u64) as usize]] = b'0' + luck.below(10) as u8;
+        for _ in 0..=rng.below(4) {
+            changed[digits[rng.below(digits.len() as u64) as usize]] = b'0' + rng.below(10) as u8;
         }
         let text = String::from_utf8(changed).expect("digits");
         let bounded = Recording::read(&text).is_ok_and(|told| told.at < 100_000_000);

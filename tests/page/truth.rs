@@ -118,10 +118,10 @@ fn whatever_fails_no_two_sentences_on_the_screen_deny_each_other() {
     let mut seen = BTreeSet::new();
     for seed in 0..4 {
         let mut session = tutorial(20);
-        let mut luck = Rng::new(Seed(seed), 5);
+        let mut rng = Rng::new(Seed(seed), 5);
         let servers = session.run.as_ref().expect("it runs").servers().to_vec();
         for step in 0..36 {
-            let ix = servers[luck.below(6) as usize];
+            let ix = servers[rng.below(6) as usize];
             let (own, others) = (Group::of([ix]), Group::all_but([ix]));
             let rule = |verdict, both_ways| {
                 let (from, to) = (own.clone(), others.clone());
@@ -139,9 +139,9 @@ fn whatever_fails_no_two_sentences_on_the_screen_deny_each_other() {
             ];
             // What is not possible now changes nothing.
             if step % 4 == 0 {
-                session.update(Msg::Act(faults[luck.below(8) as usize].clone()));
+                session.update(Msg::Act(faults[rng.below(8) as usize].clone()));
             }
-            let seconds = 20 + step * 2 + luck.below(2);
+            let seconds = 20 + step * 2 + rng.below(2);
             for screen in screens(&session) {
                 let said = DENY.iter().flat_map(|(one, other)| [*one, *other]);
                 seen.extend(said.filter(|words| screen.contains(words)));

@@ -105,11 +105,11 @@ fn what_was_undone_stays_as_a_run_once_something_else_is_done() {
     assert_eq!(shown.undo.redo, None, "redo leads there no more");
     let toast = shown.undo.toast.expect("it is told");
     assert!(toast.says.contains("What you undid is saved as run 2"), "{}", toast.says);
-    let lanes: Vec<_> =
-        session.run.as_ref().expect("it runs").lanes().map(|lane| lane.id).collect();
-    assert_eq!((shown.timeline.lanes.len(), lanes.len()), (1, 2));
+    let branches: Vec<_> =
+        session.run.as_ref().expect("it runs").branch_views().map(|branch| branch.id).collect();
+    assert_eq!((shown.timeline.lanes.len(), branches.len()), (1, 2));
     assert_eq!(shown.timeline.label.text, "Run 1", "whoever goes on is in the same run");
-    session.update(Msg::Lane(lanes[0]));
+    session.update(Msg::Lane(branches[0]));
     assert!(!is_up(&session, first), "the run in which 7001 died is there");
     let shown = view::of(&session);
     let names: Vec<_> = shown.timeline.label.all.iter().map(|run| run.name.as_str()).collect();
@@ -202,11 +202,13 @@ fn a_run_keeps_the_number_that_it_was_told_by() {
     session.update(Msg::Say("get score".into()));
     let toast = view::of(&session).undo.toast.expect("it is told");
     assert!(toast.says.contains("The later events are saved as run 1"), "{}", toast.says);
-    let lanes = |session: &Session| view::of(session).timeline.label.all;
-    let kept =
-        lanes(&session).iter().position(|run| run.name.starts_with("Run 1")).expect("it is there");
+    let branches = |session: &Session| view::of(session).timeline.label.all;
+    let kept = branches(&session)
+        .iter()
+        .position(|run| run.name.starts_with("Run 1"))
+        .expect("it is there");
     session.update(Msg::Say("set pet cat".into()));
-    assert!(lanes(&session)[kept].name.starts_with("Run 1"), "{:?}", lanes(&session));
+    assert!(branches(&session)[kept].name.starts_with("Run 1"), "{:?}", branches(&session));
 }
 
 #[test]

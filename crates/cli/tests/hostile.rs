@@ -21,11 +21,11 @@ fn garbage_and_half_requests_on_ever_new_connections_keep_nobody_out() {
     }
     let openings = std::env::var("OPENINGS").map_or(2000, |it| it.parse().expect("a number"));
     let served = Served::start(1, &["--empty"]);
-    let mut luck = Rng::new(Seed(1), 0);
+    let mut rng = Rng::new(Seed(1), 0);
     for _ in 0..openings / AT_ONCE {
         let streams = [served.port; AT_ONCE].map(connect);
         for (mut stream, half) in streams.iter().zip(HALVES.iter().cycle()) {
-            let garbage: Vec<u8> = (0..luck.below(40)).map(|_| luck.below(256) as u8).collect();
+            let garbage: Vec<u8> = (0..rng.below(40)).map(|_| rng.below(256) as u8).collect();
             // Once the answer is there, to close is to reset: no port is left waiting for a minute.
             stream.write_all(&[b"PING\r\n", *half, &garbage].concat()).expect("it is open");
         }

@@ -7,9 +7,9 @@ use crate::support::needs::{Need, skipped};
 use crate::support::{Real, Served, talk, text};
 
 /// A small generator of numbers: the same keys each time.
-struct Luck(u64);
+struct Rng(u64);
 
-impl Luck {
+impl Rng {
     fn below(&mut self, bound: u64) -> u64 {
         self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         (self.0 >> 33) % bound
@@ -42,7 +42,7 @@ impl Luck {
                 .map(|n| format!("XADD {key} {}-{} f {}", n + 1, self.below(9), self.word()))
                 .collect(),
             // A table that has just grown has two, and each command moves one bucket of the old one. With 8
-            // or 16 members it is luck, one time in ten and in four hundred, whether a bucket is left.
+            // or 16 members it is random, one time in ten and in four hundred, whether a bucket is left.
             _ => {
                 let count = [1, 3, 4, 5, 9, 17, 32, 33, 64, 65, 128][self.below(11) as usize];
                 (0..count).map(|n| format!("SADD {key} member-{n}-{}", self.word())).collect()
@@ -65,12 +65,12 @@ fn memory_usage_is_what_a_real_server_measures() {
     }
     let real = Real::start(1, false);
     let ours = Served::start(1, &["--empty", "--conf", "cluster-enabled no"]);
-    let mut luck = Luck(7);
+    let mut rng = Rng(7);
     let mut said = Vec::new();
     let mut asked = Vec::new();
     for number in 0..600 {
-        let key = format!("{}{number}", "k".repeat(luck.below(50) as usize));
-        said.extend(luck.key(&key));
+        let key = format!("{}{number}", "k".repeat(rng.below(50) as usize));
+        said.extend(rng.key(&key));
         asked.push(format!("MEMORY USAGE {key} SAMPLES 0"));
     }
     for port in [real.port, ours.port] {

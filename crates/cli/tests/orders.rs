@@ -171,9 +171,9 @@ fn a_link_tells_the_run_so_far_and_what_is_too_long_for_one() {
     let usage = served.order(served.port, &["record", "it"]);
     assert_eq!(usage.trim_end(), "ERR usage: SLOTLAB RECORD [link [<page URL>]]");
     // What nobody can guess does not pack: a link has an end.
-    let mut luck = Rng::new(Seed(1), 1);
+    let mut rng = Rng::new(Seed(1), 1);
     for _ in 0..40 {
-        let noise: String = (0..500).map(|_| format!("{:04x}", luck.below(65_536))).collect();
+        let noise: String = (0..500).map(|_| format!("{:04x}", rng.below(65_536))).collect();
         talk(served.port, format!("SET {{a}}x {noise}\r\nQUIT\r\n").as_bytes());
     }
     let said = served.order(served.port, &["record", "link"]);

@@ -16,7 +16,7 @@ fn steady_clusters_send_as_much_as_real_ones() {
     }
 }
 
-/// Who notices first is luck, and one order hangs on it; but each must occur, most of them always.
+/// Who notices first is random, and one order hangs on it; but each must occur, most of them always.
 #[test]
 fn things_happen_on_the_bus_in_the_real_order() {
     let mut usual = 0;

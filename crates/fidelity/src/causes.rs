@@ -1,7 +1,7 @@
 //! What follows what on the bus when something happens: recorded scenarios, played again.
 //!
 //! Compared is the order in which each kind of packet first leaves each kind of sender; pings and the
-//! answers to them are left out. Who notices a failure first, and when, is luck.
+//! answers to them are left out. Who notices a failure first, and when, is random.
 
 use super::bus::latency;
 use super::exact;
@@ -140,7 +140,7 @@ fn steps(packets: impl Iterator<Item = (f64, String, String)>) -> Vec<Step> {
     steps
 }
 
-/// Who sends it, as far as that is no luck.
+/// Who sends it, as far as that is not random.
 fn role<'a>(kind: &str, from: &'a str) -> &'a str {
     match (kind, from) {
         ("FAIL" | "UPDATE" | "MEET", _) => "any node",

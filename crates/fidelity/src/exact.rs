@@ -1,4 +1,4 @@
-//! Whether two samples may come from one distribution: exact tests, so that they need no luck.
+//! Whether two samples may come from one distribution: exact tests, so that they need no randomness.
 //!
 //! Each gives the share of all ways to deal the pooled values out to the two samples that are at least
 //! as far apart as what was seen (a p-value). Values of a quantity: Kolmogorov and Smirnov's distance

@@ -89,8 +89,8 @@ pub(crate) struct Lab {
     pub(crate) watch: Watch,
     /// Its members, in the order of their containers.
     pub(crate) members: Vec<Member>,
-    /// Luck of the experimenter: when to act.
-    pub(crate) luck: Rng,
+    /// Randomness of the experimenter: when to act.
+    pub(crate) rng: Rng,
 }
 
 impl Lab {
@@ -121,8 +121,8 @@ impl Lab {
         spec.wake_up = wake_up;
         spec.latency = LOOPBACK;
         let world = World::new(&spec, Seed(seed));
-        let luck = Rng::new(Seed(seed), 77);
-        let mut lab = Lab { world, watch: Watch::default(), members: members.to_vec(), luck };
+        let rng = Rng::new(Seed(seed), 77);
+        let mut lab = Lab { world, watch: Watch::default(), members: members.to_vec(), rng };
         lab.run(2000);
         lab.assign_slots(epoch);
         lab
@@ -177,7 +177,7 @@ impl Lab {
 
     /// Lets a random time pass, so that every action meets the timers in another phase.
     pub(crate) fn run_about(&mut self, least_ms: u64, more_ms: u64) {
-        let us = self.luck.below(more_ms * 1000);
+        let us = self.rng.below(more_ms * 1000);
         let until = (self.world.now() + Millis(least_ms)).plus_micros(us);
         self.world.run_until(until, &mut self.watch);
     }

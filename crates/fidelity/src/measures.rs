@@ -120,7 +120,7 @@ pub(crate) fn of(lab: &mut Lab, start: Time) -> Measures {
     let promoted = story.all(|fact| matches!(fact, Fact::Promoted { .. }));
     let heirs = promoted.map(|(at, heir)| (at, heir, lab.world.node_id(heir)));
     let seen: Vec<f64> = heirs.flat_map(|(at, heir, id)| seen_by(&story, at, heir, id)).collect();
-    let mut polled = || lab.luck.below(POLL_MS * 1000) as f64 / 1000.0;
+    let mut polled = || lab.rng.below(POLL_MS * 1000) as f64 / 1000.0;
     let seen = seen.into_iter().map(|at| at + polled()).max_by(f64::total_cmp);
     seen.into_iter().for_each(|at| _ = measures.insert("promotion_seen_by_all", at));
     measures.values_mut().for_each(|value| *value = value.round() + 0.0);

@@ -242,7 +242,7 @@ fn perform(lab: &mut Lab, step: &str, start: Time) {
 /// after it is started, as one does that has the machine to itself.
 fn start_servers(lab: &mut Lab, places: &[ContainerIx]) {
     let rows = recorded::starts(&recorded::runs(), places.len());
-    let row = &rows[lab.luck.below(rows.len() as u64) as usize];
+    let row = &rows[lab.rng.below(rows.len() as u64) as usize];
     let mut due: Vec<(f64, ContainerIx)> =
         row.iter().copied().zip(places.iter().copied()).collect();
     due.sort_by(|one, other| one.0.total_cmp(&other.0));

@@ -29,7 +29,7 @@ pub struct Db<'a> {
     pub keys: &'a mut Keyspace,
     /// When the command runs.
     pub now: Time,
-    /// The process's own luck (RANDOMKEY, SPOP).
+    /// The process's own randomness (RANDOMKEY, SPOP).
     pub rng: &'a mut Rng,
     /// What is done with expired keys.
     pub expired: Expired,

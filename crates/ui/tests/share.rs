@@ -88,9 +88,9 @@ fn the_rail_says_whose_run_it_is_and_leads_back() {
 #[test]
 fn a_run_too_long_for_a_link_is_offered_as_a_file() {
     let mut session = page(Lang::En, 1);
-    let mut luck = Rng::new(Seed(1), 1);
+    let mut rng = Rng::new(Seed(1), 1);
     for _ in 0..40 {
-        let noise: String = (0..300).map(|_| format!("{:04x}", luck.below(65_536))).collect();
+        let noise: String = (0..300).map(|_| format!("{:04x}", rng.below(65_536))).collect();
         let node = session.run.as_ref().expect("it runs").servers()[0];
         session.update(Msg::Act(Action::Command { node, argv: vec!["ECHO".into(), noise] }));
     }

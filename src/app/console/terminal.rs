@@ -2,7 +2,7 @@
 //!
 //! The console is one screen. Programs lie on each other as in a terminal: whoever was started or typed to
 //! last is on top, and when it ends, the one below has the keyboard again. All of it follows from the
-//! run's own log, so that another moment, another lane and a shared link have the right prompt.
+//! run's own log, so that another moment, another branch and a shared link have the right prompt.
 //! Invariant: what was opened after the cursor does not exist at the cursor.
 
 use super::shell::address;
@@ -48,7 +48,7 @@ enum Turn {
     Left,
 }
 
-/// All that happened at the keyboard of a lane, by the entry that tells of it.
+/// All that happened at the keyboard of a branch, by the entry that tells of it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Terminals(BTreeMap<EntryId, Turn>);
 

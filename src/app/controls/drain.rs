@@ -3,14 +3,14 @@
 use crate::app::run::Run;
 use crate::app::run::host_access::address;
 use crate::shapes::spec::ContainerIx;
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 use crate::words::Time;
 
 /// A rebalance that is under way, and the node to remove after it.
 #[derive(Debug)]
 pub(crate) struct Drain {
     pub(crate) node: ContainerIx,
-    lane: LaneId,
+    branch: BranchId,
     began: Time,
 }
 
@@ -30,7 +30,7 @@ pub(crate) fn commands(run: &Run, node: ContainerIx) -> Option<Vec<String>> {
 impl Drain {
     /// Call it after typing the rebalance, which may have begun another branch.
     pub(crate) fn new(run: &Run, node: ContainerIx) -> Drain {
-        Drain { node, lane: run.timeline().current_lane(), began: run.world().now() }
+        Drain { node, branch: run.timeline().current_branch(), began: run.world().now() }
     }
 
     /// Whether the rebalance has ended, or the user has left its branch or gone back before it.
@@ -39,7 +39,7 @@ impl Drain {
     }
 
     fn is_current(&self, run: &Run) -> bool {
-        self.lane == run.timeline().current_lane() && self.began <= run.world().now()
+        self.branch == run.timeline().current_branch() && self.began <= run.world().now()
     }
 
     /// The `del-node` command, unless the node still has slots.

@@ -7,14 +7,14 @@
 //! Many slots go in the same steps, piped into `redis-cli`; all that a master has in one go, as an operator moves
 //! them: by `reshard`.
 //!
-//! Invariant: a plan ends when somebody goes back in time or to another lane. Absent: whether a command
+//! Invariant: a plan ends when somebody goes back in time or to another branch. Absent: whether a command
 //! worked; the console shows that, and the next one is typed all the same, as in a script.
 
 use super::{key_form, slot_selection};
 use crate::app::run::Run;
 use crate::app::run::host_access::{address, shell_to};
 use crate::shapes::spec::ContainerIx;
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 use crate::words::{Millis, NodeId, Slot, Time};
 use std::collections::VecDeque;
 
@@ -77,8 +77,8 @@ pub struct Moving {
     due: Time,
     /// Since when.
     began: Time,
-    /// The lane that its first command led to: one that is given in the past parts a new one.
-    lane: Option<LaneId>,
+    /// The branch that its first command led to: one that is given in the past parts a new one.
+    branch: Option<BranchId>,
     /// One of the keys that went.
     gone: Option<String>,
     /// Whether nobody has noted yet that it began.
@@ -88,7 +88,7 @@ pub struct Moving {
 impl Moving {
     /// Its first command was given.
     pub(crate) fn is_under_way(&mut self, run: &Run) {
-        self.lane.get_or_insert(run.timeline().current_lane());
+        self.branch.get_or_insert(run.timeline().current_branch());
     }
 
     /// The steps that bring these slots to another master; None if nobody has them, or it has them already.
@@ -121,7 +121,7 @@ impl Moving {
             steps,
             due: world.now(),
             began: world.now(),
-            lane: None,
+            branch: None,
             gone: None,
             is_new: true,
         })
@@ -140,7 +140,7 @@ impl Moving {
     /// What is to be done now, if its moment has come.
     pub fn next(&mut self, run: &Run) -> Option<MoveStep> {
         let now = run.world().now();
-        let elsewhere = self.lane.is_some_and(|lane| lane != run.timeline().current_lane());
+        let elsewhere = self.branch.is_some_and(|branch| branch != run.timeline().current_branch());
         if elsewhere || now + PAUSE < self.due {
             self.steps.clear();
         }

@@ -7,7 +7,7 @@ use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::teach::answer_log::MAX_ANSWER_CHARS;
 use crate::teach::{AnswerValue, ExpectedAnswer, RecordedAnswer, TypedQuestion};
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 
 /// A graded question and how far the learner is with it.
 pub(crate) struct QuestionState<'a> {
@@ -73,7 +73,7 @@ impl LessonHandler<'_> {
         let Some(at) = self.class.at.as_mut().filter(|at| at.stage == PartPhase::Work) else {
             return;
         };
-        at.looked = (LaneId(0), 0, 0);
+        at.looked = (BranchId(0), 0, 0);
         let questions = self.lesson_state().questions();
         let Some(state) = questions.get(index).filter(|it| it.is_open()) else { return };
         if MAX_ANSWER_CHARS < text.chars().count() {

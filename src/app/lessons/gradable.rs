@@ -6,7 +6,7 @@ use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::app::run::Run;
 use crate::teach::{PartError, Work};
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 
 impl LessonState<'_> {
     /// What was done in the open part up to the cursor; None unless it is an unsolved task that was handed out.
@@ -23,7 +23,7 @@ impl LessonHandler<'_> {
         let error = self.lesson_state().current_work().and_then(Result::err);
         let Some(at) = self.class.at.as_mut().filter(|at| at.error != error) else { return };
         // The checks may hold at a moment that has just become gradable.
-        (at.error, at.looked) = (error, (LaneId(0), 0, 0));
+        (at.error, at.looked) = (error, (BranchId(0), 0, 0));
         if error.is_some() {
             self.cx.effects.push(Wish::See("work-warnings"));
         }

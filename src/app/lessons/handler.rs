@@ -9,7 +9,7 @@ use crate::app::storage::records::Records;
 use crate::say::Lang;
 use crate::teach::library::LessonLibrary;
 use crate::teach::{AnswerLog, Cached, ParsedLesson, Task, bundled_files};
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 use crate::words::Millis;
 
 /// The state of lessons, for changing. Methods about progress, presenting and attempts are in their files.
@@ -72,7 +72,7 @@ impl LessonHandler<'_> {
         }
         self.note_presented(part);
         let run = self.cx.run.as_mut()?;
-        // In a lane of its own it begins anew.
+        // In a branch of its own it begins anew.
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
         let events_before = run.world().events_handled();
         let questions = lesson.questions(part).iter();
@@ -90,7 +90,7 @@ impl LessonHandler<'_> {
         (at.expected, at.answers) = (expected, AnswerLog::default());
         at.passed = at.passed.max(part);
         (at.events_before, at.error) = (events_before, None);
-        at.looked = (LaneId(0), 0, 0);
+        at.looked = (BranchId(0), 0, 0);
         at.stage = match lesson.parts[part].task {
             Task::Read => PartPhase::Read,
             Task::Predict(_) => PartPhase::Ask { guess: None },
@@ -102,7 +102,8 @@ impl LessonHandler<'_> {
     /// Evaluates the part's checks if the run has changed, and records a solution.
     pub(crate) fn check_work(&mut self) {
         let (Some(run), Some(at)) = (&self.cx.run, &self.class.at) else { return };
-        let now = (run.timeline().current_lane(), run.log().len(), run.timeline().services().len());
+        let now =
+            (run.timeline().current_branch(), run.log().len(), run.timeline().services().len());
         // A waiting call logs nothing, while the application's downtime grows.
         if at.looked == now && run.world().applications().all(|it| it.waiting.is_none()) {
             return;

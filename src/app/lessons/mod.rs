@@ -43,7 +43,7 @@ use crate::teach::{
     AnswerLog, Cached, Course, ExpectedAnswer, Handout, Lesson, LessonFlaw, OWN, ParsedLesson,
     PartError, Seen,
 };
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 use crate::what_if::survival;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
@@ -147,7 +147,7 @@ pub struct Attended {
     #[serde(skip)]
     pub(crate) error: Option<PartError>,
     /// For which entries and moment it was looked what is reached.
-    pub(crate) looked: (LaneId, usize, usize),
+    pub(crate) looked: (BranchId, usize, usize),
 }
 
 /// Where a part begins.
@@ -187,7 +187,7 @@ pub struct Seeing {
     pub guess: Option<usize>,
     /// Which choice was right.
     pub happened: Option<usize>,
-    pub(crate) lane: LaneId,
+    pub(crate) lane: BranchId,
     /// When it is over.
     pub end: Time,
 }
@@ -268,8 +268,12 @@ impl PartPhase {
 
 impl Seeing {
     /// The line of history in which it happened.
-    pub fn lane(&self) -> LaneId {
+    pub fn branch_id(&self) -> BranchId {
         self.lane
+    }
+    #[doc(hidden)]
+    pub fn lane(&self) -> BranchId {
+        self.branch_id()
     }
 }
 
@@ -308,7 +312,7 @@ impl Attended {
             is_rebooted: false,
             error: None,
             presented: is_presented.then(Presented::default),
-            looked: (LaneId(0), 0, 0),
+            looked: (BranchId(0), 0, 0),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! When a page that stores the hand-in (a SCORM package, an article) has to save it again.
 
 use crate::app::lessons::query::LessonState;
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 
 /// Changes with each step of the student's, and not when time merely passes.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -12,7 +12,7 @@ pub(crate) struct WorkRevision {
     guesses: usize,
     answers: usize,
     solved: usize,
-    actions: (LaneId, usize),
+    actions: (BranchId, usize),
 }
 
 impl LessonState<'_> {
@@ -27,7 +27,7 @@ impl LessonState<'_> {
             guesses: given.hand.guesses.len(),
             answers: given.log.answers.len(),
             solved: given.solved.len(),
-            actions: (timeline.current_lane(), timeline.actions().len()),
+            actions: (timeline.current_branch(), timeline.actions().len()),
         })
     }
 }

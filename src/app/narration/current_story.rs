@@ -10,7 +10,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::story::{ChapterKind, Story, StoryOutcome};
 use crate::words::Time;
 
-/// A story, however many others there are in a lane: of whom, and when it began.
+/// A story, however many others there are in a branch: of whom, and when it began.
 type Name = (ContainerIx, Time);
 
 /// Which story was told.

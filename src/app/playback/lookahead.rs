@@ -11,7 +11,7 @@ use crate::app::run::operations::Operations;
 use crate::app::run::story_steps::{Beat, beats};
 use crate::sim::{Entry, World};
 use crate::story::{Stories, Story, StoryOutcome};
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 use crate::words::{Millis, Time};
 
 /// The largest world that is copied, in units of [`World::weight`]: about 40 servers.
@@ -38,8 +38,8 @@ pub(crate) struct Scout {
     looked: u64,
     /// The next beat that it saw.
     next: Option<Time>,
-    /// Of which future: the lane and how much was done in it.
-    of: (LaneId, usize),
+    /// Of which future: the branch and how much was done in it.
+    of: (BranchId, usize),
 }
 
 impl Scout {
@@ -60,7 +60,7 @@ impl Scout {
         }
         // The run samples operations at other moments, so it may find a chapter earlier.
         let chapters: usize = run.operations().all().map(|(_, it)| it.chapters.len()).sum();
-        let of = (run.timeline().current_lane(), run.timeline().actions().len() + chapters);
+        let of = (run.timeline().current_branch(), run.timeline().actions().len() + chapters);
         if scout.as_ref().is_none_or(|scout| scout.of != of || scout.world.now() < now) {
             *scout = Some(Scout::new(run, of));
         }
@@ -76,7 +76,7 @@ impl Scout {
         if let Some(at) = after(run.all_beats(), now) {
             return Some(at);
         }
-        let mut scout = Scout::new(run, (run.timeline().current_lane(), 0));
+        let mut scout = Scout::new(run, (run.timeline().current_branch(), 0));
         for _ in 0..SEARCHES {
             if let Some(at) = scout.look(now) {
                 return Some(at);
@@ -85,7 +85,7 @@ impl Scout {
         None
     }
 
-    fn new(run: &Run, of: (LaneId, usize)) -> Scout {
+    fn new(run: &Run, of: (BranchId, usize)) -> Scout {
         let mut world = run.world().clone();
         world.watch_packets(false);
         Scout {

@@ -38,7 +38,8 @@ impl Lens {
 /// The whole run; it grows in steps, so that the axis stands still most of the time.
 fn whole(run: &Run) -> (Time, u64) {
     let from = run.zero().min(run.world().now());
-    let last = run.lanes().map(|lane| lane.horizon).fold(run.timeline().horizon(), Time::max);
+    let last =
+        run.branch_views().map(|branch| branch.horizon).fold(run.timeline().horizon(), Time::max);
     let mut span = SHORTEST_RUN;
     while span * 19 / 20 < last.micros_since(from) {
         span = span * 3 / 2;

@@ -5,7 +5,7 @@ use super::script::Script;
 use crate::app::run::Run;
 use crate::app::run::incident::Incident;
 use crate::client::ClientConfig;
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 use crate::words::Time;
 
 #[derive(Debug)]
@@ -13,7 +13,7 @@ pub(crate) struct ClientBranch {
     pub(crate) config: ClientConfig,
     pub(crate) script: Script,
     /// The branch to which undo returns.
-    pub(crate) original: LaneId,
+    pub(crate) original: BranchId,
     /// Where the cursor was.
     cursor: Time,
 }
@@ -22,7 +22,7 @@ impl ClientBranch {
     /// Moves the run to a new branch that ends before the application starts.
     pub(crate) fn begin(run: &mut Run, incident: Incident, config: ClientConfig) -> ClientBranch {
         let mut script = Script::new(run, incident, &Change::Client(config.clone()));
-        let (original, cursor) = (run.timeline().current_lane(), run.world().now());
+        let (original, cursor) = (run.timeline().current_branch(), run.world().now());
         script.drop_shared();
         run.again(&run.mark_before(script.differs_from));
         run.look();

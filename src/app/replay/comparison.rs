@@ -10,7 +10,7 @@ use crate::app::run::incident::{ApplicationImpact, Downtime, Incident, RECOVERY_
 use crate::app::run::replay::Replay;
 use crate::shapes::spec::ContainerIx;
 use crate::story::Story;
-use crate::timeline::{LaneId, Recording};
+use crate::timeline::{BranchId, Recording};
 use crate::what_if::{NODE_TIMEOUT, command};
 use crate::words::Time;
 
@@ -73,11 +73,11 @@ pub(crate) struct Comparison {
     /// Where the cursor was. The comparison may move it forward, but does not leave it further back.
     cursor: Time,
     /// The state of the staged run that the comparison is valid for.
-    revision: (u64, LaneId, usize),
+    revision: (u64, BranchId, usize),
 }
 
-fn revision(run: &Run) -> (u64, LaneId, usize) {
-    (run.life(), run.timeline().current_lane(), run.deeds())
+fn revision(run: &Run) -> (u64, BranchId, usize) {
+    (run.life(), run.timeline().current_branch(), run.deeds())
 }
 
 impl Comparison {

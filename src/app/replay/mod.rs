@@ -16,7 +16,7 @@ use crate::protocol::msg::application::ReplayMsg;
 use crate::shapes::Config;
 use crate::sim::Action;
 use crate::story::Fault;
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 use crate::what_if::{self, NODE_TIMEOUT, SERVER};
 use crate::words::Time;
 use branch::ClientBranch;
@@ -35,7 +35,7 @@ pub(crate) struct Replays {
     /// The branch that is being simulated.
     pub(crate) branch: Option<ClientBranch>,
     /// The actions that the last such branch could not repeat.
-    pub(crate) skipped: Option<(LaneId, Vec<(Time, Action)>)>,
+    pub(crate) skipped: Option<(BranchId, Vec<(Time, Action)>)>,
 }
 
 impl Replays {

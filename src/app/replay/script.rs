@@ -155,7 +155,7 @@ pub(super) fn piece_end(run: &Run) -> Time {
 
 /// Shortly before the fault, but not before the cluster first served all slots.
 fn warm_up_start(run: &Run, incident: Incident) -> Time {
-    let mut services = run.timeline().services_of(run.timeline().current_lane()).iter();
+    let mut services = run.timeline().services_of(run.timeline().current_branch()).iter();
     let served = services.find(|(_, service)| service.served() == u32::from(Slot::COUNT));
     let earliest = served.map(|(at, _)| *at).filter(|at| *at <= incident.at);
     Time(incident.at.0.saturating_sub(WARM_UP.micros())).max(earliest.unwrap_or(run.start()))

@@ -3,7 +3,7 @@
 use crate::app::run::Run;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::{ClientKind, History, Operation, Outcome};
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 use crate::words::{Millis, Time};
 use bytes::Bytes;
 use std::collections::BTreeMap;
@@ -21,7 +21,7 @@ pub(crate) struct RequestIndex {
     /// Commands that were typed before this time, as the setup of a lesson, are not followed unless they are lost writes.
     pub(crate) since: Option<Time>,
     /// The run and the branch that were read.
-    source: Option<(u64, LaneId)>,
+    source: Option<(u64, BranchId)>,
     /// The first operation that was not read.
     end: u64,
     typed: Vec<u64>,
@@ -53,7 +53,7 @@ impl RequestIndex {
     /// Forgets what lies after the playhead. Returns whether this is another run or branch.
     pub(super) fn rewind(&mut self, run: &Run) -> bool {
         let (source, end) =
-            (Some((run.life(), run.timeline().current_lane())), run.world().history().end());
+            (Some((run.life(), run.timeline().current_branch())), run.world().history().end());
         let is_other = self.source != source;
         if is_other {
             *self =

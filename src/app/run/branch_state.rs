@@ -1,7 +1,7 @@
-//! What is known of a lane beside its history: what happened at the keyboard in it, what its shells said,
+//! What is known of a branch beside its history: what happened at the keyboard in it, what its shells said,
 //! and an index of its log.
 //!
-//! Lanes part where the learner acts in the past. The new one keeps what was before; its log is read
+//! Branches part where the learner acts in the past. The new one keeps what was before; its log is read
 //! anew, since another future may follow there.
 
 use super::log_index::{Index, KnownClients};
@@ -16,7 +16,7 @@ use crate::story::Stories;
 use crate::timeline::Timeline;
 use std::collections::BTreeMap;
 
-/// The book of a lane.
+/// The book of a branch.
 #[derive(Clone, Debug)]
 pub(crate) struct Book {
     pub(crate) terminals: Terminals,
@@ -53,7 +53,7 @@ impl Book {
             replies: BTreeMap::new(),
         }
     }
-    /// The book of a lane that parts from this one at `entry`, be it that this is done there or that it is
+    /// The book of a branch that parts from this one at `entry`, be it that this is done there or that it is
     /// not.
     pub(crate) fn part(&self, spec: &Spec, seats: Seats, entry: EntryId) -> Book {
         let mut book = Book {
@@ -73,7 +73,7 @@ impl Book {
     pub(crate) fn read(&mut self, timeline: &Timeline, places: &ClientPlaces) {
         let known = Known { terminals: &self.terminals, places };
         self.index.read(timeline.whole_log(), timeline.world().spec(), &known);
-        self.stories.read_lane(timeline);
+        self.stories.read_branch(timeline);
         self.beats = beats(&self.stories, &self.operations);
     }
     pub(crate) fn typed_at(&mut self, line: EntryId, client: Option<ClientId>, prompt: String) {

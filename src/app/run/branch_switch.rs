@@ -1,18 +1,18 @@
 //! Going over from one line of a run's history to another; how an action is taken back.
 //!
-//! An action that made a lane of its own (it was done in the past) is taken back by returning to the lane
-//! before. One that was done at the horizon is taken back by a new lane without it, which then plays on to
-//! the moment that is shown: undo removes the action, not the time. Lanes that were left so are put aside;
+//! An action that made a branch of its own (it was done in the past) is taken back by returning to the branch
+//! before. One that was done at the horizon is taken back by a new branch without it, which then plays on to
+//! the moment that is shown: undo removes the action, not the time. Branches that were left so are put aside;
 //! they are there for redo.
 //!
-//! Whoever undoes something is still in the same run: the new lane has the number of the one that is put aside.
+//! Whoever undoes something is still in the same run: the new branch has the number of the one that is put aside.
 //! Once something else is done they are two: the one that goes on keeps the number, and what was undone gets the next
 //! one.
 
 use super::{Run, action_impact};
 use crate::internal::sim::EntryExt;
 use crate::sim::{Action, Entry, EntryId, What, Who};
-use crate::timeline::{self, LaneId};
+use crate::timeline::{self, BranchId};
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
@@ -32,12 +32,12 @@ impl RunMark {
     pub(crate) fn life(&self) -> u64 {
         self.life
     }
-    pub(crate) fn lane(&self) -> LaneId {
+    pub(crate) fn branch_id(&self) -> BranchId {
         self.place.lane
     }
 }
 
-/// Events that a lane is played on for at most when it is gone to: a fraction of a second.
+/// Events that a branch is played on for at most when it is gone to: a fraction of a second.
 const MAX_EVENTS: u64 = 150_000;
 
 impl Run {
@@ -54,20 +54,20 @@ impl Run {
         let played = self.timeline.actions().partition_point(|(time, _)| *time < at);
         let last = self.timeline.whole_log().iter().rfind(|entry| entry.at < at);
         RunMark {
-            place: timeline::HistoryMark { lane: self.timeline.current_lane(), at, played },
+            place: timeline::HistoryMark { lane: self.timeline.current_branch(), at, played },
             last: last.map_or(EntryId(0), |entry| entry.id),
             ..self.mark()
         }
     }
-    /// What was done after `mark`, which was at this moment; None if the cursor's lane does not come from there.
+    /// What was done after `mark`, which was at this moment; None if the cursor's branch does not come from there.
     pub(crate) fn acts_since(&self, mark: &RunMark, at: Time) -> Option<&[(Time, Action)]> {
-        let parted = self.timeline.parting(mark.lane(), self.timeline.current_lane());
+        let parted = self.timeline.parting(mark.branch_id(), self.timeline.current_branch());
         let acts = self.timeline.actions_played().get(mark.place.played..)?;
         parted.is_none_or(|parted| at <= parted).then_some(acts)
     }
-    /// What a person changed since `mark`, if anything, and the lane that this parted from. None if nothing
+    /// What a person changed since `mark`, if anything, and the branch that this parted from. None if nothing
     /// was done.
-    pub(crate) fn done_since(&self, mark: &RunMark) -> Option<(Option<&Entry>, Option<LaneId>)> {
+    pub(crate) fn done_since(&self, mark: &RunMark) -> Option<(Option<&Entry>, Option<BranchId>)> {
         if self.done == mark.done || self.life() != mark.life {
             return None;
         }
@@ -81,7 +81,7 @@ impl Run {
             .collect();
         let changes = |entry: &&Entry| entry.action().is_some_and(action_impact::changes);
         let deed = if acts.iter().any(changes) { action_impact::main_one(&acts) } else { None };
-        let here = self.timeline.current_lane();
+        let here = self.timeline.current_branch();
         let parted = (here != mark.place.lane).then_some(mark.place.lane);
         Some((deed, parted))
     }
@@ -92,13 +92,13 @@ impl Run {
         self.again(mark);
         self.arrive(now)
     }
-    /// Back to `mark`, in a lane of its own: what was done there and later is put aside.
+    /// Back to `mark`, in a branch of its own: what was done there and later is put aside.
     pub(crate) fn again(&mut self, mark: &RunMark) {
         let end = (self.timeline.horizon(), self.timeline.actions().len());
         if mark.place == self.timeline.mark() && (mark.place.at, mark.place.played) == end {
             return;
         }
-        let from = self.timeline.current_lane();
+        let from = self.timeline.current_branch();
         self.timeline.go_without(mark.place);
         let first = EntryId(mark.last.0 + 1);
         let seats = self.books[mark.place.lane.0].seats.clone();
@@ -111,22 +111,22 @@ impl Run {
     pub(crate) fn next_number(&self) -> usize {
         self.numbers.iter().max().map_or(1, |last| last + 1)
     }
-    /// A lane is a run again: another one that has its number gets the next.
-    fn settle(&mut self, lane: LaneId) {
-        if let Some(other) = self.namesake(lane) {
+    /// A branch is a run again: another one that has its number gets the next.
+    fn settle(&mut self, branch: BranchId) {
+        if let Some(other) = self.namesake(branch) {
             self.numbers[other.0] = self.next_number();
         }
     }
     /// Another run with the same number.
-    fn namesake(&self, lane: LaneId) -> Option<LaneId> {
-        let own = self.number_of(lane);
-        let same = |other: &LaneId| *other != lane && self.number_of(*other) == own;
-        self.lanes().map(|other| other.id).find(same)
+    fn namesake(&self, branch: BranchId) -> Option<BranchId> {
+        let own = self.number_of(branch);
+        let same = |other: &BranchId| *other != branch && self.number_of(*other) == own;
+        self.branch_views().map(|other| other.id).find(same)
     }
-    /// Goes over to another lane, at this moment. `aside`: nobody wants the lane that is left. As
+    /// Goes over to another branch, at this moment. `aside`: nobody wants the branch that is left. As
     /// [`Run::without`], and whether the other one had been put aside.
-    pub(crate) fn cross(&mut self, to: LaneId, aside: bool) -> (bool, bool) {
-        let (now, from) = (self.world().now(), self.timeline.current_lane());
+    pub(crate) fn cross(&mut self, to: BranchId, aside: bool) -> (bool, bool) {
+        let (now, from) = (self.world().now(), self.timeline.current_branch());
         let was_aside = self.aside.remove(&to);
         if aside {
             self.aside.insert(from);
@@ -135,16 +135,16 @@ impl Run {
         self.timeline.switch(to);
         (self.arrive(now), was_aside)
     }
-    /// A lane that was put aside is one of the run's again; false if it was not. Whoever has its number keeps that:
+    /// A branch that was put aside is one of the run's again; false if it was not. Whoever has its number keeps that:
     /// they may have been told of by it.
-    pub(crate) fn show(&mut self, lane: LaneId) -> bool {
-        let was_aside = self.aside.remove(&lane);
-        if was_aside && self.namesake(lane).is_some() {
-            self.numbers[lane.0] = self.next_number();
+    pub(crate) fn show(&mut self, branch: BranchId) -> bool {
+        let was_aside = self.aside.remove(&branch);
+        if was_aside && self.namesake(branch).is_some() {
+            self.numbers[branch.0] = self.next_number();
         }
         was_aside
     }
-    /// Plays on to `now` where this lane ends before.
+    /// Plays on to `now` where this branch ends before.
     fn arrive(&mut self, now: Time) -> bool {
         let horizon = self.timeline.horizon();
         self.seek(now.min(horizon));

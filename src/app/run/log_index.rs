@@ -1,7 +1,7 @@
 //! An index of a run's log: where what the page shows stands in it.
 //!
 //! It is kept as the log grows, so that a refresh costs what is shown, however long the run is. It knows
-//! the whole log of one lane; who looks from a cursor cuts it there ([`until`]). A new lane reads its
+//! the whole log of one branch; who looks from a cursor cuts it there ([`until`]). A new branch reads its
 //! log anew.
 //! Absent: the entries themselves, and every word about them.
 

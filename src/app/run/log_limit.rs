@@ -13,15 +13,15 @@ const LONGEST_FLOOD: usize = 20_000;
 /// They do, if one of so many is another answer that they print; a long reply is printed at one moment.
 const THINNEST: usize = 4;
 
-/// So many entries a lane may have: five times all that an application writes,
-const MAX_PER_LANE: usize = 250_000;
+/// So many entries a branch may have: five times all that an application writes,
+const MAX_PER_BRANCH: usize = 250_000;
 /// and so many more for each server, for each tells of all others.
 const MAX_PER_SERVER: usize = 750;
 
 impl Run {
-    /// Whether the cursor is at the end of a lane that should not grow any more.
+    /// Whether the cursor is at the end of a branch that should not grow any more.
     pub(crate) fn is_full(&self) -> bool {
-        let most = MAX_PER_LANE + MAX_PER_SERVER * self.servers().len();
+        let most = MAX_PER_BRANCH + MAX_PER_SERVER * self.servers().len();
         most < self.timeline.whole_log().len() && self.timeline.horizon() <= self.world().now()
     }
 
@@ -47,7 +47,7 @@ impl Run {
         busy.into_iter().filter(|own| is_flood && 0 < own.1).map(|own| own.0).collect()
     }
 
-    /// As [`Run::seek`], but no farther than to a flood, or to where the lane is full.
+    /// As [`Run::seek`], but no farther than to a flood, or to where the branch is full.
     pub(crate) fn seek_before_flood(&mut self, to: Time) {
         while to <= self.world().now() || (self.flooders().is_empty() && !self.is_full()) {
             if !self.look_on(to) {

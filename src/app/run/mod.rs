@@ -28,7 +28,7 @@ use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Entry, PacketNote, Place, Refusal, World};
 use crate::story::Stories;
-use crate::timeline::{LaneId, LaneView, Timeline};
+use crate::timeline::{BranchId, BranchView, Timeline};
 use crate::what_if::survival::SurvivalCache;
 use crate::words::order::Gather;
 use crate::words::{Millis, NodeId, Seed, Time};
@@ -36,7 +36,7 @@ use branch_state::{Book, ClientPlaces};
 use forecast::FutureRole;
 use log_importance::{Weight, weight};
 use log_index::Index;
-use pending_branches::OwedLanes;
+use pending_branches::PendingBranches;
 use placement::Seats;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::net::SocketAddrV4;
@@ -56,36 +56,36 @@ pub struct Run {
     /// What the clock counts from.
     zero: Time,
     warnings: Vec<String>,
-    /// Those that exist at the cursor: one can be added to a running lab, and another lane has it not.
+    /// Those that exist at the cursor: one can be added to a running lab, and another branch has it not.
     servers: Vec<ContainerIx>,
     names: Vec<String>,
     /// How many containers the file names: who comes later was added.
     given: usize,
-    /// In which lane, and with how many containers and which revision of the spec, the servers were last looked up.
-    looked_up: (LaneId, usize, u64),
+    /// In which branch, and with how many containers and which revision of the spec, the servers were last looked up.
+    looked_up: (BranchId, usize, u64),
     /// The ids that servers had when they were last seen running.
     pub(crate) ids: BTreeMap<ContainerIx, NodeId>,
     pub(crate) places: ClientPlaces,
     /// Where programs outside connected to.
     dialed: BTreeMap<ClientId, SocketAddrV4>,
-    /// One for each lane.
+    /// One for each branch.
     pub(crate) books: Vec<Book>,
     /// Packets that arrived a moment ago, and when that was on the wall.
     arrived: VecDeque<(u64, PacketNote)>,
     /// The last packet that was taken from the world.
     seen_until: Time,
-    /// Lanes that were undone: they are there for redo, and no run that somebody wanted.
-    pub(crate) aside: BTreeSet<LaneId>,
-    /// Where somebody was in a lane when they went to another one.
-    left: BTreeMap<LaneId, Time>,
-    /// What each lane is called, from 1: a run keeps its number for life.
+    /// Branches that were undone: they are there for redo, and no run that somebody wanted.
+    pub(crate) aside: BTreeSet<BranchId>,
+    /// Where somebody was in a branch when they went to another one.
+    left: BTreeMap<BranchId, Time>,
+    /// What each branch is called, from 1: a run keeps its number for life.
     pub(crate) numbers: Vec<usize>,
     /// How many actions a person did in it.
     pub(crate) done: usize,
     /// Its number, which no other run has; 0 until it is on the page.
     pub(crate) life: u64,
-    /// Lanes that were kept and are not there yet.
-    pub(crate) owed: OwedLanes,
+    /// Branches that were kept and are not there yet.
+    pub(crate) owed: PendingBranches,
     /// The `hosts` of its `lab.json`.
     declared_hosts: Option<Vec<DeclaredHost>>,
     /// The results of the lesson checks that run a report.
@@ -125,7 +125,7 @@ impl Run {
             zero: origin.now(),
             names: server_names::of(&spec, &servers),
             given: spec.containers.len(),
-            looked_up: (LaneId(0), spec.containers.len(), 0),
+            looked_up: (BranchId(0), spec.containers.len(), 0),
             timeline: Timeline::new(origin),
             built: spec.clone(),
             warnings,
@@ -141,7 +141,7 @@ impl Run {
             numbers: vec![1],
             done: 0,
             life: 0,
-            owed: OwedLanes::default(),
+            owed: PendingBranches::default(),
             declared_hosts: None,
             survival: SurvivalCache::default(),
         }
@@ -154,14 +154,18 @@ impl Run {
     pub fn timeline(&self) -> &Timeline {
         &self.timeline
     }
-    /// The lanes of its history that somebody wanted, in the order they were made; those that were undone
+    /// The branches of its history that somebody wanted, in the order they were made; those that were undone
     /// are left out.
-    pub fn lanes(&self) -> impl Iterator<Item = LaneView> {
-        self.timeline.lanes().filter(|lane| !self.aside.contains(&lane.id))
+    pub fn branch_views(&self) -> impl Iterator<Item = BranchView> {
+        self.timeline.branch_views().filter(|branch| !self.aside.contains(&branch.id))
     }
-    /// The number of a lane, from 1.
-    pub fn number_of(&self, lane: LaneId) -> usize {
-        self.numbers.get(lane.0).copied().unwrap_or_default()
+    #[doc(hidden)]
+    pub fn lanes(&self) -> impl Iterator<Item = BranchView> {
+        self.branch_views()
+    }
+    /// The number of a branch, from 1.
+    pub fn number_of(&self, branch: BranchId) -> usize {
+        self.numbers.get(branch.0).copied().unwrap_or_default()
     }
     /// What became true up to the cursor.
     pub fn log(&self) -> &[Entry] {
@@ -227,23 +231,23 @@ impl Run {
     pub fn container_name(&self, ix: ContainerIx) -> &str {
         self.world().spec().container(ix).map(|c| c.name.as_str()).unwrap_or_default()
     }
-    /// Where what the page shows stands in the log of this lane.
+    /// Where what the page shows stands in the log of this branch.
     pub fn index(&self) -> &Index {
         &self.book().index
     }
-    /// Where what the page shows stands in the log of another lane.
-    pub fn index_of(&self, lane: LaneId) -> Option<&Index> {
-        self.books.get(lane.0).map(|book| &book.index)
+    /// Where what the page shows stands in the log of another branch.
+    pub fn index_of(&self, branch: BranchId) -> Option<&Index> {
+        self.books.get(branch.0).map(|book| &book.index)
     }
-    /// The stories of this lane, as far as it was seen.
+    /// The stories of this branch, as far as it was seen.
     pub fn stories(&self) -> &Stories {
         &self.book().stories
     }
-    /// The stories of another lane.
-    pub fn stories_of(&self, lane: LaneId) -> Option<&Stories> {
-        self.books.get(lane.0).map(|book| &book.stories)
+    /// The stories of another branch.
+    pub fn stories_of(&self, branch: BranchId) -> Option<&Stories> {
+        self.books.get(branch.0).map(|book| &book.stories)
     }
-    /// The beats of this lane, as far as it was seen.
+    /// The beats of this branch, as far as it was seen.
     pub fn all_beats(&self) -> &[Beat] {
         &self.book().beats
     }
@@ -283,10 +287,10 @@ impl Run {
     }
 
     pub(crate) fn book(&self) -> &Book {
-        &self.books[self.timeline.current_lane().0]
+        &self.books[self.timeline.current_branch().0]
     }
     pub(crate) fn book_mut(&mut self) -> &mut Book {
-        &mut self.books[self.timeline.current_lane().0]
+        &mut self.books[self.timeline.current_branch().0]
     }
 
     pub(crate) fn act(&mut self, action: Action) -> Result<Done, Refusal> {
@@ -325,12 +329,12 @@ impl Run {
         self.look();
     }
     /// Acts, and keeps what follows from the action and this moment for those who look at the keyboard.
-    /// Where that makes a new lane it gets a book of its own.
+    /// Where that makes a new branch it gets a book of its own.
     fn do_it(&mut self, action: Action) -> Result<Done, Refusal> {
-        let (from, keys) = (self.timeline.current_lane(), self.keys(&SimAction::decode(&action)));
+        let (from, keys) = (self.timeline.current_branch(), self.keys(&SimAction::decode(&action)));
         let done = self.timeline.act(action)?;
         self.done += 1;
-        if self.timeline.current_lane() != from {
+        if self.timeline.current_branch() != from {
             let seats = self.books[from.0].seats.part(self.world().now());
             let book = self.books[from.0].part(&self.built, seats, done.entry);
             self.books.push(book);
@@ -343,9 +347,9 @@ impl Run {
         self.note_keys(keys, done);
         Ok(done)
     }
-    /// Goes over to another lane, to where one was there last, or to its end; false if that is not possible.
-    pub(crate) fn switch(&mut self, to: LaneId) -> bool {
-        let (from, now) = (self.timeline.current_lane(), self.world().now());
+    /// Goes over to another branch, to where one was there last, or to its end; false if that is not possible.
+    pub(crate) fn switch(&mut self, to: BranchId) -> bool {
+        let (from, now) = (self.timeline.current_branch(), self.world().now());
         let goes = self.timeline.switch(to);
         if goes {
             self.left.insert(from, now);
@@ -424,11 +428,11 @@ impl Run {
     pub(crate) fn fade(&mut self, wall: u64) {
         self.arrived.retain(|(at, _)| wall < at + LOUD_GHOST_US);
     }
-    /// Within a lane the number of containers says which ones there are.
+    /// Within a branch the number of containers says which ones there are.
     fn look_up_servers(&mut self) {
         let spec = self.timeline.world().spec();
         let here = (
-            self.timeline.current_lane(),
+            self.timeline.current_branch(),
             spec.containers.len(),
             self.timeline.world().spec_revision(),
         );
@@ -439,12 +443,12 @@ impl Run {
         self.names = server_names::current(self.built(), spec, &self.servers);
         self.looked_up = here;
     }
-    /// How much is known of this lane.
+    /// How much is known of this branch.
     fn known(&self) -> (usize, usize) {
-        let services = self.timeline.services_of(self.timeline.current_lane());
+        let services = self.timeline.services_of(self.timeline.current_branch());
         (self.timeline.whole_log().len(), services.len())
     }
-    /// Reads what is new in the lane of the cursor.
+    /// Reads what is new in the branch of the cursor.
     pub(crate) fn look(&mut self) {
         self.look_up_servers();
         for &ix in &self.servers {
@@ -460,9 +464,9 @@ impl Run {
                 self.places.insert(job, Place::Container(ix));
             }
         }
-        let lane = self.timeline.current_lane().0;
-        self.books[lane].seats.look(self.timeline.world(), &self.servers);
+        let branch = self.timeline.current_branch().0;
+        self.books[branch].seats.look(self.timeline.world(), &self.servers);
         self.read_operations();
-        self.books[lane].read(&self.timeline, &self.places);
+        self.books[branch].read(&self.timeline, &self.places);
     }
 }

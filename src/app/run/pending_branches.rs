@@ -1,4 +1,4 @@
-//! The lanes of a run that was kept: the one that was open is there first, the others follow.
+//! The branches of a run that was kept: the one that was open is there first, the others follow.
 //!
 //! They are played apart from the cursor, a little with each frame, so that the page never stands still; until
 //! then it is known of each where it parted and how far it was seen. Who wants to go to one that is not there
@@ -10,11 +10,11 @@ use super::placement::Seats;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Refusal};
 use crate::timeline::branches::{Apart, Branch};
-use crate::timeline::{Branches, LaneId, LaneView};
+use crate::timeline::{BranchId, BranchView, Branches};
 use crate::words::{NodeId, Time};
 use std::collections::BTreeMap;
 
-/// So many events of other lanes are handled with a frame: a few milliseconds,
+/// So many events of other branches are handled with a frame: a few milliseconds,
 pub(crate) const PIECE: u64 = 1500;
 /// and so many if somebody waits for them.
 const HASTE: u64 = 5000;
@@ -46,34 +46,35 @@ impl Run {
             return told.to_vec();
         }
         let mut next = 1;
-        let mut count = |lane: LaneView| {
+        let mut count = |branch: BranchView| {
             let own = next;
-            next += usize::from(!self.aside.contains(&lane.id));
+            next += usize::from(!self.aside.contains(&branch.id));
             own
         };
-        self.timeline.lanes().map(&mut count).collect()
+        self.timeline.branch_views().map(&mut count).collect()
     }
     pub(crate) fn owe(&mut self, branches: &Branches) {
         let here = self.books.swap_remove(0);
         self.timeline.lay_out(branches);
         let blank = |_| Book::new(self.built(), Seats::new(Vec::new()));
-        self.books = self.timeline.lanes().map(blank).collect();
+        self.books = self.timeline.branch_views().map(blank).collect();
         *self.book_mut() = here;
         self.owed.branches = branches.others().to_vec();
         self.look();
     }
-    /// How many lanes are not there yet.
+    /// How many branches are not there yet.
     pub fn owes(&self) -> usize {
         self.owed.branches.len()
     }
-    /// Plays this lane next; whether it is not there yet.
-    pub(crate) fn request_lane(&mut self, lane: Option<LaneId>) -> bool {
-        let is_owed = |lane: &LaneId| self.owed.branches.iter().any(|it| it.lane() == *lane);
-        self.owed.wanted = lane.filter(is_owed);
+    /// Plays this branch next; whether it is not there yet.
+    pub(crate) fn request_branch(&mut self, branch: Option<BranchId>) -> bool {
+        let is_owed =
+            |branch: &BranchId| self.owed.branches.iter().any(|it| it.branch_id() == *branch);
+        self.owed.wanted = branch.filter(is_owed);
         self.owed.wanted.is_some()
     }
 
-    /// Plays so many events of a lane that is not there yet.
+    /// Plays so many events of a branch that is not there yet.
     pub(crate) fn catch_up(&mut self, events: u64) {
         let Some(mut playing) = self.owed.playing.take().or_else(|| self.begin_next()) else {
             return;
@@ -97,17 +98,18 @@ impl Run {
         }
     }
     fn take_in(&mut self, playing: Playing) {
-        let lane = playing.apart.lane();
+        let branch_id = playing.apart.branch_id();
         self.timeline.take_in(playing.apart);
-        self.books[lane.0] = playing.book;
+        self.books[branch_id.0] = playing.book;
         for (client, place) in playing.places {
             self.places.entry(client).or_insert(place);
         }
-        self.owed.branches.retain(|branch| branch.lane() != lane);
+        self.owed.branches.retain(|branch| branch.branch_id() != branch_id);
     }
-    /// Begins with the lane that somebody waits for, or the next one; before it comes what it is like.
+    /// Begins with the branch that somebody waits for, or the next one; before it comes what it is like.
     fn begin_next(&mut self) -> Option<Box<Playing>> {
-        let find = |lane| self.owed.branches.iter().find(|branch| branch.lane() == lane);
+        let find =
+            |branch_id| self.owed.branches.iter().find(|branch| branch.branch_id() == branch_id);
         let wanted = self.owed.wanted.and_then(find);
         let mut next = wanted.or(self.owed.branches.first())?;
         while let Some(before) = find(next.like()) {
@@ -120,25 +122,25 @@ impl Run {
         let (places, ids) = (self.places.clone(), self.ids.clone());
         Some(Box::new(Playing { apart, book, places, ids, actions, played: 0, end }))
     }
-    /// Goes over to the lane that is played, or back.
+    /// Goes over to the branch that is played, or back.
     fn exchange(&mut self, playing: &mut Playing) {
         self.timeline.exchange(&mut playing.apart);
-        std::mem::swap(&mut self.books[playing.apart.lane().0], &mut playing.book);
+        std::mem::swap(&mut self.books[playing.apart.branch_id().0], &mut playing.book);
         std::mem::swap(&mut self.places, &mut playing.places);
         std::mem::swap(&mut self.ids, &mut playing.ids);
     }
 }
 
-/// Lanes that are not there yet.
+/// Branches that are not there yet.
 #[derive(Debug, Default)]
-pub(crate) struct OwedLanes {
+pub(crate) struct PendingBranches {
     branches: Vec<Branch>,
     playing: Option<Box<Playing>>,
-    /// The lane that somebody waits for.
-    wanted: Option<LaneId>,
+    /// The branch that somebody waits for.
+    wanted: Option<BranchId>,
 }
 
-/// A lane that is played, with what is known of it alone.
+/// A branch that is played, with what is known of it alone.
 #[derive(Debug)]
 struct Playing {
     apart: Apart,

@@ -1,9 +1,9 @@
-//! Where the servers of a lane belong on the stage, and of which shard they are.
+//! Where the servers of a branch belong on the stage, and of which shard they are.
 //!
 //! Places are settled once: by a look ahead when the lab builds its cluster by itself, else when the
 //! cluster that somebody creates has formed. Whoever joins later gets a place of its own, and
 //! nobody moves but who comes to another shard. A shard keeps its number for life: a replica that takes over goes on with that of
-//! its master. Both hold for every moment of the lane, also for those before it was settled.
+//! its master. Both hold for every moment of the branch, also for those before it was settled.
 //! Absent: pixels and hues.
 
 use super::forecast;
@@ -18,7 +18,7 @@ use std::sync::Arc;
 /// A cluster that serves all slots is taken as it is after so long, though a master has none.
 const WAIT_TIMEOUT: Millis = Millis::from_s(5);
 
-/// The seats of a lane.
+/// The seats of a branch.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Seats {
     /// One for each server.
@@ -84,7 +84,7 @@ impl Seats {
         !matches!(self.settled, Settled::No { .. })
     }
 
-    /// The seats of a lane that parts from this one at `now`.
+    /// The seats of a branch that parts from this one at `now`.
     pub(crate) fn part(&self, now: Time) -> Seats {
         if let Settled::At(at) = self.settled
             && now < at

@@ -333,7 +333,7 @@ impl Session {
         let Bookmark { digest, at, asked, screen } = *self.visit()?.bookmark.clone()?;
         let run = self.run.as_ref().filter(|run| run.life() == at.life)?;
         self.class.named(&at.id).filter(|lesson| lesson.digest == digest)?;
-        // Earlier parts began in other lanes: it is looked again when they are there.
+        // Earlier parts began in other branches: it is looked again when they are there.
         if run.owes() == 0 {
             self.asked = asked;
             self.class.at = Some(Attended { lab: self.shelf.open().lab, ..at });
@@ -406,8 +406,12 @@ impl Session {
         let Some(run) = &mut self.run else { return };
         let right = |seen: &Seen<'_>| predict.choices.iter().position(|(_, ask)| ask.holds(seen));
         let happened = see(run, begin, right);
-        let seeing =
-            Seeing { guess, happened, lane: run.timeline().current_lane(), end: run.world().now() };
+        let seeing = Seeing {
+            guess,
+            happened,
+            lane: run.timeline().current_branch(),
+            end: run.world().now(),
+        };
         if self.class.unseen {
             return self.lessons().set_stage(PartPhase::Watch(seeing));
         }

@@ -327,7 +327,7 @@ impl Session {
             Whose::Copy(title) => self.watch_copy(run, title),
             Whose::Mine { spot, told } => {
                 self.leave();
-                run.recall_lanes(&told);
+                run.recall_branches(&told);
                 let files = self.shelf.get(spot.lab).map(|lab| lab.files.clone());
                 self.bench = self.bench.replaced_by(Workbench::new(files.unwrap_or_default()));
                 self.enter(spot, run);

@@ -264,7 +264,7 @@ pub(super) fn advance(session: &mut Session) {
             |entry: &&Entry| matches!(entry.action(), Some(SimAction::StartApplication { .. }));
         let start = run.timeline().whole_log().iter().rfind(is_start).cloned();
         let back = Transition::Lane { life: run.life(), to: branch.original, aside: true };
-        session.replays.skipped = Some((run.timeline().current_lane(), branch.script.skipped));
+        session.replays.skipped = Some((run.timeline().current_branch(), branch.script.skipped));
         session.did(start.map_or(Deed::Opened, |entry| Deed::Acted(Box::new(entry))), back);
         session.past.hush();
         session.transport().recall();

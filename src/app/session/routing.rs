@@ -141,7 +141,7 @@ impl Session {
             Msg::CloseCard => self.card.close(),
             Msg::Card(story) => self.transport().open_card(story),
             Msg::Copy(text) => self.effects.push(Wish::Copy(text)),
-            Msg::Lane(lane) => self.switch(lane),
+            Msg::Lane(branch) => self.switch(branch),
             Msg::Boot => self.boot(),
             Msg::Server(name) => self.choose_server(&name),
             Msg::Files(Change::Take(files)) if self.page.dialog == Some(Dialog::Desk) => {

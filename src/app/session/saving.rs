@@ -29,10 +29,10 @@ impl Session {
         let run = self.replays.hidden_original().or(self.run.as_ref());
         let told = run.and_then(|run| told(run, spot.run, date));
         if let Some(run) = run {
-            let lost_lanes =
-                |told: &KeptRun| told.lanes.is_empty() && 1 < run.timeline().lanes().count();
+            let lost_branches =
+                |told: &KeptRun| told.lanes.is_empty() && 1 < run.timeline().branch_views().count();
             self.storage.long_runs.retain(|other| *other != spot);
-            self.storage.long_runs.extend(told.as_ref().is_none_or(lost_lanes).then_some(spot));
+            self.storage.long_runs.extend(told.as_ref().is_none_or(lost_branches).then_some(spot));
         }
         let past = self.histories.get(&self.past, spot.lab).map(Past::to_text).unwrap_or_default();
         self.shelf.write(spot.lab, self.bench.files(), past, told);

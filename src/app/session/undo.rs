@@ -11,7 +11,7 @@ use crate::app::undo::user_action::Deed;
 use crate::compose::labs::LABS;
 use crate::protocol::internal::{Message, Navigation};
 use crate::protocol::msg::Msg;
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 
 impl Session {
     /// What runs, before a message; frames are no deed.
@@ -67,19 +67,19 @@ impl Session {
         self.shelf.touch();
     }
 
-    pub(super) fn switch(&mut self, lane: LaneId) {
+    pub(super) fn switch(&mut self, branch: BranchId) {
         let Some(run) = &mut self.run else { return };
-        let (from, life) = (run.timeline().current_lane(), run.life());
-        if from != lane && run.switch(lane) {
+        let (from, life) = (run.timeline().current_branch(), run.life());
+        if from != branch && run.switch(branch) {
             self.playback.pause();
-            self.switched(lane, from, life);
+            self.switched(branch, from, life);
             self.look_around();
         }
     }
 
-    /// Notes that the learner went over from one lane to another. It is a step like others, or undo would take
+    /// Notes that the learner went over from one branch to another. It is a step like others, or undo would take
     /// back what was done in a run that is not on the screen. Who looks at one run after the other takes one step.
-    fn switched(&mut self, to: LaneId, from: LaneId, life: u64) {
+    fn switched(&mut self, to: BranchId, from: BranchId, life: u64) {
         let before = match self.past.done.last() {
             Some(UndoStep { deed: Deed::Switched(_), way: Transition::Lane { to, .. } })
                 if self.past.can_extend() =>
@@ -147,19 +147,19 @@ impl Session {
     }
 
     /// Goes a way; the way back, and whether time stayed behind. None if there is no way any more: the run
-    /// has too many lanes to be kept, or another Slotlab kept it.
+    /// has too many branches to be kept, or another Slotlab kept it.
     fn go(&mut self, way: Transition) -> Option<(Transition, bool)> {
         let open = self.shelf.open();
         Some(match way {
             Transition::Without(mark) => {
                 let run = self.run.as_mut().filter(|run| run.life() == mark.life())?;
-                let (life, to) = (run.life(), run.timeline().current_lane());
+                let (life, to) = (run.life(), run.timeline().current_branch());
                 let arrived = run.without(&mark);
                 (Transition::Lane { life, to, aside: true }, !arrived)
             }
             Transition::Lane { life, to, aside } => {
                 let run = self.run.as_mut().filter(|run| run.life() == life)?;
-                let here = run.timeline().current_lane();
+                let here = run.timeline().current_branch();
                 if !aside && !run.aside.contains(&to) {
                     run.switch(to);
                     return Some((Transition::Lane { life, to: here, aside }, false));
@@ -221,17 +221,17 @@ impl Session {
         }
     }
 
-    /// Whether a message leads to a lane that is not there yet: it is done when it is.
+    /// Whether a message leads to a branch that is not there yet: it is done when it is.
     pub(super) fn must_wait(&mut self, msg: &Message) -> bool {
-        let lane = match msg {
-            Message::Basic(Msg::Lane(lane)) => Some(*lane),
+        let branch = match msg {
+            Message::Basic(Msg::Lane(branch)) => Some(*branch),
             Message::Basic(Msg::Undo) | Message::UndoAction => {
-                self.past.way_back().and_then(Transition::lane)
+                self.past.way_back().and_then(Transition::branch_id)
             }
-            Message::Basic(Msg::Redo) => self.past.way_forth().and_then(Transition::lane),
+            Message::Basic(Msg::Redo) => self.past.way_forth().and_then(Transition::branch_id),
             _ => return false,
         };
-        let waits = self.run.as_mut().is_some_and(|run| run.request_lane(lane));
+        let waits = self.run.as_mut().is_some_and(|run| run.request_branch(branch));
         if waits {
             self.later = Some(msg.clone());
         }

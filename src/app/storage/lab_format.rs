@@ -4,7 +4,7 @@ use crate::app::lessons::LessonVisit;
 use crate::compose::labs::ReadyLab;
 use crate::compose::{Files, labs};
 use crate::say::{Lang, word};
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -94,13 +94,13 @@ pub struct KeptRun {
     /// Whether the page stopped in it.
     #[serde(default)]
     pub stopped: bool,
-    /// Its other lanes, packed; an older Slotlab kept none.
+    /// Its other branches, packed; an older Slotlab kept none.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub lanes: String,
     /// Those that were undone.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
-    pub aside: BTreeSet<LaneId>,
-    /// The numbers of all lanes; an older Slotlab kept none.
+    pub aside: BTreeSet<BranchId>,
+    /// The numbers of all branches; an older Slotlab kept none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub numbers: Vec<usize>,
     /// The run's number, which undo knows it by; 0 if it begins anew.

@@ -27,7 +27,7 @@ pub(crate) fn told(run: &Run, nth: u32, date: u64) -> Option<KeptRun> {
     let count = run.timeline().actions().len();
     let now = run.world().now();
     let others = run.timeline().branches();
-    // With too many of them this lane is kept alone, and undo begins anew.
+    // With too many of them this branch is kept alone, and undo begins anew.
     let fit = others.as_ref().is_none_or(|others| count + others.actions() <= MAX_ACTIONS);
     (count <= MAX_ACTIONS).then(|| KeptRun {
         lanes: others.filter(|_| fit).map(|others| others.to_text()).unwrap_or_default(),
@@ -45,8 +45,8 @@ pub(crate) fn told(run: &Run, nth: u32, date: u64) -> Option<KeptRun> {
 }
 
 impl Run {
-    /// What was kept of the run beside the lane that was played.
-    pub(crate) fn recall_lanes(&mut self, told: &KeptRun) {
+    /// What was kept of the run beside the branch that was played.
+    pub(crate) fn recall_branches(&mut self, told: &KeptRun) {
         if told.lanes.is_empty() {
             self.life = told.life;
         } else if let Some(branches) = Branches::read(&told.lanes) {

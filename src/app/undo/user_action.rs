@@ -2,7 +2,7 @@
 
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Entry;
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 use serde::{Deserialize, Serialize};
 
 /// What a person did, to be named.
@@ -21,8 +21,8 @@ pub enum Deed {
     Booted,
     /// Another lab was opened.
     Opened,
-    /// The learner went to this lane of the run.
-    Switched(LaneId),
+    /// The learner went to this branch of the run.
+    Switched(BranchId),
     /// Somebody wrote in this file.
     Edited(String),
     /// A file was made.

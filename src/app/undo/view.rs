@@ -67,8 +67,8 @@ fn deed_said(session: &Session, deed: &Deed) -> String {
         Deed::Booted => word(lang, "deed-booted"),
         Deed::Server(version) => text(lang, "deed-server", &[("version", version.as_str().into())]),
         Deed::Opened => word(lang, "deed-opened"),
-        Deed::Switched(lane) => {
-            let number = session.run.as_ref().map_or(0, |run| run.number_of(*lane));
+        Deed::Switched(branch) => {
+            let number = session.run.as_ref().map_or(0, |run| run.number_of(*branch));
             text(lang, "deed-switched", &[("number", number.into())])
         }
         Deed::Edited(file) => on("deed-edited", file),
@@ -118,11 +118,11 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
         UndoToast::Done if still && session.past.needs_time() => {
             Some(play(lang, text(lang, "toast-still", &[("deed", done?.into())])))
         }
-        UndoToast::Parted(lane) => {
-            let number = session.run.as_ref()?.number_of(lane);
+        UndoToast::Parted(branch) => {
+            let number = session.run.as_ref()?.number_of(branch);
             let on = |id| text(lang, id, &[("number", number.into())]);
             let (says, button) = (on("toast-parted"), on("toast-to-run"));
-            Some(Toast { says, button, keys: "B", msg: Msg::Lane(lane) })
+            Some(Toast { says, button, keys: "B", msg: Msg::Lane(branch) })
         }
         UndoToast::Asked => {
             (still && session.is_busy()).then(|| play(lang, word(lang, "toast-asked-still")))
@@ -147,9 +147,9 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
 /// What was done, and where that is which had come after it or had been taken back before.
 fn parted(session: &Session, done: &str) -> Option<String> {
     let (past, run) = (&session.past, session.run.as_ref()?);
-    let after = past.parted().map(|lane| ("deed-parted", lane));
-    let (id, lane) = after.or_else(|| Some(("deed-kept", past.kept()?)))?;
-    let number = run.number_of(lane);
+    let after = past.parted().map(|branch| ("deed-parted", branch));
+    let (id, branch) = after.or_else(|| Some(("deed-kept", past.kept()?)))?;
+    let number = run.number_of(branch);
     Some(text(session.page.lang, id, &[("deed", done.into()), ("number", number.into())]))
 }
 

@@ -62,7 +62,7 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
         ">" => Msg::Event(true),
         "Home" => Msg::Start,
         "End" => Msg::Now,
-        "b" | "B" => return next_lane(session),
+        "b" | "B" => return next_branch(session),
         "-" => Msg::Faster(false),
         "=" | "+" => Msg::Faster(true),
         "[" => Msg::Panel(Panel::Files),
@@ -127,7 +127,7 @@ fn create_step(session: &Session, key: &str) -> Option<Msg> {
     })))
 }
 
-fn next_lane(session: &Session) -> Option<Msg> {
+fn next_branch(session: &Session) -> Option<Msg> {
     let run = session.run.as_ref()?;
     branches::label(session, run).next.map(Msg::Lane)
 }

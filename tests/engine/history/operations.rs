@@ -157,17 +157,17 @@ fn the_oldest_operations_are_dropped_by_size() {
 }
 
 #[test]
-fn a_replay_has_the_same_history_and_a_lane_keeps_its_own() {
+fn a_replay_has_the_same_history_and_a_branch_keeps_its_own() {
     let mut timeline = Timeline::new(Lab::new().world);
     let (start, application) = (timeline.now(), Application::default());
     timeline.act(Action::StartApplication { at: Place::Host, door: MASTER, application }).unwrap();
     timeline.seek(start + Millis(9000));
-    let (lane, whole) = (timeline.current_lane(), timeline.world().history().clone());
+    let (branch, whole) = (timeline.current_branch(), timeline.world().history().clone());
     timeline.seek(start + Millis(2000));
     assert!(timeline.world().history().writes().count() < whole.writes().count());
     timeline.act(Action::Kill(MASTER)).unwrap();
-    assert!(timeline.history_of(lane).operations().eq(whole.operations()));
-    timeline.switch(lane);
+    assert!(timeline.history_of(branch).operations().eq(whole.operations()));
+    timeline.switch(branch);
     timeline.seek(start + Millis(9000));
     assert!(timeline.world().history().operations().eq(whole.operations()));
 }

@@ -30,15 +30,15 @@ pub(crate) fn run(seed: u64) -> Option<String> {
 
 /// The same on servers of this version.
 pub(crate) fn run_on(profile: Profile, seed: u64) -> Option<String> {
-    let mut luck = Rng::new(Seed(seed), 4242);
-    let masters = 3 + luck.below(3) as u16;
-    let replicas = luck.below(u64::from(masters) * 2 + 1) as u16;
-    let timeout = [500, 1000, 2000][luck.below(3) as usize];
-    let aof = luck.below(2) == 0;
+    let mut rng = Rng::new(Seed(seed), 4242);
+    let masters = 3 + rng.below(3) as u16;
+    let replicas = rng.below(u64::from(masters) * 2 + 1) as u16;
+    let timeout = [500, 1000, 2000][rng.below(3) as usize];
+    let aof = rng.below(2) == 0;
     let mut config = Config { cluster_enabled: true, appendonly: aof, ..Config::default() }
         .with_profile(profile);
     config.cluster_node_timeout = Millis(timeout);
-    config.repl_diskless_sync_delay = luck.below(3);
+    config.repl_diskless_sync_delay = rng.below(3);
     let delay = config.repl_diskless_sync_delay;
     let yes = if aof { "yes" } else { "no" };
     let script = vec![format!(
@@ -50,18 +50,18 @@ pub(crate) fn run_on(profile: Profile, seed: u64) -> Option<String> {
     let wanted = std::env::var("PROPERTY_FIND").ok();
     let (rules, services) = (Rules::default(), Samples::default());
     let mut run = Run { world, rules, script, log: Vec::new(), services, wanted };
-    run.play(&mut luck, timeout)
+    run.play(&mut rng, timeout)
         .err()
         .map(|broken| format!("seed {seed}: {broken}\n{}\n", run.script.join("\n\n")))
 }
 
 impl Run {
-    fn play(&mut self, luck: &mut Rng, timeout: u64) -> Result<(), String> {
+    fn play(&mut self, rng: &mut Rng, timeout: u64) -> Result<(), String> {
         self.pass(Millis(3000 + timeout).0 * 1000)?;
-        for _ in 0..4 + luck.below(10) {
-            self.trouble(luck)?;
-            let most = if luck.below(3) == 0 { 100 } else { timeout * 3 };
-            self.pass(luck.below(most * 1000))?;
+        for _ in 0..4 + rng.below(10) {
+            self.trouble(rng)?;
+            let most = if rng.below(3) == 0 { 100 } else { timeout * 3 };
+            self.pass(rng.below(most * 1000))?;
         }
         self.make_peace()?;
         let deadline = self.world.now() + PEACE;
@@ -115,10 +115,10 @@ impl Run {
     }
 
     /// One random fault or command, if it is possible now.
-    fn trouble(&mut self, luck: &mut Rng) -> Result<(), String> {
+    fn trouble(&mut self, rng: &mut Rng) -> Result<(), String> {
         let count = self.world.spec().containers.len() as u64;
-        let ix = ContainerIx(luck.below(count) as u16);
-        let other = ContainerIx(luck.below(count) as u16);
+        let ix = ContainerIx(rng.below(count) as u16);
+        let other = ContainerIx(rng.below(count) as u16);
         let name = self.world.name(ix).to_owned();
         let to = self.world.name(other).to_owned();
         let up = self.world.node(ix).is_some();
@@ -127,7 +127,7 @@ impl Run {
             let (from, to) = (Group::of([ix]), Group::of([other]));
             Action::Rule(Rule { from, to, port: None, verdict, both_ways })
         };
-        match luck.below(12) {
+        match rng.below(12) {
             0 | 1 if up => self.act(&Action::Kill(ix), format!("kill {name}")),
             2 if up => self.act(&Action::Restart(ix), format!("restart {name}")),
             3 if up && !paused => self.act(&Action::Pause(ix), format!("pause {name}")),
@@ -147,12 +147,10 @@ impl Run {
                 self.act(&pair(Verdict::Lossy(300), true), format!("lossy 300 {name} | {to}"))
             }
             9 => self.act(&Action::Heal, "heal".into()),
-            10 if up => self.command(
-                ix,
-                ["CLUSTER FAILOVER", "CLUSTER FAILOVER FORCE"][luck.below(2) as usize],
-            ),
-            11 if up => self.command(ix, &format!("SET key:{} {}", luck.below(100), luck.below(9))),
-            _ => self.slower(luck),
+            10 if up => self
+                .command(ix, ["CLUSTER FAILOVER", "CLUSTER FAILOVER FORCE"][rng.below(2) as usize]),
+            11 if up => self.command(ix, &format!("SET key:{} {}", rng.below(100), rng.below(9))),
+            _ => self.slower(rng),
         }
     }
 
@@ -167,8 +165,8 @@ impl Run {
         self.act(&job, directive)
     }
 
-    fn slower(&mut self, luck: &mut Rng) -> Result<(), String> {
-        let base_us = 30 + luck.below(3000);
+    fn slower(&mut self, rng: &mut Rng) -> Result<(), String> {
+        let base_us = 30 + rng.below(3000);
         let action = Action::Latency(Latency { base_us, jitter_us: base_us });
         self.act(&action, format!("latency {base_us}us {base_us}us"))
     }

@@ -28,18 +28,18 @@ fn direct(actions: &[(Time, Action)], to: Time, seed: u64) -> u64 {
 
 /// Wanders about, acts now and then, and compares every moment.
 pub(crate) fn run(seed: u64) {
-    let mut luck = Rng::new(Seed(seed), 99);
+    let mut rng = Rng::new(Seed(seed), 99);
     let mut timeline = Timeline::new(origin(seed));
     for _ in 0..25 {
-        let to = START.plus_micros(luck.below(12_000_000));
-        match luck.below(8) {
+        let to = START.plus_micros(rng.below(12_000_000));
+        match rng.below(8) {
             0 => drop(timeline.next_event(|_| true)),
             1 => drop(timeline.previous_event(|_| true)),
             2 => {
-                let lanes = timeline.lanes().count() as u64;
-                timeline.switch(slotlab::timeline::LaneId(luck.below(lanes) as usize));
+                let branches = timeline.branch_views().count() as u64;
+                timeline.switch(slotlab::timeline::BranchId(rng.below(branches) as usize));
             }
-            3 | 4 => act(&mut timeline, &mut luck),
+            3 | 4 => act(&mut timeline, &mut rng),
             _ => timeline.seek(to),
         }
         let here = fingerprint(timeline.world(), timeline.log());
@@ -48,10 +48,10 @@ pub(crate) fn run(seed: u64) {
     }
 }
 
-fn act(timeline: &mut Timeline, luck: &mut Rng) {
-    let ix = ContainerIx(luck.below(5) as u16);
-    let key = format!("key:{}", luck.below(9));
-    let action = match (luck.below(3), timeline.world().state(ix)) {
+fn act(timeline: &mut Timeline, rng: &mut Rng) {
+    let ix = ContainerIx(rng.below(5) as u16);
+    let key = format!("key:{}", rng.below(9));
+    let action = match (rng.below(3), timeline.world().state(ix)) {
         (0, ContainerState::Running) => Action::Kill(ix),
         (1, ContainerState::Running) => Action::Pause(ix),
         (_, ContainerState::Paused) => Action::Resume(ix),

@@ -1,4 +1,4 @@
-//! A client that keeps books, and what an operator and bad luck do to its cluster meanwhile.
+//! A client that keeps books, and what an operator and bad randomness do to its cluster meanwhile.
 //!
 //! Masters are told to hand over, or slots move: nothing that was acknowledged may be gone. Not both in
 //! one run: 7.0.15 does not forget that a slot's owner stopped claiming it when the slot changes hands
@@ -33,10 +33,10 @@ pub(crate) enum Blows {
 
 /// Plays the run of a seed; what was lost and how it came to that, if anything was.
 pub(crate) fn run(profile: Profile, seed: u64, blows: Blows) -> Option<String> {
-    let mut luck = Rng::new(Seed(seed), 777);
+    let mut rng = Rng::new(Seed(seed), 777);
     let mut config = Config { cluster_enabled: true, ..Config::default() }.with_profile(profile);
-    config.cluster_node_timeout = Millis([500, 1000, 2000][luck.below(3) as usize]);
-    config.appendonly = luck.below(2) == 0;
+    config.cluster_node_timeout = Millis([500, 1000, 2000][rng.below(3) as usize]);
+    config.appendonly = rng.below(2) == 0;
     config.repl_diskless_sync_delay = 0;
     let (timeout, yes) =
         (config.cluster_node_timeout, if config.appendonly { "yes" } else { "no" });
@@ -49,9 +49,9 @@ pub(crate) fn run(profile: Profile, seed: u64, blows: Blows) -> Option<String> {
     let mut run =
         Run { world, rules: Rules::default(), script, log: Vec::new(), asked: BTreeSet::new() };
     let played = match blows {
-        Blows::Orders => run.play_orders(&mut luck),
-        Blows::Kills => run.play_kills(&mut luck),
-        Blows::Migrations => run.play_migrations(&mut luck, profile),
+        Blows::Orders => run.play_orders(&mut rng),
+        Blows::Kills => run.play_kills(&mut rng),
+        Blows::Migrations => run.play_migrations(&mut rng, profile),
     };
     played.err().map(|broken| format!("seed {seed}: {broken}\n{}\n", run.script.join("\n\n")))
 }
@@ -118,26 +118,26 @@ impl Run {
         self.check(load)
     }
 
-    fn play_orders(&mut self, luck: &mut Rng) -> Result<(), String> {
+    fn play_orders(&mut self, rng: &mut Rng) -> Result<(), String> {
         self.settle()?;
-        let (writes, every) = (400 + luck.below(800) as u32, 1 + luck.below(4));
-        let load = self.begin_load(luck, writes, every)?;
-        let moves_slots = luck.below(2) == 0;
-        for _ in 0..2 + luck.below(4) {
-            self.pass(luck.below(600_000))?;
-            if !moves_slots { self.hand_over(luck)? } else { self.reshard(luck)? }
+        let (writes, every) = (400 + rng.below(800) as u32, 1 + rng.below(4));
+        let load = self.begin_load(rng, writes, every)?;
+        let moves_slots = rng.below(2) == 0;
+        for _ in 0..2 + rng.below(4) {
+            self.pass(rng.below(600_000))?;
+            if !moves_slots { self.hand_over(rng)? } else { self.reshard(rng)? }
         }
         self.check(load)
     }
 
-    fn play_kills(&mut self, luck: &mut Rng) -> Result<(), String> {
+    fn play_kills(&mut self, rng: &mut Rng) -> Result<(), String> {
         self.settle()?;
-        for _ in 0..2 + luck.below(3) {
-            let load = self.begin_load(luck, 100, 1)?;
+        for _ in 0..2 + rng.below(3) {
+            let load = self.begin_load(rng, 100, 1)?;
             self.check(load)?;
             // The replicas have all of it.
             self.pass(1_200_000)?;
-            let ix = ContainerIx(luck.below(MASTERS * 2) as u16);
+            let ix = ContainerIx(rng.below(MASTERS * 2) as u16);
             let name = self.world.name(ix).to_owned();
             self.act(&Action::Kill(ix), format!("kill {name}"))?;
             self.pass(8_000_000)?;
@@ -152,14 +152,14 @@ impl Run {
 
     fn begin_load(
         &mut self,
-        luck: &mut Rng,
+        rng: &mut Rng,
         writes: u32,
         every: u64,
     ) -> Result<slotlab::sim::ClientId, String> {
         self.log.clear();
-        let (keys, seed) = (200, luck.below(1000));
+        let (keys, seed) = (200, rng.below(1000));
         let load = Load { writes, keys, every: Millis(every), seed: Seed(seed) };
-        let door = ContainerIx(luck.below(MASTERS * 2) as u16);
+        let door = ContainerIx(rng.below(MASTERS * 2) as u16);
         let via = self.world.name(door).to_owned();
         let line = format!("load {writes} keys {keys} every {every}ms seed {seed} via {via}");
         let action = Action::StartLoad { at: Place::Host, door, load };
@@ -199,8 +199,8 @@ impl Run {
         })
     }
 
-    fn hand_over(&mut self, luck: &mut Rng) -> Result<(), String> {
-        let ix = ContainerIx(luck.below(MASTERS * 2) as u16);
+    fn hand_over(&mut self, rng: &mut Rng) -> Result<(), String> {
+        let ix = ContainerIx(rng.below(MASTERS * 2) as u16);
         if !self.asked.insert(ix) {
             return Ok(());
         }
@@ -212,16 +212,16 @@ impl Run {
         )
     }
 
-    fn reshard(&mut self, luck: &mut Rng) -> Result<(), String> {
+    fn reshard(&mut self, rng: &mut Rng) -> Result<(), String> {
         let masters: Vec<ContainerIx> = self
             .world
             .nodes()
             .filter(|(_, n)| !n.cluster().is_replica())
             .map(|(ix, _)| ix)
             .collect();
-        let to = masters[luck.below(masters.len() as u64) as usize];
+        let to = masters[rng.below(masters.len() as u64) as usize];
         let id = self.world.node_id(to).map(|id| id.to_string()).unwrap_or_default();
-        let (slots, door) = (1 + luck.below(40), self.world.front_door(to));
+        let (slots, door) = (1 + rng.below(40), self.world.front_door(to));
         let line = format!(
             "--cluster reshard {door} --cluster-from all --cluster-to {id} --cluster-slots {slots} \
              --cluster-yes"

@@ -208,7 +208,7 @@ pub(crate) fn cluster_nodes(text: &str) -> String {
     lines.join("\n")
 }
 
-/// CLIENT LIST, in the order in which clients came: that of connections made at once is luck.
+/// CLIENT LIST, in the order in which clients came: that of connections made at once is random.
 pub(crate) fn client_list(text: &str) -> String {
     // What MIGRATE opens stays for ten seconds, from one sequence to the next.
     let of_migrate = |line: &&str| line.contains(" cmd=restore-asking ");

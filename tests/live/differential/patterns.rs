@@ -37,7 +37,7 @@ pub(crate) const DATA: &[&str] = &[
     "OBJECT ENCODING K",
     "TIME",
     "LASTSAVE",
-    // Luck.
+    // Randomness.
     "SPOP K",
     "SPOP {t}set",
     "SPOP {t}set 1|2|0|-1|x",

@@ -84,7 +84,7 @@ fn it_is_told_as_replaced_without_full_coverage_too() {
         let (before, after) = ([Type(line), Wait(1800), Pause(1)], [Resume(1), Wait(8000)]);
         let tab = check(&[&before[..], &vec![Next; chapters], &after].concat()).tab;
         let mut stories = Stories::default();
-        stories.read_lane(tab.session.run.as_ref().expect("it runs").timeline());
+        stories.read_branch(tab.session.run.as_ref().expect("it runs").timeline());
         let is_replica = tab.world().node(tab.node("7001")).expect("a node").cluster().is_replica();
         match (&stories.all().last().expect("a failure").outcome, is_replica) {
             (StoryOutcome::TookOver { .. }, true) | (StoryOutcome::CameBack { .. }, false) => {}

@@ -20,7 +20,7 @@ use serde::{Deserialize, Serialize};
 pub struct Recording {
     /// What was built.
     pub spec: Spec,
-    /// The luck of the run.
+    /// The randomness of the run.
     pub seed: Seed,
     /// What was done, and when: microseconds since the start.
     pub actions: Vec<(u64, Action)>,

@@ -63,7 +63,7 @@ pub enum Report {
 #[derive(Clone, Debug)]
 pub struct Workload {
     load: Load,
-    luck: Rng,
+    rng: Rng,
     /// Its lists have this in front, so that two workloads never share one.
     prefix: String,
     pushed: u32,
@@ -93,10 +93,10 @@ enum Stage {
 impl Workload {
     /// One that begins at a server it was told of.
     pub fn new(load: &Load, number: u32, door: SocketAddrV4) -> Workload {
-        let rng = Rng::new(load.seed, LANE_WORKLOAD);
+        let rng = Rng::new(load.seed, WORKLOAD_STREAM);
         Workload {
             load: load.clone(),
-            luck: rng.clone(),
+            rng: rng.clone(),
             prefix: format!("load{number}"),
             pushed: 0,
             refused: 0,
@@ -147,7 +147,7 @@ impl Workload {
         if self.pushed == self.load.writes {
             return Stage::Wait;
         }
-        let key = self.luck.below(u64::from(self.load.keys)) as u32;
+        let key = self.rng.below(u64::from(self.load.keys)) as u32;
         let name = self.name(key);
         let command = push(&name, key, self.pushed);
         self.client.call(now, command.clone(), Slot::of(name.as_bytes()), 0);
@@ -204,8 +204,8 @@ impl Workload {
     }
 }
 
-/// The lane of luck of workloads, in their own seeds.
-const LANE_WORKLOAD: u64 = 5;
+/// The RNG stream of workloads, in their own seeds.
+const WORKLOAD_STREAM: u64 = 5;
 
 /// The prompt of a [`Load`] that has finished writing and is waiting for the line `check`.
 pub const PROMPT: &str = "load> ";

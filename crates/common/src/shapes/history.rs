@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// The index of a branch in a timeline.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub struct LaneId(pub usize);
+pub struct BranchId(pub usize);
 
 /// What stands before a run in an address.
 #[doc(hidden)]
@@ -17,4 +17,4 @@ pub const MAX_JSON: usize = 32 << 20;
 pub const MAX_FILES: usize = 200;
 
 #[doc(hidden)]
-pub use self::{MAX_FILES as MOST_FILES, MAX_JSON as MOST_JSON};
+pub use self::{BranchId as LaneId, MAX_FILES as MOST_FILES, MAX_JSON as MOST_JSON};

@@ -356,12 +356,12 @@ mod tests {
 
     #[test]
     fn half_of_all_waits_are_shorter_than_one_half_life_and_a_quarter_longer_than_two() {
-        let (wait, mut luck) = (Wait { base_us: 100, half_us: 1000 }, Rng::new(Seed(1), 0));
-        let drawn: Vec<u64> = (0..4000).filter_map(|_| wait.draw(&mut luck)).collect();
+        let (wait, mut rng) = (Wait { base_us: 100, half_us: 1000 }, Rng::new(Seed(1), 0));
+        let drawn: Vec<u64> = (0..4000).filter_map(|_| wait.draw(&mut rng)).collect();
         let share = |most: u64| drawn.iter().filter(|us| **us < most).count() * 100 / drawn.len();
         assert!((48..=52).contains(&share(1100)), "{}", share(1100));
         assert!((73..=77).contains(&share(2100)), "{}", share(2100));
         assert!(drawn.iter().all(|us| 100 <= *us));
-        assert_eq!(Wait::none().draw(&mut luck), None);
+        assert_eq!(Wait::none().draw(&mut rng), None);
     }
 }

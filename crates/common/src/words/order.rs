@@ -62,9 +62,9 @@ mod tests {
 
     #[test]
     fn it_sorts_as_the_standard_library_does() {
-        let mut luck = crate::words::Rng::new(crate::words::Seed(7), 1);
+        let mut rng = crate::words::Rng::new(crate::words::Seed(7), 1);
         for count in 0..60 {
-            let all: Vec<(u64, usize)> = (0..count).map(|nth| (luck.below(9), nth)).collect();
+            let all: Vec<(u64, usize)> = (0..count).map(|nth| (rng.below(9), nth)).collect();
             let (mut ours, mut theirs) = (all.clone(), all);
             ours.arrange_by(|(key, _)| *key);
             theirs.sort_by_key(|(key, _)| *key);

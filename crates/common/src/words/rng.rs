@@ -19,9 +19,9 @@ pub struct Rng(Xoshiro256PlusPlus);
 
 impl Rng {
     /// Creates the generator for stream number `lane` of `seed`. Each stream has its own sequence.
-    pub fn new(seed: Seed, lane: u64) -> Rng {
+    pub fn new(seed: Seed, stream: u64) -> Rng {
         Rng(Xoshiro256PlusPlus::seed_from_u64(
-            seed.0 ^ lane.wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(17),
+            seed.0 ^ stream.wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(17),
         ))
     }
     /// The next 64 random bits.
@@ -33,12 +33,12 @@ impl Rng {
     #[inline]
     pub fn below(&mut self, bound: u64) -> u64 {
         debug_assert!(bound > 0, "there is no number below 0");
-        let luck = self.0.next_u64();
+        let random = self.0.next_u64();
         if bound >> 32 == 0 {
             // The same in two halves: wasm has no wider product but through a call.
-            return ((luck >> 32) * bound + (((luck & 0xFFFF_FFFF) * bound) >> 32)) >> 32;
+            return ((random >> 32) * bound + (((random & 0xFFFF_FFFF) * bound) >> 32)) >> 32;
         }
-        ((u128::from(luck) * u128::from(bound)) >> 64) as u64
+        ((u128::from(random) * u128::from(bound)) >> 64) as u64
     }
     /// 20 random bytes, for ids.
     pub fn bytes20(&mut self) -> [u8; 20] {

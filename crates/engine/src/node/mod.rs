@@ -65,13 +65,13 @@ mod startup;
 #[cfg(test)]
 mod tests;
 
-// The rooms, and what they share.
+// The subsystems, and what they share.
 #[doc(inline)]
 pub use slotlab_clients as clients;
 #[doc(inline)]
 pub use slotlab_cluster as cluster;
 pub use slotlab_context::{VERSION, dataset, io, log};
-pub(crate) use slotlab_context::{conn_table, turn};
+pub(crate) use slotlab_context::{conn_table, step};
 use slotlab_migrate as migrate;
 #[doc(inline)]
 pub use slotlab_persistence as persistence;
@@ -284,7 +284,7 @@ impl Node {
             self.unread.push_back(input);
             return;
         }
-        self.in_migrations(now, out, |migrations, turn| migrations.deadline(now, turn.out));
+        self.in_migrations(now, out, |migrations, cx| migrations.deadline(now, cx.out));
         // It waits in a command: when that is over, timers are due before any socket is read.
         if !self.unread.contains(&Input::Cron) {
             self.unread.push_front(input);
@@ -323,8 +323,8 @@ impl Node {
             }
             Input::Accepted { conn, port: Port::Client, peer, local } => {
                 let others = usize::from(self.replication.link_is_up()) + self.bus_connections();
-                self.in_clients(now, out, |clients, turn| {
-                    clients.accepted(conn, [peer, local], others, turn)
+                self.in_clients(now, out, |clients, cx| {
+                    clients.accepted(conn, [peer, local], others, cx)
                 });
                 if let Some(client) = self.clients.get_mut(conn) {
                     client.authenticated = self.users.is_open();
@@ -367,7 +367,7 @@ impl Node {
         message: Arc<Message>,
         out: &mut Outbox,
     ) {
-        self.in_cluster(now, out, |cluster, turn| cluster.receive(conn, &message, turn));
+        self.in_cluster(now, out, |cluster, cx| cluster.receive(conn, &message, cx));
         out.scratch.take_back(message);
     }
 
@@ -404,11 +404,9 @@ impl Node {
         if self.migrations.owns(conn) {
             self.in_migrations(now, out, Migrations::connected);
         } else if self.replication.is_master_link(conn) {
-            self.in_replication(now, out, |replication, turn| {
-                replication.link_connected(conn, turn)
-            });
+            self.in_replication(now, out, |replication, cx| replication.link_connected(conn, cx));
         } else {
-            self.in_cluster(now, out, |cluster, turn| cluster.connected(conn, turn));
+            self.in_cluster(now, out, |cluster, cx| cluster.connected(conn, cx));
         }
     }
 
@@ -416,9 +414,7 @@ impl Node {
         if self.replication.is_master_link(conn) {
             self.master_link_closed(now, out);
         } else if self.clients.has(conn) {
-            self.in_replication(now, out, |replication, turn| {
-                replication.replica_closed(conn, turn)
-            });
+            self.in_replication(now, out, |replication, cx| replication.replica_closed(conn, cx));
             self.clients.closed(conn);
         } else if self.migrations.owns(conn) {
             self.in_migrations(now, out, |migrations, _| migrations.lost(conn));

@@ -133,7 +133,7 @@ impl Node {
     }
 
     fn finish_shutdown(&mut self, now: Time, flags: ShutdownFlags, out: &mut Outbox) {
-        self.in_replication(now, out, |replication, turn| replication.tell_of_laggards(turn));
+        self.in_replication(now, out, |replication, cx| replication.tell_of_laggards(cx));
         if self.config.appendonly {
             out.log.write(Notice, "Calling fsync() on the AOF file.");
         }
@@ -179,8 +179,8 @@ impl Node {
             return;
         };
         let first = out.log.lines.len();
-        self.in_cluster(now, out, |cluster, turn| {
-            cluster.begin_manual_failover(ManualMode::Force, turn)
+        self.in_cluster(now, out, |cluster, cx| {
+            cluster.begin_manual_failover(ManualMode::Force, cx)
         });
         if let Some(line) = out.log.lines.get_mut(first) {
             let client = format!(

@@ -99,9 +99,7 @@ impl Node {
             at_rest: false,
             journal: Journal::default(),
         };
-        match node
-            .in_persistence(now, out, |persistence, turn| persistence.check_format(disk, turn))
-        {
+        match node.in_persistence(now, out, |persistence, cx| persistence.check_format(disk, cx)) {
             Ok(()) => node.load(now, disk, out),
             Err(_) if exits => {}
             Err(text) => {

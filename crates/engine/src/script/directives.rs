@@ -110,7 +110,7 @@ pub const DIRECTIVES: &[Directive] = &[
         name: "lanes",
         args: "",
         says: "Lists the branches of the timeline.",
-        does: Runs(Runner::lanes),
+        does: Runs(Runner::branches),
     },
     Directive {
         name: "switch",

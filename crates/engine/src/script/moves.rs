@@ -3,7 +3,7 @@
 use crate::script::marks::line;
 use crate::script::words::{Words, span_us};
 use crate::script::{Runner, ScriptError};
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 use crate::words::Millis;
 
 /// How long `until` and `settle` wait, in microseconds.
@@ -100,31 +100,31 @@ impl Runner {
         if moved { Ok(said) } else { Err("there is none".into()) }
     }
 
-    pub(super) fn lanes(&mut self, words: &mut Words) -> Result<String, ScriptError> {
+    pub(super) fn branches(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         words.done()?;
         let history = self.history()?;
-        let (origin, current) = (history.origin(), history.current_lane());
+        let (origin, current) = (history.origin(), history.current_branch());
         let mut out = String::new();
-        for lane in history.lanes() {
-            let mark = if lane.id == current { "*" } else { " " };
-            let parted = lane.parted.map_or(String::new(), |(from, at)| {
+        for branch in history.branch_views() {
+            let mark = if branch.id == current { "*" } else { " " };
+            let parted = branch.parted.map_or(String::new(), |(from, at)| {
                 format!(", parted from {} at {}", from.0, at.since(origin))
             });
-            let (id, actions) = (lane.id.0, lane.actions);
-            let until = lane.horizon.since(origin);
+            let (id, actions) = (branch.id.0, branch.actions);
+            let until = branch.horizon.since(origin);
             out += &format!("{mark} lane {id}: {actions} actions, seen until {until}{parted}\n");
         }
         Ok(out)
     }
 
     pub(super) fn switch(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let lane = words.number()?;
+        let branch = words.number()?;
         words.done()?;
         let history = self.history()?;
-        if history.switch(LaneId(lane as usize)) {
+        if history.switch(BranchId(branch as usize)) {
             Ok("ok\n".into())
         } else {
-            Err(format!("there is no lane {lane}"))
+            Err(format!("there is no lane {branch}"))
         }
     }
 }

@@ -1,14 +1,14 @@
 //! A fresh server in a world that runs already.
 //!
 //! The world's spec grows by it, so that whoever looks at a moment finds the servers of that moment: in a
-//! lane of history where nobody added it, it does not exist. What it is like is the spec's business
+//! branch of history where nobody added it, it does not exist. What it is like is the spec's business
 //! ([`Spec::add_beside`](crate::shapes::Spec::add_beside)).
 
 use super::entry::{Life, Log, Trace};
 use super::ids::EntryId;
 use super::network::{NamespaceState, holders};
 use super::runtime::{Runtime, RuntimeState};
-use super::{LANE_CONTAINERS, World};
+use super::{CONTAINERS_STREAM, World};
 use crate::shapes::Spec;
 use crate::shapes::action::Refusal;
 use crate::shapes::spec::{ContainerIx, Program};
@@ -30,8 +30,8 @@ impl World {
         log: &mut dyn Log,
     ) {
         let Some(ix) = Arc::make_mut(&mut self.spec).add_beside(like) else { return };
-        let luck = Rng::new(self.seed, LANE_CONTAINERS + u64::from(ix.0));
-        let mut runtime = Runtime::new(luck);
+        let rng = Rng::new(self.seed, CONTAINERS_STREAM + u64::from(ix.0));
+        let mut runtime = Runtime::new(rng);
         runtime.state = RuntimeState::Created;
         self.containers.push(runtime);
         let down = NamespaceState { generation: 0, up: false };

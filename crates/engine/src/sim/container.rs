@@ -69,9 +69,9 @@ impl World {
         let delay = if together {
             STARTING_US
         } else if plain {
-            500 + runtime.luck.below(1500)
+            500 + runtime.rng.below(1500)
         } else {
-            180_000 + runtime.luck.below(240_000)
+            180_000 + runtime.rng.below(240_000)
         };
         let pid = runtime.pid(ix);
         if !plain {
@@ -106,7 +106,7 @@ impl World {
                 let together = self.was_up_before(ix);
                 let runtime = self.runtime_mut(ix);
                 runtime.state = RuntimeState::Loading;
-                let reading = if together { READING_US } else { 4000 + runtime.luck.below(8000) };
+                let reading = if together { READING_US } else { 4000 + runtime.rng.below(8000) };
                 self.agenda.add(self.now.plus_micros(reading), Event::Ready(pid));
             }
             Program::Cli { sleep, .. } => {

@@ -4,7 +4,7 @@
 
 use super::network::{NamespaceState, configured, holders};
 use super::runtime::{Runtime, RuntimeState};
-use super::{LANE_CONTAINERS, World};
+use super::{CONTAINERS_STREAM, World};
 use crate::compose::gaps::visible_variables;
 use crate::node::persistence::Disk;
 use crate::shapes::Spec;
@@ -133,7 +133,7 @@ impl World {
     /// Takes a spec that has grown.
     pub(in crate::sim) fn replace_spec(&mut self, spec: Spec) {
         for ix in self.containers.len()..spec.containers.len() {
-            let mut runtime = Runtime::new(Rng::new(self.seed, LANE_CONTAINERS + ix as u64));
+            let mut runtime = Runtime::new(Rng::new(self.seed, CONTAINERS_STREAM + ix as u64));
             // As after a removal: it is created and started on its own.
             runtime.forget();
             self.containers.push(runtime);

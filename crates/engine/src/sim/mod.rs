@@ -183,10 +183,10 @@ pub struct World {
     tracker: SurvivalTracker,
 }
 
-/// The lanes of luck that belong to the world; containers have the ones after.
-const LANE_NETWORK: u64 = 1;
-const LANE_DOCKER: u64 = 2;
-const LANE_CONTAINERS: u64 = 1000;
+/// The RNG streams that belong to the world; containers have the ones after.
+const NETWORK_STREAM: u64 = 1;
+const DOCKER_STREAM: u64 = 2;
+const CONTAINERS_STREAM: u64 = 1000;
 
 /// A world can go to another thread: a Web Worker, or one of many that search for faults.
 const _: fn() = || {
@@ -201,15 +201,15 @@ impl World {
     /// `docker compose up`. For a cluster that is already formed, use [`World::ready`].
     pub fn new(spec: &Spec, seed: Seed) -> World {
         let spec = Arc::new(spec.clone());
-        let lane = |ix: usize| Rng::new(seed, LANE_CONTAINERS + ix as u64);
+        let stream = |ix: usize| Rng::new(seed, CONTAINERS_STREAM + ix as u64);
         let mut world = World {
             now: spec.start,
             agenda: Agenda::default(),
-            containers: (0..spec.containers.len()).map(|ix| Runtime::new(lane(ix))).collect(),
+            containers: (0..spec.containers.len()).map(|ix| Runtime::new(stream(ix))).collect(),
             disks: BTreeMap::new(),
             common: None,
             reunion: None,
-            network: NetworkState::new(&spec, Rng::new(seed, LANE_NETWORK)),
+            network: NetworkState::new(&spec, Rng::new(seed, NETWORK_STREAM)),
             address_changes: Arc::default(),
             kernels: Kernels::default(),
             connections: Connections::default(),
@@ -243,7 +243,7 @@ impl World {
             }
         }
         world.know_who_is_down();
-        world.compose_up(Rng::new(seed, LANE_DOCKER));
+        world.compose_up(Rng::new(seed, DOCKER_STREAM));
         world
     }
     /// The current virtual time.

@@ -1,4 +1,4 @@
-//! The network's own state: addresses, who listens, rules, luck.
+//! The network's own state: addresses, who listens, rules, randomness.
 //!
 //! Absent: the way a packet takes through it (`route`, `transport`).
 

@@ -10,8 +10,8 @@ use crate::sim::World;
 use crate::words::{NodeId, Rng, Seed, Slot, SlotSet, Time};
 use std::net::Ipv4Addr;
 
-/// Ids of a ready cluster are drawn in this lane.
-const LANE_IDS: u64 = 3;
+/// Ids of a ready cluster are drawn in this stream.
+const IDS_STREAM: u64 = 3;
 /// So many servers have a file each, and look for each other. More would take a minute for that, and their files 130 MB
 /// of a recording: they find one file, and have their links (`reunion`).
 const MAX_APART: u16 = 400;
@@ -67,7 +67,7 @@ impl World {
         let count = masters + replicas;
         let at: Vec<_> = (0..count).map(|n| (Ipv4Addr::LOCALHOST, first_port + n)).collect();
         let mut spec = Spec::loopback(start, config, &at);
-        let mut rng = Rng::new(seed, LANE_IDS);
+        let mut rng = Rng::new(seed, IDS_STREAM);
         let ids: Vec<NodeId> = (0..count).map(|_| NodeId::random(&mut rng)).collect();
         for (n, container) in spec.containers.iter_mut().enumerate() {
             container.service = (usize::from(first_port) + n).to_string();

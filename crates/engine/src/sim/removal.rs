@@ -94,7 +94,7 @@ impl World {
 
     /// It is made soon, and starts as its dependencies allow.
     pub(in crate::sim) fn make(&mut self, ix: ContainerIx) {
-        let takes = 20_000 + self.runtime_mut(ix).luck.below(60_000);
+        let takes = 20_000 + self.runtime_mut(ix).rng.below(60_000);
         self.agenda.add(self.now.plus_micros(takes), Event::Create { ix });
     }
 }

@@ -48,7 +48,7 @@ impl World {
     }
 
     fn plan_cron(&mut self, pid: Pid) {
-        let drift = self.containers[usize::from(pid.ix.0)].luck.below(CRON_DRIFT_US);
+        let drift = self.containers[usize::from(pid.ix.0)].rng.below(CRON_DRIFT_US);
         let at = (self.now + CRON_PERIOD).plus_micros(drift);
         self.agenda.add(at, Event::Cron(pid));
     }
@@ -210,8 +210,8 @@ impl World {
     /// In Redis: `fsync` in `clusterSaveConfig`, before the sockets are written.
     fn wait_for_disk(&mut self, pid: Pid, syncs: u32) -> bool {
         let disk = self.spec.disk_sync;
-        let luck = &mut self.containers[usize::from(pid.ix.0)].luck;
-        let spans: Vec<u64> = (0..syncs).filter_map(|_| disk.draw(luck)).collect();
+        let rng = &mut self.containers[usize::from(pid.ix.0)].rng;
+        let spans: Vec<u64> = (0..syncs).filter_map(|_| disk.draw(rng)).collect();
         if !spans.is_empty() {
             let until = self.now.plus_micros(spans.iter().sum());
             self.sleep_until(pid, until, Within::End);
@@ -222,8 +222,8 @@ impl World {
     /// Whether a process that waits for whatever comes reads later what came now, and what comes until then
     /// in the same round: first it needs a processor.
     pub(in crate::sim) fn wakes_up_later(&mut self, pid: Pid) -> bool {
-        let luck = &mut self.containers[usize::from(pid.ix.0)].luck;
-        let Some(span) = self.spec.wake_up.draw(luck) else { return false };
+        let rng = &mut self.containers[usize::from(pid.ix.0)].rng;
+        let Some(span) = self.spec.wake_up.draw(rng) else { return false };
         self.sleep_until(pid, self.now.plus_micros(span), Within::End);
         true
     }

@@ -43,7 +43,7 @@ pub(in crate::sim) struct Runtime {
     pub(in crate::sim) incarnation: u32,
     /// Which generation of its namespace it joined.
     pub(in crate::sim) generation: u32,
-    pub(in crate::sim) luck: Rng,
+    pub(in crate::sim) rng: Rng,
     pub(in crate::sim) started_at: Time,
     /// Its server's node id at the last start.
     pub(in crate::sim) node_id: Option<NodeId>,
@@ -73,12 +73,12 @@ impl Runtime {
         Pid { ix, incarnation: self.incarnation }
     }
 
-    pub(in crate::sim) fn new(luck: Rng) -> Runtime {
+    pub(in crate::sim) fn new(rng: Rng) -> Runtime {
         Runtime {
             state: RuntimeState::Absent,
             incarnation: 0,
             generation: 0,
-            luck,
+            rng,
             started_at: Time::default(),
             node_id: None,
             healthy: false,

@@ -52,12 +52,12 @@ impl World {
             self.network.listeners.insert(socket.0, (ix, socket.1));
         }
         let (disk, read) = self.open_disk(&server);
-        let luck = Seed(self.runtime_mut(ix).luck.next_u64());
+        let node_seed = Seed(self.runtime_mut(ix).rng.next_u64());
         let clock = self.clock(ix);
         let out = &mut self.outbox;
         out.next_connection = self.connections.next;
         out.log.lines.extend(journal.lines);
-        let mut node = Node::boot_with(clock, &server, &disk, read, luck, out);
+        let mut node = Node::boot_with(clock, &server, &disk, read, node_seed, out);
         self.processes += 1;
         node.journal = Journal::new(self.processes);
         let starts_for =

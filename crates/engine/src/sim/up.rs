@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 impl World {
     /// `docker compose up`, or the start of plain processes one after the other.
-    pub(in crate::sim) fn compose_up(&mut self, mut luck: Rng) {
+    pub(in crate::sim) fn compose_up(&mut self, mut rng: Rng) {
         let plain = self.spec.is_plain();
         let mut created = self.now;
         let spec = self.spec.clone();
@@ -27,9 +27,9 @@ impl World {
                 // Those that were up before come up in one moment (`reunion`); compose starts them together.
                 0
             } else if plain {
-                1000 + luck.below(9000)
+                1000 + rng.below(9000)
             } else {
-                20_000 + luck.below(60_000)
+                20_000 + rng.below(60_000)
             });
             self.agenda.add(created, Event::Create { ix });
         }

@@ -65,11 +65,15 @@ impl Stories {
         self.read_with(world, world.history(), log, services);
     }
 
-    /// Reads the cursor's lane up to its horizon, wherever the cursor is.
-    pub fn read_lane(&mut self, timeline: &Timeline) {
-        let lane = timeline.current_lane();
-        let (history, services) = (timeline.history_of(lane), timeline.services_of(lane));
+    /// Reads the cursor's branch up to its horizon, wherever the cursor is.
+    pub fn read_branch(&mut self, timeline: &Timeline) {
+        let branch = timeline.current_branch();
+        let (history, services) = (timeline.history_of(branch), timeline.services_of(branch));
         self.read_with(timeline.world(), history, timeline.whole_log(), services);
+    }
+    #[doc(hidden)]
+    pub fn read_lane(&mut self, timeline: &Timeline) {
+        self.read_branch(timeline)
     }
 
     fn read_with(

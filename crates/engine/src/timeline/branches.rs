@@ -1,35 +1,35 @@
-//! The other lanes of a history, to be kept beside the recording of one.
+//! The other branches of a history, to be kept beside the recording of one.
 //!
-//! Lanes share most of their past, so each is told by how it differs from one that was told before it; the
-//! first is the recorded one. Whoever reads them has at once where each lane parted and how far it was seen;
+//! Branches share most of their past, so each is told by how it differs from one that was told before it; the
+//! first is the recorded one. Whoever reads them has at once where each branch parted and how far it was seen;
 //! what happened in it is known when it was played, apart from the cursor and in pieces ([`Apart`]).
-//! Invariant: a lane keeps its number. Absent: who plays them, and when.
+//! Invariant: a branch keeps its number. Absent: who plays them, and when.
 
 use crate::sim::service::Samples;
 use crate::sim::{Action, Entry, EntryId};
-use crate::timeline::lane::{Lane, LanePoint};
+use crate::timeline::branch::{BranchPoint, BranchState};
 use crate::timeline::link::{pack_version, unpack_version};
-use crate::timeline::{LaneId, Timeline};
+use crate::timeline::{BranchId, Timeline};
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
-/// All lanes but one; times are microseconds since the start.
+/// All branches but one; times are microseconds since the start.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Branches {
-    /// Which lane is recorded.
+    /// Which branch is recorded.
     current: usize,
-    /// From which lane each one parted, and when.
+    /// From which branch each one parted, and when.
     parted: Vec<Option<(usize, u64)>>,
     /// The others: each after the one that it is like.
     others: Vec<Branch>,
 }
 
-/// A lane, as it differs from another.
+/// A branch, as it differs from another.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Branch {
     /// Its number.
     lane: usize,
-    /// The lane that it is like,
+    /// The branch that it is like,
     like: usize,
     /// until then.
     until: u64,
@@ -41,12 +41,12 @@ pub struct Branch {
     end: u64,
 }
 
-/// A lane that is played apart from the cursor.
+/// A branch that is played apart from the cursor.
 #[derive(Clone, Debug)]
 pub struct Apart {
-    id: LaneId,
-    lane: Lane,
-    cursor: (LaneId, LanePoint),
+    id: BranchId,
+    lane: BranchState,
+    cursor: (BranchId, BranchPoint),
 }
 
 impl Branches {
@@ -67,11 +67,11 @@ impl Branches {
     pub fn actions(&self) -> usize {
         self.others.iter().map(|branch| branch.actions.len()).sum()
     }
-    /// The lanes that have to be played, in an order in which that is possible.
+    /// The branches that have to be played, in an order in which that is possible.
     pub fn others(&self) -> &[Branch] {
         &self.others
     }
-    /// Whether each lane is there once, after the one that it is like, and parted from an older one.
+    /// Whether each branch is there once, after the one that it is like, and parted from an older one.
     fn is_whole(&self) -> bool {
         let mut told = vec![false; self.parted.len()];
         let first = told.get_mut(self.current).map(|told| *told = true);
@@ -79,9 +79,9 @@ impl Branches {
             told.get(branch.like) == Some(&true)
                 && told.get_mut(branch.lane).is_some_and(|told| !std::mem::replace(told, true))
         });
-        let older = |(lane, from): (usize, &Option<(usize, u64)>)| match from {
-            Some((from, _)) => *from < lane,
-            None => lane == 0,
+        let older = |(branch_id, from): (usize, &Option<(usize, u64)>)| match from {
+            Some((from, _)) => *from < branch_id,
+            None => branch_id == 0,
         };
         first.is_some()
             && others
@@ -91,9 +91,13 @@ impl Branches {
 }
 
 impl Apart {
-    /// Which lane it is.
-    pub fn lane(&self) -> LaneId {
+    /// Which branch it is.
+    pub fn branch_id(&self) -> BranchId {
         self.id
+    }
+    #[doc(hidden)]
+    pub fn lane(&self) -> BranchId {
+        self.branch_id()
     }
     /// How far it is.
     pub fn now(&self) -> Time {
@@ -103,73 +107,77 @@ impl Apart {
 
 impl Branch {
     /// Its number.
-    pub fn lane(&self) -> LaneId {
-        LaneId(self.lane)
+    pub fn branch_id(&self) -> BranchId {
+        BranchId(self.lane)
     }
-    /// The lane that has to be there before.
-    pub fn like(&self) -> LaneId {
-        LaneId(self.like)
+    #[doc(hidden)]
+    pub fn lane(&self) -> BranchId {
+        self.branch_id()
+    }
+    /// The branch that has to be there before.
+    pub fn like(&self) -> BranchId {
+        BranchId(self.like)
     }
 }
 
 impl Timeline {
-    /// The lanes beside the cursor's; None if there are none.
+    /// The branches beside the cursor's; None if there are none.
     pub fn branches(&self) -> Option<Branches> {
         let since = |at: Time| at.micros_since(self.origin());
         let parted =
-            self.lanes.iter().map(|lane| lane.parted.map(|(from, at)| (from.0, since(at))));
-        // From the cursor's lane up to the first: each is told by the one that parted from it.
+            self.branches.iter().map(|branch| branch.parted.map(|(from, at)| (from.0, since(at))));
+        // From the cursor's branch up to the first: each is told by the one that parted from it.
         let mut others = Vec::new();
         let mut known = vec![self.current];
-        let mut lane = self.current;
-        while let Some((from, at)) = self.lanes[lane.0].parted {
-            others.push(self.branch(from, lane, at));
+        let mut branch = self.current;
+        while let Some((from, at)) = self.branches[branch.0].parted {
+            others.push(self.branch(from, branch, at));
             known.push(from);
-            lane = from;
+            branch = from;
         }
-        for (id, lane) in self.lanes.iter().enumerate() {
-            let parted = lane.parted.filter(|_| !known.contains(&LaneId(id)));
-            others.extend(parted.map(|(from, at)| self.branch(LaneId(id), from, at)));
+        for (id, branch) in self.branches.iter().enumerate() {
+            let parted = branch.parted.filter(|_| !known.contains(&BranchId(id)));
+            others.extend(parted.map(|(from, at)| self.branch(BranchId(id), from, at)));
         }
         let branches = Branches { current: self.current.0, parted: parted.collect(), others };
         (!branches.others.is_empty()).then_some(branches)
     }
-    fn branch(&self, id: LaneId, like: LaneId, until: Time) -> Branch {
-        let (lane, other) = (&self.lanes[id.0], &self.lanes[like.0]);
+    fn branch(&self, id: BranchId, like: BranchId, until: Time) -> Branch {
+        let (branch, other) = (&self.branches[id.0], &self.branches[like.0]);
         let same = |(a, b): &(&(Time, Action), &(Time, Action))| a == b && a.0 < until;
-        let shared = lane.actions.iter().zip(&other.actions).take_while(same).count();
+        let shared = branch.actions.iter().zip(&other.actions).take_while(same).count();
         let since = |at: Time| at.micros_since(self.origin());
-        let own = lane.actions[shared..].iter().map(|(at, action)| (since(*at), action.clone()));
+        let own = branch.actions[shared..].iter().map(|(at, action)| (since(*at), action.clone()));
         Branch {
             lane: id.0,
             like: like.0,
             until: since(until),
             shared,
             actions: own.collect(),
-            end: since(lane.horizon),
+            end: since(branch.horizon),
         }
     }
 
-    /// Takes in the lanes that were kept beside the one that is there. Of each it is known what was done in
+    /// Takes in the branches that were kept beside the one that is there. Of each it is known what was done in
     /// it and how far it was seen, but not yet what happened.
     pub fn lay_out(&mut self, branches: &Branches) {
         let start = self.origin();
-        let origin = self.lane().origin().clone();
-        let mut lanes = vec![Lane::new(&origin); branches.parted.len()];
-        lanes[branches.current] = self.lanes.swap_remove(self.current.0);
+        let origin = self.branch_id().origin().clone();
+        let mut states = vec![BranchState::new(&origin); branches.parted.len()];
+        states[branches.current] = self.branches.swap_remove(self.current.0);
         for branch in &branches.others {
-            let like = &lanes[branch.like].actions;
+            let like = &states[branch.like].actions;
             let shared = like[..branch.shared.min(like.len())].iter().cloned();
-            lanes[branch.lane].actions = shared.chain(self.timed(branch)).collect();
-            lanes[branch.lane].horizon = start.plus_micros(branch.end);
-            lanes[branch.lane].services = Samples::default();
+            states[branch.lane].actions = shared.chain(self.timed(branch)).collect();
+            states[branch.lane].horizon = start.plus_micros(branch.end);
+            states[branch.lane].services = Samples::default();
         }
-        for (lane, parted) in lanes.iter_mut().zip(&branches.parted) {
-            lane.parted = parted.map(|(from, at)| (LaneId(from), start.plus_micros(at)));
+        for (branch_id, parted) in states.iter_mut().zip(&branches.parted) {
+            branch_id.parted = parted.map(|(from, at)| (BranchId(from), start.plus_micros(at)));
         }
-        (self.lanes, self.current) = (lanes, LaneId(branches.current));
+        (self.branches, self.current) = (states, BranchId(branches.current));
     }
-    /// What was done in a lane after the other one, and how far it was seen.
+    /// What was done in a branch after the other one, and how far it was seen.
     pub fn rest(&self, branch: &Branch) -> (Vec<(Time, Action)>, Time) {
         (self.timed(branch).collect(), self.origin().plus_micros(branch.end))
     }
@@ -178,27 +186,27 @@ impl Timeline {
         branch.actions.iter().map(move |(at, action)| (start.plus_micros(*at), action.clone()))
     }
 
-    /// Begins to play a lane that is like one that was played; with the first entry that may differ.
+    /// Begins to play a branch that is like one that was played; with the first entry that may differ.
     pub fn part_again(&self, branch: &Branch) -> (Apart, EntryId) {
-        let (id, until) = (branch.lane(), self.origin().plus_micros(branch.until));
-        let like = &self.lanes[branch.like];
-        let mut lane = like.part_before(branch.like(), until, branch.shared);
-        lane.parted = self.lanes[id.0].parted;
+        let (id, until) = (branch.branch_id(), self.origin().plus_micros(branch.until));
+        let like = &self.branches[branch.like];
+        let mut branch_id = like.part_before(branch.like(), until, branch.shared);
+        branch_id.parted = self.branches[id.0].parted;
         let same = like.log.partition_point(|entry: &Entry| entry.at < until);
         let first = like.log[..same].last().map_or(0, |entry| entry.id.0) + 1;
-        let mut moment = lane.origin().clone();
-        lane.bring(&mut moment, until);
-        (Apart { id, lane, cursor: (id, moment) }, EntryId(first))
+        let mut moment = branch_id.origin().clone();
+        branch_id.bring(&mut moment, until);
+        (Apart { id, lane: branch_id, cursor: (id, moment) }, EntryId(first))
     }
-    /// Puts the cursor on the lane that is played apart, or, the second time, back where it was.
+    /// Puts the cursor on the branch that is played apart, or, the second time, back where it was.
     pub fn exchange(&mut self, apart: &mut Apart) {
         self.save_history();
-        std::mem::swap(&mut self.lanes[apart.id.0], &mut apart.lane);
+        std::mem::swap(&mut self.branches[apart.id.0], &mut apart.lane);
         std::mem::swap(&mut self.current, &mut apart.cursor.0);
         std::mem::swap(&mut self.present, &mut apart.cursor.1);
     }
-    /// What was played apart is a lane as the others.
+    /// What was played apart is a branch as the others.
     pub fn take_in(&mut self, apart: Apart) {
-        self.lanes[apart.id.0] = apart.lane;
+        self.branches[apart.id.0] = apart.lane;
     }
 }

@@ -1,4 +1,4 @@
-//! What a lane hears of the world: entries of the log, and what programs outside are answered.
+//! What a branch hears of the world: entries of the log, and what programs outside are answered.
 
 use crate::sim::{ClientId, Entry, EntryId, Log, OutsideReply};
 use crate::words::resp::Protocol;

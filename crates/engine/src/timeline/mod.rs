@@ -1,38 +1,38 @@
 //! History: what was done, and snapshots that only make looking back fast.
 //!
-//! A [`Timeline`] is a cursor on one of several lanes. Acting where a lane already goes on makes a
-//! new lane; the old one stays and can be returned to.
+//! A [`Timeline`] is a cursor on one of several branches. Acting where a branch already goes on makes a
+//! new branch; the old one stays and can be returned to.
 //!
 //! Invariant: a moment depends on the origin and on the actions before it, on nothing else.
 //! Snapshots and logs are derived; dropping them changes how long a seek takes, never its result.
 //! Absent: what actions do (`sim`) and how history is shown (`view`).
 
+mod branch;
 pub mod branches;
 mod heard;
-mod lane;
 mod past;
 mod told;
 
 pub use crate::recording::{Recording, Setting, check, link, setting};
 pub use crate::shapes::flaw::Flaw;
-pub use crate::shapes::history::LaneId;
+pub use crate::shapes::history::BranchId;
 pub use branches::Branches;
 pub use heard::Answered;
 
 use crate::sim::history::History;
 use crate::sim::{Action, Done, Entry, Refusal, Service, World};
 use crate::words::{Millis, Time};
+use branch::{BranchPoint, BranchState};
 use heard::NewEntries;
-use lane::{Lane, LanePoint};
 use serde::{Deserialize, Serialize};
 
 /// One line of history, as one sees it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct LaneView {
+pub struct BranchView {
     /// Which.
-    pub id: LaneId,
-    /// From which lane it parted, and when; None for the first.
-    pub parted: Option<(LaneId, Time)>,
+    pub id: BranchId,
+    /// From which branch it parted, and when; None for the first.
+    pub parted: Option<(BranchId, Time)>,
     /// How far it was seen.
     pub horizon: Time,
     /// How many actions it has.
@@ -42,20 +42,20 @@ pub struct LaneView {
 /// A place in history at which something is about to be done.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct HistoryMark {
-    /// On this lane,
-    pub lane: LaneId,
+    /// On this branch,
+    pub lane: BranchId,
     /// at this moment,
     pub at: Time,
-    /// after so many actions of the lane.
+    /// after so many actions of the branch.
     pub played: usize,
 }
 
 /// History with a cursor on it.
 #[derive(Clone, Debug)]
 pub struct Timeline {
-    lanes: Vec<Lane>,
-    current: LaneId,
-    present: LanePoint,
+    branches: Vec<BranchState>,
+    current: BranchId,
+    present: BranchPoint,
 }
 
 /// How far to look for the next event before giving up.
@@ -64,8 +64,8 @@ const LOOK_AHEAD: Millis = Millis(60_000);
 impl Timeline {
     /// A history that starts at `origin`.
     pub fn new(origin: World) -> Timeline {
-        let present = LanePoint { world: origin, played: 0 };
-        Timeline { lanes: vec![Lane::new(&present)], current: LaneId(0), present }
+        let present = BranchPoint { world: origin, played: 0 };
+        Timeline { branches: vec![BranchState::new(&present)], current: BranchId(0), present }
     }
 
     /// The world at the cursor.
@@ -80,81 +80,89 @@ impl Timeline {
     pub fn origin(&self) -> Time {
         self.present.world.spec().start
     }
-    /// How far the cursor's lane was seen.
+    /// How far the cursor's branch was seen.
     pub fn horizon(&self) -> Time {
-        self.lane().horizon
+        self.branch_id().horizon
     }
     /// What has become true up to the cursor.
     pub fn log(&self) -> &[Entry] {
-        self.lane().log_until(self.now())
+        self.branch_id().log_until(self.now())
     }
     /// What has become true up to the horizon: the cursor's future is in it.
     pub fn whole_log(&self) -> &[Entry] {
-        &self.lane().log
+        &self.branch_id().log
     }
     /// What clients got, from each moment on at which that changed, up to the cursor.
     pub fn services(&self) -> &[(Time, Service)] {
-        let services = &self.lane().services.list;
+        let services = &self.branch_id().services.list;
         &services[..services.partition_point(|(at, _)| *at <= self.now())]
     }
-    /// What clients got in a lane, up to its horizon; nothing if there is no such lane.
-    pub fn services_of(&self, lane: LaneId) -> &[(Time, Service)] {
-        self.lanes.get(lane.0).map_or(&[], |lane| &lane.services.list)
+    /// What clients got in a branch, up to its horizon; nothing if there is no such branch.
+    pub fn services_of(&self, branch: BranchId) -> &[(Time, Service)] {
+        self.branches.get(branch.0).map_or(&[], |branch| &branch.services.list)
     }
     /// What programs outside were answered last, up to the cursor.
     pub fn answers(&self) -> &[Answered] {
-        self.lane().answers_until(self.now())
+        self.branch_id().answers_until(self.now())
     }
-    /// What has become true in a lane, up to its horizon; nothing if there is no such lane.
-    pub fn log_of(&self, lane: LaneId) -> &[Entry] {
-        self.lanes.get(lane.0).map_or(&[], |lane| &lane.log)
+    /// What has become true in a branch, up to its horizon; nothing if there is no such branch.
+    pub fn log_of(&self, branch: BranchId) -> &[Entry] {
+        self.branches.get(branch.0).map_or(&[], |branch| &branch.log)
     }
-    /// The client operations of a lane, up to its horizon; those at the cursor if there is no such lane.
-    pub fn history_of(&self, lane: LaneId) -> &History {
-        match self.lanes.get(lane.0) {
-            Some(other) if lane != self.current || !self.is_at_horizon() => &other.history,
+    /// The client operations of a branch, up to its horizon; those at the cursor if there is no such branch.
+    pub fn history_of(&self, branch: BranchId) -> &History {
+        match self.branches.get(branch.0) {
+            Some(other) if branch != self.current || !self.is_at_horizon() => &other.history,
             _ => self.world().history(),
         }
     }
-    /// Until when two lanes share their past; None if they are one.
-    pub fn parting(&self, a: LaneId, b: LaneId) -> Option<Time> {
+    /// Until when two branches share their past; None if they are one.
+    pub fn parting(&self, a: BranchId, b: BranchId) -> Option<Time> {
         let (mut a, mut b, mut parting) = (a, b, None::<Time>);
         while a != b {
-            // A lane is younger than the one it parted from.
+            // A branch is younger than the one it parted from.
             let younger = if a < b { &mut b } else { &mut a };
-            let (from, at) = self.lanes.get(younger.0)?.parted?;
+            let (from, at) = self.branches.get(younger.0)?.parted?;
             *younger = from;
             parting = Some(parting.map_or(at, |known| known.min(at)));
         }
         parting
     }
-    /// The actions of the cursor's lane, those of its future too.
+    /// The actions of the cursor's branch, those of its future too.
     pub fn actions(&self) -> &[(Time, Action)] {
-        &self.lane().actions
+        &self.branch_id().actions
     }
     /// The actions before the cursor: with the spec and the seed they are this moment.
     pub fn actions_played(&self) -> &[(Time, Action)] {
-        &self.lane().actions[..self.present.played]
+        &self.branch_id().actions[..self.present.played]
     }
-    /// The lane of the cursor.
-    pub fn current_lane(&self) -> LaneId {
+    /// The branch of the cursor.
+    pub fn current_branch(&self) -> BranchId {
         self.current
     }
-    /// All lanes, in the order they were made.
-    pub fn lanes(&self) -> impl Iterator<Item = LaneView> {
-        self.lanes.iter().enumerate().map(|(ix, lane)| LaneView {
-            id: LaneId(ix),
-            parted: lane.parted,
-            horizon: lane.horizon,
-            actions: lane.actions.len(),
+    #[doc(hidden)]
+    pub fn current_lane(&self) -> BranchId {
+        self.current_branch()
+    }
+    /// All branches, in the order they were made.
+    pub fn branch_views(&self) -> impl Iterator<Item = BranchView> {
+        self.branches.iter().enumerate().map(|(ix, branch)| BranchView {
+            id: BranchId(ix),
+            parted: branch.parted,
+            horizon: branch.horizon,
+            actions: branch.actions.len(),
         })
+    }
+    #[doc(hidden)]
+    pub fn lanes(&self) -> impl Iterator<Item = BranchView> {
+        self.branch_views()
     }
     /// How many snapshots are kept, and how many events a replay between two handles at most.
     pub fn snapshots(&self) -> (usize, u64) {
-        (self.lanes.iter().map(|lane| lane.snapshots.len()).sum(), self.lane().spacing)
+        (self.branches.iter().map(|branch| branch.snapshots.len()).sum(), self.branch_id().spacing)
     }
 
-    /// Does `action` at the cursor. Where the lane already goes on, a new lane begins.
+    /// Does `action` at the cursor. Where the branch already goes on, a new branch begins.
     pub fn act(&mut self, action: Action) -> Result<Done, Refusal> {
         let now = self.now();
         let mut fresh = NewEntries::default();
@@ -163,15 +171,15 @@ impl Timeline {
         let done = world.apply(&action, &mut fresh)?;
         world.run_until(now, &mut fresh);
         if !self.is_at_horizon() {
-            let lane = self.lane().part(self.current, now, self.present.played);
-            self.lanes.push(lane);
-            self.current = LaneId(self.lanes.len() - 1);
+            let branch = self.branch_id().part(self.current, now, self.present.played);
+            self.branches.push(branch);
+            self.current = BranchId(self.branches.len() - 1);
         }
         self.present.played += 1;
-        let lane = &mut self.lanes[self.current.0];
-        lane.services.look(&self.present.world);
-        lane.actions.push((now, action));
-        lane.remember(fresh);
+        let branch = &mut self.branches[self.current.0];
+        branch.services.look(&self.present.world);
+        branch.actions.push((now, action));
+        branch.remember(fresh);
         Ok(done)
     }
 
@@ -179,15 +187,15 @@ impl Timeline {
     pub fn mark(&self) -> HistoryMark {
         HistoryMark { lane: self.current, at: self.now(), played: self.present.played }
     }
-    /// Makes a lane that goes on from `mark` as if nothing had been done there or later, and moves the
-    /// cursor to its end, which is the mark. What was done stays in its own lane.
+    /// Makes a branch that goes on from `mark` as if nothing had been done there or later, and moves the
+    /// cursor to its end, which is the mark. What was done stays in its own branch.
     pub fn go_without(&mut self, mark: HistoryMark) {
         self.save_history();
-        let Some(lane) = self.lanes.get(mark.lane.0) else { return };
-        let lane = lane.part_before(mark.lane, mark.at, mark.played);
-        self.present = lane.origin().clone();
-        self.lanes.push(lane);
-        self.current = LaneId(self.lanes.len() - 1);
+        let Some(branch) = self.branches.get(mark.lane.0) else { return };
+        let branch = branch.part_before(mark.lane, mark.at, mark.played);
+        self.present = branch.origin().clone();
+        self.branches.push(branch);
+        self.current = BranchId(self.branches.len() - 1);
         self.seek(mark.at);
     }
 
@@ -197,23 +205,23 @@ impl Timeline {
         if to < self.now() {
             self.save_history();
         }
-        let lane = &mut self.lanes[self.current.0];
-        lane.bring(&mut self.present, to);
+        let branch = &mut self.branches[self.current.0];
+        branch.bring(&mut self.present, to);
     }
 
     /// Seeks a moment to which one will come back often, also to go on without what was done there: nothing before
     /// it is played again then. Making a cluster takes few events and much time, which their count does not tell.
     pub fn anchor(&mut self, at: Time) {
         self.seek(Time(at.0.saturating_sub(1)));
-        self.lanes[self.current.0].keep(&self.present);
+        self.branches[self.current.0].keep(&self.present);
         self.seek(at);
     }
 
     /// Moves the cursor on to `to`, which is beyond the horizon, handling at most so many events; true
     /// when it is there. Until then not all that is due at the cursor may be done, and nobody may act.
     pub fn approach(&mut self, to: Time, events: &mut u64) -> bool {
-        let lane = &mut self.lanes[self.current.0];
-        lane.run_within(&mut self.present, to, events)
+        let branch = &mut self.branches[self.current.0];
+        branch.run_within(&mut self.present, to, events)
     }
 
     /// Moves the cursor to the next entry that `matters`; false if a minute brings none.
@@ -224,7 +232,7 @@ impl Timeline {
             self.seek(at);
             return true;
         }
-        self.seek(start.max(self.lane().horizon));
+        self.seek(start.max(self.branch_id().horizon));
         let limit = self.now() + LOOK_AHEAD;
         while let Some(at) = self.present.world.next_event_time().filter(|&at| at <= limit) {
             let seen = self.whole_log().len();
@@ -246,30 +254,31 @@ impl Timeline {
         true
     }
 
-    /// Moves the cursor to another lane, at the same time or at that lane's horizon.
-    pub fn switch(&mut self, to: LaneId) -> bool {
+    /// Moves the cursor to another branch, at the same time or at that branch's horizon.
+    pub fn switch(&mut self, to: BranchId) -> bool {
         self.save_history();
-        let Some(lane) = self.lanes.get(to.0) else { return false };
-        let at = self.now().min(lane.horizon);
-        self.present = lane.origin().clone();
+        let Some(branch) = self.branches.get(to.0) else { return false };
+        let at = self.now().min(branch.horizon);
+        self.present = branch.origin().clone();
         self.current = to;
         self.seek(at);
         true
     }
 
     fn is_at_horizon(&self) -> bool {
-        self.lane().horizon <= self.now() && self.present.played == self.lane().actions.len()
+        self.branch_id().horizon <= self.now()
+            && self.present.played == self.branch_id().actions.len()
     }
 
-    /// The cursor is about to go back, or to another lane.
+    /// The cursor is about to go back, or to another branch.
     fn save_history(&mut self) {
         if self.is_at_horizon() {
-            self.lanes[self.current.0].history = self.present.world.history().clone();
+            self.branches[self.current.0].history = self.present.world.history().clone();
         }
     }
 
-    fn lane(&self) -> &Lane {
-        &self.lanes[self.current.0]
+    fn branch_id(&self) -> &BranchState {
+        &self.branches[self.current.0]
     }
 }
 
@@ -278,3 +287,6 @@ impl Timeline {
 pub mod flaw {
     pub use super::Flaw;
 }
+
+#[doc(hidden)]
+pub use self::{BranchId as LaneId, BranchView as LaneView};

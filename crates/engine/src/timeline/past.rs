@@ -1,7 +1,7 @@
 //! Earlier states of the world, replayed from a snapshot without moving the cursor.
 
 use super::Timeline;
-use super::lane::LanePoint;
+use super::branch::BranchPoint;
 use crate::sim::World;
 use crate::words::Time;
 
@@ -15,10 +15,10 @@ impl Timeline {
         to: Time,
         holds: &dyn Fn(&World) -> bool,
     ) -> Option<World> {
-        let (lane, to) = (self.lane(), to.min(self.now()));
+        let (branch, to) = (self.branch_id(), to.min(self.now()));
         let is_before = |world: &World| world.now() < from || world.now() <= to && !holds(world);
-        let start = lane.snapshots.iter().take_while(|point| is_before(&point.world)).last();
-        let LanePoint { mut world, played } = start.map_or(lane.origin(), |it| &**it).clone();
+        let start = branch.snapshots.iter().take_while(|point| is_before(&point.world)).last();
+        let BranchPoint { mut world, played } = start.map_or(branch.origin(), |it| &**it).clone();
         let mut actions = self.actions_played().iter().skip(played).peekable();
         let mut next = from.max(world.now());
         while next <= to {

@@ -10,7 +10,7 @@ impl Timeline {
     pub fn recording(&self) -> Recording {
         self.told(self.actions_played(), self.now())
     }
-    /// The cursor's lane up to its horizon.
+    /// The cursor's branch up to its horizon.
     pub fn whole_recording(&self) -> Recording {
         self.told(self.actions(), self.horizon())
     }
@@ -20,7 +20,7 @@ impl Timeline {
             actions: actions.iter().map(|(at, action)| (since(*at), action.clone())).collect(),
             at: since(at),
             // Servers that were added since are among the actions.
-            ..Recording::new(self.lane().origin().world.spec().clone(), self.world().seed())
+            ..Recording::new(self.branch_id().origin().world.spec().clone(), self.world().seed())
         }
     }
 }

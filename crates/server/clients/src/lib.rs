@@ -35,7 +35,7 @@ use slotlab_data as data;
 
 use crate::context::io::ConnId;
 use crate::context::replica_links::ReplicaLinks;
-use crate::context::turn::Turn;
+use crate::context::step::StepContext;
 use crate::data::db::{Effects, KeyEvent};
 use crate::shapes::stream::ClientData;
 use crate::words::resp::Protocol;
@@ -50,7 +50,7 @@ use transaction::Execution;
 
 /// The clients' turn.
 #[doc(hidden)]
-pub type ClientTurn<'a> = Turn<'a, &'a dyn ReplicaLinks>;
+pub type ClientContext<'a> = StepContext<'a, &'a dyn ReplicaLinks>;
 
 /// The client connections of a node and their state (MULTI, WATCH, ASKING, READONLY, blocked ...).
 #[derive(Clone, Debug)]
@@ -258,29 +258,29 @@ impl Clients {
         conn: ConnId,
         [peer, local]: [SocketAddr; 2],
         others: usize,
-        turn: &mut ClientTurn<'_>,
+        cx: &mut ClientContext<'_>,
     ) {
-        if turn.config.max_clients as usize <= self.by_conn.len() + others {
-            return self.reject(conn, turn);
+        if cx.config.max_clients as usize <= self.by_conn.len() + others {
+            return self.reject(conn, cx);
         }
         self.stats.connections_received += 1;
         let id = self.next_id;
         self.next_id += 1;
-        self.by_conn.insert(conn, Client::new(id, peer, local, turn.now));
+        self.by_conn.insert(conn, Client::new(id, peer, local, cx.now));
         self.cron_order.push_back(conn);
     }
 
     /// In Redis: `acceptCommonHandler`.
-    fn reject(&mut self, conn: ConnId, turn: &mut ClientTurn<'_>) {
+    fn reject(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
         self.stats.connections_rejected += 1;
-        let text = if turn.config.cluster_enabled {
+        let text = if cx.config.cluster_enabled {
             "ERR max number of clients + cluster connections reached"
         } else {
             "ERR max number of clients reached"
         };
         let (reply, protocol) = (Reply::error(text), Protocol::Resp2);
-        turn.out.send_client(conn, ClientData::Reply { reply, protocol });
-        turn.out.close(conn);
+        cx.out.send_client(conn, ClientData::Reply { reply, protocol });
+        cx.out.close(conn);
     }
 
     /// A connection is gone, and with it all that was kept for its client.
@@ -314,3 +314,6 @@ impl Clients {
         effects.ready.iter().for_each(|key| self.signal(key));
     }
 }
+
+#[doc(hidden)]
+pub use self::ClientContext as ClientTurn;

@@ -3,7 +3,7 @@
 //! Who has to go is named, not closed: a client may be a replica, and that is the event loop's to settle.
 //! In Redis: `addReply`, `closeClientOnOutputBufferLimitReached` (networking.c), `clientsCron` (server.c).
 
-use super::{ClientTurn, ClientType, Clients, Occasion};
+use super::{ClientContext, ClientType, Clients, Occasion};
 use crate::context::io::{ConnId, Outbox};
 use crate::context::log::Level::Warning;
 use crate::shapes::config::ClientClass;
@@ -24,7 +24,7 @@ pub enum Dismissal {
 impl Clients {
     /// Answers a client, in its protocol.
     #[doc(hidden)]
-    pub fn reply(&mut self, conn: ConnId, reply: Reply, turn: &mut ClientTurn<'_>) {
+    pub fn reply(&mut self, conn: ConnId, reply: Reply, cx: &mut ClientContext<'_>) {
         let Some(client) = self.by_conn.get(&conn) else { return };
         self.stats.count_error(&reply);
         if client.is_told_nothing() && !matches!(reply, Reply::Push(_)) {
@@ -34,12 +34,12 @@ impl Clients {
             Some(execution) if client.executes.is_some() => {
                 execution.says(client.protocol, reply);
             }
-            _ => self.send_reply(conn, reply, turn),
+            _ => self.send_reply(conn, reply, cx),
         }
     }
 
     /// Sends what a client is told.
-    pub(super) fn send_reply(&mut self, conn: ConnId, reply: Reply, turn: &mut ClientTurn<'_>) {
+    pub(super) fn send_reply(&mut self, conn: ConnId, reply: Reply, cx: &mut ClientContext<'_>) {
         let Some(client) = self.by_conn.get_mut(&conn) else { return };
         self.stats.says(reply.encoded_len(client.protocol));
         let reply = match client.owed.take() {
@@ -49,7 +49,7 @@ impl Clients {
                 Err(owed) => return client.owed = Some(owed),
             },
         };
-        self.say(conn, reply, turn);
+        self.say(conn, reply, cx);
     }
 
     /// Whether a client is in `MONITOR` mode.
@@ -59,15 +59,15 @@ impl Clients {
 
     /// Shows a line to all who monitor.
     #[doc(hidden)]
-    pub fn show(&mut self, line: Option<Reply>, turn: &mut ClientTurn<'_>) {
+    pub fn show(&mut self, line: Option<Reply>, cx: &mut ClientContext<'_>) {
         let Some(line) = line else { return };
         for conn in self.monitors.clone() {
-            self.reply(conn, line.clone(), turn);
+            self.reply(conn, line.clone(), cx);
         }
     }
 
     /// Gives an answer to a client's kernel at the end of the round, or lets it wait behind others.
-    fn say(&mut self, conn: ConnId, reply: Reply, turn: &mut ClientTurn<'_>) {
+    fn say(&mut self, conn: ConnId, reply: Reply, cx: &mut ClientContext<'_>) {
         let Some(client) = self.by_conn.get_mut(&conn) else { return };
         if client.output.doomed {
             return;
@@ -80,18 +80,18 @@ impl Clients {
             if !std::mem::replace(&mut client.output.gives, true) {
                 self.told.push(conn);
             }
-            turn.out.send_client(conn, data);
+            cx.out.send_client(conn, data);
         }
         if grew {
-            self.check_output(conn, turn);
+            self.check_output(conn, cx);
         }
     }
 
     /// Closes a client soon if too much waits for it.
     #[doc(hidden)]
-    pub fn check_output(&mut self, conn: ConnId, turn: &mut ClientTurn<'_>) {
-        if self.is_over_limit(conn, turn) {
-            self.note_over_limit(conn, "scheduled to be closed ASAP", turn);
+    pub fn check_output(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
+        if self.is_over_limit(conn, cx) {
+            self.note_over_limit(conn, "scheduled to be closed ASAP", cx);
             if let Some(client) = self.get_mut(conn) {
                 client.output.doomed = true;
             }
@@ -100,8 +100,8 @@ impl Clients {
     }
 
     #[inline]
-    fn is_over_limit(&mut self, conn: ConnId, turn: &ClientTurn<'_>) -> bool {
-        let of_type = self.type_of(conn, turn.beside);
+    fn is_over_limit(&mut self, conn: ConnId, cx: &ClientContext<'_>) -> bool {
+        let of_type = self.type_of(conn, cx.beside);
 
         let class = match of_type {
             ClientType::Normal | ClientType::Master => ClientClass::Normal,
@@ -109,46 +109,46 @@ impl Clients {
             ClientType::Pubsub => ClientClass::Pubsub,
         };
         let (bytes, least_hard) = match class {
-            ClientClass::Replica => (turn.beside.unsent(conn).1, turn.config.repl_backlog_size),
+            ClientClass::Replica => (cx.beside.unsent(conn).1, cx.config.repl_backlog_size),
             ClientClass::Normal | ClientClass::Pubsub => {
                 (self.get(conn).map_or(0, |client| client.output.buffer.memory()), 0)
             }
         };
-        let limit = turn.config.client_output_limits.of(class);
+        let limit = cx.config.client_output_limits.of(class);
         let Some(client) = self.get_mut(conn) else { return false };
         let nothing = class != ClientClass::Replica && bytes == 0;
         !(nothing || client.output.doomed)
-            && client.output.is_over(bytes, limit, least_hard, turn.now)
+            && client.output.is_over(bytes, limit, least_hard, cx.now)
     }
 
-    fn note_over_limit(&mut self, conn: ConnId, what: &str, turn: &mut ClientTurn<'_>) {
+    fn note_over_limit(&mut self, conn: ConnId, what: &str, cx: &mut ClientContext<'_>) {
         let Some(client) = self.get(conn) else { return };
-        let of_type = self.type_of(conn, turn.beside);
+        let of_type = self.type_of(conn, cx.beside);
         let (class, bytes) = match of_type {
             ClientType::Normal | ClientType::Master => {
                 (ClientClass::Normal, client.output.buffer.memory())
             }
-            ClientType::Replica => (ClientClass::Replica, turn.beside.unsent(conn).1),
+            ClientType::Replica => (ClientClass::Replica, cx.beside.unsent(conn).1),
             ClientType::Pubsub => (ClientClass::Pubsub, client.output.buffer.memory()),
         };
         let address = client.peer.to_string();
-        let occasion = Occasion { now: turn.now, request: None, replicas: turn.beside };
+        let occasion = Occasion { now: cx.now, request: None, replicas: cx.beside };
         let line = self.describe(occasion, conn, client);
         let text = format!("Client {line} {what} for overcoming of output buffer limits.");
-        turn.out.log.write(Warning, text);
+        cx.out.log.write(Warning, text);
         self.stats.over_output_limit += 1;
-        turn.out.note(Fact::ClientOverLimit { class, address, bytes });
+        cx.out.note(Fact::ClientOverLimit { class, address, bytes });
     }
 
     /// In Redis: `clientsCronHandleTimeout`.
-    fn is_idle_too_long(&self, conn: ConnId, turn: &ClientTurn<'_>) -> bool {
-        let limit = turn.config.idle_timeout;
+    fn is_idle_too_long(&self, conn: ConnId, cx: &ClientContext<'_>) -> bool {
+        let limit = cx.config.idle_timeout;
         let Some(client) = self.get(conn).filter(|_| limit != 0) else { return false };
         let exempt = client.blocked.is_some()
             || self.is_monitor(conn)
-            || turn.beside.has(conn)
+            || cx.beside.has(conn)
             || self.is_subscriber(conn);
-        !exempt && limit < turn.now.unix_s().saturating_sub(client.asked.unix_s())
+        !exempt && limit < cx.now.unix_s().saturating_sub(client.asked.unix_s())
     }
 
     /// How many clients a tick looks after, so that each has its turn once a second.
@@ -161,19 +161,19 @@ impl Clients {
 
     /// Looks after the next of them.
     #[doc(hidden)]
-    pub fn tend_next(&mut self, turn: &mut ClientTurn<'_>) -> Option<Dismissal> {
+    pub fn tend_next(&mut self, cx: &mut ClientContext<'_>) -> Option<Dismissal> {
         let conn = self.cron_order.pop_back()?;
         self.cron_order.push_front(conn);
-        if self.is_idle_too_long(conn, turn) {
+        if self.is_idle_too_long(conn, cx) {
             return Some(Dismissal::Orderly(conn));
         }
-        let change = self.get_mut(conn)?.output.buffer.resize(turn.now);
+        let change = self.get_mut(conn)?.output.buffer.resize(cx.now);
         self.stats.reply_buffer_shrinks += u64::from(change.is_lt());
         self.stats.reply_buffer_expands += u64::from(change.is_gt());
-        if !self.is_over_limit(conn, turn) {
+        if !self.is_over_limit(conn, cx) {
             return None;
         }
-        self.note_over_limit(conn, "closed", turn);
+        self.note_over_limit(conn, "closed", cx);
         Some(Dismissal::AtOnce(conn))
     }
 

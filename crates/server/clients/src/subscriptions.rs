@@ -2,7 +2,7 @@
 //!
 //! In Redis: pubsub.c, notify.c. Spec: redirections 7. Absent: other nodes; the bus tells them.
 
-use super::{ClientTurn, Clients};
+use super::{ClientContext, Clients};
 use crate::context::io::ConnId;
 use crate::data::matches;
 use crate::words::{Reply, Slot};
@@ -122,11 +122,11 @@ impl Clients {
         conn: ConnId,
         kind: ChannelKind,
         names: &[Bytes],
-        turn: &mut ClientTurn<'_>,
+        cx: &mut ClientContext<'_>,
     ) {
         for name in names {
             self.subscriptions.add(kind, name, conn);
-            self.tell_subscription(conn, kind, true, Reply::Bulk(name.clone()), turn);
+            self.tell_subscription(conn, kind, true, Reply::Bulk(name.clone()), cx);
         }
     }
 
@@ -136,16 +136,16 @@ impl Clients {
         conn: ConnId,
         kind: ChannelKind,
         names: &[Bytes],
-        turn: &mut ClientTurn<'_>,
+        cx: &mut ClientContext<'_>,
     ) {
         let names =
             if names.is_empty() { self.subscriptions.names_of(kind, conn) } else { names.to_vec() };
         if names.is_empty() {
-            self.tell_subscription(conn, kind, false, Reply::Nil, turn);
+            self.tell_subscription(conn, kind, false, Reply::Nil, cx);
         }
         for name in names {
             self.subscriptions.remove(kind, &name, conn);
-            self.tell_subscription(conn, kind, false, Reply::Bulk(name), turn);
+            self.tell_subscription(conn, kind, false, Reply::Bulk(name), cx);
         }
     }
 
@@ -156,11 +156,11 @@ impl Clients {
         kind: ChannelKind,
         subscribed: bool,
         name: Reply,
-        turn: &mut ClientTurn<'_>,
+        cx: &mut ClientContext<'_>,
     ) {
         let count = self.subscriptions.shown_count(kind, conn);
         let word = Reply::bulk(kind.word(subscribed));
-        self.reply(conn, Reply::Push(vec![word, name, Reply::Int(count)]), turn);
+        self.reply(conn, Reply::Push(vec![word, name, Reply::Int(count)]), cx);
     }
 
     /// Gives a message to this node's subscribers; how many there were.
@@ -169,7 +169,7 @@ impl Clients {
         channel: &Bytes,
         message: &Bytes,
         shard: bool,
-        turn: &mut ClientTurn<'_>,
+        cx: &mut ClientContext<'_>,
     ) -> usize {
         let subscriptions = &self.subscriptions;
         let (kind, word) = if shard {
@@ -190,11 +190,10 @@ impl Clients {
         }
         let heard = sends.len();
         for (conn, push) in sends {
-            if self.kept.current == Some(conn) && turn.config.profile().rules().defers_own_messages
-            {
+            if self.kept.current == Some(conn) && cx.config.profile().rules().defers_own_messages {
                 self.own_messages.push((conn, push));
             } else {
-                self.reply(conn, push, turn);
+                self.reply(conn, push, cx);
             }
         }
         heard
@@ -202,24 +201,24 @@ impl Clients {
 
     /// Tells this node's own subscribers what happened to its keys; the bus carries none of it. In Redis:
     /// `notifyKeyspaceEvent`.
-    pub fn publish_events(&mut self, turn: &mut ClientTurn<'_>) {
-        let letters = turn.config.notify_keyspace_events;
+    pub fn publish_events(&mut self, cx: &mut ClientContext<'_>) {
+        let letters = cx.config.notify_keyspace_events;
         for (event, key) in std::mem::take(&mut self.events) {
             let event = Bytes::from_static(event.as_bytes());
             if letters.has('K') {
                 let channel = [b"__keyspace@0__:", &key[..]].concat().into();
-                self.deliver_published(&channel, &event, false, turn);
+                self.deliver_published(&channel, &event, false, cx);
             }
             if letters.has('E') {
                 let channel = [b"__keyevent@0__:", &event[..]].concat().into();
-                self.deliver_published(&channel, &key, false, turn);
+                self.deliver_published(&channel, &key, false, cx);
             }
         }
     }
 
     /// Subscribers of a slot that went to another node are told that they hear nothing any more. In
     /// Redis: `removeChannelsInSlot`.
-    pub fn end_shard_channels(&mut self, slot: Slot, turn: &mut ClientTurn<'_>) {
+    pub fn end_shard_channels(&mut self, slot: Slot, cx: &mut ClientContext<'_>) {
         if self.subscriptions.shard_channels.is_empty() {
             return;
         }
@@ -232,7 +231,7 @@ impl Clients {
                     ChannelKind::Shard,
                     false,
                     Reply::Bulk(name.clone()),
-                    turn,
+                    cx,
                 );
             }
         }

@@ -10,7 +10,7 @@
 //! and its siblings . Absent: two clients of a pair that speak different protocols are told of
 //! a flush in the target's.
 
-use super::{ClientTurn, Clients};
+use super::{ClientContext, Clients};
 use crate::context::io::ConnId;
 use crate::words::order::Arrange;
 use crate::words::resp::Protocol;
@@ -233,71 +233,71 @@ impl Clients {
 
     /// Others hear of what changed.
     #[doc(hidden)]
-    pub fn tell_of_changes(&mut self, turn: &mut ClientTurn<'_>) {
+    pub fn tell_of_changes(&mut self, cx: &mut ClientContext<'_>) {
         for (conn, changed) in std::mem::take(&mut self.kept.told) {
-            self.tell_of_change(conn, &changed, turn);
+            self.tell_of_change(conn, &changed, cx);
         }
     }
 
     /// The command's own client hears of what it changed itself.
     #[doc(hidden)]
-    pub fn tell_of_own_changes(&mut self, conn: ConnId, turn: &mut ClientTurn<'_>) {
+    pub fn tell_of_own_changes(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
         for (publisher, message) in std::mem::take(&mut self.own_messages) {
-            self.reply(publisher, message, turn);
+            self.reply(publisher, message, cx);
         }
         for changed in std::mem::take(&mut self.kept.pending) {
-            self.tell_of_change(conn, &changed, turn);
+            self.tell_of_change(conn, &changed, cx);
         }
     }
 
-    fn tell_of_change(&mut self, conn: ConnId, changed: &Changed, turn: &mut ClientTurn<'_>) {
+    fn tell_of_change(&mut self, conn: ConnId, changed: &Changed, cx: &mut ClientContext<'_>) {
         let what = match changed {
             Changed::Key(key) => Reply::Array(vec![Reply::Bulk(key.clone())]),
             Changed::Everything => Reply::Nil,
         };
-        self.send_change(conn, what, turn);
+        self.send_change(conn, what, cx);
     }
 
     /// In Redis: `sendTrackingMessage`.
-    fn send_change(&mut self, conn: ConnId, what: Reply, turn: &mut ClientTurn<'_>) {
+    fn send_change(&mut self, conn: ConnId, what: Reply, cx: &mut ClientContext<'_>) {
         let Some(client) = self.get_mut(conn) else { return };
         let redirect = client.tracking.as_ref().map_or(0, |tracking| tracking.redirect);
         if redirect == 0 {
             if client.protocol == Protocol::Resp3 {
-                self.reply(conn, Reply::Push(vec![Reply::bulk("invalidate"), what]), turn);
+                self.reply(conn, Reply::Push(vec![Reply::bulk("invalidate"), what]), cx);
             }
             return;
         }
         let Some(target) = self.with_id(redirect) else {
-            return self.redirect_is_broken(conn, redirect, turn);
+            return self.redirect_is_broken(conn, redirect, cx);
         };
         let subscribed = self.is_subscriber(target);
         match self.get(target).map(|client| client.protocol) {
             Some(Protocol::Resp3) => {
-                self.reply(target, Reply::Push(vec![Reply::bulk("invalidate"), what]), turn);
+                self.reply(target, Reply::Push(vec![Reply::bulk("invalidate"), what]), cx);
             }
             Some(Protocol::Resp2) if subscribed => {
                 let parts = vec![Reply::bulk("message"), Reply::bulk(CHANNEL), what];
-                self.reply(target, Reply::Push(parts), turn);
+                self.reply(target, Reply::Push(parts), cx);
             }
             Some(Protocol::Resp2) | None => {}
         }
     }
 
-    fn redirect_is_broken(&mut self, conn: ConnId, redirect: u64, turn: &mut ClientTurn<'_>) {
+    fn redirect_is_broken(&mut self, conn: ConnId, redirect: u64, cx: &mut ClientContext<'_>) {
         let Some(client) = self.get_mut(conn) else { return };
         if let Some(tracking) = &mut client.tracking {
             tracking.broken = true;
         }
         if client.protocol == Protocol::Resp3 {
             let parts = vec![Reply::bulk("tracking-redir-broken"), Reply::Int(redirect as i64)];
-            self.reply(conn, Reply::Push(parts), turn);
+            self.reply(conn, Reply::Push(parts), cx);
         }
     }
 
     /// In Redis: `trackingBroadcastInvalidationMessages`.
     #[doc(hidden)]
-    pub fn broadcast_changes(&mut self, turn: &mut ClientTurn<'_>) {
+    pub fn broadcast_changes(&mut self, cx: &mut ClientContext<'_>) {
         let mut sends = Vec::new();
         for prefix in self.kept.prefixes.values_mut() {
             let keys = std::mem::take(&mut prefix.keys);
@@ -315,7 +315,7 @@ impl Clients {
             }
         }
         for (conn, what) in sends {
-            self.send_change(conn, what, turn);
+            self.send_change(conn, what, cx);
         }
     }
 }

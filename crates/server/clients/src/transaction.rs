@@ -2,7 +2,7 @@
 //!
 //! In Redis: `multiState` (server.h), multi.c.
 
-use super::{ClientTurn, Clients};
+use super::{ClientContext, Clients};
 use crate::context::io::ConnId;
 use crate::data::KeyPlaces;
 use crate::data::row::CommandFlags;
@@ -108,7 +108,7 @@ impl Clients {
     }
 
     /// What was said in a transaction that is over.
-    pub fn answer_exec(&mut self, conn: ConnId, turn: &mut ClientTurn<'_>) {
+    pub fn answer_exec(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
         let Some(execution) = self.execution.take() else { return };
         let Execution { length, said, .. } = execution;
         let now = self.get(conn).map(|client| client.protocol);
@@ -122,11 +122,11 @@ impl Clients {
             Some(length) if said.len() < length => return self.owe(conn, length, said),
             Some(length) => {
                 let after = said.split_off(length);
-                self.send_reply(conn, Reply::Array(said), turn);
+                self.send_reply(conn, Reply::Array(said), cx);
                 after
             }
         };
-        after.into_iter().for_each(|reply| self.send_reply(conn, reply, turn));
+        after.into_iter().for_each(|reply| self.send_reply(conn, reply, cx));
     }
 
     /// A client has been told the beginning of an array.

@@ -4,7 +4,7 @@
 //! allowed. In Redis: `clusterCommand`, `clusterReset`.
 
 use super::peer_ix::PeerIx;
-use super::{BusTurn, Cluster, Consequence};
+use super::{BusContext, Cluster, Consequence};
 use crate::context::io::Outbox;
 use crate::context::log::Level;
 use crate::shapes::fact::ReplicaWhy;
@@ -56,11 +56,11 @@ impl Cluster {
 
     /// SETSLOT NODE: `to` owns the slot now. Who finishes an import takes a new epoch, so that the
     /// others believe the claim, and tells them at once.
-    pub fn set_slot_owner(&mut self, slot: Slot, to: PeerIx, turn: &mut BusTurn<'_>) {
-        self.log_topology(turn.out, |it| {
+    pub fn set_slot_owner(&mut self, slot: Slot, to: PeerIx, cx: &mut BusContext<'_>) {
+        self.log_topology(cx.out, |it| {
             format!("Assigning slot {slot} to node {}", it.label_in_shard(to))
         });
-        if !turn.beside.has_keys_in(slot) {
+        if !cx.beside.has_keys_in(slot) {
             self.slots.migrating.remove(&slot);
         }
         // Only a replicated SETSLOT runs on a replica.
@@ -74,44 +74,44 @@ impl Cluster {
             && to != source
             && to != PeerIx::MYSELF
             && self.peer(source).slots().is_empty();
-        if emptied && turn.config.allow_replica_migration {
-            self.become_replica_of(to, ReplicaWhy::LostItsSlots, turn);
+        if emptied && cx.config.allow_replica_migration {
+            self.become_replica_of(to, ReplicaWhy::LostItsSlots, cx);
         }
         if to == PeerIx::MYSELF && self.importing(slot).is_some() {
-            if self.bump_epoch(turn.out).is_some() {
-                turn.out.log.write(
+            if self.bump_epoch(cx.out).is_some() {
+                cx.out.log.write(
                     Level::Warning,
                     format_args!("configEpoch updated after importing slot {slot}"),
                 );
             }
             self.slots.importing.remove(&slot);
-            self.broadcast_pong(turn);
+            self.broadcast_pong(cx);
         }
         self.save_and_update_state();
     }
 
     /// REPLICATE.
-    pub fn replicate(&mut self, master: PeerIx, turn: &mut BusTurn<'_>) {
-        self.become_replica_of(master, ReplicaWhy::Told, turn);
+    pub fn replicate(&mut self, master: PeerIx, cx: &mut BusContext<'_>) {
+        self.become_replica_of(master, ReplicaWhy::Told, cx);
         self.save_and_update_state();
     }
 
     /// FORGET: the node is unknown, and gossip cannot bring it back for a minute.
-    pub fn forget(&mut self, peer: PeerIx, turn: &mut BusTurn<'_>) {
+    pub fn forget(&mut self, peer: PeerIx, cx: &mut BusContext<'_>) {
         let id = self.peer(peer).id();
-        self.ban(id, turn);
-        self.remove_peer(peer, turn.out);
-        turn.out.note(Fact::Forgotten { peer: id });
+        self.ban(id, cx);
+        self.remove_peer(peer, cx.out);
+        cx.out.note(Fact::Forgotten { peer: id });
         self.save_and_update_state();
     }
 
     /// RESET: a master without slots that knows nobody; if `hard`, another node altogether.
-    pub fn reset(&mut self, hard: bool, turn: &mut BusTurn<'_>) {
+    pub fn reset(&mut self, hard: bool, cx: &mut BusContext<'_>) {
         if self.me().is_replica() {
-            self.start_shard(turn);
-            self.promote_peer(PeerIx::MYSELF, turn.out);
-            Consequence::Lead.hand_over(turn);
-            Consequence::Flush.hand_over(turn);
+            self.start_shard(cx);
+            self.promote_peer(PeerIx::MYSELF, cx.out);
+            Consequence::Lead.hand_over(cx);
+            Consequence::Flush.hand_over(cx);
         }
         self.slots.close_all();
         self.manual.reset();
@@ -120,19 +120,19 @@ impl Cluster {
         }
         for (peer, id) in self.in_order() {
             if peer != PeerIx::MYSELF {
-                self.remove_peer(peer, turn.out);
-                turn.out.note(Fact::Forgotten { peer: id });
+                self.remove_peer(peer, cx.out);
+                cx.out.note(Fact::Forgotten { peer: id });
             }
         }
         if hard {
             self.current_epoch = Epoch(0);
             self.last_vote_epoch = Epoch(0);
-            turn.out.log.write(Level::Warning, "configEpoch set to 0 via CLUSTER RESET HARD");
-            let id = NodeId::random(turn.rng);
+            cx.out.log.write(Level::Warning, "configEpoch set to 0 via CLUSTER RESET HARD");
+            let id = NodeId::random(cx.rng);
             self.roster.set_config_epoch(PeerIx::MYSELF, Epoch(0));
             self.roster.rename(PeerIx::MYSELF, id);
-            self.start_shard(turn);
-            turn.out.log.write(Level::Notice, format_args!("Node hard reset, now I'm {id}"));
+            self.start_shard(cx);
+            cx.out.log.write(Level::Notice, format_args!("Node hard reset, now I'm {id}"));
             self.rounds.wake();
         }
         self.save_and_update_state();

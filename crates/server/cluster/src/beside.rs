@@ -3,13 +3,13 @@
 //! A consequence is drawn at once, in the middle of a packet or a tick, as Redis does: the PONG of a replica that
 //! has won carries the offset that it has as a master. Whoever draws it cannot reach the cluster, which is borrowed.
 
-use crate::context::turn::Turn;
+use crate::context::step::StepContext;
 use crate::words::{HostPort, NodeId, Slot, SlotSet, Time};
 use bytes::Bytes;
 
 /// The cluster's turn.
 #[doc(hidden)]
-pub type BusTurn<'a> = Turn<'a, &'a mut dyn DataSide>;
+pub type BusContext<'a> = StepContext<'a, &'a mut dyn DataSide>;
 
 /// All of a process that is not its cluster, as the cluster sees it.
 #[doc(hidden)]
@@ -26,7 +26,7 @@ pub trait DataSide {
     #[doc(hidden)]
     fn require_full_sync(&mut self) {}
     /// Does what follows.
-    fn draw(&mut self, consequence: Consequence<'_>, turn: &mut Turn<'_>);
+    fn draw(&mut self, consequence: Consequence<'_>, cx: &mut StepContext<'_>);
 }
 
 /// What follows for the others from what the cluster has decided or heard.
@@ -48,8 +48,8 @@ pub enum Consequence<'a> {
 
 impl Consequence<'_> {
     /// Has it drawn before the cluster goes on: what it sends next may depend on it.
-    pub(super) fn hand_over(self, turn: &mut BusTurn<'_>) {
-        let Turn { now, config, rng, out, beside } = turn;
-        beside.draw(self, &mut Turn { now: *now, config, rng, out, beside: () });
+    pub(super) fn hand_over(self, cx: &mut BusContext<'_>) {
+        let StepContext { now, config, rng, out, beside } = cx;
+        beside.draw(self, &mut StepContext { now: *now, config, rng, out, beside: () });
     }
 }

@@ -14,7 +14,7 @@ use super::slots::SlotTable;
 use super::stamp::Stamp;
 use super::state::ClusterState;
 use super::wires::Wires;
-use super::{BusTurn, Cluster, Todo, conf, recall};
+use super::{BusContext, Cluster, Todo, conf, recall};
 use crate::context::io::{Effect, Outbox};
 use crate::context::log::Level;
 use crate::shapes::message::Flags;
@@ -224,19 +224,19 @@ impl Cluster {
     }
 
     /// A master has loaded its keys: it takes unassigned slots in which there are keys, opens others' as importing.
-    pub fn verify_config_with_data(&mut self, turn: &mut BusTurn<'_>) {
+    pub fn verify_config_with_data(&mut self, cx: &mut BusContext<'_>) {
         for slot in Slot::all() {
             let known = self.owner(slot) == Some(PeerIx::MYSELF) || self.importing(slot).is_some();
-            if known || !turn.beside.has_keys_in(slot) {
+            if known || !cx.beside.has_keys_in(slot) {
                 continue;
             }
             match self.owner(slot) {
                 None => {
-                    turn.out.note(Fact::SlotAdopted { slot });
+                    cx.out.note(Fact::SlotAdopted { slot });
                     self.slots.bind(&mut self.roster, slot, PeerIx::MYSELF);
                 }
                 Some(owner) => {
-                    turn.out.note(Fact::SlotHeldForOther { slot, owner: self.peer(owner).id() });
+                    cx.out.note(Fact::SlotHeldForOther { slot, owner: self.peer(owner).id() });
                     self.slots.importing.insert(slot, owner);
                 }
             }

@@ -8,7 +8,7 @@ use super::picks::Picks;
 use super::record::BusLink;
 use super::rounds::{PASSIVE, Watch};
 use super::stamp::Stamp;
-use super::{BusTurn, Cluster, Consequence, Peer};
+use super::{BusContext, Cluster, Consequence, Peer};
 use crate::context::io::Outbox;
 use crate::shapes::Fact;
 use crate::shapes::message::Flags;
@@ -32,45 +32,45 @@ enum Need {
 impl Cluster {
     /// One tick.
     #[doc(hidden)]
-    pub fn cron(&mut self, turn: &mut BusTurn<'_>) {
+    pub fn cron(&mut self, cx: &mut BusContext<'_>) {
         self.ticks += 1;
         if self.rules.forget_spreads && !self.blacklist.is_empty() {
-            self.expire_bans(turn.now);
+            self.expire_bans(cx.now);
         }
         self.roster.complete_directory();
-        self.tend_buffers(Stamp::from(turn.now), turn.config.link_sendbuf_limit, turn.out);
-        self.reconnect(turn);
+        self.tend_buffers(Stamp::from(cx.now), cx.config.link_sendbuf_limit, cx.out);
+        self.reconnect(cx);
         if self.ticks.is_multiple_of(RANDOM_PING_TICKS) {
-            self.ping_at_random(turn);
+            self.ping_at_random(cx);
         }
-        let suspected = self.look_at_peers(turn);
-        self.ensure_replication(turn);
-        self.manual_failover_timeout(turn);
+        let suspected = self.look_at_peers(cx);
+        self.ensure_replication(cx);
+        self.manual_failover_timeout(cx);
         if self.me().is_replica() {
             let counted = match self.orphans {
                 Some(counted) => counted,
                 None => self.count_orphans(),
             };
             self.orphans = Some(counted);
-            self.manual_failover_step(turn);
-            self.failover_step(turn);
+            self.manual_failover_step(cx);
+            self.failover_step(cx);
             if self.me().is_replica() {
-                self.migration_step(counted, turn);
+                self.migration_step(counted, cx);
             }
         }
         if suspected || !self.state.ok {
-            self.update_state(turn);
+            self.update_state(cx);
         }
     }
 
     /// 2: counts the suspects, ends handshakes that took too long, opens links that are missing.
-    fn reconnect(&mut self, turn: &mut BusTurn<'_>) {
+    fn reconnect(&mut self, cx: &mut BusContext<'_>) {
         self.pfail_count = 0;
         if self.rounds.settled {
             return;
         }
-        let now = Stamp::from(turn.now);
-        let timeout = turn.config.cluster_node_timeout.max(MIN_HANDSHAKE_TIME);
+        let now = Stamp::from(cx.now);
+        let timeout = cx.config.cluster_node_timeout.max(MIN_HANDSHAKE_TIME);
         let mut missing = Vec::new();
         for (ix, peer) in self.roster.iter() {
             if peer.flags().has(Flags::MYSELF.with(Flags::NOADDR)) {
@@ -86,20 +86,20 @@ impl Cluster {
             let peer = self.peer(ix);
             if peer.in_handshake() && now.since(peer.created()) > timeout.0 {
                 if let Some(ip) = peer.ip() {
-                    turn.out.note(Fact::HandshakeExpired { ip, port: peer.port() });
+                    cx.out.note(Fact::HandshakeExpired { ip, port: peer.port() });
                 }
-                self.remove_peer(ix, turn.out);
+                self.remove_peer(ix, cx.out);
             } else if !peer.is_linked() {
-                self.connect(now, ix, turn.out);
+                self.connect(now, ix, cx.out);
             }
         }
     }
 
     /// 3: of five nodes drawn, the one that has been silent longest is pinged.
-    fn ping_at_random(&mut self, turn: &mut BusTurn<'_>) {
+    fn ping_at_random(&mut self, cx: &mut BusContext<'_>) {
         let mut chosen: Option<PeerIx> = None;
         for _ in 0..SAMPLE {
-            let ix = self.roster.directory().urn().draw(turn.rng).ix();
+            let ix = self.roster.directory().urn().draw(cx.rng).ix();
             let peer = self.peer(ix);
             if !peer.is_linked()
                 || peer.is_awaited()
@@ -113,15 +113,15 @@ impl Cluster {
             }
         }
         if let Some(chosen) = chosen {
-            self.send_ping(chosen, turn);
+            self.send_ping(chosen, cx);
         }
     }
 
     /// 4: pings who was silent for half the timeout, gives up links that stall, suspects who did not
     /// answer for the whole timeout. True if somebody is newly suspected.
-    fn look_at_peers(&mut self, turn: &mut BusTurn<'_>) -> bool {
-        let stamp = Stamp::from(turn.now);
-        let timeout = turn.config.cluster_node_timeout.0;
+    fn look_at_peers(&mut self, cx: &mut BusContext<'_>) -> bool {
+        let stamp = Stamp::from(cx.now);
+        let timeout = cx.config.cluster_node_timeout.0;
         let waiting = self.manual.waiting_replica().filter(|_| self.me().is_master());
         let mut suspected = false;
         let soon = self.rounds.begin(stamp, Millis(timeout), &self.roster, waiting);
@@ -138,14 +138,14 @@ impl Cluster {
             for at in due {
                 let ix = watches[at].ix;
                 if self.peer(ix).link_stalls(stamp, timeout) {
-                    self.free_link(ix, turn.out);
+                    self.free_link(ix, cx.out);
                 }
                 match self.peer(ix).need(stamp, timeout, waiting == Some(ix)) {
                     Need::Nothing => {}
-                    Need::Ping => self.send_ping(ix, turn),
+                    Need::Ping => self.send_ping(ix, cx),
                     Need::Suspect => {
                         suspected = true;
-                        self.suspect(ix, turn);
+                        self.suspect(ix, cx);
                     }
                 }
                 watches[at] = Watch::at(ix, self.peer(ix), Millis(timeout));
@@ -165,14 +165,14 @@ impl Cluster {
     }
 
     /// 5: a replica whose replication is off turns it on as soon as its master's address is known.
-    fn ensure_replication(&mut self, turn: &mut BusTurn<'_>) {
+    fn ensure_replication(&mut self, cx: &mut BusContext<'_>) {
         let me = self.me();
-        if !me.is_replica() || turn.beside.is_replicating() {
+        if !me.is_replica() || cx.beside.is_replicating() {
             return;
         }
         let Some(master) = me.master().map(|ix| self.peer(ix)) else { return };
         if let Some(addr) = master.client_addr().filter(|_| !master.flags().has(Flags::NOADDR)) {
-            Consequence::Follow { master: master.id(), at: addr }.hand_over(turn);
+            Consequence::Follow { master: master.id(), at: addr }.hand_over(cx);
         }
     }
 
@@ -185,7 +185,7 @@ impl Cluster {
         }
     }
 
-    fn suspect(&mut self, ix: PeerIx, turn: &mut BusTurn<'_>) {
+    fn suspect(&mut self, ix: PeerIx, cx: &mut BusContext<'_>) {
         debug_assert!(ix != PeerIx::MYSELF, "a node never suspects itself");
         let saves = self.file.saves();
         self.suspected.insert(ix, saves);
@@ -193,10 +193,10 @@ impl Cluster {
         self.roster.bits_mut(ix).insert(Flags::PFAIL);
         let fact = Fact::Pfail { peer: self.peer(ix).id() };
         if self.rules.only_voters_report && self.may_report(PeerIx::MYSELF) {
-            turn.out.facts.push(fact);
-            self.mark_failed_if_agreed(ix, turn);
+            cx.out.facts.push(fact);
+            self.mark_failed_if_agreed(ix, cx);
         } else {
-            self.note_with_text(fact, turn.out, |it| {
+            self.note_with_text(fact, cx.out, |it| {
                 format!("NODE {} possibly failing.", it.label(ix))
             });
         }

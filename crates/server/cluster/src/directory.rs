@@ -1,4 +1,4 @@
-//! All that gossip looks up in a roster, in one piece of memory: whom a card names, and whom luck draws.
+//! All that gossip looks up in a roster, in one piece of memory: whom a card names, and whom randomness draws.
 //!
 //! Each packet is at another node, whose tables are in no near cache, and each table that leads to the next is one more
 //! wait. So this repeats what `order` and `numbering` say. Nodes that have read one and the same file, as those of
@@ -180,27 +180,27 @@ impl Urn<'_> {
     /// So many draws. In a loop of their own, all that they need stays in registers.
     #[inline]
     pub(super) fn draw_all(self, rng: &mut Rng, drawn: &mut [u16]) {
-        let mut luck = rng.clone();
-        drawn.fill_with(|| self.draw(&mut luck).0);
-        *rng = luck;
+        let mut random = rng.clone();
+        drawn.fill_with(|| self.draw(&mut random).0);
+        *rng = random;
     }
     /// A node at random: a random bucket that is not empty, then any of its chain. So those who
     /// share a bucket are drawn less often, as in Redis (`dictGetRandomKey`).
     #[inline(always)]
     pub(super) fn draw(self, rng: &mut Rng) -> PeerSeat {
-        let luck = rng.next_u64();
+        let random = rng.next_u64();
         let ends = &self.bounds[1..];
-        let chain = scale(luck as u32, ends.len());
+        let chain = scale(random as u32, ends.len());
         let (end, first) =
             (usize::from(ends[chain]), usize::from(self.bounds[..ends.len()][chain]));
-        PeerSeat(self.seats[first + scale((luck >> 32) as u32, end - first)])
+        PeerSeat(self.seats[first + scale((random >> 32) as u32, end - first)])
     }
 }
 
 /// A number below `bound` from 32 random bits.
 #[inline]
-fn scale(luck: u32, bound: usize) -> usize {
-    ((u64::from(luck) * bound as u64) >> 32) as usize
+fn scale(random: u32, bound: usize) -> usize {
+    ((u64::from(random) * bound as u64) >> 32) as usize
 }
 
 #[cfg(test)]

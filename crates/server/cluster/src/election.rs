@@ -14,7 +14,7 @@ mod valkey;
 
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
-use super::{BusTurn, Cluster};
+use super::{BusContext, Cluster};
 use crate::context::io::Outbox;
 use crate::shapes::fact::CannotWhy;
 use crate::shapes::message::Header;
@@ -66,19 +66,19 @@ enum Step {
 
 impl Cluster {
     /// Advances the election. A replica calls this at every tick, and after each vote.
-    pub(super) fn failover_step(&mut self, turn: &mut BusTurn<'_>) {
-        let Some(master) = self.master_to_replace(turn.config.replica_no_failover) else {
+    pub(super) fn failover_step(&mut self, cx: &mut BusContext<'_>) {
+        let Some(master) = self.master_to_replace(cx.config.replica_no_failover) else {
             self.election.obstacle = None;
             return;
         };
-        if self.may_update_delay(turn) {
-            self.update_delay(turn);
+        if self.may_update_delay(cx) {
+            self.update_delay(cx);
         }
-        match self.next_step(turn) {
-            Step::Blocked(why) => self.note_obstacle(master, why, turn),
-            Step::Schedule => self.schedule_election(turn),
-            Step::AskForVotes => self.ask_for_votes(turn),
-            Step::Promote => self.win(turn),
+        match self.next_step(cx) {
+            Step::Blocked(why) => self.note_obstacle(master, why, cx),
+            Step::Schedule => self.schedule_election(cx),
+            Step::AskForVotes => self.ask_for_votes(cx),
+            Step::Promote => self.win(cx),
         }
     }
 
@@ -91,13 +91,13 @@ impl Cluster {
     }
 
     /// Decides, in the order of Redis's checks; changes nothing.
-    fn next_step(&self, turn: &BusTurn<'_>) -> Step {
+    fn next_step(&self, cx: &BusContext<'_>) -> Step {
         let election = &self.election;
         // Two node timeouts, and at least two seconds.
-        let voting_time = turn.config.voting_time().0;
-        let now = Stamp::from(turn.now);
+        let voting_time = cx.config.voting_time().0;
+        let now = Stamp::from(cx.now);
         let age = now.since(election.start);
-        if self.data_is_too_old(turn) {
+        if self.data_is_too_old(cx) {
             Step::Blocked(CannotWhy::DataTooOld)
         } else if voting_time.saturating_mul(2) < age {
             // There was no attempt yet, or so long ago that its voters may vote again.
@@ -116,72 +116,68 @@ impl Cluster {
     }
 
     /// A replica that lost its master long before the failure lacks too many writes to replace it.
-    fn data_is_too_old(&self, turn: &BusTurn<'_>) -> bool {
-        if turn.config.replica_validity_factor == 0 || self.manual.can_start() {
+    fn data_is_too_old(&self, cx: &BusContext<'_>) -> bool {
+        if cx.config.replica_validity_factor == 0 || self.manual.can_start() {
             return false;
         }
-        let timeout = turn.config.cluster_node_timeout.0;
-        let silence = turn.beside.data_age_ms(turn.now);
+        let timeout = cx.config.cluster_node_timeout.0;
+        let silence = cx.beside.data_age_ms(cx.now);
         // Detecting the failure takes a node timeout, which is not held against the replica.
         let age = if timeout < silence { silence - timeout } else { silence };
-        turn.config.oldest_data().0 < age
+        cx.config.oldest_data().0 < age
     }
 
-    fn schedule_election(&mut self, turn: &mut BusTurn<'_>) {
+    fn schedule_election(&mut self, cx: &mut BusContext<'_>) {
         if self.rules.ranked_elections {
-            return self.schedule_ranked_election(turn);
+            return self.schedule_ranked_election(cx);
         }
-        let jitter = turn.rng.below(DELAY_UNIT_MS);
+        let jitter = cx.rng.below(DELAY_UNIT_MS);
         if self.manual.is_pending() {
             // The operator chose this replica, so there is no FAIL and no rival to wait for.
             self.todo.failover = true;
-            self.start_waiting(0, 0, turn);
+            self.start_waiting(0, 0, cx);
         } else {
-            let rank = self.rank(turn.beside.offset());
-            self.start_waiting(election_delay_ms(DELAY_UNIT_MS, jitter, rank), rank, turn);
+            let rank = self.rank(cx.beside.offset());
+            self.start_waiting(election_delay_ms(DELAY_UNIT_MS, jitter, rank), rank, cx);
         }
     }
 
-    fn start_waiting(&mut self, delay_ms: u64, rank: u32, turn: &mut BusTurn<'_>) {
-        let start = Stamp::from(turn.now + Millis(delay_ms));
+    fn start_waiting(&mut self, delay_ms: u64, rank: u32, cx: &mut BusContext<'_>) {
+        let start = Stamp::from(cx.now + Millis(delay_ms));
         self.election = Election { start, rank, has_asked: false, votes: 0, ..self.election };
-        self.note_scheduled(delay_ms, turn.beside.offset(), turn.out);
+        self.note_scheduled(delay_ms, cx.beside.offset(), cx.out);
         // The other replicas need this one's offset to work out their ranks.
-        self.broadcast_pong_to_ring(turn);
+        self.broadcast_pong_to_ring(cx);
     }
 
     /// Whether an automatic election is scheduled and has not begun.
-    fn may_update_delay(&self, turn: &BusTurn<'_>) -> bool {
+    fn may_update_delay(&self, cx: &BusContext<'_>) -> bool {
         !self.election.has_asked
             && !self.manual.is_pending()
-            && !matches!(
-                self.next_step(turn),
-                Step::Schedule | Step::Blocked(CannotWhy::DataTooOld)
-            )
+            && !matches!(self.next_step(cx), Step::Schedule | Step::Blocked(CannotWhy::DataTooOld))
     }
 
     /// Waits longer if another replica turns out to have more data.
-    fn update_delay(&mut self, turn: &mut BusTurn<'_>) {
-        let rank = self.rank(turn.beside.offset());
+    fn update_delay(&mut self, cx: &mut BusContext<'_>) {
+        let rank = self.rank(cx.beside.offset());
         if self.election.rank < rank {
-            let added =
-                u64::from(rank - self.election.rank) * UNITS_PER_RANK * self.delay_unit(turn);
+            let added = u64::from(rank - self.election.rank) * UNITS_PER_RANK * self.delay_unit(cx);
             self.election.start = Stamp::new(self.election.start.ms() + added);
             self.election.rank = rank;
-            turn.out.note(Fact::RankUpdated { rank, added });
+            cx.out.note(Fact::RankUpdated { rank, added });
         }
-        self.update_ranked_delay(turn);
+        self.update_ranked_delay(cx);
     }
 
-    fn ask_for_votes(&mut self, turn: &mut BusTurn<'_>) {
+    fn ask_for_votes(&mut self, cx: &mut BusContext<'_>) {
         // A master votes once in an epoch, so each attempt needs a new one.
         self.current_epoch = self.current_epoch.next();
         self.election.epoch = self.current_epoch;
         self.election.has_asked = true;
-        self.note_started(turn.out);
+        self.note_started(cx.out);
         // Voters must not insist on FAIL if there is none, or if an undelayed request may overtake it.
-        let force_ack = self.manual.is_pending() || self.is_best_ranked(turn.beside.offset());
-        self.broadcast_auth_request(force_ack, turn);
+        let force_ack = self.manual.is_pending() || self.is_best_ranked(cx.beside.offset());
+        self.broadcast_auth_request(force_ack, cx);
         self.save_for_sure();
         self.save_and_update_state();
     }
@@ -198,15 +194,15 @@ impl Cluster {
         }
     }
 
-    fn win(&mut self, turn: &mut BusTurn<'_>) {
+    fn win(&mut self, cx: &mut BusContext<'_>) {
         let epoch = self.election.epoch;
-        turn.out.note(Fact::ElectionWon { epoch });
+        cx.out.note(Fact::ElectionWon { epoch });
         // The higher config epoch makes every node prefer this claim to the old master's.
         if self.me().config_epoch() < epoch {
             self.roster.set_config_epoch(PeerIx::MYSELF, epoch);
-            log::config_epoch_set(epoch, turn.out);
+            log::config_epoch_set(epoch, cx.out);
         }
-        self.take_masters_place(turn);
+        self.take_masters_place(cx);
     }
 }
 

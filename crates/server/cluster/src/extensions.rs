@@ -4,7 +4,7 @@
 //! In Redis: `writePingExt`, `clusterProcessPingExtensions`.
 
 use super::peer_ix::PeerIx;
-use super::{BusTurn, Cluster};
+use super::{BusContext, Cluster};
 use crate::shapes::Fact;
 use crate::shapes::message::Header;
 use crate::words::NodeId;
@@ -97,7 +97,7 @@ impl Cluster {
         &mut self,
         sender: PeerIx,
         header: &Header,
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) {
         if self.repeats_extensions(sender, header) {
             return;
@@ -114,7 +114,7 @@ impl Cluster {
         self.announced.edit(sender).text = header.hostname.clone().filter(|_| forgotten.is_empty());
         for (id, until) in forgotten.iter().filter_map(|value| value.split_once('@')) {
             if let (Ok(id), Ok(until)) = (id.parse(), until.parse()) {
-                self.forget_as_told(id, until, sender, turn);
+                self.forget_as_told(id, until, sender, cx);
             }
         }
     }
@@ -144,12 +144,12 @@ impl Cluster {
     }
 
     /// Another node has forgotten `id`. Nobody forgets itself or its master.
-    fn forget_as_told(&mut self, id: NodeId, until: u64, sender: PeerIx, turn: &mut BusTurn<'_>) {
+    fn forget_as_told(&mut self, id: NodeId, until: u64, sender: PeerIx, cx: &mut BusContext<'_>) {
         let kept = [Some(PeerIx::MYSELF), Some(sender), self.me().master()];
         let Some(gone) = self.find(&id).filter(|ix| !kept.contains(&Some(*ix))) else { return };
         self.blacklist.insert(id, until);
-        self.remove_peer(gone, turn.out);
-        turn.out.note(Fact::Forgotten { peer: id });
+        self.remove_peer(gone, cx.out);
+        cx.out.note(Fact::Forgotten { peer: id });
         self.shared_header = None;
         self.save_and_update_state();
     }

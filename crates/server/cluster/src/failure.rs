@@ -11,7 +11,7 @@ use super::bits::PeerBits;
 use super::peer_ix::PeerIx;
 use super::roster::{FailureReport, Peer};
 use super::stamp::Stamp;
-use super::{BusTurn, Cluster};
+use super::{BusContext, Cluster};
 use crate::shapes::Fact;
 use crate::shapes::fact::ClearedWhy;
 use crate::shapes::message::{Body, Flags};
@@ -90,71 +90,71 @@ impl Cluster {
     }
 
     /// A master says that a node does not answer it.
-    pub(super) fn hear_report(&mut self, node: PeerIx, by: PeerIx, turn: &mut BusTurn<'_>) {
+    pub(super) fn hear_report(&mut self, node: PeerIx, by: PeerIx, cx: &mut BusContext<'_>) {
         if self.rules.drops_reports_at_fail && self.peer(node).has_failed() {
             return;
         }
-        let at = Stamp::from(turn.now);
+        let at = Stamp::from(cx.now);
         let (peer_id, by_id) = (self.peer(node).id(), self.peer(by).id());
         let reports = self.reports.entry(node).or_default();
         match reports.iter_mut().find(|report| report.by == by) {
             Some(report) => report.at = at,
             None => {
                 reports.push(FailureReport { by, at });
-                turn.out.note(Fact::FailureReported { peer: peer_id, by: by_id });
+                cx.out.note(Fact::FailureReported { peer: peer_id, by: by_id });
             }
         }
-        self.mark_failed_if_agreed(node, turn);
+        self.mark_failed_if_agreed(node, cx);
     }
 
     /// A master says that a node answers.
-    pub(super) fn drop_report(&mut self, node: PeerIx, by: PeerIx, turn: &BusTurn<'_>) {
+    pub(super) fn drop_report(&mut self, node: PeerIx, by: PeerIx, cx: &BusContext<'_>) {
         if self.reports_about(node).iter().any(|report| report.by == by) {
             self.keep_reports(node, |report| report.by != by);
-            self.valid_reports(turn.now, node, turn.config.cluster_node_timeout);
+            self.valid_reports(cx.now, node, cx.config.cluster_node_timeout);
         }
     }
 
     /// The step from opinion to fact. A replica takes it too: it only counts the masters' reports.
-    pub(super) fn mark_failed_if_agreed(&mut self, node: PeerIx, turn: &mut BusTurn<'_>) {
+    pub(super) fn mark_failed_if_agreed(&mut self, node: PeerIx, cx: &mut BusContext<'_>) {
         if !self.peer(node).flags().has(Flags::PFAIL) {
             return;
         }
-        let heard = self.valid_reports(turn.now, node, turn.config.cluster_node_timeout) as u32;
+        let heard = self.valid_reports(cx.now, node, cx.config.cluster_node_timeout) as u32;
         let reports = heard + u32::from(self.may_report(PeerIx::MYSELF));
         let needed = self.quorum();
         if reports < needed {
             return;
         }
-        self.set_failed(turn.now, node);
+        self.set_failed(cx.now, node);
         let peer = self.peer(node).id();
-        turn.out.note(Fact::Fail { peer, reports, needed });
-        self.broadcast(Body::Fail(peer), turn);
+        cx.out.note(Fact::Fail { peer, reports, needed });
+        self.broadcast(Body::Fail(peer), cx);
     }
 
     /// Somebody says that a majority agreed.
-    pub(super) fn hear_fail(&mut self, from: PeerIx, id: NodeId, turn: &mut BusTurn<'_>) {
+    pub(super) fn hear_fail(&mut self, from: PeerIx, id: NodeId, cx: &mut BusContext<'_>) {
         let Some(node) = self.find(&id) else { return };
         if self.peer(node).flags().has(Flags::FAIL.with(Flags::MYSELF)) {
             return;
         }
-        self.set_failed(turn.now, node);
-        turn.out.note(Fact::FailHeard { peer: id, from: self.peer(from).id() });
+        self.set_failed(cx.now, node);
+        cx.out.note(Fact::FailHeard { peer: id, from: self.peer(from).id() });
     }
 
     /// A node flagged as failing answered on this node's own link.
-    pub(super) fn heard_alive(&mut self, node: PeerIx, turn: &mut BusTurn<'_>) {
+    pub(super) fn heard_alive(&mut self, node: PeerIx, cx: &mut BusContext<'_>) {
         let peer = self.peer(node);
         let id = peer.id();
         if peer.flags().has(Flags::PFAIL) {
             self.roster.bits_mut(node).remove(Flags::PFAIL);
-            turn.out.note(Fact::PfailCleared { peer: id });
+            cx.out.note(Fact::PfailCleared { peer: id });
         } else if let Some(why) =
-            may_be_cleared(peer, Stamp::from(turn.now), turn.config.cluster_node_timeout)
+            may_be_cleared(peer, Stamp::from(cx.now), cx.config.cluster_node_timeout)
         {
             self.roster.bits_mut(node).remove(Flags::FAIL);
             self.note_health_of(node);
-            turn.out.note(Fact::FailCleared { peer: id, why });
+            cx.out.note(Fact::FailCleared { peer: id, why });
         } else {
             return;
         }

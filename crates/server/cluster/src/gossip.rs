@@ -11,7 +11,7 @@ use super::directory::{AsFiled, CardIndex};
 use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
 use super::stamp::Stamp;
-use super::{BusTurn, Cluster};
+use super::{BusContext, Cluster};
 use crate::context::io::Outbox;
 use crate::shapes::message::{Flags, Gossip};
 use crate::shapes::{Card, Fact};
@@ -30,11 +30,11 @@ impl Cluster {
         &mut self,
         sender: Option<PeerIx>,
         section: &[Gossip],
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) {
-        let rest = self.hear_of_the_well(section, turn.now);
+        let rest = self.hear_of_the_well(section, cx.now);
         if !rest.is_empty() {
-            self.hear_of_each(sender, rest, turn);
+            self.hear_of_each(sender, rest, cx);
         }
     }
 
@@ -43,20 +43,20 @@ impl Cluster {
         &mut self,
         sender: Option<PeerIx>,
         mut rest: &[Gossip],
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) {
         let judge = sender.filter(|&ix| self.may_report(ix));
         while let [said, behind @ ..] = rest {
             rest = behind;
             let roster = &mut self.roster;
             let known = roster.named(said.card);
-            let known = known.or_else(|| roster.look_up(said.card, turn.out.cards.get(said.card)));
+            let known = known.or_else(|| roster.look_up(said.card, cx.out.cards.get(said.card)));
             match (known, sender) {
-                (Some(node), _) => self.hear_of(judge, node, said, turn),
-                (None, Some(_)) => self.learn_of(turn.now, said, turn.out),
+                (Some(node), _) => self.hear_of(judge, node, said, cx),
+                (None, Some(_)) => self.learn_of(cx.now, said, cx.out),
                 (None, None) => {}
             }
-            rest = self.hear_of_the_well(rest, turn.now);
+            rest = self.hear_of_the_well(rest, cx.now);
         }
     }
 
@@ -86,31 +86,30 @@ impl Cluster {
         judge: Option<PeerIx>,
         node: PeerIx,
         said: &Gossip,
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) {
         let failing = said.flags.has(FAILING);
         if let Some(judge) = judge.filter(|_| node != PeerIx::MYSELF) {
             if failing {
-                self.hear_report(node, judge, turn);
+                self.hear_report(node, judge, cx);
             } else if self.is_reported(node) {
-                self.drop_report(node, judge, turn);
+                self.drop_report(node, judge, cx);
             }
         }
         if !failing {
-            let timeout = turn.config.cluster_node_timeout;
-            let is_well =
-                !self.is_reported(node) || self.valid_reports(turn.now, node, timeout) == 0;
-            if is_well && said.pong_received_s <= latest_believed_s(turn.now) {
+            let timeout = cx.config.cluster_node_timeout;
+            let is_well = !self.is_reported(node) || self.valid_reports(cx.now, node, timeout) == 0;
+            if is_well && said.pong_received_s <= latest_believed_s(cx.now) {
                 self.roster.hear_pong(node, said.pong_received_s);
             }
-            self.hear_address(node, said, turn);
+            self.hear_address(node, said, cx);
         }
     }
 
     /// A node that does not answer here, but answers somebody else at another address, has moved.
     #[inline]
-    fn hear_address(&mut self, node: PeerIx, said: &Gossip, turn: &mut BusTurn<'_>) {
-        let out = &mut *turn.out;
+    fn hear_address(&mut self, node: PeerIx, said: &Gossip, cx: &mut BusContext<'_>) {
+        let out = &mut *cx.out;
         let peer = self.roster.get(node);
         if !peer.flags().has(FAILING) || said.flags.has(Flags::NOADDR) {
             return;
@@ -121,8 +120,8 @@ impl Cluster {
         }
         self.free_link(node, out);
         self.set_address(node, ip, port, bus_port, out);
-        if let Some(ip) = ip.filter(|_| turn.config.profile().rules().follows_gossiped_address) {
-            self.follow_if_master(node, ip, port, turn);
+        if let Some(ip) = ip.filter(|_| cx.config.profile().rules().follows_gossiped_address) {
+            self.follow_if_master(node, ip, port, cx);
         }
     }
 

@@ -11,7 +11,7 @@ use super::record::PeerRecord;
 use super::roster::Peer;
 use super::stamp::Stamp;
 use super::wires::Wire;
-use super::{BusTurn, Cluster, Consequence};
+use super::{BusContext, Cluster, Consequence};
 use crate::context::io::{ConnId, Outbox};
 use crate::shapes::message::{Flags, Header, MessageKind};
 use crate::shapes::{Card, Fact};
@@ -21,13 +21,13 @@ use std::sync::Arc;
 impl Cluster {
     /// CLUSTER MEET: introduces the node at an address, unless that is under way already.
     #[doc(hidden)]
-    pub fn meet(&mut self, ip: Host, port: u16, bus_port: u16, turn: &mut BusTurn<'_>) {
+    pub fn meet(&mut self, ip: Host, port: u16, bus_port: u16, cx: &mut BusContext<'_>) {
         let same = |peer: Peer<'_>| {
             peer.in_handshake() && peer.ip() == Some(ip) && peer.bus_port() == bus_port
         };
         if !self.peers().any(|(_, peer)| same(peer)) {
             let flags = Flags::HANDSHAKE.with(Flags::MEET);
-            self.start_handshake(flags, ip, port, bus_port, turn);
+            self.start_handshake(flags, ip, port, bus_port, cx);
         }
     }
 
@@ -37,19 +37,19 @@ impl Cluster {
         ip: Host,
         port: u16,
         bus_port: u16,
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) {
         if self.roster.is_full() {
             return;
         }
-        let id = NodeId::random(turn.rng);
+        let id = NodeId::random(cx.rng);
         let card = Card { node: id, ip: Some(ip), port, bus_port };
-        let record = PeerRecord::new(Arc::new(card), Stamp::from(turn.now));
+        let record = PeerRecord::new(Arc::new(card), Stamp::from(cx.now));
         let ix = self.add_peer(flags, record);
         if self.rules.logs_topology && flags.has(Flags::MEET) {
             self.meeting.push(ix);
         }
-        turn.out.note(Fact::HandshakeStarted { ip, port });
+        cx.out.note(Fact::HandshakeStarted { ip, port });
     }
 
     /// What PING and MEET teach about addresses: who is connected to learns its own address, and a
@@ -60,20 +60,20 @@ impl Cluster {
         sender: Option<PeerIx>,
         kind: MessageKind,
         header: &Header,
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) {
         let me = self.me();
         let may_learn =
-            (kind == MessageKind::Meet || me.ip().is_none()) && turn.config.announce_ip.is_none();
+            (kind == MessageKind::Meet || me.ip().is_none()) && cx.config.announce_ip.is_none();
         let local = if may_learn { self.wires.local(conn) } else { None };
         if let Some(ip) = local.filter(|&ip| me.ip() != Some(ip)) {
             self.roster.card_mut(PeerIx::MYSELF).ip = Some(ip);
-            turn.out.note(Fact::OwnAddress { ip });
+            cx.out.note(Fact::OwnAddress { ip });
             self.save();
         }
         if sender.is_none() && kind == MessageKind::Meet {
             let Some(ip) = header.announced_ip.or_else(|| self.wires.remote(conn)) else { return };
-            self.start_handshake(Flags::HANDSHAKE, ip, header.port, header.bus_port, turn);
+            self.start_handshake(Flags::HANDSHAKE, ip, header.port, header.bus_port, cx);
             self.save();
         }
     }
@@ -85,16 +85,16 @@ impl Cluster {
         node: PeerIx,
         sender: Option<PeerIx>,
         header: &Header,
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) -> bool {
         if let Some(known) = sender {
             // Somebody was introduced who is known, perhaps because he lives elsewhere now.
             let reached = header.announced_ip.or(self.peer(node).ip());
             let moved = reached.filter(|_| known != PeerIx::MYSELF);
             if let Some(ip) = moved.filter(|ip| !self.is_at(known, *ip, header)) {
-                self.move_to(known, ip, header, turn);
+                self.move_to(known, ip, header, cx);
             }
-            self.remove_peer(node, turn.out);
+            self.remove_peer(node, cx.out);
             return false;
         }
         self.roster.rename(node, header.sender);
@@ -102,10 +102,10 @@ impl Cluster {
         let bits = self.roster.bits_mut(node);
         bits.remove(Flags::HANDSHAKE);
         bits.insert(role);
-        turn.out.note(Fact::NodeJoined { peer: header.sender });
+        cx.out.note(Fact::NodeJoined { peer: header.sender });
         if let Some(at) = self.meeting.iter().position(|ix| *ix == node) {
             self.meeting.remove(at);
-            self.log_topology(turn.out, |it| {
+            self.log_topology(cx.out, |it| {
                 format!("Successfully completed handshake with {}", it.label(node))
             });
         }
@@ -133,14 +133,14 @@ impl Cluster {
         wire: &Wire,
         node: PeerIx,
         header: &Header,
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) {
         if wire.outbound {
             return;
         }
         let Some(ip) = header.announced_ip.or_else(|| self.wires.remote(conn)) else { return };
         if !self.is_at(node, ip, header) {
-            return self.move_to(node, ip, header, turn);
+            return self.move_to(node, ip, header, cx);
         }
         let inbound = self.roster.tie(node).inbound;
         let is_news = inbound.is_some_and(|own| { own.conn } == conn && !own.comes_from_its_ip);
@@ -156,10 +156,10 @@ impl Cluster {
     }
 
     /// A known node is somewhere else now.
-    fn move_to(&mut self, node: PeerIx, ip: Host, header: &Header, turn: &mut BusTurn<'_>) {
-        self.free_link(node, turn.out);
-        self.set_address(node, Some(ip), header.port, header.bus_port, turn.out);
-        self.follow_if_master(node, ip, header.port, turn);
+    fn move_to(&mut self, node: PeerIx, ip: Host, header: &Header, cx: &mut BusContext<'_>) {
+        self.free_link(node, cx.out);
+        self.set_address(node, Some(ip), header.port, header.bus_port, cx.out);
+        self.follow_if_master(node, ip, header.port, cx);
         self.save_and_update_state();
     }
 
@@ -169,11 +169,11 @@ impl Cluster {
         node: PeerIx,
         ip: Host,
         port: u16,
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) {
         if self.me().is_replica() && self.me().master() == Some(node) {
             let (master, at) = (self.peer(node).id(), HostPort::new(ip, port));
-            Consequence::Follow { master, at }.hand_over(turn);
+            Consequence::Follow { master, at }.hand_over(cx);
         }
     }
 }

@@ -4,7 +4,7 @@
 //! flags and offset. In Redis: `clusterBuildMessageHdr`. Spec: bus 3.
 
 use super::peer_ix::PeerIx;
-use super::{BusTurn, Cluster};
+use super::{BusContext, Cluster};
 use crate::shapes::message::{Header, HeaderCards};
 use crate::words::Host;
 use std::sync::Arc;
@@ -22,21 +22,21 @@ pub(super) struct SharedHeader {
 impl Cluster {
     /// The header of the next packet.
     #[inline]
-    pub(super) fn next_header(&mut self, turn: &BusTurn<'_>) -> (Arc<Header>, HeaderCards) {
+    pub(super) fn next_header(&mut self, cx: &BusContext<'_>) -> (Arc<Header>, HeaderCards) {
         let me = self.me();
         let is_true = |SharedHeader { header, .. }: &&SharedHeader| {
             (header.flags == me.flags())
                 & (header.current_epoch == self.current_epoch)
-                & (header.offset == turn.beside.offset())
+                & (header.offset == cx.beside.offset())
                 & (header.state_ok == self.state.ok)
                 & (header.paused == (self.manual.is_pending() && me.is_master()))
         };
         match self.shared().filter(is_true) {
             Some(SharedHeader { header, cards, .. }) => {
-                debug_assert_eq!(**header, self.header(turn), "a header is never out of date");
+                debug_assert_eq!(**header, self.header(cx), "a header is never out of date");
                 (header.clone(), *cards)
             }
-            None => self.share_anew(turn),
+            None => self.share_anew(cx),
         }
     }
 
@@ -57,8 +57,8 @@ impl Cluster {
     }
 
     #[inline(never)]
-    fn share_anew(&mut self, turn: &BusTurn<'_>) -> (Arc<Header>, HeaderCards) {
-        let header = Arc::new(self.header(turn));
+    fn share_anew(&mut self, cx: &BusContext<'_>) -> (Arc<Header>, HeaderCards) {
+        let header = Arc::new(self.header(cx));
         let (me, roster) = (self.me(), &self.roster);
         let is_as_announced = header.announced_ip.is_none_or(|ip| me.ip() == Some(ip));
         let cards = HeaderCards {
@@ -76,7 +76,7 @@ impl Cluster {
         self.me().master().filter(|_| self.me().is_replica())
     }
 
-    pub(super) fn header(&self, turn: &BusTurn<'_>) -> Header {
+    pub(super) fn header(&self, cx: &BusContext<'_>) -> Header {
         let me = self.me();
         let master = self.spoken_for().map(|ix| self.peer(ix));
         let claim = master.unwrap_or(me);
@@ -84,10 +84,10 @@ impl Cluster {
             sender: me.id(),
             current_epoch: self.current_epoch,
             config_epoch: claim.config_epoch(),
-            offset: turn.beside.offset(),
+            offset: cx.beside.offset(),
             slots: claim.slots().clone(),
             master: master.map(|master| master.id()),
-            announced_ip: self.announced_ip(turn),
+            announced_ip: self.announced_ip(cx),
             port: me.port(),
             bus_port: me.bus_port(),
             flags: me.flags(),
@@ -99,7 +99,7 @@ impl Cluster {
     }
 
     /// `cluster-announce-ip`, as it is written: nobody asks whether it is an address.
-    pub(super) fn announced_ip(&self, turn: &BusTurn<'_>) -> Option<Host> {
-        turn.config.announce_ip.as_deref().and_then(Host::read)
+    pub(super) fn announced_ip(&self, cx: &BusContext<'_>) -> Option<Host> {
+        cx.config.announce_ip.as_deref().and_then(Host::read)
     }
 }

@@ -63,7 +63,7 @@ mod vote;
 mod warm;
 mod wires;
 
-pub use beside::{BusTurn, Consequence, DataSide};
+pub use beside::{BusContext, Consequence, DataSide};
 pub use counters::Counters;
 pub use peer_ix::PeerIx;
 pub use recall::{FoundConf, LoadedConf, read_common};
@@ -217,15 +217,15 @@ impl Cluster {
     /// In Redis: `clusterBeforeSleep`.
     #[doc(hidden)]
     #[inline]
-    pub fn before_sleep(&mut self, turn: &mut BusTurn<'_>) -> bool {
+    pub fn before_sleep(&mut self, cx: &mut BusContext<'_>) -> bool {
         if !self.slots.lost.is_empty() {
             for slot in std::mem::take(&mut self.slots.lost) {
-                Consequence::EndChannels(slot).hand_over(turn);
+                Consequence::EndChannels(slot).hand_over(cx);
             }
         }
         let todo = std::mem::take(&mut self.todo);
         if !todo.is_nothing() {
-            self.do_before_sleep(todo, turn);
+            self.do_before_sleep(todo, cx);
         }
         let sent = self.counters.total_sent();
         let wrote = std::mem::replace(&mut self.settled, sent) != sent;
@@ -233,33 +233,33 @@ impl Cluster {
     }
 
     #[inline(never)]
-    fn do_before_sleep(&mut self, todo: Todo, turn: &mut BusTurn<'_>) {
-        turn.out.stirred = true;
+    fn do_before_sleep(&mut self, todo: Todo, cx: &mut BusContext<'_>) {
+        cx.out.stirred = true;
         if todo.manual_failover {
             if self.me().is_replica() {
-                self.manual_failover_step(turn);
-                self.failover_step(turn);
+                self.manual_failover_step(cx);
+                self.failover_step(cx);
             }
         } else if todo.failover {
             // A ranked election may start at once, and the log tells of the failure first.
             if todo.state && self.rules.ranked_elections {
-                self.update_state(turn);
+                self.update_state(cx);
             }
-            self.failover_step(turn);
+            self.failover_step(cx);
         }
         if todo.state {
-            self.update_state(turn);
+            self.update_state(cx);
         }
         if todo.save {
             self.write_conf();
-            turn.out.disk_syncs += u32::from(todo.sync || self.rules.replaces_nodes_conf);
+            cx.out.disk_syncs += u32::from(todo.sync || self.rules.replaces_nodes_conf);
         }
         if todo.broadcast {
-            self.broadcast_pong(turn);
+            self.broadcast_pong(cx);
         }
     }
 }
 
 // Names from the first release.
 #[doc(hidden)]
-pub use self::{BusLink as Link, FailureReport as Report};
+pub use self::{BusContext as BusTurn, BusLink as Link, FailureReport as Report};

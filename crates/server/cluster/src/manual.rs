@@ -9,7 +9,7 @@
 
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
-use super::{BusTurn, Cluster};
+use super::{BusContext, Cluster};
 use crate::context::io::{ConnId, Outbox};
 use crate::shapes::Fact;
 use crate::shapes::fact::ManualMode;
@@ -21,8 +21,8 @@ const TIMEOUT: Millis = Millis(5000);
 /// Writers are paused for that many timeouts at most (`CLUSTER_MF_PAUSE_MULT`).
 const PAUSE_TIMEOUTS: u64 = 2;
 
-fn timeout(turn: &BusTurn<'_>) -> Millis {
-    turn.config
+fn timeout(cx: &BusContext<'_>) -> Millis {
+    cx.config
         .number("cluster-manual-failover-timeout")
         .map_or(TIMEOUT, |ms| Millis(ms.unsigned_abs()))
 }
@@ -73,15 +73,15 @@ impl Manual {
 impl Cluster {
     /// CLUSTER FAILOVER, after its checks.
     #[doc(hidden)]
-    pub fn begin_manual_failover(&mut self, mode: ManualMode, turn: &mut BusTurn<'_>) {
+    pub fn begin_manual_failover(&mut self, mode: ManualMode, cx: &mut BusContext<'_>) {
         self.manual.reset();
-        self.manual.end = Stamp::from(turn.now + timeout(turn));
-        turn.out.note(Fact::ManualRequested { mode });
+        self.manual.end = Stamp::from(cx.now + timeout(cx));
+        cx.out.note(Fact::ManualRequested { mode });
         self.reset_election();
         match mode {
             ManualMode::Default => {
                 if let Some(master) = self.me().master() {
-                    self.send_plain(master, Body::MfStart, turn);
+                    self.send_plain(master, Body::MfStart, cx);
                 }
             }
             ManualMode::Force => {
@@ -89,23 +89,23 @@ impl Cluster {
                 self.todo.failover |= self.rules.ranked_elections;
             }
             ManualMode::Takeover => {
-                self.bump_epoch(turn.out);
-                self.take_masters_place(turn);
+                self.bump_epoch(cx.out);
+                self.take_masters_place(cx);
             }
         }
     }
 
     /// On the master: a replica wants its place.
-    pub(super) fn on_mf_start(&mut self, conn: ConnId, replica: PeerIx, turn: &mut BusTurn<'_>) {
+    pub(super) fn on_mf_start(&mut self, conn: ConnId, replica: PeerIx, cx: &mut BusContext<'_>) {
         if self.peer(replica).master() != Some(PeerIx::MYSELF) {
             return;
         }
         self.manual.reset();
-        self.manual.end = Stamp::from(turn.now + timeout(turn));
+        self.manual.end = Stamp::from(cx.now + timeout(cx));
         self.manual.replica = Some(replica);
-        self.manual.paused_until = Stamp::from(turn.now + Millis(PAUSE_TIMEOUTS * timeout(turn).0));
-        turn.out.note(Fact::ManualPaused { replica: self.peer(replica).id() });
-        self.answer(conn, MessageKind::Ping, turn);
+        self.manual.paused_until = Stamp::from(cx.now + Millis(PAUSE_TIMEOUTS * timeout(cx).0));
+        cx.out.note(Fact::ManualPaused { replica: self.peer(replica).id() });
+        self.answer(conn, MessageKind::Ping, cx);
     }
 
     /// On the replica: the first packet of the paused master tells how far its stream goes.
@@ -126,27 +126,27 @@ impl Cluster {
     }
 
     /// On the replica: begins once all of the master's stream is processed.
-    pub(super) fn manual_failover_step(&mut self, turn: &mut BusTurn<'_>) {
+    pub(super) fn manual_failover_step(&mut self, cx: &mut BusContext<'_>) {
         let manual = &mut self.manual;
         let (true, false, Some(offset)) =
             (manual.is_pending(), manual.can_start, manual.master_offset)
         else {
             return;
         };
-        if turn.beside.offset() == offset {
+        if cx.beside.offset() == offset {
             manual.can_start = true;
             self.todo.failover = true;
-            turn.out.note(Fact::ManualCaughtUp);
+            cx.out.note(Fact::ManualCaughtUp);
         } else {
             self.todo.manual_failover = true;
         }
     }
 
-    pub(super) fn manual_failover_timeout(&mut self, turn: &mut BusTurn<'_>) {
+    pub(super) fn manual_failover_timeout(&mut self, cx: &mut BusContext<'_>) {
         let manual = &mut self.manual;
-        if manual.is_pending() && manual.end < Stamp::from(turn.now) {
+        if manual.is_pending() && manual.end < Stamp::from(cx.now) {
             manual.reset();
-            turn.out.note(Fact::ManualTimedOut);
+            cx.out.note(Fact::ManualTimedOut);
         }
     }
 }

@@ -6,7 +6,7 @@
 
 use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
-use super::{BusTurn, Cluster, Consequence};
+use super::{BusContext, Cluster, Consequence};
 use crate::context::io::Outbox;
 use crate::shapes::fact::ReplicaWhy;
 use crate::shapes::message::Flags;
@@ -123,10 +123,10 @@ impl Cluster {
     }
 
     /// Keeps gossip from bringing a node back.
-    pub(super) fn ban(&mut self, id: NodeId, turn: &BusTurn<'_>) {
+    pub(super) fn ban(&mut self, id: NodeId, cx: &BusContext<'_>) {
         let seconds =
-            turn.config.number("cluster-blacklist-ttl").map_or(BLACKLIST_TTL_S, i64::unsigned_abs);
-        self.blacklist.insert(id, turn.now.unix_s().saturating_add(seconds));
+            cx.config.number("cluster-blacklist-ttl").map_or(BLACKLIST_TTL_S, i64::unsigned_abs);
+        self.blacklist.insert(id, cx.now.unix_s().saturating_add(seconds));
         self.announce_blacklist();
     }
 
@@ -155,7 +155,7 @@ impl Cluster {
         &mut self,
         master: PeerIx,
         why: ReplicaWhy,
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) {
         assert!(master != PeerIx::MYSELF, "a node cannot be its own replica");
         assert!(self.me().slots().is_empty(), "a replica owns no slots");
@@ -172,15 +172,15 @@ impl Cluster {
                 self.slots.close_all();
             }
             if self.rules.full_sync_for_new_shard {
-                turn.beside.require_full_sync();
+                cx.beside.require_full_sync();
             }
         }
-        self.note_new_master(master, why, turn.out);
+        self.note_new_master(master, why, cx.out);
         self.follow(PeerIx::MYSELF, master);
         self.todo.broadcast |= self.rules.announces_new_master;
         self.reset_election();
         if let Some(addr) = self.peer(master).client_addr() {
-            Consequence::Follow { master: self.peer(master).id(), at: addr }.hand_over(turn);
+            Consequence::Follow { master: self.peer(master).id(), at: addr }.hand_over(cx);
         }
         self.manual.reset();
     }

@@ -6,7 +6,7 @@
 use super::peer_ix::PeerIx;
 use super::roster::Peer;
 use super::stamp::Stamp;
-use super::{BusTurn, Cluster};
+use super::{BusContext, Cluster};
 use crate::shapes::Fact;
 use crate::shapes::fact::ReplicaWhy;
 use crate::shapes::message::Flags;
@@ -78,33 +78,33 @@ impl Cluster {
     }
 
     /// Once a tick, on a replica whose master has as many replicas as any.
-    pub(super) fn migration_step(&mut self, counted: Orphans, turn: &mut BusTurn<'_>) {
+    pub(super) fn migration_step(&mut self, counted: Orphans, cx: &mut BusContext<'_>) {
         let rich = counted.most >= 2 && counted.ours == counted.most;
-        if counted.orphaned == 0 || !rich || !turn.config.allow_replica_migration {
+        if counted.orphaned == 0 || !rich || !cx.config.allow_replica_migration {
             return;
         }
-        if !self.state.ok || !self.master_can_spare_one(turn) {
+        if !self.state.ok || !self.master_can_spare_one(cx) {
             return;
         }
-        let stamp = Stamp::from(turn.now);
+        let stamp = Stamp::from(cx.now);
         let (target, candidate) = self.find_target(stamp, counted.most);
         let Some(target) = target.filter(|_| candidate == PeerIx::MYSELF) else { return };
         let since = self.orphaned.get(&target).copied().unwrap_or(stamp);
         let orphaned_for = stamp.since(since);
         if orphaned_for > MIGRATION_DELAY {
             let fact = Fact::Migrating { to: self.peer(target).id() };
-            self.note_with_text(fact, turn.out, |it| {
+            self.note_with_text(fact, cx.out, |it| {
                 format!("Migrating to orphaned primary {}", it.label_in_shard(target))
             });
-            self.become_replica_of(target, ReplicaWhy::Migrated, turn);
+            self.become_replica_of(target, ReplicaWhy::Migrated, cx);
         }
     }
 
-    fn master_can_spare_one(&self, turn: &BusTurn<'_>) -> bool {
+    fn master_can_spare_one(&self, cx: &BusContext<'_>) -> bool {
         let Some(master) = self.me().master() else { return false };
         let failing = Flags::PFAIL.with(Flags::FAIL);
         let replicas = self.peer(master).replicas();
         let well = replicas.filter(|&ix| !self.peer(ix).flags().has(failing)).count();
-        well as u32 > turn.config.migration_barrier
+        well as u32 > cx.config.migration_barrier
     }
 }

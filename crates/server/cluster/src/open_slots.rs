@@ -1,7 +1,7 @@
 //! Slots that move between shards in the later versions: open slots that replicas know of too, and atomic takeovers.
 
 use super::peer_ix::PeerIx;
-use super::{BusTurn, Cluster};
+use super::{BusContext, Cluster};
 use crate::context::io::Outbox;
 use crate::shapes::Fact;
 use crate::words::{Slot, SlotSet};
@@ -87,7 +87,7 @@ impl Cluster {
     }
 
     /// A move was finished on its source alone: this master takes the slots that it imports and `source` has given up.
-    pub(super) fn take_abandoned_slots(&mut self, source: PeerIx, turn: &mut BusTurn<'_>) {
+    pub(super) fn take_abandoned_slots(&mut self, source: PeerIx, cx: &mut BusContext<'_>) {
         let is_abandoned =
             |slot: &Slot| self.owner(*slot) == Some(source) && self.slots.is_unclaimed(*slot);
         let imports = self.slots.importing.iter().filter(|(_, from)| **from == source);
@@ -101,27 +101,27 @@ impl Cluster {
                 slot,
                 source,
                 "; Clear my importing source for the slot.",
-                turn.out,
+                cx.out,
             );
         }
-        self.take_over_slots(&abandoned, turn);
+        self.take_over_slots(&abandoned, cx);
     }
 
     /// The end of an import: this node owns the slots, under the greatest epoch, and tells everybody.
     #[doc(hidden)]
-    pub fn take_over_slots(&mut self, slots: &SlotSet, turn: &mut BusTurn<'_>) {
+    pub fn take_over_slots(&mut self, slots: &SlotSet, cx: &mut BusContext<'_>) {
         for slot in slots.iter() {
             self.slots.give(&mut self.roster, slot, PeerIx::MYSELF);
             self.slots.set_unclaimed(slot, false);
         }
-        self.bump_epoch(turn.out);
+        self.bump_epoch(cx.out);
         if let Some(first) = slots.iter().next() {
             let (to, count, epoch) =
                 (self.myself(), u32::from(slots.len()), self.me().config_epoch());
-            turn.out.note(Fact::SlotsMoved { to, first, count, epoch });
+            cx.out.note(Fact::SlotsMoved { to, first, count, epoch });
         }
         self.save_for_sure();
         self.save_and_update_state();
-        self.broadcast_pong(turn);
+        self.broadcast_pong(cx);
     }
 }

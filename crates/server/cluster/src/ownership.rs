@@ -6,7 +6,7 @@
 //! In Redis: `clusterUpdateSlotsConfigWith`, `clusterSendUpdate`. Spec: epochs 4 and 5.
 
 use super::peer_ix::PeerIx;
-use super::{BusTurn, Cluster, Consequence};
+use super::{BusContext, Cluster, Consequence};
 use crate::context::io::Outbox;
 use crate::shapes::fact::{ReplicaWhy, Role};
 use crate::shapes::message::Header;
@@ -26,7 +26,7 @@ struct Rebound {
 
 impl Cluster {
     /// Compares the slots in a packet with those this node knows, and settles the difference.
-    pub(super) fn note_claim(&mut self, sender: PeerIx, header: &Header, turn: &mut BusTurn<'_>) {
+    pub(super) fn note_claim(&mut self, sender: PeerIx, header: &Header, cx: &mut BusContext<'_>) {
         let peer = self.peer(sender);
         let Some(owner) = (if peer.is_master() { Some(sender) } else { peer.master() }) else {
             return;
@@ -35,18 +35,18 @@ impl Cluster {
             return;
         }
         if owner == sender {
-            self.log_topology(turn.out, |it| {
+            self.log_topology(cx.out, |it| {
                 format!(
                     "Mismatch in topology information for sender node {}",
                     it.label_in_shard(sender)
                 )
             });
-            self.believe_claim(sender, header.config_epoch, &header.slots, turn);
+            self.believe_claim(sender, header.config_epoch, &header.slots, cx);
         }
         if let Some(newer) = self.stale_in(sender, header) {
             let (peer, owner) = (header.sender, self.peer(newer).id());
-            turn.out.note(Fact::StaleClaim { peer, owner });
-            self.send_update(sender, newer, turn);
+            cx.out.note(Fact::StaleClaim { peer, owner });
+            self.send_update(sender, newer, cx);
         }
     }
 
@@ -56,18 +56,18 @@ impl Cluster {
         node: &NodeId,
         epoch: Epoch,
         slots: &Arc<SlotSet>,
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) {
         let Some(node) = self.find(node) else { return };
         if node == PeerIx::MYSELF || self.peer(node).config_epoch() >= epoch {
             return;
         }
-        if self.promote_peer(node, turn.out) {
-            turn.out.note(Fact::RoleSeen { peer: self.peer(node).id(), role: Role::Master });
+        if self.promote_peer(node, cx.out) {
+            cx.out.note(Fact::RoleSeen { peer: self.peer(node).id(), role: Role::Master });
         }
         self.roster.set_config_epoch(node, epoch);
         self.save_for_sure();
-        self.believe_claim(node, epoch, slots, turn);
+        self.believe_claim(node, epoch, slots, cx);
     }
 
     /// In Redis: `clusterUpdateSlotsConfigWith`.
@@ -76,7 +76,7 @@ impl Cluster {
         claimant: PeerIx,
         epoch: Epoch,
         slots: &Arc<SlotSet>,
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) {
         if claimant == PeerIx::MYSELF {
             return;
@@ -87,44 +87,44 @@ impl Cluster {
             let new = slots.without(self.peer(claimant).slots());
             let taken =
                 new.iter().filter(|&slot| self.yields(slot, self.owner(slot), epoch)).collect();
-            self.close_moved_slots(claimant, &taken, turn.out);
+            self.close_moved_slots(claimant, &taken, cx.out);
         }
         let rebound = self.rebind(claimant, epoch, slots, my_master);
         if !rebound.taken.is_empty() {
-            self.redirect_open_slots(claimant, turn.out);
+            self.redirect_open_slots(claimant, cx.out);
         }
         self.share_claim(claimant, slots);
-        self.note_moved(claimant, epoch, &rebound, turn.out);
+        self.note_moved(claimant, epoch, &rebound, cx.out);
         if self.rules.takes_abandoned_slots {
-            self.take_abandoned_slots(claimant, turn);
+            self.take_abandoned_slots(claimant, cx);
         }
         if rebound.from_my_master > 0
-            && self.follows_its_slots(my_master, claimant, slots, &rebound, turn)
+            && self.follows_its_slots(my_master, claimant, slots, &rebound, cx)
         {
             let why = if my_master == Some(PeerIx::MYSELF) {
                 ReplicaWhy::LostItsSlots
             } else {
                 ReplicaWhy::MasterLostItsSlots
             };
-            self.become_replica_of(claimant, why, turn);
+            self.become_replica_of(claimant, why, cx);
             self.save_for_sure();
             self.save_and_update_state();
         } else if let Some(head) = self.grandmaster() {
-            self.become_replica_of(head, ReplicaWhy::MasterIsReplica, turn);
+            self.become_replica_of(head, ReplicaWhy::MasterIsReplica, cx);
         } else {
             for slot in rebound
                 .mine
                 .iter()
-                .filter(|&slot| self.rules.logs_topology && turn.beside.has_keys_in(slot))
+                .filter(|&slot| self.rules.logs_topology && cx.beside.has_keys_in(slot))
             {
-                self.log_topology(turn.out, |it| {
+                self.log_topology(cx.out, |it| {
                     format!(
                         "Deleting keys in dirty slot {slot} on node {}",
                         it.label_in_shard(PeerIx::MYSELF)
                     )
                 });
             }
-            Consequence::DropKeys(&rebound.mine).hand_over(turn);
+            Consequence::DropKeys(&rebound.mine).hand_over(cx);
         }
     }
 
@@ -136,10 +136,10 @@ impl Cluster {
         claimant: PeerIx,
         claimed: &SlotSet,
         rebound: &Rebound,
-        turn: &BusTurn<'_>,
+        cx: &BusContext<'_>,
     ) -> bool {
         my_master.is_some_and(|master| self.peer(master).slots().is_empty())
-            && (turn.config.allow_replica_migration
+            && (cx.config.allow_replica_migration
                 || self.share_a_shard(claimant, PeerIx::MYSELF)
                 || claimed.len() == rebound.from_my_master && !self.rules.replicated_setslot)
     }

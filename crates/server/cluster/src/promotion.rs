@@ -3,35 +3,35 @@
 //! In Redis: `clusterFailoverReplaceYourMaster`. Spec: failover 4.
 
 use super::peer_ix::PeerIx;
-use super::{BusTurn, Cluster, Consequence};
+use super::{BusContext, Cluster, Consequence};
 use crate::shapes::Fact;
 
 impl Cluster {
     /// Becomes master, owns the old master's slots, and says so to everybody.
-    pub(super) fn take_masters_place(&mut self, turn: &mut BusTurn<'_>) {
+    pub(super) fn take_masters_place(&mut self, cx: &mut BusContext<'_>) {
         let Some(old) = self.me().master().filter(|_| self.me().is_replica()) else {
             return;
         };
-        self.log_topology(turn.out, |it| {
+        self.log_topology(cx.out, |it| {
             format!(
                 "Setting myself to primary in shard {} after failover; my old primary is {}",
                 it.shard(PeerIx::MYSELF),
                 it.label(old)
             )
         });
-        self.promote_peer(PeerIx::MYSELF, turn.out);
+        self.promote_peer(PeerIx::MYSELF, cx.out);
         self.reset_election();
-        Consequence::Lead.hand_over(turn);
+        Consequence::Lead.hand_over(cx);
         let slots = self.peer(old).slots().clone();
         for slot in slots.iter() {
             self.slots.give(&mut self.roster, slot, PeerIx::MYSELF);
         }
         let (epoch, slots) = (self.me().config_epoch(), u32::from(slots.len()));
-        turn.out.note(Fact::Promoted { epoch, slots });
-        self.update_state(turn);
+        cx.out.note(Fact::Promoted { epoch, slots });
+        self.update_state(cx);
         self.write_conf();
-        turn.out.disk_syncs += 1;
-        self.broadcast_pong(turn);
+        cx.out.disk_syncs += 1;
+        self.broadcast_pong(cx);
         self.manual.reset();
     }
 }

@@ -7,7 +7,7 @@
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::wires::Wire;
-use super::{BusTurn, Cluster, Consequence};
+use super::{BusContext, Cluster, Consequence};
 use crate::context::io::{ConnId, Outbox};
 use crate::shapes::fact::Role;
 use crate::shapes::message::{Body, Flags, Gossip, Header, MessageKind};
@@ -17,16 +17,16 @@ impl Cluster {
     /// One packet came in on a connection.
     #[doc(hidden)]
     #[inline]
-    pub fn receive(&mut self, conn: ConnId, message: &Message, turn: &mut BusTurn<'_>) {
+    pub fn receive(&mut self, conn: ConnId, message: &Message, cx: &mut BusContext<'_>) {
         match self.routine_sender(conn, message) {
-            Some(sender) => self.receive_routine(conn, sender, message, turn),
-            None => self.receive_news(conn, message, turn),
+            Some(sender) => self.receive_routine(conn, sender, message, cx),
+            None => self.receive_news(conn, message, cx),
         }
     }
 
     /// Whatever a packet may say.
     #[inline(never)]
-    fn receive_news(&mut self, conn: ConnId, message: &Message, turn: &mut BusTurn<'_>) {
+    fn receive_news(&mut self, conn: ConnId, message: &Message, cx: &mut BusContext<'_>) {
         let Some(wire) = self.wires.get(conn) else { return };
         self.counters.count_received(message.kind());
         self.count_bytes_received(message);
@@ -34,17 +34,17 @@ impl Cluster {
             return;
         }
         let header = &*message.header;
-        let sender = self.identify(&wire, conn, header, turn.out);
+        let sender = self.identify(&wire, conn, header, cx.out);
         if let Some(sender) = sender {
-            self.note_sender(sender, header, turn);
+            self.note_sender(sender, header, cx);
         }
         match &message.body {
             Body::Ping(gossip) | Body::Pong(gossip) | Body::Meet(gossip) => {
-                self.heartbeat(conn, &wire, sender, message, gossip, turn);
+                self.heartbeat(conn, &wire, sender, message, gossip, cx);
             }
             Body::Publish { channel, message, shard } => {
                 if sender.is_some() {
-                    Consequence::Deliver { channel, message, shard: *shard }.hand_over(turn);
+                    Consequence::Deliver { channel, message, shard: *shard }.hand_over(cx);
                 }
             }
             Body::Fail(_)
@@ -53,30 +53,30 @@ impl Cluster {
             | Body::Update { .. }
             | Body::MfStart => {
                 if let Some(sender) = sender {
-                    self.event(conn, sender, message, turn);
+                    self.event(conn, sender, message, cx);
                 }
             }
         }
     }
 
     /// A packet that is sent once and means one thing, from a known node.
-    fn event(&mut self, conn: ConnId, sender: PeerIx, message: &Message, turn: &mut BusTurn<'_>) {
+    fn event(&mut self, conn: ConnId, sender: PeerIx, message: &Message, cx: &mut BusContext<'_>) {
         match &message.body {
-            Body::Fail(id) => self.hear_fail(sender, *id, turn),
-            Body::AuthRequest => self.on_auth_request(sender, &message.header, turn),
-            Body::AuthAck => self.on_auth_ack(sender, &message.header, turn.out),
+            Body::Fail(id) => self.hear_fail(sender, *id, cx),
+            Body::AuthRequest => self.on_auth_request(sender, &message.header, cx),
+            Body::AuthAck => self.on_auth_ack(sender, &message.header, cx.out),
             Body::Update { node, config_epoch, slots } => {
-                self.on_update(node, *config_epoch, slots, turn);
+                self.on_update(node, *config_epoch, slots, cx);
             }
-            Body::MfStart => self.on_mf_start(conn, sender, turn),
+            Body::MfStart => self.on_mf_start(conn, sender, cx),
             Body::Ping(_) | Body::Pong(_) | Body::Meet(_) | Body::Publish { .. } => {}
         }
     }
 
     /// What any packet tells about its sender.
     #[inline(always)]
-    pub(super) fn note_sender(&mut self, sender: PeerIx, header: &Header, turn: &mut BusTurn<'_>) {
-        self.roster.set_data_received(sender, Stamp::from(turn.now));
+    pub(super) fn note_sender(&mut self, sender: PeerIx, header: &Header, cx: &mut BusContext<'_>) {
+        self.roster.set_data_received(sender, Stamp::from(cx.now));
         if self.peer(sender).in_handshake() {
             return;
         }
@@ -84,11 +84,11 @@ impl Cluster {
         if header.config_epoch > self.peer(sender).config_epoch() {
             self.roster.set_config_epoch(sender, header.config_epoch);
             self.save_for_sure();
-            self.reset_outdated_election(sender, turn.out);
+            self.reset_outdated_election(sender, cx.out);
         }
         self.current_epoch = self.current_epoch.max(header.current_epoch);
         if header.paused {
-            self.capture_paused_offset(sender, header, turn.out);
+            self.capture_paused_offset(sender, header, cx.out);
         }
     }
 
@@ -100,32 +100,32 @@ impl Cluster {
         sender: Option<PeerIx>,
         message: &Message,
         gossip: &[Gossip],
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) {
         let (kind, header) = (message.kind(), &*message.header);
         if kind != MessageKind::Pong {
-            self.learn_addresses(conn, sender, kind, header, turn);
+            self.learn_addresses(conn, sender, kind, header, cx);
             if sender.is_none() && kind == MessageKind::Meet {
-                self.process_gossip(None, gossip, turn);
+                self.process_gossip(None, gossip, cx);
             }
-            self.answer(conn, MessageKind::Pong, turn);
+            self.answer(conn, MessageKind::Pong, cx);
         }
         if let Some(peer) = wire.peer.filter(|_| wire.outbound)
-            && !self.check_identity(peer, sender, header, turn)
+            && !self.check_identity(peer, sender, header, cx)
         {
             return;
         }
         if let Some(sender) = sender {
             self.note_nofailover(sender, header);
             if kind == MessageKind::Ping && !self.peer(sender).in_handshake() {
-                self.update_address(conn, wire, sender, header, turn);
+                self.update_address(conn, wire, sender, header, cx);
             }
         }
         if let (MessageKind::Pong, true, Some(peer)) = (kind, wire.outbound, wire.peer) {
-            self.pong_arrived(peer, turn);
+            self.pong_arrived(peer, cx);
         }
         if let Some(sender) = sender {
-            self.believe(sender, header, gossip, turn);
+            self.believe(sender, header, gossip, cx);
         }
     }
 
@@ -135,13 +135,13 @@ impl Cluster {
         peer: PeerIx,
         sender: Option<PeerIx>,
         header: &Header,
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) -> bool {
         if self.peer(peer).in_handshake() {
-            return self.complete_handshake(peer, sender, header, turn);
+            return self.complete_handshake(peer, sender, header, cx);
         }
         if self.peer(peer).id() != header.sender {
-            self.forget_address(peer, turn.out);
+            self.forget_address(peer, cx.out);
             return false;
         }
         true
@@ -154,12 +154,12 @@ impl Cluster {
     }
 
     #[inline(always)]
-    pub(super) fn pong_arrived(&mut self, peer: PeerIx, turn: &mut BusTurn<'_>) {
+    pub(super) fn pong_arrived(&mut self, peer: PeerIx, cx: &mut BusContext<'_>) {
         let roster = &mut self.roster;
-        roster.set_pong_received(peer, Stamp::from(turn.now));
+        roster.set_pong_received(peer, Stamp::from(cx.now));
         roster.set_ping_sent(peer, Stamp::NEVER);
         if roster.bits(peer).flags().has(Flags::PFAIL.with(Flags::FAIL)) {
-            self.heard_alive(peer, turn);
+            self.heard_alive(peer, cx);
         }
     }
 
@@ -169,38 +169,38 @@ impl Cluster {
         sender: PeerIx,
         header: &Header,
         gossip: &[Gossip],
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) {
-        if !self.note_role(sender, header, turn) {
+        if !self.note_role(sender, header, cx) {
             return;
         }
-        self.note_claim(sender, header, turn);
-        self.resolve_collision(sender, header, turn.out);
-        self.process_gossip(Some(sender), gossip, turn);
-        self.note_extensions(sender, header, turn);
+        self.note_claim(sender, header, cx);
+        self.resolve_collision(sender, header, cx.out);
+        self.process_gossip(Some(sender), gossip, cx);
+        self.note_extensions(sender, header, cx);
     }
 
     /// A header without a master is a master's. A master that became a replica has no slots. False if the packet is stale.
-    fn note_role(&mut self, sender: PeerIx, header: &Header, turn: &mut BusTurn<'_>) -> bool {
+    fn note_role(&mut self, sender: PeerIx, header: &Header, cx: &mut BusContext<'_>) -> bool {
         let Some(master) = header.master else {
-            if self.promote_peer(sender, turn.out) {
-                turn.out.note(Fact::RoleSeen { peer: header.sender, role: Role::Master });
+            if self.promote_peer(sender, cx.out) {
+                cx.out.note(Fact::RoleSeen { peer: header.sender, role: Role::Master });
             }
             return true;
         };
         if self.peer(sender).is_master() {
-            if self.rules.shard_ids && !self.note_demotion(sender, header, turn) {
+            if self.rules.shard_ids && !self.note_demotion(sender, header, cx) {
                 return false;
             }
             self.set_as_replica(sender);
-            turn.out.note(Fact::RoleSeen { peer: header.sender, role: Role::Replica });
+            cx.out.note(Fact::RoleSeen { peer: header.sender, role: Role::Replica });
         }
         let known = self.peer(sender).master();
         if known.is_some_and(|ix| self.peer(ix).id() == master) {
             return true;
         }
         if let Some(master) = self.find(&master) {
-            self.log_topology(turn.out, |it| {
+            self.log_topology(cx.out, |it| {
                 format!(
                     "Node {} is now a replica of node {}",
                     it.label(sender),

@@ -128,7 +128,7 @@ impl Watch {
 #[cfg(test)]
 mod tests {
     use crate::context::io::{ConnId, Outbox};
-    use crate::context::turn::Turn;
+    use crate::context::step::StepContext;
     use crate::shapes::Config;
     use crate::words::{Millis, NodeId, Rng, Seed, Slot, Time};
     use crate::{Cluster, Consequence, DataSide};
@@ -149,7 +149,7 @@ mod tests {
         fn has_keys_in(&self, _: Slot) -> bool {
             false
         }
-        fn draw(&mut self, _: Consequence<'_>, _: &mut Turn<'_>) {}
+        fn draw(&mut self, _: Consequence<'_>, _: &mut StepContext<'_>) {}
     }
 
     const NODES_CONF: &str = "\
@@ -168,23 +168,23 @@ bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb 127.0.0.1:7001@17001 master - 0 0 2 con
         let (rng, out) = (&mut Rng::new(Seed(1), 0), &mut Outbox::default());
         let mut cluster = Cluster::boot(now, &config, Some(NODES_CONF), None, None, rng, out);
         let beside: &mut dyn DataSide = &mut Empty;
-        let turn = &mut Turn { now, config: &config, rng, out, beside };
+        let cx = &mut StepContext { now, config: &config, rng, out, beside };
         let other =
             cluster.find(&"b".repeat(40).parse::<NodeId>().expect("an id")).expect("it is known");
-        cluster.cron(turn);
-        cluster.connected(ConnId(0), turn);
+        cluster.cron(cx);
+        cluster.connected(ConnId(0), cx);
 
-        turn.now = now + Millis(5000);
+        cx.now = now + Millis(5000);
         cluster.roster.set_ping_sent(other, super::Stamp::NEVER);
-        cluster.roster.set_pong_received(other, (turn.now + Millis(500)).into());
+        cluster.roster.set_pong_received(other, (cx.now + Millis(500)).into());
         cluster.rounds.wake();
-        cluster.cron(turn);
-        cluster.send_ping(other, turn);
+        cluster.cron(cx);
+        cluster.send_ping(other, cx);
 
         let link = cluster.peer(other).link();
         let ticks = (1..20).find(|_| {
-            turn.now += Millis(100);
-            cluster.cron(turn);
+            cx.now += Millis(100);
+            cluster.cron(cx);
             cluster.peer(other).link() != link
         });
         assert_eq!(ticks, Some(11), "half a timeout and a tick");

@@ -8,7 +8,7 @@
 
 use super::peer_ix::PeerIx;
 use super::tie::{Inbound, Outbound};
-use super::{BusTurn, Cluster};
+use super::{BusContext, Cluster};
 use crate::context::io::ConnId;
 use crate::shapes::Message;
 use crate::shapes::message::{Body, Flags, MessageKind};
@@ -62,17 +62,17 @@ impl Cluster {
         conn: ConnId,
         sender: PeerIx,
         message: &Message,
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) {
         self.count_bytes_received(message);
-        self.note_sender(sender, &message.header, turn);
+        self.note_sender(sender, &message.header, cx);
         if let Body::Ping(_) = message.body {
             self.counters.count_received(MessageKind::Ping);
-            self.answer(conn, MessageKind::Pong, turn);
+            self.answer(conn, MessageKind::Pong, cx);
         } else {
             self.counters.count_received(MessageKind::Pong);
-            self.pong_arrived(sender, turn);
+            self.pong_arrived(sender, cx);
         }
-        self.process_gossip(Some(sender), message.gossip(), turn);
+        self.process_gossip(Some(sender), message.gossip(), cx);
     }
 }

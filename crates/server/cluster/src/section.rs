@@ -10,7 +10,7 @@ use super::directory::{CardIndex, PeerSeat};
 use super::peer_ix::PeerIx;
 use super::roster::Roster;
 use super::warm::{is_far, warm};
-use super::{BusTurn, Cluster};
+use super::{BusContext, Cluster};
 use crate::context::io::Outbox;
 use crate::context::scratch::Sample;
 use crate::shapes::message::{Flags, Gossip};
@@ -32,8 +32,8 @@ const BLANK: Gossip =
 impl Cluster {
     /// Makes `section` that of the next packet, whatever it held.
     #[inline(always)]
-    pub(super) fn build_gossip(&mut self, section: &mut Vec<Gossip>, turn: &mut BusTurn<'_>) {
-        let (Outbox { scratch, cards, .. }, roster) = (&mut *turn.out, &mut self.roster);
+    pub(super) fn build_gossip(&mut self, section: &mut Vec<Gossip>, cx: &mut BusContext<'_>) {
+        let (Outbox { scratch, cards, .. }, roster) = (&mut *cx.out, &mut self.roster);
         // Each who is drawn in vain leaves one fewer to hope for.
         let mut hoped_for = roster.len().saturating_sub(2);
         let wanted = (roster.len() / 10).max(LEAST_WANTED).min(hoped_for);
@@ -49,7 +49,7 @@ impl Cluster {
         while filled < wanted.min(hoped_for) && draws > 0 {
             let drawn = &mut drawn[..(wanted - filled).min(draws)];
             draws -= drawn.len();
-            roster.directory().urn().draw_all(turn.rng, drawn);
+            roster.directory().urn().draw_all(cx.rng, drawn);
             let mut rest = &*drawn;
             loop {
                 let room = wanted.min(hoped_for);

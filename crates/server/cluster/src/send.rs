@@ -7,7 +7,7 @@
 use super::peer_ix::PeerIx;
 use super::roster::Peer;
 use super::stamp::Stamp;
-use super::{BusTurn, Cluster};
+use super::{BusContext, Cluster};
 use crate::context::io::{ConnId, Outbox};
 use crate::shapes::Message;
 use crate::shapes::message::{Body, Flags, Header, HeaderCards, MessageKind};
@@ -48,36 +48,36 @@ impl Cluster {
         }
     }
 
-    fn packet(&mut self, body: Body, turn: &BusTurn<'_>) -> Arc<Message> {
-        let (header, cards) = self.next_header(turn);
+    fn packet(&mut self, body: Body, cx: &BusContext<'_>) -> Arc<Message> {
+        let (header, cards) = self.next_header(cx);
         Arc::new(Message { header, body, cards })
     }
 
     /// A MEET, a PONG, or else a PING.
     #[inline(never)]
-    fn heartbeat_of(&mut self, kind: MessageKind, turn: &mut BusTurn<'_>) -> Arc<Message> {
-        let mut packet = turn.out.scratch.packet(kind, self.next_header(turn));
+    fn heartbeat_of(&mut self, kind: MessageKind, cx: &mut BusContext<'_>) -> Arc<Message> {
+        let mut packet = cx.out.scratch.packet(kind, self.next_header(cx));
         if let Body::Ping(section) | Body::Pong(section) | Body::Meet(section) = &mut packet.body {
-            self.build_gossip(section, turn);
+            self.build_gossip(section, cx);
         }
         packet.shareable()
     }
 
     /// Sends a PING on this node's link; from now on an answer is awaited.
-    pub(super) fn send_ping(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
-        let message = self.heartbeat_of(MessageKind::Ping, turn);
-        self.roster.set_ping_sent(to, Stamp::from(turn.now));
-        self.send_to(to, message, turn.out);
+    pub(super) fn send_ping(&mut self, to: PeerIx, cx: &mut BusContext<'_>) {
+        let message = self.heartbeat_of(MessageKind::Ping, cx);
+        self.roster.set_ping_sent(to, Stamp::from(cx.now));
+        self.send_to(to, message, cx.out);
     }
 
     /// The first packet on a new link: MEET for a node that was introduced by an operator.
-    pub(super) fn greet(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
+    pub(super) fn greet(&mut self, to: PeerIx, cx: &mut BusContext<'_>) {
         let outstanding = self.peer(to).ping_sent();
         if self.peer(to).flags().has(Flags::MEET) {
-            let message = self.heartbeat_of(MessageKind::Meet, turn);
-            self.send_to(to, message, turn.out);
+            let message = self.heartbeat_of(MessageKind::Meet, cx);
+            self.send_to(to, message, cx.out);
         } else {
-            self.send_ping(to, turn);
+            self.send_ping(to, cx);
         }
         if outstanding.is_set() {
             self.roster.set_ping_sent(to, outstanding);
@@ -86,90 +86,96 @@ impl Cluster {
     }
 
     /// Sends a PONG on this node's own link: news, not an answer.
-    fn send_pong(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
-        let message = self.heartbeat_of(MessageKind::Pong, turn);
-        self.send_to(to, message, turn.out);
+    fn send_pong(&mut self, to: PeerIx, cx: &mut BusContext<'_>) {
+        let message = self.heartbeat_of(MessageKind::Pong, cx);
+        self.send_to(to, message, cx.out);
     }
 
     /// Answers where the question came from, with a PONG or a PING.
-    pub(super) fn answer(&mut self, conn: ConnId, kind: MessageKind, turn: &mut BusTurn<'_>) {
-        let message = self.heartbeat_of(kind, turn);
-        self.put(conn, message, turn.out);
+    pub(super) fn answer(&mut self, conn: ConnId, kind: MessageKind, cx: &mut BusContext<'_>) {
+        let message = self.heartbeat_of(kind, cx);
+        self.put(conn, message, cx.out);
     }
 
     /// Tells a node that somebody owns slots by a newer claim.
-    pub(super) fn send_update(&mut self, to: PeerIx, about: PeerIx, turn: &mut BusTurn<'_>) {
+    pub(super) fn send_update(&mut self, to: PeerIx, about: PeerIx, cx: &mut BusContext<'_>) {
         let owner = self.peer(about);
         let body = Body::Update {
             node: owner.id(),
             config_epoch: owner.config_epoch(),
             slots: owner.slots().without(&self.slots.unclaimed).into(),
         };
-        let message = self.packet(body, turn);
-        self.send_to(to, message, turn.out);
+        let message = self.packet(body, cx);
+        self.send_to(to, message, cx.out);
     }
 
     /// Sends a packet without gossip to all.
-    pub(super) fn broadcast(&mut self, body: Body, turn: &mut BusTurn<'_>) {
-        let message = self.packet(body, turn);
-        self.send_to_all(&message, turn.out);
+    pub(super) fn broadcast(&mut self, body: Body, cx: &mut BusContext<'_>) {
+        let message = self.packet(body, cx);
+        self.send_to_all(&message, cx.out);
     }
 
     /// Asks all for their vote.
-    pub(super) fn broadcast_auth_request(&mut self, force_ack: bool, turn: &mut BusTurn<'_>) {
-        let header = Header { force_ack, ..self.header(turn) }.into();
+    pub(super) fn broadcast_auth_request(&mut self, force_ack: bool, cx: &mut BusContext<'_>) {
+        let header = Header { force_ack, ..self.header(cx) }.into();
         let message =
             Arc::new(Message { header, body: Body::AuthRequest, cards: HeaderCards::default() });
-        self.send_to_all(&message, turn.out);
+        self.send_to_all(&message, cx.out);
     }
 
     /// Sends one packet to one node.
-    pub(super) fn send_plain(&mut self, to: PeerIx, body: Body, turn: &mut BusTurn<'_>) {
-        let message = self.packet(body, turn);
-        self.send_to(to, message, turn.out);
+    pub(super) fn send_plain(&mut self, to: PeerIx, body: Body, cx: &mut BusContext<'_>) {
+        let message = self.packet(body, cx);
+        self.send_to(to, message, cx.out);
     }
 
     /// Tells all about this node's new claim.
-    pub(super) fn broadcast_pong(&mut self, turn: &mut BusTurn<'_>) {
-        self.pong_all(|_, _| true, turn);
+    pub(super) fn broadcast_pong(&mut self, cx: &mut BusContext<'_>) {
+        self.pong_all(|_, _| true, cx);
     }
 
     /// Tells the replicas of this node's master (and its own) about its offset.
-    pub(super) fn broadcast_pong_to_ring(&mut self, turn: &mut BusTurn<'_>) {
+    pub(super) fn broadcast_pong_to_ring(&mut self, cx: &mut BusContext<'_>) {
         self.pong_all(
             |me, peer| {
                 let follows = |master| peer.is_replica() && peer.master() == Some(master);
                 follows(PeerIx::MYSELF) || me.master().is_some_and(follows)
             },
-            turn,
+            cx,
         );
     }
 
-    fn pong_all(&mut self, wanted: fn(Peer<'_>, Peer<'_>) -> bool, turn: &mut BusTurn<'_>) {
+    fn pong_all(&mut self, wanted: fn(Peer<'_>, Peer<'_>) -> bool, cx: &mut BusContext<'_>) {
         for at in 0..self.roster.len() {
             let ix = self.roster.order()[at];
             let peer = self.peer(ix);
             let named = !peer.flags().has(Flags::MYSELF.with(Flags::HANDSHAKE));
             if named && peer.is_linked() && wanted(self.me(), peer) {
-                self.send_pong(ix, turn);
+                self.send_pong(ix, cx);
             }
         }
     }
 
     /// PUBLISH: to everybody; SPUBLISH: to the nodes of this shard.
     #[doc(hidden)]
-    pub fn publish(&mut self, channel: Bytes, message: Bytes, shard: bool, turn: &mut BusTurn<'_>) {
+    pub fn publish(
+        &mut self,
+        channel: Bytes,
+        message: Bytes,
+        shard: bool,
+        cx: &mut BusContext<'_>,
+    ) {
         if !shard {
-            return self.broadcast(Body::Publish { channel, message, shard }, turn);
+            return self.broadcast(Body::Publish { channel, message, shard }, cx);
         }
         let me = self.me();
         let head = me.master().unwrap_or(PeerIx::MYSELF);
         let mut ring = vec![head];
         ring.extend(self.peer(head).replicas());
-        let packet = self.packet(Body::Publish { channel, message, shard }, turn);
+        let packet = self.packet(Body::Publish { channel, message, shard }, cx);
         for peer in ring {
             if peer != PeerIx::MYSELF {
-                self.send_to(peer, packet.clone(), turn.out);
+                self.send_to(peer, packet.clone(), cx.out);
             }
         }
     }

@@ -3,7 +3,7 @@
 //! In Redis: `updateShardId`, and the role change in `clusterProcessPacket`.
 
 use super::peer_ix::PeerIx;
-use super::{BusTurn, Cluster};
+use super::{BusContext, Cluster};
 use crate::context::log::Level::Notice;
 use crate::shapes::Fact;
 use crate::shapes::fact::{ReplicaWhy, Role};
@@ -45,10 +45,10 @@ impl Cluster {
     }
 
     /// This node leaves its shard for a new one.
-    pub(super) fn start_shard(&mut self, turn: &mut BusTurn<'_>) {
+    pub(super) fn start_shard(&mut self, cx: &mut BusContext<'_>) {
         if self.rules.shard_ids {
-            self.set_shard(PeerIx::MYSELF, NodeId::random(turn.rng));
-            self.log_topology(turn.out, |it| {
+            self.set_shard(PeerIx::MYSELF, NodeId::random(cx.rng));
+            self.log_topology(cx.out, |it| {
                 format!("Moving myself to a new shard {}.", it.shard(PeerIx::MYSELF))
             });
         }
@@ -59,67 +59,73 @@ impl Cluster {
         &mut self,
         sender: PeerIx,
         header: &Header,
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) -> bool {
         let master = header.master.and_then(|id| self.find(&id));
         match master.filter(|&master| self.share_a_shard(master, sender)) {
             Some(_) if header.config_epoch < self.peer(sender).config_epoch() => return false,
             Some(PeerIx::MYSELF) if self.is_replica() => {}
-            Some(master) => self.note_failover(sender, master, header, turn),
-            None => self.log_shard_change(sender, master, turn),
+            Some(master) => self.note_failover(sender, master, header, cx),
+            None => self.log_shard_change(sender, master, cx),
         }
         true
     }
 
     /// The old master follows a node of its own shard, so that one has its slots.
-    fn note_failover(&mut self, old: PeerIx, new: PeerIx, header: &Header, turn: &mut BusTurn<'_>) {
+    fn note_failover(
+        &mut self,
+        old: PeerIx,
+        new: PeerIx,
+        header: &Header,
+        cx: &mut BusContext<'_>,
+    ) {
         let (slots, epoch) = (self.peer(old).slots().clone(), header.config_epoch);
         for slot in slots.iter() {
             self.slots.give(&mut self.roster, slot, new);
         }
-        if self.promote_peer(new, turn.out) {
-            turn.out.note(Fact::RoleSeen { peer: self.peer(new).id(), role: Role::Master });
+        if self.promote_peer(new, cx.out) {
+            cx.out.note(Fact::RoleSeen { peer: self.peer(new).id(), role: Role::Master });
         }
         if self.peer(new).config_epoch() < epoch {
             self.roster.set_config_epoch(new, epoch);
         }
         let (to, count) = (self.peer(new).id(), u32::from(slots.len()));
         if let Some(first) = slots.iter().next() {
-            turn.out.note(Fact::SlotsMoved { to, first, count, epoch });
+            cx.out.note(Fact::SlotsMoved { to, first, count, epoch });
         }
         if count != 0 || !self.rules.logs_topology {
             let how = if self.rules.logs_topology { " and failed over" } else { "" };
             let (shard, old, new) = (self.shard(old), self.label(old), self.label(new));
-            turn.out.log.write(Notice, format_args!(
+            cx.out.log.write(Notice, format_args!(
                 "A failover occurred in shard {shard}; node {old} lost {count} slot(s){how} to node {new} with a config epoch of {epoch}"
             ));
         }
-        self.redirect_open_slots(new, turn.out);
+        self.redirect_open_slots(new, cx.out);
         if self.me().master() == Some(old) && new != PeerIx::MYSELF {
-            self.become_replica_of(new, ReplicaWhy::MasterIsReplica, turn);
+            self.become_replica_of(new, ReplicaWhy::MasterIsReplica, cx);
         }
     }
 
-    fn log_shard_change(&self, node: PeerIx, master: Option<PeerIx>, turn: &mut BusTurn<'_>) {
+    fn log_shard_change(&self, node: PeerIx, master: Option<PeerIx>, cx: &mut BusContext<'_>) {
         let (label, shard, count) =
             (self.label(node), self.shard(node), self.peer(node).slots().len());
-        turn.out.log.write(Notice, format_args!(
+        cx.out.log.write(Notice, format_args!(
             "Node {label} is no longer master of shard {shard}; removed all {count} slot(s) it used to own"
         ));
         if let Some(shard) = master.map(|master| self.shard(master)) {
-            turn.out.log.write(Notice, format_args!("Node {label} is now part of shard {shard}"));
+            cx.out.log.write(Notice, format_args!("Node {label} is now part of shard {shard}"));
         }
     }
 
     /// CLUSTER REPLICATE NO ONE: a replica becomes an empty master in a shard of its own.
     #[doc(hidden)]
-    pub fn leave_shard(&mut self, turn: &mut BusTurn<'_>) {
-        self.promote_peer(PeerIx::MYSELF, turn.out);
-        super::Consequence::Lead.hand_over(turn);
-        super::Consequence::Flush.hand_over(turn);
+    pub fn leave_shard(&mut self, cx: &mut BusContext<'_>) {
+        self.promote_peer(PeerIx::MYSELF, cx.out);
+        super::Consequence::Lead.hand_over(cx);
+        super::Consequence::Flush.hand_over(cx);
         self.slots.close_all();
         self.manual.reset();
-        self.start_shard(turn);
+        self.start_shard(cx);
         self.todo.broadcast = true;
     }
 }

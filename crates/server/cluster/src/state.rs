@@ -7,7 +7,7 @@
 
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
-use super::{BusTurn, Cluster};
+use super::{BusContext, Cluster};
 use crate::shapes::Fact;
 use crate::shapes::fact::DownWhy;
 use crate::shapes::message::Flags;
@@ -50,8 +50,8 @@ struct Census {
 }
 
 impl Cluster {
-    pub(super) fn update_state(&mut self, turn: &mut BusTurn<'_>) {
-        let now = Stamp::from(turn.now);
+    pub(super) fn update_state(&mut self, cx: &mut BusContext<'_>) {
+        let now = Stamp::from(cx.now);
         self.todo.state = false;
         if !self.state.first_computed.is_set() {
             self.state.first_computed = now;
@@ -60,24 +60,24 @@ impl Cluster {
         if me_master && !state.ok && now.since(state.first_computed) < WRITABLE_DELAY.0 {
             return;
         }
-        let down = self.why_down(now, turn.config.require_full_coverage);
-        let rejoin = turn.config.cluster_node_timeout.0.clamp(MIN_REJOIN_DELAY, MAX_REJOIN_DELAY);
+        let down = self.why_down(now, cx.config.require_full_coverage);
+        let rejoin = cx.config.cluster_node_timeout.0.clamp(MIN_REJOIN_DELAY, MAX_REJOIN_DELAY);
         match (state.ok, down) {
             (true, Some(why)) => {
                 self.state.ok = false;
-                turn.out.note(Fact::StateFail { why });
+                cx.out.note(Fact::StateFail { why });
             }
             (false, None) => {
                 let waits = now.since(self.state.last_minority) < rejoin;
                 if !(me_master && waits) {
                     self.state.ok = true;
-                    turn.out.note(Fact::StateOk);
+                    cx.out.note(Fact::StateOk);
                 }
             }
             (true, None) | (false, Some(_)) => {}
         }
         if self.rules.logs_topology && (down.is_some() || self.state.ok) {
-            self.log_down_reason(down.map(|_| self.state.last_minority == now), turn.out);
+            self.log_down_reason(down.map(|_| self.state.last_minority == now), cx.out);
         }
     }
 

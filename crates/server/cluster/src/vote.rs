@@ -6,7 +6,7 @@
 
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
-use super::{BusTurn, Cluster};
+use super::{BusContext, Cluster};
 use crate::shapes::Fact;
 use crate::shapes::fact::Denial;
 use crate::shapes::message::{Body, Header};
@@ -21,10 +21,10 @@ impl Cluster {
         &mut self,
         candidate: PeerIx,
         request: &Header,
-        turn: &mut BusTurn<'_>,
+        cx: &mut BusContext<'_>,
     ) {
-        let stamp = Stamp::from(turn.now);
-        let timeout = turn.config.cluster_node_timeout;
+        let stamp = Stamp::from(cx.now);
+        let timeout = cx.config.cluster_node_timeout;
         match self.judge(stamp, candidate, request, timeout) {
             Ok(about) => {
                 let epoch = self.current_epoch;
@@ -32,10 +32,10 @@ impl Cluster {
                 self.last_vote_epoch = epoch;
                 self.voted.insert(about, stamp);
                 self.save_for_sure();
-                self.send_plain(candidate, Body::AuthAck, turn);
-                turn.out.note(Fact::Voted { candidate: request.sender, epoch });
+                self.send_plain(candidate, Body::AuthAck, cx);
+                cx.out.note(Fact::Voted { candidate: request.sender, epoch });
             }
-            Err(why) => turn.out.note(Fact::VoteDenied { candidate: request.sender, why }),
+            Err(why) => cx.out.note(Fact::VoteDenied { candidate: request.sender, why }),
         }
     }
 

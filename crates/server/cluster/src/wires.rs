@@ -12,7 +12,7 @@ use super::outgoing::Outgoing;
 use super::peer_ix::PeerIx;
 use super::record::BusLink;
 use super::stamp::Stamp;
-use super::{BusTurn, Cluster};
+use super::{BusContext, Cluster};
 use crate::context::conn_table::ConnTable;
 use crate::context::io::{ConnId, Outbox, Port};
 use crate::words::{Host, HostPort, Time};
@@ -217,15 +217,15 @@ impl Cluster {
 
     /// In Redis: `clusterLinkConnectHandler`. A packet is sent at once; a ping that was outstanding
     /// keeps its clock, so that reconnecting does not hide a failure.
-    pub fn connected(&mut self, conn: ConnId, turn: &mut BusTurn<'_>) {
+    pub fn connected(&mut self, conn: ConnId, cx: &mut BusContext<'_>) {
         let Some(peer) = self.wires.get(conn).and_then(|wire| wire.peer) else { return };
         let waits = self.wires.outgoing.waits(conn);
         if waits {
-            self.greet(peer, turn);
+            self.greet(peer, cx);
         }
         let link = self.peer(peer).link().map(|link| BusLink { up: true, ..link });
         self.roster.set_link(peer, link);
-        if waits { self.wires.outgoing.write(conn, turn.out) } else { self.greet(peer, turn) }
+        if waits { self.wires.outgoing.write(conn, cx.out) } else { self.greet(peer, cx) }
     }
 
     /// In Redis: `clusterAcceptHandler`. Strangers are welcome; they cannot do much.

@@ -1,7 +1,7 @@
-//! The hall of a node: what all its rooms share, and all that they can touch beside themselves.
+//! The hall of a node: what all its subsystems share, and all that they can touch beside themselves.
 //!
-//! Each room is a package that knows this one and no other room. So the compiler holds the walls between them, and
-//! after a change in one it leaves the others alone. Absent: the node, which gives each room its [`turn`] and carries
+//! Each subsystem is a package that knows this one and no other subsystem. So the compiler holds the walls between them, and
+//! after a change in one it leaves the others alone. Absent: the node, which gives each subsystem its [`turn`] and carries
 //! what one leaves to the next (`crates/engine/src/node/between/`).
 
 pub mod conn_table;
@@ -12,10 +12,13 @@ pub mod io;
 pub mod log;
 pub mod replica_links;
 pub mod scratch;
-pub mod turn;
+pub mod step;
 
 use slotlab_common::{shapes, words};
 use slotlab_data as data;
 
 /// The version of Redis that is simulated unless a configuration has another profile.
 pub const VERSION: &str = "7.0.15";
+
+#[doc(hidden)]
+pub use self::step as turn;

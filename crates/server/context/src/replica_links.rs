@@ -1,8 +1,8 @@
-//! A replica is a client whose output replication keeps: the one thing that two rooms have in common.
+//! A replica is a client whose output replication keeps: the one thing that two subsystems have in common.
 
 use crate::io::ConnId;
 
-/// All that the clients' room may ask of replication.
+/// All that the clients' subsystem may ask of replication.
 #[doc(hidden)]
 pub trait ReplicaLinks {
     /// Whether a connection is a replica's.

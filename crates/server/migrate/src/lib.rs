@@ -8,7 +8,7 @@ use slotlab_context as context;
 use slotlab_data as data;
 
 use crate::context::io::{ConnId, Outbox, Port};
-use crate::context::turn::Turn;
+use crate::context::step::StepContext;
 use crate::data::{Keyspace, dump};
 use crate::shapes::stream::ClientData;
 use crate::words::{Argv, Millis, Reply, Time};
@@ -123,17 +123,17 @@ impl Migrations {
         (client, argv): (ConnId, Argv),
         target: SocketAddr,
         request: MigrateRequest,
-        turn: &mut Turn<'_, &Keyspace>,
+        cx: &mut StepContext<'_, &Keyspace>,
     ) -> Option<Migrated> {
         let cached = self.cached.get(&target).copied();
         let conn =
-            cached.map_or_else(|| turn.out.connect(target, Port::Client), |cached| cached.conn);
+            cached.map_or_else(|| cx.out.connect(target, Port::Client), |cached| cached.conn);
         self.running = Some(Migration {
             client,
             argv,
             conn,
             target,
-            until: turn.now + request.timeout,
+            until: cx.now + request.timeout,
             connected: cached.is_some(),
             request,
             expected: std::collections::VecDeque::new(),
@@ -141,25 +141,24 @@ impl Migrations {
             first_error: None,
             barred: false,
         });
-        self.send_keys(cached?.db, turn)
+        self.send_keys(cached?.db, cx)
     }
 
     /// The target accepted the connection.
-    pub fn connected(&mut self, turn: &mut Turn<'_, &Keyspace>) -> Option<Migrated> {
+    pub fn connected(&mut self, cx: &mut StepContext<'_, &Keyspace>) -> Option<Migrated> {
         self.running.as_mut()?.connected = true;
-        self.send_keys(None, turn)
+        self.send_keys(None, cx)
     }
 
     fn send_keys(
         &mut self,
         selected: Option<i64>,
-        turn: &mut Turn<'_, &Keyspace>,
+        cx: &mut StepContext<'_, &Keyspace>,
     ) -> Option<Migrated> {
-        let (now, cluster) = (turn.now, turn.config.cluster_enabled);
+        let (now, cluster) = (cx.now, cx.config.cluster_enabled);
         let migration = self.running.as_mut()?;
         let request = &migration.request;
-        let mut send =
-            |words: Argv| turn.out.send_client(migration.conn, ClientData::Request(words));
+        let mut send = |words: Argv| cx.out.send_client(migration.conn, ClientData::Request(words));
         if !request.auth.is_empty() {
             send(Argv::new(std::iter::once(Bytes::from("AUTH")).chain(request.auth.clone())));
             migration.expected.push_back(Expected::Auth);
@@ -169,7 +168,7 @@ impl Migrations {
             migration.expected.push_back(Expected::Select);
         }
         for key in &request.keys {
-            let Some(entry) = turn.beside.get(key) else { continue };
+            let Some(entry) = cx.beside.get(key) else { continue };
             let ttl = entry.expires.map_or(0, |at| at.saturating_sub(now.unix_ms()).max(1));
             let name = if cluster { "RESTORE-ASKING" } else { "RESTORE" };
             let ttl = Bytes::from(ttl.to_string());
@@ -177,7 +176,7 @@ impl Migrations {
                 Bytes::from(name),
                 key.clone(),
                 ttl,
-                dump::dump_in(turn.config.profile().rules(), &entry.value),
+                dump::dump_in(cx.config.profile().rules(), &entry.value),
             ];
             if request.replace {
                 words.push(Bytes::from("REPLACE"));

@@ -6,7 +6,7 @@
 //! In Redis: `rdbSaveBackground`, `rewriteAppendOnlyFileBackground`, `backgroundRewriteDoneHandler`,
 //! `loadAppendOnlyFiles`, `aofOpenIfNeededOnServerStart` (rdb.c, aof.c 7.0.15).
 
-use super::{DiskTurn, Persistence};
+use super::{DiskContext, Persistence};
 use crate::context::dataset::{Saved, Snapshot, tell_of_saving};
 use crate::context::dataset::{
     log_rdb_header, log_rdb_refusal, tell_of_cow, tell_of_keys, used_memory,
@@ -83,41 +83,41 @@ impl AofFiles {
 #[doc(hidden)]
 impl Persistence {
     /// What the append-only files are called.
-    fn aof_name(&self, turn: &DiskTurn<'_>) -> String {
-        turn.config.get("appendfilename").unwrap_or_default()
+    fn aof_name(&self, cx: &DiskContext<'_>) -> String {
+        cx.config.get("appendfilename").unwrap_or_default()
     }
 
     /// After loading: the files are opened, or made.
-    pub(super) fn open_aof(&mut self, found: bool, turn: &mut DiskTurn<'_>) {
-        if !turn.config.appendonly {
+    pub(super) fn open_aof(&mut self, found: bool, cx: &mut DiskContext<'_>) {
+        if !cx.config.appendonly {
             return;
         }
-        let name = self.aof_name(turn);
+        let name = self.aof_name(cx);
         if found {
             let incr = self.aof.incr(&name);
-            return turn
+            return cx
                 .out
                 .log
                 .write(Notice, format!("Opening AOF incr file {incr} on server start"));
         }
-        log_saving(LogWriter::Master, turn);
-        let files = AofFiles { generation: 1, made: turn.now, ..AofFiles::default() };
-        turn.out
+        log_saving(LogWriter::Master, cx);
+        let files = AofFiles { generation: 1, made: cx.now, ..AofFiles::default() };
+        cx.out
             .log
             .write(Notice, format!("Creating AOF base file {} on server start", files.base(&name)));
-        turn.out
+        cx.out
             .log
             .write(Notice, format!("Creating AOF incr file {} on server start", files.incr(&name)));
         self.aof = files;
-        self.aof_format = RdbFormat::of(turn.config.profile());
+        self.aof_format = RdbFormat::of(cx.config.profile());
     }
 
     /// It reads both parts.
-    pub(super) fn tell_of_aof(&self, turn: &mut DiskTurn<'_>) {
-        let (name, files) = (self.aof_name(turn), self.aof);
-        let log = &mut turn.out.log;
+    pub(super) fn tell_of_aof(&self, cx: &mut DiskContext<'_>) {
+        let (name, files) = (self.aof_name(cx), self.aof);
+        let log = &mut cx.out.log;
         log.write(Notice, "Reading RDB base file on AOF loading...");
-        log_rdb_header(log, self.aof_format, turn.now, files.made, used_memory(0));
+        log_rdb_header(log, self.aof_format, cx.now, files.made, used_memory(0));
         log.write(Notice, "RDB is base AOF");
         tell_of_keys(log, files.base_keys, 0);
         log.write(Notice, format!("DB loaded from base file {}: 0.000 seconds", files.base(&name)));
@@ -129,11 +129,11 @@ impl Persistence {
     }
 
     /// Logs why the base file is not loaded, and returns the line with the reason.
-    pub(super) fn log_aof_refusal(&self, file: &Saved, turn: &mut DiskTurn<'_>) -> String {
+    pub(super) fn log_aof_refusal(&self, file: &Saved, cx: &mut DiskContext<'_>) -> String {
         const ADVICE: &str =
             "make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>";
-        let base = self.aof.base(&self.aof_name(turn));
-        let log = &mut turn.out.log;
+        let base = self.aof.base(&self.aof_name(cx));
+        let log = &mut cx.out.log;
         if file.format().has_redis_signature() {
             let reason = log_rdb_refusal(log, file.format(), true);
             log.write(
@@ -145,8 +145,8 @@ impl Persistence {
             return reason;
         }
         // Without that signature, Redis reads the file as commands.
-        let details = if turn.config.profile().rules().logs_bad_aof_size {
-            let folder = turn.config.get("appenddirname").unwrap_or_default();
+        let details = if cx.config.profile().rules().logs_bad_aof_size {
+            let folder = cx.config.get("appenddirname").unwrap_or_default();
             let bytes = file.snapshot().rdb().len();
             format!(
                 "{folder}/{base} at offset 0.          {ADVICE}.          Alternatively you can set the 'aof-load-corrupt-tail-max-size' configuration option to {bytes} and restart the server."
@@ -160,97 +160,95 @@ impl Persistence {
     }
 
     /// A child writes `dump.rdb`.
-    pub fn save_in_background(&mut self, turn: &mut DiskTurn<'_>) {
+    pub fn save_in_background(&mut self, cx: &mut DiskContext<'_>) {
         let pid = self.fork();
-        self.stats.snapshot.set_running(turn.now, true);
-        turn.out.log.write(Notice, format!("Background saving started by pid {pid}"));
-        log_saving(LogWriter::Child(pid), turn);
-        turn.out.log.write_as(LogWriter::Child(pid), Notice, "DB saved on disk");
-        tell_of_cow(&mut turn.out.log, pid, "RDB");
+        self.stats.snapshot.set_running(cx.now, true);
+        cx.out.log.write(Notice, format!("Background saving started by pid {pid}"));
+        log_saving(LogWriter::Child(pid), cx);
+        cx.out.log.write_as(LogWriter::Child(pid), Notice, "DB saved on disk");
+        tell_of_cow(&mut cx.out.log, pid, "RDB");
         self.children.working = Some(Child::Saves);
 
-        self.save(turn);
+        self.save(cx);
     }
 
     /// The process itself writes `dump.rdb`.
-    pub fn save_and_tell(&mut self, turn: &mut DiskTurn<'_>) {
-        self.save(turn);
-        turn.out.log.write(Notice, "DB saved on disk");
+    pub fn save_and_tell(&mut self, cx: &mut DiskContext<'_>) {
+        self.save(cx);
+        cx.out.log.write(Notice, "DB saved on disk");
     }
 
     /// A child writes the append-only file anew; `restarts` if none was written until now.
-    pub fn rewrite_aof(&mut self, restarts: bool, turn: &mut DiskTurn<'_>) {
+    pub fn rewrite_aof(&mut self, restarts: bool, cx: &mut DiskContext<'_>) {
         let before = self.aof.generation != 0;
         let next = AofFiles {
             generation: self.aof.generation + 1,
-            base_keys: turn.beside.keys.len() as u64,
-            made: turn.now,
+            base_keys: cx.beside.keys.len() as u64,
+            made: cx.now,
             grown: false,
         };
         if restarts {
             let text = format!("Creating AOF incr file {TEMPORARY} on background rewrite");
-            turn.out.log.write(Notice, text);
-        } else if turn.config.appendonly {
-            let incr = next.incr(&self.aof_name(turn));
+            cx.out.log.write(Notice, text);
+        } else if cx.config.appendonly {
+            let incr = next.incr(&self.aof_name(cx));
             let text = format!("Creating AOF incr file {incr} on background rewrite");
-            turn.out.log.write(Notice, text);
+            cx.out.log.write(Notice, text);
         }
         self.aof = next;
-        self.aof_format = RdbFormat::of(turn.config.profile());
+        self.aof_format = RdbFormat::of(cx.config.profile());
         let pid = self.fork();
         self.stats.aof_rewrites += 1;
-        self.stats.rewrite.set_running(turn.now, true);
+        self.stats.rewrite.set_running(cx.now, true);
         let text = format!("Background append only file rewriting started by pid {pid}");
-        turn.out.log.write(Notice, text);
-        log_saving(LogWriter::Child(pid), turn);
+        cx.out.log.write(Notice, text);
+        log_saving(LogWriter::Child(pid), cx);
         let file = format!("Successfully created the temporary AOF base file {}", temporary(pid));
-        turn.out.log.write_as(LogWriter::Child(pid), Notice, file);
-        tell_of_cow(&mut turn.out.log, pid, "AOF rewrite");
+        cx.out.log.write_as(LogWriter::Child(pid), Notice, file);
+        tell_of_cow(&mut cx.out.log, pid, "AOF rewrite");
         self.children.working = Some(Child::Rewrites { pid, before, restarts });
     }
 
     /// After a full synchronization the append-only file starts again from the new dataset.
-    pub fn restart_aof(&mut self, turn: &mut DiskTurn<'_>) {
-        let rules = turn.config.profile().rules();
+    pub fn restart_aof(&mut self, cx: &mut DiskContext<'_>) {
+        let rules = cx.config.profile().rules();
         if !rules.reuses_rdb_as_aof {
             if rules.logs_saved_keys {
-                turn.out
+                cx.out
                     .log
                     .write(Notice, "MASTER <-> REPLICA sync: Starting AOF after a successful sync");
             }
-            return self.rewrite_aof(true, turn);
+            return self.rewrite_aof(true, cx);
         }
-        let (name, old) = (self.aof_name(turn), self.aof);
+        let (name, old) = (self.aof_name(cx), self.aof);
         self.aof_format = self.rdb.as_ref().map_or(self.aof_format, Saved::format);
-        let base_keys = turn.beside.keys.len() as u64;
+        let base_keys = cx.beside.keys.len() as u64;
         self.aof =
-            AofFiles { generation: old.generation + 1, base_keys, made: turn.now, grown: false };
+            AofFiles { generation: old.generation + 1, base_keys, made: cx.now, grown: false };
         for file in [old.incr(&name), old.base(&name)] {
-            turn.out
-                .log
-                .write(Notice, format!("Removing the history file {file} in the background"));
+            cx.out.log.write(Notice, format!("Removing the history file {file} in the background"));
         }
         let text =
             format!("Reused RDB file from primary sync as AOF base file: {}", self.aof.base(&name));
-        turn.out.log.write(Notice, text);
+        cx.out.log.write(Notice, text);
     }
 
     /// Each `serverCron`. In Redis: `checkChildrenDone`.
-    pub(super) fn notice_children(&mut self, turn: &mut DiskTurn<'_>) {
+    pub(super) fn notice_children(&mut self, cx: &mut DiskContext<'_>) {
         match self.children.working.take() {
             None => {}
             Some(Child::Saves) => {
-                turn.out.log.write(Notice, "Background saving terminated with success");
+                cx.out.log.write(Notice, "Background saving terminated with success");
             }
             Some(Child::Rewrites { pid, before, restarts }) => {
-                self.tell_of_rewriting(pid, before, restarts, turn);
+                self.tell_of_rewriting(pid, before, restarts, cx);
             }
         }
     }
 
-    fn tell_of_rewriting(&self, pid: u32, before: bool, restarts: bool, turn: &mut DiskTurn<'_>) {
-        let (name, files) = (self.aof_name(turn), self.aof);
-        let log = &mut turn.out.log;
+    fn tell_of_rewriting(&self, pid: u32, before: bool, restarts: bool, cx: &mut DiskContext<'_>) {
+        let (name, files) = (self.aof_name(cx), self.aof);
+        let log = &mut cx.out.log;
         log.write(Notice, "Background AOF rewrite terminated with success");
         let (from, to) = (temporary(pid), files.base(&name));
         let renamed = |kind, from: &str, to: &str| {
@@ -272,7 +270,7 @@ fn temporary(pid: u32) -> String {
     format!("temp-rewriteaof-bg-{pid}.aof")
 }
 
-fn log_saving(writer: LogWriter, turn: &mut DiskTurn<'_>) {
-    let (now, memory) = (turn.now, &turn.beside);
-    tell_of_saving(&mut turn.out.log, writer, || Snapshot::new(now, memory.keys, *memory.history));
+fn log_saving(writer: LogWriter, cx: &mut DiskContext<'_>) {
+    let (now, memory) = (cx.now, &cx.beside);
+    tell_of_saving(&mut cx.out.log, writer, || Snapshot::new(now, memory.keys, *memory.history));
 }

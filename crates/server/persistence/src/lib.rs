@@ -22,7 +22,7 @@ use slotlab_data as data;
 use crate::context::dataset::History;
 use crate::context::io::Outbox;
 use crate::context::log::Level::Notice;
-use crate::context::turn::Turn;
+use crate::context::step::StepContext;
 use crate::data::Keyspace;
 use crate::shapes::profile::RdbFormat;
 use crate::shapes::{Config, Profile};
@@ -36,7 +36,7 @@ pub const READY: &str = "Ready to accept connections";
 
 /// Persistence's turn.
 #[doc(hidden)]
-pub type DiskTurn<'a> = Turn<'a, InMemory<'a>>;
+pub type DiskContext<'a> = StepContext<'a, InMemory<'a>>;
 
 /// What there is to be saved: all that this room sees of the others.
 #[doc(hidden)]
@@ -164,17 +164,17 @@ impl Persistence {
     }
 
     /// The save point that asks for one.
-    fn snapshot_is_due(&self, turn: &DiskTurn<'_>) -> Option<(u64, u64)> {
-        let age_s = turn.now.unix_s().saturating_sub(self.saved_at.unix_s());
+    fn snapshot_is_due(&self, cx: &DiskContext<'_>) -> Option<(u64, u64)> {
+        let age_s = cx.now.unix_s().saturating_sub(self.saved_at.unix_s());
         let changes = self.changes;
         let due = |&&(seconds, least): &&(u64, u64)| least <= changes && seconds < age_s;
-        turn.config.save.iter().find(due).copied()
+        cx.config.save.iter().find(due).copied()
     }
 
     /// Writes `dump.rdb`.
-    fn save(&mut self, turn: &DiskTurn<'_>) {
-        self.rdb = Some(turn.beside.saved(turn.now, RdbFormat::of(turn.config.profile())));
-        self.saved_at = turn.now;
+    fn save(&mut self, cx: &DiskContext<'_>) {
+        self.rdb = Some(cx.beside.saved(cx.now, RdbFormat::of(cx.config.profile())));
+        self.saved_at = cx.now;
         self.changes = 0;
     }
 
@@ -192,8 +192,8 @@ impl Persistence {
 
     /// Keeps the append-only file as it is now. In Redis: `stopAppendOnly`.
     #[doc(hidden)]
-    pub fn stop_aof(&mut self, turn: &DiskTurn<'_>) {
-        self.old_aof = self.disk(turn.config, turn.beside).aof;
+    pub fn stop_aof(&mut self, cx: &DiskContext<'_>) {
+        self.old_aof = self.disk(cx.config, cx.beside).aof;
     }
 
     /// Writes the configuration into its file. In Redis: `rewriteConfig`.
@@ -219,20 +219,20 @@ impl Persistence {
 
     /// Each `serverCron`. Says whether a snapshot was due, and made.
     #[doc(hidden)]
-    pub fn cron(&mut self, turn: &mut DiskTurn<'_>) -> bool {
-        self.notice_children(turn);
-        let Some((seconds, changes)) = self.snapshot_is_due(turn) else { return false };
-        turn.out.log.write(Notice, format!("{changes} changes in {seconds} seconds. Saving..."));
-        self.save_in_background(turn);
+    pub fn cron(&mut self, cx: &mut DiskContext<'_>) -> bool {
+        self.notice_children(cx);
+        let Some((seconds, changes)) = self.snapshot_is_due(cx) else { return false };
+        cx.out.log.write(Notice, format!("{changes} changes in {seconds} seconds. Saving..."));
+        self.save_in_background(cx);
         true
     }
 
     /// After the commands of a round.
     #[doc(hidden)]
     #[inline]
-    pub fn before_sleep(&mut self, turn: &mut DiskTurn<'_>) {
-        if std::mem::take(&mut self.flushed) && !turn.config.save.is_empty() {
-            self.save_and_tell(turn);
+    pub fn before_sleep(&mut self, cx: &mut DiskContext<'_>) {
+        if std::mem::take(&mut self.flushed) && !cx.config.save.is_empty() {
+            self.save_and_tell(cx);
         }
     }
 }
@@ -240,3 +240,6 @@ impl Persistence {
 // Names from the first release.
 #[doc(hidden)]
 pub use crate::context::dataset::{Saved, Snapshot};
+
+#[doc(hidden)]
+pub use self::DiskContext as DiskTurn;

@@ -2,7 +2,7 @@
 //!
 //! In Redis: `loadDataFromDisk`. Spec: replication 9, bus 9.
 
-use super::{Disk, DiskTurn, Persistence};
+use super::{Disk, DiskContext, Persistence};
 use crate::context::dataset::{
     CACHED_MYSELF, History, Saved, log_rdb_header, log_rdb_refusal, tell_of_keys, travel_time,
     used_memory,
@@ -25,37 +25,37 @@ pub struct Restored {
 impl Persistence {
     /// Checks that this version can read the file that [`Persistence::load`] would. An error is the logged reason.
     #[doc(hidden)]
-    pub fn check_format(&mut self, disk: &Disk, turn: &mut DiskTurn<'_>) -> Result<(), String> {
-        let file = if turn.config.appendonly { &disk.aof } else { &disk.rdb };
-        let unreadable = file.as_ref().filter(|it| !it.format().is_readable_by(turn.config));
-        unreadable.map_or(Ok(()), |file| Err(self.refuse(file, turn)))
+    pub fn check_format(&mut self, disk: &Disk, cx: &mut DiskContext<'_>) -> Result<(), String> {
+        let file = if cx.config.appendonly { &disk.aof } else { &disk.rdb };
+        let unreadable = file.as_ref().filter(|it| !it.format().is_readable_by(cx.config));
+        unreadable.map_or(Ok(()), |file| Err(self.refuse(file, cx)))
     }
 
     #[inline(never)]
-    fn refuse(&mut self, file: &Saved, turn: &mut DiskTurn<'_>) -> String {
+    fn refuse(&mut self, file: &Saved, cx: &mut DiskContext<'_>) -> String {
         self.load_failed = true;
-        if turn.config.appendonly {
-            return self.log_aof_refusal(file, turn);
+        if cx.config.appendonly {
+            return self.log_aof_refusal(file, cx);
         }
-        let reason = log_rdb_refusal(&mut turn.out.log, file.format(), false);
-        turn.out.log.write(Warning, "Fatal error loading the DB: Invalid argument. Exiting.");
+        let reason = log_rdb_refusal(&mut cx.out.log, file.format(), false);
+        cx.out.log.write(Warning, "Fatal error loading the DB: Invalid argument. Exiting.");
         reason
     }
 
     /// Reads the dataset at start: the append-only file if it is in use, else the snapshot.
     #[doc(hidden)]
-    pub fn load(&mut self, disk: &Disk, is_replica: bool, turn: &mut DiskTurn<'_>) -> Restored {
-        let (file, from) = if turn.config.appendonly {
+    pub fn load(&mut self, disk: &Disk, is_replica: bool, cx: &mut DiskContext<'_>) -> Restored {
+        let (file, from) = if cx.config.appendonly {
             (&disk.aof, DiskKind::Aof)
         } else {
             (&disk.rdb, DiskKind::Rdb)
         };
-        let restored = file.as_ref().map(|saved| self.read(saved, from, is_replica, turn));
+        let restored = file.as_ref().map(|saved| self.read(saved, from, is_replica, cx));
         // Only somebody who has been here before can have lost something.
         if file.is_none() && disk.nodes_conf.is_some() {
-            turn.out.note(Fact::StartedEmpty);
+            cx.out.note(Fact::StartedEmpty);
         }
-        self.open_aof(file.is_some(), turn);
+        self.open_aof(file.is_some(), cx);
         restored.unwrap_or_default()
     }
 
@@ -64,15 +64,15 @@ impl Persistence {
         file: &Saved,
         from: DiskKind,
         is_replica: bool,
-        turn: &mut DiskTurn<'_>,
+        cx: &mut DiskContext<'_>,
     ) -> Restored {
         let snapshot = file.snapshot();
         let restored = match from {
             DiskKind::Aof => {
-                self.tell_of_aof(turn);
+                self.tell_of_aof(cx);
                 Restored { keyspace: snapshot.keyspace.clone(), history: None }
             }
-            DiskKind::Rdb => read_dump(turn.now, file, is_replica, turn.out),
+            DiskKind::Rdb => read_dump(cx.now, file, is_replica, cx.out),
         };
         let (all, kept) = (snapshot.keyspace.len() as u64, restored.keyspace.len() as u64);
         self.count_loaded(
@@ -81,9 +81,9 @@ impl Persistence {
         );
         let window = travel_time(&restored.keyspace);
         if window != Millis(0) {
-            self.loading_until = Some(turn.now + window);
+            self.loading_until = Some(cx.now + window);
         }
-        turn.out.note(Fact::Loaded { keys: restored.keyspace.len() as u32, from });
+        cx.out.note(Fact::Loaded { keys: restored.keyspace.len() as u32, from });
         restored
     }
 }

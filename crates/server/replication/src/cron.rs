@@ -4,7 +4,7 @@
 
 use super::downstream::{Replica, ReplicaState};
 use super::link::{ConnectWhy, MasterLink};
-use super::{Replication, SyncTurn};
+use super::{Replication, SyncContext};
 use crate::context::io::{ConnId, Outbox};
 use crate::context::log::Level::{Notice, Warning};
 use crate::shapes::Config;
@@ -14,37 +14,37 @@ use crate::words::Time;
 #[doc(hidden)]
 impl Replication {
     /// Connects to the master if there is no link, or says how far it is.
-    pub fn tend_master(&mut self, turn: &mut SyncTurn<'_>) {
+    pub fn tend_master(&mut self, cx: &mut SyncContext<'_>) {
         if matches!(self.upstream.as_ref().map(|up| &up.link), Some(MasterLink::Waiting)) {
             // No fact: it may go on for hours.
-            self.open_link(ConnectWhy::First, turn);
+            self.open_link(ConnectWhy::First, cx);
         }
-        self.acknowledge(turn.out);
+        self.acknowledge(cx.out);
     }
 
     /// The end of a second. Says whether a fork is to begin.
-    pub fn tend_replicas(&mut self, turn: &mut SyncTurn<'_>) -> bool {
-        self.keep_waiting_replicas(turn.out);
-        self.drop_silent_replicas(turn);
-        self.free_unused_backlog(turn);
-        self.count_good_replicas(turn.now, turn.config.min_replicas_max_lag);
+    pub fn tend_replicas(&mut self, cx: &mut SyncContext<'_>) -> bool {
+        self.keep_waiting_replicas(cx.out);
+        self.drop_silent_replicas(cx);
+        self.free_unused_backlog(cx);
+        self.count_good_replicas(cx.now, cx.config.min_replicas_max_lag);
         if self.idle_since.0 != self.offset() {
             self.idle_since = (self.offset(), self.seconds);
         }
         self.seconds += 1;
-        self.fork_is_due(turn)
+        self.fork_is_due(cx)
     }
 
-    fn is_too_long(&self, since: Time, turn: &SyncTurn<'_>) -> bool {
-        turn.config.repl_timeout < turn.now.unix_s().saturating_sub(since.unix_s())
+    fn is_too_long(&self, since: Time, cx: &SyncContext<'_>) -> bool {
+        cx.config.repl_timeout < cx.now.unix_s().saturating_sub(since.unix_s())
     }
 
     /// Whether the master was silent for too long, which is logged.
-    pub fn gives_up_on_master(&mut self, turn: &mut SyncTurn<'_>) -> bool {
+    pub fn gives_up_on_master(&mut self, cx: &mut SyncContext<'_>) -> bool {
         let Some(up) = &self.upstream else { return false };
-        let silent = up.link.heard().is_some_and(|heard| self.is_too_long(heard, turn));
+        let silent = up.link.heard().is_some_and(|heard| self.is_too_long(heard, cx));
         if silent {
-            turn.out.log.write(Warning, timeout(&up.link));
+            cx.out.log.write(Warning, timeout(&up.link));
         }
         silent
     }
@@ -72,28 +72,28 @@ impl Replication {
         }
     }
 
-    fn drop_silent_replicas(&mut self, turn: &mut SyncTurn<'_>) {
-        let silent = |r: &&Replica| r.is_online() && self.is_too_long(r.acked_at, turn);
+    fn drop_silent_replicas(&mut self, cx: &mut SyncContext<'_>) {
+        let silent = |r: &&Replica| r.is_online() && self.is_too_long(r.acked_at, cx);
         let silent: Vec<(ConnId, String)> =
             self.replicas.iter().filter(silent).map(|r| (r.conn, r.name())).collect();
         for (conn, name) in silent {
-            turn.out.log.write(
+            cx.out.log.write(
                 Warning,
                 format_args!("Disconnecting timedout replica (streaming sync): {name}"),
             );
-            self.drop_replica(conn, turn);
+            self.drop_replica(conn, cx);
         }
     }
 
     /// After an hour without replicas the backlog goes; who comes later needs everything.
-    fn free_unused_backlog(&mut self, turn: &mut SyncTurn<'_>) {
-        let limit = turn.config.repl_backlog_ttl;
-        let alone = turn.now.unix_s().saturating_sub(self.alone_since.unix_s());
+    fn free_unused_backlog(&mut self, cx: &mut SyncContext<'_>) {
+        let limit = cx.config.repl_backlog_ttl;
+        let alone = cx.now.unix_s().saturating_sub(self.alone_since.unix_s());
         let unused = self.upstream.is_none() && self.replicas.is_empty();
         if limit != 0 && unused && self.backlog.is_some() && limit < alone {
-            self.history.renew(turn.rng);
+            self.history.renew(cx.rng);
             self.backlog = None;
-            turn.out.log.write(
+            cx.out.log.write(
                 Notice,
                 format_args!(
                     "Replication backlog freed after {limit} seconds without connected replicas."
@@ -103,15 +103,15 @@ impl Replication {
     }
 
     /// Whether the replica that waits longest has waited long enough for others to join it.
-    fn fork_is_due(&self, turn: &SyncTurn<'_>) -> bool {
+    fn fork_is_due(&self, cx: &SyncContext<'_>) -> bool {
         let waiting = self.replicas.iter().filter_map(|replica| match replica.progress {
             ReplicaState::AwaitingFork { since } => {
-                Some(turn.now.unix_s().saturating_sub(since.unix_s()))
+                Some(cx.now.unix_s().saturating_sub(since.unix_s()))
             }
             ReplicaState::Receiving | ReplicaState::AwaitingAck | ReplicaState::Streaming => None,
         });
         let delay =
-            if turn.config.repl_diskless_sync { turn.config.repl_diskless_sync_delay } else { 0 };
+            if cx.config.repl_diskless_sync { cx.config.repl_diskless_sync_delay } else { 0 };
         self.fork.is_none() && waiting.max().is_some_and(|waited| delay <= waited)
     }
 }

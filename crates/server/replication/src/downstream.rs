@@ -4,13 +4,13 @@
 //! In Redis: `server.slaves`, `replstate`, `startBgsaveForReplication`, `updateSlavesWaitingBgsave`,
 //! `replicaStartCommandStream`. Spec: replication 3 to 5.
 
-use super::{Replication, SyncTurn};
+use super::{Replication, SyncContext};
 use crate::context::dataset::tell_of_saving;
 use crate::context::dataset::{Saved, Snapshot, tell_of_cow, travel_time};
 use crate::context::io::{ConnId, Outbox};
 use crate::context::log::Level::{Notice, Warning};
 use crate::context::log::LogWriter;
-use crate::context::turn::Turn;
+use crate::context::step::StepContext;
 use crate::data::Keyspace;
 use crate::shapes::Fact;
 use crate::shapes::profile::RdbFormat;
@@ -124,95 +124,95 @@ impl Replication {
     }
 
     /// In Redis: `checkChildrenDone`, for a child that wrote to sockets.
-    pub fn end_fork(&mut self, turn: &mut SyncTurn<'_>) {
-        let Some(fork) = self.fork.filter(|fork| fork.ends <= turn.now) else { return };
-        tell_of_forks_end(fork, &self.replicas, turn.out);
+    pub fn end_fork(&mut self, cx: &mut SyncContext<'_>) {
+        let Some(fork) = self.fork.filter(|fork| fork.ends <= cx.now) else { return };
+        tell_of_forks_end(fork, &self.replicas, cx.out);
         self.fork = None;
         for replica in &mut self.replicas {
             if replica.progress == ReplicaState::Receiving {
                 replica.progress = ReplicaState::AwaitingAck;
-                replica.acked_at = turn.now;
+                replica.acked_at = cx.now;
             }
         }
     }
 
     /// Snapshots the dataset for all replicas that wait for one. In Redis: `rdbSaveToSlavesSockets`.
-    pub fn begin_fork(&mut self, pid: u32, keyspace: &Keyspace, turn: &mut SyncTurn<'_>) {
-        let diskless = turn.config.repl_diskless_sync;
+    pub fn begin_fork(&mut self, pid: u32, keyspace: &Keyspace, cx: &mut SyncContext<'_>) {
+        let diskless = cx.config.repl_diskless_sync;
 
         let waiting = self
             .replicas
             .iter()
             .filter(|it| matches!(it.progress, ReplicaState::AwaitingFork { .. }));
         let on_channel: Vec<String> =
-            waiting.filter(|_| turn.config.uses_rdb_channel()).map(Replica::name).collect();
-        tell_of_fork(pid, diskless, &on_channel, turn.out);
-        tell_of_saving(&mut turn.out.log, LogWriter::Child(pid), || {
-            Snapshot::new(turn.now, keyspace, self.history)
+            waiting.filter(|_| cx.config.uses_rdb_channel()).map(Replica::name).collect();
+        tell_of_fork(pid, diskless, &on_channel, cx.out);
+        tell_of_saving(&mut cx.out.log, LogWriter::Child(pid), || {
+            Snapshot::new(cx.now, keyspace, self.history)
         });
-        let snapshot = Snapshot::new(turn.now, keyspace, self.history);
+        let snapshot = Snapshot::new(cx.now, keyspace, self.history);
         let file = Saved::new(Snapshot { from_file: !diskless, ..snapshot });
-        let dataset = file.with_format(RdbFormat::of(turn.config.profile())).into_dataset();
+        let dataset = file.with_format(RdbFormat::of(cx.config.profile())).into_dataset();
         let (replid, offset) = (self.history.id, self.history.offset);
         for replica in &mut self.replicas {
             if let ReplicaState::AwaitingFork { .. } = replica.progress {
                 let begin = ReplData::FullResync { replid, offset };
-                turn.out.send_client(replica.conn, ClientData::Stream(begin));
+                cx.out.send_client(replica.conn, ClientData::Stream(begin));
                 let all = ReplData::Dataset(dataset.clone());
-                turn.out.send_client(replica.conn, ClientData::Stream(all));
+                cx.out.send_client(replica.conn, ClientData::Stream(all));
                 replica.progress = ReplicaState::Receiving;
                 replica.sent = offset;
                 self.stats.output_bytes += keyspace.approximate_bytes();
             }
         }
         self.selected = false;
-        self.fork = Some(Fork { ends: turn.now + travel_time(keyspace), pid, diskless });
+        self.fork = Some(Fork { ends: cx.now + travel_time(keyspace), pid, diskless });
     }
 
     /// `REPLCONF ACK <offset>` from a replica.
-    pub(super) fn acknowledged(&mut self, conn: ConnId, offset: u64, turn: &mut SyncTurn<'_>) {
+    pub(super) fn acknowledged(&mut self, conn: ConnId, offset: u64, cx: &mut SyncContext<'_>) {
         // The word may come before the child's end was noticed.
-        self.end_fork(turn);
-        let lag = turn.config.min_replicas_max_lag;
+        self.end_fork(cx);
+        let lag = cx.config.min_replicas_max_lag;
         let Some(replica) = self.replicas.iter_mut().find(|r| r.conn == conn) else {
             return;
         };
         replica.acked = replica.acked.max(offset);
-        replica.acked_at = turn.now;
+        replica.acked_at = cx.now;
         if replica.progress == ReplicaState::AwaitingAck {
             replica.progress = ReplicaState::Streaming;
             let text = format!("Synchronization with replica {} succeeded", replica.name());
-            turn.out.log.write(Notice, text);
-            self.count_good_replicas(turn.now, lag);
+            cx.out.log.write(Notice, text);
+            self.count_good_replicas(cx.now, lag);
         }
     }
 
     /// A connection is gone that may have been a replica's.
-    pub fn replica_closed<Beside>(&mut self, conn: ConnId, turn: &mut Turn<'_, Beside>) {
+    pub fn replica_closed<Beside>(&mut self, conn: ConnId, cx: &mut StepContext<'_, Beside>) {
         self.announced.remove(&conn);
         let Some(at) = self.replicas.iter().position(|r| r.conn == conn) else { return };
         let replica = self.replicas.remove(at);
         if self.replicas.is_empty() {
-            self.alone_since = turn.now;
+            self.alone_since = cx.now;
         }
         if !self.replicas.iter().any(|r| r.progress == ReplicaState::Receiving) {
             self.fork = None;
         }
-        self.count_good_replicas(turn.now, turn.config.min_replicas_max_lag);
-        turn.out.note(Fact::ReplicaLost { replica: replica.name() });
+        self.count_good_replicas(cx.now, cx.config.min_replicas_max_lag);
+        cx.out.note(Fact::ReplicaLost { replica: replica.name() });
     }
 
     /// Closes the connection of one replica.
-    pub(super) fn drop_replica(&mut self, conn: ConnId, turn: &mut SyncTurn<'_>) {
-        turn.out.close(conn);
-        self.replica_closed(conn, turn);
-        turn.beside.dropped.push(conn);
+    pub(super) fn drop_replica(&mut self, conn: ConnId, cx: &mut SyncContext<'_>) {
+        cx.out.close(conn);
+        self.replica_closed(conn, cx);
+        cx.beside.dropped.push(conn);
     }
 
     /// In Redis: `disconnectSlaves`.
-    pub(super) fn drop_all_replicas(&mut self, turn: &mut SyncTurn<'_>) {
+    pub(super) fn drop_all_replicas(&mut self, cx: &mut SyncContext<'_>) {
         while let Some(conn) = self.replicas.first().map(|replica| replica.conn) {
-            self.drop_replica(conn, turn);
+            self.drop_replica(conn, cx);
         }
     }
 }

@@ -40,7 +40,7 @@ use crate::context::dataset::{CACHED_MYSELF, Former, History};
 use crate::context::io::ConnId;
 use crate::context::log::Level::Notice;
 use crate::context::replica_links::ReplicaLinks;
-use crate::context::turn::Turn;
+use crate::context::step::StepContext;
 use crate::words::{HostPort, NodeId, ReplId, Rng, Time};
 use backlog::Backlog;
 use downstream::{Fork, Replica};
@@ -50,9 +50,9 @@ use std::collections::BTreeMap;
 
 /// Replication's turn.
 #[doc(hidden)]
-pub type SyncTurn<'a> = Turn<'a, Partners>;
+pub type SyncContext<'a> = StepContext<'a, Partners>;
 
-/// What replication is told of the other rooms, and what it leaves for them.
+/// What replication is told of the other subsystems, and what it leaves for them.
 #[doc(hidden)]
 pub struct Partners {
     /// The node it replicates from, as its cluster knows it: facts name it.
@@ -267,64 +267,64 @@ impl Replication {
 
     /// The first half of `replicationSetMaster`: it follows nobody. Clients that wait are sent away before the second.
     #[doc(hidden)]
-    pub fn leave_master(&mut self, turn: &mut SyncTurn<'_>) {
-        turn.out.log.filter = turn.out.log.filter.replicating(false);
+    pub fn leave_master(&mut self, cx: &mut SyncContext<'_>) {
+        cx.out.log.filter = cx.out.log.filter.replicating(false);
         let Some(up) = &mut self.upstream else { return };
         if matches!(up.link, MasterLink::Connected { .. }) {
-            up.down_since = Some(turn.now);
-            self.stats.link_down(turn.now);
-            tell_of_lost_master(turn.out);
+            up.down_since = Some(cx.now);
+            self.stats.link_down(cx.now);
+            tell_of_lost_master(cx.out);
         }
         if let Some(conn) = std::mem::replace(&mut up.link, MasterLink::Waiting).conn() {
-            turn.out.close(conn);
+            cx.out.close(conn);
         }
     }
 
     /// The second half: becomes (or stays) a replica, of the server at `master`.
     #[doc(hidden)]
-    pub fn set_master(&mut self, master: HostPort, turn: &mut SyncTurn<'_>) {
-        turn.out.log.filter = turn.out.log.filter.replicating(true);
+    pub fn set_master(&mut self, master: HostPort, cx: &mut SyncContext<'_>) {
+        cx.out.log.filter = cx.out.log.filter.replicating(true);
         let resumable = !std::mem::take(&mut self.needs_full_sync);
         if let Some(up) = &mut self.upstream {
             up.master = master;
             if !resumable && std::mem::take(&mut up.resumable) {
-                turn.out.log.write(Notice, log::DISCARDED);
+                cx.out.log.write(Notice, log::DISCARDED);
             }
         } else {
             if std::mem::take(&mut self.cached) {
-                turn.out.log.write(Notice, log::DISCARDED);
+                cx.out.log.write(Notice, log::DISCARDED);
             }
             // A master's own stream may be a prefix of what the new master has.
             if resumable {
-                turn.out.log.write(Notice, CACHED_MYSELF);
+                cx.out.log.write(Notice, CACHED_MYSELF);
             }
             self.upstream =
                 Some(Upstream { master, link: MasterLink::Waiting, resumable, down_since: None });
         }
         self.stats.master_changed();
-        self.connect_to_master(ConnectWhy::First, turn);
+        self.connect_to_master(ConnectWhy::First, cx);
     }
 
     /// In Redis: `replicationUnsetMaster`. A replica becomes a master: new replid, old one kept as second.
     #[doc(hidden)]
-    pub fn stop_replicating(&mut self, turn: &mut SyncTurn<'_>) {
+    pub fn stop_replicating(&mut self, cx: &mut SyncContext<'_>) {
         let Some(up) = self.upstream.take() else { return };
-        turn.out.log.filter = turn.out.log.filter.replicating(false);
+        cx.out.log.filter = cx.out.log.filter.replicating(false);
         if matches!(up.link, MasterLink::Connected { .. }) {
-            self.stats.link_down(turn.now);
-            tell_of_lost_master(turn.out);
+            self.stats.link_down(cx.now);
+            tell_of_lost_master(cx.out);
         }
         if up.resumable {
-            turn.out.log.write(Notice, log::DISCARDED);
+            cx.out.log.write(Notice, log::DISCARDED);
         }
         if let Some(conn) = up.link.conn() {
-            turn.out.close(conn);
+            cx.out.close(conn);
         }
-        self.history.shift(turn.rng);
-        self.tell_of_shift(turn.out);
-        self.drop_all_replicas(turn);
+        self.history.shift(cx.rng);
+        self.tell_of_shift(cx.out);
+        self.drop_all_replicas(cx);
         self.selected = false;
-        self.alone_since = turn.now;
+        self.alone_since = cx.now;
     }
 
     /// DEBUG CHANGE-REPL-ID.
@@ -349,3 +349,6 @@ impl ReplicaLinks for Replication {
 pub mod history {
     pub use crate::context::dataset::{Former, History};
 }
+
+#[doc(hidden)]
+pub use self::SyncContext as SyncTurn;

@@ -4,7 +4,7 @@
 
 use super::downstream::{Replica, ReplicaState};
 use super::link::ConnectWhy;
-use super::{Replication, SyncTurn};
+use super::{Replication, SyncContext};
 use crate::context::io::Outbox;
 use crate::context::log::Level::{Notice, Warning};
 use crate::shapes::fact::FullWhy;
@@ -98,20 +98,20 @@ impl Replication {
 
     /// Before an orderly end: who is not as far as it.
     #[doc(hidden)]
-    pub fn tell_of_laggards(&self, turn: &mut SyncTurn<'_>) {
+    pub fn tell_of_laggards(&self, cx: &mut SyncContext<'_>) {
         let replicas = &self.replicas;
         let offset = self.history.offset;
         let late = |replica: &&Replica| replica.acked != offset;
         for replica in replicas.iter().filter(late) {
             let lag = match replica.progress {
                 ReplicaState::Streaming => {
-                    turn.now.unix_s().saturating_sub(replica.acked_at.unix_s())
+                    cx.now.unix_s().saturating_sub(replica.acked_at.unix_s())
                 }
                 _ => 0,
             };
             let (name, state) = (replica.name(), replica.progress.word());
             let behind = offset.saturating_sub(replica.acked);
-            turn.out.log.write(
+            cx.out.log.write(
                 Warning,
                 format_args!("Lagging replica {name} reported offset {behind} behind master, lag={lag}, state={state}."),
             );
@@ -120,7 +120,7 @@ impl Replication {
             let (all, late) = (replicas.len(), replicas.iter().filter(late).count());
             let in_sync = all - late;
             let text = format!("{in_sync} of {all} replicas are in sync when shutting down.");
-            turn.out.log.write(Notice, text);
+            cx.out.log.write(Notice, text);
         }
     }
 }

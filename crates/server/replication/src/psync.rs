@@ -4,7 +4,7 @@
 
 use super::backlog::Backlog;
 use super::downstream::{Replica, ReplicaState};
-use super::{Replication, SyncTurn};
+use super::{Replication, SyncContext};
 use crate::context::io::ConnId;
 use crate::context::log::Level::Notice;
 use crate::shapes::Fact;
@@ -54,7 +54,7 @@ impl Replication {
         &mut self,
         conn: ConnId,
         argv: &Argv,
-        turn: &mut SyncTurn<'_>,
+        cx: &mut SyncContext<'_>,
     ) -> Option<Reply> {
         if argv.len().is_multiple_of(2) {
             return Some(Reply::error("ERR syntax error"));
@@ -69,14 +69,14 @@ impl Replication {
                 },
                 b"ack" => {
                     let offset = number(&pair[1])?;
-                    self.acknowledged(conn, offset, turn);
+                    self.acknowledged(conn, offset, cx);
                     if let Some(replica) = self.replicas.iter_mut().find(|it| it.conn == conn) {
                         replica.fsynced = argv.get(4).and_then(number);
                     }
                     return None;
                 }
                 b"getack" => {
-                    self.acknowledge(turn.out);
+                    self.acknowledge(cx.out);
                     return None;
                 }
                 b"ip-address" => {
@@ -109,7 +109,7 @@ impl Replication {
         conn: ConnId,
         peer: Option<SocketAddr>,
         argv: &Argv,
-        turn: &mut SyncTurn<'_>,
+        cx: &mut SyncContext<'_>,
     ) -> Result<Enlisted, Reply> {
         if self.is_replica_link(conn) {
             return Ok(Enlisted::Follows);
@@ -123,20 +123,20 @@ impl Replication {
         let Some(wanted) = number(wanted).or((wanted.as_ref() == b"-1").then_some(0)) else {
             return Err(not_an_integer());
         };
-        let replica = self.introduce(turn.now, conn, peer, wanted);
+        let replica = self.introduce(cx.now, conn, peer, wanted);
         let asks_for_a_part = id.as_ref() != b"?";
         let name = replica.name();
-        turn.out.log.write(Notice, format_args!("Replica {name} asks for synchronization"));
+        cx.out.log.write(Notice, format_args!("Replica {name} asks for synchronization"));
         match self.judge(id, wanted) {
             Ok(()) => {
-                self.resume_replica(replica, turn);
+                self.resume_replica(replica, cx);
                 Ok(Enlisted::Follows)
             }
             Err(why) => {
                 let id = String::from_utf8_lossy(id).into_owned();
-                self.tell_of_refusal(&name, (&id, wanted), why, turn.out);
+                self.tell_of_refusal(&name, (&id, wanted), why, cx.out);
                 self.syncs.refused += u64::from(asks_for_a_part);
-                Ok(self.enlist_replica(replica, why, turn))
+                Ok(self.enlist_replica(replica, why, cx))
             }
         }
     }
@@ -171,21 +171,21 @@ impl Replication {
     }
 
     /// `+CONTINUE`; the missing bytes follow before the node sleeps.
-    fn resume_replica(&mut self, mut replica: Replica, turn: &mut SyncTurn<'_>) {
+    fn resume_replica(&mut self, mut replica: Replica, cx: &mut SyncContext<'_>) {
         self.syncs.partial += 1;
         let replid = self.history.id;
-        turn.out.send_client(replica.conn, ClientData::Stream(ReplData::Continue { replid }));
+        cx.out.send_client(replica.conn, ClientData::Stream(ReplData::Continue { replid }));
         let bytes = self.history.offset - replica.sent;
-        turn.out.log.write(Notice, format_args!(
+        cx.out.log.write(Notice, format_args!(
             "Partial resynchronization request from {} accepted. Sending {bytes} bytes of backlog starting from offset {}.",
             replica.name(),
             replica.sent + 1
         ));
-        turn.out.note(Fact::PartialResync { replica: replica.name(), bytes });
+        cx.out.note(Fact::PartialResync { replica: replica.name(), bytes });
         replica.progress = ReplicaState::Streaming;
         replica.holds = self.backlog.as_ref().is_some_and(|backlog| !backlog.is_empty());
         self.replicas.push(replica);
-        self.count_good_replicas(turn.now, turn.config.min_replicas_max_lag);
+        self.count_good_replicas(cx.now, cx.config.min_replicas_max_lag);
     }
 
     /// It waits for a fork. With a disk between (no diskless sync) that can be at once.
@@ -193,17 +193,17 @@ impl Replication {
         &mut self,
         replica: Replica,
         why: FullWhy,
-        turn: &mut SyncTurn<'_>,
+        cx: &mut SyncContext<'_>,
     ) -> Enlisted {
         let (conn, name) = (replica.conn, replica.name());
-        turn.out.note(Fact::FullResync { replica: name.clone(), why });
+        cx.out.note(Fact::FullResync { replica: name.clone(), why });
         self.syncs.full += 1;
         self.replicas.push(replica);
         if self.backlog.is_none() {
             // Nobody can have followed what was never kept.
-            self.history.renew(turn.rng);
+            self.history.renew(cx.rng);
             self.backlog = Some(Backlog::begin(self.history.offset));
-            turn.out.log.write(
+            cx.out.log.write(
                 Notice,
                 format_args!(
                     "Replication backlog created, my new replication IDs are '{}' and '{}'",
@@ -212,14 +212,14 @@ impl Replication {
                 ),
             );
         }
-        if turn.config.uses_rdb_channel() {
-            super::versions::offer_rdb_channel(conn, &name, turn);
+        if cx.config.uses_rdb_channel() {
+            super::versions::offer_rdb_channel(conn, &name, cx);
         }
-        if !turn.config.repl_diskless_sync && self.fork.is_none() {
+        if !cx.config.repl_diskless_sync && self.fork.is_none() {
             return Enlisted::NeedsFork;
         }
-        if turn.config.repl_diskless_sync_delay != 0 {
-            turn.out.note(Fact::SyncDelayed { seconds: turn.config.repl_diskless_sync_delay });
+        if cx.config.repl_diskless_sync_delay != 0 {
+            cx.out.note(Fact::SyncDelayed { seconds: cx.config.repl_diskless_sync_delay });
         }
         Enlisted::Waits
     }

@@ -9,7 +9,7 @@
 use super::backlog::Backlog;
 use super::link::{ConnectWhy, HandshakeStep, MasterLink, Transfer, Upstream};
 use super::log::DISCARDED;
-use super::{Replication, SyncTurn};
+use super::{Replication, SyncContext};
 use crate::context::dataset::{
     History, Saved, Snapshot, log_rdb_header, log_rdb_refusal, tell_of_keys, travel_time,
     used_memory,
@@ -66,33 +66,32 @@ impl Replication {
         conn: ConnId,
         id: ReplId,
         offset: u64,
-        turn: &mut SyncTurn<'_>,
+        cx: &mut SyncContext<'_>,
     ) {
         let Some(up) = &mut self.upstream else { return };
         if let MasterLink::Handshake { asked: HandshakeStep::Psync, .. } = up.link {
             let cached = std::mem::replace(&mut up.resumable, false);
-            turn.out.log.write(Notice, format_args!("Full resync from master: {id}:{offset}"));
+            cx.out.log.write(Notice, format_args!("Full resync from master: {id}:{offset}"));
             let transfer = Transfer::Announced { id, offset, cached };
-            up.link = MasterLink::Transfer { conn, heard: turn.now, transfer };
+            up.link = MasterLink::Transfer { conn, heard: cx.now, transfer };
         }
     }
 
     /// The master's dataset is here, whole. It counts only if it was announced.
     #[doc(hidden)]
-    pub fn dataset_arrived(&mut self, dataset: Dataset, to_memory: bool, turn: &mut SyncTurn<'_>) {
+    pub fn dataset_arrived(&mut self, dataset: Dataset, to_memory: bool, cx: &mut SyncContext<'_>) {
         let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) = &mut self.upstream
         else {
             return;
         };
         if let Transfer::Announced { id, offset, cached } = *transfer {
             let Some(file) = Saved::from_dataset(dataset) else { return };
-            let format = RdbFormat::of_sync(file.format().writer, turn.config.profile());
+            let format = RdbFormat::of_sync(file.format().writer, cx.config.profile());
             let (snapshot, file) = (file.shared(), file.with_format(format));
-            let least =
-                if format.is_readable_by(turn.config) { Millis(0) } else { REFUSED_TRANSFER };
-            let until = turn.now + travel_time(&snapshot.keyspace).max(least);
+            let least = if format.is_readable_by(cx.config) { Millis(0) } else { REFUSED_TRANSFER };
+            let until = cx.now + travel_time(&snapshot.keyspace).max(least);
             self.stats.input_bytes += snapshot.keyspace.approximate_bytes();
-            tell_of_receiving(&snapshot, to_memory, cached, turn.out);
+            tell_of_receiving(&snapshot, to_memory, cached, cx.out);
             *transfer = Transfer::Receiving { id, offset, file, until };
         }
     }
@@ -116,43 +115,43 @@ impl Replication {
         &mut self,
         format: RdbFormat,
         mode: LoadMode,
-        turn: &mut SyncTurn<'_>,
+        cx: &mut SyncContext<'_>,
     ) -> bool {
         let flushes =
-            mode != LoadMode::Swap && !turn.config.profile().rules().checks_rdb_before_flush;
+            mode != LoadMode::Swap && !cx.config.profile().rules().checks_rdb_before_flush;
         if flushes {
             // Without the data, nobody may resume the stream that led to it.
-            self.drop_all_replicas(turn);
-            self.history.renew(turn.rng);
+            self.drop_all_replicas(cx);
+            self.history.renew(cx.rng);
             self.backlog = None;
-            turn.out.log.write(Notice, "MASTER <-> REPLICA sync: Flushing old data");
+            cx.out.log.write(Notice, "MASTER <-> REPLICA sync: Flushing old data");
         }
-        log_refusal(format, mode, turn.out);
+        log_refusal(format, mode, cx.out);
         if let Some(conn) = self.master_conn() {
-            turn.out.close(conn);
+            cx.out.close(conn);
         }
-        self.connect_to_master(ConnectWhy::AfterFailure, turn);
+        self.connect_to_master(ConnectWhy::AfterFailure, cx);
         flushes
     }
 
     /// Goes on when the time has come. Says whether the dataset is loaded by now.
     #[doc(hidden)]
-    pub fn advance_transfer(&mut self, turn: &mut SyncTurn<'_>) -> bool {
+    pub fn advance_transfer(&mut self, cx: &mut SyncContext<'_>) -> bool {
         let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) = &mut self.upstream
         else {
             return false;
         };
         match transfer {
-            Transfer::Receiving { id, offset, file, until } if *until <= turn.now => {
+            Transfer::Receiving { id, offset, file, until } if *until <= cx.now => {
                 let (id, offset, file) = (*id, *offset, file.clone());
-                let until = turn.now + travel_time(&file.snapshot().keyspace);
+                let until = cx.now + travel_time(&file.snapshot().keyspace);
                 *transfer = Transfer::Loading { id, offset, file: file.clone(), until };
                 // The old dataset goes, and with it the own replicas, who followed it.
-                self.drop_all_replicas(turn);
-                tell_of_loading(turn.now, &file, turn.out);
-                until <= turn.now
+                self.drop_all_replicas(cx);
+                tell_of_loading(cx.now, &file, cx.out);
+                until <= cx.now
             }
-            Transfer::Loading { until, .. } => *until <= turn.now,
+            Transfer::Loading { until, .. } => *until <= cx.now,
             Transfer::Announced { .. } | Transfer::Receiving { .. } => false,
         }
     }
@@ -174,30 +173,25 @@ impl Replication {
 
     /// The dataset is the own one now, and the stream is followed from there.
     #[doc(hidden)]
-    pub fn attach(&mut self, snapshot: &Snapshot, history: History, turn: &mut SyncTurn<'_>) {
+    pub fn attach(&mut self, snapshot: &Snapshot, history: History, cx: &mut SyncContext<'_>) {
         self.history = history;
         self.backlog = Some(Backlog::begin(history.offset));
         let Some(up) = &mut self.upstream else { return };
         let Some(conn) = up.link.conn() else { return };
-        up.link = MasterLink::Connected { conn, heard: turn.now };
+        up.link = MasterLink::Connected { conn, heard: cx.now };
         up.resumable = true;
         up.down_since = None;
-        self.up_since = Some(turn.now);
-        self.stats.link_up(turn.now);
-        tell_of_loaded(snapshot, turn.out);
+        self.up_since = Some(cx.now);
+        self.stats.link_up(cx.now);
+        tell_of_loaded(snapshot, cx.out);
     }
 
     /// Tells the master so, who begins to send its stream.
     #[doc(hidden)]
-    pub fn confirm_sync(&mut self, turn: &mut SyncTurn<'_>) {
+    pub fn confirm_sync(&mut self, cx: &mut SyncContext<'_>) {
         let History { id, offset, .. } = self.history;
-        self.acknowledge(turn.out);
-        turn.out.note(Fact::SyncDone {
-            master: turn.beside.master,
-            replid: id,
-            offset,
-            full: true,
-        });
+        self.acknowledge(cx.out);
+        cx.out.note(Fact::SyncDone { master: cx.beside.master, replid: id, offset, full: true });
     }
 }
 

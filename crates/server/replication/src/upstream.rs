@@ -6,7 +6,7 @@
 
 use super::link::{ConnectWhy, HandshakeStep, MasterLink};
 use super::log::tell_of_lost_master;
-use super::{Replication, SyncTurn};
+use super::{Replication, SyncContext};
 use crate::context::io::{ConnId, Outbox, Port};
 use crate::context::log::Level::{Notice, Warning};
 use crate::shapes::Fact;
@@ -26,24 +26,24 @@ pub enum FromMaster {
 #[doc(hidden)]
 impl Replication {
     /// Opens the connection, at once, and says so.
-    pub(super) fn connect_to_master(&mut self, how: ConnectWhy, turn: &mut SyncTurn<'_>) {
-        self.open_link(how, turn);
-        turn.out.note(Fact::SyncStarted { master: turn.beside.master });
+    pub(super) fn connect_to_master(&mut self, how: ConnectWhy, cx: &mut SyncContext<'_>) {
+        self.open_link(how, cx);
+        cx.out.note(Fact::SyncStarted { master: cx.beside.master });
     }
 
     /// Opens the connection. In Redis: `connectWithMaster`.
-    pub(super) fn open_link(&mut self, how: ConnectWhy, turn: &mut SyncTurn<'_>) {
-        self.tell_of_connecting(how, turn.out);
+    pub(super) fn open_link(&mut self, how: ConnectWhy, cx: &mut SyncContext<'_>) {
+        self.tell_of_connecting(how, cx.out);
         let Some(up) = &mut self.upstream else { return };
         self.stats.count_attempt();
-        let conn = turn.out.connect(up.master, Port::Client);
-        up.link = MasterLink::Connecting { conn, since: turn.now };
+        let conn = cx.out.connect(up.master, Port::Client);
+        up.link = MasterLink::Connecting { conn, since: cx.now };
     }
 
     /// The connection to the master is up: the handshake begins, with a PING.
-    pub fn link_connected(&mut self, conn: ConnId, turn: &mut SyncTurn<'_>) {
-        turn.out.log.write(Notice, "Non blocking connect for SYNC fired the event.");
-        self.ask(conn, HandshakeStep::Ping, turn);
+    pub fn link_connected(&mut self, conn: ConnId, cx: &mut SyncContext<'_>) {
+        cx.out.log.write(Notice, "Non blocking connect for SYNC fired the event.");
+        self.ask(conn, HandshakeStep::Ping, cx);
     }
 
     /// The connection did not come to be: the next second's cron tries again.
@@ -55,27 +55,25 @@ impl Replication {
     }
 
     /// The connection is gone.
-    pub fn link_closed(&mut self, turn: &mut SyncTurn<'_>) {
+    pub fn link_closed(&mut self, cx: &mut SyncContext<'_>) {
         let Some(up) = &mut self.upstream else { return };
         match std::mem::replace(&mut up.link, MasterLink::Waiting) {
             MasterLink::Waiting | MasterLink::Connecting { .. } => {}
             MasterLink::Handshake { .. } => {
-                turn.out.log.write(Warning, "Failed to read response from the server: Success");
+                cx.out.log.write(Warning, "Failed to read response from the server: Success");
                 let text = "Master did not respond to command during SYNC handshake";
-                turn.out.log.write(Warning, text);
+                cx.out.log.write(Warning, text);
             }
             MasterLink::Transfer { .. } => {
-                turn.out
-                    .log
-                    .write(Warning, "I/O error trying to sync with MASTER: connection lost");
-                self.connect_to_master(ConnectWhy::AfterFailure, turn);
+                cx.out.log.write(Warning, "I/O error trying to sync with MASTER: connection lost");
+                self.connect_to_master(ConnectWhy::AfterFailure, cx);
             }
             MasterLink::Connected { .. } => {
-                up.down_since = Some(turn.now);
-                turn.out.note(Fact::MasterLinkDown { offset: self.history.offset });
-                self.stats.link_down(turn.now);
-                tell_of_lost_master(turn.out);
-                self.connect_to_master(ConnectWhy::Again, turn);
+                up.down_since = Some(cx.now);
+                cx.out.note(Fact::MasterLinkDown { offset: self.history.offset });
+                self.stats.link_down(cx.now);
+                tell_of_lost_master(cx.out);
+                self.connect_to_master(ConnectWhy::Again, cx);
             }
         }
     }
@@ -85,18 +83,18 @@ impl Replication {
         &mut self,
         conn: ConnId,
         data: ClientData,
-        turn: &mut SyncTurn<'_>,
+        cx: &mut SyncContext<'_>,
     ) -> Option<FromMaster> {
         let up = self.upstream.as_mut().filter(|up| up.link.conn() == Some(conn))?;
         match &mut up.link {
             MasterLink::Handshake { heard, .. }
             | MasterLink::Transfer { heard, .. }
-            | MasterLink::Connected { heard, .. } => *heard = turn.now,
+            | MasterLink::Connected { heard, .. } => *heard = cx.now,
             MasterLink::Waiting | MasterLink::Connecting { .. } => {}
         }
         match data {
-            ClientData::Reply { reply, .. } => self.handshake_answer(conn, &reply, turn),
-            ClientData::Stream(data) => return self.stream_data(conn, data, turn),
+            ClientData::Reply { reply, .. } => self.handshake_answer(conn, &reply, cx),
+            ClientData::Stream(data) => return self.stream_data(conn, data, cx),
             ClientData::Request(_) | ClientData::Bytes(_) => {}
         }
         None
@@ -106,14 +104,14 @@ impl Replication {
         &mut self,
         conn: ConnId,
         data: ReplData,
-        turn: &mut SyncTurn<'_>,
+        cx: &mut SyncContext<'_>,
     ) -> Option<FromMaster> {
         match data {
             ReplData::Newline => {}
             ReplData::FullResync { replid, offset } => {
-                self.transfer_announced(conn, replid, offset, turn);
+                self.transfer_announced(conn, replid, offset, cx);
             }
-            ReplData::Continue { replid } => self.resume_stream(conn, replid, turn),
+            ReplData::Continue { replid } => self.resume_stream(conn, replid, cx),
             ReplData::Dataset(dataset) => return Some(FromMaster::Dataset(dataset)),
             ReplData::Commands { commands, bytes } => {
                 self.stats.input_bytes += bytes;
@@ -124,36 +122,34 @@ impl Replication {
     }
 
     /// In Redis: `syncWithMaster`, one call for each answer.
-    fn handshake_answer(&mut self, conn: ConnId, reply: &Reply, turn: &mut SyncTurn<'_>) {
+    fn handshake_answer(&mut self, conn: ConnId, reply: &Reply, cx: &mut SyncContext<'_>) {
         let Some(up) = &self.upstream else { return };
         let MasterLink::Handshake { asked, .. } = up.link else { return };
         let refused = reply.as_error();
-        self.tell_of_answer(asked, refused, turn.out);
+        self.tell_of_answer(asked, refused, cx.out);
         match asked {
             HandshakeStep::Ping if refused.is_some_and(|text| !is_only_auth(text)) => {
-                self.give_up(turn.out)
+                self.give_up(cx.out)
             }
-            HandshakeStep::Ping if turn.config.masterauth.is_some() => {
-                self.ask(conn, HandshakeStep::Auth, turn)
+            HandshakeStep::Ping if cx.config.masterauth.is_some() => {
+                self.ask(conn, HandshakeStep::Auth, cx)
             }
-            HandshakeStep::Auth | HandshakeStep::Psync if refused.is_some() => {
-                self.give_up(turn.out)
-            }
+            HandshakeStep::Auth | HandshakeStep::Psync if refused.is_some() => self.give_up(cx.out),
             HandshakeStep::Ping | HandshakeStep::Auth => {
-                self.ask(conn, HandshakeStep::ListeningPort, turn)
+                self.ask(conn, HandshakeStep::ListeningPort, cx)
             }
             // Old masters do not know these; their errors are no obstacle.
-            HandshakeStep::ListeningPort if turn.config.replica_announce_ip.is_some() => {
-                self.await_answer(turn.now, conn, HandshakeStep::IpAddress);
+            HandshakeStep::ListeningPort if cx.config.replica_announce_ip.is_some() => {
+                self.await_answer(cx.now, conn, HandshakeStep::IpAddress);
             }
             HandshakeStep::ListeningPort | HandshakeStep::IpAddress => {
-                self.await_answer(turn.now, conn, HandshakeStep::Capabilities);
+                self.await_answer(cx.now, conn, HandshakeStep::Capabilities);
             }
-            HandshakeStep::Capabilities => self.ask(conn, HandshakeStep::Psync, turn),
+            HandshakeStep::Capabilities => self.ask(conn, HandshakeStep::Psync, cx),
             HandshakeStep::Psync
                 if *reply == Reply::Simple(super::versions::RDB_CHANNEL.into()) =>
             {
-                turn.out.log.write(Notice, "PSYNC is not possible, initialize RDB channel.");
+                cx.out.log.write(Notice, "PSYNC is not possible, initialize RDB channel.");
             }
             HandshakeStep::Psync => {}
         }
@@ -193,14 +189,14 @@ impl Replication {
         }
     }
 
-    fn ask(&mut self, conn: ConnId, asked: HandshakeStep, turn: &mut SyncTurn<'_>) {
+    fn ask(&mut self, conn: ConnId, asked: HandshakeStep, cx: &mut SyncContext<'_>) {
         if asked == HandshakeStep::Psync {
-            self.tell_of_psync(turn.out);
+            self.tell_of_psync(cx.out);
         }
-        for question in self.questions(asked, turn) {
-            turn.out.send_client(conn, ClientData::Request(question));
+        for question in self.questions(asked, cx) {
+            cx.out.send_client(conn, ClientData::Request(question));
         }
-        self.await_answer(turn.now, conn, asked);
+        self.await_answer(cx.now, conn, asked);
     }
 
     fn await_answer(&mut self, now: Time, conn: ConnId, asked: HandshakeStep) {
@@ -209,12 +205,12 @@ impl Replication {
         }
     }
 
-    fn questions(&self, asked: HandshakeStep, turn: &SyncTurn<'_>) -> Vec<Argv> {
+    fn questions(&self, asked: HandshakeStep, cx: &SyncContext<'_>) -> Vec<Argv> {
         match asked {
             HandshakeStep::Ping => vec![Argv::from("PING")],
             HandshakeStep::Auth => {
-                let password = turn.config.masterauth.clone().unwrap_or_default();
-                let user = turn.config.get("masteruser").filter(|user| !user.is_empty());
+                let password = cx.config.masterauth.clone().unwrap_or_default();
+                let user = cx.config.get("masteruser").filter(|user| !user.is_empty());
                 let words = ["AUTH".to_owned()].into_iter().chain(user).chain([password]);
                 vec![Argv::new(words.map(Bytes::from))]
             }
@@ -222,8 +218,8 @@ impl Replication {
             HandshakeStep::ListeningPort
             | HandshakeStep::IpAddress
             | HandshakeStep::Capabilities => {
-                let port = format!("REPLCONF listening-port {}", self.announced_port(turn));
-                let address = turn.config.replica_announce_ip.as_deref();
+                let port = format!("REPLCONF listening-port {}", self.announced_port(cx));
+                let address = cx.config.replica_announce_ip.as_deref();
                 let words = |address: &str| {
                     let words = ["REPLCONF", "ip-address", address];
                     words.map(|word| Bytes::copy_from_slice(word.as_bytes()))
@@ -237,9 +233,9 @@ impl Replication {
         }
     }
 
-    fn announced_port(&self, turn: &SyncTurn<'_>) -> u16 {
-        match turn.config.replica_announce_port {
-            0 => turn.config.port,
+    fn announced_port(&self, cx: &SyncContext<'_>) -> u16 {
+        match cx.config.replica_announce_port {
+            0 => cx.config.port,
             port => port,
         }
     }
@@ -255,24 +251,24 @@ impl Replication {
     }
 
     /// `+CONTINUE`. In Redis: `slaveTryPartialResynchronization`, `replicationResurrectCachedMaster`.
-    fn resume_stream(&mut self, conn: ConnId, replid: ReplId, turn: &mut SyncTurn<'_>) {
-        turn.out.log.write(Notice, "Successful partial resynchronization with master.");
+    fn resume_stream(&mut self, conn: ConnId, replid: ReplId, cx: &mut SyncContext<'_>) {
+        cx.out.log.write(Notice, "Successful partial resynchronization with master.");
         if replid != self.history.id {
-            turn.out.log.write(Warning, format_args!("Master replication ID changed to {replid}"));
+            cx.out.log.write(Warning, format_args!("Master replication ID changed to {replid}"));
             self.history.rename(replid);
             // They have to learn the new id; they resume at once.
-            self.drop_all_replicas(turn);
+            self.drop_all_replicas(cx);
         }
         let text = "MASTER <-> REPLICA sync: Master accepted a Partial Resynchronization.";
-        turn.out.log.write(Notice, text);
+        cx.out.log.write(Notice, text);
         self.begin_backlog();
         let Some(up) = &mut self.upstream else { return };
-        up.link = MasterLink::Connected { conn, heard: turn.now };
+        up.link = MasterLink::Connected { conn, heard: cx.now };
         up.down_since = None;
-        self.up_since = Some(turn.now);
-        self.stats.link_up(turn.now);
+        self.up_since = Some(cx.now);
+        self.stats.link_up(cx.now);
         let offset = self.history.offset;
-        turn.out.note(Fact::SyncDone { master: turn.beside.master, replid, offset, full: false });
+        cx.out.note(Fact::SyncDone { master: cx.beside.master, replid, offset, full: false });
     }
 
     /// `REPLCONF ACK`: how far it is. No reply comes.

@@ -1,6 +1,6 @@
 //! What replication does only after Redis 7.0: FACK for WAITAOF, the RDB channel, and a handover at shutdown.
 
-use super::{Replication, SyncTurn};
+use super::{Replication, SyncContext};
 use crate::context::io::ConnId;
 use crate::context::log::Level::Notice;
 use crate::shapes::stream::ClientData;
@@ -42,11 +42,11 @@ impl Replication {
 }
 
 /// Tells a replica that its dataset comes on the RDB channel. Both connections are simulated as one.
-pub(super) fn offer_rdb_channel(conn: ConnId, name: &str, turn: &mut SyncTurn<'_>) {
-    let log = &mut turn.out.log;
+pub(super) fn offer_rdb_channel(conn: ConnId, name: &str, cx: &mut SyncContext<'_>) {
+    let log = &mut cx.out.log;
     log.write(Notice, format_args!("Replica {name} is capable of rdb channel synchronization, and partial sync isn't possible. Full sync will continue with dedicated rdb channel."));
     log.write(Notice, format_args!("Replica {name} asks for synchronization"));
     log.write(Notice, format_args!("Full resync requested by replica {name} (rdb-channel)"));
     let reply = Reply::Simple(RDB_CHANNEL.into());
-    turn.out.send_client(conn, ClientData::Reply { reply, protocol: Protocol::Resp2 });
+    cx.out.send_client(conn, ClientData::Reply { reply, protocol: Protocol::Resp2 });
 }

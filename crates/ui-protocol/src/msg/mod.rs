@@ -39,7 +39,7 @@ use crate::say::Lang;
 use crate::shapes::action::Action;
 use crate::shapes::files::Upload;
 use crate::shapes::flaw::Flaw;
-use crate::shapes::history::LaneId;
+use crate::shapes::history::BranchId;
 use crate::shapes::spec::ContainerIx;
 use crate::wish::Wish;
 use crate::words::Time;
@@ -96,8 +96,8 @@ pub enum Msg {
     Start,
     /// To a moment.
     Seek(Time),
-    /// To another lane of history, at this moment.
-    Lane(LaneId),
+    /// To another branch of history, at this moment.
+    Lane(BranchId),
     /// So many virtual microseconds on or back.
     Nudge(i64),
     /// Another speed, or Auto.

@@ -7,6 +7,7 @@ pub mod application;
 pub mod article;
 pub mod author;
 pub mod beside;
+pub mod branches;
 pub mod builder;
 pub mod caption;
 pub mod chapters;
@@ -34,7 +35,6 @@ pub mod inspector;
 pub mod keymap;
 pub mod keys;
 pub mod labels;
-pub mod lanes;
 pub mod ledger;
 pub mod lesson;
 pub mod loupe;
@@ -74,3 +74,6 @@ pub mod wall;
 pub mod what_if;
 pub mod width;
 pub mod writes;
+
+#[doc(hidden)]
+pub use self::branches as lanes;

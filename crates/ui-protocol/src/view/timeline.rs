@@ -1,8 +1,8 @@
 //! The track of a run.
 
-use crate::view::lanes::{LanesLabel, OtherLane};
+use crate::view::branches::{BranchesLabel, OtherBranch};
 use crate::view::marks::{TrackMark, Window};
-use crate::view::writes::WritesLane;
+use crate::view::writes::WritesRow;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
@@ -26,11 +26,11 @@ pub struct TimelineView {
     /// What happened.
     pub marks: Vec<TrackMark>,
     /// What came of an application's writes.
-    pub writes: WritesLane,
-    /// Other lanes of history.
-    pub lanes: Vec<OtherLane>,
+    pub writes: WritesRow,
+    /// Other branches of history.
+    pub lanes: Vec<OtherBranch>,
     /// What stands beside the track.
-    pub label: LanesLabel,
+    pub label: BranchesLabel,
     /// What it says until something happens, or the playhead comes there.
     pub empty: String,
     /// Whether it shows a stretch only.

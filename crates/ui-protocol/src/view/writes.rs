@@ -35,7 +35,7 @@ impl Fate {
 
 /// The lane.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct WritesLane {
+pub struct WritesRow {
     /// Where a write stands, in pixels, and what came of it.
     pub ticks: Vec<(f64, Fate)>,
     /// `17 fine`, and so on; empty if nothing was written.
@@ -63,3 +63,6 @@ pub struct FlaggedWrites {
     /// The count of each flag that occurs.
     pub legend: Vec<(WriteFlag, String)>,
 }
+
+#[doc(hidden)]
+pub use self::WritesRow as WritesLane;

@@ -5,6 +5,7 @@
 use slotlab_ui_kit::{browser, deeds, focus, icon, input, partition, shared, term};
 
 mod application;
+pub mod branches;
 mod builder;
 pub mod chapters;
 pub mod class;
@@ -13,7 +14,6 @@ pub mod course;
 pub mod create_steps;
 mod hashing;
 mod hints;
-pub mod lanes;
 pub mod lead;
 pub mod loupe;
 pub mod navigation;
@@ -32,3 +32,6 @@ pub mod tour_bar;
 pub mod track;
 pub mod transport;
 pub mod writes;
+
+#[doc(hidden)]
+pub use self::branches as lanes;

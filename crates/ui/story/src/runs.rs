@@ -3,14 +3,14 @@
 use crate::picker::{Picker, PickerItem};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, text, word};
-use slotlab_protocol::view::lanes::LanesLabel;
+use slotlab_protocol::view::branches::BranchesLabel;
 use yew::prelude::*;
 
 /// Properties of [`RunMenu`].
 #[derive(Properties, PartialEq)]
 pub struct RunMenuProps {
     /// The runs.
-    pub label: LanesLabel,
+    pub label: BranchesLabel,
     /// The language.
     pub lang: Lang,
     /// Where it sends what the learner did.

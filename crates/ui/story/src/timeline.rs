@@ -40,11 +40,11 @@ pub struct TimelineRowProps {
 pub fn TimelineRow(props: &TimelineRowProps) -> Html {
     let TimelineRowProps { timeline, transport, moment, lang, track, on_msg } = props;
     let clock: AttrValue = moment.clock.clone().into();
-    let lanes = (!timeline.lanes.is_empty()).then(|| format!("lanes-{}", timeline.lanes.len()));
+    let branches = (!timeline.lanes.is_empty()).then(|| format!("lanes-{}", timeline.lanes.len()));
     let writes = !timeline.writes.legend.is_empty();
     let near = on_msg.reform(|_: MouseEvent| Msg::Zoom(Zoom::Toggle));
     html! {
-        <section class={classes!("time", lanes, writes.then_some("has-writes"))} aria-label={word(*lang, "timeline")}>
+        <section class={classes!("time", branches, writes.then_some("has-writes"))} aria-label={word(*lang, "timeline")}>
             <Transport playing={transport.playing} lang={*lang} {on_msg} />
             <Clock clock={clock.clone()} pace={moment.pace.clone()} past={moment.past} lang={*lang} {on_msg} />
             <Track {timeline} head={moment.head} {clock} lang={*lang} {track} {on_msg} />

@@ -2,13 +2,13 @@
 //!
 //! Places on it are shares of its width, so that nothing leaves it when the window turns.
 
+use crate::branches::BranchView;
 use crate::input::sometimes;
-use crate::lanes::LaneView;
 use crate::shared::Shared;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lens::Zoom;
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::lanes::THIS_RUN;
+use slotlab_protocol::view::branches::THIS_RUN;
 use slotlab_protocol::view::timeline::TimelineView;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsCast;
@@ -97,7 +97,7 @@ pub fn Track(props: &TrackProps) -> Html {
     html! {
         <div class="track" ref={track.clone()} {onpointerdown} {onpointermove} onpointerup={up.clone()}
             onpointercancel={up}>
-            <LaneView {timeline} {on_msg} />
+            <BranchView {timeline} {on_msg} />
             <Head {timeline} {head} {clock} lang={*lang} {on_msg} />
         </div>
     }

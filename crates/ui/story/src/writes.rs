@@ -1,7 +1,7 @@
 //! The application's writes: a lane of small marks below the track, and what they mean beside it.
 
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::writes::{Fate, WriteFlag, WritesLane};
+use slotlab_protocol::view::writes::{Fate, WriteFlag, WritesRow};
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
@@ -9,7 +9,7 @@ use yew::prelude::*;
 const LANE: f64 = 60.0;
 
 /// The marks, inside the track's `svg`.
-pub(super) fn ticks(writes: &WritesLane, width: f64) -> Html {
+pub(super) fn ticks(writes: &WritesRow, width: f64) -> Html {
     writes
         .ticks
         .iter()
@@ -62,7 +62,7 @@ fn flag_shape(flag: WriteFlag) -> Html {
 #[derive(Properties, PartialEq)]
 pub struct WritesLegendProps {
     /// The lane.
-    pub writes: WritesLane,
+    pub writes: WritesRow,
     /// The language.
     pub lang: Lang,
 }

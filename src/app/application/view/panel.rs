@@ -93,7 +93,7 @@ pub(crate) fn draw(session: &Session, run: &Run) -> ApplicationView {
     let flags = count_flags(&calls.iter().copied(), run.world().now()).into_iter();
     let flags = flags.filter(|(flag, _)| *flag != WriteFlag::Waiting);
     let skipped =
-        session.replays.skipped.as_ref().filter(|it| it.0 == run.timeline().current_lane());
+        session.replays.skipped.as_ref().filter(|it| it.0 == run.timeline().current_branch());
     let mut view = build!(ApplicationView {
         title,
         explanation,

@@ -227,13 +227,13 @@ impl<'a> Lanes<'a> {
         SENTENCE - 1.0 <= self.width - self.right
     }
 
-    fn lane(&self, nth: usize) -> f64 {
+    fn branch_id(&self, nth: usize) -> f64 {
         TIMES + self.step * (nth as f64 + 0.5)
     }
 
     fn x(&self, ix: ContainerIx) -> f64 {
         let is_it = |node: &usize| self.cluster.members.0[*node].ix == ix;
-        self.lane(self.nodes.iter().position(is_it).unwrap_or(self.nodes.len()))
+        self.branch_id(self.nodes.iter().position(is_it).unwrap_or(self.nodes.len()))
     }
 
     fn picture(&self, items: &[Item<'_>], rows: &[Row<'_>], chosen: Option<&Row<'_>>) -> Diagram {
@@ -275,8 +275,8 @@ impl<'a> Lanes<'a> {
             .iter()
             .map(|node| NodeMark { note: String::new(), ..self.cluster.mark(*node) })
             .collect();
-        let (lanes, header) = self.lanes(&marks, size.1);
-        let center = |nth: usize| at(self.lane(nth), HEADER / 2.0);
+        let (lanes, header) = self.branch_views(&marks, size.1);
+        let center = |nth: usize| at(self.branch_id(nth), HEADER / 2.0);
         targets.extend(marks.iter().enumerate().map(|(nth, mark)| mark.target(center(nth), DISC)));
         // An exported picture has no separate header.
         let discs = marks.iter().enumerate().flat_map(|(nth, mark)| mark.disc(center(nth), DISC));
@@ -285,12 +285,12 @@ impl<'a> Lanes<'a> {
     }
 
     /// The vertical lines, and the name of the lane for the other nodes if there is one.
-    fn lanes(&self, marks: &[NodeMark], bottom: f64) -> (Vec<Shape>, Vec<Shape>) {
+    fn branch_views(&self, marks: &[NodeMark], bottom: f64) -> (Vec<Shape>, Vec<Shape>) {
         let lane = |nth: usize, class: &str| {
             line(
                 &format!("lifeline {class}"),
-                at(self.lane(nth), HEADER),
-                at(self.lane(nth), bottom),
+                at(self.branch_id(nth), HEADER),
+                at(self.branch_id(nth), bottom),
             )
         };
         let mut lines: Vec<Shape> =
@@ -301,7 +301,7 @@ impl<'a> Lanes<'a> {
         }
         lines.push(lane(marks.len(), "sh-none"));
         let says = text(self.cluster.frame.lang, "sequence-others", &[("count", others.into())]);
-        (lines, vec![label("mid b", at(self.lane(marks.len()), HEADER / 2.0 + 4.0), says)])
+        (lines, vec![label("mid b", at(self.branch_id(marks.len()), HEADER / 2.0 + 4.0), says)])
     }
 
     fn fold(&self, top: f64, says: String) -> [Shape; 2] {

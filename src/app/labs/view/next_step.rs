@@ -24,7 +24,7 @@ pub(crate) fn advice(session: &Session) -> Option<Advice> {
         .get(session.shelf.open().lab)
         .is_some_and(|it| it.ready.is_empty() && it.lesson.is_none());
     let had_cluster = |run: &Run| {
-        let services = run.timeline().services_of(run.timeline().current_lane());
+        let services = run.timeline().services_of(run.timeline().current_branch());
         !run.built().is_fresh()
             || services.iter().any(|(_, it)| it.served() == u32::from(Slot::COUNT))
     };

@@ -125,7 +125,7 @@ fn seen(session: &Session, part: StoryPart, of: (usize, usize), story: &Story) -
 /// Whether slots were without service at a moment: then one failure's end is not the end of all.
 fn others_wait(session: &Session, at: Time) -> bool {
     let Some(run) = &session.run else { return false };
-    let services = run.timeline().services_of(run.timeline().current_lane());
+    let services = run.timeline().services_of(run.timeline().current_branch());
     let then = services[..services.partition_point(|(since, _)| *since <= at)].last();
     then.is_some_and(|(_, service)| service.up() < u32::from(Slot::COUNT))
 }

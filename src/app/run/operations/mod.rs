@@ -116,8 +116,10 @@ impl Operations {
     pub(crate) fn read(&mut self, timeline: &Timeline) {
         let log = timeline.whole_log();
         if std::mem::take(&mut self.is_inherited) {
-            let lane = timeline.lanes().find(|lane| lane.id == timeline.current_lane());
-            let start = lane.and_then(|lane| lane.parted).map_or(timeline.now(), |(_, at)| at);
+            let branch =
+                timeline.branch_views().find(|branch| branch.id == timeline.current_branch());
+            let start =
+                branch.and_then(|branch| branch.parted).map_or(timeline.now(), |(_, at)| at);
             self.rewind(start.min(timeline.now()));
             self.entries = log.partition_point(|entry| entry.at < start);
         }
@@ -183,7 +185,7 @@ impl Run {
 
     pub(super) fn read_operations(&mut self) {
         if self.has_operations {
-            self.books[self.timeline.current_lane().0].operations.read(&self.timeline);
+            self.books[self.timeline.current_branch().0].operations.read(&self.timeline);
         }
     }
 

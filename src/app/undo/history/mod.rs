@@ -14,7 +14,7 @@ use crate::app::labs::ids::{LabId, Spot};
 use crate::app::run::Run;
 use crate::app::run::branch_switch::RunMark;
 use crate::app::storage::lab_format::Lab;
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 use serde::{Deserialize, Serialize};
 
 /// From one state of things to another.
@@ -22,12 +22,12 @@ use serde::{Deserialize, Serialize};
 pub(crate) enum Transition {
     /// The run as if nothing had been done since.
     Without(RunMark),
-    /// Another lane of a run.
+    /// Another branch of a run.
     Lane {
         /// The run's number.
         life: u64,
-        to: LaneId,
-        /// Whether the lane that is left is put aside.
+        to: BranchId,
+        /// Whether the branch that is left is put aside.
         aside: bool,
     },
     /// Another run, or another lab.
@@ -41,10 +41,10 @@ pub(crate) enum Transition {
 }
 
 impl Transition {
-    /// The lane of the run that it needs.
-    pub(crate) fn lane(&self) -> Option<LaneId> {
+    /// The branch of the run that it needs.
+    pub(crate) fn branch_id(&self) -> Option<BranchId> {
         match self {
-            Transition::Without(mark) => Some(mark.lane()),
+            Transition::Without(mark) => Some(mark.branch_id()),
             Transition::Lane { to, .. } => Some(*to),
             Transition::Spot(_)
             | Transition::Files(_)
@@ -77,8 +77,8 @@ pub enum UndoToast {
     Arrived(Arrival),
     /// Somebody asked while time stands still, and nobody can answer.
     Asked,
-    /// Somebody asked in the past: what had come after is in this lane.
-    Parted(LaneId),
+    /// Somebody asked in the past: what had come after is in this branch.
+    Parted(BranchId),
 }
 
 /// What was done in a lab, and what was taken back.
@@ -91,7 +91,7 @@ pub struct Past {
     /// What is said of it, since when, in milliseconds on the wall.
     pub(crate) said: Option<(UndoToast, u64)>,
     /// Where that is kept which was undone when the last deed was done.
-    kept: Option<LaneId>,
+    kept: Option<BranchId>,
 }
 
 /// So long it is said, in milliseconds on the wall,
@@ -113,17 +113,17 @@ impl Past {
     pub fn next(&self) -> Option<&Deed> {
         self.undone.last().map(|step| &step.deed)
     }
-    /// The lane that the deed parted from which was just done, if that was in the past. What was done again has a
-    /// lane to go back to as well, but that one was put aside.
-    pub fn parted(&self) -> Option<LaneId> {
+    /// The branch that the deed parted from which was just done, if that was in the past. What was done again has a
+    /// branch to go back to as well, but that one was put aside.
+    pub fn parted(&self) -> Option<BranchId> {
         match (self.said()?, self.done.last()?) {
             (UndoToast::Done, UndoStep { deed: Deed::Switched(_), .. }) => None,
             (UndoToast::Done, UndoStep { way: Transition::Lane { to, .. }, .. }) => Some(*to),
             _ => None,
         }
     }
-    /// The lane of what had been taken back before the deed that was just done.
-    pub fn kept(&self) -> Option<LaneId> {
+    /// The branch of what had been taken back before the deed that was just done.
+    pub fn kept(&self) -> Option<BranchId> {
         self.kept.filter(|_| self.said() == Some(UndoToast::Done))
     }
     /// Whether the last step may still grow: nothing was undone, and the page has not changed since.
@@ -209,7 +209,7 @@ impl Past {
     }
 
     /// What was taken back first had the most in it. Redo leads there no more: it is a run like others now.
-    fn keep_undone(&self, run: &mut Run) -> Option<LaneId> {
+    fn keep_undone(&self, run: &mut Run) -> Option<BranchId> {
         self.undone.iter().find_map(|step| match step.way {
             Transition::Lane { life, to, .. } if life == run.life() => run.show(to).then_some(to),
             _ => None,

@@ -1,4 +1,4 @@
-//! Connections. A client's may be a replica's, so both rooms hear what becomes of it.
+//! Connections. A client's may be a replica's, so both subsystems hear what becomes of it.
 //!
 //! In Redis: `freeClient`, `writeToClient` (networking.c).
 
@@ -21,7 +21,7 @@ impl Node {
         out: &mut Outbox,
     ) {
         let reply = if self.profile.has_catalog() { self.adapt_reply(conn, reply) } else { reply };
-        self.in_clients(now, out, |clients, turn| clients.reply(conn, reply, turn));
+        self.in_clients(now, out, |clients, cx| clients.reply(conn, reply, cx));
     }
 
     /// Words an error as this version does, and counts the reply for its client.
@@ -37,8 +37,8 @@ impl Node {
 
     /// Closes a client's connection from this side; what was said to it still arrives.
     pub(in crate::node) fn disconnect(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
-        let (_, mut others, mut turn) = self.rooms(now, out);
-        others.disconnect(conn, &mut turn);
+        let (_, mut others, mut cx) = self.subsystems(now, out);
+        others.disconnect(conn, &mut cx);
     }
 
     /// The kernel took only `written` bytes of the first of these, and none of the others.

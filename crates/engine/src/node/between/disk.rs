@@ -26,8 +26,8 @@ impl Node {
     /// Reads the dataset at start.
     pub(in crate::node) fn load(&mut self, now: Time, disk: &Disk, out: &mut Outbox) {
         let is_replica = self.cluster.is_replica();
-        let restored = self
-            .in_persistence(now, out, |persistence, turn| persistence.load(disk, is_replica, turn));
+        let restored =
+            self.in_persistence(now, out, |persistence, cx| persistence.load(disk, is_replica, cx));
         self.replace_keyspace(now, restored.keyspace);
         if let Some(history) = restored.history {
             self.replication.restore(history, is_replica);

@@ -1,6 +1,6 @@
-//! Between the rooms: each is given its turn here, and what one leaves is carried to the next.
+//! Between the subsystems: each is given its turn here, and what one leaves is carried to the next.
 //!
-//! Invariant: a room gets itself and a [`Turn`], never the node. So whatever concerns two rooms is in this folder,
+//! Invariant: a subsystem gets itself and a [`StepContext`], never the node. So whatever concerns two subsystems is in this folder,
 //! in the event loop or in a command, and the order in which they act can be read there.
 
 mod connections;
@@ -11,13 +11,13 @@ mod sync;
 
 use crate::data::Keyspace;
 use crate::node::Node;
-use crate::node::clients::{ClientTurn, Clients};
-use crate::node::cluster::{BusTurn, Cluster, Consequence, DataSide};
+use crate::node::clients::{ClientContext, Clients};
+use crate::node::cluster::{BusContext, Cluster, Consequence, DataSide};
 use crate::node::io::Outbox;
 use crate::node::migrate::{Migrated, Migrations};
-use crate::node::persistence::{DiskTurn, InMemory, Persistence};
-use crate::node::replication::{Replication, SyncTurn};
-use crate::node::turn::Turn;
+use crate::node::persistence::{DiskContext, InMemory, Persistence};
+use crate::node::replication::{Replication, SyncContext};
+use crate::node::step::StepContext;
 use crate::words::{HostPort, NodeId, Time};
 use others::Others;
 
@@ -27,10 +27,10 @@ impl Node {
         &mut self,
         now: Time,
         out: &mut Outbox,
-        act: impl FnOnce(&mut Cluster, &mut BusTurn<'_>) -> T,
+        act: impl FnOnce(&mut Cluster, &mut BusContext<'_>) -> T,
     ) -> T {
-        let (cluster, mut others, mut turn) = self.rooms(now, out);
-        act(cluster, &mut turn.with(&mut others))
+        let (cluster, mut others, mut cx) = self.subsystems(now, out);
+        act(cluster, &mut cx.with(&mut others))
     }
 
     #[inline]
@@ -38,10 +38,10 @@ impl Node {
         &mut self,
         now: Time,
         out: &mut Outbox,
-        act: impl FnOnce(&mut Replication, &mut SyncTurn<'_>) -> T,
+        act: impl FnOnce(&mut Replication, &mut SyncContext<'_>) -> T,
     ) -> T {
-        let (cluster, mut others, mut turn) = self.rooms(now, out);
-        others.in_replication(cluster.my_master().unwrap_or(NodeId::ZERO), &mut turn, act)
+        let (cluster, mut others, mut cx) = self.subsystems(now, out);
+        others.in_replication(cluster.my_master().unwrap_or(NodeId::ZERO), &mut cx, act)
     }
 
     #[inline]
@@ -49,12 +49,12 @@ impl Node {
         &mut self,
         now: Time,
         out: &mut Outbox,
-        act: impl FnOnce(&mut Persistence, &mut DiskTurn<'_>) -> T,
+        act: impl FnOnce(&mut Persistence, &mut DiskContext<'_>) -> T,
     ) -> T {
         let beside = InMemory { keys: &self.keyspace, history: self.replication.history() };
         act(
             &mut self.persistence,
-            &mut Turn { now, config: &self.config, rng: &mut self.rng, out, beside },
+            &mut StepContext { now, config: &self.config, rng: &mut self.rng, out, beside },
         )
     }
 
@@ -63,12 +63,12 @@ impl Node {
         &mut self,
         now: Time,
         out: &mut Outbox,
-        act: impl FnOnce(&mut Clients, &mut ClientTurn<'_>) -> T,
+        act: impl FnOnce(&mut Clients, &mut ClientContext<'_>) -> T,
     ) -> T {
         let beside = &self.replication;
         act(
             &mut self.clients,
-            &mut Turn { now, config: &self.config, rng: &mut self.rng, out, beside },
+            &mut StepContext { now, config: &self.config, rng: &mut self.rng, out, beside },
         )
     }
 
@@ -77,34 +77,33 @@ impl Node {
         &mut self,
         now: Time,
         out: &mut Outbox,
-        act: impl FnOnce(&mut Migrations, &mut Turn<'_, &Keyspace>) -> Option<Migrated>,
+        act: impl FnOnce(&mut Migrations, &mut StepContext<'_, &Keyspace>) -> Option<Migrated>,
     ) {
         let beside = &self.keyspace;
-        let mut turn = Turn { now, config: &self.config, rng: &mut self.rng, out, beside };
-        if let Some(migrated) = act(&mut self.migrations, &mut turn) {
+        let mut cx = StepContext { now, config: &self.config, rng: &mut self.rng, out, beside };
+        if let Some(migrated) = act(&mut self.migrations, &mut cx) {
             self.end_migration(now, migrated, out);
         }
     }
 
     /// REPLICAOF, where there is no cluster to decide whom to follow.
     pub(super) fn replicate(&mut self, now: Time, at: Option<HostPort>, out: &mut Outbox) {
-        let (cluster, mut others, mut turn) = self.rooms(now, out);
+        let (cluster, mut others, mut cx) = self.subsystems(now, out);
         let master = cluster.my_master().unwrap_or(NodeId::ZERO);
-        others
-            .draw(at.map_or(Consequence::Lead, |at| Consequence::Follow { master, at }), &mut turn);
+        others.draw(at.map_or(Consequence::Lead, |at| Consequence::Follow { master, at }), &mut cx);
     }
 
     #[inline]
-    fn rooms<'a>(
+    fn subsystems<'a>(
         &'a mut self,
         now: Time,
         out: &'a mut Outbox,
-    ) -> (&'a mut Cluster, Others<'a>, Turn<'a>) {
+    ) -> (&'a mut Cluster, Others<'a>, StepContext<'a>) {
         let Node { cluster, replication, clients, keyspace, config, rng, at_rest, .. } = self;
         (
             cluster,
             Others { replication, clients, keyspace, at_rest },
-            Turn { now, config, rng, out, beside: () },
+            StepContext { now, config, rng, out, beside: () },
         )
     }
 }

@@ -6,8 +6,8 @@ use crate::data::Keyspace;
 use crate::node::clients::{Blocked, Clients};
 use crate::node::cluster::{Consequence, DataSide};
 use crate::node::io::{ConnId, Outbox};
-use crate::node::replication::{Partners, Replication, SyncTurn};
-use crate::node::turn::Turn;
+use crate::node::replication::{Partners, Replication, SyncContext};
+use crate::node::step::StepContext;
 use crate::shapes::Fact;
 use crate::words::{HostPort, NodeId, Reply, Slot, SlotSet, Time};
 
@@ -44,27 +44,27 @@ impl DataSide for Others<'_> {
         self.replication.require_full_sync();
     }
 
-    fn draw(&mut self, consequence: Consequence<'_>, turn: &mut Turn<'_>) {
+    fn draw(&mut self, consequence: Consequence<'_>, cx: &mut StepContext<'_>) {
         *self.at_rest = false;
         match consequence {
-            Consequence::Follow { master, at } => self.follow(master, at, turn),
+            Consequence::Follow { master, at } => self.follow(master, at, cx),
             Consequence::Lead => {
-                self.in_replication(NodeId::ZERO, turn, Replication::stop_replicating)
+                self.in_replication(NodeId::ZERO, cx, Replication::stop_replicating)
             }
             Consequence::Flush => {
                 *self.keyspace = Keyspace::default();
                 self.clients.touch_all();
             }
-            Consequence::DropKeys(slots) => self.drop_keys(slots, turn.out),
+            Consequence::DropKeys(slots) => self.drop_keys(slots, cx.out),
             Consequence::EndChannels(slot) => {
-                self.clients.end_shard_channels(slot, &mut turn.with(&*self.replication))
+                self.clients.end_shard_channels(slot, &mut cx.with(&*self.replication))
             }
             Consequence::Deliver { channel, message, shard } => {
                 self.clients.deliver_published(
                     channel,
                     message,
                     shard,
-                    &mut turn.with(&*self.replication),
+                    &mut cx.with(&*self.replication),
                 );
             }
         }
@@ -76,37 +76,33 @@ impl Others<'_> {
     pub(super) fn in_replication<T>(
         &mut self,
         master: NodeId,
-        turn: &mut Turn<'_>,
-        act: impl FnOnce(&mut Replication, &mut SyncTurn<'_>) -> T,
+        cx: &mut StepContext<'_>,
+        act: impl FnOnce(&mut Replication, &mut SyncContext<'_>) -> T,
     ) -> T {
-        let mut turn = turn.with(Partners { master, dropped: Vec::new() });
-        let done = act(self.replication, &mut turn);
-        for conn in turn.beside.dropped {
+        let mut cx = cx.with(Partners { master, dropped: Vec::new() });
+        let done = act(self.replication, &mut cx);
+        for conn in cx.beside.dropped {
             self.clients.closed(conn);
         }
         done
     }
 
-    pub(super) fn disconnect(&mut self, conn: ConnId, turn: &mut Turn<'_>) {
+    pub(super) fn disconnect(&mut self, conn: ConnId, cx: &mut StepContext<'_>) {
         if self.clients.has(conn) {
-            turn.out.close(conn);
-            self.replication.replica_closed(conn, turn);
+            cx.out.close(conn);
+            self.replication.replica_closed(conn, cx);
             self.clients.closed(conn);
         }
     }
 
-    fn follow(&mut self, master: NodeId, at: HostPort, turn: &mut Turn<'_>) {
-        self.in_replication(master, turn, Replication::leave_master);
+    fn follow(&mut self, master: NodeId, at: HostPort, cx: &mut StepContext<'_>) {
+        self.in_replication(master, cx, Replication::leave_master);
         // Who waits for the end of a pause stays, and will be redirected.
         for conn in self.clients.blocked(|blocked| !matches!(blocked, Blocked::Paused { .. })) {
-            self.clients.reply(
-                conn,
-                Reply::error(ROLE_CHANGED),
-                &mut turn.with(&*self.replication),
-            );
-            self.disconnect(conn, turn);
+            self.clients.reply(conn, Reply::error(ROLE_CHANGED), &mut cx.with(&*self.replication));
+            self.disconnect(conn, cx);
         }
-        self.in_replication(master, turn, |replication, turn| replication.set_master(at, turn));
+        self.in_replication(master, cx, |replication, cx| replication.set_master(at, cx));
     }
 
     /// In Redis 7.0, here and nowhere else. Who watches or kept one is not told.

@@ -76,7 +76,7 @@ impl Node {
     /// A replica for which too much waits then is closed.
     fn append(&mut self, now: Time, command: Argv, out: &mut Outbox) {
         for conn in self.replication.append(command, self.config.repl_backlog_size) {
-            self.in_clients(now, out, |clients, turn| clients.check_output(conn, turn));
+            self.in_clients(now, out, |clients, cx| clients.check_output(conn, cx));
         }
     }
 

@@ -32,9 +32,7 @@ impl Node {
     /// A child takes the dataset as it is to all replicas that wait for one.
     pub(in crate::node) fn fork_for_replicas(&mut self, now: Time, out: &mut Outbox) {
         let (pid, keyspace) = (self.persistence.fork(), self.keyspace.clone());
-        self.in_replication(now, out, |replication, turn| {
-            replication.begin_fork(pid, &keyspace, turn)
-        });
+        self.in_replication(now, out, |replication, cx| replication.begin_fork(pid, &keyspace, cx));
         self.persistence.time_children(now, true);
         self.clients.stats.rdb_saves += u64::from(!self.config.repl_diskless_sync);
     }
@@ -46,15 +44,14 @@ impl Node {
         data: ClientData,
         out: &mut Outbox,
     ) {
-        match self
-            .in_replication(now, out, |replication, turn| replication.link_data(conn, data, turn))
+        match self.in_replication(now, out, |replication, cx| replication.link_data(conn, data, cx))
         {
             None => {}
             Some(FromMaster::Commands(commands)) => self.follow(now, conn, &commands, out),
             Some(FromMaster::Dataset(dataset)) => {
                 let to_memory = self.loads_from_socket();
-                self.in_replication(now, out, |replication, turn| {
-                    replication.dataset_arrived(dataset, to_memory, turn)
+                self.in_replication(now, out, |replication, cx| {
+                    replication.dataset_arrived(dataset, to_memory, cx)
                 });
                 self.advance_sync(now, out);
             }
@@ -110,9 +107,9 @@ impl Node {
             self.persistence.replace_rdb(file);
             LoadMode::Disk
         };
-        if self.in_replication(now, out, |replication, turn| {
-            replication.refuse_file(format, mode, turn)
-        }) {
+        if self
+            .in_replication(now, out, |replication, cx| replication.refuse_file(format, mode, cx))
+        {
             self.replace_keyspace(now, Keyspace::default());
             self.clients.touch_all();
         }
@@ -135,11 +132,9 @@ impl Node {
         self.replace_keyspace(now, snapshot.keyspace.clone());
         self.persistence.count_loaded(self.keyspace.len() as u64, 0);
         self.clients.touch_all();
-        self.in_replication(now, out, |replication, turn| {
-            replication.attach(&snapshot, history, turn)
-        });
+        self.in_replication(now, out, |replication, cx| replication.attach(&snapshot, history, cx));
         if self.config.appendonly {
-            self.in_persistence(now, out, |persistence, turn| persistence.restart_aof(turn));
+            self.in_persistence(now, out, |persistence, cx| persistence.restart_aof(cx));
         }
         self.in_replication(now, out, Replication::confirm_sync);
     }

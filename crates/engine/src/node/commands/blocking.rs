@@ -69,9 +69,9 @@ impl Node {
             self.serve_ready_keys(now, out);
         }
         if self.clients.kept.may_have_news() {
-            self.in_clients(now, out, |clients, turn| {
-                clients.tell_of_changes(turn);
-                clients.broadcast_changes(turn);
+            self.in_clients(now, out, |clients, cx| {
+                clients.tell_of_changes(cx);
+                clients.broadcast_changes(cx);
             });
         }
     }

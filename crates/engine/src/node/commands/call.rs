@@ -61,20 +61,20 @@ impl Node {
             Outcome::Reply(reply) => self.reply(now, conn, reply, out),
             Outcome::Silent | Outcome::Blocked => {}
         }
-        self.in_clients(now, out, |clients, turn| clients.answer_exec(conn, turn));
+        self.in_clients(now, out, |clients, cx| clients.answer_exec(conn, cx));
         let ends = self.clients.get(conn).is_some_and(Client::is_done);
         if ends {
             self.disconnect(now, conn, out);
         }
         // A client that monitors is answered before it sees what it asked.
-        self.in_clients(now, out, |clients, turn| {
-            clients.show(line, turn);
-            clients.tell_of_own_changes(conn, turn);
+        self.in_clients(now, out, |clients, cx| {
+            clients.show(line, cx);
+            clients.tell_of_own_changes(conn, cx);
         });
         self.serve_ready_keys(now, out);
-        self.in_clients(now, out, |clients, turn| {
-            clients.tell_of_changes(turn);
-            clients.tell_of_own_changes(conn, turn);
+        self.in_clients(now, out, |clients, cx| {
+            clients.tell_of_changes(cx);
+            clients.tell_of_own_changes(conn, cx);
         });
         self.clients.kept.current = None;
     }
@@ -82,7 +82,7 @@ impl Node {
     /// Runs a command's handler and shows it to those who monitor; what it changed is kept in `effects`.
     pub(super) fn run(&mut self, call: &mut Call<'_>) -> Outcome {
         let (outcome, line) = self.run_unseen(call);
-        self.in_clients(call.now, call.out, |clients, turn| clients.show(line, turn));
+        self.in_clients(call.now, call.out, |clients, cx| clients.show(line, cx));
         outcome
     }
 

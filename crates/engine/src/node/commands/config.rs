@@ -68,9 +68,7 @@ fn set(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         Ok(config) => {
             let restarts_aof = config.appendonly && !node.config.appendonly;
             if node.config.appendonly && !config.appendonly {
-                node.in_persistence(call.now, call.out, |persistence, turn| {
-                    persistence.stop_aof(turn)
-                });
+                node.in_persistence(call.now, call.out, |persistence, cx| persistence.stop_aof(cx));
             }
             node.config = config;
             let is_set = |name| words.iter().step_by(2).any(|word| is(word, name));
@@ -84,8 +82,8 @@ fn set(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             node.cluster.configure(&node.config);
             node.renew_log_filter(call.out);
             if restarts_aof {
-                node.in_persistence(call.now, call.out, |persistence, turn| {
-                    persistence.rewrite_aof(true, turn)
+                node.in_persistence(call.now, call.out, |persistence, cx| {
+                    persistence.rewrite_aof(true, cx)
                 });
             }
             Reply::OK.into()

@@ -57,8 +57,8 @@ fn migrate(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     node.clients.block(call.conn, Blocked::Migration);
     let request = MigrateRequest { keys, ..request };
     let (by, target) = ((call.conn, call.argv.clone()), SocketAddr::new(ip, port));
-    node.in_migrations(call.now, call.out, |migrations, turn| {
-        migrations.begin(by, target, request, turn)
+    node.in_migrations(call.now, call.out, |migrations, cx| {
+        migrations.begin(by, target, request, cx)
     });
     Outcome::Blocked
 }

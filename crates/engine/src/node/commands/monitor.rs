@@ -62,7 +62,7 @@ impl Node {
     pub(super) fn show_now(&mut self, call: &mut Call<'_>) {
         if !self.clients.monitors.is_empty() {
             let line = whole_line(&self.clients, call);
-            self.in_clients(call.now, call.out, |clients, turn| clients.show(line, turn));
+            self.in_clients(call.now, call.out, |clients, cx| clients.show(line, cx));
         }
     }
 
@@ -78,8 +78,8 @@ impl Node {
             return;
         };
         if !self.clients.monitors.is_empty() {
-            self.in_clients(now, out, |clients, turn| {
-                clients.show(Some(line(now, &by.to_string(), command, argv)), turn)
+            self.in_clients(now, out, |clients, cx| {
+                clients.show(Some(line(now, &by.to_string(), command, argv)), cx)
             });
         }
     }
@@ -97,8 +97,8 @@ impl Node {
         let Some((_, master)) = self.replication.master_link() else { return };
         let command = look_up(self.profile, argv).ok();
         let command = command.filter(|command| !command.flags.has(HIDDEN));
-        self.in_clients(now, out, |clients, turn| {
-            clients.show(command.map(|command| line(now, &master.to_string(), command, argv)), turn)
+        self.in_clients(now, out, |clients, cx| {
+            clients.show(command.map(|command| line(now, &master.to_string(), command, argv)), cx)
         });
     }
 }

@@ -91,15 +91,15 @@ fn subscribe(node: &mut Node, call: &mut Call<'_>, kind: ChannelKind) -> Outcome
     if !call.may_block && kind == ChannelKind::Shard {
         return Refused::text("ERR SSUBSCRIBE isn't allowed for a DENY BLOCKING client").into();
     }
-    node.in_clients(call.now, call.out, |clients, turn| {
-        clients.subscribe(call.conn, kind, &call.argv[1..], turn)
+    node.in_clients(call.now, call.out, |clients, cx| {
+        clients.subscribe(call.conn, kind, &call.argv[1..], cx)
     });
     Outcome::Silent
 }
 
 fn unsubscribe(node: &mut Node, call: &mut Call<'_>, kind: ChannelKind) -> Outcome {
-    node.in_clients(call.now, call.out, |clients, turn| {
-        clients.unsubscribe(call.conn, kind, &call.argv[1..], turn)
+    node.in_clients(call.now, call.out, |clients, cx| {
+        clients.unsubscribe(call.conn, kind, &call.argv[1..], cx)
     });
     Outcome::Silent
 }
@@ -107,12 +107,12 @@ fn unsubscribe(node: &mut Node, call: &mut Call<'_>, kind: ChannelKind) -> Outco
 fn publish(node: &mut Node, call: &mut Call<'_>, kind: ChannelKind) -> Outcome {
     let (channel, message) = (call.argv[1].clone(), call.argv[2].clone());
     let shard = kind == ChannelKind::Shard;
-    let heard = node.in_clients(call.now, call.out, |clients, turn| {
-        clients.deliver_published(&channel, &message, shard, turn)
+    let heard = node.in_clients(call.now, call.out, |clients, cx| {
+        clients.deliver_published(&channel, &message, shard, cx)
     });
     if node.config.cluster_enabled {
-        node.in_cluster(call.now, call.out, |cluster, turn| {
-            cluster.publish(channel, message, shard, turn)
+        node.in_cluster(call.now, call.out, |cluster, cx| {
+            cluster.publish(channel, message, shard, cx)
         });
     } else {
         node.clients.effects.push(call.argv.clone());

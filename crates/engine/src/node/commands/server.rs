@@ -83,8 +83,8 @@ pub(super) const COMMANDS: &[Command] = &[
         Reply::Simple("Background saving started".into()).into()
     }),
     node("bgrewriteaof", 1, OFFLINE, KeyPlaces::None, |node, call| {
-        node.in_persistence(call.now, call.out, |persistence, turn| {
-            persistence.rewrite_aof(false, turn)
+        node.in_persistence(call.now, call.out, |persistence, cx| {
+            persistence.rewrite_aof(false, cx)
         });
         Reply::Simple("Background append only file rewriting started".into()).into()
     }),
@@ -127,8 +127,8 @@ fn replconf(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     if let (Some(pair), Some(client)) = (option, node.clients.get_mut(call.conn)) {
         client.rdb_only = pair[1] == "1";
     }
-    optional(node.in_replication(call.now, call.out, |replication, turn| {
-        replication.replconf(call.conn, &call.argv, turn)
+    optional(node.in_replication(call.now, call.out, |replication, cx| {
+        replication.replconf(call.conn, &call.argv, cx)
     }))
 }
 
@@ -140,8 +140,8 @@ fn psync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         return Refused::text(EXTERNAL_REPLICA).into();
     }
     let peer = node.clients.peer(call.conn);
-    let enlisted = node.in_replication(call.now, call.out, |replication, turn| {
-        replication.psync(call.conn, peer, &call.argv, turn)
+    let enlisted = node.in_replication(call.now, call.out, |replication, cx| {
+        replication.psync(call.conn, peer, &call.argv, cx)
     });
     match enlisted {
         Err(refused) => return refused.into(),

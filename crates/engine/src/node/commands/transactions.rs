@@ -129,7 +129,7 @@ impl Node {
                 Outcome::Silent => {}
                 Outcome::Blocked => return Outcome::Blocked,
             }
-            self.in_clients(now, out, |clients, turn| clients.show(line, turn));
+            self.in_clients(now, out, |clients, cx| clients.show(line, cx));
             self.clients.queued_has_run(conn);
         }
         Outcome::Silent

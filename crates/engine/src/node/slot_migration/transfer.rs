@@ -88,7 +88,7 @@ impl Node {
             self.journal.push(JournalEvent::SlotsImported { slots: (*job.slots).clone(), id });
         }
         job.keys = self.count_keys(&job.slots);
-        self.in_cluster(now, out, |cluster, turn| cluster.take_over_slots(&job.slots, turn));
+        self.in_cluster(now, out, |cluster, cx| cluster.take_over_slots(&job.slots, cx));
     }
 }
 

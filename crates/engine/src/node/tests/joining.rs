@@ -63,7 +63,7 @@ fn a_forgotten_node_stays_forgotten_for_a_minute() {
     let gone = ring.id(2);
     let place = ring.place(0, gone);
     ring.tell(0, |node, now, out| {
-        node.in_cluster(now, out, |cluster, turn| cluster.forget(place, turn))
+        node.in_cluster(now, out, |cluster, cx| cluster.forget(place, cx))
     });
     ring.run(55_000);
     assert_eq!(ring.view(0).known(), 2);

@@ -6,7 +6,7 @@ use crate::shapes::fact::ManualMode;
 
 fn fail_over(ring: &mut TestCluster, ix: usize, mode: ManualMode) {
     ring.tell(ix, |node, now, out| {
-        node.in_cluster(now, out, |cluster, turn| cluster.begin_manual_failover(mode, turn))
+        node.in_cluster(now, out, |cluster, cx| cluster.begin_manual_failover(mode, cx))
     });
 }
 

@@ -49,7 +49,7 @@ pub(super) struct TestCluster {
     cards: Cards,
     cut: Vec<(usize, usize)>,
     pub(super) facts: Vec<(Time, usize, Fact)>,
-    luck: Rng,
+    rng: Rng,
 }
 
 impl TestCluster {
@@ -65,7 +65,7 @@ impl TestCluster {
             cards: Cards::default(),
             cut: Vec::new(),
             facts: Vec::new(),
-            luck: Rng::new(Seed(seed), 0),
+            rng: Rng::new(Seed(seed), 0),
         };
         for ix in 0..nodes {
             let config = Config {
@@ -110,7 +110,7 @@ impl TestCluster {
             let master = ring.id((ix - masters) % masters);
             ring.tell(ix, |node, now, out| {
                 let master = node.cluster().find(&master).expect("they have met");
-                node.in_cluster(now, out, |cluster, turn| cluster.replicate(master, turn));
+                node.in_cluster(now, out, |cluster, cx| cluster.replicate(master, cx));
             });
         }
         ring.run(30_000);
@@ -123,8 +123,9 @@ impl TestCluster {
         let mut out = self.outbox();
         let process = &mut self.processes[ix];
         process.life += 1;
-        let luck = Seed(seed * 1000 + ix as u64 * 10 + u64::from(process.life));
-        process.node = Some(Node::boot(self.now, &process.server, &process.disk, luck, &mut out));
+        let node_seed = Seed(seed * 1000 + ix as u64 * 10 + u64::from(process.life));
+        process.node =
+            Some(Node::boot(self.now, &process.server, &process.disk, node_seed, &mut out));
         let life = process.life;
         let phase = Millis(1 + (ix as u64 * 37 + seed * 11) % 100);
         self.schedule(phase, Event::Cron { node: ix, life });
@@ -176,8 +177,8 @@ impl TestCluster {
     pub(super) fn meet(&mut self, ix: usize, other: usize) {
         let (client, bus) = (addr(other, Port::Client), addr(other, Port::Bus));
         self.tell(ix, |node, now, out| {
-            node.in_cluster(now, out, |cluster, turn| {
-                cluster.meet(client.ip().into(), client.port(), bus.port(), turn)
+            node.in_cluster(now, out, |cluster, cx| {
+                cluster.meet(client.ip().into(), client.port(), bus.port(), cx)
             });
         });
     }
@@ -242,7 +243,7 @@ impl TestCluster {
             Event::Cron { node, life } => {
                 if self.processes[node].life == life && self.processes[node].frozen.is_none() {
                     self.step(node, Input::Cron);
-                    let at = (self.now + Millis(100)).plus_micros(self.luck.below(2000));
+                    let at = (self.now + Millis(100)).plus_micros(self.rng.below(2000));
                     self.schedule_at(at, Event::Cron { node, life });
                 }
             }

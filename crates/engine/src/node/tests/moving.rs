@@ -14,7 +14,7 @@ fn who_finishes_an_import_takes_a_new_epoch_and_all_believe_it() {
     ring.tell(1, |node, _, _| node.cluster.set_importing(slot, at_target));
     ring.tell(0, |node, _, _| node.cluster.set_migrating(slot, at_source));
     ring.tell(1, |node, now, out| {
-        node.in_cluster(now, out, |cluster, turn| cluster.set_slot_owner(slot, itself, turn))
+        node.in_cluster(now, out, |cluster, cx| cluster.set_slot_owner(slot, itself, cx))
     });
     ring.run(1);
     assert_eq!(ring.view(1).me().config_epoch(), Epoch(7));
@@ -45,12 +45,12 @@ fn a_master_without_slots_left_follows_the_taker() {
     for slot in slots {
         ring.tell(1, |node, now, out| {
             node.cluster.set_importing(slot, source);
-            node.in_cluster(now, out, |cluster, turn| cluster.set_slot_owner(slot, itself, turn));
+            node.in_cluster(now, out, |cluster, cx| cluster.set_slot_owner(slot, itself, cx));
         });
         ring.tell(0, |node, now, out| {
             if node.cluster().me().is_master() {
-                node.in_cluster(now, out, |cluster, turn| {
-                    cluster.set_slot_owner(slot, at_source, turn)
+                node.in_cluster(now, out, |cluster, cx| {
+                    cluster.set_slot_owner(slot, at_source, cx)
                 });
             }
         });

@@ -5,7 +5,7 @@
 //! clients is told by its spec, seed and actions as any other. What they are answered goes to
 //! [`Log::answer`]: nobody inside keeps it.
 //!
-//! Invariants: their packets take no time and no luck of the network's; the real ones took theirs
+//! Invariants: their packets take no time and no randomness of the network's; the real ones took theirs
 //! already. Rules of the network hold for them as for all. What their sockets have not taken yet is no
 //! more than a kernel would hold, but for the end of an answer that began before: the node counts that as
 //! not written.

@@ -9,7 +9,7 @@ use crate::peer_ix::PeerIx;
 use crate::shapes::fact::CannotWhy;
 use crate::shapes::{Epoch, Fact};
 use crate::stamp::Stamp;
-use crate::{BusTurn, Cluster};
+use crate::{BusContext, Cluster};
 
 /// A normal failover logs no obstacle: the failure must be older than the node timeout plus this.
 const QUIET_PERIOD_MS: u64 = 5000;
@@ -38,10 +38,15 @@ impl Cluster {
     }
 
     /// Reports why the election cannot proceed, without repeating it at every tick.
-    pub(super) fn note_obstacle(&mut self, master: PeerIx, why: CannotWhy, turn: &mut BusTurn<'_>) {
-        let now = Stamp::from(turn.now);
+    pub(super) fn note_obstacle(
+        &mut self,
+        master: PeerIx,
+        why: CannotWhy,
+        cx: &mut BusContext<'_>,
+    ) {
+        let now = Stamp::from(cx.now);
         let failed_for = now.since(self.peer(master).fail_time());
-        let quiet = turn.config.cluster_node_timeout.0 + QUIET_PERIOD_MS;
+        let quiet = cx.config.cluster_node_timeout.0 + QUIET_PERIOD_MS;
         let election = &mut self.election;
         let again = election.obstacle == Some(why)
             && now.since(election.obstacle_reported) < self.rules.obstacle_log_period;
@@ -56,10 +61,10 @@ impl Cluster {
             return;
         }
         self.election.obstacle_reported = now;
-        turn.out.note(Fact::CannotFailOver { why });
+        cx.out.note(Fact::CannotFailOver { why });
         if self.rules.logs_quorum && matches!(why, CannotWhy::WaitingVotes | CannotWhy::Expired) {
             let (needed, votes) = (self.quorum(), self.election.votes);
-            turn.out.log.write(
+            cx.out.log.write(
                 Level::Notice,
                 format_args!("Needed quorum: {needed}. Number of votes received so far: {votes}"),
             );

@@ -10,7 +10,7 @@ use crate::context::io::Outbox;
 use crate::context::log::Level;
 use crate::peer_ix::PeerIx;
 use crate::stamp::Stamp;
-use crate::{BusTurn, Cluster};
+use crate::{BusContext, Cluster};
 
 /// The delay's unit is at most this fraction of the node timeout.
 const UNITS_PER_TIMEOUT: u64 = 30;
@@ -24,22 +24,22 @@ fn ranked_delay_ms(unit: u64, jitter: u64, rank: u32, master_rank: u32, offset: 
 }
 
 impl Cluster {
-    pub(super) fn delay_unit(&self, turn: &BusTurn<'_>) -> u64 {
+    pub(super) fn delay_unit(&self, cx: &BusContext<'_>) -> u64 {
         if self.rules.ranked_elections {
-            (turn.config.cluster_node_timeout.0 / UNITS_PER_TIMEOUT).clamp(1, DELAY_UNIT_MS)
+            (cx.config.cluster_node_timeout.0 / UNITS_PER_TIMEOUT).clamp(1, DELAY_UNIT_MS)
         } else {
             DELAY_UNIT_MS
         }
     }
 
     /// Valkey's version of `schedule_election`.
-    pub(super) fn schedule_ranked_election(&mut self, turn: &mut BusTurn<'_>) {
-        let (offset, unit) = (turn.beside.offset(), self.delay_unit(turn));
-        let jitter = turn.rng.below(unit);
+    pub(super) fn schedule_ranked_election(&mut self, cx: &mut BusContext<'_>) {
+        let (offset, unit) = (cx.beside.offset(), self.delay_unit(cx));
+        let jitter = cx.rng.below(unit);
         let (delay, rank, master_rank) = if self.manual.is_pending() {
             (0, 0, 0)
         } else if self.is_best_ranked(offset) {
-            turn.out.log.write(
+            cx.out.log.write(
                 Level::Notice,
                 "This is the best ranked replica and can initiate the election immediately.",
             );
@@ -49,27 +49,27 @@ impl Cluster {
             (ranked_delay_ms(unit, jitter, rank, master_rank, offset), rank, master_rank)
         };
         self.election.master_rank = master_rank;
-        self.start_waiting(delay, rank, turn);
+        self.start_waiting(delay, rank, cx);
         if delay == 0 {
-            self.ask_for_votes(turn);
+            self.ask_for_votes(cx);
         }
     }
 
     /// Waits longer if more shards turn out to have failed, and no longer if this replica turns out to be the best.
-    pub(super) fn update_ranked_delay(&mut self, turn: &mut BusTurn<'_>) {
+    pub(super) fn update_ranked_delay(&mut self, cx: &mut BusContext<'_>) {
         let master_rank = self.master_rank();
         if self.election.master_rank < master_rank {
-            let added = u64::from(master_rank - self.election.master_rank) * self.delay_unit(turn);
+            let added = u64::from(master_rank - self.election.master_rank) * self.delay_unit(cx);
             self.election.start = Stamp::new(self.election.start.ms() + added);
             self.election.master_rank = master_rank;
-            turn.out.log.write(Level::Notice, format_args!(
+            cx.out.log.write(Level::Notice, format_args!(
                 "Failed primary rank updated to #{master_rank}, added {added} milliseconds of delay."
             ));
         }
-        let now = Stamp::from(turn.now);
-        if self.is_best_ranked(turn.beside.offset()) && now < self.election.start {
+        let now = Stamp::from(cx.now);
+        if self.is_best_ranked(cx.beside.offset()) && now < self.election.start {
             self.election.start = now;
-            turn.out.log.write(
+            cx.out.log.write(
                 Level::Notice,
                 "Myself become the best ranked replica, initiate the election immediately.",
             );

@@ -34,7 +34,7 @@ pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, Stri
         if session.class.hides_replicas() {
             return;
         }
-        for story in run.stories_of(seeing.lane()).into_iter().flat_map(|all| all.all()) {
+        for story in run.stories_of(seeing.branch_id()).into_iter().flat_map(|all| all.all()) {
             let Some(story) = story.until(seeing.end).filter(|own| within(own.began)) else {
                 continue;
             };
@@ -89,7 +89,7 @@ pub(super) fn append_evidence(text: &mut Vec<PieceView>, task: &TaskView) {
 
 /// What was typed, with what was answered.
 fn typed(run: &Run, seeing: &Seeing, within: impl Fn(Time) -> bool) -> Vec<(Time, String, bool)> {
-    let log = run.timeline().log_of(seeing.lane());
+    let log = run.timeline().log_of(seeing.branch_id());
     let mut found: Vec<(Time, String, bool)> = Vec::new();
     let mut waits = false;
     for entry in log.iter().filter(|entry| within(entry.at)) {

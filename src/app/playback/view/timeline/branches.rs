@@ -1,10 +1,10 @@
-//! Other lanes of history: what would have been, or was, beside this run.
+//! Other branches of history: what would have been, or was, beside this run.
 //!
 //! Each is a thin line that grows out of this run where the two part, with marks of its own. The last
 //! ones made are drawn; the others can be gone to one after the other, or chosen from a list. A run keeps
 //! its number, whichever the cursor is on.
 
-pub use slotlab_protocol::view::lanes::{LaneChoice, LanesLabel, OtherLane};
+pub use slotlab_protocol::view::branches::{BranchChoice, BranchesLabel, OtherBranch};
 
 use std::cell::LazyCell;
 
@@ -15,7 +15,7 @@ use crate::app::Session;
 use crate::app::playback::view::time_format::seconds;
 use crate::app::run::Run;
 use crate::say::{Arg, text};
-use crate::timeline::LaneView;
+use crate::timeline::BranchView;
 use crate::words::order::Arrange;
 /// Where the line of the first of the others lies: below that there is room for an application's writes.
 const BELOW: f64 = 84.0;
@@ -23,47 +23,51 @@ const BELOW: f64 = 84.0;
 const APART: f64 = 26.0;
 /// At most so many are drawn.
 pub const MAX: usize = 3;
-/// A lane that has just parted is so long, in pixels.
+/// A branch that has just parted is so long, in pixels.
 const TURN: f64 = 12.0;
 
-/// The other lanes that are drawn: the last ones made, in the order they were made.
-pub fn drawn(run: &Run) -> Vec<LaneView> {
-    let here = run.timeline().current_lane();
-    let mut others: Vec<LaneView> = run.lanes().filter(|lane| lane.id != here).collect();
+/// The other branches that are drawn: the last ones made, in the order they were made.
+pub fn drawn(run: &Run) -> Vec<BranchView> {
+    let here = run.timeline().current_branch();
+    let mut others: Vec<BranchView> =
+        run.branch_views().filter(|branch| branch.id != here).collect();
     others.drain(..others.len().saturating_sub(MAX));
     others
 }
 
 /// What stands beside the track.
-pub fn label(session: &Session, run: &Run) -> LanesLabel {
-    let lanes: Vec<LaneView> = run.lanes().collect();
-    let current = run.timeline().current_lane();
-    let Some(here) = lanes.iter().position(|lane| lane.id == current).filter(|_| 1 < lanes.len())
+pub fn label(session: &Session, run: &Run) -> BranchesLabel {
+    let branches: Vec<BranchView> = run.branch_views().collect();
+    let current = run.timeline().current_branch();
+    let Some(here) =
+        branches.iter().position(|branch| branch.id == current).filter(|_| 1 < branches.len())
     else {
-        return LanesLabel::default();
+        return BranchesLabel::default();
     };
     let names = Names::new(session.page.lang, run);
-    let choice = |lane: &LaneView| LaneChoice {
-        lane: lane.id,
-        name: names.of_lane(lane.id),
-        until: seconds(run.zero(), lane.horizon),
-        is_here: lane.id == current,
+    let choice = |branch: &BranchView| BranchChoice {
+        lane: branch.id,
+        name: names.of_branch(branch.id),
+        until: seconds(run.zero(), branch.horizon),
+        is_here: branch.id == current,
     };
-    let mut all: Vec<LaneChoice> = lanes.iter().map(choice).collect();
+    let mut all: Vec<BranchChoice> = branches.iter().map(choice).collect();
     all.arrange_by(|choice| run.number_of(choice.lane));
-    LanesLabel {
+    BranchesLabel {
         text: text(session.page.lang, "run-number", &[("number", run.number_of(current).into())]),
         all,
-        next: Some(lanes[(here + 1) % lanes.len()].id),
+        next: Some(branches[(here + 1) % branches.len()].id),
     }
 }
 
-/// The other lanes on a track.
-pub fn draw(view: &TimelineView, session: &Session, run: &Run) -> Vec<OtherLane> {
+/// The other branches on a track.
+pub fn draw(view: &TimelineView, session: &Session, run: &Run) -> Vec<OtherBranch> {
     let names = LazyCell::new(|| Names::new(session.page.lang, run));
-    let lanes = drawn(run).into_iter().enumerate();
-    lanes
-        .filter_map(|(row, lane)| other(view, session, run, row, &lane, names.of_lane(lane.id)))
+    let branches = drawn(run).into_iter().enumerate();
+    branches
+        .filter_map(|(row, branch)| {
+            other(view, session, run, row, &branch, names.of_branch(branch.id))
+        })
         .collect()
 }
 
@@ -72,15 +76,15 @@ fn other(
     session: &Session,
     run: &Run,
     row: usize,
-    lane: &LaneView,
+    branch: &BranchView,
     name: String,
-) -> Option<OtherLane> {
-    let parted = run.timeline().parting(run.timeline().current_lane(), lane.id)?;
+) -> Option<OtherBranch> {
+    let parted = run.timeline().parting(run.timeline().current_branch(), branch.id)?;
     let y = BELOW + APART * row as f64;
-    let ends = (view.x(parted), view.x(lane.horizon).max(view.x(parted) + TURN));
-    let marks = marks::marks(view, session.page.lang, run, run.books.get(lane.id.0)?, parted);
-    let services = run.timeline().services_of(lane.id);
-    let mut windows = marks::windows(view, services, lane.horizon);
+    let ends = (view.x(parted), view.x(branch.horizon).max(view.x(parted) + TURN));
+    let marks = marks::marks(view, session.page.lang, run, run.books.get(branch.id.0)?, parted);
+    let services = run.timeline().services_of(branch.id);
+    let mut windows = marks::windows(view, services, branch.horizon);
     windows.retain_mut(|window| {
         window.from = window.from.max(ends.0);
         window.from < window.to
@@ -89,8 +93,8 @@ fn other(
     let spoken = text(session.page.lang, "run-spoken", &args);
     let Beside { name, at: name_at, anchor, reach } = beside(name, ends, &marks, view.width);
     let parts = view.shows(parted);
-    Some(OtherLane {
-        id: lane.id,
+    Some(OtherBranch {
+        id: branch.id,
         y,
         ends,
         parts,
@@ -104,7 +108,7 @@ fn other(
     })
 }
 
-/// A lane's name on the track.
+/// A branch's name on the track.
 struct Beside {
     name: String,
     at: f64,
@@ -115,7 +119,7 @@ struct Beside {
 /// What stays free around a name and around a mark, in pixels.
 const GAP: f64 = 12.0;
 
-/// The name stands behind the lane's end, before its beginning, or on it between two marks: in the first
+/// The name stands behind the branch's end, before its beginning, or on it between two marks: in the first
 /// of these places that holds it, or in the widest. What does not fit is cut.
 fn beside(name: String, (from, to): (f64, f64), marks: &[TrackMark], width: f64) -> Beside {
     let behind = (to + GAP, width - GAP);
@@ -161,4 +165,6 @@ fn fit(text: String, room: f64) -> (String, f64) {
 }
 
 #[doc(hidden)]
-pub use self::MAX as MOST;
+pub use self::{
+    BranchChoice as LaneChoice, BranchesLabel as LanesLabel, MAX as MOST, OtherBranch as OtherLane,
+};

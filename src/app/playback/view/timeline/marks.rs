@@ -19,7 +19,7 @@ use crate::words::{Slot, Time};
 /// Marks are at least so far apart, in pixels.
 const APART: f64 = 20.0;
 
-/// The marks of a lane's stories from `since` on, as far as they are in sight.
+/// The marks of a branch's stories from `since` on, as far as they are in sight.
 pub(super) fn marks(
     view: &TimelineView,
     lang: Lang,
@@ -62,7 +62,7 @@ pub(super) fn marks(
     kept
 }
 
-/// When clients lacked something, after they had it all once; `until` is how far the lane was seen.
+/// When clients lacked something, after they had it all once; `until` is how far the branch was seen.
 pub(super) fn windows(
     view: &TimelineView,
     services: &[(Time, Service)],

@@ -38,7 +38,7 @@ pub fn draw(session: &Session) -> TimelineView {
     let (services, until) = if session.is_foreseen() {
         (run.timeline().services(), run.world().now())
     } else {
-        (run.timeline().services_of(run.timeline().current_lane()), horizon)
+        (run.timeline().services_of(run.timeline().current_branch()), horizon)
     };
     view.windows = marks::windows(&view, services, until);
     view.marks = marks::marks(&view, lang, run, run.book(), run.start());

@@ -8,7 +8,7 @@ use crate::app::run::Run;
 use crate::app::run::log_importance::{Weight, weight};
 use crate::say::{Arg, Lang, text};
 use crate::sim::{Entry, What, Who};
-use crate::timeline::{LaneId, LaneView};
+use crate::timeline::{BranchId, BranchView};
 use crate::words::Time;
 
 /// The names of all runs, since one may depend on the others.
@@ -16,19 +16,20 @@ pub(super) struct Names<'a> {
     lang: Lang,
     run: &'a Run,
     /// What each is named after, and when that was done.
-    deeds: BTreeMap<LaneId, (String, Time)>,
+    deeds: BTreeMap<BranchId, (String, Time)>,
 }
 
 impl<'a> Names<'a> {
     pub(super) fn new(lang: Lang, run: &'a Run) -> Names<'a> {
-        let deeds = run.lanes().filter_map(|lane| Some((lane.id, deed(lang, run, &lane)?)));
+        let deeds =
+            run.branch_views().filter_map(|branch| Some((branch.id, deed(lang, run, &branch)?)));
         Names { lang, run, deeds: deeds.collect() }
     }
 
     /// Where the same was done in two runs, the moment tells them apart.
-    pub(super) fn of_lane(&self, lane: LaneId) -> String {
-        let number = ("number", Arg::from(self.run.number_of(lane)));
-        let Some((deed, at)) = self.deeds.get(&lane) else {
+    pub(super) fn of_branch(&self, branch: BranchId) -> String {
+        let number = ("number", Arg::from(self.run.number_of(branch)));
+        let Some((deed, at)) = self.deeds.get(&branch) else {
             return text(self.lang, "run-number", &[number]);
         };
         let has_twin = self.deeds.values().any(|(other, when)| other == deed && when != at);
@@ -38,24 +39,26 @@ impl<'a> Names<'a> {
     }
 }
 
-/// The first deed that changed much, or else the first one: of a lane's own, if it has any.
-fn deed(lang: Lang, run: &Run, lane: &LaneView) -> Option<(String, Time)> {
-    let log = run.timeline().log_of(lane.id);
+/// The first deed that changed much, or else the first one: of a branch's own, if it has any.
+fn deed(lang: Lang, run: &Run, branch: &BranchView) -> Option<(String, Time)> {
+    let log = run.timeline().log_of(branch.id);
     let is_deed =
         |entry: &&Entry| entry.who == Who::Person && matches!(entry.what, What::Action(_));
-    let mut deeds = [&log[shared(run, lane)..], log].into_iter().flat_map(|entries| {
+    let mut deeds = [&log[shared(run, branch)..], log].into_iter().flat_map(|entries| {
         let all = entries.iter().filter(is_deed);
         all.clone().filter(|entry| Weight::Major <= weight(entry)).chain(all)
     });
     deeds.find_map(|entry| Some((log_sentence::of(lang, run, entry)?, entry.at)))
 }
 
-/// How many entries of its log are not a lane's own. The first run's own begin where another one left it first.
-fn shared(run: &Run, lane: &LaneView) -> usize {
-    let log = run.timeline().log_of(lane.id);
+/// How many entries of its log are not a branch's own. The first run's own begin where another one left it first.
+fn shared(run: &Run, branch: &BranchView) -> usize {
+    let log = run.timeline().log_of(branch.id);
     let until = |at| log.partition_point(|entry| entry.at < at);
-    let Some((from, at)) = lane.parted else {
-        let left = run.lanes().find_map(|other| other.parted.filter(|(from, _)| *from == lane.id));
+    let Some((from, at)) = branch.parted else {
+        let left = run
+            .branch_views()
+            .find_map(|other| other.parted.filter(|(from, _)| *from == branch.id));
         return left.map_or(0, |(_, at)| until(at));
     };
     let (before, place) = (run.timeline().log_of(from), until(at));

@@ -2,7 +2,7 @@
 //!
 //! Invariant: where writes lie close the worst is seen. The lane appears once an application writes.
 
-pub use slotlab_protocol::view::writes::{Fate, WritesLane};
+pub use slotlab_protocol::view::writes::{Fate, WritesRow};
 
 use super::TimelineView;
 use crate::app::Session;
@@ -30,11 +30,11 @@ fn fate_of(write: &Operation) -> Option<Fate> {
 const APART: f64 = 6.0;
 
 /// The writes of a run up to its cursor.
-pub(super) fn draw(view: &TimelineView, session: &Session, run: &Run) -> WritesLane {
+pub(super) fn draw(view: &TimelineView, session: &Session, run: &Run) -> WritesRow {
     if until(run.index().writes(), run.log().len()).is_empty()
         && count_flags(&run.application_calls(), run.world().now()).is_empty()
     {
-        return WritesLane::default();
+        return WritesRow::default();
     }
     let history = run.world().history();
     let mut ticks: Vec<(f64, Fate)> = Vec::new();
@@ -50,7 +50,7 @@ pub(super) fn draw(view: &TimelineView, session: &Session, run: &Run) -> WritesL
     if 0 < history.dropped() {
         legend.iter_mut().for_each(|(_, count)| count.insert_str(0, "≥ "));
     }
-    WritesLane { ticks, legend }
+    WritesRow { ticks, legend }
 }
 
 /// The applications' writes that are waiting, were applied twice, or failed but were applied.
@@ -84,3 +84,6 @@ fn legend(lang: Lang, counts: [u64; Fate::ALL.len()]) -> Vec<(Fate, String)> {
     told.map(|(fate, count)| (fate, text(lang, fate.id(), &[("count", Arg::from(count))])))
         .collect()
 }
+
+#[doc(hidden)]
+pub use self::WritesRow as WritesLane;

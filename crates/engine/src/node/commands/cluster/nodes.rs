@@ -41,7 +41,7 @@ pub(super) fn meet(node: &mut Node, call: &mut Call<'_>) -> Answer {
         return Err(Refused::text(format!("ERR Invalid node address specified: {address}")));
     };
     log_request(node, call, format_args!("Cluster meet {ip}:{base}"));
-    node.in_cluster(call.now, call.out, |cluster, turn| cluster.meet(ip.into(), base, bus, turn));
+    node.in_cluster(call.now, call.out, |cluster, cx| cluster.meet(ip.into(), base, bus, cx));
     Ok(Reply::OK)
 }
 
@@ -73,7 +73,7 @@ pub(super) fn forget(node: &mut Node, call: &mut Call<'_>) -> Answer {
         return Err(Refused::text("ERR Can't forget my master!"));
     }
     log_request(node, call, format_args!("Cluster forget {}", node.cluster.peer(peer).id()));
-    node.in_cluster(call.now, call.out, |cluster, turn| cluster.forget(peer, turn));
+    node.in_cluster(call.now, call.out, |cluster, cx| cluster.forget(peer, cx));
     Ok(Reply::OK)
 }
 
@@ -89,7 +89,7 @@ pub(super) fn replicate_or_leave(node: &mut Node, call: &mut Call<'_>) -> Answer
             Notice,
             "Stop replication and turning myself into empty primary (request from '').",
         );
-        node.in_cluster(call.now, call.out, |cluster, turn| cluster.leave_shard(turn));
+        node.in_cluster(call.now, call.out, |cluster, cx| cluster.leave_shard(cx));
     }
     Ok(Reply::OK)
 }
@@ -109,7 +109,7 @@ pub(super) fn replicate(node: &mut Node, call: &mut Call<'_>) -> Answer {
             "ERR To set a master the node must be empty and without assigned slots.",
         ));
     }
-    node.in_cluster(call.now, call.out, |cluster, turn| cluster.replicate(master, turn));
+    node.in_cluster(call.now, call.out, |cluster, cx| cluster.replicate(master, cx));
     Ok(Reply::OK)
 }
 
@@ -134,7 +134,7 @@ pub(super) fn failover(node: &mut Node, call: &mut Call<'_>) -> Answer {
             "ERR Master is down or failed, please use CLUSTER FAILOVER FORCE",
         ));
     }
-    node.in_cluster(call.now, call.out, |cluster, turn| cluster.begin_manual_failover(mode, turn));
+    node.in_cluster(call.now, call.out, |cluster, cx| cluster.begin_manual_failover(mode, cx));
     Ok(Reply::OK)
 }
 
@@ -152,7 +152,7 @@ pub(super) fn reset(node: &mut Node, call: &mut Call<'_>) -> Answer {
         ));
     }
     log_request(node, call, format_args!("Cluster reset"));
-    node.in_cluster(call.now, call.out, |cluster, turn| cluster.reset(hard, turn));
+    node.in_cluster(call.now, call.out, |cluster, cx| cluster.reset(hard, cx));
     Ok(Reply::OK)
 }
 

@@ -75,7 +75,7 @@ fn execute(node: &mut Node, slot: Slot, change: Change, now: Time, out: &mut Out
         }
         Change::Stable => node.cluster.set_stable(slot),
         Change::Node(to) => {
-            node.in_cluster(now, out, |cluster, turn| cluster.set_slot_owner(slot, to, turn))
+            node.in_cluster(now, out, |cluster, cx| cluster.set_slot_owner(slot, to, cx))
         }
     }
 }

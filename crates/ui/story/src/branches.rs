@@ -1,30 +1,30 @@
-//! The lines of the track: this run with its chapters, and other lanes of history below it.
+//! The lines of the track: this run with its chapters, and other branches of history below it.
 
 use crate::shared::Shared;
 use crate::symbol::symbol;
 use crate::writes;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::view::lanes::{OtherLane, THIS_RUN};
+use slotlab_protocol::view::branches::{OtherBranch, THIS_RUN};
 use slotlab_protocol::view::marks::{Lack, TrackMark, Window};
 use slotlab_protocol::view::timeline::TimelineView;
 use web_sys::PointerEvent;
 use yew::prelude::*;
 
-/// Properties of [`LaneView`].
+/// Properties of [`BranchView`].
 #[derive(Properties, PartialEq)]
-pub struct LaneProps {
+pub struct BranchProps {
     /// What is on the track.
     pub timeline: Shared<TimelineView>,
     /// Where it sends what the learner did.
     pub on_msg: Callback<Msg>,
 }
 
-/// What another lane adds to the height of the track, in pixels.
+/// What another branch adds to the height of the track, in pixels.
 const MORE: f64 = 26.0;
 
 /// All that does not change with every frame.
 #[component]
-pub fn LaneView(LaneProps { timeline, on_msg }: &LaneProps) -> Html {
+pub fn BranchView(BranchProps { timeline, on_msg }: &BranchProps) -> Html {
     let at = |x: f64| share(x, timeline.width);
     let line = THIS_RUN.to_string();
     let height = (72.0 + MORE * timeline.lanes.len() as f64).to_string();
@@ -52,8 +52,8 @@ pub fn LaneView(LaneProps { timeline, on_msg }: &LaneProps) -> Html {
             }
             { writes::ticks(&timeline.writes, timeline.width) }
             <writes::FlaggedTicks width={timeline.width} />
-            { for timeline.lanes.iter().map(|lane| html! {
-                <OtherLaneView key={lane.id.0} lane={lane.clone()} width={timeline.width} {on_msg} />
+            { for timeline.lanes.iter().map(|branch| html! {
+                <OtherBranchView key={branch.id.0} lane={branch.clone()} width={timeline.width} {on_msg} />
             }) }
             { for timeline.marks.iter().map(|mark| mark_view(mark, timeline.width, on_msg)) }
         </svg>
@@ -110,37 +110,40 @@ fn window_view(window: &Window, width: f64, y: f64, height: f64) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct OtherLaneProps {
-    lane: OtherLane,
+struct OtherBranchProps {
+    lane: OtherBranch,
     width: f64,
     on_msg: Callback<Msg>,
 }
 
-/// Another lane: a button as a whole, with a thin line and small marks.
+/// Another branch: a button as a whole, with a thin line and small marks.
 #[component]
-fn OtherLaneView(OtherLaneProps { lane, width, on_msg }: &OtherLaneProps) -> Html {
+fn OtherBranchView(OtherBranchProps { lane: branch, width, on_msg }: &OtherBranchProps) -> Html {
     let at = |x: f64| share(x, *width);
-    let (onclick, onkeydown) = presses(on_msg, Msg::Lane(lane.id));
+    let (onclick, onkeydown) = presses(on_msg, Msg::Lane(branch.id));
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
-    let ((from, to), y) = (lane.reach, lane.y.to_string());
-    let (begins, ends) = (at(lane.ends.0), at(lane.ends.1));
+    let ((from, to), y) = (branch.reach, branch.y.to_string());
+    let (begins, ends) = (at(branch.ends.0), at(branch.ends.1));
     html! {
-        <g class="fork" role="button" tabindex="0" aria-label={lane.spoken.clone()} {onpointerdown} {onclick} {onkeydown}>
-            <title>{ &lane.spoken }</title>
-            <rect class="hit" x={at(from)} y={(lane.y - 12.0).to_string()} height="24" rx="6" width={at(to - from)} />
-            { for lane.windows.iter().map(|window| window_view(window, *width, lane.y, 14.0)) }
-            if lane.parts {
+        <g class="fork" role="button" tabindex="0" aria-label={branch.spoken.clone()} {onpointerdown} {onclick} {onkeydown}>
+            <title>{ &branch.spoken }</title>
+            <rect class="hit" x={at(from)} y={(branch.y - 12.0).to_string()} height="24" rx="6" width={at(to - from)} />
+            { for branch.windows.iter().map(|window| window_view(window, *width, branch.y, 14.0)) }
+            if branch.parts {
                 <line class="tl-fork" x1={begins.clone()} x2={begins.clone()} y1={THIS_RUN.to_string()} y2={y.clone()} />
             }
             <line class="tl-fork" x1={begins} x2={ends} y1={y.clone()} y2={y.clone()} />
-            { for lane.marks.iter().map(|mark| html! {
+            { for branch.marks.iter().map(|mark| html! {
                 <svg class="ev" x={at(mark.x)} y={y.clone()} overflow="visible">
                     <g transform="scale(.8)">{ symbol(mark.part) }</g>
                 </svg>
             }) }
-            <text class={classes!("halo", lane.anchor)} x={at(lane.name_at)} y={(lane.y + 4.0).to_string()}>
-                { &lane.name }
+            <text class={classes!("halo", branch.anchor)} x={at(branch.name_at)} y={(branch.y + 4.0).to_string()}>
+                { &branch.name }
             </text>
         </g>
     }
 }
+
+#[doc(hidden)]
+pub use self::{_BranchProps as _LaneProps, BranchProps as LaneProps, BranchView as LaneView};

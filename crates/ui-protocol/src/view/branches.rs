@@ -1,26 +1,26 @@
-//! Other lanes of history, on the track and beside it.
+//! Other branches of history, on the track and beside it.
 
-use crate::shapes::history::LaneId;
+use crate::shapes::history::BranchId;
 use crate::view::marks::{TrackMark, Window};
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
-/// What the page says of lanes beside the track.
+/// What the page says of branches beside the track.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct LanesLabel {
+pub struct BranchesLabel {
     /// `Run 2`; empty if there is one only.
     pub text: String,
     /// All runs, by number.
-    pub all: Vec<LaneChoice>,
-    /// The next lane, around; None if there is one only.
-    pub next: Option<LaneId>,
+    pub all: Vec<BranchChoice>,
+    /// The next branch, around; None if there is one only.
+    pub next: Option<BranchId>,
 }
 
 /// A run that can be gone to.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct LaneChoice {
-    /// Its lane.
-    pub lane: LaneId,
+pub struct BranchChoice {
+    /// Its branch.
+    pub lane: BranchId,
     /// `Run 2: You killed 7001`
     pub name: String,
     /// How far it was seen: `12.4 s`.
@@ -29,11 +29,11 @@ pub struct LaneChoice {
     pub is_here: bool,
 }
 
-/// Another lane.
+/// Another branch.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct OtherLane {
+pub struct OtherBranch {
     /// Which.
-    pub id: LaneId,
+    pub id: BranchId,
     /// Where its line lies, in pixels from the top of the track.
     pub y: f64,
     /// Where it parts and where it ends, in pixels.
@@ -59,3 +59,6 @@ pub struct OtherLane {
 
 /// Where the line of this run lies, in pixels from the top of the track.
 pub const THIS_RUN: f64 = 36.0;
+
+#[doc(hidden)]
+pub use self::{BranchChoice as LaneChoice, BranchesLabel as LanesLabel, OtherBranch as OtherLane};

@@ -1,10 +1,10 @@
-//! Other lanes of history on the timeline: acting in the past keeps what was.
+//! Other branches of history on the timeline: acting in the past keeps what was.
 
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{ConsoleTab, Page};
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
-use slotlab::timeline::LaneId;
+use slotlab::timeline::BranchId;
 use slotlab::view::part::StoryPart;
 use slotlab::view::{self, View};
 
@@ -53,7 +53,7 @@ fn acting_in_the_past_leaves_the_old_run_below_this_one() {
 #[test]
 fn whoever_comes_back_to_a_run_is_where_they_left_it() {
     let mut session = two_runs();
-    session.update(Msg::Lane(LaneId(0)));
+    session.update(Msg::Lane(BranchId(0)));
     assert_eq!(now(&session), 20, "the first time it is shown to its end");
     let view = view::of(&session);
     assert_eq!(view.timeline.label.text, "Run 1");
@@ -67,7 +67,7 @@ fn whoever_comes_back_to_a_run_is_where_they_left_it() {
     session.update(Msg::Lane(next));
     assert_eq!(view::of(&session).timeline.label.text, "Run 2");
     assert_eq!(now(&session), 12);
-    session.update(Msg::Lane(LaneId(0)));
+    session.update(Msg::Lane(BranchId(0)));
     assert_eq!(now(&session), 8);
 }
 
@@ -78,7 +78,7 @@ fn undo_takes_back_nothing_in_a_run_that_is_not_on_the_screen() {
         let view = view::of(session);
         (view.timeline.label.text, view.timeline.lanes.len())
     };
-    session.update(Msg::Lane(LaneId(0)));
+    session.update(Msg::Lane(BranchId(0)));
     assert_eq!(shown(&session), ("Run 1".into(), 1));
     session.update(Msg::Undo);
     assert_eq!(shown(&session), ("Run 2".into(), 1), "it leads back to where one was");
@@ -88,22 +88,22 @@ fn undo_takes_back_nothing_in_a_run_that_is_not_on_the_screen() {
 }
 
 #[test]
-fn a_terminal_belongs_to_the_lane_in_which_it_was_opened() {
+fn a_terminal_belongs_to_the_branch_in_which_it_was_opened() {
     let mut session = two_runs();
     session.update(Msg::Console(ConsoleTab::Cli));
     session.update(Msg::Input("ping".into()));
     session.update(Msg::Submit);
     let lines = |session: &Session| view::of(session).console.lines.len();
     assert_eq!(lines(&session), 2);
-    session.update(Msg::Lane(LaneId(0)));
+    session.update(Msg::Lane(BranchId(0)));
     seek(&mut session, 20);
     assert_eq!(lines(&session), 0);
-    session.update(Msg::Lane(LaneId(1)));
+    session.update(Msg::Lane(BranchId(1)));
     assert_eq!(lines(&session), 2);
 }
 
 #[test]
-fn the_last_lanes_are_drawn_and_all_can_be_gone_to() {
+fn the_last_branches_are_drawn_and_all_can_be_gone_to() {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     session.update(Msg::TogglePlay);
     let first = session.run.as_ref().expect("it runs").servers()[0];

@@ -13,7 +13,7 @@ const ROUNDS: usize = 2000;
 const WAIT_TIMEOUT: Millis = Millis(5000);
 
 impl Pair {
-    /// Two answers differ: if the order of a hash table or luck may be why, that is looked up on the
+    /// Two answers differ: if the order of a hash table or randomness may be why, that is looked up on the
     /// spot.
     pub(super) fn look_closer(
         &mut self,

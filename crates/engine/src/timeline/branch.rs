@@ -7,24 +7,24 @@
 use crate::sim::history::History;
 use crate::sim::service::Samples;
 use crate::sim::{Action, Entry, World};
-use crate::timeline::LaneId;
+use crate::timeline::BranchId;
 use crate::timeline::heard::{Answered, NewEntries};
 use crate::words::Time;
 use std::sync::Arc;
 
-/// A world, and how many of its lane's actions it has seen.
+/// A world, and how many of its branch's actions it has seen.
 #[derive(Clone, Debug)]
-pub(super) struct LanePoint {
+pub(super) struct BranchPoint {
     pub(super) world: World,
     pub(super) played: usize,
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Lane {
-    pub(super) parted: Option<(LaneId, Time)>,
+pub(super) struct BranchState {
+    pub(super) parted: Option<(BranchId, Time)>,
     pub(super) actions: Vec<(Time, Action)>,
-    /// In order of time; the first is the origin. Lanes share those of their common past.
-    pub(super) snapshots: Vec<Arc<LanePoint>>,
+    /// In order of time; the first is the origin. Branches share those of their common past.
+    pub(super) snapshots: Vec<Arc<BranchPoint>>,
     /// What became true up to the horizon.
     pub(super) log: Vec<Entry>,
     /// What programs outside were answered last, up to the horizon.
@@ -40,7 +40,7 @@ pub(super) struct Lane {
 
 /// The spacing that small worlds begin with: a few milliseconds of replay.
 const FIRST_SPACING: u64 = 2500;
-/// What all snapshots of a lane may take together, in units of [`World::weight`].
+/// What all snapshots of a branch may take together, in units of [`World::weight`].
 const BUDGET: u64 = 2_000_000;
 /// Never fewer than this.
 const FEWEST: u64 = 3;
@@ -49,11 +49,11 @@ const MAX: u64 = 128;
 /// So many answers to programs outside are kept, the last ones.
 const MAX_ANSWERS: usize = 2_000;
 
-impl Lane {
-    pub(super) fn new(origin: &LanePoint) -> Lane {
+impl BranchState {
+    pub(super) fn new(origin: &BranchPoint) -> BranchState {
         let mut services = Samples::default();
         services.look(&origin.world);
-        Lane {
+        BranchState {
             parted: None,
             actions: Vec::new(),
             snapshots: vec![Arc::new(origin.clone())],
@@ -66,10 +66,11 @@ impl Lane {
         }
     }
 
-    /// A lane that shares this one's past up to `now`.
-    pub(super) fn part(&self, from: LaneId, now: Time, played: usize) -> Lane {
-        let past = |moment: &&Arc<LanePoint>| moment.played <= played && moment.world.now() <= now;
-        Lane {
+    /// A branch that shares this one's past up to `now`.
+    pub(super) fn part(&self, from: BranchId, now: Time, played: usize) -> BranchState {
+        let past =
+            |moment: &&Arc<BranchPoint>| moment.played <= played && moment.world.now() <= now;
+        BranchState {
             parted: Some((from, now)),
             actions: self.actions[..played].to_vec(),
             snapshots: self.snapshots.iter().filter(past).cloned().collect(),
@@ -82,23 +83,23 @@ impl Lane {
         }
     }
 
-    /// A lane that shares this one's past, but not what was done at `at` after so many actions. Whatever
+    /// A branch that shares this one's past, but not what was done at `at` after so many actions. Whatever
     /// else became true at that moment is heard again when it is played.
-    pub(super) fn part_before(&self, from: LaneId, at: Time, played: usize) -> Lane {
+    pub(super) fn part_before(&self, from: BranchId, at: Time, played: usize) -> BranchState {
         let origin = self.origin();
-        let mut lane = if origin.world.now() < at {
+        let mut branch = if origin.world.now() < at {
             self.part(from, Time(at.0 - 1), played)
         } else {
-            Lane { actions: self.actions[..played].to_vec(), ..Lane::new(origin) }
+            BranchState { actions: self.actions[..played].to_vec(), ..BranchState::new(origin) }
         };
-        lane.parted = Some((from, at));
+        branch.parted = Some((from, at));
         // It is played on from its last snapshot: what clients got since is looked at again.
-        let last = lane.snapshots.last().map_or(at, |moment| moment.world.now());
-        lane.services = lane.services.until(last);
-        lane
+        let last = branch.snapshots.last().map_or(at, |moment| moment.world.now());
+        branch.services = branch.services.until(last);
+        branch
     }
 
-    pub(super) fn origin(&self) -> &LanePoint {
+    pub(super) fn origin(&self) -> &BranchPoint {
         &self.snapshots[0]
     }
 
@@ -121,13 +122,13 @@ impl Lane {
         }
     }
 
-    /// Brings `moment`, which is on this lane, to `to`.
-    pub(super) fn bring(&mut self, moment: &mut LanePoint, to: Time) {
+    /// Brings `moment`, which is on this branch, to `to`.
+    pub(super) fn bring(&mut self, moment: &mut BranchPoint, to: Time) {
         let now = moment.world.now();
         let nearest = self.snapshots.partition_point(|s| s.world.now() <= to).saturating_sub(1);
         let nearest = &self.snapshots[nearest];
         if to < now || now < nearest.world.now() {
-            *moment = LanePoint::clone(nearest);
+            *moment = BranchPoint::clone(nearest);
         }
         while let Some((at, action)) = self.actions.get(moment.played).filter(|(at, _)| *at <= to) {
             let (at, action) = (*at, action.clone());
@@ -144,7 +145,7 @@ impl Lane {
     }
 
     /// Runs to `to` without actions, leaving snapshots on the way.
-    fn run(&mut self, moment: &mut LanePoint, to: Time) {
+    fn run(&mut self, moment: &mut BranchPoint, to: Time) {
         let mut enough = u64::MAX;
         self.run_within(moment, to, &mut enough);
     }
@@ -152,7 +153,7 @@ impl Lane {
     /// As `run`, handling at most so many events; true when it is there.
     pub(super) fn run_within(
         &mut self,
-        moment: &mut LanePoint,
+        moment: &mut BranchPoint,
         to: Time,
         events: &mut u64,
     ) -> bool {
@@ -183,7 +184,7 @@ impl Lane {
     }
 
     /// Leaves a snapshot, unless there is one as late.
-    pub(super) fn keep(&mut self, moment: &LanePoint) {
+    pub(super) fn keep(&mut self, moment: &BranchPoint) {
         if self.snapshots.last().is_some_and(|s| s.world.now() < moment.world.now()) {
             self.snapshots.push(Arc::new(moment.clone()));
             self.thin_out(&moment.world);
@@ -191,7 +192,7 @@ impl Lane {
     }
 
     /// At how many handled events the next snapshot is due.
-    fn next_snapshot(&self, moment: &LanePoint) -> u64 {
+    fn next_snapshot(&self, moment: &BranchPoint) -> u64 {
         let here = moment.world.events_handled();
         let last = self.snapshots.last().map_or(0, |s| s.world.events_handled());
         (last + self.spacing_in(&moment.world)).max(here + 1)
