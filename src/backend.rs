@@ -20,7 +20,7 @@ use crate::protocol::internal::{Message, Request, Update, ViewChanges};
 use crate::protocol::msg::Msg;
 use crate::protocol::{Cadence, Farewell, Packed, Parting, pack};
 use crate::say::Lang;
-use crate::timeline::Flaw;
+use crate::timeline::RecordingError;
 use crate::what_if::{Job, Output};
 use std::mem::take;
 
@@ -198,7 +198,7 @@ impl Backend {
         while self.works() && (self.gauges.wall)() < until {
             self.session.update(Msg::Frame { elapsed: 0 });
             if MAX_MEMORY < (self.gauges.memory)() {
-                self.session.update(Msg::Fail(Flaw::TooMuch));
+                self.session.update(Msg::Fail(RecordingError::TooMuch));
             }
         }
         let Session { playback, past, page, .. } = &self.session;

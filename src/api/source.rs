@@ -18,7 +18,7 @@ use crate::script;
 use crate::shapes::files::{Upload, UploadError, clean, decode_text};
 use crate::shapes::history::MAX_FILES;
 use crate::teach::{Handout, Homework, parse_exercise};
-use crate::timeline::{Flaw, Recording};
+use crate::timeline::{Recording, RecordingError};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde::Deserialize;
@@ -116,10 +116,10 @@ fn read(lang: Lang, downloads: &[Download]) -> Result<EmbedSource, LoadError> {
     }
     match Recording::read(&content) {
         Ok(_) => Ok(EmbedSource::Recording(content)),
-        Err(Flaw::NotARun) => packed_output(&content)
+        Err(RecordingError::NotARun) => packed_output(&content)
             .map(EmbedSource::CreateOutput)
             .ok_or_else(|| failed(lang, name, word(lang, "source-unknown-kind"))),
-        Err(error) => Err(failed(lang, name, script::flaw(lang, &error).0)),
+        Err(error) => Err(failed(lang, name, script::recording_error(lang, &error).0)),
     }
 }
 
@@ -161,8 +161,8 @@ fn gather(lang: Lang, name: &str, compose: &str, others: &[Download]) -> Result<
 
 /// Paths that leave the project's folder are never downloaded.
 fn missing_files(workbench: &Workbench) -> impl Iterator<Item = String> {
-    let remarks = workbench.project().diagnostics.iter();
-    remarks.filter_map(incoming_files::missing_path).filter_map(|path| clean(&path))
+    let diagnostics = workbench.project().diagnostics.iter();
+    diagnostics.filter_map(incoming_files::missing_path).filter_map(|path| clean(&path))
 }
 
 /// A project with errors is opened as long as it runs: the article may be about those errors.
@@ -171,8 +171,9 @@ fn project(lang: Lang, name: &str, files: Files) -> Result<EmbedSource, LoadErro
     if workbench.reading().spec.as_ref().is_some_and(|spec| spec.servers().next().is_some()) {
         return Ok(EmbedSource::Project { name: name.to_owned(), files });
     }
-    let mut remarks = workbench.project().diagnostics.iter();
-    let Some(error) = remarks.find(|remark| remark.severity() == Severity::Error) else {
+    let mut diagnostics = workbench.project().diagnostics.iter();
+    let Some(error) = diagnostics.find(|diagnostic| diagnostic.severity() == Severity::Error)
+    else {
         return Err(failed(lang, name, word(lang, "source-no-servers")));
     };
     let file = if &*error.at.file == COMPOSE_FILE { name } else { &error.at.file };

@@ -7,7 +7,7 @@ pub use slotlab_protocol::msg::class::ASSIGNMENT;
 
 use super::Handout;
 use super::handout::without_solutions;
-use crate::timeline::Flaw;
+use crate::timeline::RecordingError;
 use crate::timeline::link::{pack_version, unpack_version};
 use serde::{Deserialize, Serialize};
 
@@ -89,9 +89,9 @@ impl Homework {
     }
 
     fn unpack(text: &str) -> Result<Homework, AssignmentError> {
-        let (_, json) = unpack_version(text, VERSION).map_err(|flaw| match flaw {
-            Flaw::OtherForm { .. } => AssignmentError::Newer,
-            Flaw::TooLarge { .. } => AssignmentError::TooLarge,
+        let (_, json) = unpack_version(text, VERSION).map_err(|error| match error {
+            RecordingError::OtherForm { .. } => AssignmentError::Newer,
+            RecordingError::TooLarge { .. } => AssignmentError::TooLarge,
             _ => AssignmentError::Damaged,
         })?;
         let packed: Packed = serde_json::from_slice(&json).map_err(|_| AssignmentError::Damaged)?;

@@ -1,6 +1,6 @@
 //! A lesson's file in blocks: headings, paragraphs, and what stands between two fences.
 
-use super::flaw::LessonFlaw;
+use super::error::LessonError;
 
 /// The name of the course's file in the lesson bundle.
 pub(super) const COURSE: &str = "course";
@@ -37,7 +37,7 @@ pub(crate) fn bundled_files(text: &str) -> impl Iterator<Item = (&str, &str)> {
 type Fence<'a> = (usize, &'a str, Vec<(usize, &'a str)>);
 
 /// The blocks of a text whose first line has this number.
-pub(super) fn blocks(text: &str, first: usize) -> Result<Vec<LessonBlock<'_>>, LessonFlaw> {
+pub(super) fn blocks(text: &str, first: usize) -> Result<Vec<LessonBlock<'_>>, LessonError> {
     let mut found: Vec<LessonBlock<'_>> = Vec::new();
     let mut fence: Option<Fence<'_>> = None;
     let mut goes_on = false;
@@ -48,7 +48,7 @@ pub(super) fn blocks(text: &str, first: usize) -> Result<Vec<LessonBlock<'_>>, L
                 Some("") => {
                     found.push(LessonBlock { line: start, kind: BlockKind::Fence(name, lines) })
                 }
-                Some(_) => return Err(LessonFlaw::new(line, "wrong-nested")),
+                Some(_) => return Err(LessonError::new(line, "wrong-nested")),
                 None => {
                     if !text.trim().is_empty() {
                         lines.push((line, text.trim_end()));
@@ -76,6 +76,6 @@ pub(super) fn blocks(text: &str, first: usize) -> Result<Vec<LessonBlock<'_>>, L
     }
     match fence {
         None => Ok(found),
-        Some((start, ..)) => Err(LessonFlaw::new(start, "wrong-open-block")),
+        Some((start, ..)) => Err(LessonError::new(start, "wrong-open-block")),
     }
 }

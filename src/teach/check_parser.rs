@@ -2,8 +2,8 @@
 
 use super::arithmetic::{self, ABS, TO_NUMBER, call};
 use super::ask::Expression;
+use super::error::LessonError;
 use super::evaluated::Evaluated;
-use super::flaw::LessonFlaw;
 use super::table::{ANSWERS, DEEDS, ExpressionType, Predicate, TABLE};
 use super::tokens::{ExpressionToken, tokens};
 use std::cmp::Ordering;
@@ -13,7 +13,7 @@ const DRAWING_NAMES: [&str; 5] = ["name", "student", "random", "rand", "pick"];
 
 impl Expression {
     /// Reads a check that stands in this line of a file.
-    pub fn read(text: &str, line: usize) -> Result<Expression, LessonFlaw> {
+    pub fn read(text: &str, line: usize) -> Result<Expression, LessonError> {
         let mut reader = Reader::new(text, line)?;
         let (ask, kind) = reader.any()?;
         reader.end()?;
@@ -21,7 +21,7 @@ impl Expression {
         Ok(ask)
     }
     /// Reads a value that stands in a sentence.
-    pub fn read_value(text: &str, line: usize) -> Result<Expression, LessonFlaw> {
+    pub fn read_value(text: &str, line: usize) -> Result<Expression, LessonError> {
         let mut reader = Reader::new(text, line)?;
         let (ask, _) = reader.any()?;
         reader.end()?;
@@ -39,7 +39,7 @@ struct Reader {
 }
 
 type Typed = (Expression, ExpressionType);
-type Read = Result<Typed, LessonFlaw>;
+type Read = Result<Typed, LessonError>;
 
 /// Redis stores numbers as strings, so a key's value may stand where a number is wanted.
 fn coerce(found: Typed, wanted: ExpressionType) -> Typed {
@@ -52,14 +52,14 @@ fn coerce(found: Typed, wanted: ExpressionType) -> Typed {
 }
 
 impl Reader {
-    fn new(text: &str, line: usize) -> Result<Reader, LessonFlaw> {
+    fn new(text: &str, line: usize) -> Result<Reader, LessonError> {
         Ok(Reader { tokens: tokens(text, line)?, at: 0, line, past: None })
     }
-    fn flaw(&self, id: &'static str) -> LessonFlaw {
-        LessonFlaw::new(self.line, id)
+    fn error(&self, id: &'static str) -> LessonError {
+        LessonError::new(self.line, id)
     }
-    fn misused(&self, word: &Predicate) -> LessonFlaw {
-        self.flaw("wrong-usage").with("name", word.name).with("usage", word.usage())
+    fn misused(&self, word: &Predicate) -> LessonError {
+        self.error("wrong-usage").with("name", word.name).with("usage", word.usage())
     }
     fn next(&mut self) -> Option<ExpressionToken> {
         self.at += 1;
@@ -74,21 +74,21 @@ impl Reader {
         self.at += usize::from(there);
         there
     }
-    fn end(&mut self) -> Result<(), LessonFlaw> {
+    fn end(&mut self) -> Result<(), LessonError> {
         match self.tokens.get(self.at) {
             None => Ok(()),
             Some(ExpressionToken::Name(name)) => {
                 let joints = ["and", "or", "within"];
-                Err(LessonFlaw::unknown(self.line, "wrong-joint", name, joints))
+                Err(LessonError::unknown(self.line, "wrong-joint", name, joints))
             }
-            Some(_) => Err(self.flaw("wrong-more")),
+            Some(_) => Err(self.error("wrong-more")),
         }
     }
-    fn expect(&self, wanted: ExpressionType, found: ExpressionType) -> Result<(), LessonFlaw> {
+    fn expect(&self, wanted: ExpressionType, found: ExpressionType) -> Result<(), LessonError> {
         if wanted == found {
             return Ok(());
         }
-        Err(self.flaw("wrong-type").with("wanted", wanted.key()).with("found", found.key()))
+        Err(self.error("wrong-type").with("wanted", wanted.key()).with("found", found.key()))
     }
 
     fn any(&mut self) -> Read {
@@ -130,13 +130,13 @@ impl Reader {
         }
         self.expect(ExpressionType::Truth, kind)?;
         if let Some(word) = now {
-            return Err(self.flaw("wrong-within").with("name", word));
+            return Err(self.error("wrong-within").with("name", word));
         }
         match self.next() {
             Some(ExpressionToken::Span(span)) => {
                 Ok((Expression::Within(ask.into(), span), ExpressionType::Truth))
             }
-            _ => Err(self.flaw("wrong-no-span").with("name", "within")),
+            _ => Err(self.error("wrong-no-span").with("name", "within")),
         }
     }
     fn compared(&mut self) -> Read {
@@ -179,7 +179,7 @@ impl Reader {
     fn calculate(&self, left: Typed, sign: &'static str, right: Typed) -> Read {
         let [left, right] = [left, right].map(|it| coerce(it, ExpressionType::Number));
         let operator = arithmetic::operator(sign, [left.1, right.1])
-            .ok_or_else(|| self.flaw("wrong-operands").with("sign", sign))?;
+            .ok_or_else(|| self.error("wrong-operands").with("sign", sign))?;
         Ok((call(operator, vec![left.0, right.0]), operator.gives))
     }
     /// A value; `values` are the names that may stand here without quotes.
@@ -199,7 +199,7 @@ impl Reader {
             Some(ExpressionToken::Sign("(")) => {
                 let inner = self.any()?;
                 if !self.eat(")") {
-                    return Err(self.flaw("wrong-open-bracket"));
+                    return Err(self.error("wrong-open-bracket"));
                 }
                 Ok(inner)
             }
@@ -209,17 +209,17 @@ impl Reader {
                 self.calculate(zero, "-", operand)
             }
             Some(ExpressionToken::Name(name)) => self.named(&name),
-            Some(ExpressionToken::Sign(sign)) => Err(self.flaw("wrong-sign").with("found", sign)),
-            None => Err(self.flaw("wrong-end")),
+            Some(ExpressionToken::Sign(sign)) => Err(self.error("wrong-sign").with("found", sign)),
+            None => Err(self.error("wrong-end")),
         }
     }
     /// Quotes make no other value possible: such a check would be false for ever.
-    fn value(&self, name: String, values: &[&str]) -> Result<Evaluated, LessonFlaw> {
+    fn value(&self, name: String, values: &[&str]) -> Result<Evaluated, LessonError> {
         if values.contains(&&*name) {
             return Ok(Evaluated::Text(name));
         }
-        let flaw = LessonFlaw::unknown(self.line, "wrong-value", &name, values.iter().copied());
-        Err(flaw.with("known", values.join(", ")))
+        let error = LessonError::unknown(self.line, "wrong-value", &name, values.iter().copied());
+        Err(error.with("known", values.join(", ")))
     }
     fn named(&mut self, name: &str) -> Read {
         match name {
@@ -236,13 +236,13 @@ impl Reader {
                 ));
             }
             _ if DRAWING_NAMES.contains(&name) => {
-                return Err(self.flaw("wrong-not-drawn").with("found", name));
+                return Err(self.error("wrong-not-drawn").with("found", name));
             }
             _ => {}
         }
         let Some(word) = TABLE.iter().chain([ABS]).find(|word| word.name == name) else {
             let known = TABLE.iter().map(|word| word.name).chain(["never", "used", "answered"]);
-            return Err(LessonFlaw::unknown(self.line, "wrong-check", name, known));
+            return Err(LessonError::unknown(self.line, "wrong-check", name, known));
         };
         if !word.past {
             self.past = Some(word.name);
@@ -261,7 +261,7 @@ impl Reader {
         Ok((call(word, args), word.gives))
     }
     /// None if it is missing or has another type.
-    fn argument(&mut self, wanted: ExpressionType) -> Result<Option<Expression>, LessonFlaw> {
+    fn argument(&mut self, wanted: ExpressionType) -> Result<Option<Expression>, LessonError> {
         use ExpressionType::{Number, Place, Text};
         if matches!(self.tokens.get(self.at), None | Some(ExpressionToken::Sign(")" | ","))) {
             return Ok(None);
@@ -274,13 +274,13 @@ impl Reader {
         &mut self,
         unknown: &'static str,
         known: &[&'static str],
-    ) -> Result<String, LessonFlaw> {
+    ) -> Result<String, LessonError> {
         match self.next() {
             Some(ExpressionToken::Name(name)) if known.contains(&&*name) => Ok(name),
             Some(ExpressionToken::Name(name)) => {
-                Err(LessonFlaw::unknown(self.line, unknown, &name, known.iter().copied()))
+                Err(LessonError::unknown(self.line, unknown, &name, known.iter().copied()))
             }
-            _ => Err(self.flaw("wrong-one-of").with("known", known.join(", "))),
+            _ => Err(self.error("wrong-one-of").with("known", known.join(", "))),
         }
     }
 }
@@ -304,7 +304,7 @@ mod tests {
             "not used TAKEOVER or (promotions >= 1)",
             r#"outage("user:1") < 2.5 s"#,
         ] {
-            Expression::read(text, 1).unwrap_or_else(|flaw| panic!("{text}: {flaw}"));
+            Expression::read(text, 1).unwrap_or_else(|error| panic!("{text}: {error}"));
         }
     }
 

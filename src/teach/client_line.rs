@@ -1,6 +1,6 @@
 //! The lines of a lesson that name a client library. They are stored as [`LessonLine::Do`].
 
-use super::{LessonFlaw, LessonLine};
+use super::{LessonError, LessonLine};
 use crate::client::ClientConfig;
 use crate::script::parse_application;
 
@@ -22,11 +22,11 @@ fn names_client(word: &str) -> bool {
 impl ClientLine {
     /// Returns `None` for any other line.
     #[inline(never)]
-    pub(super) fn parse(line: usize, text: &str) -> Result<Option<ClientLine>, LessonFlaw> {
+    pub(super) fn parse(line: usize, text: &str) -> Result<Option<ClientLine>, LessonError> {
         let (name, args) = text.split_once(' ').unwrap_or((text, ""));
         let config =
-            || ClientConfig::parse(args).map_err(|error| LessonFlaw::of_client(line, error));
-        let invalid = |why: String| LessonFlaw::new(line, "wrong-application").with("why", why);
+            || ClientConfig::parse(args).map_err(|error| LessonError::of_client(line, error));
+        let invalid = |why: String| LessonError::new(line, "wrong-application").with("why", why);
         Ok(Some(match name {
             "application" => match parse_application(args) {
                 Ok(spec) => ClientLine::Application(spec.config),

@@ -1,7 +1,7 @@
 //! The released `Lesson` and `Part`, and their conversions from and to the working model.
 
 use super::{
-    Course, LessonFlaw, LessonLine, ParsedLesson, ParsedPart, Piece, Task, TypedQuestion,
+    Course, LessonError, LessonLine, ParsedLesson, ParsedPart, Piece, Task, TypedQuestion,
     parse_exercise,
 };
 use crate::timeline::Recording;
@@ -155,7 +155,7 @@ impl Lesson {
     }
 
     /// This lesson with the values of a student. `variant` tells assignments apart, and is empty outside of one.
-    pub fn for_student(&self, name: &str, variant: &str) -> Result<Lesson, LessonFlaw> {
+    pub fn for_student(&self, name: &str, variant: &str) -> Result<Lesson, LessonError> {
         Ok(self.to_parsed().for_student(name, variant)?.to_released())
     }
 
@@ -182,7 +182,7 @@ impl Lesson {
 
 impl Course {
     /// Reads a course file, whose steps must be parts of `lessons`.
-    pub fn read(text: &str, lessons: &[Lesson]) -> Result<Course, LessonFlaw> {
+    pub fn read(text: &str, lessons: &[Lesson]) -> Result<Course, LessonError> {
         Course::parse(text, &lessons.iter().map(Lesson::to_parsed).collect::<Vec<_>>())
     }
 
@@ -193,11 +193,11 @@ impl Course {
 }
 
 /// Reads the lesson `id`. Line ends, trailing spaces and non-breaking spaces do no harm.
-pub fn read(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
+pub fn read(id: &str, text: &str) -> Result<Lesson, LessonError> {
     Ok(ParsedLesson::parse(id, text)?.to_released())
 }
 
 /// An exercise from its file or its packed link. It must have something to do.
-pub fn exercise(text: &str) -> Result<Lesson, LessonFlaw> {
+pub fn exercise(text: &str) -> Result<Lesson, LessonError> {
     Ok(parse_exercise(text)?.to_released())
 }

@@ -3,7 +3,7 @@
 //! Consecutive steps from one lesson form an excerpt: that lesson, limited to those parts. An excerpt has its own name
 //! and digest, so saved work and hand-ins for it are never mistaken for those of the whole lesson.
 
-use super::{Cached, Lesson, LessonFlaw, ParsedLesson};
+use super::{Cached, Lesson, LessonError, ParsedLesson};
 use std::ops::Range;
 
 /// Separates the key of a lesson's edition from the first and the last part of an excerpt, as in `ask--1-2`.
@@ -59,7 +59,7 @@ pub(crate) struct CourseStep {
 
 impl Course {
     /// Reads a course file, whose steps must be parts of `lessons`.
-    pub(super) fn parse(text: &str, lessons: &[ParsedLesson]) -> Result<Course, LessonFlaw> {
+    pub(super) fn parse(text: &str, lessons: &[ParsedLesson]) -> Result<Course, LessonError> {
         let (mut course, mut headings) = (Course::default(), Vec::new());
         for (line, text) in (1..).zip(text.lines().map(str::trim)).filter(|it| !it.1.is_empty()) {
             if let Some(title) = text.strip_prefix("## ") {
@@ -70,12 +70,14 @@ impl Course {
             } else if course.chapters.is_empty() {
                 course.intro = format!("{} {text}", course.intro).trim_start().into();
             } else if course.read_field(text, lessons).is_none() {
-                return Err(LessonFlaw::new(line, "wrong-course-line").with("found", text));
+                return Err(LessonError::new(line, "wrong-course-line").with("found", text));
             }
         }
         match course.chapters.iter().position(|chapter| chapter.steps.is_empty()) {
             None if !headings.is_empty() => Ok(course),
-            empty => Err(LessonFlaw::new(empty.map_or(1, |it| headings[it]), "wrong-course-empty")),
+            empty => {
+                Err(LessonError::new(empty.map_or(1, |it| headings[it]), "wrong-course-empty"))
+            }
         }
     }
 

@@ -5,7 +5,7 @@
 use super::handout::without_solutions;
 use super::{OWN, ParsedLesson};
 use crate::protocol::msg::feedback::{FEEDBACK, MAX_COMMENT_CHARS};
-use crate::timeline::Flaw;
+use crate::timeline::RecordingError;
 use crate::timeline::link::{LONGEST_LINK, pack_version, unpack_version};
 use serde::{Deserialize, Serialize};
 
@@ -94,7 +94,7 @@ impl StudentFeedback {
         let (_, packed) = text.split_once(FEEDBACK).ok_or(FeedbackError::Damaged)?;
         let json = match unpack_version(packed, VERSION) {
             Ok((_, json)) if json.len() <= MAX_JSON_BYTES => json,
-            Err(Flaw::OtherForm { .. }) => return Err(FeedbackError::Newer),
+            Err(RecordingError::OtherForm { .. }) => return Err(FeedbackError::Newer),
             _ => return Err(FeedbackError::Damaged),
         };
         serde_json::from_slice(&json).ok().filter(Self::is_valid).ok_or(FeedbackError::Damaged)

@@ -121,8 +121,8 @@ pub(super) fn unpack_json(text: &str, newest: u32) -> Result<(u32, Vec<u8>), Tro
     match unpack_version(text, newest) {
         Ok((_, json)) if MAX_JSON < json.len() => Err(Trouble::TooMuch),
         Ok(read) => Ok(read),
-        Err(timeline::Flaw::OtherForm { .. }) => Err(Trouble::OtherForm),
-        Err(timeline::Flaw::TooLarge { .. }) => Err(Trouble::TooMuch),
+        Err(timeline::RecordingError::OtherForm { .. }) => Err(Trouble::OtherForm),
+        Err(timeline::RecordingError::TooLarge { .. }) => Err(Trouble::TooMuch),
         Err(_) => Err(Trouble::Damaged),
     }
 }

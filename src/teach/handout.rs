@@ -3,8 +3,8 @@
 pub use slotlab_protocol::msg::class::EXERCISE;
 
 use super::whitespace::{trimmed, with_plain_spaces};
-use super::{LessonFlaw, ParsedLesson};
-use crate::timeline::Flaw;
+use super::{LessonError, ParsedLesson};
+use crate::timeline::RecordingError;
 use crate::timeline::link::{pack_version, split_version, unpack_version};
 
 /// The version of packed exercise links. The file inside, and its run, have versions of their own.
@@ -45,20 +45,20 @@ impl Handout {
         }
         Some(Handout::File(match unpack_file(rest) {
             Ok(file) => file,
-            Err(Flaw::Damaged) => String::new(),
+            Err(RecordingError::Damaged) => String::new(),
             Err(_) => format!("{EXERCISE}{rest}"),
         }))
     }
 }
 
 /// An exercise from its file or its packed link. It must have something to do.
-pub fn parse_exercise(text: &str) -> Result<ParsedLesson, LessonFlaw> {
+pub fn parse_exercise(text: &str) -> Result<ParsedLesson, LessonError> {
     let lesson = match text.strip_prefix(EXERCISE) {
         Some(packed) => ParsedLesson::parse(OWN, &unpack_file(packed).map_err(link_error)?)?,
-        None if text.is_empty() => return Err(link_error(Flaw::Damaged)),
+        None if text.is_empty() => return Err(link_error(RecordingError::Damaged)),
         None => ParsedLesson::parse(OWN, text)?,
     };
-    if lesson.is_exercise() { Ok(lesson) } else { Err(LessonFlaw::new(1, "wrong-no-task")) }
+    if lesson.is_exercise() { Ok(lesson) } else { Err(LessonError::new(1, "wrong-no-task")) }
 }
 
 /// An exercise's file without its `solution` and `wrong` blocks. Its digest stays the same.
@@ -78,19 +78,21 @@ pub(super) fn without_solutions(file: &str) -> String {
     text
 }
 
-fn unpack_file(packed: &str) -> Result<String, Flaw> {
+fn unpack_file(packed: &str) -> Result<String, RecordingError> {
     let (_, file) = unpack_version(packed, VERSION)?;
     if LONGEST < file.len() {
-        return Err(Flaw::TooLarge { most: LONGEST });
+        return Err(RecordingError::TooLarge { most: LONGEST });
     }
-    String::from_utf8(file).map_err(|_| Flaw::Damaged)
+    String::from_utf8(file).map_err(|_| RecordingError::Damaged)
 }
 
-fn link_error(flaw: Flaw) -> LessonFlaw {
-    match flaw {
-        Flaw::OtherForm { form } => LessonFlaw::newer(1, form),
-        Flaw::TooLarge { .. } => LessonFlaw::new(1, "wrong-too-large").with("most", LONGEST / 1000),
-        _ => LessonFlaw::new(1, "wrong-link"),
+fn link_error(error: RecordingError) -> LessonError {
+    match error {
+        RecordingError::OtherForm { form } => LessonError::newer(1, form),
+        RecordingError::TooLarge { .. } => {
+            LessonError::new(1, "wrong-too-large").with("most", LONGEST / 1000)
+        }
+        _ => LessonError::new(1, "wrong-link"),
     }
 }
 

@@ -1,7 +1,7 @@
 //! Individual exercises. Reading the file gives a template with sample values, from which each student's lesson is made.
 
 use super::digest::seed_of;
-use super::flaw::LessonFlaw;
+use super::error::LessonError;
 use super::read::parse_substituted;
 use super::student_name::canonical_name;
 use super::values::substitute;
@@ -19,7 +19,7 @@ impl ParsedLesson {
         &self,
         name: &str,
         variant: &str,
-    ) -> Result<ParsedLesson, LessonFlaw> {
+    ) -> Result<ParsedLesson, LessonError> {
         let Some(text) = substitute(&self.text, &self.values, (name, variant))? else {
             return Ok(self.clone());
         };
@@ -29,7 +29,7 @@ impl ParsedLesson {
         }
         let kind = |part: &ParsedPart| std::mem::discriminant(&part.task);
         if lesson.parts.iter().map(kind).ne(self.parts.iter().map(kind)) {
-            return Err(LessonFlaw::new(1, "wrong-values-parts"));
+            return Err(LessonError::new(1, "wrong-values-parts"));
         }
         Ok(ParsedLesson {
             digest: self.digest.clone(),

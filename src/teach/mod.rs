@@ -2,7 +2,7 @@
 //!
 //! A lesson is one Markdown file a language (`www/lessons/en/two-masters.md`): prose, and blocks that ask, show
 //! and check. `docs/LESSONS.md` is the author's guide. A file that is wrong says where, why, and what was
-//! probably meant ([`LessonFlaw`]).
+//! probably meant ([`LessonError`]).
 //!
 //! Invariants: a check asks what is true of the cluster and what happened, never what was typed ([`ask`]);
 //! nobody writes the answer to a prediction down: it is looked up in the run. Absent: running anything
@@ -21,10 +21,10 @@ pub(crate) mod course;
 mod digest;
 pub mod drill;
 pub(crate) mod editions;
+mod error;
 pub mod evaluated;
 pub(crate) mod feedback_link;
 mod fill;
-mod flaw;
 pub mod hand_in;
 pub(crate) mod handout;
 mod individual;
@@ -61,9 +61,9 @@ pub(crate) use compat::Cached;
 pub use compat::{Lesson, Part, exercise, read};
 pub use course::Course;
 pub use digest::seed_of;
+pub use error::LessonError;
 pub use evaluated::Evaluated;
 pub use fill::fill;
-pub use flaw::LessonFlaw;
 pub use hand_in::{HandIn, Work};
 pub(crate) use handout::parse_exercise;
 pub use handout::{EXERCISE, Handout, OWN};
@@ -145,3 +145,6 @@ pub struct Why {
     /// What to know whichever was chosen.
     pub says: String,
 }
+
+#[doc(hidden)]
+pub use self::LessonError as LessonFlaw;

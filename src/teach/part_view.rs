@@ -4,7 +4,7 @@
 //! the task changes them for its result. None of this changes a run, so it is not in the lesson's digest.
 
 use super::blocks::{BlockKind, LessonBlock};
-use super::{LessonFlaw, ParsedPart, Task};
+use super::{LessonError, ParsedPart, Task};
 use crate::protocol::page::StageKind;
 use crate::words::Slot;
 
@@ -162,15 +162,15 @@ impl PartView {
     }
 
     /// Applies lines of the form `name: value`.
-    pub(super) fn apply(&mut self, lines: &[(usize, &str)]) -> Result<(), LessonFlaw> {
+    pub(super) fn apply(&mut self, lines: &[(usize, &str)]) -> Result<(), LessonError> {
         lines.iter().try_for_each(|&(line, text)| {
             let (name, value) =
-                text.split_once(':').ok_or_else(|| LessonFlaw::new(line, "wrong-head-line"))?;
+                text.split_once(':').ok_or_else(|| LessonError::new(line, "wrong-head-line"))?;
             self.set(line, name.trim(), value.trim())
         })
     }
 
-    fn set(&mut self, line: usize, name: &str, value: &str) -> Result<(), LessonFlaw> {
+    fn set(&mut self, line: usize, name: &str, value: &str) -> Result<(), LessonError> {
         match name {
             "view" => (self.kind, self.picture) = picture(line, value)?,
             "follow" => self.followed_key = Some(value.to_owned()).filter(|key| !key.is_empty()),
@@ -185,19 +185,19 @@ impl PartView {
             "hide" => self.hidden = choices(line, name, value, &DETAILS)?,
             "show" => self.fact = FACTS[position(line, name, value, &FACTS.map(|it| it.0))?].1,
             "controls" => self.controls = choices(line, name, value, &CONTROLS)?,
-            _ => return Err(LessonFlaw::unknown(line, "wrong-name", name, Self::FIELDS)),
+            _ => return Err(LessonError::unknown(line, "wrong-name", name, Self::FIELDS)),
         }
         Ok(())
     }
 
-    fn set_highlights(&mut self, line: usize, value: &str) -> Result<(), LessonFlaw> {
+    fn set_highlights(&mut self, line: usize, value: &str) -> Result<(), LessonError> {
         (self.highlighted_names, self.highlighted_slots) = (Vec::new(), Vec::new());
         let mut words = list(value).map(|word| word.trim_end_matches(','));
         while let Some(word) = words.next() {
             if word == "slot" {
                 let number = words.next().unwrap_or_default();
-                let flaw = || LessonFlaw::new(line, "wrong-view-slot").with("found", number);
-                let slot = number.parse().ok().and_then(Slot::new).ok_or_else(flaw)?;
+                let error = || LessonError::new(line, "wrong-view-slot").with("found", number);
+                let slot = number.parse().ok().and_then(Slot::new).ok_or_else(error)?;
                 self.highlighted_slots.push(slot);
             } else {
                 self.highlighted_names.push(word.to_owned());
@@ -212,21 +212,21 @@ fn list(value: &str) -> impl Iterator<Item = &str> {
     value.split_whitespace().filter(move |_| value != "none")
 }
 
-fn picture(line: usize, value: &str) -> Result<(StageKind, Option<LessonPicture>), LessonFlaw> {
+fn picture(line: usize, value: &str) -> Result<(StageKind, Option<LessonPicture>), LessonError> {
     match value {
         "hash" => Ok((StageKind::Ring, Some(LessonPicture::Hash))),
         "create" => Ok((StageKind::Ring, Some(LessonPicture::Create))),
         _ => StageKind::named(value).map(|kind| (kind, None)).ok_or_else(|| {
             let names = StageKind::ALL.iter().map(|kind| kind.name()).chain(["hash", "create"]);
-            LessonFlaw::unknown(line, "wrong-view", value, names)
+            LessonError::unknown(line, "wrong-view", value, names)
         }),
     }
 }
 
 /// The index of `word` among the values that the field `name` accepts.
-fn position(line: usize, name: &str, word: &str, known: &[&str]) -> Result<usize, LessonFlaw> {
+fn position(line: usize, name: &str, word: &str, known: &[&str]) -> Result<usize, LessonError> {
     known.iter().position(|it| *it == word).ok_or_else(|| {
-        LessonFlaw::unknown(line, "wrong-view-value", word, known.iter().copied())
+        LessonError::unknown(line, "wrong-view-value", word, known.iter().copied())
             .with("name", name)
             .with("known", known.join(", "))
     })
@@ -237,7 +237,7 @@ fn choices<T: Copy>(
     name: &str,
     value: &str,
     known: &[(&str, T)],
-) -> Result<Vec<T>, LessonFlaw> {
+) -> Result<Vec<T>, LessonError> {
     let names: Vec<&str> = known.iter().map(|(name, _)| *name).collect();
     list(value)
         .map(|word| Ok(known[position(line, name, word.trim_end_matches(','), &names)?].1))
@@ -249,7 +249,7 @@ pub(super) fn set_views(
     parts: &mut [ParsedPart],
     head: &str,
     blocks: &[LessonBlock<'_>],
-) -> Result<(), LessonFlaw> {
+) -> Result<(), LessonError> {
     let field = |name: &&str| {
         (2..).zip(head.lines()).find(|it| it.1.split(':').next().map(str::trim) == Some(name))
     };

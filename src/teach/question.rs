@@ -1,8 +1,8 @@
 //! The `answer` block: questions whose answer the student types and the engine looks up when the part begins.
 
 use super::ask::Expression;
+use super::error::LessonError;
 use super::evaluated::Evaluated;
-use super::flaw::LessonFlaw;
 use super::tokens::{span, split_at_arrow};
 use super::{ParsedLesson, Task};
 use serde::{Deserialize, Serialize};
@@ -36,10 +36,10 @@ pub struct TypedQuestion {
 pub(super) fn parse(
     start: usize,
     lines: &[(usize, &str)],
-) -> Result<Vec<TypedQuestion>, LessonFlaw> {
+) -> Result<Vec<TypedQuestion>, LessonError> {
     let (mut questions, mut tries) = (Vec::<TypedQuestion>::new(), DEFAULT_TRIES);
     for &(line, text) in lines {
-        let (text, error) = (text.trim(), |id| LessonFlaw::new(line, id));
+        let (text, error) = (text.trim(), |id| LessonError::new(line, id));
         if let Some(question) = text.strip_prefix("- ") {
             let (text, value) = split_at_arrow(question).ok_or(error("wrong-question-line"))?;
             let (text, value) = (text.trim().to_owned(), Expression::read_value(value, line)?);
@@ -57,7 +57,7 @@ pub(super) fn parse(
         }
     }
     if questions.is_empty() {
-        return Err(LessonFlaw::new(start, "wrong-question-line"));
+        return Err(LessonError::new(start, "wrong-question-line"));
     }
     Ok(questions.into_iter().map(|it| TypedQuestion { tries, ..it }).collect())
 }

@@ -4,8 +4,8 @@ use super::ask::Expression;
 use super::blocks::{BlockKind, LessonBlock, blocks};
 use super::client_line::ClientLine;
 use super::digest::digest;
+use super::error::LessonError;
 use super::fill::fill;
-use super::flaw::LessonFlaw;
 use super::part_view::{PartView, set_views};
 use super::question;
 use super::tokens::span;
@@ -16,7 +16,7 @@ use crate::compose::labs::LABS;
 use crate::node::commands;
 use crate::script::DIRECTIVES;
 use crate::shapes::Profile;
-use crate::timeline::{Flaw, Recording};
+use crate::timeline::{Recording, RecordingError};
 
 /// What stands between two fences, by name.
 const FENCES: [&str; 12] = [
@@ -33,12 +33,12 @@ const VERSION: u32 = 1;
 
 impl ParsedLesson {
     /// Reads the lesson `id`. Line ends, trailing spaces and non-breaking spaces do no harm.
-    pub fn parse(id: &str, text: &str) -> Result<ParsedLesson, LessonFlaw> {
+    pub fn parse(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
         parse(id, &trimmed(text)).or_else(|_| parse(id, &with_plain_spaces(text)))
     }
 }
 
-fn parse(id: &str, text: &str) -> Result<ParsedLesson, LessonFlaw> {
+fn parse(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
     let (head, body) = head_and_body(text)?;
     check_version(head)?;
     let values = definitions(text);
@@ -47,13 +47,13 @@ fn parse(id: &str, text: &str) -> Result<ParsedLesson, LessonFlaw> {
     Ok(ParsedLesson { digest: digest(head, body), text: text.to_owned(), values, ..lesson })
 }
 
-fn head_and_body(text: &str) -> Result<(&str, &str), LessonFlaw> {
+fn head_and_body(text: &str) -> Result<(&str, &str), LessonError> {
     let inner = text.strip_prefix("---\n").and_then(|rest| rest.split_once("\n---\n"));
-    inner.ok_or_else(|| LessonFlaw::new(1, "wrong-head"))
+    inner.ok_or_else(|| LessonError::new(1, "wrong-head"))
 }
 
 /// Reads a file whose drawn values are in place. The lesson has no digest and no `values` yet.
-pub(super) fn parse_substituted(id: &str, text: &str) -> Result<ParsedLesson, LessonFlaw> {
+pub(super) fn parse_substituted(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
     let mut lesson =
         ParsedLesson { id: id.to_owned(), lab: LABS[0].name.into(), ..ParsedLesson::default() };
     let (head, body) = head_and_body(text)?;
@@ -61,46 +61,46 @@ pub(super) fn parse_substituted(id: &str, text: &str) -> Result<ParsedLesson, Le
         said(&mut lesson, line, text)?;
     }
     if lesson.title.is_empty() {
-        return Err(LessonFlaw::new(1, "wrong-no-title"));
+        return Err(LessonError::new(1, "wrong-no-title"));
     }
     let blocks = blocks(body, head.lines().count() + 3)?;
     blocks.iter().try_for_each(|block| put(&mut lesson, block))?;
     set_views(&mut lesson.parts, head, &blocks)?;
     lesson.text = text.to_owned();
-    if lesson.parts.is_empty() { Err(LessonFlaw::new(1, "wrong-no-part")) } else { Ok(lesson) }
+    if lesson.parts.is_empty() { Err(LessonError::new(1, "wrong-no-part")) } else { Ok(lesson) }
 }
 
 /// Comes before all other lines, which a newer file may use in ways that are errors here.
-fn check_version(head: &str) -> Result<(), LessonFlaw> {
+fn check_version(head: &str) -> Result<(), LessonError> {
     for (line, text) in (2..).zip(head.lines()) {
         if let Some((name, value)) = text.split_once(':')
             && name.trim() == "version"
             && let Ok(version) = value.trim().parse::<u32>()
             && VERSION < version
         {
-            return Err(LessonFlaw::newer(line, version.to_string()));
+            return Err(LessonError::newer(line, version.to_string()));
         }
     }
     Ok(())
 }
 
 /// A line of the head.
-fn said(lesson: &mut ParsedLesson, line: usize, text: &str) -> Result<(), LessonFlaw> {
+fn said(lesson: &mut ParsedLesson, line: usize, text: &str) -> Result<(), LessonError> {
     let (name, value) =
-        text.split_once(':').ok_or_else(|| LessonFlaw::new(line, "wrong-head-line"))?;
+        text.split_once(':').ok_or_else(|| LessonError::new(line, "wrong-head-line"))?;
     let value = value.trim();
     let number = || {
-        let flaw =
-            |_| LessonFlaw::new(line, "wrong-number").with("name", name).with("found", value);
-        value.parse::<u32>().map_err(flaw)
+        let error =
+            |_| LessonError::new(line, "wrong-number").with("name", name).with("found", value);
+        value.parse::<u32>().map_err(error)
     };
     match name.trim() {
         "version" => _ = number()?,
         "title" => lesson.title = value.to_owned(),
         "chapter" => {
             let place = CHAPTERS.iter().position(|own| *own == value);
-            lesson.chapter =
-                place.ok_or_else(|| LessonFlaw::unknown(line, "wrong-chapter", value, CHAPTERS))?;
+            lesson.chapter = place
+                .ok_or_else(|| LessonError::unknown(line, "wrong-chapter", value, CHAPTERS))?;
         }
         "order" => lesson.order = number()?,
         "minutes" => lesson.minutes = number()?,
@@ -109,7 +109,7 @@ fn said(lesson: &mut ParsedLesson, line: usize, text: &str) -> Result<(), Lesson
         }
         "lab" if LABS.iter().any(|lab| lab.name == value) => lesson.lab = value.to_owned(),
         "lab" => {
-            return Err(LessonFlaw::unknown(
+            return Err(LessonError::unknown(
                 line,
                 "wrong-lab",
                 value,
@@ -117,13 +117,13 @@ fn said(lesson: &mut ParsedLesson, line: usize, text: &str) -> Result<(), Lesson
             ));
         }
         "start" if ["boot", "whole"].contains(&value) => lesson.from_boot = value == "boot",
-        "start" => return Err(LessonFlaw::unknown(line, "wrong-start", value, ["boot", "whole"])),
+        "start" => return Err(LessonError::unknown(line, "wrong-start", value, ["boot", "whole"])),
         "seed" => lesson.seed = Some(u64::from(number()?)),
         "run" => {
-            let why = |flaw| match flaw {
-                Flaw::OtherForm { form } => LessonFlaw::newer(line, form),
-                Flaw::Damaged => LessonFlaw::new(line, "wrong-link"),
-                _ => LessonFlaw::new(line, "wrong-run"),
+            let why = |error| match error {
+                RecordingError::OtherForm { form } => LessonError::newer(line, form),
+                RecordingError::Damaged => LessonError::new(line, "wrong-link"),
+                _ => LessonError::new(line, "wrong-run"),
             };
             lesson.run = Some(Box::new(Recording::read(value).map_err(why)?));
         }
@@ -137,11 +137,11 @@ fn said(lesson: &mut ParsedLesson, line: usize, text: &str) -> Result<(), Lesson
         name if PartView::FIELDS.contains(&name) => PartView::default().apply(&[(line, text)])?,
         "server" => {
             let names = Profile::ALL.iter().map(|profile| profile.name());
-            let unknown = |_| LessonFlaw::unknown(line, "wrong-server", value, names);
+            let unknown = |_| LessonError::unknown(line, "wrong-server", value, names);
             lesson.server.get_or_insert(value.parse().map_err(unknown)?);
         }
         other => {
-            return Err(LessonFlaw::unknown(
+            return Err(LessonError::unknown(
                 line,
                 "wrong-name",
                 other,
@@ -152,7 +152,7 @@ fn said(lesson: &mut ParsedLesson, line: usize, text: &str) -> Result<(), Lesson
     Ok(())
 }
 
-fn put(lesson: &mut ParsedLesson, block: &LessonBlock<'_>) -> Result<(), LessonFlaw> {
+fn put(lesson: &mut ParsedLesson, block: &LessonBlock<'_>) -> Result<(), LessonError> {
     let line = block.line;
     match &block.kind {
         BlockKind::Heading(heading) => add_part(lesson, line, heading)?,
@@ -160,9 +160,9 @@ fn put(lesson: &mut ParsedLesson, block: &LessonBlock<'_>) -> Result<(), LessonF
             lesson.begin = script(lines)?
         }
         BlockKind::Fence("values", _) if lesson.parts.is_empty() => {}
-        BlockKind::Fence("values", _) => return Err(LessonFlaw::new(line, "wrong-values-place")),
+        BlockKind::Fence("values", _) => return Err(LessonError::new(line, "wrong-values-place")),
         _ if lesson.parts.is_empty() => {
-            return Err(LessonFlaw::new(line, "wrong-no-heading"));
+            return Err(LessonError::new(line, "wrong-no-heading"));
         }
         BlockKind::Paragraph(text) => {
             values(text, line)?;
@@ -174,7 +174,7 @@ fn put(lesson: &mut ParsedLesson, block: &LessonBlock<'_>) -> Result<(), LessonF
 }
 
 /// `Title {#name}`. A name starts with a letter, so that it is never taken for a number.
-fn add_part(lesson: &mut ParsedLesson, line: usize, heading: &str) -> Result<(), LessonFlaw> {
+fn add_part(lesson: &mut ParsedLesson, line: usize, heading: &str) -> Result<(), LessonError> {
     let is_name = |name: &str| {
         name.starts_with(|c: char| c.is_ascii_lowercase())
             && name.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'))
@@ -183,7 +183,7 @@ fn add_part(lesson: &mut ParsedLesson, line: usize, heading: &str) -> Result<(),
     let named = heading.strip_suffix('}').and_then(|it| it.rsplit_once(" {#"));
     let (title, name) = named.filter(|it| is_name(it.1)).unwrap_or((heading, &number));
     if lesson.part_named(name).is_some() {
-        return Err(LessonFlaw::new(line, "wrong-part-name-twice").with("name", name));
+        return Err(LessonError::new(line, "wrong-part-name-twice").with("name", name));
     }
     let (name, title) = (name.to_owned(), title.trim_end().to_owned());
     lesson.parts.push(ParsedPart { name, title, line, ..ParsedPart::default() });
@@ -205,7 +205,7 @@ fn fence(
     line: usize,
     name: &str,
     lines: &Lines<'_>,
-) -> Result<(), LessonFlaw> {
+) -> Result<(), LessonError> {
     let piece = match name {
         "do" => Some(Piece::Do(buttons(lines)?)),
         "output" => {
@@ -241,15 +241,15 @@ fn fence(
         ("solution", Task::Exercise(own)) => own.solution = script(lines)?,
         ("wrong", Task::Exercise(own)) => own.wrong = script(lines)?,
         ("hint" | "solution" | "wrong", _) => {
-            return Err(LessonFlaw::new(line, "wrong-before-check").with("name", name));
+            return Err(LessonError::new(line, "wrong-before-check").with("name", name));
         }
-        _ => return Err(LessonFlaw::unknown(line, "wrong-block", name, FENCES)),
+        _ => return Err(LessonError::unknown(line, "wrong-block", name, FENCES)),
     }
     Ok(())
 }
 
 /// An `answer` block is an exercise without goals, and may share its part with a `check` block.
-fn set_task(part: &mut ParsedPart, line: usize, task: Task) -> Result<(), LessonFlaw> {
+fn set_task(part: &mut ParsedPart, line: usize, task: Task) -> Result<(), LessonError> {
     match (&mut part.task, task) {
         (Task::Read, task) => part.task = task,
         (Task::Exercise(own), Task::Exercise(new))
@@ -258,7 +258,7 @@ fn set_task(part: &mut ParsedPart, line: usize, task: Task) -> Result<(), Lesson
             own.goals.extend(new.goals);
             own.rules.extend(new.rules);
         }
-        _ => return Err(LessonFlaw::new(line, "wrong-two-tasks")),
+        _ => return Err(LessonError::new(line, "wrong-two-tasks")),
     }
     Ok(())
 }
@@ -269,23 +269,23 @@ fn paragraph(lines: &Lines<'_>) -> String {
 }
 
 /// Values in braces are checked when the file is read.
-fn values(text: &str, line: usize) -> Result<(), LessonFlaw> {
+fn values(text: &str, line: usize) -> Result<(), LessonError> {
     let read = |ask: &str| Expression::read_value(ask, line).map(|_| String::new());
     match fill(text, read)? {
         Some(_) => Ok(()),
-        None => Err(LessonFlaw::new(line, "wrong-open-brace")),
+        None => Err(LessonError::new(line, "wrong-open-brace")),
     }
 }
 
 /// `text => check`
-fn asked(line: usize, text: &str) -> Result<(String, Expression), LessonFlaw> {
+fn asked(line: usize, text: &str) -> Result<(String, Expression), LessonError> {
     let (says, ask) = super::tokens::split_at_arrow(text)
-        .ok_or_else(|| LessonFlaw::new(line, "wrong-no-arrow"))?;
+        .ok_or_else(|| LessonError::new(line, "wrong-no-arrow"))?;
     values(says, line)?;
     Ok((says.trim().to_owned(), Expression::read(ask, line)?))
 }
 
-fn predict(line: usize, lines: &Lines<'_>) -> Result<Predict, LessonFlaw> {
+fn predict(line: usize, lines: &Lines<'_>) -> Result<Predict, LessonError> {
     let mut predict = Predict { question: String::new(), choices: Vec::new(), run: Vec::new() };
     for &(line, text) in lines {
         if let Some(choice) = text.strip_prefix("- ") {
@@ -295,17 +295,17 @@ fn predict(line: usize, lines: &Lines<'_>) -> Result<Predict, LessonFlaw> {
         } else if predict.choices.is_empty() {
             predict.question = format!("{} {}", predict.question, text.trim()).trim().to_owned();
         } else {
-            return Err(LessonFlaw::new(line, "wrong-predict-line"));
+            return Err(LessonError::new(line, "wrong-predict-line"));
         }
     }
     if predict.choices.len() < 2 || predict.question.is_empty() || predict.run.is_empty() {
         let why = "wrong-predict";
-        return Err(LessonFlaw::new(line, why));
+        return Err(LessonError::new(line, why));
     }
     Ok(predict)
 }
 
-fn check(line: usize, lines: &Lines<'_>) -> Result<Exercise, LessonFlaw> {
+fn check(line: usize, lines: &Lines<'_>) -> Result<Exercise, LessonError> {
     let mut exercise = Exercise::default();
     for &(line, text) in lines {
         if let Some(goal) = text.strip_prefix("- ") {
@@ -314,17 +314,17 @@ fn check(line: usize, lines: &Lines<'_>) -> Result<Exercise, LessonFlaw> {
             exercise.rules.push(asked(line, rule)?);
         } else {
             let why = "wrong-check-line";
-            return Err(LessonFlaw::new(line, why));
+            return Err(LessonError::new(line, why));
         }
     }
     if exercise.goals.is_empty() {
-        Err(LessonFlaw::new(line, "wrong-no-goal"))
+        Err(LessonError::new(line, "wrong-no-goal"))
     } else {
         Ok(exercise)
     }
 }
 
-fn why(line: usize, lines: &Lines<'_>) -> Result<Why, LessonFlaw> {
+fn why(line: usize, lines: &Lines<'_>) -> Result<Why, LessonError> {
     let mut why = Why::default();
     let mut right = None;
     for (_, text) in lines {
@@ -339,16 +339,16 @@ fn why(line: usize, lines: &Lines<'_>) -> Result<Why, LessonFlaw> {
             why.question = format!("{} {}", why.question, text.trim()).trim().to_owned();
         }
     }
-    why.right = right.ok_or_else(|| LessonFlaw::new(line, "wrong-no-right"))?;
+    why.right = right.ok_or_else(|| LessonError::new(line, "wrong-no-right"))?;
     Ok(why)
 }
 
-fn script(lines: &Lines<'_>) -> Result<Vec<LessonLine>, LessonFlaw> {
+fn script(lines: &Lines<'_>) -> Result<Vec<LessonLine>, LessonError> {
     lines.iter().map(|&(line, text)| one(line, text.trim())).collect()
 }
 
 /// The lines of a `do` block. Only they may show settings or leave the lesson.
-fn buttons(lines: &Lines<'_>) -> Result<Vec<LessonLine>, LessonFlaw> {
+fn buttons(lines: &Lines<'_>) -> Result<Vec<LessonLine>, LessonError> {
     let button = |line: usize, text: &str| match ClientLine::parse(line, text)? {
         Some(ClientLine::Settings(_) | ClientLine::Playground(_)) => {
             Ok(LessonLine::Do(text.to_owned()))
@@ -359,7 +359,7 @@ fn buttons(lines: &Lines<'_>) -> Result<Vec<LessonLine>, LessonFlaw> {
     lines.iter().map(|&(line, text)| button(line, text.trim())).collect()
 }
 
-fn one(line: usize, text: &str) -> Result<LessonLine, LessonFlaw> {
+fn one(line: usize, text: &str) -> Result<LessonLine, LessonError> {
     if let Some(typed) = text.strip_prefix("$ ") {
         return Ok(LessonLine::Type(typed.trim().to_owned()));
     }
@@ -371,11 +371,11 @@ fn one(line: usize, text: &str) -> Result<LessonLine, LessonFlaw> {
             _ => LessonLine::Application,
         }),
         "settings" | "playground" => {
-            Err(LessonFlaw::new(line, "wrong-outside-do").with("name", name))
+            Err(LessonError::new(line, "wrong-outside-do").with("name", name))
         }
         WHAT_IF if ["", "compare", "search"].contains(&rest) => Ok(LessonLine::Do(text.to_owned())),
         "wait" => {
-            let why = || LessonFlaw::new(line, "wrong-no-span").with("name", name);
+            let why = || LessonError::new(line, "wrong-no-span").with("name", name);
             span(rest).map(LessonLine::Wait).ok_or_else(why)
         }
         _ if DIRECTIVES.iter().any(|own| own.name == name && own.is_live()) => {
@@ -383,7 +383,7 @@ fn one(line: usize, text: &str) -> Result<LessonLine, LessonFlaw> {
         }
         _ => {
             let live = DIRECTIVES.iter().filter(|own| own.is_live()).map(|own| own.name);
-            Err(LessonFlaw::unknown(
+            Err(LessonError::unknown(
                 line,
                 "wrong-directive",
                 name,

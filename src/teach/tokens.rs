@@ -1,6 +1,6 @@
 //! The words of a check: names, texts, numbers, spans of time, signs.
 
-use super::flaw::LessonFlaw;
+use super::error::LessonError;
 use crate::internal::duration;
 
 /// A word of a check.
@@ -27,12 +27,12 @@ const HABITS: [(char, &str); 5] =
     [('=', "=="), ('&', "and"), ('|', "or"), ('!', "not"), ('\'', "\"")];
 
 /// The words of a check in this line, or why they are none.
-pub(super) fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, LessonFlaw> {
+pub(super) fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, LessonError> {
     let mut found = Vec::new();
     let mut rest = text.trim_start();
     while let Some(first) = rest.chars().next() {
         if MAX_TOKENS <= found.len() {
-            return Err(LessonFlaw::new(line, "wrong-long").with("most", MAX_TOKENS));
+            return Err(LessonError::new(line, "wrong-long").with("most", MAX_TOKENS));
         }
         let sign = SIGNS.into_iter().find(|sign| rest.starts_with(sign));
         if let Some(sign) = sign {
@@ -40,7 +40,7 @@ pub(super) fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, Le
             found.push(ExpressionToken::Sign(sign));
         } else if first == '"' {
             let (inner, after) =
-                rest[1..].split_once('"').ok_or(LessonFlaw::new(line, "wrong-open-text"))?;
+                rest[1..].split_once('"').ok_or(LessonError::new(line, "wrong-open-text"))?;
             found.push(ExpressionToken::Text(inner.to_owned()));
             rest = after;
         } else {
@@ -48,8 +48,8 @@ pub(super) fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, Le
             let end = rest.find(|c| !is_part(c)).unwrap_or(rest.len());
             if end == 0 {
                 let meant = HABITS.into_iter().find(|(sign, _)| *sign == first).map(|own| own.1);
-                let flaw = LessonFlaw::new(line, "wrong-sign").with("found", first.to_string());
-                return Err(flaw.meaning(meant));
+                let error = LessonError::new(line, "wrong-sign").with("found", first.to_string());
+                return Err(error.meaning(meant));
             }
             let (own, after) = rest.split_at(end);
             // `2.5 s` are two words, and one span.
@@ -72,14 +72,14 @@ pub(super) fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, Le
     Ok(found)
 }
 
-fn word(text: &str, line: usize) -> Result<ExpressionToken, LessonFlaw> {
+fn word(text: &str, line: usize) -> Result<ExpressionToken, LessonError> {
     if !text.starts_with(|c: char| c.is_ascii_digit()) {
         return Ok(ExpressionToken::Name(text.to_owned()));
     }
     match (text.parse(), span(text)) {
         (Ok(number), _) => Ok(ExpressionToken::Number(number)),
         (_, Some(span)) => Ok(ExpressionToken::Span(span)),
-        _ => Err(LessonFlaw::new(line, "wrong-amount").with("found", text)),
+        _ => Err(LessonError::new(line, "wrong-amount").with("found", text)),
     }
 }
 

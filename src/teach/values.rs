@@ -8,8 +8,8 @@ mod functions;
 
 use super::blocks::{BlockKind, blocks};
 use super::digest::seed_of;
+use super::error::LessonError;
 use super::evaluated::Evaluated;
-use super::flaw::LessonFlaw;
 use super::student_name::canonical_name;
 use super::tokens::{ExpressionToken, tokens};
 use crate::words::{Rng, Seed};
@@ -44,7 +44,7 @@ pub(super) fn substitute(
     text: &str,
     definitions: &[(usize, String)],
     student: (&str, &str),
-) -> Result<Option<String>, LessonFlaw> {
+) -> Result<Option<String>, LessonError> {
     if definitions.is_empty() {
         return Ok(None);
     }
@@ -76,19 +76,19 @@ struct ValueStatement<'a> {
     formula: Vec<ExpressionToken>,
 }
 
-fn statements<'a>(lines: &'a [(usize, String)]) -> Result<Vec<ValueStatement<'a>>, LessonFlaw> {
+fn statements<'a>(lines: &'a [(usize, String)]) -> Result<Vec<ValueStatement<'a>>, LessonError> {
     if let Some((line, _)) = lines.get(MAX_LINES) {
-        return Err(LessonFlaw::new(*line, "wrong-values-count").with("most", MAX_LINES));
+        return Err(LessonError::new(*line, "wrong-values-count").with("most", MAX_LINES));
     }
     let mut all: Vec<ValueStatement<'_>> = Vec::new();
     for &(line, ref text) in lines {
         let (name, formula) = match (text.strip_prefix("require "), text.split_once('=')) {
             (Some(condition), _) => (None, condition),
             (None, Some((name, formula))) if is_name(name.trim()) => (Some(name.trim()), formula),
-            _ => return Err(LessonFlaw::new(line, "wrong-values-line")),
+            _ => return Err(LessonError::new(line, "wrong-values-line")),
         };
         if let Some(name) = name.filter(|_| all.iter().any(|it| it.name == name)) {
-            return Err(LessonFlaw::new(line, "wrong-values-twice").with("name", name));
+            return Err(LessonError::new(line, "wrong-values-twice").with("name", name));
         }
         all.push(ValueStatement { line, name, formula: tokens(formula, line)? });
     }
@@ -106,13 +106,13 @@ impl<'a> DrawnValues<'a> {
     fn of(
         definitions: &'a [(usize, String)],
         (name, variant): (&str, &str),
-    ) -> Result<Self, LessonFlaw> {
+    ) -> Result<Self, LessonError> {
         let source: Vec<&str> = definitions.iter().map(|it| &*it.1).chain([variant]).collect();
         let seed = Seed(seed_of(&canonical_name(name), &source.join("\n")));
         DrawnValues::draw(&statements(definitions)?, seed)
     }
 
-    fn draw(statements: &[ValueStatement<'a>], seed: Seed) -> Result<Self, LessonFlaw> {
+    fn draw(statements: &[ValueStatement<'a>], seed: Seed) -> Result<Self, LessonError> {
         let mut rng = Rng::new(seed, 0);
         let mut unmet_line = 0;
         'round: for _ in 0..MAX_ROUNDS {
@@ -125,18 +125,18 @@ impl<'a> DrawnValues<'a> {
                         unmet_line = unmet_line.max(statement.line);
                         continue 'round;
                     }
-                    (None, _) => return Err(LessonFlaw::new(statement.line, "wrong-values-line")),
+                    (None, _) => return Err(LessonError::new(statement.line, "wrong-values-line")),
                 }
             }
             return Ok(values);
         }
-        Err(LessonFlaw::new(unmet_line, "wrong-values-require").with("most", MAX_ROUNDS))
+        Err(LessonError::new(unmet_line, "wrong-values-require").with("most", MAX_ROUNDS))
     }
 
-    fn get(&self, line: usize, name: &str) -> Result<&Evaluated, LessonFlaw> {
+    fn get(&self, line: usize, name: &str) -> Result<&Evaluated, LessonError> {
         let known = self.0.iter().map(|it| it.0);
         let value = self.0.iter().find(|it| it.0 == name).map(|it| &it.1);
-        value.ok_or_else(|| LessonFlaw::unknown(line, "wrong-values-name", name, known))
+        value.ok_or_else(|| LessonError::unknown(line, "wrong-values-name", name, known))
     }
 
     /// Appends `text` with each `${name}` replaced. Other forms, such as the shell's `${x:-1}`, stay.
@@ -146,7 +146,7 @@ impl<'a> DrawnValues<'a> {
         text: &str,
         out: &mut String,
         max_bytes: usize,
-    ) -> Result<(), LessonFlaw> {
+    ) -> Result<(), LessonError> {
         for (index, piece) in text.split("${").enumerate() {
             match piece.split_once('}').filter(|(name, _)| is_name(name)) {
                 _ if index == 0 => out.push_str(piece),
@@ -161,8 +161,8 @@ impl<'a> DrawnValues<'a> {
     }
 }
 
-fn too_long(line: usize, max_bytes: usize) -> LessonFlaw {
-    LessonFlaw::new(line, "wrong-values-long").with("most", max_bytes)
+fn too_long(line: usize, max_bytes: usize) -> LessonError {
+    LessonError::new(line, "wrong-values-long").with("most", max_bytes)
 }
 
 impl Evaluated {

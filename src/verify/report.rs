@@ -1,7 +1,7 @@
 //! What testing an exercise found, with line numbers and messages.
 
 use crate::say::{Arg, Lang, text};
-use crate::teach::{LessonFlaw, NameKind, ParsedLesson};
+use crate::teach::{LessonError, NameKind, ParsedLesson};
 use std::collections::BTreeMap;
 use std::mem::discriminant;
 
@@ -32,7 +32,7 @@ pub struct ExerciseFinding {
 #[derive(Clone, PartialEq, Debug)]
 pub(super) enum Problem {
     /// The file does not parse with a student's values.
-    File(Box<LessonFlaw>),
+    File(Box<LessonError>),
     NoStart,
     /// The line and name of a block that replaces an earlier one.
     RepeatedBlock(usize, String),

@@ -285,8 +285,8 @@ pub fn mask_line(line: &str) -> String {
 }
 
 /// Masks the passwords that a project's diagnostics quote.
-pub fn mask_remarks(remarks: &mut [Remark], spec: Option<&Spec>) {
-    mask_args(remarks.iter_mut().flat_map(|remark| &mut remark.args), spec);
+pub fn mask_remarks(diagnostics: &mut [Remark], spec: Option<&Spec>) {
+    mask_args(diagnostics.iter_mut().flat_map(|diagnostic| &mut diagnostic.args), spec);
 }
 
 /// Masks the passwords in the arguments of diagnostics.

@@ -14,7 +14,7 @@ use std::{env, fs};
 
 const FOLDER: &str = "tests/testdata/compose";
 
-/// A reading as people compare it: containers, networks, remarks.
+/// A reading as people compare it: containers, networks, diagnostics.
 fn summary(files: &Files) -> String {
     let reading = compose::read(files);
     let mut out = String::new();
@@ -40,17 +40,17 @@ fn summary(files: &Files) -> String {
             }
         }
     }
-    for remark in &reading.remarks {
-        let args: Vec<String> = remark.args.iter().map(|(k, v)| format!("{k}={v:?}")).collect();
-        let at = &remark.at;
+    for diagnostic in &reading.remarks {
+        let args: Vec<String> = diagnostic.args.iter().map(|(k, v)| format!("{k}={v:?}")).collect();
+        let at = &diagnostic.at;
         let _ = writeln!(
             out,
             "{}:{}:{} {:?} {} {}",
             at.file,
             at.line,
             at.column,
-            remark.severity(),
-            remark.code.name(),
+            diagnostic.severity(),
+            diagnostic.code.name(),
             args.join(" ")
         );
     }
@@ -153,12 +153,12 @@ fn huge() -> Files {
 }
 
 #[test]
-fn a_paste_of_ten_megabytes_is_refused_with_a_remark() {
+fn a_paste_of_ten_megabytes_is_refused_with_a_diagnostic() {
     check(&Path::new(FOLDER).join("huge.txt"), &summary(&huge()));
 }
 
 #[test]
-fn every_remark_occurs_in_a_recorded_project() {
+fn every_diagnostic_occurs_in_a_recorded_project() {
     // Several documents in a file are merged, so this released code has no use.
     const UNUSED: compose::Code = compose::Code::SeveralDocuments;
     let mut recorded = String::new();
@@ -194,7 +194,9 @@ fn a_thousand_servers_may_share_a_long_file() {
         .with("e", "A=b\n".repeat(200_000));
     let reading = compose::read(&files);
     assert_eq!(reading.spec.map(|spec| spec.containers.len()), Some(1000));
-    assert!(reading.remarks.iter().any(|remark| remark.code == compose::Code::FileTooLarge));
+    assert!(
+        reading.remarks.iter().any(|diagnostic| diagnostic.code == compose::Code::FileTooLarge)
+    );
 }
 
 #[test]
@@ -210,7 +212,7 @@ fn files_that_bring_each_other_in_without_end_are_read_to_a_limit() {
         files.insert(&format!("a{n}.yml"), format!("include: [a{next}.yml, a{next}.yml]\n"));
     }
     let reading = compose::read(&files);
-    let has = |code| reading.remarks.iter().any(|remark| remark.code == code);
+    let has = |code| reading.remarks.iter().any(|diagnostic| diagnostic.code == code);
     assert!(has(compose::Code::YamlBomb) && reading.spec.is_none(), "{:?}", reading.remarks);
 }
 
@@ -303,10 +305,11 @@ impl Booted {
     fn has_cluster(&self) -> bool {
         self.world.nodes().any(|(_, node)| node.cluster().state_ok())
     }
-    /// Whether that came about which the remark says will. None: it says nothing that a run could show.
-    fn bears_out(&self, remark: &Remark) -> Option<bool> {
-        let arg = |name| remark.args.iter().find(|(known, _)| *known == name).map(|(_, text)| text);
-        Some(match remark.code {
+    /// Whether that came about which the diagnostic says will. None: it says nothing that a run could show.
+    fn bears_out(&self, diagnostic: &Remark) -> Option<bool> {
+        let arg =
+            |name| diagnostic.args.iter().find(|(known, _)| *known == name).map(|(_, text)| text);
+        Some(match diagnostic.code {
             Code::CreateUnknownNode => {
                 let first = arg("first").expect("the first of them");
                 self.printed.contains(&format!("Could not connect to Redis at {first}"))
@@ -349,18 +352,18 @@ fn all_projects() -> Vec<(String, Files)> {
 }
 
 #[test]
-fn what_a_remark_says_will_happen_happens() {
+fn what_a_diagnostic_says_will_happen_happens() {
     let mut wrong = Vec::new();
     let mut held = BTreeSet::new();
     for (name, files) in all_projects() {
         let reading = compose::read(&files);
         let Some(booted) = boot(&reading) else { continue };
-        for remark in &reading.remarks {
-            match booted.bears_out(remark) {
+        for diagnostic in &reading.remarks {
+            match booted.bears_out(diagnostic) {
                 Some(false) => {
-                    wrong.push(format!("{name}: {} {:?}", remark.code.name(), remark.args))
+                    wrong.push(format!("{name}: {} {:?}", diagnostic.code.name(), diagnostic.args))
                 }
-                Some(true) => drop(held.insert(remark.code)),
+                Some(true) => drop(held.insert(diagnostic.code)),
                 None => {}
             }
         }
@@ -370,20 +373,20 @@ fn what_a_remark_says_will_happen_happens() {
 }
 
 #[test]
-fn a_forgotten_bus_port_is_one_remark() {
+fn a_forgotten_bus_port_is_one_diagnostic() {
     let lab = labs::find("bus-port-forgotten").expect("a ready lab");
-    let remarks = compose::read(&lab.files()).remarks;
-    let names: Vec<&str> = remarks.iter().map(|remark| remark.code.name()).collect();
+    let diagnostics = compose::read(&lab.files()).remarks;
+    let names: Vec<&str> = diagnostics.iter().map(|diagnostic| diagnostic.code.name()).collect();
     assert_eq!(names, ["bus-port-closed"]);
 
-    // What the remark advises helps.
+    // What the diagnostic advises helps.
     let compose = lab.files().get("docker-compose.yml").expect("it has one").to_owned();
     let open = |line: &str| match line.trim().strip_prefix("- \"700") {
         Some(rest) => format!("{line}\n      - \"1700{}:1700{}\n", &rest[..1], &rest[5..]),
         None => format!("{line}\n"),
     };
-    let mended: String = compose.lines().map(open).collect();
-    let reading = compose::read(&lab.files().with("docker-compose.yml", mended));
+    let fixed: String = compose.lines().map(open).collect();
+    let reading = compose::read(&lab.files().with("docker-compose.yml", fixed));
     assert!(reading.remarks.is_empty(), "{:?}", reading.remarks);
     assert!(boot(&reading).is_some_and(|booted| booted.has_cluster()));
 }
@@ -422,9 +425,9 @@ fn a_diagnostic_with_its_own_code_keeps_its_released_form() {
     ] {
         let (project, reading) = (LoadedProject::read(&files), compose::read(&files));
         let diagnostic = project.diagnostics.iter().find(|it| it.code.name() == name).expect(name);
-        let remark = reading.remarks.iter().find(|it| it.code.name() == released).expect(released);
-        assert_eq!(remark.args.last().map(|(_, value)| value.as_str()), Some(argument));
-        assert_eq!(remark.told(Lang::En), diagnostic.told(Lang::En));
+        let found = reading.remarks.iter().find(|it| it.code.name() == released).expect(released);
+        assert_eq!(found.args.last().map(|(_, value)| value.as_str()), Some(argument));
+        assert_eq!(found.told(Lang::En), diagnostic.told(Lang::En));
     }
 }
 

@@ -127,8 +127,9 @@ fn ask_slotlab(project: &Project) -> Value {
         Caller { variables: project.variables.clone().into_iter().collect(), ..Caller::default() };
     let reading = compose::read_for(&caller, &project.files);
     // Slotlab goes on reading after an error, to report all at once. A cut command is one that Compose accepts.
-    let refuses =
-        |remark: &Remark| remark.severity() == Severity::Error && remark.code != Code::CommandCut;
+    let refuses = |diagnostic: &Remark| {
+        diagnostic.severity() == Severity::Error && diagnostic.code != Code::CommandCut
+    };
     let Some(spec) = reading.spec.filter(|_| !reading.remarks.iter().any(refuses)) else {
         return REFUSED.into();
     };

@@ -183,8 +183,8 @@ fn project(rng: &mut Rng, real: &[Files]) -> Files {
 /// Reads a project as the page does, and starts what comes of it.
 fn open(files: &Files, boots: bool) {
     let reading = compose::read(files);
-    for remark in &reading.remarks {
-        _ = [Lang::En, Lang::Ko].map(|lang| remark.told(lang));
+    for diagnostic in &reading.remarks {
+        _ = [Lang::En, Lang::Ko].map(|lang| diagnostic.told(lang));
     }
     let Some(spec) = reading.spec else { return };
     spec.check().expect("what is read can be built");

@@ -93,8 +93,8 @@ fn start(files: &Files) -> World {
     let grave: Vec<String> = reading
         .remarks
         .iter()
-        .filter(|remark| remark.severity() == compose::Severity::Error)
-        .map(|remark| remark.told(Lang::En).says)
+        .filter(|diagnostic| diagnostic.severity() == compose::Severity::Error)
+        .map(|diagnostic| diagnostic.told(Lang::En).says)
         .collect();
     assert_eq!(grave, Vec::<String>::new(), "{files:#?}");
     let spec = reading.spec.expect("it runs");

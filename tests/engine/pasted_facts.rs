@@ -181,7 +181,7 @@ fn a_lab_saved_without_listed_addresses_keeps_its_names_and_has_guessed_hosts() 
 }
 
 #[test]
-fn addresses_that_must_move_share_one_remark() {
+fn addresses_that_must_move_share_one_diagnostic() {
     let text = view(6, 1, |n| format!("fd00::{n}:6379@16379"));
     assert_eq!(notes(&text).lines().count(), 1);
     assert_eq!(spec(&files(&text)).containers[0].listed_address(), Some(("fd00::1", 6379)));

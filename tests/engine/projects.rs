@@ -1,7 +1,7 @@
 //! Compose projects as people write them, played as their users go: what is said of the files, what they type
 //! after `docker compose up -d`, and what comes of the cluster.
 //!
-//! A project is a folder in `testdata/projects` with a `play.txt`: `says` and `never` are about the remarks, a line
+//! A project is a folder in `testdata/projects` with a `play.txt`: `says` and `never` are about the diagnostics, a line
 //! with `$` is typed until its answer holds what follows behind `...`, `cluster` waits for one that is whole.
 //! Each was measured with the real servers and the real shell.
 
@@ -131,23 +131,25 @@ fn open(folder: &Path) -> (String, Reading) {
 fn play(folder: &Path) -> Result<(), String> {
     let (script, reading) = open(folder);
     let said = |word: &str| said(&script, word);
-    let remarks: Vec<String> = reading
+    let diagnostics: Vec<String> = reading
         .remarks
         .iter()
-        .map(|remark| remark.told(Lang::En))
+        .map(|diagnostic| diagnostic.told(Lang::En))
         .map(|told| format!("{} {}", told.says, told.more.join(" ")))
         .collect();
     for wanted in said("says") {
-        if !remarks.iter().any(|remark| remark.contains(&wanted)) {
-            return Err(format!("nothing says {wanted:?}, but {remarks:#?}"));
+        if !diagnostics.iter().any(|diagnostic| diagnostic.contains(&wanted)) {
+            return Err(format!("nothing says {wanted:?}, but {diagnostics:#?}"));
         }
     }
     for unwanted in said("never") {
-        if let Some(remark) = remarks.iter().find(|remark| remark.contains(&unwanted)) {
-            return Err(format!("it is said: {remark}"));
+        if let Some(diagnostic) =
+            diagnostics.iter().find(|diagnostic| diagnostic.contains(&unwanted))
+        {
+            return Err(format!("it is said: {diagnostic}"));
         }
     }
-    let spec = reading.spec.ok_or_else(|| format!("nothing runs: {remarks:#?}"))?;
+    let spec = reading.spec.ok_or_else(|| format!("nothing runs: {diagnostics:#?}"))?;
     spec.check().map_err(|part| format!("the spec cannot be built: {part}"))?;
     let mut play = Play { world: World::new(&spec, Seed(1)) };
     play.run(Millis(5000));

@@ -28,7 +28,7 @@ fn library(lang: Lang) -> Vec<Lesson> {
 
 fn course(lang: Lang) -> Course {
     let text = std::fs::read_to_string(format!("www/lessons/{}/course.md", lang.tag()));
-    Course::read(&text.expect("the file"), &library(lang)).unwrap_or_else(|flaw| panic!("{flaw}"))
+    Course::read(&text.expect("the file"), &library(lang)).unwrap_or_else(|error| panic!("{error}"))
 }
 
 fn pairs(query: &str) -> Vec<(String, String)> {
@@ -155,8 +155,8 @@ fn a_mistake_in_the_file_is_reported_with_its_line() {
         "x: 1",
         "## Empty",
     ] {
-        let flaw = Course::read(&format!("{SHORT}{wrong}"), &library).expect_err(wrong);
-        assert_eq!(flaw.line, 8, "{wrong}");
+        let error = Course::read(&format!("{SHORT}{wrong}"), &library).expect_err(wrong);
+        assert_eq!(error.line, 8, "{wrong}");
     }
 }
 

@@ -29,9 +29,13 @@ fn with_one_conf(compose: &str) -> Tab {
 #[test]
 fn five_missing_files_are_one_error_that_copies_fix() {
     let mut tab = with_one_conf(COMPOSE);
-    let remarks = slotlab::view::rail::draw(&tab.session).remarks;
-    assert_has(&remarks[0].says, "5 configuration files");
-    assert_eq!(remarks.iter().filter(|it| it.severity == "error").count(), 1, "{remarks:#?}");
+    let diagnostics = slotlab::view::rail::draw(&tab.session).remarks;
+    assert_has(&diagnostics[0].says, "5 configuration files");
+    assert_eq!(
+        diagnostics.iter().filter(|it| it.severity == "error").count(),
+        1,
+        "{diagnostics:#?}"
+    );
     tab.say("docker-compose up -d");
     follow(&mut tab, "5 configuration files");
     let copy = tab.session.bench.files().get("redis-replica-3.conf");

@@ -77,11 +77,11 @@ fn files_that_are_dropped_one_by_one_go_where_they_are_missed() {
 }
 
 #[test]
-fn a_remark_that_misses_a_file_offers_to_make_it() {
+fn a_diagnostic_that_misses_a_file_offers_to_make_it() {
     let files = Files::new().with("docker-compose.yml", OWN);
     let mut session = Session::new(Workbench::new(files), Page::default());
     let make = |session: &Session| {
-        view::rail::draw(session).remarks.into_iter().find_map(|remark| remark.make)
+        view::rail::draw(session).remarks.into_iter().find_map(|diagnostic| diagnostic.make)
     };
     let (file, says) = make(&session).expect("conf/redis.conf is missing");
     assert_eq!((file.as_str(), says.as_str()), ("conf/redis.conf", "Create conf/redis.conf"));

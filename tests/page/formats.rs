@@ -10,7 +10,7 @@ use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
 use slotlab::teach::{Handout, exercise};
 use slotlab::timeline::link::{pack, pack_version};
-use slotlab::timeline::{Flaw, Recording};
+use slotlab::timeline::{Recording, RecordingError};
 use slotlab::view::{self, shelf::LabListing};
 use slotlab::words::{Rng, Seed};
 
@@ -33,15 +33,15 @@ fn exercise_error(text: &str) -> String {
 
 #[test]
 fn a_newer_recording_is_refused_whether_or_not_it_parses() {
-    let newer = Err(Flaw::OtherForm { form: "6".into() });
+    let newer = Err(RecordingError::OtherForm { form: "6".into() });
     let with = |fields: &str| RECORDING.replacen('{', &format!("{{{fields},"), 1);
     let json = with(r#""version":6,"profile":"valkey""#);
     assert_eq!(Recording::read(&json), newer);
     assert_eq!(Recording::read(&format!("#run={}", pack(&json))), newer);
     assert_eq!(Recording::read(&json.replace("OpenClient", "Teleport")), newer);
     assert_eq!(Recording::read(&with(r#""version":1"#)), Recording::read(RECORDING));
-    assert!(matches!(Recording::read(r#"{"version":6}"#), Err(Flaw::NotARecording(_))));
-    assert_eq!(Recording::read("#run=0.abc"), Err(Flaw::Damaged));
+    assert!(matches!(Recording::read(r#"{"version":6}"#), Err(RecordingError::NotARecording(_))));
+    assert_eq!(Recording::read("#run=0.abc"), Err(RecordingError::Damaged));
 }
 
 #[test]

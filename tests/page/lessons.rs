@@ -32,7 +32,7 @@ fn all(lang: Lang) -> Vec<Lesson> {
 fn built_in(lang: Lang) -> Vec<Lesson> {
     let text = lessons(lang.tag());
     let read = |(id, text): (&str, &str)| {
-        read(id, text).unwrap_or_else(|flaw| panic!("www/lessons/{}/{id}.md: {flaw}", lang.tag()))
+        read(id, text).unwrap_or_else(|error| panic!("www/lessons/{}/{id}.md: {error}", lang.tag()))
     };
     bundle(&text).map(read).collect()
 }

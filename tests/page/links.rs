@@ -14,7 +14,7 @@ use slotlab::sim::{Action, ClientId, Group, PacketId, Place, Refusal, Rule, Verd
 use slotlab::timeline::check::{LONGEST_DAYS, MAX_ACTIONS, MAX_SERVERS};
 use slotlab::timeline::link::{MARK, MAX_JSON};
 use slotlab::timeline::setting::{MAX_BYTES, MAX_FILES};
-use slotlab::timeline::{Flaw, Recording, Setting, Timeline};
+use slotlab::timeline::{Recording, RecordingError, Setting, Timeline};
 use slotlab::words::{Millis, Rng, Seed, Time};
 use std::net::Ipv4Addr;
 
@@ -63,9 +63,9 @@ fn open(text: String) -> Session {
     session
 }
 
-fn flaw(session: &Session) -> Option<&Flaw> {
+fn error(session: &Session) -> Option<&RecordingError> {
     match session.opening.as_ref()? {
-        Opening::Failed(flaw) => Some(flaw),
+        Opening::Failed(error) => Some(error),
         Opening::Playing(_) => None,
     }
 }
@@ -85,7 +85,7 @@ fn a_link_comes_to_the_same_moment_again() {
             .join("\r\n"),
     ] {
         let session = open(text);
-        assert_eq!(flaw(&session), None);
+        assert_eq!(error(&session), None);
         let run = session.run.as_ref().expect("it runs");
         assert_eq!(run.timeline().recording(), Recording { fingerprint: None, ..told.clone() });
         assert_eq!(Some(fingerprint(run.world(), &[])), told.fingerprint);
@@ -107,27 +107,27 @@ fn the_learners_files_and_run_outlive_what_cannot_be_opened() {
     let session = open(recording(vec![(0, Action::Kill(ContainerIx(9)))]).to_link());
     let who = String::new();
     let refusal = Refusal::NoSuchContainer(ContainerIx(9));
-    assert_eq!(flaw(&session), Some(&Flaw::Refused { nth: 1, who, refusal }));
+    assert_eq!(error(&session), Some(&RecordingError::Refused { nth: 1, who, refusal }));
     assert_eq!(session.bench.files(), before.bench.files());
     assert_eq!(session.run.as_ref().map(|run| run.servers().len()), Some(6));
 }
 
 /// Opening `text` fails with `expected`, and there are words for it in both languages.
-fn check(text: &str, expected: &Flaw) {
+fn check(text: &str, expected: &RecordingError) {
     let found = Recording::read(text).expect_err("it must not be read");
     assert_eq!(&found, expected, "{}", text.get(..80).unwrap_or(text));
     for lang in Lang::ALL {
-        let (says, mend) = script::flaw(lang, &found);
+        let (says, fix) = script::recording_error(lang, &found);
         let words =
             |text: &str| text.contains(' ') && !text.contains('{') && !text.starts_with("flaw-");
-        assert!(words(&says) && words(&mend), "{}: {says} / {mend}", lang.tag());
+        assert!(words(&says) && words(&fix), "{}: {says} / {fix}", lang.tag());
     }
 }
 
 #[test]
 fn a_text_that_is_no_link_is_told() {
     for text in ["", "  ", "hello", "#stage", "https://example.org/", "[1]", "run=1.abc"] {
-        check(text, &Flaw::NotARun);
+        check(text, &RecordingError::NotARun);
     }
 }
 
@@ -135,22 +135,22 @@ fn a_text_that_is_no_link_is_told() {
 fn a_damaged_link_is_told_whatever_letter_is_lost() {
     let link = eventful().to_link();
     for cut in (MARK.len()..link.len()).step_by(17) {
-        check(&link[..cut], &Flaw::Damaged);
+        check(&link[..cut], &RecordingError::Damaged);
         let mut changed = link.clone().into_bytes();
         changed[cut] = if changed[cut] == b'A' { b'B' } else { b'A' };
         let changed = String::from_utf8(changed).expect("letters");
         let found = Recording::read(&changed);
-        assert!(matches!(found, Err(Flaw::Damaged)), "{cut}: {found:?}");
+        assert!(matches!(found, Err(RecordingError::Damaged)), "{cut}: {found:?}");
     }
-    check("#run=1.", &Flaw::Damaged);
-    check("#run=1.!!!!", &Flaw::Damaged);
-    check("#run=x.abc", &Flaw::Damaged);
-    check("#run=", &Flaw::Damaged);
+    check("#run=1.", &RecordingError::Damaged);
+    check("#run=1.!!!!", &RecordingError::Damaged);
+    check("#run=x.abc", &RecordingError::Damaged);
+    check("#run=", &RecordingError::Damaged);
 }
 
 #[test]
 fn a_link_of_another_form_is_told() {
-    check("#run=4.abc", &Flaw::OtherForm { form: "4".into() });
+    check("#run=4.abc", &RecordingError::OtherForm { form: "4".into() });
 }
 
 #[test]
@@ -158,10 +158,10 @@ fn json_that_is_no_recording_is_told() {
     for json in ["{", "{}", "{\"spec\":1}", &"[".repeat(100_000), &"{\"a\":".repeat(100_000)] {
         let link = link_of(json.as_bytes());
         let found = Recording::read(&link).expect_err("not a valid recording");
-        assert!(matches!(found, Flaw::NotARecording(_)), "{found:?}");
+        assert!(matches!(found, RecordingError::NotARecording(_)), "{found:?}");
     }
     let found = Recording::read("{\"spec\":1}");
-    assert!(matches!(found, Err(Flaw::NotARecording(_))), "{found:?}");
+    assert!(matches!(found, Err(RecordingError::NotARecording(_))), "{found:?}");
 }
 
 /// A link to any bytes, as only a stranger makes it.
@@ -175,43 +175,43 @@ fn link_of(bytes: &[u8]) -> String {
 fn a_bomb_is_not_unpacked() {
     let bomb = link_of(&vec![b' '; MAX_JSON + 1]);
     assert!(bomb.len() < 100_000, "it is small: {}", bomb.len());
-    check(&bomb, &Flaw::TooLarge { most: MAX_JSON });
-    check(&"x".repeat(MAX_JSON + 1), &Flaw::TooLarge { most: MAX_JSON });
+    check(&bomb, &RecordingError::TooLarge { most: MAX_JSON });
+    check(&"x".repeat(MAX_JSON + 1), &RecordingError::TooLarge { most: MAX_JSON });
 }
 
 #[test]
 fn each_limit_is_kept() {
     let many = Recording { spec: spec(MAX_SERVERS as u16 + 1), ..recording(vec![]) };
     let (count, most) = (MAX_SERVERS + 1, MAX_SERVERS);
-    check(&many.to_link(), &Flaw::TooManyContainers { count, most });
+    check(&many.to_link(), &RecordingError::TooManyContainers { count, most });
     let full = Recording { spec: spec(MAX_SERVERS as u16), ..recording(vec![]) };
     assert!(Recording::read(&full.to_link()).is_ok());
 
     let busy = recording(vec![(0, Action::Heal); MAX_ACTIONS + 1]);
-    check(&busy.to_link(), &Flaw::TooManyActions { most: MAX_ACTIONS });
+    check(&busy.to_link(), &RecordingError::TooManyActions { most: MAX_ACTIONS });
     assert!(Recording::read(&recording(vec![(0, Action::Heal); MAX_ACTIONS]).to_link()).is_ok());
 
     let week = LONGEST_DAYS * 24 * 60 * 60 * 1_000_000;
     let long = |at| Recording { at, ..recording(vec![]) };
-    check(&long(week + 1).to_link(), &Flaw::TooLong { days: LONGEST_DAYS });
-    check(&long(u64::MAX).to_link(), &Flaw::TooLong { days: LONGEST_DAYS });
+    check(&long(week + 1).to_link(), &RecordingError::TooLong { days: LONGEST_DAYS });
+    check(&long(u64::MAX).to_link(), &RecordingError::TooLong { days: LONGEST_DAYS });
     assert!(Recording::read(&long(week).to_link()).is_ok());
 
     let mut none = Recording { spec: spec(1), ..recording(vec![]) };
     none.spec.containers[0].program =
         slotlab::shapes::spec::Program::Other { image: "nginx".into() };
-    check(&none.to_link(), &Flaw::NoServers);
+    check(&none.to_link(), &RecordingError::NoServers);
     let mut odd = recording(vec![]);
     odd.spec.start = Time(u64::MAX);
-    check(&odd.to_link(), &Flaw::Impossible("start".into()));
+    check(&odd.to_link(), &RecordingError::Impossible("start".into()));
 }
 
 #[test]
 fn actions_come_in_order_and_before_the_end() {
     let at = |times: &[u64]| recording(times.iter().map(|&at| (at, Action::Heal)).collect());
     assert!(Recording::read(&at(&[0, 5, 5, 2_000_000]).to_link()).is_ok());
-    check(&at(&[0, 5, 4]).to_link(), &Flaw::OutOfOrder { nth: 3 });
-    check(&at(&[2_000_001]).to_link(), &Flaw::OutOfOrder { nth: 1 });
+    check(&at(&[0, 5, 4]).to_link(), &RecordingError::OutOfOrder { nth: 3 });
+    check(&at(&[2_000_001]).to_link(), &RecordingError::OutOfOrder { nth: 1 });
 }
 
 #[test]
@@ -230,7 +230,7 @@ fn a_duration_that_reaches_beyond_all_time_is_refused() {
         Action::DelayPacket(PacketId(1), Millis(u64::MAX)),
     ] {
         let told = recording(vec![(0, Action::Heal), (0, action)]);
-        check(&told.to_link(), &Flaw::Impossible("actions[1]".into()));
+        check(&told.to_link(), &RecordingError::Impossible("actions[1]".into()));
     }
 }
 
@@ -239,7 +239,10 @@ fn what_the_world_refuses_is_told_with_its_number() {
     let type_into = Action::Type { client: ClientId(4), line: "x".into() };
     let session = open(recording(vec![(0, Action::Heal), (9, type_into)]).to_link());
     let refusal = Refusal::NoSuchClient(ClientId(4));
-    assert_eq!(flaw(&session), Some(&Flaw::Refused { nth: 2, who: String::new(), refusal }));
+    assert_eq!(
+        error(&session),
+        Some(&RecordingError::Refused { nth: 2, who: String::new(), refusal })
+    );
 }
 
 #[test]
@@ -352,9 +355,9 @@ fn files_in_a_link_are_bounded_and_stay_in_their_project() {
         Recording { setting, ..recording(vec![]) }
     };
     let many = (0..=MAX_FILES).fold(Files::new(), |files, n| files.with(&format!("{n}"), ""));
-    check(&with(many).to_link(), &Flaw::Impossible("setting".into()));
+    check(&with(many).to_link(), &RecordingError::Impossible("setting".into()));
     let large = Files::new().with("a", "x".repeat(MAX_BYTES));
-    check(&with(large).to_link(), &Flaw::TooLarge { most: MAX_BYTES });
+    check(&with(large).to_link(), &RecordingError::TooLarge { most: MAX_BYTES });
     let text = with(own_files()).to_json().replace("notes/why.txt", "../../why.txt");
     let read = Recording::read(&text).expect("it can be read");
     let files = read.setting.expect("it has files").files;

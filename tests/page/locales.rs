@@ -88,7 +88,7 @@ fn every_fact_and_every_reason_has_a_sentence_and_none_is_left_over() {
 }
 
 #[test]
-fn every_remark_has_a_sentence_and_none_is_left_over() {
+fn every_diagnostic_has_a_sentence_and_none_is_left_over() {
     let wanted: BTreeSet<String> =
         DiagnosticCode::all().map(|code| format!("remark-{}", code.name())).collect();
     let known = ids(Lang::En).into_iter().filter(|id| id.starts_with("remark-"));

@@ -134,7 +134,7 @@ fn a_master_that_is_killed_at_once_is_replaced_as_it_would_be_in_production() {
 }
 
 #[test]
-fn a_broken_cluster_is_shown_as_it_is_and_mended_by_what_the_page_advises() {
+fn a_broken_cluster_is_shown_as_it_is_and_fixed_by_what_the_page_advises() {
     let mut session = visit(Lang::En);
     session.update(Msg::Cluster(PasteMsg::Text(recorded("nodes-failed.txt"))));
     session.update(Msg::Cluster(PasteMsg::Open));

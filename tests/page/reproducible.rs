@@ -25,8 +25,8 @@ fn project(compose: &str, output: &str) -> Files {
 }
 
 fn errors(files: &Files, lang: Lang) -> Vec<String> {
-    let remarks = compose::read(files).remarks.into_iter();
-    remarks.filter(|it| it.severity() == Severity::Error).map(|it| it.told(lang).says).collect()
+    let diagnostics = compose::read(files).remarks.into_iter();
+    diagnostics.filter(|it| it.severity() == Severity::Error).map(|it| it.told(lang).says).collect()
 }
 
 fn spec(compose: &str, output: &str) -> Spec {

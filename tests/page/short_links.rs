@@ -4,7 +4,7 @@ use crate::browser::Browser;
 use slotlab::compose::{self, labs::LABS};
 use slotlab::protocol::storage::checksum;
 use slotlab::say::Lang;
-use slotlab::script::flaw;
+use slotlab::script::recording_error;
 use slotlab::session::class::author::{DraftCheck, Draw};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
@@ -12,7 +12,7 @@ use slotlab::shapes::{Profile, Spec};
 use slotlab::sim::Action;
 use slotlab::teach::{Handout, Homework, exercise};
 use slotlab::timeline::link::{MARK, pack_version};
-use slotlab::timeline::{Flaw, Recording, Setting};
+use slotlab::timeline::{Recording, RecordingError, Setting};
 use slotlab::view::{self, qr};
 use slotlab::words::Seed;
 use std::fs;
@@ -71,8 +71,8 @@ fn every_built_in_lab_has_a_published_revision() {
 fn an_unknown_lab_or_revision_was_made_by_a_newer_slotlab() {
     for (name, revision) in [("tutorial-6", 999), ("valkey-6", 1)] {
         let error = Recording::read(&link_to(name, revision)).expect_err("it is unknown");
-        assert_eq!(error, Flaw::OtherForm { form: format!("{name}@{revision}") });
-        assert!(flaw(Lang::En, &error).0.contains("made by a newer Slotlab"));
+        assert_eq!(error, RecordingError::OtherForm { form: format!("{name}@{revision}") });
+        assert!(recording_error(Lang::En, &error).0.contains("made by a newer Slotlab"));
     }
 }
 

@@ -30,8 +30,8 @@ fn server(session: &Session, port: &str) -> ContainerIx {
     servers.find(|&ix| run.name_of(ix) == port).expect("there is such a server")
 }
 
-fn remarks(session: &Session) -> Vec<String> {
-    rail::draw(session).remarks.into_iter().map(|remark| remark.says).collect()
+fn diagnostics(session: &Session) -> Vec<String> {
+    rail::draw(session).remarks.into_iter().map(|diagnostic| diagnostic.says).collect()
 }
 
 fn pass(session: &mut Session, seconds: u64) {
@@ -184,7 +184,7 @@ fn a_pasted_cluster_with_holes_is_checked_and_repaired() {
     );
     session.update(Msg::Cluster(PasteMsg::Open));
     assert_eq!(
-        remarks(&session),
+        diagnostics(&session),
         Vec::<String>::new(),
         "who knows the others needs nobody to join them"
     );
@@ -227,7 +227,7 @@ fn a_project_whose_cluster_never_forms_has_had_no_failure() {
     let view = view::of(&session);
     assert_eq!(view.card.map(|card| card.title), None);
     assert!(format!("{:?}", view.top).contains("Creating the cluster"), "{:?}", view.top);
-    let says = remarks(&session);
+    let says = diagnostics(&session);
     let about_it = says.iter().filter(|says| says.contains("127.0.0.1")).count();
     assert_eq!(about_it, 1, "one cause, one remark: {says:#?}");
 }

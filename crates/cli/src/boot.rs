@@ -152,7 +152,7 @@ pub(crate) struct Lab {
     pub(crate) setup: Option<Setup>,
 }
 
-/// A ready project by its name, or the files of one on this machine. Its remarks are printed.
+/// A ready project by its name, or the files of one on this machine. Its diagnostics are printed.
 pub(crate) fn lab(
     lab: &LabArgs,
     server: Option<Profile>,
@@ -170,8 +170,8 @@ pub(crate) fn lab(
     let setup = Setup::read_for_project(setup, &mut files, &caller, lang)?;
     let LoadedProject { reading, mut diagnostics } = LoadedProject::read_for(&caller, &files, None);
     mask_args(diagnostics.iter_mut().flat_map(|it| &mut it.args), reading.spec.as_ref());
-    for remark in diagnostics.iter().filter(|_| !lab.quiet || reading.spec.is_none()) {
-        eprintln!("{}", told(remark, lang));
+    for diagnostic in diagnostics.iter().filter(|_| !lab.quiet || reading.spec.is_none()) {
+        eprintln!("{}", told(diagnostic, lang));
     }
     if let (None, Some(setup)) = (&reading.spec, &setup) {
         // The script may have failed before it generated the project.
@@ -185,14 +185,14 @@ pub(crate) fn lab(
 }
 
 /// `compose.yaml:12: warning: what is wrong. What it means. How to mend it.`
-fn told(remark: &Diagnostic, lang: Lang) -> String {
-    let place = match (&*remark.at.file, remark.at.line) {
+fn told(diagnostic: &Diagnostic, lang: Lang) -> String {
+    let place = match (&*diagnostic.at.file, diagnostic.at.line) {
         ("", _) => String::new(),
         (file, 0) => format!("{file}: "),
         (file, line) => format!("{file}:{line}: "),
     };
-    let severity = format!("{:?}", remark.severity()).to_lowercase();
-    let told = remark.told(lang);
+    let severity = format!("{:?}", diagnostic.severity()).to_lowercase();
+    let told = diagnostic.told(lang);
     format!("{place}{severity}: {} {}", told.says, told.more.join(" "))
 }
 

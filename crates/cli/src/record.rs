@@ -3,7 +3,7 @@
 use slotlab::compose::labs::{self, ReadyLab};
 use slotlab::export;
 use slotlab::say::Lang;
-use slotlab::script::{fingerprint, flaw, line, told as stories_told};
+use slotlab::script::{fingerprint, line, recording_error, told as stories_told};
 use slotlab::session::replay::Replay;
 use slotlab::shapes::Spec;
 use slotlab::sim::service::Samples;
@@ -11,7 +11,7 @@ use slotlab::sim::{Action, Done, Entry, Log, Refusal, World};
 use slotlab::story::Stories;
 use slotlab::timeline::check::MAX_ACTIONS;
 use slotlab::timeline::link::{LONGEST_LINK, MARK, MAX_JSON};
-use slotlab::timeline::{Flaw, Recording};
+use slotlab::timeline::{Recording, RecordingError};
 use slotlab::view::console::transcript;
 use slotlab::view::share::length_warning;
 use slotlab::words::{Seed, Time};
@@ -127,8 +127,8 @@ pub(crate) fn link_to(path: &Path, page: &str) -> Result<String, String> {
     Ok(address + "\n")
 }
 
-fn told(why: &Flaw) -> String {
-    let (says, advice) = flaw(Lang::En, why);
+fn told(why: &RecordingError) -> String {
+    let (says, advice) = recording_error(Lang::En, why);
     // The page's advice for its limits is to use this command.
     if advice.contains("slotlab replay") { says } else { format!("{says} {advice}") }
 }

@@ -231,22 +231,24 @@ impl Drop for Lab {
     }
 }
 
-/// A remark may take up to four lines.
-fn check_remarks(printed: &str, expect: &Value) -> Result<(), String> {
-    let tells = |text: &str, remark: &Value| {
-        list(&remark["words"]).iter().all(|word| matches(&format!("(?i){}", string(word)), text))
+/// A diagnostic may take up to four lines.
+fn check_diagnostics(printed: &str, expect: &Value) -> Result<(), String> {
+    let tells = |text: &str, diagnostic: &Value| {
+        list(&diagnostic["words"])
+            .iter()
+            .all(|word| matches(&format!("(?i){}", string(word)), text))
     };
     let lines: Vec<&str> = printed.lines().collect();
     let block = |at: usize| lines[at..lines.len().min(at + 4)].join("\n");
     let missing = list(&expect["must_say"])
         .iter()
-        .find(|remark| !(0..lines.len()).any(|at| tells(&block(at), remark)));
+        .find(|diagnostic| !(0..lines.len()).any(|at| tells(&block(at), diagnostic)));
     let untrue = list(&expect["must_not_say"])
         .iter()
-        .find(|remark| lines.iter().any(|line| tells(line, remark)));
+        .find(|diagnostic| lines.iter().any(|line| tells(line, diagnostic)));
     match (missing, untrue) {
-        (Some(remark), _) => Err(format!("does not say {}:\n{printed}", remark["tell"])),
-        (_, Some(remark)) => Err(format!("falsely says {}:\n{printed}", remark["tell"])),
+        (Some(diagnostic), _) => Err(format!("does not say {}:\n{printed}", diagnostic["tell"])),
+        (_, Some(diagnostic)) => Err(format!("falsely says {}:\n{printed}", diagnostic["tell"])),
         _ => Ok(()),
     }
 }
@@ -266,7 +268,7 @@ fn check(folder: &Path, nth: usize) -> Result<(), String> {
     } else if expect["nodes"] != 0 || !expect["after"].is_null() {
         return Err(format!("nothing is served:\n{}", lab.printed()));
     }
-    check_remarks(&lab.printed().replace(&*folder.to_string_lossy(), ""), &expect)
+    check_diagnostics(&lab.printed().replace(&*folder.to_string_lossy(), ""), &expect)
 }
 
 #[test]

@@ -116,11 +116,12 @@ pub mod compose {
     }
 
     /// Diagnostics about a project's files.
-    pub mod remark {
+    pub mod diagnostics {
         #[doc(hidden)]
         pub use slotlab_tools::compose::FilePlace as Place;
-        pub use slotlab_tools::compose::remark::*;
+        pub use slotlab_tools::compose::diagnostics::*;
     }
+    pub use self::diagnostics as remark;
 }
 
 /// The `redis-cli --cluster` commands.

@@ -184,7 +184,7 @@ pub enum InspectorTab {
 /// A panel that opens beside the stage when it is asked for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Panel {
-    /// The project's files, with their remarks.
+    /// The project's files, with their diagnostics.
     Files,
     /// The console with its log, above the prompt.
     Console,

@@ -23,7 +23,7 @@ pub(super) fn compose(input: &[u8]) {
         files.insert(name, text);
     }
     let reading = compose::read(&files);
-    reading.remarks.iter().for_each(|remark| _ = remark.told(Lang::En));
+    reading.remarks.iter().for_each(|diagnostic| _ = diagnostic.told(Lang::En));
     reading.spec.iter().for_each(start);
 }
 

@@ -11,7 +11,7 @@ use crate::app::lessons::{Begin, see};
 use crate::app::run::Run;
 use crate::app::run::replay::played;
 use crate::sim::World;
-use crate::teach::{Expression, LessonFlaw, Seen, parse_exercise};
+use crate::teach::{Expression, LessonError, Seen, parse_exercise};
 use crate::timeline::Recording;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
@@ -42,7 +42,7 @@ pub struct ExerciseDraft {
 #[derive(Clone, PartialEq, Debug)]
 pub enum Stand {
     /// It cannot be read.
-    Wrong(LessonFlaw),
+    Wrong(LessonError),
     /// Whether it is true at the beginning, and where the author is now; None if that is in another run.
     Known(bool, Option<bool>),
 }
@@ -115,7 +115,7 @@ impl ExerciseDraft {
     pub(crate) fn stand(&self, run: Option<&Run>, ask: &str) -> Stand {
         let ask = match Expression::read(ask, 1) {
             Ok(ask) => ask,
-            Err(flaw) => return Stand::Wrong(flaw),
+            Err(error) => return Stand::Wrong(error),
         };
         let run = run.filter(|run| run.life() == self.life);
         let Some((run, world)) = run.zip(self.world()) else {
@@ -154,8 +154,12 @@ impl ExerciseDraft {
         )
     }
     /// What is still wrong with it.
-    pub fn flaw(&self) -> Option<LessonFlaw> {
+    pub fn error(&self) -> Option<LessonError> {
         parse_exercise(&self.text()).err()
+    }
+    #[doc(hidden)]
+    pub fn flaw(&self) -> Option<LessonError> {
+        self.error()
     }
 }
 

@@ -77,8 +77,8 @@ impl Prompt<'_> {
             _ if self.in_lesson && self.is_at_command() && !suggest::found_it_closed(run) => None,
             line => {
                 let may = !self.in_lesson && self.is_at_command();
-                let mend = if may { suggest::mend(run) } else { None };
-                mend.map(Suggestion::Line).or(line)
+                let fix = if may { suggest::fix(run) } else { None };
+                fix.map(Suggestion::Line).or(line)
             }
         }
     }

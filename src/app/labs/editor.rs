@@ -1,4 +1,4 @@
-//! The workbench: the project's files as the editor holds them, and the remarks about them.
+//! The workbench: the project's files as the editor holds them, and the diagnostics about them.
 //!
 //! Invariant: whatever is typed is kept; nothing that a file says can lose its text.
 

@@ -8,9 +8,9 @@ use crate::compose::lab::LAB_FILE;
 use crate::compose::{Code, Files, Remark};
 use crate::internal::diagnostic::{Diagnostic, LoadedProject};
 
-/// The file that a remark misses.
-pub fn missing(remark: &Remark) -> Option<String> {
-    missing_path(&Diagnostic::from_released(remark))
+/// The file that a diagnostic misses.
+pub fn missing(diagnostic: &Remark) -> Option<String> {
+    missing_path(&Diagnostic::from_released(diagnostic))
 }
 
 /// The path of the file whose absence a diagnostic reports.

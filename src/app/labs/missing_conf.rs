@@ -22,8 +22,9 @@ const BUS_OFFSET: u32 = 10_000;
 /// The missing files, in the order of the Compose file.
 pub(crate) fn paths(reading: &Reading) -> Vec<String> {
     let mut paths = Vec::new();
-    let remarks = reading.remarks.iter().filter(|remark| remark.code == Code::ConfigMissing);
-    for path in remarks.filter_map(missing) {
+    let diagnostics =
+        reading.remarks.iter().filter(|diagnostic| diagnostic.code == Code::ConfigMissing);
+    for path in diagnostics.filter_map(missing) {
         if !paths.contains(&path) {
             paths.push(path);
         }
@@ -31,7 +32,7 @@ pub(crate) fn paths(reading: &Reading) -> Vec<String> {
     paths
 }
 
-/// The remarks to show. The first missing file leads, and stands for the others and for their consequences.
+/// The diagnostics to show. The first missing file leads, and stands for the others and for their consequences.
 pub(crate) fn diagnoses(project: &LoadedProject) -> Vec<Diagnostic> {
     let Some(first) = project.diagnostics.iter().find(|it| it.code == Code::ConfigMissing) else {
         return project.diagnostics.clone();

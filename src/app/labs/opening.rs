@@ -6,7 +6,7 @@ use crate::app::storage::lab_format::KeptRun;
 use crate::compose::Files;
 use crate::paste;
 use crate::paste::PasteSource;
-use crate::timeline::{Flaw, Recording, Setting};
+use crate::timeline::{Recording, RecordingError, Setting};
 
 /// A recording that is being opened.
 #[derive(Debug)]
@@ -14,7 +14,7 @@ pub enum Opening {
     /// It is played.
     Playing(Box<Playing>),
     /// It cannot be.
-    Failed(Flaw),
+    Failed(RecordingError),
 }
 
 /// A recording that is being played.

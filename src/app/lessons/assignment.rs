@@ -10,7 +10,7 @@ use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::teach::course::CourseStep;
 use crate::teach::{
-    ExerciseAttempt, HandIn, Handout, Homework, LessonFlaw, OWN, ParsedLesson, Submission, Task,
+    ExerciseAttempt, HandIn, Handout, Homework, LessonError, OWN, ParsedLesson, Submission, Task,
     parse_exercise,
 };
 
@@ -45,7 +45,7 @@ pub(crate) struct OpenAssignment {
 pub(crate) struct AssignedExercise {
     pub(crate) handout: Handout,
     /// What its file says; None for a built-in lesson.
-    file: Option<Result<ParsedLesson, LessonFlaw>>,
+    file: Option<Result<ParsedLesson, LessonError>>,
     /// The student's saved work, as it was when the list or the hand-in was last shown.
     pub(crate) attempt: Option<Given>,
 }
@@ -54,7 +54,7 @@ pub(crate) struct AssignedExercise {
 pub(crate) enum UnavailableExercise<'a> {
     /// No built-in lesson has this name.
     UnknownLesson(&'a str),
-    BadFile(&'a LessonFlaw),
+    BadFile(&'a LessonError),
 }
 
 impl OpenAssignment {

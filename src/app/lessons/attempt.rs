@@ -137,7 +137,7 @@ impl super::Class {
         if let Handout::File(text) = handout {
             (self.own, self.flaw) = match parse_exercise(text) {
                 Ok(lesson) => (Some(lesson), None),
-                Err(flaw) => (None, Some(flaw)),
+                Err(error) => (None, Some(error)),
             };
         }
     }

@@ -2,7 +2,7 @@
 
 use super::{Class, Given};
 use crate::teach::values::SAMPLE;
-use crate::teach::{LessonFlaw, ParsedLesson};
+use crate::teach::{LessonError, ParsedLesson};
 use serde::{Deserialize, Serialize};
 
 /// What the values are drawn from.
@@ -20,7 +20,7 @@ impl Class {
         id: &str,
         given: Option<&Given>,
         is_presented: bool,
-    ) -> Option<Result<(ParsedLesson, Option<ValueSource>), LessonFlaw>> {
+    ) -> Option<Result<(ParsedLesson, Option<ValueSource>), LessonError>> {
         let template = self.named(id)?;
         if !template.is_individual() {
             return Some(Ok((template.clone(), None)));

@@ -40,7 +40,7 @@ use crate::say::Lang;
 use crate::shapes::spec::ContainerIx;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::{
-    AnswerLog, Cached, Course, ExpectedAnswer, Handout, Lesson, LessonFlaw, OWN, ParsedLesson,
+    AnswerLog, Cached, Course, ExpectedAnswer, Handout, Lesson, LessonError, OWN, ParsedLesson,
     PartError, Seen,
 };
 use crate::timeline::BranchId;
@@ -82,7 +82,7 @@ pub struct Class {
     /// An exercise that came with its file,
     pub(crate) own: Option<ParsedLesson>,
     /// or what is wrong with that file.
-    pub flaw: Option<LessonFlaw>,
+    pub flaw: Option<LessonError>,
     /// Whether nobody looks: a hand-in is played again.
     pub(crate) unseen: bool,
     /// What was handed out and is not begun yet.

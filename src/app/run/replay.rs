@@ -7,7 +7,7 @@ use super::Run;
 use super::forecast::Forecast;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, World};
-use crate::timeline::{Flaw, Recording};
+use crate::timeline::{Recording, RecordingError};
 use crate::words::Time;
 
 /// Events that one piece handles.
@@ -54,7 +54,7 @@ impl Replay {
     }
 
     /// Plays a piece; gives the run, with the cursor on the recorded moment, once it is there.
-    pub fn play(&mut self) -> Result<Option<Box<Run>>, Flaw> {
+    pub fn play(&mut self) -> Result<Option<Box<Run>>, RecordingError> {
         let mut events = PIECE;
         let Some(run) = &mut self.run else {
             let parts = self.forecast.look(&mut events);
@@ -63,13 +63,13 @@ impl Replay {
             return Ok(None);
         };
         if MAX_ENTRIES < run.timeline().whole_log().len() {
-            return Err(Flaw::TooMuch);
+            return Err(RecordingError::TooMuch);
         }
         let all = run.repeat_all(&self.actions, &mut self.played, &mut events);
         let all = all.map_err(|refusal| {
             let who = self.actions[self.played - 1].1.container();
             let who = who.map(|ix| run.name_of(ix)).unwrap_or_default();
-            Flaw::Refused { nth: self.played, who, refusal }
+            RecordingError::Refused { nth: self.played, who, refusal }
         })?;
         if !all || !run.approach(self.end, &mut events) {
             return Ok(None);

@@ -306,8 +306,8 @@ impl Session {
         if let Some(name) = name {
             self.rename_lab(self.shelf.open().lab, name);
         }
-        let mut remarks = self.bench.project().diagnostics.iter();
-        let fails = remarks.any(|remark| remark.code.severity() == Severity::Error);
+        let mut diagnostics = self.bench.project().diagnostics.iter();
+        let fails = diagnostics.any(|diagnostic| diagnostic.code.severity() == Severity::Error);
         if fails && self.page.has_room_beside() {
             self.page.update(Msg::Show(Panel::Files));
         }
@@ -338,7 +338,7 @@ impl Session {
             Err(_) if is_compose(text) => {
                 return self.open_files(Files::new().with("docker-compose.yml", text));
             }
-            Err(flaw) => Opening::Failed(flaw),
+            Err(error) => Opening::Failed(error),
         });
     }
 

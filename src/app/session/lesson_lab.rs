@@ -9,7 +9,7 @@ use crate::app::run::replay::played;
 use crate::compose::print;
 use crate::protocol::page::Dialog;
 use crate::teach::course::CourseStep;
-use crate::teach::{Handout, LessonFlaw, ParsedLesson};
+use crate::teach::{Handout, LessonError, ParsedLesson};
 use crate::timeline::Recording;
 use crate::words::Seed;
 
@@ -142,7 +142,7 @@ pub(super) fn first_run(session: &mut Session, lesson: &ParsedLesson, seed: Seed
 }
 
 /// Says that an individual exercise cannot be read with this learner's values.
-pub(super) fn report_error(session: &mut Session, error: LessonFlaw) {
+pub(super) fn report_error(session: &mut Session, error: LessonError) {
     // As for a damaged link: the dialog has the error, and nothing to begin.
     (session.class.offered, session.class.offered_file) =
         (Some(Handout::File(String::new())), None);

@@ -275,7 +275,7 @@ impl Session {
         let (spot, told) = (Spot { run: told.nth, ..spot }, Box::new(told.clone()));
         self.opening = Some(match Recording::read(&told.link) {
             Ok(recording) => Opening::playing(recording, Whose::Mine { spot, told }),
-            Err(flaw) => Opening::Failed(flaw),
+            Err(error) => Opening::Failed(error),
         });
     }
 
@@ -301,7 +301,7 @@ impl Session {
                     self.take_in(*run, *playing);
                 }
             }
-            Err(flaw) => self.opening = Some(Opening::Failed(flaw)),
+            Err(error) => self.opening = Some(Opening::Failed(error)),
         }
     }
 

@@ -162,7 +162,7 @@ impl Session {
             Msg::Paste(text) => self.paste(&text),
             Msg::PasteInPrompt { text, before } => self.paste_in_prompt(&text, before),
             Msg::Cluster(step) => self.paste_cluster(step),
-            Msg::Fail(flaw) => self.opening = Some(Opening::Failed(flaw)),
+            Msg::Fail(error) => self.opening = Some(Opening::Failed(error)),
             Msg::CloseOpening => self.close_opening(),
             Msg::Dialog(dialog) => self.show(dialog),
             Msg::Embed(pick) => self.embedding.iter_mut().for_each(|own| own.pick(pick.clone())),

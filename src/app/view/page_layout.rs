@@ -12,9 +12,9 @@ pub(crate) fn draw(session: &Session) -> Outline {
         session.shelf.get(session.shelf.open().lab).is_some_and(|lab| lab.ready.is_empty());
     // The files of a pasted cluster are ours.
     let is_own = is_own && session.bench.reading().spec.as_ref().is_none_or(Spec::is_fresh);
-    let mut remarks = session.bench.project().diagnostics.iter();
+    let mut diagnostics = session.bench.project().diagnostics.iter();
     Outline {
-        warns: is_own && remarks.any(|remark| remark.severity() != Severity::Hint),
+        warns: is_own && diagnostics.any(|diagnostic| diagnostic.severity() != Severity::Hint),
         lang: page.lang,
         theme: page.theme,
         open: page.open,

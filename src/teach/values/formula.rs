@@ -1,8 +1,8 @@
 //! Evaluates a line of a `values` block. It has the tokens of a check, but runs before there is a cluster.
 
 use super::{DrawnValues, MAX_VALUE_BYTES, ValueStatement, functions};
+use crate::teach::error::LessonError;
 use crate::teach::evaluated::Evaluated::{self, Number, Span, Text, Truth};
-use crate::teach::flaw::LessonFlaw;
 use crate::teach::tokens::ExpressionToken;
 use crate::words::Rng;
 use std::mem::discriminant;
@@ -15,7 +15,7 @@ pub(super) fn evaluate(
     statement: &ValueStatement<'_>,
     values: &DrawnValues<'_>,
     rng: &mut Rng,
-) -> Result<Evaluated, LessonFlaw> {
+) -> Result<Evaluated, LessonError> {
     let mut formula = Formula { rest: &statement.formula, line: statement.line, values, rng };
     let value = formula.binary(0)?;
     if formula.rest.is_empty() { Ok(value) } else { Err(formula.error("wrong-values-line")) }
@@ -29,8 +29,8 @@ struct Formula<'a> {
 }
 
 impl Formula<'_> {
-    fn error(&self, id: &'static str) -> LessonFlaw {
-        LessonFlaw::new(self.line, id)
+    fn error(&self, id: &'static str) -> LessonError {
+        LessonError::new(self.line, id)
     }
 
     fn eat(&mut self, word: &str) -> bool {
@@ -43,7 +43,7 @@ impl Formula<'_> {
         is_next
     }
 
-    fn binary(&mut self, level: usize) -> Result<Evaluated, LessonFlaw> {
+    fn binary(&mut self, level: usize) -> Result<Evaluated, LessonError> {
         let Some(operators) = OPERATORS.get(level) else { return self.term() };
         let mut left = self.binary(level + 1)?;
         while let Some(operator) = operators.iter().find(|it| self.eat(it)) {
@@ -53,7 +53,12 @@ impl Formula<'_> {
         Ok(left)
     }
 
-    fn apply(&self, a: &Evaluated, operator: &str, b: &Evaluated) -> Result<Evaluated, LessonFlaw> {
+    fn apply(
+        &self,
+        a: &Evaluated,
+        operator: &str,
+        b: &Evaluated,
+    ) -> Result<Evaluated, LessonError> {
         let shown = |value: &Evaluated| match value {
             Text(text) => format!("\"{text}\""),
             _ => value.to_plain(),
@@ -64,7 +69,7 @@ impl Formula<'_> {
         })
     }
 
-    fn term(&mut self) -> Result<Evaluated, LessonFlaw> {
+    fn term(&mut self) -> Result<Evaluated, LessonError> {
         let (token, rest) = self.rest.split_first().ok_or(self.error("wrong-values-line"))?;
         self.rest = rest;
         match token {
@@ -94,7 +99,7 @@ impl Formula<'_> {
         }
     }
 
-    fn arguments(&mut self) -> Result<Vec<Evaluated>, LessonFlaw> {
+    fn arguments(&mut self) -> Result<Vec<Evaluated>, LessonError> {
         let mut args = Vec::new();
         self.eat("(");
         while !self.eat(")") {

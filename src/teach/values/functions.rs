@@ -2,8 +2,8 @@
 
 use super::{MAX_VALUE_BYTES, too_long};
 use crate::manager::allocate::slot_ranges;
+use crate::teach::error::LessonError;
 use crate::teach::evaluated::Evaluated::{self, Number, Text, Truth};
-use crate::teach::flaw::LessonFlaw;
 use crate::words::{Rng, Slot};
 
 /// Each function's name and parameters.
@@ -28,9 +28,9 @@ pub(super) fn call(
     name: &str,
     args: &[Evaluated],
     rng: &mut Rng,
-) -> Result<Evaluated, LessonFlaw> {
+) -> Result<Evaluated, LessonError> {
     let Some((_, parameters)) = FUNCTIONS.iter().find(|it| it.0 == name) else {
-        return Err(LessonFlaw::unknown(
+        return Err(LessonError::unknown(
             line,
             "wrong-values-function",
             name,
@@ -40,7 +40,7 @@ pub(super) fn call(
     match result(name, args, rng) {
         Some(Text(text)) if MAX_VALUE_BYTES < text.len() => Err(too_long(line, MAX_VALUE_BYTES)),
         Some(value) => Ok(value),
-        None => Err(LessonFlaw::new(line, "wrong-usage")
+        None => Err(LessonError::new(line, "wrong-usage")
             .with("name", name)
             .with("usage", format!("{name}({parameters})"))),
     }

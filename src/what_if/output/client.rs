@@ -57,7 +57,7 @@ pub(super) fn cause_label(lang: Lang, tally: &Tally) -> String {
 }
 
 /// The cause, and the writes that were applied twice or although they failed.
-pub(crate) fn remarks(lang: Lang, tally: &Tally) -> String {
+pub(crate) fn diagnostics(lang: Lang, tally: &Tally) -> String {
     let counts = [
         ("what-if-duplicated", tally.duplicated_writes()),
         ("what-if-failed-but-applied", tally.failed_but_applied_writes()),
@@ -71,7 +71,9 @@ pub(crate) fn remarks(lang: Lang, tally: &Tally) -> String {
 
 /// [`downtime`] with [`remarks`].
 pub(super) fn cell(lang: Lang, tally: &Tally) -> String {
-    format!("{}: {}", downtime(lang, tally), remarks(lang, tally)).trim_end_matches(": ").to_owned()
+    format!("{}: {}", downtime(lang, tally), diagnostics(lang, tally))
+        .trim_end_matches(": ")
+        .to_owned()
 }
 
 fn last_error(tally: &Tally) -> Option<&str> {

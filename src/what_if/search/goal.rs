@@ -30,7 +30,9 @@ impl Goal {
             Goal::DUPLICATE_WRITE => Ok(Goal::DuplicateWrite),
             check => match Expression::read(check, 1) {
                 Ok(_) => Ok(Goal::Check(check.into())),
-                Err(flaw) => Err(Error::InvalidCheck(Lang::ALL.map(|lang| flaw.why(lang)).into())),
+                Err(error) => {
+                    Err(Error::InvalidCheck(Lang::ALL.map(|lang| error.why(lang)).into()))
+                }
             },
         }
     }

@@ -43,7 +43,7 @@ fn hashed(mut left: Page) -> Result<Page> {
         let renames = named.contains(&path);
         let new = if renames { with_hash(&path, &bytes) } else { path.clone() };
         for (other, text) in &mut left {
-            *text = mended(text, other, &path, &new);
+            *text = fixed(text, other, &path, &new);
         }
         finished.insert(new, bytes);
     }
@@ -62,7 +62,7 @@ fn names(path: &Path, bytes: &[u8], other: &Path) -> bool {
     text(path, bytes).is_some_and(|text| !places(text, &relative(path, other)).is_empty())
 }
 
-fn mended(bytes: &[u8], path: &Path, old: &Path, new: &Path) -> Vec<u8> {
+fn fixed(bytes: &[u8], path: &Path, old: &Path, new: &Path) -> Vec<u8> {
     let Some(text) = text(path, bytes) else { return bytes.to_vec() };
     renamed(text, path, old, &relative(path, new)).into_bytes()
 }
@@ -70,11 +70,11 @@ fn mended(bytes: &[u8], path: &Path, old: &Path, new: &Path) -> Vec<u8> {
 /// The text of the file at `path`, with `new` wherever it named the file `old`.
 pub(super) fn renamed(text: &str, path: &Path, old: &Path, new: &str) -> String {
     let old = relative(path, old);
-    let mut mended = text.to_owned();
+    let mut fixed = text.to_owned();
     for start in places(text, &old).into_iter().rev() {
-        mended.replace_range(start..start + old.len(), new);
+        fixed.replace_range(start..start + old.len(), new);
     }
-    mended
+    fixed
 }
 
 /// Files that can name others.

@@ -120,8 +120,8 @@ impl Cluster {
     /// An article may be about a project's other errors. With this one, `--update` would replace its real node ids.
     fn pin_error(&self) -> Option<String> {
         let project = LoadedProject::read(self.session.bench.files());
-        let remark = project.diagnostics.iter().find(|it| it.arg("key") == Some(PIN_KEY))?;
-        Some(remark.told(self.session.page.lang).says)
+        let diagnostic = project.diagnostics.iter().find(|it| it.arg("key") == Some(PIN_KEY))?;
+        Some(diagnostic.told(self.session.page.lang).says)
     }
 
     fn request(&mut self, mut request: Value) -> Result<Value, String> {

@@ -3,8 +3,8 @@
 //! Variables of the shell win over those of `.env`, options over variables. Absent: where any of it comes
 //! from; a web page has a caller without anything.
 
+use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::env::Env;
-use super::remark::{Code, FilePlace, Remarks};
 use crate::shapes::files::Files;
 use std::collections::BTreeMap;
 
@@ -28,7 +28,7 @@ const BETWEEN: &str = "\n";
 
 impl Caller {
     /// The variables that the compose files see.
-    pub(super) fn env(&self, files: &Files, remarks: &mut Remarks) -> Env {
+    pub(super) fn env(&self, files: &Files, diagnostics: &mut Diagnostics) -> Env {
         let mut env = Env::default();
         // An env file may use what the shell has, and never changes it.
         let mut shell = Env::default();
@@ -36,14 +36,14 @@ impl Caller {
         if self.env_files.is_empty() {
             let path = self.beside_the_first(".env");
             if let Some(text) = files.get(&path) {
-                env.read(&path, text, &shell, remarks);
+                env.read(&path, text, &shell, diagnostics);
             }
         }
         for path in &self.env_files {
             match files.get(path) {
-                Some(text) => env.read(path, text, &shell, remarks),
+                Some(text) => env.read(path, text, &shell, diagnostics),
                 None => {
-                    remarks.add(
+                    diagnostics.add(
                         &FilePlace::file(path),
                         Code::EnvFileMissing,
                         [("file", path.clone())],

@@ -2,7 +2,7 @@
 //! web page leaves behind.
 
 use super::diagnostic::{Diagnostic, DiagnosticCode};
-use super::remark::{Code, FilePlace, Remarks};
+use super::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::shapes::files::{Encoding, Files, split_encoding};
 
 /// What the message calls an invisible character.
@@ -17,7 +17,7 @@ fn invisible(letter: char) -> Option<&'static str> {
     })
 }
 
-/// The remark about the first invisible character of a line.
+/// The diagnostic about the first invisible character of a line.
 fn invisible_in(line: &str, at: &FilePlace) -> Option<Diagnostic> {
     let (letter, name) = line.chars().find_map(|letter| Some((letter, invisible(letter)?)))?;
     let args =
@@ -26,34 +26,36 @@ fn invisible_in(line: &str, at: &FilePlace) -> Option<Diagnostic> {
 }
 
 /// Replaces errors by their causes.
-pub(super) fn name_causes(files: &Files, remarks: &mut Remarks) {
-    name_manifests(files, remarks);
-    remarks.refine(|remark| {
-        let DiagnosticCode::Released(code) = remark.code else { return Some(remark) };
+pub(super) fn name_causes(files: &Files, diagnostics: &mut Diagnostics) {
+    name_manifests(files, diagnostics);
+    diagnostics.refine(|diagnostic| {
+        let DiagnosticCode::Released(code) = diagnostic.code else { return Some(diagnostic) };
         let cause = match code {
-            Code::ConfigFatal => remark.arg("line").and_then(|line| invisible_in(line, &remark.at)),
+            Code::ConfigFatal => {
+                diagnostic.arg("line").and_then(|line| invisible_in(line, &diagnostic.at))
+            }
             Code::EnvLineBroken => {
-                remark.arg("text").and_then(|line| invisible_in(line, &remark.at))
+                diagnostic.arg("text").and_then(|line| invisible_in(line, &diagnostic.at))
             }
             Code::YamlBroken
             | Code::UnknownKey
             | Code::WrongType
             | Code::NoServices
             | Code::DuplicateKey => files
-                .get(&remark.at.file)
-                .and_then(|text| yaml_cause(split_encoding(text).1, &remark)),
+                .get(&diagnostic.at.file)
+                .and_then(|text| yaml_cause(split_encoding(text).1, &diagnostic)),
             _ => None,
         };
-        Some(cause.unwrap_or(remark))
+        Some(cause.unwrap_or(diagnostic))
     });
     // Services that could not be read are not known to be without Redis.
-    if remarks.has(Code::InvisibleCharacter) {
-        remarks.refine(|remark| Some(remark).filter(|it| it.code != Code::NoRedis));
+    if diagnostics.has(Code::InvisibleCharacter) {
+        diagnostics.refine(|diagnostic| Some(diagnostic).filter(|it| it.code != Code::NoRedis));
     }
 }
 
 /// Replaces all that is said about a Kubernetes manifest by one error.
-fn name_manifests(files: &Files, remarks: &mut Remarks) {
+fn name_manifests(files: &Files, diagnostics: &mut Diagnostics) {
     let is_manifest = |text: &str| {
         let has = |key| {
             split_encoding(text)
@@ -63,12 +65,12 @@ fn name_manifests(files: &Files, remarks: &mut Remarks) {
         };
         has("apiVersion:") && has("kind:") && !has("services:")
     };
-    remarks.refine(|remark| {
-        if !files.get(&remark.at.file).is_some_and(is_manifest) {
-            return Some(remark);
+    diagnostics.refine(|diagnostic| {
+        if !files.get(&diagnostic.at.file).is_some_and(is_manifest) {
+            return Some(diagnostic);
         }
         Some(Diagnostic {
-            at: remark.at.line(1),
+            at: diagnostic.at.line(1),
             code: DiagnosticCode::KubernetesManifest,
             args: Vec::new(),
         })
@@ -76,12 +78,12 @@ fn name_manifests(files: &Files, remarks: &mut Remarks) {
 }
 
 /// What makes a whole YAML file unreadable.
-fn yaml_cause(text: &str, remark: &Diagnostic) -> Option<Diagnostic> {
+fn yaml_cause(text: &str, diagnostic: &Diagnostic) -> Option<Diagnostic> {
     let lines = || {
         (1..).zip(text.lines()).filter(|(_, line)| !line.trim_matches([' ', '\t']).starts_with('#'))
     };
     let at = |number: u32, code: Code| Diagnostic {
-        at: remark.at.line(number),
+        at: diagnostic.at.line(number),
         code: code.into(),
         args: Vec::new(),
     };
@@ -90,8 +92,9 @@ fn yaml_cause(text: &str, remark: &Diagnostic) -> Option<Diagnostic> {
     }
     // Only indentation and keys count: a value may hold any character.
     let structure = |line: &str| line.find(": ").map_or(line.len(), |end| end + 2);
-    let hidden = lines()
-        .find_map(|(number, line)| invisible_in(&line[..structure(line)], &remark.at.line(number)));
+    let hidden = lines().find_map(|(number, line)| {
+        invisible_in(&line[..structure(line)], &diagnostic.at.line(number))
+    });
     if hidden.is_some() {
         return hidden;
     }
@@ -106,13 +109,17 @@ fn yaml_cause(text: &str, remark: &Diagnostic) -> Option<Diagnostic> {
 }
 
 /// The text of a file that Compose reads. An encoding that it refuses is reported, and read anyway.
-pub(super) fn compose_text<'a>(path: &str, text: &'a str, remarks: &mut Remarks) -> &'a str {
+pub(super) fn compose_text<'a>(
+    path: &str,
+    text: &'a str,
+    diagnostics: &mut Diagnostics,
+) -> &'a str {
     let (encoding, text) = split_encoding(text);
     let name = match encoding {
         Encoding::Utf16 => "utf16",
         Encoding::CodePage => "code-page",
         _ => return text,
     };
-    remarks.add(&FilePlace::file(path), Code::EncodingRefused, [("encoding", name.to_owned())]);
+    diagnostics.add(&FilePlace::file(path), Code::EncodingRefused, [("encoding", name.to_owned())]);
     text
 }

@@ -1,8 +1,8 @@
 //! Converts between a [`Diagnostic`] and the released [`Remark`].
 
 use super::diagnostic::{Diagnostic, DiagnosticCode};
+use super::diagnostics::{Code, Remark};
 use super::model::CREATE_OUTPUT;
-use super::remark::{Code, Remark};
 
 /// Diagnostics that were released as another code with a fixed argument. New codes need no row.
 const RELEASED_AS: [(DiagnosticCode, Code, &str, &str); 5] = [
@@ -28,8 +28,8 @@ impl Diagnostic {
     }
 
     /// The diagnostic that a released one stands for.
-    pub fn from_released(remark: &Remark) -> Diagnostic {
-        let Remark { at, code, args } = remark.clone();
+    pub fn from_released(diagnostic: &Remark) -> Diagnostic {
+        let Remark { at, code, args } = diagnostic.clone();
         let plain = Diagnostic { at, code: code.into(), args };
         let row = RELEASED_AS
             .into_iter()

@@ -8,8 +8,8 @@
 mod newer;
 mod users;
 
+use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::image::ServerVersion;
-use super::remark::{Code, FilePlace, Remarks};
 use crate::shapes::Config;
 use crate::shapes::config::{Complaint, directive};
 use crate::shapes::profile::{Profile, Section};
@@ -82,20 +82,20 @@ impl Loaded {
         text: &str,
         at: &FilePlace,
         find: &Find,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) {
         let first = at.line.max(1);
         for (number, line) in (0..).zip(text.split('\n')) {
             if LARGEST < self.bytes {
                 let sizes = [("bytes", text.len().to_string()), ("limit", LARGEST.to_string())];
-                remarks.add(&at.line(first + number), Code::FileTooLarge, sizes);
+                diagnostics.add(&at.line(first + number), Code::FileTooLarge, sizes);
                 *self = Loaded {
                     included: self.included,
                     ..Loaded::new((self.version, self.config.profile()))
                 };
                 return;
             }
-            self.read_line(line, &at.line(first + number), find, remarks);
+            self.read_line(line, &at.line(first + number), find, diagnostics);
         }
     }
 
@@ -105,13 +105,13 @@ impl Loaded {
         text: &str,
         at: &FilePlace,
         find: &Find,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) {
         if text.lines().nth(LARGEST).is_some() {
-            remarks.add_limit(at, "lines", LARGEST);
+            diagnostics.add_limit(at, "lines", LARGEST);
         }
         for line in text.lines().take(LARGEST) {
-            self.read_line(line, at, find, remarks);
+            self.read_line(line, at, find, diagnostics);
         }
     }
 
@@ -121,17 +121,23 @@ impl Loaded {
         flags: &[String],
         at: &FilePlace,
         find: &Find,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) {
         if self.lines == 0 {
             self.lines = 1;
         }
         for line in flag_lines(flags) {
-            self.read_line(&line, at, find, remarks);
+            self.read_line(&line, at, find, diagnostics);
         }
     }
 
-    fn read_line(&mut self, line: &str, at: &FilePlace, find: &Find, remarks: &mut Remarks) {
+    fn read_line(
+        &mut self,
+        line: &str,
+        at: &FilePlace,
+        find: &Find,
+        diagnostics: &mut Diagnostics,
+    ) {
         self.lines += 1;
         let line = line.trim_matches([' ', '\t', '\r', '\n']);
         if self.fatal.is_some() || line.is_empty() || line.starts_with('#') {
@@ -139,16 +145,16 @@ impl Loaded {
         }
         self.bytes += line.len();
         let Some(words) = split_args(line) else {
-            return self.refuse(line, "Unbalanced quotes in configuration line", at, remarks);
+            return self.refuse(line, "Unbalanced quotes in configuration line", at, diagnostics);
         };
         let Some((name, args)) = words.split_first() else { return };
         let name = name.to_ascii_lowercase();
         match name.as_str() {
             "include" => match args {
-                [file] => self.include(file, line, at, find, remarks),
-                _ => self.refuse(line, &Complaint::Unknown.to_string(), at, remarks),
+                [file] => self.include(file, line, at, find, diagnostics),
+                _ => self.refuse(line, &Complaint::Unknown.to_string(), at, diagnostics),
             },
-            "user" if !args.is_empty() => self.read_user(line, &words, at, remarks),
+            "user" if !args.is_empty() => self.read_user(line, &words, at, diagnostics),
             "rename-command" => {
                 self.renamed.extend(args.first().map(|it| (it.to_ascii_uppercase(), at.clone())));
                 self.unsimulated.push((name.clone(), at.clone()));
@@ -161,8 +167,8 @@ impl Loaded {
                     self.config.profile().rules().defers_unknown_directives && !args.is_empty();
                 match self.apply(&name, args, at) {
                     Ok(()) => {}
-                    Err(Complaint::Unknown) if is_deferred => self.defer(line, at, remarks),
-                    Err(complaint) => self.refuse(line, &complaint.to_string(), at, remarks),
+                    Err(Complaint::Unknown) if is_deferred => self.defer(line, at, diagnostics),
+                    Err(complaint) => self.refuse(line, &complaint.to_string(), at, diagnostics),
                 }
             }
         }
@@ -192,13 +198,17 @@ impl Loaded {
     }
 
     /// Reports what was accepted and has no effect. `reported` holds what other servers have reported already.
-    pub(super) fn report_ignored(&self, reported: &mut BTreeSet<String>, remarks: &mut Remarks) {
+    pub(super) fn report_ignored(
+        &self,
+        reported: &mut BTreeSet<String>,
+        diagnostics: &mut Diagnostics,
+    ) {
         if let Some((_, at)) = self.newer.first() {
             let names: BTreeSet<&str> = self.newer.iter().map(|(name, _)| name.as_str()).gather();
             let more = (MAX_NAMED < names.len()).then_some("…");
             let names =
                 names.into_iter().take(MAX_NAMED).chain(more).collect::<Vec<_>>().join(", ");
-            remarks.add_once(at, Code::DirectiveNewer, [("names", names)]);
+            diagnostics.add_once(at, Code::DirectiveNewer, [("names", names)]);
         }
         // TLS has diagnostics of its own, as it concerns ports and clients too.
         let settings = self.config.unsimulated().filter(|name| !name.starts_with("tls-"));
@@ -208,7 +218,7 @@ impl Loaded {
         for (what, at) in self.unsimulated.iter().cloned().chain(settings) {
             let name = what.split(' ').next().unwrap_or_default();
             if reported.insert(name.to_owned()) {
-                remarks.add(
+                diagnostics.add(
                     &at,
                     Code::DirectiveNotSimulated,
                     [("line", super::env::shorten(&what))],
@@ -224,10 +234,10 @@ impl Loaded {
         line: &str,
         at: &FilePlace,
         find: &Find,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) {
         let Some(found) = find(file) else {
-            remarks.add(at, Code::ConfigNotMounted, [("path", file.to_owned())]);
+            diagnostics.add(at, Code::ConfigNotMounted, [("path", file.to_owned())]);
             self.fatal = Some(cannot_read(file));
             return;
         };
@@ -236,27 +246,37 @@ impl Loaded {
             self.included += 1;
             if MAX_INCLUDED < self.included {
                 if depth <= MAX_USUAL_DEPTH && self.fatal.is_none() {
-                    remarks.add_limit(at, "includes", MAX_INCLUDED);
+                    diagnostics.add_limit(at, "includes", MAX_INCLUDED);
                     break;
                 }
                 // It reads itself until its stack ends.
                 let args = [("text", "Segmentation fault".into()), ("line", line.to_owned())];
-                remarks.add(at, Code::ConfigFatal, args);
+                diagnostics.add(at, Code::ConfigFatal, args);
                 self.fatal = Some(String::new());
                 return;
             }
             (self.lines, self.depth) = (0, depth + 1);
             match place {
-                Some(place) => self.read_file(&text, &place, find, remarks),
-                None => self.read_written(&text, at, find, remarks),
+                Some(place) => self.read_file(&text, &place, find, diagnostics),
+                None => self.read_written(&text, at, find, diagnostics),
             }
         }
         (self.lines, self.depth) = (before, depth);
     }
 
-    fn refuse(&mut self, line: &str, complaint: &str, at: &FilePlace, remarks: &mut Remarks) {
+    fn refuse(
+        &mut self,
+        line: &str,
+        complaint: &str,
+        at: &FilePlace,
+        diagnostics: &mut Diagnostics,
+    ) {
         let text = super::env::shorten(complaint);
-        remarks.add(at, Code::ConfigFatal, [("text", text), ("line", super::env::shorten(line))]);
+        diagnostics.add(
+            at,
+            Code::ConfigFatal,
+            [("text", text), ("line", super::env::shorten(line))],
+        );
         self.fatal = Some(format!(
             "{}Reading the configuration file, at line {}\n>>> '{line}'\n{complaint}\n",
             self.fatal_heading(),
@@ -271,7 +291,7 @@ impl Loaded {
     }
 
     /// An unknown directive that ends the server only once no module has claimed it.
-    fn defer(&mut self, line: &str, at: &FilePlace, remarks: &mut Remarks) {
+    fn defer(&mut self, line: &str, at: &FilePlace, diagnostics: &mut Diagnostics) {
         const FIRST: &str = "Unresolved Configuration(s) Detected:\n";
         const LAST: &str = "Module Configuration detected without loadmodule directive or no ApplyConfig call: aborting";
         if self.place("loadmodule").is_some() {
@@ -280,7 +300,7 @@ impl Loaded {
         let earlier =
             self.aborts.as_deref().and_then(|text| text.strip_suffix(LAST)).unwrap_or(FIRST);
         self.aborts = Some(format!("{earlier}>>> '{line}'\n{LAST}"));
-        remarks.add(
+        diagnostics.add(
             at,
             Code::ConfigFatal,
             [("text", FIRST.trim_end().into()), ("line", super::env::shorten(line))],
@@ -288,7 +308,7 @@ impl Loaded {
     }
 
     /// The checks that a server makes when all is read.
-    pub(super) fn finish(&mut self, at: &FilePlace, remarks: &mut Remarks) {
+    pub(super) fn finish(&mut self, at: &FilePlace, diagnostics: &mut Diagnostics) {
         if self.fatal.is_some() {
             return;
         }
@@ -297,17 +317,17 @@ impl Loaded {
         self.fatal = Some(match complaint {
             Complaint::ReplicaOfInCluster => {
                 let written = self.place("replicaof").or(self.place("slaveof")).unwrap_or(at);
-                remarks.add(&written.clone(), Code::ReplicaofInCluster, []);
+                diagnostics.add(&written.clone(), Code::ReplicaofInCluster, []);
                 format!("{}{complaint}\n", self.fatal_heading())
             }
             Complaint::PortTooHigh => {
                 let port = self.config.port.to_string();
-                remarks.add(&place("port"), Code::PortTooHigh, [("port", port)]);
+                diagnostics.add(&place("port"), Code::PortTooHigh, [("port", port)]);
                 format!("{complaint}\n")
             }
             complaint => {
                 let text = complaint.to_string();
-                remarks.add(at, Code::ConfigFatal, [("text", text), ("line", String::new())]);
+                diagnostics.add(at, Code::ConfigFatal, [("text", text), ("line", String::new())]);
                 format!("{complaint}\n")
             }
         });

@@ -5,10 +5,10 @@
 //! known makes the image unclear, and that is said once.
 
 use super::contents::{self, Contents};
+use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::env::{Env, shorten};
 use super::host_paths::is_absolute;
 use super::model::Build;
-use super::remark::{Code, FilePlace, Remarks};
 use crate::shapes::files::{Files, clean};
 use crate::shapes::start::Start;
 use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
@@ -25,7 +25,7 @@ const FOLDERS: [&str; 8] =
     ["/", "/data", "/etc", "/tmp", "/opt", "/usr/bin", "/usr/local/bin", "/usr/local/etc"];
 
 /// Finds an image that the project builds itself.
-pub(super) type Images<'a> = dyn Fn(&str, &mut Remarks) -> Option<Contents> + 'a;
+pub(super) type Images<'a> = dyn Fn(&str, &mut Diagnostics) -> Option<Contents> + 'a;
 
 /// The image that comes of `build`; `caller` has the values of arguments that the file leaves open.
 pub(super) fn build(
@@ -33,13 +33,13 @@ pub(super) fn build(
     files: &Files,
     caller: &Env,
     images: &Images,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Contents {
-    let Some((at, text)) = source(build, files, remarks) else {
+    let Some((at, text)) = source(build, files, diagnostics) else {
         return Contents { unclear: true, folder: "/".into(), ..Contents::default() };
     };
     // What an application's image copies and runs does not matter to a cluster, and is often not among the files.
-    let mut unsaid = Remarks::default();
+    let mut unsaid = Diagnostics::default();
     let matters =
         ["redis", "valkey", "keydb"].iter().any(|name| text.to_lowercase().contains(name));
     let value = |(name, value): &(String, Option<String>)| {
@@ -50,7 +50,7 @@ pub(super) fn build(
         context: format!("./{}", clean(&build.context.value).unwrap_or_default()),
         files,
         images,
-        remarks: if matters { remarks } else { &mut unsaid },
+        diagnostics: if matters { diagnostics } else { &mut unsaid },
         stages: Vec::new(),
         globals: Env::default(),
         env: Env::default(),
@@ -61,7 +61,7 @@ pub(super) fn build(
         let at = at.line(at.line.max(1) + line);
         builder.step(&instruction, &rest, &at);
         if MAX < builder.stages.len() {
-            builder.remarks.add_limit(&at, "stages", MAX);
+            builder.diagnostics.add_limit(&at, "stages", MAX);
             break;
         }
     }
@@ -76,7 +76,7 @@ pub(super) fn build(
 fn source<'a>(
     build: &'a Build,
     files: &'a Files,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Option<(FilePlace, &'a str)> {
     if let Some(inline) = &build.inline {
         return Some((inline.at.clone(), &inline.value));
@@ -93,7 +93,7 @@ fn source<'a>(
     let found = files.get_key_value(&path).or_else(|| files.get_key_value(&lower?));
     if found.is_none() {
         let file = if is_elsewhere { path } else { clean(&path).unwrap_or(path) };
-        remarks.add(
+        diagnostics.add(
             &build.context.at,
             Code::SourceMissing,
             [("key", "build".into()), ("file", file)],
@@ -140,7 +140,7 @@ struct Builder<'a> {
     context: String,
     files: &'a Files,
     images: &'a Images<'a>,
-    remarks: &'a mut Remarks,
+    diagnostics: &'a mut Diagnostics,
     stages: Vec<(String, Contents)>,
     /// ARGs before the first FROM.
     globals: Env,
@@ -160,7 +160,7 @@ impl Builder<'_> {
             _ => {}
         }
         let raw = rest;
-        let rest = self.env.put_in(rest, at, &mut Remarks::default());
+        let rest = self.env.put_in(rest, at, &mut Diagnostics::default());
         let Some((_, stage)) = self.stages.last_mut() else { return };
         match instruction {
             "ENV" => {
@@ -200,13 +200,14 @@ impl Builder<'_> {
     }
 
     fn from(&mut self, rest: &str, at: &FilePlace) {
-        let rest = self.globals.put_in(rest, at, &mut Remarks::default());
+        let rest = self.globals.put_in(rest, at, &mut Diagnostics::default());
         let mut words = rest.split_whitespace().filter(|word| !word.starts_with("--"));
         let image = words.next().unwrap_or_default().to_owned();
         let name = words.nth(1).unwrap_or_default().to_owned();
         let earlier = self.stages.iter().find(|(stage, _)| *stage == image && !image.is_empty());
-        let stage =
-            earlier.map(|(_, stage)| stage.clone()).or_else(|| (self.images)(&image, self.remarks));
+        let stage = earlier
+            .map(|(_, stage)| stage.clone())
+            .or_else(|| (self.images)(&image, self.diagnostics));
         let stage = stage.unwrap_or_else(|| contents::of(&image));
         (self.env, self.has_command) = (Env::default(), false);
         for (name, value) in &stage.variables {
@@ -225,7 +226,7 @@ impl Builder<'_> {
         let default = default.map(|text| text.trim_matches(['"', '\'']).to_owned());
         let Some(value) = given.or(default).or_else(global) else { return };
         let into = if self.stages.is_empty() { &mut self.globals } else { &mut self.env };
-        let value = into.put_in(&value, at, &mut Remarks::default());
+        let value = into.put_in(&value, at, &mut Diagnostics::default());
         into.set(name, value);
     }
 
@@ -262,7 +263,7 @@ impl Builder<'_> {
             if all.is_empty() && from.is_none() && !source.contains("://") {
                 let path = format!("{}/{source}", self.context);
                 let args = [("key", "COPY".into()), ("file", clean(&path).unwrap_or(path))];
-                self.remarks.add(at, Code::SourceMissing, args);
+                self.diagnostics.add(at, Code::SourceMissing, args);
             }
             for (rest, text) in all {
                 let name = source.rsplit('/').next().unwrap_or(source);
@@ -281,7 +282,7 @@ impl Builder<'_> {
             if size < LARGEST {
                 stage.files.insert(path, text);
             } else {
-                self.remarks.add_limit(at, "image-bytes", LARGEST);
+                self.diagnostics.add_limit(at, "image-bytes", LARGEST);
             }
         }
     }
@@ -381,11 +382,11 @@ impl Builder<'_> {
         self.folders.extend(run.session().folders().iter().cloned());
         if !has_ended {
             stage.unclear = true;
-            self.remarks.add(at, Code::ScriptSpent, [("service", "RUN".into())]);
+            self.diagnostics.add(at, Code::ScriptSpent, [("service", "RUN".into())]);
         }
         if let Some(name) = unknown {
             stage.unclear = true;
-            self.remarks.add_once(at, Code::BuildUnknown, [("command", shorten(&name))]);
+            self.diagnostics.add_once(at, Code::BuildUnknown, [("command", shorten(&name))]);
         }
     }
 }

@@ -6,7 +6,7 @@
 
 mod file;
 
-use super::remark::{Code, FilePlace, Remarks};
+use super::diagnostics::{Code, Diagnostics, FilePlace};
 use std::collections::BTreeMap;
 
 /// Variables by name.
@@ -67,14 +67,25 @@ impl Env {
     }
 
     /// `text` with its variables' values.
-    pub(super) fn put_in(&mut self, text: &str, at: &FilePlace, remarks: &mut Remarks) -> String {
+    pub(super) fn put_in(
+        &mut self,
+        text: &str,
+        at: &FilePlace,
+        diagnostics: &mut Diagnostics,
+    ) -> String {
         if !text.contains('$') {
             return text.into();
         }
-        self.expand(text, DEPTH, at, remarks)
+        self.expand(text, DEPTH, at, diagnostics)
     }
 
-    fn expand(&mut self, text: &str, depth: u32, at: &FilePlace, remarks: &mut Remarks) -> String {
+    fn expand(
+        &mut self,
+        text: &str,
+        depth: u32,
+        at: &FilePlace,
+        diagnostics: &mut Diagnostics,
+    ) -> String {
         let mut out = String::with_capacity(text.len());
         let mut rest = text;
         while let Some(dollar) = rest.find('$') {
@@ -85,21 +96,21 @@ impl Env {
                 1
             } else if let Some(inside) = after.strip_prefix('{') {
                 if depth == 0 {
-                    remarks.add_limit(at, "levels", DEPTH as usize);
+                    diagnostics.add_limit(at, "levels", DEPTH as usize);
                     return out + &rest[dollar..];
                 }
                 let Some(len) = closing_brace(inside) else {
-                    remarks.add(at, Code::InterpolationBroken, [("text", shorten(rest))]);
+                    diagnostics.add(at, Code::InterpolationBroken, [("text", shorten(rest))]);
                     return out + &rest[dollar..];
                 };
-                out.push_str(&self.braced(&inside[..len], depth - 1, at, remarks));
+                out.push_str(&self.braced(&inside[..len], depth - 1, at, diagnostics));
                 len + 2
             } else {
                 let len = name_len(after);
                 if len == 0 {
                     out.push('$');
                 }
-                out.push_str(&self.plain(&after[..len], at, remarks));
+                out.push_str(&self.plain(&after[..len], at, diagnostics));
                 len
             };
             rest = &after[taken..];
@@ -107,7 +118,7 @@ impl Env {
         out + rest
     }
 
-    fn plain(&mut self, name: &str, at: &FilePlace, remarks: &mut Remarks) -> String {
+    fn plain(&mut self, name: &str, at: &FilePlace, diagnostics: &mut Diagnostics) -> String {
         if name.is_empty() {
             return String::new();
         }
@@ -117,11 +128,11 @@ impl Env {
                 value.clone()
             }
             Some(_) => {
-                remarks.add(at, Code::YamlBomb, [("limit", BUDGET.to_string())]);
+                diagnostics.add(at, Code::YamlBomb, [("limit", BUDGET.to_string())]);
                 String::new()
             }
             None => {
-                remarks.add(at, Code::VariableMissing, [("name", name.into())]);
+                diagnostics.add(at, Code::VariableMissing, [("name", name.into())]);
                 String::new()
             }
         }
@@ -133,7 +144,7 @@ impl Env {
         inside: &str,
         depth: u32,
         at: &FilePlace,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) -> String {
         let (name, tail) = inside.split_at(name_len(inside));
         let (empty_is_unset, tail) = match tail.strip_prefix(':') {
@@ -143,26 +154,26 @@ impl Env {
         let set = self.get(name).is_some_and(|value| !empty_is_unset || !value.is_empty());
         let word = tail.get(1..).unwrap_or("");
         match tail.chars().next() {
-            None if !empty_is_unset && !name.is_empty() => self.plain(name, at, remarks),
-            Some('-' | '?') if set => self.plain(name, at, remarks),
-            Some('-') if !name.is_empty() => self.expand(word, depth, at, remarks),
-            Some('+') if set => self.expand(word, depth, at, remarks),
+            None if !empty_is_unset && !name.is_empty() => self.plain(name, at, diagnostics),
+            Some('-' | '?') if set => self.plain(name, at, diagnostics),
+            Some('-') if !name.is_empty() => self.expand(word, depth, at, diagnostics),
+            Some('+') if set => self.expand(word, depth, at, diagnostics),
             Some('+') if !name.is_empty() => String::new(),
             Some('?') if !name.is_empty() => {
                 let args = [("name", name.into()), ("text", shorten(word))];
-                remarks.add(at, Code::VariableRequired, args);
+                diagnostics.add(at, Code::VariableRequired, args);
                 String::new()
             }
             None | Some(_) => {
                 let text = format!("${{{inside}}}");
-                remarks.add(at, Code::InterpolationBroken, [("text", shorten(&text))]);
+                diagnostics.add(at, Code::InterpolationBroken, [("text", shorten(&text))]);
                 text
             }
         }
     }
 }
 
-/// At most 80 characters of a text, for a remark.
+/// At most 80 characters of a text, for a diagnostic.
 pub(super) fn shorten(text: &str) -> String {
     match text.char_indices().nth(80) {
         Some((end, _)) => format!("{}...", &text[..end]),

@@ -3,8 +3,8 @@
 //! [`read`] returns the hosts. They define which servers fail together, and do not otherwise affect
 //! a run.
 
+use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::lab::LAB_FILE;
-use super::remark::{Code, FilePlace, Remarks};
 use crate::shapes::Spec;
 use crate::shapes::files::Files;
 use crate::words::from_json;
@@ -58,21 +58,21 @@ pub fn write(files: &Files, hosts: &[DeclaredHost]) -> Option<String> {
 }
 
 /// Reports a malformed list, and services that do not exist.
-pub(super) fn check(files: &Files, spec: &Spec, remarks: &mut Remarks) {
+pub(super) fn check(files: &Files, spec: &Spec, diagnostics: &mut Diagnostics) {
     let Some(text) = files.get(LAB_FILE) else { return };
     let at = |line: usize| FilePlace::file(LAB_FILE).line(line as u32);
     match from_json::<HostsField>(text) {
         // Broken JSON has been reported with the other fields.
         Err(error) if !error.is_data() => {}
         Err(error) => {
-            remarks.add(&at(error.line()), Code::YamlBroken, [("text", error.to_string())])
+            diagnostics.add(&at(error.line()), Code::YamlBroken, [("text", error.to_string())])
         }
         Ok(HostsField { hosts }) => {
             let services = hosts.into_iter().flatten().flat_map(|host| host.services);
             for name in services.filter(|name| spec.find(name).is_none()) {
                 let quoted = format!("\"{name}\"");
                 let line = text.lines().position(|line| line.contains(&quoted)).unwrap_or(0);
-                remarks.add(&at(line + 1), Code::ServiceMissing, [("name", name)]);
+                diagnostics.add(&at(line + 1), Code::ServiceMissing, [("name", name)]);
             }
         }
     }

@@ -1,8 +1,8 @@
 //! Images: which version of Redis they bring.
 
 use super::contents::split;
+use super::diagnostics::{Code, Diagnostics};
 use super::model::fields::PlacedText;
-use super::remark::{Code, Remarks};
 use super::server_choice::ServerChoice;
 use crate::shapes::Profile;
 
@@ -46,8 +46,8 @@ impl ServerVersion {
     }
 }
 
-/// Remarks on an image that does not name the version that runs in it.
-pub(super) fn read(text: &PlacedText, choice: Option<ServerChoice>, remarks: &mut Remarks) {
+/// Diagnostics on an image that does not name the version that runs in it.
+pub(super) fn read(text: &PlacedText, choice: Option<ServerChoice>, diagnostics: &mut Diagnostics) {
     let profile = ServerChoice::profile(choice, &text.value);
     let arg = || {
         [
@@ -63,9 +63,9 @@ pub(super) fn read(text: &PlacedText, choice: Option<ServerChoice>, remarks: &mu
         return;
     }
     match version(tag) {
-        None => remarks.add_once(&text.at, Code::ImageLatest, arg()),
+        None => diagnostics.add_once(&text.at, Code::ImageLatest, arg()),
         Some(_) if profile.is_named_by(&text.value) => {}
-        Some(_) => remarks.add_once(&text.at, Code::ImageOther, arg()),
+        Some(_) => diagnostics.add_once(&text.at, Code::ImageOther, arg()),
     }
 }
 

@@ -13,6 +13,7 @@ mod compat;
 mod conf;
 mod contents;
 pub(crate) mod diagnostic;
+pub mod diagnostics;
 mod dockerfile;
 mod env;
 #[doc(hidden)]
@@ -25,7 +26,6 @@ pub mod labs;
 mod mentions;
 mod model;
 pub mod print;
-pub mod remark;
 pub mod server_choice;
 mod shell;
 mod source;
@@ -35,12 +35,12 @@ mod yaml;
 
 pub use crate::shapes::files::Files;
 pub use caller::Caller;
+pub use diagnostics::{Code, FilePlace, Remark, Severity};
 #[doc(hidden)]
 pub use host_paths::{HOME, HOST_FOLDER, ROOT_VARIABLE, stored_path};
 pub use lab::LabFile;
 #[doc(hidden)]
 pub use mentions::mentioned;
-pub use remark::{Code, FilePlace, Remark, Severity};
 pub use shell::pipelines;
 
 use crate::shapes::Spec;
@@ -50,10 +50,10 @@ use crate::words::from_json;
 use crate::words::order::Gather;
 use build::Surroundings;
 use diagnostic::{Diagnostic, LoadedProject};
+use diagnostics::Diagnostics;
 use env::Env;
 use host_paths::HostPaths;
 use model::Project;
-use remark::Remarks;
 use std::collections::BTreeMap;
 
 /// Which file of the project a server reads when it starts.
@@ -119,9 +119,9 @@ pub fn read_beside(caller: &Caller, files: &Files, running: &Spec) -> Reading {
 /// The command, variables and files that the containers of a service start with.
 #[doc(hidden)]
 pub fn service_start(caller: &Caller, files: &Files, service: &str) -> Option<Start> {
-    let remarks = &mut Remarks::default();
-    let lab = lab(files, caller, remarks);
-    let (project, env) = project(caller, files, &lab, remarks)?;
+    let diagnostics = &mut Diagnostics::default();
+    let lab = lab(files, caller, diagnostics);
+    let (project, env) = project(caller, files, &lab, diagnostics)?;
     build::service_start(
         &project,
         &Surroundings {
@@ -138,9 +138,9 @@ pub fn service_start(caller: &Caller, files: &Files, service: &str) -> Option<St
 /// Each service's image; for one that is built, its base image.
 #[doc(hidden)]
 pub fn service_images(caller: &Caller, files: &Files) -> BTreeMap<String, String> {
-    let remarks = &mut Remarks::default();
-    let lab = lab(files, caller, remarks);
-    let Some((project, env)) = project(caller, files, &lab, remarks) else {
+    let diagnostics = &mut Diagnostics::default();
+    let lab = lab(files, caller, diagnostics);
+    let Some((project, env)) = project(caller, files, &lab, diagnostics) else {
         return BTreeMap::new();
     };
     let around = Surroundings { files, lab: &lab, env: &env, running: None, server: None };
@@ -148,13 +148,13 @@ pub fn service_images(caller: &Caller, files: &Files) -> BTreeMap<String, String
 }
 
 fn read_with(caller: &Caller, files: &Files, running: Option<&Spec>) -> LoadedProject {
-    let mut remarks = Remarks::default();
-    let files = readable(files, &caller.files, &mut remarks);
-    let mut lab = lab(&files, caller, &mut remarks);
+    let mut found_diagnostics = Diagnostics::default();
+    let files = readable(files, &caller.files, &mut found_diagnostics);
+    let mut lab = lab(&files, caller, &mut found_diagnostics);
     if !caller.profiles.is_empty() {
         lab.profiles.clone_from(&caller.profiles);
     }
-    let built = project(caller, &files, &lab, &mut remarks).and_then(|(project, env)| {
+    let built = project(caller, &files, &lab, &mut found_diagnostics).and_then(|(project, env)| {
         build::build(
             &project,
             &Surroundings {
@@ -164,18 +164,19 @@ fn read_with(caller: &Caller, files: &Files, running: Option<&Spec>) -> LoadedPr
                 running,
                 server: server_choice::beside(&files, running),
             },
-            &mut remarks,
+            &mut found_diagnostics,
         )
     });
     let (spec, configs) = built.unzip();
     if let Some(spec) = spec.as_ref().filter(|_| running.is_none()) {
-        hosts::check(&files, spec, &mut remarks);
-        server_choice::check(&files, spec, &mut remarks);
+        hosts::check(&files, spec, &mut found_diagnostics);
+        server_choice::check(&files, spec, &mut found_diagnostics);
     }
-    causes::name_causes(&files, &mut remarks);
-    let diagnostics = remarks.into_diagnostics();
-    let remarks = diagnostics.iter().filter_map(Diagnostic::to_released).collect();
-    let reading = Reading { spec, configs: configs.unwrap_or_default(), remarks, lab };
+    causes::name_causes(&files, &mut found_diagnostics);
+    let diagnostics = found_diagnostics.into_diagnostics();
+    let found_diagnostics = diagnostics.iter().filter_map(Diagnostic::to_released).collect();
+    let reading =
+        Reading { spec, configs: configs.unwrap_or_default(), remarks: found_diagnostics, lab };
     LoadedProject { reading, diagnostics }
 }
 
@@ -184,10 +185,10 @@ fn project(
     caller: &Caller,
     files: &Files,
     lab: &LabFile,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Option<(Project, Env)> {
-    let (root, env) = merged(caller, files, lab, remarks)?;
-    Some((model::read(&root, &env, remarks)?, env))
+    let (root, env) = merged(caller, files, lab, diagnostics)?;
+    Some((model::read(&root, &env, diagnostics)?, env))
 }
 
 /// Each service's settings as JSON, without those whose change does not make Compose recreate a container.
@@ -195,8 +196,8 @@ fn project(
 #[inline(never)]
 pub fn service_definitions(caller: &Caller, files: &Files) -> BTreeMap<String, String> {
     const IGNORED: [&str; 5] = ["build", "depends_on", "profiles", "pull_policy", "scale"];
-    let remarks = &mut Remarks::default();
-    let root = merged(caller, files, &lab(files, caller, remarks), remarks)
+    let diagnostics = &mut Diagnostics::default();
+    let root = merged(caller, files, &lab(files, caller, diagnostics), diagnostics)
         .map(|it| it.0.to_json())
         .unwrap_or_default();
     let mut definitions = BTreeMap::new();
@@ -214,20 +215,20 @@ fn merged(
     caller: &Caller,
     files: &Files,
     lab: &LabFile,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Option<(yaml::YamlValue, Env)> {
     let name = build::normalized_name(&lab.project);
     let host = HostPaths::new(caller, &name);
-    let mut env = caller.env(files, remarks);
+    let mut env = caller.env(files, diagnostics);
     if env.get("PWD").is_none() {
         env.set("PWD", host.root().to_owned());
     }
-    let root = source::load(files, &name, &host, &mut env, remarks)?;
+    let root = source::load(files, &name, &host, &mut env, diagnostics)?;
     Some((root, env))
 }
 
 /// The files; one that is too large counts as empty. Only files that the project may use are remarked on.
-fn readable(files: &Files, named: &[String], remarks: &mut Remarks) -> Files {
+fn readable(files: &Files, named: &[String], diagnostics: &mut Diagnostics) -> Files {
     let mut readable = Files::new();
     let mut faults = Vec::new();
     for (path, text) in files.iter() {
@@ -248,14 +249,14 @@ fn readable(files: &Files, named: &[String], remarks: &mut Remarks) -> Files {
             ("limit", LARGEST.to_string()),
         ];
         match line {
-            Some(line) => remarks.add(&FilePlace::file(path).line(line), Code::NotText, []),
-            None => remarks.add(&FilePlace::file(path), Code::FileTooLarge, sizes),
+            Some(line) => diagnostics.add(&FilePlace::file(path).line(line), Code::NotText, []),
+            None => diagnostics.add(&FilePlace::file(path), Code::FileTooLarge, sizes),
         }
     }
     readable
 }
 
-fn lab(files: &Files, caller: &Caller, remarks: &mut Remarks) -> LabFile {
+fn lab(files: &Files, caller: &Caller, diagnostics: &mut Diagnostics) -> LabFile {
     let Some(text) = files.get(lab::LAB_FILE) else {
         let folder = caller.folder.clone();
         return folder
@@ -263,7 +264,10 @@ fn lab(files: &Files, caller: &Caller, remarks: &mut Remarks) -> LabFile {
     };
     from_json(text).unwrap_or_else(|error| {
         let at = FilePlace::file(lab::LAB_FILE).line(error.line() as u32);
-        remarks.add(&at, Code::YamlBroken, [("text", error.to_string())]);
+        diagnostics.add(&at, Code::YamlBroken, [("text", error.to_string())]);
         LabFile::default()
     })
 }
+
+#[doc(hidden)]
+pub use self::diagnostics as remark;

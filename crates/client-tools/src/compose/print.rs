@@ -4,8 +4,8 @@
 //! translated.
 
 use crate::compose::Reading;
+use crate::compose::diagnostics::Code;
 use crate::compose::host_paths::HOME;
-use crate::compose::remark::Code;
 use crate::shapes::Spec;
 use crate::words::Time;
 use std::fmt::Write;
@@ -93,14 +93,14 @@ pub fn warning(at: Time, offset_minutes: i32, message: &str) -> String {
 /// The warnings that Compose prints for a project: unset variables, then an obsolete `version:`.
 pub fn warnings(reading: &Reading, spec: &Spec) -> Vec<String> {
     let (start, zone) = (spec.start, reading.lab.utc_offset_minutes);
-    let of = |code: Code| reading.remarks.iter().filter(move |remark| remark.code == code);
-    let unset = of(Code::VariableMissing).filter_map(|remark| {
-        let (_, name) = remark.args.iter().find(|(key, _)| *key == "name")?;
+    let of = |code: Code| reading.remarks.iter().filter(move |diagnostic| diagnostic.code == code);
+    let unset = of(Code::VariableMissing).filter_map(|diagnostic| {
+        let (_, name) = diagnostic.args.iter().find(|(key, _)| *key == "name")?;
         let says = format!("The \"{name}\" variable is not set. Defaulting to a blank string.");
         Some(warning(start, zone, &says))
     });
-    let version = of(Code::VersionObsolete).map(|remark| {
-        let file = format!("{HOME}/{}/{}", spec.project, remark.at.file);
+    let version = of(Code::VersionObsolete).map(|diagnostic| {
+        let file = format!("{HOME}/{}/{}", spec.project, diagnostic.at.file);
         version_obsolete(start, zone, &file)
     });
     unset.chain(version).collect()

@@ -4,8 +4,8 @@
 //! applies to all servers. Without the field they run Redis 7.0.15 whatever the tag, so that
 //! projects saved without it replay unchanged.
 
+use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::lab::LAB_FILE;
-use super::remark::{Code, FilePlace, Remarks};
 use super::{Caller, Files};
 use crate::shapes::profile::UnknownProfile;
 use crate::shapes::{Profile, Spec};
@@ -147,17 +147,21 @@ pub(super) fn beside(files: &Files, running: Option<&Spec>) -> Option<ServerChoi
 }
 
 /// Reports a value that names nothing, and servers of different versions.
-pub(super) fn check(files: &Files, spec: &Spec, remarks: &mut Remarks) {
+pub(super) fn check(files: &Files, spec: &Spec, diagnostics: &mut Diagnostics) {
     let line = files
         .get(LAB_FILE)
         .and_then(|text| text.lines().position(|line| line.contains("\"server\"")));
     let at = FilePlace::file(LAB_FILE).line(line.map_or(0, |line| line as u32 + 1));
     let value = fields(files).and_then(|mut lab| lab.remove(FIELD));
     if let Some(value) = value.filter(|_| read(files).is_none()) {
-        remarks.add(&at, Code::ServerUnknown, [("name", super::env::shorten(&value.to_string()))]);
+        diagnostics.add(
+            &at,
+            Code::ServerUnknown,
+            [("name", super::env::shorten(&value.to_string()))],
+        );
     }
     if let versions @ [_, _, ..] = &spec.profiles()[..] {
         let versions: Vec<String> = versions.iter().map(Profile::to_string).collect();
-        remarks.add(&at, Code::VersionsMixed, [("versions", versions.join(", "))]);
+        diagnostics.add(&at, Code::VersionsMixed, [("versions", versions.join(", "))]);
     }
 }

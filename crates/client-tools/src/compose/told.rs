@@ -1,12 +1,12 @@
-//! A remark in words.
+//! A diagnostic in words.
 
 use super::diagnostic::Diagnostic;
-use super::remark::Remark;
+use super::diagnostics::Remark;
 use crate::say::{Arg, Lang, text};
 
-/// The sentences of a remark.
+/// The sentences of a diagnostic.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ToldRemark {
+pub struct DiagnosticText {
     /// What is wrong.
     pub says: String,
     /// What it means for the cluster, and how to mend it.
@@ -15,14 +15,14 @@ pub struct ToldRemark {
 
 impl Remark {
     /// Its sentences.
-    pub fn told(&self, lang: Lang) -> ToldRemark {
+    pub fn told(&self, lang: Lang) -> DiagnosticText {
         Diagnostic::from_released(self).told(lang)
     }
 }
 
 impl Diagnostic {
     /// Its message, consequence and fix.
-    pub fn told(&self, lang: Lang) -> ToldRemark {
+    pub fn told(&self, lang: Lang) -> DiagnosticText {
         let args: Vec<(&str, Arg)> =
             self.args.iter().map(|(name, value)| (*name, Arg::from(value.as_str()))).collect();
         let id = format!("remark-{}", self.code.name());
@@ -31,6 +31,6 @@ impl Diagnostic {
             Some(text(lang, &id, &args)).filter(|said| *said != id)
         };
         let more = [part("meaning"), part("mend")].into_iter().flatten().collect();
-        ToldRemark { says: text(lang, &id, &args), more }
+        DiagnosticText { says: text(lang, &id, &args), more }
     }
 }

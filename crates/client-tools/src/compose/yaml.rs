@@ -7,7 +7,7 @@
 
 mod margin;
 
-use super::remark::{Code, FilePlace, Remarks};
+use super::diagnostics::{Code, Diagnostics, FilePlace};
 use margin::Moved;
 use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Span, StrInput, Tag};
 use std::collections::BTreeMap;
@@ -85,31 +85,37 @@ pub(super) struct YamlEntry {
 pub(super) fn read(
     file: &Arc<str>,
     text: &str,
-    remarks: &mut Remarks,
-    say: &mut dyn FnMut(&str, &FilePlace, &mut Remarks) -> String,
+    diagnostics: &mut Diagnostics,
+    say: &mut dyn FnMut(&str, &FilePlace, &mut Diagnostics) -> String,
 ) -> Vec<YamlValue> {
     let moved = margin::moved(text);
     let (open, anchors) = (Vec::new(), BTreeMap::new());
-    let mut builder = Builder { file, remarks, say, open, anchors, moved: &moved };
+    let mut builder = Builder { file, diagnostics, say, open, anchors, moved: &moved };
     let mut parser = Parser::new_from_str(&moved.text);
     builder.documents(&mut parser).unwrap_or_else(|stop| {
         if let Stop::Broken(error) = stop {
-            report(file, text, &error, &moved, remarks);
+            report(file, text, &error, &moved, diagnostics);
         }
         Vec::new()
     })
 }
 
 /// A tab in the indentation is the usual reason, and the parser's words hide it.
-fn report(file: &Arc<str>, text: &str, error: &ScanError, moved: &Moved, remarks: &mut Remarks) {
+fn report(
+    file: &Arc<str>,
+    text: &str,
+    error: &ScanError,
+    moved: &Moved,
+    diagnostics: &mut Diagnostics,
+) {
     let (line, column) = (error.marker().line(), error.marker().col());
     let at = place(file, line, moved.column(line, column));
     let indentation = |line: &str| line.len() - line.trim_start_matches([' ', '\t']).len();
     let tab = |line: &str| line[..indentation(line)].contains('\t') && !line.trim().is_empty();
     let tabbed = text.lines().take(at.line as usize).position(tab);
     match tabbed {
-        Some(index) => remarks.add(&at.line(index as u32 + 1), Code::YamlTab, []),
-        None => remarks.add(&at, Code::YamlBroken, [("text", error.info().into())]),
+        Some(index) => diagnostics.add(&at.line(index as u32 + 1), Code::YamlTab, []),
+        None => diagnostics.add(&at, Code::YamlBroken, [("text", error.info().into())]),
     }
 }
 
@@ -120,8 +126,8 @@ fn place(file: &Arc<str>, line: usize, column: usize) -> FilePlace {
 
 /// Why reading ended early.
 enum Stop {
-    /// The remark is made.
-    Remarked,
+    /// The diagnostic is made.
+    Reported,
     /// The parser gave up.
     Broken(ScanError),
 }
@@ -148,8 +154,8 @@ struct Key {
 
 struct Builder<'a> {
     file: &'a Arc<str>,
-    remarks: &'a mut Remarks,
-    say: &'a mut dyn FnMut(&str, &FilePlace, &mut Remarks) -> String,
+    diagnostics: &'a mut Diagnostics,
+    say: &'a mut dyn FnMut(&str, &FilePlace, &mut Diagnostics) -> String,
     open: Vec<Frame>,
     /// What an anchor names, and how many values that is.
     anchors: BTreeMap<usize, (YamlValue, usize)>,
@@ -208,7 +214,7 @@ impl Builder<'_> {
         let kind = match text {
             "" | "~" | "null" | "Null" | "NULL" if plain => YamlKind::Null,
             _ if self.expects_key() => YamlKind::Scalar(text.into()),
-            _ => YamlKind::Scalar((self.say)(text, &at, self.remarks).into()),
+            _ => YamlKind::Scalar((self.say)(text, &at, self.diagnostics).into()),
         };
         let style = if plain && !text.contains('$') { YamlStyle::Plain } else { YamlStyle::Normal };
         YamlValue { at, kind, style }
@@ -226,8 +232,8 @@ impl Builder<'_> {
         shape: Shape,
     ) -> Result<Option<YamlValue>, Stop> {
         if self.open.len() == DEPTH {
-            self.remarks.add(&at, Code::YamlTooDeep, [("limit", DEPTH.to_string())]);
-            return Err(Stop::Remarked);
+            self.diagnostics.add(&at, Code::YamlTooDeep, [("limit", DEPTH.to_string())]);
+            return Err(Stop::Reported);
         }
         let style = YamlStyle::of(tag).unwrap_or(YamlStyle::Normal);
         self.open.push(Frame { at, anchor, weight: 1, style, shape });
@@ -250,8 +256,8 @@ impl Builder<'_> {
     /// An anchor that is not complete is its own alias's inside: it never ends.
     fn alias(&mut self, anchor: usize, at: FilePlace) -> Result<Option<YamlValue>, Stop> {
         let Some((value, weight)) = self.anchors.get(&anchor).cloned() else {
-            self.remarks.add(&at, Code::YamlBomb, [("limit", WEIGHT.to_string())]);
-            return Err(Stop::Remarked);
+            self.diagnostics.add(&at, Code::YamlBomb, [("limit", WEIGHT.to_string())]);
+            return Err(Stop::Reported);
         };
         self.complete(YamlValue { at, ..value }, 0, weight)
     }
@@ -268,22 +274,22 @@ impl Builder<'_> {
         let Some(frame) = self.open.last_mut() else { return Ok(Some(value)) };
         frame.weight += weight;
         if WEIGHT < frame.weight {
-            self.remarks.add(&value.at, Code::YamlBomb, [("limit", WEIGHT.to_string())]);
-            return Err(Stop::Remarked);
+            self.diagnostics.add(&value.at, Code::YamlBomb, [("limit", WEIGHT.to_string())]);
+            return Err(Stop::Reported);
         }
         match &mut frame.shape {
             Shape::List(_) if value.style == YamlStyle::Reset => {}
             Shape::List(values) => values.push(value),
             Shape::Map { entries, index, key } => match key.take() {
-                None => *key = Some(self.remarks.key(value)),
-                Some(key) => insert(entries, index, key, value, self.remarks),
+                None => *key = Some(self.diagnostics.key(value)),
+                Some(key) => insert(entries, index, key, value, self.diagnostics),
             },
         }
         Ok(None)
     }
 }
 
-impl Remarks {
+impl Diagnostics {
     /// A value in the place of a key.
     fn key(&mut self, value: YamlValue) -> Key {
         let text = match value.kind {
@@ -305,12 +311,12 @@ fn insert(
     index: &mut BTreeMap<Arc<str>, usize>,
     key: Key,
     value: YamlValue,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) {
     let Some(text) = key.text else { return };
     if let Some(&first) = index.get(&text).filter(|_| &*text != "<<") {
         let line = entries[first].at.line.to_string();
-        remarks.add(&key.at, Code::DuplicateKey, [("key", text.to_string()), ("first", line)]);
+        diagnostics.add(&key.at, Code::DuplicateKey, [("key", text.to_string()), ("first", line)]);
         entries[first].value = value;
         return;
     }

@@ -101,7 +101,7 @@ impl Gaps {
         }
     }
 
-    /// The remarks for whoever opens the lab, except those that reading the text has made.
+    /// The diagnostics for whoever opens the lab, except those that reading the text has made.
     pub(super) fn notes(&self) -> Vec<PasteNote> {
         let new = self
             .details()

@@ -3,7 +3,7 @@
 use super::words;
 use crate::say::{Arg, Lang, text};
 
-/// A remark about a pasted text.
+/// A diagnostic about a pasted text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PasteNote {
     /// The line that it is about, from 1; 0 if it is about all.

@@ -47,8 +47,9 @@ pub(super) fn hosts(
         hosts[at].services.push(member.service.clone());
         hosts[at].placement = hosts[at].placement.max(placement);
     }
-    let remarks = [("paste-pods", workers), ("paste-no-pod", unlisted), ("paste-entry", entries)];
-    for (id, names) in remarks.into_iter().filter(|(_, names)| !names.is_empty()) {
+    let diagnostics =
+        [("paste-pods", workers), ("paste-no-pod", unlisted), ("paste-entry", entries)];
+    for (id, names) in diagnostics.into_iter().filter(|(_, names)| !names.is_empty()) {
         notes.push(PasteNote::new(0, id, [("names", list(names))]));
     }
     hosts

@@ -6,7 +6,7 @@
 use crate::internal::action::{SimAction, check_encoding};
 use crate::recording::Recording;
 use crate::shapes::action::{Action, ClockChange, Verdict};
-use crate::shapes::flaw::Flaw;
+use crate::shapes::recording_error::RecordingError;
 use crate::shapes::spec::Latency;
 use crate::words::Millis;
 
@@ -27,46 +27,46 @@ const MAX_DRIFT: u32 = 500_000;
 
 impl Recording {
     /// Whether it can be played, as far as can be seen without playing it.
-    pub fn check(&self) -> Result<(), Flaw> {
+    pub fn check(&self) -> Result<(), RecordingError> {
         let adds = |(_, action): &&(u64, Action)| matches!(action, Action::AddServer { .. });
         let added = self.actions.iter().filter(adds).count();
         let count = self.spec.containers.len() + added;
         if MAX_CONTAINERS < count {
-            return Err(Flaw::TooManyContainers { count, most: MAX_CONTAINERS });
+            return Err(RecordingError::TooManyContainers { count, most: MAX_CONTAINERS });
         }
         let servers = self.spec.servers().count() + added;
         if MAX_SERVERS < servers {
-            return Err(Flaw::TooManyContainers { count: servers, most: MAX_SERVERS });
+            return Err(RecordingError::TooManyContainers { count: servers, most: MAX_SERVERS });
         }
         if MAX_ACTIONS < self.actions.len() {
-            return Err(Flaw::TooManyActions { most: MAX_ACTIONS });
+            return Err(RecordingError::TooManyActions { most: MAX_ACTIONS });
         }
         if LONGEST_US < self.at.max(self.zero) {
-            return Err(Flaw::TooLong { days: LONGEST_DAYS });
+            return Err(RecordingError::TooLong { days: LONGEST_DAYS });
         }
         // An empty lab has no containers at all: its servers are started from the shell.
         if self.spec.servers().next().is_none() && !self.spec.containers.is_empty() {
-            return Err(Flaw::NoServers);
+            return Err(RecordingError::NoServers);
         }
-        self.spec.check().map_err(Flaw::Impossible)?;
+        self.spec.check().map_err(RecordingError::Impossible)?;
         self.setting.as_ref().map_or(Ok(()), |setting| setting.check())?;
         self.check_order()?;
         for (index, (_, action)) in self.actions.iter().enumerate() {
             if let Err(error) = check_encoding(action) {
-                return Err(Flaw::Impossible(format!("actions[{index}]: {error}")));
+                return Err(RecordingError::Impossible(format!("actions[{index}]: {error}")));
             }
         }
         match self.actions.iter().position(|(_, action)| !is_bounded(action)) {
-            Some(at) => Err(Flaw::Impossible(format!("actions[{at}]"))),
+            Some(at) => Err(RecordingError::Impossible(format!("actions[{at}]"))),
             None => Ok(()),
         }
     }
 
-    fn check_order(&self) -> Result<(), Flaw> {
+    fn check_order(&self) -> Result<(), RecordingError> {
         let mut before = 0;
         for (nth, (at, _)) in self.actions.iter().enumerate() {
             if *at < before || self.at < *at {
-                return Err(Flaw::OutOfOrder { nth: nth + 1 });
+                return Err(RecordingError::OutOfOrder { nth: nth + 1 });
             }
             before = *at;
         }

@@ -9,7 +9,7 @@
 //! new address or an application with a client library. Version 5 has pins for `--cluster create`.
 //!
 //! Invariant: reading is total. Whatever the text, the answer is a recording that has passed
-//! [`Recording::check`], or a [`Flaw`]; what it takes is bounded by [`MAX_JSON`] and [`MAX_ACTIONS`].
+//! [`Recording::check`], or a [`RecordingError`]; what it takes is bounded by [`MAX_JSON`] and [`MAX_ACTIONS`].
 //! Absent: the page's own address.
 
 use crate::cli::pins::CreatePins;
@@ -20,8 +20,8 @@ use crate::recording::revisions::SwitchedLab;
 use crate::recording::{Recording, Setting, revisions};
 use crate::shapes::Spec;
 use crate::shapes::action::Action;
-use crate::shapes::flaw::Flaw;
 pub use crate::shapes::history::{MARK, MAX_JSON};
+use crate::shapes::recording_error::RecordingError;
 use crate::words::Seed;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -89,15 +89,15 @@ impl Recording {
     }
 
     /// Reads a link (the address, or its end from `#run=` on) or a file, and checks what it says.
-    pub fn read(text: &str) -> Result<Recording, Flaw> {
+    pub fn read(text: &str) -> Result<Recording, RecordingError> {
         if MAX_JSON < text.len() {
-            return Err(Flaw::TooLarge { most: MAX_JSON });
+            return Err(RecordingError::TooLarge { most: MAX_JSON });
         }
         let text = text.trim_start_matches('\u{feff}').trim();
         let recording = match text.find(MARK) {
             _ if text.starts_with('{') => from_json(text.as_bytes())?,
             Some(at) => from_json(&unpack_version(&text[at + MARK.len()..], LINK_VERSION)?.1)?,
-            None => return Err(Flaw::NotARun),
+            None => return Err(RecordingError::NotARun),
         };
         recording.check()?;
         Ok(recording)
@@ -110,7 +110,7 @@ pub fn pack(json: &str) -> String {
 }
 
 /// The JSON in a link of version 1, after its mark.
-pub fn unpack(text: &str) -> Result<Vec<u8>, Flaw> {
+pub fn unpack(text: &str) -> Result<Vec<u8>, RecordingError> {
     unpack_version(text, 1).map(|(_, json)| json)
 }
 
@@ -121,10 +121,10 @@ pub fn pack_version(version: u32, json: &str) -> String {
 }
 
 /// The version and the JSON in a link, after its mark, if the version is from 1 to `newest`.
-pub fn unpack_version(text: &str, newest: u32) -> Result<(u32, Vec<u8>), Flaw> {
-    let (version, packed) = split_version(text).ok_or(Flaw::Damaged)?;
+pub fn unpack_version(text: &str, newest: u32) -> Result<(u32, Vec<u8>), RecordingError> {
+    let (version, packed) = split_version(text).ok_or(RecordingError::Damaged)?;
     if newest < version {
-        return Err(Flaw::OtherForm { form: version.to_string() });
+        return Err(RecordingError::OtherForm { form: version.to_string() });
     }
     Ok((version, unpack_lines(packed)?))
 }
@@ -137,21 +137,23 @@ pub fn split_version(text: &str) -> Option<(u32, &str)> {
 }
 
 /// Words may follow, or mail has broken it into lines.
-fn unpack_lines(packed: &str) -> Result<Vec<u8>, Flaw> {
+fn unpack_lines(packed: &str) -> Result<Vec<u8>, RecordingError> {
     let first = packed.split_whitespace().next().unwrap_or_default();
     match unpacked_letters(first) {
-        Err(Flaw::Damaged) => unpacked_letters(&packed.split_whitespace().collect::<String>()),
+        Err(RecordingError::Damaged) => {
+            unpacked_letters(&packed.split_whitespace().collect::<String>())
+        }
         read => read,
     }
 }
 
-fn unpacked_letters(text: &str) -> Result<Vec<u8>, Flaw> {
+fn unpacked_letters(text: &str) -> Result<Vec<u8>, RecordingError> {
     let letter = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
     let letters = text.split(|c| !letter(c)).next().unwrap_or_default();
-    let packed = BASE64_URL_SAFE_NO_PAD.decode(letters).map_err(|_| Flaw::Damaged)?;
+    let packed = BASE64_URL_SAFE_NO_PAD.decode(letters).map_err(|_| RecordingError::Damaged)?;
     decompress_to_vec_zlib_with_limit(&packed, MAX_JSON).map_err(|failed| match failed.status {
-        TINFLStatus::HasMoreOutput => Flaw::TooLarge { most: MAX_JSON },
-        _ => Flaw::Damaged,
+        TINFLStatus::HasMoreOutput => RecordingError::TooLarge { most: MAX_JSON },
+        _ => RecordingError::Damaged,
     })
 }
 
@@ -174,7 +176,7 @@ struct Counted {
     setting: Option<Box<Setting>>,
 }
 
-fn from_json(json: &[u8]) -> Result<Recording, Flaw> {
+fn from_json(json: &[u8]) -> Result<Recording, RecordingError> {
     let read: Counted = serde_json::from_slice(json).map_err(|why| unreadable(json, &why))?;
     let Counted { version, spec, lab, switched, seed, actions, at, fingerprint, zero, mut setting } =
         read;
@@ -183,7 +185,9 @@ fn from_json(json: &[u8]) -> Result<Recording, Flaw> {
         (Some(spec), ..) => spec,
         (None, Some((name, revision)), _) => revisions::spec(&name, revision)?,
         (None, None, Some(switched)) => switched.spec()?,
-        (None, None, None) => return Err(Flaw::NotARecording("missing field `spec`".into())),
+        (None, None, None) => {
+            return Err(RecordingError::NotARecording("missing field `spec`".into()));
+        }
     };
     if let Some(files) = switched.and_then(|it| it.files(&spec)) {
         setting.get_or_insert_default().files = files;
@@ -192,7 +196,7 @@ fn from_json(json: &[u8]) -> Result<Recording, Flaw> {
 }
 
 /// JSON that does not parse as a recording may be one of a newer version.
-fn unreadable(json: &[u8], why: &serde_json::Error) -> Flaw {
+fn unreadable(json: &[u8], why: &serde_json::Error) -> RecordingError {
     #[derive(Deserialize)]
     struct Tagged {
         version: Option<u32>,
@@ -201,12 +205,12 @@ fn unreadable(json: &[u8], why: &serde_json::Error) -> Flaw {
         seed: IgnoredAny,
     }
     let version = serde_json::from_slice::<Tagged>(json).ok().and_then(|tagged| tagged.version);
-    check_version(version).err().unwrap_or_else(|| Flaw::NotARecording(why.to_string()))
+    check_version(version).err().unwrap_or_else(|| RecordingError::NotARecording(why.to_string()))
 }
 
-fn check_version(version: Option<u32>) -> Result<(), Flaw> {
+fn check_version(version: Option<u32>) -> Result<(), RecordingError> {
     let newer = version.filter(|version| JSON_VERSION < *version);
-    newer.map_or(Ok(()), |version| Err(Flaw::OtherForm { form: version.to_string() }))
+    newer.map_or(Ok(()), |version| Err(RecordingError::OtherForm { form: version.to_string() }))
 }
 
 /// One action more than are played shows that there are too many; what follows is not kept.

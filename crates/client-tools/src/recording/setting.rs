@@ -4,8 +4,8 @@
 //! and boots those. Invariant: what was read is bounded, and its paths are clean.
 
 use crate::compose::Files;
-use crate::shapes::flaw::Flaw;
 pub use crate::shapes::history::MAX_FILES;
+use crate::shapes::recording_error::RecordingError;
 use serde::{Deserialize, Serialize};
 
 /// What lay around a run.
@@ -38,16 +38,16 @@ const MAX_PANELS: usize = 16;
 
 impl Setting {
     /// Whether it is such that a page can hold it.
-    pub(super) fn check(&self) -> Result<(), Flaw> {
+    pub(super) fn check(&self) -> Result<(), RecordingError> {
         let bytes: usize = self.files.iter().map(|(path, text)| path.len() + text.len()).sum();
         if MAX_BYTES < bytes {
-            return Err(Flaw::TooLarge { most: MAX_BYTES });
+            return Err(RecordingError::TooLarge { most: MAX_BYTES });
         }
         let names = [&self.name, &self.ready, &self.lang].into_iter().chain(&self.panels);
         let fits = self.files.iter().count() <= MAX_FILES
             && self.panels.len() <= MAX_PANELS
             && names.map(String::len).all(|length| length <= LONGEST_NAME);
-        if fits { Ok(()) } else { Err(Flaw::Impossible("setting".into())) }
+        if fits { Ok(()) } else { Err(RecordingError::Impossible("setting".into())) }
     }
 }
 

@@ -19,13 +19,13 @@ pub mod card;
 pub mod config;
 pub mod fact;
 pub mod files;
-pub mod flaw;
 pub mod history;
 mod machine;
 pub mod message;
 #[doc(hidden)]
 pub mod new_address;
 pub mod profile;
+pub mod recording_error;
 mod script_action;
 mod sound;
 pub mod spec;
@@ -44,3 +44,6 @@ pub use message::{Epoch, Message};
 pub use profile::Profile;
 pub use spec::{ContainerIx, Spec};
 pub use topology::{NodeLine, Topology};
+
+#[doc(hidden)]
+pub use self::recording_error as flaw;

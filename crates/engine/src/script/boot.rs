@@ -52,18 +52,18 @@ pub fn loopback_of(
     Ok(spec)
 }
 
-fn remark_line(remark: &Diagnostic) -> String {
+fn diagnostic_line(diagnostic: &Diagnostic) -> String {
     // Transcripts contain the released codes.
-    let (code, args) = match remark.to_released() {
+    let (code, args) = match diagnostic.to_released() {
         Some(released) => (format!("{:?}", released.code), released.args),
-        None => (format!("{:?}", remark.code), remark.args.clone()),
+        None => (format!("{:?}", diagnostic.code), diagnostic.args.clone()),
     };
     let args: Vec<String> = args.iter().map(|(name, value)| format!("{name}={value}")).collect();
     let text = format!(
         "{}:{} {:?} {code} {}",
-        remark.at.file,
-        remark.at.line,
-        remark.severity(),
+        diagnostic.at.file,
+        diagnostic.at.line,
+        diagnostic.severity(),
         args.join(" ")
     );
     format!("{}\n", text.trim_end())
@@ -197,8 +197,8 @@ impl Runner {
         words.done()?;
         let LoadedProject { reading, diagnostics } = LoadedProject::read(&self.files);
         let mut said = String::new();
-        for remark in &diagnostics {
-            said += &remark_line(remark);
+        for diagnostic in &diagnostics {
+            said += &diagnostic_line(diagnostic);
         }
         let Some(spec) = reading.spec else { return Err(format!("nothing to run\n{said}")) };
         self.begin(World::new(&spec, Seed(seed)));

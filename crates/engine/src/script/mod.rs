@@ -40,11 +40,11 @@ mod catch;
 mod directives;
 mod faults;
 mod fingerprint;
-mod flaw;
 mod live;
 mod load;
 mod marks;
 mod moves;
+mod recording_error;
 mod show;
 mod story;
 mod terminal;
@@ -57,9 +57,9 @@ pub use boot::{loopback, loopback_of};
 pub use catch::{Catch, WAIT_TIMEOUT};
 pub use directives::{DIRECTIVES, Directive};
 pub use fingerprint::fingerprint;
-pub use flaw::{flaw, refusal};
 pub use live::{ScriptRequest, live};
 pub use marks::{line, load_report, sentence, who, write_told};
+pub use recording_error::{recording_error, refusal};
 pub use story::told;
 
 use crate::compose::Files;
@@ -192,4 +192,7 @@ pub fn refused(world: &World, refusal: &Refusal) -> ScriptError {
 
 // Names from the first release.
 #[doc(hidden)]
-pub use self::{ScriptError as Trouble, ScriptRequest as Deed, WAIT_TIMEOUT as PATIENCE};
+pub use self::{
+    ScriptError as Trouble, ScriptRequest as Deed, WAIT_TIMEOUT as PATIENCE,
+    recording_error as flaw,
+};

@@ -14,8 +14,8 @@ mod past;
 mod told;
 
 pub use crate::recording::{Recording, Setting, check, link, setting};
-pub use crate::shapes::flaw::Flaw;
 pub use crate::shapes::history::BranchId;
+pub use crate::shapes::recording_error::RecordingError;
 pub use branches::Branches;
 pub use heard::Answered;
 
@@ -284,9 +284,12 @@ impl Timeline {
 
 // Names from the first release.
 #[doc(hidden)]
-pub mod flaw {
-    pub use super::Flaw;
+pub mod recording_error {
+    pub use self::RecordingError as Flaw;
+    pub use super::RecordingError;
 }
 
 #[doc(hidden)]
-pub use self::{BranchId as LaneId, BranchView as LaneView};
+pub use self::{
+    BranchId as LaneId, BranchView as LaneView, RecordingError as Flaw, recording_error as flaw,
+};

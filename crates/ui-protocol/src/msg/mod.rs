@@ -38,8 +38,8 @@ use crate::page::{
 use crate::say::Lang;
 use crate::shapes::action::Action;
 use crate::shapes::files::Upload;
-use crate::shapes::flaw::Flaw;
 use crate::shapes::history::BranchId;
+use crate::shapes::recording_error::RecordingError;
 use crate::shapes::spec::ContainerIx;
 use crate::wish::Wish;
 use crate::words::Time;
@@ -159,7 +159,7 @@ pub enum Msg {
     /// A cluster is pasted into its dialog, and opened.
     Cluster(PasteMsg),
     /// What is being opened cannot be.
-    Fail(Flaw),
+    Fail(RecordingError),
     /// Open it no further; or: what is wrong with it was read.
     CloseOpening,
     /// A choice for the lab in one's article.

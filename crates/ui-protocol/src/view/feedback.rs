@@ -92,7 +92,7 @@ pub struct ExerciseFeedback {
     pub override_text: String,
     /// Why that text is not a score.
     pub override_error: Option<String>,
-    /// Remarks on the score and the replay.
+    /// Diagnostics on the score and the replay.
     pub notes: Vec<String>,
     /// The parts that are scored.
     pub tasks: Vec<TaskFeedback>,

@@ -1,4 +1,4 @@
-//! The panel with a project's files and the remarks on them.
+//! The panel with a project's files and the diagnostics on them.
 
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
@@ -16,8 +16,8 @@ pub struct Rail {
     pub lines: Vec<SourceLine>,
     /// Which servers read this file when they start, and which do not; empty if none does.
     pub readers: String,
-    /// All remarks.
-    pub remarks: Vec<RemarkView>,
+    /// All diagnostics.
+    pub remarks: Vec<DiagnosticView>,
     /// Which of them is the gravest.
     pub gravest: Option<usize>,
     /// The line that was asked for, from 1; 0 if none was.
@@ -46,7 +46,7 @@ pub struct FileTab {
     pub path: String,
     /// Whether it is open.
     pub open: bool,
-    /// How many remarks it has, and how grave the gravest is.
+    /// How many diagnostics it has, and how grave the gravest is.
     #[serde(with = "token")]
     pub remarks: Option<(usize, Token)>,
 }
@@ -62,9 +62,9 @@ pub struct SourceLine {
     pub remark: Token,
 }
 
-/// A remark.
+/// A diagnostic.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct RemarkView {
+pub struct DiagnosticView {
     /// `error`, `warning`, `hint`.
     #[serde(with = "token")]
     pub severity: Token,
@@ -81,3 +81,6 @@ pub struct RemarkView {
     /// From 1; 0 for the whole file.
     pub line: u32,
 }
+
+#[doc(hidden)]
+pub use self::DiagnosticView as RemarkView;

@@ -112,7 +112,7 @@ fn tab(file: &FileTab, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-/// The shape and the colour of a remark.
+/// The shape and the colour of a diagnostic.
 pub(super) fn mark(severity: &str) -> (Icon, &'static str) {
     match severity {
         "error" => (Icon::Stop, "bad"),

@@ -1,4 +1,4 @@
-//! The Lab rail: files, editor, remarks, Boot.
+//! The Lab rail: files, editor, diagnostics, Boot.
 
 use crate::editor::Editor;
 use crate::files::{FileTabs, FileTools, mark};
@@ -9,7 +9,7 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lab::Change;
 use slotlab_protocol::page::{Dialog, Panel};
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::rail::{Rail, RemarkView};
+use slotlab_protocol::view::rail::{DiagnosticView, Rail};
 use slotlab_protocol::view::share::GuestCard;
 use slotlab_ui_kit::choice::buttons;
 use slotlab_ui_kit::internal::use_context_parts;
@@ -55,7 +55,7 @@ pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProp
             { guest_view(guest, *lang, on_msg) }
             <FileTabs rail={rail.clone()} lang={*lang} on_msg={on_msg} />
             <Editor rail={rail.clone()} lang={*lang} on_msg={on_msg} />
-            { remarks_view(rail, *lang, on_msg) }
+            { diagnostics_view(rail, *lang, on_msg) }
             if !context.offers.in_files.is_empty() {
                 <div class="next-step">{ buttons(&context.offers.in_files, on_msg) }</div>
             }
@@ -90,30 +90,30 @@ fn guest_view(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -> 
     }
 }
 
-/// All remarks, folded: the editor needs the room. The gravest is always in sight.
-fn remarks_view(rail: &Rail, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+/// All diagnostics, folded: the editor needs the room. The gravest is always in sight.
+fn diagnostics_view(rail: &Rail, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let gravest = rail.gravest.and_then(|nth| rail.remarks.get(nth));
     html! {
         <details class="remarks">
             <summary id="remarks">
                 <b>{ word(lang, "remarks") }</b>
-                if let Some(remark) = gravest {
-                    <span class={classes!("count", mark(remark.severity).1)}>
-                        <IconView icon={mark(remark.severity).0} />{ rail.remarks.len() }
+                if let Some(diagnostic) = gravest {
+                    <span class={classes!("count", mark(diagnostic.severity).1)}>
+                        <IconView icon={mark(diagnostic.severity).0} />{ rail.remarks.len() }
                     </span>
-                    <span class="says">{ &remark.says }</span>
+                    <span class="says">{ &diagnostic.says }</span>
                 } else {
                     <span class="says">{ word(lang, "remarks-none") }</span>
                 }
             </summary>
-            <ul>{ for rail.remarks.iter().map(|remark| remark_view(remark, on_msg)) }</ul>
+            <ul>{ for rail.remarks.iter().map(|diagnostic| diagnostic_view(diagnostic, on_msg)) }</ul>
         </details>
     }
 }
 
-fn remark_view(remark: &RemarkView, on_msg: &Callback<Msg>) -> Html {
-    let (icon, class) = mark(remark.severity);
-    let (file, line) = (remark.file.clone(), remark.line);
+fn diagnostic_view(diagnostic: &DiagnosticView, on_msg: &Callback<Msg>) -> Html {
+    let (icon, class) = mark(diagnostic.severity);
+    let (file, line) = (diagnostic.file.clone(), diagnostic.line);
     let onclick = on_msg.reform(move |_: MouseEvent| Msg::ShowRemark { file: file.clone(), line });
     let make = |file: &String| {
         let file = file.clone();
@@ -124,11 +124,11 @@ fn remark_view(remark: &RemarkView, on_msg: &Callback<Msg>) -> Html {
             <button {onclick}>
                 <IconView {icon} {class} />
                 <span>
-                    <b>{ &remark.says }</b>{ " " }<code class="mut">{ &remark.place }</code>
-                    if !remark.more.is_empty() { <small>{ &remark.more }</small> }
+                    <b>{ &diagnostic.says }</b>{ " " }<code class="mut">{ &diagnostic.place }</code>
+                    if !diagnostic.more.is_empty() { <small>{ &diagnostic.more }</small> }
                 </span>
             </button>
-            if let Some((file, says)) = &remark.make {
+            if let Some((file, says)) = &diagnostic.make {
                 <button class="btn make" onclick={make(file)}>{ says }</button>
             }
         </li>

@@ -10,7 +10,7 @@ use crate::teach::assignment::{ASSIGNMENT, AssignmentError};
 use crate::teach::hand_in::Trouble;
 use crate::teach::scan::{FoundLink, find_links};
 use crate::teach::{
-    EXERCISE, Handout, Homework, LessonFlaw, OWN, ParsedLesson, Submission, parse_exercise,
+    EXERCISE, Handout, Homework, LessonError, OWN, ParsedLesson, Submission, parse_exercise,
 };
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
@@ -42,7 +42,7 @@ pub(crate) enum InputOutcome {
         is_used: bool,
     },
     Unreadable(InputError),
-    BadExercise(LessonFlaw),
+    BadExercise(LessonError),
     BadAssignment(AssignmentError),
 }
 
@@ -205,7 +205,7 @@ impl Grader {
         InputOutcome::Handout
     }
     /// The exercise's key. An old link in a chat never undoes a correction; a file may bring new wording.
-    fn add_exercise(&mut self, handout: Handout, is_file: bool) -> Result<String, LessonFlaw> {
+    fn add_exercise(&mut self, handout: Handout, is_file: bool) -> Result<String, LessonError> {
         let exercise = match handout {
             Handout::Known(name) => return Ok(name),
             Handout::File(text) => parse_exercise(&text)?,

@@ -39,10 +39,10 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
     };
     let ends_well = open && ends == "author-own-run";
     let says = |check: &DraftCheck, stand: &Stand| match stand {
-        Stand::Wrong(flaw) => {
+        Stand::Wrong(error) => {
             let all: Vec<String> = TABLE.iter().map(Predicate::usage).collect();
             let help = text(lang, "author-help", &[("all", all.join(", ").into())]);
-            let wrong = text(lang, "author-wrong", &[("why", flaw.why(lang).into())]);
+            let wrong = text(lang, "author-wrong", &[("why", error.why(lang).into())]);
             if check.ask.trim().is_empty() { help } else { format!("{wrong}\n{help}") }
         }
         Stand::Known(true, _) => word(lang, "author-true-now"),
@@ -63,7 +63,7 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
             (begins == "author-false-good", word(lang, begins)),
             (ends_well, word(lang, ends)),
         ],
-        works: begins == "author-false-good" && draft.flaw().is_none(),
+        works: begins == "author-false-good" && draft.error().is_none(),
     })
 }
 
@@ -76,7 +76,7 @@ pub(super) fn error(session: &Session, view: &AuthorView) -> Option<String> {
     }
     match view.lights.first()? {
         (false, start) => Some(start.clone()),
-        (true, _) => Some(text(lang, "author-wrong", &[("why", draft.flaw()?.why(lang).into())])),
+        (true, _) => Some(text(lang, "author-wrong", &[("why", draft.error()?.why(lang).into())])),
     }
 }
 

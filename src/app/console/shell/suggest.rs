@@ -249,7 +249,7 @@ pub fn found_it_closed(run: &Run) -> bool {
 }
 
 /// What an operator does about slots that nobody has, or whose master had failed before the run: look, then repair.
-pub fn mend(run: &Run) -> Option<String> {
+pub fn fix(run: &Run) -> Option<String> {
     let world = run.world();
     let entry = home(run)?;
     let (_, service) = run.timeline().services().last()?;
@@ -297,3 +297,6 @@ fn next(run: &Run) -> Option<String> {
     let stirred = until(since, log.len()).last().is_some_and(|&last| place < last);
     (name == "set" || (name == "get" && stirred)).then(|| format!("get {key}"))
 }
+
+#[doc(hidden)]
+pub use self::fix as mend;

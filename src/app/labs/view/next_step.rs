@@ -83,11 +83,11 @@ fn file_problem(session: &Session) -> Option<Advice> {
     }
     missing_files(session).or_else(|| {
         let error = reading.diagnostics.iter().find(|it| it.severity() == Severity::Error);
-        let remark =
+        let diagnostic =
             error.or(reading.diagnostics.iter().find(|it| it.code == Code::ClusterDisabled))?;
-        let told = remark.told(lang);
+        let told = diagnostic.told(lang);
         let says = format!("{} {}", told.says, told.more.join(" "));
-        Some(Advice { says, deeds: vec![file_button(lang, "next-open", &remark.at.file)] })
+        Some(Advice { says, deeds: vec![file_button(lang, "next-open", &diagnostic.at.file)] })
     })
 }
 

@@ -1,6 +1,6 @@
-//! The Lab rail: files, the open file with its remarks at their lines, and Boot.
+//! The Lab rail: files, the open file with its diagnostics at their lines, and Boot.
 
-pub use slotlab_protocol::view::rail::{FileTab, Rail, RemarkView, SourceLine, SpreadView};
+pub use slotlab_protocol::view::rail::{DiagnosticView, FileTab, Rail, SourceLine, SpreadView};
 
 use super::next_step;
 use crate::app::Session;
@@ -19,8 +19,9 @@ const COLOURED: usize = 200_000;
 /// The rail of a session.
 pub fn draw(session: &Session) -> Rail {
     let bench = &session.bench;
-    let remarks = &missing_conf::diagnoses(bench.project());
-    let mut views: Vec<_> = remarks.iter().map(|it| remark_view(session.page.lang, it)).collect();
+    let diagnostics = &missing_conf::diagnoses(bench.project());
+    let mut views: Vec<_> =
+        diagnostics.iter().map(|it| diagnostic_view(session.page.lang, it)).collect();
     if let paths @ [_, _, ..] = &missing_conf::paths(bench.reading())[..] {
         views[0].says = next_step::missing_sentence(session.page.lang, paths);
         views[0].more = word(session.page.lang, "next-conf-effect");
@@ -33,12 +34,12 @@ pub fn draw(session: &Session) -> Rail {
         (Some(_), false) => ("boot-anew", "boot-keeps"),
     };
     Rail {
-        files: bench.files().iter().map(|(path, _)| file_tab(path, &open, remarks)).collect(),
-        lines: lines(&open, &source, remarks),
+        files: bench.files().iter().map(|(path, _)| file_tab(path, &open, diagnostics)).collect(),
+        lines: lines(&open, &source, diagnostics),
         text: source,
         open,
         readers: readers(session),
-        gravest: (0..remarks.len()).min_by_key(|&nth| remarks[nth].severity()),
+        gravest: (0..diagnostics.len()).min_by_key(|&nth| diagnostics[nth].severity()),
         remarks: views,
         line: bench.line(),
         spread: spread(session),
@@ -93,9 +94,9 @@ fn class(severity: Severity) -> &'static str {
     }
 }
 
-fn file_tab(path: &str, open: &str, remarks: &[Diagnostic]) -> FileTab {
+fn file_tab(path: &str, open: &str, diagnostics: &[Diagnostic]) -> FileTab {
     let mine: Vec<Severity> =
-        remarks.iter().filter(|r| &*r.at.file == path).map(Diagnostic::severity).collect();
+        diagnostics.iter().filter(|r| &*r.at.file == path).map(Diagnostic::severity).collect();
     FileTab {
         path: path.to_owned(),
         open: path == open,
@@ -103,13 +104,13 @@ fn file_tab(path: &str, open: &str, remarks: &[Diagnostic]) -> FileTab {
     }
 }
 
-fn lines(path: &str, source: &str, remarks: &[Diagnostic]) -> Vec<SourceLine> {
+fn lines(path: &str, source: &str, diagnostics: &[Diagnostic]) -> Vec<SourceLine> {
     if COLOURED < source.len() {
         return Vec::new();
     }
     let yaml = path.ends_with(".yml") || path.ends_with(".yaml");
     let at = |line: u32| {
-        let here = remarks.iter().filter(|r| &*r.at.file == path && r.at.line == line);
+        let here = diagnostics.iter().filter(|r| &*r.at.file == path && r.at.line == line);
         here.map(Diagnostic::severity).min().map_or("", class)
     };
     source
@@ -141,22 +142,25 @@ fn pieces(line: &str, yaml: bool) -> Vec<(&'static str, String)> {
     pieces
 }
 
-fn remark_view(lang: Lang, remark: &Diagnostic) -> RemarkView {
-    let told = remark.told(lang);
-    let file = remark.at.file.to_string();
-    RemarkView {
-        severity: class(remark.severity()),
+fn diagnostic_view(lang: Lang, diagnostic: &Diagnostic) -> DiagnosticView {
+    let told = diagnostic.told(lang);
+    let file = diagnostic.at.file.to_string();
+    DiagnosticView {
+        severity: class(diagnostic.severity()),
         says: told.says,
         more: told.more.join(" "),
-        make: missing_path(remark).map(|file| {
+        make: missing_path(diagnostic).map(|file| {
             let make = text(lang, "file-make", &[("name", file.as_str().into())]);
             (file, make)
         }),
-        place: match remark.at.line {
+        place: match diagnostic.at.line {
             0 => file.clone(),
             line => format!("{file}:{line}"),
         },
         file,
-        line: remark.at.line,
+        line: diagnostic.at.line,
     }
 }
+
+#[doc(hidden)]
+pub use self::DiagnosticView as RemarkView;

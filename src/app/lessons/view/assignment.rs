@@ -98,8 +98,8 @@ fn unavailable(lang: Lang, nth: usize, reason: &UnavailableExercise<'_>) -> Exer
         UnavailableExercise::UnknownLesson(id) => {
             text(lang, "assignment-unknown-lesson", &[("id", (*id).into())])
         }
-        UnavailableExercise::BadFile(flaw) => {
-            text(lang, "assignment-bad-file", &[("reason", flaw.says(lang).into())])
+        UnavailableExercise::BadFile(error) => {
+            text(lang, "assignment-bad-file", &[("reason", error.says(lang).into())])
         }
     };
     let title = text(lang, "assignment-exercise", &[("nth", (nth + 1).into())]);

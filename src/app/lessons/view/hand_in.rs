@@ -30,8 +30,8 @@ fn single_offer(session: &Session) -> Option<Offer> {
         name: name.clone(),
         ..Offer::default()
     };
-    if let Some(flaw) = &class.flaw {
-        return Some(none("exercise-wrong", flaw.says(lang)));
+    if let Some(error) = &class.flaw {
+        return Some(none("exercise-wrong", error.says(lang)));
     }
     let Some(lesson) = class.offered_lesson() else {
         let (title, says) = match (class.library().is_empty(), class.failed) {

@@ -101,15 +101,15 @@ fn other_version(lang: Lang, run: &Run) -> Option<Rich> {
 
 /// Until something is done in a project that follows its tags: a tag that names another release than the one that runs.
 fn nearest_version(session: &Session, run: &Run) -> Option<Rich> {
-    let remark = session
+    let diagnostic = session
         .bench
         .project()
         .diagnostics
         .iter()
-        .find(|remark| remark.code == Code::ImageOther)?;
+        .find(|diagnostic| diagnostic.code == Code::ImageOther)?;
     let is_new =
         run.deeds() == 0 && server_choice::read(session.bench.files()) == Some(ServerChoice::Image);
-    is_new.then(|| Rich::of(&remark.told(session.page.lang).says))
+    is_new.then(|| Rich::of(&diagnostic.told(session.page.lang).says))
 }
 
 /// The atomic migrations that are under way, and those that ended after the last fault or repair and a short time ago.

@@ -81,10 +81,10 @@ pub fn opening(session: &Session) -> Option<OpeningView> {
                 close: word(lang, "opening-cancel"),
             }
         }
-        Opening::Failed(flaw) => {
-            let (says, mend) = script::flaw(lang, flaw);
+        Opening::Failed(error) => {
+            let (says, fix) = script::recording_error(lang, error);
             let (title, close) = (word(lang, "opening-failed"), word(lang, "close"));
-            OpeningView { title, says, mend, percent: None, close }
+            OpeningView { title, says, mend: fix, percent: None, close }
         }
     })
 }

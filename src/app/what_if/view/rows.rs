@@ -57,7 +57,7 @@ fn row(
     view.class = worst.unwrap_or(tally.verdict()).name().into();
     (view.downtime, view.lost_writes) = (row.downtime, output::lost_writes(lang, tally));
     view.client_downtime = output::client::downtime(lang, tally);
-    view.client_remarks = output::client::remarks(lang, tally);
+    view.client_remarks = output::client::diagnostics(lang, tally);
     view.client_fails = tally.has_unrecovered_client();
     if tally.verdict() != Verdict::StaysUp {
         let share = output::slots_down(lang, tally);

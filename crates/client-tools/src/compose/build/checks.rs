@@ -2,7 +2,7 @@
 
 use super::namespaces::Spaces;
 use super::{Planned, server::Built};
-use crate::compose::remark::{Code, FilePlace, Remarks};
+use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::shapes::config::EndpointType;
 use crate::shapes::spec::{Namespace, Restart};
 use crate::words::Millis;
@@ -22,21 +22,21 @@ struct Seen<'a> {
 }
 
 /// Looks at every server, alone and beside the others.
-pub(super) fn check(planned: &[Planned], spaces: &Spaces, remarks: &mut Remarks) {
+pub(super) fn check(planned: &[Planned], spaces: &Spaces, diagnostics: &mut Diagnostics) {
     let servers: Vec<Seen> = planned
         .iter()
         .enumerate()
         .filter_map(|(ix, it)| Some(Seen { ix, it, built: it.server.as_ref()? }))
         .collect();
-    shared_namespaces(planned, spaces, &servers, remarks);
-    ports_differ(spaces, &servers, remarks);
-    host_ports_differ(planned, spaces, remarks);
+    shared_namespaces(planned, spaces, &servers, diagnostics);
+    ports_differ(spaces, &servers, diagnostics);
+    host_ports_differ(planned, spaces, diagnostics);
     for server in &servers {
-        alone(server, &servers, spaces, remarks);
-        published(server, &servers, spaces, remarks);
+        alone(server, &servers, spaces, diagnostics);
+        published(server, &servers, spaces, diagnostics);
     }
-    places_differ(&servers, remarks);
-    ports_unused(planned, spaces, &servers, remarks);
+    places_differ(&servers, diagnostics);
+    ports_unused(planned, spaces, &servers, diagnostics);
 }
 
 /// Several servers in the network of one container: when that stops, all lose theirs.
@@ -44,7 +44,7 @@ fn shared_namespaces(
     planned: &[Planned],
     spaces: &Spaces,
     servers: &[Seen],
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) {
     for (number, namespace) in spaces.list.iter().enumerate() {
         let Some(owner) = namespace.owner.map(|ix| &planned[usize::from(ix.0)]) else { continue };
@@ -54,13 +54,13 @@ fn shared_namespaces(
             servers.iter().any(|s| namespace.owner.is_some_and(|ix| usize::from(ix.0) == s.ix));
         if 1 < inside && (is_server || inside == servers.len()) {
             let args = [("container", owner.name.clone()), ("count", inside.to_string())];
-            remarks.add(&owner.service.at, Code::SharedNamespace, args);
+            diagnostics.add(&owner.service.at, Code::SharedNamespace, args);
         }
     }
 }
 
 /// Two servers of one namespace cannot listen on one port.
-fn ports_differ(spaces: &Spaces, servers: &[Seen], remarks: &mut Remarks) {
+fn ports_differ(spaces: &Spaces, servers: &[Seen], diagnostics: &mut Diagnostics) {
     let mut taken: BTreeMap<(u16, u16, Vec<IpAddr>), &str> = BTreeMap::new();
     for Seen { ix, it, built } in servers {
         let config = &built.server.config;
@@ -69,14 +69,14 @@ fn ports_differ(spaces: &Spaces, servers: &[Seen], remarks: &mut Remarks) {
             let key = (spaces.of[*ix].0, port, config.bind.clone());
             if let Some(first) = taken.insert(key, &it.name) {
                 let args = [("port", port.to_string()), ("first", first.to_owned())];
-                remarks.add(built.place("port"), Code::PortTwice, args);
+                diagnostics.add(built.place("port"), Code::PortTwice, args);
             }
         }
     }
 }
 
 /// Docker forwards a port of the host to one container only.
-fn host_ports_differ(planned: &[Planned], spaces: &Spaces, remarks: &mut Remarks) {
+fn host_ports_differ(planned: &[Planned], spaces: &Spaces, diagnostics: &mut Diagnostics) {
     let mut taken: BTreeMap<(u16, Ipv4Addr), &FilePlace> = BTreeMap::new();
     for (ix, it) in planned.iter().enumerate() {
         if spaces.of(ix).owner.map(|owner| usize::from(owner.0)) != Some(ix) {
@@ -88,14 +88,19 @@ fn host_ports_differ(planned: &[Planned], spaces: &Spaces, remarks: &mut Remarks
             if let Some(first) = taken.insert(key, &port.at) {
                 let line = first.line.to_string();
                 let args = [("port", key.0.to_string()), ("first", line)];
-                remarks.add(&port.at, Code::HostPortTwice, args);
+                diagnostics.add(&port.at, Code::HostPortTwice, args);
             }
         }
     }
 }
 
 /// A port is published to which nothing in the container listens.
-fn ports_unused(planned: &[Planned], spaces: &Spaces, servers: &[Seen], remarks: &mut Remarks) {
+fn ports_unused(
+    planned: &[Planned],
+    spaces: &Spaces,
+    servers: &[Seen],
+    diagnostics: &mut Diagnostics,
+) {
     for (ix, it) in planned.iter().enumerate().filter(|(_, it)| it.inside.is_none()) {
         let here = |server: &&Seen| spaces.of[server.ix] == spaces.of[ix];
         let known =
@@ -108,14 +113,14 @@ fn ports_unused(planned: &[Planned], spaces: &Spaces, servers: &[Seen], remarks:
             };
             if !servers.iter().filter(here).any(listens) {
                 let args = [("port", number.to_string()), ("service", it.service.name.clone())];
-                remarks.add(&port.at, Code::PortUnused, args);
+                diagnostics.add(&port.at, Code::PortUnused, args);
             }
         }
     }
 }
 
 /// What one server's own configuration says.
-fn alone(server: &Seen, servers: &[Seen], spaces: &Spaces, remarks: &mut Remarks) {
+fn alone(server: &Seen, servers: &[Seen], spaces: &Spaces, diagnostics: &mut Diagnostics) {
     let Seen { ix, it, built } = server;
     let config = &built.server.config;
     let timeout = config.cluster_node_timeout;
@@ -125,40 +130,40 @@ fn alone(server: &Seen, servers: &[Seen], spaces: &Spaces, remarks: &mut Remarks
     }
     if !config.cluster_enabled {
         let service = [("service", it.service.name.clone())];
-        return remarks.add(&built.at, Code::ClusterDisabled, service);
+        return diagnostics.add(&built.at, Code::ClusterDisabled, service);
     }
     if timeout < LOW_TIMEOUT {
-        remarks.add(built.place("cluster-node-timeout"), Code::NodeTimeoutLow, ms());
+        diagnostics.add(built.place("cluster-node-timeout"), Code::NodeTimeoutLow, ms());
     }
     if HIGH_TIMEOUT < timeout {
-        remarks.add(built.place("cluster-node-timeout"), Code::NodeTimeoutHigh, ms());
+        diagnostics.add(built.place("cluster-node-timeout"), Code::NodeTimeoutHigh, ms());
     }
     if !config.appendonly && !matches!(it.service.restart, Restart::No) {
-        remarks.add(&it.service.restart_at, Code::EmptyMasterReturns, []);
+        diagnostics.add(&it.service.restart_at, Code::EmptyMasterReturns, []);
     }
     if config.requirepass.is_some() && config.masterauth.is_none() {
-        remarks.add(built.place("requirepass"), Code::MasterauthMissing, []);
+        diagnostics.add(built.place("requirepass"), Code::MasterauthMissing, []);
     }
     let others = servers.iter().any(|other| spaces.of[other.ix] != spaces.of[*ix]);
     if others && !config.bind.is_empty() && config.bind.iter().all(IpAddr::is_loopback) {
         let address = [("address", config.bind[0].to_string())];
-        remarks.add(built.place("bind"), Code::BindLoopback, address);
+        diagnostics.add(built.place("bind"), Code::BindLoopback, address);
     }
     if let Some(ip) = config.announce_ip.as_ref().filter(|ip| others && is_loopback(ip)) {
         let address = [("address", ip.to_string())];
-        remarks.add_once(built.place("cluster-announce-ip"), Code::AnnounceLoopback, address);
+        diagnostics.add_once(built.place("cluster-announce-ip"), Code::AnnounceLoopback, address);
     }
     let set = built.loaded.place("protected-mode");
     if let Some(at) = set.filter(|_| others && config.users()[0].nopass) {
         let on = config.get("protected-mode").is_some_and(|text| text == "yes");
         if on && config.bind.is_empty() {
-            remarks.add(at, Code::ProtectedMode, []);
+            diagnostics.add(at, Code::ProtectedMode, []);
         }
     }
 }
 
 /// What clients outside and nodes elsewhere make of the ports that are published for a server.
-fn published(server: &Seen, servers: &[Seen], spaces: &Spaces, remarks: &mut Remarks) {
+fn published(server: &Seen, servers: &[Seen], spaces: &Spaces, diagnostics: &mut Diagnostics) {
     let config = &server.built.server.config;
     let namespace = spaces.of(server.ix);
     let port_of = |port: u16| namespace.published.iter().find(|p| p.container_port == port);
@@ -167,22 +172,22 @@ fn published(server: &Seen, servers: &[Seen], spaces: &Spaces, remarks: &mut Rem
     }
     let at = &port_place(server, spaces).unwrap_or_else(|| server.it.service.at.clone());
     // Where the job that makes the cluster needs that port, this was said already, and for certain.
-    if port_of(config.bus_port()).is_none() && !remarks.has(Code::BusPortClosed) {
+    if port_of(config.bus_port()).is_none() && !diagnostics.has(Code::BusPortClosed) {
         let args = [("port", config.port.to_string()), ("bus", config.bus_port().to_string())];
-        remarks.add_once(at, Code::BusPortNotPublished, args);
+        diagnostics.add_once(at, Code::BusPortNotPublished, args);
     }
     if config.preferred_endpoint_type != EndpointType::Ip {
         // Clients are told no address at all.
         if let Some(name) = config.endpoint_name().filter(|name| namespace.names.contains(name)) {
             let at = server.built.place("cluster-preferred-endpoint-type");
-            remarks.add_once(at, Code::AnnounceInnerName, [("name", name.clone())]);
+            diagnostics.add_once(at, Code::AnnounceInnerName, [("name", name.clone())]);
         }
         return;
     }
     let shared = servers.iter().filter(|other| spaces.of[other.ix] == spaces.of[server.ix]).count();
     let known = config.announce_ip.is_some() || 1 < shared;
     if let Some(address) = inner_address(namespace).filter(|_| !known) {
-        remarks.add_once(at, Code::AnnounceMissing, [("address", address.to_string())]);
+        diagnostics.add_once(at, Code::AnnounceMissing, [("address", address.to_string())]);
     }
 }
 
@@ -201,7 +206,7 @@ fn port_place(server: &Seen, spaces: &Spaces) -> Option<FilePlace> {
 }
 
 /// Two servers must not share a file, a folder or an announced address.
-fn places_differ(servers: &[Seen], remarks: &mut Remarks) {
+fn places_differ(servers: &[Seen], diagnostics: &mut Diagnostics) {
     let mut files: BTreeMap<&str, &str> = BTreeMap::new();
     let mut folders: BTreeMap<&str, (&str, &str)> = BTreeMap::new();
     let mut announced: BTreeMap<(&str, u16), &str> = BTreeMap::new();
@@ -212,24 +217,24 @@ fn places_differ(servers: &[Seen], remarks: &mut Remarks) {
         // Of two containers with one name only one is made: that was said.
         if let Some(first) = files.insert(&built.server.disk, name).filter(|first| *first != name) {
             let args = [("file", config.cluster_config_file.clone()), ("first", first.into())];
-            remarks.add(built.place("cluster-config-file"), Code::NodesConfShared, args);
+            diagnostics.add(built.place("cluster-config-file"), Code::NodesConfShared, args);
         } else if let Some((first, file)) =
             folders.insert(&built.folder, (name, &config.cluster_config_file))
             && file != config.cluster_config_file
             && reported.insert(&built.folder)
         {
             let args = [("folder", built.folder.clone()), ("first", first.into())];
-            remarks.add(&it.service.at, Code::DataFolderShared, args);
+            diagnostics.add(&it.service.at, Code::DataFolderShared, args);
         }
         let port = if config.announce_port == 0 { config.port } else { config.announce_port };
         let Some(ip) = &config.announce_ip else { continue };
         // That it leads nobody anywhere was said, once for all.
-        if is_loopback(ip) && remarks.has(Code::AnnounceLoopback) {
+        if is_loopback(ip) && diagnostics.has(Code::AnnounceLoopback) {
             continue;
         }
         if let Some(first) = announced.insert((ip, port), name) {
             let args = [("address", format!("{ip}:{port}")), ("first", first.into())];
-            remarks.add_once(built.place("cluster-announce-ip"), Code::AnnounceSame, args);
+            diagnostics.add_once(built.place("cluster-announce-ip"), Code::AnnounceSame, args);
         }
     }
 }

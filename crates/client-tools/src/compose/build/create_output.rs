@@ -7,10 +7,10 @@ use super::job::{Create, MAX_NODES, address};
 use super::reach::Ways;
 use crate::cli::pins::{is_reachable_by_swaps, pin_pairs};
 use crate::compose::diagnostic::DiagnosticCode;
+use crate::compose::diagnostics::Diagnostics;
 use crate::compose::env::shorten;
 use crate::compose::model::fields::PlacedText;
 use crate::compose::model::{CREATE_OUTPUT, Project};
-use crate::compose::remark::Remarks;
 use crate::manager::affinity::Placement;
 use crate::manager::allocate::{group_by_host, interleave};
 use crate::manager::assign::assign;
@@ -39,10 +39,10 @@ pub(super) fn read(
     project: &Project,
     files: &Files,
     ways: &Ways,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Vec<PinnedNode> {
     let path = project.create_output.as_ref();
-    path.map_or_else(Vec::new, |path| read_file(path, files, ways, remarks))
+    path.map_or_else(Vec::new, |path| read_file(path, files, ways, diagnostics))
 }
 
 pub(super) fn apply(mut spec: Spec, nodes: &[PinnedNode]) -> Spec {
@@ -63,7 +63,7 @@ fn read_file(
     path: &PlacedText,
     files: &Files,
     ways: &Ways,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Vec<PinnedNode> {
     let key = ("key", CREATE_OUTPUT.to_owned());
     let file = clean(&path.value).unwrap_or_else(|| shorten(&path.value));
@@ -74,7 +74,7 @@ fn read_file(
         // The output itself was pasted in place of its path.
         None if path.value.contains('\n') => Err(DiagnosticCode::CreateOutputIncomplete),
         None => {
-            remarks.report(
+            diagnostics.report(
                 &path.at,
                 DiagnosticCode::CreateOutputMissing,
                 vec![key, ("file", file)],
@@ -83,7 +83,7 @@ fn read_file(
         }
     };
     found.unwrap_or_else(|code| {
-        remarks.report(&path.at, code, vec![key]);
+        diagnostics.report(&path.at, code, vec![key]);
         Vec::new()
     })
 }

@@ -2,10 +2,10 @@
 
 use super::Surroundings;
 use crate::compose::contents::{self, Contents, split};
+use crate::compose::diagnostics::{Code, Diagnostics};
 use crate::compose::dockerfile;
 use crate::compose::env::Env;
 use crate::compose::model::{ComposeService, Project};
-use crate::compose::remark::{Code, Remarks};
 
 /// The most bytes of env files that are read for all services together.
 pub(super) const ENV_BYTES: usize = 4 << 20;
@@ -22,16 +22,16 @@ pub(super) struct ImageStore<'a> {
 
 impl ImageStore<'_> {
     /// What is in the image of a service.
-    pub(super) fn of(&self, service: &ComposeService, remarks: &mut Remarks) -> Contents {
-        if let Some(built) = self.build(service, MAX_IMAGE_DEPTH, remarks) {
+    pub(super) fn of(&self, service: &ComposeService, diagnostics: &mut Diagnostics) -> Contents {
+        if let Some(built) = self.build(service, MAX_IMAGE_DEPTH, diagnostics) {
             return built;
         }
         let Some(image) = &service.image else {
-            remarks.add(&service.at, Code::ImageMissing, [("service", service.name.clone())]);
+            diagnostics.add(&service.at, Code::ImageMissing, [("service", service.name.clone())]);
             return Contents { unclear: true, folder: "/".into(), ..Contents::default() };
         };
-        self.built_as(&image.value, service, MAX_IMAGE_DEPTH, remarks).unwrap_or_else(|| {
-            crate::compose::image::read(image, self.around.server, remarks);
+        self.built_as(&image.value, service, MAX_IMAGE_DEPTH, diagnostics).unwrap_or_else(|| {
+            crate::compose::image::read(image, self.around.server, diagnostics);
             contents::of(&image.value)
         })
     }
@@ -40,16 +40,17 @@ impl ImageStore<'_> {
         &self,
         service: &ComposeService,
         depth: u32,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) -> Option<Contents> {
-        let base =
-            |name: &str, remarks: &mut Remarks| self.built_as(name, service, depth - 1, remarks);
+        let base = |name: &str, diagnostics: &mut Diagnostics| {
+            self.built_as(name, service, depth - 1, diagnostics)
+        };
         Some(dockerfile::build(
             service.build.as_ref()?,
             self.around.files,
             self.around.env,
             &base,
-            remarks,
+            diagnostics,
         ))
     }
 
@@ -59,7 +60,7 @@ impl ImageStore<'_> {
         name: &str,
         user: &ComposeService,
         depth: u32,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) -> Option<Contents> {
         let tagged = |name: &str| match split(name) {
             (path, "") => format!("{path}:latest"),
@@ -75,10 +76,10 @@ impl ImageStore<'_> {
         };
         let builder = self.project.services.iter().find(is_builder)?;
         if depth == 0 {
-            remarks.add_limit(&user.at, "images", MAX_IMAGE_DEPTH as usize);
+            diagnostics.add_limit(&user.at, "images", MAX_IMAGE_DEPTH as usize);
             return None;
         }
-        self.build(builder, depth, remarks)
+        self.build(builder, depth, diagnostics)
     }
 }
 
@@ -87,7 +88,7 @@ pub(super) fn environment(
     service: &ComposeService,
     around: &Surroundings,
     budget: &mut usize,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Env {
     let mut inside = Env::default();
     // An env file can name the variables of `environment:`, too.
@@ -105,17 +106,17 @@ pub(super) fn environment(
             Some((name, text)) if text.len() <= *budget => {
                 *budget -= text.len();
                 if file.raw {
-                    inside.read_raw(name, text, around.env, remarks)
+                    inside.read_raw(name, text, around.env, diagnostics)
                 } else {
-                    inside.read(name, text, &outer, remarks)
+                    inside.read(name, text, &outer, diagnostics)
                 }
             }
             Some((_, text)) => {
                 let sizes = [("bytes", text.len().to_string()), ("limit", ENV_BYTES.to_string())];
-                remarks.add(&path.at, Code::FileTooLarge, sizes);
+                diagnostics.add(&path.at, Code::FileTooLarge, sizes);
             }
             None if file.required => {
-                remarks.add(&path.at, Code::EnvFileMissing, [("file", path.value.clone())])
+                diagnostics.add(&path.at, Code::EnvFileMissing, [("file", path.value.clone())])
             }
             None => {}
         }

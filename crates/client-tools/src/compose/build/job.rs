@@ -4,9 +4,9 @@ use super::launch::{Launch, command_place};
 use super::reach::Ways;
 use super::rehearse::Called;
 use super::{Planned, until};
+use crate::compose::diagnostics::{Code, Diagnostics};
 use crate::compose::env::shorten;
 use crate::compose::model::Project;
-use crate::compose::remark::{Code, Remarks};
 use crate::shapes::spec::{Restart, Until};
 use crate::words::Millis;
 use std::net::IpAddr;
@@ -35,7 +35,7 @@ pub(super) struct Create<'a> {
 }
 
 /// Looks at every job that makes a cluster.
-pub(super) fn check(project: &Project, ways: &Ways, remarks: &mut Remarks) {
+pub(super) fn check(project: &Project, ways: &Ways, diagnostics: &mut Diagnostics) {
     let planned = ways.planned;
     let jobs: Vec<Create> =
         planned.iter().enumerate().flat_map(|(ix, it)| Create::all(ix, it)).collect();
@@ -48,15 +48,15 @@ pub(super) fn check(project: &Project, ways: &Ways, remarks: &mut Remarks) {
     let known = |it: &Planned| it.server().is_some_and(|server| server.nodes_conf.is_some());
     let starts_apart = !unclear && !planned.iter().any(known);
     if jobs.is_empty() && FEWEST_MASTERS <= clustered && starts_apart {
-        remarks.add(&project.at, Code::CreateMissing, []);
+        diagnostics.add(&project.at, Code::CreateMissing, []);
     }
     // What a broken script passes to redis-cli is no second mistake.
-    let is_broken = remarks.has(Code::ScriptLineEnds);
+    let is_broken = diagnostics.has(Code::ScriptLineEnds);
     let joined = joined_later(ways);
     for job in jobs.iter().filter(|_| !is_broken) {
-        job.arguments(planned, remarks);
-        job.timing(planned, remarks);
-        job.nodes(ways, &joined, remarks);
+        job.arguments(planned, diagnostics);
+        job.timing(planned, diagnostics);
+        job.nodes(ways, &joined, diagnostics);
     }
 }
 
@@ -144,7 +144,7 @@ impl<'a> Create<'a> {
         Some(Create { ix, it, nodes, replicas, confirmed, sleep, waited: false, ends: true })
     }
 
-    fn arguments(&self, planned: &[Planned], remarks: &mut Remarks) {
+    fn arguments(&self, planned: &[Planned], diagnostics: &mut Diagnostics) {
         let at = command_place(self.it.service);
         let masters = self.nodes.len() / self.replicas.saturating_add(1);
         if masters < FEWEST_MASTERS {
@@ -153,26 +153,26 @@ impl<'a> Create<'a> {
                 ("replicas", self.replicas.to_string()),
                 ("masters", masters.to_string()),
             ];
-            remarks.add(at, Code::CreateTooFewMasters, args);
+            diagnostics.add(at, Code::CreateTooFewMasters, args);
         }
         if !self.confirmed {
-            remarks.add(at, Code::CreateUnconfirmed, []);
+            diagnostics.add(at, Code::CreateUnconfirmed, []);
         }
         let by_name = self.nodes.iter().find(|(host, _)| host.parse::<IpAddr>().is_err());
         // Where nodes announce names, names are what everybody sees.
         let announced = planned.iter().filter_map(|it| it.server()?.config.announce_ip.as_ref());
         let named = announced.clone().any(|name| name.parse::<IpAddr>().is_err());
         if let Some((name, _)) = by_name.filter(|(name, _)| !named && !name.is_empty()) {
-            remarks.add(at, Code::CreateHostname, [("name", (*name).into())]);
+            diagnostics.add(at, Code::CreateHostname, [("name", (*name).into())]);
         }
         if self.it.service.restart == Restart::Always && self.ends {
             let restart = [("restart", "always".into())];
-            remarks.add(&self.it.service.restart_at, Code::CreateRestarts, restart);
+            diagnostics.add(&self.it.service.restart_at, Code::CreateRestarts, restart);
         }
     }
 
     /// `depends_on` waits until a container runs, not until its server answers.
-    fn timing(&self, planned: &[Planned], remarks: &mut Remarks) {
+    fn timing(&self, planned: &[Planned], diagnostics: &mut Diagnostics) {
         let healthy = |name: &str| {
             let target = planned.iter().find(|other| other.it_is(name));
             target.is_some_and(|other| {
@@ -187,13 +187,13 @@ impl<'a> Create<'a> {
                 ("service", self.it.service.name.clone()),
                 ("nodes", self.nodes.len().to_string()),
             ];
-            remarks.add(at, Code::CreateBeforeReady, args);
+            diagnostics.add(at, Code::CreateBeforeReady, args);
         }
     }
 
     /// Every node named must be there, and every node that is there should be named. One that is named
     /// wrongly is not also one that was left out.
-    fn nodes(&self, ways: &Ways, joined: &[bool], remarks: &mut Remarks) {
+    fn nodes(&self, ways: &Ways, joined: &[bool], diagnostics: &mut Diagnostics) {
         let at = command_place(self.it.service);
         let client = |it: &Planned| it.server().map(|server| server.config.port);
         let mut named = joined.to_vec();
@@ -204,7 +204,7 @@ impl<'a> Create<'a> {
             match found.first() {
                 None if end.is_some_and(|end| ways.is_unclear(end)) => {}
                 None => unknown.push(format!("{host}:{port}")),
-                Some(&first) => self.bus(host, port, first, ways, remarks),
+                Some(&first) => self.bus(host, port, first, ways, diagnostics),
             }
             for ix in found {
                 named[ix] = true;
@@ -212,18 +212,18 @@ impl<'a> Create<'a> {
         }
         if let Some(first) = unknown.first().cloned() {
             let args = [("address", shorten(&unknown.join(", "))), ("first", first)];
-            return remarks.add(at, Code::CreateUnknownNode, args);
+            return diagnostics.add(at, Code::CreateUnknownNode, args);
         }
         for (it, _) in ways.planned.iter().zip(named).filter(|(_, named)| !named) {
             if it.server().is_some_and(|server| server.config.cluster_enabled) {
                 let container = [("container", it.name.clone())];
-                remarks.add(at, Code::CreateLeavesOut, container);
+                diagnostics.add(at, Code::CreateLeavesOut, container);
             }
         }
     }
 
     /// `CLUSTER MEET` goes to the same address, at a port 10000 higher.
-    fn bus(&self, host: &str, port: u16, node: usize, ways: &Ways, remarks: &mut Remarks) {
+    fn bus(&self, host: &str, port: u16, node: usize, ways: &Ways, diagnostics: &mut Diagnostics) {
         let it = &ways.planned[node];
         let Some(bus) = port.checked_add(BUS_OFFSET) else { return };
         let nodes = |it: &Planned| it.server().map(|server| server.config.bus_port());
@@ -235,7 +235,7 @@ impl<'a> Create<'a> {
             let at = it.service.ports.first().map_or(&it.service.at, |port| &port.at);
             let args =
                 [("address", format!("{host}:{bus}")), ("publish", format!("{bus}:{inner}"))];
-            remarks.add_once(at, Code::BusPortClosed, args);
+            diagnostics.add_once(at, Code::BusPortClosed, args);
         }
     }
 }

@@ -5,9 +5,9 @@
 
 use super::rehearse::{Called, ContainerFiles, Rehearsal, Served, matters, rehearse};
 use crate::compose::contents::Contents;
+use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::env::shorten;
 use crate::compose::model::ComposeService;
-use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::internal::variables::Variables;
 use crate::shapes::start::Start;
 use crate::shell::program;
@@ -138,10 +138,10 @@ impl Recipe {
     }
 
     /// Reports that `docker exec` lacks variables. Only an image with Redis runs anything here.
-    pub(super) fn check_variables(&self, service: &ComposeService, remarks: &mut Remarks) {
+    pub(super) fn check_variables(&self, service: &ComposeService, diagnostics: &mut Diagnostics) {
         let bytes: usize = self.own_variables().map(|(name, value)| name.len() + value.len()).sum();
         if self.image.has_redis && MAX_VARIABLE_BYTES < bytes {
-            remarks.add_limit(&service.at, "variable-bytes", MAX_VARIABLE_BYTES);
+            diagnostics.add_limit(&service.at, "variable-bytes", MAX_VARIABLE_BYTES);
         }
     }
 
@@ -212,7 +212,7 @@ impl Recipe {
         &self,
         service: &ComposeService,
         home: ContainerHome<'_>,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) -> Launched {
         let mut start = Start {
             hostname: home.hostname,
@@ -239,12 +239,12 @@ impl Recipe {
                 || command_place(service).clone(),
                 |file| FilePlace::file(&file).line(1),
             );
-            remarks.add(&at, Code::ScriptLineEnds, []);
+            diagnostics.add(&at, Code::ScriptLineEnds, []);
         }
         let is_broken = !found.crlf_scripts.is_empty();
-        let mut unsaid = Remarks::default();
-        let remarks = if is_broken { &mut unsaid } else { remarks };
-        let mut launched = self.sort(start, found, service, remarks);
+        let mut unsaid = Diagnostics::default();
+        let diagnostics = if is_broken { &mut unsaid } else { diagnostics };
+        let mut launched = self.sort(start, found, service, diagnostics);
         launched.unclear |= self.image.unclear || is_broken;
         launched
     }
@@ -255,10 +255,10 @@ impl Recipe {
         start: Start,
         found: Rehearsal,
         service: &ComposeService,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) -> Launched {
         let at = command_place(service);
-        self.tell(&found, service, remarks);
+        self.tell(&found, service, diagnostics);
         let unclear = !found.unknown.is_empty() || found.spent;
         let is_sentinel = |server: &Served| {
             server.argv[0] == "redis-sentinel"
@@ -288,7 +288,7 @@ impl Recipe {
             };
         }
         if found.ends && found.last.is_none() {
-            remarks.add(at, Code::ShellEnds, [("service", service.name.clone())]);
+            diagnostics.add(at, Code::ShellEnds, [("service", service.name.clone())]);
         }
         let mut beside: Vec<Launch> = found.servers.iter().filter(real).map(server).collect();
         let ends = found.ends;
@@ -309,12 +309,12 @@ impl Recipe {
     }
 
     /// What a reader has to know of a script.
-    fn tell(&self, found: &Rehearsal, service: &ComposeService, remarks: &mut Remarks) {
+    fn tell(&self, found: &Rehearsal, service: &ComposeService, diagnostics: &mut Diagnostics) {
         let at = command_place(service);
         let does_redis =
             found.last.is_some() || !found.servers.is_empty() || !found.calls.is_empty();
         if found.spent {
-            remarks.add(at, Code::ScriptSpent, [("service", service.name.clone())]);
+            diagnostics.add(at, Code::ScriptSpent, [("service", service.name.clone())]);
         }
         // A script that fails in an unknown image may need that image's files.
         if found.unknown.is_empty() && (does_redis || !self.may_be_redis()) {
@@ -322,23 +322,23 @@ impl Recipe {
         }
         if does_redis || self.image.has_redis {
             let command = [("command", shorten(&found.unknown.join(", ")))];
-            remarks.add(at, Code::CommandNotUnderstood, command);
+            diagnostics.add(at, Code::CommandNotUnderstood, command);
         } else {
-            self.tell_image(service, remarks);
+            self.tell_image(service, diagnostics);
         }
     }
 
     /// That nothing is known of the image, once for all who use it.
-    pub(super) fn tell_image(&self, service: &ComposeService, remarks: &mut Remarks) {
+    pub(super) fn tell_image(&self, service: &ComposeService, diagnostics: &mut Diagnostics) {
         if self.image.has_redis || self.image.name.is_empty() {
             return;
         }
         let at = service.image.as_ref().map_or_else(|| command_place(service), |image| &image.at);
-        remarks.add(at, Code::UnknownImage, [("image", shorten(&self.image.name))]);
+        diagnostics.add(at, Code::UnknownImage, [("image", shorten(&self.image.name))]);
     }
 
     fn server(&self, served: &Served, start: &Start) -> Launch {
-        // What is mounted is looked up where it comes from, so that remarks know the place.
+        // What is mounted is looked up where it comes from, so that diagnostics know the place.
         let is_new = |path: &String, text: &Arc<str>| {
             start.files.get(path).is_none_or(|old| **old != **text) || self.files.contains_key(path)
         };

@@ -2,8 +2,8 @@
 
 use super::Planned;
 use crate::compose::diagnostic::Diagnostic;
+use crate::compose::diagnostics::{Code, Diagnostics};
 use crate::compose::host_paths::is_absolute;
-use crate::compose::remark::{Code, Remarks};
 use crate::shapes::files::clean;
 use crate::shapes::spec::Server;
 
@@ -17,15 +17,16 @@ pub(super) fn is_tls_only(server: &Server) -> bool {
 }
 
 /// Reports TLS and files outside of the project, and marks the containers that they concern.
-pub(super) fn report(planned: &mut [Planned], remarks: &mut Remarks) {
+pub(super) fn report(planned: &mut [Planned], diagnostics: &mut Diagnostics) {
     let mut outside = Vec::new();
-    remarks.refine(|remark| {
-        let path = remark.missing_file().filter(|path| is_absolute(path) || clean(path).is_none());
-        let Some(path) = path.map(str::to_owned) else { return Some(remark) };
-        outside.push(remark.at.clone());
+    diagnostics.refine(|diagnostic| {
+        let path =
+            diagnostic.missing_file().filter(|path| is_absolute(path) || clean(path).is_none());
+        let Some(path) = path.map(str::to_owned) else { return Some(diagnostic) };
+        outside.push(diagnostic.at.clone());
         // The first one stands for all: a project's paths share their root.
         (outside.len() == 1).then(|| Diagnostic {
-            at: remark.at,
+            at: diagnostic.at,
             code: Code::PathOutside.into(),
             args: vec![("path", path)],
         })
@@ -33,7 +34,7 @@ pub(super) fn report(planned: &mut [Planned], remarks: &mut Remarks) {
     for it in planned {
         let Some(built) = &it.server else { continue };
         if has_tls(&built.server) {
-            remarks.add_once(built.place("tls-port"), Code::Tls, []);
+            diagnostics.add_once(built.place("tls-port"), Code::Tls, []);
         }
         it.unclear |= has_tls(&built.server) || built.is_bare && !outside.is_empty();
     }

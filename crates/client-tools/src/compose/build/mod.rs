@@ -21,11 +21,11 @@ mod sight;
 
 use super::Configs;
 
+use super::diagnostics::{Code, Diagnostics};
 use super::env::{Env, shorten};
 use super::lab::LabFile;
 use super::model::fields::PlacedText;
 use super::model::{ComposeService, Project};
-use super::remark::{Code, Remarks};
 use crate::shapes::Spec;
 use crate::shapes::files::Files;
 use crate::shapes::spec::{
@@ -82,24 +82,31 @@ struct Planned<'a> {
 pub(super) fn build(
     project: &Project,
     around: &Surroundings,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Option<(Spec, Configs)> {
     let Surroundings { files, lab, env, running, .. } = *around;
-    let prefix = project_name(project, lab, env, remarks);
-    let services = active(project, &profiles(lab, env), remarks);
-    let order = order::order(project, &services, remarks);
-    let mut planned = plan(&services, &ImageStore { project, prefix: &prefix, around }, remarks)?;
+    let prefix = project_name(project, lab, env, diagnostics);
+    let services = active(project, &profiles(lab, env), diagnostics);
+    let order = order::order(project, &services, diagnostics);
+    let mut planned =
+        plan(&services, &ImageStore { project, prefix: &prefix, around }, diagnostics)?;
     planned.iter_mut().for_each(|it| it.is_down = lab.stopped.contains(&it.service.name));
-    let mut networks = Networks::new(project, &prefix, &services, running, remarks);
-    let mut spaces = Spaces::new(&services, &order, &planned, &mut networks, remarks);
-    launch_all(&mut planned, &mut spaces, &networks, (files, project), remarks);
+    let mut networks = Networks::new(project, &prefix, &services, running, diagnostics);
+    let mut spaces = Spaces::new(&services, &order, &planned, &mut networks, diagnostics);
+    launch_all(&mut planned, &mut spaces, &networks, (files, project), diagnostics);
     let mut sheets = server::Sheets::new();
     for planned in &mut planned {
-        planned.build_server(files, &project.configs, (lab, around.server), &mut sheets, remarks);
+        planned.build_server(
+            files,
+            &project.configs,
+            (lab, around.server),
+            &mut sheets,
+            diagnostics,
+        );
     }
     name_programs(&mut planned);
-    limits::report(&mut planned, remarks);
-    let mut host = host_addresses(&planned, &networks, remarks);
+    limits::report(&mut planned, diagnostics);
+    let mut host = host_addresses(&planned, &networks, diagnostics);
     host.extend(
         running
             .iter()
@@ -108,12 +115,12 @@ pub(super) fn build(
             .collect::<Vec<_>>(),
     );
     let ways = Ways { planned: &planned, spaces: &spaces, networks: &networks.list, host: &host };
-    job::check(project, &ways, remarks);
-    let pinned = create_output::read(project, files, &ways, remarks);
-    checks::check(&planned, &spaces, remarks);
-    waits_for_health(&services, remarks);
+    job::check(project, &ways, diagnostics);
+    let pinned = create_output::read(project, files, &ways, diagnostics);
+    checks::check(&planned, &spaces, diagnostics);
+    waits_for_health(&services, diagnostics);
     if running.is_none() && planned.iter().all(|it| it.server().is_none_or(limits::is_tls_only)) {
-        nothing_runs(project, &planned, remarks);
+        nothing_runs(project, &planned, diagnostics);
         return None;
     }
     let mut containers: Vec<Container> =
@@ -141,31 +148,36 @@ pub(super) fn build(
 
 /// What the containers of a service start with.
 pub(super) fn service_start(project: &Project, around: &Surroundings, name: &str) -> Option<Start> {
-    let remarks = &mut Remarks::default();
+    let diagnostics = &mut Diagnostics::default();
     let service = project.services.iter().find(|service| service.name == name)?;
-    let prefix = project_name(project, around.lab, around.env, remarks);
-    let image = ImageStore { project, prefix: &prefix, around }.of(service, remarks);
-    let variables = environment(service, around, &mut { ENV_BYTES }, remarks).all();
+    let prefix = project_name(project, around.lab, around.env, diagnostics);
+    let image = ImageStore { project, prefix: &prefix, around }.of(service, diagnostics);
+    let variables = environment(service, around, &mut { ENV_BYTES }, diagnostics).all();
     let mounted = paths::mounted(around.files, &project.configs, service);
     Some(launch::recipe(service, image, variables).start(mounted))
 }
 
 pub(super) fn service_images(project: &Project, around: &Surroundings) -> Vec<(String, String)> {
-    let remarks = &mut Remarks::default();
-    let prefix = project_name(project, around.lab, around.env, remarks);
+    let diagnostics = &mut Diagnostics::default();
+    let prefix = project_name(project, around.lab, around.env, diagnostics);
     let store = ImageStore { project, prefix: &prefix, around };
-    project.services.iter().map(|it| (it.name.clone(), store.of(it, remarks).name)).collect()
+    project.services.iter().map(|it| (it.name.clone(), store.of(it, diagnostics).name)).collect()
 }
 
 /// The project's name: that of the environment, of the file, or of the folder.
-fn project_name(project: &Project, lab: &LabFile, env: &Env, remarks: &mut Remarks) -> String {
+fn project_name(
+    project: &Project,
+    lab: &LabFile,
+    env: &Env,
+    diagnostics: &mut Diagnostics,
+) -> String {
     const VARIABLE: &str = "COMPOSE_PROJECT_NAME";
     let Some(given) = env.get(VARIABLE).filter(|name| !name.is_empty()) else {
         return network::project_name(project.name.as_deref().unwrap_or(&lab.project));
     };
     let name = network::project_name(given);
     if name != given {
-        remarks.add(&env.place(VARIABLE), Code::ProjectNameInvalid, [("name", shorten(given))]);
+        diagnostics.add(&env.place(VARIABLE), Code::ProjectNameInvalid, [("name", shorten(given))]);
     }
     name
 }
@@ -183,7 +195,7 @@ fn profiles(lab: &LabFile, env: &Env) -> Vec<String> {
 fn active<'a>(
     project: &'a Project,
     profiles: &[String],
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Vec<&'a ComposeService> {
     let all = profiles.iter().any(|name| name == "*");
     let wanted = |service: &&ComposeService| {
@@ -193,7 +205,7 @@ fn active<'a>(
     for service in project.services.iter().filter(|service| !wanted(service)) {
         let profile = service.profiles.join(", ");
         let args = [("service", service.name.clone()), ("profile", profile)];
-        remarks.add(&service.at, Code::ProfileInactive, args);
+        diagnostics.add(&service.at, Code::ProfileInactive, args);
     }
     project.services.iter().filter(wanted).collect()
 }
@@ -202,7 +214,7 @@ fn active<'a>(
 fn plan<'a>(
     services: &[&'a ComposeService],
     images: &ImageStore,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Option<Vec<Planned<'a>>> {
     let count: u64 = services.iter().map(|service| service.replicas as u64).sum();
     if let Some(last) = services
@@ -211,17 +223,17 @@ fn plan<'a>(
         .filter(|_| (MAX_CONTAINERS as u64) < count)
     {
         let args = [("count", count.to_string()), ("limit", MAX_CONTAINERS.to_string())];
-        remarks.add(&last.at, Code::TooManyContainers, args);
+        diagnostics.add(&last.at, Code::TooManyContainers, args);
         return None;
     }
     let mut planned = Vec::new();
     let mut budget = ENV_BYTES;
     for (of, &service) in services.iter().enumerate() {
-        let inside = environment(service, images.around, &mut budget, remarks);
-        let image = images.of(service, remarks);
+        let inside = environment(service, images.around, &mut budget, diagnostics);
+        let image = images.of(service, diagnostics);
         let recipe = Arc::new(launch::recipe(service, image, inside.all()));
         for number in 0..service.replicas as u16 {
-            let name = container_name(service, number, images.prefix, remarks);
+            let name = container_name(service, number, images.prefix, diagnostics);
             planned.push(Planned {
                 service,
                 of,
@@ -236,7 +248,7 @@ fn plan<'a>(
             });
         }
     }
-    names_differ(&planned, remarks);
+    names_differ(&planned, diagnostics);
     Some(planned)
 }
 
@@ -249,16 +261,16 @@ fn launch_all<'a>(
     spaces: &mut Spaces,
     networks: &Networks,
     (files, project): (&Files, &Project),
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) {
     let mut scripts = 0;
     for ix in 0..planned.len() {
         let it = &planned[ix];
         let (service, recipe) = (it.service, it.recipe.clone());
-        recipe.check_variables(service, remarks);
+        recipe.check_variables(service, diagnostics);
         if let Some(launch) = recipe.direct() {
             if launch == Launch::Other {
-                recipe.tell_image(service, remarks);
+                recipe.tell_image(service, diagnostics);
             }
             planned[ix].launch = launch;
             continue;
@@ -266,7 +278,7 @@ fn launch_all<'a>(
         scripts += 1;
         if MAX_SCRIPTS < scripts {
             let service = [("service", service.name.clone())];
-            remarks.add_once(command_place(it.service), Code::ScriptSpent, service);
+            diagnostics.add_once(command_place(it.service), Code::ScriptSpent, service);
             planned[ix].unclear = true;
             continue;
         }
@@ -285,10 +297,10 @@ fn launch_all<'a>(
                 files.iter().find(|(_, other)| *other == text).map(|(path, _)| path.to_owned())
             },
         };
-        let launched = recipe.launch(service, home, remarks);
+        let launched = recipe.launch(service, home, diagnostics);
         if launched.sentinel {
             let name = [("service", service.name.clone())];
-            remarks.add_once(command_place(service), Code::Sentinel, name);
+            diagnostics.add_once(command_place(service), Code::Sentinel, name);
         }
         let (of, number, name) = (it.of, it.number, it.name.clone());
         planned[ix].launch = launched.first;
@@ -325,7 +337,7 @@ fn name_programs(planned: &mut [Planned]) {
 fn host_addresses(
     planned: &[Planned],
     networks: &Networks,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Vec<Ipv4Addr> {
     let mut found = BTreeSet::new();
     for built in planned.iter().filter_map(|it| it.server.as_ref()) {
@@ -336,21 +348,21 @@ fn host_addresses(
         };
         if !networks.list.is_empty() && !networks.have(ip) && found.insert(ip) {
             let address = [("address", ip.to_string())];
-            remarks.add(built.place("cluster-announce-ip"), Code::AnnounceHost, address);
+            diagnostics.add(built.place("cluster-announce-ip"), Code::AnnounceHost, address);
         }
     }
     found.into_iter().collect()
 }
 
 /// Why there is no server at all.
-fn nothing_runs(project: &Project, planned: &[Planned], remarks: &mut Remarks) {
+fn nothing_runs(project: &Project, planned: &[Planned], diagnostics: &mut Diagnostics) {
     let profiles: BTreeSet<&str> =
         project.services.iter().flat_map(|own| &own.profiles).map(String::as_str).gather();
     if planned.is_empty() && !profiles.is_empty() {
         let profiles = profiles.into_iter().collect::<Vec<_>>().join(",");
-        remarks.add(&project.at, Code::ProfilesInactive, [("profiles", profiles)]);
+        diagnostics.add(&project.at, Code::ProfilesInactive, [("profiles", profiles)]);
     } else if !planned.iter().any(|it| it.unclear || it.recipe.may_be_redis()) {
-        remarks.add(&project.at, Code::NoRedis, []);
+        diagnostics.add(&project.at, Code::NoRedis, []);
     }
 }
 
@@ -358,31 +370,35 @@ fn container_name(
     service: &ComposeService,
     number: u16,
     prefix: &str,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> String {
     match &service.container_name {
         Some(name) if service.replicas == 1 => name.value.clone(),
         Some(PlacedText { value, at }) => {
-            remarks.add(at, Code::ContainerNameScaled, [("name", value.clone())]);
+            diagnostics.add(at, Code::ContainerNameScaled, [("name", value.clone())]);
             format!("{prefix}-{}-{}", service.name, number + 1)
         }
         None => format!("{prefix}-{}-{}", service.name, number + 1),
     }
 }
 
-fn names_differ(planned: &[Planned], remarks: &mut Remarks) {
+fn names_differ(planned: &[Planned], diagnostics: &mut Diagnostics) {
     let mut first: BTreeMap<&str, &ComposeService> = BTreeMap::new();
     for Planned { name, service, .. } in planned {
         if let Some(other) = first.insert(name, service) {
             let at = service.container_name.as_ref().map_or(&service.at, |text| &text.at);
             let line = other.at.line.to_string();
-            remarks.add(at, Code::ContainerNameTwice, [("name", name.clone()), ("first", line)]);
+            diagnostics.add(
+                at,
+                Code::ContainerNameTwice,
+                [("name", name.clone()), ("first", line)],
+            );
         }
     }
 }
 
 /// `service_healthy` needs a health check.
-fn waits_for_health(services: &[&ComposeService], remarks: &mut Remarks) {
+fn waits_for_health(services: &[&ComposeService], diagnostics: &mut Diagnostics) {
     for wait in services.iter().flat_map(|service| &service.depends_on) {
         let target = services.iter().find(|service| service.name == wait.service.value);
         // An image that is built may bring a check of its own.
@@ -390,7 +406,7 @@ fn waits_for_health(services: &[&ComposeService], remarks: &mut Remarks) {
             target.is_some_and(|service| service.health.is_none() && service.build.is_none());
         if wait.condition == super::model::Condition::Healthy && unchecked {
             let service = [("service", wait.service.value.clone())];
-            remarks.add(&wait.service.at, Code::HealthcheckMissing, service);
+            diagnostics.add(&wait.service.at, Code::HealthcheckMissing, service);
         }
     }
 }

@@ -3,8 +3,8 @@
 use super::Planned;
 use super::network::Networks;
 use super::order::{StartOrder, shares_network_of};
+use crate::compose::diagnostics::{Code, Diagnostics};
 use crate::compose::model::ComposeService;
-use crate::compose::remark::{Code, Remarks};
 use crate::shapes::spec::{ContainerIx, Namespace, NamespaceIx, Network, NetworkIx};
 use std::net::Ipv4Addr;
 
@@ -31,21 +31,21 @@ impl Spaces {
         order: &StartOrder,
         planned: &[Planned],
         networks: &mut Networks,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) -> Spaces {
         for service in services {
-            networks.reserve(service, remarks);
+            networks.reserve(service, diagnostics);
         }
         let mut spaces = Spaces { list: Vec::new(), of: vec![NamespaceIx(0); planned.len()] };
         let origins: Vec<Origin> =
-            (0..planned.len()).map(|ix| origin(ix, planned, remarks)).collect();
+            (0..planned.len()).map(|ix| origin(ix, planned, diagnostics)).collect();
         let mut host = None;
         for &service in &order.sequence {
             for (ix, it) in planned.iter().enumerate().filter(|(_, it)| it.of == service) {
-                published_in_vain(it, &origins[ix], remarks);
+                published_in_vain(it, &origins[ix], diagnostics);
                 spaces.of[ix] = match origins[ix] {
                     Origin::Own => {
-                        let addresses = networks.addresses(it.service, &it.name, remarks);
+                        let addresses = networks.addresses(it.service, &it.name, diagnostics);
                         let published = networks.published(it.service, &it.name, it.number);
                         let drawn = drawn(it.service, &addresses);
                         spaces.add(Namespace { addresses, drawn, published, ..own(ix, it) })
@@ -56,14 +56,14 @@ impl Spaces {
                 };
             }
         }
-        spaces.share(&origins, planned, remarks);
+        spaces.share(&origins, planned, diagnostics);
         spaces.add_aliases(services, planned);
         spaces
     }
 
     /// Puts those who share a network where the one at the end of the chain is. A chain that ends
     /// nowhere gives its containers no network at all.
-    fn share(&mut self, origins: &[Origin], planned: &[Planned], remarks: &mut Remarks) {
+    fn share(&mut self, origins: &[Origin], planned: &[Planned], diagnostics: &mut Diagnostics) {
         for (ix, it) in planned.iter().enumerate() {
             if !matches!(origins[ix], Origin::Of(_)) {
                 continue;
@@ -72,7 +72,7 @@ impl Spaces {
                 Some(end) => self.of[end],
                 None => {
                     let service = [("service", it.service.name.clone())];
-                    remarks.add(&it.service.at, Code::DependencyCycle, service);
+                    diagnostics.add(&it.service.at, Code::DependencyCycle, service);
                     self.add(own(ix, it))
                 }
             };
@@ -170,7 +170,7 @@ fn own(ix: usize, it: &Planned) -> Namespace {
     Namespace { owner: Some(ContainerIx(ix as u16)), names, ..Namespace::host() }
 }
 
-fn origin(ix: usize, planned: &[Planned], remarks: &mut Remarks) -> Origin {
+fn origin(ix: usize, planned: &[Planned], diagnostics: &mut Diagnostics) -> Origin {
     let service = planned[ix].service;
     let Some(mode) = &service.network_mode else { return Origin::Own };
     let other = match mode.value.as_str() {
@@ -187,21 +187,21 @@ fn origin(ix: usize, planned: &[Planned], remarks: &mut Remarks) -> Origin {
         Some(other) => Origin::Of(other),
         None => {
             let name = mode.value.rsplit(':').next().unwrap_or_default();
-            remarks.add(&mode.at, Code::ServiceMissing, [("name", name.into())]);
+            diagnostics.add(&mode.at, Code::ServiceMissing, [("name", name.into())]);
             Origin::None
         }
     }
 }
 
 /// `ports:` of a container that has no network of its own to publish.
-fn published_in_vain(it: &Planned, origin: &Origin, remarks: &mut Remarks) {
+fn published_in_vain(it: &Planned, origin: &Origin, diagnostics: &mut Diagnostics) {
     let Some(port) = it.service.ports.first() else { return };
     match origin {
         Origin::Own => {}
-        Origin::Host => remarks.add(&port.at, Code::PortsOnHost, []),
+        Origin::Host => diagnostics.add(&port.at, Code::PortsOnHost, []),
         Origin::None | Origin::Of(_) => {
             let service = [("service", it.service.name.clone())];
-            remarks.add(&port.at, Code::PortsWithoutNetwork, service);
+            diagnostics.add(&port.at, Code::PortsWithoutNetwork, service);
         }
     }
 }

@@ -3,9 +3,9 @@
 //! Docker gives each network of a project the next free /16 from 172.18.0.0 on, its gateway the first
 //! address, and containers the following ones as they start.
 
+use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::model::fields::PlacedText;
 use crate::compose::model::{ComposeService, NetworkDef, Project};
-use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::shapes::Spec;
 use crate::shapes::files::clean;
 use crate::shapes::spec::{Namespace, Network, NetworkIx, Publish};
@@ -44,7 +44,7 @@ impl<'a> Networks<'a> {
         prefix: &str,
         services: &[&ComposeService],
         running: Option<&'a Spec>,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) -> Networks<'a> {
         let used: BTreeSet<&str> = services.iter().flat_map(|service| keys(service)).gather();
         let default = NetworkDef { key: DEFAULT.into(), ..NetworkDef::default() };
@@ -80,7 +80,7 @@ impl<'a> Networks<'a> {
             let docker = (name(def) == BRIDGE).then_some((Ipv4Addr::new(172, 17, 0, 0), 16));
             def.subnet
                 .as_ref()
-                .and_then(|text| subnet(text, remarks))
+                .and_then(|text| subnet(text, diagnostics))
                 .or(old)
                 .or(docker)
                 .or_else(|| implied_subnet(def, services))
@@ -101,7 +101,7 @@ impl<'a> Networks<'a> {
             let old = existing.iter().find(|old| def.subnet.is_none() && old.name == usual.name);
             networks.add(
                 &def.key,
-                old.cloned().unwrap_or_else(|| configured(usual, def, services, remarks)),
+                old.cloned().unwrap_or_else(|| configured(usual, def, services, diagnostics)),
             );
         }
         networks
@@ -130,7 +130,7 @@ impl<'a> Networks<'a> {
     }
 
     /// Keeps the fixed addresses of `service` free for it.
-    pub(super) fn reserve(&mut self, service: &ComposeService, remarks: &mut Remarks) {
+    pub(super) fn reserve(&mut self, service: &ComposeService, diagnostics: &mut Diagnostics) {
         for attachment in &service.networks {
             let Some(address) = &attachment.address else { continue };
             let Some(&ix) = self.by_key.get(&attachment.network.value) else { continue };
@@ -139,18 +139,18 @@ impl<'a> Networks<'a> {
                 Ok(ip) if inside(network, ip) => {
                     let taken = &mut self.taken[usize::from(ix.0)];
                     if let Some(first) = taken.get(&ip) {
-                        twice(&address.at, ip, first, remarks);
+                        twice(&address.at, ip, first, diagnostics);
                     } else {
                         taken.insert(ip, service.name.clone());
                         if 1 < service.replicas {
-                            twice(&address.at, ip, &service.name, remarks);
+                            twice(&address.at, ip, &service.name, diagnostics);
                         }
                     }
                 }
                 Ok(_) | Err(_) => {
                     let subnet = format!("{}/{}", network.subnet, network.prefix);
                     let args = [("address", address.value.clone()), ("subnet", subnet)];
-                    remarks.add(&address.at, Code::AddressOutside, args);
+                    diagnostics.add(&address.at, Code::AddressOutside, args);
                 }
             }
         }
@@ -162,7 +162,7 @@ impl<'a> Networks<'a> {
         &mut self,
         service: &ComposeService,
         container: &str,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) -> Vec<(NetworkIx, Ipv4Addr)> {
         if service.networks.is_empty() {
             let key = if uses_default_bridge(service) { BRIDGE } else { DEFAULT };
@@ -173,7 +173,7 @@ impl<'a> Networks<'a> {
             let key = attachment.network.value.as_str();
             if !self.by_key.contains_key(key) {
                 let name = [("name", key.into())];
-                remarks.add(&attachment.network.at, Code::NetworkMissing, name);
+                diagnostics.add(&attachment.network.at, Code::NetworkMissing, name);
                 continue;
             }
             let fixed = attachment.address.as_ref().and_then(|text| text.value.parse().ok());
@@ -267,8 +267,8 @@ fn implied_subnet(def: &NetworkDef, services: &[&ComposeService]) -> Option<(Ipv
     Some((Ipv4Addr::from_bits(ip.to_bits() & mask(16)), 16))
 }
 
-fn twice(at: &FilePlace, ip: Ipv4Addr, first: &str, remarks: &mut Remarks) {
-    remarks.add(at, Code::AddressTwice, [("address", ip.to_string()), ("first", first.into())]);
+fn twice(at: &FilePlace, ip: Ipv4Addr, first: &str, diagnostics: &mut Diagnostics) {
+    diagnostics.add(at, Code::AddressTwice, [("address", ip.to_string()), ("first", first.into())]);
 }
 
 /// Applies `gateway:` if a container has the usual one's address, and widens the network to cover its routed subnets.
@@ -276,7 +276,7 @@ fn configured(
     mut network: Network,
     def: &NetworkDef,
     services: &[&ComposeService],
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Network {
     let attachments = services.iter().flat_map(|service| &service.networks);
     let mut fixed = attachments.filter_map(|own| own.address.as_ref());
@@ -285,7 +285,7 @@ fn configured(
     {
         network.gateway = gateway;
     }
-    for (other, bits) in def.routed.iter().filter_map(|text| subnet(text, remarks)) {
+    for (other, bits) in def.routed.iter().filter_map(|text| subnet(text, diagnostics)) {
         let common = (network.subnet.to_bits() ^ other.to_bits()).leading_zeros() as u8;
         network.prefix = network.prefix.min(bits).min(common);
         network.subnet = Ipv4Addr::from_bits(other.to_bits() & mask(network.prefix));
@@ -294,14 +294,14 @@ fn configured(
 }
 
 /// `172.20.0.0/16`.
-fn subnet(text: &PlacedText, remarks: &mut Remarks) -> Option<(Ipv4Addr, u8)> {
+fn subnet(text: &PlacedText, diagnostics: &mut Diagnostics) -> Option<(Ipv4Addr, u8)> {
     let parsed = text.value.split_once('/').and_then(|(ip, bits)| {
         let (ip, bits): (Ipv4Addr, u8) = (ip.parse().ok()?, bits.parse().ok()?);
         let masked = Ipv4Addr::from_bits(ip.to_bits() & mask(bits));
         (8..=LONGEST_PREFIX).contains(&bits).then_some((masked, bits))
     });
     if parsed.is_none() {
-        remarks.add(&text.at, Code::SubnetInvalid, [("text", text.value.clone())]);
+        diagnostics.add(&text.at, Code::SubnetInvalid, [("text", text.value.clone())]);
     }
     parsed
 }

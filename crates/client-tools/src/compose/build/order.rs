@@ -1,7 +1,7 @@
 //! Who is started before whom.
 
+use crate::compose::diagnostics::{Code, Diagnostics};
 use crate::compose::model::{ComposeService, Project};
-use crate::compose::remark::{Code, Remarks};
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
 
@@ -21,7 +21,7 @@ pub(super) fn index(services: &[&ComposeService]) -> BTreeMap<String, usize> {
 pub(super) fn order(
     project: &Project,
     services: &[&ComposeService],
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> StartOrder {
     let index = index(services);
     let mut waits: Vec<Vec<usize>> = Vec::new();
@@ -33,7 +33,7 @@ pub(super) fn order(
                 None if is_service(project, &wait.service.value) => {}
                 None => {
                     let name = [("name", wait.service.value.clone())];
-                    remarks.add(&wait.service.at, Code::ServiceMissing, name);
+                    diagnostics.add(&wait.service.at, Code::ServiceMissing, name);
                 }
             }
         }
@@ -41,7 +41,7 @@ pub(super) fn order(
         before.extend(shared.filter(|ix| !before.contains(ix)));
         waits.push(before);
     }
-    let sequence = sequence(services, &mut waits, remarks);
+    let sequence = sequence(services, &mut waits, diagnostics);
     StartOrder { waits, sequence }
 }
 
@@ -68,7 +68,7 @@ enum Mark {
 fn sequence(
     services: &[&ComposeService],
     waits: &mut [Vec<usize>],
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Vec<usize> {
     let mut marks = vec![Mark::New; waits.len()];
     let mut done = Vec::new();
@@ -86,7 +86,7 @@ fn sequence(
                 }
                 Some(before) if marks[before] == Mark::Open => {
                     let name = [("service", services[service].name.clone())];
-                    remarks.add(&services[service].at, Code::DependencyCycle, name);
+                    diagnostics.add(&services[service].at, Code::DependencyCycle, name);
                     waits[service].remove(next);
                     resume(&mut path, &mut marks, service, next);
                 }

@@ -1,8 +1,8 @@
 //! From a path inside a container to what is there: a file of the project, or a place on some disk.
 
+use crate::compose::diagnostics::FilePlace;
 use crate::compose::model::mounts::{Mount, MountSource};
 use crate::compose::model::{ComposeService, ConfigDef};
-use crate::compose::remark::FilePlace;
 use crate::shapes::files::{Files, clean};
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -5,10 +5,10 @@ use super::launch::{Launch, command_place};
 use super::paths::{self, SeenPath};
 use super::sight::ServerSight;
 use crate::compose::conf::{Find, Loaded, cannot_read};
+use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::image::ServerVersion;
 use crate::compose::lab::LabFile;
 use crate::compose::model::ConfigDef;
-use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::compose::server_choice::ServerChoice;
 use crate::shapes::Profile;
 use crate::shapes::config::ConfigFile;
@@ -57,14 +57,14 @@ impl Planned<'_> {
         configs: &[ConfigDef],
         (lab, choice): (&LabFile, Option<ServerChoice>),
         sheets: &mut Sheets,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) {
         let Launch::Server { args, folder, files: written } = &self.launch else { return };
         let folder = folder.as_deref();
         let command = command_place(self.service);
-        let mut unsaid = Remarks::default();
+        let mut unsaid = Diagnostics::default();
         // What follows from something unknown is nobody's mistake.
-        let remarks = if self.unclear { &mut unsaid } else { remarks };
+        let diagnostics = if self.unclear { &mut unsaid } else { diagnostics };
         let (service, unclear) = (self.service, self.unclear);
         let sight = ServerSight { files, configs, service, folder, written, unclear };
         let find: &Find = &|name| sight.find(name);
@@ -84,17 +84,17 @@ impl Planned<'_> {
                 Some(text) => match origin(files, text) {
                     Some((name, text)) => {
                         at = FilePlace::file(name);
-                        loaded = sheet(text, &at, version, find, sheets, remarks);
+                        loaded = sheet(text, &at, version, find, sheets, diagnostics);
                         read = Some(at.file.clone());
                     }
                     None => {
-                        loaded.read_written(text, command, find, remarks);
+                        loaded.read_written(text, command, find, diagnostics);
                         loaded.config.file = ConfigFile::NotOurs;
                     }
                 },
                 None => match paths::seen(files, configs, self.service, &path) {
                     SeenPath::File { text, at: file } => {
-                        loaded = sheet(text, &file, version, find, sheets, remarks);
+                        loaded = sheet(text, &file, version, find, sheets, diagnostics);
                         // One that is written into the compose file has no file of its own.
                         read = Some(file.file.clone()).filter(|_| file.line == 0);
                         at = file;
@@ -102,22 +102,22 @@ impl Planned<'_> {
                     // Redis opens the folder, reads nothing, and starts with what is built in.
                     SeenPath::EmptyFolder { source, at } => {
                         let args = [("path", path.clone()), ("file", source.into())];
-                        remarks.add(at, Code::ConfigMissing, args);
+                        diagnostics.add(at, Code::ConfigMissing, args);
                         is_bare = true;
                     }
                     // Somebody unknown may have written it.
                     SeenPath::Nothing if self.unclear => return,
                     SeenPath::Nothing => {
-                        remarks.add(command, Code::ConfigNotMounted, [("path", path.clone())]);
+                        diagnostics.add(command, Code::ConfigNotMounted, [("path", path.clone())]);
                         fatal = Some(cannot_read(&path));
                     }
                 },
             }
         }
-        loaded.read_flags(flags, command, find, remarks);
-        loaded.finish(&at, remarks);
-        loaded.read_acl_file(find, &at, remarks);
-        loaded.report_ignored(&mut sheets.reported, remarks);
+        loaded.read_flags(flags, command, find, diagnostics);
+        loaded.finish(&at, diagnostics);
+        loaded.read_acl_file(find, &at, diagnostics);
+        loaded.report_ignored(&mut sheets.reported, diagnostics);
         let config = loaded.config.clone();
         // Without `dir` a server stays in its working directory.
         let dir = loaded.place("dir").and_then(|_| config.get("dir")).unwrap_or_default();
@@ -149,11 +149,11 @@ fn sheet(
     version: (ServerVersion, Profile),
     find: &Find,
     sheets: &mut Sheets,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Loaded {
     let mut read = || {
         let mut sheet = Loaded::new(version);
-        sheet.read_file(text, file, find, remarks);
+        sheet.read_file(text, file, find, diagnostics);
         sheet
     };
     // What is included depends on who reads it.

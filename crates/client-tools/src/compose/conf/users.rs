@@ -4,9 +4,9 @@
 //! Absent: selectors, which are left out with a diagnostic.
 
 use super::{Find, LARGEST, Loaded};
+use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::env::shorten;
 use crate::compose::image::ServerVersion;
-use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::shapes::config::{AclError, AclUser};
 
 const BOTH: &str = "Configuring Redis with users defined in redis.conf and at the same setting an ACL \
@@ -23,7 +23,7 @@ impl Loaded {
         line: &str,
         words: &[String],
         at: &FilePlace,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) {
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         let name = words[1];
@@ -38,10 +38,10 @@ impl Loaded {
                 // Redis takes the index of the rule for that of a word, and so quotes an earlier one.
                 let quoted = if error == AclError::Duplicate { name } else { words[index] };
                 let text = format!("Error in user declaration '{quoted}': {error}");
-                return self.refuse(line, &text, at, remarks);
+                return self.refuse(line, &text, at, diagnostics);
             }
         };
-        remarks.add(at, Code::ConfigFatal, [("text", text.clone()), ("line", shorten(line))]);
+        diagnostics.add(at, Code::ConfigFatal, [("text", text.clone()), ("line", shorten(line))]);
         self.aborts.get_or_insert(text);
     }
 
@@ -50,7 +50,7 @@ impl Loaded {
         &mut self,
         find: &Find,
         at: &FilePlace,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) {
         let Some(path) = self.config.get("aclfile").filter(|path| !path.is_empty()) else { return };
         let at = self.place("aclfile").unwrap_or(at).clone();
@@ -58,14 +58,14 @@ impl Loaded {
             _ if self.place("user").is_some() => BOTH.to_owned(),
             Some(found) => {
                 let Some(file) = found.first() else { return };
-                return self.read_acl_lines(&path, &file.text, file.at.as_ref(), &at, remarks);
+                return self.read_acl_lines(&path, &file.text, file.at.as_ref(), &at, diagnostics);
             }
             None => format!(
                 "{ABORTING}Error loading ACLs, opening file '{path}': No such file or directory"
             ),
         };
         let args = [("text", text.clone()), ("line", format!("aclfile {path}"))];
-        remarks.add(&at, Code::ConfigFatal, args);
+        diagnostics.add(&at, Code::ConfigFatal, args);
         self.aborts = Some(text);
     }
 
@@ -76,11 +76,11 @@ impl Loaded {
         text: &str,
         file: Option<&FilePlace>,
         directive: &FilePlace,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) {
         if LARGEST < text.len() {
             let sizes = [("bytes", text.len().to_string()), ("limit", LARGEST.to_string())];
-            return remarks.add(file.unwrap_or(directive), Code::FileTooLarge, sizes);
+            return diagnostics.add(file.unwrap_or(directive), Code::FileTooLarge, sizes);
         }
         let mut errors = String::new();
         for (number, line) in (1..).zip(text.split('\n')) {
@@ -93,7 +93,7 @@ impl Loaded {
                 file.map_or(directive.clone(), |file| file.line(file.line.max(1) + number - 1));
             if let Err(text) = self.read_acl_line(path, number, line, &at) {
                 errors += &format!("{text}. ");
-                remarks.add(&at, Code::ConfigFatal, [("text", text), ("line", shorten(line))]);
+                diagnostics.add(&at, Code::ConfigFatal, [("text", text), ("line", shorten(line))]);
             }
         }
         if !errors.is_empty() {

@@ -2,7 +2,7 @@
 
 use super::{Env, shorten};
 use crate::compose::causes::compose_text;
-use crate::compose::remark::{Code, FilePlace, Remarks};
+use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 
 impl Env {
     /// Reads a file into it. Where its values name a variable, one of `outer` wins over the file's own.
@@ -11,13 +11,13 @@ impl Env {
         file: &str,
         text: &str,
         outer: &Env,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) {
-        let text = compose_text(file, text, remarks);
+        let text = compose_text(file, text, diagnostics);
         self.outer = outer.all();
         let (mut rest, mut at) = (text, FilePlace::file(file).line(1));
         while !rest.is_empty() {
-            let after = self.statement(rest, &at, remarks);
+            let after = self.statement(rest, &at, diagnostics);
             at.line += rest[..rest.len() - after.len()].matches('\n').count() as u32;
             rest = after;
         }
@@ -30,9 +30,9 @@ impl Env {
         file: &str,
         text: &str,
         outer: &Env,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) {
-        let lines = compose_text(file, text, remarks).lines().map(str::trim_start);
+        let lines = compose_text(file, text, diagnostics).lines().map(str::trim_start);
         for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
             if let Some((name, value)) =
                 line.split_once('=').or_else(|| Some((line, outer.get(line)?)))
@@ -43,7 +43,12 @@ impl Env {
     }
 
     /// Reads the statement at the start of `text`, and returns the text behind its last line.
-    fn statement<'a>(&mut self, text: &'a str, at: &FilePlace, remarks: &mut Remarks) -> &'a str {
+    fn statement<'a>(
+        &mut self,
+        text: &'a str,
+        at: &FilePlace,
+        diagnostics: &mut Diagnostics,
+    ) -> &'a str {
         let (whole_line, next) = text.split_once('\n').unwrap_or((text, ""));
         let line = whole_line.trim_start();
         if line.is_empty() || line.starts_with('#') {
@@ -68,17 +73,17 @@ impl Env {
             None => Some((self.outer.get(name).cloned(), next)),
             Some(value) if value.starts_with(['"', '\'']) => {
                 let start = whole_line.len() - value.len();
-                self.quoted(&text[start..], at, remarks).map(|(value, rest)| {
+                self.quoted(&text[start..], at, diagnostics).map(|(value, rest)| {
                     (Some(value), rest.split_once('\n').map_or("", |(_, next)| next))
                 })
             }
             Some(value) => {
                 let bare = value.split(" #").next().unwrap_or(value);
-                Some((Some(self.put_in(bare.trim_end(), at, remarks)), next))
+                Some((Some(self.put_in(bare.trim_end(), at, diagnostics)), next))
             }
         };
         let Some((value, next)) = parsed else {
-            remarks.add(at, Code::EnvLineBroken, [("text", shorten(line.trim_end()))]);
+            diagnostics.add(at, Code::EnvLineBroken, [("text", shorten(line.trim_end()))]);
             return next;
         };
         if let Some(value) = value.filter(|_| !name.is_empty()) {
@@ -93,7 +98,7 @@ impl Env {
         &mut self,
         text: &'a str,
         at: &FilePlace,
-        remarks: &mut Remarks,
+        diagnostics: &mut Diagnostics,
     ) -> Option<(String, &'a str)> {
         let mut letters = text.chars();
         let quote = letters.next()?;
@@ -109,7 +114,7 @@ impl Env {
             }
         }
         let value =
-            if quote == '"' { self.put_in(&unescape(&inside), at, remarks) } else { inside };
+            if quote == '"' { self.put_in(&unescape(&inside), at, diagnostics) } else { inside };
         Some((value, letters.as_str()))
     }
 }

@@ -1,6 +1,6 @@
 //! Reading fields: the shapes that the compose specification allows for a value.
 
-use crate::compose::remark::{Code, FilePlace, Remarks};
+use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::split;
 use crate::compose::yaml::{YamlKind, YamlStyle, YamlValue};
 use crate::words::Millis;
@@ -13,38 +13,50 @@ pub(in crate::compose) struct PlacedText {
 }
 
 /// Says that `key` should have been `wanted`.
-pub(super) fn wrong(at: &FilePlace, key: &str, wanted: &str, remarks: &mut Remarks) {
+pub(super) fn wrong(at: &FilePlace, key: &str, wanted: &str, diagnostics: &mut Diagnostics) {
     let args = [("key", key.into()), ("wanted", wanted.into())];
-    remarks.add(at, Code::WrongType, args);
+    diagnostics.add(at, Code::WrongType, args);
 }
 
 /// A scalar; nothing at all is no mistake.
-pub(super) fn text(value: &YamlValue, key: &str, remarks: &mut Remarks) -> Option<PlacedText> {
+pub(super) fn text(
+    value: &YamlValue,
+    key: &str,
+    diagnostics: &mut Diagnostics,
+) -> Option<PlacedText> {
     match &value.kind {
         YamlKind::Scalar(text) => {
             Some(PlacedText { value: text.to_string(), at: value.at.clone() })
         }
         YamlKind::Null => None,
         YamlKind::List(_) | YamlKind::Map(_) => {
-            wrong(&value.at, key, "text", remarks);
+            wrong(&value.at, key, "text", diagnostics);
             None
         }
     }
 }
 
 /// The scalar under `key` of a mapping.
-pub(super) fn field(of: &YamlValue, key: &str, remarks: &mut Remarks) -> Option<PlacedText> {
-    text(of.get(key)?, key, remarks)
+pub(super) fn field(
+    of: &YamlValue,
+    key: &str,
+    diagnostics: &mut Diagnostics,
+) -> Option<PlacedText> {
+    text(of.get(key)?, key, diagnostics)
 }
 
 /// A list of scalars, or one scalar.
-pub(super) fn texts(value: &YamlValue, key: &str, remarks: &mut Remarks) -> Vec<PlacedText> {
+pub(super) fn texts(
+    value: &YamlValue,
+    key: &str,
+    diagnostics: &mut Diagnostics,
+) -> Vec<PlacedText> {
     match &value.kind {
-        YamlKind::List(values) => values.iter().filter_map(|v| text(v, key, remarks)).collect(),
-        YamlKind::Scalar(_) => text(value, key, remarks).into_iter().collect(),
+        YamlKind::List(values) => values.iter().filter_map(|v| text(v, key, diagnostics)).collect(),
+        YamlKind::Scalar(_) => text(value, key, diagnostics).into_iter().collect(),
         YamlKind::Null => Vec::new(),
         YamlKind::Map(_) => {
-            wrong(&value.at, key, "list", remarks);
+            wrong(&value.at, key, "list", diagnostics);
             Vec::new()
         }
     }
@@ -54,13 +66,13 @@ pub(super) fn texts(value: &YamlValue, key: &str, remarks: &mut Remarks) -> Vec<
 pub(super) fn pairs(
     value: &YamlValue,
     key: &str,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Vec<(String, Option<String>)> {
     match &value.kind {
         YamlKind::Map(entries) => entries
             .iter()
             .map(|entry| {
-                let value = text(&entry.value, key, remarks).map(|text| text.value);
+                let value = text(&entry.value, key, diagnostics).map(|text| text.value);
                 let typed = value
                     .as_deref()
                     .filter(|_| entry.value.style == YamlStyle::Plain)
@@ -68,7 +80,7 @@ pub(super) fn pairs(
                 (entry.key.to_string(), typed.or(value))
             })
             .collect(),
-        YamlKind::List(_) => texts(value, key, remarks)
+        YamlKind::List(_) => texts(value, key, diagnostics)
             .into_iter()
             .map(|text| match text.value.split_once('=') {
                 Some((name, value)) => (name.into(), Some(value.into())),
@@ -77,7 +89,7 @@ pub(super) fn pairs(
             .collect(),
         YamlKind::Null => Vec::new(),
         YamlKind::Scalar(_) => {
-            wrong(&value.at, key, "mapping", remarks);
+            wrong(&value.at, key, "mapping", diagnostics);
             Vec::new()
         }
     }
@@ -107,25 +119,29 @@ pub(in crate::compose) struct CommandWords {
 }
 
 /// `command:` and `entrypoint:`.
-pub(super) fn command(value: &YamlValue, key: &str, remarks: &mut Remarks) -> Option<CommandWords> {
+pub(super) fn command(
+    value: &YamlValue,
+    key: &str,
+    diagnostics: &mut Diagnostics,
+) -> Option<CommandWords> {
     let at = value.at.clone();
     let words = match &value.kind {
         YamlKind::Scalar(line) => {
             let Some((words, cut)) = split::command(line) else {
-                wrong(&at, key, "closed-quotes", remarks);
+                wrong(&at, key, "closed-quotes", diagnostics);
                 return None;
             };
             if let Some(sign) = cut {
-                remarks.add(&at, Code::CommandCut, [("sign", sign.to_string())]);
+                diagnostics.add(&at, Code::CommandCut, [("sign", sign.to_string())]);
             }
             words
         }
         YamlKind::List(_) => {
-            texts(value, key, remarks).into_iter().map(|text| text.value).collect()
+            texts(value, key, diagnostics).into_iter().map(|text| text.value).collect()
         }
         YamlKind::Null => return None,
         YamlKind::Map(_) => {
-            wrong(&at, key, "list", remarks);
+            wrong(&at, key, "list", diagnostics);
             return None;
         }
     };

@@ -7,8 +7,8 @@ pub(super) mod mounts;
 pub(super) mod ports;
 mod service;
 
+use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::env::Env;
-use super::remark::{Code, FilePlace, Remarks};
 use super::yaml::{YamlEntry, YamlKind, YamlValue};
 use fields::{PlacedText, field, wrong};
 pub(super) use service::{Build, ComposeService, Condition, DEFAULT_CONTEXT};
@@ -62,34 +62,36 @@ const TOP_LEVEL: [&str; 9] = [
 ];
 
 /// Reads the tree of a compose file.
-pub(super) fn read(root: &YamlValue, env: &Env, remarks: &mut Remarks) -> Option<Project> {
+pub(super) fn read(root: &YamlValue, env: &Env, diagnostics: &mut Diagnostics) -> Option<Project> {
     let Some(entries) = root.map() else {
-        wrong(&root.at, "docker-compose.yml", "mapping", remarks);
+        wrong(&root.at, "docker-compose.yml", "mapping", diagnostics);
         return None;
     };
     for entry in entries {
         let key = &*entry.key;
         if !TOP_LEVEL.contains(&key) && !key.starts_with("x-") {
-            remarks.add(&entry.at, Code::UnknownKey, [("key", key.into())]);
+            diagnostics.add(&entry.at, Code::UnknownKey, [("key", key.into())]);
         }
         if key == "version" {
-            remarks.add(&entry.at, Code::VersionObsolete, []);
+            diagnostics.add(&entry.at, Code::VersionObsolete, []);
         }
     }
-    let name = field(root, "name", remarks).map(|text| text.value);
-    let networks =
-        named(root, "networks", remarks).into_iter().map(|entry| network(entry, remarks)).collect();
-    let mut configs = definitions(root, "configs", env, remarks);
-    configs.extend(definitions(root, "secrets", env, remarks));
-    let services: Vec<ComposeService> = named(root, "services", remarks)
+    let name = field(root, "name", diagnostics).map(|text| text.value);
+    let networks = named(root, "networks", diagnostics)
+        .into_iter()
+        .map(|entry| network(entry, diagnostics))
+        .collect();
+    let mut configs = definitions(root, "configs", env, diagnostics);
+    configs.extend(definitions(root, "secrets", env, diagnostics));
+    let services: Vec<ComposeService> = named(root, "services", diagnostics)
         .into_iter()
         .filter(|entry| !entry.key.starts_with("x-"))
-        .filter_map(|entry| ComposeService::read(entry, remarks))
+        .filter_map(|entry| ComposeService::read(entry, diagnostics))
         .collect();
     let at = entries.iter().find(|entry| &*entry.key == "services").map(|entry| entry.at.clone());
     if services.is_empty() {
         let at = at.clone().unwrap_or_else(|| root.at.clone());
-        remarks.add(&at, Code::NoServices, [("format", "compose".into())]);
+        diagnostics.add(&at, Code::NoServices, [("format", "compose".into())]);
     }
     let volumes = root.get("volumes").and_then(YamlValue::map).into_iter().flatten();
     let tmpfs_volumes = volumes
@@ -104,7 +106,7 @@ pub(super) fn read(root: &YamlValue, env: &Env, remarks: &mut Remarks) -> Option
         networks,
         configs,
         tmpfs_volumes,
-        create_output: field(root, CREATE_OUTPUT, remarks),
+        create_output: field(root, CREATE_OUTPUT, diagnostics),
         at: at.unwrap_or_else(|| root.at.clone()),
     })
 }
@@ -114,36 +116,36 @@ fn definitions(
     root: &YamlValue,
     section: &str,
     env: &Env,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Vec<ConfigDef> {
-    let entries = named(root, section, remarks);
+    let entries = named(root, section, diagnostics);
     let definition = |entry: &YamlEntry| {
-        let variable = field(&entry.value, "environment", remarks);
+        let variable = field(&entry.value, "environment", diagnostics);
         let value = variable.and_then(|name| {
             Some(PlacedText { value: env.get(&name.value)?.to_owned(), at: name.at })
         });
         ConfigDef {
             key: format!("{section}/{}", entry.key),
-            file: field(&entry.value, "file", remarks),
-            content: field(&entry.value, "content", remarks).or(value),
+            file: field(&entry.value, "file", diagnostics),
+            content: field(&entry.value, "content", diagnostics).or(value),
         }
     };
     entries.into_iter().map(definition).collect()
 }
 
 /// The entries of the mapping under `key`.
-fn named<'a>(root: &'a YamlValue, key: &str, remarks: &mut Remarks) -> Vec<&'a YamlEntry> {
+fn named<'a>(root: &'a YamlValue, key: &str, diagnostics: &mut Diagnostics) -> Vec<&'a YamlEntry> {
     match root.get(key).map(|value| (&value.kind, &value.at)) {
         Some((YamlKind::Map(entries), _)) => entries.iter().collect(),
         None | Some((YamlKind::Null, _)) => Vec::new(),
         Some((YamlKind::Scalar(_) | YamlKind::List(_), at)) => {
-            wrong(at, key, "mapping", remarks);
+            wrong(at, key, "mapping", diagnostics);
             Vec::new()
         }
     }
 }
 
-fn network(entry: &YamlEntry, remarks: &mut Remarks) -> NetworkDef {
+fn network(entry: &YamlEntry, diagnostics: &mut Diagnostics) -> NetworkDef {
     let value = &entry.value;
     let pools = value.get("ipam").and_then(|ipam| ipam.get("config"));
     let pools: &[YamlValue] = match pools.map(|pools| &pools.kind) {
@@ -151,8 +153,8 @@ fn network(entry: &YamlEntry, remarks: &mut Remarks) -> NetworkDef {
         _ => &[],
     };
     let external = value.get("external").filter(|external| external.text() != Some("false"));
-    let name = field(value, "name", remarks).or_else(|| field(external?, "name", remarks));
-    let subnets = pools.iter().filter_map(|pool| Some((field(pool, "subnet", remarks)?, pool)));
+    let name = field(value, "name", diagnostics).or_else(|| field(external?, "name", diagnostics));
+    let subnets = pools.iter().filter_map(|pool| Some((field(pool, "subnet", diagnostics)?, pool)));
     let mut subnets = subnets.filter(|(subnet, _)| !subnet.value.contains(':'));
     let (subnet, pool) = subnets.next().unzip();
     let mode = value.get("driver_opts").and_then(|options| options.get("ipvlan_mode")?.text());

@@ -1,7 +1,7 @@
 //! `volumes:` and `configs:` of a service: what a path inside the container shows.
 
 use super::fields::{PlacedText, field, text, texts};
-use crate::compose::remark::{FilePlace, Remarks};
+use crate::compose::diagnostics::{Diagnostics, FilePlace};
 use crate::compose::yaml::{YamlKind, YamlValue};
 
 /// One mount.
@@ -31,27 +31,31 @@ pub(in crate::compose) enum MountSource {
 }
 
 /// `volumes:` of a service.
-pub(super) fn volumes(value: &YamlValue, remarks: &mut Remarks) -> Vec<Mount> {
-    items(value, "volumes", remarks)
+pub(super) fn volumes(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Mount> {
+    items(value, "volumes", diagnostics)
         .into_iter()
         .filter_map(|item| match item.map() {
-            Some(_) => long_volume(item, remarks),
-            None => text(item, "volumes", remarks).map(|text| short_volume(&text)),
+            Some(_) => long_volume(item, diagnostics),
+            None => text(item, "volumes", diagnostics).map(|text| short_volume(&text)),
         })
         .collect()
 }
 
 /// `configs:` or `secrets:` of a service.
-pub(super) fn configs(value: &YamlValue, section: &str, remarks: &mut Remarks) -> Vec<Mount> {
+pub(super) fn configs(
+    value: &YamlValue,
+    section: &str,
+    diagnostics: &mut Diagnostics,
+) -> Vec<Mount> {
     let folder = if section == "secrets" { "/run/secrets" } else { "" };
-    items(value, section, remarks)
+    items(value, section, diagnostics)
         .into_iter()
         .filter_map(|item| {
             let name = match item.map() {
-                Some(_) => field(item, "source", remarks)?,
-                None => text(item, section, remarks)?,
+                Some(_) => field(item, "source", diagnostics)?,
+                None => text(item, section, diagnostics)?,
             };
-            let target = field(item, "target", remarks)
+            let target = field(item, "target", diagnostics)
                 .map_or_else(|| name.value.clone(), |text| text.value);
             let target =
                 if target.starts_with('/') { target } else { format!("{folder}/{target}") };
@@ -62,8 +66,8 @@ pub(super) fn configs(value: &YamlValue, section: &str, remarks: &mut Remarks) -
 }
 
 /// `tmpfs:` of a service: memory of this container only.
-pub(super) fn tmpfs(value: &YamlValue, remarks: &mut Remarks) -> Vec<Mount> {
-    texts(value, "tmpfs", remarks)
+pub(super) fn tmpfs(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Mount> {
+    texts(value, "tmpfs", diagnostics)
         .into_iter()
         .map(|PlacedText { value, at }| {
             let target = value.split(':').next().unwrap_or_default().to_owned();
@@ -72,12 +76,12 @@ pub(super) fn tmpfs(value: &YamlValue, remarks: &mut Remarks) -> Vec<Mount> {
         .collect()
 }
 
-fn items<'a>(value: &'a YamlValue, key: &str, remarks: &mut Remarks) -> Vec<&'a YamlValue> {
+fn items<'a>(value: &'a YamlValue, key: &str, diagnostics: &mut Diagnostics) -> Vec<&'a YamlValue> {
     match &value.kind {
         YamlKind::List(items) => items.iter().collect(),
         YamlKind::Null => Vec::new(),
         YamlKind::Scalar(_) | YamlKind::Map(_) => {
-            super::fields::wrong(&value.at, key, "list", remarks);
+            super::fields::wrong(&value.at, key, "list", diagnostics);
             Vec::new()
         }
     }
@@ -123,10 +127,10 @@ fn source_of(text: &str) -> MountSource {
     }
 }
 
-fn long_volume(item: &YamlValue, remarks: &mut Remarks) -> Option<Mount> {
-    let target = field(item, "target", remarks)?.value;
-    let kind = field(item, "type", remarks).map(|text| text.value);
-    let source = field(item, "source", remarks).map(|text| text.value);
+fn long_volume(item: &YamlValue, diagnostics: &mut Diagnostics) -> Option<Mount> {
+    let target = field(item, "target", diagnostics)?.value;
+    let kind = field(item, "type", diagnostics).map(|text| text.value);
+    let source = field(item, "source", diagnostics).map(|text| text.value);
     let source = match (kind.as_deref(), source) {
         (Some("bind"), Some(path)) => MountSource::Host(path),
         (Some("volume"), Some(name)) => MountSource::Volume(name),
@@ -134,6 +138,6 @@ fn long_volume(item: &YamlValue, remarks: &mut Remarks) -> Option<Mount> {
         (None, Some(text)) => source_of(&text),
         (Some(_), Some(_)) | (_, None) => MountSource::Own,
     };
-    let is_read_only = field(item, "read_only", remarks).is_some_and(|it| it.value == "true");
+    let is_read_only = field(item, "read_only", diagnostics).is_some_and(|it| it.value == "true");
     Some(Mount { at: item.at.clone(), source, target, is_read_only })
 }

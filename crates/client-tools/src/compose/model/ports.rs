@@ -1,8 +1,8 @@
 //! `ports:` — `8001:7001`, `127.0.0.1:8001:7001/tcp`, `7001-7006:7001-7006`, and the long form.
 
 use super::fields::{PlacedText, field, text};
+use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::env::shorten;
-use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::compose::yaml::{YamlKind, YamlValue};
 use crate::shapes::spec::Publish;
 use std::net::Ipv4Addr;
@@ -21,17 +21,17 @@ pub(in crate::compose) struct PublishedPort {
 const MAX: usize = 8192;
 
 /// Reads the list under `ports:`.
-pub(super) fn read(value: &YamlValue, remarks: &mut Remarks) -> Vec<PublishedPort> {
+pub(super) fn read(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<PublishedPort> {
     let YamlKind::List(items) = &value.kind else {
-        super::fields::wrong(&value.at, "ports", "list", remarks);
+        super::fields::wrong(&value.at, "ports", "list", diagnostics);
         return Vec::new();
     };
     let (mut ports, mut seen) = (Vec::new(), std::collections::BTreeSet::new());
     for item in items.iter() {
         let range = if item.map().is_some() {
-            long(item, remarks)
+            long(item, diagnostics)
         } else {
-            text(item, "ports", remarks).map(|text| short(&text))
+            text(item, "ports", diagnostics).map(|text| short(&text))
         };
         match range {
             Some(Some(range)) if range.udp => {}
@@ -48,10 +48,10 @@ pub(super) fn read(value: &YamlValue, remarks: &mut Remarks) -> Vec<PublishedPor
                         ))
                 }));
             }
-            Some(Some(_)) => remarks.add_limit(&item.at, "ports", MAX),
+            Some(Some(_)) => diagnostics.add_limit(&item.at, "ports", MAX),
             Some(None) => {
                 let text = item.text().map(shorten).unwrap_or_default();
-                remarks.add(&item.at, Code::PortInvalid, [("text", text)]);
+                diagnostics.add(&item.at, Code::PortInvalid, [("text", text)]);
             }
             None => {}
         }
@@ -116,7 +116,7 @@ fn host_ip(text: &str) -> Option<Ipv4Addr> {
 
 /// What two entries have in common if they publish the same thing, in whichever form.
 pub(in crate::compose) fn identity(item: &YamlValue) -> Option<String> {
-    let unsaid = &mut Remarks::default();
+    let unsaid = &mut Diagnostics::default();
     let range = if item.map().is_some() {
         long(item, unsaid)?
     } else {
@@ -126,8 +126,8 @@ pub(in crate::compose) fn identity(item: &YamlValue) -> Option<String> {
 }
 
 /// `target:`, `published:`, `host_ip:`, `protocol:`. A wrong field is remarked on where it stands.
-fn long(value: &YamlValue, remarks: &mut Remarks) -> Option<Option<Range>> {
-    let mut part = |key: &str| field(value, key, remarks).map(|text| text.value);
+fn long(value: &YamlValue, diagnostics: &mut Diagnostics) -> Option<Option<Range>> {
+    let mut part = |key: &str| field(value, key, diagnostics).map(|text| text.value);
     let (target, published) = (part("target"), part("published"));
     let (ip, protocol) = (part("host_ip"), part("protocol"));
     let parse = || {

@@ -3,7 +3,7 @@
 use super::fields::{self, CommandWords, PlacedText, field, text, texts, wrong};
 use super::mounts::{self, Mount};
 use super::ports::{self, PublishedPort};
-use crate::compose::remark::{Code, FilePlace, Remarks};
+use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::yaml::{YamlEntry, YamlKind, YamlValue};
 use crate::shapes::spec::Restart;
 use crate::words::Millis;
@@ -124,61 +124,62 @@ const IGNORED: [&str; 2] = ["provider", "volumes_from"];
 
 impl ComposeService {
     /// Reads an entry of `services:`.
-    pub(super) fn read(entry: &YamlEntry, remarks: &mut Remarks) -> Option<ComposeService> {
+    pub(super) fn read(entry: &YamlEntry, diagnostics: &mut Diagnostics) -> Option<ComposeService> {
         let value = &entry.value;
         let Some(entries) = value.map() else {
-            wrong(&entry.at, &entry.key, "mapping", remarks);
+            wrong(&entry.at, &entry.key, "mapping", diagnostics);
             return None;
         };
         for YamlEntry { key, at, .. } in entries {
             if IGNORED.contains(&&**key) {
-                remarks.add(at, Code::KeyIgnored, [("key", key.to_string())]);
+                diagnostics.add(at, Code::KeyIgnored, [("key", key.to_string())]);
             } else if KEYS.binary_search(&&**key).is_err() && !key.starts_with("x-") {
-                remarks.add(at, Code::UnknownKey, [("key", key.to_string())]);
+                diagnostics.add(at, Code::UnknownKey, [("key", key.to_string())]);
             }
         }
-        let mut mounts = list(value, "volumes", remarks, mounts::volumes);
+        let mut mounts = list(value, "volumes", diagnostics, mounts::volumes);
         for section in ["configs", "secrets"] {
-            mounts.extend(list(value, section, remarks, |v, r| mounts::configs(v, section, r)));
+            mounts.extend(list(value, section, diagnostics, |v, r| mounts::configs(v, section, r)));
         }
-        mounts.extend(list(value, "tmpfs", remarks, mounts::tmpfs));
-        let restart = deploy_policy(value, remarks).or_else(|| field(value, "restart", remarks));
+        mounts.extend(list(value, "tmpfs", diagnostics, mounts::tmpfs));
+        let restart =
+            deploy_policy(value, diagnostics).or_else(|| field(value, "restart", diagnostics));
         let restart_at = restart.as_ref().map_or(&entry.at, |text| &text.at).clone();
         Some(ComposeService {
             name: entry.key.to_string(),
             at: entry.at.clone(),
-            image: field(value, "image", remarks),
-            build: value.get("build").and_then(|value| build(value, remarks)),
-            container_name: field(value, "container_name", remarks),
-            hostname: field(value, "hostname", remarks).map(|text| text.value),
-            command: command(value, "command", remarks),
-            entrypoint: command(value, "entrypoint", remarks),
-            working_dir: field(value, "working_dir", remarks).map(|text| text.value),
+            image: field(value, "image", diagnostics),
+            build: value.get("build").and_then(|value| build(value, diagnostics)),
+            container_name: field(value, "container_name", diagnostics),
+            hostname: field(value, "hostname", diagnostics).map(|text| text.value),
+            command: command(value, "command", diagnostics),
+            entrypoint: command(value, "entrypoint", diagnostics),
+            working_dir: field(value, "working_dir", diagnostics).map(|text| text.value),
             has_stdin: ["tty", "stdin_open"]
                 .iter()
                 .any(|key| value.get(key).and_then(YamlValue::text) == Some("true")),
-            network_mode: field(value, "network_mode", remarks),
-            networks: list(value, "networks", remarks, networks),
-            ports: list(value, "ports", remarks, ports::read),
+            network_mode: field(value, "network_mode", diagnostics),
+            networks: list(value, "networks", diagnostics, networks),
+            ports: list(value, "ports", diagnostics, ports::read),
             mounts,
-            env_files: list(value, "env_file", remarks, env_files),
-            environment: list(value, "environment", remarks, |v, r| {
+            env_files: list(value, "env_file", diagnostics, env_files),
+            environment: list(value, "environment", diagnostics, |v, r| {
                 fields::pairs(v, "environment", r)
             }),
-            links: names(value.get("links"), remarks),
-            extra_hosts: names(value.get("extra_hosts"), remarks),
-            depends_on: dependencies(value, remarks),
-            restart: restart.map(|text| policy(&text, remarks)).unwrap_or_default(),
+            links: names(value.get("links"), diagnostics),
+            extra_hosts: names(value.get("extra_hosts"), diagnostics),
+            depends_on: dependencies(value, diagnostics),
+            restart: restart.map(|text| policy(&text, diagnostics)).unwrap_or_default(),
             restart_at,
             lifecycle_key: entries.iter().find_map(lifecycle_key),
             file_limit: entries.iter().find_map(low_file_limit),
             is_read_only: entries.iter().any(is_read_only),
-            replicas: replicas(value, remarks),
-            profiles: list(value, "profiles", remarks, |v, r| texts(v, "profiles", r))
+            replicas: replicas(value, diagnostics),
+            profiles: list(value, "profiles", diagnostics, |v, r| texts(v, "profiles", r))
                 .into_iter()
                 .map(|text| text.value)
                 .collect(),
-            health: health(value, remarks),
+            health: health(value, diagnostics),
         })
     }
 }
@@ -187,26 +188,26 @@ impl ComposeService {
 fn list<T>(
     of: &YamlValue,
     key: &str,
-    remarks: &mut Remarks,
-    read: impl FnOnce(&YamlValue, &mut Remarks) -> Vec<T>,
+    diagnostics: &mut Diagnostics,
+    read: impl FnOnce(&YamlValue, &mut Diagnostics) -> Vec<T>,
 ) -> Vec<T> {
-    of.get(key).map(|value| read(value, remarks)).unwrap_or_default()
+    of.get(key).map(|value| read(value, diagnostics)).unwrap_or_default()
 }
 
-fn command(of: &YamlValue, key: &str, remarks: &mut Remarks) -> Option<CommandWords> {
-    fields::command(of.get(key)?, key, remarks)
+fn command(of: &YamlValue, key: &str, diagnostics: &mut Diagnostics) -> Option<CommandWords> {
+    fields::command(of.get(key)?, key, diagnostics)
 }
 
 /// A folder, or a mapping with `context:`.
-fn build(value: &YamlValue, remarks: &mut Remarks) -> Option<Build> {
+fn build(value: &YamlValue, diagnostics: &mut Diagnostics) -> Option<Build> {
     let at = value.at.clone();
     let here = || PlacedText { value: ".".into(), at: at.clone() };
     if value.map().is_none() {
-        let context = text(value, "build", remarks)?;
+        let context = text(value, "build", diagnostics)?;
         let (dockerfile, inline, target) = (None, None, None);
         return Some(Build { at, context, dockerfile, inline, args: Vec::new(), target });
     }
-    let mut part = |key: &str| field(value, key, remarks);
+    let mut part = |key: &str| field(value, key, diagnostics);
     let (context, dockerfile) = (
         part("context").or_else(|| part(DEFAULT_CONTEXT)).unwrap_or_else(here),
         part("dockerfile"),
@@ -216,16 +217,16 @@ fn build(value: &YamlValue, remarks: &mut Remarks) -> Option<Build> {
         context,
         dockerfile: dockerfile.map(|text| text.value),
         inline,
-        args: list(value, "args", remarks, |v, r| fields::pairs(v, "args", r)),
+        args: list(value, "args", diagnostics, |v, r| fields::pairs(v, "args", r)),
         target: target.map(|text| text.value),
         at,
     })
 }
 
 /// A list of names, or a mapping from names to addresses and aliases.
-fn networks(value: &YamlValue, remarks: &mut Remarks) -> Vec<Attachment> {
+fn networks(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Attachment> {
     let YamlKind::Map(entries) = &value.kind else {
-        return texts(value, "networks", remarks)
+        return texts(value, "networks", diagnostics)
             .into_iter()
             .map(|network| Attachment { network, address: None, aliases: Vec::new() })
             .collect();
@@ -234,8 +235,8 @@ fn networks(value: &YamlValue, remarks: &mut Remarks) -> Vec<Attachment> {
         .iter()
         .map(|entry| Attachment {
             network: PlacedText { value: entry.key.to_string(), at: entry.at.clone() },
-            address: field(&entry.value, "ipv4_address", remarks),
-            aliases: list(&entry.value, "aliases", remarks, |v, r| texts(v, "aliases", r))
+            address: field(&entry.value, "ipv4_address", diagnostics),
+            aliases: list(&entry.value, "aliases", diagnostics, |v, r| texts(v, "aliases", r))
                 .into_iter()
                 .map(|text| text.value)
                 .collect(),
@@ -244,10 +245,10 @@ fn networks(value: &YamlValue, remarks: &mut Remarks) -> Vec<Attachment> {
 }
 
 /// `a:b`, `a=b`, `a` for both, or a mapping.
-fn names(value: Option<&YamlValue>, remarks: &mut Remarks) -> Vec<(String, String)> {
+fn names(value: Option<&YamlValue>, diagnostics: &mut Diagnostics) -> Vec<(String, String)> {
     let pairs = value
         .filter(|value| value.text().is_none())
-        .map(|value| fields::pairs(value, "links", remarks));
+        .map(|value| fields::pairs(value, "links", diagnostics));
     let split = |(name, value): (String, Option<String>)| match (value, name.split_once(':')) {
         (Some(value), _) => (name, value),
         (None, Some((name, value))) => (name.to_owned(), value.to_owned()),
@@ -257,9 +258,9 @@ fn names(value: Option<&YamlValue>, remarks: &mut Remarks) -> Vec<(String, Strin
 }
 
 /// `depends_on:`, and the services of `links:`.
-fn dependencies(service: &YamlValue, remarks: &mut Remarks) -> Vec<DependsOn> {
-    let mut all = list(service, "depends_on", remarks, waits);
-    for link in list(service, "links", remarks, |v, r| texts(v, "links", r)) {
+fn dependencies(service: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<DependsOn> {
+    let mut all = list(service, "depends_on", diagnostics, waits);
+    for link in list(service, "links", diagnostics, |v, r| texts(v, "links", r)) {
         let value = link.value.split(':').next().unwrap_or_default().to_owned();
         if all.iter().all(|known| known.service.value != value) {
             all.push(DependsOn {
@@ -272,9 +273,9 @@ fn dependencies(service: &YamlValue, remarks: &mut Remarks) -> Vec<DependsOn> {
 }
 
 /// A list of services, or a mapping with conditions.
-fn waits(value: &YamlValue, remarks: &mut Remarks) -> Vec<DependsOn> {
+fn waits(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<DependsOn> {
     let YamlKind::Map(entries) = &value.kind else {
-        return texts(value, "depends_on", remarks)
+        return texts(value, "depends_on", diagnostics)
             .into_iter()
             .map(|service| DependsOn { service, condition: Condition::Started })
             .collect();
@@ -282,13 +283,13 @@ fn waits(value: &YamlValue, remarks: &mut Remarks) -> Vec<DependsOn> {
     entries
         .iter()
         .map(|entry| {
-            let condition = field(&entry.value, "condition", remarks);
+            let condition = field(&entry.value, "condition", diagnostics);
             let condition = match condition.as_ref().map(|text| text.value.as_str()) {
                 Some("service_healthy") => Condition::Healthy,
                 Some("service_completed_successfully") => Condition::Completed,
                 Some("service_started") | None => Condition::Started,
                 Some(_) => {
-                    wrong(&entry.value.at, "condition", "condition", remarks);
+                    wrong(&entry.value.at, "condition", "condition", diagnostics);
                     Condition::Started
                 }
             };
@@ -299,19 +300,20 @@ fn waits(value: &YamlValue, remarks: &mut Remarks) -> Vec<DependsOn> {
 }
 
 /// Paths, or mappings with `path:`, `required:` and `format:`.
-fn env_files(value: &YamlValue, remarks: &mut Remarks) -> Vec<EnvFile> {
+fn env_files(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<EnvFile> {
     let plain = |path| EnvFile { path, required: true, raw: false };
     let YamlKind::List(items) = &value.kind else {
-        return texts(value, "env_file", remarks).into_iter().map(plain).collect();
+        return texts(value, "env_file", diagnostics).into_iter().map(plain).collect();
     };
     items
         .iter()
         .filter_map(|item| match item.map() {
-            None => text(item, "env_file", remarks).map(plain),
+            None => text(item, "env_file", diagnostics).map(plain),
             Some(_) => Some(EnvFile {
-                path: field(item, "path", remarks)?,
-                required: field(item, "required", remarks).is_none_or(|text| text.value != "false"),
-                raw: field(item, "format", remarks).is_some_and(|text| text.value == "raw"),
+                path: field(item, "path", diagnostics)?,
+                required: field(item, "required", diagnostics)
+                    .is_none_or(|text| text.value != "false"),
+                raw: field(item, "format", diagnostics).is_some_and(|text| text.value == "raw"),
             }),
         })
         .collect()
@@ -338,9 +340,9 @@ fn lifecycle_key(entry: &YamlEntry) -> Option<PlacedText> {
 }
 
 /// `deploy.restart_policy` as a value of `restart:`, which it overrides. Compose ignores its delay and window.
-fn deploy_policy(service: &YamlValue, remarks: &mut Remarks) -> Option<PlacedText> {
+fn deploy_policy(service: &YamlValue, diagnostics: &mut Diagnostics) -> Option<PlacedText> {
     let policy = service.get("deploy")?.get("restart_policy")?;
-    let mut part = |key: &str| field(policy, key, remarks).map(|text| text.value);
+    let mut part = |key: &str| field(policy, key, diagnostics).map(|text| text.value);
     let value = match (part("condition").as_deref(), part("max_attempts")) {
         (None | Some("any"), _) => "always".to_owned(),
         (Some("none"), _) => "no".to_owned(),
@@ -350,7 +352,7 @@ fn deploy_policy(service: &YamlValue, remarks: &mut Remarks) -> Option<PlacedTex
     Some(PlacedText { value, at: policy.at.clone() })
 }
 
-fn policy(text: &PlacedText, remarks: &mut Remarks) -> Restart {
+fn policy(text: &PlacedText, diagnostics: &mut Diagnostics) -> Restart {
     let (policy, count) = text.value.split_once(':').unwrap_or((&text.value, "0"));
     match (policy, count.parse()) {
         ("no" | "false", Ok(0)) => Restart::No,
@@ -358,30 +360,30 @@ fn policy(text: &PlacedText, remarks: &mut Remarks) -> Restart {
         ("unless-stopped", Ok(0)) => Restart::UnlessStopped,
         ("on-failure", Ok(most)) => Restart::OnFailure(most),
         _ => {
-            wrong(&text.at, "restart", "restart-policy", remarks);
+            wrong(&text.at, "restart", "restart-policy", diagnostics);
             Restart::No
         }
     }
 }
 
 /// `deploy.replicas`, or `scale`.
-fn replicas(value: &YamlValue, remarks: &mut Remarks) -> usize {
-    let deploy = value.get("deploy").and_then(|deploy| field(deploy, "replicas", remarks));
-    let Some(text) = deploy.or_else(|| field(value, "scale", remarks)) else { return 1 };
+fn replicas(value: &YamlValue, diagnostics: &mut Diagnostics) -> usize {
+    let deploy = value.get("deploy").and_then(|deploy| field(deploy, "replicas", diagnostics));
+    let Some(text) = deploy.or_else(|| field(value, "scale", diagnostics)) else { return 1 };
     // The same count on 32 and 64 bits; any such number is above the limit.
     let is_huge = 9 < text.value.len() && text.value.bytes().all(|byte| byte.is_ascii_digit());
     (if is_huge { "999999999" } else { &text.value }).parse().unwrap_or_else(|_| {
-        wrong(&text.at, "replicas", "number", remarks);
+        wrong(&text.at, "replicas", "number", diagnostics);
         1
     })
 }
 
-fn health(value: &YamlValue, remarks: &mut Remarks) -> Option<Millis> {
+fn health(value: &YamlValue, diagnostics: &mut Diagnostics) -> Option<Millis> {
     let check = value.get("healthcheck")?;
-    if field(check, "disable", remarks).is_some_and(|text| text.value == "true") {
+    if field(check, "disable", diagnostics).is_some_and(|text| text.value == "true") {
         return None;
     }
-    let interval = field(check, "interval", remarks);
+    let interval = field(check, "interval", diagnostics);
     // For Docker, zero means the default. No run lasts a day.
     let interval = interval.and_then(|text| fields::duration(&text.value)).filter(|it| it.0 != 0);
     Some(interval.unwrap_or(HEALTH_INTERVAL).min(Millis::from_s(24 * 60 * 60)))

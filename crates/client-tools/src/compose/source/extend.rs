@@ -1,7 +1,7 @@
 //! `extends:`: a service that begins with what another one says.
 
 use super::{Loader, Scope, relocate};
-use crate::compose::remark::{Code, FilePlace};
+use crate::compose::diagnostics::{Code, FilePlace};
 use crate::compose::yaml::{YamlEntry, YamlValue};
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
@@ -84,7 +84,7 @@ impl Loader<'_> {
         let field = |key: &str| extends.get(key).and_then(YamlValue::text);
         let Some(name) = extends.text().or_else(|| field("service")) else {
             let args = [("key", "extends".into()), ("wanted", "text".into())];
-            self.remarks.add(&extends.at, Code::WrongType, args);
+            self.diagnostics.add(&extends.at, Code::WrongType, args);
             return None;
         };
         let bases = match field("file") {
@@ -94,7 +94,7 @@ impl Loader<'_> {
         let found = bases.services.get(name).cloned();
         if found.is_none() {
             let args = [("service", name.into()), ("file", bases.file.to_string())];
-            self.remarks.add(&extends.at, Code::ExtendsMissing, args);
+            self.diagnostics.add(&extends.at, Code::ExtendsMissing, args);
         }
         Some((found?, bases))
     }

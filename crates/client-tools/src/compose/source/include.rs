@@ -70,7 +70,7 @@ impl Loader<'_> {
         for file in named.unwrap_or(&own).items() {
             let path = file.text().unwrap_or_default();
             match self.files.get_key_value(path) {
-                Some((name, text)) => env.read(name, text, &outer, self.remarks),
+                Some((name, text)) => env.read(name, text, &outer, self.diagnostics),
                 None if named.is_some() => self.missing(&file.at, "env_file", path),
                 None => {}
             }

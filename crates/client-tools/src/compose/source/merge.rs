@@ -4,8 +4,8 @@
 //! from that is in [`rule`]. In compose: compose-go's `override` package.
 
 use super::{COPIED, Loader};
+use crate::compose::diagnostics::Code;
 use crate::compose::model;
-use crate::compose::remark::Code;
 use crate::compose::yaml::{YamlEntry, YamlKind, YamlStyle, YamlValue};
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
@@ -148,7 +148,7 @@ impl Loader<'_> {
     ) -> YamlValue {
         let key = path.last().copied().unwrap_or("?");
         let args = [("key", key.into()), ("wanted", wanted.into())];
-        self.remarks.add(&over.at, Code::WrongType, args);
+        self.diagnostics.add(&over.at, Code::WrongType, args);
         base.clone()
     }
 
@@ -157,7 +157,7 @@ impl Loader<'_> {
         let left = self.copies.checked_sub(values);
         self.copies = left.unwrap_or(0);
         if left.is_none() {
-            self.remarks.add_once(&at.at, Code::YamlBomb, [("limit", COPIED.to_string())]);
+            self.diagnostics.add_once(&at.at, Code::YamlBomb, [("limit", COPIED.to_string())]);
         }
         left.is_some()
     }

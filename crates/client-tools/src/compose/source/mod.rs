@@ -15,9 +15,9 @@ mod relocate;
 mod tree;
 
 use super::causes::compose_text;
+use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::env::Env;
 use super::host_paths::HostPaths;
-use super::remark::{Code, FilePlace, Remarks};
 use super::yaml::{self, YamlValue};
 use crate::shapes::files::Files;
 use extend::{Bases, ExtendedService};
@@ -36,9 +36,9 @@ pub(super) fn load(
     default_name: &str,
     host: &HostPaths,
     env: &mut Env,
-    remarks: &mut Remarks,
+    diagnostics: &mut Diagnostics,
 ) -> Option<YamlValue> {
-    let paths = main_files(files, host, env, remarks);
+    let paths = main_files(files, host, env, diagnostics);
     let first = paths.first()?;
     let dir = relocate::folder(first).to_owned();
     let is_named = project_name(files, &paths, env);
@@ -48,7 +48,7 @@ pub(super) fn load(
     let mut loader = Loader {
         files,
         host,
-        remarks,
+        diagnostics,
         bases: BTreeMap::new(),
         wholes: BTreeMap::new(),
         copies: COPIED,
@@ -56,8 +56,8 @@ pub(super) fn load(
         scopes: 0,
     };
     let root = loader.merged(&paths, &mut Scope { env, dir, number: 0 }, &mut Vec::new());
-    if root.is_none() && files.get(first).is_some_and(str::is_empty) && !remarks.about(first) {
-        remarks.add(&FilePlace::file(first), Code::NoServices, [("format", "compose".into())]);
+    if root.is_none() && files.get(first).is_some_and(str::is_empty) && !diagnostics.about(first) {
+        diagnostics.add(&FilePlace::file(first), Code::NoServices, [("format", "compose".into())]);
     }
     if !is_named && root.as_ref().is_some_and(|root| root.get("name").is_some()) {
         env.remove(PROJECT_NAME);
@@ -66,12 +66,17 @@ pub(super) fn load(
 }
 
 /// What `COMPOSE_FILE` names, or what compose finds by itself.
-fn main_files(files: &Files, host: &HostPaths, env: &Env, remarks: &mut Remarks) -> Vec<String> {
+fn main_files(
+    files: &Files,
+    host: &HostPaths,
+    env: &Env,
+    diagnostics: &mut Diagnostics,
+) -> Vec<String> {
     let listed = env.get("COMPOSE_FILE").filter(|text| !text.is_empty());
     let Some(listed) = listed else {
         let found = files.compose_file().map(|(name, _)| name);
         if found.is_none() {
-            remarks.add(&FilePlace::default(), Code::NoComposeFile, []);
+            diagnostics.add(&FilePlace::default(), Code::NoComposeFile, []);
         }
         let both = found.into_iter().chain(found.and_then(|_| files.override_file()));
         return both.map(str::to_owned).collect();
@@ -84,7 +89,7 @@ fn main_files(files: &Files, host: &HostPaths, env: &Env, remarks: &mut Remarks)
         let there = files.get(path).is_some();
         if !there {
             let args = [("key", "COMPOSE_FILE".into()), ("file", path.clone())];
-            remarks.add(&env.place("COMPOSE_FILE"), Code::SourceMissing, args);
+            diagnostics.add(&env.place("COMPOSE_FILE"), Code::SourceMissing, args);
         }
         there
     };
@@ -108,8 +113,8 @@ fn project_name(files: &Files, paths: &[String], env: &mut Env) -> bool {
         return false;
     }
     for (path, text) in texts() {
-        let mut unsaid = Remarks::default();
-        let mut say = |text: &str, _: &FilePlace, _: &mut Remarks| text.to_owned();
+        let mut unsaid = Diagnostics::default();
+        let mut say = |text: &str, _: &FilePlace, _: &mut Diagnostics| text.to_owned();
         let text = compose_text(path, text, &mut unsaid);
         for root in yaml::read(&path.into(), text, &mut unsaid, &mut say) {
             if let Some(name) = root.get("name").and_then(YamlValue::text) {
@@ -132,7 +137,7 @@ struct Scope<'a> {
 struct Loader<'a> {
     files: &'a Files,
     host: &'a HostPaths,
-    remarks: &'a mut Remarks,
+    diagnostics: &'a mut Diagnostics,
     /// The services of files that are extended, by scope and path.
     bases: BTreeMap<(usize, String), Bases>,
     /// Services that extend others, whole.
@@ -175,17 +180,18 @@ impl Loader<'_> {
     fn read(&mut self, path: &str, dir: &str, scope: &mut Scope<'_>) -> Vec<YamlValue> {
         let Some((path, text)) = self.files.get_key_value(path) else { return Vec::new() };
         let file: Arc<str> = path.into();
-        let text = compose_text(path, text, self.remarks);
-        let mut say =
-            |text: &str, at: &FilePlace, remarks: &mut Remarks| scope.env.put_in(text, at, remarks);
+        let text = compose_text(path, text, self.diagnostics);
+        let mut say = |text: &str, at: &FilePlace, diagnostics: &mut Diagnostics| {
+            scope.env.put_in(text, at, diagnostics)
+        };
         let roots = if self.reads == 0 {
             Vec::new()
         } else {
-            yaml::read(&file, text, self.remarks, &mut say)
+            yaml::read(&file, text, self.diagnostics, &mut say)
         };
         let Some(reads) = self.reads.checked_sub(roots.len().max(1)) else {
             let limit = [("limit", MAX_FILES.to_string())];
-            self.remarks.add(&FilePlace::file(path), Code::YamlBomb, limit);
+            self.diagnostics.add(&FilePlace::file(path), Code::YamlBomb, limit);
             self.reads = 0;
             return Vec::new();
         };
@@ -196,11 +202,11 @@ impl Loader<'_> {
     /// Says that a file is not among the given ones.
     fn missing(&mut self, at: &FilePlace, key: &str, file: &str) {
         let args = [("key", key.into()), ("file", file.into())];
-        self.remarks.add(at, Code::SourceMissing, args);
+        self.diagnostics.add(at, Code::SourceMissing, args);
     }
 
     /// Says that what is named leads back to itself.
     fn circle(&mut self, at: &FilePlace, name: &str) {
-        self.remarks.add(at, Code::SourceCircle, [("name", name.into())]);
+        self.diagnostics.add(at, Code::SourceCircle, [("name", name.into())]);
     }
 }

@@ -1,8 +1,8 @@
 //! Makes the paths in a compose file relative to the project's folder.
 
 use super::Loader;
+use crate::compose::diagnostics::{Code, FilePlace};
 use crate::compose::model::{CREATE_OUTPUT, DEFAULT_CONTEXT, mounts};
-use crate::compose::remark::{Code, FilePlace};
 use crate::compose::yaml::{YamlEntry, YamlKind, YamlValue};
 
 /// The folder of a path; nothing if it is the project's own.
@@ -96,7 +96,7 @@ impl Loader<'_> {
             return format!("./{inside}");
         }
         let Some(file) = self.host.guess(path, self.files) else { return path.to_owned() };
-        self.remarks.add(
+        self.diagnostics.add(
             at,
             Code::PathGuessed,
             [("path", path.to_owned()), ("file", file.clone())],

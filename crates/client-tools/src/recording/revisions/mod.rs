@@ -8,7 +8,7 @@ mod switched;
 pub(super) use switched::SwitchedLab;
 
 use crate::shapes::Spec;
-use crate::shapes::flaw::Flaw;
+use crate::shapes::recording_error::RecordingError;
 use crate::words::from_json;
 
 macro_rules! revision {
@@ -39,13 +39,13 @@ pub(super) fn identify(spec: &Spec) -> Option<(&'static str, u32)> {
 
 /// The spec of a revision. One that is not here was added by a newer release.
 #[inline(never)] // Keeps the table out of the page's first download.
-pub(super) fn spec(name: &str, number: u32) -> Result<Spec, Flaw> {
-    from_json(json(name, number)?).map_err(|why| Flaw::NotARecording(why.to_string()))
+pub(super) fn spec(name: &str, number: u32) -> Result<Spec, RecordingError> {
+    from_json(json(name, number)?).map_err(|why| RecordingError::NotARecording(why.to_string()))
 }
 
-fn json(name: &str, number: u32) -> Result<&'static str, Flaw> {
+fn json(name: &str, number: u32) -> Result<&'static str, RecordingError> {
     match REVISIONS.iter().find(|known| (known.0, known.1) == (name, number)) {
         Some((_, _, json)) => Ok(json),
-        None => Err(Flaw::OtherForm { form: format!("{name:.MAX_NAME$}@{number}") }),
+        None => Err(RecordingError::OtherForm { form: format!("{name:.MAX_NAME$}@{number}") }),
     }
 }

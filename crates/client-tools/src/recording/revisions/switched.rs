@@ -5,7 +5,7 @@
 use super::REVISIONS;
 use crate::compose::{Files, labs, server_choice};
 use crate::shapes::Spec;
-use crate::shapes::flaw::Flaw;
+use crate::shapes::recording_error::RecordingError;
 use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -39,8 +39,8 @@ impl SwitchedLab {
     }
 
     #[inline(never)]
-    pub(crate) fn spec(&self) -> Result<Spec, Flaw> {
-        let invalid = |why: serde_json::Error| Flaw::NotARecording(why.to_string());
+    pub(crate) fn spec(&self) -> Result<Spec, RecordingError> {
+        let invalid = |why: serde_json::Error| RecordingError::NotARecording(why.to_string());
         let mut spec: Value = from_json(super::json(&self.lab.0, self.lab.1)?).map_err(invalid)?;
         apply(&mut spec, &self.patch);
         from_json(&spec.to_string()).map_err(invalid)

@@ -63,7 +63,7 @@ impl Source {
 pub(super) struct Baseline {
     pub(super) source: Arc<Source>,
     defined: Spec,
-    remarks: Vec<Diagnostic>,
+    diagnostics: Vec<Diagnostic>,
     pub(super) running: Spec,
 }
 
@@ -75,14 +75,14 @@ impl Baseline {
     /// Reads the files with all their profiles; `None` if they define nothing.
     pub(super) fn read(caller: Caller, files: Files, running: &Spec) -> Option<Baseline> {
         let caller = Caller { profiles: vec!["*".into()], ..caller };
-        let LoadedProject { reading: Reading { spec, .. }, diagnostics: remarks } =
+        let LoadedProject { reading: Reading { spec, .. }, diagnostics } =
             LoadedProject::read_for(&caller, &files, Some(running));
         let defined = spec?;
         Some(Baseline {
             running: restored(running.clone(), &defined),
             source: Source::new(caller, files),
             defined,
-            remarks,
+            diagnostics,
         })
     }
 
@@ -91,8 +91,8 @@ impl Baseline {
         named(&self.defined, name).is_some()
     }
 
-    pub(super) fn has_remark(&self, remark: &Diagnostic) -> bool {
-        self.remarks.iter().any(|it| it.code == remark.code && it.args == remark.args)
+    pub(super) fn has_diagnostic(&self, diagnostic: &Diagnostic) -> bool {
+        self.diagnostics.iter().any(|it| it.code == diagnostic.code && it.args == diagnostic.args)
     }
 
     /// Gives the containers of a new reading what the running ones had beyond the files.

@@ -26,15 +26,15 @@ pub(super) fn is_limit(code: DiagnosticCode) -> bool {
 
 impl World {
     /// Ends a procedure that has added something to its project that is not simulated.
-    pub(super) fn check_new_remarks(
+    pub(super) fn check_new_diagnostics(
         &mut self,
         client: ClientId,
         reading: &LoadedProject,
     ) -> Option<()> {
         let baseline = self.procedure_of(client)?.baseline.as_ref();
-        let is_new_limit = |remark: &&Diagnostic| {
-            (is_limit(remark.code) || remark.code == Code::DirectiveNotSimulated)
-                && baseline.is_none_or(|it| !it.has_remark(remark))
+        let is_new_limit = |diagnostic: &&Diagnostic| {
+            (is_limit(diagnostic.code) || diagnostic.code == Code::DirectiveNotSimulated)
+                && baseline.is_none_or(|it| !it.has_diagnostic(diagnostic))
         };
         let Diagnostic { at, args, .. } = reading.diagnostics.iter().find(is_new_limit)?;
         let place = format!("{}:{}", at.file, at.line);
@@ -55,7 +55,7 @@ impl World {
         reading: &LoadedProject,
         chosen: &[ContainerIx],
     ) -> Vec<ContainerIx> {
-        self.check_new_remarks(client, reading);
+        self.check_new_diagnostics(client, reading);
         let mut redefined = Vec::new();
         let Some(spec) = self.procedure_of(client).and(reading.spec.as_ref()) else {
             return redefined;

@@ -46,7 +46,7 @@ impl World {
                     last.insert((key, self.read_for_client(cx.client, caller, &files)))
                 }
             };
-            self.check_new_remarks(cx.client, reading);
+            self.check_new_diagnostics(cx.client, reading);
             if self.procedure_of(cx.client).is_some() {
                 self.check_reload(ix, reading);
             }

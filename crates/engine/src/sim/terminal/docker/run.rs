@@ -248,8 +248,8 @@ impl World {
             self.note_unsupported(cx.client, &cx.call.argv.join(" "));
         }
         // The other servers are not in this file.
-        let notes = notes(&loaded, |remark| {
-            !remark.code.name().starts_with("create-") && remark.code != Code::BusPortClosed
+        let notes = notes(&loaded, |diagnostic| {
+            !diagnostic.code.name().starts_with("create-") && diagnostic.code != Code::BusPortClosed
         });
         let spec = loaded
             .reading

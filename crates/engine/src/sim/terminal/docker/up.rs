@@ -24,25 +24,26 @@ pub(super) fn yaml(value: &Json) -> String {
 
 /// The lines that stand for the errors of a reading, and for what it does not simulate.
 pub(super) fn notes(reading: &LoadedProject, shows: impl Fn(&Diagnostic) -> bool) -> String {
-    let line = |remark: &Diagnostic| {
-        let file = remark.at.file.trim_start_matches(compose::HOST_FOLDER);
-        let place = match remark.at.line {
-            _ if *remark.at.file == *OPTIONS_FILE => String::new(),
+    let line = |diagnostic: &Diagnostic| {
+        let file = diagnostic.at.file.trim_start_matches(compose::HOST_FOLDER);
+        let place = match diagnostic.at.line {
+            _ if *diagnostic.at.file == *OPTIONS_FILE => String::new(),
             0 => file.to_owned(),
             line => format!("{file}:{line}"),
         };
-        let args = remark.args.iter().map(|(name, value)| (*name, value.as_str()));
+        let args = diagnostic.args.iter().map(|(name, value)| (*name, value.as_str()));
         note(
-            &format!("remark-{}", remark.code.name()),
+            &format!("remark-{}", diagnostic.code.name()),
             &args.chain([("place", place.as_str())]).collect::<Vec<_>>(),
         )
     };
-    let matters = |remark: &&Diagnostic| {
-        is_limit(remark.code) || remark.severity() == Severity::Error && shows(remark)
+    let matters = |diagnostic: &&Diagnostic| {
+        is_limit(diagnostic.code) || diagnostic.severity() == Severity::Error && shows(diagnostic)
     };
     // One cause in several services is told once.
     let mut told = std::collections::BTreeSet::new();
-    let is_new = |remark: &&Diagnostic| told.insert((remark.code.name(), remark.args.clone()));
+    let is_new =
+        |diagnostic: &&Diagnostic| told.insert((diagnostic.code.name(), diagnostic.args.clone()));
     reading.diagnostics.iter().filter(matters).filter(is_new).map(line).collect()
 }
 
@@ -198,8 +199,8 @@ impl World {
                 .filter(|_| !scope.is_empty() && self.terminal.copied.is_empty());
             return Ok(self.start_errand(&errand.ok_or_else(no_file)??, log));
         };
-        let mut notes = notes(&reading, |remark| {
-            call.verb != "run" || !remark.code.name().starts_with("create-")
+        let mut notes = notes(&reading, |diagnostic| {
+            call.verb != "run" || !diagnostic.code.name().starts_with("create-")
         });
         let mut spec = reading.spec.clone().ok_or_else(|| Failure::Error(notes.clone()))?;
         check_services(&named, &reading, &spec)?;

@@ -6,7 +6,7 @@ use std::fmt;
 
 /// Where, why, and what was probably meant.
 #[derive(Clone, PartialEq, Debug)]
-pub struct LessonFlaw {
+pub struct LessonError {
     /// The line, from 1.
     pub line: usize,
     /// The id of the sentence that says what is wrong.
@@ -18,24 +18,24 @@ pub struct LessonFlaw {
     client: Option<Box<ClientError>>,
 }
 
-impl LessonFlaw {
-    pub(super) fn new(line: usize, id: &'static str) -> LessonFlaw {
-        LessonFlaw { line, id, args: Vec::new(), near: None, client: None }
+impl LessonError {
+    pub(super) fn new(line: usize, id: &'static str) -> LessonError {
+        LessonError { line, id, args: Vec::new(), near: None, client: None }
     }
-    pub(super) fn of_client(line: usize, error: ClientError) -> LessonFlaw {
-        LessonFlaw { client: Some(Box::new(error)), ..LessonFlaw::new(line, "wrong-directive") }
+    pub(super) fn of_client(line: usize, error: ClientError) -> LessonError {
+        LessonError { client: Some(Box::new(error)), ..LessonError::new(line, "wrong-directive") }
     }
     /// A newer Slotlab made it, in this format.
-    pub(super) fn newer(line: usize, format: String) -> LessonFlaw {
-        LessonFlaw::new(line, "wrong-newer").with("form", format)
+    pub(super) fn newer(line: usize, format: String) -> LessonError {
+        LessonError::new(line, "wrong-newer").with("form", format)
     }
     /// With one more argument of its sentence.
-    pub(super) fn with(mut self, name: &'static str, value: impl Into<Arg>) -> LessonFlaw {
+    pub(super) fn with(mut self, name: &'static str, value: impl Into<Arg>) -> LessonError {
         self.args.push((name, value.into()));
         self
     }
-    pub(super) fn meaning(self, near: Option<&str>) -> LessonFlaw {
-        LessonFlaw { near: near.map(str::to_owned), ..self }
+    pub(super) fn meaning(self, near: Option<&str>) -> LessonError {
+        LessonError { near: near.map(str::to_owned), ..self }
     }
     /// `found` is none of `known`.
     pub(super) fn unknown<'a>(
@@ -43,8 +43,8 @@ impl LessonFlaw {
         id: &'static str,
         found: &str,
         known: impl IntoIterator<Item = &'a str>,
-    ) -> LessonFlaw {
-        LessonFlaw::new(line, id).with("found", found).meaning(super::near::nearest(found, known))
+    ) -> LessonError {
+        LessonError::new(line, id).with("found", found).meaning(super::near::nearest(found, known))
     }
 
     /// What is wrong and what was probably meant, for somebody who sees where.
@@ -67,7 +67,7 @@ impl LessonFlaw {
     }
 }
 
-impl fmt::Display for LessonFlaw {
+impl fmt::Display for LessonError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.says(Lang::En))
     }

@@ -3,31 +3,39 @@
 use crate::say::{Arg, Lang, text};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Refusal;
-use crate::timeline::Flaw;
+use crate::timeline::RecordingError;
 
 /// What is wrong, and what to do.
 #[doc(hidden)]
-pub fn flaw(lang: Lang, flaw: &Flaw) -> (String, String) {
+pub fn recording_error(lang: Lang, error: &RecordingError) -> (String, String) {
     let count = |count: usize| Arg::from(count);
-    let (id, args) = match flaw {
-        Flaw::NotARun => ("flaw-not-a-run", vec![]),
-        Flaw::Damaged => ("flaw-damaged", vec![]),
-        Flaw::OtherForm { form } => ("flaw-other-form", vec![("form", Arg::from(form.as_str()))]),
-        Flaw::TooLarge { most } => ("flaw-too-large", vec![("most", count(most >> 20))]),
-        Flaw::NotARecording(why) => ("flaw-not-a-recording", vec![("why", why.as_str().into())]),
-        Flaw::NoServers => ("flaw-no-servers", vec![]),
-        Flaw::TooManyContainers { count: there, most } => {
+    let (id, args) = match error {
+        RecordingError::NotARun => ("flaw-not-a-run", vec![]),
+        RecordingError::Damaged => ("flaw-damaged", vec![]),
+        RecordingError::OtherForm { form } => {
+            ("flaw-other-form", vec![("form", Arg::from(form.as_str()))])
+        }
+        RecordingError::TooLarge { most } => ("flaw-too-large", vec![("most", count(most >> 20))]),
+        RecordingError::NotARecording(why) => {
+            ("flaw-not-a-recording", vec![("why", why.as_str().into())])
+        }
+        RecordingError::NoServers => ("flaw-no-servers", vec![]),
+        RecordingError::TooManyContainers { count: there, most } => {
             ("flaw-too-many-containers", vec![("count", count(*there)), ("most", count(*most))])
         }
-        Flaw::TooManyActions { most } => ("flaw-too-many-actions", vec![("most", count(*most))]),
-        Flaw::TooLong { days } => ("flaw-too-long", vec![("days", (*days).into())]),
-        Flaw::Impossible(part) => ("flaw-impossible", vec![("part", part.as_str().into())]),
-        Flaw::OutOfOrder { nth } => ("flaw-out-of-order", vec![("nth", count(*nth))]),
-        Flaw::Refused { nth, who, refusal: why } => {
+        RecordingError::TooManyActions { most } => {
+            ("flaw-too-many-actions", vec![("most", count(*most))])
+        }
+        RecordingError::TooLong { days } => ("flaw-too-long", vec![("days", (*days).into())]),
+        RecordingError::Impossible(part) => {
+            ("flaw-impossible", vec![("part", part.as_str().into())])
+        }
+        RecordingError::OutOfOrder { nth } => ("flaw-out-of-order", vec![("nth", count(*nth))]),
+        RecordingError::Refused { nth, who, refusal: why } => {
             let why = refusal(lang, why, &|_| who.clone());
             ("flaw-refused", vec![("nth", count(*nth)), ("why", why.into())])
         }
-        Flaw::TooMuch => ("flaw-too-much", vec![]),
+        RecordingError::TooMuch => ("flaw-too-much", vec![]),
     };
     (text(lang, id, &args), text(lang, &format!("{id}.mend"), &args))
 }

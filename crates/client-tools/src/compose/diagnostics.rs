@@ -60,12 +60,12 @@ pub enum Severity {
     Hint,
 }
 
-/// Remarks, as they are collected.
+/// Diagnostics, as they are collected.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
-pub struct Remarks(Vec<Diagnostic>);
+pub struct Diagnostics(Vec<Diagnostic>);
 
-impl Remarks {
+impl Diagnostics {
     /// A text with a mistake in every line must not become a list that nobody can read.
     const MAX: usize = 200;
 
@@ -91,34 +91,34 @@ impl Remarks {
     ) {
         self.report(at, code.into(), args.into());
     }
-    /// Like [`Remarks::add`], for any code.
+    /// Like [`Diagnostics::add`], for any code.
     pub(super) fn report(
         &mut self,
         at: &FilePlace,
         code: DiagnosticCode,
         args: Vec<(&'static str, String)>,
     ) {
-        let remark = Diagnostic { at: at.clone(), code, args };
+        let diagnostic = Diagnostic { at: at.clone(), code, args };
         let is_same = |other: &Diagnostic| {
-            let is_one_cause = other.at == remark.at || code.is_any(&Remarks::ONE_CAUSE);
-            other.code == code && other.args == remark.args && is_one_cause
+            let is_one_cause = other.at == diagnostic.at || code.is_any(&Diagnostics::ONE_CAUSE);
+            other.code == code && other.args == diagnostic.args && is_one_cause
         };
         if self.0.iter().any(is_same) {
             return;
         }
-        if self.0.len() < Remarks::MAX {
-            return self.0.push(remark);
+        if self.0.len() < Diagnostics::MAX {
+            return self.0.push(diagnostic);
         }
         // A project with an error must not appear to have only warnings.
         let is_error = |it: &Diagnostic| it.severity() == Severity::Error;
-        if is_error(&remark)
+        if is_error(&diagnostic)
             && !self.0.iter().any(is_error)
             && let Some(last) =
                 self.0.iter_mut().rfind(|it| it.code != DiagnosticCode::LimitExceeded)
         {
-            *last = remark;
+            *last = diagnostic;
         }
-        self.add_limit(at, "diagnostics", Remarks::MAX);
+        self.add_limit(at, "diagnostics", Diagnostics::MAX);
     }
     /// Reports one of Slotlab's own limits, once per unit, even if the list is full.
     pub(in crate::compose) fn add_limit(&mut self, at: &FilePlace, unit: &'static str, max: usize) {
@@ -139,28 +139,28 @@ impl Remarks {
             self.add(at, code, args);
         }
     }
-    /// Replaces each remark by the one that `precise` makes of it, or drops it.
+    /// Replaces each diagnostic by the one that `precise` makes of it, or drops it.
     pub(super) fn refine(&mut self, mut precise: impl FnMut(Diagnostic) -> Option<Diagnostic>) {
-        for remark in std::mem::take(&mut self.0).into_iter().filter_map(&mut precise) {
-            if !self.0.contains(&remark) {
-                self.0.push(remark);
+        for diagnostic in std::mem::take(&mut self.0).into_iter().filter_map(&mut precise) {
+            if !self.0.contains(&diagnostic) {
+                self.0.push(diagnostic);
             }
         }
     }
 
     /// Whether one about this file as a whole was added.
     pub fn about(&self, file: &str) -> bool {
-        self.0.iter().any(|remark| remark.at == FilePlace::file(file))
+        self.0.iter().any(|diagnostic| diagnostic.at == FilePlace::file(file))
     }
     /// Whether one with this code was added.
     pub fn has(&self, code: Code) -> bool {
-        self.0.iter().any(|remark| remark.code == code)
+        self.0.iter().any(|diagnostic| diagnostic.code == code)
     }
     /// All of them in the order of files and lines.
     pub fn sorted(self) -> Vec<Remark> {
         self.into_diagnostics().iter().filter_map(Diagnostic::to_released).collect()
     }
-    /// Like [`Remarks::sorted`], with every code.
+    /// Like [`Diagnostics::sorted`], with every code.
     pub(super) fn into_diagnostics(mut self) -> Vec<Diagnostic> {
         self.0.arrange(|a, b| (&a.at, a.severity(), a.code).cmp(&(&b.at, b.severity(), b.code)));
         self.0
@@ -398,3 +398,6 @@ impl Serialize for Code {
         to.serialize_str(self.name())
     }
 }
+
+#[doc(hidden)]
+pub use self::Diagnostics as Remarks;

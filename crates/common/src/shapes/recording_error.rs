@@ -1,13 +1,13 @@
 //! Errors from loading or replaying a recorded run.
 //!
-//! `script::flaw` formats a [`Flaw`] as a message and a suggested fix.
+//! `script::recording_error` formats a [`RecordingError`] as a message and a suggested fix.
 
 use super::action::Refusal;
 use serde::{Deserialize, Serialize};
 
 /// Why a recorded run cannot be loaded or replayed.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Flaw {
+pub enum RecordingError {
     /// The input is neither a link to a run nor a recording file.
     NotARun,
     /// Characters of the link are missing or were changed.
@@ -62,3 +62,6 @@ pub enum Flaw {
     /// Replaying would exceed the memory limit.
     TooMuch,
 }
+
+#[doc(hidden)]
+pub use self::RecordingError as Flaw;
