@@ -5,10 +5,10 @@
 
 use crate::api::Door;
 use crate::app::builder::steps::Step;
-use crate::app::classroom::Desk;
+use crate::app::classroom::Classroom;
 use crate::app::console::view::transcript;
 use crate::app::controls::view::node_actions;
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::labs::view::sidebar;
 use crate::app::playback::view::frame;
 use crate::app::sharing::view::animation;
@@ -127,7 +127,7 @@ impl Backend {
     }
 
     /// The teacher's desk, for other threads that help with its hand-ins.
-    pub fn classroom(&mut self) -> &mut Desk {
+    pub fn classroom(&mut self) -> &mut Classroom {
         &mut self.session.desk
     }
 
@@ -258,8 +258,9 @@ impl Backend {
     fn heard(&self) -> Heard {
         let run = self.session.run.as_ref();
         let (entries, owed) = run.map_or((0, 0), |run| (run.log().len(), run.owes()));
-        let Session { playback, desk, .. } = &self.session;
-        let graded = (desk.chosen.is_some() || desk.feedback.is_active()) && !desk.is_busy();
+        let Session { playback, desk: classroom, .. } = &self.session;
+        let graded =
+            (classroom.chosen.is_some() || classroom.feedback.is_active()) && !classroom.is_busy();
         let create_step = self.session.builder.steps().map(|steps| steps.step);
         Heard {
             entries,
@@ -275,7 +276,8 @@ impl Backend {
     fn answer(&mut self, anew: bool) -> Update {
         let door = self.door.as_mut().filter(|_| anew);
         let replies = door.map(|door| door.tell(&mut self.session)).unwrap_or_default();
-        let effects = self.session.take_wishes().into_iter().map(|wish| self.fill(wish)).collect();
+        let effects =
+            self.session.take_effects().into_iter().map(|effect| self.fill(effect)).collect();
         let mut changes = if anew { self.draw() } else { ViewChanges::default() };
         if anew || !self.session.page.still {
             self.draw_moment(&mut changes);
@@ -310,20 +312,22 @@ impl Backend {
         changes.traffic = Packed::of(&traffic);
     }
 
-    /// A wish with what only a view can put into it.
-    fn fill(&self, wish: Wish) -> Wish {
+    /// An effect with what only a view can put into it.
+    fn fill(&self, effect: Effect) -> Effect {
         let text = || {
             let run = self.session.run.as_ref();
             run.map(|run| transcript(self.session.page.lang, run)).unwrap_or_default()
         };
-        match wish {
-            Wish::Transcript => Wish::HandOver { name: export::TRANSCRIPT.into(), text: text() },
-            // The builder's project has not run.
-            Wish::Pack { name, mut files } if name != crate::app::builder::ARCHIVE => {
-                files.push((export::TRANSCRIPT.into(), text()));
-                Wish::Pack { name, files }
+        match effect {
+            Effect::Transcript => {
+                Effect::HandOver { name: export::TRANSCRIPT.into(), text: text() }
             }
-            wish => wish,
+            // The builder's project has not run.
+            Effect::Pack { name, mut files } if name != crate::app::builder::ARCHIVE => {
+                files.push((export::TRANSCRIPT.into(), text()));
+                Effect::Pack { name, files }
+            }
+            effect => effect,
         }
     }
 
@@ -350,11 +354,11 @@ impl Backend {
         if began < from {
             return None;
         }
-        let wishes = self.session.last_wishes();
+        let effects = self.session.last_effects();
         let took = (self.gauges.wall)().saturating_sub(began);
         let soonest = began + if took < QUICK_US { 0 } else { 10 * took };
         self.behind = Behind::Nothing;
-        self.farewell = (soonest, soonest + (SPARE * took).max(pack(&wishes).len() as u64));
-        Some(Farewell(wishes))
+        self.farewell = (soonest, soonest + (SPARE * took).max(pack(&effects).len() as u64));
+        Some(Farewell(effects))
     }
 }

@@ -1,31 +1,31 @@
-//! Effects: what the browser is asked to do, as data ([`Wish`]).
+//! Effects: what the browser is asked to do, as data ([`Effect`]).
 
-pub use slotlab_protocol::wish::{Kept, Visit, Wish};
+pub use slotlab_protocol::effect::{Effect, Kept, Visit};
 
 /// The effects that the browser has not taken yet, in order.
 #[derive(Debug, Default)]
-pub(crate) struct Effects(pub(crate) Vec<Wish>);
+pub(crate) struct Effects(pub(crate) Vec<Effect>);
 
 impl Effects {
-    pub(crate) fn push(&mut self, effect: Wish) {
+    pub(crate) fn push(&mut self, effect: Effect) {
         self.0.push(effect);
     }
 
     /// Stores a preference in the browser.
     pub(crate) fn persist(&mut self, key: &str, value: impl Into<String>) {
-        self.push(Wish::Keep { key: key.into(), value: value.into() });
+        self.push(Effect::Keep { key: key.into(), value: value.into() });
     }
 
     /// Takes the effects from this index on. An embedded page stores nothing and leaves the address alone.
-    pub(crate) fn take_from(&mut self, index: usize, is_embedded: bool) -> Vec<Wish> {
-        let is_lasting = |effect: &Wish| {
+    pub(crate) fn take_from(&mut self, index: usize, is_embedded: bool) -> Vec<Effect> {
+        let is_lasting = |effect: &Effect| {
             matches!(
                 effect,
-                Wish::Keep { .. }
-                    | Wish::Forget(_)
-                    | Wish::Note { .. }
-                    | Wish::Address(..)
-                    | Wish::Store(_)
+                Effect::Keep { .. }
+                    | Effect::Forget(_)
+                    | Effect::Note { .. }
+                    | Effect::Address(..)
+                    | Effect::Store(_)
             )
         };
         let mut taken = self.0.split_off(index);
@@ -33,3 +33,6 @@ impl Effects {
         taken
     }
 }
+
+#[doc(hidden)]
+pub use self::Effect as Wish;

@@ -45,7 +45,7 @@ use crate::protocol::page::Page;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{EntryId, Refusal};
 use crate::words::Seed;
-use classroom::Desk;
+use classroom::Classroom;
 use classroom::draft::ExerciseDraft;
 use console::fallback_node;
 use console::input::Unfold;
@@ -53,8 +53,8 @@ use console::line_editor::Typing;
 use controls::{key_form, partition_draft, slot_migration, slot_selection};
 use labs::editor::Workbench;
 use labs::opening::Opening;
-use labs::store::Shelf;
-use labs::trash::Bin;
+use labs::store::LabStore;
+use labs::trash::Trash;
 use labs::{ids, pasted_cluster};
 use lessons::first_steps::Steps;
 use lessons::{Class, drill};
@@ -79,7 +79,7 @@ pub enum Notice {
         /// Whether it has no more room.
         full: bool,
     },
-    /// The page stopped in the run that was open last; it is on the shelf.
+    /// The page stopped in the run that was open last; it is on the lab store.
     Stopped,
     /// No chapter of a story is in sight to go to.
     NothingAhead,
@@ -138,7 +138,7 @@ pub struct Session {
     /// Lessons.
     pub class: Class,
     /// The hand-ins of a class.
-    pub desk: Desk,
+    pub desk: Classroom,
     /// An exercise that is being made.
     pub draft: Option<ExerciseDraft>,
     /// The first minute's steps.
@@ -170,9 +170,9 @@ pub struct Session {
     /// What was chosen for an article of one's own.
     pub embedding: Option<embed_options::Embedding>,
     /// My labs,
-    pub shelf: Shelf,
+    pub shelf: LabStore,
     /// and those that were deleted.
-    pub bin: Bin,
+    pub bin: Trash,
     /// What is saved in the browser.
     pub(crate) storage: storage::Storage,
     /// The form that writes keys.

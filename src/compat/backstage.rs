@@ -3,7 +3,7 @@
 pub use crate::backend::Gauges;
 
 use crate::app::Session;
-use crate::app::classroom::Desk;
+use crate::app::classroom::Classroom;
 use crate::backend::Backend;
 use crate::protocol::{Down, ExtraChanges, Hello, Response, Up};
 use crate::what_if::{Job, Output};
@@ -49,7 +49,7 @@ impl Backstage {
         self.backend.session()
     }
     /// The teacher's state, for other threads that grade hand-ins.
-    pub fn desk(&mut self) -> &mut Desk {
+    pub fn desk(&mut self) -> &mut Classroom {
         self.backend.classroom()
     }
     #[doc(hidden)]

@@ -1,6 +1,6 @@
 //! The released methods that take or return a [`Lesson`].
 
-use crate::app::classroom::{Desk, gradebook::Grader, grading::Grading, results::ClassMarks};
+use crate::app::classroom::{Classroom, gradebook::Grader, grading::Grading, results::ClassMarks};
 use crate::app::lessons::{Attended, Class};
 use crate::teach::{AnswerLog, ExerciseAttempt, HandIn, Lesson, ParsedLesson};
 use crate::verify::{ExerciseFinding, ExerciseRun};
@@ -24,7 +24,7 @@ impl Class {
     }
 }
 
-impl Desk {
+impl Classroom {
     /// The chosen exercise, if it is saved in this browser.
     pub fn own_exercise(&self) -> Option<&Lesson> {
         self.chosen_own().map(ParsedLesson::as_released)

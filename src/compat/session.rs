@@ -10,16 +10,16 @@ pub use crate::app::{
     classroom::gradebook, console::input as console, console::line_editor as typing,
     controls::key_form as keys, controls::operations as controls, controls::partition as cut,
     controls::partition_draft as partition, controls::slot_migration as moving,
-    controls::slot_selection as handful, effects as wish, labs::config_sync as spread,
+    controls::slot_selection as handful, effects as effect, labs::config_sync as spread,
     labs::editor as lab, labs::ids as spot, labs::incoming_files as arrival, labs::opening as open,
-    labs::pasted_cluster as paste, labs::store as shelf, labs::trash as bin, lessons::drill,
+    labs::pasted_cluster as paste, labs::store as lab_store, labs::trash, lessons::drill,
     lessons::first_steps as steps, lessons::lab_tours as lesson, narration::current_story as card,
     playback::auto_speed as director, playback::state as playback, playback::zoom as lens,
     run::bootstrap as beginning, run::host_access as reach, run::log_importance as weight,
     run::log_index as index, run::placement as seats, run::replay, run::story_steps as beat,
     session::start, sharing::embed_options as embedding, sharing::guest,
     storage::lab_format as kept_lab, storage::open_lab as keeping, undo::history as undo,
-    undo::user_action as deed,
+    undo::user_action as action,
 };
 
 #[doc(hidden)]
@@ -35,8 +35,11 @@ pub mod class {
 }
 
 #[doc(hidden)]
-pub mod desk {
-    pub use crate::app::classroom::{Desk, DeskMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
+pub mod classroom {
+    pub use self::{Classroom as Desk, ClassroomMsg as DeskMsg};
+    pub use crate::app::classroom::{
+        Classroom, ClassroomMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg,
+    };
 }
 
 #[doc(hidden)]
@@ -56,7 +59,10 @@ pub mod shell {
 
 // The rest adds names from the first release.
 #[doc(hidden)]
-pub use self::OpenMenu as Menu;
+pub use self::{
+    OpenMenu as Menu, action as deed, classroom as desk, effect as wish, lab_store as shelf,
+    trash as bin,
+};
 
 #[doc(hidden)]
 pub mod forecast {

@@ -9,10 +9,10 @@ pub use slotlab_protocol::view::{beside, rich, stroke};
 #[doc(hidden)]
 pub use crate::app::{
     classroom::view::draft as author, classroom::view::gradebook,
-    classroom::view::teacher_dialog as desk, controls::view::keys,
-    controls::view::node_actions as deeds, controls::view::node_menu as menu,
+    classroom::view::teacher_dialog as classroom, controls::view::keys,
+    controls::view::node_actions as actions, controls::view::node_menu as menu,
     controls::view::partition_card as partition, controls::view::partition_effects as sides,
-    controls::view::toolbar as tool, labs::view::lab_list as shelf,
+    controls::view::toolbar as tool, labs::view::lab_list as lab_store,
     labs::view::paste_dialog as paste, labs::view::sidebar as rail,
     lessons::view::attempt_warnings as warnings, lessons::view::drill,
     lessons::view::first_steps as steps, lessons::view::glossary as terms,
@@ -162,4 +162,4 @@ pub mod story {
 }
 
 #[doc(hidden)]
-pub use self::branches as lanes;
+pub use self::{actions as deeds, branches as lanes, classroom as desk, lab_store as shelf};

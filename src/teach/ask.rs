@@ -101,7 +101,7 @@ impl Expression {
                 None => return NO_VALUE,
             },
             Expression::Answered(word) => seen.answered(word),
-            Expression::Used(deed) => seen.used(deed),
+            Expression::Used(action) => seen.used(action),
             Expression::Not(ask) => !ask.holds(seen) && !ask.lacks_value(seen),
             Expression::Join(a, true, b) => a.holds(seen) && b.holds(seen),
             Expression::Join(a, false, b) => a.holds(seen) || b.holds(seen),

@@ -4,7 +4,7 @@ use super::arithmetic::{self, ABS, TO_NUMBER, call};
 use super::ask::Expression;
 use super::error::LessonError;
 use super::evaluated::Evaluated;
-use super::table::{ANSWERS, DEEDS, ExpressionType, Predicate, TABLE};
+use super::table::{ACTION_NAMES, ANSWERS, ExpressionType, Predicate, TABLE};
 use super::tokens::{ExpressionToken, tokens};
 use std::cmp::Ordering;
 
@@ -231,7 +231,7 @@ impl Reader {
             }
             "used" => {
                 return Ok((
-                    Expression::Used(self.one_of("wrong-way", &DEEDS)?),
+                    Expression::Used(self.one_of("wrong-way", &ACTION_NAMES)?),
                     ExpressionType::Truth,
                 ));
             }

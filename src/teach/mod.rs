@@ -76,7 +76,7 @@ pub use read::loose_line;
 pub(crate) use read::{EXPORT_LINE, what_if_tool};
 pub use seen::Seen;
 pub use submission::{ExerciseAttempt, Submission};
-pub use table::{ANSWERS, DEEDS, ExpressionType, Predicate, TABLE};
+pub use table::{ACTION_NAMES, ANSWERS, ExpressionType, Predicate, TABLE};
 pub(crate) use topology::NameKind;
 
 /// The chapters, in their order: what a lesson's file calls them.
@@ -147,4 +147,4 @@ pub struct Why {
 }
 
 #[doc(hidden)]
-pub use self::LessonError as LessonFlaw;
+pub use self::{ACTION_NAMES as DEEDS, LessonError as LessonFlaw};

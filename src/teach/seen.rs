@@ -106,9 +106,9 @@ impl<'a> Seen<'a> {
         }))
     }
     /// Whether somebody used this way.
-    pub(super) fn used(&self, deed: &str) -> bool {
-        self.entries().any(|entry| match (entry.kind(), deed) {
-            (EntryKind::Fact(Fact::ManualRequested { mode }), _) => match deed {
+    pub(super) fn used(&self, action: &str) -> bool {
+        self.entries().any(|entry| match (entry.kind(), action) {
+            (EntryKind::Fact(Fact::ManualRequested { mode }), _) => match action {
                 "FAILOVER" => true,
                 "FORCE" => *mode == ManualMode::Force,
                 "TAKEOVER" => *mode == ManualMode::Takeover,

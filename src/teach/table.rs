@@ -23,7 +23,7 @@ pub const ANSWERS: [&str; 11] = [
 ];
 
 /// What somebody can have used, as `used` knows it.
-pub const DEEDS: [&str; 6] = ["FAILOVER", "FORCE", "TAKEOVER", "START", "KILL", "HEAL"];
+pub const ACTION_NAMES: [&str; 6] = ["FAILOVER", "FORCE", "TAKEOVER", "START", "KILL", "HEAL"];
 
 pub(super) const fn word(
     name: &'static str,

@@ -4,7 +4,7 @@ use super::report::{ExerciseFinding, Problem};
 use crate::api::sleep_us;
 use crate::app::Session;
 use crate::app::console::failure::{Failure, failures};
-use crate::app::labs::store::Shelf;
+use crate::app::labs::store::LabStore;
 use crate::app::lessons::{ClassMsg, Given, PartPhase};
 use crate::protocol::internal::Message;
 use crate::protocol::msg::Msg;
@@ -49,7 +49,7 @@ impl ExerciseRun {
         let finding = |problem| ExerciseFinding::new(&template, 0, student, problem);
         let lesson =
             template.for_student(student, "").map_err(|it| finding(Problem::File(it.into())))?;
-        let mut session = Session::empty(Page::default(), Shelf::default());
+        let mut session = Session::empty(Page::default(), LabStore::default());
         (session.class.own, session.class.unseen) = (Some(template.clone()), true);
         let hand =
             HandIn { name: student.into(), seed: template.seed_for(student), ..HandIn::default() };

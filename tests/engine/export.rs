@@ -6,8 +6,8 @@ use base64::engine::general_purpose::STANDARD;
 use slotlab::compose::{Files, labs};
 use slotlab::export;
 use slotlab::say::Lang;
+use slotlab::session::effect::Kept;
 use slotlab::session::page::Page;
-use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
 
 #[test]

@@ -11,9 +11,9 @@ use slotlab::script::{DIRECTIVES, Directive};
 use slotlab::session::article::Article;
 use slotlab::session::article::Control;
 use slotlab::session::class::ClassMsg;
+use slotlab::session::effect::{Effect, Kept};
 use slotlab::session::embedding::Pick;
 use slotlab::session::page::{Dialog, Page, Panel};
-use slotlab::session::wish::{Kept, Wish};
 use slotlab::session::{Msg, Session};
 use slotlab::sim::{Action, Application, Group, Place};
 use slotlab::teach::HandIn;
@@ -143,17 +143,17 @@ fn an_article_shows_its_own_lab_and_keeps_nothing() {
     session.update(Msg::Say("set score 42".into()));
     pass(&mut session, 3000);
     session.update(Msg::Leave);
-    let keeps = |wish: &Wish| {
+    let keeps = |effect: &Effect| {
         matches!(
-            wish,
-            Wish::Keep { .. }
-                | Wish::Forget(_)
-                | Wish::Note { .. }
-                | Wish::Address(..)
-                | Wish::Store(_)
+            effect,
+            Effect::Keep { .. }
+                | Effect::Forget(_)
+                | Effect::Note { .. }
+                | Effect::Address(..)
+                | Effect::Store(_)
         )
     };
-    assert_eq!(session.take_wishes().iter().find(|wish| keeps(wish)), None);
+    assert_eq!(session.take_effects().iter().find(|effect| keeps(effect)), None);
 }
 
 #[test]
@@ -361,7 +361,7 @@ fn an_option_that_does_not_work_is_told_once_with_where_and_why() {
 #[test]
 fn an_article_hears_what_its_reader_predicted_and_solved() {
     let (mut session, mut door) = (article(&[("lesson", "two-masters")], &[]), Door::default());
-    assert!(session.take_wishes().contains(&Wish::Lessons(Lang::En)));
+    assert!(session.take_effects().contains(&Effect::Lessons(Lang::En)));
     for step in [ClassMsg::Book(Lang::En, Some(lessons("en"))), ClassMsg::Guess(0), ClassMsg::Lock]
     {
         session.update(Msg::Class(step));

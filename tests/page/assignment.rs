@@ -8,9 +8,9 @@ use slotlab::compose::Files;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::say::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::session::effect::Kept;
 use slotlab::session::lab::Change;
 use slotlab::session::page::Page;
-use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{Handout, Homework, Submission, exercise};
 use slotlab::view::{self, exercise::Offer};
@@ -46,8 +46,8 @@ impl Student {
     }
     /// Closes the tab, and opens a new one with this link or the bare page.
     fn reopen(mut self, link: Option<String>) -> Student {
-        for wish in self.session.last_wishes() {
-            self.browser.carry_out(&mut self.session, wish);
+        for effect in self.session.last_effects() {
+            self.browser.carry_out(&mut self.session, effect);
         }
         Student::open(self.browser.window(), link)
     }

@@ -123,8 +123,8 @@ fn the_panel_and_the_hand_in_say_when_work_is_not_saved() {
 
 /// Closes a tab, or reloads it, and comes back to the exercise.
 fn reopen(browser: &mut Browser, session: &mut Session, reloads: bool) -> Session {
-    for wish in session.last_wishes() {
-        browser.carry_out(session, wish);
+    for effect in session.last_effects() {
+        browser.carry_out(session, effect);
     }
     if !reloads {
         browser.steps.clear();

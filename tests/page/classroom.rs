@@ -12,7 +12,7 @@ use slotlab::session::class::pile::LentPaper;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::lab::Change;
 use slotlab::session::page::Dialog;
-use slotlab::session::{Msg, Session, desk};
+use slotlab::session::{Msg, Session, classroom};
 use slotlab::sim::Action;
 use slotlab::teach::hand_in::Trouble;
 use slotlab::teach::{HandIn, Handout, Lesson, LessonLine, PartError, Task, exercise};
@@ -238,17 +238,17 @@ fn a_lesson_in_either_language_is_the_same_exercise() {
 }
 
 #[test]
-fn a_desk_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
+fn a_classroom_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
     let hands = ["Ada", "Grace"].map(|name| hand_in(name, Lang::En, &["start 7001"], 30).to_text());
     let mut browser = Browser::new();
     let mut session = browser.load();
     browser.send(&mut session, Msg::Say("set mine 1".into()));
     browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
-    browser.send(&mut session, Msg::Desk(desk::DeskMsg::Take("Ada: I did it!".into())));
+    browser.send(&mut session, Msg::Desk(classroom::ClassroomMsg::Take("Ada: I did it!".into())));
     let says = |session: &Session| view::of(session).desk.expect("it is open").says;
     assert!(says(&session).starts_with("There is no hand-in"), "{}", says(&session));
     let chat = format!("Ada\n{}\nGrace\n{} thanks\n handin=1.lost", hands[0], hands[1]);
-    browser.send(&mut session, Msg::Desk(desk::DeskMsg::Take(chat)));
+    browser.send(&mut session, Msg::Desk(classroom::ClassroomMsg::Take(chat)));
     assert!(says(&session).starts_with("Some hand-ins are for an exercise"), "{}", says(&session));
     let file = Files::new().with("back.md", BACK);
     browser.send(&mut session, Msg::Files(Change::Take(file)));
@@ -264,7 +264,7 @@ fn a_desk_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
     let link = table.rows[0].link.clone().expect("it has a run");
     let own = session.shelf.open().lab;
     for link in table.rows[1].link.clone().into_iter().chain([link]) {
-        browser.send(&mut session, Msg::Desk(desk::DeskMsg::Watch(link)));
+        browser.send(&mut session, Msg::Desk(classroom::ClassroomMsg::Watch(link)));
         browser.settle(&mut session);
     }
     let guest = session.guest.as_ref().expect("it is somebody's");
@@ -289,9 +289,9 @@ fn marks_are_the_same_whoever_helps_and_whatever_is_lost_on_the_way() {
     ada.works[0].at = 30_000_000;
     let fill = |session: &mut Session, first: u64| {
         let hands = (first..first + 10).map(|seed| HandIn { seed, ..ada.clone() }.to_text() + "\n");
-        session.update(Msg::Desk(desk::DeskMsg::Clear));
-        session.update(Msg::Desk(desk::DeskMsg::Take(BACK.into())));
-        session.update(Msg::Desk(desk::DeskMsg::Take(hands.collect())));
+        session.update(Msg::Desk(classroom::ClassroomMsg::Clear));
+        session.update(Msg::Desk(classroom::ClassroomMsg::Take(BACK.into())));
+        session.update(Msg::Desk(classroom::ClassroomMsg::Take(hands.collect())));
     };
     let marks = |session: &mut Session| {
         while session.desk.is_busy() {
@@ -355,7 +355,7 @@ fn a_moment_becomes_an_exercise_that_can_be_handed_out() {
     browser.send(&mut session, Msg::Author(Draw::Open));
     assert_eq!(lights(&session), [true, true], "{:?}", author(&session));
     browser.send(&mut session, Msg::Author(Draw::HandOut));
-    let link = view::of(&session).desk.and_then(|desk| desk.link).expect("it has a link");
+    let link = view::of(&session).desk.and_then(|classroom| classroom.link).expect("it has a link");
 
     let (mut browser, mut session) = student(&link, "Ada", Lang::Ko);
     assert_eq!(stage(&session), PartPhase::Work);
@@ -472,7 +472,7 @@ fn a_teacher_who_tries_their_own_link_has_a_prompt_that_answers_and_finds_back()
         .for_each(|msg| browser.send(&mut session, msg));
 
     let mut other = browser.window();
-    let mut session = other.load_at(view::of(&session).desk.map(|desk| desk.handout));
+    let mut session = other.load_at(view::of(&session).desk.map(|classroom| classroom.handout));
     other.send(&mut session, Msg::Class(ClassMsg::Accept("Ann".into())));
     assert_eq!(stage(&session), PartPhase::Work);
     assert_ne!(session.asked(), Some(first));

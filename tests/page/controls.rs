@@ -8,7 +8,7 @@ use slotlab::session::steps::StepsProgress;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, ContainerState, What, WriteOutcome};
-use slotlab::view::deeds::{self, Deeds, NodeButton};
+use slotlab::view::actions::{self, NodeActions, NodeButton};
 use slotlab::view::inspector::TabView;
 use slotlab::view::member::Members;
 use slotlab::view::{self, View};
@@ -32,15 +32,18 @@ fn server(session: &Session, nth: usize) -> ContainerIx {
     session.run.as_ref().expect("it runs").servers()[nth]
 }
 
-fn of(session: &Session, ix: ContainerIx) -> Deeds {
+fn of(session: &Session, ix: ContainerIx) -> NodeActions {
     let run = session.run.as_ref().expect("it runs");
     let members = Members::of(run);
     let member = members.get(ix).expect("it is a server");
-    deeds::of(session.page.lang, run, &members, member)
+    actions::of(session.page.lang, run, &members, member)
 }
 
-fn named<'a>(deeds: &'a [NodeButton], label: &str) -> &'a NodeButton {
-    deeds.iter().find(|deed| deed.label == label).unwrap_or_else(|| panic!("{label}: {deeds:?}"))
+fn named<'a>(actions: &'a [NodeButton], label: &str) -> &'a NodeButton {
+    actions
+        .iter()
+        .find(|action| action.label == label)
+        .unwrap_or_else(|| panic!("{label}: {actions:?}"))
 }
 
 fn state(session: &Session, ix: ContainerIx) -> ContainerState {
@@ -63,12 +66,12 @@ fn a_key_acts_on_the_node_with_the_focus_and_on_no_other() {
     let mut session = lab("tutorial-6");
     let [first, second] = [0, 1].map(|nth| server(&session, nth));
     session.update(Msg::Select(first));
-    let msg = deeds::for_key(&session, "7002", "k").expect("K kills");
+    let msg = actions::for_key(&session, "7002", "k").expect("K kills");
     session.update(msg);
     assert_eq!(state(&session, first), ContainerState::Running);
     assert_eq!(state(&session, second), ContainerState::Exited(137));
-    assert_eq!(deeds::for_key(&session, "7002", "k"), None, "what is dead cannot be killed");
-    assert_eq!(deeds::for_key(&session, "7001", "x"), None);
+    assert_eq!(actions::for_key(&session, "7002", "k"), None, "what is dead cannot be killed");
+    assert_eq!(actions::for_key(&session, "7001", "x"), None);
 }
 
 #[test]
@@ -120,7 +123,7 @@ fn a_node_is_added_joins_gets_its_part_and_is_undone() {
     session.update(master.msg.clone().expect("it works"));
 
     // Pressed as soon as it can be pressed, it gives the whole part.
-    let first = |session: &Session| offered(session).first().and_then(|deed| deed.msg.clone());
+    let first = |session: &Session| offered(session).first().and_then(|action| action.msg.clone());
     while first(&session).is_none() {
         session.update(Msg::Frame { elapsed: 50_000 });
     }
@@ -145,8 +148,8 @@ fn a_slot_that_was_left_open_is_finished_before_more_are_given() {
     session.update(Msg::AddServer);
     pass(&mut session, 2);
     let press = |session: &mut Session, label: &str| {
-        let deeds = offered(session);
-        session.update(named(&deeds, label).msg.clone().expect("it works"));
+        let actions = offered(session);
+        session.update(named(&actions, label).msg.clone().expect("it works"));
     };
     press(&mut session, "Add to the cluster as a master");
     pass(&mut session, 10);

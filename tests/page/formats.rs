@@ -4,14 +4,14 @@ use crate::browser::Browser;
 use slotlab::compose::Files;
 use slotlab::say::Lang;
 use slotlab::session::lab::Change;
+use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::page::Dialog;
-use slotlab::session::shelf::ShelfMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
 use slotlab::teach::{Handout, exercise};
 use slotlab::timeline::link::{pack, pack_version};
 use slotlab::timeline::{Recording, RecordingError};
-use slotlab::view::{self, shelf::LabListing};
+use slotlab::view::{self, lab_store::LabListing};
 use slotlab::words::{Rng, Seed};
 
 const RECORDING: &str = include_str!("../released/741d0831/recording-page.json");
@@ -159,7 +159,7 @@ fn a_run_too_long_to_save_says_so_until_its_lab_is_deleted() {
     assert!(view::of(&session).shelf.unsaved);
     browser.send(&mut session, Msg::OpenLab("three-masters".into()));
     assert!(list(&mut session).storage.contains("actions is not saved"));
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Delete(lab)));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Delete(lab)));
     assert!(!view::of(&session).shelf.unsaved);
 }
 

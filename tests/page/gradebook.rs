@@ -8,7 +8,7 @@ use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::say::Lang;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::class::author::{DraftCheck, Draw};
-use slotlab::session::desk::{DeskMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
+use slotlab::session::classroom::{ClassroomMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::files::{Upload, UploadError};
@@ -16,7 +16,7 @@ use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
 use slotlab::teach::{HandIn, Handout, Homework, Submission, Work, exercise, seed_of};
 use slotlab::view;
-use slotlab::view::desk::DeskView;
+use slotlab::view::classroom::ClassroomView;
 
 /// An exercise in which server 700`n` is down and has to be started.
 fn file(n: u16) -> String {
@@ -63,22 +63,22 @@ impl Teacher {
     fn send(&mut self, msg: Msg) {
         self.0.send(&mut self.1, msg);
     }
-    fn desk(&mut self, msg: DeskMsg) {
+    fn classroom(&mut self, msg: ClassroomMsg) {
         self.send(Msg::Desk(msg));
         while self.1.desk.is_busy() {
             self.send(Msg::Frame { elapsed: 0 });
         }
     }
     fn paste(&mut self, text: &str) {
-        self.desk(DeskMsg::Take(text.into()));
+        self.classroom(ClassroomMsg::Take(text.into()));
     }
     fn edit(&mut self, from: &str, to: &str) {
-        self.desk(DeskMsg::Editor(ExerciseEditorMsg::Open));
+        self.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Open));
         let (text, _) = self.view().editor.expect("it is open");
-        self.desk(DeskMsg::Editor(ExerciseEditorMsg::Text(text.replace(from, to))));
-        self.desk(DeskMsg::Editor(ExerciseEditorMsg::Save));
+        self.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Text(text.replace(from, to))));
+        self.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Save));
     }
-    fn view(&self) -> DeskView {
+    fn view(&self) -> ClassroomView {
         view::of(&self.1).desk.expect("it is open")
     }
     /// The CSV without quotes and header.
@@ -94,11 +94,11 @@ impl Teacher {
 #[test]
 fn an_assignment_is_one_link_and_is_there_in_the_next_tab() {
     let mut teacher = Teacher::new();
-    teacher.desk(DeskMsg::HandOut(HandOutMsg::Assignment(0)));
+    teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Assignment(0)));
     assert_eq!(teacher.view().link, None);
-    teacher.desk(DeskMsg::HandOut(HandOutMsg::Title("Week 1".into())));
+    teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Title("Week 1".into())));
     for key in ["moved", &digest(&file(2)), "spare", "crossslot", "spare"] {
-        teacher.desk(DeskMsg::HandOut(HandOutMsg::Toggle(key.into())));
+        teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Toggle(key.into())));
     }
     let link = teacher.view().link.expect("it has exercises");
     let known = |name: &str| Handout::Known(name.into());
@@ -107,7 +107,7 @@ fn an_assignment_is_one_link_and_is_there_in_the_next_tab() {
     assert!(teacher.view().code.is_some());
 
     let mut later = Teacher::of(teacher.0.window());
-    later.desk(DeskMsg::HandOut(HandOutMsg::Assignment(later.view().last_assignment)));
+    later.classroom(ClassroomMsg::HandOut(HandOutMsg::Assignment(later.view().last_assignment)));
     assert_eq!(later.view().link.as_ref(), Some(&link));
     let mut elsewhere = Teacher::of(Browser::new());
     elsewhere.paste(&format!("Homework: {link}\nAda: {}", hand("Ada", 2, true).to_text()));
@@ -117,7 +117,7 @@ fn an_assignment_is_one_link_and_is_there_in_the_next_tab() {
 #[test]
 fn chat_mail_and_files_come_together_and_every_input_is_accounted_for() {
     let mut teacher = Teacher::new();
-    teacher.desk(DeskMsg::Gradebook(GradebookMsg::Roster(
+    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster(
         "Ada\t2026001\nBob Lee\n김하늘\nDee".into(),
     )));
     let ada = set("Ada", &[true, true, true]);
@@ -125,7 +125,7 @@ fn chat_mail_and_files_come_together_and_every_input_is_accounted_for() {
     assert_eq!(teacher.view().gradebook.account, "2 links: 1 graded, 1 unreadable");
     teacher.paste(&set("lee bob", &[true, false]).replace('=', "%3D"));
     let upload = |path: &str, text| Upload { path: path.into(), text };
-    teacher.desk(DeskMsg::Files(vec![
+    teacher.classroom(ClassroomMsg::Files(vec![
         upload("a.txt", Ok(set("김 하늘", &[false, false, true]))),
         upload("a.txt", Ok(set("=1+1", &[true]))),
         upload("b.txt", Ok(ada)),
@@ -173,7 +173,7 @@ fn each_exercise_keeps_its_table_and_scores_survive_the_tab_without_a_replay() {
         (digest(&file(2)), "Start 2: 0 of 1 solved"),
         (digest(&file(1)), "Start 1: 1 of 1 solved"),
     ] {
-        teacher.desk(DeskMsg::Choose(key));
+        teacher.classroom(ClassroomMsg::Choose(key));
         assert_eq!(teacher.view().says, says);
     }
     assert_eq!(Teacher::of(teacher.0.window()).rows(), ["Ada,100,0,50,"]);
@@ -185,8 +185,8 @@ fn two_tabs_that_collect_without_hearing_each_other_lose_nothing() {
     let mut second = Teacher::of(first.0.window());
     first.paste(&set("Ada", &[true]));
     second.paste(&set("Bob", &[false]));
-    second.desk(DeskMsg::Gradebook(GradebookMsg::Roster("Bob".into())));
-    first.desk(DeskMsg::Gradebook(GradebookMsg::Roster("Ada".into())));
+    second.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster("Bob".into())));
+    first.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster("Ada".into())));
     first.0.always.extend(second.0.always);
     let mut rows = Teacher::of(first.0.window()).rows();
     rows.sort();
@@ -197,21 +197,23 @@ fn two_tabs_that_collect_without_hearing_each_other_lose_nothing() {
 fn gradebooks_are_separate_and_what_is_removed_can_be_restored() {
     let mut teacher = Teacher::new();
     teacher.paste(&[set("Ada", &[true, true]), set("Test", &[true])].join("\n"));
-    teacher.desk(DeskMsg::Gradebook(GradebookMsg::RemoveStudent(vec!["Ada".into()])));
+    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::RemoveStudent(vec!["Ada".into()])));
     assert_eq!(teacher.rows(), ["Test,100,100,"]);
-    teacher.desk(DeskMsg::Restore);
+    teacher.classroom(ClassroomMsg::Restore);
     let both = teacher.rows();
     assert_eq!(both, ["Ada,100,100,100,", "Test,100,,50,"]);
 
-    teacher.desk(DeskMsg::Gradebook(GradebookMsg::New));
+    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::New));
     teacher.paste(&set("Bob", &[true]));
     assert_eq!(teacher.rows(), ["Bob,100,100,"]);
-    teacher.desk(DeskMsg::Gradebook(GradebookMsg::Delete));
+    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Delete));
     assert_eq!(teacher.rows(), both);
     assert!(teacher.0.always.values().all(|value| !value.contains("Bob")));
-    teacher.desk(DeskMsg::Gradebook(GradebookMsg::Restore));
+    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Restore));
     assert_eq!(Teacher::of(teacher.0.window()).view().gradebook.books.len(), 2);
-    teacher.desk(DeskMsg::Gradebook(GradebookMsg::Open(teacher.view().gradebook.books[0].0)));
+    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Open(
+        teacher.view().gradebook.books[0].0,
+    )));
     assert_eq!(teacher.rows(), both);
 }
 
@@ -241,7 +243,7 @@ fn a_corrected_check_regrades_earlier_hand_ins_here_and_wherever_the_file_goes()
     teacher.paste(&old_link);
     assert_eq!(teacher.rows(), corrected, "an old link in a chat undoes nothing");
 
-    let download = teacher.download(Msg::Desk(DeskMsg::Editor(ExerciseEditorMsg::Download)));
+    let download = teacher.download(Msg::Desk(ClassroomMsg::Editor(ExerciseEditorMsg::Download)));
     let mut other = Teacher::of(Browser::new());
     other.paste(&hand_ins);
     assert!(other.view().gradebook.account.ends_with("2 with an unknown exercise"));
@@ -276,12 +278,12 @@ fn another_start_is_a_new_exercise_and_a_wrong_file_is_not_saved() {
 fn watching_a_run_leaves_no_lab_and_no_name() {
     let mut teacher = Teacher::new();
     teacher.paste(&set("Ada", &[true]));
-    teacher.desk(DeskMsg::Watch(teacher.view().rows[0].link.clone().expect("a run")));
+    teacher.classroom(ClassroomMsg::Watch(teacher.view().rows[0].link.clone().expect("a run")));
     teacher.0.settle(&mut teacher.1);
     teacher.0.wait(&mut teacher.1, 2);
     assert_eq!(view::of(&teacher.1).shelf.name, "Ada: Start 1");
     teacher.send(Msg::Dialog(Some(Dialog::Desk)));
-    teacher.desk(DeskMsg::Gradebook(GradebookMsg::Delete));
+    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Delete));
     teacher.send(Msg::Leave);
     assert!(teacher.0.always.values().all(|value| !value.contains("Ada")));
     assert!(teacher.0.window().load().shelf.used().is_empty());
@@ -293,7 +295,7 @@ fn hand_ins_that_the_released_page_kept_for_its_tab_move_into_the_gradebook() {
     let noted = serde_json::json!([[["ada.txt", hand("Ada", 1, true).to_text()]], null]);
     browser.noted.insert("hand-ins".into(), noted.to_string());
     let mut teacher = Teacher::of(browser);
-    teacher.desk(DeskMsg::Sort(0));
+    teacher.classroom(ClassroomMsg::Sort(0));
     assert_eq!(teacher.rows(), ["Ada,100,100,"]);
 }
 
@@ -328,10 +330,10 @@ fn student_numbers_get_a_column_and_the_file_is_named_after_the_class() {
     let mut teacher = Teacher::new();
     teacher.paste(&set("Ada", &[true]));
     let roster = "sep=,\nDatabases, autumn\nNo,Name,Student ID\n1,Ada,2026001\n2,Bob,\n";
-    teacher.desk(DeskMsg::Gradebook(GradebookMsg::Roster(roster.into())));
+    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster(roster.into())));
     assert_eq!(teacher.rows(), ["Ada,2026001,100,100,", "Bob,,,0,Nothing handed in."]);
-    teacher.desk(DeskMsg::Gradebook(GradebookMsg::Rename("DB 1/A".into())));
-    teacher.send(Msg::Desk(DeskMsg::Gradebook(GradebookMsg::Download(String::new()))));
+    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Rename("DB 1/A".into())));
+    teacher.send(Msg::Desk(ClassroomMsg::Gradebook(GradebookMsg::Download(String::new()))));
     assert!(teacher.0.files.contains_key("slotlab-gradebook-DB-1-A.csv"));
 }
 
@@ -339,9 +341,9 @@ fn student_numbers_get_a_column_and_the_file_is_named_after_the_class() {
 fn a_later_assignment_lowers_no_average_before_it_is_handed_in() {
     let mut teacher = Teacher::new();
     for (index, exercises) in [[1, 2], [1, 3]].into_iter().enumerate() {
-        teacher.desk(DeskMsg::HandOut(HandOutMsg::Assignment(index)));
+        teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Assignment(index)));
         for n in exercises {
-            teacher.desk(DeskMsg::HandOut(HandOutMsg::Toggle(digest(&file(n)))));
+            teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Toggle(digest(&file(n)))));
         }
     }
     teacher.paste(&set("Ada", &[true]));
@@ -354,8 +356,8 @@ fn a_later_assignment_lowers_no_average_before_it_is_handed_in() {
 fn a_new_exercise_joins_the_open_assignment_only_until_that_has_hand_ins() {
     for has_hand_ins in [false, true] {
         let mut teacher = Teacher::new();
-        teacher.desk(DeskMsg::HandOut(HandOutMsg::Assignment(0)));
-        teacher.desk(DeskMsg::HandOut(HandOutMsg::Toggle(digest(&file(1)))));
+        teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Assignment(0)));
+        teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Toggle(digest(&file(1)))));
         if has_hand_ins {
             teacher.paste(&set("Ada", &[true]));
         }

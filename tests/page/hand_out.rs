@@ -8,11 +8,11 @@ use slotlab::protocol::view::class::PieceView;
 use slotlab::say::Lang;
 use slotlab::session::class::author::{DraftCheck, Draw};
 use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::desk::{DeskMsg, ExerciseEditorMsg, HandOutMsg};
+use slotlab::session::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{HandIn, Handout, Homework, Lesson, exercise};
-use slotlab::view::{self, desk::DeskView};
+use slotlab::view::{self, classroom::ClassroomView};
 
 const FILE: &str = "---\ntitle: One key\n---\n## Write it\n```check\n- It is there => total_keys == 1\n```\n\
     ```hint\nUse SET.\n```\nWell done.\n``` solution\n$ set secret 1\n```\nThat is all.\n```wrong\n$ get secret\n```\n";
@@ -43,7 +43,7 @@ impl Tab {
     fn send(&mut self, msg: Msg) {
         self.0.send(&mut self.1, msg);
     }
-    fn desk(&mut self, msg: DeskMsg) -> DeskView {
+    fn classroom(&mut self, msg: ClassroomMsg) -> ClassroomView {
         self.send(Msg::Desk(msg));
         while self.1.desk.is_busy() {
             self.send(Msg::Frame { elapsed: 0 });
@@ -52,7 +52,7 @@ impl Tab {
     }
     /// Changes the assignment, and returns its link.
     fn change(&mut self, msg: HandOutMsg) -> String {
-        self.desk(DeskMsg::HandOut(msg)).handout
+        self.classroom(ClassroomMsg::HandOut(msg)).handout
     }
     fn assign(&mut self, key: &str) -> String {
         self.change(HandOutMsg::Assignment(usize::MAX));
@@ -70,7 +70,7 @@ impl Tab {
     }
     /// Grades a hand-in, and returns the student's row of the CSV without quotes.
     fn grade(&mut self, hand_in: &str, name: &str) -> String {
-        let csv = self.desk(DeskMsg::Take(hand_in.into())).gradebook.csv.replace('"', "");
+        let csv = self.classroom(ClassroomMsg::Take(hand_in.into())).gradebook.csv.replace('"', "");
         csv.lines().find(|row| row.starts_with(name)).expect("a row").to_owned()
     }
     fn suggestion(&self, says: &str) -> DraftCheck {
@@ -92,7 +92,7 @@ fn read(link: &str) -> Homework {
 #[test]
 fn a_link_that_withholds_solutions_has_none_and_the_teacher_keeps_them() {
     let (mut teacher, original) = (Tab::teacher(Browser::new()), exercise(FILE).expect("valid"));
-    teacher.desk(DeskMsg::Take(FILE.into()));
+    teacher.classroom(ClassroomMsg::Take(FILE.into()));
     let open = teacher.assign(&original.digest);
     assert!(open.starts_with("#assignment=1."));
     let link = teacher.change(HandOutMsg::WithholdSolutions(true));
@@ -139,7 +139,7 @@ fn each_assignment_draws_its_own_values_and_keeps_them_when_it_is_edited() {
     assert_eq!(question(&edited), question(&second));
 
     let mut colleague = Tab::teacher(Browser::new());
-    colleague.desk(DeskMsg::Take(format!("{first} {second} {first}")));
+    colleague.classroom(ClassroomMsg::Take(format!("{first} {second} {first}")));
     let links = [0, 1, 2].map(|index| colleague.change(HandOutMsg::Assignment(index)));
     assert_eq!(links, [first, second, String::new()]);
 }
@@ -160,12 +160,12 @@ fn an_assigned_practice_question_is_graded_in_any_language_and_a_copied_answer_f
 #[test]
 fn every_lesson_can_be_copied() {
     let mut teacher = Tab::teacher(Browser::new());
-    let listed = teacher.desk(DeskMsg::Choose(String::new())).exercises;
+    let listed = teacher.classroom(ClassroomMsg::Choose(String::new())).exercises;
     assert!(teacher.1.class.lessons().iter().all(|it| listed.iter().any(|row| row.0 == it.id)));
     for (key, title, _) in listed {
-        teacher.send(Msg::Desk(DeskMsg::Choose(key.clone())));
+        teacher.send(Msg::Desk(ClassroomMsg::Choose(key.clone())));
         let original = teacher.chosen();
-        let view = teacher.desk(DeskMsg::Editor(ExerciseEditorMsg::Copy));
+        let view = teacher.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Copy));
         let copy = teacher.chosen();
         assert!(view.is_own && copy.digest != original.digest, "{key}");
         assert_eq!(view.editor, Some((copy.text, None)));
@@ -177,15 +177,15 @@ fn every_lesson_can_be_copied() {
 fn editing_a_copy_leaves_the_original_and_other_copies_alone() {
     let mut teacher = Tab::teacher(Browser::new());
     for _ in 0..2 {
-        teacher.desk(DeskMsg::Choose("ask".into()));
-        teacher.desk(DeskMsg::Editor(ExerciseEditorMsg::Copy));
+        teacher.classroom(ClassroomMsg::Choose("ask".into()));
+        teacher.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Copy));
     }
     let edited = teacher.chosen().text.replace("open_slots == 0", "open_slots < 2");
-    teacher.desk(DeskMsg::Editor(ExerciseEditorMsg::Text(edited)));
-    let listed = teacher.desk(DeskMsg::Editor(ExerciseEditorMsg::Save)).exercises;
+    teacher.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Text(edited)));
+    let listed = teacher.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Save)).exercises;
     for (suffix, is_edited) in [("", false), (" (copy)", false), (" (copy 2)", true)] {
         let row = listed.iter().find(|it| it.1 == format!("ASK or MOVED?{suffix}"));
-        teacher.desk(DeskMsg::Choose(row.expect(suffix).0.clone()));
+        teacher.classroom(ClassroomMsg::Choose(row.expect(suffix).0.clone()));
         assert_eq!(teacher.chosen().text.contains("open_slots < 2"), is_edited);
     }
 }
@@ -208,7 +208,7 @@ fn braces_in_a_draft_are_text_and_a_key_in_it_gets_a_check() {
     assert_eq!(format!("{}\n\n{}", first.to_text(), second.to_text()), task.replace('`', ""));
     ada.run("$ set {user}:1 x");
     assert_eq!(stage(&ada.1), PartPhase::Solved);
-    let rows = format!("{:?}", author.desk(DeskMsg::Take(ada.hand_in())).rows);
+    let rows = format!("{:?}", author.classroom(ClassroomMsg::Take(ada.hand_in())).rows);
     assert!(rows.contains("The key {user}:1 exists"), "{rows}");
 }
 
@@ -247,12 +247,13 @@ fn a_draft_that_cannot_be_handed_out_says_why() {
 fn only_the_renamed_copy_of_a_run_is_noted_as_started_under_another_name() {
     const NOTE: &str = "not started under this name";
     let mut teacher = Tab::teacher(Browser::new());
-    let mut ada = Tab::student(&teacher.desk(DeskMsg::Take(FILE.into())).handout, "Ada", Lang::En);
+    let mut ada =
+        Tab::student(&teacher.classroom(ClassroomMsg::Take(FILE.into())).handout, "Ada", Lang::En);
     ada.run("$ del a");
     ada.run("$ set a 1");
     let original = ada.hand_in();
     let copy = HandIn { name: "Bob".into(), ..HandIn::read(&original).expect("valid") }.to_text();
-    let details = teacher.desk(DeskMsg::Take(format!("{original}\n\n{copy}"))).csv;
+    let details = teacher.classroom(ClassroomMsg::Take(format!("{original}\n\n{copy}"))).csv;
     for (nth, name) in [(1, "Ada"), (2, "Bob")] {
         for row in [&*teacher.grade(&original, name), details.lines().nth(nth).expect("a row")] {
             assert!(row.contains("Same run as") && row.contains(NOTE) == (name == "Bob"), "{row}");
@@ -269,10 +270,12 @@ fn the_sample_of_version_2_keeps_its_options() {
 #[test]
 fn the_old_link_is_not_offered_while_edits_are_unsaved() {
     let mut teacher = Tab::teacher(Browser::new());
-    teacher.desk(DeskMsg::Choose("crossslot".into()));
-    let old = teacher.desk(DeskMsg::Editor(ExerciseEditorMsg::Copy)).link.expect("it is saved");
+    teacher.classroom(ClassroomMsg::Choose("crossslot".into()));
+    let old =
+        teacher.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Copy)).link.expect("it is saved");
     let edited = teacher.chosen().text.replace("(copy)", "(week 4)");
-    assert_eq!(teacher.desk(DeskMsg::Editor(ExerciseEditorMsg::Text(edited))).link, None);
-    let new = teacher.desk(DeskMsg::Editor(ExerciseEditorMsg::Save)).link.expect("it is saved");
+    assert_eq!(teacher.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Text(edited))).link, None);
+    let new =
+        teacher.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Save)).link.expect("it is saved");
     assert_ne!(new, old);
 }

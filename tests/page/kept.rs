@@ -6,8 +6,8 @@ use serde_json::Value;
 use slotlab::compose::Files;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::lab::Change;
+use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::page::Dialog;
-use slotlab::session::shelf::ShelfMsg;
 use slotlab::session::spot::LabId;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
@@ -133,11 +133,11 @@ fn a_lab_of_another_window_comes_with_its_runs_and_its_undo() {
     let mut window = browser.window();
     let mut session = window.load();
     settle(&mut window, &mut session);
-    window.send(&mut session, Msg::Shelf(ShelfMsg::Go(lab)));
+    window.send(&mut session, Msg::Shelf(LabStoreMsg::Go(lab)));
     settle(&mut window, &mut session);
     assert_eq!(now(&session), moment);
     assert_eq!(timeline(&session).label.text, "Run 1");
-    window.send(&mut session, Msg::Shelf(ShelfMsg::Go(other)));
+    window.send(&mut session, Msg::Shelf(LabStoreMsg::Go(other)));
     settle(&mut window, &mut session);
     window.send(&mut session, Msg::Undo);
     settle(&mut window, &mut session);
@@ -153,7 +153,7 @@ fn the_browsers_back_leads_to_a_lab_with_its_undo() {
     let first = session.shelf.open().lab;
     browser.send(&mut session, Msg::OpenLab("three-hosts".into()));
     kill(&mut browser, &mut session, 1, 2);
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Return(first)));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Return(first)));
     browser.send(&mut session, Msg::Undo);
     assert!(session.shelf.open().lab == first && is_up(&session, 0));
 }

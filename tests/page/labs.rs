@@ -2,7 +2,7 @@
 
 use crate::browser::Browser;
 use slotlab::compose::Files;
-use slotlab::session::shelf::ShelfMsg;
+use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::spot::{LabId, Spot};
 use slotlab::session::{Msg, Notice, Session};
 use slotlab::shapes::spec::ContainerIx;
@@ -129,7 +129,7 @@ fn another_lab_takes_nothing_away() {
     browser.send(&mut session, Msg::OpenLab("three-hosts".into()));
     assert_ne!(session.bench.files().get("docker-compose.yml"), Some(text.as_str()));
     let mut session = browser.reload(session);
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Go(mine)));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Go(mine)));
     browser.settle(&mut session);
     assert_eq!(session.bench.files().get("docker-compose.yml"), Some(text.as_str()));
 }
@@ -140,9 +140,9 @@ fn the_browsers_back_comes_to_the_lab_before() {
     let mut session = browser.load();
     browser.send(&mut session, Msg::OpenLab("three-hosts".into()));
     assert_eq!(browser.steps.len(), 2);
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Return(LabId(browser.steps[0]))));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Return(LabId(browser.steps[0]))));
     assert_eq!(session.bench.files().iter().count(), 8, "the tutorial");
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Return(LabId(browser.steps[1]))));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Return(LabId(browser.steps[1]))));
     assert_eq!(session.bench.files().iter().count(), 3, "three hosts");
 }
 
@@ -177,7 +177,7 @@ fn a_run_that_was_booted_over_is_still_there_after_a_reload() {
     let runs = &session.shelf.get(lab).expect("it is on the shelf").runs;
     assert_eq!(runs.iter().map(|run| run.acts).collect::<Vec<_>>(), [1, 0]);
     let first = Spot { lab, run: runs[0].nth };
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Run(first)));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Run(first)));
     browser.settle(&mut session);
     assert!(!is_up(&session, 0));
 }
@@ -187,13 +187,13 @@ fn labs_are_named_copied_and_deleted_and_all_of_it_is_undone() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     let lab = session.shelf.open().lab;
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Name(lab, "Friday".into())));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Name(lab, "Friday".into())));
     assert_eq!(titles(&session), ["Friday"]);
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Copy(lab)));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Copy(lab)));
     let mut both = titles(&session);
     both.sort();
     assert_eq!(both, ["Copy of Friday", "Friday"]);
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Delete(lab)));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Delete(lab)));
     assert_eq!(titles(&session), ["Copy of Friday"]);
     assert_ne!(session.shelf.open().lab, lab, "another one is open");
     browser.send(&mut session, Msg::Undo);
@@ -227,14 +227,14 @@ fn a_deleted_lab_can_be_brought_back_after_the_page_was_closed() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     let lab = session.shelf.open().lab;
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Name(lab, "Friday".into())));
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Delete(lab)));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Name(lab, "Friday".into())));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Delete(lab)));
     let mut session = browser.window().load();
     assert_eq!(titles(&session), Vec::<String>::new());
-    session.update(Msg::Shelf(ShelfMsg::List(true)));
+    session.update(Msg::Shelf(LabStoreMsg::List(true)));
     let gone = view::of(&session).shelf.list.expect("it is open").gone;
     assert_eq!(gone.iter().map(|lab| lab.title.as_str()).collect::<Vec<_>>(), ["Friday"]);
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Restore(lab)));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Restore(lab)));
     assert_eq!(titles(&session), ["Friday"]);
     assert_eq!(session.bin.labs().len(), 0);
     browser.send(&mut session, Msg::Undo);
@@ -257,7 +257,7 @@ fn a_browser_that_keeps_nothing_is_told_of_once_and_all_works() {
     assert_eq!(session.notice, None);
     let lab = session.shelf.open().lab;
     browser.send(&mut session, Msg::OpenLab("three-hosts".into()));
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Go(lab)));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Go(lab)));
     assert!(!is_up(&session, 0));
 }
 
@@ -266,7 +266,7 @@ fn two_windows_do_not_write_over_each_other() {
     let mut one = Browser::new();
     let mut session = one.load();
     let lab = session.shelf.open().lab;
-    one.send(&mut session, Msg::Shelf(ShelfMsg::Name(lab, "Shared".into())));
+    one.send(&mut session, Msg::Shelf(LabStoreMsg::Name(lab, "Shared".into())));
     one.wait(&mut session, 2);
     let mut two = one.window();
     let mut other = two.load();

@@ -2,11 +2,11 @@
 
 use slotlab::compose::Files;
 use slotlab::session::cut::{Harm, Scope};
+use slotlab::session::effect::Effect;
 use slotlab::session::handful;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::partition::PartitionMsg;
-use slotlab::session::wish::Wish;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Place};
@@ -20,7 +20,7 @@ fn tutorial() -> (Session, Vec<ContainerIx>) {
     let run = session.run.as_ref().expect("it runs");
     let (later, servers) = (run.start().plus_micros(15_000_000), run.servers().to_vec());
     session.update(Msg::Seek(later));
-    session.take_wishes();
+    session.take_effects();
     (session, servers)
 }
 
@@ -37,11 +37,11 @@ fn whoever_presses_l_goes_on_from_a_node() {
     let (mut session, _) = tutorial();
     session.update(Msg::Partition(PartitionMsg::Key));
     assert!(session.drawing.is_some());
-    assert!(session.take_wishes().contains(&Wish::Nodes), "no node gets the focus");
+    assert!(session.take_effects().contains(&Effect::Nodes), "no node gets the focus");
     // Whoever uses a pointer keeps the focus where it is.
     let (mut session, _) = tutorial();
     session.update(Msg::Partition(PartitionMsg::Draw));
-    assert!(!session.take_wishes().contains(&Wish::Nodes));
+    assert!(!session.take_effects().contains(&Effect::Nodes));
 }
 
 #[test]
@@ -238,8 +238,8 @@ fn packets_cross_the_wall_once_or_not_at_all() {
             }
             session.update(Msg::Partition(PartitionMsg::Cut));
             let view::View { stage, taken, .. } = view::of(&session);
-            let (center, walls, desk) = (stage.ring.center, &stage.walls, &taken);
-            let ground = Ground { center, walls, desk };
+            let (center, walls, classroom) = (stage.ring.center, &stage.walls, &taken);
+            let ground = Ground { center, walls, desk: classroom };
             let pairs = (0..6).flat_map(|one| (0..6).map(move |other| (one, other)));
             for (one, other) in pairs.filter(|(one, other)| one != other) {
                 let way = ground.way(stage.seats[one].1, stage.seats[other].1);

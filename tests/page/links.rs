@@ -4,9 +4,9 @@ use slotlab::compose::Files;
 use slotlab::say::Lang;
 use slotlab::script::{self, fingerprint};
 use slotlab::session::lab::Workbench;
+use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::open::Opening;
 use slotlab::session::page::Page;
-use slotlab::session::shelf::ShelfMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::{ContainerIx, Latency};
 use slotlab::shapes::{Config, Spec};
@@ -334,7 +334,7 @@ fn the_files_travel_with_the_link_and_boot_boots_them() {
     assert_eq!(*session.bench.files(), own_files());
     session.update(Msg::Boot);
     assert_eq!(session.run.as_ref().map(|run| run.servers().len()), Some(1));
-    session.update(Msg::Shelf(ShelfMsg::Go(mine)));
+    session.update(Msg::Shelf(LabStoreMsg::Go(mine)));
     assert_eq!(session.run.as_ref().map(|run| run.servers().len()), Some(6), "one's own is there");
     assert_eq!(session.bench.files(), Workbench::tutorial().files());
 }

@@ -1,8 +1,8 @@
-//! A driver written for Slotlab 0.1.0, which knows only `Wish::Keep` and `Wish::Forget`, keeps saving labs.
+//! A driver written for Slotlab 0.1.0, which knows only `Effect::Keep` and `Effect::Forget`, keeps saving labs.
 
+use slotlab::session::effect::{Effect, Kept};
+use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::page::Page;
-use slotlab::session::shelf::ShelfMsg;
-use slotlab::session::wish::{Kept, Wish};
 use slotlab::session::{Msg, Session};
 use slotlab::view;
 
@@ -21,14 +21,14 @@ impl Driver {
         }
         session
     }
-    fn apply(&mut self, session: &mut Session, wishes: Vec<Wish>) {
-        for wish in wishes {
-            match wish {
-                Wish::Keep { .. } if self.is_full => {
-                    session.update(Msg::NotKept { wish, full: true })
+    fn apply(&mut self, session: &mut Session, effects: Vec<Effect>) {
+        for effect in effects {
+            match effect {
+                Effect::Keep { .. } if self.is_full => {
+                    session.update(Msg::NotKept { wish: effect, full: true })
                 }
-                Wish::Keep { key, value } => _ = self.kept.always.insert(key, value),
-                Wish::Forget(key) => _ = self.kept.always.remove(&key),
+                Effect::Keep { key, value } => _ = self.kept.always.insert(key, value),
+                Effect::Forget(key) => _ = self.kept.always.remove(&key),
                 _ => {}
             }
         }
@@ -36,10 +36,10 @@ impl Driver {
     fn send(&mut self, session: &mut Session, msg: Msg) {
         session.update(msg);
         for _ in 0..20 {
-            let wishes = session.take_wishes();
-            self.apply(session, wishes);
+            let effects = session.take_effects();
+            self.apply(session, effects);
         }
-        assert_eq!(session.take_wishes(), [], "it stops retrying");
+        assert_eq!(session.take_effects(), [], "it stops retrying");
     }
     fn write(&mut self, session: &mut Session, text: &str) {
         self.send(session, Msg::Edit { file: "notes.txt".into(), text: text.into() });
@@ -64,13 +64,13 @@ fn labs_reopen_and_old_copies_do_not_pile_up() {
     }
     let mut session = driver.start();
     session.update(Msg::Edit { file: "notes.txt".into(), text: "closed".into() });
-    let wishes = session.last_wishes();
-    driver.apply(&mut session, wishes);
+    let effects = session.last_effects();
+    driver.apply(&mut session, effects);
     assert_eq!(driver.notes(), ["closed"]);
 
     let mut session = driver.start();
     let lab = session.shelf.open().lab;
-    driver.send(&mut session, Msg::Shelf(ShelfMsg::Delete(lab)));
+    driver.send(&mut session, Msg::Shelf(LabStoreMsg::Delete(lab)));
     assert_eq!(driver.notes(), [""; 0]);
 }
 

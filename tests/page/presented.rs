@@ -18,9 +18,12 @@ fn presented(id: &str) -> (Browser, Session) {
     let mut browser = Browser::new();
     let mut session = browser.load();
     browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
-    browser.send(&mut session, Msg::Desk(slotlab::session::desk::DeskMsg::Choose(id.into())));
-    let desk = view::of(&session).desk.expect("it is open");
-    browser.send(&mut session, desk.present.expect("a lesson is chosen"));
+    browser.send(
+        &mut session,
+        Msg::Desk(slotlab::session::classroom::ClassroomMsg::Choose(id.into())),
+    );
+    let classroom = view::of(&session).desk.expect("it is open");
+    browser.send(&mut session, classroom.present.expect("a lesson is chosen"));
     (browser, session)
 }
 

@@ -4,8 +4,8 @@ use slotlab::backstage::{Backstage, Gauges};
 use slotlab::protocol::internal::{Message, Navigation};
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::{Cadence, Down, Farewell, Hello, Parting, Up, pack, unpack};
+use slotlab::session::effect::{Effect, Kept};
 use slotlab::session::page::{Dialog, Panel};
-use slotlab::session::wish::{Kept, Wish};
 use slotlab::session::{Msg, Notice, Session};
 use slotlab::view;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -101,13 +101,16 @@ fn a_page_that_is_left_without_a_word_has_kept_the_last_act() {
     let (mut engine, _) = start(Kept::default());
     let mut farewell = whole(tell(&mut engine, &kill("7002"))).expect("each act has one");
     let mut kept = Kept::default();
-    farewell.clone().take().iter().for_each(|wish| kept.follow(wish));
+    farewell.clone().take().iter().for_each(|effect| kept.follow(effect));
     let stage = start(kept.clone()).1.changes.stage.open().expect("the first answer has all");
     assert!(stage.discs.iter().any(|disc| disc.name == "7002" && disc.class.contains("off")));
 
     let lab = kept.always.keys().next().expect("a lab is kept");
     farewell.outdate(lab);
-    assert!(farewell.take().iter().all(|wish| wish.key() != Some(lab)), "another window wrote it");
+    assert!(
+        farewell.take().iter().all(|effect| effect.key() != Some(lab)),
+        "another window wrote it"
+    );
 }
 
 /// The wall stands still here, so there is never time for a whole farewell but after an act.
@@ -120,15 +123,15 @@ fn whenever_the_page_is_left_a_reload_shows_the_same_clock() {
     let acts = [kill("7002")].into_iter().chain(acts).chain([kill("7001"), Down::Msg(Msg::Undo)]);
     for down in acts.flat_map(|act| [act].into_iter().chain(frames())) {
         let up = tell(&mut engine, &down);
-        for wish in &up.wishes {
-            kept.follow(wish);
-            wish.key().into_iter().for_each(|key| farewell.outdate(key));
+        for effect in &up.wishes {
+            kept.follow(effect);
+            effect.key().into_iter().for_each(|key| farewell.outdate(key));
         }
         up.parting.into_iter().for_each(|parting| farewell.follow(parting));
         clock = up.changes.moment.open().map_or(clock, |moment| moment.clock);
 
         let mut left = kept.clone();
-        farewell.0.iter().for_each(|wish| left.follow(wish));
+        farewell.0.iter().for_each(|effect| left.follow(effect));
         let found = start(left).1.changes.moment.open().expect("the first answer has all");
         assert_eq!(found.clock, clock, "after {down:?}");
     }
@@ -137,12 +140,14 @@ fn whenever_the_page_is_left_a_reload_shows_the_same_clock() {
 #[test]
 fn a_browser_without_room_is_not_asked_for_ever() {
     let (mut engine, _) = start(Kept::default());
-    let mut wishes = tell(&mut engine, &kill("7001")).wishes;
-    wishes.extend((0..40).flat_map(|_| tell(&mut engine, &Down::Msg(FRAME)).wishes));
+    let mut effects = tell(&mut engine, &kill("7001")).wishes;
+    effects.extend((0..40).flat_map(|_| tell(&mut engine, &Down::Msg(FRAME)).wishes));
     let mut refusals = 0;
-    while let Some(wish) = wishes.pop() {
-        if matches!(wish, Wish::Store(_)) {
-            wishes.extend(tell(&mut engine, &Down::Msg(Msg::NotKept { wish, full: true })).wishes);
+    while let Some(effect) = effects.pop() {
+        if matches!(effect, Effect::Store(_)) {
+            effects.extend(
+                tell(&mut engine, &Down::Msg(Msg::NotKept { wish: effect, full: true })).wishes,
+            );
             refusals += 1;
         }
         assert!(refusals < 20, "each refusal brings a new wish");
@@ -176,11 +181,14 @@ fn marks_that_are_made_within_one_frame_are_shown() {
     use crate::classroom::{BACK, hand_in};
     let mut browser = crate::browser::Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Desk(slotlab::session::desk::DeskMsg::Take(BACK.into())));
+    browser.send(
+        &mut session,
+        Msg::Desk(slotlab::session::classroom::ClassroomMsg::Take(BACK.into())),
+    );
     let link = Some(hand_in("Ada", slotlab::say::Lang::En, &[], 1).to_text());
     let (mut engine, _) = start(Kept { always: browser.always.clone(), link, ..Kept::default() });
-    let desk = tell(&mut engine, &Down::Msg(FRAME)).changes.desk.open().flatten();
-    assert_eq!(desk.map(|desk| desk.rows.len()), Some(1));
+    let classroom = tell(&mut engine, &Down::Msg(FRAME)).changes.desk.open().flatten();
+    assert_eq!(classroom.map(|classroom| classroom.rows.len()), Some(1));
 }
 
 #[test]

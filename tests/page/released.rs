@@ -9,10 +9,10 @@ use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::NarrationPace;
 use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::desk::{DeskMsg, GradebookMsg};
+use slotlab::session::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab::session::lab::Change;
+use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::page::Dialog;
-use slotlab::session::shelf::ShelfMsg;
 use slotlab::teach::{Handout, Homework, exercise};
 use slotlab::words::{Reply, Slot};
 use std::collections::BTreeMap;
@@ -131,9 +131,9 @@ fn assert_gradebook(tab: &mut Tab) {
 fn the_hand_ins_give_the_same_gradebook() {
     let mut tab = Tab::new();
     tab.send(Msg::Dialog(Some(Dialog::Desk)));
-    tab.send(Msg::Desk(DeskMsg::Gradebook(GradebookMsg::Roster(read("roster.csv")))));
+    tab.send(Msg::Desk(ClassroomMsg::Gradebook(GradebookMsg::Roster(read("roster.csv")))));
     for name in ["assignment.txt", "handins.txt"] {
-        tab.send(Msg::Desk(DeskMsg::Take(read(name))));
+        tab.send(Msg::Desk(ClassroomMsg::Take(read(name))));
     }
     assert_gradebook(&mut tab);
 }
@@ -148,7 +148,7 @@ fn assert_saved_data(browser: &Browser) {
     {
         let labs = tab.session.shelf.used();
         let id = labs.iter().find(|(_, lab)| lab.name == name || lab.ready == name).expect(name).0;
-        tab.send(Msg::Shelf(ShelfMsg::Go(id)));
+        tab.send(Msg::Shelf(LabStoreMsg::Go(id)));
         tab.browser.settle(&mut tab.session);
         assert_value(&tab, key, value);
     }

@@ -5,7 +5,7 @@ use crate::classroom::{BACK, does, grade, hand_in, stage, student};
 use slotlab::say::Lang;
 use slotlab::session::class::author::{DraftCheck, Draw};
 use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::desk::DeskMsg;
+use slotlab::session::classroom::ClassroomMsg;
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
@@ -63,11 +63,11 @@ fn what_was_done_before_a_reload_counts_in_the_hand_in() {
 }
 
 #[test]
-fn a_teacher_has_their_exercise_in_every_window_and_replays_only_where_the_desk_was_opened() {
+fn a_teacher_has_their_exercise_in_every_window_and_replays_only_where_the_classroom_was_opened() {
     let hand = hand_in("Ada", Lang::En, &["start 7001"], 30).to_text();
     let mut first = Browser::new();
     let mut session = first.load();
-    first.send(&mut session, Msg::Desk(DeskMsg::Take(BACK.into())));
+    first.send(&mut session, Msg::Desk(ClassroomMsg::Take(BACK.into())));
     let mut second = first.window();
     let session = second.load_at(Some(hand.clone()));
     let mut session = reload(&mut second, session);
@@ -75,7 +75,7 @@ fn a_teacher_has_their_exercise_in_every_window_and_replays_only_where_the_desk_
     assert_eq!(second.window().load().desk.count(), 0);
     second.send(&mut session, Msg::Paste(hand));
     assert_eq!(session.desk.count(), 1, "the same address once more is the same hand-in");
-    second.send(&mut session, Msg::Desk(DeskMsg::Clear));
+    second.send(&mut session, Msg::Desk(ClassroomMsg::Clear));
     assert_eq!(reload(&mut second, session).desk.count(), 0);
 }
 
@@ -129,14 +129,14 @@ fn a_students_run_leads_back_to_the_class_and_to_ones_own_lab_after_a_reload() {
     browser.send(&mut session, Msg::Input("set mine 1".into()));
     browser.send(&mut session, Msg::Submit);
     let own = session.shelf.open().lab;
-    browser.send(&mut session, Msg::Desk(DeskMsg::Take(BACK.into())));
+    browser.send(&mut session, Msg::Desk(ClassroomMsg::Take(BACK.into())));
     browser.send(&mut session, Msg::Paste(hand));
     // Each time from the run that was watched before.
     for _ in 0..2 {
         session = reload(&mut browser, session);
         browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
         let link = view::of(&session).desk.expect("it is open").rows[0].link.clone();
-        browser.send(&mut session, Msg::Desk(DeskMsg::Watch(link.expect("it was played"))));
+        browser.send(&mut session, Msg::Desk(ClassroomMsg::Watch(link.expect("it was played"))));
         browser.settle(&mut session);
         let before = view::of(&session).guest.expect("it is Ada's");
         assert!(before.is_hand_in && before.greeting.is_some());
@@ -147,22 +147,23 @@ fn a_students_run_leads_back_to_the_class_and_to_ones_own_lab_after_a_reload() {
 }
 
 #[test]
-fn what_a_teacher_takes_off_the_desk_can_be_brought_back() {
+fn what_a_teacher_takes_off_the_classroom_can_be_brought_back() {
     let hand = hand_in("Ada", Lang::En, &["start 7001"], 30).to_text();
-    for away in [DeskMsg::Clear, DeskMsg::Remove] {
+    for away in [ClassroomMsg::Clear, ClassroomMsg::Remove] {
         let mut browser = Browser::new();
         let mut session = browser.load();
-        browser.send(&mut session, Msg::Desk(DeskMsg::Take(BACK.into())));
+        browser.send(&mut session, Msg::Desk(ClassroomMsg::Take(BACK.into())));
         browser.send(&mut session, Msg::Paste(hand.clone()));
         browser.send(&mut session, Msg::Desk(away.clone()));
         assert_eq!(session.desk.count(), 0);
         let kept = browser.window().load().desk.drawer.exercises.len();
-        assert_eq!(kept, usize::from(away != DeskMsg::Remove));
+        assert_eq!(kept, usize::from(away != ClassroomMsg::Remove));
         let mut session = reload(&mut browser, session);
         browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
-        let taken = view::of(&session).desk.and_then(|desk| desk.taken).expect("it says what");
+        let taken =
+            view::of(&session).desk.and_then(|classroom| classroom.taken).expect("it says what");
         assert!(taken.contains("Bring it back (1 hand-in)"), "{taken}");
-        browser.send(&mut session, Msg::Desk(DeskMsg::Restore));
+        browser.send(&mut session, Msg::Desk(ClassroomMsg::Restore));
         assert_eq!(reload(&mut browser, session).desk.marks.solved(), 1, "{away:?}");
     }
 }

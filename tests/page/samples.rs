@@ -7,10 +7,10 @@ use crate::tab::Tab;
 use slotlab::compose::Files;
 use slotlab::say::Lang;
 use slotlab::session::Msg;
-use slotlab::session::desk::DeskMsg;
+use slotlab::session::classroom::ClassroomMsg;
 use slotlab::session::lab::Change;
+use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::page::Dialog;
-use slotlab::session::shelf::ShelfMsg;
 use slotlab::sim::Action;
 use slotlab::teach::{HandIn, Handout, Homework, exercise};
 use slotlab::timeline::Recording;
@@ -71,7 +71,7 @@ fn check_storage() {
     let labs: Vec<_> = session.shelf.used().iter().map(|(id, _)| *id).collect();
     assert_eq!(labs.len(), 2);
     for lab in labs {
-        browser.send(&mut session, Msg::Shelf(ShelfMsg::Go(lab)));
+        browser.send(&mut session, Msg::Shelf(LabStoreMsg::Go(lab)));
         browser.settle(&mut session);
         assert!(session.opening.is_none() && session.shelf.open().lab == lab);
         assert!(view::of(&session).undo.undo.is_some(), "it has its undo history");
@@ -161,8 +161,8 @@ fn every_hand_in_is_listed_with_its_student() {
         };
         let mut tab = Tab::new();
         tab.send(Msg::Dialog(Some(Dialog::Desk)));
-        tab.send(Msg::Desk(DeskMsg::Take(exercise.clone())));
-        tab.send(Msg::Desk(DeskMsg::Take(text)));
+        tab.send(Msg::Desk(ClassroomMsg::Take(exercise.clone())));
+        tab.send(Msg::Desk(ClassroomMsg::Take(text)));
         while tab.session.desk.is_busy() {
             tab.send(Msg::Frame { elapsed: 0 });
         }

@@ -4,9 +4,9 @@ use crate::browser::Browser;
 use slotlab::compose::Files;
 use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::session::lab::Change;
-use slotlab::session::shelf::ShelfMsg;
+use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::{Msg, Session};
-use slotlab::view::{self, shelf::LabListing};
+use slotlab::view::{self, lab_store::LabListing};
 use std::collections::BTreeMap;
 
 /// A browser with the `localStorage` that Slotlab 0.1.0 wrote.
@@ -133,7 +133,7 @@ fn a_full_browser_keeps_saved_runs_and_says_what_is_not_saved() {
     assert!(view::of(&session).shelf.unsaved);
     assert_eq!(browser.always, saved);
     assert!(export(&mut browser, &mut session).contains("too much"));
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Delete(first)));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Delete(first)));
     assert!(!view::of(&session).shelf.unsaved, "a deleted lab makes space");
     assert_eq!(notes(&browser.window().load()), "too much\n");
 }
@@ -143,15 +143,15 @@ fn a_full_trash_drops_the_lab_that_was_deleted_first() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     let old = session.shelf.open().lab;
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Name(old, "Old".into())));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Name(old, "Old".into())));
     for nth in 0..10 {
         browser.send(&mut session, Msg::OpenLab("three-masters".into()));
         browser.wait(&mut session, 1);
         let lab = session.shelf.open().lab;
-        browser.send(&mut session, Msg::Shelf(ShelfMsg::Name(lab, format!("Lab {nth}"))));
-        browser.send(&mut session, Msg::Shelf(ShelfMsg::Delete(lab)));
+        browser.send(&mut session, Msg::Shelf(LabStoreMsg::Name(lab, format!("Lab {nth}"))));
+        browser.send(&mut session, Msg::Shelf(LabStoreMsg::Delete(lab)));
     }
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Delete(old)));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Delete(old)));
     let gone = list(&mut browser.window().load()).gone;
     assert_eq!((gone.len(), &*gone[0].title, &*gone[9].title), (10, "Old", "Lab 1"));
 }
@@ -205,8 +205,8 @@ fn two_tabs_reloads_closes_and_a_full_quota_lose_nothing_that_was_shown_as_saved
                 // A page in the back-forward cache gets no events.
                 7 => pending.clear(),
                 8 => {
-                    for wish in session.last_wishes() {
-                        browser.carry_out(session, wish);
+                    for effect in session.last_effects() {
+                        browser.carry_out(session, effect);
                     }
                     if random(2) == 0 {
                         (browser.noted, browser.steps) = Default::default();
@@ -215,7 +215,8 @@ fn two_tabs_reloads_closes_and_a_full_quota_lose_nothing_that_was_shown_as_saved
                 }
                 9 => browser.send(session, Msg::OpenLab("three-masters".into())),
                 10 => {
-                    let lab = session.shelf.used().get(random(3)).map(|(id, _)| ShelfMsg::Go(*id));
+                    let lab =
+                        session.shelf.used().get(random(3)).map(|(id, _)| LabStoreMsg::Go(*id));
                     lab.into_iter().for_each(|go| browser.send(session, Msg::Shelf(go)));
                 }
                 _ => {

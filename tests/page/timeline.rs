@@ -1,10 +1,10 @@
 //! The timeline row, the chapters, and what stands beside the stage while a failure is told and afterwards.
 
+use slotlab::session::effect::Effect;
 use slotlab::session::lab::Workbench;
 use slotlab::session::lens::Zoom;
 use slotlab::session::page::Page;
 use slotlab::session::speed::Tempo;
-use slotlab::session::wish::Wish;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
 use slotlab::story::ChapterKind;
@@ -197,10 +197,10 @@ fn no_mark_lies_on_another_and_zooming_brings_out_what_had_no_room() {
 #[test]
 fn a_chosen_speed_is_kept_for_the_next_visit() {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
-    session.take_wishes();
+    session.take_effects();
     session.update(Msg::Tempo(Tempo::Fixed(0)));
-    let kept = Wish::Keep { key: "speed".into(), value: "1/10000".into() };
-    assert!(session.take_wishes().contains(&kept));
+    let kept = Effect::Keep { key: "speed".into(), value: "1/10000".into() };
+    assert!(session.take_effects().contains(&kept));
     assert_eq!(view::transport::speed(session.page.lang, session.playback.tempo), "0.0001×");
 }
 
@@ -263,7 +263,7 @@ fn who_had_stopped_time_finds_it_standing_when_they_are_back() {
 }
 
 #[test]
-fn before_a_deed_nothing_is_said_of_it() {
+fn before_an_action_nothing_is_said_of_it() {
     let mut session = failure();
     pass(&mut session, 1);
     assert!(view::of(&session).undo.toast.is_some(), "7001 was killed");

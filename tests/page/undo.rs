@@ -166,11 +166,11 @@ fn what_waits_for_time_is_said_until_time_goes_on() {
 fn who_only_looked_has_nothing_to_take_back() {
     let (mut session, first) = lab();
     session.update(Msg::Act(Action::KillProcess(first)));
-    let deed = view::of(&session).undo.undo;
+    let action = view::of(&session).undo.undo;
     for line in ["get user:7", "docker ps", "redis-cli -p 7002 cluster nodes"] {
         session.update(Msg::Say(line.into()));
         pass(&mut session, 1);
-        assert_eq!(view::of(&session).undo.undo, deed, "{line}");
+        assert_eq!(view::of(&session).undo.undo, action, "{line}");
     }
     session.update(Msg::Undo);
     assert!(is_up(&session, first), "the kill is taken back");

@@ -264,7 +264,7 @@ fn the_warning_outlasts_the_opening_of_a_run() {
 }
 
 #[test]
-fn nothing_readable_leaves_the_lab_alone_and_the_desk_gets_its_own_files() {
+fn nothing_readable_leaves_the_lab_alone_and_the_classroom_gets_its_own_files() {
     let mut session = opened(&[]);
     assert!(view::of(&session).notice.is_some_and(|notice| notice.contains("no files")));
     session.update(Msg::Dismiss);

@@ -2,10 +2,10 @@
 
 use slotlab::compose::Files;
 use slotlab::session::console::Press;
+use slotlab::session::effect::Kept;
 use slotlab::session::lab::{Change, Workbench};
 use slotlab::session::page::{Page, Panel};
 use slotlab::session::paste::PasteMsg;
-use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;

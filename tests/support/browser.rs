@@ -5,9 +5,9 @@
 use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::protocol::storage::StorageBackend;
 use slotlab::session::class::ClassMsg;
+use slotlab::session::effect::{Effect, Kept, Visit};
 use slotlab::session::page::Page;
 use slotlab::session::speed::{REAL_TIME, Tempo};
-use slotlab::session::wish::{Kept, Visit, Wish};
 use slotlab::session::{Msg, Session};
 use std::collections::BTreeMap;
 
@@ -78,64 +78,64 @@ impl Browser {
     }
     fn serve(&mut self, session: &mut Session) {
         for _ in 0..100 {
-            let wishes = session.take_wishes();
-            if wishes.is_empty() {
+            let effects = session.take_effects();
+            if effects.is_empty() {
                 return;
             }
-            wishes.into_iter().for_each(|wish| self.carry_out(session, wish));
+            effects.into_iter().for_each(|effect| self.carry_out(session, effect));
         }
         panic!("the session never stops wishing");
     }
-    pub(crate) fn carry_out(&mut self, session: &mut Session, wish: Wish) {
-        match wish {
-            Wish::Keep { ref key, ref value } => {
+    pub(crate) fn carry_out(&mut self, session: &mut Session, effect: Effect) {
+        match effect {
+            Effect::Keep { ref key, ref value } => {
                 if !self.set(key, value) {
-                    session.update(Msg::NotKept { wish, full: self.room.is_some() });
+                    session.update(Msg::NotKept { wish: effect, full: self.room.is_some() });
                     // As the seam asks after every answer.
-                    session.last_wishes();
+                    session.last_effects();
                 }
             }
-            Wish::Store(ref write) => {
+            Effect::Store(ref write) => {
                 if !write.apply(self) {
-                    session.update(Msg::NotKept { wish, full: self.room.is_some() });
-                    session.last_wishes();
+                    session.update(Msg::NotKept { wish: effect, full: self.room.is_some() });
+                    session.last_effects();
                 } else if write.confirm {
                     session.update(Msg::Storage(StorageMsg::Saved(write.key.clone())));
                 }
             }
-            Wish::Forget(key) => {
+            Effect::Forget(key) => {
                 self.always.remove(&key);
             }
-            Wish::Note { key, value: Some(value) } => {
+            Effect::Note { key, value: Some(value) } => {
                 self.noted.insert(key, value);
             }
-            Wish::Note { key, value: None } => {
+            Effect::Note { key, value: None } => {
                 self.noted.remove(&key);
             }
-            Wish::Address(Visit::Same, lab) => {
+            Effect::Address(Visit::Same, lab) => {
                 self.steps.pop();
                 self.steps.push(lab);
             }
-            Wish::Address(_, lab) => self.steps.push(lab),
-            Wish::Lessons(lang) => {
+            Effect::Address(_, lab) => self.steps.push(lab),
+            Effect::Lessons(lang) => {
                 let text = lessons(lang.tag());
                 session.update(Msg::Class(ClassMsg::Book(lang, Some(text))));
             }
-            Wish::Save { name, text } => {
+            Effect::Save { name, text } => {
                 self.files.insert(name, text);
             }
-            Wish::Pack { .. }
-            | Wish::Transcript
-            | Wish::Copy(_)
-            | Wish::Focus(_)
-            | Wish::Select(_)
-            | Wish::See(_)
-            | Wish::Read(_)
-            | Wish::Nodes
-            | Wish::Window(_)
-            | Wish::Top
-            | Wish::HandOver { .. }
-            | Wish::Dress => {}
+            Effect::Pack { .. }
+            | Effect::Transcript
+            | Effect::Copy(_)
+            | Effect::Focus(_)
+            | Effect::Select(_)
+            | Effect::See(_)
+            | Effect::Read(_)
+            | Effect::Nodes
+            | Effect::Window(_)
+            | Effect::Top
+            | Effect::HandOver { .. }
+            | Effect::Dress => {}
         }
     }
 }

@@ -3,8 +3,8 @@
 use crate::support::needs::Missing;
 use resvg::tiny_skia::Pixmap;
 use resvg::usvg::fontdb::Database;
+use slotlab::session::effect::Kept;
 use slotlab::session::page::Page;
-use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;

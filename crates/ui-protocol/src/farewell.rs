@@ -3,12 +3,12 @@
 //! A page that is closed cannot wait for an answer, and an engine that has panicked gives none: so the page is told
 //! beforehand. Invariant: it never writes over anything newer, from this window or another.
 
-use crate::wish::Wish;
+use crate::effect::Effect;
 use serde::{Deserialize, Serialize};
 
 /// Wishes that wait for the end.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Farewell(pub Vec<Wish>);
+pub struct Farewell(pub Vec<Effect>);
 
 /// What an answer says about leaving.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -16,7 +16,7 @@ pub enum Parting {
     /// A farewell in the place of the one before.
     Whole(Farewell),
     /// Only the clock has moved: one wish, in the place of that with its key.
-    Postscript(Wish),
+    Postscript(Effect),
 }
 
 impl Farewell {
@@ -24,18 +24,18 @@ impl Farewell {
     pub fn follow(&mut self, news: Parting) {
         match news {
             Parting::Whole(farewell) => *self = farewell,
-            Parting::Postscript(wish) => {
-                self.0.retain(|old| old.key() != wish.key());
-                self.0.push(wish);
+            Parting::Postscript(effect) => {
+                self.0.retain(|old| old.key() != effect.key());
+                self.0.push(effect);
             }
         }
     }
     /// Something newer was kept under this key.
     pub fn outdate(&mut self, key: &str) {
-        self.0.retain(|wish| wish.key() != Some(key));
+        self.0.retain(|effect| effect.key() != Some(key));
     }
-    /// The wishes, once.
-    pub fn take(&mut self) -> Vec<Wish> {
+    /// The effects, once.
+    pub fn take(&mut self) -> Vec<Effect> {
         std::mem::take(&mut self.0)
     }
 }

@@ -7,6 +7,7 @@
 pub mod article;
 mod compat;
 mod crossing;
+pub mod effect;
 mod farewell;
 #[doc(hidden)]
 pub mod internal;
@@ -17,7 +18,6 @@ pub mod request;
 pub mod scorm;
 pub mod storage;
 pub mod view;
-pub mod wish;
 pub mod workbook;
 
 pub use compat::message::Down;
@@ -27,8 +27,8 @@ pub use farewell::{Farewell, Parting};
 pub use packed::Packed;
 pub use slotlab_common::{say, shapes, words};
 
+use crate::effect::Kept;
 use crate::page::Page;
-use crate::wish::Kept;
 use serde::{Deserialize, Serialize};
 
 /// What the page says first.
@@ -55,3 +55,6 @@ pub enum Cadence {
 }
 
 crossing::crossing!(Hello);
+
+#[doc(hidden)]
+pub use self::effect as wish;

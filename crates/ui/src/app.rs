@@ -7,10 +7,10 @@ use crate::port::{ArticlePort, Bell};
 use crate::traffic::Painter;
 use crate::{browser, carry, keyboard};
 use gloo_timers::callback::Timeout;
+use slotlab_protocol::effect::{Effect, Kept};
 use slotlab_protocol::internal::{Message, Navigation, Request, Update};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::NarrationPace;
-use slotlab_protocol::wish::{Kept, Wish};
 use slotlab_protocol::{Farewell, Hello};
 use slotlab_ui_kit::internal::{ContextParts, Parts};
 use yew::prelude::*;
@@ -36,7 +36,7 @@ pub(super) struct App {
     /// Whether the browser's events are listened to.
     listens: bool,
     /// What shall have the focus when it is drawn.
-    focus: Option<Wish>,
+    focus: Option<Effect>,
     /// The channel to the article around the page, and what waits for it.
     port: Option<ArticlePort>,
     bell: Option<Bell>,
@@ -88,8 +88,8 @@ impl Component for App {
             self.begin(ctx);
         }
         self.sizes.watch([&self.places.stage, &self.places.track]);
-        if let Some(wish) = self.focus.take() {
-            browser::go_to(&wish);
+        if let Some(effect) = self.focus.take() {
+            browser::go_to(&effect);
         }
     }
 
@@ -176,14 +176,14 @@ impl App {
     /// The first view is on the screen.
     fn begin(&mut self, ctx: &Context<Self>) {
         let link = ctx.link();
-        self.carry_out(Wish::Dress);
+        self.carry_out(Effect::Dress);
         events::listen(&link.callback(|input| input));
         self.measure();
         self.follow_address();
         // An address may have opened a dialog, which has the focus.
         let is_free = self.parts.iter().all(|it| it.outline.dialog.is_none());
         // Who is busy on the first screen stays there until it is handed over (www/early.js).
-        if is_free && browser::has_a_desk() && !browser::is_on("#first *, .dialog *") {
+        if is_free && browser::is_desktop() && !browser::is_on("#first *, .dialog *") {
             browser::focus_on("#cli:not(.hides-console *)");
         }
         if self.kept.article.is_some() {
@@ -205,13 +205,13 @@ impl App {
             Message::Navigate(Navigation::Return(..)) => self.is_returning = true,
             Message::Basic(Msg::Prompt) => browser::focus("cli"),
             Message::Basic(Msg::Leave) => {
-                self.farewell.take().into_iter().for_each(|wish| self.carry_out(wish))
+                self.farewell.take().into_iter().for_each(|effect| self.carry_out(effect))
             }
             Message::Basic(Msg::Elsewhere { key, value }) => {
                 let key = key.clone();
                 self.note(&match value.clone() {
-                    Some(value) => Wish::Keep { key, value },
-                    None => Wish::Forget(key),
+                    Some(value) => Effect::Keep { key, value },
+                    None => Effect::Forget(key),
                 });
             }
             _ => {}
@@ -223,7 +223,7 @@ impl App {
     fn show(&mut self, update: Update) -> bool {
         let differs = self.parts.as_mut().is_none_or(|parts| parts.renew(&update.changes));
         self.parts = self.parts.take().or_else(|| Parts::new(&update.changes));
-        update.effects.into_iter().for_each(|wish| self.carry_out(wish));
+        update.effects.into_iter().for_each(|effect| self.carry_out(effect));
         self.update_address();
         if let Some(parting) = update.parting {
             self.farewell.follow(parting);
@@ -265,42 +265,46 @@ impl App {
     }
 
     /// Something is kept or forgotten, here or in another window.
-    fn note(&mut self, wish: &Wish) {
-        self.kept.follow(wish);
-        if let Some(key) = wish.key() {
+    fn note(&mut self, effect: &Effect) {
+        self.kept.follow(effect);
+        if let Some(key) = effect.key() {
             self.farewell.outdate(key);
         }
     }
 
     /// Does what the session wants from the browser, and tells it what could not be done.
-    fn carry_out(&mut self, wish: Wish) {
-        self.note(&wish);
-        match wish {
-            Wish::Focus(_) | Wish::Select(_) | Wish::See(_) | Wish::Read(_) | Wish::Nodes => {
-                self.focus = Some(wish)
-            }
-            Wish::Dress => {
+    fn carry_out(&mut self, effect: Effect) {
+        self.note(&effect);
+        match effect {
+            Effect::Focus(_)
+            | Effect::Select(_)
+            | Effect::See(_)
+            | Effect::Read(_)
+            | Effect::Nodes => self.focus = Some(effect),
+            Effect::Dress => {
                 self.parts.iter().for_each(|it| browser::dress(it.outline.lang, it.outline.theme))
             }
-            Wish::Top => browser::to_top(),
-            Wish::Window(address) => browser::open_window(&address),
-            Wish::Address(visit, lab) => carry::visit(&visit, lab),
-            Wish::Copy(text) => carry::copy_text(&text),
-            Wish::Save { name, text } => carry::save(&name, &text),
-            Wish::HandOver { name, text } => carry::hand_over(name, text),
-            Wish::Pack { name, files } => carry::save_lab(name, files),
-            Wish::Lessons(lang) => carry::fetch_lessons(lang, self.on_msg.clone()),
-            Wish::Keep { .. } | Wish::Forget(_) | Wish::Note { .. } | Wish::Store(_) => {
+            Effect::Top => browser::to_top(),
+            Effect::Window(address) => browser::open_window(&address),
+            Effect::Address(visit, lab) => carry::visit(&visit, lab),
+            Effect::Copy(text) => carry::copy_text(&text),
+            Effect::Save { name, text } => carry::save(&name, &text),
+            Effect::HandOver { name, text } => carry::hand_over(name, text),
+            Effect::Pack { name, files } => carry::save_lab(name, files),
+            Effect::Lessons(lang) => carry::fetch_lessons(lang, self.on_msg.clone()),
+            Effect::Keep { .. } | Effect::Forget(_) | Effect::Note { .. } | Effect::Store(_) => {
                 // Firefox asks the user, so the request waits until there is something to lose.
-                if matches!(wish, Wish::Store(_)) && !std::mem::replace(&mut self.has_saved, true) {
+                if matches!(effect, Effect::Store(_))
+                    && !std::mem::replace(&mut self.has_saved, true)
+                {
                     slotlab_ui_kit::storage::request_persistence(self.on_msg.clone());
                 }
-                if let Some(answer) = browser::store(wish) {
+                if let Some(answer) = browser::store(effect) {
                     self.take(answer.into());
                 }
             }
             // It crosses the seam with its text, as `HandOver`.
-            Wish::Transcript => {}
+            Effect::Transcript => {}
         }
     }
 }

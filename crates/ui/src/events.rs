@@ -4,7 +4,7 @@ use crate::port::ArticlePort;
 use crate::{browser, carry};
 use slotlab_protocol::internal::{Message, Navigation, Update};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::shelf::LabId;
+use slotlab_protocol::msg::lab_store::LabId;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{DragEvent, Event, KeyboardEvent};

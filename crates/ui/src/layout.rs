@@ -5,9 +5,9 @@ mod lesson_screen;
 use crate::author::AuthorDialog;
 use crate::browser;
 use crate::chapters::ChapterRow;
+use crate::classroom::ClassroomDialog;
 use crate::console::ConsoleView;
 use crate::create_steps::StepBar;
-use crate::desk::DeskDialog;
 use crate::diagram::DiagramView;
 use crate::drill::DrillDialog;
 use crate::embed::EmbedDialog;
@@ -229,7 +229,9 @@ pub(super) fn dialog(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
             None => html! { <slotlab_ui_dialogs::feedback::FeedbackDialog {lang} {on_msg} /> },
         },
         Some(Dialog::Desk) => match &*parts.desk {
-            Some(desk) => html! { <DeskDialog desk={desk.clone()} {lang} {on_msg} /> },
+            Some(classroom) => {
+                html! { <ClassroomDialog desk={classroom.clone()} {lang} {on_msg} /> }
+            }
             None => html! {},
         },
         Some(Dialog::Author) => match &*parts.author {

@@ -7,7 +7,7 @@
 
 pub use compat::screen;
 use slotlab_ui_dialogs::{
-    author, desk, drill, exercise, explanation, help, ledger, map, opening, paste, share,
+    author, classroom, drill, exercise, explanation, help, ledger, map, opening, paste, share,
 };
 use slotlab_ui_kit::internal::connection;
 use slotlab_ui_kit::{browser, carry, keyboard, term};

@@ -1,9 +1,9 @@
 //! Sharing and opening, as HTML and as a view, without a browser.
 
 use slotlab::say::Lang;
+use slotlab::session::effect::Kept;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{Dialog, Page};
-use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::{Config, Spec};
 use slotlab::sim::{Action, World};

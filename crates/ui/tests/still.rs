@@ -1,8 +1,8 @@
 //! A recorded run as a picture, without a browser.
 
 use slotlab::say::Lang;
+use slotlab::session::effect::Kept;
 use slotlab::session::page::{Page, Theme};
-use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
 use slotlab::view::reel::{self, Look};

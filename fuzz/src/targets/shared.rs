@@ -2,8 +2,8 @@
 
 use super::live;
 use slotlab::api::{ApiRequest, Door};
+use slotlab::session::effect::Kept;
 use slotlab::session::page::Page;
-use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::World;
 use slotlab::teach::{self, HandIn, hand_in::HAND_IN};

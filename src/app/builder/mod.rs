@@ -13,7 +13,7 @@ mod transcript;
 pub(crate) mod view;
 
 use crate::app::context::Context;
-use crate::app::effects::{Kept, Wish};
+use crate::app::effects::{Effect, Kept};
 use crate::app::labs::editor::SEED;
 use crate::app::navigation::query;
 use crate::compose::{self, Files};
@@ -131,7 +131,7 @@ impl Builder {
             BuildMsg::Download => {
                 let files = self.project(cx.page.lang);
                 let files = files.iter().map(|(path, text)| (path.to_owned(), text.to_owned()));
-                cx.effects.push(Wish::Pack { name: ARCHIVE.into(), files: files.collect() });
+                cx.effects.push(Effect::Pack { name: ARCHIVE.into(), files: files.collect() });
             }
             BuildMsg::Steps(msg) => self.on_steps(msg, cx),
             _ => {}
@@ -173,12 +173,12 @@ impl Builder {
                 Err(error) => {
                     self.selected = None;
                     self.screen = Screen::Paste(Some(error).filter(|_| !text.trim().is_empty()));
-                    cx.effects.push(Wish::Focus("create-output"));
+                    cx.effects.push(Effect::Focus("create-output"));
                 }
             },
             (CreateStepsMsg::Close, _) => {
                 (self.screen, self.selected) = (Screen::Form, None);
-                cx.effects.push(Wish::Focus("build-title"));
+                cx.effects.push(Effect::Focus("build-title"));
             }
             (CreateStepsMsg::Again, Screen::Steps(steps)) => {
                 if let Some(again) = steps.again(1) {
@@ -203,7 +203,7 @@ impl Builder {
             }
             (CreateStepsMsg::Go(step), Screen::Steps(steps)) => {
                 steps.go(step);
-                cx.effects.push(Wish::Top);
+                cx.effects.push(Effect::Top);
             }
             (CreateStepsMsg::Line(line), Screen::Steps(steps)) => {
                 self.selected = steps.go_to_line(line)
@@ -227,8 +227,8 @@ impl Builder {
     fn open(&mut self, steps: Option<CreateSteps>, cx: &mut Context<'_>) {
         (self.selected, self.error) = (None, steps.is_none().then_some(BuildError::NoCreate));
         self.screen = steps.map_or(Screen::Form, |steps| Screen::Steps(Box::new(steps)));
-        cx.effects.push(Wish::Top);
-        cx.effects.push(Wish::Focus("build-title"));
+        cx.effects.push(Effect::Top);
+        cx.effects.push(Effect::Focus("build-title"));
     }
 
     /// Goes to the step of the output line with this text, if there is one.

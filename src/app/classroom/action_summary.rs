@@ -10,8 +10,8 @@ use crate::sim::history::ClientKind;
 use crate::sim::{Action, Entry, Group, Place};
 use crate::words::Time;
 
-/// The deeds among actions, each with its moment. A line for the shell is one, whatever it does in that moment.
-pub(crate) fn deeds(run: &Run, acts: &[(u64, Action)]) -> Vec<String> {
+/// The actions among actions, each with its moment. A line for the shell is one, whatever it does in that moment.
+pub(crate) fn describe_actions(run: &Run, acts: &[(u64, Action)]) -> Vec<String> {
     let mut shelled = None;
     let own = |(at, action): &&(u64, Action)| match action {
         Action::Shell { .. } => {
@@ -21,11 +21,11 @@ pub(crate) fn deeds(run: &Run, acts: &[(u64, Action)]) -> Vec<String> {
         Action::Type { .. } => true,
         _ => shelled != Some(*at),
     };
-    acts.iter().filter(own).filter_map(|(_, action)| deed(run, action)).collect()
+    acts.iter().filter(own).filter_map(|(_, action)| describe_action(run, action)).collect()
 }
 
 /// `start 7001`, `cluster failover`; None for what changes nothing.
-pub(crate) fn deed(run: &Run, action: &Action) -> Option<String> {
+pub(crate) fn describe_action(run: &Run, action: &Action) -> Option<String> {
     summary(run, &SimAction::decode(action))
 }
 

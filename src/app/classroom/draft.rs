@@ -6,7 +6,7 @@
 
 pub use slotlab_protocol::msg::author::{DraftCheck, Draw};
 
-use crate::app::effects::{Effects, Wish};
+use crate::app::effects::{Effect, Effects};
 use crate::app::lessons::{Begin, see};
 use crate::app::run::Run;
 use crate::app::run::replay::played;
@@ -76,9 +76,9 @@ impl ExerciseDraft {
                 let is_empty = check.ask.is_empty();
                 self.checks.push(check);
                 effects.push(if is_empty {
-                    Wish::Focus("last-check")
+                    Effect::Focus("last-check")
                 } else {
-                    Wish::See("author-other")
+                    Effect::See("author-other")
                 });
             }
             Draw::Says(nth, says) => {
@@ -93,7 +93,7 @@ impl ExerciseDraft {
             Draw::Drop(_) => {}
             Draw::Save => {
                 let text = self.text();
-                effects.push(Wish::Save { name: "exercise.md".into(), text });
+                effects.push(Effect::Save { name: "exercise.md".into(), text });
             }
             Draw::HandOut => self.is_handed_out = true,
             Draw::Open | Draw::Anew => {}

@@ -6,9 +6,9 @@
 
 pub use super::grade_details::{GradeDetails, GradedAnswer};
 
-use super::action_summary::{deed, deeds, failed_with, refused};
+use super::action_summary::{describe_action, describe_actions, failed_with, refused};
 use crate::app::Session;
-use crate::app::labs::store::Shelf;
+use crate::app::labs::store::LabStore;
 use crate::app::lessons::{Begin, Given, PartPhase, see};
 use crate::app::run::Run;
 use crate::protocol::page::Page;
@@ -154,7 +154,7 @@ impl Grading {
     /// Begins with a hand-in and its answers.
     pub(crate) fn of(exercise: &ParsedLesson, attempt: ExerciseAttempt) -> Grading {
         let ExerciseAttempt { hand, log } = attempt;
-        let mut session = Session::empty(Page::default(), Shelf::default());
+        let mut session = Session::empty(Page::default(), LabStore::default());
         // An archived version has no hints or solutions, so the current one tells which were opened.
         let details = GradeDetails::new(exercise, &hand, &log);
         let exercise = exercise.archived(&hand.exercise).as_ref().unwrap_or(exercise).to_own();
@@ -362,7 +362,7 @@ impl Grading {
                 self.grade.tasks.push(judged);
                 return Ok(());
             };
-            let did = deed(run, action);
+            let did = describe_action(run, action);
             run.repeat(action).map_err(|_| PartError::Impossible)?;
             own.last = did.map(|did| (did, *time)).or(own.last);
             own.played += 1;
@@ -433,7 +433,7 @@ fn judge(
         refused.map(|(did, says, at)| (Wrong::Refused(did, says), at.micros_since(begin.at)));
     // If one action is both, the broken rule explains the grade.
     let (wrong, mistake) = own.wrong.into_iter().chain(refused).min_by_key(|it| it.1).unzip();
-    let way = deeds(run, &own.work.acts);
+    let way = describe_actions(run, &own.work.acts);
     let judged = Judged {
         part: own.work.part,
         goals,

@@ -1,25 +1,25 @@
 //! Handling of the teacher's dialog: choosing an exercise, collecting hand-ins and grading them in pieces.
 
 use crate::app::classroom::gradebook::{Catalog, InputOutcome};
-use crate::app::classroom::{Desk, STATE_KEY};
+use crate::app::classroom::{Classroom, STATE_KEY};
 use crate::app::context::Context;
-use crate::app::effects::Wish;
-use crate::app::labs::store::Shelf;
+use crate::app::effects::Effect;
+use crate::app::labs::store::LabStore;
 use crate::app::lessons::Class;
 use crate::app::storage::Storage;
 use crate::app::storage::records::Records;
 use crate::protocol::page::Dialog;
 use crate::shapes::files::Upload;
 use crate::teach::{OWN, parse_exercise};
-use slotlab_protocol::msg::desk::DeskMsg;
+use slotlab_protocol::msg::classroom::ClassroomMsg;
 
 /// Handles the teacher's messages. Its methods for one part of the dialog are in that part's file.
 pub(crate) struct ClassroomHandler<'a> {
-    pub(crate) desk: &'a mut Desk,
+    pub(crate) desk: &'a mut Classroom,
     /// Has the built-in exercises.
     pub(crate) class: &'a mut Class,
     /// Has the date, and hands out ids.
-    pub(crate) shelf: &'a mut Shelf,
+    pub(crate) shelf: &'a mut LabStore,
     pub(crate) storage: &'a mut Storage,
     pub(crate) cx: Context<'a>,
 }
@@ -29,35 +29,37 @@ impl ClassroomHandler<'_> {
         Records { storage: self.storage, effects: self.cx.effects, date: self.shelf.date() }
     }
 
-    pub(crate) fn on_desk(&mut self, step: DeskMsg) {
+    pub(crate) fn on_classroom(&mut self, step: ClassroomMsg) {
         match step {
-            DeskMsg::Take(text) => self.collect(&[Upload { path: String::new(), text: Ok(text) }]),
-            DeskMsg::Files(uploads) => self.collect(&uploads),
-            DeskMsg::Choose(key) => {
+            ClassroomMsg::Take(text) => {
+                self.collect(&[Upload { path: String::new(), text: Ok(text) }])
+            }
+            ClassroomMsg::Files(uploads) => self.collect(&uploads),
+            ClassroomMsg::Choose(key) => {
                 (self.desk.found_none, self.desk.exercise_notice) = (false, None);
                 self.choose_exercise(key);
             }
-            DeskMsg::Sort(column) => {
+            ClassroomMsg::Sort(column) => {
                 let (by, turned) = self.desk.sorted;
                 self.desk.sorted = (column, by == column && !turned);
             }
-            DeskMsg::Save(text) => {
-                self.cx.effects.push(Wish::Save { name: "slotlab-class.csv".into(), text })
+            ClassroomMsg::Save(text) => {
+                self.cx.effects.push(Effect::Save { name: "slotlab-class.csv".into(), text })
             }
             // It opens another lab, which is for the session to do.
-            DeskMsg::Watch(_) => {}
-            DeskMsg::Clear => self.clear_exercise(),
-            DeskMsg::Remove => self.remove_exercise(),
-            DeskMsg::Restore => self.restore_removed(),
-            DeskMsg::Gradebook(msg) => self.on_gradebook(msg),
-            DeskMsg::HandOut(msg) => self.on_hand_out(msg),
-            DeskMsg::Editor(msg) => self.on_exercise_editor(msg),
+            ClassroomMsg::Watch(_) => {}
+            ClassroomMsg::Clear => self.clear_exercise(),
+            ClassroomMsg::Remove => self.remove_exercise(),
+            ClassroomMsg::Restore => self.restore_removed(),
+            ClassroomMsg::Gradebook(msg) => self.on_gradebook(msg),
+            ClassroomMsg::HandOut(msg) => self.on_hand_out(msg),
+            ClassroomMsg::Editor(msg) => self.on_exercise_editor(msg),
         }
     }
 
-    pub(crate) fn note_desk(&mut self) {
+    pub(crate) fn note_classroom(&mut self) {
         let value = serde_json::to_string(&self.desk.state).ok();
-        self.cx.effects.push(Wish::Note { key: STATE_KEY.into(), value });
+        self.cx.effects.push(Effect::Note { key: STATE_KEY.into(), value });
         self.cx.effects.push(self.desk.drawer.note_hand_ins());
     }
 
@@ -67,7 +69,7 @@ impl ClassroomHandler<'_> {
     }
 
     /// After every message: lessons may have arrived, or another tab may have saved something.
-    pub(crate) fn sync_desk(&mut self) {
+    pub(crate) fn sync_classroom(&mut self) {
         self.desk.state.is_active |= self.cx.page.dialog == Some(Dialog::Desk);
         if self.desk.state.is_active {
             self.update_catalog();
@@ -113,7 +115,7 @@ impl ClassroomHandler<'_> {
             // The exercise that is being handed out has no hand-ins yet: show one that has.
             self.choose_exercise(String::new());
         }
-        self.cx.effects.push(Wish::Read("marks"));
+        self.cx.effects.push(Effect::Read("marks"));
     }
 
     /// Replays a piece of what waits, and saves the scores once all are there.
@@ -125,12 +127,12 @@ impl ClassroomHandler<'_> {
 
     #[inline(never)]
     fn grade_piece(&mut self) {
-        let Desk { grader, details, marks, .. } = &mut self.desk;
+        let Classroom { grader, details, marks, .. } = &mut self.desk;
         grader.step();
         details.fill(grader, marks);
         if grader.progress().is_none() && grader.has_new_scores {
             self.save_gradebook();
-            self.cx.effects.push(Wish::Read("marks"));
+            self.cx.effects.push(Effect::Read("marks"));
         }
     }
 }

@@ -22,7 +22,9 @@ pub(crate) mod saved_gradebooks;
 pub mod teacher_storage;
 pub(crate) mod view;
 
-pub use slotlab_protocol::msg::desk::{DeskMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
+pub use slotlab_protocol::msg::classroom::{
+    ClassroomMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg,
+};
 
 pub(crate) use own_exercises::ExerciseNotice;
 
@@ -41,7 +43,7 @@ const STATE_KEY: &str = "desk";
 
 /// The desk.
 #[derive(Debug, Default)]
-pub struct Desk {
+pub struct Classroom {
     /// The exercise that is chosen: it is handed out, and its details are shown.
     pub(crate) chosen: Option<ParsedLesson>,
     /// A copy of the chosen exercise.
@@ -58,7 +60,7 @@ pub struct Desk {
     pub(crate) grader: Grader,
     /// The saved gradebooks, the oldest first: id and title.
     pub(crate) books: Vec<(u64, String)>,
-    pub(crate) state: DeskState,
+    pub(crate) state: ClassroomState,
     pub(crate) exercise_notice: Option<ExerciseNotice>,
     /// The stored copies that `books` was read from.
     book_copies: Vec<RecordCopy>,
@@ -76,7 +78,7 @@ pub struct Desk {
 /// What a tab remembers across a reload.
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct DeskState {
+pub(crate) struct ClassroomState {
     /// Whether this tab has used the desk.
     pub(crate) is_active: bool,
     /// The open gradebook.
@@ -91,14 +93,14 @@ pub(crate) struct DeskState {
     pub(crate) deleted: Option<Gradebook>,
 }
 
-impl Desk {
+impl Classroom {
     /// As it was before a reload.
-    pub(crate) fn of(kept: &Kept) -> Desk {
-        Desk {
+    pub(crate) fn of(kept: &Kept) -> Classroom {
+        Classroom {
             drawer: Drawer::of(kept),
             state: noted(kept, STATE_KEY),
             feedback: noted(kept, feedback::FEEDBACK_KEY),
-            ..Desk::default()
+            ..Classroom::default()
         }
     }
     /// The exercise that is chosen, if this browser keeps it.
@@ -138,7 +140,7 @@ impl Desk {
     /// Looks up the chosen exercise and queues what has to be replayed. Call it after every change to the entries,
     /// the catalog or the choice.
     fn refresh(&mut self) {
-        let Desk { grader, state, .. } = self;
+        let Classroom { grader, state, .. } = self;
         let mut entries = grader.book.entries.iter().rev();
         let latest = || entries.find_map(|entry| grader.catalog.find(&entry.exercise));
         let chosen = grader.catalog.find(&state.chosen);

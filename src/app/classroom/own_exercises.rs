@@ -5,7 +5,7 @@
 
 use super::ExerciseEditorMsg;
 use crate::app::classroom::handler::ClassroomHandler;
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::protocol::storage::checksum;
 use crate::say::text;
 use crate::teach::{ParsedLesson, parse_exercise};
@@ -24,7 +24,7 @@ impl ClassroomHandler<'_> {
         match (msg, chosen) {
             (ExerciseEditorMsg::Open, chosen) => {
                 (self.desk.state.editor, self.desk.exercise_notice) = (chosen, None);
-                self.cx.effects.push(Wish::Focus("exercise-text"));
+                self.cx.effects.push(Effect::Focus("exercise-text"));
             }
             (ExerciseEditorMsg::Text(text), _) => {
                 if let Some((_, draft)) = &mut self.desk.state.editor {
@@ -35,10 +35,10 @@ impl ClassroomHandler<'_> {
             (ExerciseEditorMsg::Copy, _) => _ = self.copy_exercise(),
             (ExerciseEditorMsg::Cancel, _) => {
                 self.desk.state.editor = None;
-                self.cx.effects.push(Wish::Focus("exercise-edit"));
+                self.cx.effects.push(Effect::Focus("exercise-edit"));
             }
             (ExerciseEditorMsg::Download, Some((digest, text))) => {
-                self.cx.effects.push(Wish::Save { name: format!("exercise-{digest}.md"), text });
+                self.cx.effects.push(Effect::Save { name: format!("exercise-{digest}.md"), text });
             }
             _ => {}
         }
@@ -73,19 +73,19 @@ impl ClassroomHandler<'_> {
         self.desk.state.editor = None;
         self.save_exercise(&edited, earlier.as_ref());
         self.choose_exercise(edited.digest);
-        self.cx.effects.push(Wish::Focus("exercise-edit"));
+        self.cx.effects.push(Effect::Focus("exercise-edit"));
     }
 
     /// Saves what was made from a moment, and hands it out: alone, or in the assignment that is open.
     pub(crate) fn hand_out_draft(&mut self, text: &str) {
         let Ok(draft) = parse_exercise(text) else { return };
         (self.desk.state.is_active, self.desk.exercise_notice) = (true, None);
-        self.sync_desk();
+        self.sync_classroom();
         let earlier = self.earlier_version(&draft);
         self.save_exercise(&draft, earlier.as_ref());
         self.add_to_open_assignment(&draft.digest);
         self.choose_exercise(draft.digest);
-        self.note_desk();
+        self.note_classroom();
     }
 
     /// The saved exercise of which this is another version: it has the same digest, or the same title and start.
@@ -118,7 +118,7 @@ impl ClassroomHandler<'_> {
         self.keep_exercise(&saved, replaced.map(|old| &*old.digest));
         self.desk.exercise_notice = notice.or(self.desk.exercise_notice);
         self.desk.catalog_source = None;
-        self.sync_desk();
+        self.sync_classroom();
     }
 }
 

@@ -3,7 +3,7 @@
 use super::gradebook::{GradebookEntry, Grader, InputReport};
 use super::teacher_storage::TakenAway;
 use crate::app::classroom::handler::ClassroomHandler;
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::shapes::files::Upload;
 use crate::teach::parse_exercise;
 
@@ -17,14 +17,14 @@ impl ClassroomHandler<'_> {
         });
         if !hand_ins.is_empty() {
             self.desk.drawer.taken = Some(TakenAway::of(chosen.as_ref(), hand_ins));
-            self.cx.effects.push(Wish::Focus("desk-restore"));
+            self.cx.effects.push(Effect::Focus("desk-restore"));
         }
     }
 
     pub(super) fn remove_student(&mut self, names: &[String]) {
         let hand_ins = self.remove_entries(&|_, entry| names.contains(&entry.name));
         self.desk.drawer.taken = Some(TakenAway { title: names.join(", "), text: None, hand_ins });
-        self.cx.effects.push(Wish::Focus("desk-restore"));
+        self.cx.effects.push(Effect::Focus("desk-restore"));
     }
 
     /// Removes the chosen own exercise, and its hand-ins in this gradebook.
@@ -36,7 +36,7 @@ impl ClassroomHandler<'_> {
         self.desk.state.editor = None;
         self.forget_exercise(&exercise.digest);
         self.class.forget_own(&exercise.digest);
-        self.cx.effects.push(Wish::Focus("desk-restore"));
+        self.cx.effects.push(Effect::Focus("desk-restore"));
     }
 
     /// The name and the text of each entry that is removed.
@@ -69,6 +69,6 @@ impl ClassroomHandler<'_> {
         let texts: Vec<String> = hand_ins.into_iter().map(|(_, text)| text).collect();
         self.collect(&[Upload { path: String::new(), text: Ok(texts.join("\n")) }]);
         self.desk.found_none = false;
-        self.cx.effects.push(Wish::Focus("marks"));
+        self.cx.effects.push(Effect::Focus("marks"));
     }
 }

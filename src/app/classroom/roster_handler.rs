@@ -3,7 +3,7 @@
 use super::gradebook::InputOutcome;
 use super::handler::ClassroomHandler;
 use super::roster_upload::upload_csv;
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::protocol::msg::roster::RosterMsg;
 use crate::shapes::files::Upload;
 
@@ -43,7 +43,7 @@ impl ClassroomHandler<'_> {
             self.desk.found_none = false;
             self.save_roster();
         }
-        self.cx.effects.push(Wish::See("roster-status"));
+        self.cx.effects.push(Effect::See("roster-status"));
     }
 
     pub(super) fn save_roster(&mut self) {

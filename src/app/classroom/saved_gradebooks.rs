@@ -3,7 +3,7 @@
 use super::GradebookMsg;
 use super::gradebook::{Gradebook, InputReport};
 use crate::app::classroom::handler::ClassroomHandler;
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::storage::RecordKind;
 use crate::words::order::Arrange;
 
@@ -17,7 +17,7 @@ impl ClassroomHandler<'_> {
         match msg {
             GradebookMsg::New => {
                 self.open_gradebook(Gradebook::default());
-                self.cx.effects.push(Wish::Focus("gradebook-title"));
+                self.cx.effects.push(Effect::Focus("gradebook-title"));
             }
             GradebookMsg::Open(id) => {
                 let found = self.saved_gradebooks().into_iter().find(|book| book.id == id);
@@ -34,14 +34,14 @@ impl ClassroomHandler<'_> {
                 book.unreadable.clear();
                 self.desk.grader.report = InputReport::default();
                 self.desk.refresh();
-                self.cx.effects.push(Wish::Read("marks"));
+                self.cx.effects.push(Effect::Read("marks"));
             }
             GradebookMsg::Download(text) => return self.download_csv("slotlab-gradebook", text),
             GradebookMsg::Delete => return self.delete_gradebook(),
             GradebookMsg::Restore => {
                 let Some(deleted) = self.desk.state.deleted.take() else { return };
                 self.open_gradebook(deleted);
-                self.cx.effects.push(Wish::Read("marks"));
+                self.cx.effects.push(Effect::Read("marks"));
             }
             _ => return,
         }
@@ -53,7 +53,7 @@ impl ClassroomHandler<'_> {
         let title = self.desk.grader.book.title.split(|c: char| !c.is_alphanumeric());
         let words = [prefix].into_iter().chain(title.filter(|it| !it.is_empty()));
         let name = words.collect::<Vec<_>>().join("-") + ".csv";
-        self.cx.effects.push(Wish::Save { name, text });
+        self.cx.effects.push(Effect::Save { name, text });
     }
 
     /// Saves the open gradebook; a new one gets its id here.
@@ -107,11 +107,11 @@ impl ClassroomHandler<'_> {
     }
 
     fn open_gradebook(&mut self, book: Gradebook) {
-        let desk = &mut self.desk;
-        (desk.grader.report, desk.found_none) = (InputReport::default(), false);
-        desk.grader.roster_file = None;
-        desk.state.assignment = desk.state.assignment.map(|_| book.assignments.len());
-        desk.state.book = Some(book.id);
+        let classroom = &mut self.desk;
+        (classroom.grader.report, classroom.found_none) = (InputReport::default(), false);
+        classroom.grader.roster_file = None;
+        classroom.state.assignment = classroom.state.assignment.map(|_| book.assignments.len());
+        classroom.state.book = Some(book.id);
         self.set_gradebook(book);
     }
 
@@ -128,6 +128,6 @@ impl ClassroomHandler<'_> {
         self.desk.state.deleted = Some(book);
         self.reload_gradebooks();
         self.records().retry_unsaved();
-        self.cx.effects.push(Wish::Focus("gradebook-restore"));
+        self.cx.effects.push(Effect::Focus("gradebook-restore"));
     }
 }

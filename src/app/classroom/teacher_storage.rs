@@ -5,7 +5,7 @@
 
 use super::draft::ExerciseDraft;
 use crate::app::classroom::handler::ClassroomHandler;
-use crate::app::effects::{Kept, Wish};
+use crate::app::effects::{Effect, Kept};
 use crate::app::storage::{RecordKind, SavedRecord};
 use crate::teach::{OWN, ParsedLesson};
 use crate::words::from_json;
@@ -68,9 +68,9 @@ impl Drawer {
         let (hand_ins, taken) = noted(kept, HAND_INS);
         Drawer { exercises: Vec::new(), hand_ins, taken }
     }
-    pub(crate) fn note_hand_ins(&self) -> Wish {
+    pub(crate) fn note_hand_ins(&self) -> Effect {
         let value = serde_json::to_string(&(&self.hand_ins, &self.taken)).ok();
-        Wish::Note { key: HAND_INS.into(), value }
+        Effect::Note { key: HAND_INS.into(), value }
     }
 }
 
@@ -108,8 +108,8 @@ impl ExerciseDraft {
     pub(crate) fn of(kept: &Kept) -> Option<ExerciseDraft> {
         noted(kept, DRAFT)
     }
-    pub(crate) fn note(&self) -> Wish {
-        Wish::Note { key: DRAFT.into(), value: serde_json::to_string(self).ok() }
+    pub(crate) fn note(&self) -> Effect {
+        Effect::Note { key: DRAFT.into(), value: serde_json::to_string(self).ok() }
     }
 }
 

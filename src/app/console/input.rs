@@ -16,7 +16,7 @@ use crate::app::console::line_editor::Typing;
 use crate::app::console::prompt::Prompt;
 use crate::app::console::queue::CommandQueue;
 use crate::app::context::Context;
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
 use crate::compose::Files;
@@ -351,14 +351,14 @@ impl ConsoleHandler<'_> {
     pub(crate) fn show_tab(&mut self, tab: ConsoleTab) {
         self.cx.page.update(Msg::Console(tab));
         if tab == ConsoleTab::Cli && ROOMY.0 <= self.cx.page.window.0 {
-            self.cx.effects.push(Wish::Focus("cli"));
+            self.cx.effects.push(Effect::Focus("cli"));
         }
     }
 
     /// Somebody wants to talk to a node.
     pub(crate) fn talk_to(&mut self, node: ContainerIx) {
         *self.asked = Some(node);
-        self.cx.effects.push(Wish::Focus("cli"));
+        self.cx.effects.push(Effect::Focus("cli"));
     }
 
     /// Remembers what is offered now. Between two entries of the log nobody falls silent.
@@ -385,7 +385,7 @@ impl ConsoleHandler<'_> {
         *self.asked = Some(to);
         self.typing.set(line.unwrap_or_default());
         // Some type it anew without a look.
-        self.cx.effects.push(Wish::Select("cli"));
+        self.cx.effects.push(Effect::Select("cli"));
     }
 
     /// Ctrl-C for whoever waits in vain: one keyboard is one program's.

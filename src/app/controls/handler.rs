@@ -7,7 +7,7 @@ use crate::app::controls::partition_draft::{PartitionDraft, shard};
 use crate::app::controls::slot_migration::{Arrival, Moving};
 use crate::app::controls::slot_selection;
 use crate::app::controls::slot_selection::{Handful, piece};
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::playback::state::Interaction;
 use crate::protocol::msg::Msg;
 use crate::shapes::spec::ContainerIx;
@@ -116,7 +116,7 @@ impl ControlsHandler<'_> {
             (PartitionMsg::Key, _) => {
                 self.partition(PartitionMsg::Draw);
                 if self.drawing.is_some() {
-                    self.cx.effects.push(Wish::Nodes);
+                    self.cx.effects.push(Effect::Nodes);
                 }
             }
             (PartitionMsg::Mark(ix), Some(draft)) => draft.mark(&[ix]),
@@ -135,7 +135,7 @@ impl ControlsHandler<'_> {
                 let cut = draft.cut();
                 if !cut.behind.is_empty() {
                     self.stop_drawing();
-                    self.cx.effects.push(Wish::Top);
+                    self.cx.effects.push(Effect::Top);
                     self.cx.act(Action::Rule(cut.rule()));
                 }
             }
@@ -145,7 +145,7 @@ impl ControlsHandler<'_> {
             (PartitionMsg::Heal, _) => {
                 self.heal();
                 // Where the button was there is another one now, which the next Space would press.
-                self.cx.effects.push(Wish::Focus("stage"));
+                self.cx.effects.push(Effect::Focus("stage"));
             }
             (PartitionMsg::Move, _) => {
                 let Some(Cut { behind, scope, way, harm }) = self.latest_cut() else { return };
@@ -167,7 +167,7 @@ impl ControlsHandler<'_> {
     fn draw(&mut self, draft: PartitionDraft) {
         self.close_menu();
         self.put_down();
-        self.cx.effects.push(Wish::Top);
+        self.cx.effects.push(Effect::Top);
         *self.drawing = Some(draft);
         self.cx.playback.suspend(Interaction::PartitionDraft);
     }

@@ -59,8 +59,8 @@ impl KeysForm {
     fn count(&self) -> u32 {
         self.count.clamp(1, MAX)
     }
-    pub(crate) fn fill(&mut self, deed: &KeysMsg) {
-        match deed {
+    pub(crate) fn fill(&mut self, action: &KeysMsg) {
+        match action {
             KeysMsg::Name(name) => self.name.clone_from(name),
             KeysMsg::Value(value) => self.value.clone_from(value),
             KeysMsg::Count(count) => self.count = (*count).clamp(1, MAX),

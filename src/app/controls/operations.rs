@@ -11,7 +11,7 @@ use super::slot_migration::{MoveStep, Moving};
 use crate::app::application::setup;
 use crate::app::console::terminal::Foreground;
 use crate::app::controls::handler::{ControlsHandler, ControlsRequest};
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::node::Node;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::InspectorTab;
@@ -27,7 +27,7 @@ impl ControlsHandler<'_> {
                 *self.moving =
                     self.cx.run.as_ref().and_then(|run| Moving::plan(run, first, last, to));
             }
-            Msg::Keys(deed) => return self.keys_deed(deed).map(ControlsRequest::Type),
+            Msg::Keys(action) => return self.keys_action(action).map(ControlsRequest::Type),
             _ => {}
         }
         None
@@ -41,7 +41,7 @@ impl ControlsHandler<'_> {
         let Some(like) = like else { return };
         if self.cx.act(Action::AddServer { like }).is_some() {
             // What to do with it stands above all else.
-            self.cx.effects.push(Wish::Top);
+            self.cx.effects.push(Effect::Top);
             *self.selected = self.cx.run.as_ref().and_then(|run| run.servers().last().copied());
         }
     }
@@ -123,9 +123,9 @@ impl ControlsHandler<'_> {
     }
 
     /// One command is returned, to be typed into the console; many are piped into `redis-cli -c`, as from a file.
-    fn keys_deed(&mut self, deed: KeysMsg) -> Option<String> {
-        self.keys.fill(&deed);
-        match deed {
+    fn keys_action(&mut self, action: KeysMsg) -> Option<String> {
+        self.keys.fill(&action);
+        match action {
             KeysMsg::Send => return self.write_keys(),
             KeysMsg::Delete(key) => return Some(format!("del {}", key_form::word(&key))),
             KeysMsg::Open(Some(key)) => self.look_for(&key),

@@ -7,7 +7,7 @@ pub(crate) mod snapshot;
 pub(crate) mod view;
 
 use crate::app::context::Context;
-use crate::app::effects::{Kept, Wish};
+use crate::app::effects::{Effect, Kept};
 use crate::app::warnings::SkipReason;
 use crate::protocol::msg::hashing::HashMsg;
 use crate::shapes::files::Upload;
@@ -84,7 +84,7 @@ impl Hashing {
             }
             HashMsg::Show(key) => {
                 (self.keys, self.selected) = (vec![key], 0);
-                cx.effects.push(Wish::Top);
+                cx.effects.push(Effect::Top);
             }
             HashMsg::Key(index, key) if index < self.keys.len() => {
                 (self.keys[index], self.selected) = (key, index);
@@ -94,17 +94,17 @@ impl Hashing {
             HashMsg::Add if self.keys.len() < MAX_FIELDS => {
                 self.selected = self.keys.len();
                 self.keys.push(String::new());
-                cx.effects.push(Wish::Focus("hash-key"));
+                cx.effects.push(Effect::Focus("hash-key"));
             }
             HashMsg::Remove(index) if index < self.keys.len() && 1 < self.keys.len() => {
                 self.keys.remove(index);
                 self.selected = index.saturating_sub(1);
                 self.save_keys(cx);
-                cx.effects.push(Wish::Focus("hash-key"));
+                cx.effects.push(Effect::Focus("hash-key"));
             }
             HashMsg::OpenList(is_open) => {
                 self.is_list_open = is_open;
-                cx.effects.push(Wish::Focus(if is_open { "key-list" } else { "key-list-open" }));
+                cx.effects.push(Effect::Focus(if is_open { "key-list" } else { "key-list-open" }));
             }
             HashMsg::List(text) => self.set_list(text, cx),
             HashMsg::Sample => self.set_list(key_list::sample(), cx),
@@ -145,7 +145,7 @@ impl Hashing {
         self.long_text = if MAX_SAVED_LIST < text.len() { text.as_str() } else { "" }.into();
         self.text = Some(text).filter(|text| text.len() <= MAX_SAVED_LIST);
         match self.text.as_deref() {
-            None | Some("") => cx.effects.push(Wish::Forget(STORAGE_KEY.into())),
+            None | Some("") => cx.effects.push(Effect::Forget(STORAGE_KEY.into())),
             Some(text) => cx.effects.persist(STORAGE_KEY, text),
         }
     }

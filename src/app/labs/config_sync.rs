@@ -6,7 +6,7 @@
 
 use crate::app::labs::editor::Workbench;
 use crate::app::undo::history::{Past, Transition};
-use crate::app::undo::user_action::Deed;
+use crate::app::undo::user_action::UserAction;
 use std::collections::BTreeSet;
 
 /// What the other files would get.
@@ -59,10 +59,12 @@ pub(crate) fn spread(bench: &Workbench, past: &Past) -> Option<EditSpread> {
 
 /// What a file said before the learner wrote in it, since its last change was copied to the others.
 fn before<'a>(past: &'a Past, file: &str) -> Option<&'a str> {
-    let spread = past.done.iter().rposition(|step| matches!(step.deed, Deed::Spread(_)));
+    let spread = past.done.iter().rposition(|step| matches!(step.deed, UserAction::Spread(_)));
     past.done.iter().skip(spread.map_or(0, |at| at + 1)).find_map(|step| {
         match (&step.deed, &step.way) {
-            (Deed::Edited(edited), Transition::Files(desk)) if edited == file => desk.text(file),
+            (UserAction::Edited(edited), Transition::Files(classroom)) if edited == file => {
+                classroom.text(file)
+            }
             _ => None,
         }
     })

@@ -56,10 +56,10 @@ fn is_blank(files: &Files) -> bool {
 }
 
 impl Workbench {
-    pub(crate) fn of(desk: BenchSnapshot) -> Workbench {
-        Workbench { open: desk.open, ..Workbench::new(desk.files) }
+    pub(crate) fn of(classroom: BenchSnapshot) -> Workbench {
+        Workbench { open: classroom.open, ..Workbench::new(classroom.files) }
     }
-    pub(crate) fn desk(&self) -> BenchSnapshot {
+    pub(crate) fn classroom(&self) -> BenchSnapshot {
         BenchSnapshot { files: self.files.clone(), open: self.open.clone() }
     }
     /// These files.

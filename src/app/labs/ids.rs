@@ -1,3 +1,3 @@
 //! How a lab and a run of it are named.
 
-pub use slotlab_protocol::msg::shelf::{LabId, Spot};
+pub use slotlab_protocol::msg::lab_store::{LabId, Spot};

@@ -4,7 +4,7 @@
 //! to. Invariants: no lab is lost or replaced by opening, booting or reloading anything; two windows never
 //! write the same lab. Absent: where it is kept (`storage`), and going from one to another (`session::opening`).
 
-pub use slotlab_protocol::msg::shelf::ShelfMsg;
+pub use slotlab_protocol::msg::lab_store::LabStoreMsg;
 
 use super::editor::Workbench;
 use super::ids::{LabId, Spot};
@@ -35,7 +35,7 @@ const MAX_RUNS: usize = 6;
 
 /// All labs.
 #[derive(Debug, Default)]
-pub struct Shelf {
+pub struct LabStore {
     labs: BTreeMap<LabId, Lab>,
     /// What is open.
     pub(crate) spot: Spot,
@@ -62,10 +62,10 @@ const REST_MS: u64 = 1000;
 /// Numbers stay below this, so that JavaScript can hold them.
 const MAX_LABS: u64 = 1 << 53;
 
-impl Shelf {
+impl LabStore {
     /// Without labs; `storage::lab_records` reads them.
-    pub(crate) fn new(kept: &Kept) -> Shelf {
-        Shelf { fresh: kept.luck % MAX_LABS, date: (kept.date, 0), ..Shelf::default() }
+    pub(crate) fn new(kept: &Kept) -> LabStore {
+        LabStore { fresh: kept.luck % MAX_LABS, date: (kept.date, 0), ..LabStore::default() }
     }
     /// The labs in which somebody did something, the last one first.
     pub fn used(&self) -> Vec<(LabId, &Lab)> {
@@ -161,7 +161,7 @@ impl Shelf {
         let others = self.labs.iter().filter(|(own, other)| **own != id && other.is_used());
         others.filter(|(_, other)| same(other)).map(|(_, other)| other.nth + 1).max().unwrap_or(0)
     }
-    /// Puts a lab on the shelf, or takes it away; what was there.
+    /// Puts a lab on the lab store, or takes it away; what was there.
     pub(crate) fn put(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
         match lab {
             Some(lab) => self.labs.insert(id, lab),
@@ -240,3 +240,6 @@ impl Shelf {
         true
     }
 }
+
+#[doc(hidden)]
+pub use self::{LabStore as Shelf, LabStoreMsg as ShelfMsg};

@@ -12,9 +12,9 @@ const MAX_LABS: usize = 10;
 
 /// Deleted labs, each with the date of its deletion.
 #[derive(Debug, Default)]
-pub struct Bin(BTreeMap<LabId, (u64, Lab)>);
+pub struct Trash(BTreeMap<LabId, (u64, Lab)>);
 
-impl Bin {
+impl Trash {
     /// All of them, the one that was deleted last first.
     pub fn labs(&self) -> Vec<(LabId, &Lab)> {
         let mut labs: Vec<(LabId, &Lab)> = self.0.iter().map(|(id, (_, lab))| (*id, lab)).collect();
@@ -32,7 +32,7 @@ impl Bin {
     }
 }
 
-impl Bin {
+impl Trash {
     /// Adds a deleted lab, unless nobody did anything in it; whether the trash now holds too many.
     pub(crate) fn add(&mut self, id: LabId, lab: &Lab, date: u64) -> bool {
         if !lab.is_used() {
@@ -44,3 +44,6 @@ impl Bin {
         MAX_LABS < self.0.len()
     }
 }
+
+#[doc(hidden)]
+pub use self::Trash as Bin;

@@ -5,7 +5,7 @@
 //! (`classroom::grading`), and what it says (`teach::hand_in`).
 
 use super::PartPhase;
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::lessons::handler::LessonHandler;
 use crate::script::fingerprint;
 use crate::teach::{
@@ -100,7 +100,7 @@ impl LessonHandler<'_> {
             return;
         }
         let scroll =
-            if at.presented.is_some() { Wish::See("hints") } else { Wish::Read("last-hint") };
+            if at.presented.is_some() { Effect::See("hints") } else { Effect::Read("last-hint") };
         self.cx.effects.push(scroll);
         self.class.at.iter_mut().for_each(|at| at.hints = hints);
         let Some(given) = self.given_mut() else { return };
@@ -127,7 +127,7 @@ impl LessonHandler<'_> {
         let letter = |c: char| if c.is_alphanumeric() { c } else { '-' };
         let name: String = name.chars().map(letter).collect();
         let text = code + "\n";
-        self.cx.effects.push(Wish::Save { name: format!("{name}.handin.txt"), text });
+        self.cx.effects.push(Effect::Save { name: format!("{name}.handin.txt"), text });
     }
 }
 

@@ -1,7 +1,7 @@
 //! Whether the student's work in the open part could be graded, by the grader's own limits (`teach::limits`).
 
 use super::{Attended, PartPhase};
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::app::run::Run;
@@ -25,7 +25,7 @@ impl LessonHandler<'_> {
         // The checks may hold at a moment that has just become gradable.
         (at.error, at.looked) = (error, (BranchId(0), 0, 0));
         if error.is_some() {
-            self.cx.effects.push(Wish::See("work-warnings"));
+            self.cx.effects.push(Effect::See("work-warnings"));
         }
     }
 }

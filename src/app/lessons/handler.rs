@@ -1,7 +1,7 @@
 //! Changes to the state of lessons that involve no other feature.
 
 use crate::app::context::Context;
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::lessons::query::LessonState;
 use crate::app::lessons::{Begin, Class, LessonVisit, PartPhase, see};
 use crate::app::storage::Storage;
@@ -117,12 +117,12 @@ impl LessonHandler<'_> {
         let Some(at) = &mut self.class.at else { return };
         at.looked = now;
         if !std::mem::replace(&mut at.is_spoilt, is_spoilt) && is_spoilt {
-            self.cx.effects.push(Wish::Read("checks"));
+            self.cx.effects.push(Effect::Read("checks"));
         }
         if solved {
             self.note_work(true);
             self.set_stage(PartPhase::Solved);
-            self.cx.effects.push(Wish::Read("checks"));
+            self.cx.effects.push(Effect::Read("checks"));
             let part = self.class.at.as_ref().map_or(0, |at| at.part);
             self.note_progress(part + 1);
             self.keep_given();

@@ -3,7 +3,7 @@
 use super::PartPhase;
 use super::assignment::tasks;
 use super::saved_progress::{ProgressKey, SavedLesson, SavedProgress};
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use serde::{Deserialize, Serialize};
@@ -84,7 +84,7 @@ impl LessonHandler<'_> {
     /// The learner goes on in another browser: here is how far they are.
     pub(crate) fn save_progress(&mut self) {
         let (name, text) = ("slotlab-progress.json".into(), self.class.saved_progress.to_file());
-        self.cx.effects.push(Wish::Save { name, text });
+        self.cx.effects.push(Effect::Save { name, text });
     }
 
     /// Saves a lesson as the one that the learner worked on last.

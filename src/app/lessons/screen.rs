@@ -2,7 +2,7 @@
 
 use super::{Class, PartPhase};
 use crate::app::labs::ids::{LabId, Spot};
-use crate::app::labs::store::Shelf;
+use crate::app::labs::store::LabStore;
 use crate::teach::Why;
 use crate::teach::part_view::{Control, Detail};
 
@@ -20,9 +20,9 @@ pub(crate) struct ScreenState {
 
 impl ScreenState {
     /// The lesson's run, while its copy is open.
-    pub(crate) fn original(&self, shelf: &Shelf) -> Option<Spot> {
+    pub(crate) fn original(&self, lab_store: &LabStore) -> Option<Spot> {
         let (copy, original) = self.copy?;
-        (copy == shelf.open().lab && shelf.get(original.lab).is_some()).then_some(original)
+        (copy == lab_store.open().lab && lab_store.get(original.lab).is_some()).then_some(original)
     }
 }
 

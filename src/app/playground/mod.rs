@@ -4,7 +4,7 @@
 
 pub(crate) mod view;
 
-use crate::app::effects::{Effects, Kept, Wish};
+use crate::app::effects::{Effect, Effects, Kept};
 use crate::app::run::Run;
 use crate::app::run::action_impact::changes_cluster;
 use crate::protocol::msg::Msg;
@@ -33,7 +33,7 @@ impl Tools {
         if shows_all {
             effects.persist(STORAGE_KEY, ALL);
         } else {
-            effects.push(Wish::Forget(STORAGE_KEY.into()));
+            effects.push(Effect::Forget(STORAGE_KEY.into()));
         }
     }
 
@@ -53,7 +53,11 @@ impl Tools {
         let state = (run.life(), actions.len());
         if self.hides(ToolGroup::Timeline)
             && self.searched.replace(state) != Some(state)
-            && actions.iter().rev().take(run.deeds()).any(|(_, action)| changes_cluster(action))
+            && actions
+                .iter()
+                .rev()
+                .take(run.user_actions())
+                .any(|(_, action)| changes_cluster(action))
         {
             self.reveal(ToolGroup::Timeline);
         }

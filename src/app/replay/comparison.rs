@@ -77,7 +77,7 @@ pub(crate) struct Comparison {
 }
 
 fn revision(run: &Run) -> (u64, BranchId, usize) {
-    (run.life(), run.timeline().current_branch(), run.deeds())
+    (run.life(), run.timeline().current_branch(), run.user_actions())
 }
 
 impl Comparison {

@@ -1,6 +1,6 @@
 //! Whether what a person did changed anything: the cluster, its data, or its network.
 //!
-//! Only that is a deed for undo. Who reads, lists, or opens a terminal has changed nothing. What is not
+//! Only that is an action for undo. Who reads, lists, or opens a terminal has changed nothing. What is not
 //! known to be harmless counts as a change. Absent: whether a command worked.
 
 use super::log_importance::{Weight, weight};

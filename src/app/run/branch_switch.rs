@@ -80,10 +80,10 @@ impl Run {
             .filter(|entry| entry.cause.is_none())
             .collect();
         let changes = |entry: &&Entry| entry.action().is_some_and(action_impact::changes);
-        let deed = if acts.iter().any(changes) { action_impact::main_one(&acts) } else { None };
+        let action = if acts.iter().any(changes) { action_impact::main_one(&acts) } else { None };
         let here = self.timeline.current_branch();
         let parted = (here != mark.place.lane).then_some(mark.place.lane);
-        Some((deed, parted))
+        Some((action, parted))
     }
     /// Goes on as if nothing had been done since `mark`; false if it stays there, for playing on to the
     /// moment that is shown would take long.

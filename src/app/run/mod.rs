@@ -184,8 +184,12 @@ impl Run {
         self.zero = zero;
     }
     /// How many things a person did in it.
-    pub fn deeds(&self) -> usize {
+    pub fn user_actions(&self) -> usize {
         self.done
+    }
+    #[doc(hidden)]
+    pub fn deeds(&self) -> usize {
+        self.user_actions()
     }
     /// Its number: marks of one run mean nothing in another.
     pub(crate) fn life(&self) -> u64 {

@@ -3,7 +3,7 @@
 use crate::app::Session;
 use crate::app::classroom::draft::ExerciseDraft;
 use crate::app::classroom::grading::solved_parts;
-use crate::app::effects::{Visit, Wish};
+use crate::app::effects::{Effect, Visit};
 use crate::app::lessons::assignment::{
     AssignedExercise, LINK_KEY, OpenAssignment, STUDENT_KEY, tasks,
 };
@@ -22,7 +22,7 @@ use crate::teach::{
     Work,
 };
 use slotlab_protocol::msg::author::Draw;
-use slotlab_protocol::msg::desk::DeskMsg;
+use slotlab_protocol::msg::classroom::ClassroomMsg;
 
 impl Session {
     /// Opens what a link or a file hands out: who comes with it says their name first.
@@ -308,10 +308,10 @@ impl Session {
         (assignment.student, assignment.has_attempts) = (Some(name.clone()), false);
         let link = assignment.link.clone();
         self.effects.persist(LINK_KEY, link.clone());
-        self.effects.push(Wish::Note { key: LINK_KEY.into(), value: Some(link) });
-        self.effects.push(Wish::Note { key: STUDENT_KEY.into(), value: Some(name) });
+        self.effects.push(Effect::Note { key: LINK_KEY.into(), value: Some(link) });
+        self.effects.push(Effect::Note { key: STUDENT_KEY.into(), value: Some(name) });
         // Takes the link out of the address, so that a reload does not ask for the name again.
-        self.effects.push(Wish::Address(Visit::Same, self.shelf.open().lab.0));
+        self.effects.push(Effect::Address(Visit::Same, self.shelf.open().lab.0));
         self.show_assignment();
     }
 
@@ -320,9 +320,9 @@ impl Session {
             self.dismiss();
         }
         self.class.assignment = None;
-        self.effects.push(Wish::Forget(LINK_KEY.into()));
+        self.effects.push(Effect::Forget(LINK_KEY.into()));
         for key in [LINK_KEY, STUDENT_KEY] {
-            self.effects.push(Wish::Note { key: key.into(), value: None });
+            self.effects.push(Effect::Note { key: key.into(), value: None });
         }
         self.show(None);
     }
@@ -374,43 +374,43 @@ impl Session {
         Some(())
     }
 
-    pub(super) fn at_desk(&mut self, step: DeskMsg) {
+    pub(super) fn update_classroom(&mut self, step: ClassroomMsg) {
         self.desk.state.is_active = true;
-        self.classroom().sync_desk();
+        self.classroom().sync_classroom();
         let text = match &step {
-            DeskMsg::Take(text) => Some(text),
-            DeskMsg::Files(uploads) if uploads.len() == 1 => uploads[0].text.as_ref().ok(),
+            ClassroomMsg::Take(text) => Some(text),
+            ClassroomMsg::Files(uploads) if uploads.len() == 1 => uploads[0].text.as_ref().ok(),
             _ => None,
         };
         match (text.filter(|text| is_backup(text)), &step) {
             (Some(backup), _) => self.import_backup(backup),
-            (None, DeskMsg::Watch(link)) => super::feedback::watch_details(self, link),
-            (None, _) => self.classroom().on_desk(step),
+            (None, ClassroomMsg::Watch(link)) => super::feedback::watch_details(self, link),
+            (None, _) => self.classroom().on_classroom(step),
         }
-        self.classroom().note_desk();
+        self.classroom().note_classroom();
     }
 
     /// At the start: hand-ins that Slotlab 0.1.0 kept for this tab move into the gradebook.
-    pub(super) fn resume_desk(&mut self) {
+    pub(super) fn resume_classroom(&mut self) {
         let hand_ins = std::mem::take(&mut self.desk.drawer.hand_ins);
         if !hand_ins.is_empty() {
             let upload = |(path, text)| Upload { path, text: Ok(text) };
-            self.at_desk(DeskMsg::Files(hand_ins.into_iter().map(upload).collect()));
+            self.update_classroom(ClassroomMsg::Files(hand_ins.into_iter().map(upload).collect()));
         }
-        self.classroom().sync_desk();
+        self.classroom().sync_classroom();
     }
 
     /// Files that are dropped while the desk is open are for it.
     pub(super) fn put_files(&mut self, files: &Files) {
         let upload =
             |(path, text): (&str, &str)| Upload { path: path.into(), text: Ok(text.into()) };
-        self.at_desk(DeskMsg::Files(files.iter().map(upload).collect()));
+        self.update_classroom(ClassroomMsg::Files(files.iter().map(upload).collect()));
     }
 
     /// Opens the desk for hand-ins that came as an address.
     pub(super) fn open_hand_in(&mut self, text: &str) {
         self.show(Some(Dialog::Desk));
-        self.at_desk(DeskMsg::Take(text.into()));
+        self.update_classroom(ClassroomMsg::Take(text.into()));
     }
 
     pub(super) fn watch_hand_in(&mut self, link: &str) {

@@ -1,7 +1,7 @@
 //! Going to a step of the course or of a lesson: from a button, from the address, or with the browser's Back.
 
 use super::lesson_lab;
-use crate::app::effects::{Visit, Wish};
+use crate::app::effects::{Effect, Visit};
 use crate::app::lessons::course_progress::Destination;
 use crate::app::{Notice, Session};
 use crate::protocol::msg::course::CourseMsg;
@@ -74,7 +74,7 @@ fn go_to_pending(session: &mut Session) {
     let is_address = !matches!(target, Destination::Button(_));
     go(session, target);
     for effect in session.effects.0.iter_mut().skip(earlier).filter(|_| is_address) {
-        if let Wish::Address(visit, _) = effect {
+        if let Effect::Address(visit, _) = effect {
             *visit = Visit::Same;
         }
     }
@@ -235,6 +235,6 @@ pub(super) fn finish_wait(session: &mut Session, line: &LessonLine) -> Option<()
 /// Gives the part that has just opened its own entry in the browser's history.
 pub(super) fn push_history(session: &mut Session) {
     if session.visit().is_some_and(|visit| visit.is_self_study()) {
-        session.effects.push(Wish::Address(Visit::Step, session.shelf.open().lab.0));
+        session.effects.push(Effect::Address(Visit::Step, session.shelf.open().lab.0));
     }
 }

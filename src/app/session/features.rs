@@ -7,7 +7,7 @@ use crate::app::console::input::ConsoleHandler;
 use crate::app::console::prompt::Prompt;
 use crate::app::context::Context;
 use crate::app::controls::handler::ControlsHandler;
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::hashing::Hashing;
 use crate::app::labs::opening::{Opening, Whose};
 use crate::app::lessons::handler::LessonHandler;
@@ -165,7 +165,7 @@ impl Session {
         let Some(run) = &self.run else { return };
         self.take(Msg::Seek(run.world().now() + WAIT));
         self.what_if.refresh();
-        self.effects.push(Wish::Focus("what-if-title"));
+        self.effects.push(Effect::Focus("what-if-title"));
     }
 
     fn open_example_project(&mut self) {
@@ -173,6 +173,6 @@ impl Session {
         self.open_named(files, word(self.page.lang, "what-if-example-project"), None);
         self.run.iter_mut().for_each(finish_creation);
         self.transport().follow_cursor();
-        self.effects.push(Wish::Focus("what-if-title"));
+        self.effects.push(Effect::Focus("what-if-title"));
     }
 }

@@ -7,7 +7,7 @@ use crate::app::classroom::feedback::{
 };
 use crate::app::classroom::gradebook::AdjustedValue;
 use crate::app::classroom::labels::titles;
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::sharing::article_script::ANSWER_US;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
@@ -164,7 +164,7 @@ fn follow_run(session: &mut Session, watched: WatchedTask) {
     let has_opened = watched.lab.is_none() && session.desk.watches.take().is_none();
     state.watched = has_opened.then_some(WatchedTask { lab, ..watched });
     let value = state.watched.and_then(|_| serde_json::to_string(state).ok());
-    session.effects.push(Wish::Note { key: FEEDBACK_KEY.into(), value });
+    session.effects.push(Effect::Note { key: FEEDBACK_KEY.into(), value });
     let (true, Some(guest), Some(run)) = (has_opened, &mut session.guest, &session.run) else {
         return;
     };

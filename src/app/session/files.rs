@@ -2,9 +2,9 @@
 
 use crate::app::Notice;
 use crate::app::Session;
-use crate::app::classroom::DeskMsg;
+use crate::app::classroom::ClassroomMsg;
+use crate::app::effects::Effect;
 use crate::app::effects::Visit;
-use crate::app::effects::Wish;
 use crate::app::labs::config_sync::EditSpread;
 use crate::app::labs::editor::with_bus_ports;
 use crate::app::labs::incoming_files;
@@ -18,7 +18,7 @@ use crate::app::run::Run;
 use crate::app::storage::backup::is_backup;
 use crate::app::storage::{ReadError, backup};
 use crate::app::undo::history::Transition;
-use crate::app::undo::user_action::Deed;
+use crate::app::undo::user_action::UserAction;
 use crate::compose::lab::LAB_FILE;
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Files, Severity};
@@ -58,7 +58,7 @@ impl Session {
         {
             self.bench.replace_files(files);
         }
-        self.changed_files(Deed::Edited(file.to_owned()), before);
+        self.changed_files(UserAction::Edited(file.to_owned()), before);
     }
 
     /// Starts the lab again on another version, or changes the version in the builder.
@@ -84,9 +84,9 @@ impl Session {
             self.start_whole(spot);
         }
         if let Some(before) = before {
-            self.did(Deed::Server(server_version::label(profile)), Transition::Spot(before));
+            self.did(UserAction::Server(server_version::label(profile)), Transition::Spot(before));
         }
-        self.effects.push(Wish::Address(Visit::Same, spot.lab.0));
+        self.effects.push(Effect::Address(Visit::Same, spot.lab.0));
     }
 
     /// Shows in the editor what the shell has changed in a file, unless the user has edited it since.
@@ -113,20 +113,22 @@ impl Session {
     /// Does something to the project's files.
     pub(super) fn change(&mut self, change: Change) {
         let before = self.bench.clone();
-        let (done, deed) = match change {
+        let (done, action) = match change {
             Change::New(path) => {
                 self.take(Msg::Show(Panel::Files));
-                self.effects.push(Wish::Focus("file-text"));
-                (self.bench.make(&compose::stored_path(&path)), Deed::Made(path))
+                self.effects.push(Effect::Focus("file-text"));
+                (self.bench.make(&compose::stored_path(&path)), UserAction::Made(path))
             }
-            Change::Rename { from, to } => (self.bench.rename(&from, &to), Deed::Moved(from, to)),
-            Change::Delete(path) => (self.bench.delete(&path), Deed::Removed(path)),
+            Change::Rename { from, to } => {
+                (self.bench.rename(&from, &to), UserAction::Moved(from, to))
+            }
+            Change::Delete(path) => (self.bench.delete(&path), UserAction::Removed(path)),
             Change::Take(files) => return self.take_files(files),
             Change::Spread => return self.spread_change(),
             Change::OpenBus => return self.open_bus(),
         };
         if done {
-            self.changed_files(deed, before);
+            self.changed_files(action, before);
         }
     }
 
@@ -168,7 +170,7 @@ impl Session {
         self.open_named(self.builder.project(lang), text(lang, "build-size", &args), None);
         self.seed.0 = requested;
         self.navigation.show_cluster(StageKind::Hosts);
-        self.effects.push(Wish::Focus("stage"));
+        self.effects.push(Effect::Focus("stage"));
     }
 
     /// A new lab with this name, at the moment when its cluster is whole unless a run is given.
@@ -186,9 +188,9 @@ impl Session {
             None => self.start_whole(spot),
         }
         if let Some(before) = before {
-            self.did(Deed::Opened, Transition::Spot(before));
+            self.did(UserAction::Opened, Transition::Spot(before));
         }
-        self.effects.push(Wish::Address(Visit::Step, spot.lab.0));
+        self.effects.push(Effect::Address(Visit::Step, spot.lab.0));
     }
 
     /// The learner sees what was written for them, if there is room beside the stage.
@@ -208,7 +210,7 @@ impl Session {
         let Some(EditSpread { files, .. }) = self.spread() else { return };
         let before = self.bench.clone();
         self.bench.rewrite(&files);
-        self.changed_files(Deed::Spread(files.len() + 1), before);
+        self.changed_files(UserAction::Spread(files.len() + 1), before);
     }
 
     pub(super) fn copy_conf(&mut self) {
@@ -220,12 +222,12 @@ impl Session {
     fn add_files(&mut self, files: &Files) {
         let before = self.bench.clone();
         self.bench.join(files);
-        self.changed_files(Deed::Joined(files.iter().count()), before);
+        self.changed_files(UserAction::Joined(files.iter().count()), before);
     }
 
     pub(super) fn take_uploads(&mut self, uploads: Vec<Upload>) {
         if self.page.dialog == Some(Dialog::Desk) {
-            return self.at_desk(DeskMsg::Files(uploads));
+            return self.update_classroom(ClassroomMsg::Files(uploads));
         }
         let uploads = crate::protocol::workbook::without_sheets(uploads);
         if self.shows_key_list() {
@@ -444,7 +446,7 @@ impl Session {
     fn show_import_result(&mut self, result: Result<usize, ReadError>) {
         self.show(None);
         (self.storage.imported, self.shelf.listed) = (Some(result), true);
-        self.effects.push(Wish::See("storage-status"));
+        self.effects.push(Effect::See("storage-status"));
     }
 
     /// Progress from another browser; whoever went on later is right. The map says what came of it.
@@ -462,7 +464,7 @@ impl Session {
     pub(super) fn save(&mut self) {
         if let Some(recording) = self.recording() {
             self.effects
-                .push(Wish::Save { name: "slotlab-run.json".into(), text: recording.to_json() });
+                .push(Effect::Save { name: "slotlab-run.json".into(), text: recording.to_json() });
         }
     }
 
@@ -471,12 +473,12 @@ impl Session {
         let Some(run) = &self.run else { return };
         let lang = self.page.lang;
         let files = export::folder(self.bench.files(), run.world(), run.log(), lang);
-        self.effects.push(Wish::Pack { name: "slotlab-lab.zip".into(), files });
+        self.effects.push(Effect::Pack { name: "slotlab-lab.zip".into(), files });
     }
 
     /// This moment in a window of its own, where it is kept.
     pub(super) fn open_whole(&mut self) {
         let link = self.recording().map(|recording| recording.to_short_link()).unwrap_or_default();
-        self.effects.push(Wish::Window(format!("{}{link}", self.page.address)));
+        self.effects.push(Effect::Window(format!("{}{link}", self.page.address)));
     }
 }

@@ -4,7 +4,7 @@
 
 use crate::app::Session;
 use crate::app::builder::Builder;
-use crate::app::effects::{Visit, Wish};
+use crate::app::effects::{Effect, Visit};
 use crate::app::labs::ids::{LabId, Spot};
 use crate::app::navigation::default_view;
 use crate::app::undo::history::MAX_STEPS;
@@ -13,7 +13,7 @@ use crate::protocol::internal::{Message, Navigation};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::protocol::msg::hashing::HashMsg;
-use crate::protocol::msg::shelf::ShelfMsg;
+use crate::protocol::msg::lab_store::LabStoreMsg;
 use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::msg::why::Question;
 use crate::protocol::page::{StageKind, Topic};
@@ -60,7 +60,7 @@ fn before(session: &mut Session, msg: &Message) -> Option<Before> {
         Message::Basic(Msg::Undo | Msg::Redo) => Cause::UndoOrRedo,
         Message::Navigate(Navigation::Start(..)) => Cause::PageLoad,
         Message::Navigate(Navigation::Return(..))
-        | Message::Basic(Msg::Shelf(ShelfMsg::Return(_))) => Cause::BackOrForward,
+        | Message::Basic(Msg::Shelf(LabStoreMsg::Return(_))) => Cause::BackOrForward,
         _ => Cause::User,
     };
     if session.builder.steps().is_none() {
@@ -131,7 +131,7 @@ fn update_browser_history(session: &mut Session, before: &Before, is_new: bool) 
     let follows_browser = matches!(before.cause, Cause::BackOrForward | Cause::PageLoad);
     let mut has_entry = follows_browser;
     for effect in session.effects.0.iter_mut().skip(before.effects) {
-        if let Wish::Address(visit, _) = effect {
+        if let Effect::Address(visit, _) = effect {
             has_entry = true;
             if follows_browser && *visit == Visit::Step {
                 *visit = Visit::Same;
@@ -145,7 +145,7 @@ fn update_browser_history(session: &mut Session, before: &Before, is_new: bool) 
     let lab = session.shelf.open().lab;
     let is_other_lab = before.cause == Cause::UndoOrRedo && lab != before.spot.lab;
     if is_other_lab || is_new && session.page_address() != before.address {
-        session.effects.push(Wish::Address(Visit::Step, lab.0));
+        session.effects.push(Effect::Address(Visit::Step, lab.0));
     }
 }
 
@@ -236,7 +236,7 @@ fn open(session: &mut Session, location: Location) {
 #[inline(never)]
 pub(super) fn on_return(session: &mut Session, lab: LabId, pairs: &[(String, String)]) {
     if lab != session.shelf.open().lab {
-        session.ask(ShelfMsg::Return(lab));
+        session.ask(LabStoreMsg::Return(lab));
     }
     if session.shelf.get(lab).is_some_and(|lab| lab.lesson.is_some()) {
         return session.navigation.open(Topic::Failover);

@@ -2,7 +2,7 @@
 //! other course steps stay in memory, for Back and Forward.
 
 use crate::app::Session;
-use crate::app::effects::{Visit, Wish};
+use crate::app::effects::{Effect, Visit};
 use crate::app::labs::ids::{LabId, Spot};
 use crate::app::run::Run;
 use crate::app::run::replay::played;
@@ -51,9 +51,9 @@ fn resume(session: &mut Session, spot: Spot, back: Option<Spot>) {
     session.go_to(spot);
     session.play_at_once();
     session.class.trouble = None;
-    session.effects.push(Wish::Address(Visit::Step, spot.lab.0));
-    session.effects.push(Wish::Top);
-    session.effects.push(Wish::Focus("lesson-title"));
+    session.effects.push(Effect::Address(Visit::Step, spot.lab.0));
+    session.effects.push(Effect::Top);
+    session.effects.push(Effect::Focus("lesson-title"));
     session.look_where_one_is();
 }
 

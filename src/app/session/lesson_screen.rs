@@ -1,6 +1,6 @@
 //! Handles the lesson screen's messages, and keeps its prompt responsive.
 
-use crate::app::effects::{Visit, Wish};
+use crate::app::effects::{Effect, Visit};
 use crate::app::labs::ids::LabId;
 use crate::app::lessons::PartPhase;
 use crate::app::lessons::bookmark::{ClockState, SavedScreen};
@@ -104,7 +104,7 @@ fn replay(session: &mut Session) {
     session.playback.play();
     session.class.screen.is_follow_up_open = false;
     session.lessons().set_stage(PartPhase::Watch(seeing));
-    session.effects.push(Wish::Focus("lesson-main"));
+    session.effects.push(Effect::Focus("lesson-main"));
 }
 
 /// The lesson's lab stays as it is, with its bookmark.
@@ -128,8 +128,8 @@ fn open_in_playground(session: &mut Session) {
     session.navigation.requests.follow_key(None);
     session.class.screen.copy = Some((spot.lab, original));
     session.keep_open();
-    session.effects.push(Wish::Address(Visit::Step, spot.lab.0));
-    session.effects.push(Wish::Focus("stage"));
+    session.effects.push(Effect::Address(Visit::Step, spot.lab.0));
+    session.effects.push(Effect::Focus("stage"));
 }
 
 pub(super) fn return_to_lesson(session: &mut Session, visit: Visit) {
@@ -137,8 +137,8 @@ pub(super) fn return_to_lesson(session: &mut Session, visit: Visit) {
     session.go_to(spot);
     session.play_at_once();
     session.look_at_class();
-    session.effects.push(Wish::Address(visit, spot.lab.0));
-    session.effects.push(Wish::Focus("lesson-title"));
+    session.effects.push(Effect::Address(visit, spot.lab.0));
+    session.effects.push(Effect::Focus("lesson-title"));
 }
 
 /// Whether the open lab is a copy of this lesson's lab.

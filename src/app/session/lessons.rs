@@ -2,7 +2,7 @@
 
 use super::{course_steps, lesson_lab, lesson_stage};
 use crate::app::console::shell::suggest::Suggestion;
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::labs::ids::Spot;
 use crate::app::lessons::bookmark::Bookmark;
 use crate::app::lessons::{Attended, Begin, Given, LessonVisit, PartPhase, Seeing, see};
@@ -46,12 +46,12 @@ impl Session {
             ClassMsg::Hint => self.lessons().open_hint(),
             ClassMsg::ToWhy => {
                 self.lessons().ask_class();
-                self.effects.push(Wish::Read("why"));
+                self.effects.push(Effect::Read("why"));
             }
             ClassMsg::Why(answer) => {
                 self.class.at.iter_mut().for_each(|at| at.why = Some(answer));
                 self.lessons().record_answer(AnswerValue::Why(answer));
-                self.effects.push(Wish::See("why-says"));
+                self.effects.push(Effect::See("why-says"));
             }
             ClassMsg::Do(line) => {
                 if let Some(ClientLine::Playground(config)) = ClientLine::of(&line) {
@@ -95,7 +95,7 @@ impl Session {
         let known = self.class.book.as_ref().map(|(lang, _)| *lang);
         if wanted && known != Some(lang) && self.class.asked != Some(lang) {
             self.class.asked = Some(lang);
-            self.effects.push(Wish::Lessons(lang));
+            self.effects.push(Effect::Lessons(lang));
         }
         self.look_where_one_is();
         course_steps::follow_pending(self);
@@ -139,7 +139,7 @@ impl Session {
         let seed = Seed(own_seed.or(lesson.seed).unwrap_or(crate::app::labs::editor::SEED));
         let Some(run) = lesson_lab::first_run(self, &lesson, seed) else { return };
         self.enter(Spot { lab, run: 0 }, run);
-        self.effects.push(effects::Wish::Address(effects::Visit::Step, lab.0));
+        self.effects.push(effects::Effect::Address(effects::Visit::Step, lab.0));
         self.class.trouble = None;
         self.navigation.show_cluster(lesson.parts[0].view.kind);
         let life = self.run.as_ref().map_or(0, Run::life);
@@ -205,8 +205,8 @@ impl Session {
             self.asked = Some(to);
         }
         self.past.hush();
-        self.effects.push(effects::Wish::Top);
-        self.effects.push(effects::Wish::Focus("lesson-title"));
+        self.effects.push(effects::Effect::Top);
+        self.effects.push(effects::Effect::Focus("lesson-title"));
     }
 
     /// On to the next part. After the last one the map shows what else there is.
@@ -288,8 +288,8 @@ impl Session {
             }
         }
         let open = back.map_or(self.shelf.open().lab, |spot| spot.lab);
-        self.effects.push(effects::Wish::Address(effects::Visit::Same, open.0));
-        self.effects.push(effects::Wish::Focus("stage"));
+        self.effects.push(effects::Effect::Address(effects::Visit::Same, open.0));
+        self.effects.push(effects::Effect::Focus("stage"));
     }
 
     /// Somebody may have gone to another lab, come back to a lesson's, or booted its files anew.
@@ -439,7 +439,7 @@ impl Session {
         }
         self.card.leave();
         self.lessons().set_stage(PartPhase::Seen(seeing));
-        self.effects.push(Wish::Read("happened"));
+        self.effects.push(Effect::Read("happened"));
     }
 
     /// What is watched may be over, and what was to be brought about may be there.
@@ -477,7 +477,7 @@ impl Session {
         let Some(presented) = self.class.presented_mut() else { return };
         (presented.shown, presented.asked) = (shown, false);
         self.take(Msg::Seek(at));
-        self.effects.push(Wish::See(place));
+        self.effects.push(Effect::See(place));
     }
 
     /// Does the next line of an exercise's answer.
@@ -487,6 +487,6 @@ impl Session {
         };
         self.class.presented_mut().iter_mut().for_each(|own| own.lines += 1);
         self.learn(ClassMsg::Do(line));
-        self.effects.push(Wish::See("checks"));
+        self.effects.push(Effect::See("checks"));
     }
 }

@@ -5,7 +5,7 @@
 
 use crate::app::console::queue::CommandQueue;
 use crate::app::console::shell::direct::is_plain_up;
-use crate::app::effects::{Visit, Wish};
+use crate::app::effects::{Effect, Visit};
 use crate::app::labs::editor::Workbench;
 use crate::app::labs::ids::Spot;
 use crate::app::labs::incoming_files;
@@ -23,7 +23,7 @@ use crate::app::run::{Run, action_impact, replay};
 use crate::app::sharing::guest::Guest;
 use crate::app::storage::lab_format::Lab;
 use crate::app::undo::history::Transition;
-use crate::app::undo::user_action::Deed;
+use crate::app::undo::user_action::UserAction;
 use crate::app::what_if::Watching;
 use crate::app::{Notice, Session};
 use crate::compose::lab::LAB_FILE;
@@ -64,9 +64,9 @@ impl Session {
         self.enter(spot, Run::new(&spec, self.seed, warnings));
         self.playback.play();
         if let Some(before) = before {
-            self.did(Deed::Booted, Transition::Spot(before));
+            self.did(UserAction::Booted, Transition::Spot(before));
         }
-        self.effects.push(Wish::Address(Visit::Same, spot.lab.0));
+        self.effects.push(Effect::Address(Visit::Same, spot.lab.0));
     }
 
     /// Keeps a new lab from the guess at hosts that is meant for older ones.
@@ -89,7 +89,7 @@ impl Session {
             return self.open_empty_lab();
         }
         let Some(project) = labs::find(name) else { return };
-        self.effects.push(Wish::Focus("stage"));
+        self.effects.push(Effect::Focus("stage"));
         let before = self.begin(project);
         self.opened(before);
     }
@@ -103,7 +103,7 @@ impl Session {
         if self.page.has_room_beside() {
             self.page.update(Msg::Show(Panel::Files));
         }
-        self.effects.push(Wish::Focus("cli"));
+        self.effects.push(Effect::Focus("cli"));
         self.opened(before);
     }
 
@@ -172,7 +172,7 @@ impl Session {
         before
     }
 
-    /// A new lab has these files, and its place on the shelf.
+    /// A new lab has these files, and its place on the lab store.
     pub(super) fn new_lab(&mut self, files: Files) {
         let ready = labs::ready(&files).map(|ready| ready.name.to_owned()).unwrap_or_default();
         let mut lab = Lab { ready, files: files.clone(), ..Lab::default() };
@@ -200,9 +200,9 @@ impl Session {
     fn opened(&mut self, before: Option<Spot>) {
         self.leave_builder();
         if let Some(before) = before {
-            self.did(Deed::Opened, Transition::Spot(before));
+            self.did(UserAction::Opened, Transition::Spot(before));
         }
-        self.effects.push(Wish::Address(Visit::Step, self.shelf.open().lab.0));
+        self.effects.push(Effect::Address(Visit::Step, self.shelf.open().lab.0));
     }
 
     /// The preview would hide the lab that was just opened.
@@ -282,12 +282,12 @@ impl Session {
     /// It is opened no further, or what is wrong with it was read.
     pub(super) fn close_opening(&mut self) {
         self.opening = None;
-        self.effects.push(Wish::Note { key: "trial".into(), value: None });
+        self.effects.push(Effect::Note { key: "trial".into(), value: None });
         self.remember(self.shelf.open().lab);
         if self.run.is_none() {
             self.begin(&LABS[0]);
         }
-        self.effects.push(Wish::Address(Visit::Same, self.shelf.open().lab.0));
+        self.effects.push(Effect::Address(Visit::Same, self.shelf.open().lab.0));
     }
 
     /// Plays a piece of what is being opened.
@@ -315,13 +315,13 @@ impl Session {
         }
         if self.is_opening() {
             // If the page stops meanwhile, this run is not opened by itself again.
-            self.effects.push(Wish::Note { key: "trial".into(), value: Some(String::new()) });
+            self.effects.push(Effect::Note { key: "trial".into(), value: Some(String::new()) });
         }
     }
 
     /// What was played takes the place of what is open.
     fn take_in(&mut self, mut run: Run, playing: Playing) {
-        self.effects.push(Wish::Note { key: "trial".into(), value: None });
+        self.effects.push(Effect::Note { key: "trial".into(), value: None });
         match playing.whose {
             Whose::Pasted(files) => self.have_cluster(files, Some(run)),
             Whose::Copy(title) => self.watch_copy(run, title),
@@ -347,9 +347,9 @@ impl Session {
                 self.transport().recall();
                 self.watch_from_start();
                 if let Some(before) = before {
-                    self.did(Deed::Opened, Transition::Spot(before));
+                    self.did(UserAction::Opened, Transition::Spot(before));
                 }
-                self.effects.push(Wish::Address(Visit::Opened(text), self.shelf.open().lab.0));
+                self.effects.push(Effect::Address(Visit::Opened(text), self.shelf.open().lab.0));
             }
         }
     }
@@ -366,7 +366,7 @@ impl Session {
         self.page.show_panels(&setting.panels);
         if !self.speaks && !setting.lang.is_empty() {
             self.page.lang = Lang::of_tag(&setting.lang);
-            self.effects.push(Wish::Dress);
+            self.effects.push(Effect::Dress);
         }
     }
 
@@ -420,7 +420,7 @@ impl Session {
         if has_client {
             self.navigation.show_cluster(StageKind::Requests);
         }
-        self.effects.push(Wish::Address(Visit::Step, spot.lab.0));
+        self.effects.push(Effect::Address(Visit::Step, spot.lab.0));
         self.play_from_cursor();
     }
 
@@ -431,12 +431,12 @@ impl Session {
         {
             if self.shelf.open().lab == copy && self.navigation.topic == Topic::WhatIf {
                 self.go_to(back);
-                self.effects.push(Wish::Address(Visit::Same, back.lab.0));
+                self.effects.push(Effect::Address(Visit::Same, back.lab.0));
             }
             if self.shelf.open().lab == back.lab {
                 self.waits = true;
                 self.navigation.open(Topic::WhatIf);
-                self.effects.push(Wish::Focus(self.what_if.focus()));
+                self.effects.push(Effect::Focus(self.what_if.focus()));
             }
             if self.shelf.open().lab != copy {
                 self.what_if.watching = None;
@@ -471,6 +471,6 @@ impl Session {
         // It is told as it happens: a report would say how it ends.
         self.card.again();
         self.playback.play();
-        self.effects.push(Wish::Focus("stage"));
+        self.effects.push(Effect::Focus("stage"));
     }
 }

@@ -1,7 +1,7 @@
 //! Makes a practice question by opening its exercise in a hidden session.
 
 use crate::app::Session;
-use crate::app::labs::store::Shelf;
+use crate::app::labs::store::LabStore;
 use crate::app::lessons::Given;
 use crate::app::lessons::output::matching_lines;
 use crate::protocol::page::Page;
@@ -49,7 +49,7 @@ pub(super) fn question(topic: Topic, seed: Seed, lang: Lang) -> Drill {
 }
 
 fn open_hidden(exercise: &ParsedLesson, name: &str, part: usize, lang: Lang) -> Session {
-    let mut session = Session::empty(Page::default(), Shelf::default());
+    let mut session = Session::empty(Page::default(), LabStore::default());
     (session.page.lang, session.class.unseen) = (lang, true);
     session.class.own = Some(exercise.to_own());
     let hand = HandIn { name: name.into(), seed: exercise.seed_for(name), ..HandIn::default() };

@@ -6,7 +6,7 @@ use crate::app::console::shell::suggest::Suggestion;
 use crate::app::console::terminal::Foreground;
 use crate::app::controls::client_side;
 use crate::app::controls::partition::Cut;
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::labs::config_sync;
 use crate::app::labs::config_sync::EditSpread;
 use crate::app::labs::ids::Spot;
@@ -24,7 +24,7 @@ use crate::app::sharing::recording;
 use crate::app::storage::last_moment;
 use crate::app::undo::history::Transition;
 use crate::app::undo::page_steps::Depth;
-use crate::app::undo::user_action::Deed;
+use crate::app::undo::user_action::UserAction;
 use crate::app::{application, navigation};
 use crate::client::ClientConfig;
 use crate::protocol::msg::speed::Tempo;
@@ -50,7 +50,7 @@ impl Session {
         self.run.as_ref().is_some_and(|run| !client_side::applications(run).is_empty())
     }
     /// Notes the moment at the cursor; None if nothing runs, and in an article, which keeps nothing.
-    pub fn note_shown(&self) -> Option<Wish> {
+    pub fn note_shown(&self) -> Option<Effect> {
         let run = self.original_run().filter(|_| self.article.is_none())?;
         Some(last_moment::note(run, self.shelf.open()))
     }
@@ -417,7 +417,8 @@ impl Session {
 
     /// The version that the lab was just switched to, if the run before had an incident.
     pub(crate) fn version_to_replay(&self) -> Option<Profile> {
-        let (Deed::Server(_), Transition::Spot(spot)) = (self.past.last()?, self.past.way_back()?)
+        let (UserAction::Server(_), Transition::Spot(spot)) =
+            (self.past.last()?, self.past.way_back()?)
         else {
             return None;
         };

@@ -1,13 +1,13 @@
 //! The messages of the application panel and of replays, which involve playback, undo and saving.
 
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::labs::store::Away;
 use crate::app::replay::branch::ClientBranch;
 use crate::app::replay::change::Change;
 use crate::app::replay::compare_options;
 use crate::app::replay::comparison::Comparison;
 use crate::app::undo::history::Transition;
-use crate::app::undo::user_action::Deed;
+use crate::app::undo::user_action::UserAction;
 use crate::app::{Notice, Session, application};
 use crate::client::ClientConfig;
 use crate::compose::server_choice;
@@ -31,7 +31,7 @@ pub(super) fn on_application(session: &mut Session, msg: ApplicationMsg) {
         ApplicationMsg::Show(true) => return open_panel(session),
         ApplicationMsg::Show(false) => {
             session.application.is_open = false;
-            return session.effects.push(Wish::Focus("stage"));
+            return session.effects.push(Effect::Focus("stage"));
         }
         ApplicationMsg::Snippet(index) => {
             session.application.snippet = index;
@@ -62,7 +62,7 @@ fn open_panel(session: &mut Session) {
     if !std::mem::replace(&mut session.application.is_open, true) {
         session.navigation.set_view(StageKind::Requests);
         if session.article.is_none() {
-            session.effects.push(Wish::Focus("application-title"));
+            session.effects.push(Effect::Focus("application-title"));
         }
     }
 }
@@ -89,7 +89,7 @@ pub(super) fn on_replay(session: &mut Session, msg: ReplayMsg) {
         ReplayMsg::Change(change) => match Change::parse(session.page.lang, &change) {
             Ok(change) => {
                 if session.replays.comparison.is_none() && session.article.is_none() {
-                    session.effects.push(Wish::Focus("replay-title"));
+                    session.effects.push(Effect::Focus("replay-title"));
                 }
                 replay_with(session, change);
             }
@@ -98,13 +98,13 @@ pub(super) fn on_replay(session: &mut Session, msg: ReplayMsg) {
         ReplayMsg::OnNewVersion => {
             if let Some(profile) = session.version_to_replay() {
                 session.undo();
-                session.effects.push(Wish::Focus("replay-title"));
+                session.effects.push(Effect::Focus("replay-title"));
                 replay_with(session, Change::Server(profile));
             }
         }
         ReplayMsg::Close => {
             close(session);
-            session.effects.push(Wish::Focus("stage"));
+            session.effects.push(Effect::Focus("stage"));
         }
         ReplayMsg::Compare => compare(session),
         _ if session.replays.is_computing() => session.replays.deferred = Some(msg),
@@ -120,7 +120,7 @@ pub(super) fn on_replay(session: &mut Session, msg: ReplayMsg) {
         ReplayMsg::Keep => {
             stage(session, true);
             keep(session);
-            session.effects.push(Wish::Focus("stage"));
+            session.effects.push(Effect::Focus("stage"));
         }
         _ => {}
     }
@@ -202,7 +202,7 @@ fn keep(session: &mut Session) {
     }
     session.replays.earlier.clear();
     session.replays.skipped = None;
-    session.did(Deed::Opened, Transition::Spot(spot));
+    session.did(UserAction::Opened, Transition::Spot(spot));
     session.past.hush();
 }
 
@@ -218,7 +218,7 @@ fn compare(session: &mut Session) {
     session.take(Msg::Seek(before_fault));
     session.what_if.follow_address(&options);
     session.navigation.open(Topic::WhatIf);
-    session.effects.push(Wish::Focus("what-if-title"));
+    session.effects.push(Effect::Focus("what-if-title"));
 }
 
 /// Takes back the last change of the replay; false if none is open.
@@ -265,7 +265,10 @@ pub(super) fn advance(session: &mut Session) {
         let start = run.timeline().whole_log().iter().rfind(is_start).cloned();
         let back = Transition::Lane { life: run.life(), to: branch.original, aside: true };
         session.replays.skipped = Some((run.timeline().current_branch(), branch.script.skipped));
-        session.did(start.map_or(Deed::Opened, |entry| Deed::Acted(Box::new(entry))), back);
+        session.did(
+            start.map_or(UserAction::Opened, |entry| UserAction::Acted(Box::new(entry))),
+            back,
+        );
         session.past.hush();
         session.transport().recall();
         session.playback.play();

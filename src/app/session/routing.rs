@@ -6,7 +6,7 @@ use crate::app::console::queue::CommandQueue;
 use crate::app::controls::client_side;
 use crate::app::controls::drain::{self, Drain};
 use crate::app::controls::handler::ControlsRequest;
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::labs::editor::Change;
 use crate::app::labs::opening::Opening;
 use crate::app::labs::pasted_cluster::PasteMsg;
@@ -67,7 +67,7 @@ impl Session {
         }
         self.steps.look(self.run.as_ref());
         self.look_at_class();
-        self.classroom().sync_desk();
+        self.classroom().sync_classroom();
         if self.desk.feedback.is_active() {
             feedback::sync(self);
         }
@@ -140,7 +140,7 @@ impl Session {
             | Msg::Faster(_) => self.travel(msg),
             Msg::CloseCard => self.card.close(),
             Msg::Card(story) => self.transport().open_card(story),
-            Msg::Copy(text) => self.effects.push(Wish::Copy(text)),
+            Msg::Copy(text) => self.effects.push(Effect::Copy(text)),
             Msg::Lane(branch) => self.switch(branch),
             Msg::Boot => self.boot(),
             Msg::Server(name) => self.choose_server(&name),
@@ -153,7 +153,7 @@ impl Session {
             Msg::Window => self.open_whole(),
             Msg::Elsewhere { key, value } => self.hear_elsewhere(&key, value.as_deref()),
             Msg::Storage(msg) => self.on_storage(msg),
-            Msg::NotKept { wish, full } => self.not_kept(&wish, full),
+            Msg::NotKept { wish: effect, full } => self.not_kept(&effect, full),
             Msg::OpenFile(file) => self.bench.open(&file),
             Msg::ShowRemark { file, line } => self.bench.show(&file, line),
             Msg::Edit { file, text } => self.write(&file, text),
@@ -170,7 +170,7 @@ impl Session {
             Msg::Shoot { .. } => {}
             Msg::Save => self.save(),
             Msg::Export => self.export(),
-            Msg::Transcript => self.effects.push(Wish::Transcript),
+            Msg::Transcript => self.effects.push(Effect::Transcript),
             Msg::Undo => history::undo(self),
             Msg::Redo => history::redo(self),
             Msg::Act(action) => {
@@ -212,8 +212,8 @@ impl Session {
                 self.controls().close_menu();
                 self.console().talk_to(ix);
             }
-            Msg::Prompt => self.effects.push(Wish::Focus("cli")),
-            Msg::Nodes => self.effects.push(Wish::Nodes),
+            Msg::Prompt => self.effects.push(Effect::Focus("cli")),
+            Msg::Nodes => self.effects.push(Effect::Nodes),
             Msg::Partition(step) => self.on_partition(step),
             Msg::ClientBehind(is_behind) => self.move_client(is_behind),
             Msg::Drain(node) => self.begin_drain(node),
@@ -234,7 +234,7 @@ impl Session {
             Msg::Why(question) => self.ask_why(question),
             Msg::Hash(msg) => self.on_hash(msg),
             Msg::Class(step) => self.learn(step),
-            Msg::Desk(step) => self.at_desk(step),
+            Msg::Desk(step) => self.update_classroom(step),
             Msg::Drill(step) => self.practise(step),
             Msg::Author(draw) => self.draw_up(draw),
             Msg::Say(line) => self.console().say(&line),
@@ -251,12 +251,12 @@ impl Session {
                 self.page.lang = lang;
                 self.bench.speak(lang);
                 self.effects.persist("lang", lang.tag());
-                self.effects.push(Wish::Dress);
+                self.effects.push(Effect::Dress);
             }
             Msg::Theme(theme) => {
                 self.page.theme = theme;
                 self.effects.persist("theme", theme.name());
-                self.effects.push(Wish::Dress);
+                self.effects.push(Effect::Dress);
             }
             Msg::Panel(Panel::Files) | Msg::Show(Panel::Files)
                 if self.is_behind_tab(SideTab::Files) =>
@@ -445,7 +445,7 @@ impl Session {
     /// Opens a dialog, or none.
     pub(super) fn show(&mut self, dialog: Option<Dialog>) {
         if dialog == Some(Dialog::Embed) {
-            let untouched = self.run.as_ref().is_some_and(|run| run.deeds() == 0);
+            let untouched = self.run.as_ref().is_some_and(|run| run.user_actions() == 0);
             let chosen = self.embedding.get_or_insert(Embedding::new(self.page.lang, untouched));
             chosen.first_sketch.take();
             // Who asks from within one of the page's lessons means that lesson.
@@ -459,7 +459,7 @@ impl Session {
             link: self.recording().map(|recording| recording.to_short_link()).unwrap_or_default(),
         });
         if dialog == Some(Dialog::Desk) && self.desk.has_hand_ins() {
-            self.effects.push(Wish::Read("marks"));
+            self.effects.push(Effect::Read("marks"));
         }
         self.page.update(Msg::Dialog(dialog));
         (self.pasted, self.question) = (None, None);

@@ -4,9 +4,9 @@
 //! left. When storage is full, space is freed in this order: legacy values that have a newer copy, the trash, and the
 //! undo history of the lab being saved. Saved labs and runs are never removed; the new work is marked as not saved.
 
-use crate::app::effects::{Visit, Wish};
+use crate::app::effects::{Effect, Visit};
 use crate::app::labs::ids::{LabId, Spot};
-use crate::app::labs::store::ShelfMsg;
+use crate::app::labs::store::LabStoreMsg;
 use crate::app::lessons::Given;
 use crate::app::lessons::bookmark::Bookmark;
 use crate::app::storage::lab_format::{KeptRun, Lab};
@@ -14,7 +14,7 @@ use crate::app::storage::lab_records::{LabCopies, SavedLab, has_same_work};
 use crate::app::storage::open_lab::{Open, told};
 use crate::app::storage::records::Records;
 use crate::app::undo::history::{Past, Transition};
-use crate::app::undo::user_action::Deed;
+use crate::app::undo::user_action::UserAction;
 use crate::app::{Notice, Session};
 use crate::compose::labs::LABS;
 use crate::protocol::msg::storage::StorageMsg;
@@ -59,7 +59,7 @@ impl Session {
         let spot = self.shelf.open();
         if self.is_opening() {
             // Whoever leaves now was not stopped by what is being opened.
-            self.effects.push(Wish::Note { key: "trial".into(), value: None });
+            self.effects.push(Effect::Note { key: "trial".into(), value: None });
         }
         if self.shelf.get(spot.lab).is_none() {
             return;
@@ -75,8 +75,8 @@ impl Session {
         };
         let unused = self.shelf.get(spot.lab).filter(|lab| !lab.is_used()).cloned();
         let open = serde_json::to_string(&Open { spot, lab: unused, guest }).ok();
-        self.effects.push(Wish::Note { key: "open".into(), value: open });
-        self.note_shown().into_iter().for_each(|wish| self.effects.push(wish));
+        self.effects.push(Effect::Note { key: "open".into(), value: open });
+        self.note_shown().into_iter().for_each(|effect| self.effects.push(effect));
     }
 
     pub(super) fn keep_lab(&mut self, id: LabId) {
@@ -153,7 +153,7 @@ impl Session {
         self.shelf.put(own, mine);
         self.shelf.renumber(id, own);
         self.histories.renumber(&mut self.past, id, own);
-        self.effects.push(Wish::Address(Visit::Same, own.0));
+        self.effects.push(Effect::Address(Visit::Same, own.0));
     }
 
     pub(super) fn on_storage(&mut self, msg: StorageMsg) {
@@ -170,7 +170,7 @@ impl Session {
             }
             StorageMsg::Download(key) => {
                 if let Some(text) = self.storage.text(&key).map(str::to_owned) {
-                    self.effects.push(Wish::Save { name: format!("slotlab.{key}.json"), text });
+                    self.effects.push(Effect::Save { name: format!("slotlab.{key}.json"), text });
                 }
             }
             _ => {}
@@ -178,8 +178,10 @@ impl Session {
     }
 
     /// The browser refused a write: it is full, or storage is forbidden.
-    pub(super) fn not_kept(&mut self, wish: &Wish, full: bool) {
-        let (Wish::Store(StorageWrite { key, .. }) | Wish::Keep { key, .. }) = wish else { return };
+    pub(super) fn not_kept(&mut self, effect: &Effect, full: bool) {
+        let (Effect::Store(StorageWrite { key, .. }) | Effect::Keep { key, .. }) = effect else {
+            return;
+        };
         // A preference is no record, and no reason to free space.
         if self.storage.text(key).is_some() {
             self.storage.set_saved(key, false);
@@ -196,10 +198,10 @@ impl Session {
     /// Frees some space for the record under `key`; whether anything was left to free.
     fn free_space(&mut self, key: &str) -> bool {
         if let Some(write) = self.storage.delete_migrated() {
-            self.effects.push(Wish::Store(write));
+            self.effects.push(Effect::Store(write));
             return true;
         }
-        if self.empty_bin() {
+        if self.empty_trash() {
             return true;
         }
         let lab = self.storage.lab_copies().into_iter().find(|(_, copy)| copy.key == key);
@@ -209,34 +211,36 @@ impl Session {
     }
 
     /// Removes the lab that was deleted longest ago; whether there was one.
-    fn empty_bin(&mut self) -> bool {
+    fn empty_trash(&mut self) -> bool {
         let Some(oldest) = self.bin.labs().last().map(|(id, _)| *id) else { return false };
         self.bin.remove(oldest);
         self.keep_lab(oldest);
         true
     }
 
-    /// What the learner asks of the shelf.
-    pub(super) fn ask(&mut self, ask: ShelfMsg) {
+    /// What the learner asks of the lab store.
+    pub(super) fn ask(&mut self, ask: LabStoreMsg) {
         match ask {
-            ShelfMsg::List(listed) => (self.shelf.listed, self.storage.imported) = (listed, None),
-            ShelfMsg::Go(lab) => self.go_to_lab(lab, Visit::Step),
-            ShelfMsg::Return(lab) if self.shelf.get(lab).is_none() => {
+            LabStoreMsg::List(listed) => {
+                (self.shelf.listed, self.storage.imported) = (listed, None)
+            }
+            LabStoreMsg::Go(lab) => self.go_to_lab(lab, Visit::Step),
+            LabStoreMsg::Return(lab) if self.shelf.get(lab).is_none() => {
                 // Nobody had done anything in it, or it was deleted: a fresh one is as good.
                 self.begin(&LABS[0]);
-                self.effects.push(Wish::Address(Visit::Same, self.shelf.open().lab.0));
+                self.effects.push(Effect::Address(Visit::Same, self.shelf.open().lab.0));
             }
-            ShelfMsg::Return(lab) => self.go_to_lab(lab, Visit::Same),
-            ShelfMsg::Run(spot) => self.go_from(spot, Visit::Step),
-            ShelfMsg::Name(id, name) => {
+            LabStoreMsg::Return(lab) => self.go_to_lab(lab, Visit::Same),
+            LabStoreMsg::Run(spot) => self.go_from(spot, Visit::Step),
+            LabStoreMsg::Name(id, name) => {
                 let name = name.trim().to_owned();
                 if let Some(before) = self.rename_lab(id, name.clone()) {
-                    self.did(Deed::Named(name), Transition::Name(id, before));
+                    self.did(UserAction::Named(name), Transition::Name(id, before));
                 }
             }
-            ShelfMsg::Delete(id) => self.delete_lab(id),
-            ShelfMsg::Restore(id) => self.restore_lab(id),
-            ShelfMsg::Copy(id) => self.copy_lab(id),
+            LabStoreMsg::Delete(id) => self.delete_lab(id),
+            LabStoreMsg::Restore(id) => self.restore_lab(id),
+            LabStoreMsg::Copy(id) => self.copy_lab(id),
         }
     }
 
@@ -255,14 +259,14 @@ impl Session {
             return;
         }
         self.go_to(spot);
-        self.effects.push(Wish::Focus("stage"));
+        self.effects.push(Effect::Focus("stage"));
         if spot.lab == before.lab {
-            self.did(Deed::Opened, Transition::Spot(before));
+            self.did(UserAction::Opened, Transition::Spot(before));
         } else {
             self.came_from(before);
         }
         if visit == Visit::Step {
-            self.effects.push(Wish::Address(visit, spot.lab.0));
+            self.effects.push(Effect::Address(visit, spot.lab.0));
         }
     }
 
@@ -281,12 +285,12 @@ impl Session {
         if open.lab == id {
             self.begin(&LABS[0]);
         }
-        let lab = self.shelve(id, None);
-        self.did(Deed::Deleted(name), Transition::Lab { id, lab: lab.map(Box::new), open });
+        let lab = self.store_lab(id, None);
+        self.did(UserAction::Deleted(name), Transition::Lab { id, lab: lab.map(Box::new), open });
     }
 
-    /// A lab is on the shelf or in the bin, never in both; what was on the shelf.
-    fn shelve(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
+    /// A lab is on the lab store or in the bin, never in both; what was on the lab store.
+    fn store_lab(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
         let comes_back = lab.is_some();
         if comes_back {
             self.bin.remove(id);
@@ -295,7 +299,7 @@ impl Session {
         if let Some(gone) = before.as_ref().filter(|_| !comes_back)
             && self.bin.add(id, gone, self.shelf.date())
         {
-            self.empty_bin();
+            self.empty_trash();
         }
         self.keep_lab(id);
         self.records().retry_unsaved();
@@ -305,8 +309,11 @@ impl Session {
     fn restore_lab(&mut self, id: LabId) {
         let Some(lab) = self.bin.remove(id) else { return };
         let name = lab.title(self.page.lang);
-        self.shelve(id, Some(lab));
-        self.did(Deed::Restored(name), Transition::Lab { id, lab: None, open: self.shelf.open() });
+        self.store_lab(id, Some(lab));
+        self.did(
+            UserAction::Restored(name),
+            Transition::Lab { id, lab: None, open: self.shelf.open() },
+        );
     }
 
     fn copy_lab(&mut self, id: LabId) {
@@ -323,10 +330,10 @@ impl Session {
         self.shelf.put(copy, Some(lab));
         self.keep_lab(copy);
         let open = self.shelf.open();
-        self.did(Deed::Copied(name), Transition::Lab { id: copy, lab: None, open });
+        self.did(UserAction::Copied(name), Transition::Lab { id: copy, lab: None, open });
     }
 
-    /// Puts a lab on the shelf, or takes it away, with what was open then; what was there before.
+    /// Puts a lab on the lab store, or takes it away, with what was open then; what was there before.
     pub(super) fn replace_lab(&mut self, id: LabId, lab: Option<Lab>, open: Spot) -> Option<Lab> {
         if lab.is_none() && open != self.shelf.open() {
             self.go_to(open);
@@ -334,35 +341,43 @@ impl Session {
         // Another tab may have restored and changed it since.
         let lab = lab.map(|lab| self.shelf.get(id).cloned().unwrap_or(lab));
         let comes_back = lab.is_some();
-        let before = self.shelve(id, lab);
+        let before = self.store_lab(id, lab);
         if comes_back && open != self.shelf.open() {
             self.go_to(open);
         }
         before
     }
 
-    /// Asks for records as [`Wish::Store`], which the driver applies with `StorageWrite::apply` and confirms with
-    /// `StorageMsg::Saved`. Without this they come as [`Wish::Keep`] and [`Wish::Forget`], and take up to twice
+    /// Asks for records as [`Effect::Store`], which the driver applies with `StorageWrite::apply` and confirms with
+    /// `StorageMsg::Saved`. Without this they come as [`Effect::Keep`] and [`Effect::Forget`], and take up to twice
     /// the space. Call it before taking the first wishes.
     pub fn enable_atomic_writes(&mut self) {
         self.storage.has_atomic_writes = true;
     }
 
     /// What [`Msg::Leave`](crate::protocol::msg::Msg::Leave) would wish now.
-    pub fn last_wishes(&mut self) -> Vec<Wish> {
+    pub fn last_effects(&mut self) -> Vec<Effect> {
         let before = self.effects.0.len();
         self.storage.is_preview = true;
         if self.article.is_none() {
             self.keep_open();
         }
-        let wishes =
+        let effects =
             self.storage.for_driver(self.effects.take_from(before, self.article.is_some()));
         self.storage.is_preview = false;
-        wishes
+        effects
+    }
+    #[doc(hidden)]
+    pub fn last_wishes(&mut self) -> Vec<Effect> {
+        self.last_effects()
     }
 
     /// What the browser has to do now, in this order. Whoever takes it does it.
-    pub fn take_wishes(&mut self) -> Vec<Wish> {
+    pub fn take_effects(&mut self) -> Vec<Effect> {
         self.storage.for_driver(self.effects.take_from(0, self.article.is_some()))
+    }
+    #[doc(hidden)]
+    pub fn take_wishes(&mut self) -> Vec<Effect> {
+        self.take_effects()
     }
 }

@@ -3,20 +3,20 @@
 use crate::app::application::ApplicationPanel;
 use crate::app::builder::Builder;
 use crate::app::builder::address::{StepsRequest, has_layout};
-use crate::app::classroom::Desk;
+use crate::app::classroom::Classroom;
 use crate::app::classroom::draft::ExerciseDraft;
 use crate::app::console::fallback_node::Detour;
 use crate::app::console::input::Unfold;
 use crate::app::console::line_editor::Typing;
 use crate::app::controls::key_form;
-use crate::app::effects::{Effects, Kept, Visit, Wish};
+use crate::app::effects::{Effect, Effects, Kept, Visit};
 use crate::app::hashing::Hashing;
 use crate::app::labs::editor;
 use crate::app::labs::editor::Workbench;
 use crate::app::labs::ids::{LabId, Spot};
 use crate::app::labs::server_version;
-use crate::app::labs::store::Shelf;
-use crate::app::labs::trash::Bin;
+use crate::app::labs::store::LabStore;
+use crate::app::labs::trash::Trash;
 use crate::app::lessons::first_steps::Steps;
 use crate::app::lessons::{Class, ClassMsg};
 use crate::app::narration::current_story::ToldStory;
@@ -48,7 +48,7 @@ use std::collections::BTreeMap;
 
 impl Session {
     /// A page with nothing on it.
-    pub(crate) fn empty(page: Page, shelf: Shelf) -> Session {
+    pub(crate) fn empty(page: Page, lab_store: LabStore) -> Session {
         Session {
             bench: Workbench::new(Files::new()),
             run: None,
@@ -74,7 +74,7 @@ impl Session {
             question: None,
             drain: None,
             class: Class::default(),
-            desk: Desk::default(),
+            desk: Classroom::default(),
             draft: None,
             steps: Steps::default(),
             menu: None,
@@ -90,8 +90,8 @@ impl Session {
             article: None,
             cue: None,
             embedding: None,
-            shelf,
-            bin: Bin::default(),
+            shelf: lab_store,
+            bin: Trash::default(),
             storage: Storage::default(),
             keys: key_form::KeysForm::default(),
             hand: None,
@@ -112,7 +112,7 @@ impl Session {
 
     /// These files, booted and playing from their first moment.
     pub fn new(bench: Workbench, page: Page) -> Session {
-        let mut session = Session::empty(page, Shelf::default());
+        let mut session = Session::empty(page, LabStore::default());
         session.new_lab(bench.files().clone());
         session.boot();
         session
@@ -124,17 +124,17 @@ impl Session {
         if let Some(article) = &kept.article {
             return Session::in_article(article, kept, page);
         }
-        let mut session = Session::empty(page, Shelf::new(kept));
+        let mut session = Session::empty(page, LabStore::new(kept));
         session.storage = Storage::new(&kept.always, kept.luck);
         session.tools = Tools::restore(kept);
         session.hashing = Hashing::restore(kept);
         session.builder = Builder::restore(kept);
         session.what_if = WhatIf::restore(kept);
         session.application = ApplicationPanel::restore(kept);
-        session.desk = Desk::of(kept);
+        session.desk = Classroom::of(kept);
         session.draft = ExerciseDraft::of(kept);
         session.load_records(&BTreeMap::new());
-        session.resume_desk();
+        session.resume_classroom();
         session.class.recall(kept);
         session.speaks = kept.always.contains_key("lang");
         let tempo = kept.always.get("speed").map(|kept| Tempo::of_kept(kept));
@@ -153,7 +153,7 @@ impl Session {
         }
         let open = last.filter(|_| session.is_opening()).unwrap_or(session.shelf.open());
         if kept.link.is_none() && kept.lab != Some(open.lab.0) {
-            session.effects.push(Wish::Address(Visit::Same, open.lab.0));
+            session.effects.push(Effect::Address(Visit::Same, open.lab.0));
         }
         session
     }
@@ -248,7 +248,7 @@ impl Session {
             self.bench.replace_files(server_choice::switch(self.bench.files(), profile));
         }
         self.start_whole(self.shelf.open());
-        self.effects.push(Wish::Address(Visit::Same, self.shelf.open().lab.0));
+        self.effects.push(Effect::Address(Visit::Same, self.shelf.open().lab.0));
         self.cue = self.article.clone();
     }
 
@@ -257,7 +257,7 @@ impl Session {
     fn last_open(&mut self, kept: &Kept) -> Option<Spot> {
         let noted = |key: &str| kept.noted.contains_key(key);
         for key in ["trial", "fresh"].into_iter().filter(|key| noted(key)) {
-            self.effects.push(Wish::Note { key: key.into(), value: None });
+            self.effects.push(Effect::Note { key: key.into(), value: None });
         }
         let open: Option<Open> = kept.noted.get("open").and_then(|it| from_json(it).ok());
         let (mut spot, noted_spot) = (None, open.as_ref().map(|open| open.spot));
@@ -288,7 +288,7 @@ impl Session {
     /// The page in an article: a cluster that is whole and waits, or the moment in the address.
     fn in_article(article: &Article, kept: &Kept, page: Page) -> Session {
         let nothing = Kept { date: kept.date, luck: kept.luck, ..Kept::default() };
-        let mut session = Session::empty(page, Shelf::new(&nothing));
+        let mut session = Session::empty(page, LabStore::new(&nothing));
         session.speaks = article.lang.is_some();
         session.article = Some(article.clone());
         session.steps.shown = article.steps;

@@ -2,25 +2,25 @@
 
 use crate::app::Session;
 use crate::app::controls::slot_migration::Moving;
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::labs::editor::Workbench;
 use crate::app::labs::ids::{LabId, Spot};
 use crate::app::run::branch_switch::RunMark;
 use crate::app::undo::history::{Transition, UndoStep, UndoToast};
-use crate::app::undo::user_action::Deed;
+use crate::app::undo::user_action::UserAction;
 use crate::compose::labs::LABS;
 use crate::protocol::internal::{Message, Navigation};
 use crate::protocol::msg::Msg;
 use crate::timeline::BranchId;
 
 impl Session {
-    /// What runs, before a message; frames are no deed.
+    /// What runs, before a message; frames are no action.
     pub(crate) fn mark(&self, msg: &Message) -> Option<RunMark> {
         let may = match msg {
             Message::Basic(Msg::Frame { .. } | Msg::Resized { .. } | Msg::Undo | Msg::Redo)
             | Message::UndoAction
             | Message::Navigate(Navigation::Return(..)) => false,
-            Message::Basic(Msg::Class(step)) => step.is_deed(),
+            Message::Basic(Msg::Class(step)) => step.is_user_action(),
             _ => true,
         };
         self.run.as_ref().filter(|_| may).map(|run| run.mark())
@@ -33,10 +33,11 @@ impl Session {
         let life = run.life();
         let back = |to| Transition::Lane { life, to, aside: true };
         let way = parted.map_or(Transition::Without(mark), back);
-        let entry = entry.map(|entry| Deed::Acted(Box::new(entry.clone())));
+        let entry = entry.map(|entry| UserAction::Acted(Box::new(entry.clone())));
         let begun = self.moving.as_mut().and_then(Moving::begun);
-        match entry.map(|entry| begun.map_or(entry, |(slots, to)| Deed::Slots { slots, to })) {
-            Some(deed) => self.did(deed, way),
+        match entry.map(|entry| begun.map_or(entry, |(slots, to)| UserAction::Slots { slots, to }))
+        {
+            Some(action) => self.did(action, way),
             // Who only looked has nothing to take back.
             None => {
                 // Who asks once more in the past still needs the way out of it.
@@ -51,19 +52,19 @@ impl Session {
         self.playback.play_if(std::mem::take(&mut self.waits));
         // Where www/broken.js finds it when the page has stopped.
         let value = self.report();
-        self.effects.push(Wish::Note { key: "report".into(), value });
+        self.effects.push(Effect::Note { key: "report".into(), value });
     }
 
-    /// Notes a deed, and the way back.
-    pub(super) fn did(&mut self, deed: Deed, way: Transition) {
+    /// Notes an action, and the way back.
+    pub(super) fn did(&mut self, action: UserAction, way: Transition) {
         self.later = None;
         // Undo takes a replay back first, so no later step may lie on top of one.
         super::replay::close(self);
         self.replays.undone.clear();
-        if let Some(guest) = self.guest.as_mut().filter(|_| deed != Deed::Opened) {
+        if let Some(guest) = self.guest.as_mut().filter(|_| action != UserAction::Opened) {
             guest.greets = false;
         }
-        self.past.record(UndoStep { deed, way }, self.run.as_mut(), self.shelf.date());
+        self.past.record(UndoStep { deed: action, way }, self.run.as_mut(), self.shelf.date());
         self.shelf.touch();
     }
 
@@ -81,7 +82,7 @@ impl Session {
     /// back what was done in a run that is not on the screen. Who looks at one run after the other takes one step.
     fn switched(&mut self, to: BranchId, from: BranchId, life: u64) {
         let before = match self.past.done.last() {
-            Some(UndoStep { deed: Deed::Switched(_), way: Transition::Lane { to, .. } })
+            Some(UndoStep { deed: UserAction::Switched(_), way: Transition::Lane { to, .. } })
                 if self.past.can_extend() =>
             {
                 Some(*to)
@@ -93,7 +94,7 @@ impl Session {
         }
         let from = before.unwrap_or(from);
         if from != to {
-            self.did(Deed::Switched(to), Transition::Lane { life, to: from, aside: false });
+            self.did(UserAction::Switched(to), Transition::Lane { life, to: from, aside: false });
         }
         // What was said was said of the other run.
         if self.past.kept().is_none() {
@@ -101,24 +102,24 @@ impl Session {
         }
     }
 
-    /// Notes that the files are no longer `before`. What is written into one file in one go is one deed.
-    pub(super) fn changed_files(&mut self, deed: Deed, before: Workbench) {
-        let goes_on = matches!(deed, Deed::Edited(_)) && self.past.last() == Some(&deed);
+    /// Notes that the files are no longer `before`. What is written into one file in one go is one action.
+    pub(super) fn changed_files(&mut self, action: UserAction, before: Workbench) {
+        let goes_on = matches!(action, UserAction::Edited(_)) && self.past.last() == Some(&action);
         if goes_on && self.past.can_extend() {
             return self.shelf.touch();
         }
-        self.did(deed, Transition::Files(Box::new(before.desk())));
+        self.did(action, Transition::Files(Box::new(before.classroom())));
     }
 
     pub(super) fn undo(&mut self) {
         if super::replay::undo(self) {
             return;
         }
-        let Some(UndoStep { deed, way }) = self.past.done.pop() else { return };
+        let Some(UndoStep { deed: action, way }) = self.past.done.pop() else { return };
         let ran = self.playback.playing;
         let Some((way, stays)) = self.go(way) else { return self.past.done.clear() };
         self.playback.play_if(ran);
-        self.past.undone.push(UndoStep { deed, way });
+        self.past.undone.push(UndoStep { deed: action, way });
         self.past.said = Some((UndoToast::Undone { stays }, self.shelf.date()));
         self.look_around();
     }
@@ -127,11 +128,11 @@ impl Session {
         if super::replay::redo(self) {
             return;
         }
-        let Some(UndoStep { deed, way }) = self.past.undone.pop() else { return };
+        let Some(UndoStep { deed: action, way }) = self.past.undone.pop() else { return };
         let ran = self.playback.playing;
         let Some((way, _)) = self.go(way) else { return self.past.undone.clear() };
         self.playback.play_if(ran);
-        self.past.done.push(UndoStep { deed, way });
+        self.past.done.push(UndoStep { deed: action, way });
         self.past.said = Some((UndoToast::Redone, self.shelf.date()));
         self.look_around();
     }
@@ -143,7 +144,7 @@ impl Session {
         self.card.leave();
         self.what_if.refresh();
         self.shelf.touch();
-        self.effects.push(Wish::Top);
+        self.effects.push(Effect::Top);
     }
 
     /// Goes a way; the way back, and whether time stayed behind. None if there is no way any more: the run
@@ -171,9 +172,9 @@ impl Session {
                 self.go_back_to(spot);
                 (Transition::Spot(open), false)
             }
-            Transition::Files(desk) => {
-                let now = self.bench.desk();
-                self.bench = self.bench.replaced_by(Workbench::of(*desk));
+            Transition::Files(classroom) => {
+                let now = self.bench.classroom();
+                self.bench = self.bench.replaced_by(Workbench::of(*classroom));
                 (Transition::Files(Box::new(now)), false)
             }
             Transition::Name(id, name) => (Transition::Name(id, self.rename_lab(id, name)?), false),
@@ -198,7 +199,7 @@ impl Session {
         if !self.past.has_work() {
             self.past.done.clear();
             self.past.page.done.clear();
-            self.did(Deed::Opened, Transition::Spot(before));
+            self.did(UserAction::Opened, Transition::Spot(before));
         }
     }
 

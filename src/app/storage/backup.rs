@@ -6,7 +6,7 @@ use super::lab_records::SavedLab;
 use super::{ReadError, SavedRecord, Storage};
 use crate::app::classroom::gradebook::Gradebook;
 use crate::app::classroom::teacher_storage::OwnExercise;
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::lessons::{Given, saved_progress::SavedProgress};
 use crate::app::storage::records::Records;
 use crate::words::from_json;
@@ -50,7 +50,7 @@ impl Records<'_> {
         let entries = self.storage.export();
         let backup = Backup { slotlab: "backup".into(), version: VERSION, entries };
         let text = serde_json::to_string(&backup).unwrap_or_default();
-        self.effects.push(Wish::Save { name: "slotlab-backup.json".into(), text });
+        self.effects.push(Effect::Save { name: "slotlab-backup.json".into(), text });
     }
 
     pub(crate) fn import_all(&mut self, mut backup: Storage) -> usize {
@@ -62,7 +62,7 @@ impl Records<'_> {
         for (key, _) in backup.unreadable() {
             let text = backup.text(key).unwrap_or_default();
             if let Some(write) = self.storage.import_unreadable(key, text) {
-                self.effects.push(Wish::Store(write));
+                self.effects.push(Effect::Store(write));
                 added += 1;
             }
         }
@@ -78,7 +78,7 @@ impl Records<'_> {
             if !present.iter().any(|own| own.contains(&value)) {
                 let json = serde_json::to_string(&value).unwrap_or_default();
                 let write = self.storage.import(T::KIND, &copy, &json);
-                self.effects.push(Wish::Store(write));
+                self.effects.push(Effect::Store(write));
                 added += 1;
             }
         }

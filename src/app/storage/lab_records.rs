@@ -4,10 +4,10 @@
 
 use super::lab_format::{KeptRun, Lab};
 use super::{RecordCopy, RecordKind, SavedRecord};
-use crate::app::effects::Wish;
+use crate::app::effects::Effect;
 use crate::app::labs::ids::LabId;
-use crate::app::labs::store::Shelf;
-use crate::app::labs::trash::Bin;
+use crate::app::labs::store::LabStore;
+use crate::app::labs::trash::Trash;
 use crate::app::storage::Storage;
 use crate::app::storage::records::Records;
 use crate::app::undo::history::Past;
@@ -107,8 +107,13 @@ impl Storage {
 impl Records<'_> {
     /// Saves a lab as it is in the list or in the trash; removes it if it is in neither, and then returns the
     /// copies as they were before. A lesson's lab is saved only while a part is unfinished.
-    pub(crate) fn save_lab(&mut self, id: LabId, shelf: &Shelf, bin: &Bin) -> Option<LabCopies> {
-        let saved = match (shelf.get(id), bin.get(id)) {
+    pub(crate) fn save_lab(
+        &mut self,
+        id: LabId,
+        lab_store: &LabStore,
+        trash: &Trash,
+    ) -> Option<LabCopies> {
+        let saved = match (lab_store.get(id), trash.get(id)) {
             (Some(Lab { lesson: Some(visit), .. }), _) if visit.unfinished_part().is_none() => None,
             (Some(lab), _) if lab.lesson.is_none() && !lab.is_used() => return None,
             (Some(lab), _) => Some(SavedLab { lab: lab.clone(), deleted: None }),
@@ -123,8 +128,8 @@ impl Records<'_> {
             None if replaced.is_empty() => {}
             None => {
                 let write = self.storage.delete(&replaced);
-                self.effects.push(Wish::Store(write));
-                return shelf.get(id).is_none().then_some(before);
+                self.effects.push(Effect::Store(write));
+                return lab_store.get(id).is_none().then_some(before);
             }
         }
         None

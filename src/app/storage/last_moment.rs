@@ -4,9 +4,9 @@
 //! frame can have one. Invariant: it counts only for the run and the acts that it was made with, and only forwards;
 //! then the moment follows from what was kept, and from nothing else.
 
-use crate::app::effects::{Kept, Wish};
+use crate::app::effects::{Effect, Kept};
 use crate::app::labs::ids::Spot;
-use crate::app::labs::store::Shelf;
+use crate::app::labs::store::LabStore;
 use crate::app::run::Run;
 use crate::words::from_json;
 use serde::{Deserialize, Serialize};
@@ -23,16 +23,16 @@ struct ShownMoment {
 }
 
 /// Notes the moment at the run's cursor.
-pub(crate) fn note(run: &Run, spot: Spot) -> Wish {
+pub(crate) fn note(run: &Run, spot: Spot) -> Effect {
     let at = run.world().now().micros_since(run.start());
-    let shown = ShownMoment { spot, acts: run.deeds(), at };
-    Wish::Note { key: KEY.into(), value: serde_json::to_string(&shown).ok() }
+    let shown = ShownMoment { spot, acts: run.user_actions(), at };
+    Effect::Note { key: KEY.into(), value: serde_json::to_string(&shown).ok() }
 }
 
-/// The run on the shelf will open at the moment that was noted; None if no note counts.
-pub(crate) fn restore(shelf: &mut Shelf, kept: &Kept) -> Option<()> {
+/// The run on the lab store will open at the moment that was noted; None if no note counts.
+pub(crate) fn restore(lab_store: &mut LabStore, kept: &Kept) -> Option<()> {
     let ShownMoment { spot, acts, at } = from_json(kept.noted.get(KEY)?).ok()?;
-    let mut runs = shelf.get_mut(spot.lab)?.runs.iter_mut();
+    let mut runs = lab_store.get_mut(spot.lab)?.runs.iter_mut();
     let run = runs.find(|run| (run.nth, run.acts) == (spot.run, acts))?;
     run.clock = run.clock.checked_add_unsigned(at.checked_sub(run.at)?)?;
     run.at = at;

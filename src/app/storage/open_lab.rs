@@ -38,7 +38,7 @@ pub(crate) fn told(run: &Run, nth: u32, date: u64) -> Option<KeptRun> {
         link: run.whole_recording().to_link(),
         at: now.micros_since(run.start()),
         clock: now.0 as i64 - run.zero().0 as i64,
-        acts: run.deeds(),
+        acts: run.user_actions(),
         date,
         stopped: false,
     })

@@ -1,7 +1,7 @@
 //! How features save and delete records.
 
 use super::{RecordKind, SavedRecord};
-use crate::app::effects::{Effects, Wish};
+use crate::app::effects::{Effect, Effects};
 use crate::app::storage::Storage;
 
 /// The saved records, and the way to write them to the browser.
@@ -24,13 +24,13 @@ impl Records<'_> {
     pub(crate) fn save_copy<T: SavedRecord>(&mut self, id: &str, value: &T, replaced: &[String]) {
         let json = serde_json::to_string(value).unwrap_or_default();
         let write = self.storage.write((T::KIND, id), &json, replaced, self.date);
-        self.effects.push(Wish::Store(write));
+        self.effects.push(Effect::Store(write));
     }
 
     /// Removes all known copies of a record.
     pub(crate) fn delete_record(&mut self, kind: RecordKind, id: &str) {
         let write = self.storage.delete(&self.keys_of(kind, id));
-        self.effects.push(Wish::Store(write));
+        self.effects.push(Effect::Store(write));
     }
 
     fn keys_of(&self, kind: RecordKind, id: &str) -> Vec<String> {
@@ -40,7 +40,7 @@ impl Records<'_> {
 
     pub(crate) fn retry_unsaved(&mut self) {
         for write in self.storage.retry() {
-            self.effects.push(Wish::Store(write));
+            self.effects.push(Effect::Store(write));
         }
     }
 }

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 /// What a person did, to be named.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum Deed {
+pub enum UserAction {
     /// Something in the run; its sentence is that of the log.
     Acted(#[serde(with = "acted")] Box<Entry>),
     /// Slots go to another master.
@@ -66,3 +66,6 @@ mod acted {
         Ok(Box::new(crate::sim::Noted { id, at, who: Who::Person, what, cause: None }.into()))
     }
 }
+
+#[doc(hidden)]
+pub use self::UserAction as Deed;

@@ -4,7 +4,7 @@ pub use slotlab_protocol::view::undo::{Toast, Undo};
 
 use super::history::UndoToast;
 use super::page_steps::PageStep;
-use super::user_action::Deed;
+use super::user_action::UserAction;
 use crate::app::Session;
 use crate::app::controls::slot_migration::Arrival;
 use crate::app::narration::view::log_sentence;
@@ -18,7 +18,7 @@ use crate::sim::Entry;
 
 /// Undo and redo of a session.
 pub fn draw(session: &Session) -> Undo {
-    let said = |deed: Option<&Deed>| deed.map(|deed| deed_said(session, deed));
+    let said = |action: Option<&UserAction>| action.map(|action| action_said(session, action));
     let (undo, redo) = (said(session.past.last()), said(session.past.next()));
     let toast = toast(session, undo.as_deref(), redo.as_deref());
     let replay = || word(session.page.lang, "card-replay");
@@ -46,15 +46,15 @@ fn page_step(lang: Lang, step: &PageStep) -> String {
 }
 
 /// What was done, in a sentence.
-fn deed_said(session: &Session, deed: &Deed) -> String {
+fn action_said(session: &Session, action: &UserAction) -> String {
     let lang = session.page.lang;
     let on = |id: &str, name: &str| text(lang, id, &[("name", name.into())]);
-    match deed {
-        Deed::Acted(entry) => {
+    match action {
+        UserAction::Acted(entry) => {
             let run = session.run.as_ref();
             run.and_then(|run| acted(lang, run, entry)).unwrap_or_else(|| word(lang, "deed-before"))
         }
-        Deed::Slots { slots: (first, last), to } => {
+        UserAction::Slots { slots: (first, last), to } => {
             let who = session.run.as_ref().map(|run| run.name_of(*to)).unwrap_or_default();
             let args = [
                 ("first", u64::from(*first).into()),
@@ -64,25 +64,27 @@ fn deed_said(session: &Session, deed: &Deed) -> String {
             ];
             text(lang, "deed-slots", &args)
         }
-        Deed::Booted => word(lang, "deed-booted"),
-        Deed::Server(version) => text(lang, "deed-server", &[("version", version.as_str().into())]),
-        Deed::Opened => word(lang, "deed-opened"),
-        Deed::Switched(branch) => {
+        UserAction::Booted => word(lang, "deed-booted"),
+        UserAction::Server(version) => {
+            text(lang, "deed-server", &[("version", version.as_str().into())])
+        }
+        UserAction::Opened => word(lang, "deed-opened"),
+        UserAction::Switched(branch) => {
             let number = session.run.as_ref().map_or(0, |run| run.number_of(*branch));
             text(lang, "deed-switched", &[("number", number.into())])
         }
-        Deed::Edited(file) => on("deed-edited", file),
-        Deed::Made(file) => on("deed-made", file),
-        Deed::Moved(from, to) => {
+        UserAction::Edited(file) => on("deed-edited", file),
+        UserAction::Made(file) => on("deed-made", file),
+        UserAction::Moved(from, to) => {
             text(lang, "deed-moved", &[("from", from.as_str().into()), ("to", to.as_str().into())])
         }
-        Deed::Removed(file) => on("deed-removed", file),
-        Deed::Joined(count) => text(lang, "deed-joined", &[("count", (*count).into())]),
-        Deed::Spread(count) => text(lang, "deed-spread", &[("count", (*count).into())]),
-        Deed::Named(name) => on("deed-named", name),
-        Deed::Deleted(name) => on("deed-deleted", name),
-        Deed::Copied(name) => on("deed-copied", name),
-        Deed::Restored(name) => on("deed-restored", name),
+        UserAction::Removed(file) => on("deed-removed", file),
+        UserAction::Joined(count) => text(lang, "deed-joined", &[("count", (*count).into())]),
+        UserAction::Spread(count) => text(lang, "deed-spread", &[("count", (*count).into())]),
+        UserAction::Named(name) => on("deed-named", name),
+        UserAction::Deleted(name) => on("deed-deleted", name),
+        UserAction::Copied(name) => on("deed-copied", name),
+        UserAction::Restored(name) => on("deed-restored", name),
     }
 }
 
@@ -127,7 +129,7 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
         UndoToast::Asked => {
             (still && session.is_busy()).then(|| play(lang, word(lang, "toast-asked-still")))
         }
-        // Where something is kept is news, however small the deed.
+        // Where something is kept is news, however small the action.
         UndoToast::Done if parted.is_some() || is_loud(session.past.last()?) => {
             Some(undo(lang, done?.to_owned()))
         }
@@ -166,7 +168,7 @@ fn arrived(session: &Session, Arrival { slots, from, to, keys }: &Arrival) -> To
     ];
     let says = text(session.page.lang, "toast-arrived", &args);
     let is_last =
-        matches!(session.past.last(), Some(Deed::Slots { slots: own, .. }) if own == slots);
+        matches!(session.past.last(), Some(UserAction::Slots { slots: own, .. }) if own == slots);
     if is_last && session.past.can_extend() {
         undo(session.page.lang, says)
     } else {
@@ -184,24 +186,27 @@ fn play(lang: Lang, says: String) -> Toast {
 }
 
 /// Whether it is worth a word of its own: a command is answered in the console.
-fn is_loud(deed: &Deed) -> bool {
-    match deed {
-        Deed::Acted(entry) => {
+fn is_loud(action: &UserAction) -> bool {
+    match action {
+        UserAction::Acted(entry) => {
             // What is piped leaves no line in the console.
             let piped = matches!(entry.action(), Some(SimAction::RunJob { stdin: Some(_), .. }));
             piped || Weight::Major <= weight(entry)
         }
-        Deed::Edited(_) | Deed::Made(_) | Deed::Named(_) | Deed::Switched(_) => false,
-        Deed::Slots { .. }
-        | Deed::Booted
-        | Deed::Server(_)
-        | Deed::Opened
-        | Deed::Moved(..)
-        | Deed::Removed(_)
-        | Deed::Joined(_)
-        | Deed::Spread(_)
-        | Deed::Deleted(_)
-        | Deed::Copied(_)
-        | Deed::Restored(_) => true,
+        UserAction::Edited(_)
+        | UserAction::Made(_)
+        | UserAction::Named(_)
+        | UserAction::Switched(_) => false,
+        UserAction::Slots { .. }
+        | UserAction::Booted
+        | UserAction::Server(_)
+        | UserAction::Opened
+        | UserAction::Moved(..)
+        | UserAction::Removed(_)
+        | UserAction::Joined(_)
+        | UserAction::Spread(_)
+        | UserAction::Deleted(_)
+        | UserAction::Copied(_)
+        | UserAction::Restored(_) => true,
     }
 }

@@ -30,12 +30,12 @@ fn many_keys(session: &Session) -> Vec<Msg> {
 }
 
 /// What can be done here; nothing while the help is closed.
-pub fn deeds(session: &Session) -> Vec<HelpButton> {
+pub fn actions(session: &Session) -> Vec<HelpButton> {
     if session.page.dialog != Some(Dialog::Help) {
         return Vec::new();
     }
     let lang = session.page.lang;
-    let deed = |id: &str, does: Vec<Msg>| HelpButton {
+    let action = |id: &str, does: Vec<Msg>| HelpButton {
         title: word(lang, id),
         says: word(lang, &format!("{id}.says")),
         does,
@@ -45,19 +45,25 @@ pub fn deeds(session: &Session) -> Vec<HelpButton> {
         Some(HelpButton { title, says: word(lang, id), does: vec![msg] })
     };
     [
-        Some(deed("help-steps", vec![Msg::Steps(true)])),
-        Some(deed(
+        Some(action("help-steps", vec![Msg::Steps(true)])),
+        Some(action(
             "help-create",
             vec![Msg::Build(BuildMsg::Steps(CreateStepsMsg::OfLab(String::new())))],
         )),
         offered("help-kill", Try::Kill),
-        Some(deed("help-many", many_keys(session))),
-        Some(deed("help-line", vec![Msg::Partition(PartitionMsg::Key)])),
+        Some(action("help-many", many_keys(session))),
+        Some(action("help-line", vec![Msg::Partition(PartitionMsg::Key)])),
         offered("help-move", Try::Reshard),
-        Some(deed("help-by-hand", vec![Msg::OpenLab("by-hand".into()), Msg::Input(CREATE.into())])),
-        Some(deed("help-own-files", vec![Msg::Show(Panel::Files)])),
+        Some(action(
+            "help-by-hand",
+            vec![Msg::OpenLab("by-hand".into()), Msg::Input(CREATE.into())],
+        )),
+        Some(action("help-own-files", vec![Msg::Show(Panel::Files)])),
     ]
     .into_iter()
     .flatten()
     .collect()
 }
+
+#[doc(hidden)]
+pub use self::actions as deeds;

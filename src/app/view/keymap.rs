@@ -6,7 +6,7 @@ pub use slotlab_protocol::view::keymap::Keymap;
 
 use crate::app::controls::partition_draft::PartitionMsg;
 use crate::app::controls::slot_selection;
-use crate::app::labs::store::ShelfMsg;
+use crate::app::labs::store::LabStoreMsg;
 use crate::app::lessons::view::lesson_panel::{presentation, screen};
 use crate::app::playback::view::timeline::branches;
 use crate::app::{Session, lessons};
@@ -38,7 +38,7 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
         return Some(Msg::CloseTerm(asked.place));
     }
     if session.shelf.listed {
-        return (key == "Escape").then_some(Msg::Shelf(ShelfMsg::List(false)));
+        return (key == "Escape").then_some(Msg::Shelf(LabStoreMsg::List(false)));
     }
     if session.page.dialog.is_some() || session.question.is_some() {
         return (key == "Escape").then_some(Msg::Dialog(None));

@@ -104,7 +104,7 @@ pub fn of(session: &Session) -> View {
         menu: node_menu::draw(session, &members, discs),
         term: glossary::card(session),
         partition: partition_card::draw(session, &members, &stage),
-        deeds: help::deeds(session),
+        deeds: help::actions(session),
         embed: embed_dialog::draw(session, &stage),
         stage,
         taken,

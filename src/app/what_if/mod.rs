@@ -15,7 +15,7 @@ pub(crate) mod view;
 use crate::app::Notice;
 use crate::app::application::address_of;
 use crate::app::context::Context;
-use crate::app::effects::{Kept, Wish};
+use crate::app::effects::{Effect, Kept};
 use crate::app::labs::ids::{LabId, Spot};
 use crate::app::run::Run;
 use crate::client::ClientConfig;
@@ -266,7 +266,7 @@ impl WhatIf {
             WhatIfMsg::RestoreExample => {
                 if let example @ ScriptChoice::Example(_) = ScriptChoice::of(&self.options) {
                     self.scripts.save(example, None, cx.effects);
-                    cx.effects.push(Wish::Focus("what-if-field-script"));
+                    cx.effects.push(Effect::Focus("what-if-field-script"));
                 }
             }
             WhatIfMsg::Type(name, value) => self.set(&name, &value, cx),
@@ -279,7 +279,7 @@ impl WhatIf {
             WhatIfMsg::Select(case) => self.selected = Some(case),
             WhatIfMsg::ApplyFix => self.apply_fix(cx),
             WhatIfMsg::SaveFix(text) => {
-                cx.effects.push(Wish::Save { name: "slotlab-fix.sh".into(), text })
+                cx.effects.push(Effect::Save { name: "slotlab-fix.sh".into(), text })
             }
             WhatIfMsg::SaveCsv | WhatIfMsg::SaveSvg => {
                 cx.effects.push(self.download(lang, msg == WhatIfMsg::SaveSvg)?)
@@ -318,7 +318,7 @@ impl WhatIf {
         let Some(cluster) = cluster else { return false };
         self.feedback = Some(match link::without_passwords(cluster, &self.options) {
             Some(link) => {
-                cx.effects.push(Wish::Copy(format!("{}{link}", cx.page.address)));
+                cx.effects.push(Effect::Copy(format!("{}{link}", cx.page.address)));
                 "what-if-link-without-passwords"
             }
             None => "what-if-link-impossible",
@@ -336,7 +336,7 @@ impl WhatIf {
 
     fn save_options(&self, cx: &mut Context<'_>) {
         if self.options.is_empty() {
-            cx.effects.push(Wish::Forget(STORAGE_KEY.into()));
+            cx.effects.push(Effect::Forget(STORAGE_KEY.into()));
         } else {
             cx.effects.persist(
                 STORAGE_KEY,
@@ -345,7 +345,7 @@ impl WhatIf {
         }
     }
 
-    fn download(&self, lang: Lang, is_svg: bool) -> Option<Wish> {
+    fn download(&self, lang: Lang, is_svg: bool) -> Option<Effect> {
         let (name, text) = match self.analysis()? {
             ToolAnalysis::Report(report) => ("slotlab-report.csv", report.to_csv()),
             ToolAnalysis::Compare(comparison) if is_svg => {
@@ -355,7 +355,7 @@ impl WhatIf {
             ToolAnalysis::Rehearse(rehearsal) => ("slotlab-rehearsal.csv", rehearsal.to_csv()),
             ToolAnalysis::Search(_) => return None,
         };
-        Some(Wish::Save { name: name.into(), text })
+        Some(Effect::Save { name: name.into(), text })
     }
 
     fn recording(&mut self, lang: Lang, watch: &WhatIfMsg) -> Option<(Recording, String)> {
@@ -407,7 +407,7 @@ impl WhatIf {
         match what_if::apply(&report.cluster, &fix.plan, run) {
             Ok(()) => {
                 self.applied = Some(AppliedFix {
-                    run: (run.life(), run.deeds()),
+                    run: (run.life(), run.user_actions()),
                     texts: Lang::ALL
                         .iter()
                         .filter_map(|it| output::fix::describe(*it, report))
@@ -416,7 +416,7 @@ impl WhatIf {
             }
             Err(error) => *cx.notice = Some(Notice::Miscued(error.message(cx.page.lang))),
         }
-        cx.effects.push(Wish::Focus("what-if-title"));
+        cx.effects.push(Effect::Focus("what-if-title"));
         self.refresh();
     }
 

@@ -11,9 +11,9 @@ use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{NarrationPace, Topic};
 use slotlab::say::Lang;
 use slotlab::session::article::Article;
+use slotlab::session::effect::{Effect, Kept};
 use slotlab::session::embedding::Pick;
 use slotlab::session::page::{Dialog, Page};
-use slotlab::session::wish::{Kept, Wish};
 use slotlab::session::{Msg, Session};
 use slotlab::timeline::link::unpack;
 use slotlab::view;
@@ -148,7 +148,7 @@ fn the_topic_applies_to_the_project_in_src() {
         assert_ne!(shown.navigation.topic, Topic::Failover);
         assert_eq!(shown.navigation.query, built_in.navigation.query);
         assert!(shown.diagram == built_in.diagram, "{options}");
-        assert!(!reader.take_wishes().iter().any(|wish| matches!(wish, Wish::Focus(_))));
+        assert!(!reader.take_effects().iter().any(|effect| matches!(effect, Effect::Focus(_))));
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::{SHORT, Tab, course, library, steps};
 use slotlab::protocol::msg::class::AssignmentMsg;
-use slotlab::protocol::msg::desk::{DeskMsg, HandOutMsg};
+use slotlab::protocol::msg::classroom::{ClassroomMsg, HandOutMsg};
 use slotlab::protocol::page::Dialog;
 use slotlab::say::Lang;
 use slotlab::session::Msg;
@@ -15,10 +15,10 @@ use slotlab::view;
 /// Assigns the course, answers this many steps as a student, and returns the hand-in.
 fn hand_in(tab: &mut Tab, steps: usize) -> String {
     tab.send(Msg::Dialog(Some(Dialog::Desk)));
-    (0..2).for_each(|_| tab.send(Msg::Desk(DeskMsg::HandOut(HandOutMsg::Course))));
-    let desk = view::of(&tab.session).desk.expect("the teacher's dialog");
-    assert_eq!(desk.assignment.map(|form| form.saved.len()), Some(1));
-    tab.send(Msg::Open(desk.handout));
+    (0..2).for_each(|_| tab.send(Msg::Desk(ClassroomMsg::HandOut(HandOutMsg::Course))));
+    let classroom = view::of(&tab.session).desk.expect("the teacher's dialog");
+    assert_eq!(classroom.assignment.map(|form| form.saved.len()), Some(1));
+    tab.send(Msg::Open(classroom.handout));
     tab.class(ClassMsg::Accept("Ada".into()));
     tab.class(ClassMsg::Assignment(AssignmentMsg::Begin(0)));
     for _ in 0..steps {

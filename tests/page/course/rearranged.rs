@@ -5,8 +5,8 @@ use super::{Tab, course, library, pairs};
 use crate::browser::{Browser, lessons};
 use crate::released::scores;
 use slotlab::protocol::msg::class::AssignmentMsg;
+use slotlab::protocol::msg::classroom::{ClassroomMsg, HandOutMsg};
 use slotlab::protocol::msg::course::CourseMsg;
-use slotlab::protocol::msg::desk::{DeskMsg, HandOutMsg};
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::NarrationPace;
 use slotlab::say::Lang;
@@ -160,7 +160,7 @@ fn an_assignment_keeps_its_steps_and_its_open_work() {
     }
     let mut tab = later_build(Browser::new(), "");
     tab.gradebook(&[]);
-    tab.send(Msg::Desk(DeskMsg::HandOut(HandOutMsg::Course)));
+    tab.send(Msg::Desk(ClassroomMsg::HandOut(HandOutMsg::Course)));
     let link = view::of(&tab.session).desk.expect("it is open").handout;
     begin(&mut tab, link, 0);
     assert_eq!(title(&tab), "New", "a new assignment has the new steps");

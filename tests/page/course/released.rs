@@ -6,13 +6,13 @@ use crate::released::{assert_value, scores};
 use crate::tab::assert_has;
 use slotlab::compose::Files;
 use slotlab::protocol::msg::class::AssignmentMsg;
-use slotlab::protocol::msg::desk::DeskMsg;
+use slotlab::protocol::msg::classroom::ClassroomMsg;
 use slotlab::protocol::msg::lab::Change;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{Dialog, NarrationPace};
 use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::shelf::ShelfMsg;
+use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::teach::{Handout, Homework, LessonLine, exercise};
 use slotlab::view;
 use std::collections::BTreeMap;
@@ -36,7 +36,7 @@ impl Tab {
     /// The gradebook as CSV, after these texts were added.
     pub(super) fn gradebook(&mut self, texts: &[String]) -> String {
         self.send(Msg::Dialog(Some(Dialog::Desk)));
-        texts.iter().for_each(|text| self.send(Msg::Desk(DeskMsg::Take(text.clone()))));
+        texts.iter().for_each(|text| self.send(Msg::Desk(ClassroomMsg::Take(text.clone()))));
         self.finish_grading();
         view::of(&self.session).desk.expect("it is open").gradebook.csv
     }
@@ -131,7 +131,7 @@ fn assert_saved_data(browser: &Browser) {
     for title in ["Six nodes, one laptop", "Three zones, six hosts"] {
         let labs = tab.session.shelf.used();
         let lab = labs.iter().find(|it| it.1.title(tab.session.page.lang) == title).expect(title).0;
-        tab.send(Msg::Shelf(ShelfMsg::Go(lab)));
+        tab.send(Msg::Shelf(LabStoreMsg::Go(lab)));
     }
     assert_value(
         &crate::tab::Tab { browser: tab.browser, session: tab.session },

@@ -37,7 +37,7 @@ impl Tab {
     fn reloaded(&mut self) -> Tab {
         let (noted, steps) = (self.browser.noted.clone(), self.browser.steps.clone());
         let mut browser = Browser { noted, steps, ..self.browser.window() };
-        for effect in self.session.last_wishes() {
+        for effect in self.session.last_effects() {
             browser.carry_out(&mut self.session, effect);
         }
         Tab::open(browser, &self.entry().1)

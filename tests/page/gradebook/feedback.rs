@@ -11,7 +11,7 @@ use slotlab::protocol::view::feedback::{FeedbackReport, FeedbackView};
 use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
-use slotlab::session::desk::{DeskMsg, GradebookMsg};
+use slotlab::session::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab::session::page::Dialog;
 use slotlab::teach::AnswerValue::{Typed, Why};
 use slotlab::teach::{ExerciseAttempt, Handout, Homework, RecordedAnswer};
@@ -103,7 +103,7 @@ fn wrong_answers_count_each_student_once_and_lead_to_their_part() {
 #[test]
 fn comments_and_overrides_reach_the_backup_and_the_student() {
     let mut teacher = Teacher::new();
-    teacher.desk(DeskMsg::Gradebook(GradebookMsg::Roster(
+    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster(
         "Name,Email\nAda,a@example.org\nBob,b@example.org".into(),
     )));
     teacher.paste(&set("Ada", &[true, false]));
@@ -175,7 +175,8 @@ fn a_watched_hand_in_has_its_task_and_the_rule_that_it_broke() {
     teacher.paste(
         &hand_in("Ada", Lang::En, &["$ redis-cli -p 7004 cluster failover takeover"], 1).to_text(),
     );
-    teacher.act(Msg::Desk(DeskMsg::Watch(teacher.view().rows[0].link.clone().expect("a run"))));
+    teacher
+        .act(Msg::Desk(ClassroomMsg::Watch(teacher.view().rows[0].link.clone().expect("a run"))));
     let task = teacher.feedback().watched.expect("the task");
     assert_eq!(task.title, "Part 2: Bring every slot back");
     assert!(task.mistake.is_some_and(|it| it.ends_with("takeover: breaks “Nobody forces it”")));

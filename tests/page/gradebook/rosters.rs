@@ -6,7 +6,7 @@ use slotlab::protocol::msg::roster::{RosterChoice, RosterMsg};
 use slotlab::protocol::view::roster::RosterView;
 use slotlab::protocol::workbook;
 use slotlab::session::Msg;
-use slotlab::session::desk::{DeskMsg, GradebookMsg, HandOutMsg};
+use slotlab::session::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
 use slotlab::shapes::files::{Upload, UploadBatch, UploadError, zip};
 use slotlab::teach::{AnswerLog, ExerciseAttempt, Handout, Homework};
 
@@ -23,8 +23,8 @@ fn uploads(path: &str, bytes: &[u8]) -> Vec<Upload> {
     batch.finish()
 }
 
-fn message(msg: RosterMsg) -> DeskMsg {
-    DeskMsg::Gradebook(GradebookMsg::RosterTable(msg))
+fn message(msg: RosterMsg) -> ClassroomMsg {
+    ClassroomMsg::Gradebook(GradebookMsg::RosterTable(msg))
 }
 
 impl Teacher {
@@ -34,7 +34,7 @@ impl Teacher {
         teacher
     }
     fn load_roster(&mut self, text: &str) {
-        self.desk(message(RosterMsg::Files(uploads("roster.csv", text.as_bytes()))));
+        self.classroom(message(RosterMsg::Files(uploads("roster.csv", text.as_bytes()))));
     }
     fn roster(&self) -> RosterView {
         slotlab::internal::page::view(&self.1).roster
@@ -49,7 +49,7 @@ impl Teacher {
             roster.selects.into_iter().chain(roster.export.expect("a roster").selects);
         let options = selects.find(|it| it.label == label).expect(label).options;
         let (_, choice) = options.into_iter().find(|it| it.0.contains(option)).expect(option);
-        self.desk(message(RosterMsg::Choose(choice)));
+        self.classroom(message(RosterMsg::Choose(choice)));
     }
     fn upload(&mut self) -> Vec<String> {
         let text = self.download(Msg::Desk(message(RosterMsg::Download)));
@@ -148,8 +148,10 @@ fn an_ambiguous_roster_names_its_columns_until_one_is_chosen() {
 fn moodle_gets_its_own_rows_back_with_the_chosen_score() {
     let mut teacher = Teacher::with_roster(MOODLE);
     assert!(teacher.obstacle().contains("no scores"));
-    teacher.desk(DeskMsg::HandOut(HandOutMsg::Assignment(0)));
-    (1..=2).for_each(|n| teacher.desk(DeskMsg::HandOut(HandOutMsg::Toggle(digest(&file(n))))));
+    teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Assignment(0)));
+    (1..=2).for_each(|n| {
+        teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Toggle(digest(&file(n)))))
+    });
     teacher.paste(&[set("Alpha One", &[true, false, true]), set("Eve", &[true])].join("\n"));
     assert!(teacher.upload()[1].contains("1798585000,50"), "the only assignment is the default");
     teacher.select("Score to export", "Average");
@@ -162,7 +164,7 @@ fn moodle_gets_its_own_rows_back_with_the_chosen_score() {
     teacher.select("Score to export", "Average");
     assert_eq!(teacher.upload(), lines, "an export can be the next roster");
     teacher.select("Score column", "Week 1");
-    teacher.desk(message(RosterMsg::Choose(RosterChoice::Points("5".into()))));
+    teacher.classroom(message(RosterMsg::Choose(RosterChoice::Points("5".into()))));
     for (source, score) in [("Assignment 1", "2.5"), ("Start 3", "5")] {
         teacher.select("Score to export", source);
         assert!(teacher.upload()[1].contains(&format!("a@example.org,{score},1798585000")));
@@ -203,7 +205,7 @@ fn a_dropped_workbook_becomes_the_roster_but_replaces_none() {
     for (path, bytes) in
         [("a.xlsx", &WORKBOOK[..900]), ("a.xls", b"\xd0\xcf\x11\xe0\0\0\0\0"), ("a.csv", b"")]
     {
-        teacher.desk(message(RosterMsg::Files(uploads(path, bytes))));
+        teacher.classroom(message(RosterMsg::Files(uploads(path, bytes))));
         assert_eq!((&*teacher.students(), teacher.roster().errors.len()), (students, 1), "{path}");
     }
     let refused = Upload { path: "a.xlsx".into(), text: Err(UploadError::NotText) };
@@ -368,8 +370,8 @@ fn a_formula_without_letters_is_escaped_too() {
 fn the_chosen_score_stays_when_an_earlier_assignment_is_removed() {
     let mut teacher = Teacher::with_roster("Name,ID\nAda,1001");
     let toggle = |teacher: &mut Teacher, index, number| {
-        teacher.desk(DeskMsg::HandOut(HandOutMsg::Assignment(index)));
-        teacher.desk(DeskMsg::HandOut(HandOutMsg::Toggle(digest(&file(number)))));
+        teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Assignment(index)));
+        teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Toggle(digest(&file(number)))));
     };
     (0..3).zip(1..).for_each(|(index, number)| toggle(&mut teacher, index, number));
     teacher.paste(&set("Ada", &[false, true, false]));

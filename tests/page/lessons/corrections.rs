@@ -10,9 +10,9 @@ use slotlab::say::Lang;
 use slotlab::session::article::Article;
 use slotlab::session::class::grade::Grading;
 use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::desk::DeskMsg;
+use slotlab::session::classroom::ClassroomMsg;
+use slotlab::session::effect::Kept;
 use slotlab::session::page::{Dialog, Page};
-use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{HandIn, Lesson, bundle, hand_in};
 use slotlab::view;
@@ -149,7 +149,7 @@ fn the_gradebook_uses_the_correction_unless_the_teacher_has_a_copy_of_the_earlie
     let mut session = browser.load();
     browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
     for (text, score) in [(hand_in.as_str(), 0), (file, 100)] {
-        browser.send(&mut session, Msg::Desk(DeskMsg::Take(text.into())));
+        browser.send(&mut session, Msg::Desk(ClassroomMsg::Take(text.into())));
         while session.desk.is_busy() {
             browser.send(&mut session, Msg::Frame { elapsed: 0 });
         }

@@ -7,7 +7,7 @@ use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::grade::Grading;
 use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::wish::Wish;
+use slotlab::session::effect::Effect;
 use slotlab::teach::{HandIn, Lesson, Part, Piece, Task, fill};
 use slotlab::view::class::PieceView;
 
@@ -125,7 +125,7 @@ fn the_solved_design_is_exported_with_its_role_changes() {
     let (label, msg) = buttons.remove(0);
     assert_eq!(label, "Download Compose files");
     session.update(msg.expect("it can be pressed"));
-    let pack = session.take_wishes().into_iter().find(|it| matches!(it, Wish::Pack { .. }));
+    let pack = session.take_effects().into_iter().find(|it| matches!(it, Effect::Pack { .. }));
     let files = format!("{pack:?}");
     for text in ["docker-compose.yml", "lab.sh", "cluster failover", "cluster replicate"] {
         assert!(files.contains(text), "{text}: {files}");

@@ -4,8 +4,8 @@ use super::stage;
 use crate::browser::Browser;
 use crate::classroom::does;
 use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::page::Dialog;
-use slotlab::session::shelf::ShelfMsg;
 use slotlab::session::{Msg, Session};
 
 fn enter(browser: &mut Browser, session: &mut Session, lesson: &str) {
@@ -128,7 +128,7 @@ fn different_work_of_another_tab_becomes_a_lab_in_the_list() {
     let (mut browser, mut session) = new_tab(&mut browser, &mut session);
     let [(id, lab)] = session.shelf.used()[..] else { panic!("one lab is listed") };
     assert_eq!(lab.name, "CROSSSLOT: several keys at once");
-    browser.send(&mut session, Msg::Shelf(ShelfMsg::Go(id)));
+    browser.send(&mut session, Msg::Shelf(LabStoreMsg::Go(id)));
     browser.settle(&mut session);
     let world = session.run.as_ref().expect("it runs").world();
     assert!(world.nodes().any(|(_, node)| node.keyspace().get(b"other").is_some()));

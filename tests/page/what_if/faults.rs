@@ -5,7 +5,7 @@ use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
 use slotlab::export;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
-use slotlab::protocol::view::deeds::NodeButton;
+use slotlab::protocol::view::actions::NodeButton;
 use slotlab::say::Lang;
 use slotlab::script::{ScriptRequest, live};
 use slotlab::session::Msg;
@@ -21,9 +21,9 @@ fn explanation(tab: &mut Tab, group: &str, target: &str) -> String {
 
 fn menu_entry(tab: &mut Tab, node: &str, label: &str) -> NodeButton {
     tab.send(Msg::Pick(tab.node(node)));
-    let deeds = tab.view().menu.expect("its menu").deeds;
+    let actions = tab.view().menu.expect("its menu").deeds;
     tab.send(Msg::CloseMenu);
-    deeds.first.into_iter().chain(deeds.more).find(|it| it.label == label).expect(label)
+    actions.first.into_iter().chain(actions.more).find(|it| it.label == label).expect(label)
 }
 
 /// For each container, whether it runs and whether it has lost its network.

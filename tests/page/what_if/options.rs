@@ -3,8 +3,8 @@
 use super::{cases, column, follow, open, report, send, text_area, three_zones, type_in};
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
+use slotlab::protocol::effect::Effect;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
-use slotlab::protocol::wish::Wish;
 use slotlab::session::Msg;
 use slotlab::sim::Action;
 use slotlab::timeline::Recording;
@@ -70,7 +70,7 @@ fn the_results_of_a_lab_with_a_password_are_shared_without_it() {
         send(&mut tab, WhatIfMsg::Choose("conf".into(), conf.into()));
         let title = cases(&mut tab).title;
         tab.session.update(Msg::WhatIf(WhatIfMsg::Share));
-        let Some(Wish::Copy(link)) = tab.session.take_wishes().pop() else { panic!("no link") };
+        let Some(Effect::Copy(link)) = tab.session.take_effects().pop() else { panic!("no link") };
         assert_has(&column(&tab).feedback, "placeholders");
         let (query, run) = link.split_at(link.find('#').expect("a run"));
         let content = Recording::read(run).expect("it opens").to_json() + query;

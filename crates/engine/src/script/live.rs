@@ -36,11 +36,11 @@ impl Directive {
 /// If the directive is unknown, has invalid arguments, or is not [live](Directive::is_live).
 pub fn live(world: &World, input: &str) -> Result<ScriptRequest, ScriptError> {
     let (directive, mut words) = named(input)?;
-    let deed = match directive.does {
+    let action = match directive.does {
         Does::Acts(acts) => acts(world, &mut words).map(ScriptRequest::Act),
         Does::Catches(catches) => catches(&mut words).map(ScriptRequest::Catch),
         Does::Looks(looks) => looks(world, &mut words).map(ScriptRequest::Said),
         Does::Runs(_) => return Err(format!("time follows the clock here: no {}", directive.name)),
     };
-    deed.map_err(|trouble| directive.or_usage(trouble))
+    action.map_err(|trouble| directive.or_usage(trouble))
 }

@@ -37,10 +37,10 @@ pub fn sentence(world: &World, entry: &Entry) -> String {
         EntryKind::Action(action) => format!("{who}: {}", describe(world, action)),
         EntryKind::Event(event) => match entry.what {
             // Scripts wait for these words.
-            What::Life(life) => format!("{who}: {}", deed(life)),
+            What::Life(life) => format!("{who}: {}", describe_life(life)),
             _ => event.sentence(Lang::En, &who, &|id| world.name_of(id)),
         },
-        EntryKind::Life(life) => format!("{who}: {}", deed(*life)),
+        EntryKind::Life(life) => format!("{who}: {}", describe_life(*life)),
         EntryKind::Output(Output { bytes, .. }) => {
             format!("{who} prints {:?}", String::from_utf8_lossy(bytes))
         }
@@ -111,7 +111,7 @@ fn describe(world: &World, action: &SimAction) -> String {
     }
 }
 
-fn deed(life: Life) -> String {
+fn describe_life(life: Life) -> String {
     match life {
         Life::Created => "created".into(),
         Life::Starting => "starting".into(),

@@ -51,7 +51,7 @@ impl From<Down> for Request {
 #[non_exhaustive]
 pub enum NavigationMsg {
     Start(Vec<(String, String)>, NarrationPace),
-    Return(crate::msg::shelf::LabId, Vec<(String, String)>),
+    Return(crate::msg::lab_store::LabId, Vec<(String, String)>),
     UndoAction,
     CopyConf,
     Feedback(FeedbackMsg),

@@ -1,8 +1,8 @@
 //! The released forms of an [`Update`]. Both lists of parts are frozen: add a part to `with_view_parts`.
 
 use crate::crossing::{Crossing, crossing};
+use crate::effect::Effect;
 use crate::internal::{Update, ViewChanges};
-use crate::wish::Wish;
 use crate::{Cadence, Packed, Parting, view};
 use serde::{Deserialize, Serialize};
 use std::mem::take;
@@ -13,7 +13,7 @@ pub struct Up {
     /// What looks different.
     pub changes: Changes,
     /// What the browser has to do now.
-    pub wishes: Vec<Wish>,
+    pub wishes: Vec<Effect>,
     /// What it has to do if the page is left, as far as that has changed.
     pub parting: Option<Parting>,
     /// What the article is told.
@@ -60,7 +60,7 @@ macro_rules! with_parts {
             stage: view::stage::Stage,
             caption: view::caption::Caption,
             steps: Option<view::steps::StepsView>,
-            advice: Option<view::deeds::Advice>,
+            advice: Option<view::actions::Advice>,
             telling: Option<view::telling::Telling>,
             card: Option<view::story_card::StoryCard>,
             chapters: view::chapters::Chapters,
@@ -69,14 +69,14 @@ macro_rules! with_parts {
             nodes: Vec<view::inspector::ServerChoice>,
             console: view::console::Console,
             menu: Option<view::menu::Menu>,
-            shelf: view::shelf::ShelfMenu,
+            shelf: view::lab_store::LabMenu,
             partition: Option<view::partition::PartitionNote>,
             class: Option<view::class::ClassView>,
             map: Option<view::map::Map>,
             drill: Option<view::drill::DrillView>,
             offer: Option<view::exercise::Offer>,
             hand_in: Option<view::exercise::HandInView>,
-            desk: Option<view::desk::DeskView>,
+            desk: Option<view::classroom::ClassroomView>,
             author: Option<view::author::AuthorView>,
             undo: view::undo::Undo,
             term: Option<view::terms::TermCard>,
@@ -140,7 +140,7 @@ macro_rules! with_extra_parts {
             playground: Option<view::playground::PlaygroundView>,
             lesson: view::lesson::LessonScreenView,
             course: view::course::CourseView,
-            hand_out: view::desk::HandOutView,
+            hand_out: view::classroom::HandOutView,
             roster: view::roster::RosterView,
             offers: view::application::ApplicationOffers,
             feedback: view::feedback::FeedbackView,

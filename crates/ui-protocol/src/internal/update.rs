@@ -1,7 +1,7 @@
 //! What the backend sends to the page: the parts of the view that changed, and effects.
 
 use crate::crossing::{Crossing, crossing};
-use crate::wish::Wish;
+use crate::effect::Effect;
 use crate::{Cadence, Packed, Parting, view};
 use serde::{Deserialize, Serialize};
 
@@ -11,7 +11,7 @@ pub struct Update {
     /// The parts that changed. The first update has all of them.
     pub changes: ViewChanges,
     /// What the browser has to do now.
-    pub effects: Vec<Wish>,
+    pub effects: Vec<Effect>,
     /// What it has to save when the page closes, if that has changed.
     pub parting: Option<Parting>,
     /// Messages for the embedding article.
@@ -34,7 +34,7 @@ macro_rules! with_view_parts {
             stage: view::stage::Stage,
             caption: view::caption::Caption,
             steps: Option<view::steps::StepsView>,
-            advice: Option<view::deeds::Advice>,
+            advice: Option<view::actions::Advice>,
             telling: Option<view::telling::Telling>,
             card: Option<view::story_card::StoryCard>,
             chapters: view::chapters::Chapters,
@@ -43,14 +43,14 @@ macro_rules! with_view_parts {
             nodes: Vec<view::inspector::ServerChoice>,
             console: view::console::Console,
             menu: Option<view::menu::Menu>,
-            shelf: view::shelf::ShelfMenu,
+            shelf: view::lab_store::LabMenu,
             partition: Option<view::partition::PartitionNote>,
             class: Option<view::class::ClassView>,
             map: Option<view::map::Map>,
             drill: Option<view::drill::DrillView>,
             offer: Option<view::exercise::Offer>,
             hand_in: Option<view::exercise::HandInView>,
-            desk: Option<view::desk::DeskView>,
+            desk: Option<view::classroom::ClassroomView>,
             author: Option<view::author::AuthorView>,
             undo: view::undo::Undo,
             term: Option<view::terms::TermCard>,
@@ -73,7 +73,7 @@ macro_rules! with_view_parts {
             playground: Option<view::playground::PlaygroundView>,
             lesson: view::lesson::LessonScreenView,
             course: view::course::CourseView,
-            hand_out: view::desk::HandOutView,
+            hand_out: view::classroom::HandOutView,
             roster: view::roster::RosterView,
             offers: view::application::ApplicationOffers,
             feedback: view::feedback::FeedbackView,

@@ -74,8 +74,12 @@ pub enum AssignmentMsg {
 
 impl ClassMsg {
     /// Whether it does something to the run that can be taken back.
-    pub const fn is_deed(&self) -> bool {
+    pub const fn is_user_action(&self) -> bool {
         matches!(self, ClassMsg::Do(_) | ClassMsg::Answer)
+    }
+    #[doc(hidden)]
+    pub const fn is_deed(&self) -> bool {
+        self.is_user_action()
     }
 }
 

@@ -4,9 +4,9 @@ pub mod application;
 pub mod author;
 pub mod builder;
 pub mod class;
+pub mod classroom;
 pub mod console;
 pub mod course;
-pub mod desk;
 pub mod drill;
 pub mod embedding;
 pub mod feedback;
@@ -20,18 +20,19 @@ pub mod lesson;
 pub mod navigation {
     pub use crate::compat::message::NavigationMsg;
 }
+pub mod lab_store;
 mod page;
 pub mod partition;
 pub mod paste;
 #[doc(hidden)]
 pub mod requests;
 pub mod roster;
-pub mod shelf;
 pub mod speed;
 pub mod storage;
 pub mod what_if;
 pub mod why;
 
+use crate::effect::Effect;
 use crate::page::{
     Asked, Claims, ConsoleTab, Dialog, InspectorTab, NarrationPace, Panel, Theme, Topic,
 };
@@ -41,23 +42,22 @@ use crate::shapes::files::Upload;
 use crate::shapes::history::BranchId;
 use crate::shapes::recording_error::RecordingError;
 use crate::shapes::spec::ContainerIx;
-use crate::wish::Wish;
 use crate::words::Time;
 use crate::{pack, unpack};
 use class::ClassMsg;
+use classroom::ClassroomMsg;
 use console::Press;
-use desk::DeskMsg;
 use drill::DrillMsg;
 use embedding::Pick;
 use handful::SlotsMsg;
 use hashing::HashMsg;
 use keys::KeysMsg;
 use lab::Change;
+use lab_store::LabStoreMsg;
 use lens::Zoom;
 use partition::PartitionMsg;
 use paste::PasteMsg;
 use serde::{Deserialize, Serialize};
-use shelf::ShelfMsg;
 use speed::Tempo;
 
 /// What the learner did, or the browser reported.
@@ -124,7 +124,7 @@ pub enum Msg {
     /// Do something to the project's files.
     Files(Change),
     /// Something about my labs.
-    Shelf(ShelfMsg),
+    Shelf(LabStoreMsg),
 
     /// Take back what was done last.
     Undo,
@@ -143,7 +143,7 @@ pub enum Msg {
     Storage(storage::StorageMsg),
     /// The browser did not keep this: it is full, or may not keep anything.
     NotKept {
-        wish: Wish,
+        wish: Effect,
         full: bool,
     },
 
@@ -282,7 +282,7 @@ pub enum Msg {
     /// Lessons: going to one, through it, and back.
     Class(ClassMsg),
     /// What a teacher does with an exercise and its hand-ins.
-    Desk(DeskMsg),
+    Desk(ClassroomMsg),
     /// What somebody does with drills.
     Drill(DrillMsg),
     /// Makes a moment an exercise.
@@ -316,3 +316,6 @@ impl PartialEq for Msg {
         pack(self) == pack(other)
     }
 }
+
+#[doc(hidden)]
+pub use self::{classroom as desk, lab_store as shelf};

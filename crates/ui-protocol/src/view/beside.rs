@@ -71,7 +71,7 @@ pub fn beside(
 mod tests {
     use super::*;
 
-    const DESK: (f64, f64) = (1440.0, 900.0);
+    const CLASSROOM: (f64, f64) = (1440.0, 900.0);
 
     fn word(left: f64, top: f64) -> ScreenRect {
         ScreenRect { left, top, width: 60.0, height: 20.0 }
@@ -79,22 +79,22 @@ mod tests {
 
     #[test]
     fn a_card_lies_below_its_word() {
-        let card = beside(word(100.0, 100.0), (300.0, 140.0), DESK, &[]);
+        let card = beside(word(100.0, 100.0), (300.0, 140.0), CLASSROOM, &[]);
         assert_eq!((card.left, card.top), (100.0, 128.0));
     }
 
     #[test]
     fn a_card_goes_out_of_the_way_of_a_node() {
         let node = ScreenRect { left: 200.0, top: 150.0, width: 64.0, height: 64.0 };
-        let card = beside(word(100.0, 300.0), (300.0, 140.0), DESK, &[node]);
+        let card = beside(word(100.0, 300.0), (300.0, 140.0), CLASSROOM, &[node]);
         assert_eq!(card.over(&node), 0.0);
-        let card = beside(word(190.0, 100.0), (300.0, 140.0), DESK, &[node]);
+        let card = beside(word(190.0, 100.0), (300.0, 140.0), CLASSROOM, &[node]);
         assert_eq!(card.over(&node), 0.0, "{card:?}");
     }
 
     #[test]
     fn a_card_never_leaves_a_window_nor_covers_its_word() {
-        for window in [(480.0, 360.0), (390.0, 844.0), (360.0, 400.0), DESK] {
+        for window in [(480.0, 360.0), (390.0, 844.0), (360.0, 400.0), CLASSROOM] {
             for x in 0..8 {
                 for y in 0..8 {
                     let at = (f64::from(x) / 8.0, f64::from(y) / 8.0);

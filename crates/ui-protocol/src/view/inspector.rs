@@ -2,7 +2,7 @@
 
 use crate::page::InspectorTab;
 use crate::shapes::spec::ContainerIx;
-use crate::view::deeds::Deeds;
+use crate::view::actions::NodeActions;
 use crate::view::disc::Disc;
 use crate::view::keys::KeysListing;
 use crate::view::rich::Rich;
@@ -31,7 +31,7 @@ pub struct Inspector {
     /// The body of the open tab.
     pub body: TabView,
     /// What can be done.
-    pub deeds: Deeds,
+    pub deeds: NodeActions,
 }
 
 /// The body of a tab.

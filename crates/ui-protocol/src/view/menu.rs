@@ -1,7 +1,7 @@
 //! The card of a node, with what can be done to it.
 
 use crate::shapes::spec::ContainerIx;
-use crate::view::deeds::Deeds;
+use crate::view::actions::NodeActions;
 use serde::{Deserialize, Serialize};
 
 /// The card.
@@ -14,7 +14,7 @@ pub struct Menu {
     /// Its role, what it holds, and how it is.
     pub sub: String,
     /// What can be done.
-    pub deeds: Deeds,
+    pub deeds: NodeActions,
     /// Its upper left corner, in pixels of the stage.
     pub at: (f64, f64),
 }

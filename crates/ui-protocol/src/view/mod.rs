@@ -3,6 +3,7 @@
 //! Data, and the little that the page has to work out by itself: what lies under a pointer, what a key means. Absent:
 //! how it comes about; each feature's `view` in `src/app/` makes it from a session.
 
+pub mod actions;
 pub mod application;
 pub mod article;
 pub mod author;
@@ -12,12 +13,11 @@ pub mod builder;
 pub mod caption;
 pub mod chapters;
 pub mod class;
+pub mod classroom;
 pub mod client;
 pub mod console;
 pub mod course;
 pub mod curve;
-pub mod deeds;
-pub mod desk;
 pub mod diagram;
 pub mod disc;
 pub mod drill;
@@ -34,6 +34,7 @@ pub mod hints;
 pub mod inspector;
 pub mod keymap;
 pub mod keys;
+pub mod lab_store;
 pub mod labels;
 pub mod ledger;
 pub mod lesson;
@@ -58,7 +59,6 @@ pub mod rich;
 pub mod ring;
 pub mod roster;
 pub mod share;
-pub mod shelf;
 pub mod stage;
 pub mod steps;
 pub mod story_card;
@@ -76,4 +76,4 @@ pub mod width;
 pub mod writes;
 
 #[doc(hidden)]
-pub use self::branches as lanes;
+pub use self::{actions as deeds, branches as lanes, classroom as desk, lab_store as shelf};

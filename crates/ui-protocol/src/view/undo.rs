@@ -11,7 +11,7 @@ pub struct Undo {
     pub undo: Option<String>,
     /// What redo would do again.
     pub redo: Option<String>,
-    /// What is said of the last deed, until the learner does something else.
+    /// What is said of the last action, until the learner does something else.
     pub toast: Option<Toast>,
 }
 

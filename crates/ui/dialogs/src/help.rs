@@ -29,7 +29,7 @@ pub struct HelpProps {
 
 /// The help dialog. It takes the focus.
 #[component]
-pub fn Help(HelpProps { lang, deeds, on_msg }: &HelpProps) -> Html {
+pub fn Help(HelpProps { lang, deeds: actions, on_msg }: &HelpProps) -> Html {
     let close = use_node_ref();
     use_focus(&close);
     let say = |id: &str| word(*lang, id);
@@ -48,7 +48,7 @@ pub fn Help(HelpProps { lang, deeds, on_msg }: &HelpProps) -> Html {
                 { way("help-keys", "by-key", &keys) }
             </p>
             <h3>{ say("help-do") }</h3>
-            <ul class="offers">{ for deeds.iter().map(|deed| button(deed, on_msg)) }</ul>
+            <ul class="offers">{ for actions.iter().map(|action| button(action, on_msg)) }</ul>
             <h3 ref={shapes} tabindex="-1">{ say("help-shapes") }</h3>
             <Legend lang={*lang} />
             <h3 ref={words} tabindex="-1">{ say("help-words") }</h3>
@@ -70,14 +70,14 @@ pub fn Help(HelpProps { lang, deeds, on_msg }: &HelpProps) -> Html {
     }
 }
 
-fn button(deed: &HelpButton, on_msg: &Callback<Msg>) -> Html {
-    let (does, on_msg) = (deed.does.clone(), on_msg.clone());
+fn button(action: &HelpButton, on_msg: &Callback<Msg>) -> Html {
+    let (does, on_msg) = (action.does.clone(), on_msg.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         on_msg.emit(Msg::Dialog(None));
         does.iter().cloned().for_each(|msg| on_msg.emit(msg));
     });
     html! {
-        <li><button class="offer" {onclick}><b>{ &deed.title }</b><span>{ &deed.says }</span></button></li>
+        <li><button class="offer" {onclick}><b>{ &action.title }</b><span>{ &action.says }</span></button></li>
     }
 }
 

@@ -8,7 +8,7 @@ use slotlab_ui_kit::{
 
 mod assignment;
 pub mod author;
-pub mod desk;
+pub mod classroom;
 pub mod drill;
 pub mod exercise;
 pub mod explanation;
@@ -22,3 +22,6 @@ pub mod opening;
 pub mod packed;
 pub mod paste;
 pub mod share;
+
+#[doc(hidden)]
+pub use self::classroom as desk;

@@ -6,6 +6,7 @@
 use crate::carry;
 use js_sys::{Function, Reflect};
 use slotlab_protocol::article::Article;
+use slotlab_protocol::effect::{Effect, Kept};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::console::HEIGHT;
 use slotlab_protocol::msg::storage::StorageMsg;
@@ -13,7 +14,6 @@ use slotlab_protocol::page::{Page, Theme};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::storage::StorageBackend;
 use slotlab_protocol::view::curve::Point;
-use slotlab_protocol::wish::{Kept, Wish};
 use slotlab_protocol::words::order::Gather;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsCast;
@@ -81,19 +81,19 @@ impl StorageBackend for Local {
 }
 
 /// Keeps or forgets something; a message if that failed, or if the session wants a confirmation.
-pub fn store(wish: Wish) -> Option<Msg> {
-    let done = match &wish {
-        Wish::Keep { key, value } => keep(always(), key, Some(value)),
-        Wish::Forget(key) => keep(always(), key, None),
-        Wish::Note { key, value } => keep(noted(), key, value.as_deref()),
-        Wish::Store(write) => always().is_some_and(|storage| write.apply(&mut Local(storage))),
+pub fn store(effect: Effect) -> Option<Msg> {
+    let done = match &effect {
+        Effect::Keep { key, value } => keep(always(), key, Some(value)),
+        Effect::Forget(key) => keep(always(), key, None),
+        Effect::Note { key, value } => keep(noted(), key, value.as_deref()),
+        Effect::Store(write) => always().is_some_and(|storage| write.apply(&mut Local(storage))),
         _ => true,
     };
-    match wish {
-        Wish::Store(write) if done => {
+    match effect {
+        Effect::Store(write) if done => {
             write.confirm.then_some(Msg::Storage(StorageMsg::Saved(write.key)))
         }
-        wish => (!done).then(|| Msg::NotKept { wish, full: always().is_some() }),
+        effect => (!done).then(|| Msg::NotKept { wish: effect, full: always().is_some() }),
     }
 }
 
@@ -169,7 +169,7 @@ pub fn page(kept: &Kept) -> Page {
 }
 
 /// Whether the page has a desk to itself: no frame of somebody's article, and no keyboard that would cover it.
-pub fn has_a_desk() -> bool {
+pub fn is_desktop() -> bool {
     let Some(window) = window() else { return false };
     let framed = window.top().ok().flatten().is_none_or(|top| top != window);
     !framed && prefers("(pointer: fine)")
@@ -242,16 +242,16 @@ pub fn focus_node(name: &str) {
 }
 
 /// Gives the focus to what the session wants to have it.
-pub fn go_to(wish: &Wish) {
-    match wish {
+pub fn go_to(effect: &Effect) {
+    match effect {
         _ if is_bystander() => {}
         // Whoever is on a node by keyboard is on the stage, and stays there.
-        Wish::Focus("stage") if node_in_focus().is_some() => {}
-        Wish::Focus(id) => focus(id),
-        Wish::Select(id) => select(id),
-        Wish::See(id) => see(id, false),
-        Wish::Read(id) => see(id, true),
-        Wish::Nodes if node_in_focus().is_none() => focus_first_node(),
+        Effect::Focus("stage") if node_in_focus().is_some() => {}
+        Effect::Focus(id) => focus(id),
+        Effect::Select(id) => select(id),
+        Effect::See(id) => see(id, false),
+        Effect::Read(id) => see(id, true),
+        Effect::Nodes if node_in_focus().is_none() => focus_first_node(),
         _ => {}
     }
 }
@@ -412,3 +412,6 @@ pub fn set_height(element: &NodeRef, height: f64) {
         let _ = element.style().set_property("height", &format!("{height:.0}px"));
     }
 }
+
+#[doc(hidden)]
+pub use self::is_desktop as has_a_desk;

@@ -2,7 +2,7 @@
 //! that closes.
 
 use crate::browser;
-use slotlab_protocol::wish::Wish;
+use slotlab_protocol::effect::Effect;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusEvent, HtmlElement, KeyboardEvent, Node};
 use yew::prelude::*;
@@ -86,7 +86,7 @@ pub fn use_cover(panel: &NodeRef, open: bool) {
             match before {
                 Some(before) if lost && before.is_connected() => give(Some(before)),
                 // A button of a card that is gone: back to the node that the card was about.
-                Some(_) if lost => browser::go_to(&Wish::Nodes),
+                Some(_) if lost => browser::go_to(&Effect::Nodes),
                 _ => {}
             }
         }

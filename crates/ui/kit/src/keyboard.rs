@@ -5,7 +5,7 @@
 use crate::browser;
 use slotlab_protocol::Down;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::view::deeds;
+use slotlab_protocol::view::actions;
 use slotlab_protocol::view::keymap::Keymap;
 use web_sys::KeyboardEvent;
 
@@ -59,7 +59,7 @@ pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
         return Some(Down::Msg(Msg::Prompt));
     }
     // A node's key acts on the one that has the focus, and on no other.
-    let node = browser::node_in_focus().filter(|_| deeds::is_key(&key));
+    let node = browser::node_in_focus().filter(|_| actions::is_key(&key));
     keymap.get(&key).map(Down::Msg).or_else(|| Some(Down::NodeKey { node: node?, key }))
 }
 
@@ -72,7 +72,7 @@ pub fn begins_a_command(event: &KeyboardEvent) -> bool {
     let is_taken = event.default_prevented()
         || browser::is_typing()
         || browser::is_on("[aria-modal=true], [aria-modal=true] *")
-        || deeds::is_key(&key) && browser::is_on(".menu, .menu *");
+        || actions::is_key(&key) && browser::is_on(".menu, .menu *");
     is_letter && is_plain && !is_taken
 }
 

@@ -2,6 +2,7 @@
 //!
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
+pub mod actions;
 pub mod browser;
 pub mod carry;
 pub mod choice;
@@ -9,7 +10,6 @@ pub mod choose;
 mod compat;
 #[doc(hidden)]
 pub mod course_bars;
-pub mod deeds;
 pub mod dialog;
 pub mod focus;
 pub mod glyph;
@@ -28,3 +28,6 @@ pub mod term;
 mod term_card;
 
 pub use compat::{parts, wire};
+
+#[doc(hidden)]
+pub use self::actions as deeds;

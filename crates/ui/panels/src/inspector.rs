@@ -1,6 +1,6 @@
 //! The Node panel: what can be done to the selected node, and what is known of it.
 
-use crate::deeds::Rows;
+use crate::actions::Rows;
 use crate::focus::{use_cover, use_page};
 use crate::icon::{Icon, IconView};
 use crate::keys::KeysTab;
@@ -50,7 +50,7 @@ pub fn InspectorView(props: &InspectorViewProps) -> Html {
             </aside>
         };
     };
-    let deeds = &inspector.deeds;
+    let actions = &inspector.deeds;
     html! {
         <aside class="insp" tabindex="-1" aria-label={say("inspector")} ref={frame}>
             <div class="insp-head">
@@ -60,13 +60,13 @@ pub fn InspectorView(props: &InspectorViewProps) -> Html {
                     onclick={on_msg.reform(|_| Msg::Deselect)}><IconView icon={Icon::Menu} /></button>
                 { close }
             </div>
-            if !deeds.join.is_empty() {
-                <div class="acts"><Rows deeds={deeds.join.clone()} {on_msg} /></div>
+            if !actions.join.is_empty() {
+                <div class="acts"><Rows deeds={actions.join.clone()} {on_msg} /></div>
             }
-            <div class="acts usual"><Rows deeds={deeds.first.clone()} {on_msg} /></div>
+            <div class="acts usual"><Rows deeds={actions.first.clone()} {on_msg} /></div>
             <details class="acts-more">
                 <summary>{ say("deeds-more") }</summary>
-                <div class="acts"><Rows deeds={deeds.more.clone()} {on_msg} /></div>
+                <div class="acts"><Rows deeds={actions.more.clone()} {on_msg} /></div>
             </details>
             if !inspector.whose.is_empty() { <p class="whose">{ &inspector.whose }</p> }
             <dl class="values">

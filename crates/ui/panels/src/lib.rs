@@ -2,7 +2,7 @@
 //!
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
-use slotlab_ui_kit::{browser, carry, choose, deeds, dialog, focus, icon, input, shared, term};
+use slotlab_ui_kit::{actions, browser, carry, choose, dialog, focus, icon, input, shared, term};
 
 pub mod console;
 pub mod editor;
@@ -11,14 +11,17 @@ pub mod indent;
 pub mod inspector;
 pub mod key_list;
 pub mod keys;
+pub mod lab_store;
 pub mod lines;
 pub mod more;
 pub mod name_field;
 pub mod prompt;
 pub mod rail;
-pub mod shelf;
 pub mod side_tabs;
 pub mod splitter;
 pub mod toast;
 pub mod top;
 mod why;
+
+#[doc(hidden)]
+pub use self::lab_store as shelf;

@@ -1,16 +1,16 @@
 //! The top bar: the lab, the state of the cluster, undo, panels, sharing, language, help.
 
 use crate::icon::{Icon, IconView};
+use crate::lab_store::LabButton;
 use crate::more::{AllTools, Languages, theme_switch};
 use crate::shared::Shared;
-use crate::shelf::LabButton;
 use crate::toast::UndoButton;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::page::{ConsoleTab, Dialog, Panel, Panels, Theme};
 use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::lab_store::LabMenu;
 use slotlab_protocol::view::partition::Choice;
-use slotlab_protocol::view::shelf::ShelfMenu;
 use slotlab_protocol::view::top::Top;
 use slotlab_protocol::view::undo::Undo;
 use slotlab_ui_kit::choice::ChoiceSelect;
@@ -22,7 +22,7 @@ pub struct TopBarProps {
     /// What to show.
     pub top: Shared<Top>,
     /// The open lab and the list of all.
-    pub shelf: Shared<ShelfMenu>,
+    pub shelf: Shared<LabMenu>,
     /// What can be taken back.
     pub undo: Shared<Undo>,
     /// Which panels are open.
@@ -48,7 +48,9 @@ pub struct TopBarProps {
 /// The top bar. What has no room in a narrow window is in the menu at its end.
 #[component]
 pub fn TopBar(props: &TopBarProps) -> Html {
-    let TopBarProps { top, shelf, undo, open, framed, learns, lang, theme, on_msg, .. } = props;
+    let TopBarProps {
+        top, shelf: lab_store, undo, open, framed, learns, lang, theme, on_msg, ..
+    } = props;
     let say = |id: &str| word(*lang, id);
     // Its panel has other tabs, too: one of them may be open.
     let log = if top.log { Msg::Panel(Panel::Console) } else { Msg::Console(ConsoleTab::Log) };
@@ -60,7 +62,7 @@ pub fn TopBar(props: &TopBarProps) -> Html {
                 if *learns {
                     { back(props.in_assignment, *lang, on_msg) }
                 } else {
-                    <LabButton shelf={shelf.clone()} lang={*lang} {on_msg} />
+                    <LabButton shelf={lab_store.clone()} lang={*lang} {on_msg} />
                 }
                 { server(&props.servers, *lang, on_msg) }
             </div>

@@ -1,16 +1,16 @@
 //! The card of a node: what can be done to it. Arrow keys go through it, the node's own keys work in it, and
 //! Escape or a press elsewhere closes it. The focus goes back to the node.
 
+use crate::actions::Rows;
 use crate::browser;
 use crate::controls::RingControls;
-use crate::deeds::Rows;
 use crate::focus::on_left;
 use crate::place::use_place;
 use crate::shared::Shared;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::Panel;
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::deeds;
+use slotlab_protocol::view::actions;
 use slotlab_protocol::view::menu::Menu;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
@@ -122,7 +122,7 @@ fn keys(
     on_msg: &Callback<Msg>,
     act: &Callback<Msg>,
 ) -> Callback<KeyboardEvent> {
-    let (frame, deeds) = (frame.clone(), menu.deeds.clone());
+    let (frame, actions) = (frame.clone(), menu.deeds.clone());
     let (on_msg, act) = (on_msg.clone(), act.clone());
     Callback::from(move |event: KeyboardEvent| {
         match event.key().as_str() {
@@ -131,7 +131,7 @@ fn keys(
             "ArrowDown" => step(&frame, 1),
             "ArrowUp" => step(&frame, -1),
             "Escape" => on_msg.emit(Msg::CloseMenu),
-            key => match deeds::by_key(&deeds, key) {
+            key => match actions::by_key(&actions, key) {
                 Some(msg) if !event.ctrl_key() && !event.meta_key() => act.emit(msg),
                 _ => return,
             },

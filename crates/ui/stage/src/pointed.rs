@@ -113,7 +113,7 @@ pub fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<Pointin
     let on_point = use_callback((), move |now: Pointing, ()| {
         let acts = *known.borrow();
         if let Some((what, by)) = now {
-            // The focus that comes back after a deed has nothing new to tell.
+            // The focus that comes back after an action has nothing new to tell.
             let again = told.borrow().is_some_and(|(known, then)| known == what && then != acts);
             if again && by == TipTrigger::Focus {
                 return;

@@ -3,12 +3,12 @@
 use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
+use slotlab_protocol::effect::Effect;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::application::ApplicationMsg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::application::{ApplicationView, OptionRow, SnippetView};
 use slotlab_protocol::view::partition::Choice;
-use slotlab_protocol::wish::Wish;
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons, segment};
 use yew::prelude::*;
 
@@ -51,7 +51,7 @@ pub(crate) fn panel(view: &ApplicationView, lang: Lang, on_msg: &Callback<Msg>) 
             <div class="model">{ for view.model.iter().skip(1).map(|text| html! { <p><RichText text={text.clone()} /></p> }) }</div>
             <div class="application-actions">
                 <button class="btn to-options" onclick={show_options}>{ word(lang, "application-to-options") }</button>
-                <div onclick={|_| browser::go_to(&Wish::See("stage"))}>{ buttons(&view.actions, on_msg) }</div>
+                <div onclick={|_| browser::go_to(&Effect::See("stage"))}>{ buttons(&view.actions, on_msg) }</div>
             </div>
         </article>
     }
@@ -60,7 +60,7 @@ pub(crate) fn panel(view: &ApplicationView, lang: Lang, on_msg: &Callback<Msg>) 
 /// In one column the options are below the picture and the replay.
 fn show_options(_: MouseEvent) {
     browser::focus("client-options");
-    browser::go_to(&Wish::Read("client-options"));
+    browser::go_to(&Effect::Read("client-options"));
 }
 
 fn options(view: &ApplicationView, lang: Lang, on_msg: &Callback<Msg>) -> Html {

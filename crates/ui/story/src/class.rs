@@ -15,6 +15,7 @@ use crate::telling::TellingView;
 use crate::term::RichText;
 use answer_form::AnswerForm;
 use present::CountedView;
+use slotlab_protocol::effect::Effect;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{ClassMsg, LessonLine};
 use slotlab_protocol::msg::lesson::LessonMsg;
@@ -24,7 +25,6 @@ use slotlab_protocol::view::class::{
 };
 use slotlab_protocol::view::lesson::LessonScreenView;
 use slotlab_protocol::view::telling::Telling;
-use slotlab_protocol::wish::Wish;
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
@@ -55,7 +55,7 @@ pub fn ClassPanel(props: &ClassPanelProps) -> Html {
     let has_broken_rule = matches!(&class.body, TaskView::Work { rules, solved: false, .. } if rules.iter().any(|it| !it.holds));
     use_effect_with(has_broken_rule, |is_broken| {
         if *is_broken {
-            browser::go_to(&Wish::See("rules"));
+            browser::go_to(&Effect::See("rules"));
         }
     });
     let pieces =

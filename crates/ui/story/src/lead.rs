@@ -1,9 +1,9 @@
 //! The text beside the stage. It says one thing at a time: what matters most now.
 
+use crate::actions::Rows;
 use crate::builder::Builder;
 use crate::class::ClassPanel;
 use crate::course::CourseOffer;
-use crate::deeds::Rows;
 use crate::hashing::HashSteps;
 use crate::hints::{client_side, notes, pace_buttons, watching};
 use crate::icon::{Icon, IconView};
@@ -19,10 +19,10 @@ use slotlab_protocol::msg::author::Draw;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::page::{Dialog, NarrationPace};
 use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::actions::Advice;
 use slotlab_protocol::view::builder::BuildView;
 use slotlab_protocol::view::caption::Caption;
 use slotlab_protocol::view::class::ClassView;
-use slotlab_protocol::view::deeds::Advice;
 use slotlab_protocol::view::hashing::HashView;
 use slotlab_protocol::view::hints::Hints;
 use slotlab_protocol::view::partition::PartitionNote;

@@ -2,7 +2,7 @@
 //!
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
-use slotlab_ui_kit::{browser, deeds, focus, icon, input, partition, shared, term};
+use slotlab_ui_kit::{actions, browser, focus, icon, input, partition, shared, term};
 
 mod application;
 pub mod branches;

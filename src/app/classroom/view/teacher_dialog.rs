@@ -1,52 +1,52 @@
 //! The teacher's dialog: what is handed out, the gradebook, and the details of one exercise.
 
-pub use slotlab_protocol::view::desk::{AssignmentForm, DeskView, progress};
+pub use slotlab_protocol::view::classroom::{AssignmentForm, ClassroomView, progress};
 
 use super::gradebook;
 use super::results::{COLUMNS, GradeRow, bars, csv, headline, rows};
 use crate::app::Session;
 use crate::app::classroom::gradebook::{SavedAssignment, exercise_key};
-use crate::app::classroom::{Desk, ExerciseNotice};
+use crate::app::classroom::{Classroom, ExerciseNotice};
 use crate::app::lessons::ClassMsg;
 use crate::app::sharing::view::{embed_snippets, qr, share_dialog};
 use crate::app::view::build::build;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Dialog;
 use crate::protocol::view::author::AuthorView;
-use crate::protocol::view::desk::HandOutView;
+use crate::protocol::view::classroom::HandOutView;
 use crate::say::{Lang, text, word};
 use crate::teach::assignment::MAX_EXERCISES;
 use crate::teach::{Handout, Homework, OWN, ParsedLesson, parse_exercise};
 use crate::words::order::Arrange;
 
 /// The desk, while it is open.
-pub fn draw(session: &Session) -> Option<DeskView> {
+pub fn draw(session: &Session) -> Option<ClassroomView> {
     if session.page.dialog != Some(Dialog::Desk) {
         return None;
     }
-    let (lang, desk) = (session.page.lang, &session.desk);
-    let chosen = desk.chosen.as_ref();
-    let handout = handout_link(desk);
+    let (lang, classroom) = (session.page.lang, &session.desk);
+    let chosen = classroom.chosen.as_ref();
+    let handout = handout_link(classroom);
     let link = handout.as_ref().map(|handout| format!("{}{handout}", session.page.address));
-    let (done, of) = (desk.marks.0.len(), desk.count());
-    let (by, turned) = desk.sorted;
+    let (done, of) = (classroom.marks.0.len(), classroom.count());
+    let (by, turned) = classroom.sorted;
     let columns = COLUMNS.iter().enumerate();
     let columns = columns.map(|(nth, id)| (word(lang, id), (nth == by).then_some(turned)));
-    let mut rows = chosen.map(|own| rows(lang, own, &desk.marks)).unwrap_or_default();
+    let mut rows = chosen.map(|own| rows(lang, own, &classroom.marks)).unwrap_or_default();
     sort(&mut rows, by);
     if turned {
         rows.reverse();
     }
-    let editor = desk.state.editor.as_ref().map(|(_, text)| text);
-    Some(DeskView {
-        exercises: exercises(desk, chosen.as_slice()),
+    let editor = classroom.state.editor.as_ref().map(|(_, text)| text);
+    Some(ClassroomView {
+        exercises: exercises(classroom, chosen.as_slice()),
         title: chosen.map(|own| own.title.clone()).unwrap_or_default(),
         handout: handout.unwrap_or_default(),
         only_here: embed_snippets::is_only_here(&session.page.address)
             .then(|| word(lang, "share-only-here")),
         present: chosen.map(|own| Msg::Class(ClassMsg::Present(own.id.clone()))),
-        is_own: desk.chosen_own().is_some(),
-        taken: desk.drawer.taken.as_ref().map(|own| {
+        is_own: classroom.chosen_own().is_some(),
+        taken: classroom.drawer.taken.as_ref().map(|own| {
             let args = [("title", own.title.as_str().into()), ("count", own.hand_ins.len().into())];
             text(lang, "desk-taken", &args)
         }),
@@ -57,19 +57,22 @@ pub fn draw(session: &Session) -> Option<DeskView> {
         }),
         link,
         says: status(session),
-        progress: desk.grader.progress(),
+        progress: classroom.grader.progress(),
         columns: columns.collect(),
         rows,
-        bars: chosen.filter(|_| done != 0).map(|own| bars(own, &desk.marks)).unwrap_or_default(),
+        bars: chosen
+            .filter(|_| done != 0)
+            .map(|own| bars(own, &classroom.marks))
+            .unwrap_or_default(),
         csv: match chosen.filter(|_| done != 0 && done == of) {
-            Some(own) => csv(lang, own, &desk.marks),
+            Some(own) => csv(lang, own, &classroom.marks),
             None => String::new(),
         },
-        assignment: desk.state.assignment.map(|index| assignment_form(lang, desk, index)),
-        last_assignment: desk.grader.book.assignments.len().saturating_sub(1),
+        assignment: classroom.state.assignment.map(|index| assignment_form(lang, classroom, index)),
+        last_assignment: classroom.grader.book.assignments.len().saturating_sub(1),
         editor: editor
             .map(|text| (text.clone(), parse_exercise(text).err().map(|why| why.says(lang)))),
-        exercise_notice: desk.exercise_notice.map(|notice| match notice {
+        exercise_notice: classroom.exercise_notice.map(|notice| match notice {
             ExerciseNotice::Reworded => word(lang, "editor-reworded"),
             ExerciseNotice::Regraded => word(lang, "editor-regraded"),
             ExerciseNotice::SavedAsNew => word(lang, "editor-saved-as-new"),
@@ -88,11 +91,11 @@ pub(crate) fn hand_out(session: &Session, author: Option<&AuthorView>) -> HandOu
 }
 
 #[inline(never)]
-fn options(desk: &Desk) -> HandOutView {
-    let Some(index) = desk.state.assignment else { return HandOutView::default() };
-    let individual = desk.grader.catalog.all().filter(|it| it.is_individual());
+fn options(classroom: &Classroom) -> HandOutView {
+    let Some(index) = classroom.state.assignment else { return HandOutView::default() };
+    let individual = classroom.grader.catalog.all().filter(|it| it.is_individual());
     build!(HandOutView {
-        withholds_solutions: desk
+        withholds_solutions: classroom
             .grader
             .book
             .assignments
@@ -103,12 +106,12 @@ fn options(desk: &Desk) -> HandOutView {
 }
 
 fn status(session: &Session) -> String {
-    let (lang, desk, class) = (session.page.lang, &session.desk, &session.class);
-    match &desk.chosen {
-        _ if desk.found_none => word(lang, "grade-none"),
-        Some(_) if desk.count() == 0 => word(lang, "desk-empty"),
-        Some(own) => headline(lang, own, &desk.marks),
-        None if desk.count() == 0 => word(lang, "desk-choose"),
+    let (lang, classroom, class) = (session.page.lang, &session.desk, &session.class);
+    match &classroom.chosen {
+        _ if classroom.found_none => word(lang, "grade-none"),
+        Some(_) if classroom.count() == 0 => word(lang, "desk-empty"),
+        Some(own) => headline(lang, own, &classroom.marks),
+        None if classroom.count() == 0 => word(lang, "desk-choose"),
         None if class.library().is_empty() && !class.failed => word(lang, "map-loading"),
         None => word(lang, "desk-unknown"),
     }
@@ -116,8 +119,8 @@ fn status(session: &Session) -> String {
 
 /// Every exercise, the teacher's own first: its key, its title, and whether it is among `chosen`.
 /// Excerpts of the course and earlier editions are listed once they are assigned or handed in.
-fn exercises(desk: &Desk, chosen: &[&ParsedLesson]) -> Vec<(String, String, bool)> {
-    let (catalog, book) = (&desk.grader.catalog, &desk.grader.book);
+fn exercises(classroom: &Classroom, chosen: &[&ParsedLesson]) -> Vec<(String, String, bool)> {
+    let (catalog, book) = (&classroom.grader.catalog, &classroom.grader.book);
     let assigned = book.assignments.iter().flat_map(|assignment| &assignment.exercises);
     let keys = assigned.chain(book.entries.iter().map(|entry| &entry.exercise));
     let used = keys.filter_map(|key| catalog.find(key));
@@ -144,17 +147,17 @@ fn handout(exercise: &ParsedLesson) -> Handout {
 }
 
 /// The link of the assignment or the exercise that is handed out, from the `#` on. An exercise with unsaved edits has none.
-fn handout_link(desk: &Desk) -> Option<String> {
-    let Some(index) = desk.state.assignment else {
-        let exercise = desk.chosen.as_ref()?;
+fn handout_link(classroom: &Classroom) -> Option<String> {
+    let Some(index) = classroom.state.assignment else {
+        let exercise = classroom.chosen.as_ref()?;
         let is_edited = |(digest, text): &(String, String)| {
             *digest == exercise.digest && *text != exercise.text
         };
-        return (!desk.state.editor.as_ref().is_some_and(is_edited))
+        return (!classroom.state.editor.as_ref().is_some_and(is_edited))
             .then(|| handout(exercise).to_link());
     };
-    let saved = desk.grader.book.assignments.get(index)?;
-    let handouts: Vec<Handout> = assigned(desk, saved).into_iter().map(handout).collect();
+    let saved = classroom.grader.book.assignments.get(index)?;
+    let handouts: Vec<Handout> = assigned(classroom, saved).into_iter().map(handout).collect();
     let assignment = Homework {
         id: saved.id,
         withholds_solutions: saved.withholds_solutions,
@@ -163,14 +166,14 @@ fn handout_link(desk: &Desk) -> Option<String> {
     (!assignment.exercises.is_empty()).then(|| assignment.to_link())
 }
 
-fn assigned<'a>(desk: &'a Desk, assignment: &SavedAssignment) -> Vec<&'a ParsedLesson> {
-    assignment.exercises.iter().filter_map(|key| desk.grader.catalog.find(key)).collect()
+fn assigned<'a>(classroom: &'a Classroom, assignment: &SavedAssignment) -> Vec<&'a ParsedLesson> {
+    assignment.exercises.iter().filter_map(|key| classroom.grader.catalog.find(key)).collect()
 }
 
-fn assignment_form(lang: Lang, desk: &Desk, index: usize) -> AssignmentForm {
-    let all = &desk.grader.book.assignments;
+fn assignment_form(lang: Lang, classroom: &Classroom, index: usize) -> AssignmentForm {
+    let all = &classroom.grader.book.assignments;
     let open = all.get(index).cloned().unwrap_or_default();
-    let assigned = assigned(desk, &open);
+    let assigned = assigned(classroom, &open);
     let name = |(nth, saved): (usize, &SavedAssignment)| match saved.title.trim() {
         "" => text(lang, "hand-out-untitled", &[("nth", (nth + 1).into())]),
         title => title.to_owned(),
@@ -185,7 +188,7 @@ fn assignment_form(lang: Lang, desk: &Desk, index: usize) -> AssignmentForm {
     AssignmentForm {
         saved: all.iter().enumerate().map(name).collect(),
         index: index.min(all.len()),
-        exercises: exercises(desk, &assigned),
+        exercises: exercises(classroom, &assigned),
         is_full: MAX_EXERCISES <= open.exercises.len(),
         summary: match assigned.len() {
             0 => text(lang, "hand-out-choose", &[("most", MAX_EXERCISES.into())]),
@@ -203,3 +206,6 @@ fn sort(rows: &mut [GradeRow], by: usize) {
         _ => rows.arrange_by(|row| row.cells()[by].to_lowercase()),
     }
 }
+
+#[doc(hidden)]
+pub use self::ClassroomView as DeskView;

@@ -263,7 +263,7 @@ pub fn fix(run: &Run) -> Option<String> {
     let address = address::for_a_cluster(world.spec()).into_iter().nth(place)?;
     let log = run.log();
     let last = until(run.index().typed(), log.len()).last().map(|&place| &log[place].what);
-    let deed = match last {
+    let action = match last {
         // What it refuses it says itself, and what it would cost to insist.
         Some(What::Action(Action::Shell { line, .. })) if line.contains("--cluster fix") => {
             return None;
@@ -271,7 +271,7 @@ pub fn fix(run: &Run) -> Option<String> {
         Some(What::Action(Action::Shell { line, .. })) if line.contains("--cluster check") => "fix",
         _ => "check",
     };
-    Some(format!("redis-cli --cluster {deed} {address}"))
+    Some(format!("redis-cli --cluster {action} {address}"))
 }
 
 /// After a key was written one reads it; before that, one writes it.

@@ -1,6 +1,6 @@
 //! The lab that is open, and the list of all labs: ready ones and one's own.
 
-pub use slotlab_protocol::view::shelf::{LabListing, Mine, Ready, ShelfMenu};
+pub use slotlab_protocol::view::lab_store::{LabListing, LabMenu, Mine, Ready};
 
 use crate::app::Session;
 use crate::app::labs::ids::{LabId, Spot};
@@ -14,7 +14,7 @@ use crate::say::{Lang, text, word};
 use crate::words::Time;
 
 /// The labs of a session.
-pub fn draw(session: &Session) -> ShelfMenu {
+pub fn draw(session: &Session) -> LabMenu {
     let (lang, open) = (session.page.lang, session.shelf.open());
     let name = session.shelf.get(open.lab).map(|lab| lab.title(lang)).unwrap_or_default();
     let unreadable = |(key, error): (&str, &ReadError)| {
@@ -27,7 +27,7 @@ pub fn draw(session: &Session) -> ShelfMenu {
         storage: storage_status(lang, session),
         unreadable: session.storage.unreadable().into_iter().map(unreadable).collect(),
     });
-    ShelfMenu { name, list, unsaved: session.storage.has_unsaved() || session.has_unsaved_run() }
+    LabMenu { name, list, unsaved: session.storage.has_unsaved() || session.has_unsaved_run() }
 }
 
 fn storage_status(lang: Lang, session: &Session) -> String {
@@ -116,3 +116,6 @@ fn ago(lang: Lang, date: u64, now: u64) -> String {
     };
     text(lang, id, &[("count", count.into())])
 }
+
+#[doc(hidden)]
+pub use self::LabMenu as ShelfMenu;

@@ -9,7 +9,7 @@ use crate::protocol::internal::COPY_CONF;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lab::Change;
 use crate::protocol::page::{Panel, Topic};
-use crate::protocol::view::deeds::{Advice, NodeButton};
+use crate::protocol::view::actions::{Advice, NodeButton};
 use crate::protocol::view::partition::Choice;
 use crate::say::{Lang, text, word};
 use crate::shapes::Spec;

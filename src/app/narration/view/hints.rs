@@ -107,8 +107,8 @@ fn nearest_version(session: &Session, run: &Run) -> Option<Rich> {
         .diagnostics
         .iter()
         .find(|diagnostic| diagnostic.code == Code::ImageOther)?;
-    let is_new =
-        run.deeds() == 0 && server_choice::read(session.bench.files()) == Some(ServerChoice::Image);
+    let is_new = run.user_actions() == 0
+        && server_choice::read(session.bench.files()) == Some(ServerChoice::Image);
     is_new.then(|| Rich::of(&diagnostic.told(session.page.lang).says))
 }
 

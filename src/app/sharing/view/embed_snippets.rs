@@ -71,7 +71,7 @@ impl<'a> Embedded<'a> {
     ) -> Embedded<'a> {
         let article = &chosen.article;
         let free = article.lesson.is_empty();
-        let untouched = free && session.run.as_ref().is_some_and(|run| run.deeds() == 0);
+        let untouched = free && session.run.as_ref().is_some_and(|run| run.user_actions() == 0);
         let ready =
             labs::ready(session.bench.files()).filter(|_| untouched).map(|ready| ready.name);
         let shown = Control::ALL.into_iter().filter(|control| !article.without.contains(control));

@@ -5,7 +5,7 @@ pub use slotlab_protocol::view::share::{GuestCard, OpeningView, Share};
 use super::embed_snippets;
 use crate::app::Session;
 use crate::app::labs::opening::Opening;
-use crate::app::labs::store::ShelfMsg;
+use crate::app::labs::store::LabStoreMsg;
 use crate::app::navigation::address::Audience;
 use crate::app::playback::view::time_format::seconds;
 use crate::app::run::Run;
@@ -18,7 +18,7 @@ use crate::script;
 use crate::timeline::link::{LONGEST_LINK, MAX_CHAT_LINK};
 
 /// So much of what a student did is said beside their run.
-const MAX_DEEDS: usize = 4;
+const MAX_ACTIONS: usize = 4;
 /// What takes no longer than this is not announced, in wall microseconds.
 const SOON_US: u64 = 300_000;
 
@@ -98,11 +98,11 @@ pub fn guest(session: &Session) -> Option<GuestCard> {
         greeting: (guest.greets && session.what_if.watching.is_none()).then(|| {
             match &guest.student {
                 Some((name, way)) => {
-                    let more = if MAX_DEEDS < way.len() { " …" } else { "" };
+                    let more = if MAX_ACTIONS < way.len() { " …" } else { "" };
                     let way = if way.is_empty() {
                         word(lang, "grade-nothing")
                     } else {
-                        way[..way.len().min(MAX_DEEDS)].join(" → ") + more
+                        way[..way.len().min(MAX_ACTIONS)].join(" → ") + more
                     };
                     let at = seconds(run.zero(), guest.at);
                     text(
@@ -123,7 +123,7 @@ pub fn guest(session: &Session) -> Option<GuestCard> {
             lang,
             if session.bench.is_blank() { "guest-no-files" } else { "guest-came-with-files" },
         ),
-        back: guest.before.map(|lab| Msg::Shelf(ShelfMsg::Go(lab))),
+        back: guest.before.map(|lab| Msg::Shelf(LabStoreMsg::Go(lab))),
         same: guest
             .same
             .map(|same| (same, word(lang, if same { "guest-same" } else { "guest-differs" }))),

@@ -271,28 +271,28 @@ mod tests {
     #[test]
     fn words_go_to_the_next_place_when_the_best_is_taken() {
         let (disc, center) = (Point { x: 100.0, y: 100.0 }, Point { x: 0.0, y: 100.0 });
-        let mut desk = LabelLayout::new(300.0, 200.0);
-        desk.keep_disc(disc, 20.0);
+        let mut classroom = LabelLayout::new(300.0, 200.0);
+        classroom.keep_disc(disc, 20.0);
         let spots = around(disc, 20.0, center);
-        let first = desk.place(&words("first"), &spots).expect("there is room");
-        let second = desk.place(&words("second"), &spots).expect("there is more room");
+        let first = classroom.place(&words("first"), &spots).expect("there is room");
+        let second = classroom.place(&words("second"), &spots).expect("there is more room");
         assert!(!first.area.meets(&second.area), "{first:?} {second:?}");
         assert!(disc.x < first.area.x, "the best place looks away from the middle");
     }
 
     #[test]
     fn words_without_a_free_place_are_left_out() {
-        let mut desk = LabelLayout::new(60.0, 20.0);
+        let mut classroom = LabelLayout::new(60.0, 20.0);
         let spots = around(Point { x: 30.0, y: 10.0 }, 8.0, Point::default());
-        assert_eq!(desk.place(&words("far too long for this"), &spots), None);
+        assert_eq!(classroom.place(&words("far too long for this"), &spots), None);
     }
 
     #[test]
     fn words_lie_on_a_rail_only_if_nothing_else_is_free() {
         let (disc, center) = (Point { x: 100.0, y: 100.0 }, Point { x: 0.0, y: 100.0 });
-        let mut desk = LabelLayout::new(300.0, 200.0);
-        desk.avoid(Point { x: 120.0, y: 100.0 }, Point { x: 300.0, y: 100.0 });
-        let label = desk.place(&words("beside"), &around(disc, 20.0, center)).expect("room");
+        let mut classroom = LabelLayout::new(300.0, 200.0);
+        classroom.avoid(Point { x: 120.0, y: 100.0 }, Point { x: 300.0, y: 100.0 });
+        let label = classroom.place(&words("beside"), &around(disc, 20.0, center)).expect("room");
         assert!(label.area.distance(Point { x: 150.0, y: 100.0 }) > 0.0, "{label:?}");
     }
 }

@@ -232,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn the_desk_ring_has_the_measures_of_the_design() {
+    fn the_classroom_ring_has_the_measures_of_the_design() {
         let layout = Layout::new(1040.0, 660.0, &three_shards(), &[]);
         let ring = layout.ring;
         assert!((222.0..240.0).contains(&ring.radius), "{ring:?}");

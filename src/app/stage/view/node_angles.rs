@@ -97,22 +97,22 @@ fn masters(parts: &[FutureRole]) -> Vec<(f64, usize)> {
     masters.rotate_left((widest + 1) % count);
     let from = masters[0].0;
     let apart = APART.min(360.0 / count as f64);
-    let wished: Vec<f64> = masters
+    let requested: Vec<f64> = masters
         .iter()
         .enumerate()
         .map(|(nth, (angle, _))| (angle - from).rem_euclid(360.0) - apart * nth as f64)
         .collect();
-    for (nth, angle) in rising(&wished).into_iter().enumerate() {
+    for (nth, angle) in rising(&requested).into_iter().enumerate() {
         masters[nth].0 = (from + angle + apart * nth as f64).rem_euclid(360.0);
     }
     masters
 }
 
 /// The nearest numbers that do not fall: those that would are each other's mean.
-fn rising(wished: &[f64]) -> Vec<f64> {
+fn rising(requested: &[f64]) -> Vec<f64> {
     let mut runs: Vec<(f64, usize)> = Vec::new();
-    for &wish in wished {
-        runs.push((wish, 1));
+    for &effect in requested {
+        runs.push((effect, 1));
         while let [.., (a, n), (b, m)] = runs[..]
             && b < a
         {

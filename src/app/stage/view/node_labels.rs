@@ -37,11 +37,11 @@ pub(crate) struct Note {
 }
 
 /// The names that have no room in their discs.
-pub(crate) fn names(discs: &[Disc], ring: &Ring, desk: &mut LabelLayout) -> Vec<Label> {
+pub(crate) fn names(discs: &[Disc], ring: &Ring, classroom: &mut LabelLayout) -> Vec<Label> {
     let outside = discs.iter().filter(|disc| disc.face.is_none());
     let label = |disc: &Disc| {
         let line = LabelLine::new(disc.name.clone(), Typeface::MonoSmall, "");
-        desk.place(
+        classroom.place(
             &LabelWords::new(vec![line]).beside(disc.at),
             &around(disc.at, disc.reach(), ring.center),
         )
@@ -54,7 +54,7 @@ pub(crate) fn place(
     notes: &[Note],
     loud: bool,
     ring: &Ring,
-    desk: &mut LabelLayout,
+    classroom: &mut LabelLayout,
     labels: &mut Vec<Label>,
 ) {
     for note in notes.iter().filter(|note| note.loud == loud) {
@@ -63,7 +63,7 @@ pub(crate) fn place(
         let (words, shorter) = (&note.words, note.words.shorter());
         let beside = [Some(words.off_ring()), shorter.as_ref().map(LabelWords::off_ring)];
         let ways = beside.into_iter().chain([Some(words.clone()), shorter]);
-        labels.extend(ways.flatten().find_map(|words| desk.place(&words, &spots)));
+        labels.extend(ways.flatten().find_map(|words| classroom.place(&words, &spots)));
     }
 }
 

@@ -7,7 +7,7 @@
 pub(crate) mod saved;
 
 use super::page_steps::PageSteps;
-use super::user_action::Deed;
+use super::user_action::UserAction;
 use crate::app::controls::slot_migration::Arrival;
 use crate::app::labs::editor::BenchSnapshot;
 use crate::app::labs::ids::{LabId, Spot};
@@ -36,7 +36,7 @@ pub(crate) enum Transition {
     Files(Box<BenchSnapshot>),
     /// A lab's name as it was.
     Name(LabId, String),
-    /// A lab as it was on the shelf, if it was there; and what was open then.
+    /// A lab as it was on the lab store, if it was there; and what was open then.
     Lab { id: LabId, lab: Option<Box<Lab>>, open: Spot },
 }
 
@@ -57,7 +57,7 @@ impl Transition {
 /// Something that was done, or taken back.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct UndoStep {
-    pub(crate) deed: Deed,
+    pub(crate) deed: UserAction,
     pub(crate) way: Transition,
 }
 
@@ -90,7 +90,7 @@ pub struct Past {
     pub(crate) page: PageSteps,
     /// What is said of it, since when, in milliseconds on the wall.
     pub(crate) said: Option<(UndoToast, u64)>,
-    /// Where that is kept which was undone when the last deed was done.
+    /// Where that is kept which was undone when the last action was done.
     kept: Option<BranchId>,
 }
 
@@ -106,23 +106,23 @@ impl Past {
         Past { done, undone, ..Past::default() }
     }
     /// What undo would take back.
-    pub fn last(&self) -> Option<&Deed> {
+    pub fn last(&self) -> Option<&UserAction> {
         self.done.last().map(|step| &step.deed)
     }
     /// What redo would do again.
-    pub fn next(&self) -> Option<&Deed> {
+    pub fn next(&self) -> Option<&UserAction> {
         self.undone.last().map(|step| &step.deed)
     }
-    /// The branch that the deed parted from which was just done, if that was in the past. What was done again has a
+    /// The branch that the action parted from which was just done, if that was in the past. What was done again has a
     /// branch to go back to as well, but that one was put aside.
     pub fn parted(&self) -> Option<BranchId> {
         match (self.said()?, self.done.last()?) {
-            (UndoToast::Done, UndoStep { deed: Deed::Switched(_), .. }) => None,
+            (UndoToast::Done, UndoStep { deed: UserAction::Switched(_), .. }) => None,
             (UndoToast::Done, UndoStep { way: Transition::Lane { to, .. }, .. }) => Some(*to),
             _ => None,
         }
     }
-    /// The branch of what had been taken back before the deed that was just done.
+    /// The branch of what had been taken back before the action that was just done.
     pub fn kept(&self) -> Option<BranchId> {
         self.kept.filter(|_| self.said() == Some(UndoToast::Done))
     }
@@ -161,7 +161,7 @@ impl Past {
         match self.said() {
             Some(UndoToast::Asked) => true,
             Some(UndoToast::Done) => {
-                matches!(self.last(), Some(Deed::Acted(_) | Deed::Slots { .. }))
+                matches!(self.last(), Some(UserAction::Acted(_) | UserAction::Slots { .. }))
             }
             _ => false,
         }

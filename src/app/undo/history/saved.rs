@@ -5,7 +5,7 @@
 
 use super::{Past, UndoStep};
 use crate::app::labs::ids::LabId;
-use crate::app::undo::user_action::Deed;
+use crate::app::undo::user_action::UserAction;
 use crate::timeline::link::{pack_version, unpack_version};
 use std::collections::BTreeMap;
 
@@ -45,7 +45,7 @@ impl Past {
     }
     /// Whether anything was done but opening the lab.
     pub(crate) fn has_work(&self) -> bool {
-        self.done.iter().chain(&self.undone).any(|step| step.deed != Deed::Opened)
+        self.done.iter().chain(&self.undone).any(|step| step.deed != UserAction::Opened)
     }
 }
 

@@ -45,7 +45,7 @@ pub(super) fn add<'a>(
             ..button(lang, "what-if-use-advice", WhatIfMsg::Choose(CLIENT_OPTION.into(), options))
         }));
     }
-    let now = session.run.as_ref().map(|run| (run.life(), run.deeds()));
+    let now = session.run.as_ref().map(|run| (run.life(), run.user_actions()));
     let applied = session
         .what_if
         .applied

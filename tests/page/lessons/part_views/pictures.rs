@@ -315,10 +315,10 @@ fn a_fact_of_the_question_is_drawn_before_the_answer() {
 fn the_menu_begins_with_the_actions_that_repair_a_placement() {
     let mut tab = built_in("replica-placement", 3);
     tab.send(Msg::Pick(tab.node("host-1b")));
-    let deeds = tab.view().menu.expect("its menu").deeds;
-    let labels: Vec<_> = deeds.first.iter().map(|it| &it.label).collect();
+    let actions = tab.view().menu.expect("its menu").deeds;
+    let labels: Vec<_> = actions.first.iter().map(|it| &it.label).collect();
     assert_eq!(labels, ["Replicate host-2a", "Replicate host-3a"]);
-    assert_eq!(deeds.more[0].label, "CLUSTER FAILOVER");
+    assert_eq!(actions.more[0].label, "CLUSTER FAILOVER");
 }
 
 #[test]

@@ -1,11 +1,11 @@
 //! The page's address and its entries in the browser's history.
 
 use js_sys::Array;
+use slotlab_protocol::effect::Visit;
 use slotlab_protocol::msg::class::{ASSIGNMENT, EXERCISE, HAND_IN};
 use slotlab_protocol::msg::feedback::FEEDBACK;
 use slotlab_protocol::shapes::history::MARK;
 use slotlab_protocol::view::navigation::{QUERY_NAMES, what_if_option};
-use slotlab_protocol::wish::Visit;
 use wasm_bindgen::JsValue;
 use web_sys::{Location, UrlSearchParams};
 

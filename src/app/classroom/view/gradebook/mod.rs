@@ -29,12 +29,12 @@ type RunOwners<'a> = BTreeMap<(usize, u64), Vec<&'a str>>;
 
 /// The open gradebook.
 pub(crate) fn draw(session: &Session) -> GradebookView {
-    let (lang, desk) = (session.page.lang, &session.desk);
-    let (grader, book) = (&desk.grader, &desk.grader.book);
+    let (lang, classroom) = (session.page.lang, &session.desk);
+    let (grader, book) = (&classroom.grader, &classroom.grader.book);
     let table = grader.table();
     let titles = titles(lang, grader, &table);
     let rows = rows(lang, grader, &table, &titles);
-    let chosen = desk.chosen.as_ref().map(|exercise| exercise.digest.as_str());
+    let chosen = classroom.chosen.as_ref().map(|exercise| exercise.digest.as_str());
     let columns =
         table.columns.iter().zip(&titles).map(|((digest, exercise), title)| ScoreColumn {
             title: title.clone(),
@@ -45,7 +45,7 @@ pub(crate) fn draw(session: &Session) -> GradebookView {
         "" => text(lang, "gradebook-untitled", &[("nth", (nth + 1).into())]),
         title => title.to_owned(),
     };
-    let books = desk.books.iter().enumerate();
+    let books = classroom.books.iter().enumerate();
     let is_loading = session.class.library().is_empty() && !session.class.failed;
     let is_complete = !is_loading && !rows.is_empty() && rows.iter().all(|it| it.total.is_some());
     let is_unknown = table.columns.iter().any(|(_, exercise)| exercise.is_none()) && !is_loading;
@@ -55,14 +55,18 @@ pub(crate) fn draw(session: &Session) -> GradebookView {
         books: books.map(|(nth, (id, title))| (*id, name(nth, title), *id == book.id)).collect(),
         title: book.title.clone(),
         roster: book.roster.clone(),
-        summary: if desk.found_none { word(lang, "grade-none") } else { summary(lang, &table) },
+        summary: if classroom.found_none {
+            word(lang, "grade-none")
+        } else {
+            summary(lang, &table)
+        },
         warnings: warnings.iter().filter(|it| it.1).map(|(id, _)| word(lang, id)).collect(),
         account: account::headline(lang, grader),
         problems: if is_loading { Vec::new() } else { account::problems(lang, grader) },
         columns: columns.collect(),
         csv: if is_complete { csv_of(&cells(lang, &titles, &rows, false)) } else { String::new() },
         rows,
-        deleted: desk
+        deleted: classroom
             .state
             .deleted
             .as_ref()

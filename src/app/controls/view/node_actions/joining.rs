@@ -53,12 +53,12 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
         ("slots", usize::from(slots).into()),
         ("due", usize::from(due).into()),
     ];
-    let deeds = deeds(lang, run, members, member);
+    let actions = actions(lang, run, members, member);
     let mut says = text(lang, says, &args);
-    if let Some(fix) = deeds.first().filter(|it| stand == Stand::Open && it.msg.is_none()) {
+    if let Some(fix) = actions.first().filter(|it| stand == Stand::Open && it.msg.is_none()) {
         says = format!("{says} {}", fix.says);
     }
-    Some(Advice { says, deeds })
+    Some(Advice { says, deeds: actions })
 }
 
 /// Whether it is being drained, or was removed on purpose.
@@ -71,7 +71,12 @@ fn is_leaving(session: &Session, run: &Run, member: &Member) -> bool {
 }
 
 /// What brings a server further on its way into the cluster.
-pub(super) fn deeds(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<NodeButton> {
+pub(super) fn actions(
+    lang: Lang,
+    run: &Run,
+    members: &Members,
+    member: &Member,
+) -> Vec<NodeButton> {
     let Some(stand) = stand(run, members, member) else { return Vec::new() };
     let Some(door) = insider(members, member) else { return Vec::new() };
     let address = |member: &Member| address(run.world(), member.ix);

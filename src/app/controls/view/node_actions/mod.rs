@@ -12,7 +12,7 @@ mod new_address;
 mod repair;
 mod replicate;
 
-pub use slotlab_protocol::view::deeds::{Advice, Deeds, NodeButton, by_key, is_key};
+pub use slotlab_protocol::view::actions::{Advice, NodeActions, NodeButton, by_key, is_key};
 
 use crate::app::Session;
 use crate::app::controls::drain;
@@ -41,7 +41,7 @@ pub fn advice(session: &Session, members: &Members) -> Option<Advice> {
 const JUMP: i64 = 60_000;
 
 /// What can be done to a node now.
-pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
+pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> NodeActions {
     let at = At { lang, run, members, member, container: run.container_name(member.ix) };
     let first = match member.state {
         ProcessState::Off => vec![at.restart(), at.isolate(), at.kill(), at.pause()],
@@ -56,29 +56,39 @@ pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
         .chain(of_container.into_iter().flatten())
         .chain(of_host)
         .chain(new_address::buttons(&at));
-    Deeds {
+    NodeActions {
         first,
         more: at.role_changes().chain(others).collect(),
-        join: joining::deeds(lang, run, members, member),
+        join: joining::actions(lang, run, members, member),
     }
 }
 
 /// The same actions, with the role changes on the menu's first page and all faults on the second.
 #[inline(never)]
-pub(super) fn roles_first(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
+pub(super) fn roles_first(
+    lang: Lang,
+    run: &Run,
+    members: &Members,
+    member: &Member,
+) -> NodeActions {
     let at = At { lang, run, members, member, container: run.container_name(member.ix) };
-    let Deeds { first, mut more, join } = of(lang, run, members, member);
+    let NodeActions { first, mut more, join } = of(lang, run, members, member);
     let first = more.splice(..at.role_changes().count(), first).collect();
-    Deeds { first, more, join }
+    NodeActions { first, more, join }
 }
 
 /// The same, with only a replica's other masters on the first page.
 #[inline(never)]
-pub(super) fn replicate_first(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
-    let mut deeds = roles_first(lang, run, members, member);
-    let failover = deeds.first.remove(0);
-    deeds.more.insert(0, failover);
-    deeds
+pub(super) fn replicate_first(
+    lang: Lang,
+    run: &Run,
+    members: &Members,
+    member: &Member,
+) -> NodeActions {
+    let mut actions = roles_first(lang, run, members, member);
+    let failover = actions.first.remove(0);
+    actions.more.insert(0, failover);
+    actions
 }
 
 /// What a key does to the node with this name, if it does anything.
@@ -142,10 +152,10 @@ impl At<'_> {
         all.iter().map(|&ix| self.run.name_of(ix)).collect::<Vec<_>>().join(", ")
     }
 
-    fn deed(&self, row: Row<'_>) -> NodeButton {
-        self.deed_with(row, &[])
+    fn action(&self, row: Row<'_>) -> NodeButton {
+        self.action_with(row, &[])
     }
-    fn deed_with(&self, row: Row<'_>, others: &[ContainerIx]) -> NodeButton {
+    fn action_with(&self, row: Row<'_>, others: &[ContainerIx]) -> NodeButton {
         debug_assert!(row.key.is_empty() || is_key(row.key), "the page takes it for typing");
         let args = [
             ("who", Arg::from(self.member.name.as_str())),
@@ -162,7 +172,7 @@ impl At<'_> {
         }
     }
     fn danger(&self, row: Row<'_>, others: &[ContainerIx]) -> NodeButton {
-        NodeButton { danger: true, ..self.deed_with(row, others) }
+        NodeButton { danger: true, ..self.action_with(row, others) }
     }
 
     /// A real signal to a container's main process ends the container too, which is [`At::crash`].
@@ -191,7 +201,7 @@ impl At<'_> {
         };
         let silent = (!paused && !self.member.answers()).then_some("act-why-not-running");
         let command = self.signal(signal);
-        self.deed(Row { key: "P", label, says, command, why_not: silent, msg: Msg::Act(action) })
+        self.action(Row { key: "P", label, says, command, why_not: silent, msg: Msg::Act(action) })
     }
 
     fn restart(&self) -> NodeButton {
@@ -211,10 +221,10 @@ impl At<'_> {
             let command =
                 format!("docker start {} {}", self.run.container_name(owner), self.container);
             let msg = Msg::Say(command.clone());
-            return self.deed(Row { key: "R", label, says, command, why_not: None, msg });
+            return self.action(Row { key: "R", label, says, command, why_not: None, msg });
         }
         let command = format!("docker {verb} {}", self.container);
-        self.deed(Row { key: "R", label, says, command, why_not: None, msg: Msg::Act(action) })
+        self.action(Row { key: "R", label, says, command, why_not: None, msg: Msg::Act(action) })
     }
 
     fn isolate(&self) -> NodeButton {
@@ -224,7 +234,7 @@ impl At<'_> {
             ("act-isolate", "deed-isolate-says", "-A")
         };
         let command = format!("iptables {flag} INPUT -j DROP; iptables {flag} OUTPUT -j DROP");
-        self.deed(Row {
+        self.action(Row {
             key: "I",
             label,
             says,
@@ -320,7 +330,7 @@ impl At<'_> {
         let commands = commands.unwrap_or_default();
         let says = if 1 < commands.len() { "drain-says" } else { "drain-says-empty" };
         let (command, msg) = (commands.join(" && "), Msg::Drain(self.ix()));
-        self.deed(Row { key: "", label: "drain", says, command, why_not, msg })
+        self.action(Row { key: "", label: "drain", says, command, why_not, msg })
     }
 
     fn disk(&self) -> NodeButton {
@@ -359,7 +369,7 @@ impl At<'_> {
             ),
         };
         let msg = Msg::Act(Action::Clock { node: self.ix(), change });
-        self.deed(Row { key: "", label, says, command: command.into(), why_not: None, msg })
+        self.action(Row { key: "", label, says, command: command.into(), why_not: None, msg })
     }
 
     /// Whoever wants to relieve a master looks for that at the master; the command goes to its replica all the same.
@@ -371,7 +381,7 @@ impl At<'_> {
         let heir = self.members.0.iter().find(follows).filter(|_| self.member.answers())?.ix;
         let command = format!("{} cluster failover", shell_to(self.run.world(), heir));
         let (label, says, msg) = ("act-hand-over", "act-hand-over-says", Msg::Say(command.clone()));
-        Some(self.deed_with(Row { key: "", label, says, command, why_not: None, msg }, &[heir]))
+        Some(self.action_with(Row { key: "", label, says, command, why_not: None, msg }, &[heir]))
     }
 
     fn failover(&self) -> NodeButton {
@@ -382,7 +392,7 @@ impl At<'_> {
             _ => ("act-failover", "act-failover-says", ""),
         };
         let command = format!("{} cluster failover{option}", shell_to(self.run.world(), self.ix()));
-        self.deed(Row {
+        self.action(Row {
             key: "",
             label,
             says,
@@ -411,3 +421,6 @@ impl At<'_> {
             && self.members.get(ix).is_some_and(|other| other.state != ProcessState::Off)
     }
 }
+
+#[doc(hidden)]
+pub use self::NodeActions as Deeds;

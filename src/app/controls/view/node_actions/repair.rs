@@ -52,10 +52,10 @@ fn failed<'a>(lang: Lang, run: &'a Run, members: &'a Members<'a>) -> Option<Advi
     ];
     // What loses nothing comes first.
     let start = NodeButton { label: text(lang, "repair-start", &args), ..at(member).restart() };
-    let deeds = [start].into_iter().chain(replica.map(|replica| at(replica).failover()));
+    let actions = [start].into_iter().chain(replica.map(|replica| at(replica).failover()));
     // Keys act on the node that has the focus, and here none has.
-    let deeds = deeds.map(|deed| NodeButton { key: "", ..deed }).collect();
-    Some(Advice { says: text(lang, id, &args), deeds })
+    let actions = actions.map(|action| NodeButton { key: "", ..action }).collect();
+    Some(Advice { says: text(lang, id, &args), deeds: actions })
 }
 
 fn open_slot(lang: Lang, run: &Run) -> Option<Advice> {

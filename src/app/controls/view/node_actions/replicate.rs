@@ -20,7 +20,9 @@ pub(super) fn buttons(at: &At<'_>) -> Vec<NodeButton> {
         let id = at.run.world().node_id(master.ix).filter(|_| master.ix != at.members.0[own].ix)?;
         let command = format!("{} cluster replicate {id}", shell_to(at.run.world(), at.ix()));
         let (label, says, msg) = ("act-replicate", "act-replicate-says", Msg::Say(command.clone()));
-        Some(at.deed_with(Row { key: "", label, says, command, why_not: None, msg }, &[master.ix]))
+        Some(
+            at.action_with(Row { key: "", label, says, command, why_not: None, msg }, &[master.ix]),
+        )
     };
     masters.iter().filter(|_| masters.len() <= MAX_MASTERS).filter_map(button).collect()
 }

@@ -16,39 +16,39 @@ pub(super) struct Names<'a> {
     lang: Lang,
     run: &'a Run,
     /// What each is named after, and when that was done.
-    deeds: BTreeMap<BranchId, (String, Time)>,
+    actions: BTreeMap<BranchId, (String, Time)>,
 }
 
 impl<'a> Names<'a> {
     pub(super) fn new(lang: Lang, run: &'a Run) -> Names<'a> {
-        let deeds =
-            run.branch_views().filter_map(|branch| Some((branch.id, deed(lang, run, &branch)?)));
-        Names { lang, run, deeds: deeds.collect() }
+        let actions =
+            run.branch_views().filter_map(|branch| Some((branch.id, action(lang, run, &branch)?)));
+        Names { lang, run, actions: actions.collect() }
     }
 
     /// Where the same was done in two runs, the moment tells them apart.
     pub(super) fn of_branch(&self, branch: BranchId) -> String {
         let number = ("number", Arg::from(self.run.number_of(branch)));
-        let Some((deed, at)) = self.deeds.get(&branch) else {
+        let Some((action, at)) = self.actions.get(&branch) else {
             return text(self.lang, "run-number", &[number]);
         };
-        let has_twin = self.deeds.values().any(|(other, when)| other == deed && when != at);
+        let has_twin = self.actions.values().any(|(other, when)| other == action && when != at);
         let id = if has_twin { "run-began-at" } else { "run-began" };
         let at = ("at", seconds(self.run.zero(), *at).into());
-        text(self.lang, id, &[number, at, ("text", deed.as_str().into())])
+        text(self.lang, id, &[number, at, ("text", action.as_str().into())])
     }
 }
 
-/// The first deed that changed much, or else the first one: of a branch's own, if it has any.
-fn deed(lang: Lang, run: &Run, branch: &BranchView) -> Option<(String, Time)> {
+/// The first action that changed much, or else the first one: of a branch's own, if it has any.
+fn action(lang: Lang, run: &Run, branch: &BranchView) -> Option<(String, Time)> {
     let log = run.timeline().log_of(branch.id);
-    let is_deed =
+    let is_user_action =
         |entry: &&Entry| entry.who == Who::Person && matches!(entry.what, What::Action(_));
-    let mut deeds = [&log[shared(run, branch)..], log].into_iter().flat_map(|entries| {
-        let all = entries.iter().filter(is_deed);
+    let mut actions = [&log[shared(run, branch)..], log].into_iter().flat_map(|entries| {
+        let all = entries.iter().filter(is_user_action);
         all.clone().filter(|entry| Weight::Major <= weight(entry)).chain(all)
     });
-    deeds.find_map(|entry| Some((log_sentence::of(lang, run, entry)?, entry.at)))
+    actions.find_map(|entry| Some((log_sentence::of(lang, run, entry)?, entry.at)))
 }
 
 /// How many entries of its log are not a branch's own. The first run's own begin where another one left it first.

@@ -27,26 +27,26 @@ pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
         (replication_links::rails(scene), replication_links::stems(scene, &runs));
     rails.extend(replication_links::lost_ways(scene, &runs));
     let tools = toolbar::draw(scene);
-    let mut desk = desk(scene, &discs);
-    tools.iter().for_each(|tool| desk.keep(tool.area));
-    rails.iter().for_each(|rail| desk.avoid(rail.ends.0, rail.ends.1));
-    stems.iter().for_each(|stem| desk.avoid(stem.ends.0, stem.ends.1));
-    let walls = network_rules::draw(scene, &mut desk);
+    let mut classroom = classroom(scene, &discs);
+    tools.iter().for_each(|tool| classroom.keep(tool.area));
+    rails.iter().for_each(|rail| classroom.avoid(rail.ends.0, rail.ends.1));
+    stems.iter().for_each(|stem| classroom.avoid(stem.ends.0, stem.ends.1));
+    let walls = network_rules::draw(scene, &mut classroom);
     let notes = node_labels::all(scene, &runs, &discs, &walls);
-    let mut labels = node_labels::names(&discs, &ring, &mut desk);
+    let mut labels = node_labels::names(&discs, &ring, &mut classroom);
     labels.extend(walls.iter().flat_map(|wall| wall.labels.clone()));
     // What somebody wrote is looked for again after each failure: it yields to nothing but names.
-    let (keys, names, crowded) = ring::keys(scene, &runs, &discs, &mut desk);
-    node_labels::place(&notes, true, &ring, &mut desk, &mut labels);
+    let (keys, names, crowded) = ring::keys(scene, &runs, &discs, &mut classroom);
+    node_labels::place(&notes, true, &ring, &mut classroom, &mut labels);
     labels.extend(names);
-    labels.extend(crowded.iter().filter_map(|name| name.place_nearby(&ring, &mut desk)));
-    let (on_the_way, to_whom) = ring::on_the_way(scene, &mut desk);
+    labels.extend(crowded.iter().filter_map(|name| name.place_nearby(&ring, &mut classroom)));
+    let (on_the_way, to_whom) = ring::on_the_way(scene, &mut classroom);
     labels.extend(to_whom);
-    let ranges = ring::ranges(scene, &runs, &mut desk);
-    node_labels::place(&notes, false, &ring, &mut desk, &mut labels);
+    let ranges = ring::ranges(scene, &runs, &mut classroom);
+    node_labels::place(&notes, false, &ring, &mut classroom, &mut labels);
     let whole = runs.iter().all(|run| run.answer == SlotAnswer::Served);
     let calm = scene.keys.is_empty() && walls.is_empty() && whole;
-    labels.extend(calm.then(|| ring::middle(scene, layout, &mut desk)).flatten());
+    labels.extend(calm.then(|| ring::middle(scene, layout, &mut classroom)).flatten());
     let members = scene.members.0.iter().zip(&layout.seats);
     let stage = Stage {
         width: scene.size.0,
@@ -70,21 +70,21 @@ pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
         drawing: scene.drawing.is_some(),
         spoken: spoken(scene, &runs),
     };
-    (stage, desk)
+    (stage, classroom)
 }
 
 /// The stage before the first word: nodes with all that is drawn around them, and the client.
-fn desk(scene: &Scene<'_>, discs: &[Disc]) -> LabelLayout {
+fn classroom(scene: &Scene<'_>, discs: &[Disc]) -> LabelLayout {
     let ring = &scene.layout.ring;
-    let mut desk = LabelLayout::new(scene.size.0, scene.size.1);
+    let mut classroom = LabelLayout::new(scene.size.0, scene.size.1);
     for disc in discs {
-        desk.keep_disc(disc.at, disc.reach());
+        classroom.keep_disc(disc.at, disc.reach());
     }
     let [x, y, width, height] = scene.client.frame;
-    desk.keep(Area { x, y, width, height });
+    classroom.keep(Area { x, y, width, height });
     let half = ring.band / 2.0;
-    desk.avoid_ring(ring.center, ring.radius - half, ring.radius + half);
-    desk
+    classroom.avoid_ring(ring.center, ring.radius - half, ring.radius + half);
+    classroom
 }
 
 fn spoken(scene: &Scene<'_>, runs: &[OwnedSlots]) -> String {

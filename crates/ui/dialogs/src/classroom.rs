@@ -10,17 +10,17 @@ use crate::choose::ChooseFiles;
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::desk::DeskMsg;
+use slotlab_protocol::msg::classroom::ClassroomMsg;
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::desk::DeskView;
+use slotlab_protocol::view::classroom::ClassroomView;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// Properties of [`DeskDialog`].
+/// Properties of [`ClassroomDialog`].
 #[derive(Properties, PartialEq)]
-pub struct DeskDialogProps {
+pub struct ClassroomDialogProps {
     /// What lies on it.
-    pub desk: DeskView,
+    pub desk: ClassroomView,
     /// The language.
     pub lang: Lang,
     /// Where it sends what the teacher did.
@@ -29,27 +29,29 @@ pub struct DeskDialogProps {
 
 /// The desk. What chooses the exercise takes the focus, or the gradebook if it has hand-ins.
 #[component]
-pub fn DeskDialog(DeskDialogProps { desk, lang, on_msg }: &DeskDialogProps) -> Html {
+pub fn ClassroomDialog(
+    ClassroomDialogProps { desk: classroom, lang, on_msg }: &ClassroomDialogProps,
+) -> Html {
     let (first, marks) = (use_node_ref(), use_node_ref());
-    let has_hand_ins = !desk.gradebook.columns.is_empty();
+    let has_hand_ins = !classroom.gradebook.columns.is_empty();
     use_focus(if has_hand_ins { &marks } else { &first });
     let copied = use_state_eq(String::new);
     html! {
         <DialogFrame name="desk" title={word(*lang, "desk-title")} lang={*lang} {on_msg}>
             <div class="desk-top">
-                { hand_out::section(desk, (&first, &copied), *lang, on_msg) }
+                { hand_out::section(classroom, (&first, &copied), *lang, on_msg) }
                 <Take lang={*lang} {on_msg} />
             </div>
-            <p role="status" class="desk-notice">{ desk.exercise_notice.as_deref().unwrap_or_default() }</p>
+            <p role="status" class="desk-notice">{ classroom.exercise_notice.as_deref().unwrap_or_default() }</p>
             <div id="marks" ref={marks} tabindex="-1">
-                { gradebook::section(desk, *lang, on_msg) }
+                { gradebook::section(classroom, *lang, on_msg) }
             </div>
-            if has_hand_ins { { details::section(desk, *lang, on_msg) } }
+            if has_hand_ins { { details::section(classroom, *lang, on_msg) } }
         </DialogFrame>
     }
 }
 
-fn send(on_msg: &Callback<Msg>, step: DeskMsg) -> Callback<MouseEvent> {
+fn send(on_msg: &Callback<Msg>, step: ClassroomMsg) -> Callback<MouseEvent> {
     on_msg.reform(move |_: MouseEvent| Msg::Desk(step.clone()))
 }
 
@@ -74,7 +76,7 @@ fn Take(TakeProps { lang, on_msg }: &TakeProps) -> Html {
         let (field, on_msg) = (field.clone(), on_msg.clone());
         Callback::from(move |_: MouseEvent| {
             if let Some(field) = field.cast::<HtmlTextAreaElement>() {
-                on_msg.emit(Msg::Desk(DeskMsg::Take(field.value())));
+                on_msg.emit(Msg::Desk(ClassroomMsg::Take(field.value())));
                 field.set_value("");
             }
         })
@@ -92,3 +94,9 @@ fn Take(TakeProps { lang, on_msg }: &TakeProps) -> Html {
         </section>
     }
 }
+
+#[doc(hidden)]
+pub use self::{
+    _ClassroomDialogProps as _DeskDialogProps, ClassroomDialog as DeskDialog,
+    ClassroomDialogProps as DeskDialogProps,
+};

@@ -1,12 +1,12 @@
 //! The list of labs.
 
-use crate::msg::shelf::{LabId, Spot};
+use crate::msg::lab_store::{LabId, Spot};
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// The lab button and its list.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct ShelfMenu {
+pub struct LabMenu {
     /// The name of the open lab.
     pub name: String,
     /// The list, if it is open.
@@ -56,3 +56,6 @@ pub struct Mine {
     /// Runs of it that were booted over, the last one first, in the same words.
     pub earlier: Vec<(Spot, String)>,
 }
+
+#[doc(hidden)]
+pub use self::LabMenu as ShelfMenu;

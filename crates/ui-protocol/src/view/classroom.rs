@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 /// The desk.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct DeskView {
+pub struct ClassroomView {
     /// The exercises that every page has, and one that was put on the desk: name, title, whether it is chosen.
     pub exercises: Vec<(String, String, bool)>,
     /// The title of the one that is chosen,
@@ -87,3 +87,6 @@ pub struct HandOutView {
 pub fn progress(lang: Lang, (done, of): (usize, usize)) -> String {
     text(lang, "desk-progress", &[("done", Arg::from(done)), ("of", of.into())])
 }
+
+#[doc(hidden)]
+pub use self::ClassroomView as DeskView;

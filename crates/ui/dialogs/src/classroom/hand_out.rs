@@ -5,24 +5,25 @@ use crate::input;
 use crate::packed::Packed;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::author::Draw;
-use slotlab_protocol::msg::desk::{DeskMsg, ExerciseEditorMsg, HandOutMsg};
+use slotlab_protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::desk::{AssignmentForm, DeskView};
+use slotlab_protocol::view::classroom::{AssignmentForm, ClassroomView};
 use slotlab_protocol::view::qr::Code;
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
 /// The section. `first` is the control that takes the focus; `copied` is the link that was copied last.
 pub(super) fn section(
-    desk: &DeskView,
+    classroom: &ClassroomView,
     (first, copied): (&NodeRef, &UseStateHandle<String>),
     lang: Lang,
     on_msg: &Callback<Msg>,
 ) -> Html {
     let say = |id: &str| word(lang, id);
-    let mode = |msg: HandOutMsg| send(on_msg, DeskMsg::HandOut(msg));
-    let is_set = desk.assignment.is_some();
-    let several = desk.assignment.as_ref().map_or(desk.last_assignment, |form| form.index);
+    let mode = |msg: HandOutMsg| send(on_msg, ClassroomMsg::HandOut(msg));
+    let is_set = classroom.assignment.is_some();
+    let several =
+        classroom.assignment.as_ref().map_or(classroom.last_assignment, |form| form.index);
     html! {
         <section>
             <h3>{ say("desk-hand-out") }</h3>
@@ -31,21 +32,21 @@ pub(super) fn section(
                 <button aria-pressed={is_set.to_string()} onclick={mode(HandOutMsg::Assignment(several))}>{ say("hand-out-several") }</button>
             </div>
             <p class="row-of"><button class="btn" onclick={mode(HandOutMsg::Course)}>{ say("course-assign") }</button></p>
-            if let Some(form) = &desk.assignment {
+            if let Some(form) = &classroom.assignment {
                 <AssignmentFields form={form.clone()} first={first.clone()} {lang} {on_msg} />
             } else {
-                { choice(desk, first, lang, on_msg) }
+                { choice(classroom, first, lang, on_msg) }
             }
-            if let Some(address) = &desk.link {
-                { link(address, desk.code.as_ref(), copied, lang, on_msg) }
-                { for desk.link_note.iter().chain(&desk.only_here).map(|says| html! { <p class="sec">{ says }</p> }) }
-                if let Some(present) = desk.present.clone().filter(|_| !is_set) {
+            if let Some(address) = &classroom.link {
+                { link(address, classroom.code.as_ref(), copied, lang, on_msg) }
+                { for classroom.link_note.iter().chain(&classroom.only_here).map(|says| html! { <p class="sec">{ says }</p> }) }
+                if let Some(present) = classroom.present.clone().filter(|_| !is_set) {
                     <p class="sec">{ say("hand-out-single-solutions") }</p>
                     <p class="row-of">
                         <button class="btn" onclick={on_msg.reform(move |_: MouseEvent| present.clone())}>{ say("present-begin") }</button>
                     </p>
                     <p class="sec">{ say("present-says") }</p>
-                    <Packed title={desk.title.clone()} run={desk.handout.clone()} {lang} />
+                    <Packed title={classroom.title.clone()} run={classroom.handout.clone()} {lang} />
                 }
             }
             <p class="row-of">
@@ -56,27 +57,28 @@ pub(super) fn section(
     }
 }
 
-fn choice(desk: &DeskView, first: &NodeRef, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn choice(classroom: &ClassroomView, first: &NodeRef, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let say = |id: &str| word(lang, id);
-    let choose = on_msg.reform(|event: Event| Msg::Desk(DeskMsg::Choose(input::value(&event))));
-    let edit = |msg: ExerciseEditorMsg| send(on_msg, DeskMsg::Editor(msg));
-    let none = desk.exercises.iter().all(|(.., chosen)| !chosen);
+    let choose =
+        on_msg.reform(|event: Event| Msg::Desk(ClassroomMsg::Choose(input::value(&event))));
+    let edit = |msg: ExerciseEditorMsg| send(on_msg, ClassroomMsg::Editor(msg));
+    let none = classroom.exercises.iter().all(|(.., chosen)| !chosen);
     let options =
-        desk.exercises.iter().map(|(key, title, chosen)| super::option(key, title, *chosen));
+        classroom.exercises.iter().map(|(key, title, chosen)| super::option(key, title, *chosen));
     html! {
         <>
             <select class="field" ref={first} onchange={choose} aria-label={say("desk-exercise")}>
                 <option value="" selected={none} disabled=true>{ say("desk-exercise") }</option>
                 { for options }
             </select>
-            if let Some((text, error)) = &desk.editor {
+            if let Some((text, error)) = &classroom.editor {
                 { editor(text, error.as_deref(), lang, on_msg) }
-            } else if desk.is_own {
+            } else if classroom.is_own {
                 <p class="row-of">
                     <button class="btn" id="exercise-edit" onclick={edit(ExerciseEditorMsg::Open)}>{ say("editor-open") }</button>
                     <button class="btn" onclick={edit(ExerciseEditorMsg::Download)}>{ say("editor-download") }</button>
                     <button class="btn" onclick={edit(ExerciseEditorMsg::Copy)}>{ say("editor-duplicate") }</button>
-                    <button class="btn bare" onclick={send(on_msg, DeskMsg::Remove)}>{ say("desk-remove") }</button>
+                    <button class="btn bare" onclick={send(on_msg, ClassroomMsg::Remove)}>{ say("desk-remove") }</button>
                 </p>
             } else if !none {
                 <p class="row-of"><button class="btn" onclick={edit(ExerciseEditorMsg::Copy)}>{ say("editor-copy") }</button></p>
@@ -87,9 +89,9 @@ fn choice(desk: &DeskView, first: &NodeRef, lang: Lang, on_msg: &Callback<Msg>) 
 
 fn editor(text: &str, error: Option<&str>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let say = |id: &str| word(lang, id);
-    let edit = |msg: ExerciseEditorMsg| send(on_msg, DeskMsg::Editor(msg));
+    let edit = |msg: ExerciseEditorMsg| send(on_msg, ClassroomMsg::Editor(msg));
     let typed = on_msg.reform(|event: InputEvent| {
-        Msg::Desk(DeskMsg::Editor(ExerciseEditorMsg::Text(input::value(&event))))
+        Msg::Desk(ClassroomMsg::Editor(ExerciseEditorMsg::Text(input::value(&event))))
     });
     html! {
         <>
@@ -122,7 +124,7 @@ fn AssignmentFields(
     let options = use_context_parts().hand_out;
     let withholds = options.withholds_solutions;
     let effect = if withholds { "hand-out-withheld" } else { "hand-out-not-withheld" };
-    let change = |msg: HandOutMsg| Msg::Desk(DeskMsg::HandOut(msg));
+    let change = |msg: HandOutMsg| Msg::Desk(ClassroomMsg::HandOut(msg));
     let open = on_msg.reform(move |event: Event| {
         change(HandOutMsg::Assignment(input::value(&event).parse().unwrap_or(usize::MAX)))
     });
@@ -149,7 +151,7 @@ fn AssignmentFields(
                 <select class="field" onchange={open} aria-label={say("hand-out-which")}>
                     { for saved.chain(is_new.then(|| super::option("", &say("hand-out-new"), true))) }
                 </select>
-                <button class="btn" onclick={send(on_msg, DeskMsg::HandOut(HandOutMsg::Assignment(form.saved.len())))}>{ say("hand-out-new") }</button>
+                <button class="btn" onclick={send(on_msg, ClassroomMsg::HandOut(HandOutMsg::Assignment(form.saved.len())))}>{ say("hand-out-new") }</button>
             </p>
             <input class="field" ref={first} value={form.title.clone()} oninput={title} maxlength="80" autocomplete="off"
                 aria-label={say("hand-out-title")} placeholder={say("hand-out-title")} />

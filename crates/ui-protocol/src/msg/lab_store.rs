@@ -2,9 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-/// What the learner asks of the shelf.
+/// What the learner asks of the lab store.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum ShelfMsg {
+pub enum LabStoreMsg {
     /// To see the list, or no longer.
     List(bool),
     /// To go on with this lab, as it was left.
@@ -39,3 +39,6 @@ pub struct Spot {
     /// Which of its runs; they are counted as they are booted.
     pub run: u32,
 }
+
+#[doc(hidden)]
+pub use self::LabStoreMsg as ShelfMsg;

@@ -10,44 +10,44 @@ use crate::name_field::NameField;
 use crate::shared::Shared;
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::shelf::ShelfMsg;
+use slotlab_protocol::msg::lab_store::LabStoreMsg;
 use slotlab_protocol::msg::storage::StorageMsg;
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::say::{Lang, text, word};
-use slotlab_protocol::view::shelf::{LabListing, Mine, Ready, ShelfMenu};
+use slotlab_protocol::view::lab_store::{LabListing, LabMenu, Mine, Ready};
 use yew::prelude::*;
 
 /// Properties of [`LabButton`].
 #[derive(Properties, PartialEq)]
 pub struct LabButtonProps {
     /// What to show.
-    pub shelf: Shared<ShelfMenu>,
+    pub shelf: Shared<LabMenu>,
     /// The language.
     pub lang: Lang,
     /// Where it sends what the learner did.
     pub on_msg: Callback<Msg>,
 }
 
-fn ask(on_msg: &Callback<Msg>, ask: ShelfMsg) -> Callback<MouseEvent> {
+fn ask(on_msg: &Callback<Msg>, ask: LabStoreMsg) -> Callback<MouseEvent> {
     on_msg.reform(move |_: MouseEvent| Msg::Shelf(ask.clone()))
 }
 
 /// The button, and the list while it is open.
 #[component]
-pub fn LabButton(LabButtonProps { shelf, lang, on_msg }: &LabButtonProps) -> Html {
-    let label = text(*lang, "lab-open", &[("name", shelf.name.as_str().into())]);
-    let unsaved = shelf.unsaved.then(|| word(*lang, "storage-unsaved"));
+pub fn LabButton(LabButtonProps { shelf: lab_store, lang, on_msg }: &LabButtonProps) -> Html {
+    let label = text(*lang, "lab-open", &[("name", lab_store.name.as_str().into())]);
+    let unsaved = lab_store.unsaved.then(|| word(*lang, "storage-unsaved"));
     let label = unsaved.iter().fold(label, |label, unsaved| format!("{label}. {unsaved}"));
-    let open = shelf.list.is_some();
+    let open = lab_store.list.is_some();
     html! {
         <div class="labs">
             <button class="labs-open" id="labs" aria-haspopup="dialog" aria-expanded={open.to_string()} aria-label={label}
-                onclick={ask(on_msg, ShelfMsg::List(!open))}>
-                <span>{ &shelf.name }</span>
+                onclick={ask(on_msg, LabStoreMsg::List(!open))}>
+                <span>{ &lab_store.name }</span>
                 if let Some(unsaved) = unsaved { <b class="unsaved">{ unsaved }</b> }
                 <IconView icon={Icon::Down} />
             </button>
-            if let Some(list) = &shelf.list {
+            if let Some(list) = &lab_store.list {
                 <LabList list={list.clone()} lang={*lang} {on_msg} />
             }
         </div>
@@ -70,7 +70,7 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
     let open = |dialog| {
         let on_msg = on_msg.clone();
         Callback::from(move |_: MouseEvent| {
-            on_msg.emit(Msg::Shelf(ShelfMsg::List(false)));
+            on_msg.emit(Msg::Shelf(LabStoreMsg::List(false)));
             let on_msg = on_msg.clone();
             Timeout::new(0, move || on_msg.emit(Msg::Dialog(Some(dialog)))).forget();
         })
@@ -83,7 +83,7 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
     let take = {
         let on_msg = on_msg.clone();
         Callback::from(move |files: Msg| {
-            on_msg.emit(Msg::Shelf(ShelfMsg::List(false)));
+            on_msg.emit(Msg::Shelf(LabStoreMsg::List(false)));
             on_msg.emit(files);
         })
     };
@@ -92,18 +92,18 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
         Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
             "Escape" => {
                 event.prevent_default();
-                on_msg.emit(Msg::Shelf(ShelfMsg::List(false)));
+                on_msg.emit(Msg::Shelf(LabStoreMsg::List(false)));
             }
             _ => keep_inside(&event),
         })
     };
     html! {
         <>
-            <div class="labs-behind" onclick={ask(on_msg, ShelfMsg::List(false))} />
+            <div class="labs-behind" onclick={ask(on_msg, LabStoreMsg::List(false))} />
             <section class="labs-list" role="dialog" aria-modal="true" aria-label={say("lab-list")} onkeydown={press}>
                 <div class="head">
                     <h2>{ say("labs-mine") }</h2>
-                    <button class="ib" ref={first} aria-label={say("close")} onclick={ask(on_msg, ShelfMsg::List(false))}>
+                    <button class="ib" ref={first} aria-label={say("close")} onclick={ask(on_msg, LabStoreMsg::List(false))}>
                         <IconView icon={Icon::Cross} />
                     </button>
                 </div>
@@ -156,7 +156,7 @@ fn gone(lab: &Mine, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let label = text(lang, "lab-restore", &[("name", lab.title.as_str().into())]);
     html! {
         <li key={lab.id.0.to_string()}>
-            <button class="lab" onclick={ask(on_msg, ShelfMsg::Restore(lab.id))}><b>{ label }</b><span>{ &lab.says }</span></button>
+            <button class="lab" onclick={ask(on_msg, LabStoreMsg::Restore(lab.id))}><b>{ label }</b><span>{ &lab.says }</span></button>
         </li>
     }
 }
@@ -183,7 +183,7 @@ fn MineView(MineProps { lab, lang, on_msg }: &MineProps) -> Html {
         let (id, on_msg, naming) = (lab.id, on_msg.clone(), naming.clone());
         Callback::from(move |name: Option<String>| {
             naming.set(false);
-            name.into_iter().for_each(|name| on_msg.emit(Msg::Shelf(ShelfMsg::Name(id, name))));
+            name.into_iter().for_each(|name| on_msg.emit(Msg::Shelf(LabStoreMsg::Name(id, name))));
         })
     };
     let on = |id: &str| text(*lang, id, &[("name", lab.title.as_str().into())]);
@@ -196,7 +196,7 @@ fn MineView(MineProps { lab, lang, on_msg }: &MineProps) -> Html {
         Callback::from(move |_: MouseEvent| naming.set(true))
     };
     let earlier = lab.earlier.iter().map(|(spot, says)| {
-        html! { <li><button class="lab" onclick={ask(on_msg, ShelfMsg::Run(*spot))}><span>{ says }</span></button></li> }
+        html! { <li><button class="lab" onclick={ask(on_msg, LabStoreMsg::Run(*spot))}><span>{ says }</span></button></li> }
     });
     html! {
         <li>
@@ -204,12 +204,12 @@ fn MineView(MineProps { lab, lang, on_msg }: &MineProps) -> Html {
                 <NameField label={word(*lang, "lab-name")} name={lab.title.clone()} done={named} />
             } else {
                 <div class="lab-row">
-                    <button class="lab" aria-current={lab.open.then_some("true")} onclick={ask(on_msg, ShelfMsg::Go(lab.id))}>
+                    <button class="lab" aria-current={lab.open.then_some("true")} onclick={ask(on_msg, LabStoreMsg::Go(lab.id))}>
                         <b>{ &lab.title }</b><span>{ &lab.says }</span>
                     </button>
                     { tool(Icon::Edit, "lab-rename", name) }
-                    { tool(Icon::Copy, "lab-copy", ask(on_msg, ShelfMsg::Copy(lab.id))) }
-                    { tool(Icon::Trash, "lab-delete", ask(on_msg, ShelfMsg::Delete(lab.id))) }
+                    { tool(Icon::Copy, "lab-copy", ask(on_msg, LabStoreMsg::Copy(lab.id))) }
+                    { tool(Icon::Trash, "lab-delete", ask(on_msg, LabStoreMsg::Delete(lab.id))) }
                 </div>
             }
             if !lab.earlier.is_empty() {

@@ -3,7 +3,7 @@
 use crate::choose::ChooseFiles;
 use crate::input;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::desk::{DeskMsg, GradebookMsg};
+use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab_protocol::msg::roster::{RosterChoice, RosterMsg};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::roster::{RosterExportView, RosterSelect, RosterView};
@@ -32,7 +32,7 @@ pub(super) fn RosterPanel(RosterPanelProps { text, lang, on_msg }: &RosterPanelP
             }
         },
     );
-    let on_book = on_msg.reform(|msg| Msg::Desk(DeskMsg::Gradebook(msg)));
+    let on_book = on_msg.reform(|msg| Msg::Desk(ClassroomMsg::Gradebook(msg)));
     let send = on_book.reform(GradebookMsg::RosterTable);
     let on_file = send.filter_reform(|msg| match msg {
         Msg::Uploads(sheets) => Some(RosterMsg::Files(sheets)),

@@ -4,39 +4,40 @@ use super::send;
 use crate::icon::{Icon, IconView};
 use crate::input;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::desk::DeskMsg;
+use slotlab_protocol::msg::classroom::ClassroomMsg;
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::desk::DeskView;
+use slotlab_protocol::view::classroom::ClassroomView;
 use slotlab_protocol::view::gradebook::ScoreColumn;
 use slotlab_protocol::view::grades::{Bars, GradeOutcome, GradeRow};
 use yew::prelude::*;
 
 /// The section, for a gradebook that has columns.
-pub(super) fn section(desk: &DeskView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn section(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let say = |id: &str| word(lang, id);
-    let choose = on_msg.reform(|event: Event| Msg::Desk(DeskMsg::Choose(input::value(&event))));
-    let columns = &desk.gradebook.columns;
+    let choose =
+        on_msg.reform(|event: Event| Msg::Desk(ClassroomMsg::Choose(input::value(&event))));
+    let columns = &classroom.gradebook.columns;
     let option = |it: &ScoreColumn| Some(super::option(it.key.as_ref()?, &it.title, it.is_chosen));
     let other =
-        columns.iter().all(|it| !it.is_chosen).then(|| super::option("", &desk.title, true));
+        columns.iter().all(|it| !it.is_chosen).then(|| super::option("", &classroom.title, true));
     html! {
         <>
             <div class="desk-says">
                 <h3 id="desk-details">{ say("gradebook-details") }</h3>
                 <select class="field" onchange={choose} aria-labelledby="desk-details">{ for other.into_iter().chain(columns.iter().filter_map(option)) }</select>
-                <p>{ &desk.says }</p>
-                if !desk.csv.is_empty() {
-                    <button class="btn" onclick={send(on_msg, DeskMsg::Save(desk.csv.clone()))}>{ say("desk-csv") }</button>
-                    <button class="btn bare" onclick={send(on_msg, DeskMsg::Clear)}>{ say("desk-clear") }</button>
+                <p>{ &classroom.says }</p>
+                if !classroom.csv.is_empty() {
+                    <button class="btn" onclick={send(on_msg, ClassroomMsg::Save(classroom.csv.clone()))}>{ say("desk-csv") }</button>
+                    <button class="btn bare" onclick={send(on_msg, ClassroomMsg::Clear)}>{ say("desk-clear") }</button>
                 }
             </div>
-            if !desk.rows.is_empty() {
+            if !classroom.rows.is_empty() {
                 <div class="desk-class">
-                    { table(desk, lang, on_msg) }
+                    { table(classroom, lang, on_msg) }
                     <aside>
-                        if !desk.bars.is_empty() {
+                        if !classroom.bars.is_empty() {
                             <h3>{ say("desk-predicted") }</h3>
-                            { for desk.bars.iter().map(|own| bars(own, lang)) }
+                            { for classroom.bars.iter().map(|own| bars(own, lang)) }
                             <p class="sec">{ say("desk-never-marked") }</p>
                         }
                         <p class="sec">{ say("desk-proves") }</p>
@@ -47,19 +48,19 @@ pub(super) fn section(desk: &DeskView, lang: Lang, on_msg: &Callback<Msg>) -> Ht
     }
 }
 
-fn table(desk: &DeskView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn table(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let head = |(nth, (title, sorted)): (usize, &(String, Option<bool>))| {
         let order = sorted.map(|turned| if turned { "descending" } else { "ascending" });
         html! {
-            <th scope="col" aria-sort={order}><button onclick={send(on_msg, DeskMsg::Sort(nth))}>
+            <th scope="col" aria-sort={order}><button onclick={send(on_msg, ClassroomMsg::Sort(nth))}>
                 { title }if let Some(turned) = sorted { <IconView icon={if *turned { Icon::Up } else { Icon::Down }} /> }
             </button></th>
         }
     };
     html! {
         <table>
-            <thead><tr>{ for desk.columns.iter().enumerate().map(head) }<td /></tr></thead>
-            <tbody>{ for desk.rows.iter().map(|row| row_view(row, &desk.columns, lang, on_msg)) }</tbody>
+            <thead><tr>{ for classroom.columns.iter().enumerate().map(head) }<td /></tr></thead>
+            <tbody>{ for classroom.rows.iter().map(|row| row_view(row, &classroom.columns, lang, on_msg)) }</tbody>
         </table>
     }
 }
@@ -101,7 +102,7 @@ fn row_view(
             { for cells.iter().enumerate().map(cell) }
             <td>if let Some(link) = &row.link {
                 <button class="btn bare" aria-label={format!("{}: {}", word(lang, "desk-watch"), row.name)}
-                    onclick={send(on_msg, DeskMsg::Watch(link.clone()))}>{ word(lang, "desk-watch") }</button>
+                    onclick={send(on_msg, ClassroomMsg::Watch(link.clone()))}>{ word(lang, "desk-watch") }</button>
             }</td>
         </tr>
     }

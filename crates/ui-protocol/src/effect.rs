@@ -1,6 +1,6 @@
 //! What the session wants from the browser, and what the browser has kept for it.
 //!
-//! The session is pure: it cannot keep, copy or focus anything. It leaves a [`Wish`], and whoever shows the
+//! The session is pure: it cannot keep, copy or focus anything. It leaves a [`Effect`], and whoever shows the
 //! page carries it out; without a browser nobody does, and nothing breaks. An answer comes back as a
 //! message. Absent: how (`ui::browser`).
 
@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 /// Something that only a browser can do.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Wish {
+pub enum Effect {
     /// Keep a text under a key, for this visit and the next ones.
     Keep {
         /// Without `slotlab.`, which stands before all keys of ours.
@@ -79,12 +79,12 @@ pub enum Wish {
     Store(StorageWrite),
 }
 
-impl Wish {
+impl Effect {
     /// The key under which it keeps or forgets something.
     pub fn key(&self) -> Option<&str> {
         match self {
-            Wish::Keep { key, .. } | Wish::Forget(key) | Wish::Note { key, .. } => Some(key),
-            Wish::Store(write) => Some(&write.key),
+            Effect::Keep { key, .. } | Effect::Forget(key) | Effect::Note { key, .. } => Some(key),
+            Effect::Store(write) => Some(&write.key),
             _ => None,
         }
     }
@@ -123,17 +123,20 @@ pub struct Kept {
 
 impl Kept {
     /// Keeps what a browser would: an engine that is started again goes on from here, also without storage.
-    pub fn follow(&mut self, wish: &Wish) {
-        match wish {
-            Wish::Keep { key, value } => _ = self.always.insert(key.clone(), value.clone()),
-            Wish::Forget(key) => _ = self.always.remove(key),
-            Wish::Note { key, value: Some(value) } => {
+    pub fn follow(&mut self, effect: &Effect) {
+        match effect {
+            Effect::Keep { key, value } => _ = self.always.insert(key.clone(), value.clone()),
+            Effect::Forget(key) => _ = self.always.remove(key),
+            Effect::Note { key, value: Some(value) } => {
                 _ = self.noted.insert(key.clone(), value.clone())
             }
-            Wish::Note { key, value: None } => _ = self.noted.remove(key),
-            Wish::Store(write) => _ = write.apply(&mut self.always),
-            Wish::Address(_, lab) => (self.lab, self.link) = (Some(*lab), None),
+            Effect::Note { key, value: None } => _ = self.noted.remove(key),
+            Effect::Store(write) => _ = write.apply(&mut self.always),
+            Effect::Address(_, lab) => (self.lab, self.link) = (Some(*lab), None),
             _ => {}
         }
     }
 }
+
+#[doc(hidden)]
+pub use self::Effect as Wish;

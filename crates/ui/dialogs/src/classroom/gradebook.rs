@@ -4,24 +4,24 @@ use super::send;
 use crate::icon::{Icon, IconView};
 use crate::input;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::desk::{DeskMsg, GradebookMsg};
+use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab_protocol::msg::feedback::FeedbackMsg;
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::desk::{DeskView, progress};
+use slotlab_protocol::view::classroom::{ClassroomView, progress};
 use slotlab_protocol::view::gradebook::{GradebookView, StudentRow};
 use yew::prelude::*;
 
 fn change(msg: GradebookMsg) -> Msg {
-    Msg::Desk(DeskMsg::Gradebook(msg))
+    Msg::Desk(ClassroomMsg::Gradebook(msg))
 }
 
 fn click(on_msg: &Callback<Msg>, msg: GradebookMsg) -> Callback<MouseEvent> {
-    send(on_msg, DeskMsg::Gradebook(msg))
+    send(on_msg, ClassroomMsg::Gradebook(msg))
 }
 
 /// The section.
-pub(super) fn section(desk: &DeskView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let (book, say) = (&desk.gradebook, |id: &str| word(lang, id));
+pub(super) fn section(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let (book, say) = (&classroom.gradebook, |id: &str| word(lang, id));
     let open = on_msg.reform(|event: Event| {
         change(GradebookMsg::Open(input::value(&event).parse().unwrap_or_default()))
     });
@@ -35,7 +35,7 @@ pub(super) fn section(desk: &DeskView, lang: Lang, on_msg: &Callback<Msg>) -> Ht
                     <select class="field" onchange={open} aria-labelledby="gradebook">{ for books }</select>
                 }
                 <p role="status"><b>{ &book.summary }</b></p>
-                if let Some((done, of)) = desk.progress {
+                if let Some((done, of)) = classroom.progress {
                     <progress max={of.to_string()} value={done.to_string()} aria-label={progress(lang, (done, of))} />
                     <span class="sec">{ progress(lang, (done, of)) }</span>
                 }
@@ -45,9 +45,9 @@ pub(super) fn section(desk: &DeskView, lang: Lang, on_msg: &Callback<Msg>) -> Ht
             </div>
             <div class="gradebook">
                 <div role="alert">{ for book.warnings.iter().map(|says| html! { <p class="desk-warning">{ says }</p> }) }</div>
-                <p role="status" class="account" aria-busy={desk.progress.is_some().to_string()}>{ &book.account }</p>
+                <p role="status" class="account" aria-busy={classroom.progress.is_some().to_string()}>{ &book.account }</p>
                 if !book.problems.is_empty() { { problems(&book.problems, lang, on_msg) } }
-                if let Some(says) = &desk.taken { { restore("desk-restore", says, send(on_msg, DeskMsg::Restore), lang) } }
+                if let Some(says) = &classroom.taken { { restore("desk-restore", says, send(on_msg, ClassroomMsg::Restore), lang) } }
                 if let Some(says) = &book.deleted { { restore("gradebook-restore", says, click(on_msg, GradebookMsg::Restore), lang) } }
                 { settings(book, lang, on_msg) }
                 <super::roster::RosterPanel text={book.roster.clone()} {lang} {on_msg} />

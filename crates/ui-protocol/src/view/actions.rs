@@ -24,7 +24,7 @@ pub struct NodeButton {
 
 /// All that can be done to a node: what one reaches for, and what is one step away.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Deeds {
+pub struct NodeActions {
     /// The usual ones. The first is what one came for: it kills, or starts what is dead.
     pub first: Vec<NodeButton>,
     /// Other ways to fail, and to repair.
@@ -48,7 +48,11 @@ pub fn is_key(key: &str) -> bool {
 }
 
 /// What a key does to a node, if it does anything.
-pub fn by_key(deeds: &Deeds, key: &str) -> Option<Msg> {
-    let pressed = |deed: &&NodeButton| !deed.key.is_empty() && deed.key.eq_ignore_ascii_case(key);
-    deeds.first.iter().chain(&deeds.more).find(pressed)?.msg.clone()
+pub fn by_key(actions: &NodeActions, key: &str) -> Option<Msg> {
+    let pressed =
+        |action: &&NodeButton| !action.key.is_empty() && action.key.eq_ignore_ascii_case(key);
+    actions.first.iter().chain(&actions.more).find(pressed)?.msg.clone()
 }
+
+#[doc(hidden)]
+pub use self::NodeActions as Deeds;

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 /// What the teacher does there.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum DeskMsg {
+pub enum ClassroomMsg {
     /// Puts a text on it: hand-ins, or an exercise.
     Take(String),
     /// Hands out the lesson with this name or the own exercise with this digest, and grades it.
@@ -93,3 +93,6 @@ pub enum ExerciseEditorMsg {
     /// Saves a copy of the chosen exercise as the teacher's own, and opens it in the editor.
     Copy,
 }
+
+#[doc(hidden)]
+pub use self::ClassroomMsg as DeskMsg;

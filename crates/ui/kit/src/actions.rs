@@ -1,0 +1,53 @@
+//! Buttons for what can be done to a node: its name, its key, the real command, and what comes of it.
+
+use crate::input::sometimes;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::view::actions::NodeButton;
+use yew::prelude::*;
+
+/// Properties of [`Rows`].
+#[derive(Properties, PartialEq)]
+pub struct RowsProps {
+    /// The actions.
+    pub deeds: Vec<NodeButton>,
+    /// Where it sends what the learner did.
+    pub on_msg: Callback<Msg>,
+}
+
+/// One button a row.
+#[component]
+pub fn Rows(RowsProps { deeds: actions, on_msg }: &RowsProps) -> Html {
+    html! {
+        { for actions.iter().map(|action| html! { <ActionRow key={action.label.clone()} deed={action.clone()} {on_msg} /> }) }
+    }
+}
+
+/// Properties of [`ActionRow`].
+#[derive(Properties, PartialEq)]
+pub struct ActionRowProps {
+    /// The action.
+    pub deed: NodeButton,
+    /// Where it sends what the learner did.
+    pub on_msg: Callback<Msg>,
+}
+
+/// A button that does not work stays reachable and says why.
+#[component]
+pub fn ActionRow(ActionRowProps { deed: action, on_msg }: &ActionRowProps) -> Html {
+    let msg = action.msg.clone();
+    let onclick = sometimes(on_msg, move |_: MouseEvent| msg.clone());
+    html! {
+        <button class={classes!("deed", action.danger.then_some("danger"))} {onclick}
+            aria-disabled={action.msg.is_none().to_string()}>
+            <b>{ &action.label }</b>
+            if !action.key.is_empty() { <kbd aria-hidden="true">{ action.key }</kbd> }
+            <code>{ &action.command }</code>
+            <span>{ &action.says }</span>
+        </button>
+    }
+}
+
+#[doc(hidden)]
+pub use self::{
+    _ActionRowProps as _DeedRowProps, ActionRow as DeedRow, ActionRowProps as DeedRowProps,
+};
