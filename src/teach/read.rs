@@ -109,12 +109,8 @@ fn said(lesson: &mut ParsedLesson, line: usize, text: &str) -> Result<(), Lesson
         }
         "lab" if LABS.iter().any(|lab| lab.name == value) => lesson.lab = value.to_owned(),
         "lab" => {
-            return Err(LessonError::unknown(
-                line,
-                "wrong-lab",
-                value,
-                LABS.iter().map(|lab| lab.name),
-            ));
+            let names = LABS.iter().map(|lab| lab.name);
+            return Err(LessonError::unknown(line, "wrong-lab", value, names));
         }
         "start" if ["boot", "whole"].contains(&value) => lesson.from_boot = value == "boot",
         "start" => return Err(LessonError::unknown(line, "wrong-start", value, ["boot", "whole"])),

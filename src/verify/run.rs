@@ -150,7 +150,7 @@ impl ExerciseRun {
     /// The line of a question whose answer is empty, or is none of its choices.
     pub(super) fn unanswerable_question(&self) -> Option<usize> {
         let mut questions =
-            self.lesson.questions(self.part).into_iter().zip(self.session.class.expected_answers());
+            self.lesson.questions(self.part).iter().zip(self.session.class.expected_answers());
         questions.find_map(|(question, expected)| {
             let own = [expected.to_string()];
             let offered = if question.choices.is_empty() { &own[..] } else { &question.choices };

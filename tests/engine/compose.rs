@@ -434,7 +434,7 @@ fn a_diagnostic_with_its_own_code_keeps_its_released_form() {
 #[test]
 fn too_many_diagnostics_name_the_limit_and_hide_no_first_error() {
     let unset: String = (0..250).map(|n| format!("x-{n}: $UNSET_{n}\n")).collect();
-    let files = Files::new().with("compose.yml", &format!("{unset}services: {{}}\n"));
+    let files = Files::new().with("compose.yml", format!("{unset}services: {{}}\n"));
     let project = LoadedProject::read(&files);
     let count = |name| project.diagnostics.iter().filter(|it| it.code.name() == name).count();
     assert_eq!((count("limit-exceeded"), count("no-services")), (1, 1));

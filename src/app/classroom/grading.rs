@@ -316,7 +316,7 @@ impl Grading {
         };
         self.session.come_on(&self.exercise, part);
         let expected = self.session.class.expected_answers();
-        let answers = self.details.add_typed(answers(), &self.exercise.questions(part), expected);
+        let answers = self.details.add_typed(answers(), self.exercise.questions(part), expected);
         let begin = self.session.class.at.as_ref().and_then(|at| at.begin());
         let (Some(begin), Some(run)) = (begin, &mut self.session.run) else {
             return Err(PartError::Impossible);

@@ -99,8 +99,8 @@ fn a_project_names_the_limit_that_it_exceeds() {
         ("images", images.map(|(name, base)| build(name, base)).concat()),
     ] {
         let files = Files::new()
-            .with("compose.yaml", &format!("services:\n{services}"))
-            .with("large", &"a".repeat(1_000_000));
+            .with("compose.yaml", format!("services:\n{services}"))
+            .with("large", "a".repeat(1_000_000));
         let LoadedProject { reading, diagnostics } = LoadedProject::read(&files);
         assert!(
             diagnostics.iter().any(|it| it.arg("unit") == Some(unit)),

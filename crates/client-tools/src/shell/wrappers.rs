@@ -108,10 +108,8 @@ impl Shell<'_> {
             }
         }
         let input = self.take_input();
-        let mut command = words.get(at..).unwrap_or_default().to_vec();
-        if command.is_empty() {
-            command.push("echo".into());
-        }
+        let given = words.get(at..).unwrap_or_default();
+        let command = if given.is_empty() { vec!["echo".to_owned()] } else { given.to_vec() };
         let items: Vec<&str> = match between {
             Some(between) => input.split_terminator(between).collect(),
             None if by_line || mark.is_some() => {

@@ -151,7 +151,6 @@ fn new_address(world: &World, fault: &NewAddress) -> Line {
     Line::Do(format!(": {}", for_shell(&format!("skipped, Docker has no equivalent: {directive}"))))
 }
 
-#[expect(clippy::too_many_lines, reason = "a table: the commands for each action")]
 fn lines(world: &World, entry: &Entry, action: &SimAction) -> Vec<Line> {
     let named = |ix: &ContainerIx| for_shell(name(world, *ix));
     let docker =

@@ -125,9 +125,12 @@ fn exercises(classroom: &Classroom, chosen: &[&ParsedLesson]) -> Vec<(String, St
     let keys = assigned.chain(book.entries.iter().map(|entry| &entry.exercise));
     let used = keys.filter_map(|key| catalog.find(key));
     let uses_course = used.clone().any(ParsedLesson::is_excerpt);
-    let is_listed = |it: &&ParsedLesson| match it.is_retired {
-        true => used.clone().any(|used| used.digest == it.digest),
-        false => uses_course || !it.is_excerpt(),
+    let is_listed = |it: &&ParsedLesson| {
+        if it.is_retired {
+            used.clone().any(|used| used.digest == it.digest)
+        } else {
+            uses_course || !it.is_excerpt()
+        }
     };
     let mut all: Vec<&ParsedLesson> = catalog.all().filter(is_listed).collect();
     all.arrange_by(|exercise| exercise.id != OWN);
