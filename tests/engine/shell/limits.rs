@@ -94,6 +94,7 @@ fn a_project_names_the_limit_that_it_exceeds() {
         ),
         ("lines", written("yes \"\" | head -40000")),
         ("includes", written("yes include /b | head -101")),
+        ("health-hours", "  a: {image: redis, healthcheck: {interval: 25h}}\n".into()),
         ("stages", dockerfile(&"FROM redis\n".repeat(102))),
         ("image-bytes", dockerfile(&copies)),
         ("images", images.map(|(name, base)| build(name, base)).concat()),

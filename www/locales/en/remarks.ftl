@@ -7,6 +7,7 @@ remark-file-too-large = This file has { $bytes } bytes; the limit is { $limit }.
     .mend = Paste only the part that describes the cluster.
 remark-limit-exceeded = This exceeds Slotlab’s limit of { $max } { $unit ->
         [ports] published ports per service
+        [health-hours] hours between health checks
         [stages] build stages
         [images] images built on each other
         [image-bytes] bytes of files per image

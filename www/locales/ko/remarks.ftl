@@ -7,6 +7,7 @@ remark-file-too-large = 파일 크기가 { $bytes }바이트입니다. 최대 { 
     .mend = 클러스터를 설명하는 부분만 붙여 넣으세요.
 remark-limit-exceeded = Slotlab의 한도를 넘었습니다: { $unit ->
         [ports] 서비스당 게시 포트 { $max }개
+        [health-hours] 헬스 체크 간격 { $max }시간
         [stages] 빌드 단계 { $max }개
         [images] 이어서 빌드하는 이미지 { $max }개
         [image-bytes] 이미지당 파일 { $max }바이트

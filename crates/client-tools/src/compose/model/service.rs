@@ -379,12 +379,17 @@ fn replicas(value: &YamlValue, diagnostics: &mut Diagnostics) -> usize {
 }
 
 fn health(value: &YamlValue, diagnostics: &mut Diagnostics) -> Option<Millis> {
+    const MAX_HOURS: u64 = 24;
     let check = value.get("healthcheck")?;
     if field(check, "disable", diagnostics).is_some_and(|text| text.value == "true") {
         return None;
     }
-    let interval = field(check, "interval", diagnostics);
-    // For Docker, zero means the default. No run lasts a day.
-    let interval = interval.and_then(|text| fields::duration(&text.value)).filter(|it| it.0 != 0);
-    Some(interval.unwrap_or(HEALTH_INTERVAL).min(Millis::from_s(24 * 60 * 60)))
+    let Some(text) = field(check, "interval", diagnostics) else { return Some(HEALTH_INTERVAL) };
+    // For Docker, zero means the default.
+    let interval = fields::duration(&text.value).filter(|it| it.0 != 0).unwrap_or(HEALTH_INTERVAL);
+    let max = Millis::from_s(MAX_HOURS * 60 * 60);
+    if max < interval {
+        diagnostics.add_limit(&text.at, "health-hours", MAX_HOURS as usize);
+    }
+    Some(interval.min(max))
 }
