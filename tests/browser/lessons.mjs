@@ -142,7 +142,7 @@ for (const lesson of everyLesson ? lessons : ['two-masters']) {
       for (const [index, part] of parts.entries()) {
         if (index > 0) {
           await pressMain();
-          await page.locator('#lesson-title:focus', { hasText: part.split('\n')[0] }).waitFor();
+          await page.locator('#lesson-title:focus', { hasText: part.split(/ \{#|\n/)[0] }).waitFor();
         }
         if (part.includes('```predict')) {
           await answer();
