@@ -197,6 +197,7 @@ fn every_skipped_line_is_named_except_prompts_and_blank_lines() {
         format!("{} 10.0.0.3:6379@16379 master - 0 0 3 connected 201-99999", id(3)),
         format!("{} 10.0.0.4:6379@16379 master - 0", id(4)),
         "[root@host ~]# ".into(),
+        "myhost# cat nodes.conf".into(),
     ];
     assert_eq!(
         notes(&text.join("\n")),

@@ -114,7 +114,11 @@ fn is_entry(line: &str) -> bool {
 
 /// `$ redis-cli cluster nodes`, `127.0.0.1:7001>`, `[root@host ~]# cat nodes.conf`, `PS C:\> ...`
 fn is_prompt(line: &str) -> bool {
-    let is_typed =
-        crate::shell::prompt::split_prompt(line.trim(), false).is_some() && !line.starts_with("> ");
+    // Nothing in a listing is run, so a customized prompt such as `myhost#` can be ignored too.
+    let is_sign =
+        |word: &str| word.ends_with(['$', '>', '%', '#']) && word != "#" && !word.starts_with('<');
+    let has_prompt = crate::shell::prompt::split_prompt(line.trim(), false).is_some()
+        || line.split_whitespace().take(3).any(is_sign);
+    let is_typed = has_prompt && !line.starts_with("> ");
     (is_typed || line.contains("-cli ")) && !line.contains("connected")
 }
