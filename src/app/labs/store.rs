@@ -206,8 +206,13 @@ impl LabStore {
     /// Keeps a run whole for a while.
     pub(crate) fn leave(&mut self, away: Away) {
         self.away.push(away);
-        let extra = self.away.len().saturating_sub(MAX_AWAY);
-        self.away.drain(..extra);
+        if MAX_AWAY < self.away.len() {
+            // A lesson's run is short, while the user's own may be too long to be saved.
+            let is_lesson =
+                |it: &Away| self.get(it.spot.lab).is_some_and(|lab| lab.lesson.is_some());
+            let oldest = self.away[..MAX_AWAY].iter().position(is_lesson).unwrap_or(0);
+            self.away.remove(oldest);
+        }
     }
     /// Takes back a run that was kept whole.
     pub(crate) fn fetch(&mut self, spot: Spot) -> Option<Away> {

@@ -29,6 +29,8 @@ pub(crate) struct Navigation {
     pub(crate) is_text: bool,
     /// Whether the embedding article named a topic or a view, so that its reader may switch views.
     pub(crate) was_requested: bool,
+    /// Whether the address named a topic or a view, which a lesson that is still loading must not replace.
+    pub(crate) overrides_bookmark: bool,
     /// The server version that the address asked for.
     pub(crate) requested_server: Option<crate::shapes::Profile>,
     /// An embed's address, whose topic and view also apply to the file in `src`.
@@ -48,6 +50,7 @@ impl Default for Navigation {
             views: Topic::ALL.iter().copied().map(default_view).collect(),
             is_text: false,
             was_requested: false,
+            overrides_bookmark: false,
             requested_server: None,
             embed_address: Vec::new(),
             front: SideTab::Text,

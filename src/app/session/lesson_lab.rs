@@ -44,6 +44,7 @@ pub(super) fn discard_left(session: &mut Session, id: &str, part: usize) {
 }
 
 fn resume(session: &mut Session, spot: Spot, back: Option<Spot>) {
+    session.navigation.overrides_bookmark = false;
     if let Some(visit) = session.shelf.get_mut(spot.lab).and_then(|lab| lab.lesson.as_mut()) {
         visit.set_back(back);
     }

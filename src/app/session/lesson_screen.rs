@@ -25,6 +25,7 @@ pub(super) fn update(session: &mut Session, msg: LessonMsg) {
 
 /// Clears what the previous part left on the screen.
 pub(super) fn begin_part(session: &mut Session) {
+    session.navigation.overrides_bookmark = false;
     let screen = &mut session.class.screen;
     (screen.is_follow_up_open, screen.selected_answer, screen.submitted) = (false, None, None);
     close_panels(session);
@@ -52,6 +53,8 @@ pub(super) fn save(session: &Session) -> SavedScreen {
 
 /// Shows the open part as it was left. Every way back into a part ends here.
 pub(super) fn restore(session: &mut Session, saved: Option<SavedScreen>) -> Option<()> {
+    let state = &session.navigation;
+    let requested = state.overrides_bookmark.then(|| (state.topic, state.view()));
     begin_part(session);
     let (view, at) = (session.class.part_view()?, session.class.at.as_ref()?);
     session.navigation.show_cluster(view.kind);
@@ -79,6 +82,10 @@ pub(super) fn restore(session: &mut Session, saved: Option<SavedScreen>) -> Opti
         session.navigation.is_text = saved.is_text;
         session.class.screen.is_follow_up_open = saved.is_follow_up_open;
         session.class.screen.selected_answer = saved.selected_answer;
+    }
+    if let Some((topic, view)) = requested {
+        session.navigation.open(topic);
+        session.navigation.set_view(view);
     }
     Some(())
 }

@@ -176,6 +176,7 @@ impl Session {
         if !is_embedded || value("src").is_none() {
             self.open_screen(pairs);
         }
+        self.navigation.overrides_bookmark = self.navigation.was_requested && !is_embedded;
     }
 
     /// Opens the topic, the step and the view that an address names.

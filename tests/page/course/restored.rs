@@ -5,11 +5,11 @@ use crate::browser::Browser;
 use slotlab::protocol::msg::course::CourseMsg;
 use slotlab::protocol::msg::lesson::LessonMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
-use slotlab::protocol::page::Topic;
-use slotlab::session::Msg;
+use slotlab::protocol::page::{NarrationPace, Page, Topic};
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::speed::{REAL_TIME, Tempo};
 use slotlab::session::spot::LabId;
+use slotlab::session::{Msg, Session};
 use slotlab::teach::{LessonLine, Piece, Task};
 use slotlab::view;
 
@@ -144,4 +144,29 @@ fn a_paused_step_keeps_its_play_button_and_an_open_report_stays_open() {
     tab.send(Msg::TogglePlay);
     tab.assert_restored(&previous, "paused");
     assert!(view::extra(&tab.session, &view::of(&tab.session)).lesson.time_button.is_some());
+}
+
+#[test]
+fn a_topic_in_the_address_stays_open_when_the_step_is_restored() {
+    let mut tab = Tab::at("course=1.4");
+    tab.send(Msg::Say("set a 1".into()));
+    tab.send(Msg::Leave);
+    let mut session = Session::start(&tab.browser.kept(None), Page::default());
+    session.update(Msg::Navigate(NavigationMsg::Start(pairs("topic=hash"), NarrationPace::Quick)));
+    tab.browser.send(&mut session, Msg::Frame { elapsed: 0 });
+    tab.browser.settle(&mut session);
+    assert!(session.class.lesson().is_some());
+    assert_eq!(view::of(&session).navigation.topic, Topic::Hash);
+}
+
+#[test]
+fn finished_steps_do_not_push_the_own_run_out_of_memory() {
+    let mut tab = Tab::at("");
+    tab.send(Msg::Say("set a 1".into()));
+    let own = tab.entry().0;
+    for chapter in 1..=5 {
+        tab.pop_state(&(own, format!("course={chapter}")));
+    }
+    tab.session.update(Msg::Class(ClassMsg::Leave));
+    assert_eq!((tab.session.shelf.open().lab.0, tab.session.is_opening()), (own, false));
 }
