@@ -151,7 +151,7 @@ fn said(lesson: &mut ParsedLesson, line: usize, text: &str) -> Result<(), Lesson
 fn put(lesson: &mut ParsedLesson, block: &LessonBlock<'_>) -> Result<(), LessonError> {
     let line = block.line;
     match &block.kind {
-        BlockKind::Heading(heading) => add_part(lesson, line, heading)?,
+        BlockKind::Heading(heading) => add_part(lesson, line, heading),
         BlockKind::Fence("begin", lines) if lesson.parts.is_empty() => {
             lesson.begin = script(lines)?
         }
@@ -169,21 +169,20 @@ fn put(lesson: &mut ParsedLesson, block: &LessonBlock<'_>) -> Result<(), LessonE
     Ok(())
 }
 
-/// `Title {#name}`. A name starts with a letter, so that it is never taken for a number.
-fn add_part(lesson: &mut ParsedLesson, line: usize, heading: &str) -> Result<(), LessonError> {
+/// `Title {#name}`. A name starts with a letter, so that it is never taken for a number. A repeated
+/// name stays in the title, because such files were valid before parts had names.
+fn add_part(lesson: &mut ParsedLesson, line: usize, heading: &str) {
     let is_name = |name: &str| {
         name.starts_with(|c: char| c.is_ascii_lowercase())
             && name.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'))
     };
     let number = (lesson.parts.len() + 1).to_string();
     let named = heading.strip_suffix('}').and_then(|it| it.rsplit_once(" {#"));
-    let (title, name) = named.filter(|it| is_name(it.1)).unwrap_or((heading, &number));
-    if lesson.part_named(name).is_some() {
-        return Err(LessonError::new(line, "wrong-part-name-twice").with("name", name));
-    }
+    let (title, name) = named
+        .filter(|it| is_name(it.1) && lesson.part_named(it.1).is_none())
+        .unwrap_or((heading, &number));
     let (name, title) = (name.to_owned(), title.trim_end().to_owned());
     lesson.parts.push(ParsedPart { name, title, line, ..ParsedPart::default() });
-    Ok(())
 }
 
 /// What stands below a task is read once it is done.

@@ -41,6 +41,12 @@ impl Browser {
         self.load_at(None)
     }
     pub(crate) fn load_at(&mut self, link: Option<String>) -> Session {
+        let mut session = self.start(link);
+        self.serve(&mut session);
+        session
+    }
+    /// A session whose first effects are pending, so its lessons have not arrived.
+    pub(crate) fn start(&mut self, link: Option<String>) -> Session {
         self.loads += 1;
         let kept = Kept {
             always: self.always.clone(),
@@ -53,7 +59,6 @@ impl Browser {
         };
         let mut session = Session::start(&kept, Page::default());
         session.enable_atomic_writes();
-        self.serve(&mut session);
         session
     }
     pub(crate) fn send(&mut self, session: &mut Session, msg: Msg) {

@@ -64,6 +64,8 @@ fn a_script_names_the_limit_that_it_exceeds() {
         (&format!("let {}1", "x=1,".repeat(70)), "100 levels"),
         ("[[ $(printf %60000s {1..9}) =~ ^.*$ ]]", "50000 steps"),
         ("yes | wc -l", "16 lines"),
+        ("yes : | sh", "16 lines"),
+        ("yes ping | redis-cli -h a -p 1 -n 0", "16 lines"),
         ("yes > file", "16 lines"),
     ] {
         let (errors, _) = run(script);

@@ -73,10 +73,10 @@ fn every_part_has_a_name_and_the_current_editions_are_listed() {
 }
 
 #[test]
-fn a_name_is_used_once_in_a_lesson() {
-    let error = slotlab::teach::read("x", "---\ntitle: T\n---\n## A {#a}\n## B {#a}\n")
-        .expect_err("an error");
-    assert_eq!(error.to_string(), "line 5: another part is already named “a”");
+fn a_repeated_name_stays_in_the_title() {
+    let lesson =
+        slotlab::teach::read("x", "---\ntitle: T\n---\n## A {#a}\n## B {#a}\n").expect("a lesson");
+    assert!(lesson.parts.iter().map(|it| &it.title).eq(["A", "B {#a}"]));
 }
 
 #[test]

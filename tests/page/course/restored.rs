@@ -5,11 +5,11 @@ use crate::browser::Browser;
 use slotlab::protocol::msg::course::CourseMsg;
 use slotlab::protocol::msg::lesson::LessonMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
-use slotlab::protocol::page::{NarrationPace, Page, Topic};
+use slotlab::protocol::page::{NarrationPace, Topic};
+use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::speed::{REAL_TIME, Tempo};
 use slotlab::session::spot::LabId;
-use slotlab::session::{Msg, Session};
 use slotlab::teach::{LessonLine, Piece, Task};
 use slotlab::view;
 
@@ -151,7 +151,7 @@ fn a_topic_in_the_address_stays_open_when_the_step_is_restored() {
     let mut tab = Tab::at("course=1.4");
     tab.send(Msg::Say("set a 1".into()));
     tab.send(Msg::Leave);
-    let mut session = Session::start(&tab.browser.kept(None), Page::default());
+    let mut session = tab.browser.start(None);
     session.update(Msg::Navigate(NavigationMsg::Start(pairs("topic=hash"), NarrationPace::Quick)));
     tab.browser.send(&mut session, Msg::Frame { elapsed: 0 });
     tab.browser.settle(&mut session);

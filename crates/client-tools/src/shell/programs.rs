@@ -298,7 +298,7 @@ impl Shell<'_> {
             if self.state.input.is_empty() && Variables::read(&self.start.variables).is_stdin_open {
                 return self.ask(Syscall::Forever).map(drop);
             }
-            let text = std::mem::replace(&mut self.state.input, "".into());
+            let text = self.take_input();
             return self.run_text(&text, name, vec![name.into()], stops);
         };
         if command {
@@ -373,7 +373,11 @@ impl Shell<'_> {
         let is_shown = |target: &Target| matches!(target, Target::Shown { .. });
         let shown = [is_shown(&self.state.out), is_shown(&self.state.err)];
         let password = self.state.environment().remove("REDISCLI_AUTH");
-        let input = self.state.input.to_string();
+        // `yes yes | redis-cli --cluster ...` only answers questions.
+        let is_cut_short =
+            self.state.has_endless_input() && words.iter().all(|it| it != "--cluster");
+        let input =
+            if is_cut_short { self.take_input() } else { self.state.input.clone() }.to_string();
         let ask = Syscall::Cli { argv: words.to_vec(), input, password, shown };
         if let SyscallResult::Ended { code, out, err } = self.ask(ask)? {
             self.out(&out)?;

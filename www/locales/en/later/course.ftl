@@ -21,7 +21,6 @@ course-skipped = That was the last step. { $count ->
 course-no-step = There is no such step. Choose a chapter or a lesson.
 course-assign = Assign the whole course
 wrong-course-line = Cannot read “{ $found }”. Use question, minutes, steps or library, name only lessons and parts that exist, and list each step once.
-wrong-part-name-twice = another part is already named “{ $name }”
 wrong-course-empty = A course needs chapters, and each chapter needs steps.
 
 # A search finds the course if it consists of these words. A keyword may have any ending.

@@ -18,7 +18,6 @@ course-skipped = 마지막 단계까지 왔습니다. 건너뛴 단계가 { $cou
 course-no-step = 없는 단계입니다. 장이나 학습을 선택하세요.
 course-assign = 코스 전체를 과제로 내기
 wrong-course-line = “{ $found }” 줄을 읽을 수 없습니다. question, minutes, steps, library 중 하나를 쓰고, 실제로 있는 학습과 단계를 한 번씩만 적으세요.
-wrong-part-name-twice = 이름이 “{ $name }”인 파트가 이미 있습니다
 wrong-course-empty = 코스에는 장이, 각 장에는 단계가 있어야 합니다.
 
 # A search finds the course if it consists of these words. A keyword may have any ending.

@@ -135,7 +135,11 @@ fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> 
                 let said = guess(&argv);
                 let looks = said != CHANGES;
                 waited |= looks;
-                let input = Some(input).filter(|input| !input.is_empty());
+                // A single call becomes a job with its input. Of later ones only create's answer is read, and a loop
+                // may pass a large file to each.
+                let kept =
+                    if found.calls.is_empty() { input } else { input.chars().take(1024).collect() };
+                let input = Some(kept).filter(|input| !input.is_empty());
                 let call = Called { argv, input, sleep: slept, waited };
                 found.is_more |= looks;
                 found.calls.push(call);
