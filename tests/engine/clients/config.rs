@@ -132,3 +132,20 @@ fn a_recording_with_libraries_is_checked_and_replays() {
         assert!(format!("{error:?}").contains("actions["), "{error:?}");
     }
 }
+
+#[test]
+fn a_configuration_that_earlier_builds_misread_raises_the_version() {
+    for client in [
+        "lettuce:6.6",
+        "lettuce option replayFilter=on",
+        "lettuce option disconnectedBehavior=REJECT_COMMANDS",
+        "go-redis option ReadTimeout=-1",
+    ] {
+        let mut runner = Runner::default();
+        runner.run("ready 3+0");
+        let output = runner.run(&format!("application client {client}"));
+        let json = runner.timeline().expect("it runs").recording().to_json();
+        assert!(json.ends_with(r#""version":6}"#), "{client}: {output}");
+        Recording::read(&json).expect("it is valid");
+    }
+}

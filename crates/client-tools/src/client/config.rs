@@ -109,6 +109,18 @@ impl ClientConfig {
     pub fn changed(&self) -> Vec<(&'static ClientOption, OptionValue)> {
         self.options().filter(|(option, value)| option.default != *value).collect()
     }
+    /// The first version of recordings whose readers simulate this configuration as this build does.
+    pub(crate) fn recording_version(&self) -> u32 {
+        let has_newer_option = self.changed().iter().any(|(option, value)| {
+            matches!(value, OptionValue::Ignored(_))
+                || matches!(
+                    option.meaning,
+                    OptionKind::DisableReplay | OptionKind::RejectWhileDisconnected
+                )
+        });
+        if has_newer_option || self.requested.is_some() { 6 } else { 4 }
+    }
+
     /// The behaviour that results from the preset and the options.
     pub fn policy(&self) -> Policy {
         let mut policy = *self.preset.policy;

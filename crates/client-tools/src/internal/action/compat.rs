@@ -93,7 +93,8 @@ pub(crate) fn recording_version(stored: &Action) -> u32 {
         SimAction::StartApplication { .. } if matches!(stored, Action::StartApplication { .. }) => {
             1
         }
-        SimAction::NewAddress(_) | SimAction::StartApplication { .. } => 4,
+        SimAction::StartApplication { spec, .. } => spec.config.recording_version(),
+        SimAction::NewAddress(_) => 4,
         SimAction::Script { .. }
         | SimAction::CopyFiles { .. }
         | SimAction::InvalidScript { .. }
