@@ -20,9 +20,11 @@ fn chapters(lang: Lang) -> Vec<Vec<Part>> {
     let path = format!("www/lessons/{}/course.md", lang.tag());
     let (text, lessons) = (std::fs::read_to_string(path).expect("a file"), all(lang));
     let part = |step: &str| {
-        let (id, number) = step.split_once(' ').expect("a lesson and a part");
+        let (id, name) = step.split_once('.').expect("a lesson and a part");
         let lesson = lessons.iter().find(|it| it.id == id).expect("it is built in");
-        lesson.parts[number.parse::<usize>().expect("a number") - 1].clone()
+        let mut headings = lesson.text.lines().filter(|line| line.starts_with("## "));
+        let index = headings.position(|line| line.ends_with(&format!("{{#{name}}}")));
+        lesson.parts[index.expect(step)].clone()
     };
     let steps = text.lines().filter_map(|line| line.strip_prefix("steps: "));
     steps.map(|list| list.split(", ").map(part).collect()).collect()
