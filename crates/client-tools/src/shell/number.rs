@@ -179,8 +179,16 @@ impl Reader<'_> {
                 Some(digits) => i64::from_str_radix(digits, 8).ok(),
                 None => word.parse().ok(),
             },
+            _ if self.takes("[") => self.element(word),
             _ => Some(number(self.state, word)),
         }
+    }
+    /// The rest of `name[index]`. An unset element is 0.
+    fn element(&mut self, name: &str) -> Option<i64> {
+        let index = usize::try_from(self.choice()?).ok()?;
+        let text = self.state.variables.get(name).and_then(|it| it.values.get(index));
+        let value = text.and_then(|it| it.trim().parse().ok()).unwrap_or(0);
+        self.takes("]").then_some(value)
     }
 }
 
