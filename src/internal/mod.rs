@@ -2,11 +2,6 @@
 
 pub mod diagnostic;
 pub mod lesson;
+pub mod page;
 
 pub use slotlab_engine::internal::*;
-
-/// The backend and the view of the whole page.
-pub mod page {
-    pub use crate::app::view::{View, of as view};
-    pub use crate::backend::{Backend, Gauges};
-}

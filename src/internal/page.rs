@@ -1,0 +1,4 @@
+//! The backend and the view of the whole page.
+
+pub use crate::app::view::{View, of as view};
+pub use crate::backend::{Backend, Gauges};
