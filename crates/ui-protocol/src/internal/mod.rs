@@ -3,6 +3,5 @@
 mod message;
 mod update;
 
-pub use crate::compat::message::{COPY_CONF, UNDO_ACTION};
-pub use message::{Message, Navigation, Request};
+pub use message::{COPY_CONF, Message, Navigation, Request, UNDO_ACTION};
 pub use update::{Update, ViewChanges};

@@ -14,13 +14,11 @@ pub mod handful;
 pub mod hashing;
 pub mod keys;
 pub mod lab;
+pub mod lab_store;
 pub mod lens;
 pub mod lesson;
 #[doc(hidden)]
-pub mod navigation {
-    pub use crate::compat::message::NavigationMsg;
-}
-pub mod lab_store;
+pub mod navigation;
 mod page;
 pub mod partition;
 pub mod paste;

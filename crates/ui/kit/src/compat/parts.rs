@@ -1,8 +1,10 @@
 //! The parts of the view as released components take them: in their properties, and from a context.
 
+pub use crate::internal::{ContextParts as ExtraParts, use_context_parts as use_extra_parts};
+
 use crate::internal;
 use crate::shared::Shared;
-use slotlab_protocol::{Changes, ExtraChanges, view};
+use slotlab_protocol::{Changes, view};
 
 macro_rules! parts {
     ($($($name:ident: $part:ty),*);*) => {
@@ -45,36 +47,3 @@ macro_rules! parts {
 }
 
 slotlab_protocol::with_parts!(parts);
-
-macro_rules! extra_parts {
-    ($($name:ident: $part:ty),*) => {
-        /// The parts that released properties have no field for. See [`use_extra_parts`].
-        #[derive(Clone, PartialEq, Debug, Default)]
-        #[non_exhaustive]
-        pub struct ExtraParts {
-            $(#[doc = "As in [`ExtraChanges`]."] pub $name: Shared<$part>,)*
-        }
-
-        impl ExtraParts {
-            /// Takes over what is new; whether anything was.
-            pub fn renew(&mut self, changes: &ExtraChanges) -> bool {
-                $(self.$name.renew(changes.$name.open()))|*
-            }
-        }
-
-        impl internal::Parts {
-            /// The context for released components.
-            pub fn context(&self) -> ExtraParts {
-                ExtraParts { $($name: self.$name.clone(),)* }
-            }
-        }
-    };
-}
-
-slotlab_protocol::with_extra_parts!(extra_parts);
-
-/// The extra parts from the context, or their defaults if nothing provides them.
-#[yew::hook]
-pub fn use_extra_parts() -> ExtraParts {
-    yew::use_context::<ExtraParts>().unwrap_or_default()
-}

@@ -3,8 +3,7 @@
 pub mod connection;
 mod parts;
 
-pub use crate::compat::parts::{ExtraParts as ContextParts, use_extra_parts as use_context_parts};
-pub use parts::Parts;
+pub use parts::{ContextParts, Parts, use_context_parts};
 
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;

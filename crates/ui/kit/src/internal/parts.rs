@@ -2,7 +2,7 @@
 
 use crate::shared::Shared;
 use slotlab_protocol::internal::ViewChanges;
-use slotlab_protocol::view;
+use slotlab_protocol::{ExtraChanges, view};
 
 macro_rules! define_parts {
     ($($($name:ident: $part:ty),*);*) => {
@@ -26,3 +26,36 @@ macro_rules! define_parts {
 }
 
 slotlab_protocol::with_view_parts!(define_parts);
+
+macro_rules! context_parts {
+    ($($name:ident: $part:ty),*) => {
+        /// The parts that released properties have no field for. See `use_context_parts`.
+        #[derive(Clone, PartialEq, Debug, Default)]
+        #[non_exhaustive]
+        pub struct ContextParts {
+            $(#[doc = "As in [`ExtraChanges`]."] pub $name: Shared<$part>,)*
+        }
+
+        impl ContextParts {
+            /// Takes over what is new; whether anything was.
+            pub fn renew(&mut self, changes: &ExtraChanges) -> bool {
+                $(self.$name.renew(changes.$name.open()))|*
+            }
+        }
+
+        impl Parts {
+            /// The context for released components.
+            pub fn context(&self) -> ContextParts {
+                ContextParts { $($name: self.$name.clone(),)* }
+            }
+        }
+    };
+}
+
+slotlab_protocol::with_extra_parts!(context_parts);
+
+/// The parts from the context, or their defaults if nothing provides them.
+#[yew::hook]
+pub fn use_context_parts() -> ContextParts {
+    yew::use_context::<ContextParts>().unwrap_or_default()
+}
