@@ -27,7 +27,7 @@ client-help-max-attempts = Attempts per command, including the first
 client-help-retry-deadline = Stop retrying after
 client-help-retry-delay = Wait before resending a command
 client-help-disable-replay = Drop new commands while disconnected
-client-help-reject-while-disconnected = REJECT_COMMANDS: fail on a disconnect
+client-help-reject-while-disconnected = REJECT_COMMANDS: fail instead of resending
 client-help-disable-offline-queue = Fail at once while disconnected
 
 ## Default behaviour

@@ -27,7 +27,7 @@ client-help-max-attempts = 명령당 시도 횟수(첫 시도 포함)
 client-help-retry-deadline = 재시도 제한 시간
 client-help-retry-delay = 연결이 끊긴 뒤 재전송까지의 시간
 client-help-disable-replay = 연결이 끊긴 동안 새 명령 버림
-client-help-reject-while-disconnected = REJECT_COMMANDS: 연결이 끊기면 실패 처리
+client-help-reject-while-disconnected = REJECT_COMMANDS: 다시 보내지 않고 실패 처리
 client-help-disable-offline-queue = 연결이 끊긴 동안 즉시 실패 처리
 
 ## Default behaviour
