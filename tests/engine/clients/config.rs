@@ -143,6 +143,7 @@ fn a_configuration_that_earlier_builds_misread_raises_the_version() {
     ] {
         let mut runner = Runner::default();
         runner.run("ready 3+0");
+        runner.run("run 1s quiet");
         let output = runner.run(&format!("application client {client}"));
         let json = runner.timeline().expect("it runs").recording().to_json();
         assert!(json.ends_with(r#""version":6}"#), "{client}: {output}");

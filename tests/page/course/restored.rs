@@ -163,7 +163,7 @@ fn a_topic_in_the_address_stays_open_when_the_step_is_restored() {
 fn finished_steps_do_not_push_the_own_run_out_of_memory() {
     let mut tab = Tab::at("");
     tab.send(Msg::Say("set a 1".into()));
-    let own = tab.entry().0;
+    let own = tab.session.shelf.open().lab.0;
     for chapter in 1..=5 {
         tab.pop_state(&(own, format!("course={chapter}")));
     }
