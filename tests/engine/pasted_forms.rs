@@ -210,6 +210,18 @@ fn every_skipped_line_is_named_except_prompts_and_blank_lines() {
 }
 
 #[test]
+fn a_customized_prompt_is_ignored_and_a_quotation_is_not() {
+    let entry = format!("{:040x} 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-16383", 1);
+    let is_skipped = |line: &str| notes(&format!("{entry}\n{line}")).concat().contains("skipped");
+    for line in ["myhost# ls", "(prod) db1 % ls", "PS C:\\> dir", "7001>", "valkey-cli -p 7001"] {
+        assert!(!is_skipped(line), "{line}");
+    }
+    for line in ["> any ideas?", "myhost# 0 0 2 connected"] {
+        assert!(is_skipped(line), "{line}");
+    }
+}
+
+#[test]
 fn the_slots_of_an_unreadable_node_do_not_go_to_the_one_before() {
     let text = "M: 3e3a6c... 10.0.0.1:6379\n   slots:[0-99] (100 slots) master\n\
                 M: 9e2b3c... 10.0.0.2\n   slots:[100-199] (100 slots) master\n\

@@ -2,6 +2,7 @@
 
 use super::words;
 use crate::say::{Arg, Lang, text};
+use crate::shell::prompt::is_typed_in_listing;
 
 /// A diagnostic about a pasted text.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -84,9 +85,11 @@ pub(super) fn about_lines(
 /// Names the lines that were not read, except blank lines and prompts.
 pub(super) fn skipped(text: &str, is_read: impl Fn(u32, &str) -> bool) -> Option<PasteNote> {
     let is_blank = |line: &str| line.chars().all(|c| c.is_whitespace() || "`\"".contains(c));
+    // A node's entry that follows a prompt in the same line must be reported.
+    let is_typed = |line: &str| is_typed_in_listing(line) && !line.contains("connected");
     let lines = (1..).zip(text.lines());
     let others =
-        lines.filter(|(at, line)| !is_read(*at, line) && !is_blank(line) && !is_prompt(line));
+        lines.filter(|(at, line)| !is_read(*at, line) && !is_blank(line) && !is_typed(line));
     let mut note = about_lines(SKIPPED, others.clone().map(|(at, _)| at))?;
     let entries = list(others.filter(|(_, line)| is_entry(line)).map(|(at, _)| at.to_string()));
     note.args.extend((!entries.is_empty()).then_some((ENTRY_LINES, entries)));
@@ -110,15 +113,4 @@ fn is_entry(line: &str) -> bool {
         || fields.windows(2).any(is_link_state)
         || fields.iter().any(has_bus_port)
         || ["->-", "-<-", " has slots in "].iter().any(|open_slot| line.contains(open_slot))
-}
-
-/// `$ redis-cli cluster nodes`, `127.0.0.1:7001>`, `[root@host ~]# cat nodes.conf`, `PS C:\> ...`
-fn is_prompt(line: &str) -> bool {
-    // Nothing in a listing is run, so a customized prompt such as `myhost#` can be ignored too.
-    let is_sign =
-        |word: &str| word.ends_with(['$', '>', '%', '#']) && word != "#" && !word.starts_with('<');
-    let has_prompt = crate::shell::prompt::split_prompt(line.trim(), false).is_some()
-        || line.split_whitespace().take(3).any(is_sign);
-    let is_typed = has_prompt && !line.starts_with("> ");
-    (is_typed || line.contains("-cli ")) && !line.contains("connected")
 }

@@ -48,6 +48,17 @@ pub fn split_prompt(line: &str, is_root: bool) -> Option<(Prompt<'_>, &str)> {
     }
 }
 
+/// Whether a line of a pasted listing is a prompt or a typed command, rather than output.
+///
+/// Nothing in a listing is run, so a customized prompt such as `myhost#` counts too. There, `> ` begins a quotation.
+pub(crate) fn is_typed_in_listing(line: &str) -> bool {
+    let ends_prompt =
+        |word: &str| word.ends_with(['$', '>', '%', '#']) && word != "#" && !word.starts_with('<');
+    let has_prompt = split_prompt(line.trim(), false).is_some()
+        || line.split_whitespace().take(3).any(ends_prompt);
+    has_prompt && !line.starts_with("> ") || line.contains("-cli ")
+}
+
 /// A continued line without its prompt, such as `> `.
 pub fn without_second_prompt(line: &str) -> &str {
     SECOND.find(line).map_or(line, |found| found.rest)
