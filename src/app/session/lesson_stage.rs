@@ -5,7 +5,7 @@ use crate::app::controls::client_side::applications;
 use crate::app::diagrams::part_picture::PartPicture;
 use crate::client::ClientConfig;
 use crate::internal::action::SimAction;
-use crate::protocol::msg::Msg;
+use crate::protocol::internal::Message;
 use crate::protocol::msg::application::ApplicationMsg;
 use crate::script::{ScriptError, ScriptRequest};
 use crate::sim::Action;
@@ -46,5 +46,5 @@ pub(super) fn open_playground(session: &mut Session, config: &ClientConfig) {
     }
     session.dismiss();
     session.play_at_once();
-    session.take(Msg::from(ApplicationMsg::Start(config.to_string())));
+    session.route(Message::Application(ApplicationMsg::Start(config.to_string())));
 }

@@ -308,12 +308,14 @@ pub(super) fn follow_address(session: &mut Session) {
         session.run.iter_mut().for_each(|run| run.seek(run.timeline().horizon()));
     }
     let msg = match session.application.requested_client.take() {
-        Some(client) => Some(ApplicationMsg::Start(client).into()),
-        None => session.application.requested_replay.take().map(|it| ReplayMsg::Change(it).into()),
+        Some(client) => Some(Message::Application(ApplicationMsg::Start(client))),
+        None => {
+            session.application.requested_replay.take().map(ReplayMsg::Change).map(Message::Replay)
+        }
     };
     if let Some(msg) = msg.filter(|_| session.offers_replay()) {
         let view = session.navigation.view();
-        session.update(msg);
+        session.dispatch(msg);
         if session.application.keeps_view {
             session.navigation.set_view(view);
         }

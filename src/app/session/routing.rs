@@ -85,7 +85,7 @@ impl Session {
         }
     }
 
-    fn route(&mut self, msg: Message) {
+    pub(super) fn route(&mut self, msg: Message) {
         if self.must_wait(&msg) {
             return;
         }

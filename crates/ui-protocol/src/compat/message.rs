@@ -5,7 +5,12 @@
 use crate::crossing::{Crossing, crossing};
 use crate::internal::{Message, Navigation, Request};
 use crate::msg::Msg;
+use crate::msg::application::{ApplicationMsg, ReplayMsg};
+use crate::msg::course::CourseMsg;
+use crate::msg::feedback::FeedbackMsg;
+use crate::msg::lesson::LessonMsg;
 use crate::msg::navigation::NavigationMsg;
+use crate::msg::requests::RequestsMsg;
 use serde::{Deserialize, Serialize};
 
 /// What the page says from then on.
@@ -77,4 +82,45 @@ conversions! {
     Start(query, pace), Return(lab, query), View(view), AsText(is_text), Tab(tab), Slot(slot), Event(id), Requests(msg);
     UndoAction, CopyConf, AllTools(is_on), Application(msg), Replay(msg), Lesson(msg), Answer(question, text),
     Course(msg), Feedback(msg)
+}
+
+/// [`Message::UndoAction`], for a released button.
+pub const UNDO_ACTION: Msg = Msg::Navigate(NavigationMsg::UndoAction);
+/// [`Message::CopyConf`], for a released button.
+pub const COPY_CONF: Msg = Msg::Navigate(NavigationMsg::CopyConf);
+
+impl From<RequestsMsg> for Msg {
+    fn from(msg: RequestsMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Requests(msg))
+    }
+}
+
+impl From<ApplicationMsg> for Msg {
+    fn from(msg: ApplicationMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Application(msg))
+    }
+}
+
+impl From<ReplayMsg> for Msg {
+    fn from(msg: ReplayMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Replay(msg))
+    }
+}
+
+impl From<CourseMsg> for Msg {
+    fn from(msg: CourseMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Course(msg))
+    }
+}
+
+impl From<LessonMsg> for Msg {
+    fn from(msg: LessonMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Lesson(msg))
+    }
+}
+
+impl From<FeedbackMsg> for Msg {
+    fn from(msg: FeedbackMsg) -> Msg {
+        Msg::Navigate(NavigationMsg::Feedback(msg))
+    }
 }

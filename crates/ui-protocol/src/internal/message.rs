@@ -7,7 +7,6 @@ use crate::msg::course::CourseMsg;
 use crate::msg::feedback::FeedbackMsg;
 use crate::msg::lab_store::LabId;
 use crate::msg::lesson::LessonMsg;
-use crate::msg::navigation::NavigationMsg;
 use crate::msg::requests::RequestsMsg;
 use crate::page::{NarrationPace, StageKind};
 use crate::view::navigation::SideTab;
@@ -75,8 +74,3 @@ pub enum Navigation {
     /// Selects something in the view Requests.
     Requests(RequestsMsg),
 }
-
-/// [`Message::UndoAction`], for a released button.
-pub const UNDO_ACTION: Msg = Msg::Navigate(NavigationMsg::UndoAction);
-/// [`Message::CopyConf`], for a released button.
-pub const COPY_CONF: Msg = Msg::Navigate(NavigationMsg::CopyConf);

@@ -3,5 +3,6 @@
 mod message;
 mod update;
 
-pub use message::{COPY_CONF, Message, Navigation, Request, UNDO_ACTION};
+pub use crate::compat::message::{COPY_CONF, UNDO_ACTION};
+pub use message::{Message, Navigation, Request};
 pub use update::{Update, ViewChanges};

@@ -1,6 +1,5 @@
 //! The released form of several messages. `compat` converts it.
 
-use super::Msg;
 use super::application::{ApplicationMsg, ReplayMsg};
 use super::course::CourseMsg;
 use super::feedback::FeedbackMsg;
@@ -32,40 +31,4 @@ pub enum NavigationMsg {
     Event(Option<u64>),
     Requests(RequestsMsg),
     Course(CourseMsg),
-}
-
-impl From<RequestsMsg> for Msg {
-    fn from(msg: RequestsMsg) -> Msg {
-        Msg::Navigate(NavigationMsg::Requests(msg))
-    }
-}
-
-impl From<ApplicationMsg> for Msg {
-    fn from(msg: ApplicationMsg) -> Msg {
-        Msg::Navigate(NavigationMsg::Application(msg))
-    }
-}
-
-impl From<ReplayMsg> for Msg {
-    fn from(msg: ReplayMsg) -> Msg {
-        Msg::Navigate(NavigationMsg::Replay(msg))
-    }
-}
-
-impl From<CourseMsg> for Msg {
-    fn from(msg: CourseMsg) -> Msg {
-        Msg::Navigate(NavigationMsg::Course(msg))
-    }
-}
-
-impl From<LessonMsg> for Msg {
-    fn from(msg: LessonMsg) -> Msg {
-        Msg::Navigate(NavigationMsg::Lesson(msg))
-    }
-}
-
-impl From<FeedbackMsg> for Msg {
-    fn from(msg: FeedbackMsg) -> Msg {
-        Msg::Navigate(NavigationMsg::Feedback(msg))
-    }
 }

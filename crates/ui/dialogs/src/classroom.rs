@@ -13,6 +13,7 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::ClassroomMsg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::classroom::ClassroomView;
+use slotlab_ui_kit::internal::use_dispatch;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -32,6 +33,7 @@ pub struct ClassroomDialogProps {
 pub fn ClassroomDialog(
     ClassroomDialogProps { desk: classroom, lang, on_msg }: &ClassroomDialogProps,
 ) -> Html {
+    let dispatch = use_dispatch(on_msg);
     let (first, marks) = (use_node_ref(), use_node_ref());
     let has_hand_ins = !classroom.gradebook.columns.is_empty();
     use_focus(if has_hand_ins { &marks } else { &first });
@@ -44,7 +46,7 @@ pub fn ClassroomDialog(
             </div>
             <p role="status" class="desk-notice">{ classroom.exercise_notice.as_deref().unwrap_or_default() }</p>
             <div id="marks" ref={marks} tabindex="-1">
-                { gradebook::section(classroom, *lang, on_msg) }
+                { gradebook::section(classroom, *lang, on_msg, &dispatch) }
             </div>
             if has_hand_ins { { details::section(classroom, *lang, on_msg) } }
         </DialogFrame>

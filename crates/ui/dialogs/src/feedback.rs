@@ -3,11 +3,12 @@
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::input;
+use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::feedback::{ExerciseFeedback, FeedbackEditor, FeedbackReport};
-use slotlab_ui_kit::internal::use_context_parts;
+use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
 use slotlab_ui_kit::task_feedback::{button_row, task_card};
 use yew::prelude::*;
 
@@ -37,17 +38,18 @@ struct ReportProps {
 
 #[component]
 fn ReportDialog(ReportProps { report, lang, on_msg }: &ReportProps) -> Html {
+    let dispatch = use_dispatch(on_msg);
     let (first, copied) = (use_node_ref(), use_state_eq(String::new));
     use_focus(&first);
     let lang = *lang;
-    let comment =
-        on_msg.reform(|event: InputEvent| FeedbackMsg::Comment(input::value(&event)).into());
+    let comment = dispatch
+        .reform(|event: InputEvent| Message::Feedback(FeedbackMsg::Comment(input::value(&event))));
     // Each list has its own fragment. Otherwise a new note would recreate the field before it, which loses the focus.
     let exercise = |(index, it): (usize, &ExerciseFeedback)| {
         html! {
             <div class="exercise-feedback" role="group" aria-label={it.title.clone()}>
                 <h3><span>{ &it.title }</span>{ " " }<span>{ &it.score }</span></h3>
-                if report.editor.is_some() { { override_field(index, it, lang, on_msg) } }
+                if report.editor.is_some() { { override_field(index, it, lang, &dispatch) } }
                 <>{ for it.notes.iter().map(|note| html! { <p class="sec">{ note }</p> }) }</>
                 <>{ for it.tasks.iter().map(|task| task_card(task, lang, on_msg)) }</>
                 if !it.questions.is_empty() { <h4>{ word(lang, "feedback-unscored") }</h4> }
@@ -106,10 +108,11 @@ fn override_field(
     index: usize,
     exercise: &ExerciseFeedback,
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    dispatch: &Callback<Message>,
 ) -> Html {
-    let oninput = on_msg
-        .reform(move |event: InputEvent| FeedbackMsg::Score(index, input::value(&event)).into());
+    let oninput = dispatch.reform(move |event: InputEvent| {
+        Message::Feedback(FeedbackMsg::Score(index, input::value(&event)))
+    });
     let (id, error) = (format!("override-{index}"), format!("override-error-{index}"));
     html! {
         <p class="score-override">

@@ -13,7 +13,7 @@ use slotlab_protocol::msg::{Msg, drill};
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::map::{LessonCard, LessonStatus, Map, MapChapter};
-use slotlab_ui_kit::internal::use_context_parts;
+use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
 use yew::prelude::*;
 
 /// Properties of [`MapView`].
@@ -30,6 +30,7 @@ pub struct MapViewProps {
 /// The map. The course's main button takes the focus once it is there.
 #[component]
 pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
+    let dispatch = use_dispatch(on_msg);
     let (search, close) = (use_node_ref(), use_node_ref());
     let (main, course) = (use_node_ref(), use_context_parts().course);
     use_start(&close, &close);
@@ -46,7 +47,7 @@ pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
         on_msg.reform(|event: InputEvent| Msg::Class(ClassMsg::Search(input::value(&event))));
     html! {
         <DialogFrame name="map" title={say("lesson-title")} lang={*lang} {close} {on_msg}>
-            if let Some(outline) = &course.outline { { outline_view((outline, &course.progress), (&main, &search), *lang, on_msg) } }
+            if let Some(outline) = &course.outline { { outline_view((outline, &course.progress), (&main, &search), *lang, on_msg, &dispatch) } }
             <h3 class="course-library">{ say("course-library") }</h3>
             <div class="map-top">
                 <div class="map-search">

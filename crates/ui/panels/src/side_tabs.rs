@@ -2,10 +2,11 @@
 
 use crate::focus::step_among;
 use crate::shared::Shared;
-use slotlab_protocol::internal::Navigation;
+use slotlab_protocol::internal::{Message, Navigation};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::navigation::{NavigationView, SideTab};
+use slotlab_ui_kit::internal::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`SideTabs`].
@@ -22,8 +23,9 @@ pub struct SideTabsProps {
 /// The row of tabs.
 #[component]
 pub fn SideTabs(SideTabsProps { navigation, lang, on_msg }: &SideTabsProps) -> Html {
+    let dispatch = use_dispatch(on_msg);
     let tab = |&tab: &SideTab| {
-        let onclick = on_msg.reform(move |_| Msg::from(Navigation::Tab(tab)));
+        let onclick = dispatch.reform(move |_| Message::Navigate(Navigation::Tab(tab)));
         html! { <button role="tab" aria-selected={(tab == navigation.front).to_string()} {onclick}>{ word(*lang, tab.label()) }</button> }
     };
     html! {

@@ -13,7 +13,7 @@ use slotlab_protocol::page::{Dialog, Panel, Topic};
 use slotlab_protocol::view::class::{ClassView, TaskView};
 use slotlab_protocol::view::lesson::LessonScreenView;
 use slotlab_protocol::view::outline::Outline;
-use slotlab_ui_kit::internal::Parts;
+use slotlab_ui_kit::internal::{Parts, use_dispatch};
 use slotlab_ui_story::class::ClassPanel;
 use yew::prelude::*;
 
@@ -29,14 +29,15 @@ pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenPro
 
 #[component]
 fn LessonScreen(props: &ScreenProps) -> Html {
+    let dispatch = use_dispatch(&props.on_msg);
     let ScreenProps { parts, on_msg, .. } = props;
     let Some(class) = &*parts.class else { return html! {} };
     let Outline { lang, open, .. } = *parts.outline;
     html! {
         <div class={classes(parts, class, &parts.lesson)} onpointermove={Callback::from(term::remember)}>
-            { header::view(parts, class, on_msg) }
+            { header::view(parts, class, on_msg, &dispatch) }
             <ClassPanel class={class.clone()} telling={&parts.telling} {lang} {on_msg} />
-            { picture::view(props, class, &parts.lesson) }
+            { picture::view(props, class, &parts.lesson, &dispatch) }
             if open.has(Panel::Files) { <RailView open=true rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} /> }
             if open.has(Panel::Node) { <InspectorView open=true inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} /> }
             <Notice notice={&parts.notice} {lang} {on_msg} />

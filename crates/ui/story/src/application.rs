@@ -4,6 +4,7 @@ use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
 use slotlab_protocol::effect::Effect;
+use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::application::ApplicationMsg;
 use slotlab_protocol::say::{Lang, word};
@@ -14,8 +15,13 @@ use yew::prelude::*;
 
 /// The library picker beside the narration, while the panel is closed.
 #[inline(never)]
-pub(crate) fn picker(libraries: &[Choice], lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let onclick = on_msg.reform(|_| ApplicationMsg::Show(true).into());
+pub(crate) fn picker(
+    libraries: &[Choice],
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+    dispatch: &Callback<Message>,
+) -> Html {
+    let onclick = dispatch.reform(|_| Message::Application(ApplicationMsg::Show(true)));
     html! {
         <div class="library compact">
             <ChoiceSelect label={word(lang, "application-library")} choices={libraries.to_vec()} {on_msg} />
@@ -25,14 +31,19 @@ pub(crate) fn picker(libraries: &[Choice], lang: Lang, on_msg: &Callback<Msg>) -
 }
 
 #[inline(never)]
-pub(crate) fn panel(view: &ApplicationView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub(crate) fn panel(
+    view: &ApplicationView,
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+    dispatch: &Callback<Message>,
+) -> Html {
     let close = word(lang, "application-close");
     html! {
         <article class="application" aria-label={word(lang, "application")}>
             <div class="head">
                 <h2 id="application-title" tabindex="-1" aria-live="polite">{ &view.title }</h2>
                 <button class="ib" aria-label={close.clone()} title={close}
-                    onclick={on_msg.reform(|_| ApplicationMsg::Show(false).into())}><IconView icon={Icon::Cross} /></button>
+                    onclick={dispatch.reform(|_| Message::Application(ApplicationMsg::Show(false)))}><IconView icon={Icon::Cross} /></button>
             </div>
             <p class="cause"><RichText text={view.explanation.clone()} /></p>
             <div class="library" id="client-options" tabindex="-1">

@@ -16,6 +16,7 @@ use crate::term::RichText;
 use answer_form::AnswerForm;
 use present::CountedView;
 use slotlab_protocol::effect::Effect;
+use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{ClassMsg, LessonLine};
 use slotlab_protocol::msg::lesson::LessonMsg;
@@ -131,8 +132,8 @@ fn button(button: &Button, class: &'static str, on_msg: &Callback<Msg>) -> Html 
 
 /// The way back from a lab that "Open in playground" made.
 #[inline(never)]
-pub(crate) fn return_button(lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let onclick = on_msg.reform(|_| LessonMsg::Return.into());
+pub(crate) fn return_button(lang: Lang, dispatch: &Callback<Message>) -> Html {
+    let onclick = dispatch.reform(|_| Message::Lesson(LessonMsg::Return));
     html! { <p class="to-lesson"><button class="btn" {onclick}><IconView icon={Icon::Left} />{ word(lang, "lesson-return") }</button></p> }
 }
 

@@ -14,6 +14,7 @@ use crate::steps::{NextStep, StepsList, tour_result};
 use crate::story_card::StoryCardView;
 use crate::telling::TellingView;
 use crate::{application, browser};
+use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::author::Draw;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
@@ -31,7 +32,7 @@ use slotlab_protocol::view::steps::StepsView;
 use slotlab_protocol::view::story_card::StoryCard;
 use slotlab_protocol::view::telling::Telling;
 use slotlab_ui_kit::choice::button;
-use slotlab_ui_kit::internal::{ContextParts, use_context_parts};
+use slotlab_ui_kit::internal::{ContextParts, use_context_parts, use_dispatch};
 use yew::prelude::*;
 
 /// Properties of [`Lead`].
@@ -82,6 +83,7 @@ pub struct LeadProps {
 /// The text column.
 #[component]
 pub fn Lead(props: &LeadProps) -> Html {
+    let dispatch = use_dispatch(&props.on_msg);
     let LeadProps { telling, task, lang, on_msg, .. } = props;
     let context = use_context_parts();
     use_effect_with(context.application.is_none().then(|| subject(props)), |_| browser::to_top());
@@ -102,11 +104,11 @@ pub fn Lead(props: &LeadProps) -> Html {
             </section>
         };
     }
-    narration(props, &context)
+    narration(props, &context, &dispatch)
 }
 
 /// The column outside lessons and the builder.
-fn narration(props: &LeadProps, context: &ContextParts) -> Html {
+fn narration(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Message>) -> Html {
     let LeadProps { guest, advice, telling, card, steps, partition, caption, .. } = props;
     let LeadProps { task, lang, on_msg, .. } = props;
     let hashing = props.hashing.as_deref().and_then(Option::as_ref);
@@ -125,7 +127,7 @@ fn narration(props: &LeadProps, context: &ContextParts) -> Html {
             { for context.feedback.watched.iter().map(|it| slotlab_ui_kit::task_feedback::task_card(it, *lang, on_msg)) }
             { for hints.and_then(|hints| hints.watching.as_ref()).map(|it| watching(it, on_msg)) }
             if props.has_assignment { { back_to_assignment(*lang, on_msg) } }
-            if context.lesson.can_return { { crate::class::return_button(*lang, on_msg) } }
+            if context.lesson.can_return { { crate::class::return_button(*lang, dispatch) } }
             if props.drafting {
                 <p><button class="btn" onclick={on_msg.reform(|_| Msg::Author(Draw::Open))}>{ word(*lang, "author-back") }</button></p>
             }
@@ -138,13 +140,13 @@ fn narration(props: &LeadProps, context: &ContextParts) -> Html {
             { for hints.filter(|_| draws.is_none()).map(notes) }
             { for hints.map(|hints| client_side(hints, *lang, on_msg)) }
             if let Some(offer) = &context.offers.on_new_version { <p class="version-offer">{ button(offer, on_msg) }</p> }
-            if draws.is_none() && !context.offers.libraries.is_empty() { { application::picker(&context.offers.libraries, *lang, on_msg) } }
+            if draws.is_none() && !context.offers.libraries.is_empty() { { application::picker(&context.offers.libraries, *lang, on_msg, dispatch) } }
             if let Some(note) = draws {
                 <PartitionNoteView note={note.clone()} {on_msg} />
             } else if let Some(view) = hashing {
                 <HashSteps view={view.clone()} lang={*lang} {on_msg} />
             } else if let Some(view) = &*context.application {
-                { application::panel(view, *lang, on_msg) }
+                { application::panel(view, *lang, on_msg, dispatch) }
             } else if telling.is_some() {
                 <TellingView {telling} lang={*lang} on_msg={on_msg.clone()} />
                 { for props.pace.map(|pace| pace_buttons(pace, context.playground.is_none(), *lang, on_msg)) }

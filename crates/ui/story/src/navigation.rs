@@ -3,7 +3,7 @@
 use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
-use slotlab_protocol::internal::Navigation;
+use slotlab_protocol::internal::{Message, Navigation};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::{StageKind, Topic};
 use slotlab_protocol::say::{Lang, word};
@@ -11,6 +11,7 @@ use slotlab_protocol::view::navigation::NavigationView;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::carry;
 use slotlab_ui_kit::choice::{ChoiceSelect, segment};
+use slotlab_ui_kit::internal::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`NavigationBar`].
@@ -29,6 +30,7 @@ pub struct NavigationBarProps {
 /// The bar. An article gets it only if it named a topic or a view, or to return to its lesson.
 #[component]
 pub fn NavigationBar(props: &NavigationBarProps) -> Html {
+    let dispatch = use_dispatch(&props.on_msg);
     let NavigationBarProps { navigation, in_lesson, lang, on_msg } = props;
     let has_left = navigation.topic != Topic::Failover && *in_lesson;
     let tab = |&topic: &Topic| {
@@ -50,12 +52,17 @@ pub fn NavigationBar(props: &NavigationBarProps) -> Html {
                     { for Topic::ALL.iter().map(tab) }
                 </nav>
             }
-            if navigation.has_views { { views(navigation, *lang, on_msg) } }
+            if navigation.has_views { { views(navigation, *lang, on_msg, &dispatch) } }
         </div>
     }
 }
 
-fn views(navigation: &NavigationView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn views(
+    navigation: &NavigationView,
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+    dispatch: &Callback<Message>,
+) -> Html {
     let (open, is_text) = (navigation.view, navigation.is_text);
     let choice = |&view: &StageKind| Choice {
         label: word(lang, view.label()),
@@ -63,7 +70,8 @@ fn views(navigation: &NavigationView, lang: Lang, on_msg: &Callback<Msg>) -> Htm
         on: view == open,
     };
     let choices: Vec<Choice> = StageKind::ALL.iter().map(choice).collect();
-    let toggle = on_msg.reform(move |_: MouseEvent| Msg::from(Navigation::AsText(!is_text)));
+    let toggle =
+        dispatch.reform(move |_: MouseEvent| Message::Navigate(Navigation::AsText(!is_text)));
     html! {
         <nav class="views" aria-label={word(lang, "views")}>
             <div class="seg">{ for choices.iter().map(|it| segment(it, on_msg)) }</div>

@@ -1,16 +1,17 @@
 //! Replay with one change: two runs on one time axis, with one playhead.
 
 use crate::icon::{Icon, IconView};
-use crate::input::{sometimes, value};
+use crate::input::value;
 use crate::shared::Shared;
 use crate::transport::Transport;
+use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::application::ReplayMsg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::moment::Moment;
 use slotlab_protocol::view::replay::{ComparedRun, DowntimeRow, ReplayView};
 use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
-use slotlab_ui_kit::internal::use_context_parts;
+use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
 use yew::prelude::*;
 
 /// Properties of [`ReplayPanel`].
@@ -30,8 +31,9 @@ pub struct ReplayPanelProps {
 /// The comparison, if one is open.
 #[component]
 pub fn ReplayPanel(props: &ReplayPanelProps) -> Html {
+    let dispatch = use_dispatch(&props.on_msg);
     let context = use_context_parts();
-    html! { if let Some(view) = &*context.replay { { panel(view, props) } } }
+    html! { if let Some(view) = &*context.replay { { panel(view, props, &dispatch.reform(Message::Replay)) } } }
 }
 
 fn percent(fraction: f64) -> String {
@@ -39,12 +41,15 @@ fn percent(fraction: f64) -> String {
 }
 
 #[inline(never)]
-fn panel(view: &ReplayView, props: &ReplayPanelProps) -> Html {
+fn panel(view: &ReplayView, props: &ReplayPanelProps, on_replay: &Callback<ReplayMsg>) -> Html {
     let (lang, on_msg) = (props.lang, &props.on_msg);
     let close = word(lang, "replay-close");
-    let oninput = sometimes(on_msg, |event: InputEvent| {
-        Some(ReplayMsg::Seek(value(&event).parse().ok()?).into())
-    });
+    let seek = on_replay.reform(ReplayMsg::Seek);
+    let oninput = move |event: InputEvent| {
+        if let Ok(position) = value(&event).parse() {
+            seek.emit(position);
+        }
+    };
     html! {
         <section class="replay" aria-labelledby="replay-title" aria-busy={view.is_computing.to_string()}>
             <div class="replay-head">
@@ -54,7 +59,7 @@ fn panel(view: &ReplayView, props: &ReplayPanelProps) -> Html {
                 <Transport playing={props.playing} {lang} {on_msg} />
                 <b role="timer" aria-label={word(lang, "virtual-time")}>{ &props.moment.clock }</b>
                 <button class="ib" aria-label={close.clone()} title={close}
-                    onclick={on_msg.reform(|_| ReplayMsg::Close.into())}><IconView icon={Icon::Cross} /></button>
+                    onclick={on_replay.reform(|_| ReplayMsg::Close)}><IconView icon={Icon::Cross} /></button>
             </div>
             <p class="replay-legend">
                 <span>{ if view.is_computing { word(lang, "replay-computing") } else { view.fault.clone() } }</span>
@@ -62,7 +67,7 @@ fn panel(view: &ReplayView, props: &ReplayPanelProps) -> Html {
             </p>
             <div class="replay-chart">
                 <div role="radiogroup" aria-label={word(lang, "replay-staged")} aria-live="polite">
-                    { for view.runs.iter().enumerate().map(|(index, it)| run(it, index == 1, on_msg)) }
+                    { for view.runs.iter().enumerate().map(|(index, it)| run(it, index == 1, on_replay)) }
                 </div>
                 <div class="replay-axis">
                     <svg aria-hidden="true">
@@ -83,8 +88,8 @@ fn panel(view: &ReplayView, props: &ReplayPanelProps) -> Html {
     }
 }
 
-fn run(run: &ComparedRun, is_replay: bool, on_msg: &Callback<Msg>) -> Html {
-    let oninput = on_msg.reform(move |_| ReplayMsg::Stage(is_replay).into());
+fn run(run: &ComparedRun, is_replay: bool, on_replay: &Callback<ReplayMsg>) -> Html {
+    let oninput = on_replay.reform(move |_| ReplayMsg::Stage(is_replay));
     html! {
         <label class="compared-run">
             <input type="radio" name="staged-run" checked={run.is_staged} {oninput} />

@@ -3,6 +3,7 @@
 use super::send;
 use crate::icon::{Icon, IconView};
 use crate::input;
+use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab_protocol::msg::feedback::FeedbackMsg;
@@ -20,7 +21,12 @@ fn click(on_msg: &Callback<Msg>, msg: GradebookMsg) -> Callback<MouseEvent> {
 }
 
 /// The section.
-pub(super) fn section(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn section(
+    classroom: &ClassroomView,
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+    dispatch: &Callback<Message>,
+) -> Html {
     let (book, say) = (&classroom.gradebook, |id: &str| word(lang, id));
     let open = on_msg.reform(|event: Event| {
         change(GradebookMsg::Open(input::value(&event).parse().unwrap_or_default()))
@@ -52,7 +58,7 @@ pub(super) fn section(classroom: &ClassroomView, lang: Lang, on_msg: &Callback<M
                 { settings(book, lang, on_msg) }
                 <super::roster::RosterPanel text={book.roster.clone()} {lang} {on_msg} />
                 if !book.rows.is_empty() {
-                    { table(book, lang, on_msg) }
+                    { table(book, lang, on_msg, dispatch) }
                     <p class="sec">{ say("gradebook-scale") }</p>
                 }
             </div>
@@ -103,7 +109,12 @@ fn settings(book: &GradebookView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn table(book: &GradebookView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn table(
+    book: &GradebookView,
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+    dispatch: &Callback<Message>,
+) -> Html {
     let say = |id: &str| word(lang, id);
     let labels = ["feedback-open", "gradebook-remove"].map(say);
     html! {
@@ -116,7 +127,7 @@ fn table(book: &GradebookView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
                     <th scope="col">{ say("grade-notes") }</th>
                     <td /><td />
                 </tr></thead>
-                <tbody>{ for book.rows.iter().enumerate().map(|(index, student)| row(index, student, &labels, on_msg)) }</tbody>
+                <tbody>{ for book.rows.iter().enumerate().map(|(index, student)| row(index, student, &labels, on_msg, dispatch)) }</tbody>
             </table>
         </div>
     }
@@ -127,6 +138,7 @@ fn row(
     student: &StudentRow,
     [feedback, remove]: &[String; 2],
     on_msg: &Callback<Msg>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     let score = |score: &Result<usize, String>| match score {
         Ok(score) => html! { <td class="score">{ score }</td> },
@@ -143,7 +155,7 @@ fn row(
             { for student.scores.iter().map(score) }
             <td class="score average"><b>{ student.total.map(|total| total.to_string()).unwrap_or_default() }</b></td>
             <td class="notes">{ &student.notes }</td>
-            <td><button class="btn bare" aria-label={open} onclick={on_msg.reform(move |_| FeedbackMsg::Edit(index).into())}>{ feedback }</button></td>
+            <td><button class="btn bare" aria-label={open} onclick={dispatch.reform(move |_| Message::Feedback(FeedbackMsg::Edit(index)))}>{ feedback }</button></td>
             <td>if !student.handed_in_as.is_empty() {
                 <button class="ib" title={label.clone()} aria-label={label} onclick={click(on_msg, GradebookMsg::RemoveStudent(student.handed_in_as.clone()))}>
                     <IconView icon={Icon::Trash} />

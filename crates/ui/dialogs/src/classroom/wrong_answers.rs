@@ -2,21 +2,25 @@
 
 use crate::feedback::FeedbackProps;
 use crate::input;
+use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::feedback::FeedbackMsg;
 use slotlab_protocol::say::{Lang, text, word};
 use slotlab_protocol::view::feedback::WrongAnswerRow;
-use slotlab_ui_kit::internal::use_context_parts;
+use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
 use yew::prelude::*;
 
 #[component]
 pub(super) fn WrongAnswers(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
+    let dispatch = use_dispatch(on_msg);
     let context = use_context_parts();
     let Some(class) = &context.feedback.class else { return Html::default() };
     let say = |id: &str| word(*lang, id);
-    let send = |msg: FeedbackMsg| on_msg.reform(move |_: MouseEvent| msg.clone().into());
-    let choose = on_msg
-        .reform(|event: Event| FeedbackMsg::Assignment(input::value(&event).parse().ok()).into());
+    let send =
+        |msg: FeedbackMsg| dispatch.reform(move |_: MouseEvent| Message::Feedback(msg.clone()));
+    let choose = dispatch.reform(|event: Event| {
+        Message::Feedback(FeedbackMsg::Assignment(input::value(&event).parse().ok()))
+    });
     let all = super::option("", &say("feedback-all-exercises"), class.assignment.is_none());
     let assignments = class.assignments.iter().map(|(index, title)| {
         super::option(&index.to_string(), title, class.assignment == Some(*index))

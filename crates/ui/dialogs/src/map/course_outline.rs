@@ -2,6 +2,7 @@
 
 use crate::icon::{Icon, IconView};
 use crate::map::card_view;
+use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::course::CourseMsg;
 use slotlab_protocol::say::{Lang, word};
@@ -25,6 +26,7 @@ pub(crate) fn outline_view(
     (main, search): (&NodeRef, &NodeRef),
     lang: Lang,
     on_msg: &Callback<Msg>,
+    dispatch: &Callback<Message>,
 ) -> Html {
     let (search, field) = (search.clone(), search.clone());
     // Typing or pasting an error message goes to the search, although the main button has the focus.
@@ -45,7 +47,7 @@ pub(crate) fn outline_view(
                 <p class="course-count"><b>{ &outline.done }</b><span>{ &outline.time_left }</span></p>
                 { course_bars(progress) }
             </div>
-            <ol>{ for chapters.map(|(nth, chapter)| chapter_view(nth, chapter, lang, on_msg)) }</ol>
+            <ol>{ for chapters.map(|(nth, chapter)| chapter_view(nth, chapter, lang, on_msg, dispatch)) }</ol>
             <button class="btn bare course-to-library" onclick={to_library}><IconView icon={Icon::Book} />{ word(lang, "course-to-library") }</button>
             if let Some(button) = &outline.main {
                 <button class="btn pri" ref={main} aria-describedby="course-text" onclick={send(button.msg.clone(), on_msg)}>{ &button.label }</button>
@@ -54,11 +56,18 @@ pub(crate) fn outline_view(
     }
 }
 
-fn chapter_view(nth: usize, chapter: &OutlineChapter, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn chapter_view(
+    nth: usize,
+    chapter: &OutlineChapter,
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+    dispatch: &Callback<Message>,
+) -> Html {
+    let step = chapter.step;
     html! {
         <li>
             <button class={classes!("course-chapter", chapter.is_done.then_some("done"))} aria-current={chapter.is_current.then_some("step")}
-                onclick={send(CourseMsg::Step(nth, chapter.step).into(), on_msg)}>
+                onclick={dispatch.reform(move |_| Message::Course(CourseMsg::Step(nth, step)))}>
                 <span class="course-number">if chapter.is_done { <IconView icon={Icon::Check} /> } else { { nth + 1 } }</span>
                 <span><b>{ &chapter.title }</b><small>{ &chapter.detail }</small></span>
                 <small>{ &chapter.status }</small>

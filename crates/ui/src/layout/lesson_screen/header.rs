@@ -3,7 +3,7 @@
 use crate::layout::ScreenProps;
 use crate::more::{Languages, leave, theme_switch};
 use crate::top::Logo;
-use slotlab_protocol::internal::Navigation;
+use slotlab_protocol::internal::{Message, Navigation};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::ClassMsg;
 use slotlab_protocol::msg::lesson::LessonMsg;
@@ -18,7 +18,12 @@ use slotlab_ui_kit::internal::Parts;
 use slotlab_ui_story::course::CourseHeader;
 use yew::prelude::*;
 
-pub(super) fn view(parts: &Parts, class: &ClassView, on_msg: &Callback<Msg>) -> Html {
+pub(super) fn view(
+    parts: &Parts,
+    class: &ClassView,
+    on_msg: &Callback<Msg>,
+    dispatch: &Callback<Message>,
+) -> Html {
     let say = |id: &str| word(parts.outline.lang, id);
     html! {
         <header class="lesson-header">
@@ -30,7 +35,7 @@ pub(super) fn view(parts: &Parts, class: &ClassView, on_msg: &Callback<Msg>) -> 
                 <span class="grow" />
                 <span class="lesson-step">{ &parts.lesson.step }</span>
             }
-            <button class="btn bare to-playground" onclick={on_msg.reform(|_| LessonMsg::OpenInPlayground.into())}>
+            <button class="btn bare to-playground" onclick={dispatch.reform(|_| Message::Lesson(LessonMsg::OpenInPlayground))}>
                 <IconView icon={Icon::Window} /><span>{ say("lesson-open-playground") }</span>
             </button>
             <button class="btn bare" id="lesson-more" aria-haspopup="dialog" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::More)))}>

@@ -5,7 +5,7 @@ use crate::layout::{ScreenProps, stage};
 use crate::status::Status;
 use crate::timeline::TimelineRow;
 use crate::toast::UndoButton;
-use slotlab_protocol::internal::Navigation;
+use slotlab_protocol::internal::{Message, Navigation};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lesson::LessonMsg;
 use slotlab_protocol::page::{Panel, StageKind, Topic};
@@ -23,7 +23,12 @@ use slotlab_ui_stage::what_if::WhatIfPanel;
 use slotlab_ui_story::class::client_side;
 use yew::prelude::*;
 
-pub(super) fn view(props: &ScreenProps, class: &ClassView, screen: &LessonScreenView) -> Html {
+pub(super) fn view(
+    props: &ScreenProps,
+    class: &ClassView,
+    screen: &LessonScreenView,
+    dispatch: &Callback<Message>,
+) -> Html {
     let ScreenProps { parts, places, on_msg, .. } = props;
     let lang = parts.outline.lang;
     let hops = parts.diagram.as_ref().and_then(|it| it.steps());
@@ -52,7 +57,7 @@ pub(super) fn view(props: &ScreenProps, class: &ClassView, screen: &LessonScreen
             }
             if is_prediction && !has_hops && !screen.has_prompt {
                 <section class="moment-strip" aria-label={word(lang, "lesson-how")} onkeydown={|event: KeyboardEvent| step_among(&event, ".moment-strip .btn", false)}>
-                    if matches!(class.body, TaskView::Seen { .. }) { { moments(&screen.moments, lang, on_msg) } }
+                    if matches!(class.body, TaskView::Seen { .. }) { { moments(&screen.moments, lang, on_msg, dispatch) } }
                 </section>
             }
             if screen.has_timeline {
@@ -111,7 +116,12 @@ fn tools(parts: &Parts, screen: &LessonScreenView, on_msg: &Callback<Msg>) -> Ht
     }
 }
 
-fn moments(moments: &[MomentLink], lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn moments(
+    moments: &[MomentLink],
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+    dispatch: &Callback<Message>,
+) -> Html {
     let moment = |it: &MomentLink| {
         let msg = it.msg.clone();
         html! {
@@ -122,7 +132,7 @@ fn moments(moments: &[MomentLink], lang: Lang, on_msg: &Callback<Msg>) -> Html {
     };
     html! {
         <>
-            <button class="btn replay-part" onclick={on_msg.reform(|_| LessonMsg::Replay.into())}>
+            <button class="btn replay-part" onclick={dispatch.reform(|_| Message::Lesson(LessonMsg::Replay))}>
                 <IconView icon={Icon::Play} /><span>{ word(lang, "lesson-replay") }</span>
             </button>
             { for moments.iter().map(moment) }

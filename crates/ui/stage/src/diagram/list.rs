@@ -1,5 +1,6 @@
 //! A searchable list over a diagram: requests, the keys of a node, or the items of a value.
 
+use slotlab_protocol::internal::{Message, Navigation};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::requests::RequestsMsg;
 use slotlab_protocol::say::{Lang, word};
@@ -10,6 +11,7 @@ use slotlab_ui_kit::choice::segment;
 use slotlab_ui_kit::focus::{keep_inside, step_among, use_start};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::{sometimes, value};
+use slotlab_ui_kit::internal::use_dispatch;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -21,6 +23,7 @@ pub(super) struct ListProps {
 
 #[component]
 pub(super) fn ListPanel(ListProps { list, lang, on_msg }: &ListProps) -> Html {
+    let dispatch = use_dispatch(on_msg);
     let (field, close, is_first) = (use_node_ref(), use_node_ref(), use_mut_ref(|| true));
     use_start(&field, &close);
     // The button that led to another list is gone.
@@ -33,8 +36,9 @@ pub(super) fn ListPanel(ListProps { list, lang, on_msg }: &ListProps) -> Html {
         keep_inside(&event);
         step_among(&event, ".search-row", false);
     });
-    let oninput = on_msg.reform(|event: InputEvent| RequestsMsg::Search(value(&event)).into());
-    let onclick = on_msg.reform(|_: MouseEvent| RequestsMsg::CloseList.into());
+    let requests = dispatch.reform(|msg| Message::Navigate(Navigation::Requests(msg)));
+    let oninput = requests.reform(|event: InputEvent| RequestsMsg::Search(value(&event)));
+    let onclick = requests.reform(|_: MouseEvent| RequestsMsg::CloseList);
     let is_text = list.rows.iter().all(|(_, msg)| msg.is_none());
     html! {
         <section class="search-list" role="dialog" aria-modal="true" aria-label={list.title.clone()} {onkeydown}>

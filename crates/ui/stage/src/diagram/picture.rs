@@ -8,6 +8,7 @@ use slotlab_protocol::view::diagram::{Diagram, Shape, Target};
 use slotlab_ui_kit::browser::point_on;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::input::sometimes;
+use slotlab_ui_kit::internal::use_dispatch;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -36,6 +37,7 @@ struct Dragging {
 
 #[component]
 pub(crate) fn Picture(DiagramProps { diagram, lang, on_msg, .. }: &DiagramProps) -> Html {
+    let dispatch = use_dispatch(on_msg);
     let svg = use_node_ref();
     let empty = Diagram::default();
     let diagram = diagram.as_ref().unwrap_or(&empty);
@@ -70,7 +72,7 @@ pub(crate) fn Picture(DiagramProps { diagram, lang, on_msg, .. }: &DiagramProps)
                 </defs>
                 <g aria-hidden="true">{ for diagram.shapes.iter().map(shape) }</g>
                 { group(&others) }
-                { for diagram.slot_grid.map(|grid| slot_grid::view(grid, &svg, diagram.size.0, *lang, on_msg)) }
+                { for diagram.slot_grid.map(|grid| slot_grid::view(grid, &svg, diagram.size.0, *lang, &dispatch)) }
             </svg>
         </>
     }

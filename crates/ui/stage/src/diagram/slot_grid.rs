@@ -1,12 +1,10 @@
 //! Selecting one of the 128 × 128 slots with a pointer or with keys.
 
-use slotlab_protocol::internal::Navigation;
-use slotlab_protocol::msg::Msg;
+use slotlab_protocol::internal::{Message, Navigation};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::diagram::{SLOTS_PER_ROW, SlotGrid};
 use slotlab_protocol::words::Slot;
 use slotlab_ui_kit::browser::point_on;
-use slotlab_ui_kit::input::sometimes;
 use yew::prelude::*;
 
 const LAST: u16 = Slot::COUNT - 1;
@@ -17,18 +15,19 @@ pub(super) fn view(
     svg: &NodeRef,
     width: f64,
     lang: Lang,
-    on_msg: &Callback<Msg>,
+    dispatch: &Callback<Message>,
 ) -> Html {
-    let select = |slot: u16| Msg::from(Navigation::Slot(slot));
+    let select = dispatch.reform(|slot: u16| Message::Navigate(Navigation::Slot(slot)));
     let svg = svg.clone();
-    let onclick = on_msg.reform(move |event: MouseEvent| {
-        select(grid.slot_at(point_on(&svg, width.round(), event.client_x(), event.client_y())))
+    let onclick = select.reform(move |event: MouseEvent| {
+        grid.slot_at(point_on(&svg, width.round(), event.client_x(), event.client_y()))
     });
-    let onkeydown = sometimes(on_msg, move |event: KeyboardEvent| {
-        let slot = after_key(grid.selected, &event.key())?;
-        event.prevent_default();
-        Some(select(slot))
-    });
+    let onkeydown = move |event: KeyboardEvent| {
+        if let Some(slot) = after_key(grid.selected, &event.key()) {
+            event.prevent_default();
+            select.emit(slot);
+        }
+    };
     let side = (grid.cell * f64::from(SLOTS_PER_ROW)).to_string();
     html! {
         <rect class="slot-grid" x={grid.origin.x.to_string()} y={grid.origin.y.to_string()} width={side.clone()} height={side}
