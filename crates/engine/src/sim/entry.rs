@@ -22,7 +22,7 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 
 /// The exit code that Docker finds after a loss of power.
-pub(in crate::sim) const POWER_LOSS_EXIT_CODE: i32 = 255;
+pub(crate) const POWER_LOSS_EXIT_CODE: i32 = 255;
 
 /// The subject of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

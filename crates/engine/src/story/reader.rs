@@ -6,13 +6,15 @@
 use super::house::{House, Suspicion};
 use super::{ChapterKind, Fault, Story, StoryOutcome};
 use crate::internal::action::{ActionCategory, SimAction};
-use crate::internal::sim::EntryExt;
+use crate::internal::event::LogEvent;
+use crate::internal::sim::{EntryExt, EntryKind};
 use crate::shapes::fact::CannotWhy;
 use crate::shapes::fact::ReplicaWhy;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Config, Fact};
+use crate::sim::entry::POWER_LOSS_EXIT_CODE;
 use crate::sim::history::History;
-use crate::sim::{Entry, EntryId, Life, Service, What, Who, World, WriteOutcome};
+use crate::sim::{Entry, EntryId, Life, Service, Who, World, WriteOutcome};
 use crate::timeline::Timeline;
 use crate::words::{Millis, NodeId, Time};
 use std::sync::Arc;
@@ -118,29 +120,53 @@ impl Stories {
         self.count_writes(history, entry.at);
         self.heard = Some(entry.id);
         let sign = Sign { at: entry.at, entry: entry.id };
-        if let Some(action) = entry.action() {
-            return self.read_action(world, action, sign);
-        }
-        match (&entry.what, entry.who) {
-            (What::Life(life), Who::Container(ix)) => self.live(ix, *life, sign),
-            (What::Fact(fact), Who::Container(ix)) => self.learn(world, ix, fact, sign),
-            (What::Write(write), _) if write.came != WriteOutcome::Lost => {
+        match (entry.kind(), entry.who) {
+            (EntryKind::Action(action), _) => return self.read_action(world, action, sign),
+            (EntryKind::Event(event), Who::Container(ix)) => {
+                self.read_event(world, ix, event, sign)
+            }
+            (EntryKind::Life(life), Who::Container(ix)) => self.live(ix, *life, sign),
+            (EntryKind::Fact(fact), Who::Container(ix)) => self.learn(world, ix, fact, sign),
+            (EntryKind::Write(write), _) if write.came != WriteOutcome::Lost => {
                 self.wrote = Some(entry.at);
                 return;
             }
-            _ => return,
+            (EntryKind::Event(_) | EntryKind::Life(_) | EntryKind::Fact(_), _)
+            | (EntryKind::Logged(_) | EntryKind::Output(_) | EntryKind::Ended(_), _)
+            | (EntryKind::Reply(_) | EntryKind::NoReply(_), _)
+            | (EntryKind::Load(_) | EntryKind::Write(_), _) => return,
         }
         self.weigh(world, entry.at);
     }
 
+    fn read_event(&mut self, world: &World, ix: ContainerIx, event: &LogEvent, sign: Sign) {
+        match *event {
+            LogEvent::PowerLost => self.live(ix, Life::Exited(POWER_LOSS_EXIT_CODE), sign),
+            LogEvent::NewAddressAssigned { in_ms, .. } => {
+                self.live(ix, Life::RestartPlanned { in_ms }, sign);
+            }
+            LogEvent::DataFileUnreadable { ref text } => {
+                self.learn(world, ix, &Fact::Refused { text: text.clone() }, sign);
+            }
+        }
+    }
+
     fn read_action(&mut self, world: &World, action: &SimAction, sign: Sign) {
-        match (action.category(), action) {
-            (ActionCategory::NetworkRule, _) => self.ruled = Some((sign.at, sign.entry)),
-            (_, SimAction::NewAddress(fault)) if fault.keeps_disk => {
-                self.note_new_addresses(world, &fault.nodes)
+        match action.category() {
+            ActionCategory::NetworkRule => self.ruled = Some((sign.at, sign.entry)),
+            ActionCategory::Container => {
+                if let SimAction::NewAddress(fault) = action
+                    && fault.keeps_disk
+                {
+                    self.note_new_addresses(world, &fault.nodes);
+                }
             }
             // The effects of other actions have entries of their own.
-            _ => {}
+            ActionCategory::Delivery
+            | ActionCategory::Command
+            | ActionCategory::Workload
+            | ActionCategory::Connection
+            | ActionCategory::Terminal => {}
         }
     }
 

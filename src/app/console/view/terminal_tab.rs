@@ -129,7 +129,16 @@ impl Screen {
                     self.typed(run, entry, format!("{to} #{}> ", client.0), &said);
                 }
             }
-            _ => {}
+            EntryKind::Action(_)
+            | EntryKind::Event(_)
+            | EntryKind::Fact(_)
+            | EntryKind::Logged(_)
+            | EntryKind::Life(_)
+            | EntryKind::Reply(_)
+            | EntryKind::NoReply(_)
+            | EntryKind::Ended(_)
+            | EntryKind::Load(_)
+            | EntryKind::Write(_) => {}
         }
     }
 

@@ -115,7 +115,10 @@ impl Paper {
             {
                 self.screen.end_pipe();
             }
-            _ => {}
+            // `Screen::show` prints what was typed, and `note` the important events.
+            (EntryKind::Action(_) | EntryKind::Output(_) | EntryKind::Ended(_), _)
+            | (EntryKind::Event(_) | EntryKind::Fact(_) | EntryKind::Life(_), _)
+            | (EntryKind::Logged(_) | EntryKind::Load(_) | EntryKind::Write(_), _) => {}
         }
     }
 
