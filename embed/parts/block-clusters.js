@@ -66,6 +66,7 @@
     /** @type {string[]} */
     let lines;
     try {
+      if (row.command.error) throw new Error(row.command.error);
       await block.loadSdk();
       const lab = /** @type {import('./parts.js').BlockLab} */ (await showAt(cluster, block, pressed));
       lines = await lab.run(row.command);

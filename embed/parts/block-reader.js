@@ -5,7 +5,7 @@
   /** @typedef {import('./parts.js').Command} Command */
   /** @typedef {Pick<Command, 'prompt' | 'target'>} Prompt */
 
-  const MAX_COMMAND_LINES = 200;
+  const MAX_CONTINUATION_LINES = 200;
   const parts = (globalThis.slotlabParts ??= {});
   const grammar = parts.blockGrammar ?? {};
   /** @param {RegExp} pattern */
@@ -40,12 +40,14 @@
 
   /**
    * A shell command, and how many of the following lines belong to it. One that never ends has none.
-   * @param {string} first @param {string[]} following @param {boolean} hasPrompt @returns {[string, number]}
+   * @param {string} first @param {string[]} following @param {boolean} hasPrompt
+   * @returns {[text: string, taken: number, error?: string]}
    */
   const joinLines = (first, following, hasPrompt) => {
     let [text, taken] = [first, 0];
     for (; isUnfinished(text); taken += 1) {
-      if (taken === following.length || taken === MAX_COMMAND_LINES) return [first, 0];
+      if (taken === following.length) return [first, 0];
+      if (taken === MAX_CONTINUATION_LINES) return [first, 0, `The command exceeds Slotlab's limit of ${taken} continuation lines.`];
       const line = hasPrompt ? following[taken].replace(grammar.secondPrompt, '') : following[taken];
       const isOneLine = grammar.continuation.test(text) && !grammar.hereDocument.test(text);
       text = isOneLine ? `${text.replace(grammar.continuation, '')} ${line.trim()}` : `${text}\n${line}`;
@@ -70,14 +72,14 @@
         continue;
       }
       const isShell = target === 'shell' || (!target && grammar.shellCommand.test(first));
-      const [text, taken] = isShell ? joinLines(first, lines.slice(next), Boolean(prompt)) : [first, 0];
+      const [text, taken, error] = isShell ? joinLines(first, lines.slice(next), Boolean(prompt)) : [first, 0];
       const start = (next += taken);
       const isProgram = isTranscript || (isShell && grammar.reply.test(lines[start] ?? ''));
       /** @param {string} it */
       const isOutput = (it) => prompt || (isProgram ? !grammar.shellCommand.test(it) : grammar.reply.test(it));
       while (next < lines.length && !prompts[next] && isOutput(lines[next])) next += 1;
       while (start < next && isComment(lines[next - 1])) next -= 1;
-      items.push({ prompt, target, text, output: lines.slice(start, next) });
+      items.push({ prompt, target, text, output: lines.slice(start, next), ...(error && { error }) });
     }
     return items;
   };

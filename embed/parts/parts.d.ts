@@ -50,6 +50,8 @@ export interface Command {
   target: string;
   text: string;
   output: string[];
+  /** Why it cannot be run. Such a command is not sent to the frame. */
+  error?: string;
 }
 
 /** A command with its elements. */

@@ -82,3 +82,11 @@ test('a stopped node refuses the connection where the article shows that', async
   await page.getByRole('button', { name: 'Run: ping' }).click();
   await expect(page.locator('samp').last()).toHaveText('Could not connect to Redis at 127.0.0.1:7002: Connection refused', { timeout: patience });
 });
+
+test('a command with too many lines names the limit instead of running', async ({ open }) => {
+  const block = (lines) => `$ echo${' \\\na'.repeat(lines)}`;
+  expect(commandsOf(block(200))).toEqual([{ prompt: '$ ', target: 'shell', text: `echo${' a'.repeat(200)}`, output: [] }]);
+  const page = await article(open, bodyOf([block(201)]));
+  await page.getByRole('button', { name: /^Run: / }).click();
+  await expect(page.locator('samp')).toContainText('limit of 200 continuation lines');
+});

@@ -220,3 +220,12 @@ fn an_application_starts_on_the_side_of_the_prompt_and_the_summary_survives_a_re
     let summary = tab.view().card.expect("a summary").plain;
     assert_eq!(tab.reopened().view().card.map(|card| card.plain), Some(summary));
 }
+
+#[test]
+fn more_eviction_samples_than_are_simulated_name_the_limit() {
+    let mut tab = Tab::new();
+    tab.say("config set maxmemory-samples 65");
+    assert_has(&tab.view().hints.notes[0].to_text(), "at most 64 keys per eviction");
+    tab.say("config set maxmemory-samples 64");
+    assert_eq!(tab.view().hints.notes, []);
+}

@@ -272,3 +272,13 @@ fn a_redis_cli_that_is_not_connected_stays_so() {
     let lines = format!("> kill 7002\n$ redis-cli -p 7002\n{error}\nnot connected> ping\n{error}");
     passes("unconnected", &block(&lines), &[]);
 }
+
+#[test]
+fn a_command_with_too_many_lines_names_the_limit() {
+    let article = |lines: usize| block(&format!("$ echo{} a\na", " \\\n''".repeat(lines)));
+    assert_eq!(test("longest", &article(200), &["--update"]).0, 0);
+    let (code, printed, after) = test("too-long", &article(201), &["--update"]);
+    assert_eq!((code, after), (2, article(201)));
+    assert!(printed.contains("FILE:2: "), "{printed}");
+    assert!(printed.contains("limit of 200 continuation lines"), "{printed}");
+}

@@ -323,3 +323,15 @@ fn large_clusters_are_folded() {
         assert_eq!(tab.tables()[3].rows.len(), tab.world().nodes().count());
     }
 }
+
+#[test]
+fn a_call_that_reconnects_for_ever_names_the_limit_of_recorded_attempts() {
+    let mut tab = open();
+    start(&mut tab, "node-redis:5.12", WorkloadKind::Incr("c".into()));
+    (7001..=7006).for_each(|port| tab.kill(&port.to_string()));
+    let names_limit = |tab: &Tab| format!("{:?}", tab.diagram()).contains("recorded attempts");
+    tab.skip(60_000);
+    assert!(!names_limit(&tab));
+    (0..40).for_each(|_| tab.skip(60_000));
+    assert!(names_limit(&tab), "{:?}", hops(&tab));
+}

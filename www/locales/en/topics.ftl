@@ -49,6 +49,7 @@ hint-shared-network = { $other } uses the network of { $owner }, which was stopp
         [one] { $other }
        *[other] them
     } too.
+hint-eviction-samples = Slotlab samples at most { $max } keys per eviction, although { $who } has a higher maxmemory-samples.
 hint-removed = { $who } has left the cluster. Its process still runs, alone and without slots.
 hint-side = The client is
 hint-side-rest = with the other nodes

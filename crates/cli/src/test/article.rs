@@ -91,6 +91,9 @@ impl<'a> Findings<'a> {
         command: &'a Command,
         is_unshared: bool,
     ) -> Result<(), String> {
+        if let Some(error) = &command.error {
+            return Err(error.clone());
+        }
         if MAX_OUTPUT_LINES < command.output.len() {
             return Err(format!(
                 "the output has over {MAX_OUTPUT_LINES} lines; shorten it with ..."

@@ -6,7 +6,8 @@ use super::grammar::{is, pattern, plain_line};
 use slotlab::internal::shell::{Prompt, is_comment, split_prompt, without_second_prompt};
 use std::collections::BTreeMap;
 
-const MAX_COMMAND_LINES: usize = 200;
+/// Bounds the search for the end of a command, which reads all of it again for each line.
+const MAX_CONTINUATION_LINES: usize = 200;
 const SHELL: &str = "shell";
 
 /// The options in a block's first line.
@@ -33,6 +34,8 @@ pub(super) struct Command {
     pub(super) output_line: usize,
     /// False in a list of commands without prompts and output.
     pub(super) is_compared: bool,
+    /// Why it cannot be run.
+    pub(super) error: Option<String>,
 }
 
 impl Block {
@@ -67,8 +70,10 @@ fn read_commands(lines: &[String], offset: usize) -> Vec<Command> {
             continue;
         }
         let is_shell = target == SHELL || target.is_empty() && is("shellCommand", first);
-        let joined = is_shell.then(|| join_lines(first, &lines[next..], has_prompt)).flatten();
-        let (text, taken) = joined.unwrap_or_else(|| (first.to_owned(), 0));
+        let following = if is_shell { &lines[next..] } else { &[] };
+        let joined = join_lines(first, following, has_prompt);
+        let error = joined.as_ref().err().cloned();
+        let (text, taken) = joined.unwrap_or_else(|_| (first.to_owned(), 0));
         next += taken;
         let start = next;
         let is_program =
@@ -90,6 +95,7 @@ fn read_commands(lines: &[String], offset: usize) -> Vec<Command> {
             output: lines[start..next].to_vec(),
             output_line: offset + start,
             is_compared: is_transcript || start < next,
+            error,
         });
     }
     commands
@@ -104,11 +110,20 @@ fn prompt_of(line: &str, is_root: bool) -> Option<(&str, &str)> {
     })
 }
 
-/// A shell command, and how many of the following lines belong to it; None if it never ends.
-fn join_lines(first: &str, following: &[String], has_prompt: bool) -> Option<(String, usize)> {
+/// A shell command, and how many of the following lines belong to it. One that never ends has none.
+fn join_lines(
+    first: &str,
+    following: &[String],
+    has_prompt: bool,
+) -> Result<(String, usize), String> {
     let (mut text, mut taken) = (first.to_owned(), 0);
     while is_unfinished(&text) {
-        let line = following.get(taken).filter(|_| taken < MAX_COMMAND_LINES)?;
+        let Some(line) = following.get(taken) else { return Ok((first.to_owned(), 0)) };
+        if taken == MAX_CONTINUATION_LINES {
+            return Err(format!(
+                "the command exceeds Slotlab's limit of {taken} continuation lines"
+            ));
+        }
         let line = if has_prompt { without_second_prompt(line) } else { line };
         text = if is("continuation", &text) && !is("hereDocument", &text) {
             format!("{} {}", pattern("continuation").replace(&text, ""), line.trim())
@@ -117,7 +132,7 @@ fn join_lines(first: &str, following: &[String], has_prompt: bool) -> Option<(St
         };
         taken += 1;
     }
-    Some((text, taken))
+    Ok((text, taken))
 }
 
 fn is_unfinished(text: &str) -> bool {

@@ -13,11 +13,13 @@ use crate::app::run::view::atomic_migrations;
 use crate::app::what_if;
 use crate::compose::Code;
 use crate::compose::server_choice::{self, ServerChoice};
+use crate::internal::limits::MAX_EVICTION_SAMPLES;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::hints::Hints;
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::rich::{self, Rich};
 use crate::say::{Lang, text, word};
+use crate::shapes::config::directive;
 use crate::shapes::profile::AtomicMigration;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Fact, Profile};
@@ -46,6 +48,7 @@ pub(crate) fn draw(session: &Session) -> Hints {
             .chain(atomic_migrations(lang, run))
             .chain(other_version(lang, run))
             .chain(nearest_version(session, run))
+            .chain(eviction_samples(lang, run))
             .collect(),
         watching: what_if::view::watching(session),
         ..Hints::default()
@@ -74,6 +77,16 @@ fn stopped_network(lang: Lang, run: &Run) -> Option<Rich> {
         ("count", stranded.iter().filter(|it| it.1 == owner).count().into()),
     ];
     Some(rich::text(lang, "hint-shared-network", &args))
+}
+
+/// A server is set to sample more keys for an eviction than the engine does.
+fn eviction_samples(lang: Lang, run: &Run) -> Option<Rich> {
+    let directive = directive("maxmemory-samples")?;
+    let (ix, _) = run.world().nodes().find(|(_, node)| {
+        node.config().read(directive).parse().is_ok_and(|count: u64| MAX_EVICTION_SAMPLES < count)
+    })?;
+    let args = [("who", run.name_of(ix).into()), ("max", MAX_EVICTION_SAMPLES.into())];
+    Some(rich::text(lang, "hint-eviction-samples", &args))
 }
 
 /// The last command exists, but in another version than the one that runs.

@@ -10,6 +10,7 @@ requests-pause = Pause hops
 requests-present = Present
 requests-history = History
 requests-rewound = (Cluster at { $time })
+requests-attempt-limit = This request has reached Slotlab’s limit of { $count } recorded attempts. Later failed connections are not shown.
 requests-omitted = The table has { $count } more { $count ->
         [one] attempt
        *[other] attempts

@@ -10,6 +10,7 @@ requests-pause = 단계 정지
 requests-present = 현재로
 requests-history = 요청 기록
 requests-rewound = ({ $time } 시점)
+requests-attempt-limit = 이 요청은 Slotlab의 시도 기록 한도인 { $count }번에 도달했습니다. 이후의 연결 실패는 표시하지 않습니다.
 requests-omitted = 나머지 시도 { $count }번은 표에 있습니다.
 
 ## The client

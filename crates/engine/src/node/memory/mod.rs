@@ -13,6 +13,7 @@ use crate::data::arguments::{int, is};
 use crate::data::db::Expired;
 use crate::data::dump::estimate_memory;
 use crate::data::{KeyPlaces, Keyspace, Refused};
+use crate::internal::limits::MAX_EVICTION_SAMPLES;
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::dataset::used_memory;
@@ -28,8 +29,6 @@ pub(in crate::node) const OOM: &str = "OOM command not allowed when used memory 
 
 /// What an empty server without a cluster's tables uses, about.
 const EMPTY_STANDALONE_BYTES: u64 = 950_000;
-/// More samples would cost time and hardly change the choice.
-const MAX_SAMPLES: u64 = 64;
 /// Commands that look at a key without counting as a use of it.
 const NO_TOUCH: [&str; 6] = ["exists", "type", "ttl", "pttl", "expiretime", "pexpiretime"];
 
@@ -92,7 +91,7 @@ impl Settings {
             limit,
             order,
             volatile_only: policy.starts_with("volatile"),
-            samples: number("maxmemory-samples").clamp(1, MAX_SAMPLES) as usize,
+            samples: number("maxmemory-samples").clamp(1, MAX_EVICTION_SAMPLES) as usize,
             log_factor: number("lfu-log-factor"),
             decay_minutes: number("lfu-decay-time"),
             ignored_by_replica: text("replica-ignore-maxmemory") == "yes",

@@ -4,6 +4,7 @@ use super::{ClientEvent, ClientKind};
 use crate::cli::io::LinkId;
 use crate::client::machine::{CallId, ClientEffect, ClientInput, SendPurpose};
 use crate::client::{ApplicationSpec, ClientState, NodeAddress};
+use crate::internal::limits::MAX_RECORDED_ATTEMPTS;
 use crate::node::io::ConnId;
 use crate::shapes::action::Place;
 use crate::shapes::spec::ContainerIx;
@@ -17,9 +18,6 @@ use crate::sim::workload::{ApplicationEffect, ApplicationProcess, Write, WriteOu
 use crate::words::{Argv, Time};
 use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddrV4;
-
-/// A call that waits for ever records no more failed connection attempts than this.
-const MAX_ATTEMPTS: usize = 1000;
 
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct ApplicationClient {
@@ -316,7 +314,8 @@ impl World {
         since: Time,
         error: Option<String>,
     ) -> Option<()> {
-        let operation = self.history.get(id).filter(|it| it.attempts.len() < MAX_ATTEMPTS)?;
+        let operation =
+            self.history.get(id).filter(|it| it.attempts.len() < MAX_RECORDED_ATTEMPTS)?;
         let attempt = self.begin_attempt(id, node, since.max(operation.started_at))?;
         self.end_attempt(attempt, error.map_or(Response::NoReply, Response::ConnectionFailed));
         Some(())

@@ -5,6 +5,7 @@ use super::slot_map;
 use crate::app::requests::hops::{Hop, HopKind};
 use crate::app::requests::text;
 use crate::client::WaitReason;
+use crate::internal::limits::MAX_RECORDED_ATTEMPTS;
 use crate::sim::World;
 use crate::sim::history::{Attempt, Operation, Outcome};
 use crate::teach::part_view::Detail;
@@ -128,6 +129,9 @@ pub(super) fn caption(scene: &Scene) -> (String, String) {
             "requests-stale-says",
             &[("cached", row.cached.into()), ("owner", scene.name(owner).into())],
         ));
+    }
+    if MAX_RECORDED_ATTEMPTS <= operation.attempts.len() {
+        sentences.push(scene.counted("requests-attempt-limit", MAX_RECORDED_ATTEMPTS));
     }
     if scene.cluster.frame.is_lesson {
         return (title, sentences.join(" "));
