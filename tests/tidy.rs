@@ -43,7 +43,7 @@ const LAYERS: &[&[&str]] = &[
     &["compat"],
 ];
 
-/// The subsystems of a node, and the hall that they share.
+/// The subsystems of a node, and the context that they share.
 const SUBSYSTEMS: [&str; 6] = [
     "crates/server/context/src",
     "crates/server/clients/src",
@@ -94,7 +94,7 @@ fn a_module_uses_only_its_own_and_lower_layers() {
 }
 
 #[test]
-fn a_room_is_built_without_the_node_and_the_other_subsystems() {
+fn a_subsystem_is_built_without_the_node_and_the_other_subsystems() {
     let offences = built_on_more_than(&SUBSYSTEMS, &["-common ", "-data ", "-context "]);
     report("return a value, and let crates/engine/src/node/between carry it", &offences);
 }

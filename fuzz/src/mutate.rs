@@ -16,7 +16,7 @@ const LETTERS: [&str; 6] = ["é", "€", "😀", "\u{a0}", "²", "İ"];
 type Swap = (Arc<[u8]>, Range<usize>, &'static str);
 static PLANNED: Mutex<Vec<Swap>> = Mutex::new(Vec::new());
 
-/// Leaves one thing not to randomness: each number of the seeds becomes each edge, once for all that follow the same words.
+/// One thing is not left to chance: each number of the seeds becomes each edge, once for all that follow the same words.
 pub(crate) fn begin_with_edges(seeds: &[Vec<u8>]) {
     let (mut planned, mut seen) = (PLANNED.lock().expect("one thread"), BTreeSet::new());
     for seed in seeds {

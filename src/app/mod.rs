@@ -79,7 +79,7 @@ pub enum Notice {
         /// Whether it has no more room.
         full: bool,
     },
-    /// The page stopped in the run that was open last; it is on the lab store.
+    /// The page stopped in the run that was open last; it is in the lab store.
     Stopped,
     /// No chapter of a story is in sight to go to.
     NothingAhead,

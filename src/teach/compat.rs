@@ -26,7 +26,7 @@ pub struct Lesson {
     pub lab: String,
     /// Whether it begins when its containers are started, not when its cluster is whole.
     pub from_boot: bool,
-    /// What makes its runs what they are; another seed has other randomness.
+    /// The seed of its runs.
     pub seed: Option<u64>,
     /// What is done before it begins.
     pub begin: Vec<LessonLine>,

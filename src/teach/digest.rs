@@ -60,7 +60,7 @@ fn short(text: &str) -> String {
     })
 }
 
-/// The randomness of somebody's run of an exercise: each student has their own, and always the same.
+/// The seed of somebody's run of an exercise: each student has their own, and always the same.
 pub fn seed_of(name: &str, exercise: &str) -> u64 {
     let name: Vec<String> = name.split_whitespace().map(str::to_lowercase).collect();
     let sum = short(&format!("{exercise}\n{}", name.join(" ")));

@@ -194,7 +194,7 @@ fn projects_as_people_write_them_do_what_they_do_on_their_machines() {
 /// Where all nodes are at one address, nobody can take one for another by it. Somebody who looks too early sees
 /// replicas that are still masters to others; that passes, here as on real servers.
 #[test]
-fn a_cluster_behind_the_hosts_address_is_whole_after_some_seconds_whatever_the_rng() {
+fn a_cluster_behind_the_hosts_address_is_whole_after_some_seconds_whatever_the_seed() {
     let (_, reading) = open(Path::new("tests/testdata/projects/host-address"));
     let spec = reading.spec.expect("it runs");
     for seed in 1..=24 {

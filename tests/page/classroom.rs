@@ -285,7 +285,7 @@ fn a_classroom_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
 #[test]
 fn marks_are_the_same_whoever_helps_and_whatever_is_lost_on_the_way() {
     let mut ada = hand_in("Ada", Lang::En, &["start 7001"], 30);
-    // Long enough with any randomness.
+    // Long enough with any seed.
     ada.works[0].at = 30_000_000;
     let fill = |session: &mut Session, first: u64| {
         let hands = (first..first + 10).map(|seed| HandIn { seed, ..ada.clone() }.to_text() + "\n");

@@ -147,7 +147,7 @@ fn a_students_run_leads_back_to_the_class_and_to_ones_own_lab_after_a_reload() {
 }
 
 #[test]
-fn what_a_teacher_takes_off_the_classroom_can_be_brought_back() {
+fn what_a_teacher_removes_from_the_classroom_can_be_brought_back() {
     let hand = hand_in("Ada", Lang::En, &["start 7001"], 30).to_text();
     for away in [ClassroomMsg::Clear, ClassroomMsg::Remove] {
         let mut browser = Browser::new();

@@ -10,7 +10,7 @@ use crate::sim::history::ClientKind;
 use crate::sim::{Action, Entry, Group, Place};
 use crate::words::Time;
 
-/// The actions among actions, each with its moment. A line for the shell is one, whatever it does in that moment.
+/// Describes the user's actions, each with its moment. A line for the shell is one, whatever it does in that moment.
 pub(crate) fn describe_actions(run: &Run, acts: &[(u64, Action)]) -> Vec<String> {
     let mut shelled = None;
     let own = |(at, action): &&(u64, Action)| match action {

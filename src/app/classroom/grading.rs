@@ -33,7 +33,7 @@ pub struct Grade {
     pub tasks: Vec<Judged>,
     /// Each question that the run answers.
     pub guesses: Vec<Guess>,
-    /// Whether the randomness of the run is that of somebody with another name.
+    /// Whether the seed of the run is that of somebody with another name.
     pub is_borrowed: bool,
 }
 

@@ -46,7 +46,7 @@ impl ClassMarks {
     }
 }
 
-/// Whether two people handed in one run: with the randomness that belongs to one of them, or with every act at the same
+/// Whether two people handed in one run: with the seed that belongs to one of them, or with every act at the same
 /// moment to the microsecond.
 fn is_same(mine: &Grade, theirs: &Grade) -> bool {
     let borrowed = (mine.is_borrowed || theirs.is_borrowed) && mine.hand.seed == theirs.hand.seed;

@@ -56,8 +56,8 @@ fn is_blank(files: &Files) -> bool {
 }
 
 impl Workbench {
-    pub(crate) fn of(classroom: BenchSnapshot) -> Workbench {
-        Workbench { open: classroom.open, ..Workbench::new(classroom.files) }
+    pub(crate) fn of(snapshot: BenchSnapshot) -> Workbench {
+        Workbench { open: snapshot.open, ..Workbench::new(snapshot.files) }
     }
     pub(crate) fn classroom(&self) -> BenchSnapshot {
         BenchSnapshot { files: self.files.clone(), open: self.open.clone() }

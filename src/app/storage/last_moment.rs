@@ -29,7 +29,7 @@ pub(crate) fn note(run: &Run, spot: Spot) -> Effect {
     Effect::Note { key: KEY.into(), value: serde_json::to_string(&shown).ok() }
 }
 
-/// The run on the lab store will open at the moment that was noted; None if no note counts.
+/// The run in the lab store will open at the moment that was noted; None if no note counts.
 pub(crate) fn restore(lab_store: &mut LabStore, kept: &Kept) -> Option<()> {
     let ShownMoment { spot, acts, at } = from_json(kept.noted.get(KEY)?).ok()?;
     let mut runs = lab_store.get_mut(spot.lab)?.runs.iter_mut();

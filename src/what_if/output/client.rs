@@ -69,7 +69,7 @@ pub(crate) fn diagnostics(lang: Lang, tally: &Tally) -> String {
     cause.into_iter().chain(counts).collect::<Vec<_>>().join(", ")
 }
 
-/// [`downtime`] with [`remarks`].
+/// [`downtime`] with [`diagnostics`].
 pub(super) fn cell(lang: Lang, tally: &Tally) -> String {
     format!("{}: {}", downtime(lang, tally), diagnostics(lang, tally))
         .trim_end_matches(": ")

@@ -1,4 +1,4 @@
-//! A client that keeps books, and what an operator and bad randomness do to its cluster meanwhile.
+//! A client that keeps books, and what an operator and random faults do to its cluster meanwhile.
 //!
 //! Masters are told to hand over, or slots move: nothing that was acknowledged may be gone. Not both in
 //! one run: 7.0.15 does not forget that a slot's owner stopped claiming it when the slot changes hands

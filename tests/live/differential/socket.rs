@@ -7,7 +7,7 @@ use std::io::{ErrorKind, Read, Write};
 use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
-/// A read looks up so often whether its timeout has ended.
+/// How often a read checks whether it has timed out.
 const GLANCE: Duration = Duration::from_millis(50);
 
 /// A connection.

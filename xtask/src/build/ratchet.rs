@@ -87,7 +87,7 @@ mod tests {
     use super::grown;
 
     #[test]
-    fn one_percent_is_rng_and_more_is_growth() {
+    fn one_percent_is_noise_and_more_is_growth() {
         let now = |bytes| [("all gzip".to_owned(), bytes)];
         let text = "# bytes\nall gzip 1000\n";
         assert!(grown(text, &now(1010)).expect("it reads").is_empty());

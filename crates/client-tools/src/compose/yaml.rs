@@ -126,7 +126,7 @@ fn place(file: &Arc<str>, line: usize, column: usize) -> FilePlace {
 
 /// Why reading ended early.
 enum Stop {
-    /// The diagnostic is made.
+    /// The diagnostic has been reported.
     Reported,
     /// The parser gave up.
     Broken(ScanError),

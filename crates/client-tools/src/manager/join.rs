@@ -82,7 +82,7 @@ fn owner_and_slots(line: &str) -> Option<String> {
     (!slots.is_empty()).then(|| format!("{id}:{}", slots.join(",")))
 }
 
-/// Asks every node which links it has no randomness with, and says so.
+/// Asks every node which peers it cannot reach, and says so.
 fn say_who_is_lost(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
     let mut told: Vec<(String, Vec<String>)> = Vec::new();
     for node in nodes {

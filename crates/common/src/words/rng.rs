@@ -18,7 +18,7 @@ pub struct Seed(pub u64);
 pub struct Rng(Xoshiro256PlusPlus);
 
 impl Rng {
-    /// Creates the generator for stream number `lane` of `seed`. Each stream has its own sequence.
+    /// Creates the generator for stream number `stream` of `seed`. Each stream has its own sequence.
     pub fn new(seed: Seed, stream: u64) -> Rng {
         Rng(Xoshiro256PlusPlus::seed_from_u64(
             seed.0 ^ stream.wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(17),

@@ -276,18 +276,18 @@ impl World {
         self.process_ended(pid, KILLED, Some(because), log);
     }
 
-    /// SIGTERM; with `patience`, SIGKILL ten seconds later.
+    /// SIGTERM; with `then_kill`, SIGKILL ten seconds later.
     pub(in crate::sim) fn terminate(
         &mut self,
         ix: ContainerIx,
-        timeout: bool,
+        then_kill: bool,
         because: EntryId,
         log: &mut dyn Log,
     ) {
         let runtime = self.runtime_mut(ix);
-        runtime.stopped = timeout;
+        runtime.stopped = then_kill;
         let pid = runtime.pid(ix);
-        if timeout {
+        if then_kill {
             self.agenda.add(self.now + STOP_TIMEOUT, Event::KillStopped(pid));
         }
         match &self.runtime(ix).state {
@@ -295,7 +295,7 @@ impl World {
                 self.tell(pid, Input::Terminate, &mut Trace::after(because, log));
             }
             RuntimeState::Absent | RuntimeState::Created | RuntimeState::Starting => {
-                self.kill(ix, timeout, because, log);
+                self.kill(ix, then_kill, because, log);
             }
             RuntimeState::Loading | RuntimeState::Job(_) | RuntimeState::Idle => {
                 self.process_ended(pid, 143, Some(because), log);

@@ -2,7 +2,7 @@
 //! they did, and what decided that order.
 //!
 //! In Redis the replica with the most of its master's stream asks first, a second before the next one; among
-//! equals randomness decides (`clusterHandleSlaveFailover`, `clusterGetSlaveRank`). Absent: the words (`reason`).
+//! equals chance decides (`clusterHandleSlaveFailover`, `clusterGetSlaveRank`). Absent: the words (`reason`).
 
 use super::{Fault, Story, StoryOutcome, ToldElection};
 use crate::shapes::spec::ContainerIx;

@@ -284,12 +284,9 @@ impl Timeline {
 
 // Names from the first release.
 #[doc(hidden)]
-pub mod recording_error {
-    pub use self::RecordingError as Flaw;
-    pub use super::RecordingError;
+pub mod flaw {
+    pub use super::RecordingError as Flaw;
 }
 
 #[doc(hidden)]
-pub use self::{
-    BranchId as LaneId, BranchView as LaneView, RecordingError as Flaw, recording_error as flaw,
-};
+pub use self::{BranchId as LaneId, BranchView as LaneView, RecordingError as Flaw};

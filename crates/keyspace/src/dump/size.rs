@@ -4,7 +4,7 @@
 //! size class. The default looks at five parts of an aggregate and takes the others for as large.
 //!
 //! In Redis: `objectComputeSize` (object.c), `sdsnewlen` (sds.c), `streamRadixTreeMemoryUsage`
-//! (object.c). Not told by what a value is, but by how it came to be or by randomness, and so only about
+//! (object.c). Not told by what a value is, but by how it came to be or by chance, and so only about
 //! right: strings that were changed in place, the levels of a sorted set that is a skiplist, which five
 //! members of a hash table come first, tables that shrank or are being moved, and lists of several nodes that did not grow
 //! at their tail.

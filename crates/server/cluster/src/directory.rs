@@ -1,4 +1,4 @@
-//! All that gossip looks up in a roster, in one piece of memory: whom a card names, and whom randomness draws.
+//! All that gossip looks up in a roster, in one piece of memory: whom a card names, and who is drawn at random.
 //!
 //! Each packet is at another node, whose tables are in no near cache, and each table that leads to the next is one more
 //! wait. So this repeats what `order` and `numbering` say. Nodes that have read one and the same file, as those of

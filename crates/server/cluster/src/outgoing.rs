@@ -47,12 +47,12 @@ pub(super) struct Outgoing {
 impl Outgoing {
     /// Keeps a packet if it has to wait; if not, it is to be given to the kernel.
     #[inline]
-    pub(super) fn keeps(&mut self, conn: ConnId, message: &Arc<Message>, cx: u64) -> bool {
+    pub(super) fn keeps(&mut self, conn: ConnId, message: &Arc<Message>, turn: u64) -> bool {
         if !self.buffers.is_empty() && self.keeps_behind(conn, message) {
             return true;
         }
         let bytes = message.wire_len() as u32;
-        self.written.push(Written { conn, bytes, turn: cx as u32 });
+        self.written.push(Written { conn, bytes, turn: turn as u32 });
         false
     }
 
@@ -93,7 +93,7 @@ impl Outgoing {
     }
 
     /// What a link's buffer holds and has room for. `turn`: the turn whose packets are not written yet.
-    pub(super) fn room(&self, link: BusLink, cx: Option<u64>) -> Room {
+    pub(super) fn room(&self, link: BusLink, turn: Option<u64>) -> Room {
         let unused = if link.created < self.ticked { 0 } else { EMPTY };
         let buffer = self.buffers.get(&link.conn);
         let mut room = buffer.map_or(Room::new(unused), SendBuffer::room);
@@ -105,7 +105,7 @@ impl Outgoing {
             last = Some(written.turn);
             room.add(u64::from(written.bytes));
         }
-        if last.is_none_or(|last| cx.is_none_or(|cx| last != cx as u32)) {
+        if last.is_none_or(|last| turn.is_none_or(|turn| last != turn as u32)) {
             room.used = waiting;
         }
         room
@@ -128,11 +128,8 @@ impl Outgoing {
         self.buffers.values_mut().for_each(SendBuffer::trim);
         self.buffers.retain(|_, buffer| buffer.room() != Room::new(0));
         let over = |room: Room| limit != 0 && limit < room.allocated;
-        let subsystems = self.buffers.iter().map(|(&conn, buffer)| (conn, buffer.room()));
-        subsystems
-            .filter(|(_, room)| over(*room))
-            .map(|(conn, room)| (conn, room.allocated))
-            .collect()
+        let sizes = self.buffers.iter().map(|(&conn, buffer)| (conn, buffer.room()));
+        sizes.filter(|(_, room)| over(*room)).map(|(conn, room)| (conn, room.allocated)).collect()
     }
 }
 

@@ -141,7 +141,7 @@ impl Outbox {
     #[doc(hidden)]
     #[inline(always)]
     pub fn send_bus(&mut self, conn: ConnId, message: Arc<Message>) {
-        // Once it is known that there is subsystem, it is written in its place, not beside it and then copied.
+        // Once it is known that there is room, it is written in its place, not beside it and then copied.
         self.effects.extend(std::iter::once_with(|| Effect::SendBus { conn, message }));
     }
     /// Puts data on a client-port connection.

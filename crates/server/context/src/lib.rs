@@ -1,7 +1,7 @@
-//! The hall of a node: what all its subsystems share, and all that they can touch beside themselves.
+//! The context of a node: what all its subsystems share, and all that they can touch beside themselves.
 //!
 //! Each subsystem is a package that knows this one and no other subsystem. So the compiler holds the walls between them, and
-//! after a change in one it leaves the others alone. Absent: the node, which gives each subsystem its [`turn`] and carries
+//! after a change in one it leaves the others alone. Absent: the node, which gives each subsystem its [`step`] and carries
 //! what one leaves to the next (`crates/engine/src/node/between/`).
 
 pub mod conn_table;

@@ -62,7 +62,7 @@ impl fmt::Debug for Scratch {
 }
 
 impl Scratch {
-    /// For a new packet of a node whose roster has so many places: whom it has named, and subsystem for its draws.
+    /// For a new packet of a node whose roster has so many places: whom it has named, and room for its draws.
     #[inline]
     pub fn sample(&mut self, places: usize) -> (Sample<'_>, &mut [u16]) {
         self.packet = self.packet.wrapping_add(1);

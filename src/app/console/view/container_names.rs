@@ -4,7 +4,7 @@ use super::ConsoleLine;
 use crate::app::run::Run;
 use crate::say::{Lang, text};
 
-/// A diagnostic behind `No such container: 7001`, if the stage has a 7001.
+/// A hint after `No such container: 7001`, if the stage has a 7001.
 pub(super) fn names(lang: Lang, run: &Run, said: &[ConsoleLine]) -> Option<String> {
     let found: Vec<String> = said.iter().filter_map(|line| name(run, &line.text())).collect();
     let args = [("count", found.len().into()), ("list", found.join(", ").into())];

@@ -36,7 +36,7 @@ pub(crate) enum Transition {
     Files(Box<BenchSnapshot>),
     /// A lab's name as it was.
     Name(LabId, String),
-    /// A lab as it was on the lab store, if it was there; and what was open then.
+    /// A lab as it was in the lab store, if it was there; and what was open then.
     Lab { id: LabId, lab: Option<Box<Lab>>, open: Spot },
 }
 

@@ -25,7 +25,7 @@ fn is_bad(hop: &Hop) -> bool {
     !hop.kind.is_request() && !matches!(hop.kind, Moved | Ask | Reply | Replicate)
 }
 
-/// What an arrow carries, and a diagnostic on it.
+/// What an arrow carries, and a note on it.
 pub(super) fn labels(scene: &Scene, hop: &Hop) -> (Style, String, String) {
     let command = scene.operation.map(|it| text::command(&it.command)).unwrap_or_default();
     let main = match hop.kind {

@@ -159,7 +159,7 @@ pub(super) fn tall(scene: &Scene, out: &mut Drawing, area: Rect) {
         Some((key, slot)) => out.pair(body.take(20.0), (STRONG_CODE, &key), (NOTE, &slot)),
         None => {}
     }
-    let [first, second] = slot_map::diagnostics(scene);
+    let [first, second] = slot_map::notes(scene);
     if rows.is_empty() {
         out.left(HEADING, body.take(20.0), &first);
         return wrapped(&second, NOTE.0, body.w)
@@ -234,7 +234,7 @@ pub(super) fn flat(scene: &Scene, out: &mut Drawing, area: Rect) -> Rect {
     };
     let key = short_name(&key, 0.3 * header.w);
     out.pair(header, (STRONG, &name), (NOTE, &format!("{key} {slot}")));
-    let (mut rows, [first, second]) = (slot_map::rows(scene), slot_map::diagnostics(scene));
+    let (mut rows, [first, second]) = (slot_map::rows(scene), slot_map::notes(scene));
     let is_lesson = scene.cluster.frame.is_lesson;
     if rows.is_empty() && !is_lesson {
         out.left(HEADING, body.take(LINE), &first);

@@ -20,7 +20,7 @@ pub(super) const GAP: f64 = 6.0;
 pub(super) const LINK: f64 = 32.0;
 const STACK: f64 = 22.0;
 const LINE: f64 = 24.0;
-/// The height of an arrow with its label, and with a diagnostic too.
+/// The height of an arrow with its label, and with a note too.
 const ARROW: f64 = 26.0;
 const NOTED_ARROW: f64 = 38.0;
 

@@ -52,7 +52,7 @@ fn trouble(scene: &Scene, node: ContainerIx) -> Option<(&'static str, &'static s
     }
 }
 
-/// A node's role, a diagnostic on it, and whether that is bad news.
+/// A node's role, a note on it, and whether that is bad news.
 pub(super) fn describe(scene: &Scene, node: ContainerIx) -> (String, String, bool) {
     let (master, claim) = scene.role(node);
     let promoted = promoted_at(scene, node);
@@ -82,8 +82,8 @@ pub(super) fn describe(scene: &Scene, node: ContainerIx) -> (String, String, boo
     });
     // A lesson has no clock.
     let promoted = promoted.filter(|_| !scene.cluster.frame.is_lesson);
-    let diagnostic = open_slot.or_else(|| promoted.map(|at| scene.timed("requests-since", at)));
-    (role, diagnostic.unwrap_or_else(|| key_count(scene, node)), false)
+    let note = open_slot.or_else(|| promoted.map(|at| scene.timed("requests-since", at)));
+    (role, note.unwrap_or_else(|| key_count(scene, node)), false)
 }
 
 fn key_count(scene: &Scene, node: ContainerIx) -> String {
@@ -98,14 +98,14 @@ pub(super) fn short_name(name: &str, max: f64) -> String {
 
 /// Draws a node's disc at the left of a row, and returns the rest of the row.
 fn disc(scene: &Scene, out: &mut Drawing, node: ContainerIx, row: Rect, size: f64) -> Rect {
-    let (name, (role, diagnostic, _)) = (scene.name(node), describe(scene, node));
+    let (name, (role, note, _)) = (scene.name(node), describe(scene, node));
     let mark = NodeMark {
         name: short_name(&name, (0.4 * row.w).clamp(44.0, 110.0)),
         role: if scene.role(node).0.is_some() { "replica" } else { "master" },
         hue: scene.hue(node),
         state: trouble(scene, node).map_or("", |(_, class)| class),
         note: String::new(),
-        spoken: format!("{name}: {role}, {diagnostic}"),
+        spoken: format!("{name}: {role}, {note}"),
         msg: Msg::Pick(node),
         is_selected: scene.cluster.selected.is_some()
             && scene.cluster.selected == scene.cluster.index(node),
@@ -140,17 +140,17 @@ pub(super) fn card(scene: &Scene, out: &mut Drawing, node: ContainerIx, area: Re
     let mut body = area.inset(if is_narrow { 5.0 } else { 12.0 }, 2.0);
     let mut header = disc(scene, out, node, body.take(HEADER), 39.0).inset(0.0, 7.0);
     header.w += if is_narrow { 3.0 } else { 8.0 };
-    let (role, diagnostic, is_bad) = describe(scene, node);
+    let (role, note, is_bad) = describe(scene, node);
     out.left(STRONG, header.take(17.0), &role);
     if body.h < KEY_ROW - 4.0 {
-        return out.left(if is_bad { WARNING } else { NOTE }, header, &diagnostic);
+        return out.left(if is_bad { WARNING } else { NOTE }, header, &note);
     }
     if is_down {
         down_rows(scene, out, node, body);
     } else if let Some(hidden) = key_rows(scene, out, node, body) {
-        return more_keys(scene, out, node, header, (hidden, is_bad.then_some(&*diagnostic)));
+        return more_keys(scene, out, node, header, (hidden, is_bad.then_some(&*note)));
     }
-    out.left(if is_bad { WARNING } else { NOTE }, header, &diagnostic);
+    out.left(if is_bad { WARNING } else { NOTE }, header, &note);
 }
 
 /// The write that was lost with a node, or else what its absence means for the client.
@@ -281,13 +281,13 @@ fn key_row(scene: &Scene, out: &mut Drawing, node: ContainerIx, row: &KeyRow, ar
 pub(super) fn small_card(scene: &Scene, out: &mut Drawing, node: ContainerIx, area: Rect) {
     out.rect("node-card idle", area, 12.0);
     let mut rest = disc(scene, out, node, area.inset(8.0, 1.0), 39.0);
-    let (role, diagnostic, is_bad) = describe(scene, node);
+    let (role, note, is_bad) = describe(scene, node);
     let (header, rows) = (rest.take(21.0), keys::rows(scene, node, 1));
     let hidden = scene.keyspace(node).map_or(0, |it| it.len()).saturating_sub(1);
     if 0 < hidden {
-        more_keys(scene, out, node, header, (hidden, is_bad.then_some(&*diagnostic)));
+        more_keys(scene, out, node, header, (hidden, is_bad.then_some(&*note)));
     } else {
-        out.pair(header, (NOTE, &role), (WARNING, if is_bad { &diagnostic } else { "" }));
+        out.pair(header, (NOTE, &role), (WARNING, if is_bad { &note } else { "" }));
     }
     match rows.first() {
         Some(row) => key_row(scene, out, node, row, rest.take(KEY_ROW)),
@@ -310,15 +310,15 @@ pub(super) fn discs(scene: &Scene, out: &mut Drawing, nodes: &[ContainerIx], mut
         } else {
             Rect { y: area.y + index * h, h, ..area }
         };
-        let (role, diagnostic, is_bad) = describe(scene, node);
+        let (role, note, is_bad) = describe(scene, node);
         let differs = scene.has_diverged(node, scene.shard_of(node));
-        let diagnostic = if differs { format!("≠ {diagnostic}") } else { diagnostic };
+        let note = if differs { format!("≠ {note}") } else { note };
         let mut rest = disc(scene, out, node, row, if row.h < HEADER { 18.0 } else { 39.0 });
         if HEADER <= row.h {
             rest = rest.inset(0.0, (row.h - 32.0) / 2.0);
             out.left(NOTE, rest.take(16.0), &role);
         }
-        out.left(if is_bad || differs { WARNING } else { NOTE }, rest, &diagnostic);
+        out.left(if is_bad || differs { WARNING } else { NOTE }, rest, &note);
     }
 }
 
@@ -327,7 +327,7 @@ pub(super) fn shard_line(scene: &Scene, out: &mut Drawing, shard: &Shard, row: R
     let rest = disc(scene, out, shard.master, row.inset(10.0, 0.0), 18.0);
     let troubled = shard.nodes().find_map(|it| Some((it, trouble(scene, it)?.0)));
     let (title, count) = (shard.title(scene), key_count(scene, shard.master));
-    let diagnostic = match troubled {
+    let note = match troubled {
         Some((node, id)) => format!("{} {}", scene.name(node), scene.word(id)),
         None if shard.replicas.is_empty() => count.clone(),
         None => format!(
@@ -341,15 +341,11 @@ pub(super) fn shard_line(scene: &Scene, out: &mut Drawing, shard: &Shard, row: R
             )
         ),
     };
-    let fits = width(&title, HEADING.0) + width(&diagnostic, NOTE.0) + 4.0 <= rest.w;
-    let diagnostic = if fits || troubled.is_some() { diagnostic } else { count };
-    out.pair(
-        rest,
-        (HEADING, &title),
-        (if troubled.is_some() { WARNING } else { NOTE }, &diagnostic),
-    );
+    let fits = width(&title, HEADING.0) + width(&note, NOTE.0) + 4.0 <= rest.w;
+    let note = if fits || troubled.is_some() { note } else { count };
+    out.pair(rest, (HEADING, &title), (if troubled.is_some() { WARNING } else { NOTE }, &note));
     if scene.keyspace(shard.master).is_some_and(|it| !it.is_empty()) {
-        out.button(rest, format!("{title}: {diagnostic}"), RequestsMsg::ListKeys(shard.master));
+        out.button(rest, format!("{title}: {note}"), RequestsMsg::ListKeys(shard.master));
     }
 }
 

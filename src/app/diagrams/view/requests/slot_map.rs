@@ -61,7 +61,7 @@ pub(super) fn fold(scene: &Scene, rows: &mut Vec<MapRow>, max: usize) -> Option<
 }
 
 /// When the map was loaded and will be reloaded, or why none is shown and what that means.
-pub(super) fn diagnostics(scene: &Scene) -> [String; 2] {
+pub(super) fn notes(scene: &Scene) -> [String; 2] {
     let id = match (&scene.client, scene.operation) {
         _ if scene.hides(Detail::Slots) => return Default::default(),
         (None, _) if scene.cluster.frame.is_lesson && scene.service.owners().is_empty() => {

@@ -34,7 +34,7 @@ fn hops(scene: &Scene) -> Table {
 
 fn client(scene: &Scene) -> Table {
     let (kind, name) = client_card::title(scene);
-    let mut rows = vec![vec![kind, name], slot_map::diagnostics(scene).into()];
+    let mut rows = vec![vec![kind, name], slot_map::notes(scene).into()];
     rows.retain(|row| !row[0].is_empty());
     rows.extend(client_card::hash(scene).map(|(key, slot)| vec![key, slot]));
     if let Some(operation) = scene.operation {
@@ -75,7 +75,7 @@ fn nodes(scene: &Scene) -> Table {
         format!("{} {}{mark}", text::argument(&row.key), row.value)
     };
     let row = |shard: &Shard, node: ContainerIx| {
-        let ((role, diagnostic, _), shown) =
+        let ((role, note, _), shown) =
             (node_card::describe(scene, node), keys::rows(scene, node, MAX_KEYS));
         let hidden = scene.keyspace(node).map_or(0, |it| it.len())
             - shown.iter().filter(|it| it.exists).count();
@@ -84,7 +84,7 @@ fn nodes(scene: &Scene) -> Table {
         keys.extend(
             keys::lost_value(scene, node).map(|it| format!("{it} {}", scene.word("requests-lost"))),
         );
-        vec![scene.name(node), shard.title(scene), role, diagnostic, keys.join("; ")]
+        vec![scene.name(node), shard.title(scene), role, note, keys.join("; ")]
     };
     let shards = shards::of(scene, 0);
     let rows =

@@ -145,7 +145,7 @@ pub(super) fn draw_arrows(
     }
 }
 
-/// The lines beside each arrow to a node, `room` in all. Messages are wrapped, and diagnostics appear only in full.
+/// The lines beside each arrow to a node, `room` in all. Messages are wrapped, and notes appear only in full.
 fn arrow_texts(
     scene: &Scene,
     node: Option<ContainerIx>,
