@@ -9,6 +9,8 @@ mod actions;
 mod app;
 #[path = "tidy/imports.rs"]
 mod imports;
+#[path = "tidy/messages.rs"]
+mod messages;
 
 use imports::{circles, each_path};
 use std::fs;
