@@ -8,10 +8,11 @@ pub use slotlab_protocol::msg::lab_store::LabStoreMsg;
 
 use super::editor::Workbench;
 use super::ids::{LabId, Spot};
-use crate::app::effects::Kept;
+use crate::app::effects::{Effects, Kept};
 use crate::app::run::Run;
 use crate::app::sharing::guest::Guest;
 use crate::app::storage::lab_format::{KeptRun, Lab};
+use crate::app::storage::part_snapshots::PartSnapshots;
 use crate::app::undo::history::Past;
 use crate::compose::Files;
 use crate::shapes::spec::ContainerIx;
@@ -42,6 +43,7 @@ pub struct LabStore {
     /// Whether the list is shown.
     pub listed: bool,
     pub(crate) away: Vec<Away>,
+    pub(crate) snapshots: PartSnapshots,
     /// The next new lab's number.
     fresh: u64,
     /// The date, in milliseconds since 1970, and what is left of a millisecond.
@@ -65,7 +67,12 @@ const MAX_LABS: u64 = 1 << 53;
 impl LabStore {
     /// Without labs; `storage::lab_records` reads them.
     pub(crate) fn new(kept: &Kept) -> LabStore {
-        LabStore { fresh: kept.luck % MAX_LABS, date: (kept.date, 0), ..LabStore::default() }
+        LabStore {
+            fresh: kept.luck % MAX_LABS,
+            date: (kept.date, 0),
+            snapshots: PartSnapshots::restore(kept),
+            ..LabStore::default()
+        }
     }
     /// The labs in which somebody did something, the last one first.
     pub fn used(&self) -> Vec<(LabId, &Lab)> {
@@ -89,10 +96,11 @@ impl LabStore {
         labs.arrange_by(|it| *it);
         labs.into_iter().map(|(_, id)| id).collect()
     }
-    /// A closed lab in which this part of a lesson was left without unfinished work.
-    pub(crate) fn left_at(&self, lesson: &str, part: usize) -> Option<LabId> {
-        let is_at = |lab: &Lab| lab.lesson.as_ref().is_some_and(|it| it.is_idle_at(lesson, part));
-        self.labs.iter().find(|(id, lab)| **id != self.open().lab && is_at(lab)).map(|it| *it.0)
+    /// Saves a lesson's lab for Back and Forward.
+    pub(crate) fn save_snapshot(&mut self, id: LabId, effects: &mut Effects) {
+        if let Some(lab) = self.labs.get(&id) {
+            self.snapshots.save(lab, effects);
+        }
     }
     /// A lab.
     pub fn get(&self, lab: LabId) -> Option<&Lab> {

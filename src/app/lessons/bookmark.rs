@@ -60,13 +60,6 @@ impl LessonVisit {
         is_unfinished.then_some(at.part)
     }
 
-    /// Whether it is self-study at this part, which is finished or not begun.
-    pub(crate) fn is_idle_at(&self, lesson: &str, part: usize) -> bool {
-        let is_at =
-            self.id == lesson && self.bookmark.as_ref().is_some_and(|it| it.at.part == part);
-        is_at && self.is_self_study() && self.unfinished_part().is_none()
-    }
-
     /// Sets the lab that opens when the lesson is left.
     pub(crate) fn set_back(&mut self, back: Option<Spot>) {
         self.back = back;

@@ -92,7 +92,8 @@ fn go(session: &mut Session, target: Destination) {
         Destination::CourseAddress(step) => open_course_address(session, &step),
         Destination::LessonAddress(id, step) => {
             let part = step.and_then(|step| part_of_address(session.class.named(&id)?, &step));
-            open_lesson(session, &id, part)
+            let restored = part.and_then(|part| lesson_lab::return_to(session, &id, part));
+            restored.or_else(|| open_lesson(session, &id, part))
         }
     };
     if opened.is_none() {
@@ -111,11 +112,8 @@ fn open_course_address(session: &mut Session, step: &str) -> Option<()> {
     let course = &session.class.course;
     let found = course.steps().find(|at| course.name_of(*at).as_ref() == Some(&name));
     if let Some(step) = found {
-        let is_open_or_assigned =
-            session.class.course_step() == Some(step) || session.given().is_some();
-        let restored =
-            (!is_open_or_assigned).then(|| lesson_lab::return_to(session, step)).flatten();
-        return restored.or_else(|| open_step(session, step));
+        let (id, part) = course.part(step).map(|(it, part)| (it.id.clone(), part))?;
+        return lesson_lab::return_to(session, &id, part).or_else(|| open_step(session, step));
     }
     // A step that has left the course opens in the library, unlocked as it was in the course.
     let (id, part) = name.split_once('.')?;
@@ -166,7 +164,6 @@ fn open_step(session: &mut Session, step: CourseStep) -> Option<()> {
             session.go_to_part(part);
         }
     } else {
-        lesson_lab::discard_left(session, &id, part);
         session.lessons().continue_at(step);
         let at = session.class.course_step().and(session.class.at.as_ref());
         let follows = at.is_some_and(|at| at.id == id && at.part + 1 == part && at.stage.is_over());

@@ -1,14 +1,15 @@
-//! Opening and closing a lesson's lab. It is in no list, and is saved only while a part is unfinished. The labs of
-//! other course steps stay in memory, for Back and Forward.
+//! Opening and closing a lesson's lab. It is in no list, and is saved only while a part is unfinished. Back and
+//! Forward open the snapshot that was taken when a part was left.
 
 use crate::app::Session;
 use crate::app::effects::{Effect, Visit};
 use crate::app::labs::ids::{LabId, Spot};
 use crate::app::run::Run;
 use crate::app::run::replay::played;
+use crate::app::storage::lab_format::Lab;
+use crate::app::undo::history::Past;
 use crate::compose::print;
 use crate::protocol::page::Dialog;
-use crate::teach::course::CourseStep;
 use crate::teach::{Handout, LessonError, ParsedLesson};
 use crate::timeline::Recording;
 use crate::words::Seed;
@@ -27,20 +28,72 @@ pub(super) fn open(session: &mut Session, id: &str) {
     resume(session, spot, back);
 }
 
-/// Opens a step of the course as it was left in this tab; None if it has no such lab.
-pub(super) fn return_to(session: &mut Session, step: CourseStep) -> Option<()> {
-    let (lesson, part) = session.class.course.part(step)?;
-    let spot = session.shelf.last_run(session.shelf.left_at(&lesson.id, part)?)?;
+/// Saves the open part for Back and Forward, before another part continues in its lab.
+pub(super) fn save_snapshot(session: &mut Session) {
+    if session.visit().is_some_and(|visit| visit.is_self_study()) {
+        session.write_down();
+        session.shelf.save_snapshot(session.shelf.open().lab, &mut session.effects);
+    }
+}
+
+/// Opens a part as it was left in this tab; None if it is open, is saved as unfinished, or has no usable snapshot.
+pub(super) fn return_to(session: &mut Session, id: &str, part: usize) -> Option<()> {
+    session.write_down();
+    let lesson = session.class.named(id)?;
+    let is_library = !lesson.is_excerpt();
+    let open = session.class.at.as_ref().filter(|at| at.id == id && at.presented.is_none());
+    let is_open = open.is_some_and(|at| at.part == part);
+    let is_saved =
+        session.shelf.unfinished(id).iter().any(|lab| unfinished_part(session, *lab) == Some(part));
+    // An open lesson of the library does not switch to another tab's lab.
+    let prefers_saved = is_saved && (!is_library || open.is_none());
+    if is_open || prefers_saved || (!is_library && session.given().is_some()) {
+        return None;
+    }
+    let mut lab = session.shelf.snapshots.get(id, part)?;
+    let run = lab.runs.last().filter(|run| !run.stopped)?;
+    let (nth, bookmark) = (run.nth, lab.lesson.as_mut()?.bookmark.as_mut()?);
+    if bookmark.digest != lesson.digest || bookmark.at.life != run.life {
+        return None;
+    }
+    if is_library {
+        // Parts that were reached since stay unlocked.
+        let saved = session.class.progress.of(id).map_or(0, |known| known.part);
+        bookmark.at.passed = bookmark.at.passed.max(saved).max(open.map_or(0, |at| at.passed));
+    }
+    let original = bookmark.at.lab;
     let back = leave_for_lesson(session);
-    resume(session, spot, back);
+    if is_library {
+        discard_own_unfinished(session, id);
+        session.lessons().touch_progress(id);
+    }
+    let lab = add_snapshot(session, lab, original);
+    resume(session, Spot { lab, run: nth }, back);
     Some(())
 }
 
-/// Discards that lab, because the step is opened in another way.
-pub(super) fn discard_left(session: &mut Session, id: &str, part: usize) {
-    while let Some(lab) = session.shelf.left_at(id, part) {
-        remove(session, lab);
+/// A tab has one lab for a lesson of the library. Forward finds the removed work in its snapshot.
+fn discard_own_unfinished(session: &mut Session, id: &str) {
+    for lab in session.shelf.unfinished(id) {
+        if session.shelf.get(lab).is_some_and(|it| session.shelf.snapshots.contains(it)) {
+            remove(session, lab);
+        }
     }
+}
+
+/// Makes a lab of a snapshot, unless the original is still there unchanged.
+fn add_snapshot(session: &mut Session, lab: Lab, original: LabId) -> LabId {
+    if session.shelf.get(original) == Some(&lab) {
+        return original;
+    }
+    let (id, mut past) = (session.shelf.number(), Past::read(&lab.past));
+    past.renumber(original, id);
+    session.shelf.put(id, Some(Lab { past: past.to_text(), ..lab }));
+    id
+}
+
+fn unfinished_part(session: &Session, lab: LabId) -> Option<usize> {
+    session.shelf.get(lab)?.lesson.as_ref()?.unfinished_part()
 }
 
 fn resume(session: &mut Session, spot: Spot, back: Option<Spot>) {
@@ -62,8 +115,8 @@ fn resume(session: &mut Session, spot: Spot, back: Option<Spot>) {
 pub(super) fn unfinished(session: &Session, id: &str) -> Vec<LabId> {
     let mut labs = session.shelf.unfinished(id);
     if let Some(excerpt) = session.class.named(id).filter(|lesson| lesson.is_excerpt()) {
-        let part_of = |lab| session.shelf.get(lab)?.lesson.as_ref()?.unfinished_part();
-        labs.retain(|lab| part_of(*lab) == Some(session.class.part_to_continue(excerpt)));
+        let part = session.class.part_to_continue(excerpt);
+        labs.retain(|lab| unfinished_part(session, *lab) == Some(part));
     }
     labs
 }
@@ -102,13 +155,11 @@ pub(super) fn leave_for_lesson(session: &mut Session) -> Option<Spot> {
 /// Closes the open lesson's lab.
 pub(super) fn close(session: &mut Session) {
     session.lessons().keep_given();
-    let is_self_study = session.visit().is_some_and(|visit| visit.is_self_study());
-    if is_self_study {
+    if session.visit().is_some_and(|visit| visit.is_self_study()) {
         session.leave();
     }
-    let is_course_step = is_self_study && session.class.course_step().is_some();
     (session.run, session.class.at) = (None, None);
-    if !is_course_step && session.visit().and_then(|visit| visit.unfinished_part()).is_none() {
+    if session.visit().and_then(|visit| visit.unfinished_part()).is_none() {
         remove(session, session.shelf.open().lab);
     }
 }

@@ -226,6 +226,7 @@ impl Session {
         self.class.wanted.clear();
         match next < lesson.parts.len() {
             true => {
+                lesson_lab::save_snapshot(self);
                 self.come_to(&lesson, next);
                 course_steps::push_history(self);
             }
@@ -246,6 +247,7 @@ impl Session {
         self.lessons().note_work(false);
         self.lessons().note_progress(from + usize::from(is_over));
         self.show(None);
+        lesson_lab::save_snapshot(self);
         for next in part.min(from + 1)..=part {
             if from < next && self.given().is_none() {
                 self.pass_over(&lesson.parts[next - 1].task);

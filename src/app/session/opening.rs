@@ -220,6 +220,7 @@ impl Session {
         let spot = self.shelf.open();
         self.keep_lab(spot.lab);
         let run = self.run.take()?;
+        self.shelf.save_snapshot(spot.lab, &mut self.effects);
         let (bench, guest, asked) = (self.bench.clone(), self.guest.take(), self.asked.take());
         self.shelf.leave(Away { spot, bench, run, guest, asked });
         Some(spot)

@@ -271,6 +271,10 @@ impl Session {
             spot = Some(open).filter(|open| kept.lab.is_none_or(|lab| LabId(lab) == open.lab));
         }
         last_moment::restore(&mut self.shelf, kept);
+        if let Some(left) = noted_spot.filter(|_| !noted("trial") && !noted("fresh")) {
+            // The address may lead to another lab.
+            self.shelf.save_snapshot(left.lab, &mut self.effects);
+        }
         let of_step = || self.shelf.last_run(LabId(kept.lab?));
         let known = |spot: &Spot| self.shelf.get(spot.lab).is_some();
         let spot = spot

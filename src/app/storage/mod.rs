@@ -10,6 +10,7 @@ pub mod lab_format;
 pub(crate) mod lab_records;
 pub(crate) mod last_moment;
 pub mod open_lab;
+pub(crate) mod part_snapshots;
 pub(crate) mod records;
 mod single_keys;
 

@@ -30,7 +30,8 @@ impl Tab {
     }
 
     fn entry(&self) -> HistoryEntry {
-        (*self.browser.steps.last().expect("an entry"), self.address()[1..].to_owned())
+        let query = self.address().trim_start_matches('?').to_owned();
+        (*self.browser.steps.last().expect("an entry"), query)
     }
 
     /// A closing page stores what it was told in advance. The next one starts, reads its address and gets the lessons.
@@ -54,14 +55,30 @@ impl Tab {
         let mut reloaded = self.reloaded();
         self.pop_state(previous);
         self.pop_state(&entry);
-        for (found, way) in [(reloaded.screen(), "a reload"), (self.screen(), "Back and Forward")] {
-            let same = found.chars().zip(expected.chars()).take_while(|(a, b)| a == b).count();
-            let near = |text: &str| -> String {
-                text.chars().skip(same.saturating_sub(100)).take(200).collect()
-            };
-            assert_eq!(near(&found), near(&expected), "{} {moment}, after {way}", entry.1);
-        }
+        reloaded.assert_screen(&expected, &format!("{moment}, after a reload"));
+        self.assert_screen(&expected, &format!("{moment}, after Back and Forward"));
+        reloaded.pop_state(previous);
+        let mut reloaded = reloaded.reloaded();
+        reloaded.pop_state(&entry);
+        reloaded.assert_screen(&expected, &format!("{moment}, after Back, a reload and Forward"));
         reloaded
+    }
+
+    fn assert_screen(&mut self, expected: &str, moment: &str) {
+        let found = self.screen();
+        let same = found.chars().zip(expected.chars()).take_while(|(a, b)| a == b).count();
+        let near = |text: &str| -> String {
+            text.chars().skip(same.saturating_sub(100)).take(200).collect()
+        };
+        assert_eq!(near(&found), near(expected), "{} {moment}", self.address());
+    }
+
+    /// The state of the open step, without the progress that later steps change.
+    fn work(&self) -> String {
+        let at = self.session.class.at.as_ref().expect("a step is open");
+        let run = self.session.run.as_ref().expect("a run");
+        let cluster = (run.world().now(), run.timeline().actions_played());
+        format!("{:?}", (self.address(), at.stage, at.why, at.hints, cluster))
     }
 
     /// Only frames pass, so a stopped clock fails.
@@ -123,13 +140,76 @@ fn every_step_survives_a_reload_and_back_and_forward() {
     let mut tab = Tab::open(Browser { always: [].into(), ..Browser::new() }, "");
     let mut previous = (tab.session.shelf.open().lab.0, String::new());
     tab.send(CourseMsg::Continue);
+    let mut finished = Vec::new();
     for step in steps() {
         assert_eq!(tab.entry().1, step);
         tab.answer_interrupted(&previous);
         previous = tab.entry();
+        finished.push((tab.entry(), tab.work()));
+        let expected = tab.screen();
         tab.class(ClassMsg::Next);
+        let next = tab.entry();
+        if tab.course().outline.is_none() {
+            tab.pop_state(&previous);
+            tab.assert_screen(&expected, "after Next and Back");
+            tab.pop_state(&next);
+        }
     }
     assert_eq!(tab.outline().title, "You finished the course");
+    let mut tab = tab.reloaded();
+    for (entry, work) in finished.iter().rev() {
+        tab.pop_state(entry);
+        assert_eq!(tab.work(), *work);
+    }
+}
+
+#[test]
+fn every_part_of_a_library_lesson_survives_a_reload_and_back_and_forward() {
+    let mut tab = Tab::open(Browser { always: [].into(), ..Browser::new() }, "");
+    let mut previous = (tab.session.shelf.open().lab.0, String::new());
+    tab.send(CourseMsg::Lesson("ask".into(), None));
+    let parts = tab.session.class.lesson().expect("a lesson").0.parts.len();
+    let mut finished = Vec::new();
+    for _ in 0..parts {
+        tab.answer_interrupted(&previous);
+        previous = tab.entry();
+        finished.push((tab.entry(), tab.work()));
+        tab.class(ClassMsg::Next);
+    }
+    for (entry, work) in finished.iter().rev() {
+        tab.pop_state(entry);
+        assert_eq!((tab.work(), tab.session.parts_behind()), (work.clone(), parts));
+    }
+}
+
+#[test]
+fn back_in_a_library_lesson_leaves_no_second_copy_of_unfinished_work() {
+    let mut tab = Tab::at("lesson=ask");
+    let first = tab.entry();
+    tab.answer();
+    for line in ["set a 1", "set b 2"] {
+        tab.pop_state(&first);
+        tab.class(ClassMsg::Next);
+        assert_eq!(tab.phase(), PartPhase::Work);
+        tab.send(Msg::Say(line.into()));
+        tab.class(ClassMsg::Leave);
+    }
+    tab.class(ClassMsg::Enter("ask".into()));
+    assert!(tab.session.shelf.used().is_empty());
+}
+
+#[test]
+fn a_step_whose_snapshot_is_damaged_starts_again() {
+    let mut tab = Tab::at("course=4.1");
+    let (first, start) = (tab.entry(), tab.phase());
+    tab.answer();
+    tab.class(ClassMsg::Next);
+    let snapshot = tab.browser.noted.iter_mut().find(|it| it.0.starts_with("part."));
+    *snapshot.expect("a snapshot").1 = "x".repeat(1_000_000);
+    let mut tab = tab.reloaded();
+    tab.pop_state(&first);
+    assert_eq!((tab.entry().1, tab.phase()), (first.1, start));
+    assert!(tab.browser.noted.values().all(|it| it.len() < 1_000_000), "the size limit removes it");
 }
 
 #[test]
