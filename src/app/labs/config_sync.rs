@@ -62,8 +62,8 @@ fn before<'a>(past: &'a Past, file: &str) -> Option<&'a str> {
     let spread = past.done.iter().rposition(|step| matches!(step.deed, UserAction::Spread(_)));
     past.done.iter().skip(spread.map_or(0, |at| at + 1)).find_map(|step| {
         match (&step.deed, &step.way) {
-            (UserAction::Edited(edited), Transition::Files(classroom)) if edited == file => {
-                classroom.text(file)
+            (UserAction::Edited(edited), Transition::Files(snapshot)) if edited == file => {
+                snapshot.text(file)
             }
             _ => None,
         }

@@ -59,7 +59,7 @@ impl Workbench {
     pub(crate) fn of(snapshot: BenchSnapshot) -> Workbench {
         Workbench { open: snapshot.open, ..Workbench::new(snapshot.files) }
     }
-    pub(crate) fn classroom(&self) -> BenchSnapshot {
+    pub(crate) fn snapshot(&self) -> BenchSnapshot {
         BenchSnapshot { files: self.files.clone(), open: self.open.clone() }
     }
     /// These files.

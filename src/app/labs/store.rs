@@ -169,7 +169,7 @@ impl LabStore {
         let others = self.labs.iter().filter(|(own, other)| **own != id && other.is_used());
         others.filter(|(_, other)| same(other)).map(|(_, other)| other.nth + 1).max().unwrap_or(0)
     }
-    /// Puts a lab on the lab store, or takes it away; what was there.
+    /// Puts a lab in the lab store, or takes it away; what was there.
     pub(crate) fn put(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
         match lab {
             Some(lab) => self.labs.insert(id, lab),

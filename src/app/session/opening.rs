@@ -172,7 +172,7 @@ impl Session {
         before
     }
 
-    /// A new lab has these files, and its place on the lab store.
+    /// A new lab has these files, and its place in the lab store.
     pub(super) fn new_lab(&mut self, files: Files) {
         let ready = labs::ready(&files).map(|ready| ready.name.to_owned()).unwrap_or_default();
         let mut lab = Lab { ready, files: files.clone(), ..Lab::default() };

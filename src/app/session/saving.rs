@@ -289,7 +289,7 @@ impl Session {
         self.did(UserAction::Deleted(name), Transition::Lab { id, lab: lab.map(Box::new), open });
     }
 
-    /// A lab is on the lab store or in the bin, never in both; what was on the lab store.
+    /// A lab is in the lab store or in the bin, never in both; what was on the lab store.
     fn store_lab(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
         let comes_back = lab.is_some();
         if comes_back {
@@ -333,7 +333,7 @@ impl Session {
         self.did(UserAction::Copied(name), Transition::Lab { id: copy, lab: None, open });
     }
 
-    /// Puts a lab on the lab store, or takes it away, with what was open then; what was there before.
+    /// Puts a lab in the lab store, or takes it away, with what was open then; what was there before.
     pub(super) fn replace_lab(&mut self, id: LabId, lab: Option<Lab>, open: Spot) -> Option<Lab> {
         if lab.is_none() && open != self.shelf.open() {
             self.go_to(open);

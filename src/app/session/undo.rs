@@ -108,7 +108,7 @@ impl Session {
         if goes_on && self.past.can_extend() {
             return self.shelf.touch();
         }
-        self.did(action, Transition::Files(Box::new(before.classroom())));
+        self.did(action, Transition::Files(Box::new(before.snapshot())));
     }
 
     pub(super) fn undo(&mut self) {
@@ -172,9 +172,9 @@ impl Session {
                 self.go_back_to(spot);
                 (Transition::Spot(open), false)
             }
-            Transition::Files(classroom) => {
-                let now = self.bench.classroom();
-                self.bench = self.bench.replaced_by(Workbench::of(*classroom));
+            Transition::Files(snapshot) => {
+                let now = self.bench.snapshot();
+                self.bench = self.bench.replaced_by(Workbench::of(*snapshot));
                 (Transition::Files(Box::new(now)), false)
             }
             Transition::Name(id, name) => (Transition::Name(id, self.rename_lab(id, name)?), false),

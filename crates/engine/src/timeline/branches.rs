@@ -162,7 +162,7 @@ impl Timeline {
     /// it and how far it was seen, but not yet what happened.
     pub fn lay_out(&mut self, branches: &Branches) {
         let start = self.origin();
-        let origin = self.branch_id().origin().clone();
+        let origin = self.state().origin().clone();
         let mut states = vec![BranchState::new(&origin); branches.parted.len()];
         states[branches.current] = self.branches.swap_remove(self.current.0);
         for branch in &branches.others {
@@ -172,8 +172,8 @@ impl Timeline {
             states[branch.lane].horizon = start.plus_micros(branch.end);
             states[branch.lane].services = Samples::default();
         }
-        for (branch_id, parted) in states.iter_mut().zip(&branches.parted) {
-            branch_id.parted = parted.map(|(from, at)| (BranchId(from), start.plus_micros(at)));
+        for (state, parted) in states.iter_mut().zip(&branches.parted) {
+            state.parted = parted.map(|(from, at)| (BranchId(from), start.plus_micros(at)));
         }
         (self.branches, self.current) = (states, BranchId(branches.current));
     }
@@ -190,13 +190,13 @@ impl Timeline {
     pub fn part_again(&self, branch: &Branch) -> (Apart, EntryId) {
         let (id, until) = (branch.branch_id(), self.origin().plus_micros(branch.until));
         let like = &self.branches[branch.like];
-        let mut branch_id = like.part_before(branch.like(), until, branch.shared);
-        branch_id.parted = self.branches[id.0].parted;
+        let mut state = like.part_before(branch.like(), until, branch.shared);
+        state.parted = self.branches[id.0].parted;
         let same = like.log.partition_point(|entry: &Entry| entry.at < until);
         let first = like.log[..same].last().map_or(0, |entry| entry.id.0) + 1;
-        let mut moment = branch_id.origin().clone();
-        branch_id.bring(&mut moment, until);
-        (Apart { id, lane: branch_id, cursor: (id, moment) }, EntryId(first))
+        let mut moment = state.origin().clone();
+        state.bring(&mut moment, until);
+        (Apart { id, lane: state, cursor: (id, moment) }, EntryId(first))
     }
     /// Puts the cursor on the branch that is played apart, or, the second time, back where it was.
     pub fn exchange(&mut self, apart: &mut Apart) {

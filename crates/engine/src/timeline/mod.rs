@@ -82,19 +82,19 @@ impl Timeline {
     }
     /// How far the cursor's branch was seen.
     pub fn horizon(&self) -> Time {
-        self.branch_id().horizon
+        self.state().horizon
     }
     /// What has become true up to the cursor.
     pub fn log(&self) -> &[Entry] {
-        self.branch_id().log_until(self.now())
+        self.state().log_until(self.now())
     }
     /// What has become true up to the horizon: the cursor's future is in it.
     pub fn whole_log(&self) -> &[Entry] {
-        &self.branch_id().log
+        &self.state().log
     }
     /// What clients got, from each moment on at which that changed, up to the cursor.
     pub fn services(&self) -> &[(Time, Service)] {
-        let services = &self.branch_id().services.list;
+        let services = &self.state().services.list;
         &services[..services.partition_point(|(at, _)| *at <= self.now())]
     }
     /// What clients got in a branch, up to its horizon; nothing if there is no such branch.
@@ -103,7 +103,7 @@ impl Timeline {
     }
     /// What programs outside were answered last, up to the cursor.
     pub fn answers(&self) -> &[Answered] {
-        self.branch_id().answers_until(self.now())
+        self.state().answers_until(self.now())
     }
     /// What has become true in a branch, up to its horizon; nothing if there is no such branch.
     pub fn log_of(&self, branch: BranchId) -> &[Entry] {
@@ -130,11 +130,11 @@ impl Timeline {
     }
     /// The actions of the cursor's branch, those of its future too.
     pub fn actions(&self) -> &[(Time, Action)] {
-        &self.branch_id().actions
+        &self.state().actions
     }
     /// The actions before the cursor: with the spec and the seed they are this moment.
     pub fn actions_played(&self) -> &[(Time, Action)] {
-        &self.branch_id().actions[..self.present.played]
+        &self.state().actions[..self.present.played]
     }
     /// The branch of the cursor.
     pub fn current_branch(&self) -> BranchId {
@@ -159,7 +159,7 @@ impl Timeline {
     }
     /// How many snapshots are kept, and how many events a replay between two handles at most.
     pub fn snapshots(&self) -> (usize, u64) {
-        (self.branches.iter().map(|branch| branch.snapshots.len()).sum(), self.branch_id().spacing)
+        (self.branches.iter().map(|branch| branch.snapshots.len()).sum(), self.state().spacing)
     }
 
     /// Does `action` at the cursor. Where the branch already goes on, a new branch begins.
@@ -171,7 +171,7 @@ impl Timeline {
         let done = world.apply(&action, &mut fresh)?;
         world.run_until(now, &mut fresh);
         if !self.is_at_horizon() {
-            let branch = self.branch_id().part(self.current, now, self.present.played);
+            let branch = self.state().part(self.current, now, self.present.played);
             self.branches.push(branch);
             self.current = BranchId(self.branches.len() - 1);
         }
@@ -232,7 +232,7 @@ impl Timeline {
             self.seek(at);
             return true;
         }
-        self.seek(start.max(self.branch_id().horizon));
+        self.seek(start.max(self.state().horizon));
         let limit = self.now() + LOOK_AHEAD;
         while let Some(at) = self.present.world.next_event_time().filter(|&at| at <= limit) {
             let seen = self.whole_log().len();
@@ -266,8 +266,7 @@ impl Timeline {
     }
 
     fn is_at_horizon(&self) -> bool {
-        self.branch_id().horizon <= self.now()
-            && self.present.played == self.branch_id().actions.len()
+        self.state().horizon <= self.now() && self.present.played == self.state().actions.len()
     }
 
     /// The cursor is about to go back, or to another branch.
@@ -277,7 +276,7 @@ impl Timeline {
         }
     }
 
-    fn branch_id(&self) -> &BranchState {
+    fn state(&self) -> &BranchState {
         &self.branches[self.current.0]
     }
 }

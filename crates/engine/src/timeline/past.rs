@@ -15,7 +15,7 @@ impl Timeline {
         to: Time,
         holds: &dyn Fn(&World) -> bool,
     ) -> Option<World> {
-        let (branch, to) = (self.branch_id(), to.min(self.now()));
+        let (branch, to) = (self.state(), to.min(self.now()));
         let is_before = |world: &World| world.now() < from || world.now() <= to && !holds(world);
         let start = branch.snapshots.iter().take_while(|point| is_before(&point.world)).last();
         let BranchPoint { mut world, played } = start.map_or(branch.origin(), |it| &**it).clone();

@@ -20,7 +20,7 @@ impl Timeline {
             actions: actions.iter().map(|(at, action)| (since(*at), action.clone())).collect(),
             at: since(at),
             // Servers that were added since are among the actions.
-            ..Recording::new(self.branch_id().origin().world.spec().clone(), self.world().seed())
+            ..Recording::new(self.state().origin().world.spec().clone(), self.world().seed())
         }
     }
 }
