@@ -11,7 +11,9 @@ import { bePatient } from './patient.mjs';
 import { NO_BROWSER, findBrowser } from './programs.mjs';
 
 export const desktop = { width: 1440, height: 900 };
-export const phone = { width: 390, height: 844 };
+export const laptop = { width: 1280, height: 720 };
+/** What Safari leaves of an iPhone 14. */
+export const phone = { width: 390, height: 664 };
 
 export const address = process.env.SLOTLAB_URL ?? 'http://127.0.0.1:8080/';
 const screenshots = fileURLToPath(new URL('../../target/screenshots/', import.meta.url));
@@ -35,8 +37,8 @@ export function needsChromium(what) {
 /**
  * Playwright's `test` with the fixture `open`. `open(options)` gives a new page in a context of
  * its own: `path` after the address, `init` to run in the page first, `prepare(context)`, `waitUntil`, whether it `installs`,
- * the narration's stored `pace` (null for a first visit, which waits for Next), whether `allTools` is stored (false for a
- * first visit), and what Playwright's newContext takes.
+ * the narration's stored `pace` (null for a first visit, which waits for Next), whether the visitor is `returning` (false for
+ * the first screen, which has no timeline yet), and what Playwright's newContext takes.
  */
 export const test = base.extend({
   open: openFixture,
@@ -88,7 +90,7 @@ async function firefoxFixture({}, use) {
 async function openFixture({ browser, actionTimeout }, use, testInfo) {
   const contexts = [];
   const complaints = [];
-  const open = async ({ init, prepare, path = '', waitUntil = 'load', installs = false, pace = 'quick', allTools = true, ...options } = {}) => {
+  const open = async ({ init, prepare, path = '', waitUntil = 'load', installs = false, pace = 'quick', returning = true, ...options } = {}) => {
     ['hasTouch', 'reducedMotion'].filter((name) => options[name]).forEach(needsChromium);
     const context = await browser.newContext({ viewport: desktop, locale: 'en-US', ...options });
     contexts.push(context);
@@ -102,7 +104,7 @@ async function openFixture({ browser, actionTimeout }, use, testInfo) {
         try { if (window === top) localStorage['slotlab.pace'] ??= name; } catch { /* The page then goes step by step. */ }
       }, pace);
     }
-    if (allTools) await context.addInitScript(rememberAllTools);
+    if (returning) await context.addInitScript(rememberVisit);
     if (init) {
       await context.addInitScript(init);
     }
@@ -124,9 +126,9 @@ async function openFixture({ browser, actionTimeout }, use, testInfo) {
   check(logged.length === 0, `the page complained:\n${logged.join('\n')}`);
 }
 
-/** Runs in the page before it starts, as if "All tools" had been pressed on an earlier visit. */
-export function rememberAllTools() {
-  try { if (window === top) localStorage['slotlab.tools'] = 'all'; } catch { /* Without storage the tools stay hidden. */ }
+/** Runs in the page before it starts, as if a tab had been chosen on an earlier visit. */
+export function rememberVisit() {
+  try { if (window === top) localStorage['slotlab.tab'] ??= 'keys'; } catch { /* Without storage every visit is the first. */ }
 }
 
 /** Runs in the page. Without a font, two syllables are drawn as the same box. macOS and Windows always have one. */

@@ -46,12 +46,53 @@ export async function tab(page, name) {
   await page.locator('.panel-con').getByRole('tab', { name }).click();
 }
 
-/** Opens a panel by its button in the top bar, unless it is open. */
+/** @typedef {import('@playwright/test').Page} Page */
+
+/**
+ * Opens a tab of the bar, in either language. It also leads back from a topic.
+ * @param {Page} page
+ * @param {'nodes' | 'keys' | 'failures'} name
+ */
+export async function controlTab(page, name) {
+  await page.locator(`#app #tab-${name}`).click();
+  await page.locator(`#app #tab-${name}[aria-selected=true]`).waitFor();
+}
+
+/**
+ * Presses a button under More.
+ * @param {Page} page
+ * @param {string | RegExp} name
+ */
+export async function more(page, name) {
+  await page.locator('#app .to-more').click();
+  await button(page.locator('.dialog .more'), name).click();
+}
+
+/**
+ * Opens a topic by its name in the address, in either language.
+ * @param {Page} page
+ * @param {'hash' | 'build' | 'what-if'} name
+ */
+export async function topic(page, name) {
+  const labels = { hash: /Hash a key|키 해싱/, build: /Build a cluster|클러스터 구성/, 'what-if': /What if|장애 분석/ };
+  await more(page, labels[name]);
+  await page.locator('.headline').getByText(labels[name]).waitFor();
+}
+
+/**
+ * Chooses an entry of the views menu: a view, the table or the download.
+ * @param {Page} page
+ * @param {string} name
+ */
+export async function view(page, name) {
+  await page.locator('.views [aria-haspopup]').click();
+  await page.locator('.view-options').getByText(name, { exact: true }).click();
+}
+
+/** Opens Files, Log or Node under More, unless it is open. */
 export async function panel(page, name) {
-  const toggle = page.locator('.panels').getByRole('button', { name });
-  if (await toggle.getAttribute('aria-pressed') !== 'true') {
-    await toggle.click();
-  }
+  if (/^(Node|노드)/.test(name) && await page.locator('.insp').isVisible()) return;
+  await more(page, new RegExp(`^${name}`));
 }
 
 /**

@@ -23,6 +23,10 @@ export const faults = (page) => page.evaluate(() => {
   /** Boxes that one scrolls sideways: files and raw output, whose lines are never broken, and rows of tabs. */
   const sideways = '.ed, .files, .raw, .raw .text, .con .body, .chapters, .diagram-scroll';
 
+  /** A small window scrolls as one page. */
+  const pageScrolls = getComputedStyle(document.documentElement).overflowY === 'auto'
+    && (innerHeight < 600 || Boolean(document.querySelector('.application, .replay')));
+
   /** Where a point of an element is: `there`, `cut` off for good, or out of sight: scrolled, or only spoken. */
   const whereIs = (it, x, y) => {
     for (let box = it.parentElement; box && box !== document.documentElement; box = box.parentElement) {
@@ -39,6 +43,7 @@ export const faults = (page) => page.evaluate(() => {
       }
       if (position === 'fixed') break;
     }
+    if (pageScrolls && (y < 0 || innerHeight - 1 <= y)) return 'unseen';
     return 0 <= x && x < innerWidth && 0 <= y && y < innerHeight ? 'there' : 'cut';
   };
   const check = (it, { left, right, top, bottom }, what, own) => {
@@ -80,6 +85,6 @@ export const faults = (page) => page.evaluate(() => {
     }
   }
   const { scrollWidth, scrollHeight } = document.documentElement;
-  if (scrollWidth > innerWidth || scrollHeight > innerHeight) found.add(`the page is ${scrollWidth}x${scrollHeight}`);
+  if (scrollWidth > innerWidth || (!pageScrolls && scrollHeight > innerHeight)) found.add(`the page is ${scrollWidth}x${scrollHeight}`);
   return [...found];
 });

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { becomes, check, needsChromium, phone, screenshot, test } from './harness.mjs';
-import { button, inFocus, node, press, ready, story, told } from './learner.mjs';
+import { button, inFocus, node, press, ready, story, told, view } from './learner.mjs';
 
 const VIEWS = ['Ring', 'Hosts', 'Slots', 'Beliefs', 'Sequence', 'Requests'];
 
@@ -15,14 +15,14 @@ test('each view is reached by its key, has a table and is saved as SVG', async (
   for (const [index, name] of VIEWS.entries()) {
     await page.locator('#stage').focus();
     await page.keyboard.press(String(index + 1));
-    await page.locator('.views [aria-pressed=true]', { hasText: name }).waitFor();
+    await page.locator('.views .btn', { hasText: name }).waitFor();
     await screenshot(page, `view-${name}`);
-    const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as SVG').click()]);
+    const [download] = await Promise.all([page.waitForEvent('download'), view(page, 'Save as SVG')]);
     const svg = readFileSync(await download.path(), 'utf8');
     check(svg.startsWith('<svg') && svg.includes('7004') && svg.includes('font-family='), `${name}: ${svg.slice(0, 200)}`);
-    await button(page, 'Show as a table').click();
+    await view(page, 'Show as a table');
     await page.locator('.diagram table', { hasText: '7004' }).first().waitFor();
-    await button(page, 'Show as a table').click();
+    await view(page, 'Show as a table');
   }
 });
 
@@ -34,7 +34,7 @@ test('nodes and slots are selected with the arrow keys', async ({ open }) => {
   await page.keyboard.press('Enter');
   await page.getByRole('dialog', { name: '7004' }).waitFor();
   await page.keyboard.press('Escape');
-  await button(page, 'Slots').click();
+  await view(page, 'Slots');
   await page.locator('.slot-grid').press('End');
   await page.getByText('Slot 16383: 7003').waitFor();
   await page.locator('.slot-grid').press('ArrowUp');

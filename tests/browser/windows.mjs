@@ -6,7 +6,7 @@ import { faults } from './look.mjs';
 import { inMatrix } from './matrix.mjs';
 
 const windows = [
-  [360, 400], [390, 844], [844, 390], [480, 360], [720, 480], [768, 1024], [900, 600], [1280, 720], [1440, 900],
+  [360, 400], [390, 664], [390, 844], [844, 390], [480, 360], [720, 480], [768, 1024], [900, 600], [1280, 720], [1440, 900],
   [2560, 1440], [720, 450], // the last is a desk at 200 % zoom
 ].filter(([width, height]) => inMatrix({ width, height }));
 
@@ -41,7 +41,7 @@ const openings = {
   files: ['[', '['], node: [']', ']'], card: ['Enter', 'Escape'], line: ['l', 'Escape'], help: ['?', 'Escape'],
 };
 /** The same with a press. */
-const presses = { labs: '#labs', more: '.top .narrow-only', speeds: '.speed > button', console: '.type .ib' };
+const presses = { labs: '#labs', more: '.to-more', views: '.views .btn', speeds: '.speed > button', console: '.type .ib' };
 
 for (const [language, locale] of [['en', 'en-US'], ['ko', 'ko-KR']]) {
   test(`in every window all controls can be pressed and all words read, also after a kill: ${language}`, async ({ open }) => {
@@ -95,15 +95,15 @@ const count = () => {
     }
   }).observe({ type: 'layout-shift', buffered: true });
 };
-const places = (page) => page.evaluate(() => ['main.stage', '.transport', '.track', '.speed', '#cli'].map((part) => {
+const places = (page) => page.evaluate(() => ['main.stage', '.transport', '.track', '.speed', '.control-bar'].map((part) => {
   const { x, y, width, height } = document.querySelector(part).getBoundingClientRect();
   return `${part} ${[x, y, width, height].map(Math.round).join(' ')}`;
 }).join('\n'));
 
-test('the console opens with a long answer, directly above the prompt, which stays', async ({ open }) => {
+test('the console opens with a long answer, below the bar, and the ring and the prompt stay', async ({ open }) => {
   const page = await open({ init: count });
   await ready(page);
-  const parts = () => page.evaluate(() => ['#cli', '.lead .says'].map((part) => {
+  const parts = () => page.evaluate(() => ['#cli', '.control-bar', '[data-node="7002"] .disc'].map((part) => {
     const { x, y } = document.querySelector(part).getBoundingClientRect();
     return `${part} ${Math.round(x)} ${Math.round(y)}`;
   }).join('\n'));
@@ -112,19 +112,19 @@ test('the console opens with a long answer, directly above the prompt, which sta
   await page.locator('.panel-con').waitFor();
   await drawn(page);
   check(await parts() === before, `before:\n${before}\nafter:\n${await parts()}`);
-  const [output, prompt] = [await page.locator('.panel-con').boundingBox(), await page.locator('.type').boundingBox()];
-  check(Math.abs(prompt.y - output.y - output.height) < 16, `the output ends at ${output.y + output.height}, the prompt is at ${prompt.y}`);
+  const [output, stage] = [await page.locator('.panel-con').boundingBox(), await page.locator('#stage').boundingBox()];
+  check(output.x + output.width <= stage.x, `the output ends at ${output.x + output.width}, the stage begins at ${stage.x}`);
   const shift = await page.evaluate(() => window.shift);
   check(shift <= 0.02, `layout shift ${shift}`);
 });
 
 for (const [name, viewport] of Object.entries({ desktop, phone })) {
-  test(`on a ${name} nothing moves while the page starts, a key is written, its master dies and is replaced`, async ({ open }) => {
+  test(`on a ${name} nothing moves while the page starts, keys are added, a master dies and is replaced`, async ({ open }) => {
     const page = await open({ viewport, init: count });
     await ready(page);
     const before = await places(page);
     await page.locator('.tour-button').click();
-    await page.locator('.steps .done').waitFor({ state: 'attached' });
+    await page.locator('.tour-button.danger').waitFor({ state: 'attached' });
     check(await places(page) === before, `after a write:\n${before}\n${await places(page)}`);
     await press(page, '7001', 'k');
     await told(page);

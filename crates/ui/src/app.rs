@@ -184,7 +184,7 @@ impl App {
         let is_free = self.parts.iter().all(|it| it.outline.dialog.is_none());
         // Who is busy on the first screen stays there until it is handed over (www/early.js).
         if is_free && browser::is_desktop() && !browser::is_on("#first *, .dialog *") {
-            browser::focus_on("#cli:not(.hides-console *)");
+            browser::focus_on("#cli:not(.playground *)");
         }
         if self.kept.article.is_some() {
             let (opened, heard) = (link.callback(PageEvent::Door), link.callback(PageEvent::Asked));

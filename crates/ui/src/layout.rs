@@ -1,6 +1,8 @@
 //! The whole screen: where each part of the view stands.
 
+mod bar;
 mod lesson_screen;
+mod playground;
 
 use crate::author::AuthorDialog;
 use crate::browser;
@@ -17,7 +19,7 @@ use crate::help::Help;
 use crate::inspector::InspectorView;
 use crate::key_list::KeyListPanel;
 use crate::key_marks;
-use crate::lead::Lead;
+use crate::lead::{Lead, LeadProps};
 use crate::ledger::Ledger;
 use crate::map::MapView;
 use crate::menu::NodeMenu;
@@ -28,6 +30,7 @@ use crate::paste::PasteDialog;
 use crate::pieces::take_after;
 use crate::rail::RailView;
 use crate::share::ShareDialog;
+use crate::shared::Shared;
 use crate::side_tabs::SideTabs;
 use crate::stage::StageView;
 use crate::status::Notice;
@@ -35,17 +38,18 @@ use crate::term::{self, Glossary};
 use crate::timeline::TimelineRow;
 use crate::toast::ToastView;
 use crate::top::TopBar;
+use slotlab_protocol::article::Control;
+use slotlab_protocol::internal::data::DataView;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::{Dialog, Panel, Panels, Topic};
 use slotlab_protocol::say::word;
 use slotlab_protocol::view::navigation::{NavigationView, SideTab};
 use slotlab_protocol::view::outline::Outline;
-use slotlab_protocol::view::playground::PlaygroundView;
 use slotlab_protocol::view::steps::StepStatus;
 use slotlab_ui_kit::internal::Parts;
+use slotlab_ui_stage::tools::StageTool;
 use slotlab_ui_stage::what_if::WhatIfPanel;
 use slotlab_ui_story::replay::ReplayPanel;
-use slotlab_ui_story::tour_bar::TourBar;
 use yew::prelude::*;
 
 /// The elements that are measured or painted on.
@@ -79,11 +83,7 @@ pub(crate) struct ScreenProps {
 #[component]
 pub(crate) fn Screen(props: &ScreenProps) -> Html {
     let is_lesson = lesson_screen::is_open(&props.parts);
-    let mut all = if is_lesson {
-        lesson_screen::layout(props)
-    } else {
-        layout(props, (*props.parts.playground).as_ref())
-    };
+    let mut all = if is_lesson { lesson_screen::layout(props) } else { layout(props) };
     if let Some(mut kept) = props.pieces {
         take_after(&mut all, &mut kept);
     }
@@ -91,7 +91,7 @@ pub(crate) fn Screen(props: &ScreenProps) -> Html {
 }
 
 /// How many components it has while no dialog is open.
-pub(super) const PIECES: usize = 14;
+pub(super) const PIECES: usize = 17;
 
 /// Within it, terms explain themselves.
 pub(super) fn with_terms(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner: Html) -> Html {
@@ -100,41 +100,30 @@ pub(super) fn with_terms(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner:
     html! { <ContextProvider<Glossary> {context}>{ inner }</ContextProvider<Glossary>> }
 }
 
-pub(super) fn layout(
-    ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps,
-    playground: Option<&PlaygroundView>,
-) -> Html {
+pub(super) fn layout(props: &ScreenProps) -> Html {
+    let ScreenProps { parts, on_msg, .. } = props;
     let Outline { lang, theme, open, ref article, .. } = *parts.outline;
     let navigation = &parts.navigation;
+    // The released parts have no bar, so they get an article's layout, which has its own buttons.
+    let playground =
+        parts.playground.as_ref().filter(|_| parts.bar.is_visible || parts.class.is_some());
     let class = classes!(
         classes(&parts.outline),
         layout_classes(navigation),
-        playground.map(playground_classes),
+        playground.map(|_| "playground"),
+        playground.filter(|it| !it.hidden.is_empty()).map(|_| "first-screen"),
         parts.diagram.is_some().then_some("has-diagram")
     );
+    let shows_version = article.is_some() || navigation.topic == Topic::Build;
+    let servers = if shows_version { navigation.servers.clone() } else { Vec::new() };
     html! {
         <div {class} onpointermove={Callback::from(term::remember)}>
             // A link: whoever types without looking presses no button with a space.
             <a class="skip to-step" href="#next-step" onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
             <a class="skip" href="#stage">{ word(lang, "skip-to-stage") }</a>
             <TopBar top={&parts.top} shelf={&parts.shelf} undo={&parts.undo} {open} framed={article.is_some()} learns={parts.class.is_some()}
-                in_assignment={parts.class.iter().any(|class| class.assignment.is_some())} servers={navigation.servers.clone()} {lang} {theme} {on_msg} />
-            <NavigationBar {navigation} in_lesson={parts.class.is_some()} {lang} {on_msg} />
-            if !navigation.tabs.is_empty() { <SideTabs {navigation} {lang} {on_msg} /> }
-            <RailView open={open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} />
-            <div class="scene"><div class="set">
-                { text_column(parts, on_msg) }
-                if !navigation.shows(SideTab::Text) { <p class="step-line" role="status">{ current_step(parts) }</p> }
-                { stage(parts, *acts, places, on_msg) }
-                <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} {lang} {on_msg} />
-            </div></div>
-            <InspectorView open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
-            if let Some(list) = &*parts.key_list { <KeyListPanel list={list.clone()} {lang} {on_msg} /> }
-            <ChapterRow chapters={&parts.chapters} bar={parts.moment.bar} {lang} {on_msg} />
-            <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={&parts.moment} {lang}
-                track={places.track.clone()} {on_msg} /></div>
-            if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} {on_msg} /> }
-            <ConsoleView console={&parts.console} {lang} {on_msg} />
+                in_assignment={parts.class.iter().any(|class| class.assignment.is_some())} {servers} {lang} {theme} {on_msg} />
+            if playground.is_some() { { playground::body(props) } } else { { article_body(props) } }
             <Notice notice={&parts.notice} {lang} {on_msg} />
             { dialog(parts, on_msg) }
             if let Some(opening) = &*parts.opening {
@@ -144,27 +133,89 @@ pub(super) fn layout(
     }
 }
 
-fn text_column(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
-    let (Outline { lang, article, .. }, navigation) = (&*parts.outline, &parts.navigation);
-    let lang = *lang;
+/// Everything below the top bar in an article.
+fn article_body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps) -> Html {
+    let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     html! {
-        <div class="text-column">
-            if parts.what_if.is_some() {
-                <WhatIfPanel view={&parts.what_if} task={article.as_ref().map(|article| article.task.clone())} {lang} {on_msg} />
-            } else {
-                <Lead drafting={parts.outline.drafting} has_assignment={parts.outline.has_assignment} class={&parts.class} hashing={parts.hashing.clone()}
-                builder={parts.builder.clone()} hints={parts.hints.clone()} pace={navigation.pace.filter(|_| article.is_none())}
-                task={article.as_ref().map(|article| article.task.clone())} guest={&parts.guest} advice={&parts.advice} telling={&parts.telling} card={&parts.card} steps={&parts.steps} partition={&parts.partition} caption={&parts.caption} {lang} {on_msg} />
-            }
-            <ToastView undo={&parts.undo} {on_msg} />
-            <TourBar is_narrating={parts.telling.is_some()} {lang} {on_msg} />
-        </div>
+        <>
+            <div class="nav-bar">
+                { lab_actions(parts, on_msg) }
+                <NavigationBar {navigation} in_lesson={parts.class.is_some()} {lang} {on_msg} />
+            </div>
+            <div class="scene"><div class="set">
+                { text(parts, on_msg) }
+                <ToastView undo={&parts.undo} {on_msg} />
+                if !navigation.shows(SideTab::Text) { <p class="step-line" role="status">{ current_step(parts) }</p> }
+                { stage(parts, *acts, places, on_msg) }
+                <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} {lang} {on_msg} />
+            </div></div>
+            { side_panels(parts, on_msg) }
+            <ChapterRow chapters={&parts.chapters} bar={parts.moment.bar} {lang} {on_msg} />
+            <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={&parts.moment} {lang}
+                track={places.track.clone()} {on_msg} /></div>
+            if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} {on_msg} /> }
+            <ConsoleView console={&parts.console} {lang} {on_msg} />
+        </>
     }
 }
 
-fn playground_classes(view: &PlaygroundView) -> Classes {
-    let hidden: Classes = view.hidden.iter().map(|group| group.hidden_class()).collect();
-    classes!("playground", (!view.has_all_tools).then_some("few-tools"), hidden)
+/// Files, node details and the key list, with their tabs if they share a place.
+fn side_panels(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+    let (Outline { lang, open, .. }, navigation) = (&*parts.outline, &parts.navigation);
+    let lang = *lang;
+    html! {
+        <>
+            if !navigation.tabs.is_empty() { <SideTabs {navigation} {lang} {on_msg} /> }
+            <RailView open={open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} />
+            <InspectorView open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
+            if let Some(list) = &*parts.key_list { <KeyListPanel list={list.clone()} {lang} {on_msg} /> }
+        </>
+    }
+}
+
+/// The open topic's text.
+fn text(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+    let lead = lead_props(parts, on_msg);
+    if parts.what_if.is_some() {
+        return html! { <WhatIfPanel view={&parts.what_if} task={lead.task} lang={lead.lang} {on_msg} /> };
+    }
+    html! { <Lead ..lead /> }
+}
+
+fn lead_props(parts: &Parts, on_msg: &Callback<Msg>) -> LeadProps {
+    let article = parts.outline.article.as_ref();
+    LeadProps {
+        task: article.map(|article| article.task.clone()),
+        drafting: parts.outline.drafting,
+        has_assignment: parts.outline.has_assignment,
+        class: parts.class.clone(),
+        hashing: Some(parts.hashing.clone()),
+        builder: Some(parts.builder.clone()),
+        hints: Some(parts.hints.clone()),
+        pace: parts.navigation.pace.filter(|_| article.is_none()),
+        guest: parts.guest.clone(),
+        advice: parts.advice.clone(),
+        telling: parts.telling.clone(),
+        card: parts.card.clone(),
+        steps: parts.steps.clone(),
+        partition: parts.partition.clone(),
+        caption: parts.caption.clone(),
+        lang: parts.outline.lang,
+        on_msg: on_msg.clone(),
+    }
+}
+
+/// The buttons that an article or a lesson has in place of the bar.
+fn lab_actions(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+    let is_left_out = parts.outline.article.iter().any(|it| it.without.contains(&Control::Tools));
+    if is_left_out || parts.stage.tools.is_empty() || parts.builder.is_some() {
+        return html! {};
+    }
+    html! {
+        <div class="lab-actions" role="group" aria-label={word(parts.outline.lang, "bar-lab-actions")}>
+            { for parts.stage.tools.iter().enumerate().map(|(index, tool)| html! { <StageTool key={index} tool={tool.clone()} {on_msg} /> }) }
+        </div>
+    }
 }
 
 /// The ring or a diagram.
@@ -173,9 +224,11 @@ pub(super) fn stage(parts: &Parts, acts: u64, places: &ScreenRefs, on_msg: &Call
     html! {
         <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
             if parts.diagram.is_some() {
-                <DiagramView key={navigation.view.name()} diagram={&parts.diagram} tools={parts.stage.tools.clone()} {lang} {on_msg} />
+                <DiagramView key={navigation.view.name()} diagram={&parts.diagram} {lang} {on_msg} />
             } else {
-                <StageView stage={&parts.stage} packets={&parts.packets} {acts} {lang} {on_msg} />
+                <ContextProvider<Shared<DataView>> context={&parts.data}>
+                    <StageView stage={&parts.stage} packets={&parts.packets} {acts} {lang} {on_msg} />
+                </ContextProvider<Shared<DataView>>>
             }
             <canvas class="traffic" ref={places.canvas.clone()} aria-hidden="true" />
             { for parts.hashing.iter().map(|it| key_marks::layer(&it.marks)) }
@@ -202,7 +255,7 @@ pub(super) fn dialog(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
         },
         Some(Dialog::Embed) => match &*parts.embed {
             Some(embed) => {
-                html! { <EmbedDialog embed={embed.clone()} reel={&parts.reel} {lang} {on_msg} /> }
+                html! { <ContextProvider<Shared<Vec<DataView>>> context={&parts.reel_data}><EmbedDialog embed={embed.clone()} reel={&parts.reel} {lang} {on_msg} /></ContextProvider<Shared<Vec<DataView>>>> }
             }
             None => html! {},
         },
@@ -283,7 +336,6 @@ fn layout_classes(navigation: &NavigationView) -> Classes {
         (navigation.topic == Topic::WhatIf).then_some("analyses"),
         (!navigation.query.is_empty()).then_some("navigated"),
         navigation.hides_time.then_some("hides-time"),
-        navigation.hides_tools.then_some("hides-tools")
     )
 }
 

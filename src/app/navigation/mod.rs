@@ -8,6 +8,7 @@ use crate::app::lessons::{Class, PartPhase};
 use crate::app::playback::state::Playback;
 use crate::app::requests::{Clock, Requests};
 use crate::app::run::Run;
+use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::page::{Page, StageKind, Topic};
 use crate::protocol::view::navigation::{PanelLayout, SideTab};
 use crate::sim::EntryId;
@@ -18,12 +19,15 @@ use crate::words::Slot;
 const MIN_SCENE: f64 = 820.0;
 /// In a narrower window, panels go below the stage.
 const MIN_BESIDE: f64 = 840.0;
+/// In a narrower playground, a column for node details would shrink the ring.
+const MIN_NODE_COLUMN: f64 = 1600.0;
 /// The height below which a window has flat bars.
 const LOW: f64 = 560.0;
 
 #[derive(Debug)]
 pub(crate) struct Navigation {
     pub(crate) topic: Topic,
+    pub(crate) tab: ControlTab,
     /// Each topic's view, in the order of [`Topic::ALL`].
     views: Vec<StageKind>,
     pub(crate) is_text: bool,
@@ -47,6 +51,7 @@ impl Default for Navigation {
     fn default() -> Navigation {
         Navigation {
             topic: Topic::default(),
+            tab: ControlTab::default(),
             views: Topic::ALL.iter().copied().map(default_view).collect(),
             is_text: false,
             was_requested: false,
@@ -80,6 +85,11 @@ impl Navigation {
     /// Opens a topic, with its text in front.
     pub(crate) fn open(&mut self, topic: Topic) {
         (self.topic, self.front) = (topic, SideTab::Text);
+    }
+    /// Shows the panel of one of the bar's tabs.
+    pub(crate) fn show_tab(&mut self, tab: ControlTab) {
+        self.open(Topic::Failover);
+        self.tab = tab;
     }
     /// Opens the topic "Fail over" with a picture of this view.
     pub(crate) fn show_cluster(&mut self, view: StageKind) {
@@ -134,7 +144,7 @@ impl Navigation {
 }
 
 /// The first layout that leaves the stage its width beside these panels. The widths are those of the style sheets.
-pub(crate) fn panel_layout(page: &Page, panels: &[SideTab]) -> PanelLayout {
+pub(crate) fn panel_layout(page: &Page, panels: &[SideTab], has_bar: bool) -> PanelLayout {
     let window = page.window.0;
     let width = |panel: &SideTab| match panel {
         SideTab::Files => (0.32 * window).clamp(344.0, 560.0),
@@ -148,6 +158,9 @@ pub(crate) fn panel_layout(page: &Page, panels: &[SideTab]) -> PanelLayout {
         0 => PanelLayout::Columns,
         // A phone on its side has no height for a sheet.
         _ if window < MIN_BESIDE && (window < LOW || LOW <= page.window.1) => PanelLayout::Sheet,
+        _ if has_bar && window < MIN_NODE_COLUMN && panels.contains(&SideTab::Node) => {
+            PanelLayout::TextTab
+        }
         _ if !share_a_column && fits(panels.iter().map(width).sum()) => PanelLayout::Columns,
         2.. if fits((0.32 * window).clamp(344.0, 460.0)) => PanelLayout::Tabs,
         _ => PanelLayout::TextTab,

@@ -1,4 +1,4 @@
-//! The bar with topics and views, the page's address, and which parts of the page are visible.
+//! The open topic and view, the page's address, and which parts of the page are visible.
 
 use super::panel_layout;
 use crate::app::Session;
@@ -30,7 +30,7 @@ pub(crate) fn draw(session: &Session) -> NavigationView {
         query: crate::app::lessons::view::steps::address(session)
             .unwrap_or_else(|| session.page_address()),
         pace: (session.playback.tempo == Tempo::Auto).then_some(session.playback.pace),
-        panel_layout: panel_layout(&session.page, &session.side_panels()),
+        panel_layout: panel_layout(&session.page, &session.side_panels(), !is_embedded),
         tabs,
         front,
         servers: crate::app::labs::view::server_control::draw(session),

@@ -1,85 +1,82 @@
-//! Which of the playground's tools are visible.
-//!
-//! A tool appears when it is first needed and stays for the visit. "All tools" shows every one, and is stored.
+//! The playground's state: whether the first screen is shown, and when the bar's tab follows the run.
 
 pub(crate) mod view;
 
-use crate::app::effects::{Effect, Effects, Kept};
+use crate::app::effects::{Effects, Kept};
 use crate::app::run::Run;
-use crate::app::run::action_impact::changes_cluster;
-use crate::protocol::msg::Msg;
-use crate::protocol::view::playground::ToolGroup;
+use crate::protocol::internal::bar::ControlTab;
 
-/// `www/first.js` reads it too.
-const STORAGE_KEY: &str = "tools";
-const ALL: &str = "all";
+/// `www/first.js` reads both keys too.
+const TAB_KEY: &str = "tab";
+/// Earlier releases stored it for a visitor who wanted to see every control.
+const ALL_TOOLS_KEY: &str = "tools";
 
 #[derive(Debug, Default)]
-pub(crate) struct Tools {
-    shows_all: bool,
-    revealed: Vec<ToolGroup>,
-    /// The run and the number of its actions when it was last searched for a change.
-    searched: Option<(u64, usize)>,
+pub(crate) struct Playground {
+    /// Whether a new visitor has yet to do anything. The timeline and the views wait until then.
+    pub(crate) is_first_screen: bool,
+    stored_tab: Option<ControlTab>,
+    seen: Option<RunCounts>,
 }
 
-impl Tools {
-    pub(crate) fn restore(kept: &Kept) -> Tools {
-        let shows_all = kept.always.get(STORAGE_KEY).is_some_and(|it| it == ALL);
-        Tools { shows_all, ..Tools::default() }
+/// What a run contains. A count that grows is news for one of the tabs.
+#[derive(Clone, Copy, Debug)]
+struct RunCounts {
+    run: u64,
+    actions: usize,
+    failures: usize,
+    network_rules: usize,
+    operations: usize,
+    servers: usize,
+}
+
+impl Playground {
+    pub(crate) fn restore(kept: &Kept) -> Playground {
+        let name = kept.always.get(TAB_KEY).map(String::as_str);
+        let stored_tab = ControlTab::ALL.into_iter().find(|tab| Some(tab.name()) == name);
+        let is_first_screen = stored_tab.is_none() && !kept.always.contains_key(ALL_TOOLS_KEY);
+        Playground { is_first_screen, stored_tab, seen: None }
     }
 
-    pub(crate) fn show_all(&mut self, shows_all: bool, effects: &mut Effects) {
-        *self = Tools { shows_all, ..Tools::default() };
-        if shows_all {
-            effects.persist(STORAGE_KEY, ALL);
-        } else {
-            effects.push(Effect::Forget(STORAGE_KEY.into()));
+    pub(crate) fn stored_tab(&self) -> ControlTab {
+        self.stored_tab.unwrap_or_default()
+    }
+
+    pub(crate) fn store_tab(&mut self, tab: ControlTab, effects: &mut Effects) {
+        if tab != self.stored_tab() {
+            self.stored_tab = Some(tab);
+            effects.persist(TAB_KEY, tab.name());
         }
     }
 
-    pub(crate) fn hides(&self, group: ToolGroup) -> bool {
-        !self.shows_all && !self.revealed.contains(&group)
-    }
-
-    pub(crate) fn reveal(&mut self, group: ToolGroup) {
-        if self.hides(group) {
-            self.revealed.push(group);
+    /// The tab that narrates what the run has gained since the last call.
+    pub(crate) fn follow_run(&mut self, run: &Run, is_shared: bool) -> Option<ControlTab> {
+        let now = RunCounts::of(run);
+        let before = match self.seen.replace(now) {
+            Some(before) if before.run == now.run => before,
+            // A reload returns to the tab that was open.
+            None if self.stored_tab.is_some() && !is_shared => now,
+            _ => RunCounts { actions: 0, failures: 0, network_rules: 0, operations: 0, ..now },
+        };
+        // Rules and servers also come and go with the playhead.
+        let has_acted = before.actions != now.actions;
+        if before.failures < now.failures || has_acted && before.network_rules < now.network_rules {
+            return Some(ControlTab::Failures);
         }
-    }
-
-    /// Reveals the timeline if the run has a fault, or a change to more than keys.
-    pub(crate) fn follow_run(&mut self, run: &Run) {
-        let actions = run.timeline().actions();
-        let state = (run.life(), actions.len());
-        if self.hides(ToolGroup::Timeline)
-            && self.searched.replace(state) != Some(state)
-            && actions
-                .iter()
-                .rev()
-                .take(run.user_actions())
-                .any(|(_, action)| changes_cluster(action))
-        {
-            self.reveal(ToolGroup::Timeline);
-        }
+        (before.operations < now.operations || has_acted && before.servers < now.servers)
+            .then_some(ControlTab::Nodes)
     }
 }
 
-/// The tool that a shortcut or a link operates with this message.
-pub(crate) fn used_by(msg: &Msg) -> Option<ToolGroup> {
-    match msg {
-        Msg::Prompt | Msg::Input(_) | Msg::Submit | Msg::Say(_) | Msg::OpenTerminal(_) => {
-            Some(ToolGroup::Console)
+impl RunCounts {
+    fn of(run: &Run) -> RunCounts {
+        RunCounts {
+            run: run.life(),
+            actions: run.timeline().actions().len(),
+            failures: run.stories().all().count(),
+            network_rules: run.world().rules().count(),
+            operations: run.operations().all().count(),
+            servers: run.servers().len(),
         }
-        Msg::TogglePlay
-        | Msg::Back
-        | Msg::Next
-        | Msg::Event(_)
-        | Msg::Start
-        | Msg::Seek(_)
-        | Msg::Faster(_)
-        | Msg::Lane(_)
-        | Msg::WatchBoot => Some(ToolGroup::Timeline),
-        Msg::Server(_) => Some(ToolGroup::Version),
-        _ => None,
     }
 }

@@ -1,12 +1,13 @@
-//! The hidden tools, and the one button that leads through a tour and the narration.
+//! The bar, and the one button that leads through a tour and the narration.
 
 use crate::app::Session;
 use crate::app::lessons::view::first_steps::has_own_tour;
 use crate::app::run::Run;
 use crate::app::view::View;
 use crate::app::view::build::build;
+use crate::protocol::internal::bar::{BarView, ControlTab};
 use crate::protocol::msg::Msg;
-use crate::protocol::page::{Dialog, Topic};
+use crate::protocol::page::{Dialog, Page, Topic};
 use crate::protocol::view::playground::{PlaygroundView, ToolGroup};
 use crate::protocol::view::steps::{StepButton, StepStatus, StepsView};
 use crate::say::word;
@@ -17,16 +18,17 @@ pub(crate) fn draw(session: &Session, view: &View) -> Option<PlaygroundView> {
     if session.article.is_some() || is_failover && session.class.at.is_some() {
         return None;
     }
-    // Diagnostics are read in the panel Files.
-    let is_hidden = |group: &ToolGroup| {
-        session.tools.hides(*group) && !(*group == ToolGroup::Panels && view.outline.warns)
-    };
+    let is_first_screen = session.playground.is_first_screen && has_bar(session);
     let has_button = is_failover && session.drawing.is_none() && !session.shows_application();
     let tour = visible_tour(view).filter(|_| has_button);
     let is_first_tour = tour.is_some() && !has_own_tour(session);
     Some(build!(PlaygroundView {
-        has_all_tools: session.tools.shows_all,
-        hidden: ToolGroup::ALL.iter().copied().filter(is_hidden).collect(),
+        has_all_tools: !is_first_screen,
+        hidden: if is_first_screen {
+            vec![ToolGroup::Timeline, ToolGroup::Views]
+        } else {
+            Vec::new()
+        },
         main: main_button(session, view, tour, is_first_tour).filter(|_| has_button),
         is_first_tour,
     }))
@@ -74,4 +76,33 @@ fn main_button(
 fn has_open_failure(run: &Run) -> bool {
     let mut stories = run.stories().all().filter_map(|story| story.until(run.world().now()));
     stories.any(|story| story.settled().is_none())
+}
+
+pub(crate) fn bar(session: &Session) -> BarView {
+    let open = Some(session.navigation.tab).filter(|tab| shows_tab(session, *tab));
+    BarView { is_visible: has_bar(session), open }
+}
+
+/// An article's author and a lesson choose their own controls.
+pub(crate) fn has_bar(session: &Session) -> bool {
+    session.article.is_none() && session.class.at.is_none()
+}
+
+/// Whether this tab's panel is in the column.
+pub(crate) fn shows_tab(session: &Session, tab: ControlTab) -> bool {
+    has_bar(session)
+        && (session.navigation.topic, session.navigation.tab) == (Topic::Failover, tab)
+        && !session.shows_application()
+}
+
+/// The console's height in pixels. In the column it takes nothing from the stage, so it starts higher.
+pub(crate) fn console_height(session: &Session) -> f64 {
+    const IN_COLUMN: f64 = 360.0;
+    let page = &session.page;
+    let is_default = (page.console_height - Page::default().console_height).abs() < 0.5;
+    if has_bar(session) && is_default {
+        page.most_console().min(IN_COLUMN)
+    } else {
+        page.shown_console()
+    }
 }

@@ -34,3 +34,10 @@ pub fn draw(session: &Session) -> Top {
     let log = page.open.console && page.console == ConsoleTab::Log;
     Top { tone, state: title, detail, log }
 }
+
+/// Speaks of keys in place of slots, if there are any. A detail that names or counts nodes stays.
+pub(crate) fn count_keys(top: &mut Top, status: &str) {
+    if !status.is_empty() && matches!(top.tone, "pill" | "pill down") {
+        status.clone_into(&mut top.detail);
+    }
+}

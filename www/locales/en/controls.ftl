@@ -104,10 +104,8 @@ new-open = A slot migration was left open. Fix it before giving { $who } more sl
 
 ## What can be done to the lab
 lab-add-node = Add a node
-lab-add-node-short = Node
 lab-add-node-says = Starts a new redis-server that is not in a cluster yet.
 lab-writes = Keep writing
-lab-writes-short = Writes
 lab-writes-says = An application writes four times a second. The timeline shows each write’s result.
 
 ## Keys

@@ -44,6 +44,4 @@ steps-cluster =
         [3] Three
        *[other] { $masters }
     } [masters](master) share all keys, and each has a [replica](replica) ready to take over.
-all-tools = All tools
-type-a-command = Type a command
 application-to-options = Options

@@ -2,7 +2,6 @@
 
 topic-build = Build a cluster
 topic-what-if = What if
-topic-open-lesson = This lesson
 views = View
 view-ring = Ring
 view-hosts = Hosts

@@ -27,9 +27,7 @@ language-ko = 한국어
 share = Share
 theme-light = Light theme
 theme-dark = Dark theme
-more-open = More: help, sharing, theme
 more-title = More
-help-open = Help and keyboard shortcuts (?)
 rail-toggle = Lab panel ([)
 
 ## Lab
@@ -362,7 +360,6 @@ desk-open = For teachers
 disabled-first-step = This is the first step.
 disabled-last-step = This is the last step.
 disabled-no-page = There are no more pages in this direction.
-disabled-text-view = Switch from the text to the picture to save it.
 author-back = Back to your exercise
 folder-door = Open a project folder
 folder-door-says = docker-compose.yml and the files beside it. They stay in your browser.
@@ -371,7 +368,6 @@ paste-door-says = Turn your own CLUSTER NODES output into a lab, and try your ne
 
 ## Topics
 
-topics = Topics
 topic-hash = Hash a key
 topic-failover = Fail over
 topic-lesson = Back to the lesson

@@ -104,10 +104,8 @@ new-open = 옮기다 멈춘 슬롯이 있습니다. { $who }에 슬롯을 더 �
 
 ## What can be done to the lab
 lab-add-node = 노드 추가
-lab-add-node-short = 노드
 lab-add-node-says = 새 redis-server를 띄웁니다. 아직 어느 클러스터에도 속하지 않습니다.
 lab-writes = 쓰기 반복
-lab-writes-short = 쓰기 반복
 lab-writes-says = 애플리케이션이 1초에 네 번 씁니다. 각 쓰기의 결과가 타임라인에 나타납니다.
 
 ## Keys

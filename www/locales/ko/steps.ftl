@@ -36,6 +36,4 @@ steps-welcome =
     브라우저에서 다뤄 보는
     Redis Cluster 시뮬레이터
 steps-cluster = [마스터](master) { $masters }개가 모든 키를 나누어 맡고, 마스터마다 장애 시 역할을 이어받을 [레플리카](replica)가 있습니다.
-all-tools = 모든 도구
-type-a-command = 명령어 입력
 application-to-options = 옵션

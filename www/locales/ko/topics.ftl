@@ -2,7 +2,6 @@
 
 topic-build = 클러스터 구성
 topic-what-if = 장애 분석
-topic-open-lesson = 현재 학습
 views = 보기
 view-ring = 링
 view-hosts = 호스트

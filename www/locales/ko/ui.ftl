@@ -27,9 +27,7 @@ language-ko = 한국어
 share = 공유
 theme-light = 밝은 테마
 theme-dark = 어두운 테마
-more-open = 더 보기: 도움말, 공유, 테마
 more-title = 더 보기
-help-open = 도움말과 단축키 (?)
 rail-toggle = 실습 패널 ([)
 
 ## 실습
@@ -334,7 +332,6 @@ desk-open = 선생님용 도구
 disabled-first-step = 첫 단계입니다.
 disabled-last-step = 마지막 단계입니다.
 disabled-no-page = 더 넘길 페이지가 없습니다.
-disabled-text-view = 저장하려면 텍스트 보기를 끄고 그림으로 돌아가세요.
 author-back = 만들던 과제로 돌아가기
 folder-door = 프로젝트 폴더 열기
 folder-door-says = docker-compose.yml과 그 옆의 파일을 엽니다. 파일은 브라우저 밖으로 나가지 않습니다.
@@ -343,7 +340,6 @@ paste-door-says = 운영 중인 클러스터의 CLUSTER NODES 출력을 실습�
 
 ## Topics
 
-topics = 주제
 topic-hash = 키 해싱
 topic-failover = 페일오버
 topic-lesson = 학습으로 돌아가기

@@ -114,9 +114,13 @@ pub struct IconViewProps {
 /// An icon. Never the only carrier of a meaning: a label stands with it.
 #[component]
 pub fn IconView(IconViewProps { icon, class }: &IconViewProps) -> Html {
+    svg(icon.path(), class)
+}
+
+pub(crate) fn svg(path: &'static str, class: &'static str) -> Html {
     html! {
-        <svg class={classes!("ic", *class)} viewBox="0 0 16 16" aria-hidden="true">
-            <path d={icon.path()} />
+        <svg class={classes!("ic", class)} viewBox="0 0 16 16" aria-hidden="true">
+            <path d={path} />
         </svg>
     }
 }

@@ -3,6 +3,9 @@
 //! A click anywhere in it that selects no text puts the cursor into the prompt. The panel stays at its last
 //! line unless the reader has scrolled away from it.
 
+#[doc(hidden)]
+pub mod internal;
+
 use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::input::{sometimes, value};
@@ -39,18 +42,19 @@ impl PartialEq for ConsoleViewProps {
 /// The console.
 #[component]
 pub fn ConsoleView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> Html {
-    let focus = Callback::from(|event: MouseEvent| {
-        if browser::is_bare_click(&event) {
-            browser::focus("cli");
-        }
-    });
     html! {
-        <section class="con" aria-label={word(*lang, "console")} onclick={focus}>
+        <section class="con" aria-label={word(*lang, "console")} onclick={focus_prompt}>
             if console.open {
                 <PanelView console={console.clone()} lang={*lang} on_msg={on_msg.clone()} />
             }
             <Prompt console={console.clone()} lang={*lang} on_msg={on_msg.clone()} />
         </section>
+    }
+}
+
+fn focus_prompt(event: MouseEvent) {
+    if browser::is_bare_click(&event) {
+        browser::focus("cli");
     }
 }
 

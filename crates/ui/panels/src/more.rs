@@ -1,17 +1,19 @@
-//! What a narrow window's top bar has no room for: topics, panels, views, sharing, help, theme, language.
+//! The menu More: the lab's panels and settings, the topics, sharing, help, theme and language.
 
-use crate::browser;
-use crate::carry;
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
-use slotlab_protocol::internal::{Message, Navigation};
+use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::page::{ConsoleTab, Dialog, Panel, StageKind, Theme, Topic};
+use slotlab_protocol::msg::application::ApplicationMsg;
+use slotlab_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_protocol::page::{ConsoleTab, Dialog, Panel, Theme, Topic};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::navigation::NavigationView;
-use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
+use slotlab_protocol::view::partition::Choice;
+use slotlab_ui_kit::choice::ChoiceSelect;
+use slotlab_ui_kit::internal::use_dispatch;
 use yew::prelude::*;
 
 /// Properties of [`More`].
@@ -20,7 +22,7 @@ pub struct MoreProps {
     /// Whether the page stands in an article.
     #[prop_or_default]
     pub framed: bool,
-    /// The open view, where views are offered.
+    /// The server versions, among the rest of the navigation.
     #[prop_or_default]
     pub navigation: Option<Shared<NavigationView>>,
     /// The language.
@@ -44,31 +46,58 @@ pub fn More(MoreProps { framed, navigation, lang, theme, on_msg }: &MoreProps) -
             </button>
         }
     };
-    let plain = |id: &str, msg: Msg| html! { <button class="btn" onclick={leave(on_msg, msg)}>{ word(*lang, id) }</button> };
-    let save = |view: StageKind| move |_| carry::save_view(view);
+    let topic = |icon: Icon, topic: Topic| row(icon, topic.label(), Msg::Topic(topic));
+    let dialog = |icon: Icon, id: &str, dialog: Dialog| row(icon, id, Msg::Dialog(Some(dialog)));
+    let dispatch = use_dispatch(on_msg);
+    let show_client = move |_| {
+        dispatch.emit(Msg::Dialog(None).into());
+        dispatch.emit(Message::Application(ApplicationMsg::Show(true)));
+    };
+    let create_steps = Msg::Build(BuildMsg::Steps(CreateStepsMsg::OfLab(String::new())));
     html! {
         <DialogFrame name="more" title={word(*lang, "more-title")} lang={*lang} {close} {on_msg}>
-            if !*framed { <div class="more-group">{ for Topic::ALL.iter().map(|&it| plain(it.label(), Msg::Topic(it))) }</div> }
-            { row(Icon::File, "files", Msg::Panel(Panel::Files)) }
-            { row(Icon::Layers, "console-log", Msg::Console(ConsoleTab::Log)) }
-            { row(Icon::Eye, "sheet-node", Msg::Panel(Panel::Node)) }
-            { row(Icon::Book, "lesson-title", Msg::Dialog(Some(Dialog::Lessons))) }
-            if !*framed { { row(Icon::Board, "desk-open", Msg::Dialog(Some(Dialog::Desk))) } }
-            { row(Icon::Share, "share-title", Msg::Dialog(Some(Dialog::Share))) }
-            { row(Icon::Help, "help-title", Msg::Dialog(Some(Dialog::Help))) }
-            if let Some(navigation) = navigation.as_ref().filter(|it| it.has_views) {
-                <h3>{ word(*lang, "views") }</h3>
-                <div class="more-group">
-                    { for StageKind::ALL.iter().map(|&it| plain(it.label(), Msg::from(Navigation::View(it)))) }
-                    <button class="btn" aria-pressed={navigation.is_text.to_string()}
-                        onclick={leave(on_msg, Msg::from(Navigation::AsText(!navigation.is_text)))}>{ word(*lang, "view-as-text") }</button>
-                    if !navigation.is_text { <button class="btn" onclick={save(navigation.view)}>{ word(*lang, "view-save") }</button> }
-                </div>
-            }
-            <AllTools lang={*lang} {on_msg} />
-            { row(icon, id, Msg::Theme(other)) }
-            <Languages lang={*lang} {on_msg} />
+            <h3>{ word(*lang, "more-lab") }</h3>
+            <div class="more-group panels">
+                { row(Icon::File, "files", Msg::Show(Panel::Files)) }
+                { row(Icon::Layers, "console-log", Msg::Console(ConsoleTab::Log)) }
+                { row(Icon::Eye, "more-node", Msg::Panel(Panel::Node)) }
+                { dialog(Icon::Share, "share", Dialog::Share) }
+                if !*framed {
+                    <button class="btn" onclick={show_client}><IconView icon={Icon::Feed} />{ word(*lang, "more-client") }</button>
+                    { for navigation.iter().map(|it| server(&it.servers, *lang, on_msg)) }
+                }
+            </div>
+            <h3>{ word(*lang, "more-explore") }</h3>
+            <div class="more-group">
+                if !*framed {
+                    { topic(Icon::Lens, Topic::Hash) }
+                    { topic(Icon::Plus, Topic::Build) }
+                    { row(Icon::Next, "more-create-steps", create_steps) }
+                    { topic(Icon::Warning, Topic::WhatIf) }
+                }
+                { dialog(Icon::Book, "lesson-title", Dialog::Lessons) }
+                if !*framed { { dialog(Icon::Board, "desk-open", Dialog::Desk) } }
+            </div>
+            <div class="more-group">
+                { dialog(Icon::Help, "help-title", Dialog::Help) }
+                { row(icon, id, Msg::Theme(other)) }
+                <Languages lang={*lang} {on_msg} />
+            </div>
         </DialogFrame>
+    }
+}
+
+/// Which version runs, and the way to another.
+pub(crate) fn server(choices: &[Choice], lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let label = word(lang, "server-version");
+    match choices {
+        [] => html! {},
+        [only] => html! { <p class="server" title={label}>{ &only.label }</p> },
+        _ => html! {
+            <div class="server" title={word(lang, "server-version.hint")}>
+                <ChoiceSelect {label} choices={choices.to_vec()} {on_msg} />
+            </div>
+        },
     }
 }
 
@@ -82,32 +111,6 @@ pub fn leave(on_msg: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
         }
         on_msg.emit(msg.clone());
     })
-}
-
-#[derive(Properties, PartialEq)]
-pub(super) struct AllToolsProps {
-    pub(super) lang: Lang,
-    pub(super) on_msg: Callback<Msg>,
-}
-
-/// Shows every tool of the playground, or only those in use.
-#[component]
-pub(super) fn AllTools(AllToolsProps { lang, on_msg }: &AllToolsProps) -> Html {
-    let (context, dispatch) = (use_context_parts(), use_dispatch(on_msg));
-    let Some(view) = &*context.playground else { return html! {} };
-    let (is_on, label) = (view.has_all_tools, word(*lang, "all-tools"));
-    let onclick = dispatch.reform(move |_: MouseEvent| {
-        // A narrow top bar has this button only while it is off.
-        if browser::is_on(".top .all-tools") {
-            browser::focus_on(".top .narrow-only");
-        }
-        Message::AllTools(!is_on)
-    });
-    html! {
-        <button class="btn all-tools" aria-pressed={is_on.to_string()} title={label.clone()} {onclick}>
-            <IconView icon={Icon::Panel} /><span>{ label }</span>
-        </button>
-    }
 }
 
 /// The theme that the switch leads to, with its icon and its words.

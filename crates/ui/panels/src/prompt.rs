@@ -17,8 +17,6 @@ use slotlab_protocol::msg::why::error_of;
 use slotlab_protocol::page::{ConsoleTab, Panel};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::console::{Console, Entering, WayOn};
-use slotlab_protocol::view::playground::ToolGroup;
-use slotlab_ui_kit::internal::use_context_parts;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::HtmlInputElement;
@@ -111,9 +109,7 @@ fn hint((key, does): &(&'static str, String)) -> Html {
 #[component]
 fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     let entry = &console.entry;
-    let context = use_context_parts();
-    let is_collapsed = context.playground.iter().any(|it| it.hidden.contains(&ToolGroup::Console));
-    let label = word(*lang, if is_collapsed { "type-a-command" } else { "command-line" });
+    let label = word(*lang, "command-line");
     let press = on_key(console.clone(), on_msg.clone());
     let field = use_node_ref();
     use_effect_with((field.clone(), entry.line.clone()), |(field, line)| {
@@ -146,7 +142,6 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     });
     html! {
         <label class="line">
-            if is_collapsed { <span class="invitation"><IconView icon={Icon::Terminal} />{ &label }</span> }
             if !entry.node.is_empty() { <b>{ &entry.node }</b> }
             <span class="prompt">{ prompt(&entry.prompt) }</span>
             <span class="typed">

@@ -1,19 +1,18 @@
-//! The top bar: the lab, the state of the cluster, undo, panels, sharing, language, help.
+//! The top bar: the lab, the state of the cluster, undo, lessons, language and More.
 
 use crate::icon::{Icon, IconView};
 use crate::lab_store::LabButton;
-use crate::more::{AllTools, Languages, theme_switch};
+use crate::more::{Languages, server};
 use crate::shared::Shared;
 use crate::toast::UndoButton;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_protocol::page::{ConsoleTab, Dialog, Panel, Panels, Theme};
+use slotlab_protocol::page::{Dialog, Panels, Theme};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::lab_store::LabMenu;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_protocol::view::top::Top;
 use slotlab_protocol::view::undo::Undo;
-use slotlab_ui_kit::choice::ChoiceSelect;
 use yew::prelude::*;
 
 /// Properties of [`TopBar`].
@@ -45,15 +44,11 @@ pub struct TopBarProps {
     pub on_msg: Callback<Msg>,
 }
 
-/// The top bar. What has no room in a narrow window is in the menu at its end.
+/// The top bar. Everything else is in the menu at its end.
 #[component]
 pub fn TopBar(props: &TopBarProps) -> Html {
-    let TopBarProps {
-        top, shelf: lab_store, undo, open, framed, learns, lang, theme, on_msg, ..
-    } = props;
+    let TopBarProps { top, shelf: lab_store, undo, framed, learns, lang, on_msg, .. } = props;
     let say = |id: &str| word(*lang, id);
-    // Its panel has other tabs, too: one of them may be open.
-    let log = if top.log { Msg::Panel(Panel::Console) } else { Msg::Console(ConsoleTab::Log) };
     let dialog = |dialog| on_msg.reform(move |_: MouseEvent| Msg::Dialog(Some(dialog)));
     html! {
         <header class="top">
@@ -71,48 +66,21 @@ pub fn TopBar(props: &TopBarProps) -> Html {
             </p>
             <nav aria-label={say("panels")}>
                 <UndoButton undo={undo.clone()} lang={*lang} {on_msg} />
-                <div class="panels">
-                    { panel(open.has(Panel::Files), Msg::Panel(Panel::Files), Icon::File, say("files"), on_msg) }
-                    { panel(top.log, log, Icon::Layers, say("console-log"), on_msg) }
-                    { panel(open.has(Panel::Node), Msg::Panel(Panel::Node), Icon::Eye, say("sheet-node"), on_msg) }
-                </div>
                 if !*framed {
-                    <button class="btn bare wide-only to-lessons" title={say("lesson-title")} onclick={dialog(Dialog::Lessons)}>
+                    <button class="btn bare to-lessons" title={say("lesson-title")} onclick={dialog(Dialog::Lessons)}>
                         <IconView icon={Icon::Book} /><span>{ say("lesson-title") }</span>
                     </button>
-                    <button class="ib wide-only" aria-label={say("desk-open")} title={say("desk-open")}
-                        onclick={dialog(Dialog::Desk)}><IconView icon={Icon::Board} /></button>
                 }
-                <button class="btn bare wide-only" title={say("share-open")} onclick={dialog(Dialog::Share)}>
-                    <IconView icon={Icon::Share} /><span>{ say("share") }</span>
-                </button>
                 if *framed {
                     <button class="ib" aria-label={say("window-open")} title={say("window-open")}
                         onclick={on_msg.reform(|_: MouseEvent| Msg::Window)}><IconView icon={Icon::Window} /></button>
                 }
                 <Languages lang={*lang} {on_msg} />
-                <ThemeSwitch theme={*theme} lang={*lang} {on_msg} />
-                <button class="ib wide-only" aria-label={say("help-open")} title={say("help-open")}
-                    onclick={dialog(Dialog::Help)}><IconView icon={Icon::Help} /></button>
-                <AllTools lang={*lang} {on_msg} />
-                <button class="ib narrow-only" aria-label={say("more-open")} title={say("more-open")}
-                    onclick={dialog(Dialog::More)}><IconView icon={Icon::Menu} /></button>
+                <button class="btn bare to-more" aria-haspopup="dialog" aria-label={say("more-title")} onclick={dialog(Dialog::More)}>
+                    <IconView icon={Icon::Menu} /><span>{ say("more-title") }</span>
+                </button>
             </nav>
         </header>
-    }
-}
-
-/// Which version runs, and the way to another.
-fn server(choices: &[Choice], lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let label = word(lang, "server-version");
-    match choices {
-        [] => html! {},
-        [only] => html! { <p class="server" title={label}>{ &only.label }</p> },
-        _ => html! {
-            <div class="server" title={word(lang, "server-version.hint")}>
-                <ChoiceSelect {label} choices={choices.to_vec()} {on_msg} />
-            </div>
-        },
     }
 }
 
@@ -127,16 +95,6 @@ fn back(in_assignment: bool, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     html! {
         <button class="btn back" onclick={on_msg.reform(move |_: MouseEvent| Msg::Class(msg.clone()))}>
             <IconView icon={Icon::Left} /><span>{ word(lang, label) }</span>
-        </button>
-    }
-}
-
-/// A button that opens a panel and closes it.
-fn panel(open: bool, msg: Msg, icon: Icon, label: String, on_msg: &Callback<Msg>) -> Html {
-    let onclick = on_msg.reform(move |_: MouseEvent| msg.clone());
-    html! {
-        <button class="btn bare" aria-pressed={open.to_string()} title={label.clone()} {onclick}>
-            <IconView {icon} /><span>{ label }</span>
         </button>
     }
 }
@@ -162,22 +120,5 @@ pub fn Logo() -> Html {
             <path d="M4.6 17.4A10 10 0 0 1 12.8 4.07" opacity=".34" />
             <circle cx="14" cy="14" r="3" fill="currentColor" stroke="none" />
         </svg>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct ThemeSwitchProps {
-    theme: Theme,
-    lang: Lang,
-    on_msg: Callback<Msg>,
-}
-
-#[component]
-fn ThemeSwitch(ThemeSwitchProps { theme, lang, on_msg }: &ThemeSwitchProps) -> Html {
-    let (next, icon, id) = theme_switch(*theme);
-    let label = word(*lang, id);
-    html! {
-        <button class="ib wide-only" aria-label={label.clone()} title={label}
-            onclick={on_msg.reform(move |_| Msg::Theme(next))}><IconView {icon} /></button>
     }
 }

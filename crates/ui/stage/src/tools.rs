@@ -1,7 +1,6 @@
-//! What can be done to the lab as a whole, on the stage: a fresh node, an application that keeps writing, a cut.
+//! A button that changes the cluster in an article or a lesson: add a node, keep writing, partition or heal.
 
 use crate::icon::{Icon, IconView};
-use crate::place::use_area;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::partition::PartitionMsg;
 use slotlab_protocol::view::tool::{Tool, ToolSign};
@@ -16,11 +15,9 @@ pub struct StageToolProps {
     pub on_msg: Callback<Msg>,
 }
 
-/// A button in the stage's corner.
+/// The button.
 #[component]
 pub fn StageTool(StageToolProps { tool, on_msg }: &StageToolProps) -> Html {
-    let element = use_node_ref();
-    use_area(&element, tool.area);
     let msg = tool.msg.clone();
     let press = on_msg.reform(move |event: MouseEvent| match &msg {
         // Pressed by a key: the focus goes to the nodes, where the line is drawn.
@@ -36,7 +33,7 @@ pub fn StageTool(StageToolProps { tool, on_msg }: &StageToolProps) -> Html {
         ToolSign::Heal => ("line-tool pri", None),
     };
     html! {
-        <button class={classes!("btn", "stage-tool", class, tool.below.then_some("below"))} ref={element} aria-label={tool.says.clone()}
+        <button class={classes!("btn", class)} aria-label={tool.says.clone()}
             title={tool.says.clone()} aria-pressed={tool.on.map(|on| on.to_string())} onclick={press}>
             if let Some(icon) = icon { <IconView {icon} /> }
             <span>{ &tool.text }</span>

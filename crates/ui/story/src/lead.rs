@@ -1,5 +1,8 @@
 //! The text beside the stage. It says one thing at a time: what matters most now.
 
+#[doc(hidden)]
+pub mod internal;
+
 use crate::actions::Rows;
 use crate::builder::Builder;
 use crate::class::ClassPanel;
@@ -36,7 +39,7 @@ use slotlab_ui_kit::internal::{ContextParts, use_context_parts, use_dispatch};
 use yew::prelude::*;
 
 /// Properties of [`Lead`].
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub struct LeadProps {
     /// What the article around the page asks of its reader.
     pub task: Option<String>,
@@ -87,7 +90,7 @@ pub fn Lead(props: &LeadProps) -> Html {
     let LeadProps { telling, task, lang, on_msg, .. } = props;
     let context = use_context_parts();
     use_effect_with(context.application.is_none().then(|| subject(props)), |_| browser::to_top());
-    let hashing = props.hashing.as_deref().and_then(Option::as_ref);
+    let hashing = hash_view(props);
     if let Some(builder) = props.builder.as_ref().filter(|it| it.is_some()) {
         return html! {
             <section class="lead" aria-label={word(*lang, "lead")}>
@@ -109,17 +112,39 @@ pub fn Lead(props: &LeadProps) -> Html {
 
 /// The column outside lessons and the builder.
 fn narration(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Message>) -> Html {
-    let LeadProps { guest, advice, telling, card, steps, partition, caption, .. } = props;
-    let LeadProps { task, lang, on_msg, .. } = props;
-    let hashing = props.hashing.as_deref().and_then(Option::as_ref);
-    let draws = (**partition).as_ref().filter(|note| note.drawing);
-    let told = draws.is_some()
+    let LeadProps { telling, card, caption, lang, on_msg, .. } = props;
+    let told = drawing_note(props).is_some()
         || context.application.is_some()
-        || hashing.is_none() && (telling.is_some() || card.is_some());
+        || hash_view(props).is_none() && (telling.is_some() || card.is_some());
     let has_progress = context.course.progress.iter().any(|(done, _)| 0 < *done);
-    let hints = props.hints.as_deref().filter(|_| hashing.is_none());
     html! {
         <section class={classes!("lead", told.then_some("told"), has_progress.then_some("has-progress"))} tabindex="-1" aria-label={word(*lang, "lead")}>
+            { banners(props, context, dispatch) }
+            { advice_and_notes(props) }
+            { story(props, context, dispatch) }
+            <Status {caption} />
+            if offers_course(props, context) { <CourseOffer lang={*lang} {on_msg} /> }
+        </section>
+    }
+}
+
+fn hash_view(props: &LeadProps) -> Option<&HashView> {
+    props.hashing.as_deref()?.as_ref()
+}
+
+fn drawing_note(props: &LeadProps) -> Option<&PartitionNote> {
+    props.partition.as_ref().filter(|note| note.drawing)
+}
+
+fn shown_hints(props: &LeadProps) -> Option<&Hints> {
+    props.hints.as_deref().filter(|_| hash_view(props).is_none())
+}
+
+/// Whose lab this is, and the ways back from it.
+fn banners(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Message>) -> Html {
+    let (LeadProps { task, guest, lang, on_msg, .. }, hints) = (props, shown_hints(props));
+    html! {
+        <>
             if let Some(task) = task.as_ref().filter(|task| !task.is_empty()) {
                 <p class="task">{ task }</p>
             }
@@ -131,6 +156,16 @@ fn narration(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Mess
             if props.drafting {
                 <p><button class="btn" onclick={on_msg.reform(|_| Msg::Author(Draw::Open))}>{ word(*lang, "author-back") }</button></p>
             }
+            if let Some(offer) = &context.offers.on_new_version { <p class="version-offer">{ button(offer, on_msg) }</p> }
+        </>
+    }
+}
+
+fn advice_and_notes(props: &LeadProps) -> Html {
+    let LeadProps { advice, telling, on_msg, .. } = props;
+    let (draws, hints) = (drawing_note(props), shown_hints(props));
+    html! {
+        <>
             if let Some(advice) = advice.as_ref().filter(|_| draws.is_none() && telling.is_none()) {
                 <div class="advice" role="status">
                     <p>{ &advice.says }</p>
@@ -138,9 +173,17 @@ fn narration(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Mess
                 </div>
             }
             { for hints.filter(|_| draws.is_none()).map(notes) }
+        </>
+    }
+}
+
+/// The one thing that matters most now.
+fn story(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Message>) -> Html {
+    let LeadProps { advice, telling, card, steps, partition, lang, on_msg, .. } = props;
+    let (hashing, draws, hints) = (hash_view(props), drawing_note(props), shown_hints(props));
+    html! {
+        <>
             { for hints.map(|hints| client_side(hints, *lang, on_msg)) }
-            if let Some(offer) = &context.offers.on_new_version { <p class="version-offer">{ button(offer, on_msg) }</p> }
-            if draws.is_none() && !context.offers.libraries.is_empty() { { application::picker(&context.offers.libraries, *lang, on_msg, dispatch) } }
             if let Some(note) = draws {
                 <PartitionNoteView note={note.clone()} {on_msg} />
             } else if let Some(view) = hashing {
@@ -159,9 +202,8 @@ fn narration(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Mess
             } else if let (Some(steps), None) = (&**steps, &**advice) {
                 <StepsList steps={steps.clone()} lang={*lang} {on_msg} />
             }
-            <Status {caption} />
-            if offers_course(props, context) { <CourseOffer lang={*lang} {on_msg} /> }
-        </section>
+            if draws.is_none() && !context.offers.libraries.is_empty() { { application::picker(&context.offers.libraries, *lang, on_msg, dispatch) } }
+        </>
     }
 }
 

@@ -1,4 +1,4 @@
-//! A button of the timeline that opens a list upwards, of which one is chosen. Time stands still while it is open.
+//! A button that opens a list, of which one is chosen. Time stands still while it is open.
 
 use crate::focus::{focus_child, focused_child, on_left};
 use crate::icon::{Icon, IconView};
@@ -20,7 +20,7 @@ pub struct PickerItem {
 }
 
 /// Properties of [`Picker`].
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub struct PickerProps {
     /// What of the page is chosen: the class of the whole, of which the list's is the plural.
     pub class: &'static str,
@@ -39,7 +39,29 @@ pub struct PickerProps {
 /// The button, and the list if it is open.
 #[component]
 pub fn Picker(props: &PickerProps) -> Html {
-    let PickerProps { class, shows, spoken, name, all, on_msg } = props;
+    html! { <Dropdown picker={props.clone()} /> }
+}
+
+/// An entry below the choices.
+#[derive(Clone, PartialEq)]
+pub(crate) struct MenuAction {
+    pub(crate) label: String,
+    /// None unless it is a switch.
+    pub(crate) is_checked: Option<bool>,
+    pub(crate) run: Callback<()>,
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct DropdownProps {
+    pub(crate) picker: PickerProps,
+    #[prop_or_default]
+    pub(crate) actions: Vec<MenuAction>,
+}
+
+/// A picker whose list can end with actions.
+#[component]
+pub(crate) fn Dropdown(DropdownProps { picker, actions }: &DropdownProps) -> Html {
+    let PickerProps { class, shows, spoken, name, all, on_msg } = picker;
     let open = use_state(|| false);
     let button = use_node_ref();
     let turn = {
@@ -60,7 +82,7 @@ pub fn Picker(props: &PickerProps) -> Html {
                 <span>{ shows }</span><IconView icon={Icon::Down} />
             </button>
             if *open {
-                <List class={*class} name={name.clone()} all={all.clone()} {on_msg} {turn} {button} />
+                <List class={*class} name={name.clone()} all={all.clone()} actions={actions.clone()} {on_msg} {turn} {button} />
             }
         </div>
     }
@@ -71,6 +93,7 @@ struct ListProps {
     class: &'static str,
     name: String,
     all: Vec<PickerItem>,
+    actions: Vec<MenuAction>,
     on_msg: Callback<Msg>,
     turn: Callback<bool>,
     /// Where the focus goes when something was chosen.
@@ -78,9 +101,10 @@ struct ListProps {
 }
 
 #[component]
-fn List(ListProps { class, name, all, on_msg, turn, button }: &ListProps) -> Html {
+fn List(ListProps { class, name, all, actions, on_msg, turn, button }: &ListProps) -> Html {
     let frame = use_node_ref();
-    let (count, chosen) = (all.len(), all.iter().position(|one| one.chosen).unwrap_or(0));
+    let count = all.len() + actions.len();
+    let chosen = all.iter().position(|one| one.chosen).unwrap_or(0);
     {
         let frame = frame.clone();
         use_effect_with((), move |()| focus_child(&frame, chosen));
@@ -130,6 +154,15 @@ fn List(ListProps { class, name, all, on_msg, turn, button }: &ListProps) -> Htm
                     </button>
                 }
             }) }
+            { for actions.iter().map(|it| action(it, &close)) }
         </div>
+    }
+}
+
+fn action(action: &MenuAction, close: &Callback<()>) -> Html {
+    let run = action.run.clone();
+    let role = if action.is_checked.is_some() { "menuitemcheckbox" } else { "menuitem" };
+    html! {
+        <button {role} aria-checked={action.is_checked.map(|it| it.to_string())} onclick={close.reform(move |_| run.emit(()))}>{ &action.label }</button>
     }
 }

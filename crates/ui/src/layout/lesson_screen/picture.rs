@@ -1,7 +1,7 @@
 //! A lesson's picture, with its caption above it and its moments or its prompt below.
 
 use crate::console::ConsoleView;
-use crate::layout::{ScreenProps, stage};
+use crate::layout::{ScreenProps, lab_actions, stage};
 use crate::status::Status;
 use crate::timeline::TimelineRow;
 use crate::toast::UndoButton;
@@ -49,6 +49,7 @@ pub(super) fn view(
                 <ContextProvider<RingControls> context={controls}>{ stage(parts, props.acts, places, on_msg) }</ContextProvider<RingControls>>
                 if parts.what_if.is_some() { <WhatIfPanel view={&parts.what_if} task={None::<String>} {lang} {on_msg} /> }
             </div>
+            { lab_actions(parts, on_msg) }
             if screen.has_partition {
                 <div class="lesson-partition">
                     { client_side(&parts.hints, lang, on_msg) }

@@ -1,0 +1,73 @@
+//! The bar with the tabs Nodes, Keys and Failures.
+
+use crate::browser;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::bar::{BarMessage, ControlTab};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_ui_kit::internal::{ControlIcon, use_dispatch};
+use yew::prelude::*;
+
+/// The id of the open tab's panel.
+pub(super) const PANEL_ID: &str = "tab-panel";
+
+#[derive(Properties, PartialEq)]
+pub(super) struct BarProps {
+    pub(super) open: Option<ControlTab>,
+    pub(super) lang: Lang,
+    pub(super) on_msg: Callback<Msg>,
+}
+
+/// One tab stop. The arrow keys open the other tabs.
+#[component]
+pub(super) fn Bar(BarProps { open, lang, on_msg }: &BarProps) -> Html {
+    let on_open = use_dispatch(on_msg).reform(|tab| Message::Bar(BarMessage::Open(tab)));
+    let button = |(index, tab): (usize, ControlTab)| {
+        let (icon, label) = match tab {
+            ControlTab::Nodes => (ControlIcon::Nodes, "bar-nodes"),
+            ControlTab::Keys => (ControlIcon::Key, "bar-keys"),
+            ControlTab::Failures => (ControlIcon::Bolt, "bar-failures"),
+        };
+        let (onclick, on_open) = (on_open.reform(move |_| tab), on_open.clone());
+        let onkeydown = move |event: KeyboardEvent| {
+            if let Some(next) = move_focus(&event, index) {
+                on_open.emit(next);
+            }
+        };
+        let is_open = *open == Some(tab);
+        let tabindex = if open.unwrap_or_default() == tab { "0" } else { "-1" };
+        html! {
+            <button id={tab_id(tab)} role="tab" aria-selected={is_open.to_string()} aria-controls={is_open.then_some(PANEL_ID)} {tabindex}
+                {onclick} {onkeydown}>
+                { icon.view() }{ word(*lang, label) }
+            </button>
+        }
+    };
+    html! {
+        <nav class="control-bar" aria-label={word(*lang, "bar-name")}>
+            <div role="tablist">{ for ControlTab::ALL.into_iter().enumerate().map(button) }</div>
+        </nav>
+    }
+}
+
+pub(super) fn tab_id(tab: ControlTab) -> String {
+    format!("tab-{}", tab.name())
+}
+
+/// Focuses and returns the tab to which a key leads from the one at `index`.
+fn move_focus(event: &KeyboardEvent, index: usize) -> Option<ControlTab> {
+    let count = ControlTab::ALL.len();
+    let next = match event.key().as_str() {
+        _ if event.alt_key() || event.meta_key() => return None,
+        "ArrowLeft" => (index + count - 1) % count,
+        "ArrowRight" => (index + 1) % count,
+        "Home" => 0,
+        "End" => count - 1,
+        _ => return None,
+    };
+    event.prevent_default();
+    event.stop_propagation();
+    let tab = ControlTab::ALL[next];
+    browser::focus(&tab_id(tab));
+    Some(tab)
+}

@@ -1,0 +1,65 @@
+//! Opens the bar's tabs: on request, and when the run has news for one.
+
+use crate::app::Session;
+use crate::app::effects::Kept;
+use crate::app::playground::Playground;
+use crate::app::playground::view::has_bar;
+use crate::protocol::internal::bar::{BarMessage, ControlTab};
+use crate::protocol::page::{Panels, StageKind, Topic};
+use crate::protocol::view::navigation::SideTab;
+
+pub(super) fn restore(session: &mut Session, kept: &Kept) {
+    session.playground = Playground::restore(kept);
+    session.navigation.tab = session.playground.stored_tab();
+}
+
+pub(super) fn update(session: &mut Session, BarMessage::Open(tab): BarMessage) {
+    session.playground.is_first_screen = false;
+    session.navigation.show_tab(tab);
+    if std::mem::take(&mut session.application.is_open) {
+        session.navigation.set_view(StageKind::Ring);
+    }
+    if tab != ControlTab::Failures {
+        session.drawing = None;
+    }
+    if session.is_behind_tab(SideTab::Node) {
+        session.page.open.node = false;
+    }
+    // On a phone the console takes the panel's place.
+    if session.page.is_tight() {
+        session.page.open.console = false;
+    }
+}
+
+/// Runs after every message.
+pub(super) fn sync(session: &mut Session) {
+    if !has_bar(session) || session.opening.is_some() {
+        return;
+    }
+    let is_shared = session.guest.as_ref().is_some_and(|guest| guest.greets);
+    let news = session.run.as_ref().and_then(|run| session.playground.follow_run(run, is_shared));
+    // The note that completes a partition is in Failures.
+    if let Some(tab) = session.drawing.as_ref().map(|_| ControlTab::Failures).or(news) {
+        session.navigation.tab = tab;
+    }
+    session.playground.store_tab(session.navigation.tab, &mut session.effects);
+    if session.playground.is_first_screen && !is_untouched(session) {
+        session.playground.is_first_screen = false;
+    }
+}
+
+fn is_untouched(session: &Session) -> bool {
+    let navigation = &session.navigation;
+    let is_at_start = session.run.as_ref().is_some_and(|run| {
+        run.user_actions() == 0
+            && !run.servers().is_empty()
+            && run.timeline().horizon() <= run.zero()
+    });
+    is_at_start
+        && !session.playback.playing
+        && session.guest.is_none()
+        && session.undo_depth() == (0, 0)
+        && session.page.open == Panels::default()
+        && (navigation.topic, navigation.tab) == (Topic::Failover, ControlTab::Keys)
+        && (navigation.view(), navigation.is_text) == (StageKind::Ring, false)
+}

@@ -1,0 +1,63 @@
+// The playground's layout: the bar, the size of the stage, and what scrolls.
+
+import { expect as baseExpect } from '@playwright/test';
+import { laptop, patience, phone, test } from './harness.mjs';
+import { controlTab, more, panel, press, ready, say } from './learner.mjs';
+
+const expect = baseExpect.configure({ timeout: patience });
+
+test('the arrow keys open the tabs, and a reload keeps the open one', async ({ open }) => {
+  const page = await open();
+  await controlTab(page, 'keys');
+  for (const [key, name] of [['ArrowRight', 'Failures'], ['ArrowRight', 'Nodes'], ['End', 'Failures'], ['ArrowLeft', 'Keys'], ['Home', 'Nodes']]) {
+    await page.keyboard.press(key);
+    await expect(page.getByRole('tab', { name, selected: true })).toBeFocused();
+  }
+  await page.reload();
+  await expect(page.getByRole('tabpanel', { name: 'Nodes' })).toBeVisible();
+});
+
+test('each topic is two presses away, and the bar leads back', async ({ open }) => {
+  const page = await open({ viewport: phone });
+  const topics = { 'Hash a key': '.hashing', 'Build a cluster': '.builder', 'Create, step by step': '.create-step', 'What if': '.what-if' };
+  for (const [name, part] of Object.entries(topics)) {
+    await more(page, name);
+    await expect(page.locator(part)).toBeInViewport();
+    await controlTab(page, 'keys');
+    await expect(page.locator(part)).toBeHidden();
+  }
+});
+
+test('on a laptop the stage keeps its size with a narration, the console and node details', async ({ open }) => {
+  const page = await open({ viewport: laptop, pace: null });
+  await ready(page);
+  const stage = { x: 400, y: 104, width: 880, height: 516 };
+  expect(await page.locator('#stage').boundingBox()).toEqual(stage);
+  await say(page, 'cluster slots');
+  await page.locator('.panel-con').waitFor();
+  await press(page, '7001', 'k');
+  await page.locator('.telling').waitFor();
+  await panel(page, 'Node');
+  for (const part of ['.insp', '.panel-con', '.control-bar', '.time', '#cli']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  expect(await page.locator('#stage').boundingBox()).toEqual(stage);
+});
+
+for (const [path, text] of [['', '.lead'], ['?course=2.4', '.lesson-body']]) {
+  test(`at 400% zoom ${path ? 'an exercise' : 'the playground'} scrolls as one page`, async ({ open }) => {
+    const page = await open({ viewport: { width: 320, height: 180 }, path });
+    expect(await page.locator(`#app ${text}`).evaluate((it) => it.scrollHeight - it.clientHeight)).toBe(0);
+    expect((await page.locator('#stage').boundingBox())?.height).toBeGreaterThanOrEqual(280);
+    await page.mouse.move(160, 20);
+    await page.mouse.wheel(0, 4000);
+    await expect(page.locator('.tour-button, .class > .on')).toBeInViewport();
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
+  });
+}
+
+test('a phone shows every choice of a question', async ({ open }) => {
+  for (const step of ['2.1', '7.3']) {
+    const page = await open({ viewport: phone, path: `?course=${step}`, hasTouch: true });
+    await expect(page.locator('.choices')).toBeInViewport({ ratio: 0.99 });
+    await expect(page.locator('.class > .on')).toBeInViewport({ ratio: 0.99 });
+  }
+});

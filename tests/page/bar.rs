@@ -1,0 +1,88 @@
+//! The bar Nodes | Keys | Failures, and the first screen.
+
+use crate::tab::Tab;
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::bar::ControlTab::{Failures, Keys, Nodes};
+use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::msg::partition::PartitionMsg;
+use slotlab::protocol::page::Panel;
+
+fn open(tab: &mut Tab, control: ControlTab) {
+    tab.dispatch(Message::Bar(BarMessage::Open(control)));
+}
+
+/// The selected tab, whose panel must be the only one.
+fn selected(tab: &Tab) -> Option<ControlTab> {
+    let page = tab.page();
+    let panels =
+        [page.nodes_panel.is_some(), page.keys_panel.is_some(), page.failures_panel.is_some()];
+    assert_eq!(panels, ControlTab::ALL.map(|it| Some(it) == page.bar.open));
+    page.bar.open
+}
+
+fn is_first_screen(tab: &Tab) -> bool {
+    !tab.page().playground.expect("it is no article").hidden.is_empty()
+}
+
+#[test]
+fn a_fault_opens_failures_once_and_a_reload_keeps_the_chosen_tab() {
+    let mut tab = Tab::new();
+    assert_eq!(selected(&tab), Some(Keys));
+    tab.kill("7001");
+    tab.play(1);
+    assert_eq!(selected(&tab), Some(Failures));
+    for control in [Keys, Nodes] {
+        open(&mut tab, control);
+        tab.skip(15_000);
+        tab = tab.reopened();
+        tab.play(1);
+        assert_eq!(selected(&tab), Some(control));
+    }
+}
+
+#[test]
+fn a_new_server_opens_nodes_and_a_partition_failures() {
+    let mut tab = Tab::new();
+    tab.send(Msg::AddServer);
+    tab.play(1);
+    assert_eq!(selected(&tab), Some(Nodes));
+    tab.send(Msg::Partition(PartitionMsg::Draw));
+    assert_eq!(selected(&tab), Some(Failures));
+    open(&mut tab, Keys);
+    assert_eq!((selected(&tab), tab.page().partition), (Some(Keys), None));
+}
+
+#[test]
+fn the_bar_leads_back_from_what_an_address_opens() {
+    for query in ["topic=hash", "topic=build", "topic=what-if", "client=lettuce:6.8"] {
+        let mut tab = Tab::at(query);
+        assert_eq!((tab.page().bar.is_visible, selected(&tab)), (true, None), "{query}");
+        open(&mut tab, Nodes);
+        assert_eq!(selected(&tab), Some(Nodes), "{query}");
+        assert_eq!(tab.page().diagram, None, "{query}");
+    }
+}
+
+#[test]
+fn the_bar_closes_node_details_that_cover_its_panel() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Resized { window: (1280.0, 720.0), stage: (880.0, 516.0), track: 400.0 });
+    tab.send(Msg::Panel(Panel::Node));
+    open(&mut tab, Keys);
+    assert!(!tab.page().outline.open.node);
+}
+
+#[test]
+fn the_first_screen_lasts_until_something_is_done() {
+    let all_tools = Msg::Navigate(NavigationMsg::AllTools(true));
+    for msg in [Msg::TogglePlay, Msg::Say("set a 1".into()), Msg::Panel(Panel::Files), all_tools] {
+        let mut tab = Tab::new();
+        tab.send(Msg::Frame { elapsed: 50_000 });
+        assert!(is_first_screen(&tab));
+        tab.send(msg.clone());
+        tab.send(Msg::Undo);
+        assert!(!is_first_screen(&tab), "{msg:?}");
+    }
+}

@@ -1,0 +1,14 @@
+### The playground’s bar, and the menu More.
+
+bar-name = Cluster controls
+bar-nodes = Nodes
+bar-keys = Keys
+bar-failures = Failures
+bar-column = Control panel
+bar-headline = Headline and view
+bar-lab-actions = Change the cluster
+more-lab = This lab
+more-explore = Explore
+more-node = Node details
+more-client = Client settings
+more-create-steps = Create, step by step

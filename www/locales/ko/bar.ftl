@@ -1,0 +1,14 @@
+### The playground’s bar, and the menu More.
+
+bar-name = 클러스터 조작
+bar-nodes = 노드
+bar-keys = 키
+bar-failures = 장애
+bar-column = 조작 패널
+bar-headline = 요약과 보기
+bar-lab-actions = 클러스터 변경
+more-lab = 현재 실습 환경
+more-explore = 살펴보기
+more-node = 노드 상세 정보
+more-client = 클라이언트 설정
+more-create-steps = 생성 과정 단계별 보기
