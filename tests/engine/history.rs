@@ -2,6 +2,7 @@
 
 mod driven_directly;
 mod entries;
+mod key_census;
 mod operations;
 mod survival;
 

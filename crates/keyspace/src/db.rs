@@ -334,6 +334,8 @@ impl<'a> Db<'a> {
         if there {
             self.changed(key);
             self.tell("del", key);
+        } else {
+            self.keys.log_deletion(key);
         }
         there
     }

@@ -9,6 +9,8 @@
 //! In Redis: `redisDb`, `slotToKeyAddEntry` (db.c, cluster.c 7.0.15). Absent: databases other than 0.
 
 use super::Value;
+use crate::internal::key_tracking::{KeyChange, SlotSummary};
+use crate::internal::slot_table::SlotTable;
 use crate::words::Slot;
 use crate::words::order::Arrange;
 use crate::words::write_id::{WriteId, WriteSet};
@@ -36,6 +38,9 @@ pub struct Keyspace {
     journal: Option<Vec<Bytes>>,
     /// The writes that led to this state.
     writes: WriteSet,
+    summaries: SlotTable<SlotSummary>,
+    /// The changes that the world has not taken yet. None while they are not recorded.
+    change_log: Option<Vec<KeyChange>>,
 }
 
 /// The keys of 64 slots.
@@ -65,6 +70,8 @@ impl Default for Keyspace {
             added: 0,
             journal: None,
             writes: WriteSet::default(),
+            summaries: SlotTable::default(),
+            change_log: None,
         }
     }
 }
@@ -148,13 +155,15 @@ impl Keyspace {
         match bucket.keys.get_mut(key) {
             Some(entry) => {
                 entry.value = value;
-                entry.expires = expires;
+                let old = std::mem::replace(&mut entry.expires, expires);
+                self.track_deadline(slot, key, old, expires);
             }
             None => {
                 bucket.keys.insert(key.clone(), KeyEntry { value, expires, added });
                 bucket.order.insert((slot, Reverse(added)), key.clone());
                 self.added = added;
                 self.len += 1;
+                self.track_stored(slot, key, expires);
             }
         }
     }
@@ -168,8 +177,10 @@ impl Keyspace {
     pub fn set_deadline(&mut self, key: &Bytes, expires: Option<u64>) {
         self.note_change(key);
         self.forget_deadline(key);
-        let Some(entry) = self.bucket_mut(Slot::of(key)).keys.get_mut(key) else { return };
-        entry.expires = expires;
+        let slot = Slot::of(key);
+        let Some(entry) = self.bucket_mut(slot).keys.get_mut(key) else { return };
+        let old = std::mem::replace(&mut entry.expires, expires);
+        self.track_deadline(slot, key, old, expires);
         if let Some(at) = expires {
             Arc::make_mut(&mut self.deadlines).insert((at, key.clone()));
         }
@@ -181,22 +192,35 @@ impl Keyspace {
         self.forget_deadline(key);
         let slot = Slot::of(key);
         let bucket = self.bucket_mut(slot);
-        let entry = bucket.keys.remove(key)?;
+        let (key, entry) = bucket.keys.remove_entry(key)?;
         bucket.order.remove(&(slot, Reverse(entry.added)));
         self.len -= 1;
+        self.summaries.get_mut(slot).remove(&key, entry.expires);
+        if let Some(log) = &mut self.change_log {
+            log.push(KeyChange::Deleted { slot, key });
+        }
         Some(entry)
     }
     /// Removes all keys of `slot` and returns their number. In Redis: `delKeysInSlot`.
     pub fn clear_slot(&mut self, slot: Slot) -> u32 {
         let keys: Vec<Bytes> = self.slot_keys(slot).cloned().collect();
+        // No client asked for this, so the keys should still exist.
+        let log = self.change_log.take();
         for key in &keys {
             self.remove(key);
         }
+        self.change_log = log;
         keys.len() as u32
     }
     /// Removes all keys.
     pub fn clear(&mut self) {
-        *self = Keyspace { writes: std::mem::take(&mut self.writes), ..Keyspace::default() };
+        let (writes, mut change_log) = (std::mem::take(&mut self.writes), self.change_log.take());
+        if let Some(log) = &mut change_log {
+            let keys = self.buckets.iter().flat_map(|bucket| &bucket.order);
+            log.extend(keys.map(|(&(slot, _), key)| KeyChange::Deleted { slot, key: key.clone() }));
+            log.push(KeyChange::Flushed);
+        }
+        *self = Keyspace { writes, change_log, ..Keyspace::default() };
     }
 
     /// The writes that led to this state.
@@ -223,6 +247,25 @@ impl Keyspace {
         self.journal = None;
     }
 
+    /// A client has deleted a key that is missing here, and may have been lost.
+    pub(crate) fn log_deletion(&mut self, key: &Bytes) {
+        if let Some(log) = &mut self.change_log {
+            log.push(KeyChange::Deleted { slot: Slot::of(key), key: key.clone() });
+        }
+    }
+
+    fn track_stored(&mut self, slot: Slot, key: &Bytes, expires: Option<u64>) {
+        self.summaries.get_mut(slot).add(key, expires);
+        if let Some(log) = &mut self.change_log {
+            log.push(KeyChange::Stored { slot, key: key.clone(), expires });
+        }
+    }
+    fn track_deadline(&mut self, slot: Slot, key: &Bytes, old: Option<u64>, new: Option<u64>) {
+        if old != new {
+            self.summaries.get_mut(slot).remove(key, old);
+            self.track_stored(slot, key, new);
+        }
+    }
     fn note_change(&mut self, key: &[u8]) {
         if let Some(journal) = &mut self.journal {
             journal.push(Bytes::copy_from_slice(key));
@@ -238,6 +281,36 @@ impl Keyspace {
     fn forget_deadline(&mut self, key: &[u8]) {
         let Some(at) = self.get(key).and_then(|entry| entry.expires) else { return };
         Arc::make_mut(&mut self.deadlines).remove(&(at, Bytes::copy_from_slice(key)));
+    }
+}
+
+/// What the simulator needs of a keyspace to count keys.
+pub trait KeyspaceExt {
+    /// The summary of each slot's keys.
+    fn slot_summaries(&self) -> &SlotTable<SlotSummary>;
+    /// Whether the change log has entries.
+    fn has_changes(&self) -> bool;
+    /// The log of created and deleted keys. While it is None, nothing is recorded.
+    fn change_log(&mut self) -> &mut Option<Vec<KeyChange>>;
+    /// Takes the contents of `other` and keeps the change log, to which this adds nothing.
+    fn replace_contents(&mut self, other: Keyspace);
+}
+
+impl KeyspaceExt for Keyspace {
+    #[inline]
+    fn slot_summaries(&self) -> &SlotTable<SlotSummary> {
+        &self.summaries
+    }
+    #[inline]
+    fn has_changes(&self) -> bool {
+        self.change_log.as_ref().is_some_and(|log| !log.is_empty())
+    }
+    #[inline]
+    fn change_log(&mut self) -> &mut Option<Vec<KeyChange>> {
+        &mut self.change_log
+    }
+    fn replace_contents(&mut self, other: Keyspace) {
+        *self = Keyspace { change_log: self.change_log.take(), ..other };
     }
 }
 

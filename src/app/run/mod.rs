@@ -8,6 +8,7 @@ pub(crate) mod forecast;
 pub mod host_access;
 pub(crate) mod hosts;
 pub(crate) mod incident;
+pub(crate) mod keys;
 pub mod log_importance;
 pub mod log_index;
 pub(crate) mod log_limit;
@@ -90,6 +91,7 @@ pub struct Run {
     declared_hosts: Option<Vec<DeclaredHost>>,
     /// The results of the lesson checks that run a report.
     pub(crate) survival: SurvivalCache,
+    census: keys::CensusCache,
 }
 const MAX_GHOSTS: usize = 512;
 /// A container is not started again sooner: in between, its job can be seen.
@@ -144,6 +146,7 @@ impl Run {
             owed: PendingBranches::default(),
             declared_hosts: None,
             survival: SurvivalCache::default(),
+            census: keys::CensusCache::default(),
         }
     }
     /// The world at the cursor.

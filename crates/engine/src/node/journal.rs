@@ -4,6 +4,8 @@
 
 use super::Node;
 use super::io::ConnId;
+use crate::data::internal::KeyspaceExt;
+use crate::data::internal::key_tracking::KeyChange;
 use crate::data::row::CommandFlags;
 use crate::words::write_id::WriteId;
 use crate::words::{Argv, SlotSet};
@@ -56,6 +58,12 @@ impl Journal {
 }
 
 impl Node {
+    /// The keys that this node has created or deleted. It is taken out while the node copies or hands over keys.
+    #[inline]
+    pub(crate) fn key_changes(&mut self) -> &mut Option<Vec<KeyChange>> {
+        self.keyspace.change_log()
+    }
+
     pub(super) fn journal_request(&mut self, conn: ConnId, argv: &Argv) {
         let open = self.clients.get(conn).and_then(|client| client.transaction.as_ref());
         let is_exec = || argv.first().is_some_and(|name| name.eq_ignore_ascii_case(b"exec"));

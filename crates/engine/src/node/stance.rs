@@ -4,6 +4,7 @@
 //! Absent: whose slot it is (`route`), and whether the question arrives (`sim`).
 
 use crate::node::Node;
+use crate::node::clients::PauseKind;
 use crate::node::commands::{FEW_REPLICAS, LOADING};
 use crate::node::route::Route;
 use crate::words::Time;
@@ -52,6 +53,14 @@ impl Node {
             return Stance::Refuses(LOADING);
         }
         if self.writes_are_paused(now) { Stance::Holds } else { Stance::Serves }
+    }
+
+    /// Whether it would execute a read of one of its own keys at once.
+    pub(crate) fn serves_reads(&self, now: Time) -> bool {
+        let is_down = self.config.cluster_enabled && !self.cluster.state_ok();
+        (!is_down || self.config.allow_reads_when_down)
+            && !self.is_loading(now)
+            && self.clients.paused(now) != Some(PauseKind::Everything)
     }
 
     /// Whether commands that may write have to wait (CLIENT PAUSE, a shutdown, a manual failover, a slot handover).

@@ -42,6 +42,7 @@ mod inside;
 mod inspect;
 mod join;
 mod kernel;
+pub(crate) mod key_census;
 mod nagle;
 mod network;
 mod new_address;
@@ -91,6 +92,7 @@ use agenda::{Agenda, Appointment, Event, Upcoming};
 use client::PlacedClients;
 use connection::Connections;
 use entry::Trace;
+use history::expected_keys::ExpectedKeys;
 use history::{ClientConnections, History, SurvivalTracker};
 use kernel::Kernels;
 use network::NetworkState;
@@ -181,6 +183,7 @@ pub struct World {
     history: History,
     client_connections: ClientConnections,
     tracker: SurvivalTracker,
+    expected_keys: ExpectedKeys,
 }
 
 /// The RNG streams that belong to the world; containers have the ones after.
@@ -231,6 +234,7 @@ impl World {
             history: History::default(),
             client_connections: ClientConnections::default(),
             tracker: SurvivalTracker::default(),
+            expected_keys: ExpectedKeys::default(),
             spec,
             seed,
         };

@@ -60,6 +60,7 @@ impl World {
         let mut node = Node::boot_with(clock, &server, &disk, read, node_seed, out);
         self.processes += 1;
         node.journal = Journal::new(self.processes);
+        *node.key_changes() = Some(Vec::new());
         let starts_for =
             node.persistence().starts_until().map_or(0, |until| until.micros_since(clock));
         let starts_until = self.now.plus_micros(starts_for);

@@ -276,7 +276,7 @@ impl World {
 
     /// A server's process is gone: what it claimed is still its own.
     pub(in crate::sim) fn leave_claim(&mut self, ix: ContainerIx, process: &ServerProcess) {
-        self.tracker.note_exit(ix, process.node.keyspace());
+        self.track_exit(ix, &process.node);
         if !process.face.slots.is_empty() {
             let claim = (ix, process.face.clone());
             Arc::make_mut(&mut self.departed).insert(process.node.cluster().myself(), claim);

@@ -3,6 +3,7 @@
 //! In Redis: `replicationSetMaster`, `disconnectAllBlockedClients`, `emptyData`, `delKeysInSlot`.
 
 use crate::data::Keyspace;
+use crate::data::internal::KeyspaceExt;
 use crate::node::clients::{Blocked, Clients};
 use crate::node::cluster::{Consequence, DataSide};
 use crate::node::io::{ConnId, Outbox};
@@ -52,7 +53,7 @@ impl DataSide for Others<'_> {
                 self.in_replication(NodeId::ZERO, cx, Replication::stop_replicating)
             }
             Consequence::Flush => {
-                *self.keyspace = Keyspace::default();
+                self.keyspace.replace_contents(Keyspace::default());
                 self.clients.touch_all();
             }
             Consequence::DropKeys(slots) => self.drop_keys(slots, cx.out),

@@ -203,12 +203,14 @@ impl Node {
         let Ok(command) = look_up(self.profile, argv) else { return };
         let Handler::Data(handler) = command.handler else { return };
         self.enforce_maxmemory(now, out);
+        let changes = self.key_changes().take();
         let mut db = Db::new(&mut self.keyspace, now, &mut self.rng, Expired::IsThere, true);
         db.counts_lookups = command.reads_values();
         db.published = self.config.notify_keyspace_events;
         db.rules = self.profile.rules();
         let mut answer = handler(&mut db, argv);
         let effects = db.finish(argv);
+        *self.key_changes() = changes;
         self.track_command(now, (command.name, command.keys), argv, &mut answer);
         self.note_effects(effects, None);
         self.in_clients(now, out, Clients::publish_events);

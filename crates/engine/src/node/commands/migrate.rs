@@ -107,6 +107,7 @@ impl Node {
             return;
         }
         self.journal.push(JournalEvent::KeysMigrated { keys: keys.to_vec() });
+        let changes = self.key_changes().take();
         for key in keys {
             self.keyspace.remove(key);
             self.clients.touch(key);
@@ -114,6 +115,7 @@ impl Node {
                 self.clients.events.push(("del", key.clone()));
             }
         }
+        *self.key_changes() = changes;
         self.in_clients(now, out, Clients::publish_events);
         let words = std::iter::once(Bytes::from("DEL")).chain(keys.iter().cloned());
         self.clients.effects.push(Argv::new(words));

@@ -12,6 +12,7 @@ use crate::data::Answer;
 use crate::data::arguments::{int, is};
 use crate::data::db::Expired;
 use crate::data::dump::estimate_memory;
+use crate::data::internal::KeyspaceExt;
 use crate::data::{KeyPlaces, Keyspace, Refused};
 use crate::internal::limits::MAX_EVICTION_SAMPLES;
 use crate::node::Node;
@@ -135,7 +136,7 @@ impl Node {
 
     /// Takes over a dataset from a file or a master. It may come with its last owner's journal.
     pub(in crate::node) fn replace_keyspace(&mut self, now: Time, keyspace: Keyspace) {
-        self.keyspace = keyspace;
+        self.keyspace.replace_contents(keyspace);
         self.keyspace.stop_journal();
         self.measure_changes(now);
     }

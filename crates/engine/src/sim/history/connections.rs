@@ -5,6 +5,7 @@
 
 use super::record::AttemptId;
 use super::{ClientKind, Response};
+use crate::data::internal::KeyspaceExt;
 use crate::node::io::ConnId;
 use crate::node::journal::JournalEvent;
 use crate::shapes::action::Place;
@@ -140,6 +141,9 @@ impl World {
     /// Takes the journal of a process after one of its rounds.
     #[inline]
     pub(in crate::sim) fn read_journal(&mut self, pid: Pid) {
+        if self.process_mut(pid).is_some_and(|process| process.node.keyspace().has_changes()) {
+            self.read_key_changes(pid);
+        }
         if let Some(process) = self.process_mut(pid)
             && !process.node.journal.events.is_empty()
         {
@@ -149,6 +153,13 @@ impl World {
                 process.node_mut().journal.events = events;
             }
         }
+    }
+
+    fn read_key_changes(&mut self, pid: Pid) -> Option<()> {
+        let changes = self.process_mut(pid)?.node_mut().key_changes().replace(Vec::new())?;
+        self.tracker.follow_owners();
+        changes.into_iter().for_each(|change| self.track_key_change(pid.ix, change));
+        Some(())
     }
 
     fn record_event(&mut self, node: ContainerIx, event: JournalEvent) -> Option<()> {
@@ -175,8 +186,14 @@ impl World {
                     self.track_write(node, attempt);
                 }
             }
-            JournalEvent::KeysMigrated { keys } => self.track_migration(&keys),
-            JournalEvent::SlotsImported { slots, id } => self.track_import(&slots, id),
+            JournalEvent::KeysMigrated { keys } => {
+                keys.iter().for_each(|key| _ = self.expected_keys.mark_moved(self.now, key, node));
+                self.track_migration(&keys);
+            }
+            JournalEvent::SlotsImported { slots, id } => {
+                self.track_imported_keys(node, &slots);
+                self.track_import(&slots, id);
+            }
         }
         Some(())
     }

@@ -27,6 +27,7 @@
 
 mod connections;
 mod downtime;
+pub(crate) mod expected_keys;
 mod key_index;
 mod lookup;
 mod operation;

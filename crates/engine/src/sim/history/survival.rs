@@ -26,6 +26,7 @@ use crate::words::order::Arrange;
 use crate::words::write_id::WriteId;
 use crate::words::{Argv, Slot, SlotSet};
 use bytes::Bytes;
+use std::collections::BTreeMap;
 use std::mem::{replace, take};
 use triomphe::Arc;
 
@@ -51,13 +52,15 @@ pub(in crate::sim) struct SurvivalTracker {
     /// All slots in order.
     owners: Arc<Vec<OwnedRange>>,
     /// The masters that claim a slot which they do not own.
-    stale_masters: Vec<ContainerIx>,
+    pub(super) stale_masters: Vec<ContainerIx>,
     /// The slots with writes that only the target of a migration has.
     migrating: SlotSet,
     /// Those of them whose target is down.
     undecided: SlotSet,
     /// The last dataset of each container's previous process.
     exited: Arc<Vec<(ContainerIx, Keyspace)>>,
+    /// How many keys that process had. One that never had data leaves an earlier dataset in `exited`.
+    pub(in crate::sim) keys_at_exit: Arc<BTreeMap<ContainerIx, u32>>,
     /// The writes to check at the end of this event.
     unchecked: Vec<AttemptId>,
     /// The writes that were lost in this event.
@@ -75,15 +78,22 @@ impl SurvivalTracker {
         (self.is_due, self.knows_owners) = (self.has_writes, false);
     }
 
-    pub(in crate::sim) fn note_exit(&mut self, ix: ContainerIx, dataset: &Keyspace) {
-        if dataset.writes().last().is_some() {
+    pub(super) fn note_exit(&mut self, ix: ContainerIx, dataset: &Keyspace) {
+        Arc::make_mut(&mut self.keys_at_exit).insert(ix, dataset.len() as u32);
+        if dataset.writes().last().is_some() || !dataset.is_empty() {
             let exited = Arc::make_mut(&mut self.exited);
             exited.retain(|(other, _)| *other != ix);
             exited.push((ix, dataset.clone()));
         }
     }
 
-    fn owner(&self, slot: Slot) -> Option<ContainerIx> {
+    /// From the first key on, the owners are known after every event.
+    pub(super) fn follow_owners(&mut self) {
+        self.has_writes = true;
+        self.is_due |= !self.knows_owners;
+    }
+
+    pub(super) fn owner(&self, slot: Slot) -> Option<ContainerIx> {
         let index = self.owners.partition_point(|(_, last, _)| *last < slot);
         self.owners.get(index)?.2.map(|pid| pid.ix)
     }
@@ -108,6 +118,12 @@ impl World {
         self.node(node).is_some_and(|node| {
             operation.applied().any(|applied| node.keyspace().writes().contains(applied.id))
         })
+    }
+
+    /// A server's keys, or without a process the last that it had.
+    pub(in crate::sim) fn last_dataset(&self, ix: ContainerIx) -> Option<&Keyspace> {
+        let exited = || self.tracker.exited.iter().find(|it| it.0 == ix).map(|it| &it.1);
+        self.node(ix).map(Node::keyspace).or_else(exited)
     }
 
     pub(super) fn track_write(&mut self, ix: ContainerIx, attempt: AttemptId) {
@@ -184,6 +200,7 @@ impl World {
     #[cold]
     fn check_changes(&mut self, log: &mut dyn Log) {
         let (slots, writes) = (self.update_owners(), take(&mut self.tracker.unchecked));
+        self.track_new_owners(&slots);
         if !(slots.is_empty() && writes.is_empty()) {
             let mut index = self.take_index();
             for attempt in writes {

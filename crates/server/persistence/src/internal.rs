@@ -1,0 +1,11 @@
+//! What Slotlab's crates share. No part of the API: it can change in any release.
+
+use super::Persistence;
+use crate::context::dataset::Saved;
+use crate::shapes::Config;
+
+/// A running server's append-only file and snapshot. An append-only file in use is left out, since it equals memory.
+pub fn data_files<'a>(persistence: &'a Persistence, config: &Config) -> [Option<&'a Saved>; 2] {
+    let is_in_use = config.appendonly && !persistence.load_failed;
+    [persistence.old_aof.as_ref().filter(|_| !is_in_use), persistence.rdb.as_ref()]
+}
