@@ -2,8 +2,8 @@
 
 import { createRequire } from 'node:module';
 import { readFileSync } from 'node:fs';
-import { check, phone, test } from './harness.mjs';
-import { button, node, nodeIs, panel, press, ready, speed, told } from './learner.mjs';
+import { check, laptop, phone, test } from './harness.mjs';
+import { button, controlTab, more, node, nodeIs, panel, press, ready, speed, told, topic, view } from './learner.mjs';
 import { faults } from './look.mjs';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
@@ -40,15 +40,20 @@ const open = async (opener, options) => {
 test('a screen reader finds its way in every panel and dialog', async ({ open: opener }) => {
   const page = await open(opener);
   const found = await wrong(page, 'first screen');
-  for (const name of ['Files', 'Log', 'Node']) {
+  for (const [name, close] of Object.entries({
+    Files: () => page.locator('#stage').press('['),
+    Log: () => page.locator('.type .ib').click(),
+    Node: () => page.locator('#stage').press(']'),
+  })) {
     await panel(page, name);
     found.push(...await wrong(page, `panel ${name}`));
-    await page.locator('.panels').getByRole('button', { name }).click();
+    await close();
   }
   for (const [name, way] of Object.entries({
-    help: () => page.locator('.top').getByRole('button', { name: /^Help/ }).click(),
+    more: () => page.locator('.to-more').click(),
+    help: () => more(page, 'Help'),
     ledger: () => page.locator('.help .btn').last().click(),
-    share: () => page.locator('.top').getByRole('button', { name: 'Share' }).click(),
+    share: () => more(page, 'Share'),
     embed: () => button(page, 'Embed, or save a picture').click(),
     labs: () => page.locator('#labs').click(),
     node: () => node(page, '7002').click(),
@@ -67,12 +72,60 @@ test('a screen reader finds its way in every topic and view', async ({ open: ope
   const found = [];
   await press(page, '7001', 'k');
   await told(page);
-  for (const name of ['Hosts', 'Slots', 'Beliefs', 'Sequence', 'Requests', 'Show as a table', 'Show as a table', 'Hash a key', 'Build a cluster', 'Create step by step']) {
-    await button(page, name).click();
+  for (const name of ['Hosts', 'Slots', 'Beliefs', 'Sequence', 'Requests', 'Show as a table', 'Show as a table']) {
+    await view(page, name);
     found.push(...await wrong(page, name));
   }
+  await page.locator('.views [aria-haspopup]').click();
+  found.push(...await wrong(page, 'the views menu'));
+  await page.keyboard.press('Escape');
+  for (const name of ['hash', 'build']) {
+    await topic(page, name);
+    found.push(...await wrong(page, name));
+  }
+  await button(page, 'Create step by step').click();
+  found.push(...await wrong(page, 'Create step by step'));
   check(found.length === 0, found.join('\n'));
 });
+
+for (const viewport of [laptop, phone]) {
+  test(`a screen reader finds its way in Keys, Nodes and Failures at ${viewport.width} px`, async ({ open: opener }) => {
+    const page = await open(opener, { viewport, path: '?keys=user:1..300&traffic=hot' });
+    const controls = page.locator('.control-panel');
+    const found = [];
+    const look = async (state, selector) => {
+      await page.locator(selector).first().waitFor();
+      found.push(...await wrong(page, state));
+    };
+    await controls.getByText('Added 300 keys.').waitFor();
+    await page.locator('#find-key').fill('user:46');
+    await page.locator('#add-keys').fill('user:9..1');
+    await look('a found key, traffic and a bad pattern', '.keys-panel:has(.key-card) .panel-error');
+    await button(controls, 'Off').click();
+    await button(controls, 'One big tenant').click();
+    await page.locator('.key-area').press('Enter');
+    await look('a list of keys', '.key-card .chip');
+
+    await controlTab(page, 'nodes');
+    await button(controls, 'Move slots…').click();
+    await page.locator('#move-first').fill('0');
+    await page.locator('#move-last').fill('99');
+    await look('keys per master and the form', '.master-keys .crowded');
+    await button(controls, 'Move').click();
+    await controls.getByText('100 slots moved').waitFor();
+    await look('a finished move', '.move-comparison');
+
+    await controlTab(page, 'failures');
+    await button(controls, 'Fail a node…').click();
+    await button(controls, 'Other…').click();
+    await look('the choice of faults', '.fault-picker select');
+    await button(controls, 'Cut network…').click();
+    await look('cutting the network', '.quick-cuts');
+    await controls.locator('.quick-cuts button').first().click();
+    await look('an active fault', '.active-faults');
+    check(found.length === 0, found.join('\n'));
+  });
+}
 
 test('a screen reader finds its way through a failure', async ({ open: opener }) => {
   const page = await open(opener);
@@ -89,7 +142,7 @@ test('a screen reader finds its way through a failure', async ({ open: opener })
 test('a screen reader finds its way on a phone', async ({ open: opener }) => {
   const page = await open(opener, { viewport: phone, hasTouch: true, isMobile: true });
   const found = await wrong(page, 'first screen');
-  await page.locator('.top .narrow-only').tap();
+  await page.locator('.to-more').tap();
   found.push(...await wrong(page, 'dialog more'));
   await button(page, 'Files').tap();
   found.push(...await wrong(page, 'panel files'));

@@ -1,13 +1,13 @@
-// The application panel and the replay: from Keep writing to the copied setting.
+// The application panel and the replay: from the choice of a library to the copied setting.
 
 import { expect } from '@playwright/test';
 import { patience, screenshot, test } from './harness.mjs';
-import { ready } from './learner.mjs';
+import { more, ready } from './learner.mjs';
 
 test('six steps fix Lettuce, and a reload brings the replay back', async ({ open }) => {
   const page = await open();
   await ready(page);
-  await page.getByRole('button', { name: /^Keep writing/ }).click();
+  await more(page, 'Client settings');
   await page.getByRole('combobox', { name: 'Client library' }).selectOption({ label: 'Lettuce 6.8' });
   await page.getByRole('button', { name: 'Kill 7001' }).click();
   await page.getByRole('combobox', { name: 'RedisURI.timeout' }).selectOption({ label: '1 s' });

@@ -2,14 +2,15 @@
 
 import { readFileSync } from 'node:fs';
 import { becomes, check, needsChromium, phone, screenshot, test } from './harness.mjs';
-import { button, inFocus, node, ready, say, tab } from './learner.mjs';
+import { button, controlTab, inFocus, node, ready, say, tab } from './learner.mjs';
 
 const heading = (page, name) => page.getByRole('heading', { name }).waitFor();
 const planned = (page, name) => page.getByRole('button', { name: `${name}:` });
 
 test('a layout is changed, linked to, created and found again', async ({ open }) => {
   const page = await open();
-  await button(page, 'Build a cluster').click();
+  await controlTab(page, 'nodes');
+  await button(page, 'New…').click();
   await page.getByRole('spinbutton', { name: 'Masters', exact: true }).fill('5');
   await heading(page, '10 nodes on 3 hosts');
   await page.getByRole('spinbutton', { name: 'Replicas per master' }).press('ArrowUp');

@@ -2,6 +2,7 @@
 
 import { read, written } from './hand-in.mjs';
 import { check, needsChromium, phone, test } from './harness.mjs';
+import { more } from './learner.mjs';
 
 const minute = { timeout: 60_000 };
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -101,7 +102,7 @@ test('a class is led through a question by a remote control, and is told nothing
 test('who comes by the link of an exercise types their name at once', async ({ open }) => {
   const file = '---\ntitle: T\nlab: tutorial-6\n---\n\n## T\n\n```check\n- One => promotions == 1\n```\n';
   const teacher = await open();
-  await button(teacher, 'For teachers').click();
+  await more(teacher, 'For teachers');
   await teacher.getByLabel(/^Hand-ins/).fill(file);
   await button(teacher, 'Add').click();
   const page = await open({ path: await teacher.getByLabel('Link to hand out').inputValue() });

@@ -4,7 +4,7 @@ import { becomes, check, needsChromium, phone, screenshot, test } from './harnes
 
 const prompt = '#cli';
 const focused = (page) => page.evaluate(() => document.activeElement?.id);
-const shown = (page) => page.locator('.con').innerText();
+const shown = (page) => page.locator('.panel-con').innerText();
 
 async function say(page, line) {
   await page.locator(prompt).fill(line);
@@ -40,6 +40,7 @@ test('a long answer opens the panel, which can be made as high as one likes', as
   const panel = page.locator('.panel-con');
   await panel.waitFor();
   const height = async () => (await panel.boundingBox()).height;
+  await page.locator('.splitter').press('Home');
   const before = await height();
   const edge = await page.locator('.splitter').boundingBox();
   await page.mouse.move(edge.x + 100, edge.y + 5);
@@ -71,10 +72,9 @@ test('a thousand lines scroll, and stay where one reads until one types again', 
   await page.locator('.to-end').waitFor();
   const count = () => page.locator('.con .l').count();
   const before = await count();
-  await page.locator('.write-tool').click();
+  await page.getByRole('button', { name: 'Sessions' }).click();
   await page.waitForFunction((before) => document.querySelectorAll('.con .l').length > before, before);
   check(await body.evaluate((node) => node.scrollTop) === 400, 'the reader was moved');
-  await page.locator('.write-tool').click();
   await page.locator('#cli').press('Control+c');
   await say(page, 'ping');
   await page.locator('.to-end').waitFor({ state: 'detached' });
@@ -85,6 +85,7 @@ test('a thousand lines scroll, and stay where one reads until one types again', 
 
 test('on a phone the letters are large enough not to zoom, and keys that are missing are there', async ({ open }) => {
   const page = await open({ viewport: phone, hasTouch: true, isMobile: true });
+  await page.locator('.type .ib').tap();
   await page.locator(prompt).tap();
   const size = await page.locator(prompt).evaluate((node) => getComputedStyle(node).fontSize);
   check(parseFloat(size) >= 16, size);
@@ -133,8 +134,8 @@ test('past a node that is down one goes after the prompt, and nothing is asked a
 test('on a phone every node is one tap away in the panel of nodes', async ({ open }) => {
   const page = await open({ viewport: phone, hasTouch: true, isMobile: true });
   await page.locator('[data-node="7001"]').waitFor({ state: 'attached' });
-  await page.locator('.top .narrow-only').tap();
-  await page.getByRole('button', { name: 'Node', exact: true }).tap();
+  await page.locator('.to-more').tap();
+  await page.getByRole('button', { name: 'Node details', exact: true }).tap();
   const nodes = page.locator('.nodes button');
   check(await nodes.count() === 6, `${await nodes.count()} nodes are listed`);
   await nodes.nth(3).tap();

@@ -10,7 +10,7 @@ import { bePatient } from './patient.mjs';
 
 const expect = strictExpect.configure({ timeout: patience });
 const laptop = { width: 1280, height: 720 };
-const firstVisit = { pace: null, allTools: false };
+const firstVisit = { pace: null, returning: false };
 const file = readFileSync(new URL('../../www/lessons/en/course.md', import.meta.url), 'utf8');
 /** Every step as it is in the address: `4.2`. */
 const steps = file.match(/^steps:.*/gm).flatMap((line, chapter) => line.split(',').map((_, step) => `${chapter + 1}.${step + 1}`));

@@ -2,7 +2,7 @@
 
 import { expect as baseExpect } from '@playwright/test';
 import { patience, screenshot, test } from './harness.mjs';
-import { button } from './learner.mjs';
+import { button, more } from './learner.mjs';
 import { embedScript, html, project, serve } from './site.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
@@ -78,7 +78,7 @@ test("Share's element passes every option of the screen to its frame", async ({ 
     ['topic=what-if&seeds=1&max-downtime=3&conf=appendonly+yes%0Ahz+20', '.what-if'],
   ]) {
     const author = await open({ path: `?${query}` });
-    await button(author, 'Share').click();
+    await more(author, 'Share');
     await button(author, 'Embed, or save a picture').click();
     await started(author.frameLocator('iframe'), selector);
     await expect.poll(() => cutOff(author.frameLocator('iframe'))).toEqual([]);

@@ -3,14 +3,14 @@
 import { readFileSync } from 'node:fs';
 import { article } from './elsewhere.mjs';
 import { check, needsChromium, screenshot, test } from './harness.mjs';
-import { button, nodeIs, press, speed } from './learner.mjs';
+import { button, more, nodeIs, press, speed } from './learner.mjs';
 
 async function afterAFailover(open) {
   const page = await open();
   await speed(page, '5×');
   await press(page, '7001', 'k');
   await nodeIs(page, '7004', 'master');
-  await button(page, 'Share').click();
+  await more(page, 'Share');
   await button(page, 'Embed, or save a picture').click();
   return page;
 }

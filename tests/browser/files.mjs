@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { check, needsChromium, test } from './harness.mjs';
+import { more, panel } from './learner.mjs';
 
 const PROJECT = fileURLToPath(new URL('../testdata/projects/nested-confs', import.meta.url));
 const nodes = (page, count) =>
@@ -31,7 +32,7 @@ test('a folder that is dropped is a project, whatever else lies in it', async ({
   await nodes(page, 6);
   await drag(page, [folder]);
   await page.locator('[data-node="7101"]').waitFor({ state: 'attached' });
-  await page.getByRole('button', { name: 'Files', exact: true }).click();
+  await panel(page, 'Files');
   const found = await paths(page);
   check(found.includes('etc/redis/zeta.conf') && found.length === 8, `the project has ${found}`);
 });
@@ -40,7 +41,7 @@ test('a lab leaves as a zip, with the run as text and as a picture, and comes ba
   needsChromium('downloads');
   const page = await open();
   await nodes(page, 6);
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await more(page, 'Share');
   const [given] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Download the project (zip)' }).click(),
@@ -55,7 +56,7 @@ test('a lab leaves as a zip, with the run as text and as a picture, and comes ba
   await page.getByText('Copied, to paste into an issue').waitFor();
   await page.keyboard.press('Escape');
   await drag(page, [zip]);
-  await page.getByRole('button', { name: 'Files', exact: true }).click();
+  await panel(page, 'Files');
   await page.locator('.files [role=tab]', { hasText: 'transcript.md' }).waitFor();
 });
 
@@ -72,7 +73,7 @@ test('a file from Korean Windows is read, and one that is no text is named', asy
   await drag(page, [folder]);
   await page.getByRole('alert').filter({ hasText: /1 file was skipped: .*dump\.rdb \(not a text file\)/ }).waitFor();
   await nodes(page, 1);
-  await page.getByRole('button', { name: 'Files', exact: true }).click();
+  await panel(page, 'Files');
   await page.locator('.files [role=tab]', { hasText: 'notes.conf' }).click();
   await page.waitForFunction(() => document.querySelector('.ed textarea').value === '# 김똠');
 });
@@ -80,7 +81,7 @@ test('a file from Korean Windows is read, and one that is no text is named', asy
 test('all of a thousand chosen files are read, and a download has its own media type', async ({ open }) => {
   const page = await open();
   await nodes(page, 6);
-  await page.getByRole('button', { name: 'Files', exact: true }).click();
+  await panel(page, 'Files');
   const file = (_, nth) => ({ name: `${nth}.bin`, mimeType: 'application/octet-stream', buffer: Buffer.from([0, 1, 2]) });
   await page.locator('input[type=file][multiple]').setInputFiles(Array.from({ length: 1000 }, file));
   await page.getByRole('alert').filter({ hasText: '1000 files were skipped' }).waitFor();

@@ -1,6 +1,7 @@
 // Words on the stage as the browser draws them: view/width.rs guesses how wide they are before.
 
 import { check, desktop, phone, screenshot, test } from './harness.mjs';
+import { button, controlTab, press, speed, told } from './learner.mjs';
 import { inMatrix } from './matrix.mjs';
 
 /** Every pair of words that touch, every word on a node, and every word that is cut, as they are drawn. */
@@ -55,6 +56,37 @@ for (const [name, viewport] of Object.entries({
         check(found.length === 0, found.join('\n'));
       }
       await screenshot(page, `stage-${name}-${locale}`);
+    });
+
+    test(`labels of keys and traffic cover nothing: ${name}, ${locale}`, async ({ open }) => {
+      const page = await open({ viewport, locale, path: '?keys=user:1..10' });
+      const found = [];
+      const look = async (state, shown) => {
+        await page.locator(shown).first().waitFor({ state: 'attached' });
+        found.push(...(await page.evaluate(faults)).map((fault) => `${state}: ${fault}`));
+        await screenshot(page, `stage-${state}-${name}-${locale}`);
+      };
+      const total = (count) => `.key-area[aria-label*="${count}"]`;
+      const add = async (pattern) => {
+        await page.locator('#add-keys').fill(pattern);
+        await page.locator('#add-keys').press('Enter');
+      };
+      await look('names', total('10'));
+      await add('user:11..300 {shop}:1..40');
+      await look('spike', total('340'));
+      await button(page, /One hot key|핫 키 하나/).click();
+      await page.getByRole('switch').click();
+      await look('traffic', '.stage-svg text:has-text("%")');
+      await press(page, '7001', 'k');
+      await look('unavailable', '.key-dots.unavailable');
+      await speed(page, '5×');
+      await told(page);
+      await look('recovered', '[data-node="7004"].master');
+      await speed(page, '1×');
+      await controlTab(page, 'keys');
+      await add('item:1..3000');
+      await look('bars', total('3,340'));
+      check(found.length === 0, found.join('\n'));
     });
   }
 }

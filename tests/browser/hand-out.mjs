@@ -2,11 +2,11 @@
 
 import { expect } from '@playwright/test';
 import { test } from './harness.mjs';
-import { button } from './learner.mjs';
+import { button, more } from './learner.mjs';
 
 async function teacher(open) {
   const page = await open();
-  await button(page, 'For teachers').click();
+  await more(page, 'For teachers');
   return page;
 }
 
@@ -26,7 +26,7 @@ test('a lesson is copied and edited, and a disabled Save says why', async ({ ope
   await expect(editor).toHaveCount(0);
   await page.reload();
   await page.locator('#first').waitFor({ state: 'detached' });
-  await button(page, 'For teachers').click();
+  await more(page, 'For teachers');
   await expect(editor).toHaveValue(/title: Mine/);
   await button(page, 'Save and regrade').click();
   await expect(page.locator('.desk-top option:checked')).toHaveText('Mine');

@@ -1,13 +1,14 @@
 // The topic "Hash a key": the steps, the address, and the key list.
 
 import { becomes, check, needsChromium, phone, screenshot, test } from './harness.mjs';
+import { controlTab, panel } from './learner.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const slot = (page, number) => page.locator('#hash-slot', { hasText: new RegExp(`^${number}$`) }).waitFor();
 
 test('a key is hashed as it is typed, and the address brings it back', async ({ open }) => {
   const page = await open();
-  await button(page, 'Hash a key').click();
+  await button(page, 'Hashing steps').click();
   await slot(page, 14710);
   await page.getByLabel('Key 1', { exact: true }).fill('');
   await page.keyboard.type('foo{bar}&');
@@ -21,8 +22,8 @@ test('a key is hashed as it is typed, and the address brings it back', async ({ 
   await button(page, 'Compare with another key').click();
   await page.keyboard.type('foo');
   await page.getByText('fails with CROSSSLOT').waitFor();
-  await button(page, 'Fail over').click();
-  await becomes(() => !page.url().includes('topic'));
+  await controlTab(page, 'keys');
+  check(await becomes(() => !page.url().includes('topic')), page.url());
 });
 
 test('a list of keys shows its distribution and is written to the cluster', async ({ open }) => {
@@ -36,9 +37,9 @@ test('a list of keys shows its distribution and is written to the cluster', asyn
   const buffer = Buffer.from('\ufeff1) "foo"\r\n2) "bar"\r\n', 'utf16le');
   await page.locator('.key-list input[type=file]').setInputFiles({ name: 'keys.txt', mimeType: 'text/plain', buffer });
   await button(page, 'Write 2 keys to the cluster').click();
-  await button(page, 'Node').click();
+  await panel(page, 'Node');
   await page.locator('.nodes button', { hasText: '7001' }).first().click();
-  await page.getByRole('tab', { name: /^Keys/ }).click();
+  await page.locator('.insp').getByRole('tab', { name: /^Keys/ }).click();
   await page.locator('.insp .keys button', { hasText: 'bar' }).click();
   await button(page, 'Show how it is hashed').click();
   await slot(page, 5061);
@@ -60,5 +61,5 @@ test('on a phone in Korean the steps and the list fit the width', async ({ open 
 test('an embedded page opens on the key that its article names', async ({ open }) => {
   const page = await open({ path: '?embed&topic=hash&key=foo' });
   await slot(page, 12182);
-  check(await page.locator('.topics').count() === 0, 'the article chooses the topic');
+  check(await page.locator('.control-bar').count() === 0, 'the article chooses the topic');
 });

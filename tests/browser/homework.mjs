@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { expect as strictExpect } from '@playwright/test';
 import { patience, phone, screenshot, test } from './harness.mjs';
-import { button } from './learner.mjs';
+import { button, more } from './learner.mjs';
 
 /** @typedef {import('@playwright/test').Page} Page */
 /** @typedef {{ answers: string[], command: string }} Work */
@@ -67,7 +67,7 @@ async function expectUsable(page, selector, name) {
 
 /** @type {(teacher: Page) => Promise<string>} */
 async function handOut(teacher) {
-  await button(teacher, 'For teachers').click();
+  await more(teacher, 'For teachers');
   await teacher.locator('.desk-top input[type=file]').setInputFiles(roster);
   await expect(teacher.locator('.scores tbody tr')).toHaveCount(5);
   await teacher.getByText('Several exercises').click();

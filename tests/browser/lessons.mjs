@@ -2,7 +2,7 @@
 
 import { readFileSync, readdirSync } from 'node:fs';
 import { check, needsChromium, phone, test } from './harness.mjs';
-import { button, leave, node, nodeIs, press, say } from './learner.mjs';
+import { button, leave, more, node, nodeIs, press, say } from './learner.mjs';
 import { MAX_CONTROLS, controls, fromMore, outOfView, skipToResult } from './lesson-screen.mjs';
 
 const minute = { timeout: 60_000 };
@@ -83,8 +83,7 @@ test('whoever practises answers by keyboard, reads why, and is asked anew', asyn
 test('on a phone a lesson shows the cluster and the question', async ({ open: visit }) => {
   const page = await visit({ viewport: phone, locale: 'ko-KR' });
   await page.locator('[data-node="7001"]').waitFor({ state: 'attached', ...minute });
-  await page.locator('.narrow-only').first().click();
-  await page.getByRole('button', { name: '학습' }).click();
+  await more(page, '학습');
   await page.locator('.lesson-card', { hasText: '마스터 둘이 동시에 꺼지면' }).first().click();
   await page.getByRole('radio').first().waitFor({ state: 'attached', ...minute });
   const wide = await page.evaluate(() => document.querySelector('.lesson-text').scrollWidth - innerWidth);
@@ -209,7 +208,7 @@ test('a command in a sentence is finished at the prompt', async ({ open: visit }
   const command = 'redis-cli --cluster call 127.0.0.1:7001 config set cluster-node-timeout';
   const file = ['---', 'title: T', '---', '## T', `Use \`${command}\`.`, '', '```check', '- Short => node_timeout < 2 s', '```', ''];
   const teacher = await visit();
-  await button(teacher, 'For teachers').click();
+  await more(teacher, 'For teachers');
   await teacher.getByLabel(/^Hand-ins/).fill(file.join('\n'));
   await button(teacher, 'Add').click();
   const page = await visit({ path: await teacher.getByLabel('Link to hand out').inputValue() });

@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { check, needsChromium, test } from './harness.mjs';
-import { button, panel, ready } from './learner.mjs';
+import { button, more, panel, ready } from './learner.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -38,7 +38,7 @@ async function started(page) {
  */
 async function choose(page, path) {
   await started(page);
-  await page.locator('.top').getByRole('button', { name: /Share/ }).click();
+  await more(page, 'Share');
   await page.locator('.share input[type=file]').setInputFiles(file(path));
 }
 
@@ -89,7 +89,7 @@ test('a released hand-in is listed, with markup in its name as text', async ({ o
   needsChromium('to fill in a long text at once');
   const page = await open();
   await started(page);
-  await button(page, 'For teachers').click();
+  await more(page, 'For teachers');
   await page.getByLabel(/^Hand-ins/).fill(text('released/741d0831/handin-crossslot-long.txt'));
   await button(page, 'Add').click();
   await page.locator('.desk tbody tr', { hasText: '<b>Kim</b>' }).first().waitFor();

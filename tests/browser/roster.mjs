@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect as strictExpect } from '@playwright/test';
 import { desktop, patience, phone, screenshot, test } from './harness.mjs';
+import { more } from './learner.mjs';
 
 const expect = strictExpect.configure({ timeout: patience });
 /** @type {(path: string) => string} */
@@ -12,7 +13,7 @@ const file = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url));
 for (const viewport of [desktop, phone]) {
   test(`a roster is previewed, corrected and saved with scores at ${viewport.width} pixels`, async ({ open }) => {
     const page = await open();
-    await page.getByRole('button', { name: 'For teachers' }).click();
+    await more(page, 'For teachers');
     await page.setViewportSize(viewport);
     const collect = page.locator('.desk-top input[type=file]');
     const firstStudent = page.getByRole('table', { name: 'Preview' }).locator('tbody tr').first();
@@ -47,7 +48,7 @@ test('the workbook reader is downloaded only when a workbook is chosen, and a fa
   const requested = [];
   const prepare = (context) => context.on('request', (it) => it.url().includes('pkg/workbook') && requested.push(it.url()));
   const page = await open({ prepare });
-  await page.getByRole('button', { name: 'For teachers' }).click();
+  await more(page, 'For teachers');
   await page.locator('.desk-top input[type=file]').setInputFiles(file('page/rosters/moodle.csv'));
   const preview = page.getByRole('table', { name: 'Preview' });
   await expect(preview).toContainText('Alpha One');

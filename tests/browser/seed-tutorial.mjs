@@ -41,13 +41,13 @@ test('the files and commands of the tutorial give its cluster', async ({ open })
 
   await paste(page, '$ sleep 5\n$ docker logs redis_cluster_entry | \\\n    grep -E "Master|covered"\nMaster[0] -> ...\n');
   await page.waitForFunction(() => document.querySelector('.con').innerText.includes('[OK] All 16384 slots covered.'));
-  const shown = await page.locator('.con').innerText();
+  const shown = await page.locator('.con').first().innerText();
   check(shown.includes('Master[2] -> Slots 10923 - 16383'), `the console shows ${shown}`);
   await say(page, 'docker exec redis-master-1 redis-cli -p 7001 cluster nodes | grep -c slave | sed "s/$/ replicas/"', '3 replicas');
 });
 
 test('the tutorial can be followed on a phone in Korean, with its one conf file', async ({ open }) => {
-  const page = await open({ viewport: phone, locale: 'ko-KR', hasTouch: true, allTools: false });
+  const page = await open({ viewport: phone, locale: 'ko-KR', hasTouch: true, returning: false });
   let step = 0;
   const tap = async (name) => {
     const next = page.getByRole('button', { name }).locator('visible=true').first();

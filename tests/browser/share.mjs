@@ -4,11 +4,10 @@ import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { becomes, check, desktop, needsChromium, phone, screenshot, test } from './harness.mjs';
-import { button, clock, inFocus, nodeIs, panel, press, ready, say, tab } from './learner.mjs';
+import { button, clock, inFocus, more, nodeIs, panel, press, ready, say, tab } from './learner.mjs';
 import { onPath } from './programs.mjs';
 
 const field = (page) => page.getByLabel('Link to this moment');
-const share = (page) => page.locator('.top').getByRole('button', { name: /Share|공유/ });
 const exact = async (page) => {
   await page.locator('.guest summary').click();
   await page.getByText('This is the recorded moment, bit for bit.').waitFor();
@@ -22,7 +21,7 @@ async function facts(page) {
 
 /** The link in the dialog, without the address of the page. */
 async function link(page) {
-  await share(page).click();
+  await more(page, 'Share');
   const whole = await field(page).inputValue();
   return whole.slice(whole.indexOf('#'));
 }
@@ -103,14 +102,14 @@ test('a link that was cut off says so, and the page goes on', async ({ open }) =
 test('the dialog fits a phone, in both languages, and gives the focus back', async ({ open }) => {
   const page = await open({ viewport: phone, locale: 'ko-KR' });
   await ready(page);
-  for (const [lang, title, other] of [['ko', '이 순간 공유하기', 'English'], ['en', 'Share this moment', '한국어']]) {
-    const more = page.locator('.top .narrow-only');
+  for (const [lang, title, other] of [['ko', '공유', 'English'], ['en', 'Share', '한국어']]) {
+    const more = page.locator('.to-more');
     await more.click();
     await button(page, title).click();
     await page.locator('.share').waitFor();
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     check(wide <= 0, `the page is ${wide} px wider than the window`);
-    await screenshot(page, `share-dialog-${lang}-390x844`);
+    await screenshot(page, `share-dialog-${lang}-390x664`);
     await page.keyboard.press('Escape');
     await page.locator('.share').waitFor({ state: 'detached' });
     check(await inFocus(more), 'the focus is not back where it was');
@@ -128,7 +127,7 @@ test('a run can be kept as a file, and opened or dropped on the page again', asy
   await page.locator('.telling').waitFor();
   await page.locator('.transport .play').click();
   const before = await clock(page);
-  await share(page).click();
+  await more(page, 'Share');
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     button(page, 'Download as a file').click(),
@@ -139,7 +138,7 @@ test('a run can be kept as a file, and opened or dropped on the page again', asy
 
   const other = await open();
   await ready(other);
-  await share(other).click();
+  await more(other, 'Share');
   await other.locator('.share input[type=file]').setInputFiles(path);
   await nodeIs(other, '7002', 'off');
   check(await clock(other) === before, `${await clock(other)} is not ${before}`);

@@ -1,4 +1,4 @@
-// The server version: the control in the top bar, and the embed attribute.
+// The server version: the control under More, and the embed attribute.
 
 import { expect } from '@playwright/test';
 import { phone, screenshot, test } from './harness.mjs';
@@ -8,6 +8,7 @@ import { embedScript, html, serve } from './site.mjs';
 test('a phone switches the lab to Valkey, and has it after a reload', async ({ open }) => {
   const page = await open({ viewport: phone, hasTouch: true });
   await ready(page);
+  await page.locator('.to-more').tap();
   const control = page.getByRole('combobox', { name: 'Server version' });
   await expect(control.locator('option:checked')).toHaveText('Redis 7.0');
   await control.selectOption({ label: 'Valkey 9.1' });
@@ -15,6 +16,7 @@ test('a phone switches the lab to Valkey, and has it after a reload', async ({ o
   await screenshot(page, 'versions-phone');
   await page.reload();
   await ready(page);
+  await page.locator('.to-more').tap();
   await expect(control.locator('option:checked')).toHaveText('Valkey 9.1');
   await expect(control).toBeInViewport({ ratio: 1 });
 });
