@@ -2,3 +2,19 @@
 
 pub use crate::app::view::{View, of as view};
 pub use crate::backend::{Backend, Gauges};
+
+use crate::app::Session;
+use crate::protocol::internal::Message;
+
+/// Handles any message, as `Session::update` does a released one.
+pub fn dispatch(session: &mut Session, message: Message) {
+    session.dispatch(message);
+}
+
+use crate::app::sharing::view::animation::{self, Look, Reel};
+use crate::protocol::internal::data::DataView;
+
+/// The shots of a recording's picture, and the keys in each. An error is a sentence.
+pub fn reel(recording: &str, look: Look) -> Result<(Reel, Vec<DataView>), String> {
+    animation::with_data(recording, look)
+}

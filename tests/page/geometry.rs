@@ -271,7 +271,7 @@ fn texts(stage: &Stage) -> Vec<(String, Vec<Area>)> {
 }
 
 /// Everything that is wrong with a stage.
-fn faults(stage: &Stage) -> Vec<String> {
+pub(crate) fn faults(stage: &Stage) -> Vec<String> {
     let mut faults = Vec::new();
     let texts = texts(stage);
     for (nth, (text, areas)) in texts.iter().enumerate() {
@@ -288,18 +288,6 @@ fn faults(stage: &Stage) -> Vec<String> {
                     faults.push(format!("`{text}` covers `{other}`"));
                 }
             }
-        }
-    }
-    for (nth, tool) in stage.tools.iter().enumerate() {
-        let Area { x, y, width, height } = tool.area;
-        if x < 0.0 || y < 0.0 || stage.width < x + width || stage.height < y + height {
-            faults.push(format!("`{}` is cut by the edge: {:?}", tool.says, tool.area));
-        }
-        for disc in stage.discs.iter().filter(|disc| tool.area.distance(disc.at) < disc.radius) {
-            faults.push(format!("`{}` covers {}", tool.says, disc.name));
-        }
-        if stage.tools[..nth].iter().any(|other| other.area.meets(&tool.area)) {
-            faults.push(format!("`{}` covers another tool", tool.says));
         }
     }
     for (nth, disc) in stage.discs.iter().enumerate() {

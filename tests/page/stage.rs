@@ -73,7 +73,8 @@ fn places(stage: &Stage) -> Vec<(ContainerIx, Point)> {
 }
 
 fn is_on_ring(stage: &Stage, name: &str) -> bool {
-    (disc(stage, name).at.distance(stage.ring.center) - stage.ring.radius).abs() < 1.0
+    let disc = disc(stage, name);
+    (disc.at.distance(stage.ring.center) - stage.ring.radius).abs() < disc.radius
 }
 
 fn says(stage: &Stage, words: &str) -> bool {
@@ -91,9 +92,7 @@ fn masters_sit_on_their_slots_in_a_cluster_that_was_made_in_the_console() {
     seek(&mut session, 20);
     let stage = stage(&session);
     for (name, hue_of) in [("node-6", "sh-a"), ("node-4", "sh-b"), ("node-2", "sh-c")] {
-        let disc = disc(&stage, name);
-        let off = disc.at.distance(stage.ring.center) - stage.ring.radius;
-        assert!(off.abs() < 1.0, "{name} is {off} px off the ring");
+        assert!(is_on_ring(&stage, name), "{name} is off the ring");
         assert_eq!(hue(&stage, name), hue_of);
     }
     for name in ["node-1", "node-3", "node-5"] {
@@ -250,9 +249,9 @@ fn a_key_stays_on_the_ring_when_all_who_had_it_are_down() {
         let ix = server(&session, node);
         session.update(Msg::Act(Action::KillProcess(ix)));
         seek(&mut session, until);
-        let keys = stage(&session).keys;
+        let keys = slotlab::internal::page::view(&session).data.ring.expect("a ring").dots;
         assert_eq!(keys.len(), 1, "after {until} s");
-        assert_eq!(keys[0].name, "user:1");
+        assert_eq!(keys[0].key, b"user:1");
     }
 }
 
@@ -270,7 +269,7 @@ fn the_first_steps_are_there_only_while_they_are_true() {
     seek(&mut session, 32);
     let view = view::of(&session);
     assert!(view.steps.is_none());
-    assert!(view.stage.keys.is_empty(), "a refused write is not on the ring");
+    assert!(!says(&view.stage, "score"), "a refused write is not on the ring");
 }
 
 /// The page may not have been drawn anew between two keys: what a key means is decided when it comes.
@@ -301,7 +300,7 @@ fn many_keys_are_a_written_key_too() {
     seek(&mut session, 16);
     let steps = view::of(&session).steps.expect("the first steps");
     assert_eq!(steps.steps[0].stands, view::steps::StepStatus::Done);
-    assert!(steps.says.to_text().contains("score:1"), "{}", steps.says.to_text());
+    assert!(steps.says.to_text().contains("7001 holds"), "{}", steps.says.to_text());
 }
 
 #[test]

@@ -187,11 +187,8 @@ fn every_key_that_a_command_wrote_is_on_the_ring() {
         session.update(Msg::Say(line.into()));
         wait(&mut session, 1);
     }
-    let names: Vec<String> =
-        view::of(&session).stage.keys.into_iter().map(|key| key.name).collect();
-    assert_eq!(
-        names,
-        ["{a}1", "my key", "{a}2"],
-        "the last one that was named is first; MSETNX wrote none"
-    );
+    let dots = slotlab::internal::page::view(&session).data.ring.expect("a ring").dots;
+    let mut names: Vec<_> = dots.iter().map(|dot| String::from_utf8_lossy(&dot.key)).collect();
+    names.sort();
+    assert_eq!(names, ["my key", "{a}1", "{a}2"], "MSETNX wrote none");
 }

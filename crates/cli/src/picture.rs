@@ -4,7 +4,7 @@ use crate::record::read_text;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Options, Tree, fontdb};
 use slotlab::timeline::link::MARK;
-use slotlab::view::reel::{self, Look};
+use slotlab::view::reel::Look;
 use slotlab_ui::still::{self, PictureFormat, SIZE};
 use std::io::{IsTerminal, Write, stdout};
 use std::path::Path;
@@ -18,7 +18,8 @@ pub(crate) fn write(path: &Path, look: Look, format: PictureFormat) -> Result<()
         Some(link) => link.to_owned(),
         None => read_text(path).map_err(|error| format!("{}: {error}", path.display()))?,
     };
-    let print = still::print(&reel::of(&text, look)?);
+    let (reel, data) = slotlab::internal::page::reel(&text, look)?;
+    let print = still::internal::print(&reel, &data);
     let bytes = match format {
         PictureFormat::Svg => print.svg().into_bytes(),
         PictureFormat::Png => {

@@ -56,3 +56,16 @@ fn what_cannot_be_drawn_is_said() {
     assert!(why.is_err_and(|why| why.contains("nothing failed")));
     assert!(picture("#run=1.AAAA", Look::default()).is_err());
 }
+
+#[test]
+fn a_picture_shows_the_keys_and_their_states() {
+    let look = Look { moves: true, ..Look::default() };
+    let (reel, data) = slotlab::internal::page::reel(&link(true), look).expect("it opens");
+    let drawn = still::internal::print(&reel, &data).svg();
+    for part in
+        ["key-dots served", "key-dots unavailable", ">1 unavailable<", ">score<", ".sh-a.key-mark{"]
+    {
+        assert!(drawn.contains(part), "no {part}");
+    }
+    assert!(!drawn.contains("key-area") && !drawn.contains("var("));
+}

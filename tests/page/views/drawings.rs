@@ -68,19 +68,6 @@ fn a_request_for_a_vote_is_captioned_as_a_request() {
 }
 
 #[test]
-fn gossip_is_named_after_the_first_write() {
-    let mut tab = Tab::new();
-    tab.say("set score 42");
-    tab.session.playback.playing = true;
-    for size in SIZES {
-        tab.session.page.stage = size;
-        assert_has(&tab.labels().join("\n"), "gossip");
-    }
-    tab.session.playback.playing = false;
-    assert!(!tab.labels().join("\n").contains("gossip"), "a paused ring has no lines");
-}
-
-#[test]
 fn a_promoted_replica_is_called_new_for_a_minute() {
     let mut tab = Tab::new();
     tab.session.page.stage = SIZES[0];

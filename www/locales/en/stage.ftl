@@ -2,8 +2,6 @@
 
 ring-title = 16,384 slots
 ring-says = every key hashes to one
-ring-gossip = Faint lines: gossip
-    .says = PINGs carry no keys
 arc-served = { $first }–{ $last }
 arc-silent = { $first }–{ $last } no reply
 arc-held = { $first }–{ $last } writes paused

@@ -2,8 +2,6 @@
 
 ring-title = 슬롯 16,384개
 ring-says = 모든 키는 그중 하나로 해시됩니다
-ring-gossip = 옅은 선: 가십
-    .says = 키는 전달하지 않습니다
 arc-served = { $first }–{ $last }
 arc-silent = { $first }–{ $last } 응답 없음
 arc-held = { $first }–{ $last } 쓰기 대기

@@ -79,6 +79,13 @@ fn lines() -> Vec<(&'static str, Html)> {
             },
         ),
         ("legend-key", html! { <>{ arc("") }<path class="keytick" d="M0-9V7" /></> }),
+        ("data-legend-key", html! { <circle class="key-mark served sh-a" r="4" /> }),
+        (
+            "data-legend-moved",
+            html! { <path class="key-mark moved sh-a" d="M-5 0 0-5 5 0 0 5z" /> },
+        ),
+        ("data-legend-unavailable", html! { <circle class="key-mark unavailable sh-a" r="4" /> }),
+        ("data-legend-lost", html! { <path class="key-mark lost sh-a" d="M-4-4 4 4M4-4-4 4" /> }),
         ("legend-copies", html! { <path class="rails" d="M-16-2.5H16M-16 2.5H16" /> }),
         (
             "legend-copies-not",

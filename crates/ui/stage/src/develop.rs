@@ -2,11 +2,11 @@
 //! between two, so that it goes on answering.
 
 use crate::shared::Shared;
-use crate::stage::StageView;
-use crate::still::{self, PictureFormat, Print};
+use crate::still::{self, PictureFormat, Print, ShotView};
 use crate::{carry, picture};
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
+use slotlab_protocol::internal::data::DataView;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::article::PICTURE;
 use slotlab_protocol::view::reel::Reel;
@@ -32,6 +32,7 @@ pub(super) fn use_darkroom(
     on_msg: &Callback<Msg>,
 ) -> (Callback<(PictureFormat, bool)>, Developing) {
     let state = use_state_eq(|| Developing::Nothing);
+    let data = use_context::<Shared<Vec<DataView>>>().unwrap_or_default();
     let wanted = use_mut_ref(|| None::<PictureFormat>);
     {
         let (wanted, state) = (wanted.clone(), state.setter());
@@ -39,7 +40,7 @@ pub(super) fn use_darkroom(
             let (Some(format), reel) = (wanted.take(), reel.clone()) else { return };
             spawn_local(async move {
                 let tell = |done| state.set(Developing::Busy(done));
-                let saved = save((*reel).as_ref(), format, tell).await;
+                let saved = save((*reel).as_ref(), &data, format, tell).await;
                 state.set(saved.map_or(Developing::Failed, Developing::Saved));
             });
         });
@@ -56,15 +57,20 @@ pub(super) fn use_darkroom(
 }
 
 /// The name of the file that the learner got.
-async fn save(reel: Option<&Reel>, format: PictureFormat, tell: impl Fn(usize)) -> Option<String> {
+async fn save(
+    reel: Option<&Reel>,
+    data: &[DataView],
+    format: PictureFormat,
+    tell: impl Fn(usize),
+) -> Option<String> {
     let reel = reel?;
     // Most of a GIF's time goes into its pixels.
     let drawing = if format == PictureFormat::Gif { 20 } else { 100 };
     let mut print = Print::new(reel.look.theme);
     let unseen = web_sys::window()?.document()?.create_element("div").ok()?;
     for (nth, shot) in reel.shots.iter().enumerate() {
-        let props = still::props(reel, shot);
-        let drawn = yew::Renderer::<StageView>::with_root_and_props(unseen.clone(), props).render();
+        let props = still::props(reel, shot, data.get(nth));
+        let drawn = yew::Renderer::<ShotView>::with_root_and_props(unseen.clone(), props).render();
         breathe().await;
         print.add(shot, &unseen.inner_html());
         drawn.destroy();

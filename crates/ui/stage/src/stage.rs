@@ -1,14 +1,14 @@
 //! The stage: the ring, its nodes, the client and the packets between them.
 
+use crate::data::{KeyLabels, KeyLayer};
 use crate::disc::DiscView;
-use crate::hand::{Carried, SlotCard, use_hands};
+use crate::hand::{Carried, ReplicaHint, ReplicaTargets, SlotCard, use_hands};
 use crate::label::label;
 use crate::packet_menu::PacketMenu;
 use crate::packets::{PacketShapes, PacketWays};
 use crate::partition::LineLayer;
 use crate::pointed::{Explained, Pointed, Pointing, use_tip};
 use crate::shared::Shared;
-use crate::tools::StageTool;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::Lang;
 use slotlab_protocol::view::client::ClientSign;
@@ -68,15 +68,14 @@ pub fn StageView(props: &StageViewProps) -> Html {
             { for stage.discs.iter().map(|disc| {
                 html! { <DiscView key={disc.ix.0} disc={disc.clone()} on_msg={on_msg} on_point={&on_point} /> }
             }) }
+            <ReplicaTargets {stage} at={hands.at} />
             <PacketShapes packets={packets} on_point={&on_point} on_open={on_open} />
             <Labels {stage} />
             if stage.drawing {
                 <LineLayer {stage} {on_msg} />
             }
         </svg>
-        { for stage.tools.iter().enumerate().map(|(nth, tool)| html! {
-            <StageTool key={nth} tool={tool.clone()} {on_msg} />
-        }) }
+        <ReplicaHint {stage} at={hands.at} />
         if let Some(flight) = chosen {
             <PacketMenu flight={flight.clone()} {on_msg} {on_close} />
         } else if let Some(hand) = carried {
@@ -116,6 +115,7 @@ fn Fixed(FixedProps { stage, on_point, on_grip, on_msg }: &FixedProps) -> Html {
                     { arc_view(arc, width) }
                 </Explained>
             }) }
+            <KeyLayer {covered} {on_msg} />
             { for stage.bounds.iter().map(|path| html! { <path class="bound" d={path.clone()} /> }) }
             { for stage.on_the_way.iter().enumerate().map(|(nth, way)| html! {
                 <Explained what={Pointed::Trip(nth)} says={way.says.clone()} {on_point} {covered}>
@@ -274,6 +274,7 @@ struct LabelsProps {
 fn Labels(LabelsProps { stage }: &LabelsProps) -> Html {
     html! {
         <g class="labels" aria-hidden="true">
+            <KeyLabels />
             { for stage.ranges.iter().map(curved) }
             { for stage.labels.iter().map(label) }
         </g>

@@ -6,6 +6,7 @@ use super::live::LiveCluster;
 use crate::app::numbers::grouped;
 use crate::app::run::view::blocked_links::Cuts;
 use crate::app::run::view::slot_owners::{OwnedSlots, hue};
+use crate::app::stage::view::data::wording;
 use crate::app::what_if::view::Preview;
 use crate::hosts::{Host, zone_name};
 use crate::protocol::msg::Msg;
@@ -37,6 +38,10 @@ pub(super) fn draw(
         status: word(lang, hint),
         ..grid.draw(cluster.frame)
     };
+    if let Some(census) = &cluster.keys {
+        diagram.title += &format!(" · {}", wording::all_states(lang, census.total()));
+        diagram.tables.extend(cluster.key_table());
+    }
     if let Some(preview) = preview {
         (diagram.title, diagram.status) = (preview.title, preview.status);
     }
@@ -151,6 +156,7 @@ pub(super) fn grid(cluster: &LiveCluster<'_>, hosts: &[Host], is_editable: bool)
         if member.answers() && matches!(link, Some((_, Link::Broken))) {
             mark.spoken += &format!(", {}", word(cluster.frame.lang, "replica-alone-says"));
         }
+        add_key_count(cluster, index, &mut mark);
         GridNode {
             mark,
             host: hosts.iter().position(|host| host.servers.contains(&member.ix)).unwrap_or(0),
@@ -163,6 +169,17 @@ pub(super) fn grid(cluster: &LiveCluster<'_>, hosts: &[Host], is_editable: bool)
         rows: shards.iter().map(|shard| row(cluster, *shard)).collect(),
         nodes: (0..cluster.len()).map(node).collect(),
         is_editable,
+    }
+}
+
+fn add_key_count(cluster: &LiveCluster<'_>, node: usize, mark: &mut NodeMark) {
+    let keys = cluster.keys.as_ref().map(|census| census.node(cluster.members.0[node].ix));
+    let Some(keys) = keys.and_then(|it| wording::node_keys(cluster.frame.lang, it)) else { return };
+    mark.spoken += &format!(", {keys}");
+    if mark.note.is_empty() {
+        mark.note = keys;
+    } else if !cluster.frame.is_narrow() {
+        mark.note += &format!(" · {keys}");
     }
 }
 
@@ -179,5 +196,7 @@ fn row(cluster: &LiveCluster<'_>, shard: Option<usize>) -> GridRow {
     };
     let note = (0 < count)
         .then(|| text(lang, "slots-count", &[("count", grouped(count as usize).into())]));
+    let keys = spans.iter().filter_map(|span| cluster.keys_in(span)).sum();
+    let note = wording::problems(lang, keys).pop().or(note);
     GridRow { title, note: note.unwrap_or_default(), hue: hue(shard) }
 }

@@ -6,17 +6,22 @@ use super::slot_map::SlotRange;
 use crate::app::Session;
 use crate::app::controls::view::node_menu::what_it_is;
 use crate::app::diagrams::part_picture::PartPicture;
+use crate::app::numbers::grouped;
 use crate::app::run::Run;
 use crate::app::run::view::observers::Observers;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
 use crate::app::run::view::slot_owners::{self, OwnedSlots, hue};
 use crate::app::stage::view::node_facts::NodeFacts;
+use crate::internal::key_census::{KeyCensus, KeyCounts};
 use crate::protocol::msg::Msg;
+use crate::protocol::view::diagram::Table;
 use crate::say::word;
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Service;
 use crate::teach::part_view::{Detail, PartView};
+use crate::words::Slot;
+use std::sync::Arc;
 
 /// Nodes are given by their index in `members`.
 pub(super) struct LiveCluster<'a> {
@@ -32,6 +37,8 @@ pub(super) struct LiveCluster<'a> {
     /// What the nodes were when the lesson's part began.
     pub(super) first: &'a PartPicture,
     pub(super) facts: NodeFacts<'a>,
+    /// None without keys, and in a lesson, where counts could give an answer away.
+    pub(super) keys: Option<Arc<KeyCensus>>,
 }
 
 impl<'a> LiveCluster<'a> {
@@ -61,6 +68,12 @@ impl<'a> LiveCluster<'a> {
             part,
             first: &session.navigation.picture,
             facts: NodeFacts::new(session, run, part),
+            keys: session
+                .class
+                .at
+                .is_none()
+                .then(|| run.key_census())
+                .filter(|it| 0 < it.total().total()),
             service,
         }
     }
@@ -132,6 +145,27 @@ impl<'a> LiveCluster<'a> {
             is_selected: self.selected == Some(node),
             is_live: true,
         }
+    }
+
+    pub(super) fn keys_in(&self, span: &OwnedSlots) -> Option<KeyCounts> {
+        Some(self.keys.as_ref()?.range(Slot::new(span.first)?, Slot::new(span.last)?))
+    }
+
+    /// The keys of each range by their state, if the view is shown as tables.
+    pub(super) fn key_table(&self) -> Option<Table> {
+        let row = |span: &OwnedSlots| {
+            let KeyCounts { served, unavailable, lost } =
+                self.keys_in(span).filter(|_| self.frame.is_text)?;
+            let counts = [served, unavailable, lost].map(|count| grouped(count as usize));
+            Some([format!("{}–{}", span.first, span.last)].into_iter().chain(counts).collect())
+        };
+        let columns =
+            ["data-table.slots", "data-table.served", "data-table.unavailable", "data-table.lost"];
+        Some(self.frame.table(
+            "data-table",
+            &columns,
+            self.spans.iter().map(row).collect::<Option<_>>()?,
+        ))
     }
 
     pub(super) fn ranges(&self) -> Vec<SlotRange> {

@@ -90,8 +90,9 @@ fn of_cluster(session: &Session, cluster: &LiveCluster<'_>) -> Diagram {
         StageKind::Sequence => sequence::draw(cluster, state.event),
         _ => {
             let grid = hosts::grid(cluster, &cluster.run.hosts(), false);
-            let tables =
+            let mut tables =
                 [slots::map(cluster, None).tables(frame).tables, grid.draw(frame).tables].concat();
+            tables.extend(cluster.key_table());
             Diagram { title: word(frame.lang, kind.label()), tables, ..Diagram::default() }
         }
     }

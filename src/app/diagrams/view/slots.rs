@@ -15,10 +15,11 @@ const MAX_NAMED_KEYS: usize = 2;
 /// `listed`: the counts of a key list, which are shown instead of the stored keys.
 pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Slot, listed: Option<&[usize]>) -> Diagram {
     let map = SlotMap { selected: selected.number(), ..map(cluster, listed) };
-    let diagram = map.draw(cluster.frame);
+    let mut diagram = map.draw(cluster.frame);
     if listed.is_some() {
         return Diagram { title: text(cluster.frame.lang, "slots-title-list", &[]), ..diagram };
     }
+    diagram.tables.extend(cluster.key_table());
     let owner = cluster.service.of(selected).owner.and_then(|ix| cluster.run.world().node(ix));
     let keys = owner.into_iter().flat_map(|node| node.keyspace().slot_keys(selected));
     let button = |key: &str| {
@@ -34,9 +35,13 @@ pub(super) fn map(cluster: &LiveCluster<'_>, listed: Option<&[usize]>) -> SlotMa
     SlotMap { ranges: cluster.ranges(), counts, open: open_slots(cluster), ..SlotMap::default() }
 }
 
-/// The keys of each slot on its running master.
+/// The keys of each slot; in a lesson, those on its running master.
 fn stored_keys(cluster: &LiveCluster<'_>) -> Vec<usize> {
     let mut counts = vec![0; Slot::COUNT.into()];
+    if let Some(census) = &cluster.keys {
+        census.slots().for_each(|(slot, keys)| counts[slot.index()] = keys.existing() as usize);
+        return counts;
+    }
     for span in &cluster.service.spans {
         let Some(node) = span.owner.and_then(|ix| cluster.run.world().node(ix)) else { continue };
         let mut from = Some(span.first);

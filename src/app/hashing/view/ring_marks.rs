@@ -22,8 +22,10 @@ pub(super) fn draw(
 ) -> RingMarks {
     let ring = &stage.ring;
     let line = |slot: Slot, from: f64, to: f64| {
-        let end = |radius| ring.center.polar(angle_of(slot.number()), radius).svg();
-        format!("M{}L{}", end(from), end(to))
+        let [from, to] =
+            [from, to].map(|radius| ring.center.polar(angle_of(slot.number()), radius));
+        let is_covered = stage.labels.iter().any(|label| label.area.is_crossed((from, to)));
+        if is_covered { String::new() } else { format!("M{}L{}", from.svg(), to.svg()) }
     };
 
     let counts = state.list().per_slot.chunks(SLOTS_PER_MARK).map(|slots| slots.iter().sum());

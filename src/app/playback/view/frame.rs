@@ -14,6 +14,7 @@ use crate::app::stage::view::label_layout::LabelLayout;
 use crate::app::stage::view::packet_routes::Ground;
 use crate::app::stage::view::packets;
 use crate::app::stage::view::packets::captions::Speech;
+use crate::app::stage::view::packets::filter::PacketFilter;
 use crate::app::stage::view::packets::{Flight, Glyph, PacketSight, Packets};
 use crate::protocol::msg::Msg;
 use crate::protocol::view::timeline::TimelineView;
@@ -82,15 +83,18 @@ fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> 
     let now = run.world().now();
     let wall = session.playback.wall;
     let flying = run.world().packets();
-    let flying = flying.iter().filter_map(|(note, _)| sight(&map, note, now)).collect();
-    let ghosts = run.arrived().rev().filter_map(|(arrived, note)| {
-        let sight = sight(&map, note, now)?;
-        let shown = if sight.glyph.loud() { LOUD_GHOST_US } else { GHOST_US };
-        // Knocks on a dead node's door come ten a second: seen while they fly, they leave no
-        // trace unless they were lost on the way.
-        let stays = (sight.held || sight.glyph != Glyph::Handshake) && wall < arrived + shown;
-        (note.ended_at() <= now && stays).then_some(sight)
-    });
+    let filter = PacketFilter::new(session, run);
+    let flying = flying.iter().filter(|(note, _)| !session.playback.playing || filter.shows(note));
+    let flying = flying.filter_map(|(note, _)| sight(&map, note, now)).collect();
+    let ghosts =
+        run.arrived().rev().filter(|(_, note)| filter.shows(note)).filter_map(|(arrived, note)| {
+            let sight = sight(&map, note, now)?;
+            let shown = if sight.glyph.loud() { LOUD_GHOST_US } else { GHOST_US };
+            // Knocks on a dead node's door come ten a second: seen while they fly, they leave no
+            // trace unless they were lost on the way.
+            let stays = (sight.held || sight.glyph != Glyph::Handshake) && wall < arrived + shown;
+            (note.ended_at() <= now && stays).then_some(sight)
+        });
     let voice = Voice { lang: session.page.lang, run };
     let ground = Ground { center: stage.ring.center, walls: &stage.walls, desk: taken };
     let drawn = packets::draw(flying, ghosts.collect(), ground, session.page.still, &voice);

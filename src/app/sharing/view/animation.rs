@@ -8,6 +8,7 @@ pub use slotlab_protocol::view::reel::{Look, Reel, STAGE, Shot};
 use crate::app::effects::Kept;
 use crate::app::{Session, view};
 use crate::protocol::article::Article;
+use crate::protocol::internal::data::DataView;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Page;
 /// From one frame to the next, in wall microseconds. The session takes a longer frame for a page that hung.
@@ -19,15 +20,26 @@ const MAX: usize = 300;
 
 /// Plays a recording: a link, or the text of a file. An error is a sentence.
 pub fn of(recording: &str, look: Look) -> Result<Reel, String> {
+    with_data(recording, look).map(|(reel, _)| reel)
+}
+
+/// Also returns the keys of each shot.
+pub(crate) fn with_data(recording: &str, look: Look) -> Result<(Reel, Vec<DataView>), String> {
     let mut session = open(recording, look)?;
     let shots = if look.moves { failure(&mut session)? } else { vec![shot(&session)] };
-    Ok(Reel { look, shots })
+    let (shots, data) = shots.into_iter().unzip();
+    Ok((Reel { look, shots }, data))
 }
 
 /// The same for the moment on the page, in the language and theme that were chosen for an article.
 pub fn of_session(session: &Session, moves: bool) -> Option<Reel> {
+    session_with_data(session, moves).map(|(reel, _)| reel)
+}
+
+pub(crate) fn session_with_data(session: &Session, moves: bool) -> Option<(Reel, Vec<DataView>)> {
     let page = session.embedding.as_ref()?.article.dress(session.page.clone());
-    of(&session.recording()?.to_json(), Look { lang: page.lang, theme: page.theme, moves }).ok()
+    with_data(&session.recording()?.to_json(), Look { lang: page.lang, theme: page.theme, moves })
+        .ok()
 }
 
 /// Whether something has failed by this moment.
@@ -54,7 +66,7 @@ fn open(recording: &str, look: Look) -> Result<Session, String> {
 }
 
 /// The last failure, as the director tells it.
-fn failure(session: &mut Session) -> Result<Vec<Shot>, String> {
+fn failure(session: &mut Session) -> Result<Vec<(Shot, DataView)>, String> {
     let first = view::of(session).chapters.boxes.first().and_then(|chapter| chapter.of);
     let (story, chapter) =
         first.ok_or("nothing failed in this run, so there is nothing that moves")?;
@@ -62,7 +74,8 @@ fn failure(session: &mut Session) -> Result<Vec<Shot>, String> {
     // First what there is to lose.
     session.update(Msg::Nudge(-1_000));
     let title = view::of(session).top.state;
-    let mut frames = vec![Shot { title, says: String::new(), lasts: REST / 2, ..shot(session) }];
+    let (before, data) = shot(session);
+    let mut frames = vec![(Shot { title, says: String::new(), lasts: REST / 2, ..before }, data)];
     session.update(Msg::Chapter(story, chapter));
     if !session.playback.playing {
         session.update(Msg::TogglePlay);
@@ -74,13 +87,13 @@ fn failure(session: &mut Session) -> Result<Vec<Shot>, String> {
         }
         session.update(Msg::Frame { elapsed: STEP });
     }
-    if let Some(last) = frames.last_mut() {
+    if let Some((last, _)) = frames.last_mut() {
         last.lasts = REST;
     }
     Ok(frames)
 }
 
-fn shot(session: &Session) -> Shot {
+fn shot(session: &Session) -> (Shot, DataView) {
     let view = view::of(session);
     let packets =
         crate::app::playback::view::frame::draw(session, &view.stage, &view.taken, &view.timeline)
@@ -90,5 +103,5 @@ fn shot(session: &Session) -> Shot {
         (None, Some(card)) => (card.title, card.reason),
         (None, None) => (view.top.state, view.caption.text),
     };
-    Shot { stage: view.stage, packets, title, says, lasts: STEP / 1000 }
+    (Shot { stage: view.stage, packets, title, says, lasts: STEP / 1000 }, view.data)
 }

@@ -3,6 +3,7 @@
 pub use slotlab_protocol::view::client::ClientSign;
 
 use super::geometry::Point;
+use super::label_layout::Area;
 use super::layout::{Layout, Seat};
 use crate::app::view::text_width::{Typeface, width};
 
@@ -60,4 +61,19 @@ pub(crate) fn below(size: (f64, f64), seat: Seat, name: &str) -> ClientSign {
         tip_at: (seat.at.x.clamp(140.0, (size.0 - 140.0).max(140.0)), y + HIGH + 8.0),
         ..ClientSign::default()
     }
+}
+
+/// Moves the sign to the lower left corner, where it leaves room for key counts. A small stage has none.
+pub(super) fn in_corner(sign: ClientSign, size: (f64, f64), layout: &Layout) -> ClientSign {
+    if layout.seats.iter().any(|seat| seat.at == sign.at) {
+        return sign;
+    }
+    let (x, y, wide) = (16.0, size.1 - HIGH - 10.0, sign.frame[2]);
+    let area = Area { x, y, width: wide, height: HIGH };
+    if size.0 < SMALL || layout.seats.iter().any(|seat| area.is_nearer(seat.at, seat.radius + 6.0))
+    {
+        return ClientSign { at: Point { x, y: size.1 }, says: sign.says, ..ClientSign::default() };
+    }
+    let at = Point { x: x + wide / 2.0, y };
+    ClientSign { frame: [x, y, wide, HIGH], at, tip_at: (140.0, sign.tip_at.1), ..sign }
 }

@@ -31,6 +31,13 @@ pub fn arc_back(center: Point, radius: f64, from: f64, to: f64) -> String {
     format!("M{}A{radius:.1} {radius:.1} 0 {large} 0 {}", start.svg(), end.svg())
 }
 
+/// The outline of a part of a band that reaches `half` to either side of `radius`.
+pub(crate) fn band(center: Point, radius: f64, half: f64, (from, to): (f64, f64)) -> String {
+    let outer = arc(center, radius + half, from, to);
+    let inner = arc_back(center, radius - half, from, to);
+    format!("{outer}L{}Z", &inner[1..])
+}
+
 /// A bent line between two nodes, along which packets travel.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Chord {

@@ -113,8 +113,17 @@ impl LabelLayout {
         let free = areas.filter(|(_, area)| {
             self.is_free(area) && words.of.is_none_or(|own| self.is_beside(area, own))
         });
-        let cheapest = free.map(|(spot, area)| (self.cost(&area), spot, area));
-        let (cost, spot, area) = cheapest.min_by_key(|(cost, ..)| *cost)?;
+        let mut cheapest = None;
+        for (spot, area) in free {
+            let cost = self.cost(&area);
+            if cheapest.is_none_or(|(least, _, _)| cost < least) {
+                cheapest = Some((cost, spot, area));
+            }
+            if cost == 0 {
+                break;
+            }
+        }
+        let (cost, spot, area) = cheapest?;
         if words.most < cost {
             return None;
         }
@@ -176,12 +185,24 @@ pub struct LabelWords {
     of: Option<Point>,
     /// What is left of a line that has no room.
     brief: Option<&'static str>,
+    /// Space that is kept free below the lines, in pixels.
+    footer: f64,
+    /// The size of the stage, if the text is shifted to stay inside it.
+    bounds: Option<(f64, f64)>,
 }
 
 impl LabelWords {
     /// These lines; they may lie on rails and on the ring if there is no other room.
     pub fn new(lines: Vec<LabelLine>) -> LabelWords {
-        LabelWords { lines, pill: None, most: u32::MAX, of: None, brief: None }
+        LabelWords {
+            lines,
+            pill: None,
+            most: u32::MAX,
+            of: None,
+            brief: None,
+            footer: 0.0,
+            bounds: None,
+        }
     }
     /// A word in a pill.
     pub fn pill(text: String, class: &'static str, tone: &'static str) -> LabelWords {
@@ -224,6 +245,17 @@ impl LabelWords {
         (!rest.is_empty()).then(|| LabelWords { lines: rest.to_vec(), ..self.clone() })
     }
 
+    pub(crate) fn lines(&self) -> &[LabelLine] {
+        &self.lines
+    }
+    pub(crate) fn with_footer(self, footer: f64) -> LabelWords {
+        LabelWords { footer, ..self }
+    }
+    /// Shifted where the edge of a stage of this size would cut it.
+    pub(crate) fn inside(self, size: (f64, f64)) -> LabelWords {
+        LabelWords { bounds: Some(size), ..self }
+    }
+
     fn around(&self) -> (f64, f64) {
         if self.pill.is_some() { PILL } else { (0.0, 0.0) }
     }
@@ -232,14 +264,18 @@ impl LabelWords {
         let wide = self.lines.iter().map(|line| width(&line.text, line.face)).fold(0.0, f64::max);
         let (wide, high) = (
             wide + 2.0 * side,
-            self.lines.iter().map(|line| line.face.height()).sum::<f64>() + 2.0 * top,
+            self.lines.iter().map(|line| line.face.height()).sum::<f64>() + 2.0 * top + self.footer,
         );
         let x = match spot.anchor {
             Anchor::Start => spot.at.x,
             Anchor::Middle => spot.at.x - wide / 2.0,
             Anchor::End => spot.at.x - wide,
         };
-        Area { x, y: spot.at.y - high * spot.down, width: wide, height: high }
+        let y = spot.at.y - high * spot.down;
+        let within = |at: f64, room: f64| at.min(room - AIR - 0.5).max(AIR + 0.5);
+        let (x, y) =
+            self.bounds.map_or((x, y), |it| (within(x, it.0 - wide), within(y, it.1 - high)));
+        Area { x, y, width: wide, height: high }
     }
     fn at(&self, area: Area, anchor: Anchor) -> Label {
         let (side, top) = self.around();
@@ -271,28 +307,28 @@ mod tests {
     #[test]
     fn words_go_to_the_next_place_when_the_best_is_taken() {
         let (disc, center) = (Point { x: 100.0, y: 100.0 }, Point { x: 0.0, y: 100.0 });
-        let mut classroom = LabelLayout::new(300.0, 200.0);
-        classroom.keep_disc(disc, 20.0);
+        let mut taken = LabelLayout::new(300.0, 200.0);
+        taken.keep_disc(disc, 20.0);
         let spots = around(disc, 20.0, center);
-        let first = classroom.place(&words("first"), &spots).expect("there is room");
-        let second = classroom.place(&words("second"), &spots).expect("there is more room");
+        let first = taken.place(&words("first"), &spots).expect("there is room");
+        let second = taken.place(&words("second"), &spots).expect("there is more room");
         assert!(!first.area.meets(&second.area), "{first:?} {second:?}");
         assert!(disc.x < first.area.x, "the best place looks away from the middle");
     }
 
     #[test]
     fn words_without_a_free_place_are_left_out() {
-        let mut classroom = LabelLayout::new(60.0, 20.0);
+        let mut taken = LabelLayout::new(60.0, 20.0);
         let spots = around(Point { x: 30.0, y: 10.0 }, 8.0, Point::default());
-        assert_eq!(classroom.place(&words("far too long for this"), &spots), None);
+        assert_eq!(taken.place(&words("far too long for this"), &spots), None);
     }
 
     #[test]
     fn words_lie_on_a_rail_only_if_nothing_else_is_free() {
         let (disc, center) = (Point { x: 100.0, y: 100.0 }, Point { x: 0.0, y: 100.0 });
-        let mut classroom = LabelLayout::new(300.0, 200.0);
-        classroom.avoid(Point { x: 120.0, y: 100.0 }, Point { x: 300.0, y: 100.0 });
-        let label = classroom.place(&words("beside"), &around(disc, 20.0, center)).expect("room");
+        let mut taken = LabelLayout::new(300.0, 200.0);
+        taken.avoid(Point { x: 120.0, y: 100.0 }, Point { x: 300.0, y: 100.0 });
+        let label = taken.place(&words("beside"), &around(disc, 20.0, center)).expect("room");
         assert!(label.area.distance(Point { x: 150.0, y: 100.0 }) > 0.0, "{label:?}");
     }
 }

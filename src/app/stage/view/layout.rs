@@ -27,6 +27,63 @@ const PORT: f64 = 17.5;
 /// and so far outside the ring it stands beside its master's, not on it.
 const APART: f64 = 35.0;
 
+/// What stays free between a disc and the stage's edge, in pixels.
+const EDGE: f64 = 6.0;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum RingStyle {
+    /// A wide band with the masters on it.
+    Plain,
+    /// A narrow band with the masters on its outside, which leaves the inside to the keys.
+    Data,
+}
+
+/// The largest ring that leaves room for labels. Replicas stand closer to it where the stage ends.
+fn fit_data(width: f64, height: f64, homes: &[Home], nodes: usize) -> Ring {
+    let tight = |radius: f64| {
+        let (plain, band) = (ring_of(radius, nodes), (radius * 0.088).clamp(8.0, 24.0));
+        let master = plain.master.min((radius * 0.132).max(PORT));
+        let replica = master.min((master * 0.82).max(PORT));
+        Ring { band, master, replica, out: band / 2.0 + replica + 3.0, ..plain }
+    };
+    let extent = |ring: &Ring| {
+        let edge = ring.radius + ring.band / 2.0;
+        homes.iter().fold((edge, edge), |(up, down), &home| {
+            let (at, radius) = (data_point(ring, home, disc(ring, home)), disc(ring, home));
+            (up.max(radius - at.y), down.max(at.y + radius))
+        })
+    };
+    let ring = tight(largest((height * 0.4).min(width * 0.31).min(LARGEST), |radius| {
+        let ring = tight(radius);
+        let (up, down) = extent(&ring);
+        up + down + 2.0 * EDGE <= height && 2.0 * (radius + ring.out + ring.replica + EDGE) <= width
+    }));
+    let ((up, down), out) = (extent(&ring), (ring.radius * 0.3).clamp(44.0, 78.0));
+    // A constant centre keeps the keys in place while nodes move.
+    let y = (height * 0.475).min(height - down - EDGE).max(up + EDGE);
+    Ring { center: Point { x: width / 2.0, y }, out, ..ring }
+}
+
+/// Like `point`, but a master's disc of this radius ends at the inner edge of the band.
+fn data_point(ring: &Ring, home: Home, radius: f64) -> Point {
+    match home {
+        Home::Ring(angle) => {
+            ring.center.polar(angle, ring.radius + (radius - ring.band / 2.0).max(0.0))
+        }
+        Home::Outside(_) => point(ring, home),
+    }
+}
+
+/// The largest whole radius up to `most` that fits.
+fn largest(most: f64, fits: impl Fn(f64) -> bool) -> f64 {
+    let (mut small, mut large) = (24.0, most.max(24.0));
+    for _ in 0..16 {
+        let middle = (small + large) / 2.0;
+        if fits(middle) { small = middle } else { large = middle }
+    }
+    small.floor()
+}
+
 /// A ring of this radius at the origin, with all that follows from it.
 fn ring_of(radius: f64, nodes: usize) -> Ring {
     let full = if MANY < nodes { 20.0 } else { 32.0 };
@@ -76,12 +133,7 @@ fn fit(width: f64, height: f64, homes: &[Home], nodes: usize) -> Ring {
         let (up, down, aside) = reach(&ring_of(radius, nodes), homes);
         up + down + 2.0 * pad <= height && 2.0 * aside + 16.0 <= width
     };
-    let (mut small, mut large) = (24.0, LARGEST);
-    for _ in 0..16 {
-        let middle = (small + large) / 2.0;
-        if fits(middle) { small = middle } else { large = middle }
-    }
-    let ring = ring_of(small.floor(), nodes);
+    let ring = ring_of(largest(LARGEST, fits), nodes);
     let (up, down, aside) = reach(&ring, homes);
     // A little to the left, for most words stand to the right of what they speak of.
     let left = ((width - 2.0 * aside) * 0.2).clamp(0.0, 70.0);
@@ -116,16 +168,25 @@ pub struct Layout {
 impl Layout {
     /// For servers with these parts on a stage of so many pixels. `moved`: who has come to whose shard.
     pub fn new(width: f64, height: f64, parts: &[FutureRole], moved: &[(usize, usize)]) -> Layout {
+        Layout::styled(RingStyle::Plain, (width, height), parts, moved)
+    }
+
+    pub(crate) fn styled(
+        style: RingStyle,
+        size: (f64, f64),
+        parts: &[FutureRole],
+        moved: &[(usize, usize)],
+    ) -> Layout {
         let each: Vec<usize> = (0..parts.len()).collect();
         if parts.len() <= TOO_MANY {
-            let layout = Layout::with((width, height), parts, moved, each.clone());
+            let layout = Layout::with(style, size, parts, moved, each.clone());
             let smallest = layout.seats.iter().map(|seat| seat.radius).fold(f64::MAX, f64::min);
             if SMALLEST <= smallest {
                 return layout;
             }
         }
         let host = |&place: &usize| parts[place].host(place);
-        Layout::with((width, height), parts, &[], each.iter().map(host).collect())
+        Layout::with(style, size, parts, &[], each.iter().map(host).collect())
     }
 
     /// The same, but where shards are one disc the nodes of this server's shard stand inside the ring, beside
@@ -155,6 +216,7 @@ impl Layout {
     }
 
     fn with(
+        style: RingStyle,
         (width, height): (f64, f64),
         parts: &[FutureRole],
         moved: &[(usize, usize)],
@@ -167,7 +229,10 @@ impl Layout {
         let founding = |place: &usize| own(*place) && parts[*place] != FutureRole::Joined;
         let founders: Vec<Home> =
             (0..parts.len()).filter(founding).map(|place| homes[place]).collect();
-        let ring = fit(width, height, &founders, founders.len());
+        let ring = match style {
+            RingStyle::Plain => fit(width, height, &founders, founders.len()),
+            RingStyle::Data => fit_data(width, height, &founders, founders.len()),
+        };
         // A home that was left stays empty: whoever moved up into it would be taken for the one that left.
         let mut left = Vec::new();
         for &(place, to) in moved {
@@ -180,8 +245,12 @@ impl Layout {
             }
         }
         let seat = |&home: &Home| {
-            let (at, radius) = (point(&ring, home), disc(&ring, home));
-            let inside = |at: f64, size: f64| at.min(size - radius - 6.0).max(radius + 6.0);
+            let radius = disc(&ring, home);
+            let at = match style {
+                RingStyle::Plain => point(&ring, home),
+                RingStyle::Data => data_point(&ring, home, radius),
+            };
+            let inside = |at: f64, size: f64| at.min(size - radius - EDGE).max(radius + EDGE);
             let at = Point { x: inside(at.x, width), y: inside(at.y, height) };
             let (angle, on_ring) = match home {
                 Home::Ring(angle) => (angle, true),
@@ -193,6 +262,13 @@ impl Layout {
         if 1 < count {
             let scale = room(&seats, &own);
             seats.iter_mut().for_each(|seat| seat.radius *= scale);
+        }
+        if style == RingStyle::Data {
+            // A disc that has shrunk must still touch its arc.
+            for seat in seats.iter_mut().filter(|seat| seat.on_ring && seat.radius < ring.master) {
+                seat.at =
+                    data_point(&ring, Home::Ring(seat.angle), seat.radius.max(ring.master * 0.5));
+            }
         }
         let seats = host.iter().map(|&host| seats[host]).collect();
         Layout { ring, seats, host }
@@ -232,7 +308,7 @@ mod tests {
     }
 
     #[test]
-    fn the_classroom_ring_has_the_measures_of_the_design() {
+    fn the_desktop_ring_has_the_measures_of_the_design() {
         let layout = Layout::new(1040.0, 660.0, &three_shards(), &[]);
         let ring = layout.ring;
         assert!((222.0..240.0).contains(&ring.radius), "{ring:?}");

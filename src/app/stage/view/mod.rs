@@ -2,7 +2,9 @@
 
 pub mod client_sign;
 pub(crate) mod contour;
+pub(crate) mod current;
 pub(crate) mod current_roles;
+pub(crate) mod data;
 pub(crate) mod drawing;
 pub mod geometry;
 pub mod label_layout;

@@ -28,7 +28,7 @@ struct Parting {
 }
 
 /// Walls for all rules, with their words.
-pub(crate) fn draw(scene: &Scene<'_>, classroom: &mut LabelLayout) -> Vec<Wall> {
+pub(crate) fn draw(scene: &Scene<'_>, taken: &mut LabelLayout) -> Vec<Wall> {
     let mut partings: Vec<Parting> = Vec::new();
     let mut walls = Vec::new();
     for rule in &scene.cuts.rules {
@@ -41,10 +41,10 @@ pub(crate) fn draw(scene: &Scene<'_>, classroom: &mut LabelLayout) -> Vec<Wall> 
                     None => partings.push(new),
                 }
             }
-            None => walls.push(crossed(scene, rule, harm, classroom)),
+            None => walls.push(crossed(scene, rule, harm, taken)),
         }
     }
-    walls.extend(partings.iter().filter_map(|parting| wall(scene, parting, classroom)));
+    walls.extend(partings.iter().filter_map(|parting| wall(scene, parting, taken)));
     walls
 }
 
@@ -77,7 +77,7 @@ fn parting(servers: &[ContainerIx], rule: &Rule, harm: WallKind) -> Option<Parti
 const PAIRS: usize = 12;
 
 /// A rule between some nodes and some others: a line between each two, with a cross halfway where it stops.
-fn crossed(scene: &Scene<'_>, rule: &Rule, harm: WallKind, classroom: &mut LabelLayout) -> Wall {
+fn crossed(scene: &Scene<'_>, rule: &Rule, harm: WallKind, taken: &mut LabelLayout) -> Wall {
     let servers = scene.cuts.servers.iter().enumerate();
     let places = |group: &crate::sim::Group| -> Vec<usize> {
         let has = |&(_, &ix): &(usize, &ContainerIx)| group.has(Place::Container(ix));
@@ -90,11 +90,11 @@ fn crossed(scene: &Scene<'_>, rule: &Rule, harm: WallKind, classroom: &mut Label
     let halfway: Vec<Point> = pairs.iter().map(|&(a, b)| seat(a).toward(seat(b), 0.5)).collect();
     let line = |&(a, b): &(usize, usize)| format!("M{}L{}", seat(a).svg(), seat(b).svg());
     let path = pairs.iter().map(line).collect();
-    pairs.iter().for_each(|&(a, b)| classroom.avoid(seat(a), seat(b)));
+    pairs.iter().for_each(|&(a, b)| taken.avoid(seat(a), seat(b)));
     let middle = halfway.first().copied().unwrap_or(scene.layout.ring.center);
     let words = much(scene, harm)
         .map(|words| LabelWords::new(vec![LabelLine::new(words, Typeface::SmallBold, "")]));
-    let labels = words.and_then(|words| classroom.place(&words, &beside(middle, 10.0)));
+    let labels = words.and_then(|words| taken.place(&words, &beside(middle, 10.0)));
     Wall {
         path,
         lines: Vec::new(),
@@ -141,11 +141,11 @@ fn says(scene: &Scene<'_>, side: &[usize], harm: WallKind, way: &str) -> String 
     text(scene.lang, id, &args)
 }
 
-fn wall(scene: &Scene<'_>, parting: &Parting, classroom: &mut LabelLayout) -> Option<Wall> {
+fn wall(scene: &Scene<'_>, parting: &Parting, taken: &mut LabelLayout) -> Option<Wall> {
     let fence = Fence::new(scene.layout, &parting.inside, scene.size);
     let longest = fence.lines.first()?;
     for pair in fence.lines.iter().flat_map(|line| line.windows(2)) {
-        classroom.avoid(pair[0], pair[1]);
+        taken.avoid(pair[0], pair[1]);
     }
     let mut wall = Wall {
         path: fence.lines.iter().map(|line| contour::smooth(line)).collect(),
@@ -167,7 +167,7 @@ fn wall(scene: &Scene<'_>, parting: &Parting, classroom: &mut LabelLayout) -> Op
         },
         tip_at: scene.tip_at(longest[longest.len() / 2], 8.0),
     };
-    signs(scene, parting, &fence, classroom, &mut wall);
+    signs(scene, parting, &fence, taken, &mut wall);
     Some(wall)
 }
 
@@ -176,7 +176,7 @@ fn signs(
     scene: &Scene<'_>,
     parting: &Parting,
     fence: &Fence<'_>,
-    classroom: &mut LabelLayout,
+    taken: &mut LabelLayout,
     wall: &mut Wall,
 ) {
     let lang = scene.lang;
@@ -186,7 +186,7 @@ fn signs(
     let mut spots = places(scene, fence);
     if let Some(words) = much(scene, parting.harm) {
         let label = LabelWords::new(vec![LabelLine::new(words, Typeface::SmallBold, "")]);
-        wall.labels.extend(spots.find_map(|(at, _)| classroom.place(&label, &beside(at, 10.0))));
+        wall.labels.extend(spots.find_map(|(at, _)| taken.place(&label, &beside(at, 10.0))));
         return;
     }
     for (stopped, outward, ids) in [
@@ -206,10 +206,10 @@ fn signs(
         if stopped {
             wall.crosses.push(at);
         }
-        classroom.avoid(start, end);
+        taken.avoid(start, end);
         let tone = if stopped { "bad" } else { "" };
         let line = LabelLine::new(word(lang, ids[usize::from(stopped)]), Typeface::SmallBold, tone);
-        wall.labels.extend(classroom.place(&LabelWords::new(vec![line]), &beside(inner, 6.0)));
+        wall.labels.extend(taken.place(&LabelWords::new(vec![line]), &beside(inner, 6.0)));
     }
 }
 

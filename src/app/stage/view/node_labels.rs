@@ -3,7 +3,7 @@
 //! What is out of the ordinary always speaks, if there is room. In a calm cluster one master and its
 //! replica say what they are, and whoever is selected.
 
-use super::label_layout::{Label, LabelLayout, LabelLine, LabelWords, around};
+use super::label_layout::{Label, LabelLayout, LabelLine, LabelSpot, LabelWords, around};
 use super::layout::{Ring, Seat};
 use super::network_rules::Wall;
 use super::node::{Disc, suspected};
@@ -37,11 +37,11 @@ pub(crate) struct Note {
 }
 
 /// The names that have no room in their discs.
-pub(crate) fn names(discs: &[Disc], ring: &Ring, classroom: &mut LabelLayout) -> Vec<Label> {
+pub(crate) fn names(discs: &[Disc], ring: &Ring, taken: &mut LabelLayout) -> Vec<Label> {
     let outside = discs.iter().filter(|disc| disc.face.is_none());
     let label = |disc: &Disc| {
         let line = LabelLine::new(disc.name.clone(), Typeface::MonoSmall, "");
-        classroom.place(
+        taken.place(
             &LabelWords::new(vec![line]).beside(disc.at),
             &around(disc.at, disc.reach(), ring.center),
         )
@@ -54,17 +54,36 @@ pub(crate) fn place(
     notes: &[Note],
     loud: bool,
     ring: &Ring,
-    classroom: &mut LabelLayout,
+    taken: &mut LabelLayout,
     labels: &mut Vec<Label>,
 ) {
     for note in notes.iter().filter(|note| note.loud == loud) {
         let spots = around(note.seat.at, note.reach, ring.center);
-        // One line beside the ring reads better than two on it.
-        let (words, shorter) = (&note.words, note.words.shorter());
-        let beside = [Some(words.off_ring()), shorter.as_ref().map(LabelWords::off_ring)];
-        let ways = beside.into_iter().chain([Some(words.clone()), shorter]);
-        labels.extend(ways.flatten().find_map(|words| classroom.place(&words, &spots)));
+        labels.extend(place_words(&note.words, &spots, taken));
     }
+}
+
+/// One line beside the ring reads better than two on it.
+pub(super) fn place_words(
+    words: &LabelWords,
+    spots: &[LabelSpot],
+    layout: &mut LabelLayout,
+) -> Option<Label> {
+    let shorter = words.shorter();
+    let beside = [Some(words.off_ring()), shorter.as_ref().map(LabelWords::off_ring)];
+    let ways = beside.into_iter().chain([Some(words.clone()), shorter]);
+    ways.flatten().find_map(|words| layout.place(&words, spots))
+}
+
+/// The radius that a node's labels stay out of, which includes a partition line around it.
+pub(super) fn reach(disc: &Disc, walls: &[Wall]) -> f64 {
+    let around = walls.iter().flat_map(|wall| &wall.rounds).filter(|(at, _)| *at == disc.at);
+    around.map(|(_, reach)| *reach).fold(disc.reach(), f64::max)
+}
+
+/// What is unusual about the node with this index.
+pub(super) fn state(scene: &Scene<'_>, runs: &[OwnedSlots], place: usize) -> Option<LabelWords> {
+    Speaker { scene, runs, place, member: &scene.members.0[place] }.state()
 }
 
 /// What is to be said beside each node.
@@ -74,7 +93,6 @@ pub(crate) fn all(
     discs: &[Disc],
     walls: &[Wall],
 ) -> Vec<Note> {
-    let rounds = || walls.iter().flat_map(|wall| &wall.rounds);
     let members = scene.members.0.iter().enumerate();
     let note = |(place, member): (usize, &Member)| {
         if scene.layout.host[place] != place {
@@ -94,10 +112,7 @@ pub(crate) fn all(
         };
         let seat = scene.layout.seats[place];
         let disc = discs.iter().find(|disc| disc.at == seat.at)?;
-        // Words stand outside a fence, not on it.
-        let fenced = rounds().filter(|(at, _)| *at == seat.at).map(|(_, reach)| *reach);
-        let reach = fenced.fold(disc.reach(), f64::max);
-        Some(Note { seat, reach, loud, words: words.beside(seat.at) })
+        Some(Note { seat, reach: reach(disc, walls), loud, words: words.beside(seat.at) })
     };
     members.filter_map(note).collect()
 }

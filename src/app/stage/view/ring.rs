@@ -15,7 +15,7 @@ use crate::app::run::forecast::FutureRole;
 use crate::app::run::view::slot_owners;
 use crate::app::run::view::slot_owners::{OwnedSlots, Trip};
 use crate::app::view::text_width::{Typeface, fit, width};
-use crate::say::{Arg, Lang, text, word};
+use crate::say::{Arg, text, word};
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::words::order::Arrange;
 
@@ -68,7 +68,7 @@ const SHREDDED: usize = 32;
 
 /// From which angle to which each run is drawn: as its slots lie, but that the narrowest take a little from their
 /// neighbours.
-fn spans(runs: &[OwnedSlots]) -> Vec<(f64, f64)> {
+pub(super) fn spans(runs: &[OwnedSlots]) -> Vec<(f64, f64)> {
     let mut spans: Vec<(f64, f64)> =
         runs.iter().map(|run| (angle_of(run.first), angle_of(run.last + 1))).collect();
     if SHREDDED < runs.len() {
@@ -119,7 +119,7 @@ fn says(scene: &Scene<'_>, run: &OwnedSlots, service: ArcService) -> String {
 /// What is on its way, and to whom, in words where there is room.
 pub(crate) fn on_the_way(
     scene: &Scene<'_>,
-    classroom: &mut LabelLayout,
+    taken: &mut LabelLayout,
 ) -> (Vec<OnTheWay>, Vec<Label>) {
     let ring = &scene.layout.ring;
     let mut labels = Vec::new();
@@ -135,7 +135,7 @@ pub(crate) fn on_the_way(
             ("to", name(trip.to)),
         ];
         let line = LabelLine::new(text(scene.lang, "way-to", &args), Typeface::SmallBold, "");
-        labels.extend(classroom.place(&LabelWords::new(vec![line]), &beside_key(ring, middle)));
+        labels.extend(taken.place(&LabelWords::new(vec![line]), &beside_key(ring, middle)));
         let (from, to) = (from.min(middle - 0.5), to.max(middle + 0.5));
         OnTheWay {
             hue: slot_owners::hue(scene.shards[trip.to]),
@@ -173,7 +173,7 @@ const LABELLED: usize = 8;
 pub(crate) fn ranges(
     scene: &Scene<'_>,
     runs: &[OwnedSlots],
-    classroom: &mut LabelLayout,
+    taken: &mut LabelLayout,
 ) -> Vec<Curved> {
     // A small ring labels only the slots that are rejected, which its arcs alone hardly show.
     let is_large = WORDED <= scene.layout.ring.radius;
@@ -181,10 +181,10 @@ pub(crate) fn ranges(
         runs.iter().filter(|run| is_large || service(run) == ArcService::Refused).collect();
     largest.arrange_by(|run| (std::cmp::Reverse(run.len()), run.first));
     largest.truncate(LABELLED);
-    largest.into_iter().filter_map(|run| range(scene, run, classroom)).collect()
+    largest.into_iter().filter_map(|run| range(scene, run, taken)).collect()
 }
 
-fn range(scene: &Scene<'_>, run: &OwnedSlots, classroom: &mut LabelLayout) -> Option<Curved> {
+fn range(scene: &Scene<'_>, run: &OwnedSlots, taken: &mut LabelLayout) -> Option<Curved> {
     let (id, class) = match service(run) {
         ArcService::Unowned => ("arc-unassigned", "t12 mono mut mid"),
         ArcService::Served => ("arc-served", "t12 mono sec mid"),
@@ -195,7 +195,7 @@ fn range(scene: &Scene<'_>, run: &OwnedSlots, classroom: &mut LabelLayout) -> Op
     };
     let can_shorten = id == "arc-refused" && WORDED <= scene.layout.ring.radius;
     let mut ids = std::iter::once(id).chain(can_shorten.then_some("arc-served"));
-    ids.find_map(|id| place_range(scene, run, id, class, classroom))
+    ids.find_map(|id| place_range(scene, run, id, class, taken))
 }
 
 fn place_range(
@@ -203,7 +203,7 @@ fn place_range(
     run: &OwnedSlots,
     id: &str,
     class: &'static str,
-    classroom: &mut LabelLayout,
+    taken: &mut LabelLayout,
 ) -> Option<Curved> {
     let ring = &scene.layout.ring;
     let args = [("first", Arg::from(u64::from(run.first))), ("last", u64::from(run.last).into())];
@@ -218,10 +218,10 @@ fn place_range(
     let spots = [0.77, 0.23, 0.7, 0.84, 0.3, 0.16, 0.5].map(|share| from + (to - from) * share);
     let middle =
         spots.into_iter().map(|at| at.clamp(from + wide / 2.0, to - wide / 2.0)).find(|&at| {
-            pieces(ring.center, radius, at, wide).iter().all(|piece| classroom.is_clear(piece))
+            pieces(ring.center, radius, at, wide).iter().all(|piece| taken.is_clear(piece))
         })?;
     let areas = pieces(ring.center, radius, middle, wide);
-    areas.iter().for_each(|area| classroom.keep(*area));
+    areas.iter().for_each(|area| taken.keep(*area));
     let (start, end) = (middle - wide / 2.0 - 2.0, middle + wide / 2.0 + 2.0);
     let upper = !(90.0..270.0).contains(&middle.rem_euclid(360.0));
     let path = if upper {
@@ -252,17 +252,17 @@ pub(crate) struct KeyName {
 
 impl KeyName {
     /// Places it anywhere around the inner end of its tick.
-    pub(crate) fn place_nearby(&self, ring: &Ring, classroom: &mut LabelLayout) -> Option<Label> {
+    pub(crate) fn place_nearby(&self, ring: &Ring, taken: &mut LabelLayout) -> Option<Label> {
         self.place(
             &[0.0, 10.0, 24.0].map(|gap| around(self.tick_end, gap, ring.center)).concat(),
-            classroom,
+            taken,
         )
     }
 
-    fn place(&self, spots: &[LabelSpot], classroom: &mut LabelLayout) -> Option<Label> {
+    fn place(&self, spots: &[LabelSpot], taken: &mut LabelLayout) -> Option<Label> {
         self.texts.iter().find_map(|text| {
             let line = LabelLine::new(text.clone(), Typeface::Bold, "");
-            classroom.place(&LabelWords::new(vec![line]), spots)
+            taken.place(&LabelWords::new(vec![line]), spots)
         })
     }
 }
@@ -272,7 +272,7 @@ pub(crate) fn keys(
     scene: &Scene<'_>,
     runs: &[OwnedSlots],
     discs: &[Disc],
-    classroom: &mut LabelLayout,
+    taken: &mut LabelLayout,
 ) -> (Vec<KeyTick>, Vec<Label>, Vec<KeyName>) {
     let ring = &scene.layout.ring;
     let half = ring.band / 2.0;
@@ -297,7 +297,7 @@ pub(crate) fn keys(
             tick_end: ring.center.polar(angle, ring.radius + inner),
         };
         let crosses_band = 0.0 < outer;
-        match crosses_band.then(|| name.place(&beside_key(ring, angle), classroom)).flatten() {
+        match crosses_band.then(|| name.place(&beside_key(ring, angle), taken)).flatten() {
             Some(label) => labels.push(label),
             None => crowded.push(name),
         }
@@ -363,30 +363,15 @@ fn beside_key(ring: &Ring, angle: f64) -> Vec<LabelSpot> {
 }
 
 /// What the ring is, in its middle, while nothing else is there.
-pub(crate) fn middle(
-    scene: &Scene<'_>,
-    layout: &Layout,
-    classroom: &mut LabelLayout,
-) -> Option<Label> {
+pub(crate) fn middle(scene: &Scene<'_>, layout: &Layout, taken: &mut LabelLayout) -> Option<Label> {
     let line = |id, face, tone| LabelLine::new(word(scene.lang, id), face, tone);
     let title = line("ring-title", Typeface::Title, "");
     let words = LabelWords::new(vec![title, line("ring-says", Typeface::Bold, "sec light")]);
     let at = layout.ring.center;
-    classroom.place(
+    taken.place(
         &words.only_where_nothing_is(),
         &[LabelSpot { at, anchor: Anchor::Middle, down: 0.5 }],
     )
-}
-
-/// Names the lines across the ring, which after a write could be taken for copies of the key.
-pub(crate) fn gossip_legend(lang: Lang, ring: &Ring, classroom: &mut LabelLayout) -> Option<Label> {
-    let line = |id, face| LabelLine::new(word(lang, id), face, "sec");
-    let lines =
-        vec![line("ring-gossip", Typeface::SmallBold), line("ring-gossip.says", Typeface::Small)];
-    let words = LabelWords::new(lines).only_where_nothing_is();
-    let spots =
-        [0.5, 1.0, 0.0].map(|down| LabelSpot { at: ring.center, anchor: Anchor::Middle, down });
-    classroom.place(&words, &spots).or_else(|| classroom.place(&words.shorter()?, &spots))
 }
 
 #[cfg(test)]

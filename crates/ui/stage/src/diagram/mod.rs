@@ -5,7 +5,7 @@ mod picture;
 mod slot_grid;
 mod steps;
 
-pub(crate) use picture::Picture;
+pub(crate) use picture::{Picture, shape};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::Lang;
 use slotlab_protocol::view::diagram::{Diagram, Table};

@@ -78,7 +78,7 @@ pub(crate) fn Picture(DiagramProps { diagram, lang, on_msg, .. }: &DiagramProps)
     }
 }
 
-fn shape(shape: &Shape) -> Html {
+pub(crate) fn shape(shape: &Shape) -> Html {
     match shape {
         Shape::Path(class, data) => html! { <path class={class.clone()} d={data.clone()} /> },
         Shape::Text(class, at, text) => {

@@ -11,13 +11,18 @@ mod sheet;
 pub use self::gif::Gif;
 
 use crate::shared::Shared;
-use crate::stage::StageViewProps;
+use crate::stage::StageView;
 use film::{Frame, cut};
 use markup::{MarkupNode, read};
+use slotlab_protocol::internal::data::DataView;
 use slotlab_protocol::page::Theme;
+use slotlab_protocol::say::Lang;
+use slotlab_protocol::view::packets::Packets;
 use slotlab_protocol::view::reel::{Reel, STAGE, Shot};
+use slotlab_protocol::view::stage::Stage;
+use slotlab_ui_kit::internal::ContextParts;
 use std::collections::BTreeSet;
-use yew::Callback;
+use yew::prelude::*;
 
 /// A picture in pixels: the stage, and the words below it.
 pub const SIZE: (u16, u16) = (STAGE.0 as u16, STAGE.1 as u16 + 112);
@@ -44,23 +49,55 @@ pub struct Print {
 /// Draws a reel without a browser.
 #[cfg(feature = "still")]
 pub fn print(reel: &Reel) -> Print {
-    let mut print = Print::new(reel.look.theme);
-    for shot in &reel.shots {
-        let renderer =
-            yew::LocalServerRenderer::<crate::stage::StageView>::with_props(props(reel, shot));
-        print.add(shot, &futures::executor::block_on(renderer.hydratable(false).render()));
-    }
-    print
+    internal::print(reel, &[])
 }
 
-/// What draws the stage of a shot.
-pub(crate) fn props(reel: &Reel, shot: &Shot) -> StageViewProps {
-    StageViewProps {
+/// No part of the API.
+#[cfg(feature = "still")]
+#[doc(hidden)]
+pub mod internal {
+    use super::{DataView, Print, Reel, ShotView, props};
+
+    /// Draws a reel with the keys of each shot.
+    pub fn print(reel: &Reel, data: &[DataView]) -> Print {
+        let mut print = Print::new(reel.look.theme);
+        for (index, shot) in reel.shots.iter().enumerate() {
+            let renderer = yew::LocalServerRenderer::<ShotView>::with_props(props(
+                reel,
+                shot,
+                data.get(index),
+            ));
+            print.add(shot, &futures::executor::block_on(renderer.hydratable(false).render()));
+        }
+        print
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ShotProps {
+    stage: Shared<Stage>,
+    packets: Shared<Packets>,
+    data: Shared<DataView>,
+    lang: Lang,
+}
+
+#[component]
+pub(crate) fn ShotView(ShotProps { stage, packets, data, lang }: &ShotProps) -> Html {
+    let mut context = ContextParts::default();
+    context.data = data.clone();
+    html! {
+        <ContextProvider<ContextParts> {context}>
+            <StageView {stage} {packets} acts=0 lang={*lang} on_msg={Callback::noop()} />
+        </ContextProvider<ContextParts>>
+    }
+}
+
+pub(crate) fn props(reel: &Reel, shot: &Shot, data: Option<&DataView>) -> ShotProps {
+    ShotProps {
         stage: Shared::new(shot.stage.clone()),
         packets: Shared::new(shot.packets.clone()),
-        acts: 0,
+        data: Shared::new(data.cloned().unwrap_or_default()),
         lang: reel.look.lang,
-        on_msg: Callback::noop(),
     }
 }
 

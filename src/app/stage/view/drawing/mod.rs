@@ -19,72 +19,73 @@ use crate::sim::service::SlotAnswer;
 
 /// Draws the stage; and what is taken on it, which words that come later avoid.
 pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
-    let layout = scene.layout;
-    let ring = layout.ring;
+    let ring = scene.layout.ring;
     let runs = slot_owners::runs(scene.members, scene.service);
-    let discs = node::draw(scene, &runs);
-    let (mut rails, stems) =
-        (replication_links::rails(scene), replication_links::stems(scene, &runs));
-    rails.extend(replication_links::lost_ways(scene, &runs));
-    let tools = toolbar::draw(scene);
-    let mut classroom = classroom(scene, &discs);
-    tools.iter().for_each(|tool| classroom.keep(tool.area));
-    rails.iter().for_each(|rail| classroom.avoid(rail.ends.0, rail.ends.1));
-    stems.iter().for_each(|stem| classroom.avoid(stem.ends.0, stem.ends.1));
-    let walls = network_rules::draw(scene, &mut classroom);
-    let notes = node_labels::all(scene, &runs, &discs, &walls);
-    let mut labels = node_labels::names(&discs, &ring, &mut classroom);
-    labels.extend(walls.iter().flat_map(|wall| wall.labels.clone()));
+    let (stage, mut layout) = unlabelled(scene, &runs);
+    let notes = node_labels::all(scene, &runs, &stage.discs, &stage.walls);
+    let mut labels = node_labels::names(&stage.discs, &ring, &mut layout);
+    labels.extend(stage.labels);
     // What somebody wrote is looked for again after each failure: it yields to nothing but names.
-    let (keys, names, crowded) = ring::keys(scene, &runs, &discs, &mut classroom);
-    node_labels::place(&notes, true, &ring, &mut classroom, &mut labels);
+    let (keys, names, crowded) = ring::keys(scene, &runs, &stage.discs, &mut layout);
+    node_labels::place(&notes, true, &ring, &mut layout, &mut labels);
     labels.extend(names);
-    labels.extend(crowded.iter().filter_map(|name| name.place_nearby(&ring, &mut classroom)));
-    let (on_the_way, to_whom) = ring::on_the_way(scene, &mut classroom);
+    labels.extend(crowded.iter().filter_map(|name| name.place_nearby(&ring, &mut layout)));
+    let (on_the_way, to_whom) = ring::on_the_way(scene, &mut layout);
     labels.extend(to_whom);
-    let ranges = ring::ranges(scene, &runs, &mut classroom);
-    node_labels::place(&notes, false, &ring, &mut classroom, &mut labels);
+    let ranges = ring::ranges(scene, &runs, &mut layout);
+    node_labels::place(&notes, false, &ring, &mut layout, &mut labels);
     let whole = runs.iter().all(|run| run.answer == SlotAnswer::Served);
-    let calm = scene.keys.is_empty() && walls.is_empty() && whole;
-    labels.extend(calm.then(|| ring::middle(scene, layout, &mut classroom)).flatten());
-    let members = scene.members.0.iter().zip(&layout.seats);
+    let calm = scene.keys.is_empty() && stage.walls.is_empty() && whole;
+    labels.extend(calm.then(|| ring::middle(scene, scene.layout, &mut layout)).flatten());
+    let bounds = ring::bounds(&ring, &runs);
+    (Stage { bounds, ranges, on_the_way, keys, labels, ..stage }, layout)
+}
+
+/// Arcs, nodes, links and network rules, with no other text than that of the rules.
+pub(super) fn unlabelled(scene: &Scene<'_>, runs: &[OwnedSlots]) -> (Stage, LabelLayout) {
+    let (ring, discs) = (scene.layout.ring, node::draw(scene, runs));
+    let (mut rails, stems) =
+        (replication_links::rails(scene), replication_links::stems(scene, runs));
+    rails.extend(replication_links::lost_ways(scene, runs));
+    let mut layout = occupied(scene, &discs);
+    rails.iter().for_each(|rail| layout.avoid(rail.ends.0, rail.ends.1));
+    stems.iter().for_each(|stem| layout.avoid(stem.ends.0, stem.ends.1));
+    let walls = network_rules::draw(scene, &mut layout);
+    let members = scene.members.0.iter().zip(&scene.layout.seats);
     let stage = Stage {
         width: scene.size.0,
         height: scene.size.1,
         ring,
         band: geometry::arc(ring.center, ring.radius, 0.0, 360.0),
-        arcs: ring::arcs(scene, &runs),
-        bounds: ring::bounds(&ring, &runs),
-        ranges,
-        on_the_way,
+        arcs: ring::arcs(scene, runs),
         hand: slot_selection::draw(scene),
-        keys,
         rails,
         stems,
+        labels: walls.iter().flat_map(|wall| wall.labels.clone()).collect(),
         walls,
         discs,
-        labels,
         client: scene.client.clone(),
         seats: members.map(|(member, seat)| (member.ix, seat.at, seat.radius)).collect(),
-        tools,
+        tools: toolbar::draw(scene),
         drawing: scene.drawing.is_some(),
-        spoken: spoken(scene, &runs),
+        spoken: spoken(scene, runs),
+        ..Stage::default()
     };
-    (stage, classroom)
+    (stage, layout)
 }
 
 /// The stage before the first word: nodes with all that is drawn around them, and the client.
-fn classroom(scene: &Scene<'_>, discs: &[Disc]) -> LabelLayout {
+fn occupied(scene: &Scene<'_>, discs: &[Disc]) -> LabelLayout {
     let ring = &scene.layout.ring;
-    let mut classroom = LabelLayout::new(scene.size.0, scene.size.1);
+    let mut taken = LabelLayout::new(scene.size.0, scene.size.1);
     for disc in discs {
-        classroom.keep_disc(disc.at, disc.reach());
+        taken.keep_disc(disc.at, disc.reach());
     }
     let [x, y, width, height] = scene.client.frame;
-    classroom.keep(Area { x, y, width, height });
+    taken.keep(Area { x, y, width, height });
     let half = ring.band / 2.0;
-    classroom.avoid_ring(ring.center, ring.radius - half, ring.radius + half);
-    classroom
+    taken.avoid_ring(ring.center, ring.radius - half, ring.radius + half);
+    taken
 }
 
 fn spoken(scene: &Scene<'_>, runs: &[OwnedSlots]) -> String {

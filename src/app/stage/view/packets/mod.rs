@@ -4,6 +4,7 @@
 //! of virtual time alone, never eased.
 
 pub mod captions;
+pub(crate) mod filter;
 
 pub use slotlab_protocol::view::packets::{Flight, Ghost, Glyph, Packets, Traffic};
 

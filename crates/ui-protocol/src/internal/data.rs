@@ -1,0 +1,228 @@
+//! The keys of the open run as the stage shows them: counts, states, and their drawing on the ring.
+
+use crate::shapes::spec::ContainerIx;
+use crate::view::curve::Point;
+use crate::view::diagram::Shape;
+use crate::view::labels::Area;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
+
+/// Empty while a lesson is open or nothing runs.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct DataView {
+    pub headline: Option<Headline>,
+    /// Such as "300 keys served"; empty without keys.
+    pub status: String,
+    pub totals: KeyTotals,
+    pub nodes: Vec<NodeData>,
+    /// None in the topic "Hash a key", whose ring shows the typed keys.
+    pub ring: Option<DataRing>,
+}
+
+/// The line above the ring.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Headline {
+    /// A sentence that can stand alone.
+    pub lead: String,
+    pub rest: String,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct KeyTotals {
+    pub served: u64,
+    pub unavailable: u64,
+    pub lost: u64,
+}
+
+impl KeyTotals {
+    pub fn total(self) -> u64 {
+        self.served + self.unavailable + self.lost
+    }
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct NodeData {
+    pub ix: ContainerIx,
+    pub name: String,
+    /// Its `DBSIZE`; None without a process.
+    pub keys: Option<u64>,
+    /// Its `DBSIZE` when its process exited.
+    pub had: Option<u64>,
+    /// Its percentage of the recent requests; None without traffic.
+    pub share: Option<u8>,
+}
+
+/// How a key is drawn.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum KeyMark {
+    Served,
+    /// Served, and moved by the latest migration.
+    Moved,
+    Unavailable,
+    Lost,
+    /// Typed, but not added yet.
+    Preview,
+}
+
+impl KeyMark {
+    /// From the ring inwards.
+    pub const ALL: [KeyMark; 5] =
+        [KeyMark::Served, KeyMark::Moved, KeyMark::Unavailable, KeyMark::Lost, KeyMark::Preview];
+
+    pub const fn class(self) -> &'static str {
+        match self {
+            KeyMark::Served => "served",
+            KeyMark::Moved => "moved",
+            KeyMark::Unavailable => "unavailable",
+            KeyMark::Lost => "lost",
+            KeyMark::Preview => "preview",
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub enum KeyScale {
+    /// A dot for each key, with its name.
+    #[default]
+    Named,
+    /// A dot for each key.
+    Stacks,
+    /// A bar of the full length stands for so many keys.
+    Bars(u32),
+}
+
+/// The keys on the ring. Lengths are in pixels of the stage.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct DataRing {
+    pub scale: KeyScale,
+    pub center: Point,
+    /// The distances from the centre between which keys are drawn.
+    pub radii: (f64, f64),
+    /// The stacks or bars that are not empty, then the spikes. Each key counts in one of them.
+    pub columns: Vec<Column>,
+    pub dots: Vec<Dot>,
+    pub paths: Vec<KeyPath>,
+    /// Hollow arcs, shard ticks and the scale.
+    pub background: Vec<Shape>,
+    /// Totals, callout lines, share bars and the legend.
+    pub foreground: Vec<Shape>,
+    pub transfers: Vec<Transfer>,
+    pub add_button: Option<AddButton>,
+    /// The summary for a screen reader.
+    pub spoken: String,
+}
+
+/// A stack, a bar, or the spike of a crowded slot.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Column {
+    pub first: u16,
+    pub last: u16,
+    pub keys: KeyTotals,
+    /// How many of the served keys have moved.
+    pub moved: u64,
+    pub is_spike: bool,
+    #[serde(with = "token")]
+    pub hue: Token,
+    /// Its inner end.
+    pub tip: Point,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Dot {
+    pub key: Vec<u8>,
+    pub state: KeyMark,
+    pub at: Point,
+}
+
+/// All keys of one colour and state.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct KeyPath {
+    #[serde(with = "token")]
+    pub hue: Token,
+    pub mark: KeyMark,
+    pub count: u64,
+    pub path: String,
+}
+
+/// A path by which a node gets keys from another. It is animated when `count` rises.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Transfer {
+    pub from: ContainerIx,
+    pub to: ContainerIx,
+    /// Otherwise it is replication.
+    pub is_migration: bool,
+    pub count: u64,
+    #[serde(with = "token")]
+    pub hue: Token,
+    pub path: String,
+}
+
+/// The button in the centre of an empty ring.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct AddButton {
+    pub label: String,
+    pub pattern: String,
+    pub area: Area,
+}
+
+/// What a press among the keys selects.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum KeyTarget<'a> {
+    Key(&'a [u8]),
+    /// The first and the last slot.
+    Sector(u16, u16),
+}
+
+impl DataRing {
+    /// The key at a point, or the stacks there if the press is not exact enough for one key.
+    pub fn target(&self, at: Point, is_touch: bool) -> Option<KeyTarget<'_>> {
+        let reach = if is_touch || self.scale == KeyScale::Named { 22.0 } else { 7.0 };
+        let near = || self.dots.iter().filter(|dot| dot.at.distance(at) <= reach);
+        let nearest = near().min_by(|a, b| a.at.distance(at).total_cmp(&b.at.distance(at)));
+        if let Some(dot) = nearest.filter(|_| !is_touch || near().count() == 1) {
+            return Some(KeyTarget::Key(&dot.key));
+        }
+        let radius = self.center.distance(at);
+        let distance = |column: &Column| self.center.step_to(column.tip, radius).distance(at);
+        let near = || self.columns.iter().filter(|it| 0 < it.keys.total() && distance(it) <= reach);
+        if let Some(spike) = near().find(|it| it.is_spike) {
+            return Some(KeyTarget::Sector(spike.first, spike.last));
+        }
+        let nearest = near().min_by(|a, b| distance(a).total_cmp(&distance(b)))?;
+        // A range cannot wrap around slot 0.
+        let is_beside = |it: &&Column| is_touch && it.first.abs_diff(nearest.first) < 8192;
+        let (first, last) =
+            near().filter(is_beside).fold((nearest.first, nearest.last), |(first, last), it| {
+                (first.min(it.first), last.max(it.last))
+            });
+        Some(KeyTarget::Sector(first, last))
+    }
+
+    /// The columns that have received new keys since `before`.
+    pub fn grown_columns(&self, before: &DataRing) -> Vec<&Column> {
+        let existing = |column: &Column| column.keys.served + column.keys.unavailable;
+        let sum = |ring: &DataRing| ring.columns.iter().map(existing).sum::<u64>();
+        if sum(self) <= sum(before) {
+            return Vec::new();
+        }
+        let has_grown = |now: &&Column| {
+            let same =
+                before.columns.iter().find(|it| (it.first, it.last) == (now.first, now.last));
+            same.map_or(0, existing) < existing(now)
+        };
+        self.columns.iter().filter(has_grown).collect()
+    }
+
+    /// The transfers that have carried keys since `before`.
+    pub fn used_transfers(&self, before: &DataRing) -> Vec<&Transfer> {
+        let is_used = |now: &&Transfer| match before
+            .transfers
+            .iter()
+            .find(|it| (it.from, it.to) == (now.from, now.to))
+        {
+            Some(then) => then.count < now.count,
+            None => now.is_migration,
+        };
+        self.transfers.iter().filter(is_used).collect()
+    }
+}

@@ -1,0 +1,134 @@
+//! The keys on the ring. The stage's released properties have no field for them, so they come from a context.
+
+mod motion;
+
+use crate::browser::point_on;
+use crate::diagram::shape;
+use crate::shared::Shared;
+use motion::KeyMotion;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::data::{AddButton, DataRing, DataView, KeyPath, KeyTarget};
+use slotlab_protocol::internal::keys::KeysMessage;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::view::curve::Point;
+use slotlab_protocol::words::Slot;
+use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
+use yew::prelude::*;
+
+/// The least depth of the area in which keys are pressed, in pixels.
+const MIN_TARGET: f64 = 44.0;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct KeyLayerProps {
+    /// Whether a partition is being drawn over it.
+    pub(crate) covered: bool,
+    pub(crate) on_msg: Callback<Msg>,
+}
+
+/// What lies below the nodes: a path for each colour and state, and one button for all keys.
+#[component]
+pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Html {
+    let data = use_context_parts().data;
+    let send = use_dispatch(on_msg).reform(Message::Keys);
+    let Some(ring) = &data.ring else { return html! {} };
+    let path = |it: &KeyPath| {
+        html! {
+            <path key={format!("{} {}", it.hue, it.mark.class())} class={classes!("key-mark", "key-dots", it.mark.class(), it.hue)}
+                data-count={it.count.to_string()} d={it.path.clone()} />
+        }
+    };
+    html! {
+        <>
+            <g class="labels" aria-hidden="true">
+                <>{ for ring.background.iter().map(shape) }</>
+                <>{ for ring.paths.iter().map(path) }</>
+                <KeyMotion data={&data} />
+            </g>
+            if 0 < data.totals.total() && !covered {
+                <KeyArea data={&data} send={&send} />
+            }
+            if let Some(button) = &ring.add_button {
+                { add_button(button, &send) }
+            }
+        </>
+    }
+}
+
+/// What lies above the nodes: totals, callouts, share bars and the legend.
+#[component]
+pub(crate) fn KeyLabels() -> Html {
+    let data = use_context_parts().data;
+    data.ring.iter().flat_map(|ring| &ring.foreground).map(shape).collect()
+}
+
+#[derive(Properties, PartialEq)]
+struct KeyAreaProps {
+    data: Shared<DataView>,
+    send: Callback<KeysMessage>,
+}
+
+/// A pointer selects a key or a sector. The keyboard and a screen reader list all keys.
+#[component]
+fn KeyArea(KeyAreaProps { data, send }: &KeyAreaProps) -> Html {
+    let (element, is_touch) = (use_node_ref(), use_mut_ref(|| false));
+    let Some(ring) = &data.ring else { return html! {} };
+    let all = || KeysMessage::Sector(0, Slot::COUNT - 1);
+    let (center, outer) = (ring.center, ring.radii.1);
+    let onclick = {
+        let (data, element, is_touch, send) =
+            (data.clone(), element.clone(), is_touch.clone(), send.clone());
+        move |event: MouseEvent| {
+            let within = point_on(&element, 2.0 * outer, event.client_x(), event.client_y());
+            let at = Point { x: center.x - outer + within.x, y: center.y - outer + within.y };
+            match data.ring.as_ref().and_then(|ring| ring.target(at, *is_touch.borrow())) {
+                // A screen reader clicks without a position, or in the centre.
+                _ if event.detail() == 0 || at.distance(center) < 2.0 => send.emit(all()),
+                Some(KeyTarget::Key(key)) => send.emit(KeysMessage::Select(key.to_vec())),
+                Some(KeyTarget::Sector(first, last)) => send.emit(KeysMessage::Sector(first, last)),
+                None => {}
+            }
+        }
+    };
+    let onpointerdown =
+        move |event: PointerEvent| _ = is_touch.replace(event.pointer_type() == "touch");
+    html! {
+        <path class="hit key-area" ref={element} d={pressable_area(ring)} role="button" tabindex="0" aria-label={ring.spoken.clone()}
+            {onclick} {onpointerdown} onkeydown={on_activate(send, all())} />
+    }
+}
+
+fn pressable_area(DataRing { center, radii: (_, outer), columns, .. }: &DataRing) -> String {
+    let inner =
+        columns.iter().map(|it| it.tip.distance(*center) - 12.0).fold(outer - MIN_TARGET, f64::min);
+    let circle = |r: f64| {
+        let [top, bottom] = [0.0, 180.0].map(|angle| center.polar(angle, r).svg());
+        format!("M{top}A1 1 0 0 1 {bottom}A1 1 0 0 1 {top}")
+    };
+    circle(*outer) + &circle(inner.max(1.0))
+}
+
+fn add_button(
+    AddButton { label, pattern, area }: &AddButton,
+    send: &Callback<KeysMessage>,
+) -> Html {
+    let message = KeysMessage::AddPattern(pattern.clone());
+    let onkeydown = on_activate(send, message.clone());
+    html! {
+        <g class="add-keys" role="button" tabindex="0" transform={Point { x: area.x, y: area.y }.translate()}
+            onclick={send.reform(move |_: MouseEvent| message.clone())} {onkeydown}>
+            <rect width={area.width.to_string()} height={area.height.to_string()} rx="10" />
+            <text class="t16 b mid" x={(area.width / 2.0).to_string()} y={(area.height / 2.0 + 5.5).to_string()}>{ label }</text>
+        </g>
+    }
+}
+
+fn on_activate(send: &Callback<KeysMessage>, message: KeysMessage) -> Callback<KeyboardEvent> {
+    let send = send.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        if matches!(event.key().as_str(), "Enter" | " ") {
+            event.prevent_default();
+            event.stop_propagation();
+            send.emit(message.clone());
+        }
+    })
+}

@@ -1,0 +1,164 @@
+//! Text inside the ring: the hot and the selected key, the names of a few keys, spikes and the scale of bars.
+
+use super::columns::Columns;
+use super::source::{Source, slot};
+use super::wording::counted;
+use crate::app::diagrams::view::canvas::{at, label, line, pill};
+use crate::app::numbers::grouped;
+use crate::app::requests::text::argument;
+use crate::app::stage::view::geometry::Point;
+use crate::app::stage::view::label_layout::{
+    Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords, around,
+};
+use crate::app::view::text_width::{Typeface, fit, width};
+use crate::protocol::internal::data::{Column, DataRing, KeyMark, KeyScale};
+use crate::say::{text, word};
+use crate::words::slot::hash_tag;
+
+const BADGE_HEIGHT: f64 = 24.0;
+/// The radius of the circle around a selected key.
+const SELECTION: f64 = 7.0;
+
+/// Writes the number of keys at the end of each spike, or farther along it where two would overlap.
+pub(super) fn number_spikes(columns: &Columns, ring: &mut DataRing, layout: &mut LabelLayout) {
+    for (bin, spike) in columns.spikes.iter().zip(ring.columns.iter().filter(|it| it.is_spike)) {
+        let number = match (spike.keys.total() as usize, bin.count(KeyMark::Preview) as usize) {
+            (0, typed) => format!("+{}", grouped(typed)),
+            (keys, _) => grouped(keys),
+        };
+        let (width, height) =
+            ((width(&number, Typeface::SmallBold) + 8.0).max(BADGE_HEIGHT), BADGE_HEIGHT);
+        let areas = [0.0, -28.0, -56.0, 28.0].map(|shift| {
+            let center = spike.tip.step_to(ring.center, shift);
+            Area { x: center.x - width / 2.0, y: center.y - height / 2.0, width, height }
+        });
+        let Some(area) = areas.into_iter().find(|area| layout.is_free(area)) else { continue };
+        layout.keep(area);
+        let (center, state) = (area.middle(), if spike.keys.served == 0 { "" } else { "served" });
+        ring.foreground.extend([
+            pill(&format!("spike-badge {state} {}", spike.hue), center, width, height),
+            label(&format!("spike-count {state} b mid"), at(center.x, center.y + 4.5), number),
+        ]);
+    }
+}
+
+/// The spike with the most keys.
+pub(super) fn fullest_spike(ring: &DataRing) -> Option<&Column> {
+    ring.columns
+        .iter()
+        .filter(|it| it.is_spike && 1 < it.keys.served)
+        .max_by_key(|it| it.keys.served)
+}
+
+pub(super) fn draw(
+    source: &Source<'_>,
+    ring: &mut DataRing,
+    layout: &mut LabelLayout,
+) -> Vec<Label> {
+    let mut callouts = Callouts { source, ring, layout, labels: Vec::new() };
+    let marked = [source.hot_key, source.selected.filter(|it| Some(*it) != source.hot_key)];
+    marked.into_iter().flatten().for_each(|key| callouts.marked_key(key));
+    match callouts.ring.scale {
+        KeyScale::Named => {
+            for dot in
+                callouts.ring.dots.clone().iter().filter(|it| !marked.contains(&Some(&it.key)))
+            {
+                callouts.place(dot.at, 6.0, vec![callouts.name(&dot.key)], true);
+            }
+        }
+        KeyScale::Stacks => {}
+        KeyScale::Bars(full) => {
+            let scale =
+                LabelLine::new(counted(source.lang, "data-scale", full), Typeface::Small, "sec");
+            let bottom = callouts.ring.center.polar(180.0, callouts.ring.radii.0);
+            callouts.place(bottom, 0.0, vec![scale], true);
+        }
+    }
+    callouts.spike();
+    callouts.labels
+}
+
+struct Callouts<'a> {
+    source: &'a Source<'a>,
+    ring: &'a mut DataRing,
+    layout: &'a mut LabelLayout,
+    labels: Vec<Label>,
+}
+
+impl Callouts<'_> {
+    fn name(&self, key: &[u8]) -> LabelLine {
+        let (face, most) = if self.source.is_small() {
+            (Typeface::MonoSmall, 96.0)
+        } else {
+            (Typeface::MonoBold, 150.0)
+        };
+        LabelLine::new(fit(&argument(key), face, most), face, "")
+    }
+
+    fn marked_key(&mut self, key: &[u8]) {
+        let Some(status) = self.source.run.find_key(key).map(|it| it.status) else { return };
+        let number = status.slot.number();
+        let dot = self.ring.dots.iter().find(|dot| dot.key == key).map(|dot| dot.at);
+        let column = self.ring.columns.iter().rfind(|it| (it.first..=it.last).contains(&number));
+        let Some(column) = column else { return };
+        let (target, is_spike) = (dot.unwrap_or(column.tip), column.is_spike);
+        if !is_spike {
+            self.ring.foreground.push(pill(
+                "key-selection",
+                target,
+                2.0 * SELECTION,
+                2.0 * SELECTION,
+            ));
+        }
+        let id = if self.source.hot_key == Some(key) { "data-hot-key" } else { "hash-slot-number" };
+        let detail = text(self.source.lang, id, &[("slot", status.slot.index().into())]);
+        let lines = vec![self.name(key), LabelLine::new(detail, Typeface::Small, "sec")];
+        self.place(target, if is_spike { BADGE_HEIGHT / 2.0 } else { SELECTION }, lines, true);
+    }
+
+    fn spike(&mut self) {
+        let Some(Column { first, tip, .. }) = fullest_spike(self.ring).cloned() else { return };
+        let (lang, sample) =
+            (self.source.lang, self.source.run.list_keys(slot(first), slot(first), 20));
+        let tagged = sample.iter().rfind(|key| hash_tag(&key.name).len() < key.name.len());
+        let tag = tagged.map(|key| self.name(&[b"{", hash_tag(&key.name), b"}"].concat()));
+        let lines = tag.into_iter().chain([
+            LabelLine::new(
+                text(lang, "data-spike", &[("slot", u64::from(first).into())]),
+                Typeface::Small,
+                "",
+            ),
+            LabelLine::new(word(lang, "data-spike.note"), Typeface::Small, "sec"),
+        ]);
+        self.place(tip, BADGE_HEIGHT / 2.0 + 1.0, lines.collect(), false);
+    }
+
+    /// Places text near `target`, with a line that ends `gap` before it. Required text may cover keys.
+    fn place(&mut self, target: Point, gap: f64, lines: Vec<LabelLine>, is_required: bool) {
+        let (center, inner) = (self.ring.center, self.ring.radii.0);
+        let edge = center.step_to(target, inner.min(center.distance(target)));
+        let near = [gap, 20.0, 36.0]
+            .into_iter()
+            .flat_map(|step| around(edge.step_to(center, step), 0.0, edge));
+        let side = (target.y - center.y).signum();
+        let middle = [0.7, 0.6, 0.5, 0.4, -0.5, -0.65].map(|share| LabelSpot {
+            at: at(center.x, center.y + side * share * inner),
+            anchor: Anchor::Middle,
+            down: 0.5,
+        });
+        let spots: Vec<LabelSpot> = near.chain(middle).collect();
+        let variants: Vec<_> =
+            std::iter::successors(Some(LabelWords::new(lines)), LabelWords::shorter).collect();
+        let covering = variants.last().filter(|_| is_required).cloned();
+        let mut attempts = variants.iter().map(LabelWords::off_ring).chain(covering);
+        let Some(placed) = attempts.find_map(|words| self.layout.place(&words, &spots)) else {
+            return;
+        };
+        let end = placed.area.grown(1.0).nearest(target);
+        if gap + 3.0 < end.distance(target) {
+            self.ring.foreground.push(line("key-callout", target.step_to(end, gap), end));
+            self.layout.avoid(target, end);
+        }
+        self.labels.push(placed);
+    }
+}

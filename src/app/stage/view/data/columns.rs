@@ -1,0 +1,117 @@
+//! Divides the slots into stacks or bars, finds the crowded slots, and counts the keys of each.
+
+use super::source::{Source, slot};
+use crate::app::stage::view::node_angles::angle_of;
+use crate::protocol::internal::data::KeyMark;
+use crate::words::Slot;
+use crate::words::order::Arrange;
+
+/// More keys than this, without those of crowded slots, are bars.
+const MAX_DOTS: u32 = 600;
+/// A crowded slot has at least so many keys, and this percentage of all.
+const CROWDED: (u32, u32) = (20, 5);
+/// With more ranges, columns are not split at their boundaries: they would be thinner than a line.
+const MAX_RANGES: usize = 256;
+
+/// The keys of a range of slots.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Bin {
+    pub(super) first: u16,
+    pub(super) last: u16,
+    /// In the order of `KeyMark::ALL`.
+    counts: [u32; 5],
+}
+
+impl Bin {
+    fn of(source: &Source<'_>, first: u16, last: u16) -> Bin {
+        let (from, to) = (slot(first), slot(last));
+        let keys = source.census.range(from, to);
+        let moved = source.moved.range(from, to).min(keys.served);
+        let typed = &source.preview[source.preview.partition_point(|it| it.0 < from)..];
+        let typed = typed.iter().take_while(|it| it.0 <= to).map(|it| it.1).sum();
+        Bin {
+            first,
+            last,
+            counts: [keys.served - moved, moved, keys.unavailable, keys.lost, typed],
+        }
+    }
+
+    pub(super) fn count(&self, mark: KeyMark) -> u32 {
+        self.counts[mark as usize]
+    }
+
+    pub(super) fn total(&self) -> u32 {
+        self.counts.iter().sum()
+    }
+
+    pub(super) fn contains(&self, slot: u16) -> bool {
+        (self.first..=self.last).contains(&slot)
+    }
+
+    pub(super) fn angle(&self) -> f64 {
+        (angle_of(self.first) + angle_of(self.last + 1)) / 2.0
+    }
+
+    fn without(mut self, spikes: &[Bin]) -> Bin {
+        for spike in spikes.iter().filter(|it| (self.first..=self.last).contains(&it.first)) {
+            for (count, taken) in self.counts.iter_mut().zip(spike.counts) {
+                *count = count.saturating_sub(taken);
+            }
+        }
+        self
+    }
+}
+
+/// Both lists are sorted by slot, and have no empty entry.
+pub(super) struct Columns {
+    /// Without the keys of the spikes.
+    pub(super) bins: Vec<Bin>,
+    pub(super) spikes: Vec<Bin>,
+    pub(super) has_few_keys: bool,
+}
+
+impl Columns {
+    pub(super) fn of(source: &Source<'_>) -> Columns {
+        let total = Bin::of(source, 0, Slot::COUNT - 1).total();
+        if total == 0 {
+            return Columns { bins: Vec::new(), spikes: Vec::new(), has_few_keys: true };
+        }
+        let spikes = crowded(source, total);
+        let has_few_keys = total - spikes.iter().map(Bin::total).sum::<u32>() <= MAX_DOTS;
+        let edges = edges(source, has_few_keys);
+        let bins = edges.windows(2).map(|it| Bin::of(source, it[0], it[1] - 1).without(&spikes));
+        Columns { bins: bins.filter(|bin| 0 < bin.total()).collect(), spikes, has_few_keys }
+    }
+}
+
+fn crowded(source: &Source<'_>, total: u32) -> Vec<Bin> {
+    const BLOCK: u16 = 64;
+    let least = CROWDED.0.max((total * CROWDED.1).div_ceil(100));
+    let is_crowded = |bin: &Bin| least <= bin.total();
+    let blocks =
+        (0..Slot::COUNT).step_by(BLOCK.into()).map(|it| Bin::of(source, it, it + BLOCK - 1));
+    let slots = blocks.filter(is_crowded).flat_map(|block| block.first..=block.last);
+    slots.map(|slot| Bin::of(source, slot, slot)).filter(is_crowded).collect()
+}
+
+/// The first slot of each column, and the number of slots. Stacks keep their angle when slots change owner. Bars
+/// divide each range evenly, because a narrow rest would look like a lack of keys.
+fn edges(source: &Source<'_>, are_stacks: bool) -> Vec<u16> {
+    let (columns, all) = (if source.is_small() { 60 } else { 96 }, u32::from(Slot::COUNT));
+    let divide = |first: u16, len: u32| {
+        let parts = ((len * columns + all / 2) / all).max(1);
+        (0..parts).map(move |part| first + (part * len / parts) as u16)
+    };
+    let runs = source.runs.iter();
+    let mut edges: Vec<u16> = if !(1..=MAX_RANGES).contains(&runs.len()) {
+        divide(0, all).collect()
+    } else if are_stacks {
+        divide(0, all).chain(runs.map(|run| run.first)).collect()
+    } else {
+        runs.flat_map(|run| divide(run.first, run.len())).collect()
+    };
+    edges.push(Slot::COUNT);
+    edges.arrange(Ord::cmp);
+    edges.dedup();
+    edges
+}

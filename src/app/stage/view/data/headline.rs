@@ -1,0 +1,79 @@
+//! The line above the ring: the most important fact about the keys at this moment.
+
+use super::callouts::fullest_spike;
+use super::source::{Source, share};
+use crate::app::numbers::grouped;
+use crate::protocol::internal::data::{DataRing, Headline, KeyScale};
+use crate::say::{Arg, text};
+use crate::words::Slot;
+
+type Sentence = (&'static str, Vec<(&'static str, Arg)>);
+
+pub(super) fn of(source: &Source<'_>, ring: &DataRing) -> Headline {
+    let (id, args) = choose(source, ring);
+    Headline {
+        lead: text(source.lang, id, &args),
+        rest: text(source.lang, &format!("{id}.rest"), &args),
+    }
+}
+
+fn choose(source: &Source<'_>, ring: &DataRing) -> Sentence {
+    let keys = source.census.total();
+    let counted = |id, count: u64| {
+        (id, vec![("count", count.into()), ("number", grouped(count as usize).into())])
+    };
+    let moved = || (0 < source.moved.total()).then(|| ("data-headline-moved", Vec::new()));
+    match (keys.served, keys.unavailable, keys.lost) {
+        (0, 0, 0) => ("data-headline-empty", Vec::new()),
+        (_, _, 1..) => counted("data-headline-lost", keys.lost.into()),
+        (_, 1.., 0) => ("data-headline-unavailable", Vec::new()),
+        (_, 0, 0) => moved()
+            .filter(|_| source.moved.is_active())
+            .or_else(|| hot_shard(source))
+            .or_else(|| busiest_node(source))
+            .or_else(moved)
+            .or_else(|| {
+                fullest_spike(ring).map(|it| counted("data-headline-spike", it.keys.served))
+            })
+            .or_else(|| spread(source).filter(|_| ring.scale != KeyScale::Named))
+            .unwrap_or(("data-headline-slots", Vec::new())),
+    }
+}
+
+fn hot_shard(source: &Source<'_>) -> Option<Sentence> {
+    /// With a smaller percentage, the requests so far do not show a busy shard.
+    const MIN_SHARE: u8 = 45;
+    let (members, master) =
+        (source.scene.members, source.owner(Slot::of(source.hot_key?).number())?);
+    let replicas = members.0.iter().zip(&source.nodes).filter(|(member, node)| {
+        members.master_of(member) == Some(master) && node.share.is_some_and(|it| 0 < it)
+    });
+    let shard: Vec<_> =
+        replicas.map(|(member, _)| member.ix).chain([members.0[master].ix]).collect();
+    let share = share(source.run, &shard).filter(|it| MIN_SHARE <= *it)?;
+    let args = vec![
+        ("node", members.0[master].name.as_str().into()),
+        ("replicas", (shard.len() - 1).into()),
+        ("share", u64::from(share).into()),
+    ];
+    Some(("data-headline-hot", args))
+}
+
+fn busiest_node(source: &Source<'_>) -> Option<Sentence> {
+    let node = source.nodes.iter().max_by_key(|node| node.share)?;
+    let share = u64::from(node.share.filter(|it| 0 < *it)?);
+    Some(("data-headline-traffic", vec![("share", share.into())]))
+}
+
+fn spread(source: &Source<'_>) -> Option<Sentence> {
+    let owners = source.scene.service.owners();
+    let counts: Vec<u32> =
+        owners.iter().map(|ix| source.census.node(*ix).dbsize).collect::<Option<_>>()?;
+    let (least, most) = (*counts.iter().min()? as usize, *counts.iter().max()? as usize);
+    let args = vec![
+        ("masters", counts.len().into()),
+        ("least", grouped(least).into()),
+        ("most", grouped(most).into()),
+    ];
+    (0 < least && least < most).then_some(("data-headline-spread", args))
+}

@@ -1,0 +1,76 @@
+//! The playground's ring with its keys. Lessons use `lesson_ring`.
+//!
+//! Its cost does not depend on the number of keys: it lists at most 600, and reads counts for the rest.
+
+mod callouts;
+mod center;
+mod columns;
+mod headline;
+mod legend;
+mod marks;
+mod node_counts;
+mod plot;
+mod shards;
+mod source;
+pub(crate) mod wording;
+
+use super::drawing::{self, Stage};
+use super::label_layout::LabelLayout;
+use super::ring;
+use super::scene::Scene;
+use crate::app::Session;
+use crate::app::run::Run;
+use crate::protocol::internal::data::{DataRing, DataView};
+use columns::Columns;
+use source::Source;
+
+/// The counts without a drawing.
+pub(super) fn counts(session: &Session, run: &Run, scene: &Scene<'_>) -> DataView {
+    summary(Source::new(session, run, scene))
+}
+
+fn summary(source: Source<'_>) -> DataView {
+    let total = source.census.total();
+    DataView {
+        status: wording::status(source.lang, total),
+        totals: source::totals(total),
+        nodes: source.nodes,
+        ..DataView::default()
+    }
+}
+
+/// Draws the ring. Text is placed in the order of its importance.
+pub(super) fn draw(
+    session: &Session,
+    run: &Run,
+    scene: &Scene<'_>,
+) -> (Stage, LabelLayout, DataView) {
+    let source = Source::new(session, run, scene);
+    let (mut stage, mut layout) = drawing::unlabelled(scene, &source.runs);
+    let (geometry, columns) = (stage.ring, Columns::of(&source));
+    let mut ring = DataRing {
+        spoken: wording::spoken(source.lang, source.census.total()),
+        transfers: shards::transfers(&source),
+        ..plot::draw(&source, &columns)
+    };
+    ring.background.extend(shards::hollow_arcs(&source, &mut stage));
+    ring.background.extend(shards::ticks(&source, &mut stage));
+
+    let half = geometry.band / 2.0;
+    layout.avoid_ring(geometry.center, ring.radii.0, geometry.radius + half);
+    callouts::number_spikes(&columns, &mut ring, &mut layout);
+    center::draw(session, &source, &mut ring, &mut layout);
+    ring.foreground.extend(node_counts::draw(&source, &mut stage, &mut layout));
+    stage.labels.extend(callouts::draw(&source, &mut ring, &mut layout));
+    let (on_the_way, targets) = ring::on_the_way(scene, &mut layout);
+    stage.on_the_way = on_the_way;
+    stage.labels.extend(targets);
+    ring.background.extend(shards::planned_slots(&source, &mut stage, &mut layout));
+    ring.foreground.extend(legend::draw(&source, &ring, &mut layout));
+    shards::label_ranges(&source, &mut stage, &mut layout);
+    // The captions of packets may cover keys.
+    layout.avoid_ring(geometry.center, geometry.radius - half, geometry.radius + half);
+
+    let headline = Some(headline::of(&source, &ring));
+    (stage, layout, DataView { headline, ring: Some(ring), ..summary(source) })
+}

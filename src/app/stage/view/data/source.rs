@@ -1,0 +1,98 @@
+//! What the keys on the ring are drawn from.
+
+use crate::app::Session;
+use crate::app::run::Run;
+use crate::app::run::keys::MovedKeys;
+use crate::app::run::view::server_state::Member;
+use crate::app::run::view::slot_owners::{self, OwnedSlots};
+use crate::app::stage::view::scene::Scene;
+use crate::internal::key_census::{KeyCensus, KeyCounts};
+use crate::internal::traffic;
+use crate::protocol::internal::data::{KeyTotals, NodeData};
+use crate::say::Lang;
+use crate::shapes::spec::ContainerIx;
+use crate::words::Slot;
+use std::sync::Arc;
+
+/// A smaller ring has fewer stacks and shorter labels, in pixels.
+const MIN_LARGE_RADIUS: f64 = 150.0;
+/// With more nodes, a shard is a tick and only a few are labelled.
+const MAX_LABELLED_NODES: usize = 30;
+
+/// Nodes are given by their index in the scene's members.
+pub(super) struct Source<'a> {
+    pub(super) lang: Lang,
+    pub(super) run: &'a Run,
+    pub(super) scene: &'a Scene<'a>,
+    pub(super) runs: Vec<OwnedSlots>,
+    pub(super) census: Arc<KeyCensus>,
+    pub(super) moved: MovedKeys,
+    pub(super) nodes: Vec<NodeData>,
+    /// The number of typed keys in each slot, sorted by slot.
+    pub(super) preview: &'a [(Slot, u32)],
+    pub(super) selected: Option<&'a [u8]>,
+    pub(super) hot_key: Option<&'a [u8]>,
+}
+
+impl<'a> Source<'a> {
+    pub(super) fn new(session: &'a Session, run: &'a Run, scene: &'a Scene<'a>) -> Source<'a> {
+        let census = run.key_census();
+        let node = |member: &Member| {
+            let keys = census.node(member.ix);
+            NodeData {
+                ix: member.ix,
+                name: member.name.clone(),
+                keys: keys.dbsize.map(u64::from),
+                had: keys.had.map(u64::from),
+                share: share(run, &[member.ix]),
+            }
+        };
+        Source {
+            lang: scene.lang,
+            run,
+            scene,
+            runs: slot_owners::runs(scene.members, scene.service),
+            nodes: scene.members.0.iter().map(node).collect(),
+            census,
+            moved: run.moved_keys(),
+            preview: session.keys_panel.preview(),
+            selected: session.keys_panel.selected(),
+            hot_key: traffic::traffic(run.world()).and_then(|it| it.hot_key.as_deref()),
+        }
+    }
+
+    pub(super) fn is_small(&self) -> bool {
+        self.scene.layout.ring.radius < MIN_LARGE_RADIUS
+    }
+
+    pub(super) fn has_many_nodes(&self) -> bool {
+        MAX_LABELLED_NODES < self.nodes.len()
+    }
+
+    pub(super) fn index(&self, ix: ContainerIx) -> Option<usize> {
+        self.nodes.iter().position(|node| node.ix == ix)
+    }
+
+    pub(super) fn owner(&self, slot: u16) -> Option<usize> {
+        self.runs.get(self.runs.partition_point(|run| run.last < slot))?.owner
+    }
+
+    pub(super) fn hue(&self, node: Option<usize>) -> &'static str {
+        slot_owners::hue(node.and_then(|node| self.scene.shards[node]))
+    }
+}
+
+/// The percentage of the recent requests that these nodes served; None without traffic.
+pub(super) fn share(run: &Run, nodes: &[ContainerIx]) -> Option<u8> {
+    let counts = traffic::request_counts(run.world())?;
+    let served: u32 = nodes.iter().map(|ix| counts.of(*ix)).sum();
+    (100 * served + counts.total() / 2).checked_div(counts.total()).map(|it| it as u8)
+}
+
+pub(super) fn totals(KeyCounts { served, unavailable, lost }: KeyCounts) -> KeyTotals {
+    KeyTotals { served: served.into(), unavailable: unavailable.into(), lost: lost.into() }
+}
+
+pub(super) fn slot(number: u16) -> Slot {
+    Slot::new(number).expect("ranges of the ring end at the last slot")
+}

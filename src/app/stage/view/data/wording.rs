@@ -1,0 +1,41 @@
+//! Key counts as text, for the ring, the other views and their tables.
+
+use crate::app::numbers::grouped;
+use crate::internal::key_census::{KeyCounts, NodeKeys};
+use crate::say::{Lang, text, word};
+
+/// A message with `$count` for its plural form and `$number` for its text.
+pub(crate) fn counted(lang: Lang, id: &str, count: impl Into<u64>) -> String {
+    let count = count.into();
+    text(lang, id, &[("count", count.into()), ("number", grouped(count as usize).into())])
+}
+
+/// "95 keys" or "had 95 keys"; None if the node never ran.
+pub(crate) fn node_keys(lang: Lang, keys: NodeKeys) -> Option<String> {
+    let had = || keys.had.map(|count| counted(lang, "data-had", count));
+    keys.dbsize.map(|count| counted(lang, "data-keys", count)).or_else(had)
+}
+
+/// "95 unavailable" and "3 lost", as far as there are such keys.
+pub(crate) fn problems(lang: Lang, keys: KeyCounts) -> Vec<String> {
+    let all = [("data-unavailable", keys.unavailable), ("data-lost", keys.lost)].into_iter();
+    all.filter(|(_, count)| 0 < *count).map(|(id, count)| counted(lang, id, count)).collect()
+}
+
+/// Empty without keys.
+pub(crate) fn status(lang: Lang, keys: KeyCounts) -> String {
+    match keys.served {
+        0 if keys.total() == 0 => String::new(),
+        0 => word(lang, "data-none-served"),
+        _ => all_states(lang, keys),
+    }
+}
+
+/// "205 keys served, 95 unavailable".
+pub(crate) fn all_states(lang: Lang, keys: KeyCounts) -> String {
+    [vec![counted(lang, "data-served", keys.served)], problems(lang, keys)].concat().join(", ")
+}
+
+pub(super) fn spoken(lang: Lang, keys: KeyCounts) -> String {
+    text(lang, "data-spoken", &[("states", all_states(lang, keys).into())])
+}

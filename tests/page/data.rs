@@ -1,0 +1,286 @@
+//! The keys on the ring: what is drawn at each scale and in each state, and the same counts in the other views.
+
+use crate::geometry::faults;
+use crate::layout::Layout;
+use crate::tab::{Tab, assert_has};
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::data::{DataRing, KeyMark, KeyScale, KeyTarget, KeyTotals};
+use slotlab::protocol::internal::keys::{KeysMessage, TrafficMode};
+use slotlab::protocol::page::StageKind;
+use slotlab::protocol::view::diagram::Shape;
+use slotlab::say::Lang;
+use slotlab::session::class::ClassMsg;
+use slotlab::session::lab::Workbench;
+use slotlab::session::page::Page;
+use slotlab::session::{Msg, Session};
+use slotlab::words::Slot;
+
+const LAPTOP: (f64, f64) = (880.0, 515.0);
+const PHONES: [(f64, f64); 2] = [(390.0, 290.0), (390.0, 264.0)];
+
+fn add(tab: &mut Tab, pattern: &str) {
+    tab.session.page.stage = LAPTOP;
+    tab.dispatch(Message::Keys(KeysMessage::AddPattern(pattern.into())));
+    tab.skip(5_000);
+}
+
+fn with_keys(pattern: &str) -> Tab {
+    let mut tab = Tab::new();
+    add(&mut tab, pattern);
+    tab
+}
+
+fn ring(tab: &Tab) -> DataRing {
+    tab.page().data.ring.expect("the playground's ring has keys")
+}
+
+fn drawn(tab: &Tab, mark: KeyMark) -> u64 {
+    ring(tab).paths.iter().filter(|it| it.mark == mark).map(|it| it.count).sum()
+}
+
+fn texts(tab: &Tab) -> String {
+    let text = |shape| if let Shape::Text(_, _, text) = shape { Some(text) } else { None };
+    ring(tab)
+        .foreground
+        .into_iter()
+        .filter_map(text)
+        .chain(tab.labels())
+        .collect::<Vec<_>>()
+        .join("\n")
+}
+
+fn headline(tab: &Tab) -> String {
+    tab.page().data.headline.map(|it| format!("{} {}", it.lead, it.rest)).expect("a headline")
+}
+
+/// Each node has its count, and no text covers another.
+#[track_caller]
+fn assert_all_counts_fit(tab: &mut Tab) {
+    for size in PHONES.into_iter().chain([LAPTOP]) {
+        for lang in [Lang::Ko, Lang::En] {
+            (tab.session.page.stage, tab.session.page.lang) = (size, lang);
+            let (view, labels) = (tab.page(), tab.labels());
+            assert_eq!(faults(&view.stage), Vec::<String>::new());
+            for count in ["95", "101", "104"] {
+                assert_eq!(
+                    labels.iter().filter(|it| it.contains(count)).count(),
+                    2,
+                    "{size:?}: {labels:?}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn an_empty_ring_offers_keys_once_the_tour_does_not() {
+    let mut tab = Tab::new();
+    assert_eq!(ring(&tab).add_button, None);
+    tab.session.steps.shown = false;
+    let button = ring(&tab).add_button.expect("a button");
+    assert_eq!(button.label, "Add 300 keys");
+    add(&mut tab, &button.pattern);
+    assert_eq!((ring(&tab).add_button, tab.page().data.status), (None, "300 keys served".into()));
+}
+
+#[test]
+fn ten_keys_are_named() {
+    let labels = with_keys("user:1..10").labels();
+    assert!((1..=10).all(|n| labels.contains(&format!("user:{n}"))), "{labels:?}");
+}
+
+#[test]
+fn each_key_is_a_dot_at_its_slot_that_can_be_pressed() {
+    let ring = ring(&with_keys("user:1..600"));
+    assert_eq!((ring.scale, ring.dots.len(), ring.paths.len()), (KeyScale::Stacks, 600, 3));
+    for dot in &ring.dots {
+        let slot = Slot::of(&dot.key).number();
+        let exact =
+            ring.center.polar(f64::from(slot) * 360.0 / 16384.0, dot.at.distance(ring.center));
+        assert!(exact.distance(dot.at) < 7.0, "{dot:?}");
+        assert_eq!(ring.target(dot.at, false), Some(KeyTarget::Key(&dot.key)));
+        match ring.target(dot.at, true) {
+            Some(KeyTarget::Sector(first, last)) => {
+                assert!((first..=last).contains(&slot) && last - first < 1400)
+            }
+            other => assert_eq!(other, Some(KeyTarget::Key(&dot.key))),
+        }
+    }
+}
+
+#[test]
+fn many_keys_are_bars_whose_drawing_does_not_grow() {
+    for count in [601, 20_000] {
+        let tab = with_keys(&format!("user:1..{count}"));
+        let ring = ring(&tab);
+        let KeyScale::Bars(full) = ring.scale else { panic!("{:?}", ring.scale) };
+        assert!(
+            ring.dots.is_empty() && ring.columns.iter().all(|it| it.keys.total() <= full.into())
+        );
+        assert!(ring.paths.iter().map(|it| it.path.len()).sum::<usize>() < 6_000);
+        assert_eq!(drawn(&tab, KeyMark::Served), count);
+        assert_has(&texts(&tab), &format!("full bar: {full}"));
+    }
+}
+
+#[test]
+fn a_crowded_slot_is_a_numbered_spike() {
+    let mut tab = with_keys("user:1..300 {shop}:1..19");
+    assert_eq!(ring(&tab).dots.len(), 319);
+    add(&mut tab, "{shop}:20..40");
+    let spikes: Vec<_> = ring(&tab)
+        .columns
+        .into_iter()
+        .filter(|it| it.is_spike)
+        .map(|it| (it.first, it.keys.served))
+        .collect();
+    assert_eq!(
+        (spikes, ring(&tab).dots.len(), drawn(&tab, KeyMark::Served)),
+        (vec![(3808, 40)], 300, 340)
+    );
+    assert_has(&texts(&tab), "40\n340 keys");
+    assert_has(&texts(&tab), "{shop}\nall in slot 3808");
+    assert_has(&headline(&tab), "One slot holds 40 keys.");
+}
+
+#[test]
+fn typed_keys_are_previewed_but_not_counted() {
+    let mut tab = with_keys("user:1..300");
+    let before = ring(&tab);
+    tab.dispatch(Message::Keys(KeysMessage::Type("cart:1..50".into())));
+    assert_eq!((drawn(&tab, KeyMark::Preview), tab.page().data.totals.total()), (50, 300));
+    assert!(ring(&tab).grown_columns(&before).is_empty());
+}
+
+#[test]
+fn a_new_key_travels_to_its_slot_and_to_one_replica() {
+    let mut tab = with_keys("user:1..300");
+    let before = ring(&tab);
+    add(&mut tab, "score");
+    let after = ring(&tab);
+    assert!(
+        matches!(after.grown_columns(&before)[..], [it] if (it.first..=it.last).contains(&5176))
+    );
+    assert!(matches!(after.used_transfers(&before)[..], [it] if it.to == tab.node("7004")));
+}
+
+#[test]
+fn moved_keys_are_diamonds_that_travel_to_their_new_owner() {
+    let mut tab = with_keys("user:1..300");
+    let before = ring(&tab);
+    let moving = before.dots.iter().filter(|it| Slot::of(&it.key).number() < 1000).count() as u64;
+    tab.send(Msg::MoveSlots { first: 0, last: 999, to: tab.node("7002") });
+    tab.skip(20_000);
+    let after = ring(&tab);
+    let moved: Vec<_> = after
+        .paths
+        .iter()
+        .filter(|it| it.mark == KeyMark::Moved)
+        .map(|it| (it.hue, it.count))
+        .collect();
+    assert_eq!(moved, [("sh-b", moving)]);
+    assert!(after.used_transfers(&before).iter().any(|it| it.is_migration && it.count == moving));
+    assert_has(&headline(&tab), "The keys keep their slots.");
+}
+
+#[test]
+fn a_hot_key_has_a_callout_and_each_node_its_share() {
+    let mut tab = with_keys("user:1..300");
+    let geometry = tab.view().stage.ring;
+    assert!(400.0 <= 2.0 * geometry.radius + geometry.band);
+    assert_all_counts_fit(&mut tab);
+    tab.dispatch(Message::Keys(KeysMessage::Select("user:46".into())));
+    assert_has(&texts(&tab), "user:46\nslot 16012");
+    tab.dispatch(Message::Keys(KeysMessage::Traffic(TrafficMode::Hot)));
+    tab.skip(10_000);
+    let share = tab.page().data.nodes[2].share.expect("there is traffic");
+    assert_eq!(
+        headline(&tab),
+        format!("One key keeps one shard busy. 7003 gets {share}% of requests.")
+    );
+    assert_has(&texts(&tab), &format!("104 keys\nmaster · {share}% of requests"));
+    assert_has(&texts(&tab), "user:46\nhot");
+    assert_all_counts_fit(&mut tab);
+}
+
+#[test]
+fn without_a_majority_keys_and_the_last_arc_are_hollow_in_every_view() {
+    let mut tab = with_keys("user:1..300");
+    tab.kill("7001");
+    tab.kill("7002");
+    tab.skip(30_000);
+    assert_eq!(tab.page().data.totals, KeyTotals { served: 0, unavailable: 300, lost: 0 });
+    assert_eq!(
+        (drawn(&tab, KeyMark::Unavailable), &*tab.page().data.status),
+        (300, "no key is served")
+    );
+    for part in [
+        "300 unavailable\n0 lost",
+        "master, had 95 keys",
+        "Not serving\nmaster, 104 keys",
+        "a copy exists",
+    ] {
+        assert_has(&texts(&tab), part);
+    }
+    assert!(
+        ring(&tab)
+            .background
+            .iter()
+            .any(|it| matches!(it, Shape::Path(class, _) if class == "arc-hollow"))
+    );
+    assert_all_counts_fit(&mut tab);
+    for view in [StageKind::Hosts, StageKind::Slots] {
+        tab.show(view);
+        assert_eq!(tab.tables().pop().expect("a table").rows[0], ["0–5460", "0", "95", "0"]);
+    }
+    let hosts = tab.show(StageKind::Hosts);
+    assert_has(&hosts.title, "300 unavailable");
+    assert_has(&hosts.targets[0].label, "had 95 keys");
+}
+
+/// A cluster that saves nothing, with 300 keys.
+fn pasted(nodes: &str) -> Tab {
+    let listing = slotlab::paste::read(&Layout::parse(nodes).listing());
+    let files = slotlab::paste::lab::project(&listing, Lang::En).files.expect("a project");
+    let mut tab =
+        Tab { session: Session::new(Workbench::new(files), Page::default()), ..Tab::new() };
+    tab.skip(10_000);
+    add(&mut tab, "user:1..300");
+    tab
+}
+
+#[test]
+fn keys_without_a_copy_are_crosses() {
+    let mut tab = pasted("m0 m1 m2");
+    let first = tab.page().data.nodes.remove(0);
+    tab.kill(&first.name);
+    assert_eq!((drawn(&tab, KeyMark::Lost), first.keys), (95, Some(95)));
+    assert_has(&headline(&tab), "95 keys are lost.");
+}
+
+#[test]
+fn a_large_cluster_has_a_tick_for_each_shard_and_at_most_eight_labels() {
+    let mut tab = pasted(&(0..20).map(|n| format!("m{n} r{n} ")).collect::<String>());
+    let counts = |tab: &Tab| tab.labels().iter().filter(|it| it.contains(" key")).count();
+    assert_eq!(tab.view().stage.discs.iter().filter(|it| it.class.contains("as-tick")).count(), 20);
+    assert_eq!(counts(&tab), 1);
+    assert_has(&texts(&tab), "fullest master");
+    tab.page().data.nodes.iter().step_by(4).for_each(|node| tab.kill(&node.name));
+    assert!((5..=8).contains(&counts(&tab)), "{:?}", tab.labels());
+}
+
+#[test]
+fn routine_gossip_is_not_drawn() {
+    let mut tab = Tab::new();
+    tab.play(3);
+    let packets = slotlab::view::moment::draw(&tab.session, &tab.view()).packets;
+    assert!(packets.flights.is_empty() && packets.ghosts.is_empty(), "{packets:?}");
+}
+
+#[test]
+fn a_lesson_shows_no_counts() {
+    let mut tab = with_keys("user:1..300");
+    tab.send(Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
+    tab.send(Msg::Class(ClassMsg::Enter("spare".into())));
+    assert_eq!(tab.page().data, Default::default());
+}

@@ -1,0 +1,85 @@
+### The keys on the ring and in the other views.
+
+data-keys = { $number } { $count ->
+    [one] key
+   *[other] keys
+}
+data-had = had { $number } { $count ->
+    [one] key
+   *[other] keys
+}
+data-served = { $number } { $count ->
+    [one] key
+   *[other] keys
+} served
+data-none-served = no key is served
+data-unavailable = { $number } unavailable
+data-lost = { $number } lost
+data-in-slots = in 16,384 slots
+data-add = Add { $number } keys
+data-spoken = On the ring: { $states }. Press to list them.
+data-scale = full bar: { $number }
+data-next = next
+data-hot-key = hot: half of all requests
+data-spike = all in slot { $slot }
+    .note = A slot cannot be split
+
+## Beside nodes
+
+data-share = { $count }% of requests
+    .short = { $count }% req.
+data-not-serving = Not serving
+data-only-copy = replica, the only copy
+    .short = only copy
+data-no-slots = no slots
+data-fullest = fullest master
+
+## Legend and table
+
+data-legend-key = one key, at its slot
+    .short = one key
+data-legend-served = served
+    .short = served
+data-legend-unavailable = unavailable: a copy exists
+    .short = unavailable
+data-legend-lost = lost: no copy is left
+    .short = lost
+data-legend-stayed = key that stayed
+    .short = stayed
+data-legend-moved = key that moved with its slot
+    .short = moved
+data-legend-preview = preview, not added yet
+    .short = preview
+data-table = Keys by state
+    .slots = Slots
+    .served = Served
+    .unavailable = Unavailable
+    .lost = Lost
+
+## Above the ring
+
+data-headline-empty = There are no keys.
+    .rest = Each key you add appears at its slot.
+data-headline-slots = Every key hashes to one slot.
+    .rest = The slot decides which master stores it.
+data-headline-spread = Hashing spreads the keys.
+    .rest = { $masters } masters hold { $least } to { $most } keys each.
+data-headline-spike = One slot holds { $number } keys.
+    .rest = More masters cannot spread them out.
+data-headline-moved = The keys keep their slots.
+    .rest = The slots change owner, and take their keys along.
+data-headline-traffic = Requests go where their keys are.
+    .rest = The busiest node gets { $share }% of them.
+data-headline-hot = One key keeps one shard busy.
+    .rest = { $node } { $replicas ->
+        [0] gets
+        [one] and its replica get
+       *[other] and its replicas get
+    } { $share }% of requests.
+data-headline-unavailable = Unavailable is not lost.
+    .rest = Every key still has a copy, in memory or on disk.
+data-headline-lost = { $number } { $count ->
+        [one] key is
+       *[other] keys are
+    } lost.
+    .rest = No copy is left, in memory or on disk.

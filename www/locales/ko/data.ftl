@@ -1,0 +1,72 @@
+### 링과 다른 보기에 표시하는 키.
+
+data-keys = 키 { $number }개
+data-had = 종료 전 키 { $number }개
+data-served = 키 { $number }개 서비스 중
+data-none-served = 읽을 수 있는 키 없음
+data-unavailable = 접근 불가 { $number }
+data-lost = 유실 { $number }
+data-in-slots = 슬롯 16,384개
+data-add = 키 { $number }개 추가
+data-spoken = 링: { $states }. 누르면 목록을 엽니다.
+data-scale = 점선까지 { $number }개
+data-next = 다음
+data-hot-key = 핫 키: 요청의 절반
+data-spike = 모두 슬롯 { $slot }
+    .note = 슬롯은 나눌 수 없습니다
+
+## 노드 옆
+
+data-share = 요청의 { $count }%
+    .short = 요청 { $count }%
+data-not-serving = 요청 거부
+data-only-copy = 레플리카, 유일한 사본
+    .short = 유일한 사본
+data-no-slots = 슬롯 없음
+data-fullest = 키가 가장 많은 마스터
+
+## 범례와 표
+
+data-legend-key = 점 하나가 키 하나
+    .short = 키 하나
+data-legend-served = 서비스 중
+    .short = 서비스 중
+data-legend-unavailable = 접근 불가: 사본 있음
+    .short = 접근 불가
+data-legend-lost = 유실: 남은 사본 없음
+    .short = 유실
+data-legend-stayed = 그대로 있는 키
+    .short = 그대로
+data-legend-moved = 슬롯과 함께 옮긴 키
+    .short = 옮긴 키
+data-legend-preview = 미리 보기, 아직 추가 전
+    .short = 미리 보기
+data-table = 상태별 키 개수
+    .slots = 슬롯
+    .served = 서비스 중
+    .unavailable = 접근 불가
+    .lost = 유실
+
+## 링 위
+
+data-headline-empty = 키가 없습니다.
+    .rest = 키를 추가하면 해당 슬롯 자리에 나타납니다.
+data-headline-slots = 모든 키는 슬롯 하나로 해시됩니다.
+    .rest = 슬롯에 따라 저장할 마스터가 정해집니다.
+data-headline-spread = 해싱이 키를 분산합니다.
+    .rest = 마스터 { $masters }개에 키가 { $least }~{ $most }개씩 있습니다.
+data-headline-spike = 슬롯 하나에 키 { $number }개가 몰렸습니다.
+    .rest = 마스터를 늘려도 분산되지 않습니다.
+data-headline-moved = 키의 슬롯은 바뀌지 않습니다.
+    .rest = 슬롯의 담당이 바뀌면 키도 함께 옮겨집니다.
+data-headline-traffic = 요청은 키가 있는 노드로 갑니다.
+    .rest = 가장 바쁜 노드가 { $share }%를 받습니다.
+data-headline-hot = 요청의 { $share }%가 샤드 하나에 몰립니다.
+    .rest = 핫 키가 { $replicas ->
+        [0] { $node }에
+       *[other] { JOSA($node, "과", "와") } 그 레플리카에
+    } 있습니다.
+data-headline-unavailable = 접근 불가는 유실이 아닙니다.
+    .rest = 모든 키의 사본이 메모리나 디스크에 남아 있습니다.
+data-headline-lost = 키 { $number }개가 유실되었습니다.
+    .rest = 메모리에도 디스크에도 사본이 없습니다.
