@@ -1,12 +1,17 @@
 //! The journey of a seed: a lab, then a few faults, each followed by other steps and usually by its repair.
 
+use super::controls::Control::*;
 use super::step::Step::{self, *};
 use slotlab::shapes::Profile;
 use slotlab::words::{Rng, Seed};
+use slotlab_protocol::internal::failures::FaultKind;
+use slotlab_protocol::internal::keys::TrafficMode;
 
 const LABS: [&str; 5] = ["tutorial-6", "tutorial-6", "three-hosts", "three-zones", "three-masters"];
 /// One in each third of the slots.
 const KEYS: [&str; 3] = ["b", "c", "a"];
+/// Drawn as named dots, stacks, a spike and bars.
+const PATTERNS: [&str; 5] = ["user:1..4", "user:1..60", "user:1..300", "{b}:1..30", "user:1..700"];
 
 pub(super) fn journey(seed: u64) -> Vec<Step> {
     let rng = &mut Rng::new(Seed(seed), 0);
@@ -25,6 +30,57 @@ pub(super) fn journey(seed: u64) -> Vec<Step> {
         }
     }
     steps
+}
+
+/// A journey that fills a cluster, and then changes its keys and nodes between faults.
+pub(super) fn data_journey(seed: u64) -> Vec<Step> {
+    let rng = &mut Rng::new(Seed(seed), 1);
+    let mut steps = vec![Lab(pick(rng, &LABS))];
+    if rng.below(3) == 0 {
+        steps.push(version(rng));
+    }
+    steps.extend([Use(AddKeys("{b}:1..3")), Wait(500), Use(AddKeys(pick(rng, &PATTERNS)))]);
+    for _ in 0..2 {
+        steps.extend([change_keys(rng), Wait(100 * rng.below(30))]);
+        steps.extend(change_nodes(rng));
+        let (fault, repair) = if rng.below(2) == 0 { fault(rng) } else { panel_fault(rng) };
+        steps.extend([fault, change_keys(rng), Wait(100 * rng.below(120)), other(rng)]);
+        steps.extend([change_keys(rng), repair, Wait(100 * rng.below(100)), other(rng)]);
+        steps.push(Use(pick(rng, &[FinishMove, StopMoving])));
+    }
+    steps
+}
+
+fn change_keys(rng: &mut Rng) -> Step {
+    let modes = [TrafficMode::Off, TrafficMode::Even, TrafficMode::Hot];
+    match rng.below(8) {
+        0 => Use(AddKeys(pick(rng, &PATTERNS))),
+        1 | 2 => Use(Delete(pick(rng, &["user:1", "user:3", "{b}:1"]))),
+        3 | 4 => Use(Expire(150 + 100 * rng.below(80))),
+        5 | 6 => Use(Traffic(pick(rng, &modes), rng.below(2) == 0)),
+        _ => write(rng),
+    }
+}
+
+fn change_nodes(rng: &mut Rng) -> Vec<Step> {
+    let wait = Wait(100 * rng.below(20));
+    match rng.below(7) {
+        0 | 1 => vec![Use(AddMaster), Wait(5000), Use(Rebalance), wait],
+        2 => vec![Use(AddReplica), wait],
+        3 => vec![Use(Drain(pick(rng, &[2, 3, 5]))), wait],
+        4 => vec![Use(MoveReplica(pick(rng, &[4, 5, 6]), pick(rng, &[1, 2, 3]))), wait],
+        _ => vec![Use(OpenSlot(pick(rng, &[2, 3]))), Wait(500), Use(MoveNextKey), wait],
+    }
+}
+
+fn panel_fault(rng: &mut Rng) -> (Step, Step) {
+    use FaultKind::{CutOff, Freeze, Kill, LoseHost, WipeDisk};
+    let node = pick(rng, &[1, 1, 2, 3, 4]);
+    match rng.below(6) {
+        0 => (Use(Inject(Freeze, node)), Resume(node)),
+        1 => (Use(Inject(CutOff, node)), Heal),
+        _ => (Use(Inject(pick(rng, &[Kill, LoseHost, WipeDisk]), node)), Start(node)),
+    }
 }
 
 fn pick<T: Copy>(rng: &mut Rng, choices: &[T]) -> T {

@@ -1,6 +1,7 @@
 //! Plays steps, and checks the page after each.
 
 use super::findings::Findings;
+use super::keys::KeyChecks;
 use super::probe::Cluster;
 use super::step::Step;
 use super::writes::{self, EverLost, Write};
@@ -20,6 +21,9 @@ pub(super) struct Journey {
     pub(super) writes: Vec<Write>,
     pub(super) ever_lost: EverLost,
     pub(super) has_shown_summary: bool,
+    pub(super) keys: KeyChecks,
+    /// The checks of writes and statuses assume that no key is deleted and no slot moves.
+    checks_only_keys: bool,
 }
 
 impl Journey {
@@ -31,6 +35,8 @@ impl Journey {
             writes: Vec::new(),
             ever_lost: EverLost::new(),
             has_shown_summary: false,
+            keys: KeyChecks::default(),
+            checks_only_keys: false,
         };
         steps.iter().for_each(|step| journey.take(*step));
         journey
@@ -38,6 +44,8 @@ impl Journey {
 
     fn take(&mut self, step: Step) {
         self.findings.step += 1;
+        self.keys.begin_step(step);
+        self.checks_only_keys |= matches!(step, Step::Use(_));
         for _ in 0..MAX_CHAPTERS {
             step.take(&mut self.tab, self.findings.step);
             self.check();
@@ -61,6 +69,10 @@ impl Journey {
         }
         let run = self.tab.session.run.as_ref().expect("it runs");
         let cluster = Cluster::observe(run.world(), run.servers());
+        self.keys.check(run, &self.tab.page().data, &cluster, &mut self.findings);
+        if self.checks_only_keys {
+            return;
+        }
         self.writes = writes::observe(run, &cluster, &mut self.ever_lost);
         self.has_shown_summary |= view.card.is_some();
         status::check(run, &view, &cluster, &mut self.findings);

@@ -3,21 +3,25 @@
 //! `SLOTLAB_JOURNEYS=500` plays that many seeds, and `SLOTLAB_JOURNEYS=7..8` a range of them. A failure prints a
 //! shortened journey for each kind of contradiction, which can be pasted into a test here.
 //!
-//! Absent: durations, which nodes are called isolated, and slot migration.
+//! Absent: durations, which nodes are called isolated, and all but the keys once a journey has used a control.
 
+mod controls;
 mod counts;
 mod findings;
 mod generate;
 mod journey;
+mod key_probe;
+mod keys;
 mod probe;
 mod status;
 mod step;
 mod writes;
 
+use controls::Control::*;
 use journey::{Journey, shorten};
 use slotlab::protocol::view::writes::Fate;
 use slotlab::story::{Stories, StoryOutcome};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use step::Step::{self, *};
 
@@ -127,26 +131,70 @@ fn a_resumed_node_is_not_shown_as_paused() {
 }
 
 #[test]
+fn deleted_and_expired_keys_are_not_drawn_as_lost() {
+    let fill = [Lab("three-masters"), Use(AddKeys("{b}:1..5")), Wait(500)];
+    let remove = [Use(Delete("{b}:1")), Use(Expire(550)), Wait(1000), LoseDisk(1), Wait(3000)];
+    let mut tab = check(&[&fill[..], &remove].concat()).tab;
+    let totals = tab.page().data.totals;
+    assert_eq!((totals.lost, totals.total()), (4, 4));
+    Rewind(3200).take(&mut tab, 0);
+    assert_eq!(tab.page().data.totals.served, 4);
+}
+
+#[test]
+fn only_the_keys_of_the_latest_migration_are_drawn_as_moved() {
+    let mut steps = vec![Use(AddKeys("{b}:1..3")), Wait(500), Use(OpenSlot(2)), Wait(500)];
+    // The first slot of 7003 has no key.
+    let reshard = "redis-cli --cluster reshard 127.0.0.1:7001 --cluster-slots 1 --cluster-yes \
+        --cluster-from $(redis-cli -p 7003 cluster myid) --cluster-to $(redis-cli -p 7001 cluster myid)";
+    for (step, moved) in [
+        (Use(MoveNextKey), 1),
+        (Use(FinishMove), 3),
+        (Use(AddKeys("{b}:4..6")), 3),
+        (Type(reshard), 0),
+        (Rewind(5000), 3),
+    ] {
+        steps.extend([step, Wait(2000)]);
+        let ring = check(&steps).tab.page().data.ring.expect("a ring");
+        assert_eq!(ring.columns.iter().map(|it| it.moved).sum::<u64>(), moved, "{step:?}");
+    }
+}
+
+#[test]
 fn random_journeys_show_no_contradiction() {
-    let mut failures: BTreeMap<&str, Vec<(usize, u64)>> = BTreeMap::new();
     let (mut summaries, mut losses) = (0, 0);
-    for seed in seeds() {
-        let steps = generate::journey(seed);
-        let journey = std::panic::catch_unwind(|| Journey::play(&steps));
-        let journey = journey.unwrap_or_else(|_| panic!("seed {seed} panics: {steps:?}"));
+    play_seeds(generate::journey, |journey| {
         summaries += usize::from(journey.has_shown_summary);
         losses += usize::from(!journey.ever_lost.is_empty());
+    });
+    println!("journeys with a summary: {summaries}, with a lost write: {losses}");
+    assert!(seeds() != DEFAULT_SEEDS || 10 <= summaries && 3 <= losses, "too little happens");
+}
+
+#[test]
+fn random_journeys_draw_the_keys_that_commands_find() {
+    let mut marks: BTreeSet<&str> = BTreeSet::new();
+    play_seeds(generate::data_journey, |journey| marks.extend(&journey.keys.marks));
+    let expected = BTreeSet::from(["served", "moved", "unavailable", "lost"]);
+    assert!(seeds() != DEFAULT_SEEDS || marks.is_superset(&expected), "only {marks:?} were drawn");
+}
+
+fn play_seeds(generate: fn(u64) -> Vec<Step>, mut inspect: impl FnMut(&Journey)) {
+    let mut failures: BTreeMap<&str, Vec<(usize, u64)>> = BTreeMap::new();
+    for seed in seeds() {
+        let steps = generate(seed);
+        let journey = std::panic::catch_unwind(|| Journey::play(&steps));
+        let journey = journey.unwrap_or_else(|_| panic!("seed {seed} panics: {steps:?}"));
+        inspect(&journey);
         for (kind, (step, _)) in journey.findings.first {
             failures.entry(kind).or_default().push((step, seed));
         }
     }
-    println!("journeys with a summary: {summaries}, with a lost write: {losses}");
     for (kind, found) in &failures {
         let &(length, seed) = found.iter().min().expect("at least one");
-        let steps = shorten(&generate::journey(seed)[..length], kind);
+        let steps = shorten(&generate(seed)[..length], kind);
         let (_, message) = &Journey::play(&steps).findings.first[kind];
         println!("{kind} (seed {seed}, {} in all): {message}\n    {steps:?}", found.len());
     }
     assert!(failures.is_empty(), "the page contradicts the cluster; the journeys are above");
-    assert!(seeds() != DEFAULT_SEEDS || 10 <= summaries && 3 <= losses, "too little happens");
 }

@@ -9,11 +9,14 @@ use slotlab::sim::{Action, Entry, Place, World};
 use slotlab::words::{Reply, Slot};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use std::net::SocketAddrV4;
 use std::ops::RangeInclusive;
 
 pub(super) const ALL_SLOTS: usize = 16384;
 /// Without latency a reply comes at once, unless the server waits for its disk.
 const TIMEOUT_US: u64 = 50_000;
+/// A reply within this time describes the moment on the page.
+const INSTANT_US: u64 = 10;
 
 /// What a client on the host gets for a `SET`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -88,10 +91,35 @@ impl Cluster {
 
     /// Sends commands from inside a server's container, in a fresh copy.
     pub(super) fn ask(&self, server: ContainerIx, commands: &[String]) -> Vec<Reply> {
+        self.ask_within(TIMEOUT_US, server, commands)
+    }
+
+    /// Like [`Cluster::ask`], without waiting for a busy server.
+    pub(super) fn ask_now(&self, server: ContainerIx, commands: &[String]) -> Vec<Reply> {
+        self.ask_within(INSTANT_US, server, commands)
+    }
+
+    /// Sends commands from the host, in a fresh copy.
+    pub(super) fn ask_from_host(&self, to: SocketAddrV4, commands: &[String]) -> Vec<Reply> {
+        let (mut world, mut replies) = (self.copy.clone(), Replies(Vec::new()));
+        let client = world
+            .apply(&Action::Dial { to }, &mut ())
+            .expect("it can dial")
+            .client
+            .expect("a client");
+        let bytes = (commands.join("\r\n") + "\r\n").into();
+        if world.apply(&Action::Bytes { client, bytes }, &mut replies).is_ok() {
+            let deadline = world.now().plus_micros(TIMEOUT_US);
+            while replies.0.len() < commands.len() && world.step_event(deadline, &mut replies) {}
+        }
+        replies.0
+    }
+
+    fn ask_within(&self, timeout_us: u64, server: ContainerIx, commands: &[String]) -> Vec<Reply> {
         let mut world = self.copy.clone();
         let client = world.open(server);
         commands.iter().for_each(|command| world.send(client, command.as_str()));
-        let (deadline, mut replies) = (world.now().plus_micros(TIMEOUT_US), Vec::new());
+        let (deadline, mut replies) = (world.now().plus_micros(timeout_us), Vec::new());
         while replies.len() < commands.len() && world.step_event(deadline, &mut ()) {
             replies.extend(world.replies(client));
         }
@@ -120,7 +148,7 @@ impl Cluster {
             let deadline = world.now().plus_micros(TIMEOUT_US);
             while replies.0.is_empty() && world.step_event(deadline, &mut replies) {}
             // Both replies leave together, unless the write is paused.
-            world.run_until(world.now().plus_micros(10), &mut replies);
+            world.run_until(world.now().plus_micros(INSTANT_US), &mut replies);
         }
         match &replies.0[..] {
             [] => Answer::Nothing,

@@ -1,5 +1,6 @@
 //! What a user does in one step of a journey.
 
+use super::controls::{Control, Node, server};
 use crate::tab::Tab;
 use slotlab::protocol::msg::application::{ApplicationMsg, ReplayMsg};
 use slotlab::protocol::msg::partition::{CutDirection, Harm, PartitionMsg};
@@ -14,9 +15,6 @@ use slotlab::sim::Action;
 const FRAME_MS: u64 = 100;
 /// Next gives up after this many frames, because a healthy cluster has no next chapter.
 const MAX_FRAMES: usize = 100;
-
-/// A server's position in the lab, from 1 and wrapping around: 1 is 7001 in the tutorial.
-type Node = usize;
 
 /// Any step can be taken at any time; the session refuses those that make no sense.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -36,6 +34,8 @@ pub(super) enum Step {
     Push(&'static str),
     /// Types a line into the console.
     Type(&'static str),
+    /// Uses a control, and plays one frame.
+    Use(Control),
 
     KillProcess(Node),
     KillContainer(Node),
@@ -91,6 +91,10 @@ impl Step {
         }
         match self {
             Step::Replay(_) => tab.finish_replay(),
+            Step::Use(control) => {
+                control.take(tab);
+                play(tab, FRAME_MS);
+            }
             Step::Wait(ms) => play(tab, ms),
             Step::Set(_) | Step::Push(_) => play(tab, FRAME_MS),
             Step::Next | Step::Summary => play_chapter(tab),
@@ -141,7 +145,7 @@ impl Step {
             Step::Start(node) => act(Action::Start, node),
             Step::Resume(node) => act(Action::Resume, node),
             Step::Heal => vec![Msg::Partition(PartitionMsg::Heal)],
-            Step::Wait(_) => Vec::new(),
+            Step::Wait(_) | Step::Use(_) => Vec::new(),
             Step::Next | Step::Summary => {
                 vec![Msg::Tempo(Tempo::Auto), Msg::Pace(NarrationPace::Step), Msg::Continue]
             }
@@ -156,11 +160,6 @@ impl Step {
             Step::WhatIf => vec![Msg::Topic(Topic::WhatIf), Msg::WhatIf(WhatIfMsg::Run)],
         }
     }
-}
-
-fn server(tab: &Tab, node: Node) -> ContainerIx {
-    let servers = tab.session.run.as_ref().expect("it runs").servers();
-    servers[(node - 1) % servers.len()]
 }
 
 fn tour_button(tab: &Tab) -> Option<Msg> {

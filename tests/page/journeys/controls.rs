@@ -1,0 +1,89 @@
+//! The steps that use the controls Keys, Nodes and Failures, or remove keys.
+
+use crate::tab::Tab;
+use slotlab::session::Msg;
+use slotlab::shapes::spec::ContainerIx;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::failures::{FailuresMessage, FaultKind};
+use slotlab_protocol::internal::keys::{KeysMessage, TrafficMode};
+use slotlab_protocol::internal::nodes::{NodesMessage, Role};
+
+/// The name of a key with a deadline is this and the deadline in Unix ms.
+pub(super) const EXPIRING_PREFIX: &str = "until:";
+
+/// A server's position in the lab, from 1 and wrapping around: 1 is 7001 in the tutorial.
+pub(super) type Node = usize;
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) enum Control {
+    AddKeys(&'static str),
+    Delete(&'static str),
+    /// Types `set` for a new key that expires after this many milliseconds.
+    Expire(u64),
+    /// With or without reads from replicas.
+    Traffic(TrafficMode, bool),
+    AddMaster,
+    AddReplica,
+    Rebalance,
+    StopMoving,
+    Drain(Node),
+    /// Opens the slot of the hash tag `b` for a move from the first node to this one, key by key.
+    OpenSlot(Node),
+    MoveNextKey,
+    FinishMove,
+    /// Gives a replica to a master.
+    MoveReplica(Node, Node),
+    Inject(FaultKind, Node),
+}
+
+impl Control {
+    pub(super) fn take(self, tab: &mut Tab) {
+        for message in self.messages(tab) {
+            tab.dispatch(message);
+            tab.browser.settle(&mut tab.session);
+        }
+    }
+
+    fn messages(self, tab: &Tab) -> Vec<Message> {
+        let keys = |all: &[KeysMessage]| all.iter().cloned().map(Message::Keys).collect();
+        let nodes = |all: &[NodesMessage]| all.iter().cloned().map(Message::Nodes).collect();
+        match self {
+            Control::AddKeys(pattern) => keys(&[KeysMessage::AddPattern(pattern.into())]),
+            Control::Delete(key) => keys(&[KeysMessage::Select(key.into()), KeysMessage::Delete]),
+            Control::Expire(ms) => {
+                let at = tab.world().now().unix_ms() + ms;
+                vec![Msg::Say(format!("set {EXPIRING_PREFIX}{at} 1 pxat {at}")).into()]
+            }
+            Control::Traffic(mode, from_replicas) => {
+                keys(&[KeysMessage::Traffic(mode), KeysMessage::ReplicaReads(from_replicas)])
+            }
+            Control::AddMaster => nodes(&[NodesMessage::Add(Role::Master)]),
+            Control::AddReplica => nodes(&[NodesMessage::Add(Role::Replica(None))]),
+            Control::Rebalance => nodes(&[NodesMessage::Rebalance]),
+            Control::StopMoving => nodes(&[NodesMessage::Stop]),
+            Control::Drain(node) => vec![Msg::Drain(server(tab, node)).into()],
+            Control::OpenSlot(target) => nodes(&[
+                NodesMessage::OpenForm(server(tab, 1)),
+                NodesMessage::SetFirst("3300".into()),
+                NodesMessage::SetLast("3300".into()),
+                NodesMessage::SetTarget(server(tab, target)),
+                NodesMessage::SetKeyByKey(true),
+                NodesMessage::SubmitForm,
+            ]),
+            Control::MoveNextKey => nodes(&[NodesMessage::MoveNextKey]),
+            Control::FinishMove => nodes(&[NodesMessage::FinishMove]),
+            Control::MoveReplica(replica, master) => nodes(&[
+                NodesMessage::HoldReplica { replica: server(tab, replica), is_dragged: false },
+                NodesMessage::DropReplica(Some(server(tab, master))),
+            ]),
+            Control::Inject(kind, node) => {
+                vec![Message::Failures(FailuresMessage::Inject(kind, server(tab, node)))]
+            }
+        }
+    }
+}
+
+pub(super) fn server(tab: &Tab, node: Node) -> ContainerIx {
+    let servers = tab.session.run.as_ref().expect("it runs").servers();
+    servers[(node - 1) % servers.len()]
+}
