@@ -23,7 +23,7 @@ test('a report in a lesson keeps its other controls behind All options', async (
 test('the menu that repairs a placement has few controls and covers no node', async ({ open }) => {
   const page = await open({ ...laptop, path: '?course=5.3' });
   await page.locator('.target[data-node=host-1b]').click();
-  await expect(page.locator('.menu .deed').first()).toContainText('Replicate');
+  await expect(page.locator('.menu-item').first()).toContainText('Replicate');
   expect((await controls(page)).length).toBeLessThanOrEqual(MAX_CONTROLS);
   const node = await page.locator('.target[data-node=host-3b]').boundingBox();
   expect((await page.locator('.menu').boundingBox()).y).toBeGreaterThan(node.y + node.height);

@@ -1,7 +1,8 @@
 // What can be done on the stage and on the timeline: nodes, packets, lines through the network, forks.
 
-import { check, phone, screenshot, test } from './harness.mjs';
-import { button, clock, inFocus, node, nodeIs, press, ready, say, speed, tab } from './learner.mjs';
+import { expect } from '@playwright/test';
+import { check, laptop, phone, screenshot, test } from './harness.mjs';
+import { button, clock, controlTab, inFocus, node, nodeIs, press, ready, speed, tab } from './learner.mjs';
 
 const card = (page) => page.locator('.stage .menu');
 
@@ -39,7 +40,8 @@ test('whoever clicks a master and kills it has killed that master, also after a 
 test('a kill by the steps closes the card of the node, and time goes on', async ({ open }) => {
   const page = await open();
   await ready(page);
-  await say(page, 'set score 42', 'OK');
+  await button(page, 'Add 300 keys').last().click();
+  await button(page, 'Kill 7001').waitFor();
   await node(page, '7001').click();
   await card(page).waitFor();
   await button(page, 'Kill 7001').click();
@@ -75,7 +77,8 @@ test('an isolated node loses packets with a cross, and the page goes on', async 
 test('a line drawn around two nodes parts them from the others, and one press heals it at any time', async ({ open }) => {
   const page = await open();
   await ready(page);
-  await page.locator('.line-tool').click();
+  await controlTab(page, 'failures');
+  await button(page, 'Cut network…').click();
   const at = async (name) => {
     const { x, y, width, height } = await node(page, name).locator('.disc').boundingBox();
     return { x: x + width / 2, y: y + height / 2 };
@@ -206,7 +209,7 @@ test('on a phone everything is reachable: speed, start, files with Boot, labs, s
   await page.locator('.transport .first').tap({ trial: true });
   await page.locator('.speed > button').tap();
   await page.getByRole('menuitemradio', { name: '0.5×' }).tap();
-  const more = page.locator('.top .narrow-only');
+  const more = page.locator('.to-more');
   await more.tap();
   await page.getByRole('dialog', { name: 'More' }).waitFor();
   await screenshot(page, 'stage-more-390x844');
@@ -246,4 +249,54 @@ test('a long press opens the card of a node without a contextmenu event, and its
   await card(page).waitFor({ state: 'detached' });
   await node(page, '7001').tap();
   await card(page).filter({ hasText: '7001' }).waitFor();
+});
+
+test('Show commands previews the hovered or focused button, and gives the prompt back', async ({ open }) => {
+  const page = await open({ viewport: laptop });
+  await ready(page);
+  const preview = page.locator('.prompt-row .command-preview');
+  await node(page, '7002').click();
+  await button(page, 'Add a replica').hover();
+  await expect(preview).toHaveCount(0);
+  await button(page, 'Show commands').click();
+  await button(page, 'Add a replica').hover();
+  await expect(preview).toContainText('--cluster add-node');
+  await button(page, 'Freeze').focus();
+  await expect(preview).toContainText('-STOP');
+  await preview.getByRole('button', { name: 'Copy' }).click({ trial: true });
+  await controlTab(page, 'nodes');
+  await button(page, 'Add a master').hover();
+  await expect(preview).toContainText('--cluster add-node');
+  await page.locator('#cli').focus();
+  await expect(preview).toHaveCount(0);
+});
+
+test('by touch a command is previewed before it runs, and a disabled button gives its reason', async ({ open }) => {
+  const page = await open({ viewport: phone, hasTouch: true, isMobile: true });
+  await ready(page);
+  await node(page, '7002').tap();
+  await button(page, 'Show commands').tap();
+  await button(page, 'Freeze').tap();
+  await expect(card(page).locator('code')).toContainText('-STOP');
+  await expect(page.locator('[data-node].paused')).toHaveCount(0);
+  await button(page, 'Freeze').tap();
+  await nodeIs(page, '7002', 'paused');
+  await controlTab(page, 'nodes');
+  await button(page, 'Rebalance').tap({ force: true });
+  await expect(page.locator('.button-reason')).toBeInViewport({ ratio: 1 });
+});
+
+test('the whole menu of every node is in the window', async ({ open }) => {
+  for (const viewport of [laptop, phone]) {
+    const page = await open({ viewport, hasTouch: true });
+    await ready(page);
+    for (const name of ['7001', '7002', '7003', '7004', '7005', '7006']) {
+      await node(page, name).tap();
+      await expect(button(page, 'Show commands')).toBeInViewport({ ratio: 0.99 });
+      if (name >= '7004') await button(page, 'Promote…').tap();
+      await expect(card(page)).toBeInViewport({ ratio: 0.99 });
+      await page.keyboard.press('Escape');
+      await card(page).waitFor({ state: 'detached' });
+    }
+  }
 });

@@ -257,7 +257,7 @@ fn the_menu_of_a_node_offers_what_can_be_done_and_stops_time_meanwhile() {
     assert!(!session.playback.playing, "time runs under an open menu");
     let menu = view::of(&session).menu.expect("it is open");
     let labels: Vec<&str> = menu.deeds.first.iter().map(|action| action.label.as_str()).collect();
-    assert_eq!(labels, ["Kill", "Pause", "Restart", "Isolate"]);
+    assert_eq!(labels, ["Kill", "Freeze", "Restart", "Cut off"]);
     session.update(Msg::CloseMenu);
     assert!(session.playback.playing, "it goes on where it was");
     assert!(view::of(&session).menu.is_none());

@@ -133,11 +133,11 @@ close = Close
 
 ## What can be done to a node
 
-act-pause = Pause
+act-pause = Freeze
 act-resume = Resume
 act-start = Start
 act-restart = Restart
-act-isolate = Isolate
+act-isolate = Cut off
 act-rejoin = Reconnect
 act-terminal = Open a terminal
 act-hand-over = Fail over to { $others }

@@ -68,6 +68,9 @@ pub fn InspectorView(props: &InspectorViewProps) -> Html {
                 <summary>{ say("deeds-more") }</summary>
                 <div class="acts"><Rows deeds={actions.more.clone()} {on_msg} /></div>
             </details>
+            if let Some(node) = inspector.disc.as_ref().map(|disc| disc.ix) {
+                <button class="btn open-terminal" onclick={on_msg.reform(move |_| Msg::OpenTerminal(node))}>{ say("act-terminal") }</button>
+            }
             if !inspector.whose.is_empty() { <p class="whose">{ &inspector.whose }</p> }
             <dl class="values">
                 { for inspector.values.iter().map(|(name, value)| html! {

@@ -17,6 +17,7 @@ use slotlab_protocol::msg::why::error_of;
 use slotlab_protocol::page::{ConsoleTab, Panel};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::console::{Console, Entering, WayOn};
+use slotlab_ui_kit::internal::{CommandPreview, CommandPreviewState};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::HtmlInputElement;
@@ -44,6 +45,7 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     let error = entry.answer.iter().rfind(|line| error_of(&line.text()).is_some());
     html! {
         <div class={classes!("prompt-row", shown.then_some("below-output"))}>
+            <CommandPreview lang={*lang} />
             // Its place is kept from the start, so that no answer moves the stage.
             <div class="answer">
                 <div role="log">{ for entry.answer.iter().map(|line| html! { <p>{ text(line) }</p> }) }</div>
@@ -109,7 +111,13 @@ fn hint((key, does): &(&'static str, String)) -> Html {
 #[component]
 fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     let entry = &console.entry;
-    let label = word(*lang, "command-line");
+    let previews = use_context::<CommandPreviewState>();
+    // The preview covers the field.
+    let uncover = Callback::from(move |()| previews.iter().for_each(CommandPreviewState::close));
+    use_effect_with(entry.line.clone(), {
+        let uncover = uncover.clone();
+        move |_| uncover.emit(())
+    });
     let press = on_key(console.clone(), on_msg.clone());
     let field = use_node_ref();
     use_effect_with((field.clone(), entry.line.clone()), |(field, line)| {
@@ -148,7 +156,7 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
                 if !entry.hint.is_empty() {
                     <span class="hint" aria-hidden="true"><i>{ &entry.line }</i>{ &entry.hint }</span>
                 }
-                <input id="cli" ref={field} aria-label={label.clone()} aria-describedby="cli-does" autocomplete="off" autocapitalize="off"
+                <input id="cli" ref={field} onfocus={uncover.reform(|_| ())} aria-label={word(*lang, "command-line")} aria-describedby="cli-does" autocomplete="off" autocapitalize="off"
                     autocorrect="off" spellcheck="false" enterkeyhint="send" disabled={!entry.works}
                     placeholder={entry.empty.clone()} value={entry.line.clone()} oninput={typed} onpaste={paste} onkeydown={press} />
             </span>

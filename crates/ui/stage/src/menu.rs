@@ -1,17 +1,18 @@
-//! The card of a node: what can be done to it. Arrow keys go through it, the node's own keys work in it, and
-//! Escape or a press elsewhere closes it. The focus goes back to the node.
+//! The menu of a node. Arrow keys go through it, the node's own keys work in it, and Escape or a press elsewhere
+//! closes it. The focus goes back to the node.
 
-use crate::actions::Rows;
 use crate::browser;
-use crate::controls::RingControls;
 use crate::focus::on_left;
-use crate::place::use_place;
 use crate::shared::Shared;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::node_menu::{MenuItem, NodeMenuView};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::page::Panel;
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::actions;
 use slotlab_protocol::view::menu::Menu;
+use slotlab_ui_kit::internal::{
+    ActionButton, CommandPreview, CommandPreviewState, ShowCommands, place_popup,
+    use_context_parts, use_dispatch,
+};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;
@@ -30,17 +31,15 @@ pub struct NodeMenuProps {
 /// The card, if it is open.
 #[component]
 pub fn NodeMenu(NodeMenuProps { menu, lang, on_msg }: &NodeMenuProps) -> Html {
-    match &**menu {
-        Some(open) => {
-            html! { <Open key={open.node.0} menu={open.clone()} lang={*lang} {on_msg} /> }
-        }
-        None => html! {},
-    }
+    let context = use_context_parts();
+    let Some(menu) = &**menu else { return html! {} };
+    let view = (*context.node_menu).clone().filter(|it| it.node == menu.node);
+    html! { <Open key={menu.node.0} menu={view.unwrap_or_else(|| menu.into())} lang={*lang} {on_msg} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct OpenProps {
-    menu: Menu,
+    menu: NodeMenuView,
     lang: Lang,
     on_msg: Callback<Msg>,
 }
@@ -48,54 +47,75 @@ struct OpenProps {
 #[component]
 fn Open(OpenProps { menu, lang, on_msg }: &OpenProps) -> Html {
     let frame = use_node_ref();
-    let more = use_state(|| false);
-    let is_lesson = use_context::<RingControls>().is_some();
-    use_place(&frame, menu.at);
+    let path = use_state(Vec::<usize>::new);
+    let previews = use_context::<CommandPreviewState>();
+    use_position(&frame, menu.at);
     use_visit(&frame, &menu.title);
-    let say = |id: &str| word(*lang, id);
-    // What is done closes the card first, so that time goes on as it did.
-    let act = {
-        let on_msg = on_msg.clone();
-        Callback::from(move |msg: Msg| {
-            on_msg.emit(Msg::CloseMenu);
-            on_msg.emit(msg);
-        })
-    };
-    let ix = menu.node;
-    let toggle = {
-        let (more, frame) = (more.clone(), frame.clone());
+    let dispatch = use_dispatch(on_msg);
+    // An action closes the menu first, so that time goes on as it did.
+    let act = Callback::from(move |message: Message| {
+        dispatch.emit(Msg::CloseMenu.into());
+        dispatch.emit(message);
+    });
+    let open = |to: Vec<usize>| {
+        let (path, frame) = (path.clone(), frame.clone());
         // The button goes, and would take the focus with it.
         Callback::from(move |_: MouseEvent| {
             take_focus(&frame);
-            more.set(!*more);
+            path.set(to.clone());
         })
     };
+    let item = |(index, item): (usize, &MenuItem)| match item {
+        MenuItem::Action(button, description) => html! {
+            <ActionButton button={(**button).clone()} class="menu-item" {on_msg}>
+                if !path.is_empty() { <small>{ description }</small> }
+            </ActionButton>
+        },
+        MenuItem::Submenu(label, _) => {
+            html! { <button class="menu-item step" aria-expanded="false" onclick={open([&path[..], &[index]].concat())}>{ label }</button> }
+        }
+        MenuItem::Separator => html! { <hr /> },
+        MenuItem::ShowCommands => html! { <ShowCommands lang={*lang} class="menu-item" /> },
+    };
     html! {
-        <div class="menu" role="dialog" tabindex="-1" aria-labelledby="menu-title" ref={frame.clone()}
+        <div class="menu node-menu" role="dialog" tabindex="-1" aria-labelledby="menu-title" ref={frame.clone()}
             onkeydown={keys(&frame, menu, on_msg, &act)} onfocusout={on_left(&frame, on_msg.reform(|()| Msg::CloseMenu))}>
+            if previews.is_some_and(|it| it.is_on()) { <div class="menu-preview"><CommandPreview lang={*lang} /></div> }
             <header>
                 <h2 id="menu-title">{ &menu.title }</h2>
-                <p>{ &menu.sub }</p>
+                <p>{ &menu.summary }</p>
             </header>
-            if *more {
-                <button class="deed step back" onclick={toggle}><b>{ say("deeds-back") }</b></button>
-                <Rows deeds={menu.deeds.more.clone()} on_msg={&act} />
-            } else {
-                <Rows deeds={menu.deeds.join.clone()} on_msg={&act} />
-                <Rows deeds={menu.deeds.first.clone()} on_msg={&act} />
-                <button class="deed step" aria-expanded="false" onclick={toggle}><b>{ say("deeds-more") }</b></button>
+            if let Some((_, parent)) = path.split_last() {
+                <button class="menu-item back" onclick={open(parent.to_vec())}>{ word(*lang, "deeds-back") }</button>
             }
-            // A lesson keeps the first page short.
-            if *more == is_lesson {
-                <div class="elsewhere">
-                    <button class="btn" onclick={act.reform(move |_: MouseEvent| Msg::OpenTerminal(ix))}>
-                        { say("act-terminal") }</button>
-                    <button class="btn" onclick={act.reform(|_: MouseEvent| Msg::Show(Panel::Node))}>
-                        { say("deeds-details") }</button>
-                </div>
-            }
+            <ContextProvider<Callback<Message>> context={&act}>
+                { for submenu(&menu.items, &path).iter().enumerate().map(item) }
+            </ContextProvider<Callback<Message>>>
         </div>
     }
+}
+
+/// The items that a path of indices leads to.
+fn submenu<'a>(items: &'a [MenuItem], path: &[usize]) -> &'a [MenuItem] {
+    path.iter().fold(items, |items, index| match items.get(*index) {
+        Some(MenuItem::Submenu(_, inner)) => inner,
+        _ => items,
+    })
+}
+
+/// Keeps the menu above the stage's lower edge, so that it leaves the prompt row free. A taller menu overlaps the upper edge.
+#[hook]
+fn use_position(frame: &NodeRef, at: (f64, f64)) {
+    let frame = frame.clone();
+    use_effect(move || {
+        if let Some(menu) = frame.cast::<HtmlElement>()
+            && let Some(stage) = menu.parent_element()
+        {
+            let stage = stage.get_bounding_client_rect();
+            let lowest = stage.bottom() - f64::from(menu.offset_height()) - 8.0;
+            place_popup(&menu, (stage.left() + at.0, lowest.min(stage.top() + at.1)));
+        }
+    });
 }
 
 /// The card takes the focus, none of its buttons: a key that is pressed by habit does no harm. When it
@@ -118,11 +138,11 @@ fn take_focus(frame: &NodeRef) {
 
 fn keys(
     frame: &NodeRef,
-    menu: &Menu,
+    menu: &NodeMenuView,
     on_msg: &Callback<Msg>,
-    act: &Callback<Msg>,
+    act: &Callback<Message>,
 ) -> Callback<KeyboardEvent> {
-    let (frame, actions) = (frame.clone(), menu.deeds.clone());
+    let (frame, shortcuts) = (frame.clone(), menu.shortcuts.clone());
     let (on_msg, act) = (on_msg.clone(), act.clone());
     Callback::from(move |event: KeyboardEvent| {
         match event.key().as_str() {
@@ -131,8 +151,10 @@ fn keys(
             "ArrowDown" => step(&frame, 1),
             "ArrowUp" => step(&frame, -1),
             "Escape" => on_msg.emit(Msg::CloseMenu),
-            key => match actions::by_key(&actions, key) {
-                Some(msg) if !event.ctrl_key() && !event.meta_key() => act.emit(msg),
+            key => match shortcuts.iter().find(|(own, _)| own.eq_ignore_ascii_case(key)) {
+                Some((_, msg)) if !event.ctrl_key() && !event.meta_key() => {
+                    act.emit(msg.clone().into())
+                }
                 _ => return,
             },
         }
@@ -149,8 +171,9 @@ fn is_target(event: &KeyboardEvent, frame: &NodeRef) -> bool {
 
 /// The focus goes so many buttons on.
 pub(super) fn step(frame: &NodeRef, by: i32) {
-    let buttons =
-        frame.cast::<HtmlElement>().and_then(|card| card.query_selector_all("button").ok());
+    let buttons = frame
+        .cast::<HtmlElement>()
+        .and_then(|card| card.query_selector_all("button:not(.command-preview *)").ok());
     let Some(buttons) = buttons else { return };
     let active = web_sys::window().and_then(|window| window.document()?.active_element());
     let count = buttons.length() as i32;

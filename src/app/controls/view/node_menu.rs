@@ -1,4 +1,4 @@
-//! The card of a node, beside it on the stage: what it is, and what can be done to it.
+//! The menu of a node: its heading, its position on the stage, and its actions.
 
 pub use slotlab_protocol::view::menu::Menu;
 
@@ -11,10 +11,12 @@ use crate::say::{Arg, Lang, text};
 use crate::shapes::message::Flags;
 use crate::teach::part_view::Control;
 
-/// Its width in pixels, as in the style sheet.
+/// The width of a card with descriptions, in pixels, as in the style sheet.
 const WIDTH: f64 = 288.0;
-/// Its height in pixels, with the first things that can be done; with more it scrolls.
-const HEIGHT: f64 = 440.0;
+/// The width of the menu, likewise.
+const MENU_WIDTH: f64 = 200.0;
+/// The room for a node's label between the node and its menu.
+const LABEL_WIDTH: f64 = 100.0;
 /// What stays free around it, in pixels.
 const MARGIN: f64 = 8.0;
 
@@ -37,8 +39,21 @@ pub fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Menu
         title: member.name.clone(),
         sub: what_it_is(lang, members, member, run.world().service().is_off(Some(ix))),
         deeds: actions(lang, run, members, member),
-        at: beside(session.page.stage, at, radius, HEIGHT),
+        at: position(session.page.stage.0, at, radius),
     })
+}
+
+/// Outside the ring and the node's label if there is room, and otherwise on the node's inner side.
+fn position(width: f64, at: Point, radius: f64) -> (f64, f64) {
+    let right = |gap: f64| at.x + radius + gap;
+    let left = |gap: f64| at.x - radius - gap - MENU_WIDTH;
+    let (outer, inner) = if width / 2.0 <= at.x {
+        ([LABEL_WIDTH, MARGIN].map(right), left(2.0 * MARGIN))
+    } else {
+        ([LABEL_WIDTH, MARGIN].map(left), right(2.0 * MARGIN))
+    };
+    let x = outer.into_iter().find(|x| (0.0..=width - MENU_WIDTH).contains(x));
+    (x.unwrap_or(inner), (at.y - 56.0).max(MARGIN))
 }
 
 /// The upper left corner of a card of this height beside something round: to its right if there is room.

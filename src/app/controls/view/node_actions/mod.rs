@@ -1,4 +1,4 @@
-//! What can be done to a node: one table, which the menu, the Node panel and the keyboard read.
+//! What can be done to a node: one table, which the menu, the Failures panel, the node details and the keyboard read.
 //!
 //! Each row has the field's word for it, a command with the same effect, and a sentence
 //! on what will come of it here, with the names of all that go down with it. One that cannot be done now
@@ -7,8 +7,10 @@
 //! Invariant: a key does what the button with that key does. Absent: faults of the network between nodes,
 //! which are drawn on the stage.
 
+pub(crate) mod faults;
 mod joining;
 mod new_address;
+mod promote;
 mod repair;
 mod replicate;
 
@@ -42,7 +44,7 @@ const JUMP: i64 = 60_000;
 
 /// What can be done to a node now.
 pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> NodeActions {
-    let at = At { lang, run, members, member, container: run.container_name(member.ix) };
+    let at = At::new(lang, run, members, member);
     let first = match member.state {
         ProcessState::Off => vec![at.restart(), at.isolate(), at.kill(), at.pause()],
         ProcessState::Up | ProcessState::Paused | ProcessState::Loading => {
@@ -71,7 +73,7 @@ pub(super) fn roles_first(
     members: &Members,
     member: &Member,
 ) -> NodeActions {
-    let at = At { lang, run, members, member, container: run.container_name(member.ix) };
+    let at = At::new(lang, run, members, member);
     let NodeActions { first, mut more, join } = of(lang, run, members, member);
     let first = more.splice(..at.role_changes().count(), first).collect();
     NodeActions { first, more, join }
@@ -99,8 +101,8 @@ pub fn for_key(session: &Session, name: &str, key: &str) -> Option<Msg> {
     by_key(&of(session.page.lang, run, &members, member), key)
 }
 
-/// Of whom the table speaks.
-struct At<'a> {
+/// The node whose actions are listed.
+pub(crate) struct At<'a> {
     lang: Lang,
     run: &'a Run,
     members: &'a Members<'a>,
@@ -118,7 +120,15 @@ struct Row<'a> {
     msg: Msg,
 }
 
-impl At<'_> {
+impl<'a> At<'a> {
+    pub(crate) fn new(
+        lang: Lang,
+        run: &'a Run,
+        members: &'a Members<'a>,
+        member: &'a Member<'a>,
+    ) -> At<'a> {
+        At { lang, run, members, member, container: run.container_name(member.ix) }
+    }
     fn ix(&self) -> ContainerIx {
         self.member.ix
     }
@@ -192,7 +202,7 @@ impl At<'_> {
         self.danger(row, &[])
     }
 
-    fn pause(&self) -> NodeButton {
+    pub(crate) fn pause(&self) -> NodeButton {
         let paused = self.member.state == ProcessState::Paused;
         let (label, says, signal, action) = if paused {
             ("act-resume", "deed-resume-says", "CONT", Action::Resume(self.ix()))
@@ -204,7 +214,7 @@ impl At<'_> {
         self.action(Row { key: "P", label, says, command, why_not: silent, msg: Msg::Act(action) })
     }
 
-    fn restart(&self) -> NodeButton {
+    pub(crate) fn restart(&self) -> NodeButton {
         let (label, says, verb, action) = match self.member.state {
             ProcessState::Off => {
                 ("act-start", "deed-start-says", "start", Action::Start(self.ix()))
@@ -227,7 +237,7 @@ impl At<'_> {
         self.action(Row { key: "R", label, says, command, why_not: None, msg: Msg::Act(action) })
     }
 
-    fn isolate(&self) -> NodeButton {
+    pub(crate) fn isolate(&self) -> NodeButton {
         let (label, says, flag) = if self.member.isolated {
             ("act-rejoin", "deed-rejoin-says", "-D")
         } else {
@@ -347,8 +357,11 @@ impl At<'_> {
 
     /// A clock that is wrong already can be set right.
     fn clock(&self, by: i64) -> NodeButton {
-        let wrong = self.run.world().clock_error(self.ix()) != 0;
-        let (label, says, command, change) = match (wrong, 0 < by) {
+        self.change_clock(by, self.run.world().clock_error(self.ix()) != 0)
+    }
+
+    fn change_clock(&self, by: i64, corrects: bool) -> NodeButton {
+        let (label, says, command, change) = match (corrects, 0 < by) {
             (true, true) => (
                 "deed-clock-right",
                 "deed-clock-right-says",
@@ -384,7 +397,7 @@ impl At<'_> {
         Some(self.action_with(Row { key: "", label, says, command, why_not: None, msg }, &[heir]))
     }
 
-    fn failover(&self) -> NodeButton {
+    pub(crate) fn failover(&self) -> NodeButton {
         let replica = self.member.myself().is_some_and(|line| line.flags.has(Flags::REPLICA));
         let master = self.members.master_of(self.member).map(|place| &self.members.0[place]);
         let (label, says, option) = match master {

@@ -19,13 +19,7 @@ pub(super) fn advice(lang: Lang, run: &Run, members: &Members) -> Option<Advice>
 
 fn failed<'a>(lang: Lang, run: &'a Run, members: &'a Members<'a>) -> Option<Advice> {
     let world = run.world();
-    let at = |member: &'a Member<'a>| At {
-        lang,
-        run,
-        members,
-        member,
-        container: run.container_name(member.ix),
-    };
+    let at = |member: &'a Member<'a>| At::new(lang, run, members, member);
     let down = members.0.iter().enumerate().filter(|(_, member)| {
         world.state(member.ix) == ContainerState::Created
             && world.spec().container(member.ix).is_some_and(|it| it.down)

@@ -1,0 +1,38 @@
+//! The messages of the Failures panel.
+
+use crate::shapes::action::Action;
+use crate::shapes::spec::ContainerIx;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum FailuresMessage {
+    /// Lists the nodes for a fault, or closes the list.
+    Choose(Option<FaultKind>),
+    /// Injects a fault into a node, unless it has that fault already.
+    Inject(FaultKind, ContainerIx),
+    /// Begins or cancels drawing a partition.
+    TogglePartition,
+    /// Writes a new key on a master that is cut off, from its side of the partition.
+    Write(ContainerIx),
+    /// Applies the actions that end one or more faults.
+    Restore(Vec<Action>),
+}
+
+/// A fault that can be injected into a node.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum FaultKind {
+    Kill,
+    Freeze,
+    CutOff,
+    LoseHost,
+    Restart,
+    Crash,
+    StopContainer,
+    KillContainer,
+    WipeDisk,
+    ClockAhead,
+    ClockBack,
+    NewAddress,
+    NewAddressWithoutDisk,
+    NewAddressForAll,
+}

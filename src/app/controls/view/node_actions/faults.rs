@@ -1,0 +1,79 @@
+//! A node's faults by kind. Unlike the keys P, R and I, these buttons never end a fault.
+
+use super::{At, JUMP, NodeButton, new_address};
+use crate::app::run::view::server_state::ProcessState;
+use crate::protocol::internal::Message;
+use crate::protocol::internal::button::Button;
+use crate::protocol::internal::failures::{FailuresMessage, FaultKind};
+use crate::say::word;
+
+/// The id of a fault's name.
+pub(crate) fn label_id(kind: FaultKind) -> &'static str {
+    match kind {
+        FaultKind::Kill => "deed-kill",
+        FaultKind::Freeze => "act-pause",
+        FaultKind::CutOff => "act-isolate",
+        FaultKind::LoseHost => "failures-lose-host",
+        FaultKind::Restart => "act-restart",
+        FaultKind::Crash => "deed-crash",
+        FaultKind::StopContainer => "deed-stop",
+        FaultKind::KillContainer => "deed-kill-container",
+        FaultKind::WipeDisk => "deed-disk",
+        FaultKind::ClockAhead => "deed-clock-ahead",
+        FaultKind::ClockBack => "deed-clock-back",
+        FaultKind::NewAddress => "new-address",
+        FaultKind::NewAddressWithoutDisk => "new-address-no-disk",
+        FaultKind::NewAddressForAll => "new-address-all",
+    }
+}
+
+impl At<'_> {
+    /// The fault with its effect, or with the reason why this node cannot have it.
+    pub(crate) fn fault(&self, kind: FaultKind) -> NodeButton {
+        self.try_fault(kind).unwrap_or_else(|reason| NodeButton {
+            key: "",
+            label: word(self.lang, label_id(kind)),
+            command: String::new(),
+            says: word(self.lang, reason),
+            msg: None,
+            danger: false,
+        })
+    }
+
+    /// The playground's button for a fault.
+    pub(crate) fn fault_button(&self, kind: FaultKind) -> Button {
+        let button = Button::from(self.fault(kind));
+        let inject = Message::Failures(FailuresMessage::Inject(kind, self.ix()));
+        Button { message: button.message.and(Some(inject)), ..button }
+    }
+
+    pub(crate) fn correct_clock(&self) -> NodeButton {
+        self.change_clock(JUMP, true)
+    }
+
+    fn try_fault(&self, kind: FaultKind) -> Result<NodeButton, &'static str> {
+        let container = || self.docker_container().ok_or("failures-no-container");
+        let new_address = |index: usize| new_address::buttons(self)[index].clone();
+        Ok(match kind {
+            FaultKind::Freeze if self.member.state == ProcessState::Paused => {
+                return Err("failures-already");
+            }
+            FaultKind::CutOff if self.member.isolated => return Err("failures-already"),
+            FaultKind::Restart if self.is_off().is_some() => return Err("act-why-not-running"),
+            FaultKind::Kill => self.kill(),
+            FaultKind::Freeze => self.pause(),
+            FaultKind::CutOff => self.isolate(),
+            FaultKind::LoseHost => self.power(),
+            FaultKind::Restart => self.restart(),
+            FaultKind::Crash => self.crash(),
+            FaultKind::StopContainer => self.stop(container()?),
+            FaultKind::KillContainer => self.kill_container(container()?),
+            FaultKind::WipeDisk => self.disk(),
+            FaultKind::ClockAhead => self.change_clock(JUMP, false),
+            FaultKind::ClockBack => self.change_clock(-JUMP, false),
+            FaultKind::NewAddress => new_address(0),
+            FaultKind::NewAddressWithoutDisk => new_address(1),
+            FaultKind::NewAddressForAll => new_address(2),
+        })
+    }
+}

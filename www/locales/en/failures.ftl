@@ -1,0 +1,66 @@
+## The Failures panel
+
+failures-fail-node = Fail a node…
+failures-cut-network = Cut network…
+failures-try-all = Try every failure
+failures-few-nodes = The lab has too few nodes for this.
+failures-none = No fault is active. Fail a node or cut the network, and watch what happens to the keys.
+failures-kinds = Kind of fault
+failures-other = Other…
+failures-rare-kinds = Other faults
+failures-lose-host = Lose a host
+failures-lose-host-says = All nodes of the host lose power. Other nodes just stop getting replies.
+failures-crash-says = The server dies, and Docker restarts it if your file has a restart policy.
+failures-shared-network = Nodes that use this container’s network lose it.
+failures-no-container = It does not run in a container.
+failures-already = It has this fault already.
+failures-all-nodes = All nodes
+failures-target-master = master
+failures-target-replica = replica
+failures-target-down = down
+failures-quick-cut = Cut off one master
+failures-write = Write a key on { $who }
+failures-write-says = { $who } still accepts writes from its own side. They are lost if a replica on the other side takes over, so wait for that before you reconnect.
+failures-continue = Let time run
+failures-active = Active faults
+failures-restore-all = Restore all
+
+## Active faults, and what ends them
+
+active-down = { $who } is down
+active-start = Start { $who }
+active-frozen = { $who } is frozen
+active-resume = Resume { $who }
+active-cut-off = { $who } is cut off
+active-reconnect = Reconnect { $who }
+active-no-power = No power: { $who }
+active-power-on = Power on
+active-no-network = No network: { $who }
+active-clock = The clock of { $who } is wrong
+active-partition = Blocked: { $who }
+active-latency = Latency: { $who }
+active-loss = Packet loss: { $who }
+active-exception = Exempt from older faults: { $who }
+
+## The node menu
+
+menu-slots = { $count ->
+    [one] 1 slot
+   *[other] { $slots } slots
+}
+menu-more = More…
+promote = Promote…
+promote-planned = Planned
+promote-planned-says = Its master pauses writes until it has caught up, then the masters vote. No write is lost.
+promote-force = Forced
+promote-force-says = FORCE does not wait for its master, but needs the votes of a majority of masters. Unreplicated writes are lost.
+promote-takeover = Without a vote
+promote-takeover-says = TAKEOVER claims the slots at once, even without a majority. Unreplicated writes are lost, and two masters may serve the same slots.
+promote-no-master = A planned failover needs its master, which does not answer.
+promote-cut-off = It is cut off, so the command cannot reach it.
+
+## Show commands
+
+commands-show = Show commands
+commands-preview = The button’s commands
+commands-tap-again = Tap it again to run

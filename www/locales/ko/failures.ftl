@@ -1,0 +1,63 @@
+## The Failures panel
+
+failures-fail-node = 노드 장애…
+failures-cut-network = 네트워크 단절…
+failures-try-all = 모든 장애 시험
+failures-few-nodes = 노드 수가 부족합니다.
+failures-none = 지금은 장애가 없습니다. 노드에 장애를 내거나 네트워크를 끊고, 키가 어떻게 되는지 살펴보세요.
+failures-kinds = 장애 종류
+failures-other = 기타…
+failures-rare-kinds = 기타 장애
+failures-lose-host = 호스트 장애
+failures-lose-host-says = 호스트의 모든 노드가 꺼집니다. 다른 노드는 연결이 닫히지 않은 채 응답만 받지 못합니다.
+failures-crash-says = 서버가 비정상 종료됩니다. 파일에 재시작 정책이 있으면 Docker가 다시 시작합니다.
+failures-shared-network = 이 컨테이너의 네트워크를 쓰는 노드도 연결이 끊깁니다.
+failures-no-container = 컨테이너에서 실행되는 노드가 아닙니다.
+failures-already = 이미 이 장애가 발생한 노드입니다.
+failures-all-nodes = 모든 노드
+failures-target-master = 마스터
+failures-target-replica = 레플리카
+failures-target-down = 꺼짐
+failures-quick-cut = 마스터 하나만 격리
+failures-write = { $who }에 키 쓰기
+failures-write-says = { $who } 노드는 같은 쪽 클라이언트의 쓰기를 아직 받습니다. 반대쪽 레플리카가 승격되면 이 쓰기는 유실됩니다. 승격을 기다렸다가 다시 연결해 보세요.
+failures-continue = 시간 진행
+failures-active = 현재 장애
+failures-restore-all = 모두 복구
+
+## Active faults, and what ends them
+
+active-down = { $who } 꺼짐
+active-start = { $who } 시작
+active-frozen = { $who } 일시 정지됨
+active-resume = { $who } 계속 실행
+active-cut-off = { $who } 격리됨
+active-reconnect = { $who } 다시 연결
+active-no-power = 전원 꺼짐: { $who }
+active-power-on = 전원 켜기
+active-no-network = 네트워크 없음: { $who }
+active-clock = { $who }의 시계가 맞지 않음
+active-partition = 단절: { $who }
+active-latency = 지연: { $who }
+active-loss = 패킷 손실: { $who }
+active-exception = 이전 장애에서 제외: { $who }
+
+## The node menu
+
+menu-slots = 슬롯 { $slots }개
+menu-more = 더 보기…
+promote = 승격…
+promote-planned = 계획된 승격
+promote-planned-says = 레플리카가 따라잡을 때까지 마스터가 쓰기를 멈춘 뒤 마스터들이 투표합니다. 쓰기는 유실되지 않습니다.
+promote-force = 강제 승격
+promote-force-says = FORCE는 마스터를 기다리지 않지만 마스터 과반수의 표가 필요합니다. 복제되지 않은 쓰기는 유실됩니다.
+promote-takeover = 투표 없이 승격
+promote-takeover-says = TAKEOVER는 과반수가 없어도 즉시 슬롯을 가져옵니다. 복제되지 않은 쓰기는 유실되고, 두 마스터가 같은 슬롯을 맡을 수도 있습니다.
+promote-no-master = 계획된 승격에는 마스터가 필요한데, 마스터가 응답하지 않습니다.
+promote-cut-off = 격리되어 있어 명령을 보낼 수 없습니다.
+
+## Show commands
+
+commands-show = 명령 보기
+commands-preview = 버튼이 실행하는 명령
+commands-tap-again = 한 번 더 누르면 실행
