@@ -1,5 +1,12 @@
 //! Numbers as the page writes them.
 
+use crate::say::Arg;
+
+/// The arguments of a message with `$count` for its plural form and `$number` to show.
+pub(crate) fn count_args(count: u32) -> [(&'static str, Arg); 2] {
+    [("count", u64::from(count).into()), ("number", grouped(count as usize).into())]
+}
+
 /// `16,384`
 pub(crate) fn grouped(number: usize) -> String {
     match number / 1000 {

@@ -55,7 +55,9 @@ impl Work {
         {
             return Err(PartError::TooLarge);
         }
-        if MAX_PART_DATA < texts().map(|text| allocated_bytes(&text)).fold(0, u64::saturating_add) {
+        let key_sets = self.acts.iter().map(|(_, action)| key_set_bytes(action));
+        let allocated = texts().map(|text| allocated_bytes(&text)).chain(key_sets);
+        if MAX_PART_DATA < allocated.fold(0, u64::saturating_add) {
             return Err(PartError::TooMuchData);
         }
         Ok(())
@@ -84,6 +86,14 @@ fn typed_text(action: &Action) -> String {
         }
         _ => String::new(),
     }
+}
+
+/// An estimate of the memory of the keys that an action adds, on a master and its replica.
+fn key_set_bytes(action: &Action) -> u64 {
+    const KEY_BYTES: u64 = 400;
+    let SimAction::AddKeys { spec, .. } = SimAction::decode(action) else { return 0 };
+    let longest = spec.keys.split(' ').map(str::len).max().unwrap_or(0);
+    u64::from(spec.count) * (KEY_BYTES + longest as u64)
 }
 
 /// An estimate of what the commands in a text allocate in a single event, which the event budget cannot bound.

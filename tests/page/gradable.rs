@@ -99,6 +99,7 @@ fn a_refused_part_names_its_reason_and_the_others_are_graded() {
     let cases = [
         (vec![], 7 * 3_600_000_000, PartError::TooLong),
         (vec![shell("true"); 2_001], end, PartError::TooLarge),
+        (vec![(0, crate::traffic::add("user:1..200000"))], end, PartError::TooMuchData),
         (vec![shell("redis-cli debug populate 900000000")], end, PartError::TooMuchData),
         (vec![(end + 1, Action::Heal)], end, PartError::Impossible),
         (vec![(0, Action::Resume(running))], end, PartError::Impossible),

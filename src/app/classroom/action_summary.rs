@@ -54,6 +54,9 @@ fn summary(run: &Run, action: &SimAction) -> Option<String> {
         SimAction::DelayPacket(..) => Some("delay".into()),
         SimAction::NewAddress(fault) => Some(fault.directive(|ix| run.name_of(ix))),
         SimAction::StartApplication { spec, .. } => Some(application(spec)),
+        SimAction::AddKeys { spec, .. } => Some(format!("add keys {}", spec.short_text())),
+        SimAction::CancelAddKeys => Some("cancel adding keys".into()),
+        SimAction::SetTraffic { spec, .. } => Some(spec.to_string()),
         SimAction::StartWriter { .. } => Some("application".into()),
         SimAction::Script { .. }
         | SimAction::Type { .. }

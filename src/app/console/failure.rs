@@ -58,7 +58,8 @@ fn failure<'a>(run: &'a Run, typed: &Entry, next: Option<EntryId>) -> Option<Fai
         // The programs of a script are clients of their own.
         let is_own =
             Some(it.client) == client || is_shell && client.is_some_and(|own| own < it.client);
-        is_meanwhile && is_own && !it.is_auxiliary && it.kind != ClientKind::Application
+        let is_workload = matches!(it.kind, ClientKind::Application | ClientKind::Load);
+        is_meanwhile && is_own && !it.is_auxiliary && !is_workload
     });
     // A script may retry after other errors, but `ERR` means that a command is wrong.
     let last = own

@@ -1,12 +1,14 @@
 //! A list of keys, read from plain lines or from the output of `KEYS` and `redis-cli --scan`.
 
-use crate::internal::shell::{Prompt, split_prompt};
+use crate::internal::key_set::{KeySet, KeySetError, is_redis_cli_text, key_in, list_lines};
+use crate::words::Slot;
 use crate::words::order::Arrange;
 use crate::words::slot::{checksum, hash_tag};
-use crate::words::{Slot, quote};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const MAX_KEYS: usize = 100_000;
+/// The name of each written key is stored with the run.
+pub(super) const MAX_WRITTEN: usize = 5_000;
 const FULLEST_SLOTS: usize = 3;
 
 #[derive(Debug, Default)]
@@ -22,6 +24,8 @@ pub(super) struct KeyList {
     pub(super) beyond_limit: usize,
     /// Prompts and status lines of redis-cli.
     pub(super) not_keys: usize,
+    /// The first [`MAX_WRITTEN`] keys, or why they cannot be written. `None` for an empty list.
+    pub(super) to_write: Option<Result<KeySet, KeySetError>>,
 }
 
 #[derive(Debug)]
@@ -37,8 +41,7 @@ impl KeyList {
     pub(super) fn parse(text: &str) -> KeyList {
         let mut list = KeyList { per_slot: vec![0; Slot::COUNT.into()], ..KeyList::default() };
         let mut seen = BTreeSet::new();
-        let lines = text.split(['\n', '\r']).map(|line| line.trim_matches(is_padding));
-        for line in lines.filter(|line| !line.is_empty()) {
+        for (.., line) in list_lines(text) {
             if is_redis_cli_text(line) {
                 list.not_keys += 1;
             } else if list.keys.len() == MAX_KEYS {
@@ -49,6 +52,8 @@ impl KeyList {
             }
         }
         list.fullest = list.fullest_slots();
+        let names = list.keys.iter().take(MAX_WRITTEN).map(|(key, _)| &key[..]);
+        list.to_write = (0 < list.len()).then(|| KeySet::of_names(names));
         list
     }
 
@@ -58,19 +63,6 @@ impl KeyList {
 
     pub(super) fn checksums(&self) -> impl Iterator<Item = u16> {
         self.keys.iter().map(|(_, checksum)| *checksum)
-    }
-
-    /// Commands that create the first `max` keys. They are ordered by slot, so that few are redirected.
-    pub(super) fn set_commands(&self, max: usize) -> String {
-        let mut keys: Vec<&(Vec<u8>, u16)> = self.keys.iter().take(max).collect();
-        keys.arrange_by(|(_, checksum)| Slot::of_checksum(*checksum));
-        let mut commands = Vec::new();
-        for (key, _) in keys {
-            commands.extend(b"set ");
-            quote::quoted(key, &mut commands);
-            commands.extend(b" 1 nx\n");
-        }
-        String::from_utf8_lossy(&commands).into_owned()
     }
 
     fn push(&mut self, key: Vec<u8>) {
@@ -93,33 +85,6 @@ impl KeyList {
         let (with_tag, key) = by_tag.into_values().max_by_key(|(count, _)| *count)?;
         Some(CrowdedSlot { slot, key: key.to_vec(), with_tag })
     }
-}
-
-fn is_padding(letter: char) -> bool {
-    letter.is_whitespace() || matches!(letter, '\u{feff}' | '\u{200b}')
-}
-
-/// A prompt with its command, or a line in which redis-cli reports something.
-fn is_redis_cli_text(line: &str) -> bool {
-    const STARTS: [&str; 4] = ["(empty ", "(error) ", "-> Redirected ", "redis> "];
-    // A key can look like a prompt, as `user:12>name` and `$price` do.
-    let may_have_prompt = line.contains(' ') || line.ends_with('>');
-    let is_prompt = may_have_prompt
-        && split_prompt(line, false).is_some_and(|(prompt, command)| {
-            matches!(prompt, Prompt::Redis(_)) || command.contains("-cli ")
-        });
-    is_prompt || STARTS.iter().any(|start| line.starts_with(start))
-}
-
-/// The key in `1) "key"`, in `"key"`, or the line itself.
-fn key_in(line: &str) -> Vec<u8> {
-    let numbered = line.split_once(") ").filter(|(number, _)| number.parse::<u32>().is_ok());
-    let quoted = numbered.map_or(line, |(_, rest)| rest);
-    let words = quoted.starts_with('"').then(|| quote::split(quoted.as_bytes())).flatten();
-    words
-        .filter(|words| words.len() == 1)
-        .and_then(|mut words| words.pop())
-        .unwrap_or_else(|| line.into())
 }
 
 /// A thousand keys, some of which share hash tags.

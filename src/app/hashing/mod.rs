@@ -8,6 +8,7 @@ pub(crate) mod view;
 
 use crate::app::context::Context;
 use crate::app::effects::{Effect, Kept};
+use crate::app::keys::actions::add_keys;
 use crate::app::warnings::SkipReason;
 use crate::protocol::msg::hashing::HashMsg;
 use crate::shapes::files::Upload;
@@ -19,8 +20,6 @@ const MAX_FIELDS: usize = 5;
 const MAX_KEY_CHARS: usize = 1_000;
 /// A longer list is neither editable nor saved, so that it leaves the browser's storage to the labs. In bytes.
 const MAX_SAVED_LIST: usize = 100_000;
-/// Each written key adds to the run's log, which has a limit (`run::log_limit`).
-const MAX_WRITTEN: usize = 5_000;
 const STORAGE_KEY: &str = "key-list";
 /// The storage key of the typed keys, a JSON array.
 const TYPED_KEYS: &str = "hash-keys";
@@ -150,11 +149,9 @@ impl Hashing {
         }
     }
 
-    /// Pipes one `SET key 1 NX` for each key into `redis-cli -c`, which leaves existing keys alone.
     fn write(&self, cx: &mut Context<'_>) {
-        let node = cx.run.as_ref().and_then(|run| run.world().nodes().next().map(|(ix, _)| ix));
-        if let Some(node) = node.filter(|_| 0 < self.list().len()) {
-            cx.pipe(node, self.list().set_commands(MAX_WRITTEN));
+        if let Some(Ok(keys)) = &self.list().to_write {
+            add_keys(cx, keys.clone());
         }
     }
 }

@@ -4,7 +4,7 @@
 
 use crate::app::Notice;
 use crate::app::context::Context;
-use crate::app::narration::current_story::{Beside, ToldStory};
+use crate::app::narration::current_story::ToldStory;
 use crate::app::playback::auto_speed::Next;
 use crate::app::playback::lookahead::Scout;
 use crate::app::playback::state::Playback;
@@ -15,6 +15,7 @@ use crate::app::run::log_importance::Weight;
 use crate::app::run::story_steps::{Beat, view_of};
 use crate::client::Library;
 use crate::internal::action::{ActionCategory, SimAction};
+use crate::internal::traffic::is_adding_keys;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::speed::{LADDER, Tempo};
 use crate::protocol::page::NarrationPace;
@@ -44,6 +45,7 @@ impl PlaybackHandler<'_> {
     pub(crate) fn frame(&mut self, really: u64, can_wait: bool) {
         let playback = &mut *self.cx.playback;
         let (elapsed, behind) = (playback.lap(really), std::mem::take(&mut playback.behind));
+        playback.seen.is_enabled = can_wait;
         let Some(run) = &mut self.cx.run else { return };
         run.fade(playback.wall);
         if !playback.playing {
@@ -73,10 +75,7 @@ impl PlaybackHandler<'_> {
         }
         self.lens.follow(run.world().now());
         self.card.update(run, playback);
-        let is_told = || matches!(self.card.beside(run, playback), Some(Beside::Card(_)));
-        if playback.pace == NarrationPace::Step && can_wait && is_told() {
-            playback.set_pace(NarrationPace::Read, self.cx.effects);
-        }
+        playback.seen.store(self.cx.effects);
     }
 
     pub(crate) fn turn_to(&mut self, msg: Msg) {
@@ -205,6 +204,9 @@ impl PlaybackHandler<'_> {
         self.card.again();
         self.cx.playback.tempo = Tempo::Auto;
         self.cx.playback.play();
+        if let Some(run) = &self.cx.run {
+            self.cx.playback.pace_beat(run, self.cx.page.lang, None, false);
+        }
     }
 
     /// To the next entry of the log.
@@ -269,7 +271,9 @@ impl PlaybackHandler<'_> {
 
 /// A frame as the director wants it: on to the next beat at most, and exactly to that.
 fn direct(run: &mut Run, playback: &mut Playback, elapsed: u64, still: bool) {
-    let next = Scout::ask(&mut playback.scout, run);
+    // Keys arrive in real time, also during a chapter. Looking ahead would write them all a second time.
+    let is_adding = is_adding_keys(run.world());
+    let next = if is_adding { Next::Far } else { Scout::ask(&mut playback.scout, run) };
     let director = &mut playback.director;
     let done = run.timeline().actions_played();
     match done.last().filter(|_| playback.done < done.len()) {
@@ -291,6 +295,9 @@ fn direct(run: &mut Run, playback: &mut Playback, elapsed: u64, still: bool) {
         && let Some(limit) = client_wait_limit(run)
     {
         target = target.max(now.plus_micros(elapsed * CLIENT_WAIT_SPEED).min(limit));
+    }
+    if is_adding {
+        target = target.max(now.plus_micros(elapsed));
     }
     run.advance_to_beat(target, playback.wall, playback.budget)
 }

@@ -102,7 +102,7 @@ fn of_fact(fact: &Fact) -> Weight {
 fn of_event(event: &LogEvent) -> Weight {
     match event {
         LogEvent::PowerLost | LogEvent::DataFileUnreadable { .. } => Weight::Major,
-        LogEvent::NewAddressAssigned { .. } => Weight::Plain,
+        LogEvent::NewAddressAssigned { .. } | LogEvent::KeysAdded { .. } => Weight::Plain,
     }
 }
 

@@ -8,6 +8,7 @@
 use super::log_importance::{Weight, weight};
 use crate::app::console::terminal::is_manager;
 use crate::internal::action::{ScriptMode, SimAction};
+use crate::internal::event::LogEvent;
 use crate::internal::sim::{EntryExt, EntryKind};
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
@@ -64,6 +65,7 @@ pub struct Index {
     /// What jobs have printed of a line that has no end yet.
     open: BTreeMap<ClientId, String>,
     writes: Vec<usize>,
+    key_workloads: Vec<usize>,
 }
 
 /// The part of a list of places that lies before `end`.
@@ -86,6 +88,7 @@ impl Index {
             ended: BTreeMap::new(),
             open: BTreeMap::new(),
             writes: Vec::new(),
+            key_workloads: Vec::new(),
         }
     }
     /// Entries of at least this weight, which is not the least of all.
@@ -123,6 +126,10 @@ impl Index {
     pub fn writes(&self) -> &[usize] {
         &self.writes
     }
+    /// The results of adding keys, and the changes of the traffic.
+    pub(crate) fn key_workloads(&self) -> &[usize] {
+        &self.key_workloads
+    }
     /// With which code one of the learner's programs has ended in a log of so many entries.
     pub fn ended(&self, client: ClientId, end: usize) -> Option<i32> {
         self.ended.get(&client).filter(|(place, _)| *place < end).map(|(_, code)| *code)
@@ -153,6 +160,11 @@ impl Index {
         }
         if matches!(entry.what, What::Write(_)) {
             self.writes.push(place);
+        }
+        if let EntryKind::Event(LogEvent::KeysAdded { .. })
+        | EntryKind::Action(SimAction::SetTraffic { .. }) = entry.kind()
+        {
+            self.key_workloads.push(place);
         }
         if self.up.hear(spec, entry) {
             self.up_steps.push(place);

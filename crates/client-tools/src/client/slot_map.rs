@@ -6,7 +6,7 @@ use crate::shapes::NodeLine;
 use crate::shapes::message::Flags;
 use crate::words::order::Arrange;
 use crate::words::{Reply, Slot};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct SlotMap {
@@ -14,6 +14,8 @@ pub(super) struct SlotMap {
     pub(super) ranges: Vec<(Slot, Slot, NodeAddress)>,
     /// Masters and replicas.
     pub(super) nodes: BTreeSet<NodeAddress>,
+    /// The replicas that `CLUSTER SLOTS` lists for each master.
+    pub(super) replicas: BTreeMap<NodeAddress, Vec<NodeAddress>>,
     /// Whether the reply had any slots. `MOVED` can add ranges without that.
     pub(super) is_loaded: bool,
     /// The number of nodes that the sender of `CLUSTER NODES` does not suspect.
@@ -81,7 +83,9 @@ impl SlotMap {
         };
         self.nodes.extend(nodes.iter().filter_map(address));
         let slot = |number: &i64| Slot::new(u16::try_from(*number).ok()?);
-        self.ranges.push((slot(first)?, slot(last)?, address(nodes.first()?)?));
+        let master = address(nodes.first()?)?;
+        self.ranges.push((slot(first)?, slot(last)?, master.clone()));
+        self.replicas.insert(master, nodes[1..].iter().filter_map(address).collect());
         Some(())
     }
 

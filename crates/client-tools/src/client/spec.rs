@@ -3,6 +3,7 @@
 use super::config::ClientConfig;
 use super::option::OptionKind;
 use super::presets::Library;
+use crate::internal::key_set::MAX_KEY_BYTES;
 use crate::shapes::action::{Action, Place};
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::workload::Application;
@@ -13,7 +14,6 @@ use serde::{Deserialize, Serialize};
 const PROGRAM: &str = "slotlab-application";
 const MAX_INTERVAL: Millis = Millis::from_s(3600);
 const MAX_SEEDS: usize = 1000;
-const MAX_KEY_BYTES: usize = 1024;
 
 /// What an application writes. The value of a write is its sequence number, from 1.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -14,6 +14,7 @@ use crate::shapes::spec::{ContainerIx, Latency};
 use crate::shapes::workload::Load;
 use crate::shapes::writer::Writer;
 use crate::words::Millis;
+use crate::workload::keys::spec::{AddKeys, SetTraffic};
 use bytes::Bytes;
 use std::net::SocketAddrV4;
 
@@ -98,6 +99,18 @@ pub enum SimAction {
         at: Place,
         writer: Box<Writer>,
     },
+    /// Starts a client that writes a key set.
+    AddKeys {
+        at: Place,
+        spec: Box<AddKeys>,
+    },
+    /// Stops every client that writes a key set.
+    CancelAddKeys,
+    /// Starts, replaces or stops the client that sends requests for the existing keys.
+    SetTraffic {
+        at: Place,
+        spec: Box<SetTraffic>,
+    },
 
     Dial {
         to: SocketAddrV4,
@@ -146,7 +159,7 @@ pub enum ActionCategory {
     Delivery,
     /// A command whose reply the user waits for.
     Command,
-    /// Starts a client that sends commands by itself.
+    /// Starts or controls a client that sends commands by itself.
     Workload,
     /// An external client's traffic, or the end of any client.
     Connection,
@@ -184,9 +197,12 @@ impl SimAction {
             | Self::Shell { .. }
             | Self::Type { .. }
             | Self::Command { .. } => ActionCategory::Command,
-            Self::StartLoad { .. } | Self::StartApplication { .. } | Self::StartWriter { .. } => {
-                ActionCategory::Workload
-            }
+            Self::StartLoad { .. }
+            | Self::StartApplication { .. }
+            | Self::StartWriter { .. }
+            | Self::AddKeys { .. }
+            | Self::CancelAddKeys
+            | Self::SetTraffic { .. } => ActionCategory::Workload,
             Self::Dial { .. } | Self::Bytes { .. } | Self::Took { .. } | Self::CloseClient(_) => {
                 ActionCategory::Connection
             }

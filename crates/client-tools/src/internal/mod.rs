@@ -3,6 +3,8 @@
 pub mod action;
 pub mod client;
 pub mod diagnostic;
+pub mod key_set;
+pub mod key_workload;
 pub mod shell;
 
 pub use slotlab_common::internal::*;

@@ -130,6 +130,9 @@ fn is_bounded(action: &Action) -> bool {
         | SimAction::Script { .. }
         | SimAction::CopyFiles { .. }
         | SimAction::InvalidScript { .. }
+        | SimAction::AddKeys { .. }
+        | SimAction::CancelAddKeys
+        | SimAction::SetTraffic { .. }
         | SimAction::Dial { .. }
         | SimAction::Bytes { .. }
         | SimAction::Took { .. } => true,

@@ -7,7 +7,7 @@
 //! The JSON has a version of its own, `"version"`, which is 1 when absent. Version 2 has shell scripts or
 //! writers among its actions, version 3 a server that is not Redis 7.0.15, and version 4 a restart at a
 //! new address or an application with a client library. Version 5 has pins for `--cluster create`, and
-//! version 6 a client configuration that earlier builds would misread.
+//! version 6 a client configuration that earlier builds would misread. Version 7 has key sets or traffic.
 //!
 //! Invariant: reading is total. Whatever the text, the answer is a recording that has passed
 //! [`Recording::check`], or a [`RecordingError`]; what it takes is bounded by [`MAX_JSON`] and [`MAX_ACTIONS`].
@@ -40,7 +40,7 @@ pub const MAX_CHAT_LINK: usize = 2_000;
 /// The newest version of run links that this build reads.
 pub const LINK_VERSION: u32 = 3;
 /// The newest version of a recording's JSON that this build reads.
-const JSON_VERSION: u32 = 6;
+const JSON_VERSION: u32 = 7;
 /// How hard zlib tries, of 10: beyond this it takes longer and saves less than one in a hundred.
 const EFFORT: u8 = 7;
 

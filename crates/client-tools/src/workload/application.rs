@@ -25,9 +25,9 @@ pub(super) const READ_LEN: u32 = 64;
 /// The least pause of a [`Writer`] after a failed write.
 const WRITER_BACKOFF: Millis = Millis(250);
 /// The timer for the pause between calls. The client never uses this number.
-const PAUSE_TIMER: u32 = 0;
+pub(super) const PAUSE_TIMER: u32 = 0;
 /// The RNG stream of client 0, far from those of containers.
-const FIRST_RNG_STREAM: u64 = 1 << 32;
+pub(super) const FIRST_RNG_STREAM: u64 = 1 << 32;
 
 /// An output of an [`ApplicationProcess`].
 #[derive(Clone, Debug)]

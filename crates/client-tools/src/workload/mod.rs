@@ -18,6 +18,7 @@
 mod application;
 mod blocking;
 mod compat;
+pub(crate) mod keys;
 mod ledger;
 mod write;
 

@@ -15,6 +15,8 @@ pub enum LogEvent {
     NewAddressAssigned { ip: Ipv4Addr, in_ms: u64 },
     /// The server cannot start on a data file of another version, and printed `text`.
     DataFileUnreadable { text: String },
+    /// A client has stopped adding a set of `total` keys, of which it created `written`.
+    KeysAdded { written: u32, total: u32 },
 }
 
 impl LogEvent {

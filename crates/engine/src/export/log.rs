@@ -26,7 +26,7 @@ fn rows<'a>(world: &'a World, entries: &'a [Entry]) -> impl Iterator<Item = Row>
             EntryKind::Event(LogEvent::PowerLost | LogEvent::NewAddressAssigned { .. }) => {
                 "container"
             }
-            EntryKind::Fact(_) | EntryKind::Event(LogEvent::DataFileUnreadable { .. }) => "fact",
+            EntryKind::Fact(_) | EntryKind::Event(LogEvent::DataFileUnreadable { .. } | LogEvent::KeysAdded { .. }) => "fact",
             EntryKind::Logged(_) => "log",
             EntryKind::Action(_) => "action",
             EntryKind::Life(_) => "container",

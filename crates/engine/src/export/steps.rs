@@ -7,6 +7,7 @@ use super::node_ids::NodeIds;
 use super::typed::TypedLines;
 use crate::cli::args::reads_commands;
 use crate::internal::action::SimAction;
+use crate::internal::key_workload::{self, AddKeys};
 use crate::internal::sim::EntryExt;
 use crate::say::{Lang, word};
 use crate::script::sentence;
@@ -151,6 +152,14 @@ fn new_address(world: &World, fault: &NewAddress) -> Line {
     Line::Do(format!(": {}", for_shell(&format!("skipped, Docker has no equivalent: {directive}"))))
 }
 
+/// Pipes the commands into redis-cli. Only bash expands the ranges.
+fn add_keys(world: &World, at: Place, spec: &AddKeys) -> Option<Line> {
+    let commands = for_shell(&key_workload::shell_line(&spec.key_set().ok()?));
+    let options = spec.access.cli_options(world.door_from(at, *spec.access.seeds.first()?));
+    let line = format!("printf %s {commands} | bash | {} >/dev/null", cli(world, at, &options));
+    Some(Line::Do(format!("eval {}", for_shell(&line))))
+}
+
 fn lines(world: &World, entry: &Entry, action: &SimAction) -> Vec<Line> {
     let named = |ix: &ContainerIx| for_shell(name(world, *ix));
     let docker =
@@ -191,8 +200,11 @@ fn lines(world: &World, entry: &Entry, action: &SimAction) -> Vec<Line> {
             vec![Line::Do(cli(world, Place::Container(*node), &words))]
         }
         SimAction::NewAddress(fault) => vec![new_address(world, fault)],
+        SimAction::AddKeys { at, spec } => add_keys(world, *at, spec).into_iter().collect(),
         SimAction::StartApplication { .. }
         | SimAction::StartWriter { .. }
+        | SimAction::CancelAddKeys
+        | SimAction::SetTraffic { .. }
         | SimAction::InvalidScript { .. } => vec![Line::Says(sentence(world, entry))],
         SimAction::RunJob { at, argv, stdin } => {
             let job = cli(world, *at, argv);

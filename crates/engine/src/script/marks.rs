@@ -69,6 +69,9 @@ fn describe(world: &World, action: &SimAction) -> String {
         SimAction::StartWriter { at, writer } => {
             format!("start a writer {} for the hash tag {:?}", place(at), writer.tag)
         }
+        SimAction::AddKeys { spec, .. } => format!("add keys {}", spec.short_text()),
+        SimAction::CancelAddKeys => "cancel adding keys".into(),
+        SimAction::SetTraffic { spec, .. } => spec.to_string(),
         SimAction::Script { at, line, .. } => format!("run {line:?} {}", place(at)),
         SimAction::CopyFiles { files, .. } => {
             let paths: Vec<&str> = files.iter().map(|(path, _)| path.as_str()).collect();

@@ -3,7 +3,7 @@
 //! [`World::open`] opens a direct connection, and an [`Action`](super::Action) starts a program
 //! such as `redis-cli`. The client's end of each connection belongs to exactly one client.
 
-mod application;
+pub(crate) mod application;
 mod outside;
 mod program;
 
@@ -22,6 +22,8 @@ use crate::shapes::stream::ClientData;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Millis, Reply};
 use application::ApplicationClient;
+use application::keys::KeyWriters;
+use application::traffic::RunningTraffic;
 use outside::Outside;
 use program::ClientProgram;
 use std::collections::{BTreeMap, VecDeque};
@@ -83,6 +85,8 @@ pub(in crate::sim) struct PlacedClients {
     pub(in crate::sim) all: BTreeMap<ClientId, PlacedClient>,
     /// The script that started a client, and gets its output and its exit code.
     pub(in crate::sim) parents: BTreeMap<ClientId, ClientId>,
+    key_writers: KeyWriters,
+    traffic: Option<RunningTraffic>,
     next: u32,
 }
 
@@ -386,7 +390,7 @@ impl World {
         self.end_script(client, log);
         self.clients.parents.remove(&client);
         self.record_program_end(client);
-        self.record_application_end(client);
+        self.record_application_end(client, log);
         let client_was = self.clients.all.remove(&client);
         if let Some(
             ClientKind::Plain(Plain { conn, .. }) | ClientKind::Outside(Outside { conn, .. }),

@@ -103,6 +103,7 @@ impl World {
             SimAction::Rule(_)
             | SimAction::Heal
             | SimAction::Latency(_)
+            | SimAction::CancelAddKeys
             | SimAction::Dial { .. }
             | SimAction::Shell { .. } => Ok(()),
             SimAction::DropPacket(id)
@@ -124,6 +125,12 @@ impl World {
             SimAction::StartApplication { at, spec } => {
                 let has_keys = !matches!(spec.workload, WorkloadKind::Lists { keys: 0, .. });
                 self.check_workload(*at, &spec.seeds, has_keys)
+            }
+            SimAction::AddKeys { at, spec } => {
+                self.check_workload(*at, &spec.access.seeds, spec.key_set().is_ok())
+            }
+            SimAction::SetTraffic { at, spec } => {
+                self.check_workload(*at, &spec.access.seeds, true)
             }
             SimAction::Type { client, .. }
             | SimAction::Bytes { client, .. }
@@ -150,6 +157,7 @@ impl World {
         seeds: &[ContainerIx],
         has_keys: bool,
     ) -> Result<(), Refusal> {
+        seeds.first().ok_or(Refusal::NoSuchContainer(ContainerIx(u16::MAX)))?;
         for &seed in seeds {
             self.server(seed).ok_or(Refusal::NotAServer(seed))?;
         }
@@ -245,6 +253,13 @@ impl World {
             }
             SimAction::StartApplication { at, spec } => {
                 return Some(self.start_application(*at, (**spec).clone(), entry, log));
+            }
+            SimAction::AddKeys { at, spec } => {
+                return self.add_keys(*at, spec, &mut Trace::after(entry, log));
+            }
+            SimAction::CancelAddKeys => self.cancel_adding_keys(log),
+            SimAction::SetTraffic { at, spec } => {
+                return self.set_traffic(*at, spec, &mut Trace::after(entry, log));
             }
             SimAction::StartWriter { at, writer } => {
                 return Some(self.start_writer(*at, (**writer).clone(), entry, log));

@@ -43,7 +43,7 @@ pub struct ClientView<'a> {
     /// Where the client runs.
     pub place: Place,
     /// Whether it is a simulated program (`redis-cli`, a shell script or a workload), as opposed to
-    /// a direct connection or an external client.
+    /// a direct connection, an external client or a client of the page's Keys panel.
     pub is_program: bool,
     /// The prompt, if the client is waiting for input. It is empty if the client has already
     /// printed its question.
@@ -216,9 +216,11 @@ impl World {
             };
             match &client.kind {
                 ClientKind::Plain(_) | ClientKind::Outside(_) => view,
-                ClientKind::Application(it) => {
-                    ClientView { is_program: true, writes: !it.process.is_finished(), ..view }
-                }
+                ClientKind::Application(it) => it.writer().map_or(view, |it| ClientView {
+                    is_program: true,
+                    writes: !it.is_finished(),
+                    ..view
+                }),
                 ClientKind::Script(job) => ClientView { prompt: job.prompt(), ..view },
                 ClientKind::Program(program) => ClientView {
                     prompt: match &program.waiting {

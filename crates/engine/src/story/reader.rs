@@ -141,6 +141,7 @@ impl Stories {
 
     fn read_event(&mut self, world: &World, ix: ContainerIx, event: &LogEvent, sign: Sign) {
         match *event {
+            LogEvent::KeysAdded { .. } => {}
             LogEvent::PowerLost => self.live(ix, Life::Exited(POWER_LOSS_EXIT_CODE), sign),
             LogEvent::NewAddressAssigned { in_ms, .. } => {
                 self.live(ix, Life::RestartPlanned { in_ms }, sign);

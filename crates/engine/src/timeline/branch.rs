@@ -4,6 +4,7 @@
 //! and a busy second many. When there are too many, every second one goes and the spacing doubles:
 //! memory is bounded, and a seek grows only with the length of history.
 
+use crate::internal::traffic::is_adding_keys;
 use crate::sim::history::History;
 use crate::sim::service::Samples;
 use crate::sim::{Action, Entry, World};
@@ -179,7 +180,10 @@ impl BranchState {
                     self.services.look(&moment.world);
                 }
             }
-            self.keep(moment);
+            // Each batch of keys changes most pages of a dataset, so each snapshot would be a full copy.
+            if !is_adding_keys(&moment.world) {
+                self.keep(moment);
+            }
         }
     }
 
@@ -194,6 +198,9 @@ impl BranchState {
     /// At how many handled events the next snapshot is due.
     fn next_snapshot(&self, moment: &BranchPoint) -> u64 {
         let here = moment.world.events_handled();
+        if is_adding_keys(&moment.world) {
+            return here + FIRST_SPACING;
+        }
         let last = self.snapshots.last().map_or(0, |s| s.world.events_handled());
         (last + self.spacing_in(&moment.world)).max(here + 1)
     }

@@ -45,6 +45,8 @@ impl OutboxExt for Outbox {
 pub fn released_fact(event: &LogEvent) -> Option<Fact> {
     match event {
         LogEvent::DataFileUnreadable { text } => Some(Fact::Refused { text: text.clone() }),
-        LogEvent::PowerLost | LogEvent::NewAddressAssigned { .. } => None,
+        LogEvent::PowerLost | LogEvent::NewAddressAssigned { .. } | LogEvent::KeysAdded { .. } => {
+            None
+        }
     }
 }

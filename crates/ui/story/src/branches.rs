@@ -3,10 +3,12 @@
 use crate::shared::Shared;
 use crate::symbol::symbol;
 use crate::writes;
+use slotlab_protocol::internal::action_marks::ActionMark;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::branches::{OtherBranch, THIS_RUN};
 use slotlab_protocol::view::marks::{Lack, TrackMark, Window};
 use slotlab_protocol::view::timeline::TimelineView;
+use slotlab_ui_kit::internal::use_context_parts;
 use web_sys::PointerEvent;
 use yew::prelude::*;
 
@@ -55,6 +57,7 @@ pub fn BranchView(BranchProps { timeline, on_msg }: &BranchProps) -> Html {
             { for timeline.lanes.iter().map(|branch| html! {
                 <OtherBranchView key={branch.id.0} lane={branch.clone()} width={timeline.width} {on_msg} />
             }) }
+            <ActionMarks timeline={timeline.clone()} {on_msg} />
             { for timeline.marks.iter().map(|mark| mark_view(mark, timeline.width, on_msg)) }
         </svg>
     }
@@ -79,6 +82,26 @@ fn presses(on_msg: &Callback<Msg>, msg: Msg) -> (Callback<MouseEvent>, Callback<
             }
         }),
     )
+}
+
+/// The marks for added keys and changes of the traffic.
+#[component]
+fn ActionMarks(BranchProps { timeline, on_msg }: &BranchProps) -> Html {
+    let context = use_context_parts();
+    let view = |mark: &ActionMark| {
+        let (onclick, onkeydown) = presses(on_msg, Msg::Seek(mark.at));
+        let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
+        html! {
+            <svg class="ev action-mark" x={share(mark.x, timeline.width)} y={THIS_RUN.to_string()} overflow="visible"
+                role="button" tabindex="0" aria-label={mark.text.clone()} {onpointerdown} {onclick} {onkeydown}>
+                <title>{ &mark.text }</title>
+                <rect class="hit" rx="6" />
+                <circle r="4" />
+                <text class="tick" x="-4" y={(14.0 - THIS_RUN).to_string()}>{ &mark.label }</text>
+            </svg>
+        }
+    };
+    context.action_marks.iter().map(view).collect()
 }
 
 fn mark_view(mark: &TrackMark, width: f64, on_msg: &Callback<Msg>) -> Html {

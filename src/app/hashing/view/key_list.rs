@@ -1,9 +1,10 @@
 //! The key list's panel: keys per master, the fullest slots, and what moves when a master joins.
 
 use super::{Owners, grouped};
+use crate::app::hashing::Hashing;
 use crate::app::hashing::growth::{self, Moves};
-use crate::app::hashing::key_list::{CrowdedSlot, KeyList, MAX_KEYS};
-use crate::app::hashing::{Hashing, MAX_WRITTEN};
+use crate::app::hashing::key_list::{CrowdedSlot, KeyList, MAX_KEYS, MAX_WRITTEN};
+use crate::app::keys::actions::error_text;
 use crate::protocol::view::hashing::{
     FullSlot, Growth, KeyListView, MasterShare, MasterTag, MovedKeys,
 };
@@ -31,6 +32,7 @@ pub(super) fn draw(lang: Lang, state: &Hashing, owners: &Owners, is_saved: bool)
         percent: percent(keys, list.len()),
         length: keys as f64 / most,
     };
+    let error = list.to_write.as_ref().and_then(|keys| keys.as_ref().err());
     let write = if MAX_WRITTEN < list.len() { "key-list-write-first" } else { "key-list-write" };
     KeyListView {
         count: counted(lang, "key-list-count", list.len()),
@@ -39,7 +41,8 @@ pub(super) fn draw(lang: Lang, state: &Hashing, owners: &Owners, is_saved: bool)
         fullest: list.fullest.iter().map(|slot| full_slot(lang, list, slot, owners)).collect(),
         fullest_note: fullest_note(lang, list, owners, &counts),
         growth: growth(lang, list, owners),
-        write: (!owners.masters.is_empty())
+        notes: view.notes.into_iter().chain(error.map(|it| error_text(lang, it))).collect(),
+        write: (!owners.masters.is_empty() && error.is_none())
             .then(|| counted(lang, write, list.len().min(MAX_WRITTEN))),
         ..view
     }

@@ -5,6 +5,8 @@ use crate::app::controls::partition::{Cut, CutDirection, Harm, Scope};
 use crate::app::run::Run;
 use crate::client::ClientConfig;
 use crate::internal::action::{ScriptMode, SimAction};
+use crate::internal::key_set::display_name;
+use crate::internal::key_workload::Traffic;
 use crate::internal::sim::{EntryExt, EntryKind};
 use crate::say::{self, Arg, Lang, text, word};
 use crate::script::{load_report, write_told};
@@ -125,6 +127,11 @@ pub(crate) fn of_action(lang: Lang, run: &Run, action: &SimAction) -> Option<Str
         SimAction::NewAddress(fault) => Some(of_new_address(lang, run, fault)),
         SimAction::StartApplication { spec, .. } => Some(of_application(lang, &spec.config)),
         SimAction::StartWriter { .. } => Some(word(lang, "did-start-application")),
+        SimAction::AddKeys { spec, .. } => {
+            Some(text(lang, "did-add-keys", &[("keys", spec.short_text().into())]))
+        }
+        SimAction::CancelAddKeys => Some(word(lang, "did-cancel-add-keys")),
+        SimAction::SetTraffic { spec, .. } => Some(of_traffic(lang, spec.traffic.as_ref())),
         SimAction::Rule(rule) => Some(of_rule(lang, run, rule)),
         SimAction::Heal => Some(word(lang, "did-heal")),
         SimAction::Latency(_) => Some(word(lang, "did-latency")),
@@ -157,6 +164,19 @@ pub(crate) fn of_action(lang: Lang, run: &Run, action: &SimAction) -> Option<Str
         | SimAction::Dial { .. }
         | SimAction::Bytes { .. }
         | SimAction::Took { .. } => None,
+    }
+}
+
+fn of_traffic(lang: Lang, traffic: Option<&Traffic>) -> String {
+    let Some(traffic) = traffic else { return word(lang, "did-traffic-off") };
+    let action = match &traffic.hot_key {
+        Some(key) => text(lang, "did-traffic-hot", &[("key", display_name(key).into())]),
+        None => word(lang, "did-traffic-even"),
+    };
+    if traffic.reads_from_replicas {
+        text(lang, "did-traffic-replicas", &[("action", action.into())])
+    } else {
+        action
     }
 }
 

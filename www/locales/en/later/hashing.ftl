@@ -89,6 +89,6 @@ key-list-write = { $count ->
    *[other] Write { $number } keys to the cluster
 }
 key-list-write-first = Write the first { $number } keys to the cluster
-key-list-write-note = Each new key gets the value 1. The list is not part of shared links, but written keys are.
+key-list-write-note = Existing keys keep their values. The list is not part of shared links, but written keys are.
 hash-key-too-long = The key exceeds Slotlab’s limit of { $chars } characters here. Use the key list or CLUSTER KEYSLOT for it.
 hash-keys-option = The address’s “keys” option needs 1 to { $max } keys of up to { $chars } characters, separated by spaces, with every quote closed.

@@ -71,6 +71,6 @@ key-list-between = 기존 마스터 사이
 key-list-even = 키가 고르게 분포하면 각각 { $slots }, { $modulo }입니다.
 key-list-write = 키 { $number }개를 클러스터에 쓰기
 key-list-write-first = 처음 { $number }개를 클러스터에 쓰기
-key-list-write-note = 새 키의 값은 1입니다. 목록은 공유 링크에 들어가지 않지만, 클러스터에 쓴 키는 들어갑니다.
+key-list-write-note = 이미 있는 키의 값은 바뀌지 않습니다. 목록은 공유 링크에 들어가지 않지만, 클러스터에 쓴 키는 들어갑니다.
 hash-key-too-long = 키가 Slotlab의 한도인 { $chars }자를 넘습니다. 키 목록이나 CLUSTER KEYSLOT을 사용하세요.
 hash-keys-option = 주소의 “keys” 옵션에는 { $chars }자 이하의 키를 1~{ $max }개까지 공백으로 구분해 쓰고, 따옴표는 모두 닫아야 합니다.

@@ -1,6 +1,7 @@
 //! A call from its start to its result: choosing a node, sending, and the call's timeout.
 
 use super::io::{CallId, CallResult, ClientEffect, SendPurpose};
+use super::pipeline::{CallMode, FailureCause};
 use super::{Call, ClusterClient, Counts, Next, Stage, Timer, Waiter};
 use crate::cli::io::LinkId;
 use crate::client::address::NodeAddress;
@@ -14,8 +15,20 @@ const WAIT_TIMEOUT: u32 = 500;
 impl ClusterClient {
     /// Begins a call. The previous one must have its result.
     pub(crate) fn call(&mut self, now: Time, command: Argv, slot: Slot, wait: u32) -> CallId {
+        self.current = Some(CallId(self.next_call));
+        self.begin_call(now, command, slot, wait, CallMode::Blocking)
+    }
+
+    pub(super) fn begin_call(
+        &mut self,
+        now: Time,
+        command: Argv,
+        slot: Slot,
+        wait: u32,
+        mode: CallMode,
+    ) -> CallId {
         let id = CallId(self.next_call);
-        (self.now, self.next_call, self.current) = (now, id.0.wrapping_add(1), Some(id));
+        (self.now, self.next_call) = (now, id.0.wrapping_add(1));
         let call = Call {
             command,
             slot,
@@ -27,6 +40,8 @@ impl ClusterClient {
             is_asking: false,
             may_be_applied: false,
             counts: Counts::default(),
+            mode,
+            cause: None,
         };
         self.calls.insert(id, call);
         if let Some(timeout) = self.policy.timeouts.call.filter(|_| !self.has_call_timer) {
@@ -42,7 +57,7 @@ impl ClusterClient {
 
     /// Makes the next try of a call, or fails it.
     pub(super) fn proceed(&mut self, id: CallId, next: Next) {
-        let Some(slot) = self.calls.get(&id).map(|call| call.slot) else { return };
+        let Some(&Call { slot, mode, .. }) = self.calls.get(&id) else { return };
         let is_asking = matches!(next, Next::Asking(_));
         let named = match next {
             Next::Fail(error) => return self.fail(id, error),
@@ -52,6 +67,7 @@ impl ClusterClient {
                 None if self.policy.on_uncovered.is_some() => {
                     return self.on_failure(id, &Failure::Uncovered(slot));
                 }
+                Some(master) if mode == CallMode::ReplicaRead => Some(self.next_reader(master)),
                 node => node,
             },
         };
@@ -105,6 +121,9 @@ impl ClusterClient {
 
     /// Sends a call's command on a connection that is ready.
     pub(super) fn send_call(&mut self, link: LinkId, id: CallId) {
+        if self.calls.get(&id).is_some_and(|call| call.mode == CallMode::ReplicaRead) {
+            self.allow_replica_reads(link);
+        }
         let Some(call) = self.calls.get_mut(&id) else { return };
         call.stage = Stage::Sent;
         let command = call.command.clone();
@@ -149,12 +168,18 @@ impl ClusterClient {
 
     fn succeed(&mut self, id: CallId, reply: Reply) {
         let Some(call) = self.calls.remove(&id) else { return };
+        if let Some(node) = call.node.filter(|_| call.mode != CallMode::Blocking) {
+            return self.ended.push((id, Ok((node, reply))));
+        }
         let Counts { moved, asked, .. } = call.counts;
         self.report(id, CallResult::Ok { reply, moved, asked });
     }
 
     pub(super) fn fail(&mut self, id: CallId, error: String) {
         match self.calls.remove(&id) {
+            Some(call) if call.mode != CallMode::Blocking => {
+                self.ended.push((id, Err(call.cause.unwrap_or(FailureCause::NoConnection))));
+            }
             Some(call) if call.may_be_applied => self.report(id, CallResult::Unknown(Some(error))),
             Some(_) => self.report(id, CallResult::Rejected(error)),
             None => {}

@@ -34,6 +34,7 @@ impl ClusterClient {
             phase: Phase::Connecting,
             is_dedicated,
             was_ready: false,
+            is_readonly: false,
             dialed_at: self.now,
             failures: 0,
             failing_since: self.now,

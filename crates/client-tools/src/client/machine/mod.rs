@@ -1,15 +1,16 @@
 //! The state machine of a cluster client. It does no I/O, and knows libraries only by their policy.
 //!
 //! `calls` routes a command, `retry` decides what follows a failure, `links` keeps the connections
-//! with their queues, and `refresh` loads the slot map.
+//! with their queues, `refresh` loads the slot map, and `pipeline` has calls that nobody waits for.
 //!
 //! Invariants: the caller waits for at most one call, which gets at most one result. Every loop
 //! either uses up a call's budget or waits for a timer.
-//! Absent: concurrent callers, pipelines, reads from replicas, TCP keepalive.
+//! Absent: concurrent callers, TCP keepalive.
 
 mod calls;
 mod io;
 mod links;
+pub(crate) mod pipeline;
 mod refresh;
 mod retry;
 
@@ -24,6 +25,7 @@ use super::state::{CachedRange, PendingCall, WaitReason};
 use crate::cli::io::LinkId;
 use crate::shapes::spec::ContainerIx;
 use crate::words::{Argv, Millis, Reply, Rng, Slot, Time};
+use pipeline::{CallEnd, CallMode, FailureCause};
 use std::collections::{BTreeMap, VecDeque};
 
 #[derive(Clone, Debug)]
@@ -55,6 +57,10 @@ pub(crate) struct ClusterClient {
     pub(crate) detours: Detours,
     pub(crate) effects: Vec<ClientEffect>,
     pub(crate) result: Option<CallResult>,
+    /// The pipelined calls that have ended.
+    pub(crate) ended: Vec<(CallId, CallEnd)>,
+    /// Which node of each master's shard got the last read.
+    read_turns: BTreeMap<NodeAddress, usize>,
 }
 
 #[derive(Clone, Debug)]
@@ -73,6 +79,9 @@ struct Call {
     /// Whether a try got no reply.
     may_be_applied: bool,
     counts: Counts,
+    mode: CallMode,
+    /// Why the last try failed.
+    cause: Option<FailureCause>,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -113,6 +122,8 @@ struct Link {
     /// Whether it was opened only to load the slot map.
     is_dedicated: bool,
     was_ready: bool,
+    /// Whether `READONLY` was sent on it.
+    is_readonly: bool,
     dialed_at: Time,
     /// The number of failures since it was last ready.
     failures: u32,
@@ -193,6 +204,8 @@ impl ClusterClient {
             detours: Detours::default(),
             effects: Vec::new(),
             result: None,
+            ended: Vec::new(),
+            read_turns: BTreeMap::new(),
         }
     }
 

@@ -1,6 +1,7 @@
 //! What follows a failed try: a pause, a reload of the slot map, and another try or an error.
 
 use super::io::CallId;
+use super::pipeline::FailureCause;
 use super::{Call, ClusterClient, Next, Stage, Timer};
 use crate::client::address::NodeAddress;
 use crate::client::failure::Failure;
@@ -13,6 +14,7 @@ impl ClusterClient {
         let Some((mut reaction, redirection)) = self.classify(id, failure) else { return };
         let (budget, messages) = (self.policy.budget, self.policy.messages);
         let Some(call) = self.calls.get_mut(&id) else { return };
+        call.cause = Some(FailureCause::of(failure, &call.stage));
         let nth = reaction.limit.and_then(|limit| call.spend(limit, &budget));
         let error = match (reaction.limit, nth) {
             (None, _) => Some("{last}"),

@@ -4,7 +4,7 @@ use super::{Library, Preset, millis, seconds};
 use crate::client::option::{ClientOption, OptionKind};
 use crate::client::policy::{
     BASE, Budget, Connections, Delay, Discovery, Endpoints, Order, Policy, Reaction, Reload,
-    Routing, Timeouts,
+    Routing, Timeouts, Triggers,
 };
 use crate::words::Millis;
 
@@ -71,6 +71,26 @@ pub(crate) const LOAD: Policy = Policy {
     on_closed: Reaction::FAIL,
     on_error: &[(TEMPORARY_ERRORS, RETRY_SOON)],
     ..APPLICATION
+};
+
+/// Never resends, and reloads the map in the background. Its handshake keeps requests from piling up at a frozen node.
+pub(crate) const PIPELINE: Policy = Policy {
+    routing: Routing::SlotMap,
+    discovery: Discovery { avoids_failed: true, ..BASE.discovery },
+    triggers: Triggers { gap: Millis(250), period: Some(Millis(1000)), ..BASE.triggers },
+    patches_on_moved: true,
+    on_moved: Reaction::REDIRECT.reloading(Reload::Background),
+    on_refused: Reaction::FAIL.reloading(Reload::Background),
+    on_closed: Reaction::FAIL.reloading(Reload::Background),
+    budget: APPLICATION.budget,
+    ..STANDALONE_PIPELINE
+};
+
+/// The same for a server without cluster mode.
+pub(crate) const STANDALONE_PIPELINE: Policy = Policy {
+    routing: Routing::FirstSeed,
+    timeouts: Timeouts { read: Some(Millis(2000)), ..BASE.timeouts },
+    ..BASE
 };
 
 pub(crate) const WRITER_TIMEOUT: Millis = Millis(1000);

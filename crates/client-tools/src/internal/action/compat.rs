@@ -5,6 +5,8 @@ use crate::client::ApplicationSpec;
 use crate::shapes::action::{Action, Place};
 use crate::shapes::new_address::NewAddress;
 use crate::shapes::writer::Writer;
+use crate::words::from_json;
+use crate::workload::keys::spec::{ADD_PROGRAM, AddKeys, CANCEL_PROGRAM, TRAFFIC_PROGRAM};
 
 impl SimAction {
     /// What a stored action means. A log entry has its action decoded already.
@@ -61,11 +63,28 @@ fn decode_job(stored: &Action, at: Place) -> Option<SimAction> {
         decode_bash(stored, at)
     } else if let Some(fault) = NewAddress::of(stored) {
         SimAction::NewAddress(fault)
+    } else if let Some(action) = decode_key_job(stored) {
+        action.ok()?
     } else if let Some(writer) = Writer::of(stored) {
         SimAction::StartWriter { at, writer: Box::new(writer) }
     } else {
         SimAction::StartApplication { at, spec: Box::new(ApplicationSpec::of(stored)?) }
     })
+}
+
+/// For a job that adds keys or sets the traffic: its action, or what is wrong with it.
+fn decode_key_job(stored: &Action) -> Option<Result<SimAction, String>> {
+    let &Action::RunJob { at, ref argv, .. } = stored else { return None };
+    let decoded = match (argv.first()?.as_str(), &argv[1..]) {
+        (ADD_PROGRAM, [json, keys]) => from_json(json).map(|spec| SimAction::AddKeys {
+            at,
+            spec: Box::new(AddKeys { keys: keys.clone(), ..spec }),
+        }),
+        (CANCEL_PROGRAM, []) => Ok(SimAction::CancelAddKeys),
+        (TRAFFIC_PROGRAM, [json]) => from_json(json).map(|spec| SimAction::SetTraffic { at, spec }),
+        _ => return None,
+    };
+    Some(decoded.map_err(|error| error.to_string()))
 }
 
 fn decode_bash(stored: &Action, at: Place) -> SimAction {
@@ -82,8 +101,11 @@ fn decode_bash(stored: &Action, at: Place) -> SimAction {
     SimAction::Script { at, line: line.to_owned(), mode }
 }
 
-/// Fails for an application that cannot be decoded, such as one with an unknown client library.
+/// Fails for a workload that cannot be decoded, such as one with an unknown client library or too many keys.
 pub(crate) fn check_encoding(stored: &Action) -> Result<(), String> {
+    if let Some(SimAction::AddKeys { spec, .. }) = decode_key_job(stored).transpose()? {
+        spec.key_set()?;
+    }
     ApplicationSpec::of_job(stored).transpose().map(|_| ())
 }
 
@@ -94,6 +116,7 @@ pub(crate) fn recording_version(stored: &Action) -> u32 {
             1
         }
         SimAction::StartApplication { spec, .. } => spec.config.recording_version(),
+        SimAction::AddKeys { .. } | SimAction::CancelAddKeys | SimAction::SetTraffic { .. } => 7,
         SimAction::NewAddress(_) => 4,
         SimAction::Script { .. }
         | SimAction::CopyFiles { .. }

@@ -6,6 +6,7 @@ use super::cluster::known;
 use super::{Call, Outcome};
 use crate::data::arguments::{int, is, lower, text};
 use crate::data::{Answer, Refused, Value};
+use crate::internal::key_set::{MAX_BULK_BYTES, MAX_BULK_KEYS};
 use crate::node::Node;
 use crate::node::io::Effect;
 use crate::node::log::Level;
@@ -70,11 +71,17 @@ pub(super) fn debug(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 fn populate(node: &mut Node, count: &Bytes, rest: &[Bytes]) -> Answer {
     let positive = |word: &Bytes| {
         let out_of_range = || Refused::text("ERR value is out of range, must be positive");
-        usize::try_from(int(word)?).map_err(|_| out_of_range())
+        u64::try_from(int(word)?).map_err(|_| out_of_range())
     };
     let count = positive(count)?;
     let prefix = rest.first().map_or("key".into(), |prefix| text(prefix));
     let size = rest.get(1).map(positive).transpose()?.unwrap_or(0);
+    if !fits_bulk_limit(node, count, &prefix, size) {
+        return Err(Refused::text(format!(
+            "ERR DEBUG POPULATE beyond {MAX_BULK_KEYS} keys or {} MB on a node is not simulated",
+            MAX_BULK_BYTES / 1_000_000
+        )));
+    }
     for n in 0..count {
         let key = Bytes::from(format!("{prefix}:{n}"));
         if node.keyspace.get(&key).is_some() {
@@ -82,12 +89,25 @@ fn populate(node: &mut Node, count: &Bytes, rest: &[Bytes]) -> Answer {
         }
         let mut value = format!("value:{n}").into_bytes();
         if size != 0 {
-            value.resize(size, 0);
+            value.resize(size as usize, 0);
         }
         node.keyspace.put(&key, Value::Text(Bytes::from(value).into()), None);
         node.clients.touch(&key);
     }
     Ok(Reply::OK)
+}
+
+/// Whether the node stays within the limits. Its present keys count, so that repeating the command does not evade them.
+fn fits_bulk_limit(node: &Node, count: u64, prefix: &str, size: u64) -> bool {
+    let value_bytes = if size == 0 { format!("value:{count}").len() as u64 } else { size };
+    let each = value_bytes + format!("{prefix}:{count}").len() as u64;
+    if MAX_BULK_KEYS < count || MAX_BULK_BYTES < count.saturating_mul(each) {
+        return false;
+    }
+    let is_new = |n: &u64| node.keyspace.get(format!("{prefix}:{n}").as_bytes()).is_none();
+    let new = (0..count).filter(is_new).count() as u64;
+    node.keyspace.len() as u64 + new <= MAX_BULK_KEYS
+        && node.keyspace.approximate_bytes() + new * each <= MAX_BULK_BYTES
 }
 
 /// CLUSTERLINK KILL TO, FROM or ALL. For a direction it does not know Redis has two answers; the

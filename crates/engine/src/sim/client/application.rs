@@ -1,5 +1,9 @@
 //! Applications in the world: their connections and timers, and their calls in the history.
 
+pub(crate) mod keys;
+mod process;
+pub(crate) mod traffic;
+
 use super::{ClientEvent, ClientKind};
 use crate::cli::io::LinkId;
 use crate::client::machine::{CallId, ClientEffect, ClientInput, SendPurpose};
@@ -16,12 +20,13 @@ use crate::sim::history::{self, AttemptId, OperationId, Outcome, Response};
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::workload::{ApplicationEffect, ApplicationProcess, Write, WriteOutcome};
 use crate::words::{Argv, Time};
+use process::Process;
 use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddrV4;
 
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct ApplicationClient {
-    pub(in crate::sim) process: ApplicationProcess,
+    process: Process,
     sockets: Vec<Socket>,
     /// The operations of the calls that may still be sent, oldest first.
     operations: VecDeque<(CallId, OperationId)>,
@@ -44,6 +49,11 @@ struct Socket {
 }
 
 impl ApplicationClient {
+    /// Its process, unless it works on the user's keys.
+    pub(in crate::sim) fn writer(&self) -> Option<&ApplicationProcess> {
+        if let Process::Writing(process) = &self.process { Some(process) } else { None }
+    }
+
     fn operation(&self, call: CallId) -> Option<OperationId> {
         let index = self.operations.binary_search_by_key(&call, |(call, _)| *call).ok()?;
         Some(self.operations[index].1)
@@ -55,7 +65,7 @@ impl World {
     pub fn application(&self, id: ClientId) -> Option<ClientState> {
         let client = self.clients.all.get(&id)?;
         let ClientKind::Application(application) = &client.kind else { return None };
-        Some(application.process.state(client.place, &|address| self.node_at(id, address)))
+        Some(application.writer()?.state(client.place, &|address| self.node_at(id, address)))
     }
 
     /// The applications that have not ended, oldest first. Some may have made all their calls.
@@ -71,9 +81,9 @@ impl World {
         entry: EntryId,
         log: &mut dyn Log,
     ) -> ClientId {
-        let seeds: Vec<_> = spec.seeds.iter().map(|node| self.door_from(at, *node)).collect();
+        let seeds = self.seed_addresses(at, &spec.seeds);
         let process = ApplicationProcess::new(spec, self.clients.number(), &seeds, self.seed);
-        self.add_application(at, process, &mut Trace::after(entry, log))
+        self.add_application(at, Process::Writing(Box::new(process)), &mut Trace::after(entry, log))
     }
 
     #[inline(never)]
@@ -84,17 +94,16 @@ impl World {
         entry: EntryId,
         log: &mut dyn Log,
     ) -> ClientId {
-        let seeds: Vec<_> = writer.nodes.iter().map(|node| self.door_from(at, *node)).collect();
+        let seeds = self.seed_addresses(at, &writer.nodes);
         let process = ApplicationProcess::of_writer(writer, self.clients.number(), &seeds);
-        self.add_application(at, process, &mut Trace::after(entry, log))
+        self.add_application(at, Process::Writing(Box::new(process)), &mut Trace::after(entry, log))
     }
 
-    fn add_application(
-        &mut self,
-        at: Place,
-        process: ApplicationProcess,
-        trace: &mut Trace<'_>,
-    ) -> ClientId {
+    fn seed_addresses(&self, at: Place, seeds: &[ContainerIx]) -> Vec<SocketAddrV4> {
+        seeds.iter().map(|node| self.door_from(at, *node)).collect()
+    }
+
+    fn add_application(&mut self, at: Place, process: Process, trace: &mut Trace<'_>) -> ClientId {
         let application = ApplicationClient {
             process,
             sockets: Vec::new(),
@@ -185,11 +194,17 @@ impl World {
         trace: &mut Trace<'_>,
     ) -> Option<()> {
         let now = self.now;
+        self.update_traffic_keys(client);
         self.application_mut(client)?.process.handle(now, input);
         while let Some(effect) = self.application_mut(client)?.process.next_effect() {
             match effect {
                 ApplicationEffect::Client(effect) => {
                     _ = self.perform_for_client(client, effect, trace)
+                }
+                ApplicationEffect::Called(call, command, _)
+                    if self.key_process_mut(client).is_some() =>
+                {
+                    self.begin_pipelined_call(client, call, command);
                 }
                 ApplicationEffect::Called(call, command, nth) => {
                     let id = self.begin_call(client, command, nth);
@@ -211,6 +226,7 @@ impl World {
                 }
             }
         }
+        self.end_pipelined_calls(client, trace.log);
         let ApplicationClient { process, operations, .. } = self.application_mut(client)?;
         while operations.front().is_some_and(|(call, _)| !process.has_call(*call)) {
             operations.pop_front();
@@ -339,10 +355,16 @@ impl World {
     }
 
     /// An application is stopped, perhaps in the middle of a call.
-    pub(super) fn record_application_end(&mut self, client: ClientId) -> Option<()> {
+    pub(super) fn record_application_end(
+        &mut self,
+        client: ClientId,
+        log: &mut dyn Log,
+    ) -> Option<()> {
         for socket in std::mem::take(&mut self.application_mut(client)?.sockets) {
             self.record_no_reply(socket.unanswered);
         }
+        self.clients.traffic.take_if(|traffic| traffic.client == client);
+        self.record_key_writer_end(client, log);
         let id = self.application_mut(client)?.current.take()?;
         self.end_interrupted(id)
     }

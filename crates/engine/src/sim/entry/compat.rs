@@ -10,7 +10,7 @@ pub(super) fn released(event: &LogEvent) -> What {
     let life = match *event {
         LogEvent::PowerLost => Some(Life::Exited(super::POWER_LOSS_EXIT_CODE)),
         LogEvent::NewAddressAssigned { in_ms, .. } => Some(Life::RestartPlanned { in_ms }),
-        LogEvent::DataFileUnreadable { .. } => None,
+        LogEvent::DataFileUnreadable { .. } | LogEvent::KeysAdded { .. } => None,
     };
     let empty = || What::Output(Output { stream: OutputStream::Stdout, bytes: Default::default() });
     life.map(What::Life).or_else(|| released_fact(event).map(What::Fact)).unwrap_or_else(empty)

@@ -46,7 +46,10 @@ pub fn draw(session: &Session) -> TimelineView {
     view.writes = writes::draw(&view, session, run);
     view.lanes = branches::draw(&view, session, run);
     let quiet = view.marks.is_empty() && view.writes.ticks.is_empty() && !is_near;
-    if quiet && is_clear(&view, run, &word(lang, "timeline-empty")) {
+    if quiet
+        && run.index().key_workloads().is_empty()
+        && is_clear(&view, run, &word(lang, "timeline-empty"))
+    {
         view.empty = word(lang, "timeline-empty");
         view.ticks.truncate(1);
     }

@@ -1,0 +1,57 @@
+//! The lines and words of a list of keys: plain text, or the output of `KEYS` and `redis-cli --scan`.
+
+use crate::shell::prompt::{Prompt, split_prompt};
+use crate::words::quote;
+
+/// The lines that are not blank, trimmed, each with the line and column at which it begins.
+pub fn list_lines(text: &str) -> impl Iterator<Item = (usize, usize, &str)> {
+    let lines = text.trim_start_matches('\u{feff}').lines().flat_map(|line| line.split('\r'));
+    (1..).zip(lines).filter_map(|(number, line)| {
+        let column = 1 + line.chars().take_while(|it| is_padding(*it)).count();
+        let content = line.trim_matches(is_padding);
+        (!content.is_empty()).then_some((number, column, content))
+    })
+}
+
+fn is_padding(letter: char) -> bool {
+    letter.is_whitespace() || matches!(letter, '\u{feff}' | '\u{200b}')
+}
+
+/// A prompt with its command, or a line in which redis-cli reports something.
+pub fn is_redis_cli_text(line: &str) -> bool {
+    const STARTS: [&str; 4] = ["(empty ", "(error) ", "-> Redirected ", "redis> "];
+    // A key can look like a prompt, as `user:12>name` and `$price` do.
+    let may_have_prompt = line.contains(' ') || line.ends_with('>');
+    let is_prompt = may_have_prompt
+        && split_prompt(line, false).is_some_and(|(prompt, command)| {
+            matches!(prompt, Prompt::Redis(_)) || command.contains("-cli ")
+        });
+    is_prompt || STARTS.iter().any(|start| line.starts_with(start))
+}
+
+/// The key in `1) "key"`, in `"key"`, or the line itself.
+pub fn key_in(line: &str) -> Vec<u8> {
+    let numbered = line.split_once(") ").filter(|(number, _)| number.parse::<u32>().is_ok());
+    let word = numbered.map_or(line, |(_, rest)| rest);
+    word.starts_with('"').then(|| unquote(word)).flatten().unwrap_or_else(|| line.into())
+}
+
+/// `None` unless the text is one word by the rules of redis-cli.
+pub(super) fn unquote(word: &str) -> Option<Vec<u8>> {
+    quote::split(word.as_bytes()).filter(|words| words.len() == 1)?.pop()
+}
+
+/// The first word with its quotes and without a trailing comma, and the text from the next word on.
+pub(super) fn first_word(text: &str) -> (&str, &str) {
+    let mut open = text.chars().next().filter(|it| matches!(it, '"' | '\''));
+    let mut letters = text.char_indices().skip(usize::from(open.is_some()));
+    let end = loop {
+        match (letters.next(), open) {
+            (None, _) => break text.len(),
+            (Some((at, letter)), None) if is_padding(letter) => break at,
+            (Some((_, '\\')), Some(_)) => _ = letters.next(),
+            (Some((_, letter)), _) => open = open.filter(|quote| *quote != letter),
+        }
+    };
+    (text[..end].trim_end_matches(','), text[end..].trim_start_matches(is_padding))
+}

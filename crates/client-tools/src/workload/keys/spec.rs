@@ -1,0 +1,126 @@
+//! The actions that add keys and set the traffic. They are stored as jobs, with their parameters as JSON.
+
+use crate::internal::key_set::{KeySet, KeySetErrorKind, MAX_BULK_KEYS, display_name};
+use crate::shapes::ContainerIx;
+use crate::shapes::action::{Action, Place};
+use serde::{Deserialize, Serialize};
+use std::fmt;
+use std::net::{Ipv4Addr, SocketAddrV4};
+
+pub(crate) const ADD_PROGRAM: &str = "slotlab-add-keys";
+pub(crate) const CANCEL_PROGRAM: &str = "slotlab-cancel-add-keys";
+pub(crate) const TRAFFIC_PROGRAM: &str = "slotlab-traffic";
+
+/// How a workload connects to the servers.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Access {
+    /// The servers whose addresses it is given.
+    pub seeds: Vec<ContainerIx>,
+    /// The arguments of `AUTH`; empty if there is no password.
+    pub credentials: Vec<String>,
+    /// Without cluster mode, every request goes to the first seed.
+    pub is_cluster: bool,
+}
+
+/// Writes each key of a set that does not exist yet.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct AddKeys {
+    /// The set as one line. It is an argument of its own, so that decoding an action never parses a long list.
+    #[serde(skip)]
+    pub keys: String,
+    /// The number of keys.
+    pub count: u32,
+    /// How it connects.
+    pub access: Access,
+}
+
+/// Starts, replaces or stops the traffic.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct SetTraffic {
+    /// `None` stops it.
+    pub traffic: Option<Traffic>,
+    /// How it connects.
+    pub access: Access,
+}
+
+/// Requests for the keys that exist.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Traffic {
+    /// The key that gets half of all requests. The others are spread evenly.
+    pub hot_key: Option<Vec<u8>>,
+    /// Whether reads go to all nodes of a shard in turn.
+    pub reads_from_replicas: bool,
+}
+
+impl Access {
+    /// The options with which redis-cli connects in the same way, to the seed at this address.
+    pub fn cli_options(&self, address: SocketAddrV4) -> Vec<String> {
+        let (host, port) = (address.ip().to_string(), address.port().to_string());
+        let mut options = Vec::from_iter(self.is_cluster.then_some("-c"));
+        if *address.ip() != Ipv4Addr::LOCALHOST {
+            options.extend(["-h", &host]);
+        }
+        options.extend(["-p", &port]);
+        if let [user, _] = &self.credentials[..] {
+            options.extend(["--user", user]);
+        }
+        if let Some(password) = self.credentials.last() {
+            options.extend(["--no-auth-warning", "-a", password]);
+        }
+        options.into_iter().map(str::to_owned).collect()
+    }
+}
+
+impl AddKeys {
+    /// The action that adds these keys.
+    pub fn action(at: Place, keys: &KeySet, access: Access) -> Action {
+        let spec = AddKeys { keys: keys.to_string(), count: keys.count(), access };
+        let json = serde_json::to_string(&spec).unwrap_or_default();
+        Action::RunJob { at, argv: vec![ADD_PROGRAM.into(), json, spec.keys], stdin: None }
+    }
+
+    /// The action that stops all adding of keys.
+    pub fn cancel() -> Action {
+        Action::RunJob { at: Place::Host, argv: vec![CANCEL_PROGRAM.into()], stdin: None }
+    }
+
+    /// Its keys, or what is wrong with them.
+    pub fn key_set(&self) -> Result<KeySet, String> {
+        match KeySet::from_line(&self.keys) {
+            Ok(keys) if keys.count() == self.count => Ok(keys),
+            Ok(keys) => Err(format!("the key set has {} keys, not {}", keys.count(), self.count)),
+            Err(error) if error.kind == KeySetErrorKind::TooManyKeys => {
+                Err(format!("a key set has at most {MAX_BULK_KEYS} keys"))
+            }
+            Err(error) => Err(format!("key set, column {}: {:?}", error.column, error.kind)),
+        }
+    }
+
+    /// The set, cut to a length that fits into a sentence.
+    pub fn short_text(&self) -> String {
+        const MAX_CHARS: usize = 60;
+        match self.keys.char_indices().nth(MAX_CHARS) {
+            Some((end, _)) => format!("{}…", &self.keys[..end]),
+            None => self.keys.clone(),
+        }
+    }
+}
+
+impl SetTraffic {
+    /// The action that applies it.
+    pub fn action(&self, at: Place) -> Action {
+        let json = serde_json::to_string(self).unwrap_or_default();
+        Action::RunJob { at, argv: vec![TRAFFIC_PROGRAM.into(), json], stdin: None }
+    }
+}
+
+impl fmt::Display for SetTraffic {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Some(traffic) = &self.traffic else { return f.write_str("traffic off") };
+        match &traffic.hot_key {
+            Some(key) => write!(f, "traffic with the hot key {}", display_name(key))?,
+            None => f.write_str("even traffic")?,
+        }
+        f.write_str(if traffic.reads_from_replicas { ", reading from replicas" } else { "" })
+    }
+}

@@ -1,0 +1,143 @@
+//! Adding key sets in the world, and the ends of pipelined calls.
+
+use super::process::Process;
+use crate::client::machine::CallId;
+use crate::internal::event::LogEvent;
+use crate::internal::key_set::MAX_BULK_KEYS;
+use crate::internal::key_workload::{AddKeys, AddProgress, FailureCause, KeyProcess};
+use crate::shapes::action::Place;
+use crate::sim::World;
+use crate::sim::client::ClientKind;
+use crate::sim::entry::{Log, Trace, Who};
+use crate::sim::history::{self, Outcome};
+use crate::sim::ids::ClientId;
+use crate::words::Argv;
+
+/// The clients that add keys.
+#[derive(Clone, Debug, Default)]
+pub(in crate::sim) struct KeyWriters {
+    /// Oldest first.
+    running: Vec<ClientId>,
+    /// The result of the set that ended last.
+    result: Option<AddProgress>,
+    /// Whether that set was refused, and none has begun or ended since.
+    is_refused: bool,
+}
+
+/// The progress of the newest key set that is being added, or else the result of the one that ended last.
+pub fn add_progress(world: &World) -> Option<&AddProgress> {
+    let writers = &world.clients.key_writers;
+    world.running_progress().next_back().filter(|_| !writers.is_refused).or(writers.result.as_ref())
+}
+
+/// Whether a key set has writes that are not sent or not answered yet.
+pub fn is_adding_keys(world: &World) -> bool {
+    !world.clients.key_writers.running.is_empty()
+}
+
+impl World {
+    #[inline(never)]
+    pub(in crate::sim) fn add_keys(
+        &mut self,
+        at: Place,
+        spec: &AddKeys,
+        trace: &mut Trace<'_>,
+    ) -> Option<ClientId> {
+        let stored: usize = self.master_datasets(&spec.access).iter().map(|it| it.len()).sum();
+        let unsent = self.running_progress().filter(|it| it.is_running());
+        let planned = spec.count + unsent.map(|it| it.total - it.done()).sum::<u32>();
+        self.clients.key_writers.is_refused = MAX_BULK_KEYS < stored as u64 + u64::from(planned);
+        if self.clients.key_writers.is_refused {
+            self.clients.key_writers.result = Some(AddProgress::over_limit(spec.count));
+            return None;
+        }
+        let seeds = self.seed_addresses(at, &spec.access.seeds);
+        let process = KeyProcess::adding(spec.key_set().ok()?, &spec.access, &seeds, self.seed);
+        self.clients.key_writers.running.push(ClientId(self.clients.number()));
+        Some(self.add_application(at, Process::Keys(Box::new(process)), trace))
+    }
+
+    pub(in crate::sim) fn cancel_adding_keys(&mut self, log: &mut dyn Log) {
+        for client in self.clients.key_writers.running.clone() {
+            if let Some(process) = self.key_process_mut(client) {
+                process.cancel();
+            }
+            self.end_pipelined_calls(client, log);
+        }
+    }
+
+    pub(super) fn key_process_mut(&mut self, client: ClientId) -> Option<&mut KeyProcess> {
+        match &mut self.application_mut(client)?.process {
+            Process::Keys(process) => Some(process),
+            Process::Writing(_) => None,
+        }
+    }
+
+    pub(super) fn begin_pipelined_call(
+        &mut self,
+        client: ClientId,
+        call: CallId,
+        command: Argv,
+    ) -> Option<()> {
+        let id = self.begin_operation((client, history::ClientKind::Load), command, false)?;
+        self.application_mut(client)?.operations.push_back((call, id));
+        Some(())
+    }
+
+    /// Records the calls that have ended, and ends the client after its last.
+    pub(super) fn end_pipelined_calls(
+        &mut self,
+        client: ClientId,
+        log: &mut dyn Log,
+    ) -> Option<()> {
+        for (call, end) in self.key_process_mut(client)?.take_ended() {
+            let application = self.application_mut(client)?;
+            let (outcome, node) = match &end {
+                Ok((address, _)) => {
+                    (Outcome::Acknowledged, application.nodes.get(address).copied())
+                }
+                Err(FailureCause::NoReply) => (Outcome::Unknown, None),
+                Err(_) => (Outcome::Rejected, None),
+            };
+            if let Some(id) = application.operation(call) {
+                self.end_operation(id, Some(outcome));
+            }
+            self.count_request(client, node);
+        }
+        if self.key_process_mut(client)?.is_finished() {
+            self.end_client(client, log);
+        }
+        Some(())
+    }
+
+    /// Logs and keeps the result of a client that added keys, which may have been killed with open calls.
+    pub(super) fn record_key_writer_end(
+        &mut self,
+        client: ClientId,
+        log: &mut dyn Log,
+    ) -> Option<()> {
+        let process = self.key_process_mut(client)?;
+        process.cancel();
+        let progress = process.progress()?.clone();
+        let event = LogEvent::KeysAdded { written: progress.written, total: progress.total };
+        self.emit(Who::Client(client), event, &mut Trace::of(None, log));
+        self.clients.key_writers.result = Some(progress);
+        self.clients.key_writers.is_refused = false;
+        self.clients.key_writers.running.retain(|it| *it != client);
+        for (call, id) in std::mem::take(&mut self.application_mut(client)?.operations) {
+            if self.key_process_mut(client)?.has_call(call) {
+                self.end_interrupted(id);
+            }
+        }
+        Some(())
+    }
+
+    fn running_progress(&self) -> impl DoubleEndedIterator<Item = &AddProgress> {
+        self.clients.key_writers.running.iter().filter_map(|client| {
+            let ClientKind::Application(it) = &self.clients.all.get(client)?.kind else {
+                return None;
+            };
+            if let Process::Keys(process) = &it.process { process.progress() } else { None }
+        })
+    }
+}

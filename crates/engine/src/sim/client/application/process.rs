@@ -1,0 +1,46 @@
+//! The two kinds of application, which share their connections and timers.
+
+use crate::client::machine::{CallId, ClientInput};
+use crate::internal::key_workload::KeyProcess;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::workload::{ApplicationEffect, ApplicationProcess};
+use crate::words::Time;
+use std::net::SocketAddrV4;
+
+#[derive(Clone, Debug)]
+pub(super) enum Process {
+    /// Writes its own keys, one call at a time.
+    Writing(Box<ApplicationProcess>),
+    /// Works on the user's keys.
+    Keys(Box<KeyProcess>),
+}
+
+impl Process {
+    pub(super) fn handle(&mut self, now: Time, input: ClientInput) {
+        match self {
+            Process::Writing(it) => it.handle(now, input),
+            Process::Keys(it) => it.handle(now, input),
+        }
+    }
+
+    pub(super) fn next_effect(&mut self) -> Option<ApplicationEffect> {
+        match self {
+            Process::Writing(it) => it.next_effect(),
+            Process::Keys(it) => it.next_effect(),
+        }
+    }
+
+    pub(super) fn has_call(&self, call: CallId) -> bool {
+        match self {
+            Process::Writing(it) => it.has_call(call),
+            Process::Keys(it) => it.has_call(call),
+        }
+    }
+
+    pub(super) fn set_address(&mut self, node: ContainerIx, address: SocketAddrV4) {
+        match self {
+            Process::Writing(it) => it.set_address(node, address),
+            Process::Keys(it) => it.set_address(node, address),
+        }
+    }
+}

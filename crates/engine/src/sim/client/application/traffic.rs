@@ -1,0 +1,154 @@
+//! Traffic in the world: which keys it asks for, and which nodes serve it.
+//!
+//! A real application knows its keys. This one is told which exist, so that it needs no `SCAN`.
+
+use super::process::Process;
+use crate::data::{Keyspace, Value};
+use crate::internal::key_workload::{
+    Access, KeyProcess, MAX_SAMPLED_KEYS, SampledKey, SetTraffic, Traffic,
+};
+use crate::shapes::action::Place;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::World;
+use crate::sim::entry::Trace;
+use crate::sim::ids::ClientId;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+/// The number of requests that are counted.
+pub const REQUEST_WINDOW: usize = 3000;
+
+/// Who served the last [`REQUEST_WINDOW`] requests of the traffic.
+#[derive(Clone, Debug, Default)]
+pub struct RequestCounts {
+    /// Oldest first; `None` for a request that failed.
+    window: VecDeque<Option<ContainerIx>>,
+    counts: BTreeMap<Option<ContainerIx>, u32>,
+}
+
+impl RequestCounts {
+    /// All of them, including those that failed.
+    pub fn total(&self) -> u32 {
+        self.window.len() as u32
+    }
+
+    /// Those that a node served. A redirection does not count.
+    pub fn of(&self, node: ContainerIx) -> u32 {
+        self.counts.get(&Some(node)).copied().unwrap_or(0)
+    }
+
+    /// Those that got an error or no reply.
+    pub fn failed(&self) -> u32 {
+        self.counts.get(&None).copied().unwrap_or(0)
+    }
+
+    fn push(&mut self, node: Option<ContainerIx>) {
+        if self.window.len() == REQUEST_WINDOW
+            && let Some(oldest) = self.window.pop_front()
+        {
+            self.counts.entry(oldest).and_modify(|count| *count -= 1);
+        }
+        self.window.push_back(node);
+        *self.counts.entry(node).or_default() += 1;
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(in crate::sim) struct RunningTraffic {
+    pub(super) client: ClientId,
+    settings: Traffic,
+    access: Access,
+    counts: RequestCounts,
+    /// The keys on all running nodes when the last sample was taken.
+    key_count: Option<usize>,
+    samples: usize,
+}
+
+/// The settings of the traffic; `None` if it is off.
+pub fn traffic(world: &World) -> Option<&Traffic> {
+    world.clients.traffic.as_ref().map(|it| &it.settings)
+}
+
+/// The latest requests since the traffic was last set; `None` if it is off.
+pub fn request_counts(world: &World) -> Option<&RequestCounts> {
+    world.clients.traffic.as_ref().map(|it| &it.counts)
+}
+
+impl World {
+    #[inline(never)]
+    pub(in crate::sim) fn set_traffic(
+        &mut self,
+        at: Place,
+        spec: &SetTraffic,
+        trace: &mut Trace<'_>,
+    ) -> Option<ClientId> {
+        if let Some(old) = self.clients.traffic.take() {
+            self.end_client(old.client, trace.log);
+        }
+        let (settings, access) = (spec.traffic.clone()?, spec.access.clone());
+        let seeds = self.seed_addresses(at, &access.seeds);
+        let process = KeyProcess::traffic(settings.clone(), &access, &seeds, self.seed);
+        self.clients.traffic = Some(RunningTraffic {
+            client: ClientId(self.clients.number()),
+            settings,
+            access,
+            counts: RequestCounts::default(),
+            key_count: None,
+            samples: 0,
+        });
+        Some(self.add_application(at, Process::Keys(Box::new(process)), trace))
+    }
+
+    pub(super) fn count_request(&mut self, client: ClientId, node: Option<ContainerIx>) {
+        if let Some(traffic) = self.clients.traffic.as_mut().filter(|it| it.client == client) {
+            traffic.counts.push(node);
+        }
+    }
+
+    /// Gives the traffic new keys once it has used its sample, or the number of keys has changed.
+    pub(super) fn update_traffic_keys(&mut self, client: ClientId) -> Option<()> {
+        let generator = self.key_process_mut(client)?.generator()?;
+        let is_used = generator.take_check().then(|| generator.is_sample_used())?;
+        let count = self.nodes().map(|(_, node)| node.keyspace().len()).sum();
+        let traffic = self.clients.traffic.as_mut()?;
+        if traffic.key_count.replace(count) != Some(count) || is_used {
+            traffic.samples += 1;
+            let (hot_key, sample) = self.sample_keys(self.clients.traffic.as_ref()?);
+            self.key_process_mut(client)?.generator()?.set_keys(hot_key, sample);
+        }
+        Some(())
+    }
+
+    /// The hot key, and every nth of the others.
+    fn sample_keys(&self, traffic: &RunningTraffic) -> (Option<SampledKey>, Vec<SampledKey>) {
+        let datasets = self.master_datasets(&traffic.access);
+        let is_string = |value: &Value| matches!(value, Value::Text(_));
+        let hot_key = traffic.settings.hot_key.as_ref().map(|name| SampledKey {
+            name: name.clone().into(),
+            is_string: datasets.iter().filter_map(|it| it.get(name)).all(|it| is_string(&it.value)),
+        });
+        let count: usize = datasets.iter().map(|it| it.len()).sum();
+        let step = count.div_ceil(MAX_SAMPLED_KEYS).max(1);
+        let all = datasets.iter().flat_map(|it| it.entries());
+        let sample = all
+            .skip(traffic.samples % step)
+            .step_by(step)
+            .filter(|(name, _)| hot_key.as_ref().is_none_or(|hot| hot.name != **name))
+            .map(|(name, it)| SampledKey { name: name.clone(), is_string: is_string(&it.value) })
+            .collect();
+        (hot_key, sample)
+    }
+
+    /// The data of the masters that a workload uses. One that is down counts with the keys that it had.
+    pub(super) fn master_datasets(&self, access: &Access) -> Vec<&Keyspace> {
+        let mut masters = BTreeSet::new();
+        if access.is_cluster {
+            let importing =
+                self.nodes().filter(|(_, it)| it.cluster().all_importing().next().is_some());
+            masters.extend(importing.map(|(ix, _)| ix));
+            masters.extend(self.slot_owners().filter_map(|(.., owner)| owner));
+        } else {
+            masters.extend(access.seeds.first().copied());
+        }
+        masters.into_iter().filter_map(|ix| self.last_dataset(ix)).collect()
+    }
+}

@@ -1,0 +1,96 @@
+//! Key sets and traffic in the page: pace, undo, marks, links and other labs.
+
+use super::{add, sizes, traffic};
+use crate::tab::{Tab, assert_has};
+use slotlab::compose::Files;
+use slotlab::export;
+use slotlab::internal::key_set::KeySet;
+use slotlab::internal::key_workload::shell_line;
+use slotlab::internal::traffic::{add_progress, request_counts};
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::keys::KeysMessage;
+use slotlab::say::Lang;
+use slotlab::session::Msg;
+use slotlab::timeline::Recording;
+
+fn written(tab: &mut Tab, text: &str) -> u32 {
+    tab.dispatch(Message::Keys(KeysMessage::AddPattern(text.into())));
+    tab.play(1);
+    add_progress(tab.world()).expect("keys were added").written
+}
+
+#[test]
+fn both_actions_are_marked_saved_and_undone() {
+    let mut tab = Tab::new();
+    assert_eq!(written(&mut tab, "user:1..300"), 300);
+    tab.skip(10_000);
+    tab.send(Msg::Act(traffic(Some("user:46"), true)));
+    tab.skip(2000);
+    let labels: Vec<_> = tab.page().action_marks.into_iter().map(|it| it.label).collect();
+    assert_eq!(labels, ["300 keys added", "Hot key"]);
+    let requests = |tab: &Tab| request_counts(tab.world()).map(|it| it.total());
+    let mut tab = tab.reopened();
+    assert_eq!(requests(&tab), Some(400));
+    tab.send(Msg::Undo);
+    assert_eq!((requests(&tab), sizes(tab.world())[0]), (None, 95));
+    tab.send(Msg::Undo);
+    assert_eq!(sizes(tab.world()), [0; 6]);
+}
+
+#[test]
+fn keys_are_added_during_a_chapter_without_the_first_node() {
+    let mut tab = Tab::new();
+    tab.kill("7001");
+    assert_eq!(written(&mut tab, "user:1..300"), 205);
+}
+
+#[test]
+fn keys_are_added_with_a_password_and_in_other_labs() {
+    let mut tab = Tab::new();
+    tab.say("redis-cli --cluster call 127.0.0.1:7001 config set requirepass secret");
+    assert_eq!(written(&mut tab, "user:1..300"), 300);
+    for lab in ["three-hosts", "three-masters", "three-zones"] {
+        tab.send(Msg::OpenLab(lab.into()));
+        tab.skip(20_000);
+        assert_eq!(written(&mut tab, "user:1..300"), 300, "{lab}");
+    }
+}
+
+#[test]
+fn keys_are_added_without_cluster_mode() {
+    let mut tab = Tab::new();
+    tab.send(Msg::OpenLab("empty".into()));
+    tab.say("docker run -d --name one -p 6379:6379 redis:7.0");
+    tab.skip(5000);
+    assert_eq!(written(&mut tab, "user:1..300"), 300);
+    assert_eq!(sizes(tab.world()), [300]);
+}
+
+#[test]
+fn a_link_holds_the_pattern_and_is_refused_beyond_the_limit() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Act(add("user:1..200000")));
+    let recording = tab.session.recording().expect("it runs");
+    assert!(recording.to_short_link().len() < 600);
+    let json = recording.to_json();
+    assert_has(&json, r#""version":7"#);
+    assert_eq!(Recording::read(&json), Ok(recording));
+    let refused = Recording::read(&json.replace("..200000", "..900000"));
+    assert_has(&format!("{refused:?}"), "at most 250000 keys");
+}
+
+#[test]
+fn the_shown_and_exported_commands_write_the_same_keys() {
+    let text = r#"cart:{1..3} n:08..101 it's$x:1..2 "a b\n$(ls)""#;
+    let (mut pressed, mut typed) = (Tab::new(), Tab::new());
+    assert_eq!(written(&mut pressed, text), 100);
+    let line = shell_line(&KeySet::parse(text).expect(text));
+    typed.say(&format!("{line} | redis-cli -c -p 7001"));
+    for ((_, a), (_, b)) in pressed.world().nodes().zip(typed.world().nodes()) {
+        assert!(a.keyspace() == b.keyspace(), "{line}");
+    }
+    let run = pressed.session.run.as_ref().expect("it runs");
+    let files = export::folder(&Files::new(), run.world(), run.log(), Lang::En);
+    let (_, script) = files.iter().find(|(name, _)| name.ends_with("lab.sh")).expect("a script");
+    assert_has(script, "| bash | cli -c -p 7001");
+}
