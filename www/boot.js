@@ -10,7 +10,7 @@ const asked = new URLSearchParams(location.search);
 /** An embed downloads the later parts of the programs and texts only when it needs them, unless they cost nothing. */
 const onDemand = asked.has('embed') && !isKept && !import.meta.url.startsWith('blob:');
 /** These screens are in the later parts, and a download on demand would block the frame. */
-const opensLaterScreen = ['lesson', 'panels', 'client', 'replay'].some((name) => asked.get(name))
+const opensLaterScreen = ['lesson', 'panels', 'client', 'replay', 'keys', 'traffic'].some((name) => asked.get(name))
   || ['topic', 'view'].some((name) => !['', 'failover', 'ring', 'story'].includes(asked.get(name) ?? ''))
   || /^#(?!run=)/.test(location.hash);
 /** Whoever comes back, or comes by a link, needs more than a first minute does. */

@@ -10,19 +10,28 @@ const PRESSABLE = 'button, [role=button]';
 
 const field = first.querySelector('input');
 const prompt = () => document.getElementById('cli');
+const keysField = first.querySelector('textarea');
+const addKeys = () => document.getElementById('add-keys');
 
 /** Does what www/first.js has noted: a line that was entered, or an element that was pressed. */
-function makeUpFor({ pressed, line = pressed.querySelector('code')?.textContent }) {
+function makeUpFor({ pressed, line }) {
   const button = pressed && twin(pressed);
   if (button) {
     follow(pressed);
     button.dispatchEvent(new PointerEvent('click', { bubbles: true, detail: 1 }));
   } else if (line !== undefined) {
-    // Also the command of a step's button that a line before has taken away.
     follow(field);
     type(line);
     press({ key: 'Enter' });
   }
+}
+
+/**
+ * The steps that put a text into the field "Add keys", whose tab an earlier press may have closed.
+ * @param {string} text
+ */
+function typeKeys(text) {
+  return [() => addKeys() || document.getElementById('tab-keys')?.click(), () => addKeys() && type(text, addKeys())];
 }
 
 /** Who presses one spot again and again while waiting does not mean what takes its place: the next step kills a master. */
@@ -42,8 +51,11 @@ function ignoreDrumming() {
 /** The same element of the living page; none if an act before has taken it away. */
 function twin(of) {
   if (of === field) return prompt();
+  if (of === keysField) return addKeys();
   const name = (element) => element.getAttribute('aria-label') ?? element.textContent;
-  return [...app.querySelectorAll(PRESSABLE)].find((other) => name(other) === name(of));
+  const same = [...app.querySelectorAll(PRESSABLE)].find((other) => name(other) === name(of));
+  // Add is named after the typed keys, and the tour's first button is gone once there is a key.
+  return same ?? (of.matches('textarea + button, .tour-button') ? addKeys()?.nextElementSibling : undefined);
 }
 
 /** The focus goes where it was on the first screen. */
@@ -51,9 +63,9 @@ function follow(was) {
   (twin(was) ?? document.getElementById('stage')).focus({ preventScroll: true });
 }
 
-function type(line) {
-  prompt().value = line;
-  prompt().dispatchEvent(new InputEvent('input', { bubbles: true }));
+function type(line, into = prompt()) {
+  into.value = line;
+  into.dispatchEvent(new InputEvent('input', { bubbles: true }));
 }
 
 /** The living page takes the place of the first screen. */
@@ -63,9 +75,10 @@ export function handOver() {
   const focused = first.contains(activeElement) && !activeElement.matches(field ? '.noted, #first' : '.noted') && activeElement;
   first.remove();
   if (first.owed.length) ignoreDrumming();
-  inTurn([...first.owed.map((act) => () => makeUpFor(act)), () => {
+  inTurn([...first.owed.flatMap((act) => (act.keys === undefined ? () => makeUpFor(act) : typeKeys(act.keys))), () => {
     if (field?.value) type(field.value);
     if (focused) follow(focused);
+    if (focused === keysField) addKeys()?.setSelectionRange(keysField.selectionStart, keysField.selectionEnd);
   }]);
 }
 

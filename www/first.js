@@ -18,8 +18,8 @@
   root.lang = (chosen('lang') ?? navigator.language).startsWith('ko') ? 'ko' : 'en';
   root.dataset.theme = chosen('theme') ?? (matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
 
-  const isNew = !framed && !location.hash && !['topic', 'view', 'client', 'server', 'course', 'lesson'].some((name) => asked.has(name))
-    && !Object.keys(kept).some((key) => /^slotlab\.(saved\.(lab|progress)\.|lab\.|open|files|tools)/.test(key));
+  const isNew = !framed && !location.hash && !['topic', 'view', 'client', 'server', 'course', 'lesson', 'keys', 'traffic'].some((name) => asked.has(name))
+    && !Object.keys(kept).some((key) => /^slotlab\.(saved\.(lab|progress)\.|lab\.|open|files|tools|tab$|tour$|add-keys$)/.test(key));
   const screen = document.getElementById(`screen-${root.lang}`);
   first.classList.toggle('other', !isNew);
   // Noted here, since modules come later than the screen; www/early.js does them in this order.
@@ -36,7 +36,21 @@
     pressed.classList.add('noted');
     note({ pressed });
   });
-  first.addEventListener('keydown', ({ target, key, isComposing, ctrlKey, metaKey }) => {
+  first.addEventListener('input', ({ target }) => {
+    if (!target.matches('textarea')) return;
+    if (first.owed.at(-1)?.keys !== undefined) first.owed.pop();
+    first.owed.push({ keys: target.value });
+    // With another text, Add is another request.
+    target.nextElementSibling.classList.remove('noted');
+  });
+  first.addEventListener('keydown', (event) => {
+    const { target, key, isComposing, ctrlKey, metaKey, shiftKey } = event;
+    if (target.matches('textarea')) {
+      if (key !== 'Enter' || shiftKey || isComposing) return;
+      event.preventDefault();
+      target.nextElementSibling.click();
+      return;
+    }
     // As on the living page (`begins_a_command` in ui/kit/src/keyboard.rs).
     if (/^[a-z]$/i.test(key) && !ctrlKey && !metaKey) first.querySelector('input')?.focus();
     if (key !== 'Enter' || isComposing || !target.matches('input')) return;

@@ -25,8 +25,8 @@ test('three labs in an article: each starts when it is wanted, and none knows of
     <slotlab-lab script="set score 7; kill 7002" task="<b>Who</b> takes over?"></slotlab-lab>`, '', { init: forbid });
   const [first, second, third] = labs(page, 3);
   await first.getByRole('button', { name: 'Start the cluster' }).click();
-  await first.getByRole('button', { name: /^Run set/ }).click();
-  await first.getByText('OK', { exact: true }).first().waitFor();
+  await first.getByRole('button', { name: 'Add 300 keys' }).click();
+  await first.getByRole('button', { name: 'Kill 7001' }).waitFor();
   check(await page.evaluate(() => scrollY) === 0, 'the article was scrolled');
   await second.getByRole('button', { name: '클러스터 시작' }).waitFor();
   check(await programs(second) === 0 && await programs(first) > 0, 'something was loaded that nobody wanted');

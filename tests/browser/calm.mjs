@@ -1,13 +1,12 @@
-// The playground on a first visit: few controls, a main button that stays, and tools that appear when they are needed.
+// The playground on a first visit: few controls, and a tour whose main button stays.
 
 import { expect as baseExpect } from '@playwright/test';
-import { becomes, desktop, patience, phone, screenshot, test } from './harness.mjs';
-import { button, press, ready, story } from './learner.mjs';
+import { becomes, desktop, laptop, patience, phone, screenshot, test } from './harness.mjs';
+import { button, controlTab, press, ready, story, told, topic } from './learner.mjs';
 import { faults } from './look.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
-const laptop = { width: 1280, height: 720 };
-const firstVisit = { allTools: false, pace: null, viewport: laptop };
+const firstVisit = { returning: false, pace: null, viewport: laptop };
 const devices = {
   laptop: firstVisit,
   phone: { ...firstVisit, viewport: phone, locale: 'ko-KR', hasTouch: true, isMobile: true },
@@ -22,14 +21,14 @@ for (const [name, options] of Object.entries(devices)) {
     await screenshot(page, `calm-${name}`);
     const controls = await page.locator(CONTROLS).filter({ visible: true }).allTextContents();
     expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(25);
-    for (const part of ['.tour-button', '.course-offer', '.invitation', '.top .all-tools', '.steps']) {
+    for (const part of ['.tour-button', '.tour-step', '#add-keys', '.key-chips', '.control-bar']) {
       await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
     }
     expect(await faults(page)).toEqual([]);
   });
 
   test(`on a ${name} the tour's button keeps its place and the focus, and leads to the course`, async ({ open }) => {
-    const page = await open(options);
+    const page = await open({ ...options, pace: 'step' });
     await ready(page);
     await page.locator('#first').waitFor({ state: 'detached' });
     const main = page.locator('.tour-button');
@@ -43,14 +42,11 @@ for (const [name, options] of Object.entries(devices)) {
     await main.focus();
     await advance();
     await expect(main).toHaveClass(/danger/);
-    await expect(page.locator('.answer').getByText('OK')).toBeInViewport();
-    await expect(page.locator('.time')).toBeHidden();
+    await expect(page.locator('.tour-step')).toContainText('95');
     await advance();
-    await expect(page.locator('.time')).toBeVisible();
     expect(await readChapters(page, advance)).toBeGreaterThanOrEqual(6);
-    await expect(main).toContainText('get score');
-    await expect(page.locator('.tour-result')).toBeInViewport();
-    await advance();
+    await expect(page.locator('.tour-step')).toContainText('300');
+    await expect(page.locator('.course-offer')).toHaveCount(0);
     await expect(main).toHaveText(/course|코스/);
     await expect(story(page)).toBeVisible();
     await screenshot(page, `calm-${name}-end`);
@@ -73,7 +69,7 @@ async function readChapters(page, next) {
 }
 
 test('outside the tour the last Next leaves the focus in the text', async ({ open }) => {
-  const page = await open(firstVisit);
+  const page = await open({ ...firstVisit, pace: 'step' });
   await ready(page);
   await press(page, '7001', 'k');
   await readChapters(page, async () => {
@@ -83,46 +79,46 @@ test('outside the tour the last Next leaves the focus in the text', async ({ ope
   await expect(page.locator('.lead')).toBeFocused();
 });
 
-test('All tools is remembered, and a laptop keeps the labels and the name of the lab either way', async ({ open }) => {
+test('the tour follows own keys into every tab and over a reload, and stays closed', async ({ open }) => {
   const page = await open(firstVisit);
-  for (const visible of [false, true, false]) {
-    await ready(page);
-    await page.locator('#first').waitFor({ state: 'detached' });
-    for (const tool of ['.time', '.views', '.panels', '.server', '.add-tool', '.undo', '.type .ib']) {
-      await expect(page.locator(tool)).toBeVisible({ visible });
-    }
-    for (const label of ['replica of 7001', 'serves slots 0–5460']) await expect(page.locator('.stage-svg text', { hasText: label })).toBeVisible();
-    expect(await page.locator('#labs span').first().evaluate((it) => it.clientWidth / it.scrollWidth)).toBe(1);
-    await button(page, 'All tools').click();
-    await expect(button(page, 'All tools')).toHaveAttribute('aria-pressed', String(!visible));
-    await page.reload();
+  await page.locator('#add-keys').fill('{score}:1..7');
+  await page.keyboard.press('Enter');
+  const step = page.locator('.tour-step', { hasText: '7001 holds 7 keys' });
+  for (const tab of ['nodes', 'failures', 'keys']) {
+    await controlTab(page, tab);
+    await expect(step).toBeInViewport({ ratio: 0.99 });
   }
+  await page.reload();
+  await expect(step).toBeVisible();
+  await button(page, 'Close these steps').click();
+  await expect(step).toBeHidden();
+  await page.reload();
+  await ready(page);
+  await expect(page.locator('.tour-bar')).toHaveCount(0);
 });
 
-test('typing, an address and Empty lab reveal the tools that they need', async ({ open }) => {
-  const page = await open({ ...firstVisit, path: '?view=hosts' });
-  await expect(page.locator('.views')).toBeVisible();
-  await page.getByRole('textbox', { name: 'Type a command' }).click();
-  await page.keyboard.type('set score 42\n');
-  await expect(page.locator('.answer').getByText('OK')).toBeInViewport();
-  await expect(page.locator('.undo')).toBeVisible();
-  await expect(page.locator('.panels')).toBeHidden();
-  await page.locator('#labs').click();
-  await page.getByRole('button', { name: /^Empty lab/ }).click();
-  await expect(page.locator('.panels')).toBeVisible();
+test('a second failover has no paragraphs, until its summary is asked for the slow motion', async ({ open }) => {
+  const page = await open({ ...firstVisit, pace: 'quick' });
+  const paragraph = page.locator('.telling h2 + p');
+  await press(page, '7001', 'k');
+  await expect(paragraph).not.toBeEmpty();
+  await told(page);
+  await press(page, '7002', 'k');
+  await expect(paragraph).toBeEmpty();
+  await button(story(page), 'Watch in slow motion').click();
+  await expect(paragraph).not.toBeEmpty();
 });
 
 test('in every topic the text is left of the picture, or below it in a narrow window', async ({ open }) => {
   const page = await open(firstVisit);
   await ready(page);
-  for (const topic of ['Hash a key', 'Build a cluster', 'Fail over', 'What if']) {
-    await button(page, topic).click();
-    await expect(button(page, topic)).toHaveAttribute('aria-current', 'page');
+  for (const name of ['hash', 'build', 'keys', 'what-if']) {
+    await (name === 'keys' ? controlTab : topic)(page, name);
     for (const [viewport, left] of [[desktop, 440], [laptop, 400], [{ width: 839, height: 900 }, 0]]) {
       await page.setViewportSize(viewport);
       const [text, stage] = [await page.locator('.lead').boundingBox(), await page.locator('#stage').boundingBox()];
-      const width = left && topic === 'What if' ? Math.round(0.55 * viewport.width) : left;
-      expect([text.x, Math.round(stage.x), stage.y + stage.height <= text.y], topic).toEqual([0, width, left === 0]);
+      const width = left && name === 'what-if' ? Math.round(0.55 * viewport.width) : left;
+      expect([text.x, Math.round(stage.x), stage.y + stage.height <= text.y], name).toEqual([0, width, left === 0]);
     }
   }
 });

@@ -63,7 +63,7 @@ async function whatIfWorks(page) {
 /** @param {Page} page */
 async function takeTour(page) {
   const step = page.locator('.tour-button');
-  await step.filter({ hasText: 'set score 42' }).click();
+  await say(page, 'set score 42', 'OK');
   await step.filter({ hasText: '7001' }).click();
   await told(page);
   await clusterIsOk(page);

@@ -59,7 +59,7 @@ test('after a phone was turned and turned back the playhead is on the track', as
   check(await becomes(async () => onTrack(await places())), JSON.stringify(await places()));
 });
 
-test('in small windows an answer has its command, and the card stays readable beside the console', async ({ open }) => {
+test('in small windows an answer has its command, and the card stays readable', async ({ open }) => {
   const page = await open({ viewport: { width: 720, height: 480 } });
   await ready(page);
   await say(page, 'set score 42', 'OK');
@@ -69,9 +69,7 @@ test('in small windows an answer has its command, and the card stays readable be
   await kill(page, '7001');
   await told(page);
   await page.setViewportSize(phone);
-  await page.locator('.type .ib').click();
-  await page.locator('.panel-con').waitFor();
-  await screenshot(page, 'card-beside-console');
+  await screenshot(page, 'card-on-phone');
   const { width } = await page.locator('.story-card dt').first().boundingBox();
   check(width > 100, `a row has ${width} px for its words`);
 });

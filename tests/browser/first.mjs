@@ -17,14 +17,14 @@ async function waiting(open, options) {
   let come;
   const coming = new Promise((resolve) => { come = resolve; });
   const prepare = (context) => context.route(/\.wasm$|\/early\./, (route) => coming.then(() => route.continue()));
-  const page = await open({ allTools: false, ...options, prepare, waitUntil: 'commit' });
+  const page = await open({ returning: false, ...options, prepare, waitUntil: 'commit' });
   await page.locator('html[data-theme]').waitFor({ state: 'attached' });
   return [page, () => { come(); return page.locator('#first').waitFor({ state: 'detached' }); }];
 }
 
 const looks = (page) => page.evaluate(() => [
   document.querySelector('.app').innerText.split('\n').filter((line) => line.length > 25),
-  ...[...document.querySelectorAll('.stage .node, .tour-button, .course-offer, .line input')].map((part) => {
+  ...[...document.querySelectorAll('.stage .node, .tour-button, .course-offer, .add-section textarea, .chip, .line input')].map((part) => {
     const { x, y, width } = part.getBoundingClientRect();
     return [x, y, width];
   }),
@@ -43,43 +43,45 @@ for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
   });
 }
 
-test('the first screen waits for no text that comes later', async ({ open }) => {
+test('the first tour waits for no text that comes later', async ({ open }) => {
   for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
     const prepare = (context) => context.route('**/*-later.*', () => {});
-    const page = await open({ viewport, locale, prepare, allTools: false, waitUntil: 'commit' });
+    const page = await open({ viewport, locale, prepare, returning: false, waitUntil: 'commit' });
     await page.locator('#app .stage .node').first().waitFor();
     await page.locator('#first').waitFor({ state: 'detached' });
     await page.locator('.tour-button').first().click();
-    await page.locator('.answer', { hasText: 'OK' }).waitFor();
+    await page.locator('.tour-button.danger').click();
+    await told(page);
   }
 });
 
 test('what is pressed or typed before the engine is there is done when it is', async ({ open }) => {
   for (const act of [
-    (page) => page.getByRole('button', { name: /^Run set/ }).click(),
-    (page) => page.getByRole('textbox').pressSequentially('set score 42\n'),
+    (page) => page.getByRole('button', { name: 'Add 300 keys' }).click(),
+    (page) => page.locator('.line input').pressSequentially('set score 42\n'),
+    (page) => page.getByRole('textbox', { name: 'Add keys' }).press('Enter'),
   ]) {
     const [page, arrive] = await waiting(open);
     await act(page);
     await page.getByText('Slotlab is loading').waitFor();
     await arrive();
-    await page.locator('.answer').getByText('OK').waitFor();
+    await page.locator('.tour-button.danger').waitFor();
   }
 });
 
 test('a second press before the engine is there takes nothing from the first', async ({ open }) => {
   const [page, arrive] = await waiting(open, { viewport: phone, hasTouch: true });
-  const run = page.getByRole('button', { name: /^Run set/ });
+  const run = page.getByRole('button', { name: 'Add 300 keys' });
   for (const pressed of [run, run, page.locator('#first .node').first()]) await pressed.tap();
   await screenshot(page, 'first-pressed');
   await arrive();
   await page.locator('.menu').waitFor();
-  await page.locator('.answer').getByText('OK').waitFor({ state: 'attached' });
+  await page.locator('.tour-button.danger').waitFor({ state: 'attached' });
 });
 
 test('who keeps tapping the first step until it answers kills nothing', async ({ open }) => {
   const [page, arrive] = await waiting(open, { viewport: phone, hasTouch: true });
-  const { x, y, width, height } = await page.getByRole('button', { name: /^Run set/ }).boundingBox();
+  const { x, y, width, height } = await page.getByRole('button', { name: 'Add 300 keys' }).boundingBox();
   // All taps are of one moment: a busy machine would leave pauses between them that no finger does.
   await page.evaluate(() => Object.defineProperty(MouseEvent.prototype, 'timeStamp', { value: 0 }));
   await page.touchscreen.tap(x + width / 2, y + height / 2);
@@ -87,7 +89,8 @@ test('who keeps tapping the first step until it answers kills nothing', async ({
   const kill = page.getByRole('button', { name: 'Kill 7001' });
   await kill.waitFor();
   await page.touchscreen.tap(x + width / 2, y + height / 2);
-  await say(page, 'get score', '"42"');
+  await say(page, 'get user:3', '"value-');
+  await page.locator('#cli').blur();
   await kill.tap({ position: { x: 20, y: 20 } });
   await nodeIs(page, '7001', 'off');
 });
@@ -95,10 +98,34 @@ test('who keeps tapping the first step until it answers kills nothing', async ({
 test('a line, a step and another line are all done, wherever the focus was', async ({ open }) => {
   const [page, arrive] = await waiting(open);
   await page.keyboard.type('set name bob\n');
-  await page.getByRole('button', { name: /^Run set/ }).click();
-  await page.keyboard.type('get score\n');
+  await page.getByRole('button', { name: 'Add 300 keys' }).click();
+  await page.keyboard.type('get name\n');
   await arrive();
-  await page.locator('.answer').getByText('"42"').waitFor({ state: 'attached' });
+  await page.locator('.answer').getByText('"bob"').waitFor({ state: 'attached' });
+  await page.locator('.state', { hasText: '301 keys' }).waitFor();
+});
+
+test('patterns that are entered or half typed while loading are kept', async ({ open }) => {
+  const [page, arrive] = await waiting(open);
+  const field = page.getByRole('textbox', { name: 'Add keys' });
+  check(await field.inputValue() === 'user:1..300', 'the field lacks its pattern');
+  for (const text of ['cart:1..20\n', 'order:1.']) {
+    await field.selectText();
+    await page.keyboard.type(text);
+  }
+  await arrive();
+  await page.locator('.state', { hasText: '20 keys' }).waitFor();
+  await page.keyboard.type('.5\n');
+  await page.locator('.state', { hasText: '25 keys' }).waitFor();
+});
+
+test('an address with keys or traffic is not shown the empty cluster meanwhile', async ({ open }) => {
+  for (const path of ['?keys=a:1..9', '?traffic=even']) {
+    const [page, arrive] = await waiting(open, { path });
+    await page.getByText('Loading the cluster').waitFor();
+    check(await page.locator('#first .app').count() === 0, `${path} shows the first screen`);
+    await arrive();
+  }
 });
 
 test('with a keyboard one types at once, in every window, and no line or half of one is lost', async ({ open }) => {
@@ -120,8 +147,8 @@ test('who comes for another cluster is not shown the first one meanwhile', async
   await arrive();
 });
 
-test('a visitor with All tools is not shown a layout that would then shift', async ({ open }) => {
-  const [page, arrive] = await waiting(open, { allTools: true });
+test('a returning visitor is not shown a layout that would then shift', async ({ open }) => {
+  const [page, arrive] = await waiting(open, { returning: true });
   await page.getByText('Loading the cluster').waitFor();
   check(await page.locator('#first .app').count() === 0, 'the screen without tools is shown');
   await arrive();

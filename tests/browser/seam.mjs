@@ -1,7 +1,7 @@
 // The engine is a program apart: it may be slow, panic, or have no worker, and the page goes on.
 
 import { address, becomes, check, needsChromium, screenshot, test } from './harness.mjs';
-import { button, clock, leave, node, nodeIs, press, say, speed } from './learner.mjs';
+import { button, clock, leave, more, node, nodeIs, press, say, speed, told } from './learner.mjs';
 
 const skipWithoutWorker = (title, body) => test.skip(title, { annotation: { type: 'skip', description: 'SLOTLAB_WORKER=no' } }, body);
 const withWorker = process.env.SLOTLAB_WORKER === 'no' ? skipWithoutWorker : test;
@@ -21,9 +21,10 @@ withWorker('who types ahead of a slow engine loses no letter and kills no node',
   const page = await open({ init: tap });
   check(page.workers().length === 1, 'the engine is in no worker');
   await node(page, '7002').click();
+  await button(page, 'Details').click();
   await page.evaluate(() => { globalThis.lag = 400; });
   page.hasty = true;
-  await page.locator('.menu .elsewhere .btn').first().click();
+  await page.getByRole('button', { name: /^Open a terminal/ }).click();
   await page.keyboard.type('set kirk pike\nget kirk\nkeys', { delay: 30 });
   await page.getByText('"pike"').first().waitFor();
   await page.waitForFunction(() => !document.querySelector('[data-awaits]') && document.getElementById('cli').value === 'keys');
@@ -32,7 +33,7 @@ withWorker('who types ahead of a slow engine loses no letter and kills no node',
 
 withWorker('a task that is typed while the preview changes keeps all its letters', async ({ open }) => {
   const page = await open({ init: tap });
-  await button(page, 'Share').click();
+  await more(page, 'Share');
   await button(page, 'Embed, or save a picture').click();
   await page.evaluate(() => { globalThis.lag = 300; });
   await button(page, 'Dark').click();
@@ -64,7 +65,7 @@ test('a run comes to the same moment with a worker and without', async ({ open }
   await press(page, '7001', 'k');
   await speed(page, '5×');
   await nodeIs(page, '7004', 'master');
-  await button(page, 'Share').click();
+  await more(page, 'Share');
   const path = await page.getByLabel('Link to this moment').inputValue();
   const other = await open({ path, init: () => delete globalThis.Worker });
   await other.locator('.guest', { hasText: 'This is the recorded moment, b' }).waitFor({ state: 'attached' });
@@ -89,11 +90,15 @@ test('packets are painted while they move, and are elements when time stands sti
   await painted(false);
 });
 
-/** Runs the first commands and leaves the page, which then saves its state. */
+/** Takes the tour with two commands in between, and leaves the page, which then saves its state. */
 async function firstStep(page) {
+  await page.locator('#app .tour-button').click();
+  await page.locator('.tour-button.danger').waitFor();
   await say(page, 'set score 42', 'OK');
   await page.keyboard.type('set cart apples\n', { delay: 100 });
   await page.locator('.answer').getByText('Redirected').waitFor();
+  await page.locator('.tour-button.danger').click();
+  await told(page);
   await page.evaluate(leave);
 }
 
@@ -101,7 +106,7 @@ test('the first step does not wait for the other language', async ({ open }) => 
   for (const locale of ['en-US', 'ko-KR']) {
     const waited = [];
     const note = (request) => request.resourceType() === 'xhr' && waited.push(request.url());
-    await firstStep(await open({ locale, pace: null, allTools: false, prepare: (context) => context.on('request', note) }));
+    await firstStep(await open({ locale, returning: false, prepare: (context) => context.on('request', note) }));
     check(waited.length === 0, `${locale}: ${waited}`);
   }
 });
@@ -120,7 +125,7 @@ withWorker('the first step does not wait for the rest of a program @published', 
       (isSynchronous ? waited : held).push(route.request().url());
       return isSynchronous && route.continue();
     };
-    const page = await open({ locale, pace: null, allTools: false, prepare: (context) => context.route(/_rest\./, holdBack) });
+    const page = await open({ locale, returning: false, prepare: (context) => context.route(/_rest\./, holdBack) });
     const forBoth = (urls) => ['page_rest.', 'engine_rest.'].every((name) => urls.some((url) => url.includes(name)));
     check(await becomes(() => forBoth(held)), `${locale}: held back only ${held}`);
     await firstStep(page);
@@ -137,7 +142,7 @@ withWorker('while the engine waits for what is still on its way the page says so
   let come;
   const coming = new Promise((resolve) => { come = resolve; });
   const prepare = (context) => context.route(/engine_rest|-later/, (route) => coming.then(() => route.continue()));
-  const page = await open({ pace: null, allTools: false, prepare });
+  const page = await open({ pace: null, returning: false, prepare });
   const notice = page.getByText('Slotlab is still loading');
   check(await notice.isHidden(), 'nothing waits yet');
   page.hasty = true;

@@ -47,7 +47,7 @@ export const labArticle = (lang) => serve({
 });
 
 /**
- * Starts that lab, writes a key, kills its master, and reads the key after the failover.
+ * Starts that lab, adds keys, kills a master, and reads one of its keys after the failover.
  * @param {import('@playwright/test').Page} page
  */
 export async function firstStepsInArticle(page) {
@@ -57,6 +57,6 @@ export async function firstStepsInArticle(page) {
   await frame.locator('.steps .cur .btn').click();
   await frame.locator('.steps .cur .btn.danger').click();
   await frame.locator('.story-card dl .link').first().waitFor();
-  await frame.locator('#cli').pressSequentially('get score\n');
-  await frame.locator('.answer', { hasText: '"42"' }).waitFor();
+  await frame.locator('#cli').pressSequentially('get user:3\n');
+  await frame.locator('.answer', { hasText: '"value-' }).waitFor();
 }

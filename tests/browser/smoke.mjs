@@ -8,7 +8,7 @@ for (const [name, viewport] of Object.entries({ desktop, phone })) {
     const page = await open({ viewport });
     await ready(page);
     check(await page.locator('#broken').isHidden(), 'the panel of a broken page is shown');
-    check(await page.getByRole('button', { name: /^Run set/ }).isVisible(), 'nothing offers the first step');
+    check(await page.getByRole('button', { name: 'Add 300 keys' }).isVisible(), 'nothing offers the first step');
     await screenshot(page, `smoke-${viewport.width}x${viewport.height}`);
   });
 }

@@ -1,6 +1,7 @@
 // Words that explain themselves: by pointer, tap and keyboard, in every window.
 
 import { check, phone, test } from './harness.mjs';
+import { press } from './learner.mjs';
 
 const card = (page) => page.locator('.term-card');
 
@@ -89,7 +90,8 @@ test('“See it happen” makes a failure, and afterwards leads to it', async ({
 });
 
 test('a word that the focus only passes leaves no card behind', async ({ open }) => {
-  const page = await open();
+  const page = await open({ pace: 'step' });
+  await press(page, '7001', 'k');
   await page.locator('.lead .term').first().waitFor();
   await page.keyboard.press('Shift+Tab');
   // Sooner than the engine answers.

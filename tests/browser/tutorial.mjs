@@ -2,7 +2,7 @@
 // the old master's return, and back in time.
 
 import { check, desktop, phone, screenshot, test } from './harness.mjs';
-import { button, node, nodeIs, panel, press, ready, say, speed, story, tab } from './learner.mjs';
+import { button, controlTab, node, nodeIs, panel, press, ready, say, speed, story, tab } from './learner.mjs';
 
 // Word for word from the tutorial; what compose prints before the bar is not part of it.
 const transcript = [
@@ -83,9 +83,11 @@ test('write, kill, fail over, come back, rewind', async ({ open }) => {
 test('killing the container of redis-master-1 takes the shared network along', async ({ open }) => {
   const page = await open();
   await ready(page);
-  await node(page, '7001').click();
-  await page.getByRole('button', { name: 'Remove, fail over, other failures' }).click();
-  await page.getByRole('button', { name: /^Kill the container/ }).click();
+  await controlTab(page, 'failures');
+  await button(page, 'Fail a node…').click();
+  await button(page, 'Other…').click();
+  await page.getByLabel('Other faults').selectOption({ label: 'Kill the container' });
+  await button(page, 'Kill the container: 7001').click();
   await say(page, 'redis-cli -p 7002 ping', 'Could not connect to Redis at 127.0.0.1:7002');
   await screenshot(page, 'tutorial-network-gone-1440x900');
 });
@@ -100,7 +102,7 @@ test('every window shows the cluster in both languages and both themes', async (
       const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       check(wide <= 0, `the page is ${wide} px wider than the window`);
       await screenshot(page, `page-${lang}-${colorScheme}-${viewport.width}x${viewport.height}`);
-      if (viewport === phone) await page.locator('.top .narrow-only').click();
+      if (viewport === phone) await page.locator('.to-more').click();
       await button(page, seen[lang][1]).click();
       await page.keyboard.press('Escape');
     }

@@ -1,5 +1,5 @@
-// The first minute, as somebody plays it who has never heard of Redis Cluster: write a key, kill its master,
-// see who takes over, read the key again. By pointer, finger and keyboard; a picture of every chapter is kept.
+// The first minute, as somebody plays it who has never heard of Redis Cluster: add keys, kill a master,
+// see them served again. By pointer, finger and keyboard; a picture of every chapter is kept.
 
 import { check, desktop, phone, screenshot, test } from './harness.mjs';
 import { button, checkPace, clock, inFocus, nodeIs, ready, story, watchChapters } from './learner.mjs';
@@ -31,14 +31,14 @@ const walks = {
     options: { viewport: desktop, locale: 'en-US' },
     write: (page) => step(page).click(),
     kill: (page) => step(page).click(),
-    read: (page) => step(page).click(),
+    read: (page) => page.locator('.tour-step', { hasText: /7004.*300/ }).waitFor(),
     other: '한국어',
   },
   'a finger on a phone': {
     options: { viewport: phone, locale: 'ko-KR', hasTouch: true, isMobile: true },
     write: (page) => step(page).tap(),
     kill: (page) => step(page).tap(),
-    read: (page) => step(page).tap(),
+    read: (page) => page.locator('.tour-step', { hasText: /7004.*300/ }).waitFor(),
     other: 'English',
   },
   'a keyboard in a frame': {
@@ -53,6 +53,7 @@ const walks = {
     read: async (page) => {
       await page.locator('.type .prompt').getByText('7004').waitFor();
       await typed(page, 'get score');
+      await page.locator('.answer').getByText('"42"').waitFor();
     },
     other: '한국어',
   },
@@ -74,7 +75,7 @@ async function pictures(page, name) {
 /** The same again in the other language, step by step: time stands still at each. */
 async function retold(page, name, other) {
   if (!await button(page, other).isVisible()) {
-    await page.locator('.top .narrow-only').click();
+    await page.locator('.to-more').click();
   }
   await button(page, other).click();
   await page.keyboard.press('Escape');
@@ -82,7 +83,7 @@ async function retold(page, name, other) {
   await page.keyboard.press('Home');
   const titles = new Set();
   for (let nth = 1; nth <= 7; nth += 1) {
-    await page.locator('.transport .next').click();
+    await page.keyboard.press('.');
     titles.add(await page.locator('.telling h2').textContent());
     const moment = await clock(page);
     await screenshot(page, `walk-${name}-other-${nth}`);
@@ -98,7 +99,7 @@ for (const [how, { options, write, kill, read, other }] of Object.entries(walks)
     await ready(page);
     await screenshot(page, `walk-${name}-0`);
     await write(page);
-    await page.locator('.steps .done').waitFor({ state: 'attached' });
+    await page.locator('.tour-button.danger').waitFor({ state: 'attached' });
     await watchChapters(page);
     await kill(page);
     await nodeIs(page, '7001', 'off');
@@ -108,10 +109,9 @@ for (const [how, { options, write, kill, read, other }] of Object.entries(walks)
     check(/7004.*7001/.test(title), `the card says: ${title}`);
     await nodeIs(page, '7004', 'master');
     await read(page);
-    await page.locator('.answer').getByText('"42"').waitFor();
     await screenshot(page, `walk-${name}-read`);
     await story(page).locator('.head button').click();
-    check(await page.locator('.steps .done').count() === 3, 'a step is not ticked');
+    check(await page.locator('.tour-step h2 .ic').count() === 1, 'the tour is not complete');
     await retold(page, name, other);
   });
 }

@@ -167,7 +167,7 @@ fn chapter(tab: &Tab) -> Option<String> {
 }
 
 #[test]
-fn the_first_failover_waits_for_next_and_the_second_does_not() {
+fn step_by_step_waits_for_next_and_stays_chosen() {
     let mut tab = failing(NarrationPace::Step);
     let mut presses = 0;
     while tab.view().card.is_none() {
@@ -183,7 +183,7 @@ fn the_first_failover_waits_for_next_and_the_second_does_not() {
         assert!(presses < 12, "{:?}", chapter(&tab));
     }
     assert!(5 <= presses, "{presses}");
-    assert_eq!(tab.browser.always[NarrationPace::STORAGE_KEY], "read");
+    assert_eq!(tab.view().navigation.pace, Some(NarrationPace::Step));
 }
 
 #[test]

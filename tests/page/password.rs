@@ -64,12 +64,8 @@ fn the_first_step_leads_past_a_password() {
     let mut session = at_30_s(Workbench::tutorial());
     ask(&mut session, "redis-cli --cluster call 127.0.0.1:7001 config set requirepass s3cret");
     ask(&mut session, "redis-cli -c -p 7001");
-    for code in ["set score 42", "redis-cli …", "set score 42"] {
-        let button =
-            view::of(&session).steps.and_then(|it| it.steps[0].button.clone()).expect(code);
-        assert_eq!(button.code, code);
-        session.update(button.msg);
-        pass(&mut session, 500);
-    }
-    assert_eq!(shown(&session).pop().as_deref(), Some("OK"));
+    let button = view::of(&session).steps.and_then(|it| it.steps[0].button.clone());
+    session.update(button.expect("the tour offers keys").msg);
+    pass(&mut session, 3000);
+    assert_eq!(slotlab::internal::page::view(&session).data.totals.served, 300);
 }

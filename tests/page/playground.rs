@@ -1,27 +1,159 @@
-//! The playground's main button leads through the first tour.
+//! The first tour, and narration in slow motion only once.
 
 use crate::browser::Browser;
-use slotlab::protocol::view::playground::PlaygroundView;
-use slotlab::session::{Msg, Session};
+use crate::tab::Tab;
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::page::NarrationPace;
+use slotlab::protocol::view::steps::StepButton;
+use slotlab::session::Msg;
+use slotlab::session::steps::StepsProgress;
 
-fn playground(session: &Session) -> PlaygroundView {
-    slotlab::internal::page::view(session).playground.expect("it is no article")
+/// The speed is Auto, and nothing is stored.
+fn first_visit() -> Tab {
+    started(Tab::of(Browser { room: Some(5_000_000), ..Browser::default() }))
+}
+
+fn started(mut tab: Tab) -> Tab {
+    tab.navigate(NavigationMsg::Start(Vec::new(), NarrationPace::stored(None)));
+    tab
+}
+
+fn main_button(tab: &Tab) -> Option<StepButton> {
+    tab.page().playground?.main
+}
+
+fn press(tab: &mut Tab) {
+    let msg = main_button(tab).expect("there is a main button").msg;
+    tab.dispatch(tab.page().tour.and_then(|it| it.message).unwrap_or_else(|| msg.into()));
+}
+
+fn status(tab: &Tab) -> String {
+    tab.page().tour.expect("the tour is shown").status.to_text()
+}
+
+fn with_keys() -> Tab {
+    let mut tab = first_visit();
+    press(&mut tab);
+    tab.play(3);
+    tab
+}
+
+/// Watches without a press until the summary comes: the seconds that took, and the paragraphs shown.
+fn watch(tab: &mut Tab) -> (usize, Vec<String>) {
+    let mut paragraphs = Vec::new();
+    for frame in 0..2000 {
+        tab.send(Msg::Frame { elapsed: 100_000 });
+        let page = tab.page();
+        if page.card.is_some() && 10 < frame {
+            paragraphs.dedup();
+            return (frame / 10, paragraphs);
+        }
+        paragraphs.extend(page.telling.map(|it| it.says.to_text()).filter(|it| !it.is_empty()));
+    }
+    panic!("no summary after {:?}", paragraphs.last());
 }
 
 #[test]
-fn every_frame_of_the_first_tour_has_the_main_button() {
-    let mut session = Browser::new().load();
-    let mut labels = Vec::new();
+fn every_frame_of_the_first_tour_has_its_step_and_the_main_button() {
+    let mut tab = first_visit();
+    let (mut labels, mut statuses) = (Vec::new(), Vec::new());
     for frame in 0..1000 {
-        let view = playground(&session);
-        assert!(view.is_first_tour, "after {labels:?}");
-        let button = view.main.expect("there is a main button");
-        labels.push(button.label);
+        statuses.push(status(&tab));
+        labels.push(main_button(&tab).expect("there is a main button").label);
         labels.dedup();
-        if labels.len() == 5 {
-            break;
+        match frame % 20 {
+            _ if labels.len() == 5 => break,
+            0 => press(&mut tab),
+            _ => tab.send(Msg::Frame { elapsed: 50_000 }),
         }
-        session.update(if frame % 20 == 0 { button.msg } else { Msg::Frame { elapsed: 50_000 } });
     }
-    assert_eq!(labels, ["Run", "Kill 7001", "Next", "Run", "Continue with the course"]);
+    assert_eq!(
+        labels,
+        ["Add 300 keys", "Adding…", "Kill 7001", "Next", "Continue with the course"]
+    );
+    for part in ["7001 holds 95 keys", "95 keys are unavailable", "300 keys are unavailable"] {
+        assert!(statuses.iter().any(|it| it.contains(part)), "{part}");
+    }
+    assert_eq!(status(&tab), "7004 replaced 7001. All 300 keys are served.");
+}
+
+#[test]
+fn a_typed_key_and_another_master_count_also_after_a_reload() {
+    let mut tab = first_visit();
+    tab.say("set foo 1");
+    assert_eq!(status(&tab), "7003 holds 1 key. What if it fails?");
+    tab.say("set score 42");
+    tab.kill("7003");
+    tab.skip(1000);
+    let mut tab = tab.reopened();
+    assert_eq!(status(&tab), "1 key is unavailable right now.");
+    tab.skip(30_000);
+    assert_eq!(status(&tab), "7006 replaced 7003. All 2 keys are served.");
+    let progress = tab.session.steps.progress(tab.session.run.as_ref().expect("it runs"));
+    assert_eq!(
+        progress,
+        Some(StepsProgress::Read { key: "foo".into(), successor: tab.node("7006") })
+    );
+    tab.kill("7002");
+    assert_eq!(tab.page().tour, None, "a second failure is no part of it");
+}
+
+#[test]
+fn a_failover_before_the_first_key_does_not_complete_the_tour() {
+    let mut tab = first_visit();
+    tab.kill("7003");
+    tab.skip(30_000);
+    tab.say("set score 42");
+    let steps = tab.view().steps.expect("the tour goes on");
+    assert_eq!(steps.says.to_text(), "7001 holds 1 key. What if it fails?");
+}
+
+#[test]
+fn two_dead_masters_need_no_next_and_the_tour_promises_no_recovery() {
+    let mut tab = with_keys();
+    tab.kill("7001");
+    tab.kill("7002");
+    watch(&mut tab);
+    assert_eq!((tab.page().tour, main_button(&tab)), (None, None));
+}
+
+#[test]
+fn a_closed_tour_stays_closed_until_help_shows_it_and_labs_keep_their_own() {
+    let mut tab = with_keys();
+    tab.send(Msg::Steps(false));
+    let mut tab = tab.reopened();
+    assert_eq!(tab.page().tour, None);
+    tab.send(Msg::OpenLab("three-masters".into()));
+    assert!(status(&tab).contains("none has a replica"));
+    tab.send(Msg::OpenLab("tutorial-6".into()));
+    tab.send(Msg::Steps(true));
+    assert!(tab.reopened().page().tour.is_some());
+}
+
+#[test]
+fn a_failover_is_narrated_once_and_then_on_request() {
+    let mut tab = with_keys();
+    tab.kill("7001");
+    let (seconds, paragraphs) = watch(&mut tab);
+    assert!(30 < seconds && 6 <= paragraphs.len(), "{seconds} s: {paragraphs:?}");
+
+    let mut tab = started(tab.reopened());
+    tab.play(1);
+    tab.kill("7002");
+    let (seconds, paragraphs) = watch(&mut tab);
+    assert!(seconds <= 8 && paragraphs.is_empty(), "{seconds} s: {paragraphs:?}");
+
+    tab.send(Msg::Watch(tab.page().card.expect("a summary").story));
+    let (seconds, paragraphs) = watch(&mut tab);
+    assert!(30 < seconds && 6 <= paragraphs.len(), "{seconds} s: {paragraphs:?}");
+}
+
+#[test]
+fn another_fault_narrates_only_what_is_new() {
+    let mut tab = with_keys();
+    tab.kill("7001");
+    watch(&mut tab);
+    tab.send(Msg::Act(slotlab::sim::Action::Pause(tab.node("7002"))));
+    let (_, paragraphs) = watch(&mut tab);
+    assert_eq!(paragraphs.len(), 1, "{paragraphs:?}");
 }

@@ -150,10 +150,10 @@ impl NarrationPace {
             NarrationPace::Quick => "quick",
         }
     }
-    /// The stored pace; a first visit has none and goes step by step.
+    /// The stored pace. A first visit has none and gets time to read.
     pub fn stored(name: Option<&str>) -> NarrationPace {
-        let later = [NarrationPace::Read, NarrationPace::Quick];
-        later.into_iter().find(|pace| Some(pace.name()) == name).unwrap_or(NarrationPace::Step)
+        let chosen = [NarrationPace::Step, NarrationPace::Quick];
+        chosen.into_iter().find(|pace| Some(pace.name()) == name).unwrap_or(NarrationPace::Read)
     }
 }
 

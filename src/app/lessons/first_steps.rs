@@ -1,35 +1,52 @@
-//! The first minute's three steps: write a key, kill the master that has it, see who takes over.
+//! The first tour: add keys, kill a master, see them served again.
 //!
-//! They tick themselves by what is true of the run at the cursor, so that going back in time takes a tick
-//! back. Where they would not be true (no replica has copied, slots are not served) there are none.
-//! Remembered is one thing only: which master had the key when it was first seen there.
-//! Absent: their words (`lessons::view::first_steps`).
+//! Its step follows from the run at the cursor, so any way of doing a step counts, and a rewind or a reload needs no
+//! stored progress. Where no step would be true there is none. The text is in `lessons::view::first_steps`.
 
+use crate::app::effects::{Effect, Effects, Kept};
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
+use crate::internal::traffic::is_adding_keys;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::{ClientKind, Operation, Outcome};
-use crate::sim::service::{Service, SlotAnswer};
-use crate::story::{Story, StoryOutcome};
-use crate::words::Slot;
+use crate::story::{Fault, Story, StoryOutcome};
+use crate::words::{Slot, Time};
 use std::collections::BTreeSet;
+
+/// `www/first.js` reads it too.
+const STORAGE_KEY: &str = "tour";
 
 /// The steps.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Steps {
     /// Whether they are on the screen.
     pub shown: bool,
-    /// The learner's last key, and the master that had it first.
-    home: Option<(String, ContainerIx)>,
+    /// Whether the first tour was closed in this browser. The labs' own tours still appear.
+    pub(crate) is_dismissed: bool,
 }
 
 impl Default for Steps {
     fn default() -> Steps {
-        Steps { shown: true, home: None }
+        Steps { shown: true, is_dismissed: false }
     }
 }
 
-/// How far the learner is.
+/// The first tour's step.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum TourStep {
+    AddKeys,
+    Adding,
+    /// This master has keys and a connected replica.
+    Kill(ContainerIx),
+    /// This master has failed, and the failover is not complete.
+    Watch(ContainerIx),
+    Done {
+        master: ContainerIx,
+        successor: ContainerIx,
+    },
+}
+
+/// How far the learner is, in terms of one of the keys.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum StepsProgress {
     /// No key was written.
@@ -68,88 +85,117 @@ pub enum StepsProgress {
 const LAST_LINES: usize = 64;
 
 impl Steps {
-    /// Where the learner is in this run; None where no step would be true.
-    pub fn progress(&self, run: &Run) -> Option<StepsProgress> {
-        let service = run.world().service();
-        let Some((key, home)) = &self.home else {
-            return can_fail_over(run, &service).then_some(StepsProgress::Write);
-        };
-        let (key, home) = (key.clone(), *home);
-        let span = service.of(Slot::of(key.as_bytes()));
-        let owner = span.owner?;
-        match span.answer {
-            SlotAnswer::Served if !has(run, owner, &key) => None,
-            // A slot that was moved has another master, too, and nobody died for that.
-            SlotAnswer::Served if owner == home || !was_replaced(run, home) => {
-                Some(StepsProgress::Kill { key, master: owner })
-            }
-            SlotAnswer::Served if was_read(run, &key, owner) => {
-                Some(StepsProgress::Done { key, successor: owner })
-            }
-            // Until every master has heard of it, whoever asks one of the others is still refused.
-            SlotAnswer::Served if !run.world().is_ok_for(&service.owners()) => {
-                Some(StepsProgress::Watch { key, master: home })
-            }
-            SlotAnswer::Served => Some(StepsProgress::Read { key, successor: owner }),
-            _ if run.world().node(home).is_none() && !is_stuck(run, home) => {
-                Some(StepsProgress::Watch { key, master: home })
-            }
-            _ => None,
+    pub(crate) fn restore(kept: &Kept) -> Steps {
+        Steps { shown: true, is_dismissed: kept.always.contains_key(STORAGE_KEY) }
+    }
+
+    /// Shows or closes the tour. Only the first tour stays closed at the next visit.
+    pub(crate) fn show(&mut self, shown: bool, is_first_tour: bool, effects: &mut Effects) {
+        self.shown = shown;
+        if shown && std::mem::take(&mut self.is_dismissed) {
+            effects.push(Effect::Forget(STORAGE_KEY.into()));
+        } else if !shown && is_first_tour {
+            self.is_dismissed = true;
+            effects.persist(STORAGE_KEY, "closed");
         }
     }
 
-    /// Looks for the learner's key in what is true now.
-    pub(crate) fn look(&mut self, run: Option<&Run>) {
-        let Some((run, key)) = run.and_then(|run| Some((run, written(run)?))) else {
-            self.home = None;
-            return;
-        };
-        if self.home.as_ref().is_some_and(|(known, _)| *known == key) {
-            return;
-        }
-        let service = run.world().service();
-        let owner = service.of(Slot::of(key.as_bytes())).owner;
-        if let Some(home) =
-            owner.filter(|owner| has(run, *owner, &key) && can_fail_over(run, &service))
-        {
-            self.home = Some((key, home));
-        }
+    /// Where the learner is in this run; None where no step would be true.
+    pub fn progress(&self, run: &Run) -> Option<StepsProgress> {
+        Some(match TourStep::of(run)? {
+            TourStep::AddKeys | TourStep::Adding => StepsProgress::Write,
+            TourStep::Kill(master) => StepsProgress::Kill { key: key_of(run, master)?, master },
+            TourStep::Watch(master) => StepsProgress::Watch { key: key_of(run, master)?, master },
+            TourStep::Done { successor, .. } => match key_of(run, successor)? {
+                key if was_read(run, &key, successor) => StepsProgress::Done { key, successor },
+                key => StepsProgress::Read { key, successor },
+            },
+        })
     }
 }
 
-/// Whether all slots are served, and every master has a replica that has copied: what the steps promise.
-fn can_fail_over(run: &Run, service: &Service) -> bool {
+impl TourStep {
+    pub(crate) fn of(run: &Run) -> Option<TourStep> {
+        let (census, now) = (run.key_census(), run.world().now());
+        let has_keys = 0 < census.total().total();
+        let stories: Vec<Story> = run.stories().all().filter_map(|it| it.until(now)).collect();
+        if let Some(story) = stories.iter().find(|it| has_keys && is_tour_failure(run, it)) {
+            return TourStep::after_failure(run, story, &stories);
+        }
+        let service = run.world().service();
+        if service.served() != u32::from(Slot::COUNT) {
+            return None;
+        }
+        let masters = replicated_masters(run);
+        if has_keys && !is_adding_keys(run.world()) {
+            let holds_keys = |ix: &ContainerIx| census.node(*ix).dbsize.is_some_and(|it| 0 < it);
+            return masters.into_iter().find(holds_keys).map(TourStep::Kill);
+        }
+        let step = if is_adding_keys(run.world()) { TourStep::Adding } else { TourStep::AddKeys };
+        service.owners().iter().all(|owner| masters.contains(owner)).then_some(step)
+    }
+
+    /// None if waiting does not help, and once the user has gone on to another experiment.
+    fn after_failure(run: &Run, story: &Story, all: &[Story]) -> Option<TourStep> {
+        if all.iter().any(|it| matches!(it.outcome, StoryOutcome::Stuck { .. })) {
+            return None;
+        }
+        let (StoryOutcome::TookOver { by, .. }, Some(end)) = (&story.outcome, story.settled())
+        else {
+            return Some(TourStep::Watch(story.of));
+        };
+        let operations = run.operations().all().map(|(_, it)| it.began());
+        let mut starts = all.iter().map(|it| it.began).chain(operations);
+        if starts.any(|at| end < at && at <= run.world().now()) {
+            return None;
+        }
+        if run.key_census().total().unavailable == 0 {
+            return Some(TourStep::Done { master: story.of, successor: *by });
+        }
+        let is_down = story.down.is_some_and(|it| it.to.is_none());
+        (is_down || all.iter().any(|it| !it.is_told())).then_some(TourStep::Watch(story.of))
+    }
+}
+
+/// Whether a master failed after keys were written, and did not simply come back.
+fn is_tour_failure(run: &Run, story: &Story) -> bool {
+    !story.slots.is_empty()
+        && story.fault != Fault::Handover
+        && !matches!(story.outcome, StoryOutcome::CameBack { .. } | StoryOutcome::Spare)
+        && was_written_by(run, story.began)
+}
+
+/// Large key sets are not in the history.
+fn was_written_by(run: &Run, moment: Time) -> bool {
+    let history = run.world().history();
+    let workloads = until(run.index().key_workloads(), run.log().len());
+    workloads.first().is_some_and(|&place| run.log()[place].at <= moment)
+        || 0 < history.dropped()
+        || history
+            .operations()
+            .take_while(|it| it.started_at <= moment)
+            .any(|it| 0 < it.times_applied())
+}
+
+/// The running masters that have a connected replica.
+fn replicated_masters(run: &Run) -> BTreeSet<ContainerIx> {
     let linked = run.world().nodes().filter(|(_, node)| node.replication().link_is_up());
     let followed: BTreeSet<_> = linked
         .filter_map(|(_, node)| Some(node.cluster().peer(node.cluster().me().master()?).id()))
         .collect();
-    let copied = |owner: ContainerIx| {
-        run.world().node(owner).is_some_and(|node| followed.contains(&node.cluster().myself()))
-    };
-    service.spans.iter().all(|span| span.answer == SlotAnswer::Served)
-        && service.owners().into_iter().all(copied)
+    let masters =
+        run.world().nodes().filter(|(_, node)| followed.contains(&node.cluster().myself()));
+    masters.map(|(ix, _)| ix).collect()
 }
 
-fn has(run: &Run, ix: ContainerIx, key: &str) -> bool {
-    run.world().node(ix).is_some_and(|node| node.keyspace().get(key.as_bytes()).is_some())
-}
-
-/// Whether it is known that nobody can take a master's place.
-fn is_stuck(run: &Run, master: ContainerIx) -> bool {
-    outcomes(run, master).next().is_some_and(|last| matches!(last, StoryOutcome::Stuck { .. }))
-}
-
-/// Whether a replica took a master's place.
-fn was_replaced(run: &Run, master: ContainerIx) -> bool {
-    outcomes(run, master).any(|outcome| matches!(outcome, StoryOutcome::TookOver { .. }))
-}
-
-/// How the failures of a master have gone until now, the last one first.
-fn outcomes(run: &Run, master: ContainerIx) -> impl Iterator<Item = StoryOutcome> {
-    let now = run.world().now();
-    let of = move |story: &&Story| story.of == master && story.began <= now;
-    let told = run.stories().all().rev().filter(of);
-    told.filter_map(move |story| Some(story.until(now)?.outcome))
+/// A key in this master's slots, the last typed one if possible; failing that, any key.
+fn key_of(run: &Run, master: ContainerIx) -> Option<String> {
+    let service = run.world().service();
+    let is_own = |slot: Slot| service.of(slot).owner == Some(master);
+    written(run).filter(|key| is_own(Slot::of(key.as_bytes()))).or_else(|| {
+        let (slot, _) = run.key_census().slots().min_by_key(|(slot, _)| !is_own(*slot))?;
+        Some(String::from_utf8_lossy(&run.list_keys(slot, slot, 1).first()?.name).into_owned())
+    })
 }
 
 /// The key that was written last by hand and is there, or has been before its master went.

@@ -2,4 +2,5 @@
 
 pub mod current_story;
 pub(crate) mod operation_text;
+pub(crate) mod seen;
 pub(crate) mod view;

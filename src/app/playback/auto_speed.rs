@@ -34,6 +34,8 @@ const AIR_LASTS_US: u64 = 20_000;
 const LONGEST_WAY_US: u64 = 3_000_000;
 /// How long a way lasts once the user has asked for the next beat, in wall microseconds.
 const HURRIED_US: u64 = 200_000;
+/// How long a way lasts during a brisk beat, unless the beat stays longer. In wall microseconds.
+const BRISK_WAY_US: u64 = 400_000;
 /// Within this time the speed changes, in wall microseconds.
 const TURN_US: u64 = 240_000;
 /// So much faster than real time it is between two beats if nobody knows when the next one comes.
@@ -115,6 +117,8 @@ pub struct Director {
     duration: Option<u64>,
     /// Whether the user asked for the next beat while time ran.
     is_hurried: bool,
+    /// Whether the beat on the screen passes without slow motion.
+    is_brisk: bool,
 }
 
 impl Director {
@@ -163,6 +167,7 @@ impl Director {
     /// Another beat is on the screen.
     fn restart(&mut self) {
         (self.since, self.leg, self.duration, self.is_hurried) = (self.clock, None, None, false);
+        self.is_brisk = false;
     }
     /// The least time of the beat on the screen, in wall microseconds.
     fn stands(&self) -> u64 {
@@ -171,6 +176,13 @@ impl Director {
     /// The beat on the screen stays at least so long, in wall microseconds.
     pub(crate) fn hold_for(&mut self, duration: u64) {
         (self.duration, self.leg) = (Some(duration.max(self.stands())), None);
+    }
+    /// The beat on the screen stays only so long, in wall microseconds.
+    pub(crate) fn play_briskly(&mut self, duration: u64) {
+        (self.duration, self.leg, self.is_brisk) = (Some(duration), None, true);
+    }
+    pub(crate) fn is_brisk(&self) -> bool {
+        self.is_brisk
     }
     /// The beat on the screen was read. If `is_hurried`, the way to the next one is cut short too.
     pub(crate) fn release(&mut self, is_hurried: bool) {
@@ -275,7 +287,11 @@ impl Director {
     /// The way on from `now`: first while packets fly, then over the dead time.
     fn plan(&self, now: Time, next: Next) -> Option<Leg> {
         let landed = self.beat.map_or(now, |beat| beat.at.plus_micros(AIR_US));
-        let longest = if self.is_hurried { HURRIED_US } else { u64::MAX };
+        let longest = match (self.is_hurried, self.is_brisk) {
+            (true, _) => HURRIED_US,
+            (false, true) => BRISK_WAY_US.max(self.stands()),
+            (false, false) => u64::MAX,
+        };
         let leg = |to, lasts: u64, soft| Leg {
             from: now,
             to,

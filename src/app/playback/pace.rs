@@ -1,4 +1,5 @@
-//! How long a chapter stays at the speed Auto: until Next is pressed, or for the time that its text takes to read.
+//! How long a chapter stays at the speed Auto: for the time that its text takes to read, or until Next if the user chose
+//! that. A chapter that was narrated before passes briskly, unless the user went back to watch it.
 
 use super::state::Playback;
 use crate::app::effects::Effects;
@@ -13,6 +14,10 @@ use crate::story::tell::Teller;
 const LETTER_US: u64 = 45_000;
 /// A Hangul syllable says as much as so many letters.
 const LETTERS_PER_SYLLABLE: u64 = 2;
+/// How long a repeated chapter stays, in microseconds.
+const BRISK_US: u64 = 400_000;
+/// The same for a first chapter. It leaves time to see the keys become unavailable, or to cause a second failure.
+const BRISK_FIRST_US: u64 = 2_500_000;
 
 impl Playback {
     pub(crate) fn set_pace(&mut self, pace: NarrationPace, effects: &mut Effects) {
@@ -51,7 +56,17 @@ impl Playback {
             |beat: Beat| Some(run.stories().all().nth(beat.of.0)?.chapters.get(beat.of.1)?.kind);
         let chapter = run.operations().get(beat.of.0).and_then(|it| it.chapters.get(beat.of.1));
         let ends_operation = chapter.is_some_and(|(_, phase)| phase.is_last());
+        // All votes of an election play at one speed.
+        let continues = kind(beat).is_some()
+            && before.filter(|it| it.of.0 == beat.of.0).and_then(kind) == kind(beat);
+        if !continues {
+            self.is_repeat = self.seen.note_repeat(run, beat);
+        }
+        let is_live = run.timeline().horizon() <= run.world().now();
         match self.pace {
+            NarrationPace::Read | NarrationPace::Quick if self.is_repeat && is_live => {
+                self.director.play_briskly(if beat.begins { BRISK_FIRST_US } else { BRISK_US });
+            }
             NarrationPace::Quick => {}
             _ if self.hides_chapters => {}
             // The summary of an operation repeats its last chapter, and stays.

@@ -2,6 +2,7 @@
 
 use super::auto_speed::Director;
 use super::lookahead::Scout;
+use crate::app::narration::seen::SeenChapters;
 use crate::protocol::msg::speed::Tempo;
 use crate::protocol::page::NarrationPace;
 
@@ -25,6 +26,9 @@ pub struct Playback {
     pub director: Director,
     /// How long a chapter stays at the speed Auto.
     pub(crate) pace: NarrationPace,
+    pub(crate) seen: SeenChapters,
+    /// Whether the last beat that was paced repeated a chapter that was seen before.
+    pub(super) is_repeat: bool,
     /// Something is being read that holds time: an explained word, the menu of speeds.
     pub(crate) held: bool,
     /// Whether a panel covers the chapters' text, which then needs no reading time.
@@ -58,6 +62,8 @@ impl Playback {
             wall: 0,
             director: Director::default(),
             pace: NarrationPace::default(),
+            seen: SeenChapters::default(),
+            is_repeat: false,
             held: false,
             hides_chapters: false,
             rests: false,
@@ -75,6 +81,7 @@ impl Playback {
             playing: false,
             wall: self.wall,
             pace: self.pace,
+            seen: std::mem::take(&mut self.seen),
             ..Playback::new(self.tempo)
         };
     }

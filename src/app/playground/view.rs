@@ -1,13 +1,17 @@
 //! The bar, and the one button that leads through a tour and the narration.
 
 use crate::app::Session;
-use crate::app::lessons::view::first_steps::has_own_tour;
+use crate::app::keys::DEFAULT_PATTERN;
+use crate::app::lessons::first_steps::TourStep;
 use crate::app::run::Run;
 use crate::app::view::View;
 use crate::app::view::build::build;
+use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::{BarView, ControlTab};
+use crate::protocol::internal::keys::KeysMessage;
+use crate::protocol::internal::tour::TourView;
 use crate::protocol::msg::Msg;
-use crate::protocol::page::{Dialog, Page, Topic};
+use crate::protocol::page::{Dialog, NarrationPace, Page, Topic};
 use crate::protocol::view::playground::{PlaygroundView, ToolGroup};
 use crate::protocol::view::steps::{StepButton, StepStatus, StepsView};
 use crate::say::word;
@@ -19,9 +23,8 @@ pub(crate) fn draw(session: &Session, view: &View) -> Option<PlaygroundView> {
         return None;
     }
     let is_first_screen = session.playground.is_first_screen && has_bar(session);
-    let has_button = is_failover && session.drawing.is_none() && !session.shows_application();
-    let tour = visible_tour(view).filter(|_| has_button);
-    let is_first_tour = tour.is_some() && !has_own_tour(session);
+    let tour = visible_tour(session, view);
+    let is_first_tour = tour.is_some() && session.lesson().is_none();
     Some(build!(PlaygroundView {
         has_all_tools: !is_first_screen,
         hidden: if is_first_screen {
@@ -29,23 +32,44 @@ pub(crate) fn draw(session: &Session, view: &View) -> Option<PlaygroundView> {
         } else {
             Vec::new()
         },
-        main: main_button(session, view, tour, is_first_tour).filter(|_| has_button),
+        main: main_button(session, view, tour, is_first_tour).filter(|_| has_main_button(session)),
         is_first_tour,
     }))
 }
 
-/// The tour, unless the text is about something that the user did instead.
-fn visible_tour(view: &View) -> Option<&StepsView> {
-    let tour = view.steps.as_ref()?;
-    let is_at_end = tour.steps.last().is_some_and(|step| step.stands != StepStatus::Later);
-    let is_visible = if view.telling.is_some() || view.card.is_some() {
-        tour.goes_on || is_at_end
-    } else if view.partition.is_some() {
-        tour.goes_on
-    } else {
-        view.advice.is_none()
+/// The step that is pinned below every tab.
+pub(crate) fn tour(session: &Session, view: &View) -> Option<TourView> {
+    let tour = visible_tour(session, view)?;
+    let current = tour.steps.iter().zip(1..).find(|(step, _)| step.stands == StepStatus::Current);
+    let (position, title, detail) = match current {
+        Some((step, nth)) => {
+            (format!("{nth}/{}", tour.steps.len()), step.title.clone(), step.says.clone())
+        }
+        None => (String::new(), word(session.page.lang, "steps-finished"), String::new()),
     };
-    is_visible.then_some(tour)
+    let adds_keys = !tour.news
+        && view.playground.as_ref()?.is_first_tour
+        && TourStep::of(session.run.as_ref()?) == Some(TourStep::AddKeys);
+    Some(TourView {
+        position,
+        spoken_position: tour.nth.clone(),
+        title,
+        status: tour.says.clone(),
+        detail,
+        message: adds_keys.then(|| Message::Keys(KeysMessage::AddPattern(DEFAULT_PATTERN.into()))),
+        is_done: tour.done,
+    })
+}
+
+fn has_main_button(session: &Session) -> bool {
+    shows_tab(session, session.navigation.tab) && session.drawing.is_none()
+}
+
+/// The tour, unless a chapter narrates something that the user did instead.
+fn visible_tour<'a>(session: &Session, view: &'a View) -> Option<&'a StepsView> {
+    let tour = view.steps.as_ref().filter(|_| has_main_button(session))?;
+    let is_at_end = tour.steps.last().is_some_and(|step| step.stands != StepStatus::Later);
+    (view.telling.is_none() || tour.goes_on || is_at_end).then_some(tour)
 }
 
 fn main_button(
@@ -64,7 +88,12 @@ fn main_button(
     let skips = view.navigation.pace.is_none() && session.run.iter().any(has_open_failure);
     let next = if skips { Msg::Next } else { Msg::Continue };
     if view.telling.is_some() {
-        return Some(button("pace-next", next));
+        // Slots move at their own speed, which Next does not change.
+        let is_moving =
+            session.run.iter().any(|run| run.move_progress().is_some_and(|it| it.is_active()));
+        let is_fast = session.playback.director.is_brisk() || is_moving;
+        let waits = view.navigation.pace == Some(NarrationPace::Step) && !session.playback.playing;
+        return (tour.is_some() || waits || !is_fast).then(|| button("pace-next", next));
     }
     let tour = tour?;
     let Some(step) = tour.steps.iter().find(|step| step.stands == StepStatus::Current) else {

@@ -1,7 +1,6 @@
 //! Replaces an embed's initial lab with the file that its article names in `src`.
 
 use crate::app::labs::server_version;
-use crate::app::lessons::first_steps::Steps;
 use crate::app::{Notice, Session};
 use crate::compose::Files;
 use crate::compose::server_choice;
@@ -61,7 +60,4 @@ impl EmbedSource {
 pub(super) fn discard_initial_lab(session: &mut Session) {
     session.run = None;
     session.shelf.put(session.shelf.open().lab, None);
-    let shown = session.steps.shown;
-    session.steps = Steps::default();
-    session.steps.shown = shown;
 }

@@ -83,7 +83,7 @@ card-resume = Resume { $who }
 card-client = Try your client library
 card-replay = Replay with one change
 card-copy = Copy text
-card-again = Watch again
+card-again = Watch in slow motion
 card-still-there = Did your key survive?
 card-run = Run
 

@@ -81,7 +81,7 @@ card-resume = { $who } 계속 실행
 card-client = 내 클라이언트 라이브러리로 실험
 card-replay = 하나만 바꿔 재실행
 card-copy = 텍스트 복사
-card-again = 다시 보기
+card-again = 느리게 다시 보기
 card-still-there = 키가 아직 남아 있을까요?
 card-run = 실행:
 

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { chromium } from 'playwright-core';
-import { desktop, findChromium, flags, phone, rememberAllTools } from '../../../tests/browser/harness.mjs';
+import { desktop, findChromium, flags, phone, rememberVisit } from '../../../tests/browser/harness.mjs';
 import { read, written } from '../../../tests/browser/hand-in.mjs';
 import { speed } from '../../../tests/browser/learner.mjs';
 import { host } from './host.mjs';
@@ -23,7 +23,7 @@ const browser = await chromium.launch({ executablePath: findChromium(), args: fl
 /** A desktop page on which every control can be pressed at once. */
 async function pageWithAllTools() {
   const page = await browser.newPage({ viewport: desktop });
-  await page.addInitScript(rememberAllTools);
+  await page.addInitScript(rememberVisit);
   return page;
 }
 
@@ -46,7 +46,7 @@ function watch() {
       seen.lives = performance.now();
       document.querySelector('.tour-button').click();
     }
-    if (!seen.answers && document.querySelector('.answer')?.textContent.includes('OK')) {
+    if (!seen.answers && document.querySelector('.key-dots.served')) {
       seen.answers = performance.now();
       console.log('answered');
     }

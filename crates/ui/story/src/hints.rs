@@ -38,17 +38,22 @@ pub fn client_side(hints: &Hints, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-/// A link to the following pace, and Next where there is no main button.
+/// Links to the other paces, and Next where there is no main button.
 pub(crate) fn pace_buttons(
     pace: NarrationPace,
     has_next: bool,
     lang: Lang,
     on_msg: &Callback<Msg>,
 ) -> Html {
-    let (other, label) = match pace {
-        NarrationPace::Step => (NarrationPace::Read, "pace-read"),
-        NarrationPace::Read => (NarrationPace::Quick, "pace-quick"),
-        _ => (NarrationPace::Step, "pace-step"),
+    let paces = [
+        (NarrationPace::Step, "pace-step"),
+        (NarrationPace::Read, "pace-read"),
+        (NarrationPace::Quick, "pace-quick"),
+    ];
+    let link = |(other, label): (NarrationPace, &str)| {
+        html! {
+            <button class="link quiet" onclick={on_msg.reform(move |_| Msg::Pace(other))}>{ word(lang, label) }</button>
+        }
     };
     html! {
         <p class="pace">
@@ -56,7 +61,7 @@ pub(crate) fn pace_buttons(
                 <button class={classes!("btn", (pace == NarrationPace::Step).then_some("pri"))}
                     onclick={on_msg.reform(|_| Msg::Continue)}>{ word(lang, "pace-next") }</button>
             }
-            <button class="link quiet" onclick={on_msg.reform(move |_| Msg::Pace(other))}>{ word(lang, label) }</button>
+            { for paces.into_iter().filter(|(other, _)| *other != pace).map(link) }
         </p>
     }
 }

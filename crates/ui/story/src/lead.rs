@@ -13,7 +13,7 @@ use crate::icon::{Icon, IconView};
 use crate::partition::PartitionNoteView;
 use crate::shared::Shared;
 use crate::status::Status;
-use crate::steps::{NextStep, StepsList, tour_result};
+use crate::steps::{NextStep, StepsList};
 use crate::story_card::StoryCardView;
 use crate::telling::TellingView;
 use crate::{application, browser};
@@ -180,6 +180,8 @@ fn advice_and_notes(props: &LeadProps) -> Html {
 /// The one thing that matters most now.
 fn story(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Message>) -> Html {
     let LeadProps { advice, telling, card, steps, partition, lang, on_msg, .. } = props;
+    // The playground pins the step below the column.
+    let steps = steps.as_ref().filter(|_| context.tour.is_none());
     let (hashing, draws, hints) = (hash_view(props), drawing_note(props), shown_hints(props));
     html! {
         <>
@@ -195,11 +197,11 @@ fn story(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Message>
                 { for props.pace.map(|pace| pace_buttons(pace, context.playground.is_none(), *lang, on_msg)) }
             } else if card.is_some() {
                 <StoryCardView {card} lang={*lang} {on_msg} />
-                { next_step(steps, context, *lang, on_msg) }
+                { next_step(steps, *lang, on_msg) }
             } else if let Some(note) = &**partition {
                 <PartitionNoteView note={note.clone()} {on_msg} />
-                { next_step(steps, context, *lang, on_msg) }
-            } else if let (Some(steps), None) = (&**steps, &**advice) {
+                { next_step(steps, *lang, on_msg) }
+            } else if let (Some(steps), None) = (steps, &**advice) {
                 <StepsList steps={steps.clone()} lang={*lang} {on_msg} />
             }
             if draws.is_none() && !context.offers.libraries.is_empty() { { application::picker(&context.offers.libraries, *lang, on_msg, dispatch) } }
@@ -214,9 +216,10 @@ fn back_to_assignment(lang: Lang, on_msg: &Callback<Msg>) -> Html {
     html! { <p class="to-assignment"><button class="btn" {onclick}>{ word(lang, "assignment-back") }</button></p> }
 }
 
-/// The first tour has the offer in its bar. Otherwise it is in the text, while nothing else asks for attention.
+/// While nothing else asks for attention. A finished tour makes the offer with its main button.
 fn offers_course(props: &LeadProps, context: &ContextParts) -> bool {
-    context.playground.iter().any(|it| !it.is_first_tour)
+    context.playground.is_some()
+        && context.tour.iter().all(|it| !it.is_done)
         && context.application.is_none()
         && props.hashing.as_deref().is_none_or(Option::is_none)
         && props.telling.is_none()
@@ -225,19 +228,8 @@ fn offers_course(props: &LeadProps, context: &ContextParts) -> bool {
 }
 
 /// Whoever goes through steps goes on, whatever else is told.
-fn next_step(
-    steps: &Option<StepsView>,
-    context: &ContextParts,
-    lang: Lang,
-    on_msg: &Callback<Msg>,
-) -> Html {
-    match steps {
-        Some(steps) if steps.goes_on => {
-            html! { <NextStep steps={steps.clone()} {lang} {on_msg} /> }
-        }
-        Some(steps) if context.playground.iter().any(|it| it.is_first_tour) => tour_result(steps),
-        _ => html! {},
-    }
+fn next_step(steps: Option<&StepsView>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    html! { if let Some(steps) = steps.filter(|it| it.goes_on) { <NextStep steps={steps.clone()} {lang} {on_msg} /> } }
 }
 
 /// What the text is about: another subject is read from its beginning.

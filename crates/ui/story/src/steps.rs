@@ -1,4 +1,4 @@
-//! The first minute's steps: a sentence, three steps, a button for the next one.
+//! A tour as a list, for articles: a sentence, the steps, and a button for the next one. The playground has `tour_bar`.
 
 use crate::browser;
 use crate::icon::{Icon, IconView};
@@ -7,7 +7,6 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::steps::{Step, StepButton, StepStatus, StepsView};
-use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`StepsList`].
@@ -25,31 +24,20 @@ pub struct StepsListProps {
 #[component]
 pub fn StepsList(StepsListProps { steps, lang, on_msg }: &StepsListProps) -> Html {
     let say = |id: &str| word(*lang, id);
-    let context = use_context_parts();
-    // The playground has the step's button below the text.
-    let inline = context.playground.is_none().then_some(on_msg);
-    let is_welcome = !steps.news && context.playground.iter().any(|it| it.is_first_tour);
     let close = on_msg.reform(|_| {
         browser::focus_on(".lead");
         Msg::Steps(false)
     });
     html! {
-        <section class="first" id={inline.map(|_| "next-step")} aria-label={say("steps-title")}>
+        <section class="first" id="next-step" aria-label={say("steps-title")}>
             <p class="nth">{ &steps.nth }</p>
-            if is_welcome {
-                <h2 class="says welcome">{ say("steps-welcome") }</h2>
-                <p class="intro"><RichText text={steps.says.clone()} /></p>
-            } else {
-                <h2 class={classes!("says", steps.news.then_some("news"))}><RichText text={steps.says.clone()} /></h2>
-            }
+            <h2 class={classes!("says", steps.news.then_some("news"))}><RichText text={steps.says.clone()} /></h2>
             <ol class="steps">
-                { for steps.steps.iter().zip(1..).map(|(step, nth)| step_view(step, nth, *lang, inline)) }
+                { for steps.steps.iter().zip(1..).map(|(step, nth)| step_view(step, nth, *lang, on_msg)) }
             </ol>
             <p class="ways">
-                if steps.done && inline.is_some() {
-                    <button class="link" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Lessons)))}>{ say("steps-lessons") }</button>
-                }
                 if steps.done {
+                    <button class="link" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Lessons)))}>{ say("steps-lessons") }</button>
                     <button class="link" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Help)))}>{ say("steps-more") }</button>
                 }
                 <button class="link quiet" onclick={close}>{ say("steps-close") }</button>
@@ -72,36 +60,23 @@ pub struct NextStepProps {
 /// The next step alone, below something that has the room of the others; or what came of the last one.
 #[component]
 pub fn NextStep(NextStepProps { steps, lang, on_msg }: &NextStepProps) -> Html {
-    let inline = use_context_parts().playground.is_none().then_some(on_msg);
     let next = steps.steps.iter().find(|step| step.stands == StepStatus::Current);
     html! {
-        <section class="next-step" id={inline.map(|_| "next-step")} aria-label={steps.nth.clone()}>
+        <section class="next-step" id="next-step" aria-label={steps.nth.clone()}>
             if let Some(step) = next {
                 <p class="mut">{ &steps.nth }</p>
                 <b>{ &step.title }</b>
                 if !step.says.is_empty() { <p class="more">{ &step.says }</p> }
-                if let (Some(button), Some(on_msg)) = (&step.button, inline) { { button_view(button, on_msg) } }
+                if let Some(button) = &step.button { { button_view(button, on_msg) } }
             } else {
                 <p><IconView icon={Icon::Check} /><RichText text={steps.says.clone()} /></p>
-                if inline.is_some() {
-                    <button class="link" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Lessons)))}>{ word(*lang, "steps-lessons") }</button>
-                }
+                <button class="link" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Lessons)))}>{ word(*lang, "steps-lessons") }</button>
             }
         </section>
     }
 }
 
-/// One line below a summary: what the first tour's button is for, or what came of it.
-pub(crate) fn tour_result(steps: &StepsView) -> Html {
-    let next = steps.steps.iter().find(|step| step.stands == StepStatus::Current);
-    html! {
-        <p class="tour-result" role="status">
-            if let Some(step) = next { { &step.says } } else { <RichText text={steps.says.clone()} /> }
-        </p>
-    }
-}
-
-fn step_view(step: &Step, nth: usize, lang: Lang, inline: Option<&Callback<Msg>>) -> Html {
+fn step_view(step: &Step, nth: usize, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let class = match step.stands {
         StepStatus::Done => "done",
         StepStatus::Current => "cur",
@@ -119,7 +94,7 @@ fn step_view(step: &Step, nth: usize, lang: Lang, inline: Option<&Callback<Msg>>
             <div>
                 <b>{ &step.title }</b>
                 if !step.says.is_empty() { <p>{ &step.says }</p> }
-                if let (Some(button), Some(on_msg)) = (&step.button, inline) { { button_view(button, on_msg) } }
+                if let Some(button) = &step.button { { button_view(button, on_msg) } }
             </div>
         </li>
     }

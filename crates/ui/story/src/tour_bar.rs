@@ -1,12 +1,15 @@
-//! The foot of the playground's text column: the main button, which keeps its place and the focus from step to step.
+//! The foot of the playground's column: the tour's step, and the main button, which keeps its place and the focus.
 
 use crate::browser;
-use crate::course::CourseOffer;
+use crate::icon::{Icon, IconView};
 use crate::steps::button_content;
+use crate::term::RichText;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::tour::TourView;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::steps::StepButton;
-use slotlab_ui_kit::internal::use_context_parts;
+use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
 use yew::prelude::*;
 
 /// Properties of [`TourBar`].
@@ -26,23 +29,61 @@ pub struct TourBarProps {
 pub fn TourBar(TourBarProps { is_narrating, lang, on_msg }: &TourBarProps) -> Html {
     let context = use_context_parts();
     let Some(view) = &*context.playground else { return html! {} };
-    let Some(button) = view.main.clone() else { return html! {} };
+    let tour = (*context.tour).as_ref();
+    if tour.is_none() && view.main.is_none() {
+        return html! {};
+    }
+    let close = on_msg.reform(|_| {
+        browser::focus_on(".lead");
+        Msg::Steps(false)
+    });
+    let class = classes!(
+        "tour-bar",
+        view.is_first_tour.then_some("first-tour"),
+        is_narrating.then_some("narrating")
+    );
     html! {
-        <section id="next-step" class={classes!("tour-bar", view.is_first_tour.then_some("first-tour"))} aria-label={word(*lang, "steps-next")}>
-            <MainButton {button} {on_msg} />
-            if view.is_first_tour && !*is_narrating { <CourseOffer lang={*lang} {on_msg} /> }
+        <section id="next-step" {class} aria-label={word(*lang, "steps-next")}>
+            if let Some(tour) = tour { { step(tour, *is_narrating) } }
+            if let Some(button) = view.main.clone() {
+                <MainButton {button} message={tour.and_then(|it| it.message.clone())} {on_msg} />
+            }
+            if tour.is_some() {
+                <button class="ib tour-close" aria-label={word(*lang, "steps-close")} title={word(*lang, "steps-close")}
+                    onclick={close}><IconView icon={Icon::Cross} /></button>
+            }
         </section>
+    }
+}
+
+/// During a chapter, the caption speaks to screen readers.
+fn step(tour: &TourView, is_narrating: bool) -> Html {
+    html! {
+        <div class="tour-step" aria-live={if is_narrating { "off" } else { "polite" }} aria-atomic="true">
+            <h2>
+                if tour.is_done {
+                    <IconView icon={Icon::Check} />
+                } else {
+                    <small aria-hidden="true">{ &tour.position }</small><span class="vh">{ &tour.spoken_position }</span>
+                }
+                { " " }{ &tour.title }
+            </h2>
+            <p><RichText text={tour.status.clone()} />if !tour.detail.is_empty() { { " " }{ &tour.detail } }</p>
+        </div>
     }
 }
 
 #[derive(Properties, PartialEq)]
 struct MainButtonProps {
     button: StepButton,
+    /// Sent in place of the button's own.
+    message: Option<Message>,
     on_msg: Callback<Msg>,
 }
 
 #[component]
-fn MainButton(MainButtonProps { button, on_msg }: &MainButtonProps) -> Html {
+fn MainButton(MainButtonProps { button, message, on_msg }: &MainButtonProps) -> Html {
+    let dispatch = use_dispatch(on_msg);
     let was_pressed = use_mut_ref(|| false);
     use_effect_with((), {
         let was_pressed = was_pressed.clone();
@@ -54,11 +95,11 @@ fn MainButton(MainButtonProps { button, on_msg }: &MainButtonProps) -> Html {
             }
         }
     });
-    let (msg, on_msg) = (button.msg.clone(), on_msg.clone());
+    let message = message.clone().unwrap_or_else(|| button.msg.clone().into());
     let onclick = move |event: MouseEvent| {
         was_pressed.replace(true);
-        on_msg.emit(Msg::CloseMenu);
-        on_msg.emit(msg.clone());
+        dispatch.emit(Msg::CloseMenu.into());
+        dispatch.emit(message.clone());
         // Whoever types stays at the prompt, unless its on-screen keyboard would cover the result.
         if browser::is_touch(&event) || !browser::is_typing() {
             browser::focus_on(".tour-button");

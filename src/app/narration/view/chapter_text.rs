@@ -60,7 +60,7 @@ pub fn draw(session: &Session) -> Option<Telling> {
         let warning = phase.is_last().then(|| operation::warning(lang, run, it)).flatten();
         let (stuck, help) = warning.unwrap_or_default();
         let place = place_of(session, &chapter_row::draw(session));
-        let says = Rich::told(lang, &says);
+        let says = paragraph(session, &says);
         return Some(Telling { place, title, says, stuck, help, voters: Vec::new() });
     }
     let story = run.stories().all().nth(place)?.until(run.world().now())?;
@@ -74,12 +74,18 @@ pub fn draw(session: &Session) -> Option<Telling> {
         Some(Telling {
             place: place_of(session, &chapter_row::draw(session)),
             title: told.title,
-            says: Rich::told(session.page.lang, &told.says),
+            says: paragraph(session, &told.says),
             stuck: teller.stuck(&story),
             help: help(session, run, &story),
             voters: election.map(|election| voters(teller, election)).unwrap_or_default(),
         })
     })
+}
+
+/// Empty while a repeated chapter passes, which is too short to read. Pausing shows it.
+fn paragraph(session: &Session, text: &str) -> Rich {
+    let is_brisk = session.playback.playing && session.playback.director.is_brisk();
+    Rich::told(session.page.lang, if is_brisk { "" } else { text })
 }
 
 fn place_of(session: &Session, chapters: &Chapters) -> String {

@@ -14,7 +14,7 @@ const visits = [
 async function play(options) {
   const page = await visit(options);
   const run = async (line) => {
-    await page.click('#cli');
+    await page.focus('#cli');
     // A person sees each letter answered, with its hint; what is typed faster is not drawn.
     for (const letter of line) {
       await page.keyboard.type(letter);
@@ -23,28 +23,42 @@ async function play(options) {
     await page.keyboard.press('Enter');
   };
   const press = (which) => page.locator(which).first().click();
+  const hover = async (...all) => {
+    for (const which of all) {
+      for (const x of [8, 10]) await page.locator(which).first().hover({ position: { x, y: 8 }, force: true, timeout: 2000 }).catch(() => {});
+    }
+  };
   // By its button, or by hand: two of three keys are redirected. A pointer comes across much on its way.
   if (options.hasTouch) await page.locator('.tour-button').tap();
   else await run('set user:1 alice');
   await page.locator('.tour-button.danger').waitFor();
-  if (options.hasTouch) await run('set 이름 철수');
-  for (const which of ['[data-node]', '.client', '.lead .term']) {
-    for (const x of [8, 10]) await page.locator(which).first().hover({ position: { x, y: 8 }, force: true, timeout: 2000 }).catch(() => {});
+  if (!options.hasTouch) {
+    await run('set score 42');
+    await page.locator('.answer', { hasText: '5176' }).waitFor();
+    await page.fill('#add-keys', '');
+    await page.keyboard.type('user:1..300\n', { delay: 200 });
   }
-  // The master that has the key; then whoever took over tells it.
+  await page.locator('.stage-svg text', { hasText: /30[01]/ }).first().waitFor();
+  await hover('[data-node]', '.client', '.key-dots', '.chip', '.add-section .btn');
   await press('.tour-button.danger');
   const card = page.locator('dl .link').first();
-  // The button stays when the card comes, so one press too many only reads the key.
-  while (!(await card.isVisible())) {
+  // One visitor reads every chapter, the other skips ahead. The last chapter is left to end by itself.
+  await page.locator('.telling').waitFor();
+  await hover('.lead .term', '.tour-button');
+  while (options.hasTouch && !(await page.locator('.voters, .story-card').count())) {
     await press('.tour-button');
-    await page.locator('[data-awaits]').waitFor({ state: 'detached' });
+    await page.waitForTimeout(1000);
   }
+  await card.waitFor();
   await page.locator('.track').hover({ force: true });
-  await run('get score');
+  await press('#tab-keys');
+  await press('#tab-failures');
+  await press('.tour-close');
+  if (options.hasTouch) await run('set 이름 철수');
+  await run('get user:3');
   await press('dl .link');
   await press('[data-node]');
   await page.keyboard.press('Escape');
-  if (!options.hasTouch) await press('.all-tools');
   // A page that is being left cannot wait for anything, and has work to keep.
   await page.evaluate(leave);
   return called(page);

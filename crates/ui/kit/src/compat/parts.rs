@@ -29,6 +29,7 @@ macro_rules! parts {
             /// Joins the two released forms.
             pub fn from_released(parts: Parts, extra: ExtraParts) -> internal::Parts {
                 internal::Parts {
+                    node_menu: extra.node_menu,
                     $($($name: parts.$name,)*)*
                     application: extra.application,
                     playground: extra.playground,
@@ -38,6 +39,15 @@ macro_rules! parts {
                     roster: extra.roster,
                     offers: extra.offers,
                     feedback: extra.feedback,
+                    keys_panel: Shared::default(),
+                    nodes_panel: Shared::default(),
+                    failures_panel: Shared::default(),
+                    tour: extra.tour,
+                    bar: Shared::default(),
+                    data: extra.data,
+                    action_marks: extra.action_marks,
+                    node_drag: extra.node_drag,
+                    reel_data: Shared::default(),
                     replay: extra.replay,
                     flagged_writes: extra.flagged_writes,
                 }

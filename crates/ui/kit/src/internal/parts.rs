@@ -1,7 +1,7 @@
 //! The view in parts, each shared and kept until the engine sends another.
 
 use crate::shared::Shared;
-use slotlab_protocol::internal::ViewChanges;
+use slotlab_protocol::internal::{self, ViewChanges};
 use slotlab_protocol::{ExtraChanges, view};
 
 macro_rules! define_parts {
@@ -29,11 +29,22 @@ slotlab_protocol::with_view_parts!(define_parts);
 
 macro_rules! context_parts {
     ($($name:ident: $part:ty),*) => {
+        context_parts! {
+            $($name: $part),*;
+            action_marks: Vec<internal::action_marks::ActionMark>,
+            node_menu: Option<internal::node_menu::NodeMenuView>,
+            node_drag: internal::nodes::NodeDragView,
+            tour: Option<internal::tour::TourView>,
+            data: internal::data::DataView
+        }
+    };
+    ($($name:ident: $part:ty),*; $($working:ident: $other:ty),*) => {
         /// The parts that released properties have no field for. See `use_context_parts`.
         #[derive(Clone, PartialEq, Debug, Default)]
         #[non_exhaustive]
         pub struct ContextParts {
             $(#[doc = "As in [`ExtraChanges`]."] pub $name: Shared<$part>,)*
+            $(#[doc(hidden)] pub $working: Shared<$other>,)*
         }
 
         impl ContextParts {
@@ -46,7 +57,7 @@ macro_rules! context_parts {
         impl Parts {
             /// The context for released components.
             pub fn context(&self) -> ContextParts {
-                ContextParts { $($name: self.$name.clone(),)* }
+                ContextParts { $($name: self.$name.clone(),)* $($working: self.$working.clone(),)* }
             }
         }
     };

@@ -1,6 +1,6 @@
 //! The steps of a ready lab in words: what is on the screen and why, what to do next, and the button that does it.
 
-use super::{Step, StepButton, StepStatus, StepsView, WRITE, nth};
+use super::{Step, StepButton, StepStatus, StepsView, nth};
 use crate::app::Session;
 use crate::app::console::shell::suggest;
 use crate::app::console::shell::suggest::Suggestion;
@@ -16,6 +16,9 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
 use crate::sim::service::SlotAnswer;
 use crate::words::Slot;
+
+/// The key's slot, 5176, is the first master's in a cluster of three.
+const WRITE: &str = "set score 42";
 
 /// The steps of the lab that is open, if it has some of its own.
 pub(super) fn draw(session: &Session) -> Option<StepsView> {
