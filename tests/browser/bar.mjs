@@ -29,7 +29,7 @@ test('each topic is two presses away, and the bar leads back', async ({ open }) 
 });
 
 test('on a laptop the stage keeps its size with a narration, the console and node details', async ({ open }) => {
-  const page = await open({ viewport: laptop, pace: null });
+  const page = await open({ viewport: laptop, pace: 'step' });
   await ready(page);
   const stage = { x: 400, y: 104, width: 880, height: 516 };
   expect(await page.locator('#stage').boundingBox()).toEqual(stage);

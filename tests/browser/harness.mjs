@@ -37,7 +37,7 @@ export function needsChromium(what) {
 /**
  * Playwright's `test` with the fixture `open`. `open(options)` gives a new page in a context of
  * its own: `path` after the address, `init` to run in the page first, `prepare(context)`, `waitUntil`, whether it `installs`,
- * the narration's stored `pace` (null for a first visit, which waits for Next), whether the visitor is `returning` (false for
+ * the narration's stored `pace` (null for a first visit, which leaves time to read), whether the visitor is `returning` (false for
  * the first screen, which has no timeline yet), and what Playwright's newContext takes.
  */
 export const test = base.extend({

@@ -41,8 +41,8 @@ test('nodes and slots are selected with the arrow keys', async ({ open }) => {
   await page.getByText('Slot 16255: 7003').waitFor();
 });
 
-test('on a first visit the failover advances by Next', async ({ open }) => {
-  const page = await open({ pace: null });
+test('step by step the failover advances by Next', async ({ open }) => {
+  const page = await open({ pace: 'step' });
   await ready(page);
   await press(page, '7001', 'k');
   const isWaiting = async () => await button(page, 'Next').isVisible() && await button(page, 'Play (Space)').isVisible();

@@ -8,11 +8,12 @@ use crate::traffic::Painter;
 use crate::{browser, carry, keyboard};
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::effect::{Effect, Kept};
+use slotlab_protocol::internal::keys::KeysMessage;
 use slotlab_protocol::internal::{Message, Navigation, Request, Update};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::NarrationPace;
 use slotlab_protocol::{Farewell, Hello};
-use slotlab_ui_kit::internal::{ContextParts, Parts};
+use slotlab_ui_kit::internal::{CommandPreviewProvider, ContextParts, Parts};
 use yew::prelude::*;
 
 /// The page.
@@ -121,6 +122,9 @@ impl Component for App {
                 if let Some(down) = keymap.and_then(|keymap| keyboard::pressed(&event, keymap)) {
                     event.prevent_default();
                     self.wire.send(&down.into());
+                } else if is_find_key(&event) && self.parts.iter().any(|it| it.bar.is_visible) {
+                    event.prevent_default();
+                    self.take(Message::Keys(KeysMessage::FocusFind));
                 } else if keyboard::begins_a_command(&event) {
                     // The browser writes the letter where the focus is by then.
                     browser::focus("cli");
@@ -149,11 +153,18 @@ impl Component for App {
         html! {
             <ContextProvider<Callback<Message>> context={&self.dispatch}>
                 <ContextProvider<ContextParts> {context}>
-                    <Screen {parts} acts={self.wire.acts} pieces={self.pieces} places={self.places.clone()} on_msg={&self.on_msg} />
+                    <CommandPreviewProvider>
+                        <Screen {parts} acts={self.wire.acts} pieces={self.pieces} places={self.places.clone()} on_msg={&self.on_msg} />
+                    </CommandPreviewProvider>
                 </ContextProvider<ContextParts>>
             </ContextProvider<Callback<Message>>>
         }
     }
+}
+
+fn is_find_key(event: &KeyboardEvent) -> bool {
+    let is_taken = event.default_prevented() || browser::is_typing() || browser::is_on(".dialog *");
+    event.key() == "/" && !(is_taken || event.ctrl_key() || event.meta_key() || event.alt_key())
 }
 
 fn next_piece(ctx: &Context<App>) {

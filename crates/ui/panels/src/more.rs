@@ -13,7 +13,7 @@ use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::navigation::NavigationView;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::ChoiceSelect;
-use slotlab_ui_kit::internal::use_dispatch;
+use slotlab_ui_kit::internal::{ShowCommands, use_dispatch};
 use yew::prelude::*;
 
 /// Properties of [`More`].
@@ -81,6 +81,7 @@ pub fn More(MoreProps { framed, navigation, lang, theme, on_msg }: &MoreProps) -
             <div class="more-group">
                 { dialog(Icon::Help, "help-title", Dialog::Help) }
                 { row(icon, id, Msg::Theme(other)) }
+                if !*framed { <ShowCommands lang={*lang} class="btn" /> }
                 <Languages lang={*lang} {on_msg} />
             </div>
         </DialogFrame>

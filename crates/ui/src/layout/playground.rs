@@ -15,9 +15,11 @@ use slotlab_protocol::page::Topic;
 use slotlab_protocol::say::word;
 use slotlab_protocol::view::moment::Moment;
 use slotlab_protocol::view::navigation::SideTab;
+use slotlab_protocol::view::tool::ToolSign;
 use slotlab_ui_kit::internal::Parts;
 use slotlab_ui_panels::console::internal::{ConsoleOutput, ConsolePrompt};
 use slotlab_ui_panels::internal::{FailuresPanel, KeysPanel, NodesPanel};
+use slotlab_ui_stage::tools::StageTool;
 use slotlab_ui_story::lead::internal::{Banners, CourseCard, Narration};
 use slotlab_ui_story::loupe::LoupeView;
 use slotlab_ui_story::replay::ReplayPanel;
@@ -29,6 +31,8 @@ pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     let has_panels_in_column = navigation.tabs.contains(&SideTab::Text);
     let open = parts.bar.open.filter(|_| navigation.shows(SideTab::Text));
+    // It stops and restarts the application that the client settings have started.
+    let keep_writing = parts.stage.tools.iter().find(|it| it.sign == ToolSign::Write);
     html! {
         <>
             if parts.bar.is_visible { <Bar {open} {lang} {on_msg} /> }
@@ -45,6 +49,9 @@ pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps
             <section class="nav-bar" aria-label={word(lang, "bar-headline")}>
                 <p class="headline" aria-live={if open == Some(ControlTab::Failures) { "off" } else { "polite" }}>{ headline(parts) }</p>
                 if let Some(loupe) = &parts.moment.loupe { <LoupeView loupe={loupe.clone()} /> }
+                if let Some(tool) = keep_writing.filter(|_| parts.application.is_some()) {
+                    <div class="lab-actions"><StageTool tool={tool.clone()} {on_msg} /></div>
+                }
                 <NavigationBar {navigation} in_lesson={parts.class.is_some()} {lang} {on_msg} />
             </section>
             { stage(parts, *acts, places, on_msg) }

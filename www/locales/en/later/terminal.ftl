@@ -14,7 +14,7 @@ shell-skipped-output = { $count ->
     }
 shell-paste-too-long = Nothing was run: at most { $lines } lines and { $bytes } bytes can wait. Paste the text in parts.
 
-shell-instead-benchmark = To write many keys, use a for loop or “Keep writing”.
+shell-instead-benchmark = To write many keys, use a for loop or the Keys tab.
 shell-instead-editor = Add and edit files in the Files panel, or write one with cat > FILE <<EOF.
 shell-instead-partition = Use Cut off in a node’s menu, or docker network disconnect.
 shell-instead-watch = Use a loop: while true; do COMMAND; sleep 1; done

@@ -8,7 +8,7 @@ shell-queued = 명령 { $count }개가 앞 명령이 끝나기를 기다리고 �
 shell-skipped-output = 붙여 넣은 내용 중 프롬프트가 없는 { $count }줄은 출력으로 보고 실행하지 않았습니다.
 shell-paste-too-long = 실행하지 않았습니다. 한 번에 { $lines }줄, { $bytes }바이트까지만 대기할 수 있으니 나눠서 붙여 넣으세요.
 
-shell-instead-benchmark = 키를 많이 쓰려면 for 반복문이나 “계속 쓰기”를 사용하세요.
+shell-instead-benchmark = 키를 많이 쓰려면 for 반복문이나 키 탭을 사용하세요.
 shell-instead-editor = 파일은 파일 패널에서 추가하고 수정하거나 cat > 파일 <<EOF로 만드세요.
 shell-instead-partition = 노드 메뉴의 격리나 docker network disconnect를 사용하세요.
 shell-instead-watch = 반복문을 사용하세요: while true; do 명령; sleep 1; done
