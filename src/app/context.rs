@@ -4,9 +4,10 @@ use crate::app::Notice;
 use crate::app::effects::Effects;
 use crate::app::playback::state::Playback;
 use crate::app::run::Run;
+use crate::app::run::host_access::password;
 use crate::protocol::page::Page;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, Done, Place};
+use crate::sim::{Action, ClientId, Done, Place};
 
 /// The open run, playback, the page's layout, and the ways to report something.
 pub(crate) struct Context<'a> {
@@ -26,11 +27,13 @@ impl Context<'_> {
     }
 
     /// `redis-cli -c ... < lines`, on the host.
-    pub(crate) fn pipe(&mut self, node: ContainerIx, lines: String) {
-        let Some(run) = &self.run else { return };
-        let at = run.world().door_from(Place::Host, node);
-        let argv = ["-c", "-h", &at.ip().to_string(), "-p", &at.port().to_string()];
-        let argv = argv.map(str::to_owned).into();
-        self.act(Action::RunJob { at: Place::Host, argv, stdin: Some(lines) });
+    pub(crate) fn pipe(&mut self, node: ContainerIx, lines: String) -> Option<ClientId> {
+        let world = self.run.as_ref()?.world();
+        let at = world.door_from(Place::Host, node);
+        let (ip, port) = (at.ip().to_string(), at.port().to_string());
+        let auth = password(world, node).into_iter().flat_map(|it| ["--no-auth-warning", "-a", it]);
+        let argv =
+            ["-c", "-h", &ip, "-p", &port].into_iter().chain(auth).map(str::to_owned).collect();
+        self.act(Action::RunJob { at: Place::Host, argv, stdin: Some(lines) })?.client
     }
 }

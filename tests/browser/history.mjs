@@ -2,25 +2,23 @@
 
 import { expect as base } from '@playwright/test';
 import { patience, screenshot, test } from './harness.mjs';
-import { button, ready, story } from './learner.mjs';
+import { button, controlTab, ready, story, topic } from './learner.mjs';
 
 const expect = base.configure({ timeout: patience });
-const topic = (page) => page.locator('.topics [aria-current]');
 
 test('Back, Forward and Undo go through topics and edits', async ({ open }) => {
   const page = await open();
   await ready(page);
-  const first = await topic(page).textContent();
-  await button(page, 'Build a cluster').click();
+  await topic(page, 'build');
   const masters = page.getByLabel('Masters', { exact: true });
   await masters.fill('5');
-  await button(page, 'Hash a key').click();
+  await topic(page, 'hash');
   await page.goBack();
   await expect(masters).toHaveValue('5');
   await page.goBack();
   await expect(masters).toHaveValue('3');
   await page.goBack();
-  await expect(topic(page)).toHaveText(first);
+  await expect(masters).toHaveCount(0);
   await page.reload();
   await page.goForward();
   await page.goForward();
@@ -37,18 +35,14 @@ test('an embedded page adds no history entries', async ({ open }) => {
   expect(await page.evaluate(() => history.length)).toBe(before);
 });
 
-test('a new master and its rebalance are told in chapters', async ({ open }) => {
-  const page = await open({ pace: null, viewport: { width: 1280, height: 720 } });
-  await page.getByRole('button', { name: /^Add (a )?node/ }).click();
-  await page.locator('.advice .deed').first().click();
-  for (const title of ['7007 meets the cluster', 'Gossip has introduced 7007']) {
-    await expect(page.locator('.telling h2')).toHaveText(title);
-    await screenshot(page, 'operation-chapter');
-    await button(page, 'Next').click();
-  }
+test('a new master and its rebalance take one press each', async ({ open }) => {
+  const page = await open({ pace: 'step', viewport: { width: 1280, height: 720 } });
+  await controlTab(page, 'nodes');
+  await button(page, 'Add a master').click();
   await story(page).getByText('no slots').waitFor();
   await screenshot(page, 'operation-joined');
-  await page.locator('.advice .deed[aria-disabled=false]').click();
+  await button(page, 'Rebalance').click();
+  await expect(page.locator('.move-progress h2')).toHaveText('7007 takes a quarter');
   await story(page).getByText('7007 has no replica').waitFor({ timeout: 180_000 });
   await expect(story(page).locator('h2')).toHaveText(/4,?096 slots moved/);
   await screenshot(page, 'operation-moved');

@@ -1,7 +1,7 @@
 // What a learner does with slots, keys and the lab on the stage itself: with a mouse, a finger and the keyboard.
 
 import { check, needsChromium, phone, test } from './harness.mjs';
-import { button, inFocus, node, nodeIs, press, ready, say } from './learner.mjs';
+import { button, controlTab, inFocus, node, nodeIs, press, ready, say } from './learner.mjs';
 
 /** A place on the ring, by its share of the way around from the top. */
 const onRing = (page, share) => page.locator('.stage-svg').evaluate((svg, share) => {
@@ -55,24 +55,20 @@ test('what is dropped elsewhere, or while Esc is pressed, stays', async ({ open 
   check(await toast(page).count() === 0, 'something was moved');
 });
 
-test('by keyboard a key goes to another master, too, and what came of it is said', async ({ open }) => {
+test('by keyboard slots go to another master, too, and what came of it is said', async ({ open }) => {
   const page = await open();
   await ready(page);
-  await say(page, 'set score 42', 'OK');
-  const key = page.locator('.explained', { has: page.locator('.keytick') });
+  await say(page, 'set user:16 42', 'OK');
+  const key = page.locator('.explained', { has: page.locator('.arc') }).first();
   await key.focus();
   await page.keyboard.press('Enter');
-  await page.getByRole('dialog', { name: 'score' }).waitFor();
+  await page.getByRole('dialog', { name: 'Slots 0–499' }).waitFor();
   await page.keyboard.press('Escape');
   check(await inFocus(key), 'the focus did not come back');
   check(await page.getByRole('tooltip').count() === 0, 'a tip lies over the ring');
   await page.keyboard.press('Enter');
-  // The first button leads to the key's hashing.
-  await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('Enter');
-  await toast(page).filter({ hasText: /You started moving slot 5176 to 7002|Slot 5176 is now on 7002/ }).waitFor();
-  const came = 'Slot 5176 is now on 7002, with 1 key. 7001 redirects clients with MOVED';
+  await button(page, 'Move to 7002').press('Enter');
+  const came = 'Slots 0–499 are now on 7002, with 1 key. 7001 redirects clients with MOVED';
   await toast(page).filter({ hasText: came }).waitFor();
   check(await page.locator('.answer').getByText(/ASK|MOVED/).count() === 0, 'the prompt answers what nobody typed');
 });
@@ -92,14 +88,49 @@ test('a finger drags slots on a phone', async ({ open }) => {
   await page.locator('.on-the-way').first().waitFor({ state: 'attached' });
 });
 
-test('the stage has the buttons for a fresh node and for an application that writes', async ({ open }) => {
+test('a replica gets another master by dragging, by two presses and by keyboard', async ({ open }) => {
   const page = await open();
   await ready(page);
-  await page.locator('.write-tool').click();
-  await page.locator('.write-tool[aria-pressed=true]').waitFor();
-  await page.locator('.legend-of-writes').waitFor();
-  await page.locator('.add-tool').click();
-  await node(page, '7007').waitFor({ state: 'attached' });
+  const [from, to] = [await middle(page, '7004'), await middle(page, '7002')];
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(to.x, to.y, { steps: 5 });
+  await page.locator('.carried').filter({ hasText: '7004 → 7002' }).waitFor();
+  await page.mouse.up();
+  await nodeIs(page, '7004', 'sh-b');
+  const verb = page.locator('.menu').getByText('Move to another master…');
+  await node(page, '7005').click();
+  await verb.click();
+  await page.locator('.carried').waitFor();
+  await node(page, '7001').click();
+  await nodeIs(page, '7005', 'sh-a');
+  for (const key of ['Escape', 'Enter']) {
+    await press(page, '7006', 'Enter');
+    await verb.click();
+    await page.locator('.carried').waitFor();
+    await press(page, '7001', key);
+    await page.locator('.carried').waitFor({ state: 'detached' });
+    await nodeIs(page, '7006', key === 'Enter' ? 'sh-a' : 'sh-c');
+  }
+});
+
+test('a slot that is typed into the form moves key by key', async ({ open }) => {
+  const page = await open();
+  await ready(page);
+  await say(page, 'mset {score}1 a {score}2 b', 'OK');
+  await controlTab(page, 'nodes');
+  await button(page, 'Move slots…').click();
+  await page.getByLabel('First slot').fill('5176');
+  await page.locator('.panel-error').getByText('lower than the first').waitFor();
+  await page.getByLabel('Last slot').fill('5176');
+  await page.getByRole('combobox', { name: 'Move to' }).selectOption({ label: '7002' });
+  await page.getByRole('switch', { name: 'Key by key' }).click();
+  await page.getByLabel('Last slot').press('Enter');
+  await button(page, 'Move the next key').click();
+  await page.getByText('Keys moved: 1 of 2').waitFor();
+  await say(page, 'mget {score}1 {score}2', 'TRYAGAIN');
+  await button(page, 'Finish').click();
+  await page.locator('.move-progress').getByText('7002 took 1 slot').waitFor();
 });
 
 test('no tip stays over the ring after a kill by keyboard', async ({ open }) => {

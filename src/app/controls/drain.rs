@@ -1,50 +1,58 @@
-//! "Drain and remove": `rebalance` with weight 0 for a node, then `del-node`, both typed into the console.
+//! "Drain and remove": `rebalance` with weight 0 for a node, other masters for its replicas, then `del-node`.
 
+use super::cluster_commands::{self, is_running, manager, replicate, wait_until};
+use crate::app::context::Context;
 use crate::app::run::Run;
 use crate::app::run::host_access::address;
 use crate::shapes::spec::ContainerIx;
-use crate::timeline::BranchId;
-use crate::words::Time;
-
-/// A rebalance that is under way, and the node to remove after it.
-#[derive(Debug)]
-pub(crate) struct Drain {
-    pub(crate) node: ContainerIx,
-    branch: BranchId,
-    began: Time,
-}
+use crate::sim::{ClientId, World};
 
 /// The commands that remove a node, in order. None if it does not run, is in no cluster or is its only master.
 pub(crate) fn commands(run: &Run, node: ContainerIx) -> Option<Vec<String>> {
     let world = run.world();
     let cluster = world.node(node)?.cluster();
-    let mut owners = world.service().owners().into_iter();
-    let other = owners.find(|other| *other != node && world.node(*other).is_some())?;
-    let (entry, id) = (address(world, other), cluster.myself());
-    let rebalance = format!("redis-cli --cluster rebalance {entry} --cluster-weight {id}=0");
-    let rebalance = (!cluster.me().slots().is_empty()).then_some(rebalance);
-    let remove = format!("redis-cli --cluster del-node {entry} {id}");
-    (1 < cluster.known()).then(|| rebalance.into_iter().chain([remove]).collect())
+    let others = world.nodes().map(|(ix, _)| ix).filter(|ix| *ix != node && has_slots(world, *ix));
+    let mut masters: Vec<_> = others.map(|ix| (replicas(world, ix).count(), ix)).collect();
+    let (_, entry) = *masters.first().filter(|_| 1 < cluster.known())?;
+    let (manager, entry, id) = (manager(world, entry), address(world, entry), cluster.myself());
+    let mut commands = Vec::new();
+    if has_slots(world, node) {
+        commands.push(format!("{manager} rebalance {entry} --cluster-weight {id}=0"));
+    } else {
+        // `del-node` picks the master with the fewest replicas, which may be the one that it removes.
+        for replica in replicas(world, node) {
+            let (count, master) = masters.iter_mut().min()?;
+            *count += 1;
+            commands.push(replicate(world, replica, *master)?);
+        }
+    }
+    commands.push(format!("{manager} del-node {entry} {id}"));
+    Some(commands)
 }
 
-impl Drain {
-    /// Call it after typing the rebalance, which may have begun another branch.
-    pub(crate) fn new(run: &Run, node: ContainerIx) -> Drain {
-        Drain { node, branch: run.timeline().current_branch(), began: run.world().now() }
+/// Starts the rebalance of a node that has slots, or else removes it. Returns the program that then runs.
+pub(crate) fn advance(cx: &mut Context<'_>, node: ContainerIx) -> Option<ClientId> {
+    let run = cx.run.as_ref()?;
+    let mut commands = commands(run, node)?;
+    if has_slots(run.world(), node) {
+        commands.truncate(1);
     }
+    let last = commands.pop()?;
+    for command in commands {
+        let client = cluster_commands::start(cx, command)?;
+        wait_until(cx, |world| !is_running(world, client))?;
+    }
+    cluster_commands::start(cx, last)
+}
 
-    /// Whether the rebalance has ended, or the user has left its branch or gone back before it.
-    pub(crate) fn is_over(&self, run: &Run) -> bool {
-        !self.is_current(run) || run.busy().is_none()
-    }
+pub(crate) fn has_slots(world: &World, node: ContainerIx) -> bool {
+    world.node(node).is_some_and(|node| !node.cluster().me().slots().is_empty())
+}
 
-    fn is_current(&self, run: &Run) -> bool {
-        self.branch == run.timeline().current_branch() && self.began <= run.world().now()
-    }
-
-    /// The `del-node` command, unless the node still has slots.
-    pub(crate) fn last_command(&self, run: &Run) -> Option<String> {
-        let left = commands(run, self.node).filter(|_| self.is_current(run))?;
-        <[String; 1]>::try_from(left).ok().map(|[remove]| remove)
-    }
+/// The running replicas of a master.
+pub(crate) fn replicas(world: &World, master: ContainerIx) -> impl Iterator<Item = ContainerIx> {
+    let id = world.node_id(master);
+    let own =
+        world.nodes().filter(move |(_, node)| id.is_some() && node.cluster().my_master() == id);
+    own.map(|(ix, _)| ix)
 }

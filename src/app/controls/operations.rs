@@ -106,7 +106,7 @@ impl ControlsHandler<'_> {
         match self.moving.as_mut()?.next(run)? {
             MoveStep::Type(line) => return Some(ControlsRequest::Type(line)),
             MoveStep::Arrived(arrival) => return Some(ControlsRequest::Arrived(arrival)),
-            MoveStep::Pipe(node, lines) => self.cx.pipe(node, lines),
+            MoveStep::Pipe(node, lines) => self.moving.as_mut()?.job = self.cx.pipe(node, lines),
             MoveStep::AskFor(node, key) => self.ask_for(node, key),
             MoveStep::Keys(_) | MoveStep::Ask | MoveStep::Wait => {}
         }

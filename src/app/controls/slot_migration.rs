@@ -10,10 +10,13 @@
 //! Invariant: a plan ends when somebody goes back in time or to another branch. Absent: whether a command
 //! worked; the console shows that, and the next one is typed all the same, as in a script.
 
-use super::{key_form, slot_selection};
+use super::cluster_commands::{self, cli, in_shell, is_running, manager};
+use super::slot_selection;
 use crate::app::run::Run;
-use crate::app::run::host_access::{address, shell_to};
+use crate::app::run::host_access::address;
+use crate::app::run::operations::sample::Transfer;
 use crate::shapes::spec::ContainerIx;
+use crate::sim::{ClientId, World};
 use crate::timeline::BranchId;
 use crate::words::{Millis, NodeId, Slot, Time};
 use std::collections::VecDeque;
@@ -28,8 +31,6 @@ const PAUSE: Millis = Millis(2000);
 const PIPED: usize = 1000;
 /// Whoever moves slots may take so long, in virtual time, before nobody waits for it any more.
 const WAIT_TIMEOUT: Millis = Millis(120_000);
-/// As many keys as `redis-cli` moves at once.
-const KEYS_AT_ONCE: usize = 10;
 
 /// The last step of every move.
 const END: (Millis, MoveStep) = (BREATH, MoveStep::Wait);
@@ -83,6 +84,8 @@ pub struct Moving {
     gone: Option<String>,
     /// Whether nobody has noted yet that it began.
     is_new: bool,
+    /// The `redis-cli` of the last piped step. The next step waits for it.
+    pub(crate) job: Option<ClientId>,
 }
 
 impl Moving {
@@ -100,19 +103,11 @@ impl Moving {
         let all = node.cluster().me().slots();
         let slots: Vec<Slot> = all.iter().filter(|slot| first <= *slot && *slot <= last).collect();
         let ids = (node.cluster().myself(), world.node(to)?.cluster().myself());
-        let steps = match slots.len() {
-            ..=BY_HAND => slots.iter().flat_map(|&slot| typed(run, slot, from, to, ids)).collect(),
-            count if PIPED < count && all.iter().take(count).eq(slots.iter().copied()) => {
-                let line = format!(
-                    "redis-cli --cluster reshard {} --cluster-from {} --cluster-to {} \
-                     --cluster-slots {count} --cluster-yes",
-                    address(world, from),
-                    ids.0,
-                    ids.1,
-                );
-                [(Millis(0), MoveStep::Type(line)), END].into()
-            }
-            _ => piped(&slots, from, to, ids).into(),
+        let transfer = Transfer { from, to, slots: slots.iter().copied().collect() };
+        let steps = match reshard_command(world, &transfer) {
+            Some(line) => [(Millis(0), MoveStep::Type(line)), END].into(),
+            None if BY_HAND < slots.len() => piped(&slots, from, to, ids).into(),
+            None => slots.iter().flat_map(|&slot| typed(run, slot, from, to, ids)).collect(),
         };
         Some(Moving {
             slots: (first.number(), last.number()),
@@ -124,6 +119,7 @@ impl Moving {
             branch: None,
             gone: None,
             is_new: true,
+            job: None,
         })
     }
 
@@ -144,7 +140,7 @@ impl Moving {
         if elsewhere || now + PAUSE < self.due {
             self.steps.clear();
         }
-        while self.due <= now {
+        while self.due <= now && self.job.is_none_or(|job| !is_running(run.world(), job)) {
             let (_, step) = self.steps.pop_front()?;
             self.due = now + self.steps.front().map_or(Millis(0), |(wait, _)| *wait);
             let step = match step {
@@ -167,7 +163,7 @@ impl Moving {
         let has_some = |ix| own(ix).is_some_and(|own| within().any(|slot| own.contains(slot)));
         if has_some(self.from) || !has_some(self.to) {
             let now = run.world().now();
-            if now < self.began + WAIT_TIMEOUT {
+            if now < self.began + WAIT_TIMEOUT && run.busy().is_some() {
                 self.steps.push_back(END);
                 self.due = now + BREATH;
             }
@@ -183,24 +179,36 @@ impl Moving {
     fn migrate(&mut self, run: &Run, slots: &[Slot]) -> Option<MoveStep> {
         let world = run.world();
         let keyspace = world.node(self.from)?.keyspace();
-        let to = world.node(self.to)?.cluster().me();
-        let ip = to.ip().map_or_else(|| "127.0.0.1".to_owned(), |ip| ip.to_string());
-        let mut lines = Vec::new();
-        for &slot in slots {
-            let named = |key: &bytes::Bytes| String::from_utf8_lossy(key).into_owned();
-            let all: Vec<String> = keyspace.slot_keys(slot).map(named).collect();
-            self.gone = self.gone.take().or(all.first().cloned());
-            for some in all.chunks(KEYS_AT_ONCE) {
-                let some = some.iter().map(|key| key_form::word(key)).collect::<Vec<_>>().join(" ");
-                lines.push(format!("migrate {ip} {} \"\" 0 5000 keys {some}", to.port()));
-            }
-        }
+        let first = slots.iter().find_map(|slot| keyspace.slot_keys(*slot).next());
+        self.gone = self.gone.take().or(first.map(|key| String::from_utf8_lossy(key).into_owned()));
+        let lines = cluster_commands::migrate(
+            world,
+            (self.from, self.to),
+            slots.iter().copied(),
+            usize::MAX,
+        )?;
         match &lines[..] {
             [] => None,
-            [line] => Some(MoveStep::Type(format!("{} {line}", shell_to(world, self.from)))),
+            [line] => Some(MoveStep::Type(in_shell(world, self.from, line))),
             _ => Some(MoveStep::Pipe(self.from, lines.join("\n") + "\n")),
         }
     }
+}
+
+/// `reshard` for many slots, if it would take exactly these: it always takes a master's lowest.
+pub(crate) fn reshard_command(
+    world: &World,
+    Transfer { from, to, slots }: &Transfer,
+) -> Option<String> {
+    let (count, own) = (usize::from(slots.len()), world.node(*from)?.cluster().me().slots());
+    let (source, target) = (world.node_id(*from)?, world.node_id(*to)?);
+    (PIPED < count && own.iter().take(count).eq(slots.iter())).then(|| {
+        format!(
+            "{} reshard {} --cluster-from {source} --cluster-to {target} --cluster-slots {count} --cluster-yes",
+            manager(world, *from),
+            address(world, *from),
+        )
+    })
 }
 
 /// One slot, from its owner to another master, typed line by line.
@@ -212,7 +220,7 @@ fn typed(
     (theirs, ours): (NodeId, NodeId),
 ) -> [(Millis, MoveStep); 8] {
     let set = |node: ContainerIx, what: &str, id: NodeId| {
-        let shell = shell_to(run.world(), node);
+        let shell = cli(run.world(), node);
         MoveStep::Type(format!("{shell} cluster setslot {slot} {what} {id}"))
     };
     [

@@ -5,5 +5,6 @@ pub(crate) mod handler;
 pub(crate) mod lookahead;
 mod pace;
 pub mod state;
+mod steady;
 pub(crate) mod view;
 pub mod zoom;

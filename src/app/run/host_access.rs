@@ -18,3 +18,8 @@ pub fn shell_to(world: &World, node: ContainerIx) -> String {
         (ip, port) => format!("redis-cli -h {ip} -p {port}"),
     }
 }
+
+/// The password that a running server asks for.
+pub(crate) fn password(world: &World, node: ContainerIx) -> Option<&str> {
+    world.node(node)?.config().requirepass.as_deref().filter(|it| !it.is_empty())
+}

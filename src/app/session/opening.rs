@@ -242,7 +242,7 @@ impl Session {
 
     /// Forgets what refers to the run that was on the stage.
     pub(super) fn reset_for_run(&mut self) {
-        (self.drain, self.question, self.navigation.event) = (None, None, None);
+        (self.question, self.navigation.event) = (None, None);
         self.controls().reset_controls();
         (self.notice, self.asked, self.queue) = (None, None, CommandQueue::default());
         (self.waits, self.page.logs_of, self.wiped) = (false, None, None);

@@ -70,7 +70,9 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
         "l" | "L" => Msg::Partition(PartitionMsg::Key),
         "h" | "H" => return session.cut().map(|_| Msg::Partition(PartitionMsg::Heal)),
         "?" => Msg::Dialog(Some(Dialog::Help)),
-        "Escape" if session.hand.is_some() => Msg::Slots(slot_selection::SlotsMsg::Leave),
+        "Escape" if session.hand.is_some() || session.nodes_panel.held_replica().is_some() => {
+            Msg::Slots(slot_selection::SlotsMsg::Leave)
+        }
         "Escape" if session.drawing.is_some() => Msg::Partition(PartitionMsg::Key),
         "Escape" if session.has_warning() => Msg::Dismiss,
         "Escape" if session.shows_key_list() => Msg::Hash(HashMsg::OpenList(false)),

@@ -1,11 +1,12 @@
-//! Slots in hand: a pointer or a finger takes them from the ring and carries them to another master; who has
-//! neither presses the arc, and a card asks where they go.
+//! Dragging on the ring: slots, or a replica, onto a master. A press on an arc opens a card with the masters instead.
 
 use crate::browser;
 use crate::focus::{on_left, use_visit};
 use crate::menu::step;
 use crate::place::use_place;
 use crate::shared::Shared;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::nodes::NodesMessage;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::handful::SlotsMsg;
 use slotlab_protocol::msg::hashing::HashMsg;
@@ -14,6 +15,7 @@ use slotlab_protocol::shapes::spec::ContainerIx;
 use slotlab_protocol::view::curve::Point;
 use slotlab_protocol::view::hand::{Grip, MoveCard};
 use slotlab_protocol::view::stage::Stage;
+use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
 use std::rc::Rc;
 use web_sys::{Element, KeyboardEvent, PointerEvent};
 use yew::prelude::*;
@@ -34,6 +36,62 @@ enum Grasp {
     Carries(Option<ContainerIx>),
     /// It carried some: the click that follows is none.
     Dropped,
+    PressedReplica(Point, ContainerIx),
+    DragsReplica,
+}
+
+impl Grasp {
+    fn pressed(stage: &Stage, replicas: &[ContainerIx], at: Point) -> Grasp {
+        let replica =
+            stage.disc_at(at).filter(|it| it.count.is_none() && replicas.contains(&it.ix));
+        match (stage.grip_at(at), replica) {
+            (Some(grip), _) => Grasp::Pressed(at, grip),
+            (None, Some(disc)) => Grasp::PressedReplica(at, disc.ix),
+            (None, None) => Grasp::Nothing,
+        }
+    }
+
+    fn is_dragging(&self) -> bool {
+        matches!(self, Grasp::Carries(_) | Grasp::DragsReplica)
+    }
+
+    /// The pointer has moved. Returns the messages for that.
+    fn moved(&mut self, stage: &Stage, to: Point) -> Vec<Message> {
+        let mut messages = Vec::new();
+        match self.clone() {
+            Grasp::Pressed(from, grip) if STILL < from.distance(to) => {
+                messages.push(grip.take(true).into());
+                *self = Grasp::Carries(None);
+            }
+            Grasp::PressedReplica(from, replica) if STILL < from.distance(to) => {
+                messages
+                    .push(Message::Nodes(NodesMessage::HoldReplica { replica, is_dragged: true }));
+                *self = Grasp::DragsReplica;
+            }
+            _ => {}
+        }
+        if let Grasp::Carries(over) = self
+            && *over != stage.under(to)
+        {
+            *over = stage.under(to);
+            messages.push(Msg::Slots(SlotsMsg::Over(*over)).into());
+        }
+        messages
+    }
+
+    /// The pointer was released at a point, or cancelled.
+    fn released(&mut self, stage: &Stage, at: Option<Point>) -> Option<Message> {
+        let message = match (&self, at) {
+            (Grasp::Carries(_), Some(_)) => Some(Msg::Slots(SlotsMsg::Drop).into()),
+            (Grasp::Carries(_), None) => Some(Msg::Slots(SlotsMsg::Leave).into()),
+            (Grasp::DragsReplica, _) => {
+                Some(Message::Nodes(NodesMessage::DropReplica(at.and_then(|at| stage.under(at)))))
+            }
+            _ => None,
+        };
+        *self = if message.is_some() { Grasp::Dropped } else { Grasp::Nothing };
+        message
+    }
 }
 
 /// The stage's own listeners, where the pointer is, and whether a click is one.
@@ -56,6 +114,8 @@ pub struct Hands {
 #[hook]
 pub fn use_hands(layer: &NodeRef, stage: &Shared<Stage>, on_msg: &Callback<Msg>) -> Hands {
     let grasp = use_mut_ref(Grasp::default);
+    let dispatch = use_dispatch(on_msg);
+    let drag = use_context_parts().node_drag;
     let at = use_state_eq(Point::default);
     let place = {
         let (layer, width) = (layer.clone(), stage.width);
@@ -66,47 +126,34 @@ pub fn use_hands(layer: &NodeRef, stage: &Shared<Stage>, on_msg: &Callback<Msg>)
         Callback::from(move |event: PointerEvent| {
             let point = place(event.client_x(), event.client_y());
             let free = event.is_primary() && event.button() == 0 && !stage.drawing;
-            let grip = free.then(|| stage.grip_at(point)).flatten();
-            *grasp.borrow_mut() = grip.map_or(Grasp::Nothing, |grip| Grasp::Pressed(point, grip));
+            *grasp.borrow_mut() =
+                if free { Grasp::pressed(&stage, &drag.replicas, point) } else { Grasp::Nothing };
         })
     };
     let moved = {
         let (grasp, place, stage) = (grasp.clone(), place.clone(), stage.clone());
-        let (layer, at, on_msg) = (layer.clone(), at.clone(), on_msg.clone());
+        let (layer, at, dispatch) = (layer.clone(), at.clone(), dispatch.clone());
         Callback::from(move |event: PointerEvent| {
             let point = place(event.client_x(), event.client_y());
-            let now = grasp.borrow().clone();
-            let over = match now {
-                Grasp::Pressed(from, grip) if STILL < from.distance(point) => {
-                    if let Some(element) = layer.cast::<Element>() {
-                        // Without it what is carried is lost at the stage's edge.
-                        let _ = element.set_pointer_capture(event.pointer_id());
-                    }
-                    on_msg.emit(grip.take(true));
-                    None
-                }
-                Grasp::Carries(over) => over,
-                Grasp::Nothing | Grasp::Pressed(..) | Grasp::Dropped => return,
-            };
-            at.set(point);
-            let under = stage.under(point);
-            if under != over {
-                on_msg.emit(Msg::Slots(SlotsMsg::Over(under)));
+            let messages = grasp.borrow_mut().moved(&stage, point);
+            if let Some(element) = layer.cast::<Element>().filter(|_| grasp.borrow().is_dragging())
+            {
+                // Without it what is carried is lost at the stage's edge.
+                let _ = element.set_pointer_capture(event.pointer_id());
+                at.set(point);
             }
-            *grasp.borrow_mut() = Grasp::Carries(under);
+            messages.into_iter().for_each(|message| dispatch.emit(message));
         })
     };
-    let end = |step: SlotsMsg| {
-        let (grasp, on_msg) = (grasp.clone(), on_msg.clone());
-        Callback::from(move |_: PointerEvent| {
-            let carried = matches!(&*grasp.borrow(), Grasp::Carries(_));
-            *grasp.borrow_mut() = if carried { Grasp::Dropped } else { Grasp::Nothing };
-            if carried {
-                on_msg.emit(Msg::Slots(step.clone()));
-            }
+    let [up, cancel] = [true, false].map(|drops| {
+        let (grasp, place, stage) = (grasp.clone(), place.clone(), stage.clone());
+        let dispatch = dispatch.clone();
+        Callback::from(move |event: PointerEvent| {
+            let point = drops.then(|| place(event.client_x(), event.client_y()));
+            let message = grasp.borrow_mut().released(&stage, point);
+            message.into_iter().for_each(|message| dispatch.emit(message));
         })
-    };
-    let (up, cancel) = (end(SlotsMsg::Drop), end(SlotsMsg::Leave));
+    });
     // One for as long as the stage is the same: what lies below the packets is not drawn with every frame.
     let press = use_callback(
         (stage.clone(), on_msg.clone()),
@@ -146,6 +193,46 @@ pub fn Carried(CarriedProps { says, at, width }: &CarriedProps) -> Html {
     html! { <div class="carried" role="status" ref={element}>{ says }</div> }
 }
 
+#[derive(Properties, PartialEq)]
+pub(crate) struct ReplicaProps {
+    pub(crate) stage: Shared<Stage>,
+    /// The pointer, in pixels of the stage.
+    pub(crate) at: Point,
+}
+
+/// Marks the masters that a held replica can move to.
+#[component]
+pub(crate) fn ReplicaTargets(ReplicaProps { stage, at }: &ReplicaProps) -> Html {
+    let drag = use_context_parts().node_drag;
+    let Some(held) = &drag.held else { return Html::default() };
+    let over = stage.under(*at).filter(|_| held.is_dragged);
+    let targets =
+        stage.discs.iter().filter(|disc| held.targets.iter().any(|(ix, _)| *ix == disc.ix));
+    let dragged = stage.discs.iter().find(|disc| held.is_dragged && disc.ix == held.replica);
+    html! {
+        <g class="replica-targets">
+            { for targets.map(|disc| html! {
+                <circle class={(over == Some(disc.ix)).then_some("over")} transform={disc.at.translate()} r={(disc.radius + 9.0).to_string()} />
+            }) }
+            if let Some(disc) = dragged {
+                <path d={format!("M{:.0} {:.0}L{:.0} {:.0}", disc.at.x, disc.at.y, at.x, at.y)} />
+            }
+        </g>
+    }
+}
+
+/// Says where a held replica goes: above the pointer, or else in the middle of the ring.
+#[component]
+pub(crate) fn ReplicaHint(ReplicaProps { stage, at }: &ReplicaProps) -> Html {
+    let drag = use_context_parts().node_drag;
+    let Some(held) = &drag.held else { return Html::default() };
+    let at = if held.is_dragged { *at } else { stage.ring.center };
+    let over = stage.under(at);
+    let target = held.targets.iter().find(|(ix, _)| Some(*ix) == over);
+    let says = target.map_or(&held.hint, |(_, hint)| hint).clone();
+    html! { <Carried {says} {at} width={stage.width} /> }
+}
+
 /// Properties of [`SlotCard`].
 #[derive(Properties, PartialEq)]
 pub struct SlotCardProps {
@@ -163,6 +250,8 @@ pub fn SlotCard(SlotCardProps { card, lang, on_msg }: &SlotCardProps) -> Html {
     let frame = use_node_ref();
     use_place(&frame, card.at);
     use_visit(&frame);
+    let dispatch = use_dispatch(on_msg);
+    let is_key_by_key = use_context_parts().node_drag.is_key_by_key;
     let give = |msg: &Msg| {
         let (on_msg, msg) = (on_msg.clone(), msg.clone());
         Callback::from(move |_: MouseEvent| {
@@ -192,6 +281,12 @@ pub fn SlotCard(SlotCardProps { card, lang, on_msg }: &SlotCardProps) -> Html {
                         <button class="btn" onclick={give(msg)}>{ text(*lang, "hand-to-whom", &[("name", name.as_str().into())]) }</button>
                     }) }
                 </div>
+                if let Some(is_on) = is_key_by_key {
+                    <button class="switch" role="switch" aria-checked={is_on.to_string()}
+                        onclick={dispatch.reform(move |_| Message::Nodes(NodesMessage::SetKeyByKey(!is_on)))}>
+                        <span>{ word(*lang, "nodes-key-by-key") }</span><i />
+                    </button>
+                }
             }
         </div>
     }

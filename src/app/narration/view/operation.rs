@@ -153,10 +153,7 @@ pub(super) fn warning(
     masters.retain(|ix| run.replica_of(*ix).is_none());
     let names: Vec<String> = masters.iter().map(|ix| run.name_of(*ix)).collect();
     let args = [("who", names.join(", ").into()), ("count", names.len().into())];
-    let has_spare = world.nodes().any(|(_, node)| node.cluster().known() == 1);
-    let help =
-        (!has_spare).then(|| Help { label: word(lang, "move-add-node"), msg: Msg::AddServer });
-    (!names.is_empty()).then(|| (text(lang, "move-no-replica", &args), help))
+    (!names.is_empty()).then(|| (text(lang, "move-no-replica", &args), None))
 }
 
 fn open_slot(lang: Lang, run: &Run, migration: &Migration) -> Option<(String, Option<Help>)> {

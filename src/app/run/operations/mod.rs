@@ -3,18 +3,25 @@
 //! The log has no facts for open slots or migration jobs, so the nodes' state is sampled whenever a branch has
 //! grown. After a jump in time, a chapter is dated to the next sample. The counts do not depend on the sampling.
 
+pub(crate) mod baseline;
 mod join;
 pub(crate) mod migration;
+mod plan;
+pub(crate) mod progress;
 pub(crate) mod sample;
 
 use super::Run;
+use crate::internal::sim::EntryExt;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Entry, World};
 use crate::timeline::Timeline;
 use crate::words::{Millis, Time};
+use baseline::Baseline;
 use join::Join;
 use migration::Migration;
-use sample::{Program, Sample};
+use progress::MoveProgress;
+use sample::{Program, Sample, Transfer, running_manager};
+use std::sync::Arc;
 
 /// The story index of the first operation. Those below are failures.
 pub(crate) const FIRST_STORY: usize = 1 << 20;
@@ -56,6 +63,8 @@ pub(crate) struct Operation {
     /// Never empty.
     pub(crate) chapters: Vec<(Time, Phase)>,
     program: Program,
+    /// Of a migration.
+    baseline: Option<Arc<Baseline>>,
 }
 
 impl Operation {
@@ -86,6 +95,8 @@ impl Operation {
 pub(crate) struct Operations {
     all: Vec<Operation>,
     sample: Option<Sample>,
+    /// The plan of a program that has started and not yet moved a slot.
+    plan: Option<Vec<Transfer>>,
     /// Since when a node has known an owner for every slot.
     formed: Option<Time>,
     /// How many log entries were read.
@@ -108,8 +119,13 @@ impl Operations {
         self.all.iter().any(|operation| operation.end().is_none())
     }
 
+    pub(crate) fn is_migrating(&self, at: Time) -> bool {
+        let mut migrations = self.all.iter().filter(|it| matches!(it.kind, Kind::Migration(_)));
+        migrations.any(|it| it.began() <= at && it.end().is_none_or(|(end, _)| at < end))
+    }
+
     pub(crate) fn for_new_branch(&self) -> Operations {
-        Operations { sample: None, is_inherited: true, ..self.clone() }
+        Operations { sample: None, plan: None, is_inherited: true, ..self.clone() }
     }
 
     /// Takes a sample, if the cursor is at the end of its branch.
@@ -152,6 +168,9 @@ impl Operations {
         {
             self.begin(world, &before, &sample, entries);
         }
+        let started = entries.iter().rev().take_while(|entry| entry.at == world.now());
+        let plan = started.filter_map(|entry| entry.action()).find_map(|it| plan::of(world, it));
+        self.plan = plan.or(self.plan.take()).filter(|_| running_manager(world).is_some());
         self.formed = sample.has_cluster.then(|| self.formed.unwrap_or(world.now()));
         for operation in self.all.iter_mut().filter(|operation| operation.end().is_none()) {
             operation.advance(world, &sample, entries);
@@ -162,18 +181,19 @@ impl Operations {
     fn begin(&mut self, world: &World, before: &Sample, sample: &Sample, entries: &[Entry]) {
         let is_moving =
             self.all.iter().any(|it| it.end().is_none() && matches!(it.kind, Kind::Migration(_)));
-        let mut push = |node, kind, phase| {
+        let mut push = |node, kind, phase, baseline| {
             let chapters = vec![(world.now(), phase)];
             let program = Program::of(world, before, sample, entries);
-            self.all.push(Operation { node, kind, chapters, program });
+            self.all.push(Operation { node, kind, chapters, program, baseline });
         };
         if self.formed.is_some_and(|since| since + CREATION <= world.now()) {
             for node in sample.newcomers(before) {
-                push(node, Kind::Join(Join::default()), Phase::Handshake);
+                push(node, Kind::Join(Join::default()), Phase::Handshake, None);
             }
         }
         if !is_moving && let Some((node, migration)) = Migration::begin(world, before, sample) {
-            push(node, Kind::Migration(Box::new(migration)), Phase::SlotsOpen);
+            let baseline = Arc::new(Baseline::new(world, before, self.plan.take()));
+            push(node, Kind::Migration(Box::new(migration)), Phase::SlotsOpen, Some(baseline));
         }
     }
 }
@@ -181,6 +201,10 @@ impl Operations {
 impl Run {
     pub(crate) fn operations(&self) -> &Operations {
         &self.book().operations
+    }
+
+    pub(crate) fn move_progress(&self) -> Option<MoveProgress<'_>> {
+        MoveProgress::latest(self.operations(), self.world())
     }
 
     pub(super) fn read_operations(&mut self) {

@@ -64,6 +64,12 @@ impl Sample {
         sample
     }
 
+    /// The running masters with slots.
+    pub(super) fn owners(&self) -> Vec<(ContainerIx, SlotSet)> {
+        let owners = self.nodes.iter().filter(|node| node.is_up && !node.slots.is_empty());
+        owners.map(|node| (node.ix, node.slots.clone())).collect()
+    }
+
     fn node(&self, ix: ContainerIx) -> Option<&NodeSample> {
         self.nodes.iter().find(|node| node.ix == ix)
     }
@@ -111,6 +117,11 @@ fn running_tools(world: &World) -> Vec<Tool> {
             .then_some(Tool { client: it.id, may_be_script })
     });
     tools.collect()
+}
+
+/// The newest `redis-cli --cluster` that is at work.
+pub(crate) fn running_manager(world: &World) -> Option<ClientId> {
+    running_tools(world).iter().rfind(|tool| !tool.may_be_script).map(|tool| tool.client)
 }
 
 /// What the log says about the end of `redis-cli --cluster`.
@@ -181,4 +192,24 @@ impl Program {
 
 pub(crate) fn slot_count(transfers: &[Transfer]) -> usize {
     transfers.iter().map(|transfer| usize::from(transfer.slots.len())).sum()
+}
+
+/// The slots in the state MIGRATING or IMPORTING, by source and target.
+pub(crate) fn open_transfers(world: &World) -> Vec<Transfer> {
+    let mut transfers: Vec<Transfer> = Vec::new();
+    for (ix, node) in world.nodes().filter(|(_, node)| !node.cluster().is_replica()) {
+        let cluster = node.cluster();
+        let container = |peer| world.had_id(cluster.peer(peer).id());
+        let outgoing =
+            cluster.all_migrating().filter_map(|(slot, to)| Some((slot, ix, container(to)?)));
+        let incoming =
+            cluster.all_importing().filter_map(|(slot, from)| Some((slot, container(from)?, ix)));
+        for (slot, from, to) in outgoing.chain(incoming) {
+            match transfers.iter_mut().find(|it| (it.from, it.to) == (from, to)) {
+                Some(transfer) => _ = transfer.slots.insert(slot),
+                None => transfers.push(Transfer { from, to, slots: [slot].into_iter().collect() }),
+            }
+        }
+    }
+    transfers
 }

@@ -3,6 +3,7 @@
 pub(crate) mod atomic_migrations;
 pub mod blocked_links;
 pub mod cluster_status;
+pub(crate) mod crowded_slots;
 pub(crate) mod observers;
 pub(crate) mod open_slots;
 pub(crate) mod server_state;

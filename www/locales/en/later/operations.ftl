@@ -65,7 +65,6 @@ move-no-replica =
         [one] has
        *[other] have
     } no replica. If such a master fails, no node can take over its slots.
-move-add-node = Add a node to use as a replica
 
 ## The next step in a lab without a cluster
 

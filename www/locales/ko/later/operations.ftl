@@ -52,7 +52,6 @@ move-keys = 옮긴 슬롯에 든 키
 move-left-open = 옮기다 만 슬롯
 move-still-open = { $slot }번 슬롯이 아직 이동 중 상태여서, 키가 두 마스터에 나뉘어 있을 수 있습니다.
 move-no-replica = { $who }에는 레플리카가 없습니다. 장애가 나면 슬롯을 이어받을 노드가 없습니다.
-move-add-node = 레플리카로 쓸 노드 추가
 
 ## The next step in a lab without a cluster
 

@@ -33,11 +33,10 @@ enum Stand {
 
 /// The first server that was added and has no place yet.
 pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
-    let (run, lang) = (session.run.as_ref()?, session.page.lang);
-    let added = members
-        .0
-        .iter()
-        .filter(|member| run.is_added(member.ix) && !is_leaving(session, run, member));
+    let (run, lang) =
+        (session.run.as_ref().filter(|_| !session.nodes_panel.is_changing())?, session.page.lang);
+    let added =
+        members.0.iter().filter(|member| run.is_added(member.ix) && !was_removed(run, member));
     let (member, stand) = added
         .filter_map(|member| Some((member, stand(run, members, member)?)))
         .min_by_key(|(_, stand)| *stand != Stand::Alone)?;
@@ -61,13 +60,11 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
     Some(Advice { says, deeds: actions })
 }
 
-/// Whether it is being drained, or was removed on purpose.
-fn is_leaving(session: &Session, run: &Run, member: &Member) -> bool {
+/// Whether it was removed on purpose.
+fn was_removed(run: &Run, member: &Member) -> bool {
     let mut entries =
         until(run.index().of(member.ix), run.log().len()).iter().map(|index| &run.log()[*index]);
-    let was_reset = member.is_alone()
-        && entries.any(|entry| matches!(entry.fact(), Some(Fact::NodeJoined { .. })));
-    was_reset || session.drain.as_ref().is_some_and(|drain| drain.node == member.ix)
+    member.is_alone() && entries.any(|entry| matches!(entry.fact(), Some(Fact::NodeJoined { .. })))
 }
 
 /// What brings a server further on its way into the cluster.

@@ -1,7 +1,7 @@
 //! The buttons that give a replica another master, so that nobody has to type a node id.
 
 use super::{At, NodeButton, Row};
-use crate::app::run::host_access::shell_to;
+use crate::app::controls::cluster_commands::replicate;
 use crate::app::run::view::server_state::Member;
 use crate::protocol::msg::Msg;
 
@@ -17,8 +17,8 @@ pub(super) fn buttons(at: &At<'_>) -> Vec<NodeButton> {
         |other: &&Member| other.answers() && other.myself().is_some_and(|me| !me.slots.is_empty());
     let masters: Vec<&Member> = at.members.0.iter().filter(has_slots).collect();
     let button = |master: &&Member| {
-        let id = at.run.world().node_id(master.ix).filter(|_| master.ix != at.members.0[own].ix)?;
-        let command = format!("{} cluster replicate {id}", shell_to(at.run.world(), at.ix()));
+        let command = replicate(at.run.world(), at.ix(), master.ix)
+            .filter(|_| master.ix != at.members.0[own].ix)?;
         let (label, says, msg) = ("act-replicate", "act-replicate-says", Msg::Say(command.clone()));
         Some(
             at.action_with(Row { key: "", label, says, command, why_not: None, msg }, &[master.ix]),

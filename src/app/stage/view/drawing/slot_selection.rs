@@ -13,7 +13,7 @@ use crate::say::{Arg, text, word};
 use crate::shapes::spec::ContainerIx;
 
 /// The height of a card with some masters, in pixels; with many it scrolls.
-const HEIGHT: f64 = 260.0;
+const HEIGHT: f64 = 300.0;
 
 pub(super) fn draw(scene: &Scene<'_>) -> Option<Hand> {
     let hand = scene.hand?;
@@ -27,17 +27,10 @@ pub(super) fn draw(scene: &Scene<'_>) -> Option<Hand> {
     let half = ring.band / 2.0 + 4.0;
     let at = ring.center.polar(middle, ring.radius);
     Some(Hand {
-        path: piece_path(ring.center, ring.radius, half, (from, to)),
+        path: geometry::band(ring.center, ring.radius, half, (from, to)),
         says: says(scene, hand),
         card: (!hand.carried).then(|| card(scene, hand, at)),
     })
-}
-
-/// The outline of a part of the band.
-fn piece_path(center: Point, radius: f64, half: f64, (from, to): (f64, f64)) -> String {
-    let outer = geometry::arc(center, radius + half, from, to);
-    let inner = geometry::arc_back(center, radius - half, from, to);
-    format!("{outer}L{}Z", &inner[1..])
 }
 
 /// `Slots 2400–2899`, or the key.

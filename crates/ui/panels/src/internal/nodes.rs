@@ -1,0 +1,91 @@
+//! The Nodes panel.
+
+mod charts;
+mod move_form;
+
+use crate::shared::Shared;
+use slotlab_protocol::internal::nodes::{Choice, MigrationView, NodesPanelView};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_ui_kit::icon::Icon;
+use slotlab_ui_kit::internal::{ActionButton, use_dispatch};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct NodesPanelProps {
+    pub view: Shared<Option<NodesPanelView>>,
+    pub lang: Lang,
+    pub on_msg: Callback<Msg>,
+    /// The narration.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+#[component]
+pub fn NodesPanel(NodesPanelProps { view, lang, on_msg, children }: &NodesPanelProps) -> Html {
+    let dispatch = use_dispatch(on_msg);
+    let Some(view) = &**view else { return children.clone() };
+    let is_moving = view.migration.as_ref().is_some_and(|it| it.is_active);
+    let is_asking = view.form.is_some() || view.choice.is_some();
+    html! {
+        <div class="control-panel nodes-panel" id="nodes-panel" tabindex="-1">
+            <div class="panel-row">
+                <ActionButton button={view.add_master.clone()} class="btn" icon={Icon::Plus} name={word(*lang, "nodes-add-master")} {on_msg} />
+                <ActionButton button={view.add_replica.clone()} class="btn" icon={Icon::Plus} name={word(*lang, "nodes-add-replica")} {on_msg} />
+                <ActionButton button={view.rebalance.clone()} class="btn" {on_msg} />
+                <ActionButton button={view.new_cluster.clone()} class="btn" {on_msg} />
+            </div>
+            <p class="panel-note" role="status">{ &view.note }</p>
+            if !view.error.is_empty() {
+                <p class="panel-error" role="alert">{ &view.error }</p>
+            }
+            if let Some(view) = &view.choice {
+                { choice(view, on_msg) }
+            }
+            if let Some(form) = &view.form {
+                { move_form::view(form, *lang, &dispatch, on_msg) }
+            }
+            if let Some(migration) = &view.migration {
+                if view.choice.is_none() {
+                    { progress(migration) }
+                }
+                { for migration.comparison.iter().map(charts::comparison) }
+            } else if !is_asking {
+                { children.clone() }
+            }
+            if !view.masters.rows.is_empty() {
+                { charts::masters(&view.masters, *lang, &dispatch) }
+                <div class="panel-row">
+                    if let Some(button) = view.migration.as_ref().and_then(|it| it.next_step.clone()) {
+                        <ActionButton {button} class="btn" {on_msg} />
+                    }
+                    <ActionButton button={view.move_slots.clone()} class="btn" {on_msg} />
+                </div>
+            }
+            if view.migration.is_some() && !is_moving {
+                { children.clone() }
+            }
+        </div>
+    }
+}
+
+fn progress(view: &MigrationView) -> Html {
+    html! {
+        <div class="move-progress">
+            <h2>{ &view.title }</h2>
+            <p>{ &view.progress }</p>
+        </div>
+    }
+}
+
+fn choice(view: &Choice, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        <section class="nodes-card" id="nodes-choice" tabindex="-1" aria-labelledby="nodes-choice-title">
+            <h2 id="nodes-choice-title">{ &view.title }</h2>
+            <div class="panel-row">
+                { for view.buttons.iter().map(|it| html! { <ActionButton button={it.clone()} class="btn" {on_msg} /> }) }
+            </div>
+            <p role="status">{ &view.text }</p>
+        </section>
+    }
+}

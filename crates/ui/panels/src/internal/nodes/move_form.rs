@@ -1,0 +1,86 @@
+//! The form "Move slots…".
+
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::nodes::{MoveFormView, NodesMessage};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::shapes::spec::ContainerIx;
+use slotlab_ui_kit::input::value;
+use slotlab_ui_kit::internal::ActionButton;
+use yew::prelude::*;
+
+pub(super) fn view(
+    form: &MoveFormView,
+    lang: Lang,
+    dispatch: &Callback<Message>,
+    on_msg: &Callback<Msg>,
+) -> Html {
+    let send = dispatch.reform(Message::Nodes);
+    let submit = on_key("Enter", NodesMessage::SubmitForm, dispatch);
+    let cancel = on_key("Escape", NodesMessage::CloseForm, dispatch);
+    let field = |id: &'static str,
+                 label,
+                 text: &str,
+                 is_invalid: bool,
+                 set: fn(String) -> NodesMessage| {
+        html! {
+            <label>
+                { word(lang, label) }
+                <input {id} class="panel-field" inputmode="numeric" autocomplete="off" value={text.to_owned()}
+                    aria-invalid={is_invalid.to_string()} aria-describedby="move-summary" onkeydown={&submit}
+                    oninput={send.reform(move |event: InputEvent| set(value(&event)))} />
+            </label>
+        }
+    };
+    let choose = send.filter_reform(|event: Event| {
+        Some(NodesMessage::SetTarget(ContainerIx(value(&event).parse().ok()?)))
+    });
+    let (class, summary) = match &form.summary {
+        Ok(text) => ("panel-note", text),
+        Err(text) => ("panel-error", text),
+    };
+    let is_key_by_key = form.is_key_by_key;
+    html! {
+        <section class="nodes-card" aria-labelledby="move-title" onkeydown={cancel}>
+            <h2 id="move-title">{ word(lang, "nodes-form-title") }</h2>
+            <div class="move-fields">
+                { field("move-first", "nodes-form-first", &form.first, form.is_first_invalid, NodesMessage::SetFirst) }
+                { field("move-last", "nodes-form-last", &form.last, form.is_last_invalid, NodesMessage::SetLast) }
+                <label>
+                    { word(lang, "hand-to") }
+                    <select class="panel-field" onchange={move |event| _ = choose.emit(event)}>
+                        // A browser ignores `selected` on an option that the user has chosen before, so the key replaces it.
+                        { for form.targets.iter().map(|(node, name)| {
+                            let selected = form.target == Some(*node);
+                            html! { <option key={format!("{}-{selected}", node.0)} value={node.0.to_string()} {selected}>{ name }</option> }
+                        }) }
+                    </select>
+                </label>
+            </div>
+            <p {class} id="move-summary" role="status">{ summary }</p>
+            <button class="switch" role="switch" aria-checked={is_key_by_key.to_string()}
+                onclick={send.reform(move |_| NodesMessage::SetKeyByKey(!is_key_by_key))}>
+                <span>{ word(lang, "nodes-key-by-key") }</span><i />
+            </button>
+            <div class="panel-row">
+                <ActionButton button={form.submit.clone()} class="btn pri" {on_msg} />
+                <button class="btn" onclick={send.reform(|_| NodesMessage::CloseForm)}>{ word(lang, "nodes-cancel") }</button>
+            </div>
+        </section>
+    }
+}
+
+fn on_key(
+    key: &'static str,
+    message: NodesMessage,
+    dispatch: &Callback<Message>,
+) -> Callback<KeyboardEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        if event.key() == key {
+            event.prevent_default();
+            event.stop_propagation();
+            dispatch.emit(Message::Nodes(message.clone()));
+        }
+    })
+}

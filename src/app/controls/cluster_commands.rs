@@ -1,0 +1,109 @@
+//! The `redis-cli` commands with which the controls change a cluster's layout. They run on the host.
+
+use super::key_form;
+use crate::app::console::shell::{self, LineEffect};
+use crate::app::context::Context;
+use crate::app::run::host_access::{password, shell_to};
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Action, ClientId, Place, World};
+use crate::words::quote::{for_shell, quoted};
+use crate::words::{Millis, Slot};
+
+/// As many keys as `redis-cli` moves at once.
+const KEYS_AT_ONCE: usize = 10;
+/// One press simulates at most so many events while it waits for a command.
+const MAX_EVENTS: u64 = 200_000;
+
+fn auth_options(world: &World, node: ContainerIx) -> String {
+    let options = |password| format!(" --no-auth-warning -a {}", for_shell(password));
+    password(world, node).map(options).unwrap_or_default()
+}
+
+/// `redis-cli` with the options that connect it to a node.
+pub(crate) fn cli(world: &World, node: ContainerIx) -> String {
+    shell_to(world, node) + &auth_options(world, node)
+}
+
+/// `redis-cli --cluster` for the cluster of a node.
+pub(crate) fn manager(world: &World, node: ContainerIx) -> String {
+    format!("redis-cli{} --cluster", auth_options(world, node))
+}
+
+pub(crate) fn replicate(
+    world: &World,
+    replica: ContainerIx,
+    master: ContainerIx,
+) -> Option<String> {
+    Some(format!("{} cluster replicate {}", cli(world, replica), world.node_id(master)?))
+}
+
+/// The MIGRATE commands for at most `limit` keys of each slot, as lines for `redis-cli`'s input.
+pub(crate) fn migrate(
+    world: &World,
+    (from, to): (ContainerIx, ContainerIx),
+    slots: impl Iterator<Item = Slot>,
+    limit: usize,
+) -> Option<Vec<String>> {
+    let (keyspace, target) = (world.node(from)?.keyspace(), world.node(to)?.cluster().me());
+    let ip = target.ip().map_or_else(|| "127.0.0.1".to_owned(), |ip| ip.to_string());
+    let auth = password(world, to).map(|it| format!(" auth {}", word(it.as_bytes())));
+    let start =
+        format!("migrate {ip} {} \"\" 0 5000{} keys", target.port(), auth.unwrap_or_default());
+    let mut lines = Vec::new();
+    for slot in slots {
+        let keys: Vec<String> = keyspace.slot_keys(slot).take(limit).map(|it| word(it)).collect();
+        lines.extend(keys.chunks(KEYS_AT_ONCE).map(|keys| format!("{start} {}", keys.join(" "))));
+    }
+    Some(lines)
+}
+
+/// Any bytes as one word of `redis-cli`'s input.
+pub(crate) fn word(bytes: &[u8]) -> String {
+    match std::str::from_utf8(bytes) {
+        Ok(text) if !text.contains(char::is_control) => key_form::word(text),
+        _ => {
+            let mut escaped = Vec::new();
+            quoted(bytes, &mut escaped);
+            String::from_utf8_lossy(&escaped).into_owned()
+        }
+    }
+}
+
+/// The shell command that sends a line of `redis-cli`'s input to a node.
+pub(crate) fn in_shell(world: &World, node: ContainerIx, line: &str) -> String {
+    let is_literal = |it: char| it.is_alphanumeric() || " \":._-".contains(it);
+    if line.chars().all(is_literal) {
+        format!("{} {line}", cli(world, node))
+    } else {
+        format!("printf '%s\\n' {} | {}", for_shell(line), cli(world, node))
+    }
+}
+
+/// Runs a command line in the console, and returns its program.
+pub(crate) fn start(cx: &mut Context<'_>, line: String) -> Option<ClientId> {
+    let LineEffect::Act(actions) = shell::answer(cx.run.as_ref()?, &line, Place::Host).then else {
+        return None;
+    };
+    cx.act(Action::Shell { at: Place::Host, line })?;
+    actions.into_iter().fold(None, |_, action| cx.act(action)?.client)
+}
+
+pub(crate) fn is_running(world: &World, client: ClientId) -> bool {
+    world.clients().any(|it| it.id == client)
+}
+
+/// Advances time until a condition holds; None if it never does. Call it only at the end of a branch, as after an action.
+pub(crate) fn wait_until(cx: &mut Context<'_>, holds: impl Fn(&World) -> bool) -> Option<()> {
+    const TIMEOUT: Millis = Millis::from_s(30);
+    let run = cx.run.as_mut()?;
+    let (began, events) = (run.world().now(), run.world().events_handled());
+    while !holds(run.world())
+        && run.world().now() < began + TIMEOUT
+        && run.world().events_handled() < events + MAX_EVENTS
+    {
+        let now = run.world().now();
+        run.advance(now.plus_micros(500 + now.micros_since(began) / 8), cx.playback.wall);
+    }
+    cx.playback.director.follow(0, run.beats());
+    holds(run.world()).then_some(())
+}

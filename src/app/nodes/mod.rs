@@ -1,0 +1,69 @@
+//! The Nodes control: adding and removing nodes, and moving slots and replicas.
+
+pub(crate) mod form;
+pub(crate) mod view;
+
+use crate::app::run::Run;
+use crate::protocol::internal::nodes::Column;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::ClientId;
+use crate::timeline::BranchId;
+use crate::words::Time;
+
+#[derive(Debug, Default)]
+pub(crate) struct NodesPanel {
+    /// The run that the other fields belong to.
+    life: u64,
+    pub(crate) form: Option<form::MoveForm>,
+    pub(crate) is_key_by_key: bool,
+    /// The replica for which a master is being chosen, and whether a pointer drags it.
+    pub(crate) held: Option<(ContainerIx, bool)>,
+    /// The table's sorted column, and whether it descends.
+    pub(crate) order: (Column, bool),
+    pub(crate) change: Option<LayoutChange>,
+}
+
+/// The latest change that a control has started.
+#[derive(Debug)]
+pub(crate) struct LayoutChange {
+    branch: BranchId,
+    began: Time,
+    pub(crate) program: Option<ClientId>,
+    /// The node to remove when the program has drained it.
+    pub(crate) draining: Option<ContainerIx>,
+    pub(crate) has_failed: bool,
+    pub(crate) is_over: bool,
+}
+
+impl LayoutChange {
+    /// Call it after the first action, which may have begun another branch.
+    pub(crate) fn new(run: &Run, program: Option<ClientId>, has_failed: bool) -> LayoutChange {
+        let (branch, began) = (run.timeline().current_branch(), run.world().now());
+        LayoutChange { branch, began, program, draining: None, has_failed, is_over: false }
+    }
+}
+
+impl NodesPanel {
+    pub(crate) fn held_replica(&self) -> Option<ContainerIx> {
+        self.held.map(|(replica, _)| replica)
+    }
+
+    /// Whether a change that a control has started is under way.
+    pub(crate) fn is_changing(&self) -> bool {
+        self.change.as_ref().is_some_and(|change| !change.is_over)
+    }
+
+    /// Forgets what belongs to another run, another branch or a later moment.
+    pub(crate) fn follow(&mut self, run: &Run) {
+        if self.life != run.life() {
+            *self = NodesPanel { life: run.life(), ..NodesPanel::default() };
+        }
+        let (branch, now) = (run.timeline().current_branch(), run.world().now());
+        self.change.take_if(|change| change.branch != branch || now < change.began);
+    }
+
+    pub(crate) fn sort(&mut self, column: Column) {
+        let descends = if self.order.0 == column { !self.order.1 } else { column != Column::Name };
+        self.order = (column, descends);
+    }
+}

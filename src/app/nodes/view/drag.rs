@@ -1,0 +1,64 @@
+//! Which replicas can be dragged, and to which masters.
+
+use super::cluster::{self, Blocker, is_reachable};
+use crate::app::Session;
+use crate::app::run::Run;
+use crate::app::run::view::server_state::Members;
+use crate::protocol::internal::nodes::{HeldReplicaView, NodeDragView};
+use crate::say::{text, word};
+use crate::shapes::spec::ContainerIx;
+
+pub(crate) fn draw(session: &Session, members: &Members) -> NodeDragView {
+    let Some(run) = session.run.as_ref().filter(|_| session.class.at.is_none()) else {
+        return NodeDragView::default();
+    };
+    let replicas = members.0.iter().filter(|it| it.myself().is_some_and(|me| me.master.is_some()));
+    NodeDragView {
+        replicas: replicas.map(|member| member.ix).collect(),
+        held: session.nodes_panel.held.map(|it| held(session, run, it)),
+        is_key_by_key: session.article.is_none().then_some(session.nodes_panel.is_key_by_key),
+    }
+}
+
+fn held(
+    session: &Session,
+    run: &Run,
+    (replica, is_dragged): (ContainerIx, bool),
+) -> HeldReplicaView {
+    let who = run.name_of(replica);
+    let id = if is_dragged { "nodes-replica-drop" } else { "nodes-replica-choose" };
+    let (targets, hint) = match targets(session, run, replica) {
+        Ok(targets) => (targets, text(session.page.lang, id, &[("who", who.as_str().into())])),
+        Err(reason) => (Vec::new(), reason),
+    };
+    let target = |ix| (ix, format!("{who} → {}", run.name_of(ix)));
+    HeldReplicaView {
+        replica,
+        is_dragged,
+        hint,
+        targets: targets.into_iter().map(target).collect(),
+    }
+}
+
+/// The masters that a replica can move to, or why there are none. It can move while other nodes are down.
+pub(crate) fn targets(
+    session: &Session,
+    run: &Run,
+    replica: ContainerIx,
+) -> Result<Vec<ContainerIx>, String> {
+    let world = run.world();
+    if let Some(blocker) = cluster::blocker(session).filter(|it| it.is_temporary()) {
+        return Err(blocker.text(session));
+    }
+    let node = world.node(replica).filter(|_| is_reachable(world, replica));
+    let own = node.ok_or_else(|| Blocker::Unreachable(replica).text(session))?.cluster();
+    let is_other = |id| own.my_master().is_some_and(|it| it != id) && own.find(&id).is_some();
+    let targets: Vec<ContainerIx> = cluster::masters(world)
+        .filter(|ix| is_reachable(world, *ix) && world.node_id(*ix).is_some_and(is_other))
+        .collect();
+    if targets.is_empty() {
+        Err(word(session.page.lang, "nodes-no-other-master"))
+    } else {
+        Ok(targets)
+    }
+}

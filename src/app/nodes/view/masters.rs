@@ -1,0 +1,113 @@
+//! The keys of each master: bars, or a sortable table for a large cluster.
+
+use super::cluster::is_balanced;
+use super::percent;
+use crate::app::Session;
+use crate::app::numbers::grouped;
+use crate::app::run::Run;
+use crate::app::run::operations::progress::MoveProgress;
+use crate::app::run::view::crowded_slots;
+use crate::app::run::view::server_state::{Member, Members};
+use crate::internal::key_census::KeyCensus;
+use crate::protocol::internal::nodes::{Column, MasterRow, MastersView};
+use crate::say::word;
+use crate::shapes::spec::ContainerIx;
+use crate::words::SlotSet;
+use crate::words::order::Arrange;
+use crate::words::slot::hash_tag;
+
+/// More masters get a table.
+const MAX_BARS: usize = 8;
+
+struct Master {
+    node: ContainerIx,
+    slots: SlotSet,
+    /// None while it is down.
+    keys: Option<usize>,
+    replicas: usize,
+}
+
+pub(super) fn draw(
+    session: &Session,
+    run: &Run,
+    members: &Members,
+    progress: Option<&MoveProgress<'_>>,
+    hue: &dyn Fn(ContainerIx) -> String,
+) -> MastersView {
+    let (lang, census) = (session.page.lang, run.key_census());
+    let mut masters: Vec<Master> =
+        members.0.iter().filter_map(|it| master(&census, members, it)).collect();
+    let active = progress.filter(|it| it.is_active());
+    let outcome = active.and_then(|it| Some(it.baseline.owners_after(it.planned.as_ref()?)));
+    if let Some(owners) = &outcome {
+        masters.iter_mut().for_each(|master| project(&census, owners, master));
+    }
+    let order = (MAX_BARS < masters.len()).then_some(session.nodes_panel.order);
+    order.into_iter().for_each(|order| sort(&mut masters, order));
+    let most = masters.iter().filter_map(|it| it.keys).max().unwrap_or(0);
+    let row = |master: &Master| MasterRow {
+        node: master.node,
+        name: run.name_of(master.node),
+        hue: hue(master.node),
+        slots: grouped(master.slots.len().into()),
+        keys: master.keys.map_or_else(|| word(lang, "nodes-keys-unknown"), grouped),
+        replicas: master.replicas,
+        percent: percent(master.keys.unwrap_or(0), most),
+        crowded: master.keys.filter(|_| order.is_none()).and_then(|own| {
+            let (label, keys) = crowded(run, &census, &master.slots)?;
+            Some((label, percent(keys.min(own), most)))
+        }),
+    };
+    let is_skewed = is_balanced(masters.iter().map(|it| it.slots.len()))
+        && masters.iter().filter_map(|it| it.keys).any(|keys| keys * 5 < most * 4);
+    MastersView {
+        title: word(lang, if is_skewed { "nodes-unequal-keys" } else { "nodes-keys-per-master" }),
+        subtitle: outcome.map(|_| word(lang, "nodes-when-it-ends")).unwrap_or_default(),
+        rows: masters.iter().map(row).collect(),
+        order,
+    }
+}
+
+fn master(census: &KeyCensus, members: &Members, member: &Member) -> Option<Master> {
+    let line = members.line(member).filter(|line| line.master.is_none())?;
+    let follows = |other: &&Member| other.myself().is_some_and(|me| me.master == Some(line.id));
+    (!line.slots.is_empty() || member.has_met()).then(|| Master {
+        node: member.ix,
+        slots: SlotSet::clone(&line.slots),
+        keys: census.node(member.ix).dbsize.map(|keys| keys as usize),
+        replicas: members.0.iter().filter(follows).count(),
+    })
+}
+
+/// Gives a master the slots and keys that it has when the migration ends.
+fn project(census: &KeyCensus, owners: &[(ContainerIx, SlotSet)], master: &mut Master) {
+    let own = owners.iter().find(|(ix, _)| *ix == master.node);
+    master.slots = own.map_or(SlotSet::EMPTY, |(_, slots)| slots.clone());
+    let ranges = master.slots.ranges().into_iter();
+    let keys = ranges.map(|(first, last)| census.range(first, last).existing() as usize).sum();
+    master.keys = master.keys.and(Some(keys));
+}
+
+fn sort(masters: &mut [Master], (column, descends): (Column, bool)) {
+    masters.arrange_by(|master| match column {
+        Column::Name => Some(master.node.0.into()),
+        Column::Slots => Some(master.slots.len().into()),
+        Column::Keys => master.keys,
+        Column::Replicas => Some(master.replicas),
+    });
+    if descends {
+        masters.reverse();
+    }
+}
+
+/// The label and the key count of the fullest of these slots, if it is crowded.
+fn crowded(run: &Run, census: &KeyCensus, slots: &SlotSet) -> Option<(String, usize)> {
+    let own = crowded_slots::of(census).into_iter().filter(|slot| slots.contains(*slot));
+    let (keys, slot) = own.map(|slot| (census.slot(slot).existing() as usize, slot)).max()?;
+    let key = run.list_keys(slot, slot, 1).pop()?.name;
+    let (tag, mut label) = (hash_tag(&key), grouped(keys));
+    if tag.len() < key.len() {
+        label += &format!(" {{{}}}", String::from_utf8_lossy(tag));
+    }
+    (0 < keys).then_some((label, keys))
+}

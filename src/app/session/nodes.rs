@@ -1,0 +1,270 @@
+//! Handles the Nodes control, and follows a change of the layout until it is over.
+
+use crate::app::Session;
+use crate::app::context::Context;
+use crate::app::controls::cluster_commands::{self, is_running, wait_until};
+use crate::app::controls::{drain, open_slots};
+use crate::app::effects::Effect;
+use crate::app::nodes::LayoutChange;
+use crate::app::nodes::form::MoveForm;
+use crate::app::nodes::view::cluster::{self, Blocker, is_reachable};
+use crate::app::nodes::view::drag;
+use crate::app::run::host_access::address;
+use crate::app::run::operations::sample::{Transfer, open_transfers, running_manager};
+use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::nodes::{NodesMessage, Role};
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::handful::SlotsMsg;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::service::{Silence, SlotAnswer};
+use crate::sim::{Action, ClientId, World};
+use crate::words::Millis;
+
+/// How long the last command of an interrupted program may still be on its way.
+const IN_FLIGHT: Millis = Millis(10);
+
+#[inline(never)]
+pub(super) fn update(session: &mut Session, msg: NodesMessage) {
+    session.controls().close_menu();
+    follow(session);
+    let panel = &mut session.nodes_panel;
+    match msg {
+        NodesMessage::Add(role) => change(session, |cx| add(cx, role)),
+        NodesMessage::Join(node, role) => change(session, |cx| join(cx, node, role)),
+        NodesMessage::Rebalance => change(session, |cx| {
+            let command = cluster::rebalance_command(cx.run.as_ref()?.world())?;
+            cluster_commands::start(cx, command)
+        }),
+        NodesMessage::Stop => stop(session),
+        NodesMessage::MoveNextKey => step(session, open_slots::move_next_key),
+        NodesMessage::FinishMove => {
+            step(session, open_slots::finish);
+            session.effects.push(Effect::Focus("nodes-panel"));
+        }
+        NodesMessage::OpenForm(master) => open_form(session, master),
+        NodesMessage::SubmitForm => submit_form(session),
+        NodesMessage::CloseForm => close_form(session),
+        NodesMessage::SetFirst(text) => {
+            panel.form.iter_mut().for_each(|it| it.first.clone_from(&text))
+        }
+        NodesMessage::SetLast(text) => {
+            panel.form.iter_mut().for_each(|it| it.last.clone_from(&text))
+        }
+        NodesMessage::SetTarget(node) => {
+            panel.form.iter_mut().for_each(|it| it.target = Some(node))
+        }
+        NodesMessage::SetKeyByKey(is_on) => panel.is_key_by_key = is_on,
+        NodesMessage::HoldReplica { replica, is_dragged } => {
+            panel.held = Some((replica, is_dragged));
+            if !is_dragged {
+                show_panel(session);
+            }
+        }
+        NodesMessage::DropReplica(master) => {
+            if panel.held.is_some_and(|(_, is_dragged)| !is_dragged) {
+                session.effects.push(Effect::Focus("nodes-panel"));
+            }
+            drop_replica(session, master);
+        }
+        NodesMessage::Sort(column) => panel.sort(column),
+    }
+}
+
+/// While a replica is held, a press on a node chooses its master. Returns whether the message was used for that.
+pub(super) fn intercept(session: &mut Session, msg: &Msg) -> bool {
+    if session.nodes_panel.held.is_none() {
+        return false;
+    }
+    match msg {
+        Msg::Pick(node)
+        | Msg::Enter(node)
+        | Msg::Menu(node)
+        | Msg::EnterShard(node)
+        | Msg::Unfold(Some(node)) => drop_replica(session, Some(*node)),
+        Msg::Slots(_) | Msg::Unfold(None) => drop_replica(session, None),
+        _ => return false,
+    }
+    true
+}
+
+/// Forgets what an Undo, a rewind or another run has outdated.
+pub(super) fn follow(session: &mut Session) {
+    if let Some(run) = &session.run {
+        session.nodes_panel.follow(run);
+    }
+}
+
+/// After a frame: removes a node that has been drained, and notes the end of a change.
+pub(super) fn advance(session: &mut Session) {
+    let (Some(run), Some(change)) = (&session.run, &mut session.nodes_panel.change) else { return };
+    if change.is_over || change.program.is_some_and(|it| is_running(run.world(), it)) {
+        return;
+    }
+    let exit_code = change.program.and_then(|it| run.index().ended(it, run.log().len()));
+    change.has_failed |= exit_code == Some(1);
+    let drained = change
+        .draining
+        .take()
+        .filter(|it| !change.has_failed && !drain::has_slots(run.world(), *it));
+    if let Some(node) = drained {
+        let program = drain::advance(&mut session.context(), node);
+        record(session, program, program.is_some());
+    } else if !cluster::blocker(session).is_some_and(Blocker::is_temporary) {
+        session.nodes_panel.change.iter_mut().for_each(|change| change.is_over = true);
+    }
+}
+
+#[inline(never)]
+pub(super) fn drain(session: &mut Session, node: ContainerIx) {
+    if session.class.at.is_none() && cluster::blocker(session).is_some() {
+        return show_panel(session);
+    }
+    let has_slots = session.run.as_ref().is_some_and(|run| drain::has_slots(run.world(), node));
+    let program = drain::advance(&mut session.context(), node);
+    record(session, program, program.is_some());
+    session.nodes_panel.change.iter_mut().for_each(|it| it.draining = has_slots.then_some(node));
+    show_panel(session);
+    session.playback.play();
+}
+
+/// Starts to move slots. If they have to wait, the form keeps them and gives the reason.
+#[inline(never)]
+pub(super) fn move_slots(session: &mut Session, first: u16, last: u16, to: ContainerIx) {
+    let form = MoveForm::new(first.min(last), first.max(last), Some(to));
+    show_panel(session);
+    if has_panel(session) && cluster::blocker(session).is_some() {
+        session.nodes_panel.form = Some(form);
+        return;
+    }
+    close_form(session);
+    let is_key_by_key = has_panel(session) && session.nodes_panel.is_key_by_key;
+    let run = session.run.as_ref().filter(|_| is_key_by_key);
+    if let Some(transfer) = run.and_then(|run| form.transfer(run).ok()) {
+        let result = open_slots::open(&mut session.context(), &transfer);
+        session.effects.push(Effect::Focus("nodes-choice"));
+        return record(session, None, result.is_some());
+    }
+    session.controls().control(Msg::MoveSlots { first, last, to });
+    session.advance_migration();
+    record(session, None, true);
+}
+
+/// Lessons and embeds have no Nodes panel.
+fn has_panel(session: &Session) -> bool {
+    session.class.at.is_none() && session.article.is_none()
+}
+
+fn show_panel(session: &mut Session) {
+    if has_panel(session) {
+        session.navigation.show_tab(ControlTab::Nodes);
+        session.effects.push(Effect::Top);
+    }
+}
+
+fn record(session: &mut Session, program: Option<ClientId>, is_ok: bool) {
+    follow(session);
+    let change = |run| LayoutChange::new(run, program, !is_ok);
+    session.nodes_panel.change = session.run.as_ref().map(change);
+}
+
+/// Starts a program that changes the layout, unless something blocks that.
+fn change(session: &mut Session, start: impl FnOnce(&mut Context<'_>) -> Option<ClientId>) {
+    show_panel(session);
+    if cluster::blocker(session).is_none() {
+        let program = start(&mut session.context());
+        record(session, program, program.is_some());
+        session.playback.play();
+    }
+}
+
+/// Both actions are recorded in one press, so a reload, a link or Redo never has the server without its `add-node`.
+fn add(cx: &mut Context<'_>, role: Role) -> Option<ClientId> {
+    let like = cluster::contact(cx.run.as_ref()?.world(), role)?;
+    cx.act(Action::AddServer { like })?;
+    let node = *cx.run.as_ref()?.servers().last()?;
+    wait_until(cx, |world| !matches!(world.answer_beside(node), SlotAnswer::Silent(_)))?;
+    join(cx, node, role)
+}
+
+fn join(cx: &mut Context<'_>, node: ContainerIx, role: Role) -> Option<ClientId> {
+    let world = cx.run.as_ref()?.world();
+    let command = cluster::join_command(world, &address(world, node), role)?;
+    cluster_commands::start(cx, command)
+}
+
+fn stop(session: &mut Session) {
+    let job = session.moving.take().and_then(|moving| moving.job);
+    let result = interrupt_and_close(&mut session.context(), job);
+    record(session, None, result.is_some());
+    session.playback.play();
+}
+
+fn interrupt_and_close(cx: &mut Context<'_>, job: Option<ClientId>) -> Option<()> {
+    let world = cx.run.as_ref()?.world();
+    if let Some(client) = running_manager(world).or(job.filter(|it| is_running(world, *it))) {
+        cx.act(Action::Interrupt(client))?;
+    }
+    let run = cx.run.as_ref()?;
+    let now = run.world().now();
+    if run.timeline().horizon() <= now {
+        let is_busy =
+            |world: &World, ix| world.answer_beside(ix) == SlotAnswer::Silent(Silence::Busy);
+        wait_until(cx, |it| {
+            now + IN_FLIGHT <= it.now() && !it.nodes().any(|(ix, _)| is_busy(it, ix))
+        })?;
+    }
+    let world = cx.run.as_ref()?.world();
+    let mut ends = open_transfers(world).into_iter().flat_map(|it| [it.from, it.to]);
+    if ends.all(|ix| is_reachable(world, ix)) { open_slots::close_all(cx) } else { None }
+}
+
+/// Does the next step for the open slots.
+fn step(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> Option<()>) {
+    let run =
+        session.run.as_ref().filter(|_| cluster::blocker(session) == Some(Blocker::OpenSlots));
+    if let Some(transfer) = run.and_then(|run| open_transfers(run.world()).into_iter().next()) {
+        let result = act(&mut session.context(), &transfer);
+        record(session, None, result.is_some());
+        session.playback.play();
+    }
+}
+
+fn open_form(session: &mut Session, master: ContainerIx) {
+    let form = session.run.as_ref().and_then(|run| MoveForm::for_master(run, master));
+    if has_panel(session) {
+        session.nodes_panel.form = form;
+        show_panel(session);
+        session.effects.push(Effect::Select("move-first"));
+    } else if let Some(at) = form.and_then(|form| form.first.parse().ok()) {
+        session.controls().handle_slots(SlotsMsg::Take { at, key: None, carried: false });
+    }
+}
+
+fn submit_form(session: &mut Session) {
+    let form = session.nodes_panel.form.as_ref().zip(session.run.as_ref());
+    if let Some(Ok(Transfer { to, slots, .. })) = form.map(|(form, run)| form.transfer(run)) {
+        let (first, last) = slots.ranges()[0];
+        move_slots(session, first.number(), last.number(), to);
+    }
+}
+
+fn close_form(session: &mut Session) {
+    if session.nodes_panel.form.take().is_some() {
+        session.effects.push(Effect::Focus("nodes-panel"));
+    }
+}
+
+fn drop_replica(session: &mut Session, master: Option<ContainerIx>) {
+    let (Some((replica, _)), Some(run)) = (session.nodes_panel.held.take(), &session.run) else {
+        return;
+    };
+    let targets = drag::targets(session, run, replica).unwrap_or_default();
+    let master = master.filter(|it| targets.contains(it));
+    if let Some(command) =
+        master.and_then(|it| cluster_commands::replicate(run.world(), replica, it))
+    {
+        let program = cluster_commands::start(&mut session.context(), command);
+        record(session, program, program.is_some());
+        session.playback.play();
+    }
+}
