@@ -3,7 +3,7 @@
 
 import { expect } from '@playwright/test';
 import { becomes, check, patience, test } from './harness.mjs';
-import { button, node, nodeIs, ready, say, speed, story, told } from './learner.mjs';
+import { button, controlTab, node, nodeIs, ready, say, speed, story, told } from './learner.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -46,7 +46,7 @@ async function summaryCounts(page) {
  * @param {Page} page
  */
 async function whatIfWorks(page) {
-  await page.locator('.topics').getByText('What if').click();
+  await button(page, 'Try every failure').click();
   const column = page.locator('.what-if');
   const report = column.getByRole('heading', { name: /\d+ failure cases/ });
   const refusal = column.getByText(/is down already|goes down even/);
@@ -57,7 +57,7 @@ async function whatIfWorks(page) {
   await wait.evaluateAll((all) => all.forEach((it) => it instanceof HTMLElement && it.click()));
   await report.waitFor({ timeout: 2 * patience });
   await clusterIsOk(page);
-  await page.locator('.topics').getByText('Fail over').click();
+  await controlTab(page, 'failures');
 }
 
 /** @param {Page} page */
@@ -78,7 +78,7 @@ async function takeTour(page) {
  */
 async function loseWrite(page) {
   await page.locator('.write-tool').click();
-  await page.getByRole('button', { name: /^Partition the network/ }).click();
+  await button(page, 'Cut network…').click();
   await node(page, '7002').press('Space');
   await button(page, 'with 7002').click();
   await page.locator('.partition .btn.pri').click();
@@ -103,7 +103,7 @@ test('the tour, a lost write and What if show no contradiction', async ({ open }
   expect(timeline, "the timeline's counter").toEqual(summary);
   expect(summary.lost).toBeGreaterThan(0);
 
-  await button(page, 'Heal').click();
+  await button(page, 'Reconnect 7002').click();
   await speed(page, '5×');
   if (await button(page, 'Play (Space)').isVisible()) await button(page, 'Play (Space)').click();
   await nodeIs(page, '7002', 'replica');

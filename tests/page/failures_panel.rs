@@ -196,3 +196,11 @@ fn each_promotion_needs_what_its_description_says() {
         assert_eq!(promoted, expected, "without {killed:?}");
     }
 }
+
+#[test]
+fn starting_one_killed_node_leaves_the_other_down() {
+    let mut tab = lab();
+    press(&mut tab, &["Fail a node…", "7001", "7002", "Start 7002"]);
+    tab.skip(2_000);
+    assert_eq!(faults(&tab), ["7001 is down"]);
+}

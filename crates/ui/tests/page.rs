@@ -265,7 +265,10 @@ fn the_menu_of_a_node_offers_what_can_be_done_and_stops_time_meanwhile() {
 
 #[test]
 fn a_packet_is_named_with_its_ends() {
-    let session = after(10);
+    let mut session = after(10);
+    let ix = session.run.as_ref().expect("it runs").servers()[0];
+    session.update(Msg::Isolate(ix));
+    pass(&mut session, 3);
     let view = view::of(&session);
     let packets = view::moment::draw(&session, &view).packets;
     let mut titles = packets.ghosts.iter().map(|ghost| ghost.title.as_str());

@@ -1,5 +1,7 @@
 //! The faults that are active at the cursor, whatever caused them, and the actions that end each.
 
+use crate::app::context::Context;
+use crate::app::controls::cluster_commands::wait_until;
 use crate::app::run::Run;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClockChange, ContainerState, Rule};
@@ -70,10 +72,8 @@ pub(crate) fn restore(run: &Run, faults: &[ActiveFault]) -> Vec<Action> {
 }
 
 fn restore_one(run: &Run, fault: &ActiveFault) -> Vec<Action> {
-    // Docker starts a container only while the one whose network it shares runs.
     let after_owners = |servers: &[ContainerIx], action: fn(ContainerIx) -> Action| {
-        let owners = servers.iter().filter_map(|ix| run.network_owner(*ix));
-        let starts = owners.filter(|ix| !run.world().is_up(*ix)).map(Action::Start);
+        let starts = servers.iter().filter_map(|ix| missing_owner(run, *ix)).map(Action::Start);
         starts.chain(servers.iter().copied().map(action)).collect()
     };
     match fault {
@@ -86,4 +86,25 @@ fn restore_one(run: &Run, fault: &ActiveFault) -> Vec<Action> {
         }
         ActiveFault::Network(rule) => vec![Action::Lift(rule.clone())],
     }
+}
+
+/// The container that must start before a server can use its network. A killed process leaves its network up.
+pub(crate) fn missing_owner(run: &Run, server: ContainerIx) -> Option<ContainerIx> {
+    let world = run.world();
+    let owner = run.network_owner(server).filter(|it| *it != server && !world.is_up(*it))?;
+    let is_connected = |ix| run.network_owner(ix) == Some(owner) && !world.has_lost_network(ix);
+    (!world.nodes().any(|(ix, _)| is_connected(ix))).then_some(owner)
+}
+
+/// Applies actions until one is refused. A container cannot join a network whose owner is still starting, so it waits for that.
+pub(crate) fn apply(cx: &mut Context<'_>, actions: Vec<Action>) -> Option<()> {
+    for (index, action) in actions.into_iter().enumerate() {
+        if let (1.., Action::Start(ix) | Action::Restart(ix)) = (index, &action)
+            && let Some(owner) = cx.run.as_ref()?.network_owner(*ix)
+        {
+            wait_until(cx, |world| world.state(owner) != ContainerState::Starting)?;
+        }
+        cx.act(action)?;
+    }
+    Some(())
 }

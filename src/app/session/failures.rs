@@ -3,6 +3,7 @@
 use crate::app::Session;
 use crate::app::controls::view::node_actions::At;
 use crate::app::effects::Effect;
+use crate::app::failures::active;
 use crate::app::failures::cut_off_write::CutOffWrite;
 use crate::app::run::view::server_state::Members;
 use crate::protocol::internal::bar::ControlTab;
@@ -33,8 +34,7 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
         }
         FailuresMessage::Restore(actions) => {
             panel.chosen = None;
-            // It stops at a refusal, whose notice the next action would clear.
-            let is_done = actions.into_iter().all(|action| cx.act(action).is_some());
+            let is_done = active::apply(&mut cx, actions).is_some();
             cx.playback.play_if(is_done);
             cx.effects.push(Effect::Focus(PANEL_ID));
         }

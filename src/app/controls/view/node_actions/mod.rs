@@ -18,6 +18,7 @@ pub use slotlab_protocol::view::actions::{Advice, NodeActions, NodeButton, by_ke
 
 use crate::app::Session;
 use crate::app::controls::drain;
+use crate::app::failures::active::missing_owner;
 use crate::app::labs::view::next_step;
 use crate::app::run::Run;
 use crate::app::run::host_access::shell_to;
@@ -224,10 +225,7 @@ impl<'a> At<'a> {
             }
         };
         // Docker does not start a container whose network is gone.
-        let owner = self.run.network_owner(self.ix()).filter(|owner| *owner != self.ix());
-        if let Some(owner) =
-            owner.filter(|owner| verb == "start" && !self.run.world().is_up(*owner))
-        {
+        if let Some(owner) = missing_owner(self.run, self.ix()).filter(|_| verb == "start") {
             let command =
                 format!("docker start {} {}", self.run.container_name(owner), self.container);
             let msg = Msg::Say(command.clone());
