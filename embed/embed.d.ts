@@ -67,8 +67,13 @@ export interface Options extends Partial<Record<WhatIfOption, string | number>> 
   replay?: string;
   /** The key that `topic: 'hash'` begins with. */
   key?: string;
-  /** Up to five keys to compare, separated by spaces and quoted as in redis-cli. `key` selects one. */
+  /**
+   * Names or patterns that are written before `script`: `user:1..300`.
+   * For `topic: 'hash'`: up to five keys to compare, separated by spaces and quoted as in redis-cli. `key` selects one.
+   */
   keys?: string;
+  /** Requests to those keys. With `hot`, one key gets half of them. */
+  traffic?: 'off' | 'even' | 'hot';
   /** The controls that are shown, with commas: `bar,tools,time,prompt`; or `none`. */
   controls?: string;
   /** When the programs are fetched; `now` unless it is said. Any request starts the lab, too. */

@@ -160,9 +160,11 @@ impl Backend {
             }
             Request::Message(Message::Basic(Msg::Shoot { moves })) => {
                 let mut update = self.answer(false);
-                update.changes.reel = Packed::of(&animation::of_session(&self.session, moves));
+                let (reel, data) = animation::session_with_data(&self.session, moves).unzip();
+                update.changes.reel = Packed::of(&reel);
+                update.changes.reel_data = Packed::of(&data.unwrap_or_default());
                 // The next view takes it away.
-                self.sent.reel = Packed::default();
+                (self.sent.reel, self.sent.reel_data) = Default::default();
                 return update;
             }
             Request::Message(msg) => self.session.dispatch(msg),
@@ -292,6 +294,7 @@ impl Backend {
         let view = view::of(session);
         let mut changes = view.pack();
         changes.reel = Packed::of(&None);
+        changes.reel_data = Packed::of(&Vec::new());
         self.drawing_took = (self.gauges.wall)().saturating_sub(began);
         let edited = (session.bench.revision(), session.page.lang);
         if self.edited.replace(edited) != Some(edited) {

@@ -7,7 +7,7 @@
   header: /^\s*#\s*redis-cluster\b/,
   option: /([a-z-]+)=(?:["“”]([^"“”]*)["“”]|'([^']*)'|(\S+))/,
   // A reader's comment may hold a block too, so `home` is not among them.
-  optionName: /^(lab|server|seed|run|script|at|view|controls|lang|theme|panels|task|steps|height|title|cluster|src|files|topic|key|keys|masters|replicas|hosts|zones|create|step|tool|vary|values|goal|faults|client|client-option|moved|replay|seeds|pairs|directive|case|pause|check|runs|node-timeout|latency|rate|wait|conf|also|max-downtime|max-lost-writes|host|zone|example|file|no-failures|omitted)$/,
+  optionName: /^(lab|server|seed|run|script|at|view|controls|lang|theme|panels|task|steps|height|title|cluster|src|files|topic|key|keys|traffic|masters|replicas|hosts|zones|create|step|tool|vary|values|goal|faults|client|client-option|moved|replay|seeds|pairs|directive|case|pause|check|runs|node-timeout|latency|rate|wait|conf|also|max-downtime|max-lost-writes|host|zone|example|file|no-failures|omitted)$/,
 
   // What editors and web pages add to copied text.
   space: /[\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]/,

@@ -15,6 +15,9 @@ pub(crate) mod diagrams;
 pub mod effects;
 pub(crate) mod explanation;
 pub(crate) mod hashing;
+pub(crate) mod keys;
+pub(crate) mod nodes;
+pub(crate) mod failures;
 pub(crate) mod labs;
 pub(crate) mod lessons;
 pub(crate) mod narration;
@@ -125,7 +128,10 @@ pub struct Session {
     /// What of the page is open, its language and theme.
     pub page: Page,
     pub(crate) navigation: navigation::Navigation,
-    tools: playground::Tools,
+    playground: playground::Playground,
+    pub(crate) keys_panel: keys::KeysPanel,
+    pub(crate) nodes_panel: nodes::NodesPanel,
+    pub(crate) failures_panel: failures::FailuresPanel,
     hashing: hashing::Hashing,
     pub(crate) builder: builder::Builder,
     pub(crate) what_if: what_if::WhatIf,
@@ -133,8 +139,6 @@ pub struct Session {
     pub(crate) replays: replay::Replays,
     /// The "Why?" that is open.
     question: Option<Question>,
-    /// The node that is being drained.
-    drain: Option<controls::drain::Drain>,
     /// Lessons.
     pub class: Class,
     /// The hand-ins of a class.

@@ -1,6 +1,8 @@
 //! One open page, for the tests of the topics and views.
 
 use crate::browser::Browser;
+use slotlab::internal::page;
+use slotlab::protocol::internal::Message;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{NarrationPace, StageKind};
 use slotlab::protocol::view::diagram::{Diagram, Table};
@@ -40,6 +42,14 @@ impl Tab {
     }
     pub(crate) fn send(&mut self, msg: Msg) {
         self.browser.send(&mut self.session, msg);
+    }
+    pub(crate) fn dispatch(&mut self, message: Message) {
+        page::dispatch(&mut self.session, message);
+        self.browser.serve(&mut self.session);
+    }
+    /// The view with all its parts.
+    pub(crate) fn page(&self) -> page::View {
+        page::view(&self.session)
     }
     pub(crate) fn navigate(&mut self, msg: NavigationMsg) {
         self.send(Msg::Navigate(msg));

@@ -81,7 +81,7 @@ impl Browser {
         self.send(&mut session, Msg::Leave);
         self.load()
     }
-    fn serve(&mut self, session: &mut Session) {
+    pub(crate) fn serve(&mut self, session: &mut Session) {
         for _ in 0..100 {
             let effects = session.take_effects();
             if effects.is_empty() {

@@ -8,6 +8,8 @@ use crate::app::console::prompt::Prompt;
 use crate::app::context::Context;
 use crate::app::controls::handler::ControlsHandler;
 use crate::app::effects::Effect;
+use crate::app::keys::KeysPanel;
+use crate::app::failures::FailuresPanel;
 use crate::app::hashing::Hashing;
 use crate::app::labs::opening::{Opening, Whose};
 use crate::app::lessons::handler::LessonHandler;
@@ -43,6 +45,14 @@ impl Session {
 
     pub(super) fn hashing(&mut self) -> (&mut Hashing, Context<'_>) {
         (&mut self.hashing, context!(self))
+    }
+
+    pub(super) fn keys_panel(&mut self) -> (&mut KeysPanel, Context<'_>) {
+        (&mut self.keys_panel, context!(self))
+    }
+
+    pub(super) fn failures_panel(&mut self) -> (&mut FailuresPanel, Context<'_>) {
+        (&mut self.failures_panel, context!(self))
     }
 
     pub(super) fn builder(&mut self) -> (&mut Builder, Context<'_>) {

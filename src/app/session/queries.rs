@@ -194,7 +194,8 @@ impl Session {
     /// The tabs of the side panel, if the open panels share one, and the tab in front.
     pub(crate) fn side_tabs(&self) -> (Vec<SideTab>, SideTab) {
         let panels = self.side_panels();
-        let tabs = navigation::tabs(navigation::panel_layout(&self.page, &panels), &panels);
+        let layout = navigation::panel_layout(&self.page, &panels, self.article.is_none());
+        let tabs = navigation::tabs(layout, &panels);
         let front = Some(self.navigation.front).filter(|front| tabs.contains(front));
         let front = front.or(tabs.last().copied()).unwrap_or_default();
         (tabs, front)

@@ -1,16 +1,17 @@
 //! Sends each message to the feature that handles it.
 
-use super::{course_steps, feedback, history, lesson_screen, navigation, replay, tools};
+use super::{bar, failures, keys, nodes};
+use super::{course_steps, feedback, history, lesson_screen, navigation, replay};
 use crate::app::console::input;
 use crate::app::console::queue::CommandQueue;
 use crate::app::controls::client_side;
-use crate::app::controls::drain::{self, Drain};
 use crate::app::controls::handler::ControlsRequest;
 use crate::app::effects::Effect;
 use crate::app::labs::editor::Change;
 use crate::app::labs::opening::Opening;
 use crate::app::labs::pasted_cluster::PasteMsg;
 use crate::app::lessons::drill::{DrillHandler, DrillMsg};
+use crate::app::nodes::view::speed;
 use crate::app::run::pending_branches;
 use crate::app::sharing::embed_options::{Embedding, Pick};
 use crate::app::sharing::recording::SharedMoment;
@@ -23,7 +24,6 @@ use crate::protocol::msg::partition::PartitionMsg;
 use crate::protocol::msg::why::Question;
 use crate::protocol::page::{Dialog, Panel, StageKind, Topic};
 use crate::protocol::view::navigation::SideTab;
-use crate::shapes::spec::ContainerIx;
 
 impl Session {
     /// The next state.
@@ -39,7 +39,6 @@ impl Session {
 
     fn handle(&mut self, msg: Message) {
         replay::before(self, &msg);
-        tools::before(self, &msg);
         let (before, is_frame) =
             (self.mark(&msg), matches!(msg, Message::Basic(Msg::Frame { .. })));
         // It was an answer to the last press; the next one is about something else.
@@ -59,19 +58,19 @@ impl Session {
         self.take_cue();
         replay::follow_address(self);
         self.follow_what_if();
+        nodes::follow(self);
         if let Some(run) = &mut self.run {
             if self.class.at.is_some() {
                 run.ignore_operations();
             }
             self.playback.director.check(run.beats());
         }
-        self.steps.look(self.run.as_ref());
         self.look_at_class();
         self.classroom().sync_classroom();
         if self.desk.feedback.is_active() {
             feedback::sync(self);
         }
-        tools::after(self);
+        bar::sync(self);
         self.console().keep_detour(is_frame);
         self.navigation.sync(self.run.as_ref(), &self.playback, &self.page, &self.class);
     }
@@ -94,7 +93,11 @@ impl Session {
             Message::Navigate(msg) => navigation::update(self, msg),
             Message::UndoAction => history::undo_action(self),
             Message::CopyConf => self.copy_conf(),
-            Message::AllTools(is_on) => self.tools.show_all(is_on, &mut self.effects),
+            Message::AllTools(is_on) => self.playground.is_first_screen = !is_on,
+            Message::Bar(msg) => bar::update(self, msg),
+            Message::Keys(msg) => keys::update(self, msg),
+            Message::Nodes(msg) => nodes::update(self, msg),
+            Message::Failures(msg) => failures::update(self, msg),
             Message::Application(msg) => replay::on_application(self, msg),
             Message::Replay(msg) => replay::on_replay(self, msg),
             Message::Lesson(msg) => lesson_screen::update(self, msg),
@@ -109,6 +112,9 @@ impl Session {
         if let Some(step) = self.drawing.as_ref().and_then(|draft| draft.intercept(&msg)) {
             return self.on_partition(step);
         }
+        if nodes::intercept(self, &msg) {
+            return;
+        }
         // These show the running cluster, which the builder's preview hides.
         if matches!(msg, Msg::Console(_) | Msg::Submit | Msg::Say(_) | Msg::Panel(Panel::Node)) {
             self.leave_builder();
@@ -117,7 +123,7 @@ impl Session {
             Msg::Frame { elapsed } => {
                 self.pass(elapsed);
                 self.advance_migration();
-                self.advance_drain();
+                nodes::advance(self);
             }
             Msg::TogglePlay => {
                 self.waits = false;
@@ -184,10 +190,7 @@ impl Session {
                 let request = self.controls().control(msg);
                 self.on_controls(request);
             }
-            Msg::MoveSlots { .. } => {
-                self.controls().control(msg);
-                self.advance_migration();
-            }
+            Msg::MoveSlots { first, last, to } => nodes::move_slots(self, first, last, to),
             Msg::Slots(step) => {
                 if let Some(migration) = self.controls().handle_slots(step) {
                     self.take(migration);
@@ -216,14 +219,15 @@ impl Session {
             Msg::Nodes => self.effects.push(Effect::Nodes),
             Msg::Partition(step) => self.on_partition(step),
             Msg::ClientBehind(is_behind) => self.move_client(is_behind),
-            Msg::Drain(node) => self.begin_drain(node),
+            Msg::Drain(node) => nodes::drain(self, node),
             Msg::Input(line) => self.typing.set(line),
             Msg::Submit => {
                 self.ensure_run();
                 self.console().submit();
             }
             Msg::Steps(shown) => {
-                self.steps.shown = shown;
+                let is_first_tour = self.lesson().is_none() && self.article.is_none();
+                self.steps.show(shown, is_first_tour, &mut self.effects);
                 self.navigation.open(Topic::Failover);
             }
             Msg::Topic(topic) => self.navigation.open(topic),
@@ -311,6 +315,8 @@ impl Session {
             self.shows_application() || lesson_screen::is_about_client(self);
         if self.is_held() {
             self.playback.wall += elapsed;
+        } else if let Some(percent) = speed::percent(self) {
+            self.transport().steady_frame(elapsed, percent);
         } else {
             self.transport().frame(elapsed, can_wait);
             lesson_screen::hurry_command(self, elapsed);
@@ -340,7 +346,7 @@ impl Session {
         }
     }
 
-    fn advance_migration(&mut self) {
+    pub(super) fn advance_migration(&mut self) {
         let request = self.controls().go_on_moving();
         self.on_controls(request);
         if let (Some(moving), Some(run)) = (&mut self.moving, &self.run) {
@@ -374,24 +380,6 @@ impl Session {
             self.waits = false;
             self.playback.pause();
             self.console().await_prompt();
-        }
-    }
-
-    fn begin_drain(&mut self, node: ContainerIx) {
-        let Some(commands) = self.run.as_ref().and_then(|run| drain::commands(run, node)) else {
-            return;
-        };
-        self.playback.play();
-        self.console().say(&commands[0]);
-        self.drain =
-            self.run.as_ref().filter(|_| 1 < commands.len()).map(|run| Drain::new(run, node));
-    }
-
-    fn advance_drain(&mut self) {
-        let Some(run) = &self.run else { return };
-        let over = self.drain.take_if(|drain| drain.is_over(run));
-        if let Some(command) = over.and_then(|drain| drain.last_command(run)) {
-            self.console().say(&command);
         }
     }
 

@@ -11,6 +11,8 @@ use crate::app::console::line_editor::Typing;
 use crate::app::controls::key_form;
 use crate::app::effects::{Effect, Effects, Kept, Visit};
 use crate::app::hashing::Hashing;
+use crate::app::keys::KeysPanel;
+use crate::app::keys::address::KeysRequest;
 use crate::app::labs::editor;
 use crate::app::labs::editor::Workbench;
 use crate::app::labs::ids::{LabId, Spot};
@@ -20,10 +22,10 @@ use crate::app::labs::trash::Trash;
 use crate::app::lessons::first_steps::Steps;
 use crate::app::lessons::{Class, ClassMsg};
 use crate::app::narration::current_story::ToldStory;
+use crate::app::narration::seen::SeenChapters;
 use crate::app::navigation::address::{self, RING_WITH_TEXT};
 use crate::app::playback::state::Playback;
 use crate::app::playback::zoom::Lens;
-use crate::app::playground::Tools;
 use crate::app::sharing::article_script;
 use crate::app::sharing::article_script::{ANSWER_US, CALM_US, REPLAY};
 use crate::app::storage::open_lab::Open;
@@ -48,6 +50,7 @@ use std::collections::BTreeMap;
 
 impl Session {
     /// A page with nothing on it.
+    #[expect(clippy::too_many_lines, reason = "a table: one line for each field")]
     pub(crate) fn empty(page: Page, lab_store: LabStore) -> Session {
         Session {
             bench: Workbench::new(Files::new()),
@@ -65,14 +68,16 @@ impl Session {
             wiped: None,
             page,
             navigation: Default::default(),
-            tools: Tools::default(),
+            playground: Default::default(),
+            keys_panel: Default::default(),
+            nodes_panel: Default::default(),
+            failures_panel: Default::default(),
             hashing: Hashing::default(),
             builder: Builder::default(),
             what_if: WhatIf::default(),
             application: Default::default(),
             replays: Default::default(),
             question: None,
-            drain: None,
             class: Class::default(),
             desk: Classroom::default(),
             draft: None,
@@ -126,7 +131,10 @@ impl Session {
         }
         let mut session = Session::empty(page, LabStore::new(kept));
         session.storage = Storage::new(&kept.always, kept.luck);
-        session.tools = Tools::restore(kept);
+        super::bar::restore(&mut session, kept);
+        session.keys_panel = KeysPanel::restore(kept);
+        session.steps = Steps::restore(kept);
+        session.playback.seen = SeenChapters::restore(kept);
         session.hashing = Hashing::restore(kept);
         session.builder = Builder::restore(kept);
         session.what_if = WhatIf::restore(kept);
@@ -167,7 +175,8 @@ impl Session {
         let shows_lab = value("topic") != Some(Topic::Build.name())
             || is_embedded && StepsRequest::read(pairs).is_some_and(|it| it.is_of_lab());
         let server = value("server").filter(|_| shows_lab);
-        if server.or(value("seed")).is_some() {
+        let has_keys = matches!(KeysRequest::read(pairs, self.page.lang), Ok(Some(_)));
+        if has_keys || server.or(value("seed")).is_some() {
             self.start_on(server, value("seed"));
         }
         if is_embedded {
@@ -201,6 +210,10 @@ impl Session {
             self.notice = Some(Notice::Miscued(error));
         }
         super::course_steps::follow_address(self, pairs);
+        match KeysRequest::read(pairs, self.page.lang) {
+            Ok(request) => self.keys_panel.requested = request,
+            Err(error) => self.notice = Some(Notice::Miscued(error)),
+        }
         let view = match value("view") {
             Some(RING_WITH_TEXT) => Some(StageKind::Ring),
             name => name.and_then(StageKind::named),
@@ -340,6 +353,7 @@ impl Session {
 
     /// Does what the address asks for and has had to wait for its run.
     pub(super) fn take_cue(&mut self) {
+        super::keys::follow_address(self);
         self.prepare_article();
         let is_ready = self.opening.is_none() && self.cue.is_none();
         let Some(request) = self.builder.requested_steps.take_if(|_| is_ready) else { return };
@@ -361,7 +375,6 @@ impl Session {
             lesson => self.open_lesson(lesson),
         };
         self.page.show_panels(&cue.panels);
-        self.steps.look(self.run.as_ref());
         if let Err(why) = done {
             self.notice = Some(Notice::Miscued(why));
         }

@@ -20,22 +20,14 @@ use crate::app::lessons::view::{
 use crate::app::narration::view::hints;
 use crate::app::narration::view::{caption, chapter_row, chapter_text, last_command, summary_card};
 use crate::app::playback::view::{buttons, timeline};
-use crate::app::run::view::blocked_links::Cuts;
 use crate::app::run::view::server_state::Members;
-use crate::app::run::view::slot_owners;
 use crate::app::sharing::view::{embed_dialog, share_dialog};
-use crate::app::stage::view::current_roles;
-use crate::app::stage::view::drawing::Stage;
+use crate::app::stage::view::current;
 use crate::app::stage::view::label_layout::LabelLayout;
-use crate::app::stage::view::layout::Layout;
-use crate::app::stage::view::lesson_ring;
-use crate::app::stage::view::ring::gossip_legend;
-use crate::app::stage::view::scene::Scene;
 use crate::app::{Notice, Session, console, undo};
-use crate::app::{application, playground, replay};
+use crate::app::{application, failures, keys, nodes, playground, replay};
 use crate::app::{builder, diagrams, explanation, hashing, navigation, what_if};
 use crate::protocol::internal::ViewChanges;
-use crate::protocol::page::Topic;
 use crate::protocol::{Packed, view};
 use crate::say::word;
 
@@ -64,18 +56,22 @@ crate::protocol::with_view_parts!(define_view);
 #[expect(clippy::too_many_lines, reason = "a table: one line for each part")]
 pub fn of(session: &Session) -> View {
     let members = session.run.as_ref().map(Members::of).unwrap_or_default();
-    let (stage, taken) = draw_stage(session, &members);
+    let (stage, taken, data) = current::draw(session, &members);
     let (hashing, key_list) = hashing::view::draw(session, &members, &stage);
     let (builder, preview) = builder::view::draw(session).unzip();
     let diagram = preview.or_else(|| diagrams::view::draw(session, &members));
     let discs = if diagram.is_some() { &[] } else { &stage.discs[..] };
     let run = session.run.as_ref();
     let comparison = session.replays.comparison.as_ref().filter(|_| session.offers_replay());
+    let menu = node_menu::draw(session, &members, discs);
     let mut view = View {
         navigation: navigation::view::draw(session),
         explanation: explanation::view::draw(session),
         hints: hints::draw(session),
         what_if: what_if::view::draw(session),
+        keys_panel: keys::view::draw(session, &members),
+        nodes_panel: nodes::view::draw(session, &members),
+        failures_panel: failures::view::draw(session, &members),
         diagram,
         builder,
         hashing,
@@ -101,7 +97,8 @@ pub fn of(session: &Session) -> View {
         timeline: timeline::draw(session),
         inspector: inspector::draw(session, &members, &stage.discs),
         nodes: inspector::entries(session, &members, &stage.discs),
-        menu: node_menu::draw(session, &members, discs),
+        node_menu: menu.as_ref().and_then(|it| failures::view::menu::draw(session, &members, it)),
+        menu,
         term: glossary::card(session),
         partition: partition_card::draw(session, &members, &stage),
         deeds: help::actions(session),
@@ -124,6 +121,11 @@ pub fn of(session: &Session) -> View {
         offers: run.map(|_| application::view::panel::offers(session)).unwrap_or_default(),
         replay: run.and(comparison).and_then(|it| replay::view::draw(session, it)),
         playground: None,
+        tour: None,
+        action_marks: Vec::new(),
+        node_drag: nodes::view::drag::draw(session, &members),
+        bar: Default::default(),
+        data,
         hand_out: Default::default(),
         roster: Default::default(),
         lesson: Default::default(),
@@ -137,6 +139,11 @@ pub fn of(session: &Session) -> View {
 fn add_derived_parts(session: &Session, view: &mut View) {
     let lang = session.page.lang;
     view.playground = playground::view::draw(session, view);
+    view.bar = playground::view::bar(session);
+    view.console.height = playground::view::console_height(session);
+    top_bar::count_keys(&mut view.top, &view.data.status);
+    view.action_marks = keys::view::marks::draw(session, &mut view.timeline);
+    view.tour = playground::view::tour(session, view);
     view.hand_out = teacher_dialog::hand_out(session, view.author.as_ref());
     if view.desk.is_some() {
         view.roster = gradebook::roster::draw(lang, &session.desk.grader);
@@ -161,49 +168,4 @@ pub fn notice(session: &Session) -> Option<String> {
         Notice::Miscued(why) => why.clone(),
         Notice::NoSuchLab(name) => share_dialog::no_such_lab(session.page.lang, name),
     })
-}
-
-fn draw_stage(session: &Session, members: &Members) -> (Stage, LabelLayout) {
-    let size = session.page.stage;
-    let Some(run) = &session.run else {
-        let stage = Stage { width: size.0, height: size.1, ..Stage::default() };
-        return (stage, LabelLayout::default());
-    };
-    let service = run.world().service();
-    let shards = slot_owners::of_shards(run, members, &service);
-    let parts =
-        &lesson_ring::roles(session, members, current_roles::of(run, members, &service, &shards));
-    let shown = session.unfolded.and_then(|ix| members.0.iter().position(|own| own.ix == ix));
-    let layout = Layout::new(size.0, size.1, parts, &[]);
-    let layout = match shown {
-        Some(place) => layout.unfolded(place),
-        None => layout,
-    };
-    let scene = Scene {
-        members,
-        parts,
-        layout: &layout,
-        shards: &shards,
-        service: &service,
-        cuts: &Cuts::of(run),
-        size,
-        selected: session.selected,
-        keys: &hashing::view::ring_keys(session)
-            .unwrap_or_else(|| last_command::pinned_keys(run, run.world().now())),
-        client: &last_command::client(session, &layout),
-        drawing: session.drawing.as_ref(),
-        hand: session.hand.as_ref(),
-        trips: &slot_owners::trips(run, members),
-        writing: session.is_writing(),
-        lang: session.page.lang,
-    };
-    let (mut stage, mut taken) = lesson_ring::draw(session, &scene);
-    // The topic "Hash a key" has its slot in the middle, and a failure its own messages.
-    let is_calm = stage.walls.is_empty() && service.spans.iter().all(|span| span.answer.is_up());
-    let has_lines = session.playback.playing && session.class.at.is_none();
-    if is_calm && has_lines && !stage.keys.is_empty() && session.navigation.topic != Topic::Hash {
-        stage.labels.extend(gossip_legend(session.page.lang, &stage.ring, &mut taken));
-    }
-    stage.tools.retain(|tool| lesson_panel::screen::allows(session, &tool.msg));
-    (stage, taken)
 }

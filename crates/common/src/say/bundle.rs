@@ -11,7 +11,8 @@ use std::sync::OnceLock;
 macro_rules! files {
     ($tag:literal first) => {
         files!($tag: "facts" "remarks" "ui" "story" "labs" "director" "stage"
-            "controls" "shell" "terms" "notes" "steps" "lessons" "topics" "course")
+            "controls" "shell" "terms" "notes" "steps" "lessons" "topics" "course"
+            "bar" "data" "keys" "nodes" "failures" "traffic")
     };
     ($tag:literal later) => {
         files!($tag: "later/class" "later/grade" "later/embed" "later/embed-source"

@@ -70,6 +70,7 @@ macro_rules! conversions {
             pub fn into_released(self) -> Option<Msg> {
                 match self {
                     Message::Basic(msg) => Some(msg),
+                    Message::Bar(_) | Message::Keys(_) | Message::Nodes(_) | Message::Failures(_) => None,
                     Message::Navigate(navigation) => Some(navigation.into()),
                     $(Message::$other $(($($field),*))? => Some(Msg::Navigate(NavigationMsg::$other $(($($field),*))?)),)*
                 }

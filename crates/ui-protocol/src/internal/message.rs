@@ -1,5 +1,9 @@
 //! What the page sends to the backend.
 
+use super::keys_message::KeysMessage;
+use super::nodes_message::NodesMessage;
+use super::failures_message::FailuresMessage;
+use super::bar::BarMessage;
 use crate::crossing::{Crossing, crossing};
 use crate::msg::Msg;
 use crate::msg::application::{ApplicationMsg, ReplayMsg};
@@ -38,8 +42,16 @@ pub enum Message {
     UndoAction,
     /// Creates the missing configuration files as copies of an existing one, each with its own port.
     CopyConf,
-    /// Shows all of the playground's tools, or only those in use.
+    /// Released: leaves the playground's first screen, or returns to it while nothing has been done.
     AllTools(bool),
+    /// A control of the bar.
+    Bar(BarMessage),
+    /// A control of the panel Keys.
+    Keys(KeysMessage),
+    /// A control of the panel Nodes.
+    Nodes(NodesMessage),
+    /// A control of the panel Failures.
+    Failures(FailuresMessage),
     /// Chooses the client library or its options.
     Application(ApplicationMsg),
     /// Opens or controls a replay.

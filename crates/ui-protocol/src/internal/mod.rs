@@ -1,6 +1,18 @@
 //! Working types that Slotlab's crates share. No part of the API: they can change in any release.
 
+pub mod action_marks;
+pub mod bar;
+pub mod button;
+pub mod data;
+pub mod failures;
+mod failures_message;
+pub mod keys;
+mod keys_message;
 mod message;
+pub mod node_menu;
+pub mod nodes;
+mod nodes_message;
+pub mod tour;
 mod update;
 
 pub use crate::compat::message::{COPY_CONF, UNDO_ACTION};

@@ -28,6 +28,7 @@ pub const TABLE: &[(&[&str], &str)] = &[
     (&["R"], "key-restart"),
     (&["I"], "key-isolate"),
     (&["[", "]"], "key-panels"),
+    (&["/"], "key-find"),
     (&["`"], "key-console"),
     (&["A–Z"], "key-command"),
     (&["L"], "key-line"),

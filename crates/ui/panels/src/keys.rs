@@ -6,6 +6,7 @@ use slotlab_protocol::msg::hashing::HashMsg;
 use slotlab_protocol::msg::keys::KeysMsg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::keys::{FormView, KeyRow, KeysListing, ValueView};
+use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`KeysTab`].
@@ -22,9 +23,11 @@ pub struct KeysTabProps {
 /// The tab.
 #[component]
 pub fn KeysTab(KeysTabProps { keys, lang, on_msg }: &KeysTabProps) -> Html {
+    // The playground has the panel Keys instead.
+    let has_form = use_context_parts().playground.is_none();
     html! {
         <>
-            { form(&keys.form, *lang, on_msg) }
+            if has_form { { form(&keys.form, *lang, on_msg) } }
             if let Some(open) = &keys.open { { value_view(open, *lang, on_msg) } }
             <ul class="keys">{ for keys.rows.iter().map(|row| key_row(row, on_msg)) }</ul>
             if !keys.note.is_empty() { <p class="empty">{ &keys.note }</p> }

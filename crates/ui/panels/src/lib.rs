@@ -9,6 +9,8 @@ pub mod editor;
 pub mod files;
 pub mod indent;
 pub mod inspector;
+#[doc(hidden)]
+pub mod internal;
 pub mod key_list;
 pub mod keys;
 pub mod lab_store;

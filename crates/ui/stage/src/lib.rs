@@ -3,12 +3,13 @@
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
 use slotlab_ui_kit::{
-    actions, browser, carry, dialog, focus, glyph, icon, input, partition, parts, picture, shared,
+    browser, carry, dialog, focus, glyph, icon, input, partition, parts, picture, shared,
     term,
 };
 
 #[doc(hidden)]
 pub mod controls;
+mod data;
 mod develop;
 pub mod diagram;
 pub mod disc;

@@ -54,7 +54,7 @@ fn with_slots(state: &Hashing) -> Vec<(String, u16)> {
 
 /// Who owns the slots, as clients see it.
 #[derive(Default)]
-struct Owners {
+pub(crate) struct Owners {
     /// In the order of their first slots.
     masters: Vec<MasterTag>,
     /// Each range of slots, with its index in `masters`.
@@ -62,7 +62,7 @@ struct Owners {
 }
 
 impl Owners {
-    fn of(session: &Session, members: &Members) -> Owners {
+    pub(crate) fn of(session: &Session, members: &Members) -> Owners {
         let Some(run) = &session.run else { return Owners::default() };
         let service = run.world().service();
         let (ids, shards) = (service.owners(), slot_owners::of_shards(run, members, &service));
@@ -81,13 +81,13 @@ impl Owners {
     }
 
     /// The range with this slot and its master, if it has one.
-    fn find(&self, slot: Slot) -> Option<(&SlotSpan, usize)> {
+    pub(crate) fn find(&self, slot: Slot) -> Option<(&SlotSpan, usize)> {
         let (span, master) =
             self.spans.get(self.spans.partition_point(|(span, _)| span.last < slot))?;
         Some((span, (*master)?))
     }
 
-    fn tag(&self, lang: Lang, master: Option<usize>) -> MasterTag {
+    pub(crate) fn tag(&self, lang: Lang, master: Option<usize>) -> MasterTag {
         let unassigned =
             || MasterTag { name: word(lang, "hash-unassigned"), hue: slot_owners::hue(None) };
         master.map_or_else(unassigned, |master| self.masters[master].clone())

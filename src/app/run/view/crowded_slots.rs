@@ -11,11 +11,16 @@ const BLOCK: u16 = 64;
 
 /// In ascending order.
 pub(crate) fn of(census: &KeyCensus) -> Vec<Slot> {
-    let least = MIN_KEYS.max((census.total().total() * MIN_PERCENT).div_ceil(100));
+    by_count(census.total().total(), |first, last| census.range(first, last).total())
+}
+
+/// The same for any keys. `count` gives their number in an inclusive range of slots.
+pub(crate) fn by_count(total: u32, count: impl Fn(Slot, Slot) -> u32) -> Vec<Slot> {
+    let least = MIN_KEYS.max((total * MIN_PERCENT).div_ceil(100));
     let blocks = (0..Slot::COUNT)
         .step_by(BLOCK.into())
         .filter_map(|it| Slot::new(it).zip(Slot::new(it + BLOCK - 1)));
-    let full = blocks.filter(|(first, last)| least <= census.range(*first, *last).total());
+    let full = blocks.filter(|(first, last)| least <= count(*first, *last));
     let slots = full.flat_map(|(first, last)| first.number()..=last.number()).filter_map(Slot::new);
-    slots.filter(|slot| least <= census.slot(*slot).total()).collect()
+    slots.filter(|slot| least <= count(*slot, *slot)).collect()
 }

@@ -1,8 +1,16 @@
 //! Working types that the page's crates share. No part of the API: they can change in any release.
 
+mod action_button;
+mod command_preview;
 pub mod connection;
+mod control_icon;
 mod parts;
+mod popup;
 
+pub use control_icon::ControlIcon;
+pub use action_button::ActionButton;
+pub use command_preview::{CommandPreview, CommandPreviewProvider, CommandPreviewState, ShowCommands};
+pub use popup::place_popup;
 pub use parts::{ContextParts, Parts, use_context_parts};
 
 use slotlab_protocol::internal::Message;

@@ -1,0 +1,160 @@
+//! The panel Keys: what is typed and selected in it. The keys and the traffic themselves are part of the run.
+
+pub(crate) mod actions;
+pub(crate) mod address;
+pub(crate) mod edit;
+pub(crate) mod view;
+
+use crate::app::context::Context;
+use crate::app::effects::{Effect, Effects, Kept};
+use crate::app::run::Run;
+use crate::internal::key_census::KeyState;
+use crate::internal::key_set::{KeySet, KeySetError};
+use crate::internal::key_workload::Traffic;
+use crate::protocol::internal::keys::TrafficMode;
+use crate::words::Slot;
+
+/// The field's first text.
+pub(crate) const DEFAULT_PATTERN: &str = "user:1..300";
+/// The key under which the field's text survives a reload.
+const STORAGE_KEY: &str = "add-keys";
+/// A longer text is not stored. In bytes.
+const MAX_STORED: usize = 100_000;
+
+#[derive(Debug)]
+pub(crate) struct KeysPanel {
+    /// The field "Add keys".
+    text: String,
+    parsed: Result<KeySet, KeySetError>,
+    /// Empty once the keys were added.
+    preview: Vec<(Slot, u32)>,
+    /// The field "Find a key"; None until it is used.
+    find: Option<String>,
+    selected: Option<Vec<u8>>,
+    /// The selected key's new value, until it is saved.
+    pub(crate) value: Option<String>,
+    /// The slots whose keys are listed.
+    sector: Option<(Slot, Slot)>,
+    /// The switch while there is no traffic.
+    reads_from_replicas: bool,
+    /// What the page's address asks for, until the run has opened.
+    pub(crate) requested: Option<address::KeysRequest>,
+}
+
+impl Default for KeysPanel {
+    fn default() -> KeysPanel {
+        KeysPanel::with_text(DEFAULT_PATTERN)
+    }
+}
+
+impl KeysPanel {
+    fn with_text(text: &str) -> KeysPanel {
+        KeysPanel {
+            text: text.to_owned(),
+            parsed: KeySet::parse(text),
+            preview: Vec::new(),
+            find: None,
+            selected: None,
+            value: None,
+            sector: None,
+            reads_from_replicas: false,
+            requested: None,
+        }
+    }
+
+    pub(crate) fn restore(kept: &Kept) -> KeysPanel {
+        KeysPanel::with_text(kept.noted.get(STORAGE_KEY).map_or(DEFAULT_PATTERN, String::as_str))
+    }
+
+    /// The key that was found or pressed. It need not exist.
+    pub(crate) fn selected(&self) -> Option<&[u8]> {
+        self.selected.as_deref()
+    }
+
+    /// How many of the typed keys each slot would get, in the order of the slots.
+    pub(crate) fn preview(&self) -> &[(Slot, u32)] {
+        &self.preview
+    }
+
+    pub(crate) fn set_text(&mut self, text: String, effects: &mut Effects) {
+        self.parsed = KeySet::parse(&text);
+        self.preview = self.parsed.as_ref().map(keys_per_slot).unwrap_or_default();
+        let value = (text.len() <= MAX_STORED).then(|| text.clone());
+        effects.push(Effect::Note { key: STORAGE_KEY.into(), value });
+        self.text = text;
+    }
+
+    pub(crate) fn add(&mut self, cx: &mut Context<'_>) {
+        if self.parsed.clone().is_ok_and(|keys| actions::add_keys(cx, keys)) {
+            self.preview.clear();
+        }
+    }
+
+    pub(crate) fn show_find(&mut self) {
+        self.find.get_or_insert_default();
+    }
+
+    pub(crate) fn find(&mut self, text: String) {
+        (self.selected, self.value, self.sector) = (edit::parse_name(&text), None, None);
+        self.find = Some(text);
+    }
+
+    pub(crate) fn select(&mut self, key: &[u8]) {
+        self.find(edit::display_name(key));
+    }
+
+    pub(crate) fn list(&mut self, first: u16, last: u16) {
+        self.find(String::new());
+        self.sector = Slot::new(first).zip(Slot::new(last)).filter(|_| first <= last);
+    }
+
+    pub(crate) fn set_traffic(&mut self, mode: TrafficMode, cx: &mut Context<'_>) {
+        let Some(run) = cx.run.as_ref() else { return };
+        self.reads_from_replicas = self.reads_from_replicas(run);
+        let traffic = self.traffic(run, mode);
+        if let Some(key) = traffic.as_ref().and_then(|it| it.hot_key.as_ref()) {
+            self.select(key);
+        }
+        actions::set_traffic(cx, traffic);
+    }
+
+    pub(crate) fn set_replica_reads(&mut self, is_on: bool, cx: &mut Context<'_>) {
+        self.reads_from_replicas = is_on;
+        if let Some(traffic) = cx.run.as_ref().and_then(actions::traffic).cloned() {
+            actions::set_traffic(cx, Some(Traffic { reads_from_replicas: is_on, ..traffic }));
+        }
+    }
+
+    fn reads_from_replicas(&self, run: &Run) -> bool {
+        actions::traffic(run).map_or(self.reads_from_replicas, |it| it.reads_from_replicas)
+    }
+
+    /// The settings that a mode stands for now. None for Off, and for Hot in a cluster without keys.
+    fn traffic(&self, run: &Run, mode: TrafficMode) -> Option<Traffic> {
+        let hot_key = match mode {
+            TrafficMode::Off => return None,
+            TrafficMode::Even => None,
+            TrafficMode::Hot => Some(self.hot_key(run)?),
+        };
+        Some(Traffic { hot_key, reads_from_replicas: self.reads_from_replicas(run) })
+    }
+
+    /// The first that exists of: the selected key, the present hot key, the field's first key, any key.
+    fn hot_key(&self, run: &Run) -> Option<Vec<u8>> {
+        let present = actions::traffic(run).and_then(|it| it.hot_key.clone());
+        let typed = self.parsed.as_ref().ok().and_then(|keys| keys.iter().next());
+        let exists =
+            |key: &Vec<u8>| run.find_key(key).is_some_and(|it| it.status.state != KeyState::Lost);
+        [self.selected.clone(), present, typed].into_iter().flatten().find(exists).or_else(|| {
+            let (slot, counts) = run.key_census().slots().find(|(_, it)| 0 < it.existing())?;
+            let keys = run.list_keys(slot, slot, counts.lost as usize + 1);
+            keys.into_iter().find(|it| it.state != KeyState::Lost).map(|it| it.name.to_vec())
+        })
+    }
+}
+
+fn keys_per_slot(keys: &KeySet) -> Vec<(Slot, u32)> {
+    let mut counts = vec![0; Slot::COUNT.into()];
+    keys.iter().for_each(|key| counts[Slot::of(&key).index()] += 1);
+    Slot::all().zip(counts).filter(|(_, count)| 0 < *count).collect()
+}

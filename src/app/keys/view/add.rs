@@ -1,0 +1,110 @@
+//! The section "Add keys": the preview of its text, and the result of the last writes.
+
+use super::{button, counted};
+use crate::app::hashing::view::Owners;
+use crate::app::keys::{KeysPanel, actions};
+use crate::app::numbers::grouped;
+use crate::app::run::Run;
+use crate::internal::key_set::KeySet;
+use crate::internal::key_workload::{AddProgress, AddState};
+use crate::protocol::internal::button::Button;
+use crate::protocol::internal::keys::{AddKeysView, KeysMessage};
+use crate::say::{Lang, text, word};
+use crate::words::Slot;
+
+const SAMPLES: [(&str, &str); 3] = [
+    ("add-keys-sessions", "session:1..100"),
+    ("add-keys-carts", "cart:{1..50} order:{1..50}"),
+    ("add-keys-tenant", "{shop}:1..40"),
+];
+/// The preview names no more masters than this.
+const MAX_NAMED_MASTERS: usize = 5;
+/// Fewer keys are written before anyone could cancel, and a double click would.
+const MIN_CANCELLABLE: u32 = 2_000;
+
+pub(super) fn draw(lang: Lang, panel: &KeysPanel, run: &Run, owners: &Owners) -> AddKeysView {
+    let progress = actions::progress(run);
+    let running =
+        progress.filter(|it| it.state == AddState::Running && MIN_CANCELLABLE <= it.total);
+    let is_blank = panel.text.trim().is_empty();
+    let error = panel.parsed.as_ref().err().filter(|_| !is_blank);
+    let result = running.or(progress.filter(|_| panel.preview.is_empty() && error.is_none()));
+    let sample = |&(id, pattern): &(&str, &str)| {
+        let commands = KeySet::parse(pattern).map(|keys| actions::add_commands(run, &keys));
+        button(
+            word(lang, id),
+            KeysMessage::AddPattern(pattern.into()),
+            commands.unwrap_or_default(),
+        )
+    };
+    AddKeysView {
+        text: panel.text.clone(),
+        button: match (&panel.parsed, running) {
+            (_, Some(_)) => button(word(lang, "add-keys-cancel"), KeysMessage::Cancel, None),
+            (Ok(keys), None) => {
+                let label = counted(lang, "add-keys-count", keys.count());
+                button(label, KeysMessage::Add, actions::add_commands(run, keys))
+            }
+            (Err(error), None) => Button {
+                label: word(lang, "add-keys-button"),
+                reason: actions::error_text(lang, error),
+                ..Button::default()
+            },
+        },
+        samples: SAMPLES.iter().map(sample).collect(),
+        progress: running.map(|it| (it.done(), it.total)),
+        note: match (result, &panel.parsed) {
+            (Some(progress), _) => result_text(lang, progress),
+            (None, Ok(keys)) if !panel.preview.is_empty() => {
+                preview_text(lang, keys, &panel.preview, owners)
+            }
+            (None, _) => String::new(),
+        },
+        error: error.map(|error| actions::error_text(lang, error)),
+        failures: result.map(|it| actions::failure_texts(lang, it)).unwrap_or_default(),
+    }
+}
+
+fn result_text(lang: Lang, progress: &AddProgress) -> String {
+    let first = match progress.state {
+        AddState::Running => return counted(lang, "add-keys-running", progress.total),
+        AddState::Finished => counted(lang, "add-keys-written", progress.written),
+        AddState::Cancelled => counted(lang, "add-keys-cancelled", progress.written),
+    };
+    with_counts(lang, first, &[("add-keys-existing", progress.existing)])
+}
+
+fn preview_text(lang: Lang, keys: &KeySet, slots: &[(Slot, u32)], owners: &Owners) -> String {
+    let mut shares: Vec<(Option<usize>, u32)> = Vec::new();
+    for &(slot, count) in slots {
+        let master = owners.find(slot).map(|(_, master)| master);
+        match shares.iter_mut().rfind(|(own, _)| *own == master) {
+            Some((_, sum)) => *sum += count,
+            None => shares.push((master, count)),
+        }
+    }
+    let name = |master: Option<usize>| ("master", owners.tag(lang, master).name.into());
+    let share = |&(master, count): &(Option<usize>, u32)| {
+        text(lang, "add-keys-share", &[name(master), ("number", grouped(count as usize).into())])
+    };
+    let first = if let [(slot, _)] = slots {
+        text(lang, "add-keys-one-slot", &[("slot", slot.to_string().into()), name(shares[0].0)])
+    } else if shares.len() <= MAX_NAMED_MASTERS {
+        let shares = shares.iter().map(share).collect::<Vec<_>>().join(", ");
+        text(lang, "add-keys-shares", &[("shares", shares.into())])
+    } else {
+        counted(lang, "add-keys-slots", slots.len() as u32)
+    };
+    let skipped = keys.skipped_lines() as u32;
+    with_counts(
+        lang,
+        first,
+        &[("add-keys-duplicates", keys.duplicates()), ("add-keys-skipped", skipped)],
+    )
+}
+
+/// Appends a sentence for each count that is not zero.
+fn with_counts(lang: Lang, first: String, counts: &[(&str, u32)]) -> String {
+    let counts = counts.iter().filter(|(_, count)| 0 < *count);
+    counts.fold(first, |all, &(id, count)| format!("{all} {}", counted(lang, id, count)))
+}

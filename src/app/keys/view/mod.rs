@@ -1,0 +1,52 @@
+//! View data for the panel Keys.
+
+mod add;
+mod find;
+pub(crate) mod marks;
+mod traffic;
+
+use super::actions;
+use crate::app::Session;
+use crate::app::hashing::view::Owners;
+use crate::app::numbers::grouped;
+use crate::app::playground::view::shows_tab;
+use crate::app::run::view::server_state::Members;
+use crate::protocol::internal::Message;
+use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::button::Button;
+use crate::protocol::internal::keys::{KeysMessage, KeysPanelView};
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Topic;
+use crate::say::{Lang, text, word};
+
+pub(crate) fn draw(session: &Session, members: &Members) -> Option<KeysPanelView> {
+    let run = session.run.as_ref().filter(|_| shows_tab(session, ControlTab::Keys))?;
+    let (lang, panel) = (session.page.lang, &session.keys_panel);
+    let needs_owners = panel.selected.is_some() || !panel.preview.is_empty();
+    let owners = if needs_owners { Owners::of(session, members) } else { Owners::default() };
+    let has_keys = 0 < run.key_census().total().total();
+    Some(KeysPanelView {
+        add: add::draw(lang, panel, run, &owners),
+        find: (has_keys || panel.find.is_some()).then(|| find::draw(lang, panel, run, &owners)),
+        traffic: (has_keys || actions::traffic(run).is_some())
+            .then(|| traffic::draw(lang, panel, run)),
+        hashing: Button::new(word(lang, "keys-hashing-steps"), Msg::Topic(Topic::Hash)),
+    })
+}
+
+fn button(
+    label: String,
+    message: KeysMessage,
+    commands: impl IntoIterator<Item = String>,
+) -> Button {
+    Button {
+        commands: commands.into_iter().collect(),
+        ..Button::new(label, Message::Keys(message))
+    }
+}
+
+/// A message with `$count` for its plural form and `$number` to print.
+fn counted(lang: Lang, id: &str, count: u32) -> String {
+    let count = count as usize;
+    text(lang, id, &[("count", count.into()), ("number", grouped(count).into())])
+}

@@ -1,0 +1,101 @@
+//! The messages of the panel Keys, and the keys and traffic that an address asks for.
+
+use crate::app::effects::Effect;
+use crate::app::keys::address::KeysRequest;
+use crate::app::keys::{DEFAULT_PATTERN, actions, edit};
+use crate::app::{Notice, Session};
+use crate::internal::key_set::KeySet;
+use crate::internal::key_workload::AddState;
+use crate::protocol::internal::Message;
+use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::keys::{KeysMessage, TrafficMode};
+use crate::words::Millis;
+
+pub(super) fn update(session: &mut Session, msg: KeysMessage) {
+    if matches!(msg, KeysMessage::FocusFind | KeysMessage::Select(_) | KeysMessage::Sector(..)) {
+        session.navigation.show_tab(ControlTab::Keys);
+    }
+    let (panel, mut cx) = session.keys_panel();
+    match msg {
+        KeysMessage::Type(text) => panel.set_text(text, cx.effects),
+        KeysMessage::Add => panel.add(&mut cx),
+        KeysMessage::AddPattern(text) => {
+            panel.set_text(text, cx.effects);
+            panel.add(&mut cx);
+        }
+        KeysMessage::Cancel => actions::cancel_adding(&mut cx),
+        KeysMessage::FocusFind => {
+            panel.show_find();
+            cx.effects.push(Effect::Select("find-key"));
+        }
+        KeysMessage::Find(text) => panel.find(text),
+        KeysMessage::Select(key) => {
+            panel.select(&key);
+            cx.effects.push(Effect::See("found-key"));
+        }
+        KeysMessage::Sector(first, last) => {
+            panel.list(first, last);
+            cx.effects.push(Effect::See("found-key"));
+        }
+        KeysMessage::TypeValue(value) => panel.value = Some(value),
+        KeysMessage::SaveValue => {
+            let (value, target) = (panel.value.take(), cx.run.as_ref().zip(panel.selected()));
+            if let Some(line) = target.and_then(|(run, key)| edit::set_command(run, key, &value?)) {
+                session.console().say(&line);
+            }
+        }
+        KeysMessage::Delete => {
+            let target = cx.run.as_ref().zip(panel.selected());
+            if let Some(line) = target.and_then(|(run, key)| edit::delete_command(run, key)) {
+                session.console().say(&line);
+            }
+        }
+        KeysMessage::AddSelected => match KeySet::of_names(panel.selected()) {
+            Ok(keys) => _ = actions::add_keys(&mut cx, keys),
+            Err(error) => {
+                *cx.notice = Some(Notice::Miscued(actions::error_text(cx.page.lang, &error)));
+            }
+        },
+        KeysMessage::Traffic(mode) => panel.set_traffic(mode, &mut cx),
+        KeysMessage::ReplicaReads(is_on) => panel.set_replica_reads(is_on, &mut cx),
+    }
+}
+
+/// Adds the keys and starts the traffic of the address, once the run has opened.
+pub(super) fn follow_address(session: &mut Session) {
+    let is_ready = session.opening.is_none() && session.class.at.is_none();
+    let (Some(KeysRequest { keys, traffic }), Some(run)) =
+        (session.keys_panel.requested.take_if(|_| is_ready), &session.run)
+    else {
+        return;
+    };
+    let is_empty = run.key_census().total().existing() == 0;
+    // An embed's script must not run before its keys are written.
+    let cue = session.cue.take();
+    let has_script = cue.as_ref().is_some_and(|it| !it.script.is_empty());
+    if let Some(keys) = keys.or_else(|| is_empty.then(|| DEFAULT_PATTERN.into())) {
+        session.dispatch(Message::Keys(KeysMessage::AddPattern(keys)));
+        // Traffic needs only a first key, as its hot one.
+        wait_for_keys(session, if has_script { u32::MAX } else { 1 });
+    }
+    if traffic != TrafficMode::Off {
+        session.dispatch(Message::Keys(KeysMessage::Traffic(traffic)));
+    }
+    session.past.hush();
+    session.cue = cue;
+}
+
+/// Advances the run until so many writes are answered, or all.
+fn wait_for_keys(session: &mut Session, count: u32) {
+    let Some(run) = &mut session.run else { return };
+    while actions::progress(run)
+        .is_some_and(|it| it.state == AddState::Running && it.done() < count)
+    {
+        let before = run.world().now();
+        run.seek(before + Millis(10));
+        if run.world().now() == before {
+            break;
+        }
+    }
+    session.transport().follow_cursor();
+}

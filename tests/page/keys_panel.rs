@@ -1,0 +1,175 @@
+//! The panel Keys, and the options `keys` and `traffic`. Slots and counts are those of Redis 7.0.15.
+
+use crate::browser::Browser;
+use crate::tab::{Tab, assert_has};
+use slotlab::protocol::article::Article;
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
+use slotlab::protocol::internal::keys::{KeyView, KeysMessage, KeysPanelView, TrafficMode};
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::page::{NarrationPace, Page};
+use slotlab::session::{Msg, Session};
+
+fn send(tab: &mut Tab, message: KeysMessage) {
+    tab.dispatch(Message::Keys(message));
+}
+
+fn panel(tab: &mut Tab) -> KeysPanelView {
+    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
+    tab.page().keys_panel.expect("the tab is open")
+}
+
+fn find(tab: &mut Tab, name: &str) -> KeyView {
+    send(tab, KeysMessage::Find(name.into()));
+    panel(tab).find.and_then(|it| it.key).expect("a name was typed")
+}
+
+/// Presses the selected key's button.
+fn press(tab: &mut Tab, label: &str) {
+    let button = panel(tab).find.and_then(|it| it.key?.button).expect("a button");
+    assert_eq!(button.label, label);
+    tab.dispatch(button.message.expect("it is enabled"));
+    tab.skip(1_000);
+}
+
+fn dbsize(tab: &Tab, name: &str) -> usize {
+    tab.world().node(tab.node(name)).expect("it runs").keyspace().by_age().len()
+}
+
+fn dbsizes(tab: &Tab) -> [usize; 3] {
+    ["7001", "7002", "7003"].map(|name| dbsize(tab, name))
+}
+
+fn filled() -> Tab {
+    let mut tab = Tab::new();
+    send(&mut tab, KeysMessage::Add);
+    tab.skip(2_000);
+    tab
+}
+
+fn traffic_mode(tab: &mut Tab) -> String {
+    let modes = panel(tab).traffic.expect("there are keys").modes;
+    modes.into_iter().find(|it| it.is_on).expect("one is chosen").label
+}
+
+#[test]
+fn the_preview_says_where_the_keys_then_go_and_undo_removes_them() {
+    let mut tab = Tab::new();
+    send(&mut tab, KeysMessage::Type("user:1..300".into()));
+    assert_eq!(panel(&mut tab).add.note, "Preview: 95 to 7001, 101 to 7002, 104 to 7003.");
+    assert_eq!(dbsizes(&tab), [0; 3]);
+    send(&mut tab, KeysMessage::Add);
+    tab.skip(2_000);
+    assert_eq!(dbsizes(&tab), [95, 101, 104]);
+    assert_eq!(panel(&mut tab).add.note, "Added 300 keys.");
+    tab.send(Msg::Undo);
+    assert_eq!(dbsizes(&tab), [0; 3]);
+}
+
+#[test]
+fn a_bad_pattern_gets_an_error_at_the_field_and_writes_nothing() {
+    for pattern in ["user:300..1", "user:1..99999999999", "ok \"open"] {
+        let mut tab = Tab::new();
+        send(&mut tab, KeysMessage::AddPattern(pattern.into()));
+        tab.skip(1_000);
+        let add = panel(&mut tab).add;
+        assert!(add.error.is_some() && add.button.message.is_none(), "{pattern}");
+        assert_eq!((dbsizes(&tab), &*add.text), ([0; 3], pattern));
+    }
+}
+
+#[test]
+fn refused_writes_are_counted_and_explained() {
+    let mut tab = Tab::new();
+    tab.say("redis-cli -p 7001 config set min-replicas-to-write 5");
+    send(&mut tab, KeysMessage::Add);
+    tab.skip(2_000);
+    let add = panel(&mut tab).add;
+    assert_eq!(add.note, "Added 205 keys.");
+    assert_has(&add.failures.concat(), "95");
+    assert_has(&add.failures.concat(), "NOREPLICAS");
+}
+
+#[test]
+fn any_key_can_be_added_edited_and_deleted_and_no_text_becomes_a_command() {
+    let mut tab = filled();
+    let key = find(&mut tab, " user:46 ");
+    assert_eq!(
+        [key.checksum, key.slot.label, key.master.name],
+        ["CRC16 32396", "slot 16012", "7003"]
+    );
+    for name in ["a:1..3", "it's $(x); flushall", "사용자 1", "-h", r#""\xff\n""#] {
+        assert_eq!(find(&mut tab, name).note, "This key does not exist.");
+        press(&mut tab, "Add it");
+        assert_eq!(dbsizes(&tab).iter().sum::<usize>(), 301, "{name}");
+        let value = r#"'; redis-cli flushall "$HOME" \n # 값"#;
+        send(&mut tab, KeysMessage::TypeValue(value.into()));
+        press(&mut tab, "Save");
+        assert_eq!(find(&mut tab, name).value.as_deref(), Some(value), "{name}");
+        press(&mut tab, "Delete");
+        assert_eq!(dbsizes(&tab), [95, 101, 104], "{name}");
+    }
+}
+
+#[test]
+fn the_key_of_a_dead_master_is_unavailable_until_the_failover() {
+    let mut tab = filled();
+    tab.kill("7003");
+    let key = find(&mut tab, "user:46");
+    assert_has(&key.note, "Unavailable");
+    assert_eq!((key.value, key.button), (None, None));
+    tab.skip(20_000);
+    let key = find(&mut tab, "user:46");
+    assert!(key.value.is_some() && key.master.name != "7003", "{key:?}");
+}
+
+#[test]
+fn the_selected_key_becomes_hot_and_the_traffic_survives_a_reload() {
+    let mut tab = filled();
+    find(&mut tab, "user:46");
+    send(&mut tab, KeysMessage::ReplicaReads(true));
+    send(&mut tab, KeysMessage::Traffic(TrafficMode::Hot));
+    send(&mut tab, KeysMessage::Type("draft:1..5".into()));
+    tab.skip(1_000);
+    let mut tab = tab.reopened();
+    let traffic = slotlab::internal::traffic::traffic(tab.world()).expect("it is on");
+    assert_eq!(
+        (traffic.hot_key.as_deref(), traffic.reads_from_replicas),
+        (Some(&b"user:46"[..]), true)
+    );
+    assert_eq!(traffic_mode(&mut tab), "One hot key");
+    assert_eq!(panel(&mut tab).add.text, "draft:1..5");
+}
+
+#[test]
+fn an_address_starts_a_lab_with_keys_and_traffic() {
+    for (query, sizes, mode) in [
+        ("keys={shop}:1..40", [40, 0, 0], "Off"),
+        ("keys=user:1..300&traffic=hot", [95, 101, 104], "One hot key"),
+        ("traffic=even", [95, 101, 104], "Even"),
+    ] {
+        let mut tab = Tab::at(query);
+        tab.skip(2_000);
+        assert_eq!((dbsizes(&tab), &*traffic_mode(&mut tab)), (sizes, mode), "{query}");
+    }
+    for (query, has_error) in
+        [("keys=a:9..1", true), ("traffic=much", true), ("topic=hash&keys=a b", false)]
+    {
+        let mut tab = Tab::at(query);
+        assert_eq!(tab.view().notice.is_some(), has_error, "{query}");
+        tab.skip(2_000);
+        assert_eq!(dbsizes(&tab), [0; 3], "{query}");
+    }
+}
+
+#[test]
+fn an_embed_writes_its_keys_before_its_script() {
+    let pairs = [("embed", ""), ("keys", "user:1..300"), ("script", "del user:46")];
+    let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).to_vec();
+    let kept =
+        slotlab::protocol::effect::Kept { article: Article::read(&pairs), ..Default::default() };
+    let mut tab = Tab { browser: Browser::new(), session: Session::start(&kept, Page::default()) };
+    tab.navigate(NavigationMsg::Start(pairs, NarrationPace::Quick));
+    tab.skip(2_000);
+    assert_eq!(dbsizes(&tab), [95, 101, 103]);
+}

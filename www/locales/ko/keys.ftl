@@ -1,0 +1,57 @@
+### The panel Keys.
+
+keys-hashing-steps = 해싱 과정
+add-keys-title = 키 추가
+add-keys-hint = 이름, 패턴 또는 붙여 넣은 목록
+add-keys-button = 추가
+add-keys-count = { $number }개 추가
+add-keys-cancel = 취소
+add-keys-samples = 예제
+add-keys-sessions = 세션
+add-keys-carts = 장바구니
+add-keys-tenant = 대형 고객사
+add-keys-one-slot = 미리 보기: 슬롯 { $slot }({ $master }).
+add-keys-shares = 미리 보기: { $shares }.
+add-keys-share = { $master }에 { $number }개
+add-keys-slots = 미리 보기: 슬롯 { $number }개에 나뉩니다.
+add-keys-duplicates = 중복된 이름 { $number }개는 제외합니다.
+add-keys-skipped = 키가 아닌 redis-cli 출력 { $number }줄은 제외합니다.
+add-keys-running = 키 { $number }개를 추가하는 중…
+add-keys-written = { $count ->
+    [0] 추가가 확인된 키가 없습니다.
+   *[other] 키 { $number }개를 추가했습니다.
+}
+add-keys-cancelled = 취소했습니다. 그때까지 키 { $number }개를 추가했습니다.
+add-keys-existing = 이미 있던 { $number }개는 값을 그대로 두었습니다.
+
+find-key-title = 키 찾기
+find-key-hint = 점을 눌러도 됩니다
+find-key-slot = 슬롯 { $slot }
+find-key-master = 마스터
+find-key-missing = 없는 키입니다.
+find-key-lost = 유실: 메모리에도 디스크에도 사본이 없습니다.
+find-key-unavailable = 지금은 읽을 수 없지만 { $nodes }에 사본이 남아 있습니다.
+find-key-holder = 이 키는 { $nodes } 노드가 처리합니다.
+find-key-type = 타입: { $type }. 이 값은 명령어로 수정하세요.
+find-key-add = 이 키 추가
+find-key-save = 저장
+find-key-sector = 슬롯 { $first }–{ $last }의 키 { $number }개
+find-key-sector-part = 슬롯 { $first }–{ $last }의 키 { $number }개 중 처음 { $listed }개
+
+traffic-title = 트래픽
+traffic-hint = 읽기 4번에 쓰기 1번
+traffic-mode-off = 끄기
+traffic-mode-even = 고르게
+traffic-mode-hot = 핫 키 하나
+traffic-needs-key = 먼저 키를 추가하세요.
+traffic-make-hot = { $key } 키를 핫 키로 지정
+traffic-replica-reads = 레플리카에서도 읽기
+traffic-note-window = 최근 요청 { $number }건의 비율입니다.
+traffic-note-failed = { $number }건은 실패했습니다.
+traffic-note-speed = 서버의 처리 속도가 아닌 요청 수만 셉니다.
+
+address-bad-keys = “keys” 옵션의 키를 추가하지 못했습니다. { $reason }
+address-bad-traffic = “traffic” 옵션은 off, even, hot 중 하나여야 합니다. 키와 트래픽을 추가하지 않았습니다.
+address-keys-in-lesson = 레슨은 자체 키를 쓰므로 “keys”와 “traffic” 옵션을 적용하지 않았습니다.
+key-find = 키 찾기
+
