@@ -58,7 +58,7 @@ traffic-note-window = { $count ->
    *[other] Shares of the last { $number } requests.
 }
 traffic-note-failed = { $number } failed.
-traffic-note-speed = Slotlab counts requests; it does not model how fast a server is.
+traffic-note-speed = Slotlab counts requests; it does not model how fast a server is. These writes change no value.
 
 address-bad-keys = The option “keys” added nothing. { $reason }
 address-bad-traffic = The option “traffic” must be off, even or hot. No keys or traffic were added.

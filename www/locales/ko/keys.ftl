@@ -48,7 +48,7 @@ traffic-make-hot = { $key } 키를 핫 키로 지정
 traffic-replica-reads = 레플리카에서도 읽기
 traffic-note-window = 최근 요청 { $number }건의 비율입니다.
 traffic-note-failed = { $number }건은 실패했습니다.
-traffic-note-speed = 서버의 처리 속도가 아닌 요청 수만 셉니다.
+traffic-note-speed = 서버의 처리 속도가 아닌 요청 수만 셉니다. 이 쓰기는 값을 바꾸지 않습니다.
 
 address-bad-keys = “keys” 옵션의 키를 추가하지 못했습니다. { $reason }
 address-bad-traffic = “traffic” 옵션은 off, even, hot 중 하나여야 합니다. 키와 트래픽을 추가하지 않았습니다.

@@ -89,7 +89,7 @@ sequence-in-flight = In transit: { $messages }
 ## Atomic slot migration. The states are the servers' own words.
 
 slots-atomic = migrating atomically from { $who } to { $peer }
-hint-other-version = That command needs { $version }. Choose the server version in the top bar.
+hint-other-version = That command needs { $version }. Choose the server version under More.
 atomic-copies = { $target } is copying { $slots } from { $source }, which still serves all the keys. States: { $export } on the source, { $import } on the target.
 atomic-paused = { $source } has paused all writes, to hand { $slots } over to { $target }. Reads go on.
 atomic-claimed = { $target } has claimed { $slots }. { $source } pauses writes until it hears of that.

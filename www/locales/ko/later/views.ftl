@@ -71,7 +71,7 @@ sequence-in-flight = 전송 중: { $messages }
 ## 원자적 슬롯 이동. 상태 이름은 서버가 쓰는 말 그대로입니다.
 
 slots-atomic = { $who }에서 { $peer } 쪽으로 원자적으로 옮기는 중
-hint-other-version = 이 명령은 { $version }에서 쓸 수 있습니다. 위쪽 막대에서 서버 버전을 바꾸세요.
+hint-other-version = 이 명령은 { $version }에서 쓸 수 있습니다. 더 보기에서 서버 버전을 바꾸세요.
 atomic-copies = { $target } 노드가 { $source }의 { JOSA($slots, "을", "를") } 복사하고 있습니다. 이 슬롯의 키는 아직 모두 { $source }에서 처리합니다. 상태: 보내는 쪽 { $export }, 받는 쪽 { $import }.
 atomic-paused = { $source } 노드가 { JOSA($slots, "을", "를") } { $target }에 넘기려고 모든 쓰기를 잠시 멈췄습니다. 읽기는 계속됩니다.
 atomic-claimed = { $target } 노드가 { JOSA($slots, "을", "를") } 넘겨받았습니다. { $source } 노드는 이 사실을 알 때까지 쓰기를 멈춥니다.
