@@ -111,7 +111,7 @@ pub(super) fn layout(props: &ScreenProps) -> Html {
         classes(&parts.outline),
         layout_classes(navigation),
         playground.map(|_| "playground"),
-        playground.filter(|it| !it.hidden.is_empty()).map(|_| "first-screen"),
+        playground.filter(|_| playground::is_first_screen(parts)).map(|_| "first-screen"),
         parts.diagram.is_some().then_some("has-diagram")
     );
     let shows_version = article.is_some() || navigation.topic == Topic::Build;

@@ -30,7 +30,7 @@ use crate::words::{Millis, Time};
 /// Lines that have room above the prompt, the typed one included.
 pub const ROOM: usize = 3;
 /// In lower or narrower windows, in pixels, no panel opens by itself.
-const ROOMY: (f64, f64) = (900.0, 825.0);
+const ROOMY: (f64, f64) = (900.0, 700.0);
 
 /// Whether a long answer opens the panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

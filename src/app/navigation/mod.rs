@@ -21,6 +21,8 @@ const MIN_SCENE: f64 = 820.0;
 const MIN_BESIDE: f64 = 840.0;
 /// In a narrower playground, a column for node details would shrink the ring.
 const MIN_NODE_COLUMN: f64 = 1600.0;
+/// The same for the files.
+const MIN_FILES_COLUMN: f64 = 1400.0;
 /// The height below which a window has flat bars.
 const LOW: f64 = 560.0;
 
@@ -154,13 +156,16 @@ pub(crate) fn panel_layout(page: &Page, panels: &[SideTab], has_bar: bool) -> Pa
     };
     let share_a_column = panels.contains(&SideTab::Node) && panels.contains(&SideTab::KeyList);
     let fits = |panels: f64| MIN_SCENE <= window - panels;
+    let shrinks_ring = |panel: &SideTab| match panel {
+        SideTab::Node => window < MIN_NODE_COLUMN,
+        SideTab::Files => window < MIN_FILES_COLUMN,
+        _ => false,
+    };
     match panels.len() {
         0 => PanelLayout::Columns,
         // A phone on its side has no height for a sheet.
         _ if window < MIN_BESIDE && (window < LOW || LOW <= page.window.1) => PanelLayout::Sheet,
-        _ if has_bar && window < MIN_NODE_COLUMN && panels.contains(&SideTab::Node) => {
-            PanelLayout::TextTab
-        }
+        _ if has_bar && panels.iter().any(shrinks_ring) => PanelLayout::TextTab,
         _ if !share_a_column && fits(panels.iter().map(width).sum()) => PanelLayout::Columns,
         2.. if fits((0.32 * window).clamp(344.0, 460.0)) => PanelLayout::Tabs,
         _ => PanelLayout::TextTab,

@@ -19,6 +19,7 @@ use slotlab_protocol::view::tool::ToolSign;
 use slotlab_ui_kit::internal::Parts;
 use slotlab_ui_panels::console::internal::{ConsoleOutput, ConsolePrompt};
 use slotlab_ui_panels::internal::{FailuresPanel, KeysPanel, NodesPanel};
+use slotlab_ui_stage::controls::RingControls;
 use slotlab_ui_stage::tools::StageTool;
 use slotlab_ui_story::lead::internal::{Banners, CourseCard, Narration};
 use slotlab_ui_story::loupe::LoupeView;
@@ -54,7 +55,9 @@ pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps
                 }
                 <NavigationBar {navigation} in_lesson={parts.class.is_some()} {lang} {on_msg} />
             </section>
-            { stage(parts, *acts, places, on_msg) }
+            <ContextProvider<RingControls> context={RingControls::new(true, !is_first_screen(parts))}>
+                { stage(parts, *acts, places, on_msg) }
+            </ContextProvider<RingControls>>
             <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} {lang} {on_msg} />
             if !has_panels_in_column { { side_panels(parts, on_msg) } }
             <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={without_loupe(&parts.moment)} {lang}
@@ -63,6 +66,11 @@ pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps
             <ConsolePrompt console={&parts.console} {lang} {on_msg} />
         </>
     }
+}
+
+/// Whether a new visitor has yet to do anything.
+pub(super) fn is_first_screen(parts: &Parts) -> bool {
+    parts.playground.iter().any(|it| !it.hidden.is_empty())
 }
 
 fn tab_panel(tab: ControlTab, parts: &Parts, on_msg: &Callback<Msg>) -> Html {
@@ -94,11 +102,14 @@ fn tab_panel(tab: ControlTab, parts: &Parts, on_msg: &Callback<Msg>) -> Html {
 fn headline(parts: &Parts) -> Html {
     let is_cluster = parts.navigation.topic == Topic::Failover;
     let is_covered = !parts.navigation.shows(SideTab::Text);
-    // Nodes and Failures have the chapter in the column, so the keys come first there.
-    let prefers_chapter =
-        is_covered || parts.bar.open == Some(ControlTab::Keys) || parts.data.headline.is_none();
     match (&*parts.telling, &parts.data.headline) {
-        (Some(chapter), _) if is_cluster && prefers_chapter => html! { <b>{ &chapter.title }</b> },
+        _ if parts.application.is_some() => {
+            html! { <b>{ word(parts.outline.lang, "more-client") }</b> }
+        }
+        // In Nodes the headline stays with the keys that move.
+        (Some(chapter), _) if is_cluster && parts.bar.open != Some(ControlTab::Nodes) => {
+            html! { <b>{ &chapter.title }</b> }
+        }
         // The second sentence has live counts, which would keep interrupting a screen reader.
         (_, Some(it)) if is_cluster => {
             html! { <><b>{ &it.lead }</b>{ " " }<span aria-live="off">{ &it.rest }</span></> }

@@ -78,7 +78,9 @@ fn caption(parts: &Parts, task: &TaskView, screen: &LessonScreenView) -> Html {
     html! {
         <>
             <p>if let Some(telling) = &*parts.telling {
-                <b>{ &telling.title }</b>{ " " }<span>{ telling.says.to_text() }</span>
+                <b>{ &telling.title }</b>
+                // While the learner watches, the text column has this paragraph.
+                if !matches!(task, TaskView::Watch { .. }) { { " " }<span>{ telling.says.to_text() }</span> }
                 if parts.transport.playing && matches!(task, TaskView::Work { .. }) {
                     { " " }<small>{ word(parts.outline.lang, "lesson-slow-motion") }</small>
                 }
