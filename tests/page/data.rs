@@ -238,6 +238,20 @@ fn without_a_majority_keys_and_the_last_arc_are_hollow_in_every_view() {
     assert_has(&hosts.targets[0].label, "had 95 keys");
 }
 
+#[test]
+fn a_key_that_only_a_replaced_master_has_is_not_called_safe() {
+    let mut tab = Tab::new();
+    tab.kill("7004");
+    add(&mut tab, "score");
+    tab.kill("7001");
+    assert_has(&headline(&tab), "Unavailable is not lost.");
+    tab.send(Msg::Act(slotlab::sim::Action::Start(tab.node("7004"))));
+    tab.skip(3_000);
+    tab.say("redis-cli -p 7004 cluster failover takeover");
+    tab.skip(10_000);
+    assert_has(&headline(&tab), "1 key is missing from its master.");
+}
+
 /// A cluster that saves nothing, with 300 keys.
 fn pasted(nodes: &str) -> Tab {
     let listing = slotlab::paste::read(&Layout::parse(nodes).listing());

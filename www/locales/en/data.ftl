@@ -78,6 +78,11 @@ data-headline-hot = One key keeps one shard busy.
     } { $share }% of requests.
 data-headline-unavailable = Unavailable is not lost.
     .rest = Every key still has a copy, in memory or on disk.
+data-headline-missing = { $number } { $count ->
+        [one] key is missing from its master.
+       *[other] keys are missing from their master.
+    }
+    .rest = A resync would erase the copy on another node.
 data-headline-lost = { $number } { $count ->
         [one] key is
        *[other] keys are

@@ -68,5 +68,7 @@ data-headline-hot = 요청의 { $share }%가 샤드 하나에 몰립니다.
     } 있습니다.
 data-headline-unavailable = 접근 불가는 유실이 아닙니다.
     .rest = 모든 키의 사본이 메모리나 디스크에 남아 있습니다.
+data-headline-missing = 키 { $number }개가 담당 마스터에 없습니다.
+    .rest = 다른 노드에 남은 사본도 재동기화하면 지워집니다.
 data-headline-lost = 키 { $number }개가 유실되었습니다.
     .rest = 메모리에도 디스크에도 사본이 없습니다.

@@ -22,11 +22,13 @@ pub(crate) fn rails(scene: &Scene<'_>) -> Vec<ReplicationRail> {
         if scene.layout.host[place] == scene.layout.host[master] {
             return None;
         }
-        let (a, b) =
-            (from.at.step_to(to.at, from.radius + 8.0), to.at.step_to(from.at, to.radius + 8.0));
-        if from.at.distance(to.at) < from.radius + to.radius + 20.0 {
+        let space = from.at.distance(to.at) - from.radius - to.radius;
+        if space < 12.0 {
             return None;
         }
+        let gap = if space < 28.0 { 3.0 } else { 8.0 };
+        let (a, b) =
+            (from.at.step_to(to.at, from.radius + gap), to.at.step_to(from.at, to.radius + gap));
         let cut = scene.cuts.stops_replication(scene.members, place, master);
         let id = match (cut, member.linked) {
             (true, _) => "rail-cut",

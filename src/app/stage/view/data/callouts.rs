@@ -8,11 +8,12 @@ use crate::app::numbers::grouped;
 use crate::app::requests::text::argument;
 use crate::app::stage::view::geometry::Point;
 use crate::app::stage::view::label_layout::{
-    Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords, around,
+    Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords,
 };
 use crate::app::view::text_width::{Typeface, fit, width};
 use crate::protocol::internal::data::{Column, DataRing, KeyMark, KeyScale};
 use crate::say::{text, word};
+use crate::words::order::Arrange;
 use crate::words::slot::hash_tag;
 
 const BADGE_HEIGHT: f64 = 24.0;
@@ -55,6 +56,12 @@ pub(super) fn draw(
     ring: &mut DataRing,
     layout: &mut LabelLayout,
 ) -> Vec<Label> {
+    if ring.scale == KeyScale::Named {
+        // Names may stand between so few dots.
+        let geometry = source.scene.layout.ring;
+        layout.avoid_ring(ring.center, ring.radii.1, geometry.radius + geometry.band / 2.0);
+        ring.dots.iter().for_each(|dot| layout.keep(square(dot.at, 5.0)));
+    }
     let mut callouts = Callouts { source, ring, layout, labels: Vec::new() };
     let marked = [source.hot_key, source.selected.filter(|it| Some(*it) != source.hot_key)];
     marked.into_iter().flatten().for_each(|key| callouts.marked_key(key));
@@ -70,12 +77,22 @@ pub(super) fn draw(
         KeyScale::Bars(full) => {
             let scale =
                 LabelLine::new(counted(source.lang, "data-scale", full), Typeface::Small, "sec");
-            let bottom = callouts.ring.center.polar(180.0, callouts.ring.radii.0);
-            callouts.place(bottom, 0.0, vec![scale], true);
+            let DataRing { center, radii: (inner, _), .. } = *callouts.ring;
+            let has_room = callouts.layout.is_free(&square(center.polar(180.0, inner - 18.0), 8.0));
+            callouts.place(
+                center.polar(if has_room { 180.0 } else { 0.0 }, inner),
+                0.0,
+                vec![scale],
+                true,
+            );
         }
     }
     callouts.spike();
     callouts.labels
+}
+
+fn square(center: Point, half: f64) -> Area {
+    Area { x: center.x, y: center.y, width: 0.0, height: 0.0 }.grown(half)
 }
 
 struct Callouts<'a> {
@@ -103,6 +120,7 @@ impl Callouts<'_> {
         let Some(column) = column else { return };
         let (target, is_spike) = (dot.unwrap_or(column.tip), column.is_spike);
         if !is_spike {
+            self.layout.keep(square(target, SELECTION));
             self.ring.foreground.push(pill(
                 "key-selection",
                 target,
@@ -133,20 +151,23 @@ impl Callouts<'_> {
         self.place(tip, BADGE_HEIGHT / 2.0 + 1.0, lines.collect(), false);
     }
 
+    /// A grid around the free point that is nearest to `target`, sorted by distance.
+    fn spots_near(&self, target: Point) -> Vec<LabelSpot> {
+        let center = self.ring.center;
+        let edge = center.step_to(target, (self.ring.radii.0 - 8.0).min(center.distance(target)));
+        let mut steps: Vec<(i32, i32)> =
+            (-9..=9).flat_map(|x| (-9..=9).map(move |y| (x, y))).collect();
+        steps.arrange_by(|(x, y)| x * x + y * y);
+        let points = steps
+            .into_iter()
+            .map(|(x, y)| at(edge.x + 12.0 * f64::from(x), edge.y + 7.0 * f64::from(y)));
+        let inside = points.filter(|it| it.distance(center) < self.ring.radii.1);
+        inside.map(|at| LabelSpot { at, anchor: Anchor::Middle, down: 0.5 }).collect()
+    }
+
     /// Places text near `target`, with a line that ends `gap` before it. Required text may cover keys.
     fn place(&mut self, target: Point, gap: f64, lines: Vec<LabelLine>, is_required: bool) {
-        let (center, inner) = (self.ring.center, self.ring.radii.0);
-        let edge = center.step_to(target, inner.min(center.distance(target)));
-        let near = [gap, 20.0, 36.0]
-            .into_iter()
-            .flat_map(|step| around(edge.step_to(center, step), 0.0, edge));
-        let side = (target.y - center.y).signum();
-        let middle = [0.7, 0.6, 0.5, 0.4, -0.5, -0.65].map(|share| LabelSpot {
-            at: at(center.x, center.y + side * share * inner),
-            anchor: Anchor::Middle,
-            down: 0.5,
-        });
-        let spots: Vec<LabelSpot> = near.chain(middle).collect();
+        let spots = self.spots_near(target);
         let variants: Vec<_> =
             std::iter::successors(Some(LabelWords::new(lines)), LabelWords::shorter).collect();
         let covering = variants.last().filter(|_| is_required).cloned();

@@ -3,6 +3,7 @@
 use super::source::Source;
 use super::wording::counted;
 use crate::app::Session;
+use crate::app::diagrams::view::canvas::rounded;
 use crate::app::lessons::view::first_steps;
 use crate::app::stage::view::geometry::Point;
 use crate::app::stage::view::label_layout::{Area, LabelLayout};
@@ -26,20 +27,8 @@ pub(super) fn draw(
     layout: &mut LabelLayout,
 ) {
     let (center, keys) = (ring.center, source.census.total());
-    let centered = |shift: f64, width: f64, height: f64| Area {
-        x: center.x - width / 2.0,
-        y: center.y + shift - height / 2.0,
-        width,
-        height,
-    };
     if keys.total() == 0 && offers_keys(session, source) {
-        let label = counted(source.lang, "data-add", FIRST_KEYS);
-        let area = centered(22.0, width(&label, Typeface::Title) + 24.0, BUTTON_HEIGHT);
-        if layout.is_free(&area) {
-            layout.keep(area);
-            ring.add_button =
-                Some(AddButton { label, pattern: format!("user:1..{FIRST_KEYS}"), area });
-        }
+        ring.add_button = add_button(source.lang, center, layout);
     }
     let [(title, title_tone), (detail, detail_tone)] = lines(source.lang, keys);
     let fitting = |&(large, small): &(f64, f64)| {
@@ -49,8 +38,8 @@ pub(super) fn draw(
                 .max(width(&detail, Typeface::Small) * small)
             / 12.0;
         let high = (large + small) * LINE_HEIGHT;
-        let areas =
-            [0.0, -high / 2.0 - 10.0, high / 2.0 + 18.0].map(|shift| centered(shift, wide, high));
+        let areas = [0.0, -high / 2.0 - 10.0, high / 2.0 + 18.0]
+            .map(|shift| centered(center, shift, wide, high));
         let fits = |area: &Area| {
             layout.is_free(area) && (small == 0.0 || area.reach(center) < ring.radii.0 + 6.0)
         };
@@ -62,6 +51,10 @@ pub(super) fn draw(
         return;
     };
     layout.keep(area);
+    if source.scene.cuts.line().is_some() {
+        let corner = Point { x: area.x, y: area.y };
+        ring.foreground.push(rounded("total-backdrop", corner, (area.width, area.height), 16.0));
+    }
     let line = |top: f64, size: f64, class: String, text: String| {
         Shape::Text(
             format!("{class} t{size} mid halo"),
@@ -73,6 +66,20 @@ pub(super) fn draw(
     if 0.0 < small {
         ring.foreground.push(line(area.y + large * LINE_HEIGHT, small, detail_tone.into(), detail));
     }
+}
+
+fn centered(center: Point, shift: f64, width: f64, height: f64) -> Area {
+    Area { x: center.x - width / 2.0, y: center.y + shift - height / 2.0, width, height }
+}
+
+fn add_button(lang: Lang, center: Point, layout: &mut LabelLayout) -> Option<AddButton> {
+    let label = counted(lang, "data-add", FIRST_KEYS);
+    let area =
+        centered(center, BUTTON_HEIGHT / 2.0, width(&label, Typeface::Title) + 24.0, BUTTON_HEIGHT);
+    layout.is_free(&area).then(|| {
+        layout.keep(area);
+        AddButton { label, pattern: format!("user:1..{FIRST_KEYS}"), area }
+    })
 }
 
 /// The tour has its own button, and an article's author decides what the reader may do.

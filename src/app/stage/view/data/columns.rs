@@ -1,6 +1,7 @@
 //! Divides the slots into stacks or bars, finds the crowded slots, and counts the keys of each.
 
 use super::source::{Source, slot};
+use crate::app::run::view::crowded_slots;
 use crate::app::stage::view::node_angles::angle_of;
 use crate::protocol::internal::data::KeyMark;
 use crate::words::Slot;
@@ -8,8 +9,6 @@ use crate::words::order::Arrange;
 
 /// More keys than this, without those of crowded slots, are bars.
 const MAX_DOTS: u32 = 600;
-/// A crowded slot has at least so many keys, and this percentage of all.
-const CROWDED: (u32, u32) = (20, 5);
 /// With more ranges, columns are not split at their boundaries: they would be thinner than a line.
 const MAX_RANGES: usize = 256;
 
@@ -85,13 +84,9 @@ impl Columns {
 }
 
 fn crowded(source: &Source<'_>, total: u32) -> Vec<Bin> {
-    const BLOCK: u16 = 64;
-    let least = CROWDED.0.max((total * CROWDED.1).div_ceil(100));
-    let is_crowded = |bin: &Bin| least <= bin.total();
-    let blocks =
-        (0..Slot::COUNT).step_by(BLOCK.into()).map(|it| Bin::of(source, it, it + BLOCK - 1));
-    let slots = blocks.filter(is_crowded).flat_map(|block| block.first..=block.last);
-    slots.map(|slot| Bin::of(source, slot, slot)).filter(is_crowded).collect()
+    let bin = |first: Slot, last: Slot| Bin::of(source, first.number(), last.number());
+    let slots = crowded_slots::by_count(total, |first, last| bin(first, last).total());
+    slots.into_iter().map(|slot| bin(slot, slot)).collect()
 }
 
 /// The first slot of each column, and the number of slots. Stacks keep their angle when slots change owner. Bars

@@ -26,7 +26,10 @@ fn choose(source: &Source<'_>, ring: &DataRing) -> Sentence {
     match (keys.served, keys.unavailable, keys.lost) {
         (0, 0, 0) => ("data-headline-empty", Vec::new()),
         (_, _, 1..) => counted("data-headline-lost", keys.lost.into()),
-        (_, 1.., 0) => ("data-headline-unavailable", Vec::new()),
+        (_, 1.., 0) => match missing_from_owner(source) {
+            0 => ("data-headline-unavailable", Vec::new()),
+            count => counted("data-headline-missing", count.into()),
+        },
         (_, 0, 0) => moved()
             .filter(|_| source.moved.is_active())
             .or_else(|| hot_shard(source))
@@ -38,6 +41,12 @@ fn choose(source: &Source<'_>, ring: &DataRing) -> Sentence {
             .or_else(|| spread(source).filter(|_| ring.scale != KeyScale::Named))
             .unwrap_or(("data-headline-slots", Vec::new())),
     }
+}
+
+/// The unavailable keys of slots that are served, such as those written to a master that was then replaced.
+fn missing_from_owner(source: &Source<'_>) -> u32 {
+    let served = source.scene.service.spans.iter().filter(|span| span.answer.is_up());
+    served.map(|span| source.census.range(span.first, span.last).unavailable).sum()
 }
 
 fn hot_shard(source: &Source<'_>) -> Option<Sentence> {

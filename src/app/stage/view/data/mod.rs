@@ -57,10 +57,11 @@ pub(super) fn draw(
     ring.background.extend(shards::ticks(&source, &mut stage));
 
     let half = geometry.band / 2.0;
-    layout.avoid_ring(geometry.center, ring.radii.0, geometry.radius + half);
     callouts::number_spikes(&columns, &mut ring, &mut layout);
     center::draw(session, &source, &mut ring, &mut layout);
+    layout.avoid_ring(geometry.center, 0.0, geometry.radius + half);
     ring.foreground.extend(node_counts::draw(&source, &mut stage, &mut layout));
+    layout.avoid_ring(geometry.center, ring.radii.0, geometry.radius + half);
     stage.labels.extend(callouts::draw(&source, &mut ring, &mut layout));
     let (on_the_way, targets) = ring::on_the_way(scene, &mut layout);
     stage.on_the_way = on_the_way;

@@ -35,7 +35,7 @@ pub(super) fn draw(source: &Source<'_>, stage: &mut Stage, layout: &mut LabelLay
     };
     let mut nodes: Vec<_> =
         indexes.into_iter().map(|index| NodeLabel::new(source, index)).collect();
-    nodes.arrange_by(|node| node.state.is_none());
+    nodes.arrange_by(|node| (node.state.is_none(), !source.scene.layout.seats[node.index].on_ring));
     nodes.iter().filter_map(|node| node.place(stage, layout)).flatten().collect()
 }
 
@@ -107,7 +107,11 @@ impl<'a> NodeLabel<'a> {
     }
 
     fn detail(&self, text: String) -> LabelLine {
-        let face = if self.source.is_small() { Typeface::Small } else { Typeface::Bold };
+        let face = if self.source.is_small() || self.share.is_some() {
+            Typeface::Small
+        } else {
+            Typeface::Bold
+        };
         LabelLine::new(text, face, "sec light")
     }
 

@@ -11,6 +11,7 @@ use crate::protocol::internal::data::{
 };
 use crate::protocol::view::diagram::Shape;
 use crate::words::Slot;
+use crate::words::order::Arrange;
 
 const MAX_NAMED: u32 = 10;
 /// The share of the radius that the longest column may take.
@@ -40,6 +41,8 @@ pub(super) fn draw(source: &Source<'_>, columns: &Columns) -> DataRing {
         plot.bars(columns, round_up(most));
     }
     columns.spikes.iter().for_each(|spike| plot.spike(spike));
+    // An element that changes its place in the document would fade in again.
+    plot.ring.paths.arrange_by(|it| (it.hue, it.mark as u8));
     plot.ring
 }
 
@@ -92,9 +95,15 @@ impl Plot<'_> {
         let outlines = KeyMark::ALL.map(|mark| marks::outline(mark, radius));
         let mut keys = self.keys_between(&columns.spikes, total).into_iter().peekable();
         for bin in &columns.bins {
+            let mut stack: Vec<_> =
+                std::iter::from_fn(|| keys.next_if(|key| bin.contains(key.slot.number())))
+                    .collect();
+            // The hot key is the innermost, so that its callout crosses no other.
+            stack.arrange_by(|key| self.source.hot_key == Some(&key.name[..]));
+            let mut stack = stack.into_iter();
             for row in 0..bin.total() {
                 let at = self.point(bin, pitch * (f64::from(row) + 0.5));
-                let key = keys.next_if(|key| bin.contains(key.slot.number()));
+                let key = stack.next();
                 let (mark, hue) =
                     key.as_ref().map_or((KeyMark::Preview, self.hue(bin)), |key| self.style(key));
                 self.add_path(hue, mark, 1, format!("M{}{}", at.svg(), outlines[mark as usize]));
