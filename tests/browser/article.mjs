@@ -103,7 +103,7 @@ test('from 320x300 up nothing in a frame is covered or cut, whatever is left out
 test('a frame alone is enough where no script may run', async ({ open }) => {
   const page = await article(open, `<iframe src="${home}?embed&amp;lab=tutorial-6&amp;lang=ko" width="720" height="480"
     title="Redis Cluster"></iframe>`);
-  await page.frameLocator('iframe').getByRole('button', { name: /set score 42/ }).waitFor();
+  await page.frameLocator('iframe').getByRole('button', { name: '키 300개 추가' }).waitFor();
 });
 
 test('a script of the article types, kills and hears who took over', async ({ open }) => {

@@ -21,7 +21,7 @@ for (const [name, options] of Object.entries(devices)) {
     await screenshot(page, `calm-${name}`);
     const controls = await page.locator(CONTROLS).filter({ visible: true }).allTextContents();
     expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(25);
-    for (const part of ['.tour-button', '.tour-step', '#add-keys', '.key-chips', '.control-bar']) {
+    for (const part of ['.tour-button', '.tour-step', '#add-keys', '.course-offer', '.control-bar']) {
       await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
     }
     expect(await faults(page)).toEqual([]);

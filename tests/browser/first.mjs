@@ -24,7 +24,7 @@ async function waiting(open, options) {
 
 const looks = (page) => page.evaluate(() => [
   document.querySelector('.app').innerText.split('\n').filter((line) => line.length > 25),
-  ...[...document.querySelectorAll('.stage .node, .tour-button, .course-offer, .add-section textarea, .chip, .line input')].map((part) => {
+  ...[...document.querySelectorAll('.stage .node, .tour-button, .course-offer, .add-section textarea, .hashing-steps, .line input')].map((part) => {
     const { x, y, width } = part.getBoundingClientRect();
     return [x, y, width];
   }),

@@ -44,7 +44,10 @@ pub fn StoryCardView(StoryCardProps { card, lang, on_msg }: &StoryCardProps) -> 
                 <button class="ib" aria-label={word(*lang, "close")} title={word(*lang, "close")}
                     onclick={close}><IconView icon={Icon::Cross} /></button>
             </div>
-            <p>{ for card.began.iter().map(|piece| part(piece, on_msg)) }</p>
+            <p>
+                { for card.began.iter().map(|piece| part(piece, on_msg)) }{ " " }
+                <button class="link" onclick={again}>{ word(*lang, "card-again") }</button>
+            </p>
             if !card.reason.is_empty() { <p class="reason">{ &card.reason }</p> }
             if !card.returned.is_empty() { <p>{ for card.returned.iter().map(|piece| part(piece, on_msg)) }</p> }
             if is_stuck { <p class="stuck">{ &card.stuck }</p>{ help(card.help.as_ref(), on_msg) } }
@@ -56,7 +59,6 @@ pub fn StoryCardView(StoryCardProps { card, lang, on_msg }: &StoryCardProps) -> 
             if !is_stuck { { help(card.help.as_ref(), on_msg) } }
             <div class="row-of">
                 <button class="btn" onclick={copy}><IconView icon={Icon::Copy} />{ word(*lang, "card-copy") }</button>
-                <button class="btn" onclick={again}><IconView icon={Icon::Play} />{ word(*lang, "card-again") }</button>
             </div>
             if let Some(key) = &card.key {
                 <p class="still">{ word(*lang, "card-still-there") }{ " " }{ run(&format!("get {key}"), *lang, on_msg) }</p>

@@ -58,8 +58,9 @@ pub fn TourBar(TourBarProps { is_narrating, lang, on_msg }: &TourBarProps) -> Ht
 
 /// During a chapter, the caption speaks to screen readers.
 fn step(tour: &TourView, is_narrating: bool) -> Html {
+    let politeness = if is_narrating { "off" } else { "polite" };
     html! {
-        <div class="tour-step" aria-live={if is_narrating { "off" } else { "polite" }} aria-atomic="true">
+        <div class="tour-step" aria-live={politeness} aria-atomic="true">
             <h2>
                 if tour.is_done {
                     <IconView icon={Icon::Check} />
@@ -68,7 +69,8 @@ fn step(tour: &TourView, is_narrating: bool) -> Html {
                 }
                 { " " }{ &tour.title }
             </h2>
-            <p><RichText text={tour.status.clone()} />if !tour.detail.is_empty() { { " " }{ &tour.detail } }</p>
+            <p><RichText text={tour.status.clone()} /></p>
+            if !tour.detail.is_empty() { <p class="tour-detail">{ &tour.detail }</p> }
         </div>
     }
 }
