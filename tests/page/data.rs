@@ -170,7 +170,7 @@ fn moved_keys_are_diamonds_that_travel_to_their_new_owner() {
     let before = ring(&tab);
     let moving = before.dots.iter().filter(|it| Slot::of(&it.key).number() < 1000).count() as u64;
     tab.send(Msg::MoveSlots { first: 0, last: 999, to: tab.node("7002") });
-    tab.skip(20_000);
+    tab.play(20);
     let after = ring(&tab);
     let moved: Vec<_> = after
         .paths
@@ -191,6 +191,7 @@ fn a_hot_key_has_a_callout_and_each_node_its_share() {
     assert_all_counts_fit(&mut tab);
     tab.dispatch(Message::Keys(KeysMessage::Select("user:46".into())));
     assert_has(&texts(&tab), "user:46\nslot 16012");
+    assert_eq!(tab.view().stage.keys[0].slot, 16012);
     tab.dispatch(Message::Keys(KeysMessage::Traffic(TrafficMode::Hot)));
     tab.skip(10_000);
     let share = tab.page().data.nodes[2].share.expect("there is traffic");
@@ -240,9 +241,11 @@ fn without_a_majority_keys_and_the_last_arc_are_hollow_in_every_view() {
 
 #[test]
 fn a_key_that_only_a_replaced_master_has_is_not_called_safe() {
-    let mut tab = Tab::new();
+    let mut tab = with_keys("user:1..10");
+    tab.skip(10_000);
     tab.kill("7004");
     add(&mut tab, "score");
+    assert_has(&headline(&tab), "Every key is served. 7004 does not answer");
     tab.kill("7001");
     assert_has(&headline(&tab), "Unavailable is not lost.");
     tab.send(Msg::Act(slotlab::sim::Action::Start(tab.node("7004"))));

@@ -76,6 +76,8 @@ data-headline-hot = One key keeps one shard busy.
         [one] and its replica get
        *[other] and its replicas get
     } { $share }% of requests.
+data-headline-served = Every key is served.
+    .rest = { $node } does not answer, but other nodes have the keys.
 data-headline-unavailable = Unavailable is not lost.
     .rest = Every key still has a copy, in memory or on disk.
 data-headline-missing = { $number } { $count ->

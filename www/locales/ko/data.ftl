@@ -66,6 +66,8 @@ data-headline-hot = 요청의 { $share }%가 샤드 하나에 몰립니다.
         [0] { $node }에
        *[other] { JOSA($node, "과", "와") } 그 레플리카에
     } 있습니다.
+data-headline-served = 모든 키를 읽을 수 있습니다.
+    .rest = { JOSA($node, "은", "는") } 응답하지 않지만 다른 노드에 키가 있습니다.
 data-headline-unavailable = 접근 불가는 유실이 아닙니다.
     .rest = 모든 키의 사본이 메모리나 디스크에 남아 있습니다.
 data-headline-missing = 키 { $number }개가 담당 마스터에 없습니다.

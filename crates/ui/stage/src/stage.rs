@@ -116,6 +116,8 @@ fn Fixed(FixedProps { stage, on_point, on_grip, on_msg }: &FixedProps) -> Html {
                 </Explained>
             }) }
             <KeyLayer {covered} {on_msg} />
+            // Yew matches children from the end: a changing number of them would remount the keys.
+            <>
             { for stage.bounds.iter().map(|path| html! { <path class="bound" d={path.clone()} /> }) }
             { for stage.on_the_way.iter().enumerate().map(|(nth, way)| html! {
                 <Explained what={Pointed::Trip(nth)} says={way.says.clone()} {on_point} {covered}>
@@ -146,6 +148,7 @@ fn Fixed(FixedProps { stage, on_point, on_grip, on_msg }: &FixedProps) -> Html {
                     { client_view(&stage.client) }
                 </Explained>
             }
+            </>
         </>
     }
 }

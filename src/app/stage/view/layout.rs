@@ -43,7 +43,7 @@ fn fit_data(width: f64, height: f64, homes: &[Home], nodes: usize) -> Ring {
     let tight = |radius: f64| {
         let (plain, band) = (ring_of(radius, nodes), (radius * 0.088).clamp(8.0, 24.0));
         let master = plain.master.min((radius * 0.132).max(PORT));
-        let replica = master.min((master * 0.82).max(PORT));
+        let replica = plain.replica.min((master * 0.82).max(PORT));
         Ring { band, master, replica, out: band / 2.0 + replica + 3.0, ..plain }
     };
     let extent = |ring: &Ring| {

@@ -157,7 +157,7 @@ pub(crate) fn bounds(ring: &Ring, runs: &[OwnedSlots]) -> Vec<String> {
 }
 
 /// A line across the band, from so far inside its middle to so far outside.
-fn across(ring: &Ring, angle: f64, inner: f64, outer: f64) -> String {
+pub(super) fn across(ring: &Ring, angle: f64, inner: f64, outer: f64) -> String {
     let end = |by: f64| ring.center.polar(angle, ring.radius + by).svg();
     format!("M{}L{}", end(inner), end(outer))
 }

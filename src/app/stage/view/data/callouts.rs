@@ -10,6 +10,8 @@ use crate::app::stage::view::geometry::Point;
 use crate::app::stage::view::label_layout::{
     Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords,
 };
+use crate::app::stage::view::node_angles::angle_of;
+use crate::app::stage::view::ring::{KeyTick, across};
 use crate::app::view::text_width::{Typeface, fit, width};
 use crate::protocol::internal::data::{Column, DataRing, KeyMark, KeyScale};
 use crate::say::{text, word};
@@ -41,6 +43,22 @@ pub(super) fn number_spikes(columns: &Columns, ring: &mut DataRing, layout: &mut
             label(&format!("spike-count {state} b mid"), at(center.x, center.y + 4.5), number),
         ]);
     }
+}
+
+/// The selected key's exact slot on the band, from where it can be dragged to another master.
+pub(super) fn selected_tick(source: &Source<'_>) -> Option<KeyTick> {
+    let key = source.run.find_key(source.selected?)?.status;
+    let (name, slot, ring) =
+        (str::from_utf8(&key.name).ok()?, key.slot.number(), source.scene.layout.ring);
+    let (angle, half) = (angle_of(slot), ring.band / 2.0);
+    let args = [("key", argument(&key.name).into()), ("slot", u64::from(slot).into())];
+    Some(KeyTick {
+        name: name.into(),
+        slot,
+        path: across(&ring, angle, 2.0 - half, half),
+        says: text(source.lang, "key-says", &args),
+        tip_at: source.scene.tip_at(ring.center.polar(angle, ring.radius), half),
+    })
 }
 
 /// The spike with the most keys.

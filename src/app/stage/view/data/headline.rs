@@ -34,6 +34,7 @@ fn choose(source: &Source<'_>, ring: &DataRing) -> Sentence {
             .filter(|_| source.moved.is_active())
             .or_else(|| hot_shard(source))
             .or_else(|| busiest_node(source))
+            .or_else(|| despite_failure(source))
             .or_else(moved)
             .or_else(|| {
                 fullest_spike(ring).map(|it| counted("data-headline-spike", it.keys.served))
@@ -47,6 +48,13 @@ fn choose(source: &Source<'_>, ring: &DataRing) -> Sentence {
 fn missing_from_owner(source: &Source<'_>) -> u32 {
     let served = source.scene.service.spans.iter().filter(|span| span.answer.is_up());
     served.map(|span| source.census.range(span.first, span.last).unavailable).sum()
+}
+
+fn despite_failure(source: &Source<'_>) -> Option<Sentence> {
+    let members = source.scene.members.0.iter().zip(&source.nodes);
+    let mut down =
+        members.filter(|(member, node)| !member.answers() && Some(0) < node.keys.or(node.had));
+    down.next().map(|(_, node)| ("data-headline-served", vec![("node", node.name.as_str().into())]))
 }
 
 fn hot_shard(source: &Source<'_>) -> Option<Sentence> {

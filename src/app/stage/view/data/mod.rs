@@ -63,6 +63,7 @@ pub(super) fn draw(
     ring.foreground.extend(node_counts::draw(&source, &mut stage, &mut layout));
     layout.avoid_ring(geometry.center, ring.radii.0, geometry.radius + half);
     stage.labels.extend(callouts::draw(&source, &mut ring, &mut layout));
+    stage.keys.extend(callouts::selected_tick(&source));
     let (on_the_way, targets) = ring::on_the_way(scene, &mut layout);
     stage.on_the_way = on_the_way;
     stage.labels.extend(targets);
