@@ -303,3 +303,24 @@ fn nine_masters_get_a_table_that_sorts() {
         );
     }
 }
+
+#[test]
+fn a_half_moved_slot_is_finished_after_a_failover_of_either_end() {
+    for name in ["7001", "7003"] {
+        let mut tab = lab((1..=3).map(|n| format!("{{a}}{n}")));
+        let slot = Slot::of(b"a").number();
+        send(&mut tab, NodesMessage::SetKeyByKey(true));
+        tab.send(Msg::MoveSlots { first: slot, last: slot, to: tab.node("7001") });
+        send(&mut tab, NodesMessage::MoveNextKey);
+        tab.skip(1_000);
+        tab.kill(name);
+        tab.skip(20_000);
+        assert_has(&panel(&mut tab).choice.expect("it is open").text, "cannot be reached");
+        tab.send(Msg::Act(Action::Start(tab.node(name))));
+        tab.skip(10_000);
+        let before = panel(&mut tab);
+        send(&mut tab, NodesMessage::FinishMove);
+        assert_eq!(panel(&mut tab).choice, None, "{name}: {before:?}");
+        assert_whole(&tab, 3);
+    }
+}

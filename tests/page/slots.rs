@@ -119,11 +119,12 @@ fn a_key_is_carried_and_its_old_master_answers_ask_then_moved() {
     let mut session = lab();
     session.update(Msg::Say("set score 42".into()));
     pass(&mut session, 1);
-    let stage = view::of(&session).stage;
     let slot = Slot::of(b"score").number();
-    let grip = stage.grip_at(on_the_ring(&stage, slot)).expect("there is a key");
-    assert_eq!((grip.key.as_deref(), grip.slot), (Some("score"), slot));
-    session.update(grip.take(true));
+    session.update(Msg::Slots(SlotsMsg::Take {
+        at: slot,
+        key: Some("score".into()),
+        carried: true,
+    }));
     let third = server(&session, 2);
     session.update(Msg::Slots(SlotsMsg::Over(Some(third))));
     assert_eq!(view::of(&session).stage.hand.expect("in hand").says, "score → 7003");

@@ -12,6 +12,7 @@ use crate::app::application::setup;
 use crate::app::console::terminal::Foreground;
 use crate::app::controls::handler::{ControlsHandler, ControlsRequest};
 use crate::app::effects::Effect;
+use crate::app::failures::active;
 use crate::node::Node;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::InspectorTab;
@@ -74,9 +75,7 @@ impl ControlsHandler<'_> {
         } else {
             vec![Action::LosePower(host.servers)]
         };
-        for action in actions {
-            self.cx.act(action);
-        }
+        active::apply(&mut self.cx, actions);
     }
 
     /// It starts on the same side of a partition as the prompt, which is `front`.

@@ -1,6 +1,8 @@
 //! The Nodes control: adding and removing nodes, and moving slots and replicas.
 
+pub(crate) mod cluster;
 pub(crate) mod form;
+pub(crate) mod speed;
 pub(crate) mod view;
 
 use crate::app::run::Run;

@@ -1,6 +1,11 @@
 //! Playing a change of the layout at the speed Auto: evenly, without stopping for its chapters.
 
 use super::handler::PlaybackHandler;
+use crate::app::run::LOUD_GHOST_US;
+use crate::app::run::operations::sample::running_manager;
+
+/// How often operations are sampled, in virtual microseconds.
+const SLICE_US: u64 = 10_000;
 
 impl PlaybackHandler<'_> {
     /// A frame at this speed, in percent of real time.
@@ -10,7 +15,14 @@ impl PlaybackHandler<'_> {
         let Some(run) = &mut self.cx.run else { return };
         run.fade(playback.wall);
         let target = run.world().now().plus_micros(elapsed * speed_percent / 100);
-        run.advance_to_beat(target, playback.wall, playback.budget);
+        let limit = run.world().events_handled() + playback.budget;
+        while run.world().now() < target && run.world().events_handled() < limit {
+            run.advance(run.world().now().plus_micros(SLICE_US).min(target), playback.wall);
+        }
+        if running_manager(run.world()).is_some() {
+            // The trails of its thousands of commands would cover the keys.
+            run.fade(playback.wall + LOUD_GHOST_US);
+        }
         playback.done = run.timeline().actions_played().len();
         playback.director.follow(elapsed, run.beats());
         self.lens.follow(run.world().now());

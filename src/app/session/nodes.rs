@@ -6,15 +6,16 @@ use crate::app::controls::cluster_commands::{self, is_running, wait_until};
 use crate::app::controls::{drain, open_slots};
 use crate::app::effects::Effect;
 use crate::app::nodes::LayoutChange;
+use crate::app::nodes::cluster::{self, Blocker, is_reachable};
 use crate::app::nodes::form::MoveForm;
-use crate::app::nodes::view::cluster::{self, Blocker, is_reachable};
-use crate::app::nodes::view::drag;
+use crate::app::nodes::speed;
 use crate::app::run::host_access::address;
 use crate::app::run::operations::sample::{Transfer, open_transfers, running_manager};
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::nodes::{NodesMessage, Role};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::handful::SlotsMsg;
+use crate::protocol::msg::speed::Tempo;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, ClientId, World};
@@ -94,6 +95,13 @@ pub(super) fn follow(session: &mut Session) {
     }
 }
 
+/// The speed of a change of the layout, if that takes the place of the narration's.
+pub(super) fn speed_percent(session: &Session) -> Option<u64> {
+    let is_auto = session.playback.playing && session.playback.tempo == Tempo::Auto;
+    let run = session.run.as_ref().filter(|_| is_auto && session.class.at.is_none())?;
+    speed::percent(run, session.nodes_panel.is_changing(), session.moving.is_some())
+}
+
 /// After a frame: removes a node that has been drained, and notes the end of a change.
 pub(super) fn advance(session: &mut Session) {
     let (Some(run), Some(change)) = (&session.run, &mut session.nodes_panel.change) else { return };
@@ -109,14 +117,14 @@ pub(super) fn advance(session: &mut Session) {
     if let Some(node) = drained {
         let program = drain::advance(&mut session.context(), node);
         record(session, program, program.is_some());
-    } else if !cluster::blocker(session).is_some_and(Blocker::is_temporary) {
+    } else if !session.layout_blocker().is_some_and(Blocker::is_temporary) {
         session.nodes_panel.change.iter_mut().for_each(|change| change.is_over = true);
     }
 }
 
 #[inline(never)]
 pub(super) fn drain(session: &mut Session, node: ContainerIx) {
-    if session.class.at.is_none() && cluster::blocker(session).is_some() {
+    if session.class.at.is_none() && session.layout_blocker().is_some() {
         return show_panel(session);
     }
     let has_slots = session.run.as_ref().is_some_and(|run| drain::has_slots(run.world(), node));
@@ -132,7 +140,7 @@ pub(super) fn drain(session: &mut Session, node: ContainerIx) {
 pub(super) fn move_slots(session: &mut Session, first: u16, last: u16, to: ContainerIx) {
     let form = MoveForm::new(first.min(last), first.max(last), Some(to));
     show_panel(session);
-    if has_panel(session) && cluster::blocker(session).is_some() {
+    if has_panel(session) && session.layout_blocker().is_some() {
         session.nodes_panel.form = Some(form);
         return;
     }
@@ -170,7 +178,7 @@ fn record(session: &mut Session, program: Option<ClientId>, is_ok: bool) {
 /// Starts a program that changes the layout, unless something blocks that.
 fn change(session: &mut Session, start: impl FnOnce(&mut Context<'_>) -> Option<ClientId>) {
     show_panel(session);
-    if cluster::blocker(session).is_none() {
+    if session.layout_blocker().is_none() {
         let program = start(&mut session.context());
         record(session, program, program.is_some());
         session.playback.play();
@@ -220,8 +228,7 @@ fn interrupt_and_close(cx: &mut Context<'_>, job: Option<ClientId>) -> Option<()
 
 /// Does the next step for the open slots.
 fn step(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> Option<()>) {
-    let run =
-        session.run.as_ref().filter(|_| cluster::blocker(session) == Some(Blocker::OpenSlots));
+    let run = session.run.as_ref().filter(|_| session.layout_blocker() == Some(Blocker::OpenSlots));
     if let Some(transfer) = run.and_then(|run| open_transfers(run.world()).into_iter().next()) {
         let result = act(&mut session.context(), &transfer);
         record(session, None, result.is_some());
@@ -258,7 +265,8 @@ fn drop_replica(session: &mut Session, master: Option<ContainerIx>) {
     let (Some((replica, _)), Some(run)) = (session.nodes_panel.held.take(), &session.run) else {
         return;
     };
-    let targets = drag::targets(session, run, replica).unwrap_or_default();
+    let targets =
+        cluster::masters_for(run.world(), replica, session.layout_blocker()).unwrap_or_default();
     let master = master.filter(|it| targets.contains(it));
     if let Some(command) =
         master.and_then(|it| cluster_commands::replicate(run.world(), replica, it))

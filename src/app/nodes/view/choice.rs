@@ -1,10 +1,10 @@
 //! The buttons of a step that waits for the user: a master for a replica, or the next key of open slots.
 
-use super::cluster::{Blocker, is_reachable};
 use super::drag;
 use super::verbs::{Verbs, button};
 use crate::app::controls::cluster_commands::{self, cli, in_shell};
 use crate::app::controls::{drain, open_slots};
+use crate::app::nodes::cluster::{Blocker, is_reachable};
 use crate::app::numbers::grouped;
 use crate::app::run::Run;
 use crate::app::run::operations::sample::{Transfer, open_transfers, running_manager};

@@ -1,11 +1,11 @@
 //! Which replicas can be dragged, and to which masters.
 
-use super::cluster::{self, Blocker, is_reachable};
 use crate::app::Session;
+use crate::app::nodes::cluster;
 use crate::app::run::Run;
 use crate::app::run::view::server_state::Members;
 use crate::protocol::internal::nodes::{HeldReplicaView, NodeDragView};
-use crate::say::{text, word};
+use crate::say::text;
 use crate::shapes::spec::ContainerIx;
 
 pub(crate) fn draw(session: &Session, members: &Members) -> NodeDragView {
@@ -40,25 +40,12 @@ fn held(
     }
 }
 
-/// The masters that a replica can move to, or why there are none. It can move while other nodes are down.
-pub(crate) fn targets(
+/// The masters that a replica can move to, or why there are none.
+pub(super) fn targets(
     session: &Session,
     run: &Run,
     replica: ContainerIx,
 ) -> Result<Vec<ContainerIx>, String> {
-    let world = run.world();
-    if let Some(blocker) = cluster::blocker(session).filter(|it| it.is_temporary()) {
-        return Err(blocker.text(session));
-    }
-    let node = world.node(replica).filter(|_| is_reachable(world, replica));
-    let own = node.ok_or_else(|| Blocker::Unreachable(replica).text(session))?.cluster();
-    let is_other = |id| own.my_master().is_some_and(|it| it != id) && own.find(&id).is_some();
-    let targets: Vec<ContainerIx> = cluster::masters(world)
-        .filter(|ix| is_reachable(world, *ix) && world.node_id(*ix).is_some_and(is_other))
-        .collect();
-    if targets.is_empty() {
-        Err(word(session.page.lang, "nodes-no-other-master"))
-    } else {
-        Ok(targets)
-    }
+    cluster::masters_for(run.world(), replica, session.layout_blocker())
+        .map_err(|it| it.text(session))
 }

@@ -1,8 +1,8 @@
 //! The keys of each master: bars, or a sortable table for a large cluster.
 
-use super::cluster::is_balanced;
 use super::percent;
 use crate::app::Session;
+use crate::app::nodes::cluster::is_balanced;
 use crate::app::numbers::grouped;
 use crate::app::run::Run;
 use crate::app::run::operations::progress::MoveProgress;

@@ -1,14 +1,15 @@
 //! The Nodes panel.
 
+mod blocker;
 mod choice;
-pub(crate) mod cluster;
 pub(crate) mod drag;
 mod masters;
 mod migration;
 mod move_form;
-pub(crate) mod speed;
 pub(crate) mod verbs;
 
+use super::cluster::{self, Blocker};
+use crate::app::controls::drain::has_slots;
 use crate::app::run::Run;
 use crate::app::run::operations::progress::MoveProgress;
 use crate::app::run::view::server_state::Members;
@@ -20,7 +21,6 @@ use crate::protocol::internal::nodes::{MastersView, NodesMessage, NodesPanelView
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Topic;
 use crate::shapes::spec::ContainerIx;
-use cluster::Blocker;
 use verbs::{Verbs, button};
 
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<NodesPanelView> {
@@ -46,6 +46,8 @@ fn panel(session: &Session, members: &Members) -> NodesPanelView {
         masters: MastersView::default(),
     };
     let Some(run) = &session.run else { return view };
+    let has_empty_master = cluster::masters(run.world()).any(|ix| !has_slots(run.world(), ix));
+    view.rebalance.is_on = has_empty_master && view.rebalance.message.is_some();
     if matches!(verbs.blocker, Some(Blocker::Moving | Blocker::OpenSlots)) {
         let stop = Ok(Message::Nodes(NodesMessage::Stop));
         view.rebalance = button(verbs.word("nodes-stop"), stop, choice::stop_commands(run));

@@ -1,9 +1,9 @@
 //! The form "Move slots…".
 
 use super::choice::{finish_commands, set_slots};
-use super::cluster;
 use super::verbs::{Verbs, button};
 use crate::app::controls::slot_migration::reshard_command;
+use crate::app::nodes::cluster;
 use crate::app::nodes::form::{FormError, MoveForm};
 use crate::app::numbers::grouped;
 use crate::app::run::Run;

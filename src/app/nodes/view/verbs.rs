@@ -1,8 +1,9 @@
 //! The buttons that change the layout, for the Nodes panel and the node menu.
 
-use super::{cluster, drag};
+use super::drag;
 use crate::app::Session;
 use crate::app::controls::drain;
+use crate::app::nodes::cluster;
 use crate::app::run::Run;
 use crate::app::run::host_access::address;
 use crate::app::run::view::server_state::Members;
@@ -59,7 +60,7 @@ pub(super) struct Verbs<'a> {
 
 impl Verbs<'_> {
     pub(super) fn new(session: &Session) -> Verbs<'_> {
-        Verbs { session, blocker: cluster::blocker(session) }
+        Verbs { session, blocker: session.layout_blocker() }
     }
 
     pub(super) fn word(&self, id: &str) -> String {

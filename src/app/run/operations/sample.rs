@@ -199,7 +199,13 @@ pub(crate) fn open_transfers(world: &World) -> Vec<Transfer> {
     let mut transfers: Vec<Transfer> = Vec::new();
     for (ix, node) in world.nodes().filter(|(_, node)| !node.cluster().is_replica()) {
         let cluster = node.cluster();
-        let container = |peer| world.had_id(cluster.peer(peer).id());
+        let container = |peer| {
+            // After a failover, the other end is the master that has replaced it.
+            let master = cluster.peer(peer).master().map(|it| cluster.peer(it).id());
+            world.had_id(
+                master.filter(|id| *id != cluster.myself()).unwrap_or(cluster.peer(peer).id()),
+            )
+        };
         let outgoing =
             cluster.all_migrating().filter_map(|(slot, to)| Some((slot, ix, container(to)?)));
         let incoming =

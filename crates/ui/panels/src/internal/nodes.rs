@@ -32,7 +32,7 @@ pub fn NodesPanel(NodesPanelProps { view, lang, on_msg, children }: &NodesPanelP
             <div class="panel-row">
                 <ActionButton button={view.add_master.clone()} class="btn" icon={Icon::Plus} name={word(*lang, "nodes-add-master")} {on_msg} />
                 <ActionButton button={view.add_replica.clone()} class="btn" icon={Icon::Plus} name={word(*lang, "nodes-add-replica")} {on_msg} />
-                <ActionButton button={view.rebalance.clone()} class="btn" {on_msg} />
+                <ActionButton button={view.rebalance.clone()} class={classes!("btn", view.rebalance.is_on.then_some("pri"))} {on_msg} />
                 <ActionButton button={view.new_cluster.clone()} class="btn" {on_msg} />
             </div>
             <p class="panel-note" role="status">{ &view.note }</p>

@@ -33,8 +33,11 @@ enum Stand {
 
 /// The first server that was added and has no place yet.
 pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
-    let (run, lang) =
-        (session.run.as_ref().filter(|_| !session.nodes_panel.is_changing())?, session.page.lang);
+    // Once the Nodes panel is in use, its own buttons lead on.
+    let panel = &session.nodes_panel;
+    let has_panel = panel.is_changing()
+        || panel.change.is_some() && session.class.at.is_none() && session.article.is_none();
+    let (run, lang) = (session.run.as_ref().filter(|_| !has_panel)?, session.page.lang);
     let added =
         members.0.iter().filter(|member| run.is_added(member.ix) && !was_removed(run, member));
     let (member, stand) = added

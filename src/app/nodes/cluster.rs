@@ -1,6 +1,5 @@
 //! The cluster as `redis-cli --cluster` would find it: whether its layout can change now, and the commands for that.
 
-use crate::app::Session;
 use crate::app::controls::cluster_commands::manager;
 use crate::app::controls::drain::{has_slots, replicas};
 use crate::app::run::Run;
@@ -9,7 +8,6 @@ use crate::app::run::operations::sample::{open_transfers, running_manager};
 use crate::manager::balance::{SlotShare, weigh};
 use crate::node::cluster::Cluster;
 use crate::protocol::internal::nodes::Role;
-use crate::say::{text, word};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Place, World};
@@ -29,6 +27,8 @@ pub(crate) enum Blocker {
     OpenSlots,
     Joining(ContainerIx),
     Down,
+    /// Only for moving a replica.
+    NoOtherMaster,
 }
 
 impl Blocker {
@@ -36,32 +36,14 @@ impl Blocker {
     pub(crate) fn is_temporary(self) -> bool {
         matches!(self, Blocker::Moving | Blocker::Busy | Blocker::Joining(_))
     }
-
-    pub(super) fn text(self, session: &Session) -> String {
-        let (id, node) = match self {
-            Blocker::NoCluster => ("nodes-no-cluster", None),
-            Blocker::Moving => ("nodes-wait-moving", None),
-            Blocker::Busy => ("nodes-wait-busy", None),
-            Blocker::Unreachable(node) => ("nodes-unreachable", Some(node)),
-            Blocker::OpenSlots => ("nodes-wait-open", None),
-            Blocker::Joining(node) => ("nodes-wait-joining", Some(node)),
-            Blocker::Down => ("nodes-down", None),
-        };
-        let who = session.run.as_ref().zip(node).map(|(run, node)| run.name_of(node));
-        let reason = text(session.page.lang, id, &[("who", who.unwrap_or_default().into())]);
-        if self.is_temporary() && session.is_paused() {
-            return format!("{reason} {}", word(session.page.lang, "nodes-paused"));
-        }
-        reason
-    }
 }
 
-pub(crate) fn blocker(session: &Session) -> Option<Blocker> {
-    let Some(run) = &session.run else { return Some(Blocker::NoCluster) };
+/// `is_moving_range`: the commands that move a range of slots have not all been sent.
+pub(crate) fn blocker(run: &Run, is_moving_range: bool) -> Option<Blocker> {
     let world = run.world();
     let is_migrating = run.operations().is_migrating(world.now());
     let has_manager = running_manager(world).is_some();
-    if session.moving.is_some() || is_migrating && has_manager {
+    if is_moving_range || is_migrating && has_manager {
         return Some(Blocker::Moving);
     }
     if world.nodes().all(|(_, node)| node.cluster().assigned() == 0) {
@@ -173,4 +155,22 @@ pub(super) fn next_address(world: &World, role: Role) -> Option<String> {
         (None, Some((_, ip))) => format!("{ip}:{port}"),
         (None, None) => format!("127.0.0.1:{port}"),
     })
+}
+
+/// The masters that a replica can move to. It can move while other nodes are down.
+pub(crate) fn masters_for(
+    world: &World,
+    replica: ContainerIx,
+    blocker: Option<Blocker>,
+) -> Result<Vec<ContainerIx>, Blocker> {
+    if let Some(blocker) = blocker.filter(|it| it.is_temporary()) {
+        return Err(blocker);
+    }
+    let node = world.node(replica).filter(|_| is_reachable(world, replica));
+    let own = node.ok_or(Blocker::Unreachable(replica))?.cluster();
+    let is_other = |id| own.my_master().is_some_and(|it| it != id) && own.find(&id).is_some();
+    let targets: Vec<ContainerIx> = masters(world)
+        .filter(|ix| is_reachable(world, *ix) && world.node_id(*ix).is_some_and(is_other))
+        .collect();
+    if targets.is_empty() { Err(Blocker::NoOtherMaster) } else { Ok(targets) }
 }

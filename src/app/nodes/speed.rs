@@ -1,8 +1,7 @@
 //! How fast a change of the layout plays at the speed Auto.
 
-use crate::app::Session;
-use crate::app::run::operations::sample::{running_manager, slot_count};
-use crate::protocol::msg::speed::Tempo;
+use crate::app::run::Run;
+use crate::app::run::operations::sample::{open_transfers, running_manager, slot_count};
 use crate::story::StoryOutcome;
 
 /// How long a rebalance plays, in wall microseconds.
@@ -15,16 +14,21 @@ const WAITING: u64 = 400;
 const STEPWISE: u64 = 150;
 
 /// In percent of real time; None if the narration sets the speed.
-pub(crate) fn percent(session: &Session) -> Option<u64> {
-    let is_auto = session.playback.playing && session.playback.tempo == Tempo::Auto;
-    let run = session.run.as_ref().filter(|_| is_auto && session.class.at.is_none())?;
-    let (now, is_own) = (run.world().now(), session.nodes_panel.is_changing());
+/// `is_own`: a control has started the change.
+pub(crate) fn percent(run: &Run, is_own: bool, is_moving_range: bool) -> Option<u64> {
+    let now = run.world().now();
     if run.stories().told().any(|(_, story)| story.outcome == StoryOutcome::Open) {
         return None;
     }
     let progress = running_manager(run.world()).and_then(|_| run.move_progress());
     let Some(progress) = progress.filter(|it| it.is_active()) else {
-        return is_own.then_some(if session.moving.is_some() { STEPWISE } else { WAITING });
+        // Open slots wait for the user, so there is no next chapter to look ahead for.
+        let is_idle = run.stories().told().all(|(_, story)| story.settled().is_some());
+        let waits = is_idle
+            && running_manager(run.world()).is_none()
+            && !open_transfers(run.world()).is_empty();
+        let own = is_own.then_some(if is_moving_range { STEPWISE } else { WAITING });
+        return own.or(waits.then_some(100));
     };
     let moved = slot_count(&progress.moved);
     let total = progress.planned.as_deref().map_or(moved, slot_count);
