@@ -59,5 +59,6 @@ test('a phone shows every choice of a question', async ({ open }) => {
     const page = await open({ viewport: phone, path: `?course=${step}`, hasTouch: true });
     await expect(page.locator('.choices')).toBeInViewport({ ratio: 0.99 });
     await expect(page.locator('.class > .on')).toBeInViewport({ ratio: 0.99 });
+    await page.close();
   }
 });

@@ -3,7 +3,6 @@
 use crate::app::Session;
 use crate::app::effects::Kept;
 use crate::app::playground::Playground;
-use crate::app::playground::view::has_bar;
 use crate::protocol::internal::bar::{BarMessage, ControlTab};
 use crate::protocol::page::{Panels, StageKind, Topic};
 use crate::protocol::view::navigation::SideTab;
@@ -33,7 +32,7 @@ pub(super) fn update(session: &mut Session, BarMessage::Open(tab): BarMessage) {
 
 /// Runs after every message.
 pub(super) fn sync(session: &mut Session) {
-    if !has_bar(session) || session.opening.is_some() {
+    if session.article.is_some() || session.class.at.is_some() || session.opening.is_some() {
         return;
     }
     let is_shared = session.guest.as_ref().is_some_and(|guest| guest.greets);

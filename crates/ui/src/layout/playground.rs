@@ -32,6 +32,7 @@ pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     let has_panels_in_column = navigation.tabs.contains(&SideTab::Text);
     let open = parts.bar.open.filter(|_| navigation.shows(SideTab::Text));
+    let live = if open == Some(ControlTab::Failures) { "off" } else { "polite" };
     // It stops and restarts the application that the client settings have started.
     let keep_writing = parts.stage.tools.iter().find(|it| it.sign == ToolSign::Write);
     html! {
@@ -48,7 +49,7 @@ pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps
                 <TourBar is_narrating={parts.telling.is_some()} {lang} {on_msg} />
             </section>
             <section class="nav-bar" aria-label={word(lang, "bar-headline")}>
-                <p class="headline" aria-live={if open == Some(ControlTab::Failures) { "off" } else { "polite" }}>{ headline(parts) }</p>
+                <p class="headline" aria-live={live}>{ headline(parts) }</p>
                 if let Some(loupe) = &parts.moment.loupe { <LoupeView loupe={loupe.clone()} /> }
                 if let Some(tool) = keep_writing.filter(|_| parts.application.is_some()) {
                     <div class="lab-actions"><StageTool tool={tool.clone()} {on_msg} /></div>
