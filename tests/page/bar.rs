@@ -45,6 +45,7 @@ fn a_fault_opens_failures_once_and_a_reload_keeps_the_chosen_tab() {
 #[test]
 fn a_new_server_opens_nodes_and_a_partition_failures() {
     let mut tab = Tab::new();
+    open(&mut tab, Keys);
     tab.send(Msg::AddServer);
     tab.play(1);
     assert_eq!(selected(&tab), Some(Nodes));
