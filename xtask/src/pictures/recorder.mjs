@@ -5,7 +5,8 @@ import { encodePng } from './palette.mjs';
 /** @typedef {import('playwright-core').Page} Page */
 
 /** The longest step that the page does not shorten. */
-const FRAME_MS = 100;
+const STEP_MS = 100;
+const SETTLING_STEPS = 10;
 const MAX_FRAMES = 600;
 const HOUR_MS = 3_600_000;
 
@@ -32,12 +33,11 @@ export class Recorder {
   }
 
   /**
-   * Shows the screen as it is.
+   * Lets packets fade, then shows one frame for so long.
    * @param {number} ms
    */
   async hold(ms) {
-    if (this.#frames.length === MAX_FRAMES) throw new Error(`the scene has not ended after ${MAX_FRAMES} frames`);
-    this.#frames.push({ png: await this.#page.screenshot(), ms });
+    await this.#capture(SETTLING_STEPS, ms);
   }
 
   /**
@@ -46,21 +46,20 @@ export class Recorder {
    */
   async press(control) {
     await control.press('Shift');
-    await this.#step();
-    await this.hold(700);
+    await this.#capture(1, 700);
     await control.press('Enter');
   }
 
   /**
    * Records until an element is there and the keys have stopped moving.
    * @param {import('playwright-core').Locator} end
-   * @param {number} [stepsPerFrame] 2 plays twice as fast
+   * @param {number} [steps] of the clock between two frames
+   * @param {number} [ms] how long each frame is shown
    */
-  async playUntil(end, stepsPerFrame = 1) {
+  async playUntil(end, steps = 1, ms = STEP_MS) {
     await this.#page.evaluate('document.activeElement.blur()');
     do {
-      for (let step = 0; step < stepsPerFrame; step += 1) await this.#step();
-      await this.hold(FRAME_MS);
+      await this.#capture(steps, ms);
     } while (!await end.count() || await this.#page.locator('.key-motion').count());
   }
 
@@ -69,10 +68,20 @@ export class Recorder {
     return encodePng(this.#page, this.#frames);
   }
 
+  /**
+   * @param {number} steps
+   * @param {number} ms
+   */
+  async #capture(steps, ms) {
+    if (this.#frames.length === MAX_FRAMES) throw new Error(`the scene has not ended after ${MAX_FRAMES} frames`);
+    for (let step = 0; step < steps; step += 1) await this.#step();
+    this.#frames.push({ png: await this.#page.screenshot(), ms });
+  }
+
   async #step() {
-    await this.#page.clock.fastForward(FRAME_MS);
+    await this.#page.clock.fastForward(STEP_MS);
     await this.#page.waitForFunction(() => Reflect.get(globalThis, 'engineRequests').open === 0, null, { polling: 5 });
-    await this.#page.evaluate(advanceAnimations, FRAME_MS);
+    await this.#page.evaluate(advanceAnimations, STEP_MS);
   }
 }
 

@@ -1,31 +1,46 @@
-// What each image in docs/ shows. Simulated time is set by a script and stands still, so the machine's speed has no effect.
+// What each image in docs/ shows. A script or the recorder sets the time, so the machine's speed has no effect.
 
-import { readFileSync } from 'node:fs';
 import { address, becomes, check } from '../../../tests/browser/harness.mjs';
-import { button, ready, story, tab } from '../../../tests/browser/learner.mjs';
+import { button, controlTab, node, ready, story, tab, topic, view } from '../../../tests/browser/learner.mjs';
 import { embedScript, html, serve } from '../../../tests/browser/site.mjs';
-import { withPalette } from './palette.mjs';
+import { encodePng } from './palette.mjs';
+import { Recorder } from './recorder.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
 /** Embed attributes for the guide's first failover. */
-const FAILOVER = 'lab="tutorial-6" script="set score 42; wait 1 s; kill 7001; wait 11 s" at="12"';
+const FAILOVER = 'lab="tutorial-6" keys="user:1..300" script="wait 1 s; kill 7001; wait 11 s" at="12"';
 
 const LAPTOP = { width: 1280, height: 720 };
 
 const ARTICLE = `<main style="width: 720px; margin: 32px auto; font: 17px serif">
   <h1>What happens when a master fails</h1>
   <p>Redis Cluster keeps your keys on several masters. Try it yourself:</p>
-  <slotlab-lab lab="tutorial-6" height="480" start="now"></slotlab-lab>
+  <slotlab-lab lab="tutorial-6" keys="user:1..300" height="480" start="now"></slotlab-lab>
   <p>The other masters elect the replica that takes over.</p></main>`;
 
 /** @type {Record<string, (page: Page) => Promise<Buffer>>} The contents of each file, by its name. */
 export const SCENES = {
-  async 'start.png'(page) {
+  async 'playground.png'(page) {
     await page.setViewportSize(LAPTOP);
-    await page.goto(address);
-    await ready(page);
-    return screenshot(page);
+    await page.addInitScript(() => Object.assign(localStorage, { 'slotlab.tour': 'closed', 'slotlab.pace': 'quick' }));
+    const recorder = new Recorder(page);
+    await recorder.open(address);
+    await recorder.press(button(page, 'Add 300'));
+    await recorder.playUntil(page.getByText('Added 300 keys.'));
+    await recorder.hold(1500);
+    await controlTab(page, 'nodes');
+    await recorder.press(button(page, 'Add a master'));
+    await recorder.playUntil(page.getByRole('button', { name: 'Rebalance', exact: true, disabled: false }), 4, 250);
+    await recorder.press(button(page.locator('.panel-row'), 'Rebalance'));
+    await recorder.playUntil(page.getByText('Keys that had to move'), 3, 200);
+    await recorder.hold(2500);
+    await node(page, '7001').press('Enter');
+    await recorder.press(button(page, 'Kill'));
+    await recorder.playUntil(page.locator('.key-dots.unavailable'));
+    await recorder.playUntil(page.locator('.app:not(:has(.key-dots.unavailable)) .story-card'), 9, 350);
+    await recorder.hold(3500);
+    return recorder.finish();
   },
 
   async 'course.png'(page) {
@@ -50,7 +65,7 @@ export const SCENES = {
   async 'replicas.png'(page) {
     await page.goto(address);
     await ready(page);
-    await button(page, 'All tools').click();
+    await controlTab(page, 'nodes');
     await tab(page, 'docker compose');
     await page.getByRole('button', { name: /^Why\? Adding replica/ }).first().click();
     await page.getByRole('button', { name: 'Anti-affinity' }).first().click();
@@ -64,17 +79,9 @@ export const SCENES = {
     return screenshot(page);
   },
 
-  async 'failure.svg'(page) {
-    await openRun(page, FAILOVER);
-    await button(page, 'Share').click();
-    await button(page, 'Embed, or save a picture').click();
-    const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Animation, SVG').click()]);
-    return readFileSync(await download.path());
-  },
-
   async 'what-if.png'(page) {
     await openRun(page, 'lab="three-zones"');
-    await button(page, 'What if').click();
+    await topic(page, 'what-if');
     await button(page, 'Show the fix').waitFor();
     await button(page, 'Cancel').waitFor({ state: 'detached' });
     return screenshot(page);
@@ -82,8 +89,8 @@ export const SCENES = {
 
   async 'hosts.png'(page) {
     await page.setViewportSize({ width: 1280, height: 790 });
-    await openRun(page, 'lab="three-zones"');
-    await button(page, 'Hosts').click();
+    await openRun(page, 'lab="three-zones" keys="user:1..300"');
+    await view(page, 'Hosts');
     return screenshot(page, '#stage');
   },
 
@@ -91,7 +98,7 @@ export const SCENES = {
     // At this height the top row is not cut off.
     await page.setViewportSize({ width: 1440, height: 906 });
     await openRun(page, FAILOVER);
-    await button(page, 'Sequence').click();
+    await view(page, 'Sequence');
     return screenshot(page, '#stage');
   },
 
@@ -115,14 +122,13 @@ async function openArticle(page, body) {
 }
 
 /**
- * Opens the whole page, with all tools, at the moment that an embed with these attributes shows.
+ * Opens the whole page at the moment that an embed with these attributes shows.
  * @param {Page} page
  * @param {string} attributes
  */
 async function openRun(page, attributes) {
   await page.goto(await openArticle(page, `<slotlab-lab ${attributes} start="now"></slotlab-lab>`));
   await page.getByText('You opened a shared lab').locator('..').getByRole('button').click();
-  await button(page, 'All tools').click();
 }
 
 /**
@@ -143,5 +149,5 @@ async function screenshot(page, selector) {
     return latest.equals(previous);
   };
   check(await becomes(isStable), 'the page keeps changing');
-  return withPalette(page, latest);
+  return encodePng(page, [{ png: latest, ms: 0 }]);
 }
