@@ -35,9 +35,11 @@ const COMMANDS: [Usage; 7] = [
     },
     Usage {
         name: "measure",
-        arguments: "[<folder>].. [--lighthouse]",
+        arguments: "[<folder>].. [<option>]",
         says: "Measure a built page's load time on a slow phone and its runtime cost",
         details: "  <folder>..    Outputs of `build` to compare (default dist/)\n  \
+                  --keys        Only adding keys, and frames and memory with them\n  \
+                  --requests    Only the view Requests\n  \
                   --lighthouse  Also report Lighthouse scores; npx downloads it",
     },
     Usage {

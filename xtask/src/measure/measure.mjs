@@ -7,8 +7,9 @@ import { promisify } from 'node:util';
 import { chromium } from 'playwright-core';
 import { desktop, findChromium, flags, phone, rememberVisit } from '../../../tests/browser/harness.mjs';
 import { read, written } from '../../../tests/browser/hand-in.mjs';
-import { speed } from '../../../tests/browser/learner.mjs';
+import { more, speed } from '../../../tests/browser/learner.mjs';
 import { host } from './host.mjs';
+import { keys } from './keys.mjs';
 import { requests, topics } from './topics.mjs';
 
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
@@ -21,7 +22,7 @@ for (const folder of folders.filter((one) => !existsSync(`${one}/index.html`))) 
 const browser = await chromium.launch({ executablePath: findChromium(), args: flags });
 
 /** A desktop page on which every control can be pressed at once. */
-async function pageWithAllTools() {
+async function returningPage() {
   const page = await browser.newPage({ viewport: desktop });
   await page.addInitScript(rememberVisit);
   return page;
@@ -149,7 +150,7 @@ async function paste(page, masters) {
 
 /** How soon a thousand nodes are there, and how they run at 1×: simulated seconds a second, and frames. */
 async function thousand(line) {
-  const page = await pageWithAllTools();
+  const page = await returningPage();
   await page.goto(line.address);
   await page.locator('#first').waitFor({ state: 'detached' });
   const ready = await paste(page, 500);
@@ -164,7 +165,7 @@ async function thousand(line) {
 }
 
 async function running(line) {
-  const page = await pageWithAllTools();
+  const page = await returningPage();
   await page.goto(line.address);
   await page.locator('#first').waitFor({ state: 'detached' });
   const waits = await busy(page);
@@ -188,9 +189,9 @@ async function grading(line) {
   const sample = (name) => readFileSync(`tests/released/741d0831/${name}`, 'utf8');
   const hands = ['two-masters-korean', 'crossslot', 'own'].map((name) => read(sample(`handin-${name}.txt`).trim()));
   const all = Array.from({ length: 300 }, (_, seed) => hands.map((hand) => written({ ...hand, name: `Student ${seed}`, seed, works: hand.works.map((work) => ({ ...work, acts: work.acts.map(([at, act]) => [at + seed, act]), at: work.at + seed })) })));
-  const page = await pageWithAllTools();
+  const page = await returningPage();
   await page.goto(line.address);
-  await page.getByRole('button', { name: 'For teachers' }).click();
+  await more(page, 'For teachers');
   await page.locator('option', { hasText: 'Two masters down at once' }).waitFor({ state: 'attached' });
   await page.getByLabel(/^Hand-ins/).fill([sample('own-exercise.txt'), ...all.flat()].join('\n'));
   const began = performance.now();
@@ -227,8 +228,9 @@ async function round(line) {
     '100 nodes: frames a second': run.drawn,
     '100 nodes: those with a new moment': run.moments,
     'the same at 0.1×, where packets fly': run.slowed,
-    ...await topics(await pageWithAllTools(), line.address, frames),
+    ...await topics(await returningPage(), line.address, frames),
     ...await requestsRound(line),
+    ...await keysRound(line),
     '1,000 nodes: there after, s': large.ready,
     '1,000 nodes: simulated seconds a second at 1×': large.pace,
     '1,000 nodes: frames a second': large.drawn,
@@ -242,10 +244,16 @@ async function round(line) {
 
 /** @param {{ address: string }} line the served page */
 async function requestsRound(line) {
-  return requests(await pageWithAllTools(), line.address, frames);
+  return requests(await returningPage(), line.address, frames);
 }
 
-const measure = process.argv.includes('--requests') ? requestsRound : round;
+/** @param {{ address: string }} line the served page */
+function keysRound(line) {
+  return keys(returningPage, line.address, frames);
+}
+
+const parts = { '--keys': keysRound, '--requests': requestsRound };
+const measure = Object.entries(parts).find(([option]) => process.argv.includes(option))?.[1] ?? round;
 const lines = await Promise.all(folders.map(host));
 // A browser that has just started looks for its fonts first, which is no page's doing.
 const warm = await browser.newPage();

@@ -1,5 +1,7 @@
 // Measures the topics and views: a list of 100,000 keys, a report, creating 100 nodes, and each view during their failover.
 
+import { button, controlTab, more, speed, view } from '../../../tests/browser/learner.mjs';
+
 const VIEWS = ['Ring', 'Hosts', 'Slots', 'Beliefs', 'Sequence'];
 
 /** @typedef {import('@playwright/test').Page} Page */
@@ -12,6 +14,20 @@ async function seconds(action) {
   const began = performance.now();
   await action();
   return (performance.now() - began) / 1000;
+}
+
+/**
+ * @param {Page} page
+ * @param {string} address where the built page is served
+ * @returns {Promise<number>} how long the builder takes, in seconds
+ */
+export async function createHundredNodes(page, address) {
+  await page.goto(`${address}?topic=build&masters=50&replicas=1&hosts=10`);
+  await page.getByRole('heading', { name: '100 nodes on 10 hosts' }).waitFor();
+  return seconds(async () => {
+    await button(page, 'Create cluster').click();
+    await page.locator('.builder').waitFor({ state: 'detached', timeout: 300_000 });
+  });
 }
 
 /**
@@ -38,28 +54,23 @@ export async function topics(page, address, frames) {
   await page.goto(`${address}?topic=build&masters=3&replicas=1&hosts=3`);
   await press('Create cluster');
   await page.locator('.builder').waitFor({ state: 'detached' });
+  await controlTab(page, 'failures');
   const firstRow = await seconds(async () => {
-    await press('What if');
+    await press('Try every failure');
     await page.locator('.cases .verdict b').first().waitFor();
   });
   const rest = await seconds(() => page.getByRole('heading', { name: 'failure cases' }).waitFor());
   figures['What if, 6 nodes: first row after, s'] = firstRow;
   figures['What if, 6 nodes: all rows after, s'] = firstRow + rest;
 
-  await page.goto(`${address}?topic=build&masters=50&replicas=1&hosts=10`);
-  await page.getByRole('heading', { name: '100 nodes on 10 hosts' }).waitFor();
-  figures['100 nodes: created by the builder after, s'] = await seconds(async () => {
-    await press('Create cluster');
-    await page.locator('.builder').waitFor({ state: 'detached', timeout: 300_000 });
-  });
+  figures['100 nodes: created by the builder after, s'] = await createHundredNodes(page, address);
   await page.locator('.diagram-foot select').first().selectOption({ label: '7001' });
-  await page.locator('.speed > button').click();
-  await page.getByRole('menuitemradio', { name: '1×', exact: true }).click();
+  await speed(page, '1×');
   await press('Power off host-1');
   await page.locator('.chapters [aria-current]').waitFor();
-  for (const view of VIEWS) {
-    await press(view);
-    [figures[`100 nodes losing a host, ${view}: frames a second`]] = await frames(page);
+  for (const name of VIEWS) {
+    await view(page, name);
+    [figures[`100 nodes losing a host, ${name}: frames a second`]] = await frames(page);
   }
   await page.close();
   return figures;
@@ -76,18 +87,16 @@ export async function requests(page, address, frames) {
   /** @param {string} name */
   const press = (name) => page.getByRole('button', { name, exact: true }).first().click();
   page.setDefaultTimeout(300_000);
-  await page.goto(`${address}?topic=build&masters=50&replicas=1&hosts=10`);
-  await page.getByRole('heading', { name: '100 nodes on 10 hosts' }).waitFor();
-  await press('Create cluster');
-  await page.locator('.builder').waitFor({ state: 'detached' });
-  await press('Requests');
-  await page.locator('.speed > button').click();
-  await page.getByRole('menuitemradio', { name: '1×', exact: true }).click();
+  await createHundredNodes(page, address);
+  await view(page, 'Requests');
+  await speed(page, '1×');
   const commands = 'for i in $(seq 5000); do echo "SET key:$i $i"; done';
   await page.locator('#cli').fill(`${commands} | docker compose exec -T redis-7001 redis-cli -c -p 7001 > /dev/null`);
   await page.locator('#cli').press('Enter');
   await page.getByRole('button', { name: 'SET key:5000 5000: done' }).waitFor();
-  await press('Keep writing');
+  await more(page, 'Client settings');
+  await page.getByRole('combobox', { name: 'Client library' }).selectOption({ label: 'Slotlab’s client' });
+  await press('Close the application panel');
   await page.locator('.diagram-svg', { hasText: 'Cached map' }).waitFor();
   const [drawn, moments] = await frames(page);
   await press('Again');
