@@ -5,7 +5,7 @@ import { patience, test } from './harness.mjs';
 import { MAX_CONTROLS, controls } from './lesson-screen.mjs';
 
 const expect = strictExpect.configure({ timeout: patience });
-const laptop = { pace: null, allTools: false, viewport: { width: 1280, height: 720 }, locale: 'en-US' };
+const laptop = { pace: null, returning: false, viewport: { width: 1280, height: 720 }, locale: 'en-US' };
 
 test('a report in a lesson keeps its other controls behind All options', async ({ open }) => {
   const page = await open({ ...laptop, path: '?course=8.2' });
