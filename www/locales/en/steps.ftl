@@ -38,3 +38,4 @@ steps-lessons = Continue with a lesson
 steps-course = Continue with the course
 steps-next = Next step
 application-to-options = Options
+hash-slot-number = slot { $slot }

@@ -27,3 +27,4 @@ steps-lessons = 학습으로 이어 가기
 steps-course = 코스로 이어서 배우기
 steps-next = 다음 단계
 application-to-options = 옵션
+hash-slot-number = 슬롯 { $slot }

@@ -26,7 +26,6 @@ hash-step-modulo = mod 16384
 hash-step-modulo-note = keeps the lowest 14 bits
 hash-step-slot = Slot
 hash-step-slot-note = depends only on the key
-hash-slot-number = slot { $slot }
 hash-step-master = Master
 hash-step-master-note = changes on resharding or failover
 hash-serves = serves slots { $first }–{ $last }

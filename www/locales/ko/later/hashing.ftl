@@ -26,7 +26,6 @@ hash-step-modulo = mod 16384
 hash-step-modulo-note = 하위 14비트만 남깁니다
 hash-step-slot = 슬롯
 hash-step-slot-note = 키만으로 정해집니다
-hash-slot-number = 슬롯 { $slot }
 hash-step-master = 마스터
 hash-step-master-note = 리샤딩이나 페일오버 때 바뀝니다
 hash-serves = 슬롯 { $first }–{ $last } 담당
