@@ -4,3 +4,4 @@ hash-widget-split = { $slots } slots, split as by redis-cli --cluster create. Ma
 hash-widget-bad-masters = The number of masters must be a whole number from 1 to { $max }. Showing { $masters }.
 hash-widget-open = Open in Slotlab (new tab)
 hash-widget-failed = The slot calculator could not be loaded. Reload the page to try again.
+hash-slot-number = slot { $slot }

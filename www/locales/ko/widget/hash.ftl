@@ -4,3 +4,4 @@ hash-widget-split = 슬롯 { $slots }개를 redis-cli --cluster create와 같은
 hash-widget-bad-masters = 마스터 수는 1부터 { $max }까지의 정수여야 합니다. { $masters }개로 표시합니다.
 hash-widget-open = Slotlab에서 열기(새 탭)
 hash-widget-failed = 슬롯 계산기를 불러오지 못했습니다. 페이지를 새로 고쳐 보세요.
+hash-slot-number = 슬롯 { $slot }
