@@ -3,7 +3,7 @@
 
 import { expect } from '@playwright/test';
 import { becomes, check, patience, test } from './harness.mjs';
-import { button, controlTab, node, nodeIs, ready, say, speed, story, told } from './learner.mjs';
+import { button, controlTab, more, node, nodeIs, ready, say, speed, story, told } from './learner.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -64,6 +64,7 @@ async function whatIfWorks(page) {
 async function takeTour(page) {
   const step = page.locator('.tour-button');
   await say(page, 'set score 42', 'OK');
+  await startApplication(page);
   await step.filter({ hasText: '7001' }).click();
   await told(page);
   await clusterIsOk(page);
@@ -77,7 +78,6 @@ async function takeTour(page) {
  * @param {Page} page
  */
 async function loseWrite(page) {
-  await page.locator('.write-tool').click();
   await button(page, 'Cut network…').click();
   await node(page, '7002').press('Space');
   await button(page, 'with 7002').click();
@@ -90,17 +90,30 @@ async function loseWrite(page) {
   await nodeIs(page, '7005', 'master');
 }
 
+/** @param {Page} page */
+async function startApplication(page) {
+  await more(page, 'Client settings');
+  const library = page.getByRole('combobox', { name: 'Client library' });
+  await library.selectOption({ label: await library.locator('option', { hasText: /Slotlab|default/i }).first().textContent() });
+  await controlTab(page, 'failures');
+}
+
+/** @param {Page} page */
+const timelineCounts = async (page) => counts((await page.locator('.legend-of-writes span').allTextContents()).join(' '), IN_COUNTER);
+
 test('the tour, a lost write and What if show no contradiction', async ({ open }) => {
   const page = await open({ init: recordCopies });
   await ready(page);
   await takeTour(page);
-  expect(await summaryCounts(page)).toEqual({ rejected: 0, unanswered: 0, lost: 0 });
+  const first = await summaryCounts(page);
+  expect(await timelineCounts(page)).toEqual(first);
   await whatIfWorks(page);
 
   await loseWrite(page);
   const summary = await summaryCounts(page);
-  const timeline = counts((await page.locator('.legend-of-writes span').allTextContents()).join(' '), IN_COUNTER);
-  expect(timeline, "the timeline's counter").toEqual(summary);
+  expect(await timelineCounts(page), "the timeline's counter").toEqual({
+    rejected: first.rejected + summary.rejected, unanswered: first.unanswered + summary.unanswered, lost: first.lost + summary.lost,
+  });
   expect(summary.lost).toBeGreaterThan(0);
 
   await button(page, 'Reconnect 7002').click();

@@ -203,10 +203,10 @@ test('the client opens redis-cli; arcs and ways say what they are; dragging sele
   check(await page.evaluate(() => getSelection().isCollapsed), 'dragging a node selects text');
 });
 
-test('on a phone everything is reachable: speed, start, files with Boot, labs, sharing; and Tab stays inside', async ({ open }) => {
+test('on a phone everything is reachable: speed, play, files with Boot, labs, sharing; and Tab stays inside', async ({ open }) => {
   const page = await open({ viewport: phone, hasTouch: true, isMobile: true });
   await ready(page);
-  await page.locator('.transport .first').tap({ trial: true });
+  await page.locator('.transport .play').tap({ trial: true });
   await page.locator('.speed > button').tap();
   await page.getByRole('menuitemradio', { name: '0.5×' }).tap();
   const more = page.locator('.to-more');
@@ -283,7 +283,8 @@ test('by touch a command is previewed before it runs, and a disabled button give
   await nodeIs(page, '7002', 'paused');
   await controlTab(page, 'nodes');
   await button(page, 'Rebalance').tap({ force: true });
-  await expect(page.locator('.button-reason')).toBeInViewport({ ratio: 1 });
+  const reason = await button(page, 'Rebalance').getAttribute('aria-description');
+  expect(await button(page, 'Rebalance').evaluate((it) => getComputedStyle(it, '::after').content)).toContain(reason);
 });
 
 test('the whole menu of every node is in the window', async ({ open }) => {

@@ -1,16 +1,15 @@
 //! Handles the messages of the Failures panel.
 
 use crate::app::Session;
-use crate::app::controls::view::node_actions::At;
 use crate::app::effects::Effect;
 use crate::app::failures::active;
 use crate::app::failures::cut_off_write::CutOffWrite;
-use crate::app::run::view::server_state::Members;
 use crate::protocol::internal::bar::ControlTab;
-use crate::protocol::internal::failures::{FailuresMessage, FaultKind};
+use crate::protocol::internal::failures::FailuresMessage;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::partition::PartitionMsg;
 use crate::shapes::spec::ContainerIx;
+use crate::sim::{Action, Group};
 
 /// The element that takes the focus when the pressed button disappears.
 const PANEL_ID: &str = "failures-panel";
@@ -24,7 +23,7 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
     match msg {
         FailuresMessage::Choose(kind) => panel.chosen = kind,
         FailuresMessage::TogglePartition => panel.chosen = None,
-        FailuresMessage::Inject(kind, node) => inject(session, kind, node),
+        FailuresMessage::CutOff(node) => cut_off(session, node),
         FailuresMessage::Write(master) => {
             if let Some(write) = cx.run.as_ref().and_then(|run| CutOffWrite::on(run, master)) {
                 write.run(&mut cx);
@@ -41,15 +40,14 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
     }
 }
 
-fn inject(session: &mut Session, kind: FaultKind, node: ContainerIx) {
+fn cut_off(session: &mut Session, node: ContainerIx) {
     let Some(run) = &session.run else { return };
-    let members = Members::of(run);
-    let fault =
-        members.get(node).map(|it| At::new(session.page.lang, run, &members, it).fault(kind));
-    let Some(msg) = fault.and_then(|it| it.msg) else { return };
-    session.take(msg);
-    session.navigation.tab = ControlTab::Failures;
-    if kind == FaultKind::CutOff && session.run.as_ref().and_then(CutOffWrite::offered).is_some() {
+    let cut = Action::partition(Group::of([node]), Group::all_but([node]), true);
+    if run.world().rules().any(|rule| matches!(&cut, Action::Rule(own) if own == rule)) {
+        return;
+    }
+    session.context().act(cut);
+    if session.run.as_ref().and_then(CutOffWrite::offered).is_some() {
         // The master accepts writes only until its node timeout ends.
         session.waits = false;
         session.playback.pause();

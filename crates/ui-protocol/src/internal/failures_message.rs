@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 pub enum FailuresMessage {
     /// Lists the nodes for a fault, or closes the list.
     Choose(Option<FaultKind>),
-    /// Injects a fault into a node, unless it has that fault already.
-    Inject(FaultKind, ContainerIx),
+    /// Cuts off a node. If it is a master, time pauses so that a key can still be written on it.
+    CutOff(ContainerIx),
     /// Begins or cancels drawing a partition.
     TogglePartition,
     /// Writes a new key on a master that is cut off, from its side of the partition.

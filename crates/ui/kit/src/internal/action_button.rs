@@ -1,7 +1,6 @@
 //! The button of the panels and the node menu. It previews its commands, and says why it is disabled.
 
 use super::command_preview::{CommandPreviewState, Preview};
-use super::popup::place_popup;
 use super::use_dispatch;
 use crate::carry;
 use crate::icon::{Icon, IconView};
@@ -9,7 +8,6 @@ use slotlab_protocol::internal::button::Button;
 use slotlab_protocol::msg::Msg;
 use std::cell::Cell;
 use std::rc::Rc;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -35,7 +33,8 @@ pub struct ActionButtonProps {
 pub fn ActionButton(props: &ActionButtonProps) -> Html {
     let button = &props.button;
     let dispatch = use_dispatch(&props.on_msg);
-    let shows_reason = use_state_eq(|| false);
+    // A button that its own press has disabled gives no reason, which would read like a refusal.
+    let has_acted = use_state_eq(|| false);
     let is_touched = use_memo((), |()| Cell::new(false));
     let state = use_context::<CommandPreviewState>();
     let previewer = state.filter(|it| it.is_on() && !button.commands.is_empty()).map(|state| {
@@ -44,32 +43,32 @@ pub fn ActionButton(props: &ActionButtonProps) -> Html {
         Rc::new(Previewer { state, preview, is_touched })
     });
     let onclick = {
-        let (message, previewer, shows_reason) =
-            (button.message.clone(), previewer.clone(), shows_reason.clone());
+        let (message, previewer, has_acted) =
+            (button.message.clone(), previewer.clone(), has_acted.clone());
         move |_| match &message {
-            None => shows_reason.set(true),
+            None => has_acted.set(false),
             Some(_) if previewer.as_ref().is_some_and(|it| it.takes_click()) => {}
-            Some(message) => dispatch.emit(message.clone()),
+            Some(message) => {
+                has_acted.set(true);
+                dispatch.emit(message.clone());
+            }
         }
     };
-    let reason =
-        (button.message.is_none() && !button.reason.is_empty()).then(|| button.reason.clone());
-    let shown_reason = reason.clone().filter(|_| *shows_reason);
-    let description = reason.clone().or_else(|| Some(previewer.as_ref()?.preview.commands.clone()));
+    let description = match button.message {
+        Some(_) => previewer.as_ref().map(|it| it.preview.commands.clone()),
+        None => (!*has_acted && !button.reason.is_empty()).then(|| button.reason.clone()),
+    };
     html! {
-        <>
-            // Safari focuses a pressed button only if it has a tabindex.
-            <button type="button" tabindex="0" class={props.class.clone()} aria-label={props.name.clone()} title={reason} aria-description={description}
-                aria-disabled={button.message.is_none().then_some("true")} aria-pressed={props.is_toggle.then(|| button.is_on.to_string())}
-                {onclick} onblur={move |_| shows_reason.set(false)}
-                onpointerover={previewer.clone().map(|it| Callback::from(move |event| it.on_pointer(&event)))}
-                onfocus={previewer.clone().map(|it| Callback::from(move |_: FocusEvent| it.show()))}
-                onkeydown={previewer.map(|it| Callback::from(move |event| it.on_key(&event)))}>
-                if let Some(icon) = props.icon { <IconView {icon} /> }
-                { &button.label }{ props.children.clone() }
-            </button>
-            if let Some(text) = shown_reason { <Reason {text} /> }
-        </>
+        // Safari focuses a pressed button only if it has a tabindex.
+        <button type="button" tabindex="0" class={props.class.clone()} aria-label={props.name.clone()} aria-description={description}
+            aria-disabled={button.message.is_none().then_some("true")} aria-pressed={props.is_toggle.then(|| button.is_on.to_string())}
+            {onclick} onblur={move |_| has_acted.set(false)}
+            onpointerover={previewer.clone().map(|it| Callback::from(move |event| it.on_pointer(&event)))}
+            onfocus={previewer.clone().map(|it| Callback::from(move |_: FocusEvent| it.show()))}
+            onkeydown={previewer.map(|it| Callback::from(move |event| it.on_key(&event)))}>
+            if let Some(icon) = props.icon { <IconView {icon} /> }
+            { &button.label }{ props.children.clone() }
+        </button>
     }
 }
 
@@ -113,24 +112,4 @@ impl Previewer {
         self.state.show.set(is_first.then(|| Preview { awaits_tap: true, ..self.preview.clone() }));
         is_first
     }
-}
-
-#[derive(Properties, PartialEq)]
-struct ReasonProps {
-    text: String,
-}
-
-/// Floats below the preceding element, so that no button moves.
-#[component]
-fn Reason(ReasonProps { text }: &ReasonProps) -> Html {
-    let popup = use_node_ref();
-    use_effect_with(popup.clone(), |popup| {
-        if let Some(popup) = popup.cast::<HtmlElement>()
-            && let Some(button) = popup.previous_element_sibling()
-        {
-            let area = button.get_bounding_client_rect();
-            place_popup(&popup, (area.left(), area.bottom() + 4.0));
-        }
-    });
-    html! { <span class="button-reason" role="alert" ref={popup}>{ text }</span> }
 }

@@ -36,7 +36,6 @@ pub fn FailuresPanel(
             if !view.quick_cuts.is_empty() {
                 <div class="quick-cuts"><span>{ word(*lang, "failures-quick-cut") }</span>{ targets(&view.quick_cuts, on_msg) }</div>
             }
-            if !view.faults.is_empty() { { faults(view, *lang, on_msg) } }
             if let Some(offer) = &view.write {
                 <div class="cut-off-write">
                     <div class="panel-row">
@@ -46,6 +45,7 @@ pub fn FailuresPanel(
                     <p class="panel-note" role="status">{ &offer.text }</p>
                 </div>
             }
+            if !view.faults.is_empty() { { faults(view, *lang, on_msg) } }
             { children.clone() }
             if view.faults.is_empty() && view.picker.is_none() { <p class="no-faults">{ word(*lang, "failures-none") }</p> }
         </div>

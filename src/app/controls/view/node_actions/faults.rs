@@ -29,7 +29,7 @@ pub(crate) fn label_id(kind: FaultKind) -> &'static str {
 
 impl At<'_> {
     /// The fault with its effect, or with the reason why this node cannot have it.
-    pub(crate) fn fault(&self, kind: FaultKind) -> NodeButton {
+    fn fault(&self, kind: FaultKind) -> NodeButton {
         self.try_fault(kind).unwrap_or_else(|reason| NodeButton {
             key: "",
             label: word(self.lang, label_id(kind)),
@@ -42,9 +42,11 @@ impl At<'_> {
 
     /// The playground's button for a fault.
     pub(crate) fn fault_button(&self, kind: FaultKind) -> Button {
-        let button = Button::from(self.fault(kind));
-        let inject = Message::Failures(FailuresMessage::Inject(kind, self.ix()));
-        Button { message: button.message.and(Some(inject)), ..button }
+        let mut button = Button::from(self.fault(kind));
+        if kind == FaultKind::CutOff && button.message.is_some() {
+            button.message = Some(Message::Failures(FailuresMessage::CutOff(self.ix())));
+        }
+        button
     }
 
     pub(crate) fn correct_clock(&self) -> NodeButton {
