@@ -15,6 +15,12 @@ use crate::words::{Slot, SlotSet};
 pub(crate) fn open(cx: &mut Context<'_>, Transfer { from, to, slots }: &Transfer) -> Option<()> {
     let world = cx.run.as_ref()?.world();
     let (source, target) = (world.node_id(*from)?, world.node_id(*to)?);
+    // A node ignores new owners of a slot that it imports, so a failover of the source leaves the slot unassigned there.
+    let mut unassigned = slots.clone();
+    for (_, peer) in world.node(*to)?.cluster().peers() {
+        unassigned = unassigned.without(peer.slots());
+    }
+    set_slots(cx, *to, &unassigned, &format!("node {source}"))?;
     let importing = select(cx, *to, slots, |node, slot| {
         !owns(node, slot) && node.cluster().importing(slot).is_none()
     })?;
