@@ -218,7 +218,7 @@ test('on a phone everything is reachable: speed, play, files with Boot, labs, sh
     await page.keyboard.press(key);
     check(await inside(), `${key} left the dialog`);
   }
-  await button(page, 'Share this moment').tap();
+  await button(page, 'Share').tap();
   await page.getByRole('dialog', { name: 'Share this moment' }).waitFor();
   await page.keyboard.press('Escape');
   check(await inFocus(more), 'the focus did not come back');
