@@ -10,14 +10,14 @@ steps-unavailable = { $count ->
     [0] 지금은 접근할 수 없는 키가 없습니다.
    *[other] 지금은 키 { $number }개에 접근할 수 없습니다.
   }
-steps-served = { JOSA($successor, "이", "가") } { JOSA($master, "을", "를") } 이어받아 키 { $number }개를 모두 읽을 수 있습니다.
-steps-lost = { JOSA($successor, "이", "가") } { JOSA($master, "을", "를") } 이어받았습니다. 정상 키 { $number }개, 유실 { $lost }개.
+steps-served = { $master } 대신 { JOSA($successor, "이", "가") } 맡아 키 { $number }개를 모두 읽을 수 있습니다.
+steps-lost = { JOSA($successor, "이", "가") } { $master }의 역할을 이어받았습니다. 정상 키 { $number }개, 유실 { $lost }개.
 steps-finished = 둘러보기 완료
 step-add = 키 추가하기
 step-add-button = 키 { $count }개 추가
 step-adding = 추가하는 중…
 step-kill = 마스터 강제 종료하기
-step-see = 키가 복구되는 과정 보기
+step-see = 서비스 재개 과정 보기
 step-run = 실행
 step-kill-button = { $master } 강제 종료
 step-done = 완료
