@@ -279,8 +279,9 @@
       const { root, options } = prepare(this, `${height || HEIGHT_PX.initial}px`) ?? {};
       if (!root) return;
       options.height = !height && releaseHeight(this) ? 'auto' : height;
+      const hasData = options.traffic || (options.keys && options.topic !== 'hash');
       // What has no picture before the engine has drawn one does not wait for a click.
-      const start = !options.sketch && (options.run || options.script || options.lesson || options.at || options.seed || sourceOf(options)) ? 'seen' : 'click';
+      const start = !options.sketch && (options.run || options.script || options.lesson || options.at || options.seed || hasData || sourceOf(options)) ? 'seen' : 'click';
       this.#lab = embed(root, { start, ...options });
       for (const event of EVENTS) {
         this.lab.on(event, (detail) => this.dispatchEvent(new CustomEvent(event, { detail })));

@@ -8,9 +8,10 @@ import { file } from './host.js';
 export async function show(sign, asked) {
   if (asked.has('sdk')) connect();
   if (asked.get('height') === 'auto') followContent();
+  const hasData = asked.has('traffic') || (asked.has('keys') && asked.get('topic') !== 'hash');
   if (asked.has('sketch')) {
     draw(sign, asked.get('sketch'));
-  } else if (!location.hash && !['script', 'at', 'lesson', 'src', 'seed'].some((name) => asked.has(name))) {
+  } else if (!location.hash && !hasData && !['script', 'at', 'lesson', 'src', 'seed'].some((name) => asked.has(name))) {
     // A ready lab looks the same for everybody: this is markup of our own build, chosen by name.
     const posters = await (await file(new URL('./texts/posters.txt', import.meta.url))).json();
     const poster = posters[`${document.documentElement.lang} ${asked.get('lab') ?? ''}`];

@@ -126,3 +126,13 @@ test('the options of the build topic and the views reach the frame', async ({ op
   const { searchParams } = new URL(await page.locator('iframe').getAttribute('src'));
   expect(Object.fromEntries(searchParams)).toMatchObject(options);
 });
+
+test('an element with keys starts without a click, and never shows the picture of an empty lab', async ({ open }) => {
+  const article = (attributes) => serve({ 'index.html': html(`${embedScript}<slotlab-lab keys="user:1..30" ${attributes}></slotlab-lab>`) });
+  const page = await open({ path: await article('start="click"'), waitUntil: 'networkidle' });
+  const frame = page.frameLocator('iframe');
+  await frame.locator('.unwanted').waitFor();
+  await expect(frame.locator('.node')).toHaveCount(0);
+  await page.goto(await article(''));
+  await frame.getByRole('button', { name: /^On the ring: 30 keys served/ }).waitFor();
+});
