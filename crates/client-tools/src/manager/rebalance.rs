@@ -79,10 +79,14 @@ fn pair_up(
     shares: Vec<SlotShare>,
 ) -> Flow<()> {
     for (giver, taker, count) in transfers(shares) {
-        let moves = shell.once(|shell| give(shell, cluster, giver, taker, count))?;
-        if !shell.job.options.cluster_options.simulate {
-            moves.iter().for_each(|&what| cluster.moved(what));
-        }
+        // The procedure is replayed after every reply, so the new slots are remembered instead of each move.
+        [cluster.nodes[giver].slots, cluster.nodes[taker].slots] = shell.once(|shell| {
+            let moves = give(shell, cluster, giver, taker, count)?;
+            if !shell.job.options.cluster_options.simulate {
+                moves.iter().for_each(|&what| cluster.moved(what));
+            }
+            Ok([giver, taker].map(|node| Arc::clone(&cluster.nodes[node].slots)))
+        })?;
     }
     Ok(())
 }
