@@ -3,6 +3,7 @@
 use crate::tab::Tab;
 use slotlab::session::Msg;
 use slotlab::shapes::spec::ContainerIx;
+use slotlab::sim::Action;
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::failures::{FailuresMessage, FaultKind};
 use slotlab_protocol::internal::keys::{KeysMessage, TrafficMode};
@@ -76,9 +77,7 @@ impl Control {
                 NodesMessage::HoldReplica { replica: server(tab, replica), is_dragged: false },
                 NodesMessage::DropReplica(Some(server(tab, master))),
             ]),
-            Control::Inject(kind, node) => {
-                vec![Message::Failures(FailuresMessage::Inject(kind, server(tab, node)))]
-            }
+            Control::Inject(kind, node) => vec![fault(tab, kind, server(tab, node))],
         }
     }
 }
@@ -86,4 +85,15 @@ impl Control {
 pub(super) fn server(tab: &Tab, node: Node) -> ContainerIx {
     let servers = tab.session.run.as_ref().expect("it runs").servers();
     servers[(node - 1) % servers.len()]
+}
+
+fn fault(tab: &Tab, kind: FaultKind, node: ContainerIx) -> Message {
+    match kind {
+        FaultKind::Kill => Msg::Act(Action::KillProcess(node)).into(),
+        FaultKind::Freeze => Msg::Act(Action::Pause(node)).into(),
+        FaultKind::CutOff => Message::Failures(FailuresMessage::CutOff(node)),
+        FaultKind::LoseHost => Msg::Act(Action::LosePower(tab.world().servers_beside(node))).into(),
+        FaultKind::WipeDisk => Msg::LoseDisk(node).into(),
+        other => panic!("no journey has {other:?}"),
+    }
 }

@@ -26,9 +26,11 @@ use std::ops::Range;
 use step::Step::{self, *};
 
 const DEFAULT_SEEDS: Range<u64> = 0..40;
+/// Fewer, because a rebalance takes seconds to simulate.
+const DEFAULT_DATA_SEEDS: Range<u64> = 0..12;
 
-fn seeds() -> Range<u64> {
-    let Ok(text) = std::env::var("SLOTLAB_JOURNEYS") else { return DEFAULT_SEEDS };
+fn seeds(default: Range<u64>) -> Range<u64> {
+    let Ok(text) = std::env::var("SLOTLAB_JOURNEYS") else { return default };
     let (first, end) = text.split_once("..").unwrap_or(("0", &text));
     first.parse().expect("a seed")..end.parse().expect("a seed")
 }
@@ -163,30 +165,41 @@ fn only_the_keys_of_the_latest_migration_are_drawn_as_moved() {
 #[test]
 fn random_journeys_show_no_contradiction() {
     let (mut summaries, mut losses) = (0, 0);
-    play_seeds(generate::journey, |journey| {
+    let seeds = seeds(DEFAULT_SEEDS);
+    play_seeds(seeds.clone(), generate::journey, |journey| {
         summaries += usize::from(journey.has_shown_summary);
         losses += usize::from(!journey.ever_lost.is_empty());
     });
     println!("journeys with a summary: {summaries}, with a lost write: {losses}");
-    assert!(seeds() != DEFAULT_SEEDS || 10 <= summaries && 3 <= losses, "too little happens");
+    assert!(seeds != DEFAULT_SEEDS || 10 <= summaries && 3 <= losses, "too little happens");
 }
 
 #[test]
 fn random_journeys_draw_the_keys_that_commands_find() {
     let mut marks: BTreeSet<&str> = BTreeSet::new();
-    play_seeds(generate::data_journey, |journey| marks.extend(&journey.keys.marks));
+    let seeds = seeds(DEFAULT_DATA_SEEDS);
+    play_seeds(seeds.clone(), generate::data_journey, |journey| marks.extend(&journey.keys.marks));
     let expected = BTreeSet::from(["served", "moved", "unavailable", "lost"]);
-    assert!(seeds() != DEFAULT_SEEDS || marks.is_superset(&expected), "only {marks:?} were drawn");
+    assert!(
+        seeds != DEFAULT_DATA_SEEDS || marks.is_superset(&expected),
+        "only {marks:?} were drawn"
+    );
 }
 
-fn play_seeds(generate: fn(u64) -> Vec<Step>, mut inspect: impl FnMut(&Journey)) {
+fn play_seeds(
+    seeds: Range<u64>,
+    generate: fn(u64) -> Vec<Step>,
+    mut inspect: impl FnMut(&Journey),
+) {
     let mut failures: BTreeMap<&str, Vec<(usize, u64)>> = BTreeMap::new();
-    for seed in seeds() {
+    for seed in seeds {
         let steps = generate(seed);
         let journey = std::panic::catch_unwind(|| Journey::play(&steps));
         let journey = journey.unwrap_or_else(|_| panic!("seed {seed} panics: {steps:?}"));
         inspect(&journey);
-        for (kind, (step, _)) in journey.findings.first {
+        for (kind, (step, message)) in journey.findings.first {
+            // Shortening can take minutes.
+            println!("seed {seed}, step {step}: {kind}: {message}");
             failures.entry(kind).or_default().push((step, seed));
         }
     }
