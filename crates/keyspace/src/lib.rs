@@ -13,6 +13,8 @@ mod digest;
 pub mod dump;
 pub mod geohash;
 mod hll;
+#[doc(hidden)]
+pub mod internal;
 mod key_places;
 mod keyspace;
 pub mod memory;

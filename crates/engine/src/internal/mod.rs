@@ -1,6 +1,8 @@
 //! Working types that Slotlab's crates share. No part of the API: they can change in any release.
 
+pub mod key_census;
 pub mod limits;
 pub mod sim;
+pub mod traffic;
 
 pub use slotlab_tools::internal::*;

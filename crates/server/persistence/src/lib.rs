@@ -12,6 +12,8 @@
 //! In Redis: aof.c, rdb.c, `serverCron`, `loadDataFromDisk`. Spec: replication 9, bus 9.
 
 mod files;
+#[doc(hidden)]
+pub mod internal;
 mod load;
 mod stats;
 
