@@ -79,6 +79,15 @@ fn a_bad_pattern_gets_an_error_at_the_field_and_writes_nothing() {
 }
 
 #[test]
+fn a_sample_leaves_a_pasted_list_in_the_field() {
+    let mut tab = Tab::new();
+    send(&mut tab, KeysMessage::Type("apple\npear".into()));
+    send(&mut tab, KeysMessage::AddPattern("{shop}:1..40".into()));
+    tab.skip(2_000);
+    assert_eq!((dbsizes(&tab), &*panel(&mut tab).add.text), ([40, 0, 0], "apple\npear"));
+}
+
+#[test]
 fn refused_writes_are_counted_and_explained() {
     let mut tab = Tab::new();
     tab.say("redis-cli -p 7001 config set min-replicas-to-write 5");

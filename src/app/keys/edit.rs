@@ -16,7 +16,7 @@ pub(super) fn parse_name(text: &str) -> Option<Vec<u8>> {
 }
 
 /// The inverse of [`parse_name`].
-pub(super) fn display_name(key: &[u8]) -> String {
+pub(super) fn field_text(key: &[u8]) -> String {
     let plain = single_line(key).filter(|text| parse_name(text).as_deref() == Some(key));
     plain.map_or_else(|| quoted(key), str::to_owned)
 }

@@ -87,6 +87,22 @@ impl KeysPanel {
     pub(crate) fn add(&mut self, cx: &mut Context<'_>) {
         if self.parsed.clone().is_ok_and(|keys| actions::add_keys(cx, keys)) {
             self.preview.clear();
+            // Every view would copy a pasted list, which is now part of the run.
+            if self.text.contains('\n') {
+                self.set_text(String::new(), cx.effects);
+            }
+        }
+    }
+
+    /// Adds a sample. The field shows it, unless that would replace typed text which has not been added.
+    pub(crate) fn add_pattern(&mut self, pattern: String, cx: &mut Context<'_>) {
+        let has_draft = !self.preview.is_empty() || self.parsed.is_err() && !self.text.trim().is_empty();
+        match KeySet::parse(&pattern) {
+            Ok(keys) if has_draft && pattern != self.text => _ = actions::add_keys(cx, keys),
+            _ => {
+                self.set_text(pattern, cx.effects);
+                self.add(cx);
+            }
         }
     }
 
@@ -100,7 +116,7 @@ impl KeysPanel {
     }
 
     pub(crate) fn select(&mut self, key: &[u8]) {
-        self.find(edit::display_name(key));
+        self.find(edit::field_text(key));
     }
 
     pub(crate) fn list(&mut self, first: u16, last: u16) {

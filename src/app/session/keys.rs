@@ -19,10 +19,7 @@ pub(super) fn update(session: &mut Session, msg: KeysMessage) {
     match msg {
         KeysMessage::Type(text) => panel.set_text(text, cx.effects),
         KeysMessage::Add => panel.add(&mut cx),
-        KeysMessage::AddPattern(text) => {
-            panel.set_text(text, cx.effects);
-            panel.add(&mut cx);
-        }
+        KeysMessage::AddPattern(text) => panel.add_pattern(text, &mut cx),
         KeysMessage::Cancel => actions::cancel_adding(&mut cx),
         KeysMessage::FocusFind => {
             panel.show_find();

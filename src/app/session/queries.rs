@@ -18,6 +18,7 @@ use crate::app::lessons::{LessonVisit, When, lab_tours};
 use crate::app::narration::current_story::Beside;
 use crate::app::navigation::address::Audience;
 use crate::app::navigation::{default_view, query};
+use crate::app::nodes::cluster::{self, Blocker};
 use crate::app::run::Run;
 use crate::app::run::incident::Incident;
 use crate::app::sharing::recording;
@@ -238,6 +239,11 @@ impl Session {
         // The builder shows its preview instead of the cluster.
         let is_hidden = self.navigation.topic == Topic::Build;
         self.menu.is_some() || has_dialog || is_hidden || self.shelf.listed || self.playback.held
+    }
+
+    pub(crate) fn layout_blocker(&self) -> Option<Blocker> {
+        let Some(run) = &self.run else { return Some(Blocker::NoCluster) };
+        cluster::blocker(run, self.moving.is_some())
     }
 
     /// Whether time stands still because somebody paused it, and goes on only when they play it.

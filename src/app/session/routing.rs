@@ -11,7 +11,6 @@ use crate::app::labs::editor::Change;
 use crate::app::labs::opening::Opening;
 use crate::app::labs::pasted_cluster::PasteMsg;
 use crate::app::lessons::drill::{DrillHandler, DrillMsg};
-use crate::app::nodes::view::speed;
 use crate::app::run::pending_branches;
 use crate::app::sharing::embed_options::{Embedding, Pick};
 use crate::app::sharing::recording::SharedMoment;
@@ -315,7 +314,7 @@ impl Session {
             self.shows_application() || lesson_screen::is_about_client(self);
         if self.is_held() {
             self.playback.wall += elapsed;
-        } else if let Some(percent) = speed::percent(self) {
+        } else if let Some(percent) = nodes::speed_percent(self) {
             self.transport().steady_frame(elapsed, percent);
         } else {
             self.transport().frame(elapsed, can_wait);

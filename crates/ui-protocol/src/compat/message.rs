@@ -3,7 +3,7 @@
 //! Released view types and component properties hold a [`Msg`], so the messages that were released convert both ways.
 
 use crate::crossing::{Crossing, crossing};
-use crate::internal::{Message, Navigation, Request};
+use crate::internal::message::{Message, Navigation, Request};
 use crate::msg::Msg;
 use crate::msg::application::{ApplicationMsg, ReplayMsg};
 use crate::msg::course::CourseMsg;

@@ -8,7 +8,7 @@ pub mod failures;
 mod failures_message;
 pub mod keys;
 mod keys_message;
-mod message;
+pub(crate) mod message;
 pub mod node_menu;
 pub mod nodes;
 mod nodes_message;

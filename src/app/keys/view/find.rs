@@ -99,7 +99,7 @@ fn sector(lang: Lang, run: &Run, first: Slot, last: Slot) -> (String, Vec<Button
     ];
     let id = if MAX_LISTED < count { "find-key-sector-part" } else { "find-key-sector" };
     let choice = |key: KeyStatus| {
-        button(edit::display_name(&key.name), KeysMessage::Select(key.name.to_vec()), None)
+        button(edit::field_text(&key.name), KeysMessage::Select(key.name.to_vec()), None)
     };
     (
         text(lang, id, &args),

@@ -34,7 +34,7 @@ pub(super) fn draw(lang: Lang, panel: &KeysPanel, run: &Run) -> TrafficView {
             .map(|(mode, id)| Button { is_on: mode == current, ..choose(mode, word(lang, id)) })
             .into(),
         make_hot: other_key.map(|key| {
-            let label = text(lang, "traffic-make-hot", &[("key", edit::display_name(&key).into())]);
+            let label = text(lang, "traffic-make-hot", &[("key", edit::field_text(&key).into())]);
             choose(TrafficMode::Hot, label)
         }),
         reads_from_replicas: panel.reads_from_replicas(run),

@@ -70,11 +70,14 @@ pub fn show_query(query: &str) -> Option<()> {
 /// The part of the address's query that names the topic and the view, with its `?`.
 fn navigation_query() -> String {
     let query = location().and_then(|location| location.search().ok()).unwrap_or_default();
+    // Elsewhere `keys` starts a new lab, which a reload must not do again.
+    let compares_keys = query.split(['?', '&']).any(|pair| pair == "topic=hash");
     let is_ours = |pair: &&str| {
         pair.split('=').next().is_some_and(|name| {
             QUERY_NAMES.contains(&name)
                 || ["client", "client-option", "replay"].contains(&name)
-                || ["course", "lesson", "step", "create", "keys"].contains(&name)
+                || ["course", "lesson", "step", "create"].contains(&name)
+                || name == "keys" && compares_keys
                 || what_if_option(name).is_some()
         })
     };
