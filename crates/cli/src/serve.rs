@@ -7,6 +7,7 @@ use crate::door;
 use crate::host::Host;
 use crate::source::Simulated;
 use crate::world::{Simulation, SocketEvent};
+use slotlab::internal::limits::{MAX_EVICTION_SAMPLES, exceeds_eviction_samples};
 use std::net::{SocketAddr, TcpListener};
 use std::sync::mpsc;
 use std::thread;
@@ -50,6 +51,9 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     // If it has stopped by itself, joining it tells why.
     _ = to_world.send(SocketEvent::Stop);
     let (record, world) = world.join().map_err(|_| "the simulation panicked")?;
+    if world.nodes().any(|(_, node)| exceeds_eviction_samples(node.config())) {
+        eprintln!("slotlab: maxmemory-samples was limited to {MAX_EVICTION_SAMPLES} keys per eviction");
+    }
     if let Some(path) = &options.record {
         eprintln!("slotlab: {}", record.save(&world, path)?);
     }

@@ -285,3 +285,14 @@ fn an_idle_client_is_closed() {
     });
     assert_eq!(heard, "*3\r\n");
 }
+
+#[test]
+fn more_eviction_samples_than_are_simulated_are_reported() {
+    if skipped(&[Need::Shell]) {
+        return;
+    }
+    let served = Served::start(1, &["--empty"]);
+    ask(served.port, b"CONFIG SET maxmemory-samples 65\r\n");
+    let stderr = served.end();
+    assert!(stderr.contains("maxmemory-samples was limited to 64"), "{stderr}");
+}

@@ -13,13 +13,12 @@ use crate::app::run::view::atomic_migrations;
 use crate::app::what_if;
 use crate::compose::Code;
 use crate::compose::server_choice::{self, ServerChoice};
-use crate::internal::limits::MAX_EVICTION_SAMPLES;
+use crate::internal::limits::{MAX_EVICTION_SAMPLES, exceeds_eviction_samples};
 use crate::protocol::msg::Msg;
 use crate::protocol::view::hints::Hints;
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::rich::{self, Rich};
 use crate::say::{Lang, text, word};
-use crate::shapes::config::directive;
 use crate::shapes::profile::AtomicMigration;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Fact, Profile};
@@ -81,10 +80,7 @@ fn stopped_network(lang: Lang, run: &Run) -> Option<Rich> {
 
 /// A server is set to sample more keys for an eviction than the engine does.
 fn eviction_samples(lang: Lang, run: &Run) -> Option<Rich> {
-    let directive = directive("maxmemory-samples")?;
-    let (ix, _) = run.world().nodes().find(|(_, node)| {
-        node.config().read(directive).parse().is_ok_and(|count: u64| MAX_EVICTION_SAMPLES < count)
-    })?;
+    let (ix, _) = run.world().nodes().find(|(_, node)| exceeds_eviction_samples(node.config()))?;
     let args = [("who", run.name_of(ix).into()), ("max", MAX_EVICTION_SAMPLES.into())];
     Some(rich::text(lang, "hint-eviction-samples", &args))
 }
