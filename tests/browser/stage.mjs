@@ -301,3 +301,15 @@ test('the whole menu of every node is in the window', async ({ open }) => {
     }
   }
 });
+
+test('a double click does not press the button that takes the place of the first', async ({ open }) => {
+  const page = await open();
+  await ready(page);
+  for (const name of ['7004', '7005', '7006']) await press(page, name, 'p');
+  await controlTab(page, 'failures');
+  await button(page, 'Resume 7004').click();
+  await button(page, 'Resume 7004').waitFor({ state: 'detached' });
+  await button(page, 'Resume 7005').dispatchEvent('click', { detail: 2 });
+  await button(page, 'Resume 7006').click();
+  await expect(page.locator('.active-faults li > span')).toHaveText(['7005 is frozen']);
+});

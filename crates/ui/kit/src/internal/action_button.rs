@@ -35,6 +35,7 @@ pub fn ActionButton(props: &ActionButtonProps) -> Html {
     let dispatch = use_dispatch(&props.on_msg);
     // A button that its own press has disabled gives no reason, which would read like a refusal.
     let has_acted = use_state_eq(|| false);
+    let pressed_label = use_mut_ref(String::new);
     let is_touched = use_memo((), |()| Cell::new(false));
     let state = use_context::<CommandPreviewState>();
     let previewer = state.filter(|it| it.is_on() && !button.commands.is_empty()).map(|state| {
@@ -45,10 +46,16 @@ pub fn ActionButton(props: &ActionButtonProps) -> Html {
     let onclick = {
         let (message, previewer, has_acted) =
             (button.message.clone(), previewer.clone(), has_acted.clone());
-        move |_| match &message {
+        let label = button.label.clone();
+        move |event: MouseEvent| match &message {
+            // The first click of a double click may have put another action here.
+            _ if 1 < event.detail() && *pressed_label.borrow() != label => {}
             None => has_acted.set(false),
-            Some(_) if previewer.as_ref().is_some_and(|it| it.takes_click()) => {}
+            Some(_) if previewer.as_ref().is_some_and(|it| it.takes_click()) => {
+                pressed_label.replace(label.clone());
+            }
             Some(message) => {
+                pressed_label.replace(label.clone());
                 has_acted.set(true);
                 dispatch.emit(message.clone());
             }
