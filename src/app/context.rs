@@ -4,7 +4,7 @@ use crate::app::Notice;
 use crate::app::effects::Effects;
 use crate::app::playback::state::Playback;
 use crate::app::run::Run;
-use crate::app::run::host_access::password;
+use crate::app::run::host_access::login_options;
 use crate::protocol::page::Page;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Place};
@@ -31,9 +31,8 @@ impl Context<'_> {
         let world = self.run.as_ref()?.world();
         let at = world.door_from(Place::Host, node);
         let (ip, port) = (at.ip().to_string(), at.port().to_string());
-        let auth = password(world, node).into_iter().flat_map(|it| ["--no-auth-warning", "-a", it]);
-        let argv =
-            ["-c", "-h", &ip, "-p", &port].into_iter().chain(auth).map(str::to_owned).collect();
+        let mut argv = ["-c", "-h", &ip, "-p", &port].map(str::to_owned).to_vec();
+        argv.extend(login_options(world, node));
         self.act(Action::RunJob { at: Place::Host, argv, stdin: Some(lines) })?.client
     }
 }

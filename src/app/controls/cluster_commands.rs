@@ -3,9 +3,10 @@
 use super::key_form;
 use crate::app::console::shell::{self, LineEffect};
 use crate::app::context::Context;
-use crate::app::run::host_access::{password, shell_to};
+use crate::app::run::host_access::{login_options, shell_to};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Place, World};
+use crate::what_if::credentials;
 use crate::words::quote::{for_shell, quoted};
 use crate::words::{Millis, Slot};
 
@@ -15,8 +16,7 @@ const KEYS_AT_ONCE: usize = 10;
 const MAX_EVENTS: u64 = 200_000;
 
 fn auth_options(world: &World, node: ContainerIx) -> String {
-    let options = |password| format!(" --no-auth-warning -a {}", for_shell(password));
-    password(world, node).map(options).unwrap_or_default()
+    login_options(world, node).iter().map(|it| " ".to_owned() + &for_shell(it)).collect()
 }
 
 /// `redis-cli` with the options that connect it to a node.
@@ -46,9 +46,14 @@ pub(crate) fn migrate(
 ) -> Option<Vec<String>> {
     let (keyspace, target) = (world.node(from)?.keyspace(), world.node(to)?.cluster().me());
     let ip = target.ip().map_or_else(|| "127.0.0.1".to_owned(), |ip| ip.to_string());
-    let auth = password(world, to).map(|it| format!(" auth {}", word(it.as_bytes())));
-    let start =
-        format!("migrate {ip} {} \"\" 0 5000{} keys", target.port(), auth.unwrap_or_default());
+    let auth = match &credentials(world.node(to)?.config())[..] {
+        [password] => format!(" auth {}", word(password.as_bytes())),
+        [user, password] => {
+            format!(" auth2 {} {}", word(user.as_bytes()), word(password.as_bytes()))
+        }
+        _ => String::new(),
+    };
+    let start = format!("migrate {ip} {} \"\" 0 5000{auth} keys", target.port());
     let mut lines = Vec::new();
     for slot in slots {
         let keys: Vec<String> = keyspace.slot_keys(slot).take(limit).map(|it| word(it)).collect();

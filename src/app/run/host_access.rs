@@ -2,6 +2,7 @@
 
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Place, World};
+use crate::what_if::credentials;
 use std::net::SocketAddrV4;
 
 /// A server's address as the host reaches it, as `redis-cli --cluster` wants it.
@@ -22,4 +23,15 @@ pub fn shell_to(world: &World, node: ContainerIx) -> String {
 /// The password that a running server asks for.
 pub(crate) fn password(world: &World, node: ContainerIx) -> Option<&str> {
     world.node(node)?.config().requirepass.as_deref().filter(|it| !it.is_empty())
+}
+
+/// The options with which `redis-cli` logs in to a running server.
+pub(crate) fn login_options(world: &World, node: ContainerIx) -> Vec<String> {
+    let login = world.node(node).map(|it| credentials(it.config())).unwrap_or_default();
+    let options: Vec<&str> = match &login[..] {
+        [password] => vec!["--no-auth-warning", "-a", password],
+        [user, password] => vec!["--no-auth-warning", "--user", user, "-a", password],
+        _ => Vec::new(),
+    };
+    options.into_iter().map(str::to_owned).collect()
 }

@@ -124,7 +124,7 @@ pub(super) fn advance(session: &mut Session) {
 
 #[inline(never)]
 pub(super) fn drain(session: &mut Session, node: ContainerIx) {
-    if session.class.at.is_none() && session.layout_blocker().is_some() {
+    if session.has_bar() && session.layout_blocker().is_some() {
         return show_panel(session);
     }
     let has_slots = session.run.as_ref().is_some_and(|run| drain::has_slots(run.world(), node));
@@ -140,12 +140,12 @@ pub(super) fn drain(session: &mut Session, node: ContainerIx) {
 pub(super) fn move_slots(session: &mut Session, first: u16, last: u16, to: ContainerIx) {
     let form = MoveForm::new(first.min(last), first.max(last), Some(to));
     show_panel(session);
-    if has_panel(session) && session.layout_blocker().is_some() {
+    if session.has_bar() && session.layout_blocker().is_some() {
         session.nodes_panel.form = Some(form);
         return;
     }
     close_form(session);
-    let is_key_by_key = has_panel(session) && session.nodes_panel.is_key_by_key;
+    let is_key_by_key = session.has_bar() && session.nodes_panel.is_key_by_key;
     let run = session.run.as_ref().filter(|_| is_key_by_key);
     if let Some(transfer) = run.and_then(|run| form.transfer(run).ok()) {
         let result = open_slots::open(&mut session.context(), &transfer);
@@ -157,13 +157,8 @@ pub(super) fn move_slots(session: &mut Session, first: u16, last: u16, to: Conta
     record(session, None, true);
 }
 
-/// Lessons and embeds have no Nodes panel.
-fn has_panel(session: &Session) -> bool {
-    session.class.at.is_none() && session.article.is_none()
-}
-
 fn show_panel(session: &mut Session) {
-    if has_panel(session) {
+    if session.has_bar() {
         session.navigation.show_tab(ControlTab::Nodes);
         session.effects.push(Effect::Top);
     }
@@ -238,7 +233,7 @@ fn step(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> Option<()
 
 fn open_form(session: &mut Session, master: ContainerIx) {
     let form = session.run.as_ref().and_then(|run| MoveForm::for_master(run, master));
-    if has_panel(session) {
+    if session.has_bar() {
         session.nodes_panel.form = form;
         show_panel(session);
         session.effects.push(Effect::Select("move-first"));

@@ -35,8 +35,7 @@ enum Stand {
 pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
     // Once the Nodes panel is in use, its own buttons lead on.
     let panel = &session.nodes_panel;
-    let has_panel = panel.is_changing()
-        || panel.change.is_some() && session.class.at.is_none() && session.article.is_none();
+    let has_panel = panel.is_changing() || panel.change.is_some() && session.has_bar();
     let (run, lang) = (session.run.as_ref().filter(|_| !has_panel)?, session.page.lang);
     let added =
         members.0.iter().filter(|member| run.is_added(member.ix) && !was_removed(run, member));
