@@ -183,7 +183,7 @@ fn who_acts_while_time_stands_still_is_told_so_and_can_play() {
     session.update(Msg::TogglePlay);
     session.update(Msg::Isolate(first));
     let toast = view::of(&session).undo.toast.expect("it is told");
-    assert_eq!(toast.says, "You isolated 7001 from the network. Time is paused.");
+    assert_eq!(toast.says, "You cut off 7001 from the network. Time is paused.");
     session.update(toast.msg);
     assert!(session.playback.playing);
 }

@@ -149,7 +149,7 @@ fn each_further_fault_has_its_table_and_its_preview() {
     ["Crashes", "Pauses", "New addresses"].into_iter().for_each(|label| choose(&mut tab, label));
     assert_has(&tab.view().navigation.query, "also=crash,pause,new-address");
     let view = cases(&mut tab);
-    for (table, label) in [("restarts", "restarts"), ("frozen", "paused"), ("address", "new IP")] {
+    for (table, label) in [("restarts", "restarts"), ("frozen", "frozen"), ("address", "new IP")] {
         let group = view.groups.iter().find(|it| it.title.ends_with(table)).expect(table);
         send(&mut tab, WhatIfMsg::Select(group.rows[0].index));
         assert!(tab.diagram().targets.iter().any(|node| node.label.ends_with(label)), "{label}");

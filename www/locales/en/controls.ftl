@@ -41,7 +41,7 @@ node-is = { $role ->
 }{ $state ->
     [up] {""}
     [loading] {" · loading"}
-    [paused] {" · paused"}
+    [paused] {" · frozen"}
     [cut-off] {" · partitioned, local view"}
    *[off] {" · down"}
 }
@@ -51,7 +51,7 @@ deeds-details = Details
 deed-kill = Kill
 deed-kill-says = Only the server process ends, and it stays down. Its network stays up.
 deed-pause-says = The process freezes and keeps its memory; its kernel still accepts connections.
-deed-resume-says = It continues with the state it had when it was paused.
+deed-resume-says = It continues with the state it had when it was frozen.
 deed-start-says = It loads its files and rejoins the cluster.
 deed-restart-says = Stops and starts it, usually before other nodes notice.
 deed-isolate-says = Blocks all its traffic; the process keeps running.

@@ -153,8 +153,8 @@ act-why-no-replica = Only a running replica can take over
 refused-no-container = There is no such container.
 refused-already-running = { $who } is already running.
 refused-not-running = { $who } is not running.
-refused-already-paused = { $who } is already paused.
-refused-not-paused = { $who } is not paused.
+refused-already-paused = { $who } is already frozen.
+refused-not-paused = { $who } is not frozen.
 refused-disk-in-use = { $who } is using its files. Stop it first.
 refused-not-a-server = { $who } is not a redis-server.
 refused-no-packet = That packet has already arrived or been lost.
@@ -172,13 +172,13 @@ did-terminate = You told { $who } to shut down
 did-stop = You stopped the container { $container } ({ $who })
 did-start = You started { $who }
 did-restart = You restarted { $who }
-did-pause = You paused { $who }
+did-pause = You froze { $who }
 did-resume = You resumed { $who }
 did-lose-disk = You deleted the files of { $who }
 did-cut-off = { $way ->
     [out] You blocked outbound traffic from { $who }
     [in] You blocked inbound traffic to { $who }
-   *[both] You isolated { $who } from the network
+   *[both] You cut off { $who } from the network
   }
 did-link = { $harm ->
     [slow] You added latency to the link { $link }
@@ -217,7 +217,7 @@ life-address-in-use = { $who } cannot start: another container has its address
 life-port-allocated = { $who } cannot start: host port { $count } is already allocated
 life-no-network = { $who } cannot start: the container whose network it shares is not running
 life-lost-network = { $who } lost its network: the container that owns it stopped
-life-paused = { $who } is paused
+life-paused = { $who } is frozen
 life-resumed = { $who } is running again
 life-disk-lost = The files of { $who } were deleted
 
@@ -254,9 +254,9 @@ key-arrows = in the cluster: move between slots or nodes
 key-select = open the focused node’s card
 key-menu = open the focused node’s actions
 key-kill = kill the process of the selected node
-key-pause-node = pause or resume the selected node
+key-pause-node = freeze or resume the selected node
 key-restart = start or restart the selected node
-key-isolate = isolate the selected node, or reconnect it
+key-isolate = cut off the selected node, or reconnect it
 key-panels = Lab, inspector
 key-console = go to the console
 key-command = any other letter starts a command
