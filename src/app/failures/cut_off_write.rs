@@ -4,7 +4,7 @@ use crate::app::context::Context;
 use crate::app::controls::client_side;
 use crate::app::controls::cluster_commands::{is_running, wait_until};
 use crate::app::run::Run;
-use crate::app::run::host_access::password;
+use crate::app::run::host_access::login_options;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::SlotAnswer;
 use crate::sim::terminal::docker::containers;
@@ -39,9 +39,7 @@ impl CutOffWrite {
         let address = run.world().front_door(master);
         let mut argv =
             vec!["-h".into(), address.ip().to_string(), "-p".into(), address.port().to_string()];
-        if let Some(password) = password(run.world(), master) {
-            argv.extend(["--no-auth-warning", "-a", password].map(str::to_owned));
-        }
+        argv.extend(login_options(run.world(), master));
         argv.extend(["set".into(), key, "paid".into()]);
         Some(CutOffWrite { master, argv })
     }

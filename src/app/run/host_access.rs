@@ -20,11 +20,6 @@ pub fn shell_to(world: &World, node: ContainerIx) -> String {
     }
 }
 
-/// The password that a running server asks for.
-pub(crate) fn password(world: &World, node: ContainerIx) -> Option<&str> {
-    world.node(node)?.config().requirepass.as_deref().filter(|it| !it.is_empty())
-}
-
 /// The options with which `redis-cli` logs in to a running server.
 pub(crate) fn login_options(world: &World, node: ContainerIx) -> Vec<String> {
     let login = world.node(node).map(|it| credentials(it.config())).unwrap_or_default();

@@ -5,7 +5,6 @@ use crate::app::Session;
 use crate::app::controls::view::node_actions::{At, NodeButton};
 use crate::app::nodes::view::verbs::verbs;
 use crate::app::numbers::grouped;
-use crate::app::playground::view::has_bar;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::failures::FaultKind;
@@ -19,7 +18,7 @@ pub(crate) fn draw(session: &Session, members: &Members, menu: &Menu) -> Option<
     let (lang, run, member) = (session.page.lang, session.run.as_ref()?, members.get(menu.node)?);
     let at = At::new(lang, run, members, member);
     let mut view = NodeMenuView::from(menu);
-    if !has_bar(session) {
+    if !session.has_bar() {
         return Some(NodeMenuView { items: without_panels(session, &at, menu), ..view });
     }
     let layout = verbs(session, members, menu.node).into_iter().map(MenuItem::from);
