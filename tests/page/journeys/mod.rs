@@ -129,7 +129,7 @@ fn a_starting_container_counts_as_down() {
 #[test]
 fn a_resumed_node_is_not_shown_as_paused() {
     let journey = check(&[Pause(5), Summary, Resume(5)]);
-    assert!(journey.tab.view().stage.discs.iter().all(|disc| !disc.spoken.contains("paused")));
+    assert!(journey.tab.view().stage.discs.iter().all(|disc| !disc.spoken.contains("frozen")));
 }
 
 #[test]

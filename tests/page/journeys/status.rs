@@ -45,7 +45,7 @@ fn nodes_down(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings
         return;
     };
     let silent = run.servers().len() - cluster.tables.len();
-    let is_alive = |disc: &&Disc| has_tag(disc, "paused") || has_tag(disc, "loading");
+    let is_alive = |disc: &&Disc| has_tag(disc, "frozen") || has_tag(disc, "loading");
     let found = silent.saturating_sub(view.stage.discs.iter().filter(is_alive).count())..=silent;
     findings.require(found.contains(&shown), "header: nodes down", detail, found);
 }
@@ -57,7 +57,7 @@ fn has_tag(disc: &Disc, tag: &str) -> bool {
 
 fn role(run: &Run, disc: &Disc, cluster: &Cluster, findings: &mut Findings) {
     let (own, spoken) = (cluster.myself(disc.ix), &disc.spoken);
-    let is_silent = ["down", "paused", "loading"].iter().any(|tag| has_tag(disc, tag));
+    let is_silent = ["down", "frozen", "loading"].iter().any(|tag| has_tag(disc, tag));
     findings.require(is_silent == own.is_none(), "badge: process", spoken, own);
     let Some(own) = own else { return };
     let as_replica = [disc.class.contains("replica"), has_tag(disc, "Replica")];
