@@ -14,6 +14,7 @@ use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::app::run::view::server_state::Members;
 use crate::app::sharing::view::share_dialog;
 use crate::app::{Session, console, view};
+use crate::internal::sim::lacks_writes;
 use crate::protocol::internal::Message;
 use crate::protocol::msg::Msg;
 use crate::script::ScriptRequest;
@@ -176,7 +177,7 @@ impl Door {
         self.known = Some(state);
         let Some(run) = &session.run else { return };
         let history = run.world().history();
-        let (count, partial) = (history.lost_writes().count(), 0 < history.dropped());
+        let (count, partial) = (history.lost_writes().count(), lacks_writes(history));
         if std::mem::replace(&mut self.lost, (count, partial)) != (count, partial) {
             self.say(&HistoryEvent::Lost { count, partial });
         }

@@ -13,6 +13,7 @@ pub(super) mod predicate;
 use self::predicate::{ExpressionType, Predicate};
 use super::seen::Seen;
 use super::topology::NameKind;
+use crate::internal::sim::lacks_writes;
 use crate::teach::evaluated::Evaluated;
 use crate::words::Slot;
 use std::cmp::Ordering;
@@ -46,9 +47,9 @@ impl Expression {
     pub fn holds(&self, seen: &Seen<'_>) -> bool {
         self.value(seen) == Evaluated::Truth(true) && !self.is_unknown(seen)
     }
-    /// Whether operations that the history has dropped could change the value.
+    /// Whether operations that the history lacks could change the value.
     pub(crate) fn is_unknown(&self, seen: &Seen<'_>) -> bool {
-        if seen.world.history().dropped() == 0 {
+        if !lacks_writes(seen.world.history()) {
             return false;
         }
         let is_unproven = || self.value(seen) != Evaluated::Truth(true);

@@ -132,7 +132,15 @@ pub(crate) fn failure_texts(lang: Lang, progress: &AddProgress) -> Vec<String> {
             FailureCause::Other => "add-failed-other",
         };
         let keys = text(lang, "add-failed-keys", &count_args(*count));
-        text(lang, id, &[("keys", keys.into()), ("limit", grouped(MAX_BULK_KEYS as usize).into())])
+        text(
+            lang,
+            id,
+            &[
+                ("keys", keys.into()),
+                ("size", grouped(MAX_BULK_BYTES as usize / 1_000_000).into()),
+                ("limit", grouped(MAX_BULK_KEYS as usize).into()),
+            ],
+        )
     };
     progress.failed.iter().map(sentence).collect()
 }

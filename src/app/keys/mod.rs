@@ -9,7 +9,7 @@ use crate::app::context::Context;
 use crate::app::effects::{Effect, Effects, Kept};
 use crate::app::run::Run;
 use crate::internal::key_census::KeyState;
-use crate::internal::key_set::{KeySet, KeySetError};
+use crate::internal::key_set::{KeySet, KeySetError, MAX_KEY_BYTES};
 use crate::internal::key_workload::Traffic;
 use crate::protocol::internal::keys::TrafficMode;
 use crate::words::Slot;
@@ -96,7 +96,8 @@ impl KeysPanel {
 
     /// Adds a sample. The field shows it, unless that would replace typed text which has not been added.
     pub(crate) fn add_pattern(&mut self, pattern: String, cx: &mut Context<'_>) {
-        let has_draft = !self.preview.is_empty() || self.parsed.is_err() && !self.text.trim().is_empty();
+        let has_draft =
+            !self.preview.is_empty() || self.parsed.is_err() && !self.text.trim().is_empty();
         match KeySet::parse(&pattern) {
             Ok(keys) if has_draft && pattern != self.text => _ = actions::add_keys(cx, keys),
             _ => {
@@ -159,12 +160,16 @@ impl KeysPanel {
     fn hot_key(&self, run: &Run) -> Option<Vec<u8>> {
         let present = actions::traffic(run).and_then(|it| it.hot_key.clone());
         let typed = self.parsed.as_ref().ok().and_then(|keys| keys.iter().next());
-        let exists =
-            |key: &Vec<u8>| run.find_key(key).is_some_and(|it| it.status.state != KeyState::Lost);
+        let exists = |key: &Vec<u8>| {
+            key.len() <= MAX_KEY_BYTES
+                && run.find_key(key).is_some_and(|it| it.status.state != KeyState::Lost)
+        };
         [self.selected.clone(), present, typed].into_iter().flatten().find(exists).or_else(|| {
             let (slot, counts) = run.key_census().slots().find(|(_, it)| 0 < it.existing())?;
             let keys = run.list_keys(slot, slot, counts.lost as usize + 1);
-            keys.into_iter().find(|it| it.state != KeyState::Lost).map(|it| it.name.to_vec())
+            keys.into_iter()
+                .find(|it| it.state != KeyState::Lost && it.name.len() <= MAX_KEY_BYTES)
+                .map(|it| it.name.to_vec())
         })
     }
 }

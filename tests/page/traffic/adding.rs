@@ -2,6 +2,7 @@
 
 use super::{Lab, add, sizes};
 use slotlab::internal::key_workload::{AddKeys, AddState, FailureCause};
+use slotlab::internal::sim::lacks_writes;
 use slotlab::shapes::{Config, ContainerIx};
 use slotlab::sim::Action;
 use slotlab::timeline::Timeline;
@@ -98,4 +99,30 @@ fn debug_populate_has_the_same_limit() {
         assert!(reply.as_error().is_some_and(|it| it.contains("250000 keys or 64 MB")), "{args}");
     }
     assert_eq!(sizes(&lab.world)[0], 10);
+}
+
+#[test]
+fn keys_that_exist_count_once_towards_the_limit() {
+    let mut lab = Lab::new();
+    lab.add("a:1..10");
+    lab.act(add("a:1..250000"), 0);
+    assert_eq!(lab.progress().state, AddState::Running);
+}
+
+#[test]
+fn the_bytes_of_all_sets_count_towards_the_limit() {
+    let mut lab = Lab::new();
+    for letter in ["a", "b"] {
+        lab.act(add(&format!("{}:1..33000", letter.repeat(1000))), 0);
+    }
+    assert_eq!(lab.progress().failed, [(FailureCause::Limit, 33_000)].into());
+}
+
+#[test]
+fn counts_of_writes_are_lower_bounds_after_an_unrecorded_set() {
+    let mut lab = Lab::new();
+    for (text, is_partial) in [("a:1..5000", false), ("b:1..5001", true)] {
+        lab.act(add(text), 20);
+        assert_eq!(lacks_writes(lab.world.history()), is_partial);
+    }
 }

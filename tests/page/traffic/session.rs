@@ -1,11 +1,11 @@
 //! Key sets and traffic in the page: pace, undo, marks, links and other labs.
 
-use super::{add, sizes, traffic};
+use super::{Lab, add, sizes, traffic};
 use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
 use slotlab::export;
 use slotlab::internal::key_set::KeySet;
-use slotlab::internal::key_workload::shell_line;
+use slotlab::internal::key_workload::{AddKeys, shell_line};
 use slotlab::internal::traffic::{add_progress, request_counts};
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::keys::KeysMessage;
@@ -93,4 +93,33 @@ fn the_shown_and_exported_commands_write_the_same_keys() {
     let files = export::folder(&Files::new(), run.world(), run.log(), Lang::En);
     let (_, script) = files.iter().find(|(name, _)| name.ends_with("lab.sh")).expect("a script");
     assert_has(script, "| bash | cli -c -p 7001");
+}
+
+#[test]
+fn a_link_with_a_bad_workload_is_refused_with_the_cause() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Act(add("user:1..5")));
+    tab.send(Msg::Act(traffic(Some("k"), false)));
+    let json = tab.session.recording().expect("it runs").to_json();
+    let long = format!("[{}1]", "1,".repeat(1024));
+    for (good, bad, cause) in [
+        ("user:1..5", "user:5..1", "smaller number"),
+        ("[107]", long.as_str(), "hot key has at most"),
+        (r#"seeds\":[0,1,2]"#, &format!(r#"seeds\":{long}"#), "seed nodes"),
+    ] {
+        assert_has(&format!("{:?}", Recording::read(&json.replace(good, bad)).err()), cause);
+    }
+}
+
+#[test]
+fn an_export_tells_of_sets_that_were_cancelled_or_refused() {
+    let mut lab = Lab::new();
+    lab.act(add("user:1..300"), 245);
+    lab.act(AddKeys::cancel(), 100);
+    lab.add("more:1..250000");
+    let files = export::folder(&Files::new(), &lab.world, &lab.log, Lang::En);
+    let (_, script) = files.iter().find(|(name, _)| name.ends_with("lab.sh")).expect("a script");
+    assert_has(script, "added 150 of these 300 keys");
+    assert_has(script, "not added, over the limit: more:1..250000");
+    assert_eq!(script.matches("| bash |").count(), 1);
 }

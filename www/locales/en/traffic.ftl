@@ -44,5 +44,5 @@ add-failed-auth = { $keys } refused: check the password, the ACL rules and prote
 add-failed-read-only = { $keys } refused: the server is a read-only replica (READONLY).
 add-failed-loading = { $keys } refused: the server has not loaded its data yet.
 add-failed-redirects = { $keys } redirected too often: the nodes disagree about who owns the slot.
-add-failed-limit = { $keys } not sent: a lab can be filled with at most { $limit } keys.
+add-failed-limit = { $keys } not sent: a lab can be filled with at most { $limit } keys or { $size } MB.
 add-failed-other = { $keys } refused with another error. Type a SET command to see it.

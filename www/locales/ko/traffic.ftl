@@ -43,5 +43,5 @@ add-failed-auth = { $keys }가 거부되었습니다. 비밀번호, ACL 규칙, 
 add-failed-read-only = { $keys }가 거부되었습니다. 서버가 읽기 전용 레플리카입니다(READONLY).
 add-failed-loading = { $keys }가 거부되었습니다. 서버가 아직 데이터를 불러오지 못했습니다.
 add-failed-redirects = { $keys }가 너무 여러 번 리다이렉트되었습니다. 노드마다 슬롯의 소유자를 다르게 알고 있습니다.
-add-failed-limit = { $keys }를 보내지 않았습니다. 키는 모두 합쳐 { $limit }개까지 채울 수 있습니다.
+add-failed-limit = { $keys }를 보내지 않았습니다. 키는 모두 합쳐 { $limit }개, { $size } MB까지 채울 수 있습니다.
 add-failed-other = { $keys }가 다른 오류로 거부되었습니다. SET 명령을 직접 입력하면 오류를 볼 수 있습니다.

@@ -15,7 +15,7 @@ mod policy;
 pub(crate) mod presets;
 mod slot_map;
 pub mod snippet;
-mod spec;
+pub(crate) mod spec;
 mod state;
 
 pub use address::NodeAddress;

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 /// The job's first word. Its second is the [`ApplicationSpec`] as JSON.
 const PROGRAM: &str = "slotlab-application";
 const MAX_INTERVAL: Millis = Millis::from_s(3600);
-const MAX_SEEDS: usize = 1000;
+pub(crate) const MAX_SEEDS: usize = 1000;
 
 /// What an application writes. The value of a write is its sequence number, from 1.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

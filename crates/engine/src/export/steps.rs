@@ -7,8 +7,10 @@ use super::node_ids::NodeIds;
 use super::typed::TypedLines;
 use crate::cli::args::reads_commands;
 use crate::internal::action::SimAction;
+use crate::internal::event::LogEvent;
 use crate::internal::key_workload::{self, AddKeys};
-use crate::internal::sim::EntryExt;
+use crate::internal::sim::{EntryExt, EntryKind};
+use crate::internal::traffic::is_adding_keys;
 use crate::say::{Lang, word};
 use crate::script::sentence;
 use crate::shapes::new_address::NewAddress;
@@ -79,7 +81,7 @@ pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
     let (mut text, mut ids) = (String::new(), NodeIds::default());
     let typed = TypedLines::read(entries);
     let mut terminals: BTreeMap<EntryId, String> = BTreeMap::new();
-    for entry in entries {
+    for (index, entry) in entries.iter().enumerate() {
         // What a script does is done by its line.
         let Some(action) = entry.action().filter(|_| entry.cause.is_none()) else { continue };
         let told = match action {
@@ -103,6 +105,7 @@ pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
                     .collect(),
                 None => vec![Line::Says(line.clone())],
             },
+            SimAction::AddKeys { at, spec } => key_set_lines(world, *at, spec, &entries[index..]),
             action => lines(world, entry, action),
         };
         let seconds = entry.at.micros_since(world.spec().start) / 1_000_000;
@@ -150,6 +153,26 @@ fn start(world: &World, ix: ContainerIx) -> String {
 fn new_address(world: &World, fault: &NewAddress) -> Line {
     let directive = fault.directive(|ix| name(world, ix).to_owned());
     Line::Do(format!(": {}", for_shell(&format!("skipped, Docker has no equivalent: {directive}"))))
+}
+
+/// The log tells how many keys of a set were written, but not which. A set that was refused has no result.
+fn key_set_lines(world: &World, at: Place, spec: &AddKeys, later: &[Entry]) -> Vec<Line> {
+    let written = later.iter().find_map(|entry| match entry.kind() {
+        EntryKind::Event(&LogEvent::KeysAdded { written, total }) if total == spec.count => {
+            Some(written)
+        }
+        _ => None,
+    });
+    if written.is_none() && !is_adding_keys(world) {
+        return vec![Line::Says(format!("not added, over the limit: {}", spec.short_text()))];
+    }
+    let note = written.filter(|written| *written < spec.count).map(|written| {
+        Line::Says(format!(
+            "the lab added {written} of these {} keys; the next line tries all",
+            spec.count
+        ))
+    });
+    note.into_iter().chain(add_keys(world, at, spec)).collect()
 }
 
 /// Pipes the commands into redis-cli. Only bash expands the ranges.
@@ -200,7 +223,6 @@ fn lines(world: &World, entry: &Entry, action: &SimAction) -> Vec<Line> {
             vec![Line::Do(cli(world, Place::Container(*node), &words))]
         }
         SimAction::NewAddress(fault) => vec![new_address(world, fault)],
-        SimAction::AddKeys { at, spec } => add_keys(world, *at, spec).into_iter().collect(),
         SimAction::StartApplication { .. }
         | SimAction::StartWriter { .. }
         | SimAction::CancelAddKeys
@@ -219,6 +241,7 @@ fn lines(world: &World, entry: &Entry, action: &SimAction) -> Vec<Line> {
         SimAction::Shell { line, .. } => vec![Line::Says(format!("$ {line}"))],
         SimAction::OpenClient { .. }
         | SimAction::Script { .. }
+        | SimAction::AddKeys { .. }
         | SimAction::CopyFiles { .. }
         | SimAction::Type { .. }
         | SimAction::Interrupt(_)

@@ -36,7 +36,7 @@ impl Stories {
                 Arc::make_mut(story).count(&change, write);
             }
         }
-        if 0 < history.dropped() {
+        if history.is_partial() {
             for story in self.list.iter_mut().filter(|story| !story.over && !story.is_partial) {
                 Arc::make_mut(story).is_partial = true;
             }

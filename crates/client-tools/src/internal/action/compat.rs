@@ -103,8 +103,13 @@ fn decode_bash(stored: &Action, at: Place) -> SimAction {
 
 /// Fails for a workload that cannot be decoded, such as one with an unknown client library or too many keys.
 pub(crate) fn check_encoding(stored: &Action) -> Result<(), String> {
-    if let Some(SimAction::AddKeys { spec, .. }) = decode_key_job(stored).transpose()? {
+    let job = decode_key_job(stored).transpose()?;
+    if let Some(SimAction::AddKeys { spec, .. }) = &job {
         spec.key_set()?;
+        spec.access.check()?;
+    }
+    if let Some(SimAction::SetTraffic { spec, .. }) = &job {
+        spec.check()?;
     }
     ApplicationSpec::of_job(stored).transpose().map(|_| ())
 }

@@ -1,6 +1,9 @@
 //! The actions that add keys and set the traffic. They are stored as jobs, with their parameters as JSON.
 
-use crate::internal::key_set::{KeySet, KeySetErrorKind, MAX_BULK_KEYS, display_name};
+use crate::client::spec::MAX_SEEDS;
+use crate::internal::key_set::{
+    KeySet, KeySetErrorKind, MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES, display_name,
+};
 use crate::shapes::ContainerIx;
 use crate::shapes::action::{Action, Place};
 use serde::{Deserialize, Serialize};
@@ -53,6 +56,13 @@ pub struct Traffic {
 }
 
 impl Access {
+    pub(crate) fn check(&self) -> Result<(), String> {
+        if MAX_SEEDS < self.seeds.len() {
+            return Err(format!("a workload has at most {MAX_SEEDS} seed nodes"));
+        }
+        Ok(())
+    }
+
     /// The options with which redis-cli connects in the same way, to the seed at this address.
     pub fn cli_options(&self, address: SocketAddrV4) -> Vec<String> {
         let (host, port) = (address.ip().to_string(), address.port().to_string());
@@ -89,10 +99,7 @@ impl AddKeys {
         match KeySet::from_line(&self.keys) {
             Ok(keys) if keys.count() == self.count => Ok(keys),
             Ok(keys) => Err(format!("the key set has {} keys, not {}", keys.count(), self.count)),
-            Err(error) if error.kind == KeySetErrorKind::TooManyKeys => {
-                Err(format!("a key set has at most {MAX_BULK_KEYS} keys"))
-            }
-            Err(error) => Err(format!("key set, column {}: {:?}", error.column, error.kind)),
+            Err(error) => Err(format!("key set, column {}: {}", error.column, cause(error.kind))),
         }
     }
 
@@ -106,7 +113,29 @@ impl AddKeys {
     }
 }
 
+fn cause(kind: KeySetErrorKind) -> String {
+    match kind {
+        KeySetErrorKind::Empty => "there is no key".into(),
+        KeySetErrorKind::UnbalancedQuote => "a quoted name must end with its quote".into(),
+        KeySetErrorKind::IncompleteRange => "a range needs a number on each side".into(),
+        KeySetErrorKind::ReversedRange => "a range must begin with the smaller number".into(),
+        KeySetErrorKind::SeveralRanges => "a pattern has only one range".into(),
+        KeySetErrorKind::NumberTooLarge => "a number is too large".into(),
+        KeySetErrorKind::NameTooLong => format!("a name has at most {MAX_KEY_BYTES} bytes"),
+        KeySetErrorKind::TooManyKeys => format!("a set has at most {MAX_BULK_KEYS} keys"),
+        KeySetErrorKind::TooManyBytes => format!("the names have at most {MAX_BULK_BYTES} bytes"),
+    }
+}
+
 impl SetTraffic {
+    pub(crate) fn check(&self) -> Result<(), String> {
+        let hot_key = self.traffic.as_ref().and_then(|it| it.hot_key.as_ref());
+        if hot_key.is_some_and(|key| MAX_KEY_BYTES < key.len()) {
+            return Err(format!("a hot key has at most {MAX_KEY_BYTES} bytes"));
+        }
+        self.access.check()
+    }
+
     /// The action that applies it.
     pub fn action(&self, at: Place) -> Action {
         let json = serde_json::to_string(self).unwrap_or_default();

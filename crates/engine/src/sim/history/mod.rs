@@ -60,6 +60,8 @@ pub struct History {
     pushes: Paged<Push>,
     changes: Paged<Change>,
     limit_bytes: usize,
+    /// Whether a key set was too large to be recorded.
+    pub(in crate::sim) has_unrecorded_writes: bool,
 }
 
 /// A write failed, or its survival changed.
@@ -90,6 +92,7 @@ impl Default for History {
             pushes: Paged::default(),
             changes: Paged::default(),
             limit_bytes: DEFAULT_LIMIT_BYTES,
+            has_unrecorded_writes: false,
         }
     }
 }
@@ -120,6 +123,11 @@ impl History {
     /// How many of the oldest operations were dropped to bound memory. Unless it is 0, counts are lower bounds.
     pub fn dropped(&self) -> u64 {
         self.operations.start()
+    }
+
+    /// Whether writes were dropped or not recorded.
+    pub(crate) fn is_partial(&self) -> bool {
+        0 < self.dropped() || self.has_unrecorded_writes
     }
 
     /// The first change at or after an index, and the index behind it.

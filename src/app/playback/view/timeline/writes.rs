@@ -10,6 +10,7 @@ use crate::app::application::view::wording;
 use crate::app::run::Run;
 use crate::app::run::incident::{count_flags, has_flag};
 use crate::app::run::log_index::until;
+use crate::internal::sim::lacks_writes;
 use crate::protocol::view::writes::FlaggedWrites;
 use crate::say::{Arg, Lang, text};
 use crate::sim::history::{Operation, Outcome};
@@ -47,7 +48,7 @@ pub(super) fn draw(view: &TimelineView, session: &Session, run: &Run) -> WritesR
         }
     }
     let mut legend = legend(session.page.lang, counts);
-    if 0 < history.dropped() {
+    if lacks_writes(history) {
         legend.iter_mut().for_each(|(_, count)| count.insert_str(0, "≥ "));
     }
     WritesRow { ticks, legend }

@@ -2,22 +2,27 @@
 
 use super::process::Process;
 use crate::client::machine::CallId;
+use crate::data::internal::KeyspaceExt;
 use crate::internal::event::LogEvent;
-use crate::internal::key_set::MAX_BULK_KEYS;
-use crate::internal::key_workload::{AddKeys, AddProgress, FailureCause, KeyProcess};
+use crate::internal::key_set::{KeySet, MAX_BULK_BYTES, MAX_BULK_KEYS};
+use crate::internal::key_workload::{
+    AddKeys, AddProgress, FailureCause, KeyProcess, MAX_RECORDED_KEYS,
+};
 use crate::shapes::action::Place;
 use crate::sim::World;
 use crate::sim::client::ClientKind;
 use crate::sim::entry::{Log, Trace, Who};
 use crate::sim::history::{self, Outcome};
 use crate::sim::ids::ClientId;
-use crate::words::Argv;
+use crate::words::{Argv, Slot};
 
 /// The clients that add keys.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct KeyWriters {
     /// Oldest first.
     running: Vec<ClientId>,
+    /// The size of the data once the running sets are complete, without their values.
+    planned_bytes: u64,
     /// The result of the set that ended last.
     result: Option<AddProgress>,
     /// Whether that set was refused, and none has begun or ended since.
@@ -43,16 +48,17 @@ impl World {
         spec: &AddKeys,
         trace: &mut Trace<'_>,
     ) -> Option<ClientId> {
-        let stored: usize = self.master_datasets(&spec.access).iter().map(|it| it.len()).sum();
-        let unsent = self.running_progress().filter(|it| it.is_running());
-        let planned = spec.count + unsent.map(|it| it.total - it.done()).sum::<u32>();
-        self.clients.key_writers.is_refused = MAX_BULK_KEYS < stored as u64 + u64::from(planned);
+        let keys = spec.key_set().ok()?;
+        let (count, bytes) = self.size_after_adding(spec, &keys);
+        self.clients.key_writers.is_refused = MAX_BULK_KEYS < count || MAX_BULK_BYTES < bytes;
         if self.clients.key_writers.is_refused {
             self.clients.key_writers.result = Some(AddProgress::over_limit(spec.count));
             return None;
         }
+        self.clients.key_writers.planned_bytes = bytes;
+        self.history.has_unrecorded_writes |= MAX_RECORDED_KEYS < spec.count;
         let seeds = self.seed_addresses(at, &spec.access.seeds);
-        let process = KeyProcess::adding(spec.key_set().ok()?, &spec.access, &seeds, self.seed);
+        let process = KeyProcess::adding(keys, &spec.access, &seeds, self.seed);
         self.clients.key_writers.running.push(ClientId(self.clients.number()));
         Some(self.add_application(at, Process::Keys(Box::new(process)), trace))
     }
@@ -130,6 +136,25 @@ impl World {
             }
         }
         Some(())
+    }
+
+    /// The keys and bytes on all masters once this set and the running ones are written.
+    fn size_after_adding(&self, spec: &AddKeys, keys: &KeySet) -> (u64, u64) {
+        let datasets = self.master_datasets(&spec.access);
+        let mut count: u64 = datasets.iter().map(|it| it.len() as u64).sum();
+        let mut bytes: u64 = datasets.iter().map(|it| it.approximate_bytes()).sum();
+        for progress in self.running_progress().filter(|it| it.is_running()) {
+            count += u64::from(progress.total - progress.done());
+            bytes = bytes.max(self.clients.key_writers.planned_bytes);
+        }
+        let exists = |key: &[u8]| {
+            let slot = Slot::of(key);
+            datasets
+                .iter()
+                .any(|it| 0 < it.slot_summaries().value(slot).keys && it.get(key).is_some())
+        };
+        let new = keys.iter().filter(|key| !exists(key));
+        new.fold((count, bytes), |(count, bytes), key| (count + 1, bytes + key.len() as u64))
     }
 
     fn running_progress(&self) -> impl DoubleEndedIterator<Item = &AddProgress> {
