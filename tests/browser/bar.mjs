@@ -62,3 +62,15 @@ test('a phone shows every choice of a question', async ({ open }) => {
     await page.close();
   }
 });
+
+for (const locale of ['en-US', 'ko-KR']) {
+  test(`every control of each tab has a name: ${locale}`, async ({ open }) => {
+    const page = await open({ locale, path: '?keys=user:1..10' });
+    for (const name of /** @type {const} */ (['nodes', 'keys', 'failures'])) {
+      await controlTab(page, name);
+      const controls = await page.locator(':is(.control-bar, .control-panel) :is(button, input, select, textarea):visible').all();
+      expect(controls.length).toBeGreaterThan(3);
+      for (const control of controls) await expect(control).toHaveAccessibleName(/\S/);
+    }
+  });
+}

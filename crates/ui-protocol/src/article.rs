@@ -41,7 +41,7 @@ pub struct Article {
 pub enum Control {
     /// The bar at the top.
     Bar,
-    /// The buttons on the stage.
+    /// The row of buttons above the stage.
     Tools,
     /// The timeline and the chapters.
     Time,

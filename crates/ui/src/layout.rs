@@ -226,9 +226,7 @@ pub(super) fn stage(parts: &Parts, acts: u64, places: &ScreenRefs, on_msg: &Call
             if parts.diagram.is_some() {
                 <DiagramView key={navigation.view.name()} diagram={&parts.diagram} {lang} {on_msg} />
             } else {
-                <ContextProvider<Shared<DataView>> context={&parts.data}>
-                    <StageView stage={&parts.stage} packets={&parts.packets} {acts} {lang} {on_msg} />
-                </ContextProvider<Shared<DataView>>>
+                <StageView stage={&parts.stage} packets={&parts.packets} {acts} {lang} {on_msg} />
             }
             <canvas class="traffic" ref={places.canvas.clone()} aria-hidden="true" />
             { for parts.hashing.iter().map(|it| key_marks::layer(&it.marks)) }

@@ -22,7 +22,7 @@ pub(crate) fn draw(session: &Session, view: &View) -> Option<PlaygroundView> {
     if session.article.is_some() || is_failover && session.class.at.is_some() {
         return None;
     }
-    let is_first_screen = session.playground.is_first_screen && has_bar(session);
+    let is_first_screen = session.playground.is_first_screen && session.has_bar();
     let tour = visible_tour(session, view);
     let is_first_tour = tour.is_some() && session.lesson().is_none();
     Some(build!(PlaygroundView {
@@ -109,17 +109,12 @@ fn has_open_failure(run: &Run) -> bool {
 
 pub(crate) fn bar(session: &Session) -> BarView {
     let open = Some(session.navigation.tab).filter(|tab| shows_tab(session, *tab));
-    BarView { is_visible: has_bar(session), open }
-}
-
-/// An article's author and a lesson choose their own controls.
-pub(crate) fn has_bar(session: &Session) -> bool {
-    session.article.is_none() && session.class.at.is_none()
+    BarView { is_visible: session.has_bar(), open }
 }
 
 /// Whether this tab's panel is in the column.
 pub(crate) fn shows_tab(session: &Session, tab: ControlTab) -> bool {
-    has_bar(session)
+    session.has_bar()
         && (session.navigation.topic, session.navigation.tab) == (Topic::Failover, tab)
         && !session.shows_application()
 }
@@ -129,7 +124,7 @@ pub(crate) fn console_height(session: &Session) -> f64 {
     const IN_COLUMN: f64 = 360.0;
     let page = &session.page;
     let is_default = (page.console_height - Page::default().console_height).abs() < 0.5;
-    if has_bar(session) && is_default {
+    if session.has_bar() && is_default {
         page.most_console().min(IN_COLUMN)
     } else {
         page.shown_console()

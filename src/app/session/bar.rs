@@ -32,7 +32,7 @@ pub(super) fn update(session: &mut Session, BarMessage::Open(tab): BarMessage) {
 
 /// Runs after every message.
 pub(super) fn sync(session: &mut Session) {
-    if session.article.is_some() || session.class.at.is_some() || session.opening.is_some() {
+    if !session.has_bar() || session.opening.is_some() {
         return;
     }
     let is_shared = session.guest.as_ref().is_some_and(|guest| guest.greets);

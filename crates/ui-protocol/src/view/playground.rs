@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct PlaygroundView {
-    /// Whether "All tools" is on.
+    /// False only on the first screen of a new visitor.
     pub has_all_tools: bool,
     /// The tools that nothing has needed yet.
     pub hidden: Vec<ToolGroup>,
