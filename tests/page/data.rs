@@ -150,6 +150,8 @@ fn typed_keys_are_previewed_but_not_counted() {
     tab.dispatch(Message::Keys(KeysMessage::Type("cart:1..50".into())));
     assert_eq!((drawn(&tab, KeyMark::Preview), tab.page().data.totals.total()), (50, 300));
     assert!(ring(&tab).grown_columns(&before).is_empty());
+    tab.kill("7001");
+    assert_eq!(drawn(&tab, KeyMark::Preview), 0, "the field is no longer shown");
 }
 
 #[test]

@@ -168,7 +168,7 @@ fn a_line_cuts_whom_it_was_drawn_around_and_heals_with_one_press() {
     let view = view::of(&session);
     assert_eq!(view.stage.walls.len(), 1);
     assert!(
-        says(&view.stage, "outbound blocked") && says(&view.stage, "isolated"),
+        says(&view.stage, "outbound blocked") && says(&view.stage, "cut off"),
         "{:?}",
         view.stage.labels
     );

@@ -30,7 +30,7 @@ fn link(kills: bool) -> String {
 fn a_moment_is_drawn_with_its_colours_and_words() {
     let drawn = picture(&link(true), Look { theme: Theme::Light, ..Look::default() });
     let drawn = drawn.expect("it opens");
-    for part in [">7004</text>", "#F5F6F2", "class=\"arc", ".arc{"] {
+    for part in [">7004</text>", "keytick", "#F5F6F2", "class=\"arc", ".arc{"] {
         assert!(drawn.contains(part), "no {part}");
     }
     for live in ["tabindex", "aria-", "<button", "animation:f"] {

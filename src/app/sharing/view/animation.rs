@@ -6,6 +6,9 @@
 pub use slotlab_protocol::view::reel::{Look, Reel, STAGE, Shot};
 
 use crate::app::effects::Kept;
+use crate::app::run::view::server_state::Members;
+use crate::app::stage::view::current;
+use crate::app::stage::view::layout::RingStyle;
 use crate::app::{Session, view};
 use crate::protocol::article::Article;
 use crate::protocol::internal::data::DataView;
@@ -20,26 +23,39 @@ const MAX: usize = 300;
 
 /// Plays a recording: a link, or the text of a file. An error is a sentence.
 pub fn of(recording: &str, look: Look) -> Result<Reel, String> {
-    with_data(recording, look).map(|(reel, _)| reel)
+    record(recording, look, RingStyle::Plain).map(|(reel, _)| reel)
 }
 
 /// Also returns the keys of each shot.
 pub(crate) fn with_data(recording: &str, look: Look) -> Result<(Reel, Vec<DataView>), String> {
+    record(recording, look, RingStyle::Data)
+}
+
+fn record(recording: &str, look: Look, style: RingStyle) -> Result<(Reel, Vec<DataView>), String> {
     let mut session = open(recording, look)?;
-    let shots = if look.moves { failure(&mut session)? } else { vec![shot(&session)] };
+    let shots =
+        if look.moves { failure(&mut session, style)? } else { vec![shot(&session, style)] };
     let (shots, data) = shots.into_iter().unzip();
     Ok((Reel { look, shots }, data))
 }
 
 /// The same for the moment on the page, in the language and theme that were chosen for an article.
 pub fn of_session(session: &Session, moves: bool) -> Option<Reel> {
-    session_with_data(session, moves).map(|(reel, _)| reel)
+    record_session(session, moves, RingStyle::Plain).map(|(reel, _)| reel)
 }
 
 pub(crate) fn session_with_data(session: &Session, moves: bool) -> Option<(Reel, Vec<DataView>)> {
+    record_session(session, moves, RingStyle::Data)
+}
+
+fn record_session(
+    session: &Session,
+    moves: bool,
+    style: RingStyle,
+) -> Option<(Reel, Vec<DataView>)> {
     let page = session.embedding.as_ref()?.article.dress(session.page.clone());
-    with_data(&session.recording()?.to_json(), Look { lang: page.lang, theme: page.theme, moves })
-        .ok()
+    let look = Look { lang: page.lang, theme: page.theme, moves };
+    record(&session.recording()?.to_json(), look, style).ok()
 }
 
 /// Whether something has failed by this moment.
@@ -66,7 +82,7 @@ fn open(recording: &str, look: Look) -> Result<Session, String> {
 }
 
 /// The last failure, as the director tells it.
-fn failure(session: &mut Session) -> Result<Vec<(Shot, DataView)>, String> {
+fn failure(session: &mut Session, style: RingStyle) -> Result<Vec<(Shot, DataView)>, String> {
     let first = view::of(session).chapters.boxes.first().and_then(|chapter| chapter.of);
     let (story, chapter) =
         first.ok_or("nothing failed in this run, so there is nothing that moves")?;
@@ -74,14 +90,14 @@ fn failure(session: &mut Session) -> Result<Vec<(Shot, DataView)>, String> {
     // First what there is to lose.
     session.update(Msg::Nudge(-1_000));
     let title = view::of(session).top.state;
-    let (before, data) = shot(session);
+    let (before, data) = shot(session, style);
     let mut frames = vec![(Shot { title, says: String::new(), lasts: REST / 2, ..before }, data)];
     session.update(Msg::Chapter(story, chapter));
     if !session.playback.playing {
         session.update(Msg::TogglePlay);
     }
     while frames.len() < MAX {
-        frames.push(shot(session));
+        frames.push(shot(session, style));
         if session.playback.director.is_done() {
             break;
         }
@@ -93,8 +109,11 @@ fn failure(session: &mut Session) -> Result<Vec<(Shot, DataView)>, String> {
     Ok(frames)
 }
 
-fn shot(session: &Session) -> (Shot, DataView) {
-    let view = view::of(session);
+fn shot(session: &Session, style: RingStyle) -> (Shot, DataView) {
+    let mut view = view::of(session);
+    if let (RingStyle::Plain, Some(run)) = (style, &session.run) {
+        (view.stage, view.taken, view.data) = current::styled(session, &Members::of(run), style);
+    }
     let packets =
         crate::app::playback::view::frame::draw(session, &view.stage, &view.taken, &view.timeline)
             .packets;

@@ -15,14 +15,24 @@ use crate::protocol::internal::data::DataView;
 
 /// The stage, the areas of it that are taken, and the keys.
 pub(crate) fn draw(session: &Session, members: &Members) -> (Stage, LabelLayout, DataView) {
+    styled(session, members, RingStyle::Data)
+}
+
+/// Like `draw`. A plain ring needs no `DataView` to be drawn.
+pub(crate) fn styled(
+    session: &Session,
+    members: &Members,
+    style: RingStyle,
+) -> (Stage, LabelLayout, DataView) {
     let size = session.page.stage;
     let Some(run) = &session.run else {
         let stage = Stage { width: size.0, height: size.1, ..Stage::default() };
         return (stage, LabelLayout::default(), DataView::default());
     };
     let is_lesson = session.class.at.is_some();
+    let is_plain = is_lesson || style == RingStyle::Plain;
     let pinned = hashing::view::ring_keys(session)
-        .or_else(|| is_lesson.then(|| last_command::pinned_keys(run, run.world().now())));
+        .or_else(|| is_plain.then(|| last_command::pinned_keys(run, run.world().now())));
     let style = if pinned.is_some() { RingStyle::Plain } else { RingStyle::Data };
     let service = run.world().service();
     let shards = slot_owners::of_shards(run, members, &service);

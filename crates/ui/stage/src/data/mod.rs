@@ -12,7 +12,7 @@ use slotlab_protocol::internal::keys::KeysMessage;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::curve::Point;
 use slotlab_protocol::words::Slot;
-use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
+use slotlab_ui_kit::internal::{ContextParts, use_context_parts, use_dispatch};
 use yew::prelude::*;
 
 /// The least depth of the area in which keys are pressed, in pixels.
@@ -28,7 +28,7 @@ pub(crate) struct KeyLayerProps {
 /// What lies below the nodes: a path for each colour and state, and one button for all keys.
 #[component]
 pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Html {
-    let data = use_context_parts().data;
+    let ContextParts { data, playground, .. } = use_context_parts();
     let send = use_dispatch(on_msg).reform(Message::Keys);
     let Some(ring) = &data.ring else { return html! {} };
     let path = |it: &KeyPath| {
@@ -44,8 +44,12 @@ pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Htm
                 <>{ for ring.paths.iter().map(path) }</>
                 <KeyMotion data={&data} />
             </g>
-            if 0 < data.totals.total() && !covered {
-                <KeyArea data={&data} send={&send} />
+            if 0 < data.totals.total() {
+                if playground.is_some() && !covered {
+                    <KeyArea data={&data} send={&send} />
+                } else {
+                    <path class="hit labels" d={pressable_area(ring)} role="img" aria-label={ring.spoken.clone()} />
+                }
             }
             if let Some(button) = &ring.add_button {
                 { add_button(button, &send) }

@@ -4,16 +4,17 @@ use super::source::Source;
 use super::wording::counted;
 use crate::app::Session;
 use crate::app::diagrams::view::canvas::rounded;
+use crate::app::keys::DEFAULT_PATTERN;
 use crate::app::lessons::view::first_steps;
 use crate::app::stage::view::geometry::Point;
 use crate::app::stage::view::label_layout::{Area, LabelLayout};
 use crate::app::view::text_width::{Typeface, width};
 use crate::internal::key_census::KeyCounts;
+use crate::internal::key_set::KeySet;
 use crate::protocol::internal::data::{AddButton, DataRing};
 use crate::protocol::view::diagram::Shape;
 use crate::say::{Lang, word};
 
-const FIRST_KEYS: u32 = 300;
 /// The font sizes of the two lines, each of which has a class in the style sheet. Zero omits the line.
 const SIZES: [(f64, f64); 5] =
     [(28.0, 16.0), (20.0, 13.0), (16.0, 12.0), (13.0, 12.0), (12.0, 0.0)];
@@ -73,12 +74,12 @@ fn centered(center: Point, shift: f64, width: f64, height: f64) -> Area {
 }
 
 fn add_button(lang: Lang, center: Point, layout: &mut LabelLayout) -> Option<AddButton> {
-    let label = counted(lang, "data-add", FIRST_KEYS);
+    let label = counted(lang, "data-add", KeySet::parse(DEFAULT_PATTERN).ok()?.count());
     let area =
         centered(center, BUTTON_HEIGHT / 2.0, width(&label, Typeface::Title) + 24.0, BUTTON_HEIGHT);
     layout.is_free(&area).then(|| {
         layout.keep(area);
-        AddButton { label, pattern: format!("user:1..{FIRST_KEYS}"), area }
+        AddButton { label, pattern: DEFAULT_PATTERN.into(), area }
     })
 }
 

@@ -2,7 +2,7 @@
 
 use super::callouts::fullest_spike;
 use super::source::{Source, share};
-use crate::app::numbers::grouped;
+use crate::app::numbers::{count_args, grouped};
 use crate::protocol::internal::data::{DataRing, Headline, KeyScale};
 use crate::say::{Arg, text};
 use crate::words::Slot;
@@ -19,16 +19,14 @@ pub(super) fn of(source: &Source<'_>, ring: &DataRing) -> Headline {
 
 fn choose(source: &Source<'_>, ring: &DataRing) -> Sentence {
     let keys = source.census.total();
-    let counted = |id, count: u64| {
-        (id, vec![("count", count.into()), ("number", grouped(count as usize).into())])
-    };
+    let counted = |id, count: u32| (id, Vec::from(count_args(count)));
     let moved = || (0 < source.moved.total()).then(|| ("data-headline-moved", Vec::new()));
     match (keys.served, keys.unavailable, keys.lost) {
         (0, 0, 0) => ("data-headline-empty", Vec::new()),
-        (_, _, 1..) => counted("data-headline-lost", keys.lost.into()),
+        (_, _, 1..) => counted("data-headline-lost", keys.lost),
         (_, 1.., 0) => match missing_from_owner(source) {
             0 => ("data-headline-unavailable", Vec::new()),
-            count => counted("data-headline-missing", count.into()),
+            count => counted("data-headline-missing", count),
         },
         (_, 0, 0) => moved()
             .filter(|_| source.moved.is_active())
@@ -37,7 +35,7 @@ fn choose(source: &Source<'_>, ring: &DataRing) -> Sentence {
             .or_else(|| despite_failure(source))
             .or_else(moved)
             .or_else(|| {
-                fullest_spike(ring).map(|it| counted("data-headline-spike", it.keys.served))
+                fullest_spike(ring).map(|it| counted("data-headline-spike", it.keys.served as u32))
             })
             .or_else(|| spread(source).filter(|_| ring.scale != KeyScale::Named))
             .unwrap_or(("data-headline-slots", Vec::new())),

@@ -49,12 +49,14 @@ pub(super) fn draw(
     let (mut stage, mut layout) = drawing::unlabelled(scene, &source.runs);
     let (geometry, columns) = (stage.ring, Columns::of(&source));
     let mut ring = DataRing {
-        spoken: wording::spoken(source.lang, source.census.total()),
+        spoken: wording::spoken(source.lang, source.census.total(), session.article.is_none()),
         transfers: shards::transfers(&source),
         ..plot::draw(&source, &columns)
     };
-    ring.background.extend(shards::hollow_arcs(&source, &mut stage));
-    ring.background.extend(shards::ticks(&source, &mut stage));
+    ring.background.extend(shards::hollow_arcs(&source));
+    shards::add_ticks(&source, &mut stage);
+    // Without the client's sign, a line from it would begin nowhere.
+    stage.rails.retain(|rail| !scene.client.name.is_empty() || rail.ends.0 != scene.client.at);
 
     let half = geometry.band / 2.0;
     callouts::number_spikes(&columns, &mut ring, &mut layout);

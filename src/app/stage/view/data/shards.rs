@@ -1,7 +1,6 @@
 //! The shards on the playground's ring: hollow arcs, ticks, the first slot of each range, and the paths of keys.
 
 use super::source::Source;
-use crate::app::diagrams::view::canvas::line;
 use crate::app::run::view::slot_owners::OwnedSlots;
 use crate::app::stage::view::drawing::Stage;
 use crate::app::stage::view::geometry::{self, Chord};
@@ -14,6 +13,7 @@ use crate::app::view::text_width::Typeface;
 use crate::protocol::internal::data::Transfer;
 use crate::protocol::view::diagram::Shape;
 use crate::protocol::view::disc::DiscMark;
+use crate::protocol::view::rails::Stem;
 use crate::say::text;
 use crate::sim::service::SlotAnswer;
 
@@ -27,15 +27,12 @@ pub(super) fn is_refused(run: &OwnedSlots) -> bool {
         && !run.answer.is_read_only()
 }
 
-/// Covers the inside of each refused arc, which then needs no dashed edge.
-pub(super) fn hollow_arcs(source: &Source<'_>, stage: &mut Stage) -> Option<Shape> {
-    let (ring, mut path) = (stage.ring, String::new());
+/// Covers the inside of each refused arc.
+pub(super) fn hollow_arcs(source: &Source<'_>) -> Option<Shape> {
+    let (ring, mut path) = (source.scene.layout.ring, String::new());
     let half = ring.band / 2.0 - 1.5;
-    for ((run, arc), (from, to)) in
-        source.runs.iter().zip(&mut stage.arcs).zip(ring::spans(&source.runs))
-    {
+    for (run, (from, to)) in source.runs.iter().zip(ring::spans(&source.runs)) {
         if is_refused(run) {
-            arc.edges = Default::default();
             path += &geometry::band(ring.center, ring.radius, half, (from + 0.1, to - 0.1));
         }
     }
@@ -43,10 +40,10 @@ pub(super) fn hollow_arcs(source: &Source<'_>, stage: &mut Stage) -> Option<Shap
 }
 
 /// In a large cluster, draws each shard as a tick, unless it is selected or marked, or a node of it is down.
-pub(super) fn ticks(source: &Source<'_>, stage: &mut Stage) -> Vec<Shape> {
-    let (scene, ring, mut ticks) = (source.scene, stage.ring, Vec::new());
+pub(super) fn add_ticks(source: &Source<'_>, stage: &mut Stage) {
+    let (scene, ring) = (source.scene, stage.ring);
     if !source.has_many_nodes() {
-        return ticks;
+        return;
     }
     let failed =
         (0..source.nodes.len()).filter(|it| !scene.members.0[*it].answers() || scene.is_off(*it));
@@ -61,10 +58,10 @@ pub(super) fn ticks(source: &Source<'_>, stage: &mut Stage) -> Vec<Shape> {
         };
         disc.class += " as-tick";
         let [from, to] =
-            [0.0, 12.0].map(|it| ring.center.step_to(disc.at, ring.radius + ring.band / 2.0 + it));
-        ticks.push(line(&format!("shard-tick {}", source.hue(Some(node))), from, to));
+            [-1.0, 12.0].map(|it| ring.center.step_to(disc.at, ring.radius + ring.band / 2.0 + it));
+        let path = format!("M{}L{}", from.svg(), to.svg());
+        stage.stems.push(Stem { hue: source.hue(Some(node)), path, ends: (from, to) });
     }
-    ticks
 }
 
 /// Writes the first slot at each boundary, and the state along a range that has no master or pauses or rejects writes.

@@ -1,6 +1,7 @@
 //! What the keys on the ring are drawn from.
 
 use crate::app::Session;
+use crate::app::playground::view::shows_tab;
 use crate::app::run::Run;
 use crate::app::run::keys::MovedKeys;
 use crate::app::run::view::server_state::Member;
@@ -8,6 +9,7 @@ use crate::app::run::view::slot_owners::{self, OwnedSlots};
 use crate::app::stage::view::scene::Scene;
 use crate::internal::key_census::{KeyCensus, KeyCounts};
 use crate::internal::traffic;
+use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::data::{KeyTotals, NodeData};
 use crate::say::Lang;
 use crate::shapes::spec::ContainerIx;
@@ -55,7 +57,11 @@ impl<'a> Source<'a> {
             nodes: scene.members.0.iter().map(node).collect(),
             census,
             moved: run.moved_keys(),
-            preview: session.keys_panel.preview(),
+            preview: if shows_tab(session, ControlTab::Keys) {
+                session.keys_panel.preview()
+            } else {
+                &[]
+            },
             selected: session.keys_panel.selected(),
             hot_key: traffic::traffic(run.world()).and_then(|it| it.hot_key.as_deref()),
         }

@@ -1,13 +1,12 @@
 //! Key counts as text, for the ring, the other views and their tables.
 
-use crate::app::numbers::grouped;
+use crate::app::numbers::count_args;
 use crate::internal::key_census::{KeyCounts, NodeKeys};
 use crate::say::{Lang, text, word};
 
 /// A message with `$count` for its plural form and `$number` for its text.
-pub(crate) fn counted(lang: Lang, id: &str, count: impl Into<u64>) -> String {
-    let count = count.into();
-    text(lang, id, &[("count", count.into()), ("number", grouped(count as usize).into())])
+pub(crate) fn counted(lang: Lang, id: &str, count: impl Into<u32>) -> String {
+    text(lang, id, &count_args(count.into()))
 }
 
 /// "95 keys" or "had 95 keys"; None if the node never ran.
@@ -36,6 +35,8 @@ pub(crate) fn all_states(lang: Lang, keys: KeyCounts) -> String {
     [vec![counted(lang, "data-served", keys.served)], problems(lang, keys)].concat().join(", ")
 }
 
-pub(super) fn spoken(lang: Lang, keys: KeyCounts) -> String {
-    text(lang, "data-spoken", &[("states", all_states(lang, keys).into())])
+/// An embed has no panel that could list the keys.
+pub(super) fn spoken(lang: Lang, keys: KeyCounts, can_list: bool) -> String {
+    let states = all_states(lang, keys);
+    if can_list { text(lang, "data-spoken", &[("states", states.into())]) } else { states }
 }
