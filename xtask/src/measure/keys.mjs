@@ -7,6 +7,7 @@ import { createHundredNodes } from './topics.mjs';
 /** @typedef {import('@playwright/test').Page} Page */
 /** @typedef {(page: Page) => Promise<number[]>} Frames gives the frames per second, and those with a new moment */
 /** @typedef {Record<string, number>} Figures by their descriptions */
+/** @typedef {(page: Page, count: number) => Promise<Figures>} Step */
 
 const TIMEOUT_MS = 300_000;
 const WARM_UP_MS = 2000;
@@ -15,6 +16,7 @@ const WARM_UP_MS = 2000;
 const grouped = (count) => count.toLocaleString('en-US');
 
 /**
+ * Prints each figure to stderr as soon as it is measured.
  * @param {() => Promise<Page>} newPage
  * @param {string} address where the built page is served
  * @param {Frames} frames
@@ -23,8 +25,8 @@ const grouped = (count) => count.toLocaleString('en-US');
 export async function keys(newPage, address, frames) {
   /** @type {Figures} */
   const figures = {};
-  /** @type {(nodes: 6 | 100, count: number, measure: (page: Page, count: number) => Promise<Figures>) => Promise<void>} */
-  const inNewLab = async (nodes, count, measure) => {
+  /** @type {(nodes: 6 | 100, count: number, ...steps: Step[]) => Promise<void>} */
+  const inNewLab = async (nodes, count, ...steps) => {
     const page = await newPage();
     page.setDefaultTimeout(TIMEOUT_MS);
     await (nodes === 100 ? createHundredNodes(page, address) : page.goto(address));
@@ -32,25 +34,27 @@ export async function keys(newPage, address, frames) {
     await page.waitForLoadState('networkidle');
     await controlTab(page, 'keys');
     await view(page, 'Ring');
-    for (const [name, value] of Object.entries(await measure(page, count))) figures[`${nodes} nodes, ${grouped(count)} keys: ${name}`] = value;
+    for (const step of steps) {
+      for (const [name, value] of Object.entries(await step(page, count))) {
+        const description = `${nodes} nodes, ${grouped(count)} keys: ${name}`;
+        figures[description] = value;
+        console.error(`${description}: ${Number(value.toPrecision(3))}`);
+      }
+    }
     await page.close();
   };
-  /** @type {(page: Page, count: number) => Promise<Figures>} */
-  const withTraffic = async (page, count) => ({
-    ...await add(page, count),
-    ...await traffic(page, frames),
-    'memory of the tab, MB': await megabytes(page),
-  });
-  await inNewLab(6, 600, withTraffic);
-  await inNewLab(6, 1000, withTraffic);
+  /** @type {Step[]} */
+  const withTraffic = [add, (page) => traffic(page, frames), async (page) => ({ 'memory of the tab, MB': await megabytes(page) })];
+  await inNewLab(6, 600, ...withTraffic);
+  await inNewLab(6, 1000, ...withTraffic);
   await inNewLab(6, 10_000, add);
-  await inNewLab(6, 100_000, withTraffic);
+  await inNewLab(6, 100_000, ...withTraffic);
   await inNewLab(6, 100_000, cancel);
-  await inNewLab(100, 100_000, withTraffic);
+  await inNewLab(100, 100_000, ...withTraffic);
   return figures;
 }
 
-/** @type {(page: Page, count: number) => Promise<Figures>} */
+/** @type {Step} */
 async function add(page, count) {
   await page.locator('#add-keys').fill(`user:1..${count}`);
   const seconds = await timePress(page, `Add ${grouped(count)}`);
@@ -59,7 +63,7 @@ async function add(page, count) {
   return { 'added after, s': seconds };
 }
 
-/** @type {(page: Page, count: number) => Promise<Figures>} */
+/** @type {Step} */
 async function cancel(page, count) {
   await page.locator('#add-keys').fill(`user:1..${count}`);
   await button(page, `Add ${grouped(count)}`).click();
