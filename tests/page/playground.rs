@@ -71,7 +71,11 @@ fn every_frame_of_the_first_tour_has_its_step_and_the_main_button() {
         labels,
         ["Add 300 keys", "Adding…", "Kill 7001", "Next", "Continue with the course"]
     );
-    for part in ["7001 holds 95 keys", "95 keys are unavailable", "300 keys are unavailable"] {
+    for part in [
+        "7001 holds 95 keys",
+        "95 keys are unavailable",
+        "300 keys are unavailable: running masters",
+    ] {
         assert!(statuses.iter().any(|it| it.contains(part)), "{part}");
     }
     assert_eq!(status(&tab), "7004 replaced 7001. All 300 keys are served.");
@@ -156,4 +160,15 @@ fn another_fault_narrates_only_what_is_new() {
     tab.send(Msg::Act(slotlab::sim::Action::Pause(tab.node("7002"))));
     let (_, paragraphs) = watch(&mut tab);
     assert_eq!(paragraphs.len(), 1, "{paragraphs:?}");
+}
+
+#[test]
+fn next_goes_on_after_a_reload_in_the_middle_of_the_failover() {
+    let mut tab = with_keys();
+    tab.kill("7001");
+    tab.skip(6000);
+    let mut tab = started(tab.reopened());
+    press(&mut tab);
+    watch(&mut tab);
+    assert!(tab.page().tour.expect("the tour is shown").is_done);
 }

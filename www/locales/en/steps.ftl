@@ -18,6 +18,10 @@ steps-unavailable = { $count ->
     [one] 1 key is
    *[other] { $number } keys are
   } unavailable right now.
+steps-rejected = { $count ->
+    [one] 1 key is
+   *[other] { $number } keys are
+  } unavailable: running masters reject commands too.
 steps-served = { $successor } replaced { $master }. { $count ->
     [one] Your key is
    *[other] All { $number } keys are

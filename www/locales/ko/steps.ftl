@@ -10,6 +10,7 @@ steps-unavailable = { $count ->
     [0] 지금은 접근할 수 없는 키가 없습니다.
    *[other] 지금은 키 { $number }개에 접근할 수 없습니다.
   }
+steps-rejected = 살아 있는 마스터도 요청을 거부해 키 { $number }개에 접근할 수 없습니다.
 steps-served = { $master } 대신 { JOSA($successor, "이", "가") } 맡아 키 { $number }개를 모두 읽을 수 있습니다.
 steps-lost = { JOSA($successor, "이", "가") } { $master }의 역할을 이어받았습니다. 정상 키 { $number }개, 유실 { $lost }개.
 steps-finished = 둘러보기 완료

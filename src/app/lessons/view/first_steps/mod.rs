@@ -15,6 +15,7 @@ use crate::protocol::msg::Msg;
 use crate::protocol::view::rich::{self, Rich};
 use crate::say::{Arg, Lang, text, word};
 use crate::sim::Action;
+use crate::sim::service::SlotAnswer;
 use std::cmp::Ordering;
 
 const TITLES: [&str; 3] = ["step-add", "step-kill", "step-see"];
@@ -23,6 +24,10 @@ const TITLES: [&str; 3] = ["step-add", "step-kill", "step-see"];
 pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
     // Beside a hand-in they would be taken for the student's.
     let run = session.run.as_ref().filter(|_| session.steps.shown && !session.shows_hand_in())?;
+    // The copy of a lesson's run was not made by these steps.
+    if session.class.screen.original(&session.shelf).is_some() {
+        return None;
+    }
     let own_tour = lab_tours::draw(session);
     if own_tour.is_some() || session.steps.is_dismissed {
         return own_tour;
@@ -75,6 +80,9 @@ fn status(session: &Session, run: &Run, members: &Members, step: TourStep) -> Ri
         TourStep::Kill(master) => {
             ("steps-holds", census.node(master).dbsize.unwrap_or(0), vec![("master", name(master))])
         }
+        TourStep::Watch(_) if 0 < keys.unavailable && has_rejecting_master(run) => {
+            ("steps-rejected", keys.unavailable, Vec::new())
+        }
         TourStep::Watch(_) => ("steps-unavailable", keys.unavailable, Vec::new()),
         TourStep::Done { master, successor } => {
             let id = if keys.lost == 0 { "steps-served" } else { "steps-lost" };
@@ -84,6 +92,12 @@ fn status(session: &Session, run: &Run, members: &Members, step: TourStep) -> Ri
     };
     args.extend([("count", u64::from(count).into()), ("number", number(count))]);
     rich::text(session.page.lang, id, &args)
+}
+
+/// Why more keys can be unavailable than the failed master had.
+fn has_rejecting_master(run: &Run) -> bool {
+    let rejects = |it: SlotAnswer| matches!(it, SlotAnswer::Refused(_)) && !it.is_read_only();
+    run.world().service().spans.iter().any(|span| rejects(span.answer))
 }
 
 fn button(lang: Lang, run: &Run, step: TourStep) -> Option<StepButton> {
