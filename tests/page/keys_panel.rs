@@ -88,6 +88,14 @@ fn a_sample_leaves_a_pasted_list_in_the_field() {
 }
 
 #[test]
+fn choosing_a_hot_key_puts_no_delete_button_under_the_pointer() {
+    let mut tab = filled();
+    send(&mut tab, KeysMessage::Traffic(TrafficMode::Hot));
+    assert_eq!(traffic_mode(&mut tab), "One hot key");
+    assert_eq!(panel(&mut tab).find.and_then(|it| it.key), None);
+}
+
+#[test]
 fn refused_writes_are_counted_and_explained() {
     let mut tab = Tab::new();
     tab.say("redis-cli -p 7001 config set min-replicas-to-write 5");

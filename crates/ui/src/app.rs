@@ -47,8 +47,8 @@ pub(super) struct App {
     query: String,
     /// Whether Back or Forward waits for its answer. Until then, the view is that of another entry.
     is_returning: bool,
-    /// Until the address is read, a restored lesson must not overwrite it.
-    has_read_address: bool,
+    /// The query that the page was loaded with, until it is followed. Opening the first lab rewrites the address before that.
+    initial_query: Option<Vec<(String, String)>>,
 }
 
 impl Component for App {
@@ -77,7 +77,7 @@ impl Component for App {
             has_saved: false,
             query: String::new(),
             is_returning: false,
-            has_read_address: false,
+            initial_query: Some(carry::asked()),
         }
     }
 
@@ -247,12 +247,9 @@ impl App {
 
     /// Opens the topic and the view that the address names.
     fn follow_address(&mut self) {
-        self.has_read_address = true;
+        let query = self.initial_query.take().unwrap_or_else(carry::asked);
         let stored = self.kept.always.get(NarrationPace::STORAGE_KEY).map(String::as_str);
-        self.take(Message::Navigate(Navigation::Start(
-            carry::asked(),
-            NarrationPace::stored(stored),
-        )));
+        self.take(Message::Navigate(Navigation::Start(query, NarrationPace::stored(stored))));
     }
 
     /// The address names the topic and the view, so that it can be reloaded and shared.
@@ -260,7 +257,7 @@ impl App {
         let Some(parts) = self.parts.as_ref().filter(|_| self.kept.article.is_none()) else {
             return;
         };
-        if !self.has_read_address || self.is_returning && self.wire.is_waiting() {
+        if self.initial_query.is_some() || self.is_returning && self.wire.is_waiting() {
             return;
         }
         if std::mem::take(&mut self.is_returning) || parts.navigation.query != self.query {

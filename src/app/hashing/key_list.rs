@@ -41,8 +41,9 @@ impl KeyList {
     pub(super) fn parse(text: &str) -> KeyList {
         let mut list = KeyList { per_slot: vec![0; Slot::COUNT.into()], ..KeyList::default() };
         let mut seen = BTreeSet::new();
-        for (.., line) in list_lines(text) {
-            if is_redis_cli_text(line) {
+        let mut lines = list_lines(text).map(|(.., line)| line).peekable();
+        while let Some(line) = lines.next() {
+            if is_redis_cli_text(line, lines.peek().copied()) {
                 list.not_keys += 1;
             } else if list.keys.len() == MAX_KEYS {
                 list.beyond_limit += 1;

@@ -129,9 +129,6 @@ impl KeysPanel {
         let Some(run) = cx.run.as_ref() else { return };
         self.reads_from_replicas = self.reads_from_replicas(run);
         let traffic = self.traffic(run, mode);
-        if let Some(key) = traffic.as_ref().and_then(|it| it.hot_key.as_ref()) {
-            self.select(key);
-        }
         actions::set_traffic(cx, traffic);
     }
 

@@ -17,6 +17,9 @@ fn names_patterns_and_lists_give_their_keys_also_after_being_displayed() {
         ("\u{feff}a b \r\n\r\n../c\rn:1..2\n", "a b|../c|n:1|n:2"),
         ("127.0.0.1:7001> keys *\n1) \"caf\\xc3\\xa9\"\n2) \"v1..2\"", "café|v1..2"),
         (r#"1) "a" 2) "b""#, "a|b"),
+        ("u:3 u:1..4 u:2..5 u:5", "u:3|u:1|u:2|u:4|u:5"),
+        ("1) \"a\"\n(0.52s)", "a"),
+        ("1) \"17\"\n2)  1) \"a\"\n    2) \"b\"\n1) \"0\"\n2) (empty array)", "a|b"),
     ] {
         assert_eq!(keys(text), expected);
         assert_eq!(keys(&KeySet::parse(text).expect(text).to_string()), expected);

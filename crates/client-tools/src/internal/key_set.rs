@@ -1,4 +1,4 @@
-//! A set of keys, given as names and patterns such as `user:1..300`. Patterns are never expanded in memory.
+//! A set of keys, given as names and patterns such as `user:1..300`. A pattern is stored as a pattern.
 
 mod lines;
 mod pattern;
@@ -74,9 +74,10 @@ impl KeySet {
     pub fn parse(text: &str) -> Result<KeySet, KeySetError> {
         let is_list = list_lines(text).nth(1).is_some();
         let mut builder = Builder::default();
-        for (line, column, content) in list_lines(text) {
+        let mut lines = list_lines(text).peekable();
+        while let Some((line, column, content)) = lines.next() {
             (builder.line, builder.column) = (line, column);
-            if is_redis_cli_text(content) {
+            if is_redis_cli_text(content, lines.peek().map(|(.., next)| *next)) {
                 builder.skipped_lines += 1;
             } else if is_list && !pattern::has_range(content) {
                 builder.add(Term::Name(key_in(content)))?;
@@ -104,12 +105,12 @@ impl KeySet {
         builder.finish()
     }
 
-    /// The number of keys. A repeated name or pattern counts once, but a key in two different ones twice.
+    /// The number of keys. Each counts once.
     pub fn count(&self) -> u32 {
         self.count
     }
 
-    /// The number of keys in repeated names and patterns, which were left out.
+    /// The number of repeated keys, which were left out.
     pub fn duplicates(&self) -> u32 {
         self.duplicates
     }
@@ -191,7 +192,7 @@ impl Builder {
             let (word, after) = lines::first_word(rest);
             // A field of one line turns the line breaks of redis-cli's numbered output into spaces.
             let is_number = word.strip_suffix(')').is_some_and(|it| it.parse::<u32>().is_ok());
-            if !(word.is_empty() || is_number && after.starts_with('"')) {
+            if !(word.is_empty() || is_number && lines::without_numbers(after).starts_with('"')) {
                 self.add(term(word).map_err(|kind| self.error(kind))?)?;
             }
             self.column += rest[..rest.len() - after.len()].chars().count();
@@ -227,7 +228,32 @@ impl Builder {
         KeySetError { line: self.line, column: self.column, kind }
     }
 
-    fn finish(self) -> Result<KeySet, KeySetError> {
+    /// Splits patterns around the keys that earlier terms have.
+    fn remove_overlaps(&mut self) {
+        let (mut seen, mut count) = (BTreeSet::new(), 0);
+        for (_, term) in std::mem::take(&mut self.terms) {
+            let parts = match term {
+                Term::Name(name) => {
+                    Vec::from_iter(seen.insert(name.clone()).then_some((1, Term::Name(name))))
+                }
+                Term::Pattern(pattern) => {
+                    let parts = pattern.filter(|key| seen.insert(key.into_bytes()));
+                    parts.into_iter().map(|it| (it.count(), Term::Pattern(it))).collect()
+                }
+            };
+            for (keys, part) in parts {
+                self.terms.push((count as u32, part));
+                count += keys;
+            }
+        }
+        self.duplicates = self.duplicates.saturating_add((self.count - count) as u32);
+        self.count = count;
+    }
+
+    fn finish(mut self) -> Result<KeySet, KeySetError> {
+        if 1 < self.terms.len() && self.terms.iter().any(|(_, it)| matches!(it, Term::Pattern(_))) {
+            self.remove_overlaps();
+        }
         let Builder { terms, count, duplicates, skipped_lines, .. } = self;
         if terms.is_empty() {
             return Err(KeySetError { line: 1, column: 1, kind: KeySetErrorKind::Empty });

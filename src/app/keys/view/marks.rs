@@ -22,6 +22,7 @@ pub(crate) fn draw(session: &Session, timeline: &mut TimelineView) -> Vec<Action
     let log = if session.is_foreseen() { run.log() } else { run.timeline().whole_log() };
     let entries = run.index().key_workloads().iter().filter_map(|place| log.get(*place));
     let (mut marks, mut free_from) = (Vec::<ActionMark>::new(), 0.0);
+    let mut traffic_mark: Option<usize> = None;
     for entry in entries {
         if !timeline.shows(entry.at) {
             continue;
@@ -30,6 +31,11 @@ pub(crate) fn draw(session: &Session, timeline: &mut TimelineView) -> Vec<Action
         let (at, x) = (entry.at, timeline.x(entry.at));
         let args = [("name", label.as_str().into()), ("at", seconds(run.zero(), at).into())];
         let text = text(lang, "chapter-go", &args);
+        let is_traffic = matches!(entry.action(), Some(SimAction::SetTraffic { .. }));
+        // Only the latest setting is labelled, since there may be no space for the one that ended an earlier one.
+        if let Some(earlier) = traffic_mark.take_if(|_| is_traffic) {
+            marks[earlier].label.clear();
+        }
         let chapters = timeline.marks.iter_mut().map(|it| (it.x, &mut it.text));
         let mut others = chapters.chain(marks.last_mut().map(|it| (it.x, &mut it.text)));
         if let Some((_, other)) = others.find(|(other, _)| (other - x).abs() < MIN_DISTANCE) {
@@ -44,6 +50,7 @@ pub(crate) fn draw(session: &Session, timeline: &mut TimelineView) -> Vec<Action
         } else {
             label.clear();
         }
+        traffic_mark = is_traffic.then_some(marks.len()).or(traffic_mark);
         marks.push(ActionMark { x, at, label, text });
     }
     marks

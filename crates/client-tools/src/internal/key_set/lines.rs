@@ -17,8 +17,8 @@ fn is_padding(letter: char) -> bool {
     letter.is_whitespace() || matches!(letter, '\u{feff}' | '\u{200b}')
 }
 
-/// A prompt with its command, or a line in which redis-cli reports something.
-pub fn is_redis_cli_text(line: &str) -> bool {
+/// A prompt with its command, a line in which redis-cli reports something, or the cursor in a reply to `SCAN`.
+pub fn is_redis_cli_text(line: &str, next: Option<&str>) -> bool {
     const STARTS: [&str; 4] = ["(empty ", "(error) ", "-> Redirected ", "redis> "];
     // A key can look like a prompt, as `user:12>name` and `$price` do.
     let may_have_prompt = line.contains(' ') || line.ends_with('>');
@@ -26,13 +26,33 @@ pub fn is_redis_cli_text(line: &str) -> bool {
         && split_prompt(line, false).is_some_and(|(prompt, command)| {
             matches!(prompt, Prompt::Redis(_)) || command.contains("-cli ")
         });
-    is_prompt || STARTS.iter().any(|start| line.starts_with(start))
+    let is_cursor = line.starts_with("1) ")
+        && next.and_then(|it| it.strip_prefix("2) ")).is_some_and(|it| {
+            ["1) ", "(empty "].iter().any(|start| it.trim_start().starts_with(start))
+        });
+    let seconds = line.strip_prefix('(').and_then(|it| it.strip_suffix("s)")?.split_once('.'));
+    let is_duration = seconds.is_some_and(|(whole, part)| is_number(whole) && is_number(part));
+    is_prompt
+        || is_cursor
+        || is_duration
+        || STARTS.iter().any(|start| without_numbers(line).starts_with(start))
+}
+
+fn is_number(text: &str) -> bool {
+    text.parse::<u32>().is_ok()
+}
+
+/// A line without redis-cli's numbering, which is nested in a reply to `SCAN`.
+pub(super) fn without_numbers(line: &str) -> &str {
+    (0..2).fold(line, |line, _| {
+        let rest = line.trim_start_matches(|it: char| it.is_ascii_digit());
+        rest.strip_prefix(") ").filter(|_| rest.len() < line.len()).map_or(line, str::trim_start)
+    })
 }
 
 /// The key in `1) "key"`, in `"key"`, or the line itself.
 pub fn key_in(line: &str) -> Vec<u8> {
-    let numbered = line.split_once(") ").filter(|(number, _)| number.parse::<u32>().is_ok());
-    let word = numbered.map_or(line, |(_, rest)| rest);
+    let word = without_numbers(line);
     word.starts_with('"').then(|| unquote(word)).flatten().unwrap_or_else(|| line.into())
 }
 

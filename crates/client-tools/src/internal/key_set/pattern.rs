@@ -42,6 +42,18 @@ impl Pattern {
         format!("{prefix}{:0width$}{suffix}", first + index)
     }
 
+    /// The ranges of the keys that `keep` accepts.
+    pub(super) fn filter(&self, mut keep: impl FnMut(String) -> bool) -> Vec<Pattern> {
+        let mut parts: Vec<Pattern> = Vec::new();
+        for number in (self.first..=self.last).filter(|it| keep(self.key(it - self.first))) {
+            match parts.last_mut().filter(|part| part.last + 1 == number) {
+                Some(part) => part.last = number,
+                None => parts.push(Pattern { first: number, last: number, ..self.clone() }),
+            }
+        }
+        parts
+    }
+
     /// Words that bash expands to the keys, each quoted for redis-cli.
     pub(super) fn brace_expansion(&self) -> String {
         let Pattern { first, last, width, .. } = *self;
