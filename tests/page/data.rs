@@ -255,6 +255,7 @@ fn a_key_that_only_a_replaced_master_has_is_not_called_safe() {
     tab.say("redis-cli -p 7004 cluster failover takeover");
     tab.skip(10_000);
     assert_has(&headline(&tab), "1 key is missing from its master.");
+    assert_has(&texts(&tab), "1 unavailable\nnot on the master");
 }
 
 /// A cluster that saves nothing, with 300 keys.

@@ -268,12 +268,13 @@ fn a_packet_is_named_with_its_ends() {
     let mut session = after(10);
     let ix = session.run.as_ref().expect("it runs").servers()[0];
     session.update(Msg::Isolate(ix));
-    pass(&mut session, 3);
-    let view = view::of(&session);
-    let packets = view::moment::draw(&session, &view).packets;
-    let mut titles = packets.ghosts.iter().map(|ghost| ghost.title.as_str());
-    let gossip = titles.find(|title| title.starts_with("PING ") || title.starts_with("PONG "));
-    let ends: Vec<&str> = gossip.expect("they gossip").split(' ').collect();
+    let gossip = (0..400).find_map(|_| {
+        session.update(Msg::Frame { elapsed: 50_000 });
+        let ghosts = view::moment::draw(&session, &view::of(&session)).packets.ghosts;
+        let mut titles = ghosts.into_iter().map(|ghost| ghost.title);
+        titles.find(|title| title.starts_with("PING ") || title.starts_with("PONG "))
+    });
+    let ends: Vec<&str> = gossip.as_ref().expect("lost gossip is drawn").split(' ').collect();
     assert!(ends[1].starts_with("700") && ends[2] == "→" && ends[3].starts_with("700"), "{ends:?}");
 }
 

@@ -15,6 +15,7 @@ data-served = { $number } { $count ->
 data-none-served = no key is served
 data-unavailable = { $number } unavailable
 data-lost = { $number } lost
+data-missing = not on the master
 data-in-slots = in 16,384 slots
 data-add = Add { $number } keys
 data-spoken = On the ring: { $states }. Press to list them.
@@ -32,6 +33,7 @@ data-not-serving = Not serving
 data-only-copy = replica, the only copy
     .short = only copy
 data-no-slots = no slots
+data-no-member = not a member
 data-fullest = fullest master
 
 ## Legend and table
@@ -84,7 +86,7 @@ data-headline-missing = { $number } { $count ->
         [one] key is missing from its master.
        *[other] keys are missing from their master.
     }
-    .rest = A resync would erase the copy on another node.
+    .rest = Clients cannot read the copy on another node.
 data-headline-lost = { $number } { $count ->
         [one] key is
        *[other] keys are

@@ -6,6 +6,7 @@ data-served = 키 { $number }개 서비스 중
 data-none-served = 읽을 수 있는 키 없음
 data-unavailable = 접근 불가 { $number }
 data-lost = 유실 { $number }
+data-missing = 마스터에 없음
 data-in-slots = 슬롯 16,384개
 data-add = 키 { $number }개 추가
 data-spoken = 링: { $states }. 누르면 목록을 엽니다.
@@ -23,6 +24,7 @@ data-not-serving = 요청 거부
 data-only-copy = 레플리카, 유일한 사본
     .short = 유일한 사본
 data-no-slots = 슬롯 없음
+data-no-member = 클러스터 밖
 data-fullest = 키가 가장 많은 마스터
 
 ## 범례와 표
@@ -71,6 +73,6 @@ data-headline-served = 모든 키를 읽을 수 있습니다.
 data-headline-unavailable = 접근 불가는 유실이 아닙니다.
     .rest = 모든 키의 사본이 메모리나 디스크에 남아 있습니다.
 data-headline-missing = 키 { $number }개가 담당 마스터에 없습니다.
-    .rest = 다른 노드에 남은 사본도 재동기화하면 지워집니다.
+    .rest = 다른 노드에 사본이 있지만 클라이언트는 읽지 못합니다.
 data-headline-lost = 키 { $number }개가 유실되었습니다.
     .rest = 메모리에도 디스크에도 사본이 없습니다.

@@ -23,10 +23,10 @@ pub(crate) fn rails(scene: &Scene<'_>) -> Vec<ReplicationRail> {
             return None;
         }
         let space = from.at.distance(to.at) - from.radius - to.radius;
-        if space < 12.0 {
+        if space < 5.0 {
             return None;
         }
-        let gap = if space < 28.0 { 3.0 } else { 8.0 };
+        let gap = if space < 28.0 { 1.0 } else { 8.0 };
         let (a, b) =
             (from.at.step_to(to.at, from.radius + gap), to.at.step_to(from.at, to.radius + gap));
         let cut = scene.cuts.stops_replication(scene.members, place, master);

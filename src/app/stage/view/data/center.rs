@@ -1,5 +1,6 @@
 //! The centre of the ring: the totals, or a button that adds the first keys.
 
+use super::headline::missing_from_owner;
 use super::source::Source;
 use super::wording::counted;
 use crate::app::Session;
@@ -31,7 +32,7 @@ pub(super) fn draw(
     if keys.total() == 0 && offers_keys(session, source) {
         ring.add_button = add_button(source.lang, center, layout);
     }
-    let [(title, title_tone), (detail, detail_tone)] = lines(source.lang, keys);
+    let [(title, title_tone), (detail, detail_tone)] = lines(source, keys);
     let fitting = |&(large, small): &(f64, f64)| {
         // The estimate is for the widest font, and only the longest column reaches the inner radius.
         let wide = 0.9
@@ -42,7 +43,9 @@ pub(super) fn draw(
         let areas = [0.0, -high / 2.0 - 10.0, high / 2.0 + 18.0]
             .map(|shift| centered(center, shift, wide, high));
         let fits = |area: &Area| {
-            layout.is_free(area) && (small == 0.0 || area.reach(center) < ring.radii.0 + 6.0)
+            layout.is_free(area)
+                && (small == 0.0
+                    || area.reach(center) < (ring.radii.0 + 6.0).min(ring.radii.1 * 0.82))
         };
         Some((areas.into_iter().find(fits)?, large, small))
     };
@@ -92,13 +95,18 @@ fn offers_keys(session: &Session, source: &Source<'_>) -> bool {
 }
 
 /// Each line with its tone.
-fn lines(lang: Lang, keys: KeyCounts) -> [(String, &'static str); 2] {
+fn lines(source: &Source<'_>, keys: KeyCounts) -> [(String, &'static str); 2] {
+    let lang = source.lang;
     let lost =
         || (counted(lang, "data-lost", keys.lost), if keys.lost == 0 { "sec" } else { "bad" });
     match (keys.served, keys.unavailable, keys.lost) {
         (0, 0, 0) => [(word(lang, "ring-title"), ""), (word(lang, "ring-says"), "sec")],
         (served, 0, 0) => {
             [(counted(lang, "data-keys", served), ""), (word(lang, "data-in-slots"), "sec")]
+        }
+        (served, 0, count) if count < served => [(counted(lang, "data-keys", served), ""), lost()],
+        (_, count, 0) if count == missing_from_owner(source) => {
+            [(counted(lang, "data-unavailable", count), ""), (word(lang, "data-missing"), "bad")]
         }
         (served, 0, _) => [lost(), (counted(lang, "data-served", served), "sec")],
         (_, unavailable, _) => [(counted(lang, "data-unavailable", unavailable), ""), lost()],

@@ -23,14 +23,15 @@ fn choose(source: &Source<'_>, ring: &DataRing) -> Sentence {
     let moved = || (0 < source.moved.total()).then(|| ("data-headline-moved", Vec::new()));
     match (keys.served, keys.unavailable, keys.lost) {
         (0, 0, 0) => ("data-headline-empty", Vec::new()),
-        (_, _, 1..) => counted("data-headline-lost", keys.lost),
+        (_, 1.., 1..) | (0, 0, 1..) => counted("data-headline-lost", keys.lost),
         (_, 1.., 0) => match missing_from_owner(source) {
             0 => ("data-headline-unavailable", Vec::new()),
             count => counted("data-headline-missing", count),
         },
-        (_, 0, 0) => moved()
+        (_, 0, lost) => moved()
             .filter(|_| source.moved.is_active())
             .or_else(|| hot_shard(source))
+            .or_else(|| (0 < lost).then(|| counted("data-headline-lost", lost)))
             .or_else(|| busiest_node(source))
             .or_else(|| despite_failure(source))
             .or_else(moved)
@@ -43,7 +44,7 @@ fn choose(source: &Source<'_>, ring: &DataRing) -> Sentence {
 }
 
 /// The unavailable keys of slots that are served, such as those written to a master that was then replaced.
-fn missing_from_owner(source: &Source<'_>) -> u32 {
+pub(super) fn missing_from_owner(source: &Source<'_>) -> u32 {
     let served = source.scene.service.spans.iter().filter(|span| span.answer.is_up());
     served.map(|span| source.census.range(span.first, span.last).unavailable).sum()
 }

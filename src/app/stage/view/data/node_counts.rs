@@ -100,6 +100,9 @@ impl<'a> NodeLabel<'a> {
                 (false, _) => "role-replica",
             },
             _ if source.has_many_nodes() && fullest(source) == Some(self.index) => "data-fullest",
+            Some(line) if line.slots.is_empty() && member.answers() && member.is_alone() => {
+                "data-no-member"
+            }
             Some(line) if line.slots.is_empty() && member.answers() => "data-no-slots",
             _ => "role-master",
         };
