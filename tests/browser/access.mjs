@@ -90,14 +90,16 @@ test('a screen reader finds its way in every topic and view', async ({ open: ope
 
 for (const viewport of [laptop, phone]) {
   test(`a screen reader finds its way in Keys, Nodes and Failures at ${viewport.width} px`, async ({ open: opener }) => {
-    const page = await open(opener, { viewport, path: '?keys=user:1..300&traffic=hot' });
+    const page = await open(opener, { viewport });
     const controls = page.locator('.control-panel');
     const found = [];
     const look = async (state, selector) => {
       await page.locator(selector).first().waitFor();
       found.push(...await wrong(page, state));
     };
+    await button(controls, 'Add 300').click();
     await controls.getByText('Added 300 keys.').waitFor();
+    await button(controls, 'One hot key').click();
     await page.locator('#find-key').fill('user:46');
     await page.locator('#add-keys').fill('user:9..1');
     await look('a found key, traffic and a bad pattern', '.keys-panel:has(.key-card) .panel-error');

@@ -59,7 +59,7 @@ for (const [name, viewport] of Object.entries({
     });
 
     test(`labels of keys and traffic cover nothing: ${name}, ${locale}`, async ({ open }) => {
-      const page = await open({ viewport, locale, path: '?keys=user:1..10' });
+      const page = await open({ viewport, locale });
       const found = [];
       const look = async (state, shown) => {
         await page.locator(shown).first().waitFor({ state: 'attached' });
@@ -71,6 +71,7 @@ for (const [name, viewport] of Object.entries({
         await page.locator('#add-keys').fill(pattern);
         await page.locator('#add-keys').press('Enter');
       };
+      await add('user:1..10');
       await look('names', total('10'));
       await add('user:11..300 {shop}:1..40');
       await look('spike', total('340'));
