@@ -87,3 +87,16 @@ fn the_first_screen_lasts_until_something_is_done() {
         assert!(!is_first_screen(&tab), "{msg:?}");
     }
 }
+
+#[test]
+fn returning_to_a_lab_with_a_failure_keeps_the_tab() {
+    let mut tab = Tab::new();
+    tab.kill("7001");
+    tab.play(1);
+    open(&mut tab, Keys);
+    tab.send(Msg::OpenLab("three-hosts".into()));
+    assert!(tab.page().timeline.marks.is_empty());
+    tab.send(Msg::Undo);
+    assert!(!tab.page().timeline.marks.is_empty());
+    assert_eq!(selected(&tab), Some(Keys));
+}

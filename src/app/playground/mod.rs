@@ -50,12 +50,13 @@ impl Playground {
     }
 
     /// The tab that narrates what the run has gained since the last call.
-    pub(crate) fn follow_run(&mut self, run: &Run, is_shared: bool) -> Option<ControlTab> {
+    /// In a copy from a link, a lesson or What if, everything is new at first.
+    pub(crate) fn follow_run(&mut self, run: &Run, is_copy: bool) -> Option<ControlTab> {
         let now = RunCounts::of(run);
         let before = match self.seen.replace(now) {
             Some(before) if before.run == now.run => before,
-            // A reload returns to the tab that was open.
-            None if self.stored_tab.is_some() && !is_shared => now,
+            // Returning to one's own lab keeps the tab.
+            _ if self.stored_tab.is_some() && !is_copy => now,
             _ => RunCounts { actions: 0, failures: 0, network_rules: 0, operations: 0, ..now },
         };
         // Rules and servers also come and go with the playhead.

@@ -24,9 +24,9 @@ pub(super) fn update(session: &mut Session, BarMessage::Open(tab): BarMessage) {
     if session.is_behind_tab(SideTab::Node) {
         session.page.open.node = false;
     }
-    // On a phone the console takes the panel's place.
+    // On a phone the console and the files take the panel's place.
     if session.page.is_tight() {
-        session.page.open.console = false;
+        session.page.open = Panels::default();
     }
 }
 
@@ -35,8 +35,10 @@ pub(super) fn sync(session: &mut Session) {
     if !session.has_bar() || session.opening.is_some() {
         return;
     }
-    let is_shared = session.guest.as_ref().is_some_and(|guest| guest.greets);
-    let news = session.run.as_ref().and_then(|run| session.playground.follow_run(run, is_shared));
+    let is_copy = session.guest.as_ref().is_some_and(|guest| guest.greets)
+        || session.what_if.watching.is_some()
+        || session.class.screen.original(&session.shelf).is_some();
+    let news = session.run.as_ref().and_then(|run| session.playground.follow_run(run, is_copy));
     // The note that completes a partition is in Failures.
     if let Some(tab) = session.drawing.as_ref().map(|_| ControlTab::Failures).or(news) {
         session.navigation.tab = tab;
