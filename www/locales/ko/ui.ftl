@@ -120,7 +120,7 @@ close = 닫기
 
 ## 노드에 할 수 있는 일
 
-act-pause = 일시 정지
+act-pause = 노드 정지
 act-resume = 계속
 act-start = 시작
 act-restart = 재시작
