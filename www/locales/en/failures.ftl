@@ -48,6 +48,7 @@ menu-slots = { $count ->
     [one] 1 slot
    *[other] { $slots } slots
 }
+menu-pauses-time = Time is paused while this menu is open.
 menu-more = More…
 promote = Promote…
 promote-planned = Planned

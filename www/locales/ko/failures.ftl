@@ -45,6 +45,7 @@ active-exception = 이전 장애에서 제외: { $who }
 ## The node menu
 
 menu-slots = 슬롯 { $slots }개
+menu-pauses-time = 이 메뉴가 열려 있는 동안에는 시간이 멈춥니다.
 menu-more = 더 보기…
 promote = 승격…
 promote-planned = 계획된 승격

@@ -3,6 +3,7 @@
 
 use crate::app::Session;
 use crate::app::controls::view::node_actions::{At, NodeButton};
+use crate::app::nodes::cluster::Blocker;
 use crate::app::nodes::view::verbs::verbs;
 use crate::app::numbers::grouped;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
@@ -21,7 +22,12 @@ pub(crate) fn draw(session: &Session, members: &Members, menu: &Menu) -> Option<
     if !session.has_bar() {
         return Some(NodeMenuView { items: without_panels(session, &at, menu), ..view });
     }
-    let layout = verbs(session, members, menu.node).into_iter().map(MenuItem::from);
+    let layout = verbs(session, members, menu.node).into_iter().map(|mut verb| {
+        if verb.message.is_none() && session.layout_blocker().is_some_and(Blocker::is_temporary) {
+            verb.reason = format!("{} {}", verb.reason, word(lang, "menu-pauses-time"));
+        }
+        MenuItem::from(verb)
+    });
     view.items = at.promote().into_iter().chain(layout).collect();
     if !view.items.is_empty() {
         view.items.push(MenuItem::Separator);
