@@ -199,7 +199,7 @@ fn a_hot_key_has_a_callout_and_each_node_its_share() {
     let share = tab.page().data.nodes[2].share.expect("there is traffic");
     assert_eq!(
         headline(&tab),
-        format!("One key keeps one shard busy. 7003 gets {share}% of requests.")
+        format!("One key keeps one shard busy. 7003 serves {share}% of requests.")
     );
     assert_has(&texts(&tab), &format!("104 keys\nmaster · {share}% of requests"));
     assert_has(&texts(&tab), "user:46\nhot");

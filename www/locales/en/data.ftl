@@ -71,12 +71,12 @@ data-headline-spike = One slot holds { $number } keys.
 data-headline-moved = The keys keep their slots.
     .rest = The slots change owner, and take their keys along.
 data-headline-traffic = Requests go where their keys are.
-    .rest = The busiest node gets { $share }% of them.
+    .rest = The busiest node serves { $share }% of them.
 data-headline-hot = One key keeps one shard busy.
     .rest = { $node } { $replicas ->
-        [0] gets
-        [one] and its replica get
-       *[other] and its replicas get
+        [0] serves
+        [one] and its replica serve
+       *[other] and its replicas serve
     } { $share }% of requests.
 data-headline-served = Every key is served.
     .rest = { $node } does not answer, but other nodes have the keys.

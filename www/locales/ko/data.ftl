@@ -62,7 +62,7 @@ data-headline-spike = 슬롯 하나에 키 { $number }개가 몰렸습니다.
 data-headline-moved = 키의 슬롯은 바뀌지 않습니다.
     .rest = 슬롯의 담당이 바뀌면 키도 함께 옮겨집니다.
 data-headline-traffic = 요청은 키가 있는 노드로 갑니다.
-    .rest = 가장 바쁜 노드가 { $share }%를 받습니다.
+    .rest = 가장 바쁜 노드가 { $share }%를 처리합니다.
 data-headline-hot = 요청의 { $share }%가 샤드 하나에 몰립니다.
     .rest = 핫 키가 { $replicas ->
         [0] { $node }에
