@@ -2,7 +2,7 @@
 
 import { expect as base } from '@playwright/test';
 import { patience, screenshot, test } from './harness.mjs';
-import { button, controlTab, ready, story, topic } from './learner.mjs';
+import { button, controlTab, ready, story, topic, view } from './learner.mjs';
 
 const expect = base.configure({ timeout: patience });
 
@@ -30,7 +30,7 @@ test('Back, Forward and Undo go through topics and edits', async ({ open }) => {
 test('an embedded page adds no history entries', async ({ open }) => {
   const page = await open({ path: '?embed&view=hosts' });
   const before = await page.evaluate(() => history.length);
-  await button(page, 'Ring').click();
+  await view(page, 'Ring');
   await ready(page);
   expect(await page.evaluate(() => history.length)).toBe(before);
 });

@@ -127,7 +127,7 @@ test('a slot that is typed into the form moves key by key', async ({ open }) => 
   await page.getByRole('switch', { name: 'Key by key' }).click();
   await page.getByLabel('Last slot').press('Enter');
   await button(page, 'Move the next key').click();
-  await page.getByText('Keys moved: 1 of 2').waitFor();
+  await page.getByText(': 1 of 2. Next is').waitFor();
   await say(page, 'mget {score}1 {score}2', 'TRYAGAIN');
   await button(page, 'Finish').click();
   await page.locator('.move-progress').getByText('7002 took 1 slot').waitFor();

@@ -184,6 +184,9 @@ fn keys_with_any_name_move_one_by_one_across_undo_and_reload() {
     tab.send(Msg::Undo);
     let mut tab = reloaded(tab);
     assert_has(&panel(&mut tab).choice.expect("it is still open").text, "2 of 3");
+    assert_has(&panel(&mut tab).choice.expect("it is open").text, "replies ASK");
+    tab.say(&format!("redis-cli -p 7003 cluster setslot {slot} stable"));
+    assert!(!panel(&mut tab).choice.expect("7001 still imports it").text.contains("ASK"));
     press(&mut tab, choice(1));
     assert_eq!(slots(&tab, "7001"), 5462);
     assert_whole(&tab, 3);
@@ -256,6 +259,10 @@ fn a_drain_that_is_reloaded_midway_offers_the_removal() {
     press(&mut tab, |it| it.migration.and_then(|it| it.next_step).expect("7003 is empty"));
     settle(&mut tab);
     assert_eq!(node(&tab, "7001").cluster().known(), 5);
+    assert_eq!(panel(&mut tab).migration.expect("it stays").title, "7003 has left the cluster");
+    assert!(tab.view().card.is_some() && tab.view().console.entry.answer.is_empty());
+    tab.send(Msg::Isolate(tab.node("7001")));
+    assert_eq!((tab.view().card, panel(&mut tab).migration), (None, None));
 }
 
 #[test]

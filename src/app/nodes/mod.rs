@@ -6,6 +6,7 @@ pub(crate) mod speed;
 pub(crate) mod view;
 
 use crate::app::run::Run;
+use crate::app::run::log_index::until;
 use crate::protocol::internal::nodes::Column;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::ClientId;
@@ -30,6 +31,8 @@ pub(crate) struct NodesPanel {
 pub(crate) struct LayoutChange {
     branch: BranchId,
     began: Time,
+    /// The length of the log after its commands.
+    entries: usize,
     pub(crate) program: Option<ClientId>,
     /// The node to remove when the program has drained it.
     pub(crate) draining: Option<ContainerIx>,
@@ -41,7 +44,15 @@ impl LayoutChange {
     /// Call it after the first action, which may have begun another branch.
     pub(crate) fn new(run: &Run, program: Option<ClientId>, has_failed: bool) -> LayoutChange {
         let (branch, began) = (run.timeline().current_branch(), run.world().now());
-        LayoutChange { branch, began, program, draining: None, has_failed, is_over: false }
+        LayoutChange {
+            branch,
+            began,
+            entries: run.log().len(),
+            program,
+            draining: None,
+            has_failed,
+            is_over: false,
+        }
     }
 }
 
@@ -53,6 +64,13 @@ impl NodesPanel {
     /// Whether a change that a control has started is under way.
     pub(crate) fn is_changing(&self) -> bool {
         self.change.as_ref().is_some_and(|change| !change.is_over)
+    }
+
+    /// Whether the console's last command is a control's and has not failed, so that nobody waits for its output.
+    pub(crate) fn hides_output(&self, run: &Run) -> bool {
+        let last = until(run.index().typed(), run.log().len()).last();
+        let change = self.change.as_ref().filter(|change| !change.has_failed);
+        change.zip(last).is_some_and(|(change, last)| *last < change.entries)
     }
 
     /// Forgets what belongs to another run, another branch or a later moment.

@@ -61,8 +61,9 @@ nodes-open-title =
         [one] Slot { $first } is
        *[other] { $slots } slots are
     } moving from { $from } to { $to }
-nodes-open-keys = Keys moved: { $moved } of { $total }. Next is { $key }. For a key that has left, { $from } replies ASK.
-nodes-open-empty = Keys moved: { $moved } of { $total }. Finish makes { $to } the owner, and { $from } then replies MOVED.
+nodes-open-keys = Keys on { $to }: { $moved } of { $total }. Next is { $key }.
+nodes-open-ask = For a key that has left, { $from } replies ASK.
+nodes-open-empty = Keys on { $to }: { $moved } of { $total }. Finish makes { $to } the owner, and { $from } then replies MOVED.
 nodes-next-key = Move the next key
 nodes-no-key-left = No key is left to move.
 nodes-finish = Finish
@@ -102,6 +103,7 @@ nodes-title-several =
         [active] change
        *[ended] changed
     } owner
+nodes-title-removed = { $who } has left the cluster
 nodes-title-stopped = The move has stopped
 nodes-progress =
     { $slots } of { $total } slots have arrived, and with them { $keys } { $keyCount ->

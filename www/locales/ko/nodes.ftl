@@ -54,8 +54,9 @@ nodes-open-title =
         [1] 슬롯 { $first }
        *[other] 슬롯 { $slots }개
     }: { $from }에서 { JOSA($to, "으로", "로") } 이동 중
-nodes-open-keys = 키 { $total }개 중 { $moved }개를 옮겼습니다. 다음 키는 { $key }입니다. 이미 옮긴 키를 { $from }에 요청하면 ASK로 응답합니다.
-nodes-open-empty = 키 { $total }개 중 { $moved }개를 옮겼습니다. ‘마치기’를 누르면 담당이 { JOSA($to, "으로", "로") } 바뀌고, 그 뒤 { $from }에 요청하면 MOVED로 응답합니다.
+nodes-open-keys = 키 { $total }개 중 { $moved }개가 { $to }에 있습니다. 다음 키는 { $key }입니다.
+nodes-open-ask = 이미 옮긴 키를 { $from }에 요청하면 ASK로 응답합니다.
+nodes-open-empty = 키 { $total }개 중 { $moved }개가 { $to }에 있습니다. ‘마치기’를 누르면 담당이 { JOSA($to, "으로", "로") } 바뀌고, 그 뒤 { $from }에 요청하면 MOVED로 응답합니다.
 nodes-next-key = 다음 키 옮기기
 nodes-no-key-left = 더 옮길 키가 없습니다.
 nodes-finish = 마치기
@@ -90,6 +91,7 @@ nodes-title-several =
         [active] 바뀝니다
        *[ended] 바뀌었습니다
     }
+nodes-title-removed = { JOSA($who, "을", "를") } 클러스터에서 제거했습니다
 nodes-title-stopped = 이동이 중지됐습니다
 nodes-progress = 슬롯 { $total }개 중 { $slots }개가 도착했고, 키 { $keys }개가 함께 옮겨졌습니다.
 nodes-moved = 슬롯 { $slots }개와 키 { $keys }개를 옮겼습니다.

@@ -86,9 +86,11 @@ pub(super) fn draw(session: &Session) -> Entering {
 /// How many lines of the last reply are shown. A lesson scrolls them, and omits those of its own setup.
 fn room(session: &Session, lines: &[ConsoleLine]) -> usize {
     const ROOM_IN_LESSON: usize = 200;
+    let is_hidden = |run: &Run| session.nodes_panel.hides_output(run);
     match session.class.at.as_ref().and_then(|at| at.begin()) {
         Some(begin) if lines.iter().all(|line| line.at <= begin.at) => 0,
         Some(_) => ROOM_IN_LESSON,
+        None if session.has_bar() && session.run.iter().any(is_hidden) => 0,
         None => ROOM,
     }
 }

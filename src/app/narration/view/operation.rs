@@ -70,7 +70,8 @@ pub(super) fn row(lang: Lang, run: &Run, story: usize, current: Option<usize>) -
 #[inline(never)]
 pub(super) fn summary(lang: Lang, run: &Run, story: usize) -> Option<StoryCard> {
     let operation = run.operations().get(story)?;
-    let [title, says] = chapter(lang, run, operation, operation.end()?.1);
+    let (_, phase) = operation.end().filter(|(at, _)| !run.has_failure_since(*at))?;
+    let [title, says] = chapter(lang, run, operation, phase);
     let says = match &operation.kind {
         Kind::Migration(it) if !it.transfers.is_empty() => {
             format!("{says} {}", owners(lang, run, it))

@@ -65,8 +65,12 @@ fn next_key(verbs: &Verbs<'_>, run: &Run, transfer: &Transfer) -> Option<Choice>
     let (left, moved) = (count(*from)?, count(*to)?);
     args.extend([("moved", grouped(moved).into()), ("total", grouped(left + moved).into())]);
     args.extend(next.as_ref().map(|(key, _)| ("key", cluster_commands::word(key).into())));
-    let says =
+    let mut says =
         text(lang, if next.is_some() { "nodes-open-keys" } else { "nodes-open-empty" }, &args);
+    let source = world.node(*from)?.cluster();
+    if next.is_some() && slots.iter().all(|slot| source.migrating(slot).is_some()) {
+        says = format!("{says} {}", text(lang, "nodes-open-ask", &args));
+    }
     let command = next.map(|(_, line)| in_shell(world, *from, &line));
     let step = command.is_some().then_some(Message::Nodes(NodesMessage::MoveNextKey));
     let step = step.ok_or_else(|| verbs.word("nodes-no-key-left"));

@@ -10,8 +10,6 @@ pub(crate) mod verbs;
 
 use super::cluster::{self, Blocker};
 use crate::app::controls::drain::has_slots;
-use crate::app::run::Run;
-use crate::app::run::operations::progress::MoveProgress;
 use crate::app::run::view::server_state::Members;
 use crate::app::run::view::slot_owners;
 use crate::app::{Session, playground};
@@ -57,18 +55,13 @@ fn panel(session: &Session, members: &Members) -> NodesPanelView {
         let place = members.0.iter().position(|member| member.ix == ix);
         slot_owners::hue(place.and_then(|place| shards[place])).to_owned()
     };
-    let progress = run.move_progress().filter(|it| is_current(run, it));
+    let progress =
+        run.move_progress().filter(|it| it.end.is_none_or(|(at, _)| !run.has_failure_since(at)));
     view.form = session.nodes_panel.form.as_ref().map(|it| move_form::draw(&verbs, run, it));
     view.choice = choice::draw(&verbs, run);
     view.migration = progress.as_ref().and_then(|it| migration::draw(&verbs, run, it, &hue));
     view.masters = masters::draw(session, run, members, progress.as_ref(), &hue);
     view
-}
-
-/// A migration that has ended is shown until the next failure.
-fn is_current(run: &Run, progress: &MoveProgress<'_>) -> bool {
-    let Some((ended, _)) = progress.end else { return true };
-    !run.stories().told().any(|(_, story)| ended < story.began && story.began <= run.world().now())
 }
 
 /// Rounded to the nearest.

@@ -203,6 +203,11 @@ impl Run {
         &self.book().operations
     }
 
+    /// Whether a failure has begun between a moment and the cursor. An operation that ended then is no longer shown.
+    pub(crate) fn has_failure_since(&self, at: Time) -> bool {
+        self.stories().all().any(|story| at < story.began && story.began <= self.world().now())
+    }
+
     pub(crate) fn move_progress(&self) -> Option<MoveProgress<'_>> {
         MoveProgress::latest(self.operations(), self.world())
     }
