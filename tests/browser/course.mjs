@@ -144,6 +144,9 @@ for (const { name, resume, end, ...device } of learners) {
     await page.keyboard.type('beginner');
     await expect(page.locator('.map-search .lesson-card')).toBeInViewport({ ratio: 1 });
     await page.locator('.map-search .lesson-card').click();
+    // Back has restored 4.1 with its answer, so the course continues after it.
+    await expectStep(page, '4.2');
+    await page.locator('.previous').click();
     await expectStep(page, '4.1');
     await page.locator('.previous').click();
     await expectStep(page, steps[steps.indexOf('4.1') - 1]);
