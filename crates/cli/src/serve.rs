@@ -52,7 +52,9 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     _ = to_world.send(SocketEvent::Stop);
     let (record, world) = world.join().map_err(|_| "the simulation panicked")?;
     if world.nodes().any(|(_, node)| exceeds_eviction_samples(node.config())) {
-        eprintln!("slotlab: maxmemory-samples was limited to {MAX_EVICTION_SAMPLES} keys per eviction");
+        eprintln!(
+            "slotlab: maxmemory-samples was limited to {MAX_EVICTION_SAMPLES} keys per eviction"
+        );
     }
     if let Some(path) = &options.record {
         eprintln!("slotlab: {}", record.save(&world, path)?);

@@ -241,6 +241,11 @@ impl Session {
         self.menu.is_some() || has_dialog || is_hidden || self.shelf.listed || self.playback.held
     }
 
+    /// An article's author and a lesson choose their own controls.
+    pub(crate) fn has_bar(&self) -> bool {
+        self.article.is_none() && self.class.at.is_none()
+    }
+
     pub(crate) fn layout_blocker(&self) -> Option<Blocker> {
         let Some(run) = &self.run else { return Some(Blocker::NoCluster) };
         cluster::blocker(run, self.moving.is_some())

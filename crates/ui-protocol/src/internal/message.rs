@@ -1,9 +1,9 @@
 //! What the page sends to the backend.
 
+use super::bar::BarMessage;
+use super::failures_message::FailuresMessage;
 use super::keys_message::KeysMessage;
 use super::nodes_message::NodesMessage;
-use super::failures_message::FailuresMessage;
-use super::bar::BarMessage;
 use crate::crossing::{Crossing, crossing};
 use crate::msg::Msg;
 use crate::msg::application::{ApplicationMsg, ReplayMsg};

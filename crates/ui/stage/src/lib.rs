@@ -3,8 +3,7 @@
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
 use slotlab_ui_kit::{
-    browser, carry, dialog, focus, glyph, icon, input, partition, parts, picture, shared,
-    term,
+    browser, carry, dialog, focus, glyph, icon, input, partition, parts, picture, shared, term,
 };
 
 #[doc(hidden)]

@@ -7,11 +7,13 @@ mod control_icon;
 mod parts;
 mod popup;
 
-pub use control_icon::ControlIcon;
 pub use action_button::ActionButton;
-pub use command_preview::{CommandPreview, CommandPreviewProvider, CommandPreviewState, ShowCommands};
-pub use popup::place_popup;
+pub use command_preview::{
+    CommandPreview, CommandPreviewProvider, CommandPreviewState, ShowCommands,
+};
+pub use control_icon::ControlIcon;
 pub use parts::{ContextParts, Parts, use_context_parts};
+pub use popup::place_popup;
 
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
