@@ -228,6 +228,11 @@ impl Session {
         is_described && lab.is_some_and(|lab| lab.lesson.is_none() && !lab.is_hand_in)
     }
 
+    /// Whether something has failed by this moment.
+    pub(crate) fn has_failure_to_animate(&self) -> bool {
+        self.run.as_ref().is_some_and(|run| !run.beats().is_empty())
+    }
+
     /// Whether the moment fits into a link.
     pub fn fits(&self) -> bool {
         self.share.as_ref().is_some_and(|share| share.link.len() <= LONGEST_LINK)

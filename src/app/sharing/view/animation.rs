@@ -58,11 +58,6 @@ fn record_session(
     record(&session.recording()?.to_json(), look, style).ok()
 }
 
-/// Whether something has failed by this moment.
-pub(crate) fn can_move(session: &Session) -> bool {
-    session.run.as_ref().is_some_and(|run| !run.beats().is_empty())
-}
-
 /// The run at its last moment, as an article shows it: nothing is kept, and nobody is greeted.
 fn open(recording: &str, look: Look) -> Result<Session, String> {
     let article = Article { lang: Some(look.lang), theme: Some(look.theme), ..Article::default() };

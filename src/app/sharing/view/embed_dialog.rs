@@ -2,8 +2,8 @@
 
 pub use slotlab_protocol::view::embed::EmbedView;
 
+use super::embed_snippets;
 use super::embed_snippets::Embedded;
-use super::{animation, embed_snippets};
 use crate::app::Session;
 use crate::app::controls::view::partition_card::Choice;
 use crate::app::sharing::embed_options::{AUTO_HEIGHT, Embedding, LoadWhen, Pick};
@@ -42,7 +42,7 @@ pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
         task: free.then(|| wanted.task.clone()),
         ways: if fits { embed_snippets::ways(session, &embedded, link) } else { Vec::new() },
         warning: too_long.or(only_here).map(|id| word(lang, id)),
-        moves: animation::can_move(session),
+        moves: session.has_failure_to_animate(),
     })
 }
 

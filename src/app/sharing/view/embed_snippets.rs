@@ -3,7 +3,7 @@
 
 pub use slotlab_protocol::view::article::{First, PICTURE, Snippet};
 
-use super::{animation, poster};
+use super::poster;
 use crate::app::Session;
 use crate::app::labs::editor::SEED;
 use crate::app::navigation::address::{Audience, RING_WITH_TEXT};
@@ -12,6 +12,7 @@ use crate::app::stage::view::drawing::Stage;
 use crate::compose::labs;
 use crate::protocol::article::{Article, Control};
 use crate::protocol::page::{StageKind, Topic};
+use crate::protocol::view::reel::STAGE;
 use crate::say::word;
 
 /// What a place lets in.
@@ -78,7 +79,7 @@ impl<'a> Embedded<'a> {
         let shown = shown.map(Control::name).collect::<Vec<_>>().join(",");
         let controls = if shown.is_empty() { "none" } else { &shown };
         let first = || {
-            let reader = session.for_reader(article, free.then_some(link), animation::STAGE);
+            let reader = session.for_reader(article, free.then_some(link), STAGE);
             reader
                 .map(|reader| poster::of(&crate::app::view::of(&reader).stage))
                 .unwrap_or_default()
@@ -248,7 +249,7 @@ pub(crate) fn ways(session: &Session, embedded: &Embedded<'_>, link: &str) -> Ve
             Takes::Pen(code) => (code.to_owned(), First::Pen(pen(&frame("100%")))),
             Takes::Picture => {
                 let code = format!("[![Redis Cluster]({PICTURE}.svg)]({home}/{link})");
-                (code, First::Picture(animation::can_move(session)))
+                (code, First::Picture(session.has_failure_to_animate()))
             }
         };
         Snippet { place, how: word(session.page.lang, how), code, first }
