@@ -1,7 +1,8 @@
 // The engine is a program apart: it may be slow, panic, or have no worker, and the page goes on.
 
 import { address, becomes, check, needsChromium, screenshot, test } from './harness.mjs';
-import { button, clock, leave, more, node, nodeIs, press, say, speed, told } from './learner.mjs';
+import { button, clock, more, node, nodeIs, press, say, speed } from './learner.mjs';
+import { firstStep } from './site.mjs';
 
 const skipWithoutWorker = (title, body) => test.skip(title, { annotation: { type: 'skip', description: 'SLOTLAB_WORKER=no' } }, body);
 const withWorker = process.env.SLOTLAB_WORKER === 'no' ? skipWithoutWorker : test;
@@ -89,18 +90,6 @@ test('packets are painted while they move, and are elements when time stands sti
   check(await page.locator('.flight.resting').count() > 0, 'no packet can be reached');
   await painted(false);
 });
-
-/** Takes the tour with two commands in between, and leaves the page, which then saves its state. */
-async function firstStep(page) {
-  await page.locator('#app .tour-button').click();
-  await page.locator('.tour-button.danger').waitFor();
-  await say(page, 'set score 42', 'OK');
-  await page.keyboard.type('set cart apples\n', { delay: 100 });
-  await page.locator('.answer').getByText('Redirected').waitFor();
-  await page.locator('.tour-button.danger').click();
-  await told(page);
-  await page.evaluate(leave);
-}
 
 test('the first step does not wait for the other language', async ({ open }) => {
   for (const locale of ['en-US', 'ko-KR']) {

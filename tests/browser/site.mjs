@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname } from 'node:path';
 import { home, listening } from './elsewhere.mjs';
+import { leave, say, told } from './learner.mjs';
 
 const TYPES = { '.html': 'text/html; charset=utf-8', '.js': 'text/javascript', '.css': 'text/css' };
 
@@ -59,4 +60,19 @@ export async function firstStepsInArticle(page) {
   await frame.locator('.story-card dl .link').first().waitFor();
   await frame.locator('#cli').pressSequentially('get user:3\n');
   await frame.locator('.answer', { hasText: '"value-' }).waitFor();
+}
+
+/**
+ * Takes the tour with two commands in between, and leaves the page, which then saves its state.
+ * @param {import('@playwright/test').Page} page
+ */
+export async function firstStep(page) {
+  await page.locator('#app .tour-button').click();
+  await page.locator('.tour-button.danger').waitFor();
+  await say(page, 'set score 42', 'OK');
+  await page.keyboard.type('set cart apples\n', { delay: 100 });
+  await page.locator('.answer').getByText('Redirected').waitFor();
+  await page.locator('.tour-button.danger').click();
+  await told(page);
+  await page.evaluate(leave);
 }

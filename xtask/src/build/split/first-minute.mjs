@@ -2,7 +2,7 @@
 // their numbers: on a phone in Korean and in a window in English, for each needs something of its own.
 
 import { address, desktop, phone } from '../../../../tests/browser/harness.mjs';
-import { firstStepsInArticle, labArticle } from '../../../../tests/browser/site.mjs';
+import { firstStep, firstStepsInArticle, labArticle } from '../../../../tests/browser/site.mjs';
 import { leave } from '../../../../tests/browser/learner.mjs';
 import { browser, visit } from '../visit.mjs';
 
@@ -85,8 +85,20 @@ async function playInArticle({ locale, ...options }) {
   return called(page, page.frames()[1]);
 }
 
+/**
+ * A visitor who has stored only a preference also gets the first screen, and reading it runs more code.
+ * @param {{ locale: string }} options
+ */
+async function playWithPreference({ locale }) {
+  const origins = [{ origin: new URL(address).origin, localStorage: [{ name: 'slotlab.pace', value: 'quick' }] }];
+  const page = await visit({ viewport: desktop, locale, storageState: { cookies: [], origins } });
+  await firstStep(page);
+  return called(page);
+}
+
 const framed = visit({ viewport: { width: 720, height: 480 } }, '?embed&lab=tutorial-6').then(called);
 const all = await Promise.all([...visits.map(play), framed]);
+all.push(...await Promise.all(visits.map(playWithPreference)));
 all.push(...await Promise.all(visits.map(playInArticle)));
 await browser.close();
 for (const nth of [0, 1]) console.log([...new Set(all.flatMap((one) => one[nth]))].join(' '));
