@@ -111,10 +111,10 @@ for (const viewport of [laptop, phone]) {
     await controlTab(page, 'nodes');
     await button(controls, 'Move slots…').click();
     await page.locator('#move-first').fill('0');
-    await page.locator('#move-last').fill('99');
+    await page.locator('#move-last').fill('399');
     await look('keys per master and the form', '.master-keys .crowded');
     await button(controls, 'Move').click();
-    await controls.getByText('100 slots moved').waitFor();
+    await controls.getByText('400 slots moved, with').waitFor();
     await look('a finished move', '.move-comparison');
 
     await controlTab(page, 'failures');
