@@ -57,7 +57,8 @@ export async function firstStepsInArticle(page) {
   await frame.locator('#first').waitFor({ state: 'detached' });
   await frame.locator('.steps .cur .btn').click();
   await frame.locator('.steps .cur .btn.danger').click();
-  await frame.locator('.story-card dl .link').first().waitFor();
+  // Each chapter stays long enough to be read.
+  await frame.locator('.story-card dl .link').first().waitFor({ timeout: 240_000 });
   await frame.locator('#cli').pressSequentially('get user:3\n');
   await frame.locator('.answer', { hasText: '"value-' }).waitFor();
 }
