@@ -19,7 +19,7 @@ async function copy(page) {
   return page.evaluate(() => {
     const app = document.querySelector('.app').cloneNode(true);
     // What is closed is not sent, and only the living page has what is looked for by name.
-    app.querySelectorAll('.rail, .insp, .skip, .time-area, .views, canvas, pattern').forEach((closed) => closed.remove());
+    app.querySelectorAll('.rail, .insp, .skip, .time > *, .views, canvas, pattern').forEach((closed) => closed.remove());
     for (const element of app.querySelectorAll('*')) {
       if (element.style.length) element.dataset.style = element.getAttribute('style');
       for (const name of ['style', 'data-node', 'aria-describedby']) element.removeAttribute(name);
