@@ -76,6 +76,8 @@ test('a second press before the engine is there takes nothing from the first', a
   await screenshot(page, 'first-pressed');
   await arrive();
   await page.locator('.menu').waitFor();
+  // An open menu stops time, and with it the writes.
+  await page.keyboard.press('Escape');
   await page.locator('.tour-button.danger').waitFor({ state: 'attached' });
 });
 
