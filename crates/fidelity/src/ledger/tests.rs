@@ -19,13 +19,14 @@ fn the_ledger_says_what_the_tests_hold() {
 }
 
 /// What tells of this simulator's own controls, time travel and stories claims nothing of Redis.
-const OURS: [&str; 6] = [
+const OURS: [&str; 7] = [
     "tests/testdata/time",
     "tests/testdata/story",
     "tests/testdata/docker/add-server.txt",
     "tests/testdata/failover/power.txt",
     "tests/testdata/operator/add-server.txt",
     "tests/testdata/replication/application.txt",
+    "tests/testdata/slots/add-keys.txt",
 ];
 
 #[test]
