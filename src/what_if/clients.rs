@@ -34,7 +34,7 @@ pub(crate) fn command(world: &World, node: ContainerIx, words: &[&str]) -> Actio
 }
 
 /// The options with which redis-cli connects to a server from `at`, and logs in.
-pub(crate) fn cli_options(world: &World, at: Place, node: ContainerIx) -> Vec<String> {
+pub(super) fn cli_options(world: &World, at: Place, node: ContainerIx) -> Vec<String> {
     let login = match world.node(node).map(|it| credentials(it.config())).as_deref() {
         Some([password]) => vec!["-a".to_owned(), password.clone()],
         Some([user, password]) => {

@@ -96,7 +96,7 @@ pub use {
 };
 
 pub(crate) use advice::candidates::strictest;
-pub(crate) use clients::{cli_options, command, credentials};
+pub(crate) use clients::{command, credentials};
 pub(crate) use compare::default_values;
 pub(crate) use fix::apply::{Driver, apply};
 pub(crate) use fix::state::FixState;

@@ -123,11 +123,12 @@ fn a_node_is_added_joins_gets_its_part_and_is_undone() {
     session.update(master.msg.clone().expect("it works"));
 
     // Pressed as soon as it can be pressed, it gives the whole part.
-    let first = |session: &Session| offered(session).first().and_then(|action| action.msg.clone());
+    let first =
+        |session: &Session| of(session, added).join.first().and_then(|action| action.msg.clone());
     while first(&session).is_none() {
         session.update(Msg::Frame { elapsed: 50_000 });
     }
-    let slots = offered(&session);
+    let slots = of(&session, added).join;
     let slots = named(&slots, "Rebalance slots");
     assert!(slots.command.ends_with("--cluster-use-empty-masters"), "{}", slots.command);
     session.update(slots.msg.clone().expect("it works"));
@@ -148,7 +149,7 @@ fn a_slot_that_was_left_open_is_finished_before_more_are_given() {
     session.update(Msg::AddServer);
     pass(&mut session, 2);
     let press = |session: &mut Session, label: &str| {
-        let actions = offered(session);
+        let actions = of(session, server(session, 6)).join;
         session.update(named(&actions, label).msg.clone().expect("it works"));
     };
     press(&mut session, "Add to the cluster as a master");
@@ -167,7 +168,7 @@ fn a_slot_that_was_left_open_is_finished_before_more_are_given() {
     pass(&mut session, 10);
     press(&mut session, "Rebalance slots");
     pass(&mut session, 60);
-    assert_eq!(offered(&session), vec![]);
+    assert_eq!(of(&session, server(&session, 6)).join, vec![]);
 }
 
 #[test]

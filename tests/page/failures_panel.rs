@@ -5,8 +5,9 @@ use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
 use slotlab::protocol::internal::button::Button;
 use slotlab::protocol::internal::failures::FailuresPanelView;
+use slotlab::protocol::internal::keys::KeysMessage;
 use slotlab::protocol::internal::node_menu::MenuItem;
-use slotlab::protocol::msg::partition::PartitionMsg;
+use slotlab::protocol::msg::partition::{Harm, PartitionMsg};
 use slotlab::session::Msg;
 use slotlab::session::speed::Tempo;
 use slotlab::words::Slot;
@@ -203,4 +204,95 @@ fn starting_one_killed_node_leaves_the_other_down() {
     press(&mut tab, &["Fail a node…", "7001", "7002", "Start 7002"]);
     tab.skip(2_000);
     assert_eq!(faults(&tab), ["7001 is down"]);
+}
+
+#[test]
+fn the_narration_does_not_repeat_a_button_of_the_panel() {
+    let mut tab = lab();
+    tab.kill("7001");
+    tab.play(30);
+    assert_eq!(faults(&tab), ["7001 is down"]);
+    assert_eq!(tab.view().card.expect("a summary").help, None);
+    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
+    assert!(tab.view().card.expect("a summary").help.is_some());
+}
+
+/// The buttons that act on the cluster, in the three panels and in every node's menu.
+fn controls(tab: &mut Tab) -> Vec<Button> {
+    let mut all = Vec::new();
+    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
+    let keys = tab.page().keys_panel.expect("it is open");
+    all.extend(keys.add.samples.into_iter().chain([keys.add.button]));
+    all.extend(keys.traffic.expect("there are keys").modes);
+    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Nodes)));
+    let nodes = tab.page().nodes_panel.expect("it is open");
+    all.extend([nodes.add_master, nodes.add_replica, nodes.rebalance]);
+    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Failures)));
+    press(tab, &["Fail a node…", "Other…"]);
+    let picker = panel(tab).picker.expect("it is open");
+    for kind in picker.kinds.into_iter().chain(picker.rare_kinds) {
+        tab.dispatch(kind.message.expect("it is enabled"));
+        all.extend(panel(tab).picker.expect("it stays").targets.into_iter().map(|it| it.button));
+    }
+    press(tab, &["Fail a node…"]);
+    all.extend(panel(tab).faults.into_iter().map(|it| it.restore));
+    let mut items: Vec<_> =
+        tab.view().stage.discs.iter().flat_map(|it| menu(tab, &it.name)).collect();
+    while let Some(item) = items.pop() {
+        match item {
+            MenuItem::Action(button, _) => all.push(*button),
+            MenuItem::Submenu(_, more) => items.extend(more),
+            MenuItem::Separator | MenuItem::ShowCommands => {}
+        }
+    }
+    all.retain(|it| it.message.is_some() && !it.label.ends_with('…') && it.label != "Details");
+    all
+}
+
+#[test]
+fn every_control_previews_real_commands_or_a_comment() {
+    let programs = "# redis-cli docker kill pkill nsenter poweroff date chronyc printf for";
+    for (name, node) in [("tutorial-6", "7001"), ("three-hosts", "host-1a")] {
+        let mut tab = Tab::new();
+        tab.send(Msg::OpenLab(name.into()));
+        tab.skip(5_000);
+        tab.dispatch(Message::Keys(KeysMessage::AddPattern("user:1..9".into())));
+        tab.skip(2_000);
+        let mut all = controls(&mut tab);
+        for fault in ["partition", "one-way", "reject", "reset", "slow 5ms", "lossy 10"] {
+            tab.send(Msg::Say(format!("SLOTLAB {fault} {node} | rest")));
+        }
+        tab.kill(node);
+        all.extend(controls(&mut tab));
+        assert_eq!(faults(&tab).len(), 7);
+        for Button { label, commands, .. } in all {
+            for line in commands.join("\n").split('\n') {
+                let is_real = programs.split(' ').any(|it| line.split(' ').next() == Some(it));
+                assert!(is_real && !line.contains(['<', '\u{2068}']), "{name}, {label}: {line}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_partition_previews_the_addresses_of_its_other_side() {
+    let commands = |tab: &Tab| tab.page().partition_commands.concat();
+    let mut tab = Tab::new();
+    tab.send(Msg::OpenLab("three-hosts".into()));
+    tab.skip(5_000);
+    tab.mark(&["host-1a", "host-1b"]);
+    let cut = commands(&tab);
+    assert_has(
+        &cut,
+        "host-1b-1) -n iptables -I INPUT -s 10.10.2.11,10.10.2.12,10.10.3.11,10.10.3.12,",
+    );
+    assert_eq!(cut.lines().count(), 4);
+    tab.send(Msg::Partition(PartitionMsg::Cut));
+    assert_eq!(commands(&tab), cut.replace(" -I ", " -D "));
+    tab.mark(&["host-2a"]);
+    tab.send(Msg::Partition(PartitionMsg::Harm(Harm::Slow)));
+    assert_eq!(commands(&tab).matches("netem delay 300000us").count(), 6);
+    let mut tab = lab();
+    tab.mark(&["7001"]);
+    assert_has(&commands(&tab), "# No exact command: these nodes share");
 }

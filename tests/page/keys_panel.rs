@@ -2,10 +2,12 @@
 
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
+use slotlab::compose::Files;
 use slotlab::protocol::article::Article;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
 use slotlab::protocol::internal::keys::{KeyView, KeysMessage, KeysPanelView, TrafficMode};
+use slotlab::protocol::msg::lab::Change;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{NarrationPace, Page};
 use slotlab::session::{Msg, Session};
@@ -179,14 +181,67 @@ fn an_address_starts_a_lab_with_keys_and_traffic() {
     }
 }
 
-#[test]
-fn an_embed_writes_its_keys_before_its_script() {
-    let pairs = [("embed", ""), ("keys", "user:1..300"), ("script", "del user:46")];
-    let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).to_vec();
+pub(crate) fn embed(options: &[(&str, &str)]) -> Tab {
+    let pairs = [("embed", "")].iter().chain(options);
+    let pairs: Vec<_> = pairs.map(|&(name, value)| (name.to_owned(), value.to_owned())).collect();
     let kept =
         slotlab::protocol::effect::Kept { article: Article::read(&pairs), ..Default::default() };
     let mut tab = Tab { browser: Browser::new(), session: Session::start(&kept, Page::default()) };
     tab.navigate(NavigationMsg::Start(pairs, NarrationPace::Quick));
+    tab
+}
+
+#[test]
+fn an_embed_writes_its_keys_before_its_script() {
+    let mut tab = embed(&[("keys", "user:1..300"), ("script", "del user:46")]);
     tab.skip(2_000);
     assert_eq!(dbsizes(&tab), [95, 101, 103]);
+}
+
+/// Adds keys, runs traffic, then edits and deletes a key. Returns the command that deletes it.
+fn use_every_control(mut tab: Tab) -> String {
+    send(&mut tab, KeysMessage::Add);
+    tab.skip(2_000);
+    assert_eq!(panel(&mut tab).add.note, "Added 300 keys.");
+    send(&mut tab, KeysMessage::ReplicaReads(true));
+    send(&mut tab, KeysMessage::Traffic(TrafficMode::Even));
+    tab.skip(2_000);
+    let counts = slotlab::internal::traffic::request_counts(tab.world()).expect("it is on");
+    assert_eq!((0 < counts.total(), counts.failed()), (true, 0));
+    send(&mut tab, KeysMessage::Traffic(TrafficMode::Off));
+    find(&mut tab, "user:46");
+    send(&mut tab, KeysMessage::TypeValue("edited".into()));
+    press(&mut tab, "Save");
+    let key = find(&mut tab, "user:46");
+    assert_eq!(key.value.as_deref(), Some("edited"), "{:?}", key.button);
+    press(&mut tab, "Delete");
+    assert_eq!(find(&mut tab, "user:46").value, None);
+    key.button.expect("Delete").commands.concat()
+}
+
+#[test]
+fn the_controls_log_in_only_where_the_servers_ask_for_it() {
+    assert_eq!(use_every_control(Tab::new()), "redis-cli -c -p 7003 del user:46");
+    for (conf, login) in [
+        ("requirepass secret", "-a secret"),
+        ("user default off\nuser app on >secret ~* &* +@all", "--user app -a secret"),
+    ] {
+        let mut tab = Tab::new();
+        let server = |n| {
+            format!(
+                "  n{n}:\n    image: redis:7.0\n    command: redis-server /r.conf\n    volumes: [./r.conf:/r.conf]\n"
+            )
+        };
+        let compose = format!("services:\n{}", [1, 2, 3].map(server).concat());
+        let files =
+            [("compose.yaml", compose), ("r.conf", format!("cluster-enabled yes\n{conf}\n"))];
+        let files = files.iter().fold(Files::new(), |all, (name, text)| all.with(name, text));
+        tab.send(Msg::Files(Change::Take(files)));
+        tab.skip(5_000);
+        tab.say(&format!(
+            "docker compose exec n1 redis-cli {login} --cluster create n1:6379 n2:6379 n3:6379 --cluster-yes"
+        ));
+        tab.skip(10_000);
+        assert_has(&use_every_control(tab), "-a secret");
+    }
 }

@@ -105,7 +105,7 @@ fn a_master_joins_in_one_press_and_one_undo_takes_it_back() {
     let mut tab = lab(names());
     assert_has(&panel(&mut tab).rebalance.reason, "already even");
     let command = "redis-cli --cluster add-node 127.0.0.1:7007 127.0.0.1:7001";
-    assert_eq!(panel(&mut tab).add_master.commands, [command]);
+    assert_eq!(panel(&mut tab).add_master.commands[1], command);
     press(&mut tab, |it| it.add_master);
     assert!(settle(&mut tab) < 3_000);
     assert!(tab.world().nodes().all(|(_, node)| node.cluster().known() == 7));
@@ -249,20 +249,64 @@ fn a_replica_and_masters_with_replicas_are_removed() {
 }
 
 #[test]
-fn a_drain_that_is_reloaded_midway_offers_the_removal() {
+fn a_drain_that_is_reloaded_midway_finishes_and_is_undone_in_one_step() {
     let mut tab = lab(names());
     tab.send(Msg::Drain(tab.node("7003")));
     until(&mut tab, |tab| slots(tab, "7003") < 5000);
     let mut tab = reloaded(tab);
     assert_has(&panel(&mut tab).migration.expect("it goes on").progress, "of 5,461 slots");
     settle(&mut tab);
-    press(&mut tab, |it| it.migration.and_then(|it| it.next_step).expect("7003 is empty"));
-    settle(&mut tab);
     assert_eq!(node(&tab, "7001").cluster().known(), 5);
     assert_eq!(panel(&mut tab).migration.expect("it stays").title, "7003 has left the cluster");
     assert!(tab.view().card.is_some() && tab.view().console.entry.answer.is_empty());
     tab.send(Msg::Isolate(tab.node("7001")));
     assert_eq!((tab.view().card, panel(&mut tab).migration), (None, None));
+    tab.send(Msg::Undo);
+    tab.send(Msg::Undo);
+    assert_eq!((slots(&tab, "7003"), node(&tab, "7001").cluster().known()), (5461, 6));
+}
+
+#[test]
+fn a_drain_finishes_after_redo_and_is_not_repeated_after_a_rewind() {
+    let mut tab = lab(names());
+    tab.send(Msg::Drain(tab.node("7003")));
+    until(&mut tab, |tab| slots(tab, "7003") < 5000);
+    let midway = tab.world().now();
+    tab.send(Msg::Undo);
+    tab.send(Msg::Redo);
+    until(&mut tab, |tab| node(tab, "7003").cluster().known() == 1);
+    let branch = |tab: &Tab| tab.session.run.as_ref().map(|it| it.timeline().current_branch());
+    let (before, end) = (branch(&tab), tab.world().now());
+    tab.send(Msg::Pace(NarrationPace::Quick));
+    tab.send(Msg::Seek(midway));
+    tab.play(0);
+    until(&mut tab, |tab| end <= tab.world().now());
+    assert_eq!(branch(&tab), before);
+}
+
+#[test]
+fn a_typed_drain_only_offers_the_removal() {
+    let mut tab = Tab::new();
+    let id = node(&tab, "7003").cluster().myself();
+    tab.say(&format!("redis-cli --cluster rebalance 127.0.0.1:7001 --cluster-weight {id}=0"));
+    settle(&mut tab);
+    assert_eq!(node(&tab, "7001").cluster().known(), 6);
+    press(&mut tab, |it| it.migration.and_then(|it| it.next_step).expect("7003 is empty"));
+    until(&mut tab, |tab| node(tab, "7001").cluster().known() == 5);
+}
+
+#[test]
+fn an_embed_drains_and_removes_a_master() {
+    let mut tab = crate::keys_panel::embed(&[("keys", "user:1..300")]);
+    tab.skip(2_000);
+    tab.send(Msg::Drain(tab.node("7003")));
+    until(&mut tab, |tab| node(tab, "7003").cluster().known() == 1);
+    assert_whole(&tab, 300);
+}
+
+#[test]
+fn a_reload_brings_no_advice_to_rebalance() {
+    assert_eq!(reloaded(with_fourth_master()).view().advice, None);
 }
 
 #[test]

@@ -4,6 +4,7 @@ use super::key_form;
 use crate::app::console::shell::{self, LineEffect};
 use crate::app::context::Context;
 use crate::app::run::host_access::{login_options, shell_to};
+use crate::say::{Lang, text};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Place, World};
 use crate::what_if::credentials;
@@ -14,6 +15,11 @@ use crate::words::{Millis, Slot};
 const KEYS_AT_ONCE: usize = 10;
 /// One press simulates at most so many events while it waits for a command.
 const MAX_EVENTS: u64 = 200_000;
+
+/// A message as a shell comment, for what no command does.
+pub(crate) fn comment(lang: Lang, id: &str, who: &str) -> String {
+    format!("# {}", text(lang, id, &[("who", who.into())]))
+}
 
 fn auth_options(world: &World, node: ContainerIx) -> String {
     login_options(world, node).iter().map(|it| " ".to_owned() + &for_shell(it)).collect()

@@ -5,6 +5,7 @@ pub(crate) mod cluster_commands;
 pub(crate) mod drain;
 pub(crate) mod handler;
 pub mod key_form;
+pub(crate) mod network_commands;
 pub(crate) mod open_slots;
 pub mod operations;
 pub mod partition;

@@ -1,6 +1,7 @@
 //! Adding key sets and setting the traffic: the actions, their equivalent commands, and their errors as text.
 
 use crate::app::context::Context;
+use crate::app::controls::cluster_commands::comment;
 use crate::app::numbers::{count_args, grouped};
 use crate::app::run::Run;
 use crate::internal::key_set::{
@@ -72,25 +73,39 @@ pub(crate) fn request_counts(run: &Run) -> Option<&RequestCounts> {
 
 /// A shell line that writes the same keys.
 pub(crate) fn add_commands(run: &Run, keys: &KeySet) -> Vec<String> {
-    let (at, access) = access(run);
-    let Some(seed) = access.seeds.first() else { return Vec::new() };
-    let options = access.cli_options(run.world().door_from(at, *seed));
+    cli(run, None).iter().map(|cli| format!("{} | {cli}", shell_line(keys))).collect()
+}
+
+/// `redis-cli`, connecting as the workloads do: to this node, or to their first seed.
+pub(super) fn cli(run: &Run, node: Option<ContainerIx>) -> Option<String> {
+    let (at, mut access) = access(run);
+    let node = node.or(access.seeds.first().copied())?;
+    if let Some(node) = run.world().node(node) {
+        access.credentials = credentials(node.config());
+    }
+    let options = access.cli_options(run.world().door_from(at, node));
     let options: Vec<String> = options.iter().map(|word| for_shell(word)).collect();
     let exec = match at {
         Place::Host => String::new(),
         Place::Container(ix) => format!("docker exec -i {} ", for_shell(run.container_name(ix))),
     };
-    vec![format!("{} | {exec}redis-cli {}", shell_line(keys), options.join(" "))]
+    Some(format!("{exec}redis-cli {}", options.join(" ")))
 }
 
 /// The commands that the traffic repeats, for its hot key or for an example.
-pub(crate) fn traffic_commands(run: &Run, traffic: &Traffic) -> Vec<String> {
+pub(crate) fn traffic_commands(lang: Lang, run: &Run, traffic: Option<&Traffic>) -> Vec<String> {
+    let Some(traffic) = traffic else {
+        return vec![comment(lang, "commands-stop-application", "")];
+    };
     let example = || run.world().nodes().find_map(|(_, node)| node.keyspace().entries().next());
     let name = traffic.hot_key.clone().map(Into::into).or_else(|| Some(example()?.0.clone()));
     let key = SampledKey { name: name.unwrap_or("key".into()), is_string: true };
     let readonly = traffic.reads_from_replicas.then(|| Argv::from("READONLY"));
     let line = |argv: Argv| argv.iter().map(|it| display_name(it)).collect::<Vec<_>>().join(" ");
-    readonly.into_iter().chain([key.read(), key.write()]).map(line).collect()
+    let requests = readonly.into_iter().chain([key.read(), key.write()]);
+    let lines: Vec<_> = requests.map(|argv| for_shell(&line(argv))).collect();
+    let command = cli(run, None).map(|cli| format!("printf '%s\\n' {} | {cli}", lines.join(" ")));
+    [comment(lang, "commands-traffic", "")].into_iter().chain(command).collect()
 }
 
 /// The message for the field. It names the place unless that is the start of the text.

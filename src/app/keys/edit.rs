@@ -1,8 +1,7 @@
 //! One key: its name in a text field, and the commands that change it.
 
+use super::actions;
 use crate::app::run::Run;
-use crate::sim::Place;
-use crate::what_if::cli_options;
 use crate::words::quote;
 
 /// The key that a field's text names: the text without outer spaces, or a string in redis-cli's quotes.
@@ -44,8 +43,7 @@ pub(crate) fn delete_command(run: &Run, key: &[u8]) -> Option<String> {
 
 fn command(run: &Run, key: &[u8], arguments: &[&[u8]]) -> Option<String> {
     let node = run.find_key(key)?.status.holder?;
-    let mut words = vec!["redis-cli".to_owned(), "-c".to_owned()];
-    words.extend(cli_options(run.world(), Place::Host, node));
+    let mut words: Vec<String> = Vec::new();
     match arguments.iter().map(|it| single_line(it)).collect::<Option<Vec<_>>>() {
         Some(plain) => words.extend(plain.into_iter().map(str::to_owned)),
         None => {
@@ -53,5 +51,6 @@ fn command(run: &Run, key: &[u8], arguments: &[&[u8]]) -> Option<String> {
             words.extend(arguments.iter().map(|it| quoted(it)));
         }
     }
-    Some(words.iter().map(|word| quote::for_shell(word)).collect::<Vec<_>>().join(" "))
+    let words: Vec<_> = words.iter().map(|word| quote::for_shell(word)).collect();
+    Some(format!("{} {}", actions::cli(run, Some(node))?, words.join(" ")))
 }

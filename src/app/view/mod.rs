@@ -101,6 +101,7 @@ pub fn of(session: &Session) -> View {
         menu,
         term: glossary::card(session),
         partition: partition_card::draw(session, &members, &stage),
+        partition_commands: partition_card::commands(session),
         deeds: help::actions(session),
         embed: embed_dialog::draw(session, &stage),
         stage,

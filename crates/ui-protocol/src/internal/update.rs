@@ -85,6 +85,7 @@ macro_rules! with_view_parts {
             bar: $crate::internal::bar::BarView,
             data: $crate::internal::data::DataView,
             action_marks: Vec<$crate::internal::action_marks::ActionMark>,
+            partition_commands: Vec<String>,
             node_drag: $crate::internal::nodes::NodeDragView,
             node_menu: Option<$crate::internal::node_menu::NodeMenuView>,
             flagged_writes: view::writes::FlaggedWrites;

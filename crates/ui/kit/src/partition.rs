@@ -1,7 +1,9 @@
 //! Drawing a line between nodes: with a pointer or a finger on the stage, and the note beside it.
 
 use crate::browser;
+use crate::internal::{ActionButton, use_context_parts};
 use crate::shared::Shared;
+use slotlab_protocol::internal::button::Button;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::partition::PartitionMsg;
 use slotlab_protocol::view::curve::Point;
@@ -106,9 +108,15 @@ pub struct PartitionNoteProps {
 /// What the line means, which ways it stops, and the way back.
 #[component]
 pub fn PartitionNoteView(PartitionNoteProps { note, on_msg }: &PartitionNoteProps) -> Html {
-    let acts = note.acts.iter().enumerate().map(|(nth, act)| {
-        let class = if nth == 0 { "btn pri" } else { "btn" };
-        choice(act, class, false, on_msg)
+    let commands = use_context_parts().partition_commands;
+    let acts = note.acts.iter().enumerate().map(|(nth, act)| match (nth, act.msg.clone()) {
+        (0, Some(msg)) => {
+            let button =
+                Button { commands: commands.to_vec(), ..Button::new(act.label.clone(), msg) };
+            html! { <ActionButton {button} class="btn pri" {on_msg} /> }
+        }
+        (0, None) => choice(act, "btn pri", false, on_msg),
+        _ => choice(act, "btn", false, on_msg),
     });
     if note.drawing {
         return html! {

@@ -5,6 +5,7 @@ pub use slotlab_protocol::view::partition::{Choice, PartitionNote};
 
 use super::partition_effects::Speaker;
 use crate::app::Session;
+use crate::app::controls::network_commands;
 use crate::app::controls::partition::{Cut, CutDirection, Harm, Scope};
 use crate::app::controls::partition_draft::{PartitionDraft, PartitionMsg};
 use crate::app::playback::view::buttons::is_past;
@@ -25,6 +26,17 @@ pub fn draw(session: &Session, members: &Members, stage: &Stage) -> Option<Parti
         Some(draft) => Some(drawing(session, draft, stage)),
         None => Some(there(session, session.run.as_ref()?, members, &session.cut()?)),
     }
+}
+
+/// The commands of the note's first button, which makes or heals the partition.
+pub(crate) fn commands(session: &Session) -> Vec<String> {
+    let Some(run) = &session.run else { return Vec::new() };
+    let rule = match &session.drawing {
+        Some(draft) => (!draft.marked.is_empty()).then(|| draft.cut().rule()),
+        None => run.world().rules().find(|rule| Cut::of(rule).is_some()).cloned(),
+    };
+    let (lang, is_added) = (session.page.lang, session.drawing.is_some());
+    rule.iter().map(|rule| network_commands::of(lang, run, rule, is_added)).collect()
 }
 
 fn step(step: PartitionMsg) -> Option<Msg> {

@@ -1,5 +1,6 @@
 //! The active faults in words, each with the button that ends it.
 
+use crate::app::controls::network_commands;
 use crate::app::controls::partition::{Cut, CutDirection, Scope};
 use crate::app::controls::view::node_actions::At;
 use crate::app::failures::active::{self, ActiveFault};
@@ -52,15 +53,13 @@ impl FaultList<'_> {
     fn command(&self, action: &Action) -> Option<String> {
         let at = |ix| Some(At::new(self.lang, self.run, self.members, self.members.get(ix)?));
         Some(match action {
-            Action::Start(ix) => format!("docker start {}", self.run.container_name(*ix)),
-            Action::Restart(ix) => format!("docker restart {}", self.run.container_name(*ix)),
+            Action::Start(ix) | Action::Restart(ix) => match at(*ix) {
+                Some(server) => server.start_command(),
+                None => format!("docker start {}", self.run.container_name(*ix)),
+            },
             Action::Resume(ix) => at(*ix)?.pause().command,
             Action::Clock { node, .. } => at(*node)?.correct_clock().command,
-            Action::Lift(rule) => match (isolated_node(rule), rule.verdict) {
-                (Some(node), _) => at(node)?.isolate().command,
-                (None, Verdict::Slow(_) | Verdict::Lossy(_)) => "tc qdisc del dev eth0 root".into(),
-                (None, _) => "iptables -D INPUT <rule number>".into(),
-            },
+            Action::Lift(rule) => network_commands::of(self.lang, self.run, rule, false),
             _ => return None,
         })
     }

@@ -8,7 +8,7 @@ mod traffic;
 use super::actions;
 use crate::app::Session;
 use crate::app::hashing::view::Owners;
-use crate::app::numbers::grouped;
+use crate::app::numbers::count_args;
 use crate::app::playground::view::shows_tab;
 use crate::app::run::view::server_state::Members;
 use crate::protocol::internal::Message;
@@ -47,6 +47,5 @@ fn button(
 
 /// A message with `$count` for its plural form and `$number` to print.
 fn counted(lang: Lang, id: &str, count: u32) -> String {
-    let count = count as usize;
-    text(lang, id, &[("count", count.into()), ("number", grouped(count).into())])
+    text(lang, id, &count_args(count))
 }

@@ -24,7 +24,7 @@ pub(super) fn draw(lang: Lang, panel: &KeysPanel, run: &Run) -> TrafficView {
             Button { label, reason: word(lang, "traffic-needs-key"), ..Button::default() }
         }
         traffic => {
-            let commands = traffic.iter().flat_map(|it| actions::traffic_commands(run, it));
+            let commands = actions::traffic_commands(lang, run, traffic.as_ref());
             button(label, KeysMessage::Traffic(mode), commands)
         }
     };

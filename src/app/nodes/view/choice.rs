@@ -2,7 +2,7 @@
 
 use super::drag;
 use super::verbs::{Verbs, button};
-use crate::app::controls::cluster_commands::{self, cli, in_shell};
+use crate::app::controls::cluster_commands::{self, cli, comment, in_shell};
 use crate::app::controls::{drain, open_slots};
 use crate::app::nodes::cluster::{Blocker, is_reachable};
 use crate::app::numbers::grouped;
@@ -10,7 +10,7 @@ use crate::app::run::Run;
 use crate::app::run::operations::sample::{Transfer, open_transfers, running_manager};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::nodes::{Choice, NodesMessage};
-use crate::say::text;
+use crate::say::{Lang, text};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 
@@ -77,7 +77,7 @@ fn next_key(verbs: &Verbs<'_>, run: &Run, transfer: &Transfer) -> Option<Choice>
     let finish = Ok(Message::Nodes(NodesMessage::FinishMove));
     let buttons = vec![
         button(verbs.word("nodes-next-key"), step, command),
-        button(verbs.word("nodes-finish"), finish, finish_commands(world, transfer)?),
+        button(verbs.word("nodes-finish"), finish, finish_commands(lang, world, transfer)?),
     ];
     Some(Choice { title, text: says, buttons })
 }
@@ -101,19 +101,27 @@ pub(super) fn set_slots(
 }
 
 /// The commands that end a transfer. Only the first MIGRATE is spelled out.
-pub(super) fn finish_commands(world: &World, transfer: &Transfer) -> Option<Vec<String>> {
-    let migrate = open_slots::next_key(world, transfer)
-        .map(|(_, line)| in_shell(world, transfer.from, &line));
+pub(super) fn finish_commands(
+    lang: Lang,
+    world: &World,
+    transfer: &Transfer,
+) -> Option<Vec<String>> {
+    let migrate = open_slots::next_key(world, transfer).map(|(_, line)| {
+        [in_shell(world, transfer.from, &line), comment(lang, "commands-more-keys", "")]
+    });
     let state = format!("node {}", world.node_id(transfer.to)?);
     let assign = [transfer.to, transfer.from].map(|node| set_slots(world, node, transfer, &state));
-    Some(migrate.into_iter().chain(assign).collect())
+    Some(migrate.into_iter().flatten().chain(assign).collect())
 }
 
-/// A running `redis-cli` is stopped with Ctrl-C, which is no command.
-pub(super) fn stop_commands(run: &Run) -> Vec<String> {
+pub(super) fn stop_commands(lang: Lang, run: &Run) -> Vec<String> {
     let world = run.world();
+    let transfers = open_transfers(world);
+    if transfers.is_empty() || running_manager(world).is_some() {
+        return vec![comment(lang, "commands-interrupt", "")];
+    }
     let mut commands = Vec::new();
-    for transfer in open_transfers(world).iter().filter(|_| running_manager(world).is_none()) {
+    for transfer in &transfers {
         let Some(target) = world.node(transfer.to) else { continue };
         let slots = transfer.slots.iter().filter(|it| target.keyspace().has_keys_in(*it)).collect();
         let begun = Transfer { slots, ..*transfer };
@@ -124,7 +132,7 @@ pub(super) fn stop_commands(run: &Run) -> Vec<String> {
             );
         }
         if !begun.slots.is_empty() {
-            commands.extend(finish_commands(world, &begun).unwrap_or_default());
+            commands.extend(finish_commands(lang, world, &begun).unwrap_or_default());
         }
     }
     commands

@@ -48,7 +48,8 @@ fn panel(session: &Session, members: &Members) -> NodesPanelView {
     view.rebalance.is_on = has_empty_master && view.rebalance.message.is_some();
     if matches!(verbs.blocker, Some(Blocker::Moving | Blocker::OpenSlots)) {
         let stop = Ok(Message::Nodes(NodesMessage::Stop));
-        view.rebalance = button(verbs.word("nodes-stop"), stop, choice::stop_commands(run));
+        view.rebalance =
+            button(verbs.word("nodes-stop"), stop, choice::stop_commands(session.page.lang, run));
     }
     let shards = slot_owners::of_shards(run, members, &run.world().service());
     let hue = |ix: ContainerIx| {

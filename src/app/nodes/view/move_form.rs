@@ -21,7 +21,8 @@ pub(super) fn draw(verbs: &Verbs<'_>, run: &Run, form: &MoveForm) -> MoveFormVie
         Some(blocker) => Err(blocker.text(verbs.session)),
         None => transfer.map_err(|error| error_text(lang, run, error)),
     };
-    let commands = transfer.as_ref().ok().and_then(|it| commands(run.world(), it, is_key_by_key));
+    let commands =
+        transfer.as_ref().ok().and_then(|it| commands(lang, run.world(), it, is_key_by_key));
     let message = transfer.clone().map(|_| Message::Nodes(NodesMessage::SubmitForm));
     MoveFormView {
         first: form.first.clone(),
@@ -70,7 +71,12 @@ fn error_text(lang: Lang, run: &Run, error: FormError) -> String {
     }
 }
 
-fn commands(world: &World, transfer: &Transfer, is_key_by_key: bool) -> Option<Vec<String>> {
+fn commands(
+    lang: Lang,
+    world: &World,
+    transfer: &Transfer,
+    is_key_by_key: bool,
+) -> Option<Vec<String>> {
     if let Some(reshard) = reshard_command(world, transfer).filter(|_| !is_key_by_key) {
         return Some(vec![reshard]);
     }
@@ -80,7 +86,7 @@ fn commands(world: &World, transfer: &Transfer, is_key_by_key: bool) -> Option<V
         set_slots(world, from, transfer, &format!("migrating {}", world.node_id(to)?)),
     ];
     if !is_key_by_key {
-        commands.extend(finish_commands(world, transfer)?);
+        commands.extend(finish_commands(lang, world, transfer)?);
     }
     Some(commands)
 }

@@ -2,6 +2,7 @@
 
 use super::drag;
 use crate::app::Session;
+use crate::app::controls::cluster_commands::comment;
 use crate::app::controls::drain;
 use crate::app::nodes::cluster;
 use crate::app::run::Run;
@@ -77,10 +78,17 @@ impl Verbs<'_> {
 
     pub(super) fn add(&self, label: &str, role: Role) -> Button {
         let world = self.session.run.as_ref().filter(|_| self.blocker.is_none()).map(Run::world);
-        let command =
-            world.and_then(|it| cluster::join_command(it, &cluster::next_address(it, role)?, role));
-        let message = command.is_some().then_some(Message::Nodes(NodesMessage::Add(role)));
-        button(self.word(label), self.check(message, "nodes-no-room"), command)
+        let commands = world.and_then(|world| {
+            let address = cluster::next_address(world, role)?;
+            let start = comment(self.session.page.lang, "commands-new-server", &address);
+            Some([start, cluster::join_command(world, &address, role)?])
+        });
+        let message = commands.is_some().then_some(Message::Nodes(NodesMessage::Add(role)));
+        button(
+            self.word(label),
+            self.check(message, "nodes-no-room"),
+            commands.into_iter().flatten(),
+        )
     }
 
     fn join(&self, run: &Run, label: &str, node: ContainerIx, role: Role) -> Button {

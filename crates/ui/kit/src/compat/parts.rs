@@ -46,6 +46,7 @@ macro_rules! parts {
                     bar: Shared::default(),
                     data: extra.data,
                     action_marks: extra.action_marks,
+                    partition_commands: extra.partition_commands,
                     node_drag: extra.node_drag,
                     reel_data: Shared::default(),
                     replay: extra.replay,

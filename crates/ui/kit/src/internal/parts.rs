@@ -33,6 +33,7 @@ macro_rules! context_parts {
             $($name: $part),*;
             action_marks: Vec<internal::action_marks::ActionMark>,
             node_menu: Option<internal::node_menu::NodeMenuView>,
+            partition_commands: Vec<String>,
             node_drag: internal::nodes::NodeDragView,
             tour: Option<internal::tour::TourView>,
             data: internal::data::DataView

@@ -6,12 +6,15 @@
 
 use super::{Advice, NodeButton};
 use crate::app::Session;
+use crate::app::controls::cluster_commands::manager;
+use crate::app::playground::view::shows_tab;
 use crate::app::run::Run;
 use crate::app::run::host_access::address;
 use crate::app::run::log_index::until;
 use crate::app::run::view::open_slots::why_not_fixable;
 use crate::app::run::view::server_state::{Member, Members, PeerBelief};
 use crate::node::cluster::Cluster;
+use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text};
 use crate::shapes::Fact;
@@ -33,14 +36,20 @@ enum Stand {
 
 /// The first server that was added and has no place yet.
 pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
-    // Once the Nodes panel is in use, its own buttons lead on.
     let panel = &session.nodes_panel;
     let has_panel = panel.is_changing() || panel.change.is_some() && session.has_bar();
     let (run, lang) = (session.run.as_ref().filter(|_| !has_panel)?, session.page.lang);
+    // The Nodes panel has its own buttons to rebalance and to finish open slots.
+    let is_needed = |stand: Stand| match stand {
+        Stand::Alone | Stand::Met => true,
+        Stand::Poor { .. } => !session.has_bar(),
+        Stand::Open => !shows_tab(session, ControlTab::Nodes),
+    };
     let added =
         members.0.iter().filter(|member| run.is_added(member.ix) && !was_removed(run, member));
     let (member, stand) = added
         .filter_map(|member| Some((member, stand(run, members, member)?)))
+        .filter(|(_, stand)| is_needed(*stand))
         .min_by_key(|(_, stand)| *stand != Stand::Alone)?;
     let (says, slots, due) = match stand {
         Stand::Alone => ("new-alone", 0, 0),
@@ -54,7 +63,8 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
         ("slots", usize::from(slots).into()),
         ("due", usize::from(due).into()),
     ];
-    let actions = actions(lang, run, members, member);
+    let mut actions = actions(lang, run, members, member);
+    actions.retain(|_| stand != Stand::Met || !session.has_bar());
     let mut says = text(lang, says, &args);
     if let Some(fix) = actions.first().filter(|it| stand == Stand::Open && it.msg.is_none()) {
         says = format!("{says} {}", fix.says);
@@ -92,8 +102,9 @@ pub(super) fn actions(
         command,
         danger: false,
     };
-    let add = format!("redis-cli --cluster add-node {mine} {theirs}");
-    let give = format!("redis-cli --cluster rebalance {theirs} --cluster-use-empty-masters");
+    let manager = manager(run.world(), door.ix);
+    let add = format!("{manager} add-node {mine} {theirs}");
+    let give = format!("{manager} rebalance {theirs} --cluster-use-empty-masters");
     match stand {
         Stand::Alone => vec![
             typed("deed-add-master", "deed-add-master-says", add.clone()),
@@ -103,7 +114,7 @@ pub(super) fn actions(
             vec![typed("deed-give-slots", "deed-give-slots-says", give)]
         }
         Stand::Open => {
-            let fix = format!("redis-cli --cluster fix {theirs}");
+            let fix = format!("{manager} fix {theirs}");
             let button = typed("deed-fix", "deed-fix-says", fix);
             vec![match why_not_fixable(lang, run, door.ix) {
                 Some(says) => NodeButton { says, msg: None, ..button },

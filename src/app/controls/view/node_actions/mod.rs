@@ -7,6 +7,7 @@
 //! Invariant: a key does what the button with that key does. Absent: faults of the network between nodes,
 //! which are drawn on the stage.
 
+mod commands;
 pub(crate) mod faults;
 mod joining;
 mod new_address;
@@ -17,11 +18,11 @@ mod replicate;
 pub use slotlab_protocol::view::actions::{Advice, NodeActions, NodeButton, by_key, is_key};
 
 use crate::app::Session;
+use crate::app::controls::cluster_commands::cli;
 use crate::app::controls::drain;
 use crate::app::failures::active::missing_owner;
 use crate::app::labs::view::next_step;
 use crate::app::run::Run;
-use crate::app::run::host_access::shell_to;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
 use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text};
@@ -140,18 +141,6 @@ impl<'a> At<'a> {
     fn is_off(&self) -> Option<&'static str> {
         (self.member.state == ProcessState::Off).then_some("act-why-not-running")
     }
-    /// What sends its process a signal: found by its port, unless that would hit others, too.
-    fn signal(&self, signal: &str) -> String {
-        let world = self.run.world();
-        let port = world.server(self.ix()).map_or(6379, |server| server.config.port);
-        match world.spec().servers().filter(|(_, server)| server.config.port == port).count() {
-            1 => format!("pkill -{signal} -f :{port}"),
-            _ => format!(
-                "kill -{signal} $(docker inspect -f '{{{{.State.Pid}}}}' {})",
-                self.run.container_name(self.ix())
-            ),
-        }
-    }
 
     /// The container that Docker runs the server in; None for a process of the host.
     fn docker_container(&self) -> Option<ContainerIx> {
@@ -186,12 +175,8 @@ impl<'a> At<'a> {
         NodeButton { danger: true, ..self.action_with(row, others) }
     }
 
-    /// A real signal to a container's main process ends the container too, which is [`At::crash`].
     fn kill(&self) -> NodeButton {
-        let command = match self.docker_container() {
-            Some(_) => format!("SLOTLAB KILL {}", self.run.world().name(self.ix())),
-            None => self.signal("9"),
-        };
+        let command = self.kill_command();
         let row = Row {
             key: "K",
             label: "deed-kill",
@@ -216,32 +201,31 @@ impl<'a> At<'a> {
     }
 
     pub(crate) fn restart(&self) -> NodeButton {
-        let (label, says, verb, action) = match self.member.state {
-            ProcessState::Off => {
-                ("act-start", "deed-start-says", "start", Action::Start(self.ix()))
-            }
+        let (label, says, action) = match self.member.state {
+            ProcessState::Off => ("act-start", "deed-start-says", Action::Start(self.ix())),
             ProcessState::Paused | ProcessState::Loading | ProcessState::Up => {
-                ("act-restart", "deed-restart-says", "restart", Action::Restart(self.ix()))
+                ("act-restart", "deed-restart-says", Action::Restart(self.ix()))
             }
         };
         // Docker does not start a container whose network is gone.
-        if let Some(owner) = missing_owner(self.run, self.ix()).filter(|_| verb == "start") {
+        if let Some(owner) = missing_owner(self.run, self.ix()).filter(|_| self.is_off().is_some())
+        {
             let command =
                 format!("docker start {} {}", self.run.container_name(owner), self.container);
             let msg = Msg::Say(command.clone());
             return self.action(Row { key: "R", label, says, command, why_not: None, msg });
         }
-        let command = format!("docker {verb} {}", self.container);
+        let command = self.start_command();
         self.action(Row { key: "R", label, says, command, why_not: None, msg: Msg::Act(action) })
     }
 
     pub(crate) fn isolate(&self) -> NodeButton {
-        let (label, says, flag) = if self.member.isolated {
-            ("act-rejoin", "deed-rejoin-says", "-D")
+        let (label, says) = if self.member.isolated {
+            ("act-rejoin", "deed-rejoin-says")
         } else {
-            ("act-isolate", "deed-isolate-says", "-A")
+            ("act-isolate", "deed-isolate-says")
         };
-        let command = format!("iptables {flag} INPUT -j DROP; iptables {flag} OUTPUT -j DROP");
+        let command = self.isolate_command();
         self.action(Row {
             key: "I",
             label,
@@ -322,7 +306,7 @@ impl<'a> At<'a> {
             key: "",
             label: "deed-power",
             says: if others.is_empty() { "deed-power-says" } else { "deed-power-others" },
-            command: "poweroff -f".into(),
+            command: format!("poweroff -f {}", self.comment("commands-on-host")),
             why_not: self.is_off(),
             msg: Msg::Act(Action::LosePower(machine)),
         };
@@ -346,7 +330,7 @@ impl<'a> At<'a> {
             key: "",
             label: "deed-disk",
             says: "deed-disk-says",
-            command: "rm -rf /data/*".into(),
+            command: self.comment("commands-wipe-disk"),
             why_not: None,
             msg: Msg::LoseDisk(self.ix()),
         };
@@ -380,7 +364,8 @@ impl<'a> At<'a> {
             ),
         };
         let msg = Msg::Act(Action::Clock { node: self.ix(), change });
-        self.action(Row { key: "", label, says, command: command.into(), why_not: None, msg })
+        let command = format!("{command} {}", self.comment("commands-own-clock"));
+        self.action(Row { key: "", label, says, command, why_not: None, msg })
     }
 
     /// Whoever wants to relieve a master looks for that at the master; the command goes to its replica all the same.
@@ -390,7 +375,7 @@ impl<'a> At<'a> {
             master == Some(self.ix()) && other.answers()
         };
         let heir = self.members.0.iter().find(follows).filter(|_| self.member.answers())?.ix;
-        let command = format!("{} cluster failover", shell_to(self.run.world(), heir));
+        let command = format!("{} cluster failover", cli(self.run.world(), heir));
         let (label, says, msg) = ("act-hand-over", "act-hand-over-says", Msg::Say(command.clone()));
         Some(self.action_with(Row { key: "", label, says, command, why_not: None, msg }, &[heir]))
     }
@@ -402,7 +387,7 @@ impl<'a> At<'a> {
             Some(master) if !master.answers() => ("act-force", "act-force-says", " force"),
             _ => ("act-failover", "act-failover-says", ""),
         };
-        let command = format!("{} cluster failover{option}", shell_to(self.run.world(), self.ix()));
+        let command = format!("{} cluster failover{option}", cli(self.run.world(), self.ix()));
         self.action(Row {
             key: "",
             label,

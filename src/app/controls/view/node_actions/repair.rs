@@ -2,6 +2,7 @@
 //! tells of it.
 
 use super::{Advice, At, NodeButton};
+use crate::app::controls::cluster_commands::manager;
 use crate::app::run::Run;
 use crate::app::run::host_access::address;
 use crate::app::run::view::server_state::{Member, Members};
@@ -60,7 +61,7 @@ fn open_slot(lang: Lang, run: &Run) -> Option<Advice> {
             Some((ix, node.cluster().all_migrating().chain(node.cluster().all_importing()).next()?))
         })
         .filter(|_| run.busy().is_none())?;
-    let command = format!("redis-cli --cluster fix {}", address(run.world(), ix));
+    let command = format!("{} fix {}", manager(run.world(), ix), address(run.world(), ix));
     let (label, says) = (word(lang, "deed-fix"), word(lang, "deed-fix-says"));
     let fix = NodeButton {
         key: "",

@@ -1,0 +1,60 @@
+//! The real commands for a node's faults. They depend on whether it is a container, or a process in one or on the host.
+
+use super::At;
+use crate::app::controls::cluster_commands::comment;
+use crate::app::controls::network_commands::{self, main_process};
+use crate::sim::{Group, Rule, Verdict};
+
+impl At<'_> {
+    pub(super) fn comment(&self, id: &str) -> String {
+        comment(self.lang, id, &self.member.name)
+    }
+
+    fn is_container(&self) -> bool {
+        self.docker_container() == Some(self.ix())
+    }
+
+    /// Sends its process a signal. The port in the process title finds it, unless others have the same.
+    pub(super) fn signal(&self, signal: &str) -> String {
+        let world = self.run.world();
+        let address = world.front_door(self.ix());
+        let same_port = world.spec().servers().filter(|(_, it)| it.config.port == address.port());
+        let by_port = format!("pkill -{signal} -f :{}", address.port());
+        match (same_port.count(), self.docker_container()) {
+            (1, _) => by_port,
+            (_, None) => format!("pkill -{signal} -f {address}"),
+            (_, Some(ix)) if ix == self.ix() => {
+                format!("kill -{signal} {}", main_process(self.run, ix))
+            }
+            (_, Some(ix)) => format!("docker exec {} {by_port}", self.run.container_name(ix)),
+        }
+    }
+
+    /// A real signal to a container's main process ends the container too, which is [`At::crash`].
+    pub(super) fn kill_command(&self) -> String {
+        if !self.is_container() {
+            return self.signal("9");
+        }
+        let port = self.run.world().front_door(self.ix()).port();
+        format!("{} pkill -9 -f :{port}", self.comment("commands-kill-in-container"))
+    }
+
+    /// Starts it, or restarts it if it runs.
+    pub(crate) fn start_command(&self) -> String {
+        match (self.is_container(), self.is_off()) {
+            (true, Some(_)) => format!("docker start {}", self.container),
+            (true, None) => format!("docker restart {}", self.container),
+            (false, Some(_)) => self.comment("commands-start-process"),
+            (false, None) => {
+                format!("{} {}", self.signal("TERM"), self.comment("commands-start-process"))
+            }
+        }
+    }
+
+    /// Cuts it off, or reconnects it.
+    pub(super) fn isolate_command(&self) -> String {
+        let (from, to) = (Group::of([self.ix()]), Group::all_but([self.ix()]));
+        let rule = Rule { from, to, port: None, verdict: Verdict::Drop, both_ways: true };
+        network_commands::of(self.lang, self.run, &rule, !self.member.isolated).replace('\n', "; ")
+    }
+}
