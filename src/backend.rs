@@ -236,6 +236,7 @@ impl Backend {
 
     fn works(&self) -> bool {
         self.session.is_opening()
+            || self.session.awaits_keys()
             || self.session.desk.is_busy()
             || self.session.replays.is_computing()
             || self.session.what_if.needs_frames()

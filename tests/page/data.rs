@@ -3,10 +3,13 @@
 use crate::geometry::faults;
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
+use slotlab::protocol::article::Article;
+use slotlab::protocol::effect::Kept;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::data::{DataRing, KeyMark, KeyScale, KeyTarget, KeyTotals};
 use slotlab::protocol::internal::keys::{KeysMessage, TrafficMode};
-use slotlab::protocol::page::StageKind;
+use slotlab::protocol::msg::navigation::NavigationMsg;
+use slotlab::protocol::page::{NarrationPace, StageKind};
 use slotlab::protocol::view::diagram::Shape;
 use slotlab::say::Lang;
 use slotlab::session::class::ClassMsg;
@@ -303,4 +306,25 @@ fn a_lesson_shows_no_counts() {
     tab.send(Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
     tab.send(Msg::Class(ClassMsg::Enter("spare".into())));
     assert_eq!(tab.page().data, Default::default());
+}
+
+#[test]
+fn an_embed_shows_its_keys_arrive_and_starts_its_script_at_the_same_moment_at_any_frame_rate() {
+    let actions = [0, 90_000].map(|elapsed| {
+        let pairs = [("embed", ""), ("keys", "user:1..4000"), ("script", "del user:4000")];
+        let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).to_vec();
+        let kept = Kept { article: Article::read(&pairs), ..Kept::default() };
+        let mut tab = Tab { session: Session::start(&kept, Page::default()), ..Tab::new() };
+        tab.session.update(Msg::Navigate(NavigationMsg::Start(pairs, NarrationPace::Quick)));
+        assert!(tab.session.is_cued());
+        assert_has(&format!("{:?}", tab.page().data.ring), "Adding 4,000 keys…");
+        for _ in 0..100 {
+            if tab.session.is_cued() {
+                tab.session.update(Msg::Frame { elapsed });
+            }
+        }
+        assert_eq!(tab.page().data.totals.served, 3_999);
+        tab.session.run.as_ref().expect("a run").timeline().actions().to_vec()
+    });
+    assert_eq!(actions[0], actions[1]);
 }

@@ -5,11 +5,15 @@ use crate::app::keys::address::KeysRequest;
 use crate::app::keys::{DEFAULT_PATTERN, actions, edit};
 use crate::app::{Notice, Session};
 use crate::internal::key_set::KeySet;
-use crate::internal::key_workload::AddState;
+use crate::internal::key_workload::AddProgress;
+use crate::protocol::article::Article;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::keys::{KeysMessage, TrafficMode};
 use crate::words::Millis;
+
+/// The keys that are written in one go while an embed waits for them.
+const KEYS_PER_FRAME: u32 = 1_000;
 
 pub(super) fn update(session: &mut Session, msg: KeysMessage) {
     if matches!(msg, KeysMessage::FocusFind | KeysMessage::Select(_) | KeysMessage::Sector(..)) {
@@ -69,11 +73,11 @@ pub(super) fn follow_address(session: &mut Session) {
     let is_empty = run.key_census().total().existing() == 0;
     // An embed's script must not run before its keys are written.
     let cue = session.cue.take();
-    let has_script = cue.as_ref().is_some_and(|it| !it.script.is_empty());
+    let is_awaited = cue.as_ref().is_some_and(needs_keys);
     if let Some(keys) = keys.or_else(|| is_empty.then(|| DEFAULT_PATTERN.into())) {
         session.dispatch(Message::Keys(KeysMessage::AddPattern(keys)));
         // Traffic needs only a first key, as its hot one.
-        wait_for_keys(session, if has_script { u32::MAX } else { 1 });
+        wait_for_keys(session, if is_awaited { KEYS_PER_FRAME } else { 1 });
     }
     if traffic != TrafficMode::Off {
         session.dispatch(Message::Keys(KeysMessage::Traffic(traffic)));
@@ -82,12 +86,28 @@ pub(super) fn follow_address(session: &mut Session) {
     session.cue = cue;
 }
 
-/// Advances the run until so many writes are answered, or all.
+impl Session {
+    /// Whether an embed's `script` or `at` waits for keys that are being written.
+    pub(crate) fn awaits_keys(&self) -> bool {
+        self.cue.as_ref().is_some_and(needs_keys)
+            && self.run.as_ref().and_then(actions::progress).is_some_and(AddProgress::is_running)
+    }
+}
+
+fn needs_keys(article: &Article) -> bool {
+    !article.script.is_empty() || !article.at.is_empty()
+}
+
+/// A frame while an embed waits. It ignores real time, so that the script starts at the same moment for every reader.
+pub(super) fn write_awaited(session: &mut Session) {
+    wait_for_keys(session, KEYS_PER_FRAME);
+}
+
+/// Advances the run until so many more writes are answered, or all.
 fn wait_for_keys(session: &mut Session, count: u32) {
     let Some(run) = &mut session.run else { return };
-    while actions::progress(run)
-        .is_some_and(|it| it.state == AddState::Running && it.done() < count)
-    {
+    let target = actions::progress(run).map_or(0, AddProgress::done) + count;
+    while actions::progress(run).is_some_and(|it| it.is_running() && it.done() < target) {
         let before = run.world().now();
         run.seek(before + Millis(10));
         if run.world().now() == before {

@@ -296,6 +296,9 @@ impl Session {
         if self.opening.is_some() {
             return self.play_on(elapsed);
         }
+        if self.awaits_keys() {
+            return keys::write_awaited(self);
+        }
         if self.replays.is_computing() {
             return replay::advance(self);
         }

@@ -368,7 +368,8 @@ impl Session {
 
     fn prepare_article(&mut self) {
         let has_book = !self.class.library().is_empty() || self.class.failed;
-        let can = |cue: &mut Article| self.opening.is_none() && (cue.lesson.is_empty() || has_book);
+        let is_ready = self.opening.is_none() && !self.awaits_keys();
+        let can = |cue: &mut Article| is_ready && (cue.lesson.is_empty() || has_book);
         let Some(cue) = self.cue.take_if(can) else { return };
         let done = match cue.lesson.as_str() {
             "" => self.play_script(&cue.script).and_then(|()| self.stand_at(&cue.at)),

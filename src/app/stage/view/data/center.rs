@@ -5,7 +5,7 @@ use super::source::Source;
 use super::wording::counted;
 use crate::app::Session;
 use crate::app::diagrams::view::canvas::rounded;
-use crate::app::keys::DEFAULT_PATTERN;
+use crate::app::keys::{DEFAULT_PATTERN, actions};
 use crate::app::lessons::view::first_steps;
 use crate::app::stage::view::geometry::Point;
 use crate::app::stage::view::label_layout::{Area, LabelLayout};
@@ -32,7 +32,12 @@ pub(super) fn draw(
     if keys.total() == 0 && offers_keys(session, source) {
         ring.add_button = add_button(source.lang, center, layout);
     }
-    let [(title, title_tone), (detail, detail_tone)] = lines(source, keys);
+    let [(title, title_tone), detail] = lines(source, keys);
+    // An embed has no panel Keys to show the progress.
+    let adding =
+        actions::progress(source.run).filter(|it| it.is_running() && session.article.is_some());
+    let (detail, detail_tone) =
+        adding.map_or(detail, |it| (counted(source.lang, "add-keys-running", it.total), "sec"));
     let fitting = |&(large, small): &(f64, f64)| {
         // The estimate is for the widest font, and only the longest column reaches the inner radius.
         let wide = 0.9
