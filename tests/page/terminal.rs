@@ -192,3 +192,23 @@ fn an_empty_lab_misses_no_file_and_what_is_typed_becomes_its_compose_file() {
     tab.send(Msg::Edit { file: tab.session.bench.open_file().into(), text: "services:".into() });
     assert!(tab.session.bench.files().compose_file().is_some());
 }
+
+#[test]
+fn removing_a_data_file_says_that_it_is_not_simulated() {
+    for (line, has_note) in [
+        ("docker exec redis-master-1 rm -rf appendonlydir", true),
+        ("docker exec redis-master-1 sh -c 'rm -f /data/*.aof /data/dump.rdb'", true),
+        ("docker exec redis-master-1 mv dump.rdb old", true),
+        ("rm -rf data/7001/appendonlydir 2>/dev/null", true),
+        ("touch own.rdb; rm -f own.rdb other.txt", false),
+    ] {
+        let mut tab = Tab::new();
+        tab.send(Msg::Console(ConsoleTab::Cli));
+        tab.say(line);
+        finish(&mut tab);
+        let is_shown = |tab: &Tab| format!("{:?}", tab.view().hints).contains("RDB and AOF files");
+        assert_eq!(is_shown(&tab), has_note, "{line}");
+        tab.say("get a");
+        assert!(!is_shown(&tab), "{line}");
+    }
+}

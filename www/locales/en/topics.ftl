@@ -48,6 +48,7 @@ hint-shared-network = { $other } uses the network of { $owner }, which was stopp
         [one] { $other }
        *[other] them
     } too.
+hint-data-removal = Removing or moving RDB and AOF files is not simulated. To delete a node’s data, use “Wipe the disk”.
 hint-eviction-samples = Slotlab samples at most { $max } keys per eviction, although { $who } has a higher maxmemory-samples.
 hint-removed = { $who } has left the cluster. Its process still runs, alone and without slots.
 hint-side = The client is

@@ -36,6 +36,7 @@ drain-not-member = 이 노드와 같은 클러스터의 다른 마스터가 실�
 hint-lost-in-takeover = 쓰기 { $count }건이 유실되었습니다: `{ $writes }`. { JOSA($old, "은", "는") } 성공으로 응답했지만, { JOSA($new, "이", "가") } 그 데이터를 받지 못한 채 슬롯을 이어받았습니다.
 hint-was-lost = [성공 응답을 받은 쓰기](acknowledged-write) { $count }건이 유실되었습니다: `{ $writes }`.
 hint-shared-network = { JOSA($other, "은", "는") } 중지된 컨테이너 { $owner }의 네트워크를 사용하므로 연결할 수 없습니다(이런 노드 { $count }개). { JOSA($owner, "을", "를") } 시작한 뒤 이 노드들도 다시 시작해야 합니다.
+hint-data-removal = RDB·AOF 파일의 삭제와 이동은 시뮬레이션하지 않습니다. 노드의 데이터를 지우려면 “디스크 유실”을 사용하세요.
 hint-eviction-samples = { $who } 노드의 maxmemory-samples 값이 더 크지만, Slotlab은 키를 축출할 때 최대 { $max }개만 샘플링합니다.
 hint-removed = { $who } 노드를 클러스터에서 제거했습니다. 프로세스는 슬롯 없이 혼자 실행 중입니다.
 hint-side = 클라이언트 위치

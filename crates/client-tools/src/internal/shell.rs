@@ -1,3 +1,8 @@
 //! The reader of prompts.
 
 pub use crate::shell::prompt::{Prompt, is_comment, split_prompt, without_second_prompt};
+
+/// Whether a script tried to remove or move an RDB or AOF file, which the shell does not see.
+pub fn skipped_data_removal(run: &crate::shell::ScriptRun) -> bool {
+    run.observation().skipped_data_removal
+}

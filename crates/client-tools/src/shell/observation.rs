@@ -26,4 +26,6 @@ pub struct Observation {
     pub unsupported: Option<(Position, String)>,
     /// The untested errors of the shell's own programs since the stop before, by line.
     pub errors: Vec<(u32, String)>,
+    /// Whether it tried to remove or move an RDB or AOF file, which the shell does not see.
+    pub(crate) skipped_data_removal: bool,
 }

@@ -122,7 +122,7 @@ impl Shell<'_> {
                 let mut code = 0;
                 for path in &others {
                     self.check_path(name, path);
-                    if !self.state.remove(path) && !has('f') {
+                    if !self.remove_path(path) && !has('f') {
                         self.err(&format!(
                             "{name}: cannot remove '{path}': No such file or directory\n"
                         ))?;
@@ -321,7 +321,7 @@ impl Shell<'_> {
                 self.state.write(&path, &text, false);
             }
             if name == "mv" {
-                self.state.remove(path);
+                self.remove_path(path);
             }
         }
         Ok(code)

@@ -54,16 +54,26 @@ impl Shell<'_> {
         }
     }
 
+    /// Removes a file or a folder; false if there is none.
+    pub(super) fn remove_path(&mut self, path: &str) -> bool {
+        let existed = self.state.remove(path);
+        self.tape.observation.skipped_data_removal |= !existed && is_data_file(path);
+        existed
+    }
+
     /// Notes a path that is missing here, but may exist on a real machine.
     pub(super) fn check_path(&mut self, command: &str, path: &str) {
         let whole = self.state.whole(path);
         let is_in_project =
             self.start.hostname == "localhost" && !path.starts_with("..") && !path.starts_with('/')
                 || self.state.get("HOME").is_some_and(|home| whole.starts_with(home));
-        let is_known = (is_in_project || whole.starts_with("/tmp/"))
-            && !DATA_FILES.iter().any(|part| path.contains(part));
+        let is_known = (is_in_project || whole.starts_with("/tmp/")) && !is_data_file(path);
         if !is_known && self.state.read(path).is_none() && !self.state.is_folder(path) {
             self.note_unsupported(&format!("{command} {path}"));
         }
     }
+}
+
+fn is_data_file(path: &str) -> bool {
+    DATA_FILES.iter().any(|part| path.contains(part))
 }

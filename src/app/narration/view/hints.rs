@@ -13,7 +13,9 @@ use crate::app::run::view::atomic_migrations;
 use crate::app::what_if;
 use crate::compose::Code;
 use crate::compose::server_choice::{self, ServerChoice};
-use crate::internal::limits::{MAX_EVICTION_SAMPLES, exceeds_eviction_samples};
+use crate::internal::limits::{
+    MAX_EVICTION_SAMPLES, exceeds_eviction_samples, has_skipped_data_removal,
+};
 use crate::protocol::msg::Msg;
 use crate::protocol::view::hints::Hints;
 use crate::protocol::view::partition::Choice;
@@ -48,6 +50,7 @@ pub(crate) fn draw(session: &Session) -> Hints {
             .chain(other_version(lang, run))
             .chain(nearest_version(session, run))
             .chain(eviction_samples(lang, run))
+            .chain(data_removal(lang, run))
             .collect(),
         watching: what_if::view::watching(session),
         ..Hints::default()
@@ -83,6 +86,12 @@ fn eviction_samples(lang: Lang, run: &Run) -> Option<Rich> {
     let (ix, _) = run.world().nodes().find(|(_, node)| exceeds_eviction_samples(node.config()))?;
     let args = [("who", run.name_of(ix).into()), ("max", MAX_EVICTION_SAMPLES.into())];
     Some(rich::text(lang, "hint-eviction-samples", &args))
+}
+
+/// The last command tried to remove a server's data files.
+fn data_removal(lang: Lang, run: &Run) -> Option<Rich> {
+    let (at, _) = run.timeline().actions_played().last()?;
+    has_skipped_data_removal(run.world(), *at).then(|| rich::text(lang, "hint-data-removal", &[]))
 }
 
 /// The last command exists, but in another version than the one that runs.

@@ -2,6 +2,7 @@
 
 use super::{Origin, TerminalState};
 use crate::compose::{self, Caller, Files, HOME, HOST_FOLDER, ROOT_VARIABLE};
+use crate::internal::shell::skipped_data_removal;
 use crate::shapes::action::{Action, Place};
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::start::Start;
@@ -9,6 +10,7 @@ use crate::shell::{ShellSession, note};
 use crate::sim::World;
 use crate::sim::entry::Trace;
 use crate::sim::ids::ClientId;
+use crate::words::Time;
 use std::sync::Arc;
 
 /// The path of the compose file that stands for a line's options.
@@ -340,6 +342,10 @@ impl World {
         let changed =
             job.data_files.extract_if(.., |file| files.get(&file.path) != Some(&file.text));
         let changed: Vec<_> = changed.map(|file| (files.get(&file.path).cloned(), file)).collect();
+        if skipped_data_removal(&job.run) && changed.is_empty() {
+            let began = job.began;
+            self.terminal_mut().skipped_data_removal = Some(began);
+        }
         for (text, file) in changed {
             let is_applied = match text {
                 Some(text) => {
@@ -357,6 +363,10 @@ impl World {
                 );
             }
         }
+    }
+
+    pub(crate) fn has_skipped_data_removal(&self, since: Time) -> bool {
+        Some(since) <= self.terminal.skipped_data_removal
     }
 
     /// Names [`MAX_DATA_FILES`] after an error that mentions a file which it may hide.

@@ -38,7 +38,7 @@ pub(in crate::sim) struct ScriptJob {
     pub(super) tty: bool,
     /// Whether it was typed, so that its variables and directory stay.
     pub(super) is_typed: bool,
-    began: Time,
+    pub(super) began: Time,
     waiting: Waiting,
     /// Counts wake-ups: one for an earlier wait is ignored.
     turn: u32,

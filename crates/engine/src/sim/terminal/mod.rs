@@ -42,6 +42,8 @@ pub(in crate::sim) struct TerminalState {
     /// The `build:` sections of the images that `docker build` made, as JSON, by name.
     images: BTreeMap<String, String>,
     procedure: Option<procedure::Procedure>,
+    /// When the last line began that tried to remove an RDB or AOF file. A printed note would change stored runs.
+    skipped_data_removal: Option<crate::words::Time>,
 }
 
 /// How a line has read a project.
