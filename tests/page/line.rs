@@ -189,7 +189,7 @@ fn the_side_that_is_not_behind_the_line_says_why_it_refuses() {
     let (mut session, servers) = tutorial();
     cut(&mut session, &servers[..2], &[], 20);
     let note = note(&session);
-    assert_eq!(note.title, "The isolated side has the majority");
+    assert_eq!(note.title, "The cut-off side has the majority");
     assert!(
         note.text.contains("On the other side 7003 reaches only 1 of 3 masters"),
         "{}",

@@ -201,7 +201,7 @@ fn once_somebody_took_over_the_line_that_waits_is_asked_again() {
     session.update(Msg::Act(Action::Pause(first)));
     say(&mut session, "get score");
     let choice = view::of(&session).console.entry.choice.expect("7002 answers");
-    assert!(choice.why.starts_with("7001 has been paused since "), "{}", choice.why);
+    assert!(choice.why.starts_with("7001 has been frozen since "), "{}", choice.why);
     pass(&mut session, 20_000);
     session.update(Msg::Press(Press::Offer));
     session.update(Msg::Submit);

@@ -234,7 +234,7 @@ fn two_behind_one_line_still_reach_each_other() {
     let view = view::of(&session);
     let note = view.partition.expect("a note beside the ring");
     assert_eq!(note.title, "7001 and 7004 are unaware of the partition");
-    assert!(note.text.ends_with("On the isolated side, 7001 and 7004 still reach each other."));
+    assert!(note.text.ends_with("On the cut-off side, 7001 and 7004 still reach each other."));
     let answers: Vec<&str> = note.clients.iter().map(|client| client.answer.as_str()).collect();
     assert_eq!(answers, ["OK", "no reply"], "beside 7001, and at the prompt");
 }

@@ -162,9 +162,9 @@ fn whatever_fails_no_two_sentences_on_the_screen_deny_each_other() {
 fn isolated_replicas_take_nothing_from_anybody() {
     let mut session = tutorial(20);
     isolate(&mut session, &["7004", "7005"]);
-    assert_eq!(state(&session), "Cluster ok, 2 nodes isolated");
+    assert_eq!(state(&session), "Cluster ok, 2 nodes cut off");
     seek(&mut session, 35);
-    assert_eq!(state(&session), "Cluster ok, 2 nodes isolated");
+    assert_eq!(state(&session), "Cluster ok, 2 nodes cut off");
 }
 
 #[test]

@@ -42,7 +42,7 @@ node-is = { $role ->
     [up] {""}
     [loading] {" · loading"}
     [paused] {" · frozen"}
-    [cut-off] {" · partitioned, local view"}
+    [cut-off] {" · cut off, local view"}
    *[off] {" · down"}
 }
 deeds-more = Remove, fail over, other failures

@@ -206,15 +206,15 @@ part-outvoted = { $all } { $count ->
   } up, but in the minority
 part-alone = { $who } is unaware of the partition
 part-unaware = { $all } are unaware of the partition
-part-majority = The isolated side has the majority
-part-replicas = { $who } isolated
+part-majority = The cut-off side has the majority
+part-replicas = { $who } cut off
 part-slow = High latency to { $who }
 part-lossy = Packet loss to { $who }
 part-reaches = { $who } reaches { $reached } of { $masters } masters{ $reached ->
     [1] : itself
    *[other] {""}
   }.
-part-together = On the isolated side, { $all } still reach each other.
+part-together = On the cut-off side, { $all } still reach each other.
 part-refuses = So it rejects all reads and writes.
 part-serves-yet = It accepts writes until the node timeout expires.
 part-replaced = The other side promoted { $new } in its place.
@@ -227,9 +227,9 @@ part-pair-why = All other nodes reach both. After the node timeout the two suspe
 part-pair-more = This cut alone causes no failover, but other nodes have also lost contact with at least one of the two.
 part-pair-copy = { $replica } receives no writes from { $master }: its data goes stale.
 part-majority-why = { $who } reaches { $reached } of { $masters } masters, so its side has the majority.
-part-replicas-why = No master is isolated, so all slots are served.
-part-replicas-useless = An isolated replica cannot be promoted.
-part-stale = Data on the isolated side goes stale.
+part-replicas-why = No master is cut off, so all slots are served.
+part-replicas-useless = A replica that is cut off cannot be promoted.
+part-stale = Data on the cut-off side goes stale.
 part-slow-why = As long as replies arrive within the node timeout, no node is suspected.
 part-lossy-why = Lost packets are retransmitted. A node is suspected only if that takes longer than the node timeout.
 beside-title = What a client on { $who }’s side gets

@@ -8,10 +8,10 @@ state-for-clients = The cluster as a client on your machine sees it now
 state-all-served = all slots served
 state-cut-off =
     { $count ->
-        [one] 1 node isolated
-       *[other] { $count } nodes isolated
+        [one] 1 node cut off
+       *[other] { $count } nodes cut off
     }
-state-nodes-away = { $count } nodes down or isolated
+state-nodes-away = { $count } nodes down or cut off
 state-nodes-down =
     { $count ->
         [one] 1 node down
@@ -79,12 +79,12 @@ story-title-paused =
     { $all } { $fell ->
         [one] is
        *[other] are
-    } paused
+    } frozen
 story-title-cut-off =
     { $all } { $fell ->
         [one] was
        *[other] were
-    } partitioned from the majority
+    } cut off from the majority
 story-title-unreached = Clients cannot reach { $all }
 story-title-late = Other nodes cannot reach { $who }
 story-title-unheard = { $who } is not responding
@@ -99,12 +99,12 @@ story-stopped =
         [one] was
        *[other] were
     } shut down at { $at }.
-story-paused = { $all } paused at { $at }.
+story-paused = { $all } froze at { $at }.
 story-cut-off =
     { $all } { $fell ->
         [one] was
        *[other] were
-    } partitioned at { $at }.
+    } cut off at { $at }.
 story-side-lost = Writes that { $of } accepted during the partition are lost.
 story-side = Only a side with { $needed } of the { $masters } masters can fail over and keep serving.
 story-unreached = Clients lost access to { $all } at { $at }.
@@ -243,24 +243,24 @@ chapter-paused =
     { $all } { $fell ->
         [one] is
        *[other] are
-    } paused
+    } frozen
     .says = The process exists but sends nothing: no replies, no PINGs. Its view of the cluster goes stale.
     .line =
         { $all } { $fell ->
             [one] is
            *[other] are
-        } paused; { $slots } are unavailable
+        } frozen; { $slots } are unavailable
 chapter-cut-off =
     { $all } { $fell ->
         [one] is
        *[other] are
-    } partitioned from the majority
+    } cut off from the majority
     .says = The process is running, but no traffic passes between { $of } and the majority of masters. Neither side knows why the other is silent.
     .line =
         { $all } { $fell ->
             [one] is
            *[other] are
-        } partitioned from the majority
+        } cut off from the majority
 chapter-unreached = Clients cannot reach { $all }
     .says = The nodes still reach each other, but a network rule blocks the host, or an announced address is unreachable.
     .line = Clients on the host cannot reach { $all }; other nodes can
@@ -361,3 +361,22 @@ ballot-says-yes = vote in flight
 ballot-counted = voted
 ballot-refuses = does not vote: { $why }
 ballot-down = unreachable, no vote
+
+## The directive `story` keeps its released wording, which users’ transcripts contain.
+
+script-story-paused = { $all } paused at { $at }.
+script-story-cut-off =
+    { $all } { $fell ->
+        [one] was
+       *[other] were
+    } partitioned at { $at }.
+script-chapter-paused =
+    { $all } { $fell ->
+        [one] is
+       *[other] are
+    } paused; { $slots } are unavailable
+script-chapter-cut-off =
+    { $all } { $fell ->
+        [one] is
+       *[other] are
+    } partitioned from the majority

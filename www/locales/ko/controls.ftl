@@ -41,8 +41,8 @@ node-is = { $role ->
 }{ $state ->
     [up] {""}
     [loading] {" · 파일 읽는 중"}
-    [paused] {" · 일시 정지"}
-    [cut-off] {" · 고립됨 (이 노드가 알고 있는 상태)"}
+    [paused] {" · 정지됨"}
+    [cut-off] {" · 격리됨 (이 노드가 알고 있는 상태)"}
    *[off] {" · 꺼짐"}
 }
 deeds-more = 제거 · 수동 페일오버 · 기타 장애
@@ -51,7 +51,7 @@ deeds-details = 자세히
 deed-kill = 강제 종료
 deed-kill-says = 서버 프로세스만 종료되고 다시 시작되지 않습니다. 네트워크는 유지됩니다.
 deed-pause-says = 메모리 상태를 유지한 채 멈춥니다. TCP 연결은 커널이 계속 받습니다.
-deed-resume-says = 멈추기 전에 알던 정보로 이어서 동작합니다.
+deed-resume-says = 정지되기 전에 알던 정보로 이어서 동작합니다.
 deed-start-says = 저장된 데이터와 설정을 읽고 클러스터에 다시 합류합니다.
 deed-restart-says = 껐다가 바로 켭니다. 보통 다른 노드가 알아채기 전에 돌아옵니다.
 deed-isolate-says = 들어오고 나가는 패킷이 모두 막힌 채 혼자 동작합니다.

@@ -6,8 +6,8 @@
 state-ok = 클러스터 정상
 state-for-clients = 지금 내 컴퓨터의 클라이언트가 보는 클러스터 상태
 state-all-served = 모든 슬롯 응답
-state-cut-off = 노드 { $count }개 고립
-state-nodes-away = 노드 { $count }개 꺼짐·고립
+state-cut-off = 노드 { $count }개 격리
+state-nodes-away = 노드 { $count }개 꺼짐·격리
 state-nodes-down = 노드 { $count }개 꺼짐
 state-held = 쓰기 대기 중
 state-down = 클러스터 중단
@@ -41,8 +41,8 @@ story-masters = 마스터 { $count }개
 
 story-title-died = { $all } 강제 종료
 story-title-stopped = { $all } 종료
-story-title-paused = { $all } 멈춤
-story-title-cut-off = { JOSA($all, "과", "와") } 마스터 과반의 연결이 끊겼습니다
+story-title-paused = { $all } 정지
+story-title-cut-off = { JOSA($all, "이", "가") } 마스터 과반과 격리됐습니다
 story-title-unreached = 클라이언트가 { $all }에 연결할 수 없습니다
 story-title-late = 다른 노드에 { $who }의 응답이 닿지 않습니다
 story-title-unheard = { JOSA($who, "이", "가") } 응답하지 않습니다
@@ -53,8 +53,8 @@ story-title-stuck = { $who } 대신 승격할 레플리카가 없습니다
 
 story-died = { JOSA($all, "이", "가") } { $at }에 강제 종료됐습니다.
 story-stopped = { JOSA($all, "이", "가") } { $at }에 종료됐습니다.
-story-paused = { JOSA($all, "이", "가") } { $at }에 멈췄습니다.
-story-cut-off = { JOSA($all, "이", "가") } { $at }에 고립됐습니다.
+story-paused = { JOSA($all, "이", "가") } { $at }에 정지됐습니다.
+story-cut-off = { JOSA($all, "이", "가") } { $at }에 격리됐습니다.
 story-side-lost = 단절 후 { JOSA($of, "이", "가") } 받은 쓰기는 유실됐습니다.
 story-side = 마스터 { $masters }개 중 { $needed }개가 있는 쪽만 새 마스터를 뽑아 계속 서비스할 수 있습니다.
 story-unreached = { $at }부터 클라이언트가 { $all }에 연결할 수 없었습니다.
@@ -146,12 +146,12 @@ chapter-died = { JOSA($all, "이", "가") } 강제 종료됐습니다
 chapter-stopped = { JOSA($all, "이", "가") } 종료됐습니다
     .says = 다른 노드에는 알리지 않습니다. 이제 { $slots }에 응답할 노드가 없고, 다른 노드가 스스로 알아내야 합니다.
     .line = { JOSA($all, "이", "가") } 종료돼서 { $slots }의 서비스가 중단됐습니다
-chapter-paused = { JOSA($all, "이", "가") } 멈췄습니다
-    .says = 프로세스는 있지만 응답도 PING도 보내지 않습니다. 멈추기 전에 알던 정보를 그대로 믿고 있습니다.
-    .line = { JOSA($all, "이", "가") } 멈춰서 { $slots }의 서비스가 중단됐습니다
-chapter-cut-off = { JOSA($all, "과", "와") } 마스터 과반의 연결이 끊겼습니다
+chapter-paused = { JOSA($all, "이", "가") } 정지됐습니다
+    .says = 프로세스는 있지만 응답도 PING도 보내지 않습니다. 정지되기 전에 알던 정보를 그대로 믿고 있습니다.
+    .line = { JOSA($all, "이", "가") } 정지돼서 { $slots }의 서비스가 중단됐습니다
+chapter-cut-off = { JOSA($all, "이", "가") } 마스터 과반과 격리됐습니다
     .says = 프로세스는 실행 중이지만 { JOSA($of, "과", "와") } 마스터 과반 사이의 통신이 끊겼습니다. 양쪽 다 상대가 왜 응답하지 않는지 아직 모릅니다.
-    .line = { JOSA($all, "과", "와") } 마스터 과반의 연결이 끊겼습니다
+    .line = { JOSA($all, "이", "가") } 마스터 과반과 격리됐습니다
 chapter-unreached = 클라이언트가 { $all }에 연결할 수 없습니다
     .says = 다른 노드와는 그대로 통신하지만 호스트에서는 연결할 수 없습니다. 네트워크 규칙 때문이거나, 이 서버가 알리는 주소로는 접속할 수 없기 때문입니다.
     .line = 호스트의 클라이언트는 { $all }에 연결할 수 없고, 다른 노드는 연결됩니다
@@ -248,3 +248,10 @@ ballot-says-yes = 찬성, 전달 중
 ballot-counted = 찬성
 ballot-refuses = 투표하지 않음: { $why }
 ballot-down = 연결할 수 없어 투표 불가
+
+## The directive `story` keeps its released wording, which users’ transcripts contain.
+
+script-story-paused = { JOSA($all, "이", "가") } { $at }에 멈췄습니다.
+script-story-cut-off = { JOSA($all, "이", "가") } { $at }에 고립됐습니다.
+script-chapter-paused = { JOSA($all, "이", "가") } 멈춰서 { $slots }의 서비스가 중단됐습니다
+script-chapter-cut-off = { JOSA($all, "과", "와") } 마스터 과반의 연결이 끊겼습니다

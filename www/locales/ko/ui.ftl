@@ -92,7 +92,7 @@ inspector-none = 노드를 선택하면 그 노드가 보는 클러스터 상태
 inspector-all = 모든 노드
 inspector-master = { $container }
 inspector-sees = { JOSA($who, "이", "가") } 보는 클러스터
-inspector-sees-alone = { JOSA($who, "이", "가") } 보는 클러스터입니다. 고립돼서 그 뒤의 변화를 모릅니다. 링은 클라이언트가 실제로 받는 응답을 보여 줍니다.
+inspector-sees-alone = { JOSA($who, "이", "가") } 보는 클러스터입니다. 격리돼서 그 뒤의 변화를 모릅니다. 링은 클라이언트가 실제로 받는 응답을 보여 줍니다.
 inspector-replica = { $container }, { $of }의 레플리카
 value-role = 역할
 value-current-epoch = 현재 [에포크](epoch)
@@ -140,8 +140,8 @@ act-why-no-replica = 실행 중인 레플리카만 이어받을 수 있습니다
 refused-no-container = 그런 컨테이너가 없습니다.
 refused-already-running = { JOSA($who, "은", "는") } 이미 실행 중입니다.
 refused-not-running = { JOSA($who, "은", "는") } 실행 중이 아닙니다.
-refused-already-paused = { JOSA($who, "은", "는") } 이미 멈춰 있습니다.
-refused-not-paused = { JOSA($who, "은", "는") } 멈춰 있지 않습니다.
+refused-already-paused = { JOSA($who, "은", "는") } 이미 정지되어 있습니다.
+refused-not-paused = { JOSA($who, "은", "는") } 정지되어 있지 않습니다.
 refused-disk-in-use = { JOSA($who, "이", "가") } 파일을 쓰고 있습니다. 먼저 중지하세요.
 refused-not-a-server = { JOSA($who, "은", "는") } redis-server가 아닙니다.
 refused-no-packet = 그 패킷은 이미 도착했거나 유실되었습니다.
@@ -159,13 +159,13 @@ did-terminate = { $who }에 종료를 요청했습니다
 did-stop = 컨테이너 { JOSA($container, "을", "를") } 중지했습니다 ({ $who })
 did-start = { JOSA($who, "을", "를") } 시작했습니다
 did-restart = { JOSA($who, "을", "를") } 재시작했습니다
-did-pause = { JOSA($who, "을", "를") } 일시 정지했습니다
+did-pause = { JOSA($who, "을", "를") } 정지했습니다
 did-resume = { JOSA($who, "을", "를") } 다시 움직이게 했습니다
 did-lose-disk = { $who }의 파일을 삭제했습니다
 did-cut-off = { $way ->
     [out] { JOSA($who, "이", "가") } 보내는 것을 모두 막았습니다
     [in] { $who }에게 가는 것을 모두 막았습니다
-   *[both] { $who }의 네트워크를 끊었습니다
+   *[both] { JOSA($who, "을", "를") } 격리했습니다
   }
 did-link = { $harm ->
     [slow] { $link } 구간을 느리게 했습니다
@@ -198,7 +198,7 @@ life-address-in-use = { JOSA($who, "을", "를") } 시작할 수 없습니다: �
 life-port-allocated = { JOSA($who, "을", "를") } 시작할 수 없습니다: 호스트 포트 { $count }번이 이미 할당되어 있습니다
 life-no-network = { JOSA($who, "을", "를") } 시작할 수 없습니다: 네트워크를 함께 쓰는 컨테이너가 실행 중이 아닙니다
 life-lost-network = { JOSA($who, "이", "가") } 네트워크를 잃었습니다: 함께 쓰던 컨테이너가 멈췄습니다
-life-paused = { JOSA($who, "이", "가") } 일시 정지되었습니다
+life-paused = { JOSA($who, "이", "가") } 정지되었습니다
 life-resumed = { JOSA($who, "이", "가") } 다시 동작합니다
 life-disk-lost = { $who }의 파일이 사라졌습니다
 
@@ -208,7 +208,7 @@ console = 콘솔
 console-log = 로그
 follow = 리다이렉션 따라가기 (-c)
 ask-node = 접속할 노드
-ask-inside = 연결이 끊긴 노드: 컨테이너 안에서 접속
+ask-inside = 격리된 노드: 컨테이너 안에서 접속
 logs-of = 로그를 볼 서비스
 logs-all = 모든 서비스
 command-line = 명령줄
@@ -235,7 +235,7 @@ key-arrows = 클러스터 그림에서 같은 종류의 다음 항목으로 이�
 key-select = 초점이 있는 노드의 카드 열기
 key-menu = 초점이 있는 노드에 할 수 있는 일
 key-kill = 고른 노드의 프로세스 강제 종료
-key-pause-node = 고른 노드를 멈추거나 계속
+key-pause-node = 고른 노드를 정지하거나 계속
 key-restart = 고른 노드를 시작하거나 재시작
 key-isolate = 고른 노드를 격리하거나 다시 잇기
 key-panels = 실습 패널, 노드 패널

@@ -6,7 +6,7 @@ use crate::script::{Runner, ScriptError};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::service::{Silence, SlotAnswer, SlotSpan};
-use crate::story::tell::Teller;
+use crate::story::tell::{Audience, Teller};
 use crate::story::{Stories, Story};
 use crate::words::Time;
 
@@ -32,7 +32,7 @@ pub fn told(world: &World, stories: &Stories, lang: Lang, chapters: bool) -> Str
         if chapters {
             said += &lines(&teller, story);
         }
-        said += &teller.plain(story);
+        said.extend(teller.summary_for(Audience::Script, story).into_iter().map(|it| it.text));
         said.push('\n');
     }
     said
@@ -43,7 +43,7 @@ fn lines(teller: &Teller<'_>, story: &Story) -> String {
         let micros = at.micros_since(teller.zero);
         format!("{:>4}.{:06} {text}\n", micros / 1_000_000, micros % 1_000_000)
     };
-    let told = |chapter| teller.chapter(story, chapter).line;
+    let told = |chapter| teller.chapter_for(Audience::Script, story, chapter).line;
     story.chapters.iter().map(|chapter| line(chapter.at, told(chapter))).collect()
 }
 

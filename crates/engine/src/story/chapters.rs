@@ -1,7 +1,7 @@
 //! Each chapter in words, and what masters say to a candidate.
 
 use super::reason::Tense;
-use super::tell::Teller;
+use super::tell::{Audience, Teller};
 use super::{Ballot, Chapter, ChapterKind, Fault, Hindrance, Story, StoryOutcome, ToldElection};
 use crate::say::{self, text, word};
 use crate::shapes::fact::Denial;
@@ -22,6 +22,15 @@ pub struct ToldChapter {
 impl Teller<'_> {
     /// A chapter in words.
     pub fn chapter(&self, story: &Story, chapter: &Chapter) -> ToldChapter {
+        self.chapter_for(Audience::Page, story, chapter)
+    }
+
+    pub(crate) fn chapter_for(
+        &self,
+        audience: Audience,
+        story: &Story,
+        chapter: &Chapter,
+    ) -> ToldChapter {
         let id = chapter_id(story, chapter);
         let mut parts = self.parts(story);
         let who = (self.name)(chapter.who);
@@ -60,8 +69,12 @@ impl Teller<'_> {
         for more in what_follows(story, chapter) {
             says = format!("{says} {}", self.text(more, &parts));
         }
-        let (title, line) = (self.text(id, &parts), self.text(&format!("{id}.line"), &parts));
-        ToldChapter { title, says, line }
+        let line = match (audience, id) {
+            (Audience::Script, "chapter-paused") => self.text("script-chapter-paused", &parts),
+            (Audience::Script, "chapter-cut-off") => self.text("script-chapter-cut-off", &parts),
+            _ => self.text(&format!("{id}.line"), &parts),
+        };
+        ToldChapter { title: self.text(id, &parts), says, line }
     }
 
     /// What each master says to a candidate, in a few words: `7002`, `says yes, on its way`.

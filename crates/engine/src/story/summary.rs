@@ -1,6 +1,6 @@
 //! The whole of a story in some sentences: what happened, who took over or why nobody can, what it cost.
 
-use super::tell::{MAX_RANGES, StoryPiece, Teller, ranges};
+use super::tell::{Audience, MAX_RANGES, StoryPiece, Teller, ranges};
 use super::{Chapter, ChapterKind, Fault, Hindrance, Measure, Number, Story, StoryOutcome};
 use crate::say::Arg;
 use crate::shapes::spec::ContainerIx;
@@ -10,7 +10,11 @@ const JUST_BEGUN_US: u64 = 100_000;
 impl Teller<'_> {
     /// All that is known: what happened, who noticed, who took over or why nobody can, and what it cost.
     pub fn summary(&self, story: &Story) -> Vec<StoryPiece> {
-        let mut pieces = self.began(story);
+        self.summary_for(Audience::Page, story)
+    }
+
+    pub(crate) fn summary_for(&self, audience: Audience, story: &Story) -> Vec<StoryPiece> {
+        let mut pieces = self.began_for(audience, story);
         self.course(story, &mut pieces);
         let reason = self.reason(story);
         if !reason.is_empty() {
@@ -23,10 +27,16 @@ impl Teller<'_> {
 
     /// What happened to whom, and when: the first sentence of all.
     pub fn began(&self, story: &Story) -> Vec<StoryPiece> {
+        self.began_for(Audience::Page, story)
+    }
+
+    fn began_for(&self, audience: Audience, story: &Story) -> Vec<StoryPiece> {
         let mut pieces = Vec::new();
         let began = match story.fault {
             Fault::Died => "story-died",
             Fault::Stopped => "story-stopped",
+            Fault::Paused if audience == Audience::Script => "script-story-paused",
+            Fault::CutOff if audience == Audience::Script => "script-story-cut-off",
             Fault::Paused => "story-paused",
             Fault::CutOff => "story-cut-off",
             Fault::Unreached => "story-unreached",

@@ -23,6 +23,13 @@ pub struct Teller<'a> {
     pub name: &'a dyn Fn(ContainerIx) -> String,
 }
 
+/// Who reads a story. Each names a fault as they cause it: Freeze on the page, `pause` in a script.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Audience {
+    Page,
+    Script,
+}
+
 /// Marks in a text around what leads somewhere: which one, and where it ends. No text has them.
 const LINKS: [char; 3] = ['\u{e000}', '\u{e001}', '\u{e002}'];
 const END: char = '\u{e003}';

@@ -17,7 +17,7 @@ application-not-run = 이 코드는 실제 서버에서 실행해 보지 않았�
 application-errors = 호출한 코드가 받은 오류
 application-other-errors = 그 밖의 오류
 application-kill = { $node } 강제 종료
-application-freeze = { $node } 일시 정지
+application-freeze = { $node } 정지
 application-freeze-briefly = { $node } { $span } 동안 정지
 application-started = 애플리케이션이 쓰기를 시작합니다 ({ $client })
 application-none = 애플리케이션에서는 어떻게 보일까요?
@@ -31,15 +31,15 @@ application-recovered = 애플리케이션이 쓰기를 재개했습니다.
 application-unaffected = 실패하거나 지연된 호출이 없습니다.
 application-choose = 클라이언트 라이브러리를 고르면 애플리케이션이 쓰기를 반복합니다.
 application-choose-after = 클라이언트 라이브러리를 고르면 같은 장애를 그 라이브러리로 다시 실행합니다.
-application-try = 호출은 한 번에 하나씩 보냅니다. 마스터를 강제 종료하거나 일시 정지하고, 쓰기가 재개되기까지 얼마나 걸리는지 확인해 보세요.
+application-try = 호출은 한 번에 하나씩 보냅니다. 마스터를 강제 종료하거나 정지하고, 쓰기가 재개되기까지 얼마나 걸리는지 확인해 보세요.
 application-no-map = 이 클라이언트에는 슬롯 맵이 없습니다. 노드 하나에만 접속하며 `MOVED`를 오류로 그대로 전달합니다.
 application-no-master = { $old }의 슬롯을 사용할 수 없습니다. 이 구간은 클라이언트 설정으로 줄일 수 없습니다.
 application-downtimes = 중단 시간은 클러스터가 { $cluster }, 애플리케이션이 { $application }입니다.
 application-map-current = 클라이언트의 슬롯 맵은 이제 { JOSA($new, "을", "를") } 가리킵니다.
 application-map-stale = 클라이언트의 슬롯 맵이 아직 { $new } 대신 { JOSA($old, "을", "를") } 가리킵니다.
 application-dead = 종료된 마스터는 `MOVED`를 보내지 않습니다.
-application-frozen = 멈춘 마스터는 `MOVED`를 보내지도, 연결을 끊지도 않습니다.
-application-cut-off = { JOSA($old, "은", "는") } 고립되어 있어 새 마스터를 알려 주지 못합니다.
+application-frozen = 정지된 마스터는 `MOVED`를 보내지도, 연결을 끊지도 않습니다.
+application-cut-off = { JOSA($old, "은", "는") } 격리되어 있어 새 마스터를 알려 주지 못합니다.
 application-reload-due = 다음 갱신은 { $span } 뒤입니다.
 application-no-reload = 예정된 주기적 갱신도 없습니다.
 application-waits-reply = 호출 하나가 { $span }째 { $node }의 응답을 기다립니다.
@@ -99,7 +99,7 @@ replay-waiting = 아직 { $node } 대기 중
 replay-failing = 계속 실패
 replay-client-action = 클라이언트 연결, 종료 또는 입력
 replay-unchanged = 실행 중에 명령으로 시작하거나 설정한 노드에는 변경이 적용되지 않았습니다: { $list }
-replay-no-incident = 재실행할 장애가 없습니다. 먼저 노드를 강제 종료하거나 일시 정지하거나 고립시키세요.
+replay-no-incident = 재실행할 장애가 없습니다. 먼저 노드를 강제 종료하거나 정지하거나 격리하세요.
 replay-no-sides = 클라이언트 위치는 네트워크 파티션에서만 바꿀 수 있습니다.
 replay-unknown = 재실행할 수 없는 값입니다: “{ $name }”. client:라이브러리, node-timeout:밀리초(100–600000), server:버전, other-side 중 하나를 쓰세요.
 replay-errors = 오류 { $count }건
@@ -108,8 +108,8 @@ replay-skipped = 재실행하지 못한 동작 { $count }개: { $list }
 replay-fault = { $node } { $fault ->
     [killed] 강제 종료
     [stopped] 종료
-    [frozen] 일시 정지
-    [isolated] 고립
+    [frozen] 정지
+    [isolated] 격리
     [manual] 수동 페일오버
    *[unreachable] 통신 장애
     } 이후의 시간 (같은 시드)
