@@ -9,6 +9,7 @@ use crate::browser::{Browser, lessons};
 use slotlab::compose::Files;
 use slotlab::protocol::msg::course::CourseMsg;
 use slotlab::protocol::msg::lab::Change;
+use slotlab::protocol::msg::lesson::LessonMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::protocol::page::{Dialog, NarrationPace};
@@ -333,5 +334,23 @@ fn a_solution_works_when_its_buttons_are_pressed_without_a_pause() {
             .chain([LessonLine::Wait(20_000_000)])
             .for_each(|line| tab.class(ClassMsg::Do(line)));
         assert_eq!(tab.phase(), PartPhase::Solved, "{step}");
+    }
+}
+
+#[test]
+fn a_copy_in_the_playground_is_named_after_its_step_and_explains_the_spare_servers() {
+    for (step, name, spare) in [
+        ("one-server.three-servers", "Three servers", Some("7004, 7005, 7006")),
+        ("one-server.crash", "The server dies", Some("7002, 7003, 7004, 7005, 7006")),
+        ("minority.isolated", "A master is cut off", None),
+    ] {
+        let mut tab = Tab::at(&format!("course={step}"));
+        tab.send(LessonMsg::OpenInPlayground);
+        let store = &tab.session.shelf;
+        assert_eq!(store.get(store.open().lab).expect("the copy").name, name);
+        let expected = spare.map(|names| {
+            format!("This lab also has servers that have not joined the cluster: {names}. The lesson hid them.")
+        });
+        assert_eq!(view::of(&tab.session).notice, expected);
     }
 }

@@ -6,10 +6,12 @@ use crate::app::lessons::PartPhase;
 use crate::app::lessons::bookmark::{ClockState, SavedScreen};
 use crate::app::narration::current_story::Beside;
 use crate::app::run::replay::played;
+use crate::app::run::view::server_state::Members;
 use crate::app::{Notice, Session};
 use crate::protocol::msg::lesson::LessonMsg;
 use crate::protocol::msg::speed::Tempo;
 use crate::protocol::page::{Panels, StageKind};
+use crate::say::text;
 
 #[inline(never)]
 pub(super) fn update(session: &mut Session, msg: LessonMsg) {
@@ -116,9 +118,11 @@ fn replay(session: &mut Session) {
 
 /// The lesson's lab stays as it is, with its bookmark.
 fn open_in_playground(session: &mut Session) {
-    let Some(title) = session.class.open_lesson().map(|(lesson, _)| lesson.title.clone()) else {
-        return;
-    };
+    let Some((lesson, at)) = session.class.open_lesson() else { return };
+    // The course shows the titles of its steps, not of the lessons that they come from.
+    let step = lesson.parts.get(at.part).filter(|_| lesson.is_excerpt());
+    let title = step.map_or(&lesson.title, |it| &it.title).clone();
+    let spare_servers = spare_servers_notice(session);
     let Some(run) = session.recording().and_then(played) else {
         session.notice = Some(Notice::Full);
         return;
@@ -134,9 +138,20 @@ fn open_in_playground(session: &mut Session) {
     (session.waits, session.asked) = (true, asked);
     session.navigation.requests.follow_key(None);
     session.class.screen.copy = Some((spot.lab, original));
+    session.notice = session.notice.take().or(spare_servers);
     session.keep_open();
     session.effects.push(Effect::Address(Visit::Step, spot.lab.0));
     session.effects.push(Effect::Focus("stage"));
+}
+
+/// Names the servers outside the cluster that the part hides, because the playground draws them all.
+fn spare_servers_notice(session: &Session) -> Option<Notice> {
+    let (view, members) = (session.class.part_view()?, Members::of(session.run.as_ref()?));
+    let spare = members.0.iter().filter(|it| it.is_alone() && !view.includes(&it.name));
+    let names = spare.map(|it| it.name.as_str()).collect::<Vec<_>>().join(", ");
+    (!names.is_empty()).then(|| {
+        Notice::Miscued(text(session.page.lang, "lesson-spare-servers", &[("names", names.into())]))
+    })
 }
 
 pub(super) fn return_to_lesson(session: &mut Session, visit: Visit) {

@@ -17,6 +17,7 @@ lesson-replay = Again
 lesson-caption = What is happening
 lesson-more = More
 lesson-open-playground = Open in playground
+lesson-spare-servers = This lab also has servers that have not joined the cluster: { $names }. The lesson hid them.
 lesson-return = Back to the lesson
 lesson-as-table = Show as a table
 lesson-as-picture = Show as a picture

@@ -17,6 +17,7 @@ lesson-replay = 다시 보기
 lesson-caption = 현재 상황
 lesson-more = 더 보기
 lesson-open-playground = 실습 화면에서 열기
+lesson-spare-servers = 이 실습에는 클러스터에 합류하지 않은 서버({ $names })도 있습니다. 앞 화면에서는 숨겨져 있었습니다.
 lesson-return = 학습으로 돌아가기
 lesson-as-table = 표로 보기
 lesson-as-picture = 그림으로 보기
