@@ -1,6 +1,9 @@
 //! Adding a node and moving slots are narrated with chapters, marks and a summary.
 
 use crate::tab::{Tab, assert_has};
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
+use slotlab::protocol::internal::nodes::MigrationView;
 use slotlab::protocol::msg::console::Press;
 use slotlab::protocol::page::NarrationPace;
 use slotlab::session::Msg;
@@ -242,4 +245,46 @@ fn a_rebalance_has_one_summary_with_the_slots_of_each_master() {
     assert_eq!(chapters(&tab), ["Migrating", "New owner", "Moved"]);
     assert_eq!(tab.view().card.expect("it is open").title, "353 slots moved");
     assert_has(&text, &format!("7001: {} · ", slots(&tab, "7001")));
+}
+
+/// Runs the commands with slot 5176 open, and then gives it to 7002.
+fn move_by_hand(tab: &mut Tab, from: &str, commands: &[&str]) {
+    let [source, target] =
+        [from, "7002"].map(|it| tab.world().node_id(tab.node(it)).expect("an id"));
+    tab.say(&format!("redis-cli -p 7002 cluster setslot 5176 importing {source}"));
+    tab.say(&format!("redis-cli -p {from} cluster setslot 5176 migrating {target}"));
+    commands.iter().for_each(|it| tab.say(&format!("redis-cli -c -p {from} {it}")));
+    tab.say(&format!("redis-cli -p 7002 cluster setslot 5176 node {target}"));
+    tab.skip(3_000);
+}
+
+fn migration(tab: &mut Tab) -> MigrationView {
+    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Nodes)));
+    tab.page().nodes_panel.and_then(|it| it.migration).expect("slots have moved")
+}
+
+#[test]
+fn only_migrated_keys_count_as_moved_with_their_slot() {
+    let mut tab = Tab::new();
+    tab.say("mset score 1 {score}deleted 1 {score}left 1");
+    let commands =
+        ["migrate 127.0.0.1 7002 score 0 1000", "del {score}deleted", "set {score}new 1"];
+    move_by_hand(&mut tab, "7001", &commands);
+    assert_eq!(migration(&mut tab).progress, "1 slot moved, with 1 key.");
+    tab.say("del score");
+    assert_eq!(migration(&mut tab).progress, "1 slot moved, with 1 key.");
+}
+
+#[test]
+fn a_frozen_master_that_was_replaced_has_no_part_in_a_migration() {
+    let mut tab = Tab::new();
+    tab.say("set user:3 1");
+    tab.say("set score 1");
+    tab.say("docker pause redis-master-1");
+    tab.skip(15_000);
+    move_by_hand(&mut tab, "7004", &["migrate 127.0.0.1 7002 score 0 1000"]);
+    let comparison = migration(&mut tab).comparison.expect("there are keys");
+    assert_eq!(comparison.total, "of 2");
+    assert_has(&comparison.note, "N stays 3");
+    assert_has(&summary(&mut tab, "1 slot moved"), "7004 → 7002: 1");
 }

@@ -246,3 +246,21 @@ fn an_update_to_any_moment_equals_a_new_census() {
         assert!(0 < census.total().total());
     }
 }
+
+#[test]
+fn a_key_is_lost_once_its_last_copy_has_passed_an_older_deadline() {
+    for extension in ["EXPIRE score 3600", "PERSIST score"] {
+        let mut lab = Lab::new();
+        lab.execute(MASTER, &["SET score 1 EX 3", "SAVE", extension]);
+        lab.kill_shard();
+        let mut census = KeyCensus::of(&lab.world);
+        assert_eq!(lab.key_counts(), [0, 1, 0]);
+        lab.wait(4000);
+        census.update(&lab.world);
+        assert_eq!((lab.key_counts(), census.total().lost), ([0, 0, 1], 1));
+        let key = find_key(&lab.world, b"score").expect("it is lost");
+        assert_eq!((key.value, key.copies), (None, vec![]));
+        lab.start_master();
+        assert_eq!(lab.key_counts(), [0, 0, 1]);
+    }
+}

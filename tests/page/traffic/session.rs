@@ -123,3 +123,15 @@ fn an_export_tells_of_sets_that_were_cancelled_or_refused() {
     assert_has(script, "not added, over the limit: more:1..250000");
     assert_eq!(script.matches("| bash |").count(), 1);
 }
+
+#[test]
+fn a_hot_key_gets_half_of_the_requests_only_beside_other_keys() {
+    let mut tab = Tab::new();
+    tab.session.page.stage = (880.0, 515.0);
+    for (key, is_half) in [("score", false), ("user:1", true)] {
+        written(&mut tab, key);
+        tab.send(Msg::Act(traffic(Some("score"), false)));
+        tab.skip(1000);
+        assert_eq!(tab.labels().concat().contains("half of all requests"), is_half, "{key}");
+    }
+}

@@ -23,7 +23,7 @@ pub(super) fn draw(
     let lang = verbs.session.page.lang;
     let transfers = progress.planned.as_ref().unwrap_or(&progress.moved);
     let target = transfers.first()?.to;
-    let (moved, keys) = (slot_count(&progress.moved), progress.baseline.keys_in(&progress.moved));
+    let (moved, keys) = (slot_count(&progress.moved), progress.moved_keys);
     let args = [
         ("count", moved.into()),
         ("slots", grouped(moved).into()),

@@ -1,6 +1,6 @@
 //! The slots and keys at the start of a migration. The keys are read once, so no frame depends on their number.
 
-use super::sample::{Sample, Transfer};
+use super::sample::{Sample, Transfer, is_replaced};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::words::slot::{checksum, hash_tag};
@@ -80,7 +80,7 @@ fn checksums(world: &World) -> Vec<u16> {
     let mut all = Vec::new();
     for (_, node) in world.nodes() {
         let cluster = node.cluster();
-        if cluster.is_replica() || cluster.assigned() == 0 {
+        if cluster.is_replica() || cluster.assigned() == 0 || is_replaced(world, node) {
             continue;
         }
         for (key, _) in node.keyspace().entries() {

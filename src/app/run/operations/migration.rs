@@ -1,7 +1,7 @@
 //! The chapters of a slot migration, and its counts.
 
 use super::Phase;
-use super::sample::{Exit, Program, Sample, Transfer};
+use super::sample::{Exit, Program, Sample, Transfer, moved_key_count};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{ContainerState, World};
 use crate::words::{Millis, SlotSet, Time};
@@ -21,6 +21,8 @@ pub(crate) struct Migration {
     pub(crate) transfers: Vec<Transfer>,
     /// The keys in the moved slots at the end; None if a target was down.
     pub(crate) keys: Option<usize>,
+    /// The keys that had been migrated with them at the end.
+    pub(super) moved_keys: usize,
     /// How many slots each master has at the end.
     pub(crate) owners: Vec<(ContainerIx, usize)>,
     /// Its slots that are in the state MIGRATING or IMPORTING.
@@ -50,6 +52,7 @@ impl Migration {
             is_atomic: atomic.is_some(),
             transfers: Vec::new(),
             keys: None,
+            moved_keys: 0,
             owners: Vec::new(),
             open: SlotSet::EMPTY,
             unfinished: SlotSet::EMPTY,
@@ -97,6 +100,7 @@ impl Migration {
         }
         self.transfers = self.transfers_until(world);
         self.keys = self.transfers.iter().map(|transfer| keys(world, transfer)).sum();
+        self.moved_keys = moved_key_count(world, &self.transfers);
         self.owners = slots_per_owner(world);
         if !self.unfinished.is_empty() || self.transfers.is_empty() {
             return Some(Phase::MoveStopped);

@@ -1,7 +1,7 @@
 //! How far the latest migration is at the cursor.
 
 use super::baseline::Baseline;
-use super::sample::{Transfer, open_transfers};
+use super::sample::{Transfer, moved_key_count, open_transfers};
 use super::{Kind, Operations, Phase};
 use crate::sim::World;
 use crate::words::Time;
@@ -11,6 +11,8 @@ pub(crate) struct MoveProgress<'a> {
     /// Its last chapter, once it has ended.
     pub(crate) end: Option<(Time, Phase)>,
     pub(crate) moved: Vec<Transfer>,
+    /// The keys that were migrated with those slots.
+    pub(crate) moved_keys: usize,
     /// All that has moved when it ends; None while that is unknown.
     pub(crate) planned: Option<Vec<Transfer>>,
     pub(crate) baseline: &'a Baseline,
@@ -40,7 +42,9 @@ impl MoveProgress<'_> {
             }
             (moved.clone(), Some([moved, open].concat()))
         };
-        Some(MoveProgress { began: operation.began(), end, moved, planned, baseline })
+        let moved_keys =
+            if end.is_some() { migration.moved_keys } else { moved_key_count(world, &moved) };
+        Some(MoveProgress { began: operation.began(), end, moved, moved_keys, planned, baseline })
     }
 
     pub(crate) fn is_active(&self) -> bool {

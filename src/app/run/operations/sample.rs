@@ -1,5 +1,7 @@
 //! What each node says about itself at one moment, and which programs are at work.
 
+use crate::internal::key_census::migrated_keys;
+use crate::node::Node;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Entry, What, Who, World};
 use crate::words::{NodeId, Slot, SlotSet, Time};
@@ -9,6 +11,7 @@ pub(super) struct NodeSample {
     pub(super) ix: ContainerIx,
     pub(super) is_up: bool,
     is_master: bool,
+    is_replaced: bool,
     is_alone: bool,
     slots: SlotSet,
     /// Its slots in the state MIGRATING or IMPORTING.
@@ -46,6 +49,7 @@ impl Sample {
                 ix,
                 is_up: true,
                 is_master,
+                is_replaced: is_replaced(world, node),
                 is_alone: cluster.known() == 1,
                 slots: SlotSet::clone(cluster.me().slots()),
                 open: open.filter(|_| is_master).map(|(slot, _)| slot).collect(),
@@ -64,9 +68,12 @@ impl Sample {
         sample
     }
 
-    /// The running masters with slots.
+    /// The running masters with slots, except for replaced ones.
     pub(super) fn owners(&self) -> Vec<(ContainerIx, SlotSet)> {
-        let owners = self.nodes.iter().filter(|node| node.is_up && !node.slots.is_empty());
+        let owners = self
+            .nodes
+            .iter()
+            .filter(|node| node.is_up && !node.is_replaced && !node.slots.is_empty());
         owners.map(|node| (node.ix, node.slots.clone())).collect()
     }
 
@@ -88,7 +95,7 @@ impl Sample {
                 continue;
             };
             let mut gained = new.slots.without(&old.slots);
-            for source in &before.nodes {
+            for source in before.nodes.iter().filter(|node| !node.is_replaced) {
                 let rest = gained.without(&source.slots);
                 if rest.len() < gained.len() {
                     let slots = gained.without(&rest);
@@ -99,6 +106,14 @@ impl Sample {
         }
         transfers
     }
+}
+
+/// Whether a master has not yet heard that its replica was promoted.
+pub(super) fn is_replaced(world: &World, node: &Node) -> bool {
+    let (cluster, me) = (node.cluster(), node.cluster().me());
+    let ids = me.replicas().map(|it| cluster.peer(it).id());
+    let mut replicas = ids.filter_map(|id| world.node(world.had_id(id)?));
+    replicas.any(|it| me.slots().without(it.cluster().me().slots()).len() < me.slots().len())
 }
 
 /// A program that may carry out an operation: `redis-cli --cluster`, or a script.
@@ -192,6 +207,11 @@ impl Program {
 
 pub(crate) fn slot_count(transfers: &[Transfer]) -> usize {
     transfers.iter().map(|transfer| usize::from(transfer.slots.len())).sum()
+}
+
+/// The keys that went along. A slot can also change its owner without them.
+pub(super) fn moved_key_count(world: &World, transfers: &[Transfer]) -> usize {
+    transfers.iter().map(|it| migrated_keys(world, &it.slots, it.to)).sum()
 }
 
 /// The slots in the state MIGRATING or IMPORTING, by source and target.

@@ -238,6 +238,12 @@ pub fn find_key(world: &World, name: &[u8]) -> Option<KeyDetails> {
     SlotKeys::new(world, &Routes::of(world), &datasets, slot).details(&Bytes::copy_from_slice(name))
 }
 
+/// How many keys the latest migrations of these slots took to `target`, without those deleted since.
+pub fn migrated_keys(world: &World, slots: &SlotSet, target: ContainerIx) -> usize {
+    let moves = slots.iter().filter_map(|slot| world.expected_keys.moves.value(slot));
+    moves.filter(|it| it.to == target).map(|it| it.keys as usize).sum()
+}
+
 /// The datasets that may have keys in a page of slots.
 fn with_page<'a, 'b>(datasets: &'b [Dataset<'a>], page: usize) -> Vec<&'b Dataset<'a>> {
     datasets.iter().filter(|it| it.keys.slot_summaries().has_page(page)).collect()

@@ -182,7 +182,7 @@ impl<'a> SlotKeys<'a> {
 
     pub(super) fn details(&self, name: &Bytes) -> Option<KeyDetails> {
         let status = self.status(name, &mut Validity::default())?;
-        let entry = self.copies.iter().find_map(|copy| copy.keys.get(name));
+        let entry = self.copies_of(name).find_map(|copy| copy.keys.get(name));
         let mut copies: Vec<_> = self.copies_of(name).map(|copy| copy.node).collect();
         copies.arrange(Ord::cmp);
         copies.dedup();
@@ -210,6 +210,9 @@ impl<'a> SlotKeys<'a> {
         };
         if validity.has_passed(now.unix_ms(), deadline) {
             return None;
+        }
+        for entry in self.copies.iter().filter_map(|copy| copy.keys.get(name)) {
+            validity.has_passed(world.now.unix_ms(), entry.expires);
         }
         let latest_move = holder.and(world.expected_keys.moves.value(slot));
         Some(KeyStatus {
@@ -239,8 +242,14 @@ impl<'a> SlotKeys<'a> {
         self.copies.iter().filter(|copy| copy.summary == self.expected)
     }
 
+    /// An old copy ends at its own deadline, even if the key's has been extended since.
     fn copies_of<'b>(&'b self, name: &'b [u8]) -> impl Iterator<Item = &'b SlotCopy<'b>> {
-        self.copies.iter().filter(move |copy| copy.keys.get(name).is_some())
+        let now_ms = self.world.now.unix_ms();
+        self.copies.iter().filter(move |copy| {
+            copy.keys.get(name).is_some_and(|entry| {
+                copy.is_authoritative() || entry.expires.is_none_or(|at| now_ms <= at)
+            })
+        })
     }
 
     fn expected_names(&self) -> impl Iterator<Item = &'a Bytes> {

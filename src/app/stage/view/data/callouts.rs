@@ -146,7 +146,10 @@ impl Callouts<'_> {
                 2.0 * SELECTION,
             ));
         }
-        let id = if self.source.hot_key == Some(key) { "data-hot-key" } else { "hash-slot-number" };
+        // A single key gets all requests.
+        let gets_half =
+            self.source.hot_key == Some(key) && 1 < self.source.census.total().existing();
+        let id = if gets_half { "data-hot-key" } else { "hash-slot-number" };
         let detail = text(self.source.lang, id, &[("slot", status.slot.index().into())]);
         let lines = vec![self.name(key), LabelLine::new(detail, Typeface::Small, "sec")];
         self.place(target, if is_spike { BADGE_HEIGHT / 2.0 } else { SELECTION }, lines, true);
