@@ -73,10 +73,15 @@ fn PanelView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> H
     }
     let went = use_mut_ref(|| false);
     {
-        let (body, follows, went) = (body.clone(), *at_end, went.clone());
+        // A scroll event comes a frame late, and new lines can come before it.
+        let end_top = use_mut_ref(|| 0);
+        let has_left = |it: HtmlElement| it.scroll_top() < *end_top.borrow() && !is_at_end(&it);
+        let follows = *at_end && !body.cast().is_some_and(has_left);
+        let (body, went) = (body.clone(), went.clone());
         use_effect_with(console.clone(), move |_| {
             if follows {
-                to_end(&body)
+                to_end(&body);
+                end_top.replace(body.cast().map_or(0, |it: HtmlElement| it.scroll_top()));
             }
             if went.take() {
                 to_last(&body);
@@ -111,9 +116,8 @@ fn PanelView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> H
         let (body, at_end) = (body.clone(), at_end.clone());
         Callback::from(move |_: Event| {
             let Some(body) = body.cast::<HtmlElement>() else { return };
-            let rest = body.scroll_height() - body.scroll_top() - body.client_height();
-            if (rest < NEAR) != *at_end {
-                at_end.set(rest < NEAR);
+            if is_at_end(&body) != *at_end {
+                at_end.set(!*at_end);
             }
         })
     };
@@ -146,6 +150,10 @@ fn PanelView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> H
             }
         </div>
     }
+}
+
+fn is_at_end(body: &HtmlElement) -> bool {
+    body.scroll_height() - body.scroll_top() - body.client_height() < NEAR
 }
 
 fn to_end(body: &NodeRef) {
