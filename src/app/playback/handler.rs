@@ -32,6 +32,9 @@ const MAX_BEHIND_US: u64 = 4_000_000;
 /// At the speed Auto, time passes this much faster while only the application is still down.
 const CLIENT_WAIT_SPEED: u64 = 20;
 
+/// A frame may handle this many events while keys are added, so that drawing does not take most of the time.
+const ADDING_BUDGET: u64 = 6_000;
+
 /// Handles the messages about time.
 pub(crate) struct PlaybackHandler<'a> {
     pub(crate) lens: &'a mut Lens,
@@ -296,10 +299,12 @@ fn direct(run: &mut Run, playback: &mut Playback, elapsed: u64, still: bool) {
     {
         target = target.max(now.plus_micros(elapsed * CLIENT_WAIT_SPEED).min(limit));
     }
+    let mut budget = playback.budget;
     if is_adding {
         target = target.max(now.plus_micros(elapsed));
+        budget = budget.max(ADDING_BUDGET);
     }
-    run.advance_to_beat(target, playback.wall, playback.budget)
+    run.advance_to_beat(target, playback.wall, budget)
 }
 
 /// While the cluster has recovered and a client library has not: until when that is waited for.

@@ -75,7 +75,9 @@ fn a_large_set_fills_neither_the_log_nor_the_history_nor_snapshots() {
     timeline.seek(timeline.now() + Millis(4000));
     assert_eq!(sizes(timeline.world()).iter().sum::<usize>(), 200_000);
     assert_eq!((timeline.log().len(), timeline.world().history().operations().count()), (2, 0));
-    assert!(timeline.snapshots().0 <= 2);
+    // Past the read timeout of the last write.
+    timeline.seek(timeline.now() + Millis(2000));
+    assert!(timeline.snapshots().0 <= 5, "{:?}", timeline.snapshots());
 }
 
 #[test]

@@ -41,8 +41,9 @@ pub(super) struct BranchState {
 
 /// The spacing that small worlds begin with: a few milliseconds of replay.
 const FIRST_SPACING: u64 = 2500;
-/// What all snapshots of a branch may take together, in units of [`World::weight`].
-const BUDGET: u64 = 2_000_000;
+/// What all snapshots of a branch may take together, in units of [`World::weight`]: 25 snapshots of 100 nodes, at about
+/// 2 MB each.
+const BUDGET: u64 = 300_000;
 /// Never fewer than this.
 const FEWEST: u64 = 3;
 /// Never more than this.

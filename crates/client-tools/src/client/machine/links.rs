@@ -1,14 +1,15 @@
 //! Connections: opening, the handshake, matching replies to commands, and reconnecting.
 
 use super::io::{ClientEffect, SendPurpose};
+use super::pipeline::CallMode;
 use super::{ClusterClient, Link, Phase, Stage, Timer, Waiter};
 use crate::cli::io::LinkId;
 use crate::client::address::NodeAddress;
 use crate::client::failure::{Failure, Messages};
 use crate::client::policy::{Disconnected, Offline, Reconnect, Routing, shorter};
-use crate::words::{Argv, Millis, Reply};
+use crate::words::{Argv, Millis, Reply, Time};
 use std::collections::VecDeque;
-use std::mem::take;
+use std::mem::{replace, take};
 
 impl ClusterClient {
     /// The connection for a node's commands, which is opened if there is none.
@@ -39,6 +40,7 @@ impl ClusterClient {
             failures: 0,
             failing_since: self.now,
             timer: None,
+            replied_at: Time::default(),
             queue: Vec::new(),
             pending: VecDeque::new(),
         };
@@ -131,15 +133,22 @@ impl ClusterClient {
 
     fn set_link_timer(&mut self, id: LinkId, timer: Option<(Millis, Timer)>) {
         let new = timer.map(|(after, timer)| self.start_timer(after, timer));
-        let old = self.links.get_mut(&id).and_then(|it| std::mem::replace(&mut it.timer, new));
+        let old = self.links.get_mut(&id).and_then(|it| replace(&mut it.timer, new));
         if let Some(old) = old {
             self.timers.remove(&old);
         }
     }
 
     pub(super) fn on_reply(&mut self, id: LinkId, reply: Reply) {
-        let waiter = self.links.get_mut(&id).and_then(|link| link.pending.pop_front());
-        self.restart_read_timer(id);
+        let Some(link) = self.links.get_mut(&id) else { return };
+        let waiter = link.pending.pop_front();
+        // Pipelined replies that come together share one timer, because each stays queued until it is due.
+        let is_same_moment = replace(&mut link.replied_at, self.now) == self.now;
+        let is_pipelined = matches!(link.pending.front(), Some(Waiter::Call(next))
+            if self.calls.get(next).is_some_and(|it| it.mode != CallMode::Blocking));
+        if !(is_same_moment && is_pipelined) {
+            self.restart_read_timer(id);
+        }
         match waiter {
             Some(Waiter::Call(call)) => self.on_call_reply(id, call, reply),
             Some(Waiter::Asking(call)) => self.send_call(id, call),

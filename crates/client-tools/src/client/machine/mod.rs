@@ -130,6 +130,8 @@ struct Link {
     /// The time of the first of them, or of the last reload that they caused.
     failing_since: Time,
     timer: Option<u32>,
+    /// When the last reply came.
+    replied_at: Time,
     /// Who waits until it is ready.
     queue: Vec<Waiter>,
     /// Who waits for each outstanding reply.
