@@ -249,39 +249,20 @@ fn a_replica_and_masters_with_replicas_are_removed() {
 }
 
 #[test]
-fn a_drain_that_is_reloaded_midway_finishes_and_is_undone_in_one_step() {
+fn a_drain_that_is_reloaded_midway_offers_the_removal() {
     let mut tab = lab(names());
     tab.send(Msg::Drain(tab.node("7003")));
     until(&mut tab, |tab| slots(tab, "7003") < 5000);
     let mut tab = reloaded(tab);
     assert_has(&panel(&mut tab).migration.expect("it goes on").progress, "of 5,461 slots");
     settle(&mut tab);
+    press(&mut tab, |it| it.migration.and_then(|it| it.next_step).expect("7003 is empty"));
+    settle(&mut tab);
     assert_eq!(node(&tab, "7001").cluster().known(), 5);
     assert_eq!(panel(&mut tab).migration.expect("it stays").title, "7003 has left the cluster");
     assert!(tab.view().card.is_some() && tab.view().console.entry.answer.is_empty());
     tab.send(Msg::Isolate(tab.node("7001")));
     assert_eq!((tab.view().card, panel(&mut tab).migration), (None, None));
-    tab.send(Msg::Undo);
-    tab.send(Msg::Undo);
-    assert_eq!((slots(&tab, "7003"), node(&tab, "7001").cluster().known()), (5461, 6));
-}
-
-#[test]
-fn a_drain_finishes_after_redo_and_is_not_repeated_after_a_rewind() {
-    let mut tab = lab(names());
-    tab.send(Msg::Drain(tab.node("7003")));
-    until(&mut tab, |tab| slots(tab, "7003") < 5000);
-    let midway = tab.world().now();
-    tab.send(Msg::Undo);
-    tab.send(Msg::Redo);
-    until(&mut tab, |tab| node(tab, "7003").cluster().known() == 1);
-    let branch = |tab: &Tab| tab.session.run.as_ref().map(|it| it.timeline().current_branch());
-    let (before, end) = (branch(&tab), tab.world().now());
-    tab.send(Msg::Pace(NarrationPace::Quick));
-    tab.send(Msg::Seek(midway));
-    tab.play(0);
-    until(&mut tab, |tab| end <= tab.world().now());
-    assert_eq!(branch(&tab), before);
 }
 
 #[test]

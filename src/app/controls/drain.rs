@@ -4,12 +4,8 @@ use super::cluster_commands::{self, is_running, manager, replicate, wait_until};
 use crate::app::context::Context;
 use crate::app::run::Run;
 use crate::app::run::host_access::address;
-use crate::app::run::operations::sample::running_manager;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, ClientId, World};
-
-/// Ends the rebalance's command line, so that the recording tells it from one that only drains. Stored runs contain it.
-const THEN_REMOVE: &str = " # then del-node";
+use crate::sim::{ClientId, World};
 
 /// The commands that remove a node, in order. None if it does not run, is in no cluster or is its only master.
 pub(crate) fn commands(run: &Run, node: ContainerIx) -> Option<Vec<String>> {
@@ -40,7 +36,6 @@ pub(crate) fn advance(cx: &mut Context<'_>, node: ContainerIx) -> Option<ClientI
     let mut commands = commands(run, node)?;
     if has_slots(run.world(), node) {
         commands.truncate(1);
-        commands[0].push_str(THEN_REMOVE);
     }
     let last = commands.pop()?;
     for command in commands {
@@ -48,25 +43,6 @@ pub(crate) fn advance(cx: &mut Context<'_>, node: ContainerIx) -> Option<ClientI
         wait_until(cx, |world| !is_running(world, client))?;
     }
     cluster_commands::start(cx, last)
-}
-
-/// The node whose removal the recording still lacks, with its rebalance while that runs.
-pub(crate) fn unfinished(run: &Run) -> Option<(ContainerIx, Option<ClientId>)> {
-    let (world, actions) = (run.world(), run.timeline().actions_played());
-    if actions.len() < run.timeline().actions().len() {
-        return None;
-    }
-    let program = run.busy().filter(|it| running_manager(world) == Some(*it));
-    // Once the rebalance has ended, nothing may have followed its line and its program.
-    let mut recent = actions.iter().rev().take(if program.is_some() { usize::MAX } else { 2 });
-    let line = recent.find_map(|(_, action)| match action {
-        Action::Shell { line, .. } if line.contains("--cluster") => Some(line),
-        _ => None,
-    })?;
-    let line = line.strip_suffix(THEN_REMOVE)?;
-    let (node, _) =
-        world.nodes().find(|(_, it)| line.ends_with(&format!("{}=0", it.cluster().myself())))?;
-    Some((node, program))
 }
 
 pub(crate) fn has_slots(world: &World, node: ContainerIx) -> bool {

@@ -5,7 +5,6 @@ pub(crate) mod form;
 pub(crate) mod speed;
 pub(crate) mod view;
 
-use crate::app::controls::drain;
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
 use crate::protocol::internal::nodes::Column;
@@ -74,19 +73,13 @@ impl NodesPanel {
         change.zip(last).is_some_and(|(change, last)| *last < change.entries)
     }
 
-    /// Forgets what belongs to another run, another branch or a later moment, and resumes a drain after a reload or Redo.
+    /// Forgets what belongs to another run, another branch or a later moment.
     pub(crate) fn follow(&mut self, run: &Run) {
         if self.life != run.life() {
             *self = NodesPanel { life: run.life(), ..NodesPanel::default() };
         }
         let (branch, now) = (run.timeline().current_branch(), run.world().now());
         self.change.take_if(|change| change.branch != branch || now < change.began);
-        if self.change.is_none() {
-            self.change = drain::unfinished(run).map(|(node, program)| LayoutChange {
-                draining: Some(node),
-                ..LayoutChange::new(run, program, false)
-            });
-        }
     }
 
     pub(crate) fn sort(&mut self, column: Column) {
