@@ -163,6 +163,11 @@ impl<'a> NodeLabel<'a> {
         spots.extend(
             [-5.0, 8.0].into_iter().flat_map(|gap| around(center, reach + gap, stage.ring.center)),
         );
+        if source.has_many_nodes() {
+            // Without space outside the ring, it stands inside the bars.
+            let at = stage.ring.center.step_to(center, stage.ring.radius * 0.45);
+            spots.insert(0, LabelSpot { at, anchor: Anchor::Middle, down: 0.5 });
+        }
         // Among ticks a label is as near to the neighbours, so it has the node's name.
         let name = source
             .has_many_nodes()
