@@ -328,3 +328,16 @@ fn an_embed_shows_its_keys_arrive_and_starts_its_script_at_the_same_moment_at_an
     });
     assert_eq!(actions[0], actions[1]);
 }
+
+#[test]
+fn an_embedded_run_with_a_script_refuses_keys() {
+    let pairs = [("embed", ""), ("keys", "user:1..9"), ("script", "del user:1")];
+    let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).to_vec();
+    let link = with_keys("a").session.recording().map(|it| it.to_link());
+    let kept = Kept { link, article: Article::read(&pairs), ..Kept::default() };
+    let mut tab = Tab { session: Session::start(&kept, Page::default()), ..Tab::new() };
+    tab.navigate(NavigationMsg::Start(pairs, NarrationPace::Quick));
+    assert_has(&format!("{:?}", tab.view().notice), "must bring its own keys");
+    tab.skip(1000);
+    assert_eq!(tab.page().data.totals.served, 1);
+}

@@ -86,15 +86,7 @@ pub(super) fn follow_address(session: &mut Session) {
     session.cue = cue;
 }
 
-impl Session {
-    /// Whether an embed's `script` or `at` waits for keys that are being written.
-    pub(crate) fn awaits_keys(&self) -> bool {
-        self.cue.as_ref().is_some_and(needs_keys)
-            && self.run.as_ref().and_then(actions::progress).is_some_and(AddProgress::is_running)
-    }
-}
-
-fn needs_keys(article: &Article) -> bool {
+pub(super) fn needs_keys(article: &Article) -> bool {
     !article.script.is_empty() || !article.at.is_empty()
 }
 

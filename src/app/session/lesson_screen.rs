@@ -6,7 +6,6 @@ use crate::app::lessons::PartPhase;
 use crate::app::lessons::bookmark::{ClockState, SavedScreen};
 use crate::app::narration::current_story::Beside;
 use crate::app::run::replay::played;
-use crate::app::run::view::server_state::Members;
 use crate::app::{Notice, Session};
 use crate::protocol::msg::lesson::LessonMsg;
 use crate::protocol::msg::speed::Tempo;
@@ -146,9 +145,10 @@ fn open_in_playground(session: &mut Session) {
 
 /// Names the servers outside the cluster that the part hides, because the playground draws them all.
 fn spare_servers_notice(session: &Session) -> Option<Notice> {
-    let (view, members) = (session.class.part_view()?, Members::of(session.run.as_ref()?));
-    let spare = members.0.iter().filter(|it| it.is_alone() && !view.includes(&it.name));
-    let names = spare.map(|it| it.name.as_str()).collect::<Vec<_>>().join(", ");
+    let (view, run) = (session.class.part_view()?, session.run.as_ref()?);
+    let spare = run.world().nodes().filter(|(_, node)| node.cluster().known() <= 1);
+    let names = spare.map(|(ix, _)| run.name_of(ix)).filter(|it| !view.includes(it));
+    let names = names.collect::<Vec<_>>().join(", ");
     (!names.is_empty()).then(|| {
         Notice::Miscued(text(session.page.lang, "lesson-spare-servers", &[("names", names.into())]))
     })

@@ -12,6 +12,7 @@ use crate::app::controls::key_form;
 use crate::app::effects::{Effect, Effects, Kept, Visit};
 use crate::app::hashing::Hashing;
 use crate::app::keys::KeysPanel;
+use crate::app::keys::actions::progress;
 use crate::app::keys::address::KeysRequest;
 use crate::app::labs::editor;
 use crate::app::labs::editor::Workbench;
@@ -210,7 +211,13 @@ impl Session {
             self.notice = Some(Notice::Miscued(error));
         }
         super::course_steps::follow_address(self, pairs);
+        let needs_keys = self.article.as_ref().is_some_and(super::keys::needs_keys);
         match KeysRequest::read(pairs, self.page.lang) {
+            // The script of a link may have run before the address is read.
+            Ok(Some(_)) if needs_keys && self.is_from_link() && value("src").is_none() => {
+                let error = text(self.page.lang, "address-keys-in-run", &[]);
+                self.notice = Some(Notice::Miscued(error));
+            }
             Ok(request) => self.keys_panel.requested = request,
             Err(error) => self.notice = Some(Notice::Miscued(error)),
         }
@@ -244,10 +251,7 @@ impl Session {
             return;
         };
         let article = self.article.clone().unwrap_or_default();
-        if self.guest.is_some()
-            || self.opening.is_some() && self.opening_spot().is_none()
-            || !article.lesson.is_empty()
-        {
+        if self.is_from_link() || !article.lesson.is_empty() {
             return;
         }
         (self.navigation.requested_server, self.seed) = (profile, Seed(seed));
@@ -264,6 +268,10 @@ impl Session {
         self.start_whole(self.shelf.open());
         self.effects.push(Effect::Address(Visit::Same, self.shelf.open().lab.0));
         self.cue = self.article.clone();
+    }
+
+    fn is_from_link(&self) -> bool {
+        self.guest.is_some() || self.opening.is_some() && self.opening_spot().is_none()
     }
 
     /// What this window had open; else the lab that was open last, anywhere. A run in which the page stopped
@@ -364,6 +372,12 @@ impl Session {
         if let Err(why) = self.builder.open_requested(&request, self.run.as_ref(), self.page.lang) {
             self.notice = Some(Notice::Miscued(why));
         }
+    }
+
+    /// Whether an embed's `script` or `at` waits for keys that are being written.
+    pub(crate) fn awaits_keys(&self) -> bool {
+        self.cue.as_ref().is_some_and(super::keys::needs_keys)
+            && self.run.as_ref().and_then(progress).is_some_and(|it| it.is_running())
     }
 
     fn prepare_article(&mut self) {

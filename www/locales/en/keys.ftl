@@ -62,6 +62,7 @@ traffic-note-speed = Slotlab counts requests; it does not model how fast a serve
 
 address-bad-keys = The option “keys” added nothing. { $reason }
 address-bad-traffic = The option “traffic” must be off, even or hot. No keys or traffic were added.
+address-keys-in-run = A “run” with “script” or “at” must bring its own keys, so “keys” and “traffic” were not applied.
 address-keys-in-lesson = A lesson has its own keys, so the options “keys” and “traffic” were not applied.
 key-find = Find a key
 

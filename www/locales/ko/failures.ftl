@@ -29,7 +29,7 @@ failures-restore-all = 모두 복구
 
 active-down = { $who } 꺼짐
 active-start = { $who } 시작
-active-frozen = { $who } 일시 정지됨
+active-frozen = { $who } 정지됨
 active-resume = { $who } 계속 실행
 active-cut-off = { $who } 격리됨
 active-reconnect = { $who } 다시 연결

@@ -52,6 +52,7 @@ traffic-note-speed = 서버의 처리 속도가 아닌 요청 수만 셉니다. 
 
 address-bad-keys = “keys” 옵션의 키를 추가하지 못했습니다. { $reason }
 address-bad-traffic = “traffic” 옵션은 off, even, hot 중 하나여야 합니다. 키와 트래픽을 추가하지 않았습니다.
+address-keys-in-run = “script”나 “at”과 함께 쓰는 “run”에는 키가 미리 들어 있어야 하므로 “keys”와 “traffic” 옵션을 적용하지 않았습니다.
 address-keys-in-lesson = 학습은 자체 키를 쓰므로 “keys”와 “traffic” 옵션을 적용하지 않았습니다.
 key-find = 키 찾기
 
