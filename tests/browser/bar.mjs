@@ -2,7 +2,7 @@
 
 import { expect as baseExpect } from '@playwright/test';
 import { laptop, patience, phone, test } from './harness.mjs';
-import { controlTab, more, panel, press, ready, say } from './learner.mjs';
+import { button, controlTab, more, panel, press, ready, say, story } from './learner.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
 
@@ -74,3 +74,25 @@ for (const locale of ['en-US', 'ko-KR']) {
     }
   });
 }
+
+test('a phone shows a lost write, its chapter and a found key without scrolling', async ({ open }) => {
+  const page = await open({ viewport: phone, hasTouch: true, isMobile: true, pace: 'step', path: '?keys=user:1..10' });
+  await button(page, 'Close these steps').tap();
+  await controlTab(page, 'failures');
+  for (const name of ['Cut network…', /Cut off.*7002/, 'Write a key on 7002']) await button(page, name).tap();
+  const paused = button(page.locator('.app:has(.telling)'), 'Play (Space)');
+  await expect.poll(async () => {
+    await page.locator('[data-awaits]').waitFor({ state: 'detached' });
+    if (await paused.isVisible()) await button(page, 'Next').tap();
+    return story(page).isVisible();
+  }).toBe(true);
+  await button(page, 'Reconnect 7002').tap();
+  await expect(page.locator('p.lost')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.telling h2 + p')).toBeInViewport({ ratio: 0.2 });
+  await controlTab(page, 'keys');
+  await page.locator('#find-key').fill('user:1');
+  const remove = button(page.locator('.key-card'), 'Delete');
+  await remove.waitFor();
+  await page.keyboard.press('Enter');
+  await expect(remove).toBeInViewport({ ratio: 0.99 });
+});

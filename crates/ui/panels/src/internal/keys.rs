@@ -1,5 +1,6 @@
 //! The panel Keys: adding, finding and traffic.
 
+use crate::browser;
 use crate::input::value;
 use crate::shared::Shared;
 use slotlab_protocol::internal::Message;
@@ -73,6 +74,11 @@ impl Sections<'_> {
 
     fn find(&self, view: &FindKeyView) -> Html {
         let title = word(self.lang, "find-key-title");
+        let onkeydown = |event: KeyboardEvent| {
+            if event.key() == "Enter" {
+                browser::scroll_to("found-key", false);
+            }
+        };
         html! {
             <div class="find-section">
                 { self.heading("find-key-title", "find-key-hint") }
@@ -81,7 +87,7 @@ impl Sections<'_> {
                         { ControlIcon::Search.view() }
                         <input id="find-key" type="text" value={view.text.clone()}
                             autocomplete="off" autocapitalize="off" spellcheck="false" aria-keyshortcuts="/"
-                            aria-label={title.clone()} placeholder={title} oninput={self.on_input(KeysMessage::Find)} />
+                            aria-label={title.clone()} placeholder={title} oninput={self.on_input(KeysMessage::Find)} {onkeydown} />
                     </label>
                     <div aria-live="polite">
                         if let Some(key) = &view.key { { self.key(key) } }
