@@ -341,3 +341,31 @@ fn an_embedded_run_with_a_script_refuses_keys() {
     tab.skip(1000);
     assert_eq!(tab.page().data.totals.served, 1);
 }
+
+#[test]
+fn an_earlier_loss_does_not_hide_an_outage() {
+    let mut tab = pasted("m0 m1 m2");
+    tab.kill(&tab.page().data.nodes[0].name);
+    tab.skip(40_000);
+    assert_has(&headline(&tab), "205 keys are unavailable. Another 95 are lost.");
+}
+
+#[test]
+fn the_headline_explains_a_kept_fail_flag_and_then_the_failed_requests() {
+    let mut tab = with_keys("user:1..300");
+    tab.dispatch(Message::Keys(KeysMessage::Traffic(TrafficMode::Hot)));
+    tab.kill("7004");
+    tab.kill("7001");
+    tab.skip(10_000);
+    assert_has(&headline(&tab), "Unavailable is not lost.");
+    tab.send(Msg::Act(slotlab::sim::Action::Start(tab.node("7001"))));
+    let mut seen = String::new();
+    for _ in 0..60 {
+        tab.skip(250);
+        seen += &headline(&tab);
+    }
+    assert_has(&seen, "7001 is back, but still flagged FAIL.");
+    assert_has(&seen, "Requests failed recently.");
+    tab.skip(60_000);
+    assert_has(&headline(&tab), "One key keeps one shard busy.");
+}

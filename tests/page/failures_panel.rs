@@ -296,3 +296,11 @@ fn a_partition_previews_the_addresses_of_its_other_side() {
     tab.mark(&["7001"]);
     assert_has(&commands(&tab), "# No exact command: these nodes share");
 }
+
+#[test]
+fn the_toast_names_all_that_one_press_restored() {
+    let mut tab = lab();
+    press(&mut tab, &["Fail a node…", "7001", "7002", "7003", "7004"]);
+    press(&mut tab, &["Start 7004", "Restore all"]);
+    assert_has(&tab.view().undo.toast.expect("a toast").says, "You started 7001, 7002, 7003");
+}

@@ -245,3 +245,20 @@ fn the_controls_log_in_only_where_the_servers_ask_for_it() {
         assert_has(&use_every_control(tab), "-a secret");
     }
 }
+
+#[test]
+fn a_name_that_looks_like_a_range_gets_a_hint() {
+    let mut tab = Tab::new();
+    let mut hint = |name: &str| {
+        send(&mut tab, KeysMessage::Type(name.into()));
+        let add = panel(&mut tab).add;
+        assert_eq!(add.button.label, "Add 1");
+        add.note.split_once("For a range, write ").map(|(_, rest)| rest.to_owned())
+    };
+    for name in ["order:1-100", "주문:1~100", "cart:{1-100}:items"] {
+        assert_eq!(hint(name).as_deref(), Some("1..100."));
+    }
+    for name in ["order-100", "day:2024-01-31", "month:2024-01", "order:1-"] {
+        assert_eq!(hint(name), None);
+    }
+}

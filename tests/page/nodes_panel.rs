@@ -356,3 +356,23 @@ fn a_half_moved_slot_is_finished_after_a_failover_of_either_end() {
         assert_whole(&tab, 3);
     }
 }
+
+#[test]
+fn a_stopped_move_is_not_compared_with_a_complete_rehash() {
+    let mut tab = with_fourth_master();
+    press(&mut tab, |it| it.rebalance);
+    until(&mut tab, |tab| 100 < slots(tab, "7007"));
+    press(&mut tab, |it| it.rebalance);
+    settle(&mut tab);
+    assert_eq!(panel(&mut tab).migration.expect("slots moved").comparison, None);
+}
+
+#[test]
+fn a_prompt_without_a_connection_names_none() {
+    let mut tab = with_fourth_master();
+    press(&mut tab, |it| it.rebalance);
+    until(&mut tab, |tab| 100 < slots(tab, "7007"));
+    let tab = reloaded(tab);
+    assert_eq!(tab.session.asked(), None);
+    assert_eq!(tab.view().stage.client.says, "redis-cli: your commands come from here.");
+}

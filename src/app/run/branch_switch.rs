@@ -71,19 +71,23 @@ impl Run {
         if self.done == mark.done || self.life() != mark.life {
             return None;
         }
-        let log = self.timeline.whole_log();
-        let since = &log[log.partition_point(|entry| entry.id <= mark.last)..];
-        let acts: Vec<&Entry> = since
-            .iter()
-            .filter(|entry| entry.who == Who::Person && matches!(entry.what, What::Action(_)))
-            // What a script does may fail, and its output tells.
-            .filter(|entry| entry.cause.is_none())
-            .collect();
+        let acts = self.actions_since(mark);
         let changes = |entry: &&Entry| entry.action().is_some_and(action_impact::changes);
         let action = if acts.iter().any(changes) { action_impact::main_one(&acts) } else { None };
         let here = self.timeline.current_branch();
         let parted = (here != mark.place.lane).then_some(mark.place.lane);
         Some((action, parted))
+    }
+    /// The user's own actions since `mark`.
+    pub(crate) fn actions_since(&self, mark: &RunMark) -> Vec<&Entry> {
+        let log = self.timeline.whole_log();
+        let since = &log[log.partition_point(|entry| entry.id <= mark.last)..];
+        since
+            .iter()
+            .filter(|entry| entry.who == Who::Person && matches!(entry.what, What::Action(_)))
+            // What a script does may fail, and its output tells.
+            .filter(|entry| entry.cause.is_none())
+            .collect()
     }
     /// Goes on as if nothing had been done since `mark`; false if it stays there, for playing on to the
     /// moment that is shown would take long.

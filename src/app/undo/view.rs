@@ -2,7 +2,7 @@
 
 pub use slotlab_protocol::view::undo::{Toast, Undo};
 
-use super::history::UndoToast;
+use super::history::{Transition, UndoToast};
 use super::page_steps::PageStep;
 use super::user_action::UserAction;
 use crate::app::Session;
@@ -109,6 +109,8 @@ fn acted(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
 
 fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<Toast> {
     let lang = session.page.lang;
+    let started = started_together(session);
+    let done = started.as_deref().or(done);
     let parted = done.and_then(|done| parted(session, done));
     let done = parted.as_deref().or(done);
     // Whoever is greeted hears that another lab is open, and has the way back.
@@ -143,6 +145,28 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
         UndoToast::Redone => {
             Some(undo(lang, text(lang, "toast-redone", &[("deed", done?.into())])))
         }
+    }
+}
+
+/// A step keeps only its main action, but one press may have started several nodes.
+fn started_together(session: &Session) -> Option<String> {
+    let (past, run) = (&session.past, session.run.as_ref()?);
+    let (UndoToast::Done, UserAction::Acted(main), Transition::Without(mark)) =
+        (past.said()?, past.last()?, past.way_back()?)
+    else {
+        return None;
+    };
+    let started = |entry: &Entry| match entry.action()? {
+        SimAction::Start(ix) => Some(run.name_of(*ix)),
+        _ => None,
+    };
+    started(main)?;
+    let names: Vec<_> = run.actions_since(mark).into_iter().filter_map(started).collect();
+    let lang = session.page.lang;
+    match names.len() {
+        0 | 1 => None,
+        2..=4 => Some(text(lang, "did-start", &[("who", names.join(", ").into())])),
+        count => Some(text(lang, "deed-started-nodes", &[("count", count.into())])),
     }
 }
 

@@ -82,6 +82,18 @@ data-headline-served = Every key is served.
     .rest = { $node } does not answer, but other nodes have the keys.
 data-headline-unavailable = Unavailable is not lost.
     .rest = Every key still has a copy, in memory or on disk.
+data-headline-unavailable-and-lost = { $number } { $count ->
+        [one] key is
+       *[other] keys are
+    } unavailable.
+    .rest = Another { $lostCount ->
+        [one] key is
+       *[other] { $lost } are
+    } lost.
+data-headline-flagged = { $node } is back, but still flagged FAIL.
+    .rest = A master with slots stays flagged for 2 × node timeout.
+data-headline-failed = Requests failed recently.
+    .rest = Those { $share }% count toward no node’s share.
 data-headline-missing = { $number } { $count ->
         [one] key is missing from its master.
        *[other] keys are missing from their master.

@@ -11,6 +11,7 @@ add-keys-sessions = Sessions
 add-keys-carts = Carts
 add-keys-tenant = One big tenant
 add-keys-one-slot = Preview: slot { $slot } ({ $master }).
+add-keys-range-hint = For a range, write { $range }.
 add-keys-shares = Preview: { $shares }.
 add-keys-share = { $number } to { $master }
 add-keys-slots = Preview: spread over { $number } slots.

@@ -120,6 +120,7 @@ means-knock = A connection is being opened or closed.
 
 ## Where commands come from
 
+client-unconnected-says = redis-cli: your commands come from here.
 client-says = redis-cli: your commands come from here. The prompt below is connected to { $who }.
 way-no-port = redis-cli cannot reach { $who }: its announced address is unreachable.
 way-cut = redis-cli cannot reach { $who }: a network rule blocks it.

@@ -11,6 +11,7 @@ add-keys-sessions = 세션
 add-keys-carts = 장바구니
 add-keys-tenant = 대형 고객사
 add-keys-one-slot = 미리 보기: 슬롯 { $slot }({ $master }).
+add-keys-range-hint = 범위는 { $range }처럼 입력하세요.
 add-keys-shares = 미리 보기: { $shares }.
 add-keys-share = { $master }에 { $number }개
 add-keys-slots = 미리 보기: 슬롯 { $number }개에 나뉩니다.

@@ -119,6 +119,7 @@ means-knock = 연결을 열거나 닫는 중입니다.
 
 ## 명령이 나오는 곳
 
+client-unconnected-says = redis-cli: 명령을 보내는 클라이언트입니다.
 client-says = redis-cli: 명령을 보내는 클라이언트입니다. 아래 프롬프트는 { $who }에 연결돼 있습니다.
 way-no-port = redis-cli가 { $who }에 연결할 수 없습니다. 이 서버가 알리는 주소로는 접속할 수 없습니다.
 way-cut = redis-cli가 { $who }에 연결할 수 없습니다. 네트워크 규칙이 차단합니다.

@@ -95,12 +95,28 @@ fn preview_text(lang: Lang, keys: &KeySet, slots: &[(Slot, u32)], owners: &Owner
     } else {
         counted(lang, "add-keys-slots", slots.len() as u32)
     };
+    let first = match intended_range(keys) {
+        Some(range) => {
+            format!("{first} {}", text(lang, "add-keys-range-hint", &[("range", range.into())]))
+        }
+        None => first,
+    };
     let skipped = keys.skipped_lines() as u32;
     with_counts(
         lang,
         first,
         &[("add-keys-duplicates", keys.duplicates()), ("add-keys-skipped", skipped)],
     )
+}
+
+/// `1..100` for a single name that contains `1-100` or `1~100`.
+fn intended_range(keys: &KeySet) -> Option<String> {
+    const SEPARATORS: [char; 2] = ['-', '~'];
+    let name = String::from_utf8(keys.iter().next().filter(|_| keys.count() == 1)?).ok()?;
+    name.split(|it: char| !it.is_ascii_digit() && !SEPARATORS.contains(&it)).find_map(|part| {
+        let (first, last) = part.trim_matches(SEPARATORS).split_once(SEPARATORS)?;
+        (first.parse::<u32>().ok()? < last.parse().ok()?).then(|| format!("{first}..{last}"))
+    })
 }
 
 /// Appends a sentence for each count that is not zero.

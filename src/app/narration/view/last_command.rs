@@ -7,7 +7,7 @@ use crate::app::run::log_index::until;
 use crate::app::stage::view::client_sign;
 use crate::app::stage::view::client_sign::ClientSign;
 use crate::app::stage::view::layout::Layout;
-use crate::say::text;
+use crate::say::{text, word};
 use crate::script;
 use crate::sim::history::{Operation, Outcome};
 use crate::sim::{Action, ClientId, Entry, Refusal, What, Who};
@@ -23,8 +23,11 @@ pub fn client(session: &Session, layout: &Layout) -> ClientSign {
     };
     let log = run.log();
     let Some((place, who, line)) = typed(run).next() else {
-        let whom = session.asked().map(|ix| run.name_of(ix)).unwrap_or_default();
-        return ClientSign { says: text(lang, "client-says", &[("who", whom.into())]), ..client };
+        let says = match session.asked() {
+            Some(ix) => text(lang, "client-says", &[("who", run.name_of(ix).into())]),
+            None => word(lang, "client-unconnected-says"),
+        };
+        return ClientSign { says, ..client };
     };
     let shown = until(run.index().terminals(), log.len()).iter().rev();
     let after = shown.map(|&place| &log[place]).take_while(|entry| log[place].id < entry.id);

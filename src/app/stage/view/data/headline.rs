@@ -3,6 +3,8 @@
 use super::callouts::fullest_spike;
 use super::source::{Source, share};
 use crate::app::numbers::{count_args, grouped};
+use crate::app::run::view::server_state::Member;
+use crate::internal::traffic;
 use crate::protocol::internal::data::{DataRing, Headline, KeyScale};
 use crate::say::{Arg, text};
 use crate::words::Slot;
@@ -23,14 +25,12 @@ fn choose(source: &Source<'_>, ring: &DataRing) -> Sentence {
     let moved = || (0 < source.moved.total()).then(|| ("data-headline-moved", Vec::new()));
     match (keys.served, keys.unavailable, keys.lost) {
         (0, 0, 0) => ("data-headline-empty", Vec::new()),
-        (_, 1.., 1..) | (0, 0, 1..) => counted("data-headline-lost", keys.lost),
-        (_, 1.., 0) => match missing_from_owner(source) {
-            0 => ("data-headline-unavailable", Vec::new()),
-            count => counted("data-headline-missing", count),
-        },
+        (0, 0, 1..) => counted("data-headline-lost", keys.lost),
+        (_, 1.., _) => still_flagged(source).unwrap_or_else(|| unavailable(source)),
         (_, 0, lost) => moved()
             .filter(|_| source.moved.is_active())
             .or_else(|| hot_shard(source))
+            .or_else(|| failed_requests(source).filter(|_| lost == 0 || source.hot_key.is_some()))
             .or_else(|| (0 < lost).then(|| counted("data-headline-lost", lost)))
             .or_else(|| busiest_node(source))
             .or_else(|| despite_failure(source))
@@ -41,6 +41,46 @@ fn choose(source: &Source<'_>, ring: &DataRing) -> Sentence {
             .or_else(|| spread(source).filter(|_| ring.scale != KeyScale::Named))
             .unwrap_or(("data-headline-slots", Vec::new())),
     }
+}
+
+fn unavailable(source: &Source<'_>) -> Sentence {
+    let keys = source.census.total();
+    match (keys.lost as usize, missing_from_owner(source)) {
+        (0, 0) => ("data-headline-unavailable", Vec::new()),
+        (0, missing) => ("data-headline-missing", count_args(missing).into()),
+        (lost, _) => {
+            let mut args = Vec::from(count_args(keys.unavailable));
+            args.extend([("lostCount", lost.into()), ("lost", grouped(lost).into())]);
+            ("data-headline-unavailable-and-lost", args)
+        }
+    }
+}
+
+/// A master with slots that answers again, but is still flagged FAIL by a node that refuses requests.
+fn still_flagged(source: &Source<'_>) -> Option<Sentence> {
+    let members = &source.scene.members.0;
+    let flagged_by = |(index, observer): (usize, &Member)| {
+        let cluster = source.run.world().node(observer.ix)?.cluster();
+        let peers =
+            observer.doubts.iter().filter_map(|it| Some(cluster.peer(cluster.find(&it.id)?)));
+        peers
+            .filter(|it| it.has_failed() && it.owns_slots())
+            .filter(|it| it.fail_time().ms() < it.pong_received().ms())
+            .filter_map(|peer| members.iter().position(|it| it.id == Some(peer.id())))
+            .find(|it| members[*it].answers() && !source.scene.is_cut(index, *it))
+    };
+    let mut refusing =
+        members.iter().enumerate().filter(|(_, it)| it.answers() && it.cluster_ok == Some(false));
+    let master = &members[refusing.find_map(flagged_by)?];
+    Some(("data-headline-flagged", vec![("node", master.name.as_str().into())]))
+}
+
+fn failed_requests(source: &Source<'_>) -> Option<Sentence> {
+    /// A smaller percentage hardly changes the nodes' shares.
+    const MIN_SHARE: u32 = 10;
+    let counts = traffic::request_counts(source.run.world())?;
+    let share = (100 * counts.failed()).checked_div(counts.total())?;
+    (MIN_SHARE <= share).then(|| ("data-headline-failed", vec![("share", u64::from(share).into())]))
 }
 
 /// The unavailable keys of slots that are served, such as those written to a master that was then replaced.
