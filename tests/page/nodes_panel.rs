@@ -358,13 +358,14 @@ fn a_half_moved_slot_is_finished_after_a_failover_of_either_end() {
 }
 
 #[test]
-fn a_stopped_move_is_not_compared_with_a_complete_rehash() {
+fn a_stopped_move_is_said_to_be_less_than_a_complete_rehash() {
     let mut tab = with_fourth_master();
     press(&mut tab, |it| it.rebalance);
     until(&mut tab, |tab| 100 < slots(tab, "7007"));
     press(&mut tab, |it| it.rebalance);
     settle(&mut tab);
-    assert_eq!(panel(&mut tab).migration.expect("slots moved").comparison, None);
+    let comparison = panel(&mut tab).migration.and_then(|it| it.comparison).expect("keys moved");
+    assert_has(&comparison.note, "This move gives it less");
 }
 
 #[test]

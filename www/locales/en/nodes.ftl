@@ -123,6 +123,7 @@ nodes-had-to-move = Keys that had to move
 nodes-of-keys = of { $keys }
 nodes-with-slots = With slots
 nodes-with-modulo = With hash mod N, from { $before } to { $after }
+nodes-modulo-partial = Hash mod N always gives a new master an even share. This move gives it less.
 nodes-modulo-fixed = Hash mod N has no such move: while N stays { $before }, no key can change its master.
 
 ## Keys per master

@@ -77,16 +77,19 @@ fn comparison(lang: Lang, progress: &MoveProgress<'_>, hue: String) -> Option<Co
         hue,
     };
     let (before, after) = (baseline.owners.len(), baseline.owners_after(planned).len());
-    // Hash mod N always gives new masters an even share, so a much smaller move is not comparable.
-    let even_share = usize::from(Slot::COUNT) * after.saturating_sub(before) / after.max(1);
-    if slot_count(planned) < even_share * 9 / 10 {
-        return None;
-    }
     let args = [("before", before.into()), ("after", after.into())];
     let mut rows = vec![row(word(lang, "nodes-with-slots"), baseline.keys_in(planned), hue)];
     if let Some(keys) = baseline.moved_by_modulo(after) {
         rows.push(row(text(lang, "nodes-with-modulo", &args), keys, "sh-none".to_owned()));
     }
+    let even_share = usize::from(Slot::COUNT) * after.saturating_sub(before) / after.max(1);
+    let note = if before == after {
+        text(lang, "nodes-modulo-fixed", &args)
+    } else if slot_count(planned) < even_share * 9 / 10 {
+        word(lang, "nodes-modulo-partial")
+    } else {
+        String::new()
+    };
     Some(Comparison {
         title: word(
             lang,
@@ -94,7 +97,7 @@ fn comparison(lang: Lang, progress: &MoveProgress<'_>, hue: String) -> Option<Co
         ),
         total: text(lang, "nodes-of-keys", &[("keys", grouped(total).into())]),
         rows,
-        note: if before == after { text(lang, "nodes-modulo-fixed", &args) } else { String::new() },
+        note,
     })
 }
 
