@@ -2,7 +2,7 @@
 
 import { expect as baseExpect } from '@playwright/test';
 import { laptop, patience, phone, test } from './harness.mjs';
-import { button, controlTab, more, panel, press, ready, say, story } from './learner.mjs';
+import { button, controlTab, more, panel, press, ready, say, speed, told } from './learner.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
 
@@ -80,12 +80,14 @@ test('a phone shows a lost write, its chapter and a found key without scrolling'
   await button(page, 'Close these steps').tap();
   await controlTab(page, 'failures');
   for (const name of ['Cut network…', /Cut off.*7002/, 'Write a key on 7002']) await button(page, name).tap();
-  const paused = button(page.locator('.app:has(.telling)'), 'Play (Space)');
-  await expect.poll(async () => {
-    await page.locator('[data-awaits]').waitFor({ state: 'detached' });
-    if (await paused.isVisible()) await button(page, 'Next').tap();
-    return story(page).isVisible();
-  }).toBe(true);
+  await speed(page, '5×');
+  await expect(async () => {
+    const play = button(page, 'Play (Space)');
+    if (await play.isVisible()) await play.tap({ timeout: 5000 });
+    await page.locator('[data-node="7005"].master').waitFor({ timeout: 10_000 });
+  }).toPass({ timeout: 2 * patience });
+  await told(page);
+  await speed(page, /^Auto/);
   await button(page, 'Reconnect 7002').tap();
   await expect(page.locator('p.lost')).toBeInViewport({ ratio: 0.99 });
   await expect(page.locator('.telling h2 + p')).toBeInViewport({ ratio: 0.2 });
