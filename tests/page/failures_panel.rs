@@ -206,17 +206,6 @@ fn starting_one_killed_node_leaves_the_other_down() {
     assert_eq!(faults(&tab), ["7001 is down"]);
 }
 
-#[test]
-fn the_narration_does_not_repeat_a_button_of_the_panel() {
-    let mut tab = lab();
-    tab.kill("7001");
-    tab.play(30);
-    assert_eq!(faults(&tab), ["7001 is down"]);
-    assert_eq!(tab.view().card.expect("a summary").help, None);
-    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
-    assert!(tab.view().card.expect("a summary").help.is_some());
-}
-
 /// The buttons that act on the cluster, in the three panels and in every node's menu.
 fn controls(tab: &mut Tab) -> Vec<Button> {
     let mut all = Vec::new();

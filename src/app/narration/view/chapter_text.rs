@@ -8,9 +8,7 @@ use super::{chapter_row, operation};
 use crate::app::Session;
 use crate::app::narration::current_story::{Beside, goes_on};
 use crate::app::narration::operation_text;
-use crate::app::playground::view::shows_tab;
 use crate::app::run::Run;
-use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::rich::Rich;
 use crate::say::{Arg, text};
@@ -21,10 +19,7 @@ use crate::story::{Chapter, ChapterKind, Story, StoryOutcome, ToldElection};
 
 /// What brings back who failed, be it that its place was taken or that nobody can take it.
 pub(crate) fn help(session: &Session, run: &Run, story: &Story) -> Option<Help> {
-    // The Failures panel lists the same button.
-    if shows_tab(session, ControlTab::Failures)
-        || !matches!(story.outcome, StoryOutcome::Stuck { .. } | StoryOutcome::TookOver { .. })
-    {
+    if !matches!(story.outcome, StoryOutcome::Stuck { .. } | StoryOutcome::TookOver { .. }) {
         return None;
     }
     let (id, action) = match run.world().state(story.of) {
