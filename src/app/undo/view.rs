@@ -166,7 +166,7 @@ fn started_together(session: &Session) -> Option<String> {
     match names.len() {
         0 | 1 => None,
         2..=4 => Some(text(lang, "did-start", &[("who", names.join(", ").into())])),
-        count => Some(text(lang, "deed-started-nodes", &[("count", count.into())])),
+        count => Some(text(lang, "toast-started-nodes", &[("count", count.into())])),
     }
 }
 

@@ -38,7 +38,7 @@ deed-copied = You copied the lab “{ $name }”
 deed-restored = You restored the lab “{ $name }”
 toast-undone = Undone: { $deed }
 toast-undone-stays = Undone: { $deed }. The clock is back at that moment
-deed-started-nodes = You started { $count } nodes
+toast-started-nodes = You started { $count } nodes
 deed-piped = You sent { $count ->
     [one] 1 command
    *[other] { $count } commands
