@@ -239,8 +239,8 @@ fn controls(tab: &mut Tab) -> Vec<Button> {
 }
 
 #[test]
-fn every_control_previews_real_commands_or_a_comment() {
-    let programs = "# redis-cli docker kill pkill nsenter poweroff date chronyc printf for";
+fn every_control_previews_commands_or_a_comment() {
+    let programs = "# SLOTLAB redis-cli docker kill pkill nsenter poweroff date chronyc printf for";
     for (name, node) in [("tutorial-6", "7001"), ("three-hosts", "host-1a")] {
         let mut tab = Tab::new();
         tab.send(Msg::OpenLab(name.into()));

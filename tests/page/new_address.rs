@@ -8,15 +8,11 @@ use slotlab::script::fingerprint;
 use slotlab::session::Msg;
 
 #[test]
-fn each_menu_item_does_what_its_directive_does_and_survives_a_reload() {
-    for (label, args, sentence) in [
-        ("Restart at a new address", "7001", "You restarted 7001 at a new address"),
-        (
-            "Restart at a new address, without the disk",
-            "7001 no-disk",
-            "at a new address, without its disk",
-        ),
-        ("Restart all nodes at new addresses", "all", "You restarted 6 nodes at new addresses"),
+fn each_menu_item_does_what_its_command_does_and_survives_a_reload() {
+    for (label, sentence) in [
+        ("Restart at a new address", "You restarted 7001 at a new address"),
+        ("Restart at a new address, without the disk", "at a new address, without its disk"),
+        ("Restart all nodes at new addresses", "You restarted 6 nodes at new addresses"),
     ] {
         let (mut clicked, mut typed) = (Tab::new(), Tab::new());
         clicked.send(Msg::Pick(clicked.node("7001")));
@@ -24,7 +20,7 @@ fn each_menu_item_does_what_its_directive_does_and_survives_a_reload() {
         let item = items.into_iter().find(|it| it.label == label).expect(label);
         clicked.send(item.msg.expect("it is enabled"));
         assert_ne!(clicked.world().spec(), typed.world().spec());
-        typed.send(Msg::Say(format!("SLOTLAB NEW-ADDRESS {args}")));
+        typed.send(Msg::Say(item.command));
         assert_eq!(clicked.world().spec(), typed.world().spec());
         for tab in [&clicked, &typed] {
             let shown = format!("{:?}", tab.view());

@@ -115,7 +115,8 @@ fn a_report_is_right_or_withheld_from_the_first_moment_at_which_the_cluster_serv
 
 #[test]
 fn the_command_beside_a_fault_has_the_effect_of_its_button() {
-    let labels = ["Crash (restart policy applies)", "Kill the container", "Stop the container"];
+    let labels =
+        ["Kill", "Crash (restart policy applies)", "Kill the container", "Stop the container"];
     for (lab, node) in [("tutorial-6", "7001"), ("tutorial-6", "7002"), ("three-hosts", "host-1a")]
     {
         for label in labels {

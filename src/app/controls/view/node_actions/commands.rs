@@ -32,11 +32,10 @@ impl At<'_> {
 
     /// A real signal to a container's main process ends the container too, which is [`At::crash`].
     pub(super) fn kill_command(&self) -> String {
-        if !self.is_container() {
-            return self.signal("9");
+        match self.docker_container() {
+            Some(_) => format!("SLOTLAB KILL {}", self.run.world().name(self.ix())),
+            None => self.signal("9"),
         }
-        let port = self.run.world().front_door(self.ix()).port();
-        format!("{} pkill -9 -f :{port}", self.comment("commands-kill-in-container"))
     }
 
     /// Starts it, or restarts it if it runs.

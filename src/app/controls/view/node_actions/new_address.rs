@@ -8,12 +8,12 @@ use crate::sim::Action;
 
 pub(super) fn buttons(at: &At<'_>) -> [NodeButton; 3] {
     let world = at.run.world();
-    let button = |label, says, nodes: &[ContainerIx], keeps_disk| {
+    let button = |label, says, args: &str, nodes: &[ContainerIx], keeps_disk| {
         let row = Row {
             key: "",
             label,
             says,
-            command: at.comment("commands-new-address"),
+            command: format!("SLOTLAB NEW-ADDRESS {args}"),
             why_not: nodes.is_empty().then_some("act-why-not-running"),
             msg: Msg::Act(Action::new_address(nodes, keeps_disk)),
         };
@@ -26,12 +26,18 @@ pub(super) fn buttons(at: &At<'_>) -> [NodeButton; 3] {
         }
         button
     };
-    let own = [at.ix()];
+    let (name, own) = (world.name(at.ix()), [at.ix()]);
     let running: Vec<ContainerIx> =
         at.run.servers().iter().copied().filter(|ix| world.is_up(*ix)).collect();
     [
-        button("new-address", "new-address-says", &own, true),
-        button("new-address-no-disk", "new-address-no-disk-says", &own, false),
-        button("new-address-all", "new-address-all-says", &running, true),
+        button("new-address", "new-address-says", name, &own, true),
+        button(
+            "new-address-no-disk",
+            "new-address-no-disk-says",
+            &format!("{name} no-disk"),
+            &own,
+            false,
+        ),
+        button("new-address-all", "new-address-all-says", "all", &running, true),
     ]
 }
