@@ -59,6 +59,7 @@ pub(crate) mod output;
 mod preconditions;
 mod procedure;
 pub(crate) mod rehearsal;
+pub(crate) mod remedy;
 mod report;
 mod search;
 pub(crate) mod secrets;

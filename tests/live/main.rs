@@ -7,6 +7,7 @@ mod asked;
 mod cluster;
 mod commands;
 mod create;
+mod diagnosis;
 mod dial;
 mod differential;
 mod export;

@@ -21,6 +21,7 @@ mod classroom;
 mod controls;
 mod course;
 mod data;
+mod diagnosis_card;
 mod director;
 mod docker;
 mod drills;

@@ -19,7 +19,8 @@ macro_rules! files {
             "later/paste" "later/assignment" "later/gradebook" "later/formats" "later/uploads" "later/terminal"
             "later/hashing" "later/views" "later/builder" "later/create" "later/explain" "later/what-if"
             "later/requests" "later/clients" "later/replay" "later/course" "later/checks" "later/pictures"
-            "later/operations" "later/answers" "later/roster" "later/feedback")
+            "later/operations" "later/answers" "later/roster" "later/feedback"
+            "later/rehearsal" "later/diagnosis" "later/remedies" "later/check")
     };
     ($tag:literal: $($name:literal)*) => {
         concat!($(include_str!(concat!(

@@ -1,5 +1,6 @@
 //! Working types that Slotlab's crates share. No part of the API: they can change in any release.
 
+pub mod diagnosis;
 pub mod key_census;
 pub mod limits;
 pub mod sim;

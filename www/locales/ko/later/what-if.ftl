@@ -200,52 +200,6 @@ what-if-assume-no-migration = 레플리카가 없는 마스터와 여분이 있�
 what-if-assume-ignored = 노드마다 다르거나 시뮬레이션하지 않아 제외한 설정: { $names }.
 what-if-assume-script = 모든 샤드에 클라이언트가 씁니다. 장애 후에도 스크립트는 계속되지만 잃은 노드를 다시 시작할 수는 없습니다. 장애마다 한 번은 대기를 최소 { $time } 동안 따라갑니다. 느린 동기화를 시험하려면 repl-diskless-sync-delay를 늘리세요.
 
-## Rehearsal
-
-what-if-script = 스크립트
-what-if-undisturbed = 장애가 없을 때
-what-if-crashes = 비정상 종료
-what-if-is-lost = 장애
-what-if-in-runs = ({ $runs }번 중 { $count }번)
-what-if-moment-before = 스크립트 실행 전부터
-what-if-moment-after = 스크립트가 끝난 뒤
-what-if-moment-other = 실행 중의 그 밖의 장애
-what-if-moment-line = { $line }번째 줄: { $text }
-what-if-moment-function = { $line }번째 줄({ $caller }번째 줄에서 호출): { $text }
-what-if-script-loses-data = 장애가 없어도 스크립트 때문에 데이터를 잃습니다
-what-if-script-stays-down = 장애가 없어도 스크립트 때문에 클러스터가 중단된 채로 남습니다
-what-if-script-fails = 장애가 없어도 스크립트가 오류로 끝납니다
-what-if-script-splits-passwords = 스크립트가 끝난 뒤 노드마다 비밀번호가 달라 클라이언트가 일부 노드에 로그인할 수 없습니다
-what-if-script-changes-address = 스크립트가 { $node }의 { $name } 설정을 바꾸는데, 그 영향은 시뮬레이션하지 않습니다.
-what-if-script-breaks-start = 스크립트가 끝난 뒤 시작되지 않는 서버가 있습니다
-    .why = { $node }의 설정 오류: { $error }
-what-if-script-breaks-sync = 스크립트 때문에 늦어도 다음 재연결 때 복제가 멈춥니다
-    .why = { $node } 노드는 새 연결로 동기화할 수 없습니다. masterauth, ACL 권한, 버전, maxclients가 흔한 원인입니다.
-what-if-script-loses-writes = 장애가 없어도 스크립트 때문에 쓰기가 유실될 수 있습니다
-what-if-script-exposes = { $lines }번째 줄이 위험합니다. 이때 장애가 하나만 나도 자동 복구되지 않습니다
-what-if-script-exposes-data = { $lines }번째 줄이 위험합니다. 장애가 하나만 나도 데이터를 잃을 수 있습니다
-what-if-script-weak-after = 스크립트가 끝난 뒤 장애가 하나만 나도 중단이 지속되거나 데이터를 잃을 수 있습니다
-what-if-script-over-limit = 스크립트 실행 중 한도를 넘습니다
-what-if-script-no-change = 스크립트가 클러스터를 바꾸지 않습니다
-what-if-script-needs-keys = 스크립트는 끝나지만, 실제 키와 함수는 복사본에 없어 어떤 영향을 받는지 알 수 없습니다
-what-if-script-ignores-errors = 위험은 찾지 못했지만 스크립트가 오류를 무시하고 진행합니다
-what-if-script-passes-undisturbed = 스크립트가 끝나고 클러스터는 정상입니다. 장애는 시험하지 않았습니다
-what-if-script-passes = 스크립트가 정상 종료되며, 단일 장애에 취약해지는 줄은 없습니다
-what-if-script-no-effect = 스크립트가 아무것도 바꾸지 못했고 { $line }번째 줄이 실패했습니다: { $error }
-what-if-script-warning = { $line }번째 줄이 실패했지만 스크립트는 계속 진행했습니다: { $error }
-what-if-script-loss-line = { $lines }번째 줄 이후 처음으로 데이터가 사라집니다.
-what-if-script-outage-lines = { $lines }번째 줄에서 중단이 시작됩니다.
-what-if-script-before-after = 중단이 지속되거나 데이터를 잃는 단일 장애: 실행 전 { $before }가지, 실행 후 { $after }가지.
-what-if-script-intro = 스크립트는 { $time } 걸리고, 명령과 그에 따른 역할 변경 및 동기화는 모두 { $steps }단계입니다. 시드는 { $runs }개입니다.
-what-if-script-failures = 장애 { $cases }가지를 실행 전, 각 단계, 실행 후에 넣습니다.
-what-if-script-downtime = 스크립트만으로 최대 { $time } 중단됩니다. { $title }
-what-if-script-containers = (붙여 넣은 노드는 가상 컨테이너에서 실행됩니다. ssh, systemctl, kubectl 대신 docker restart, stop, start에 다음 이름을 쓰세요: { $names }.)
-what-if-script-advice-replica = 레플리카가 하나뿐인 샤드는 스크립트가 아무리 신중해도 한 노드가 멈추거나 동기화하는 동안 위험합니다. 레플리카를 하나 더 두면 피할 수 있습니다.
-what-if-script-advice-majority = 과반을 유지하려면 마스터를 멈추기 전에 페일오버하되, 다른 마스터가 없는 호스트의 레플리카로 넘기세요.
-what-if-script-period = 실행 횟수가 많아 각 장애는 시드 { $period }개 중 하나로 시험합니다.
-what-if-script-no-failures = 장애는 넣지 않았습니다.
-what-if-script-shared = 스크립트가 바꾸지 않는 샤드의 나머지 { $count }가지는 이 중 하나와 같습니다.
-
 ## The fix
 
 what-if-fix = 해결 방법

@@ -1,0 +1,1 @@
+//! `check` on a cluster that is broken now.

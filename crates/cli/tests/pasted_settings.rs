@@ -1,0 +1,1 @@
+//! `check` uses the settings and the supervisor that its input shows.

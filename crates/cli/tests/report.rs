@@ -1,0 +1,1 @@
+//! The order and length of what `check` prints.

@@ -1,0 +1,1 @@
+//! Remedies for an outage, each tried on copies.

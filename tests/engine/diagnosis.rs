@@ -1,0 +1,1 @@
+//! The causes of an outage, and their evidence.

@@ -1,0 +1,1 @@
+//! Remedies, and whether their stated results follow.

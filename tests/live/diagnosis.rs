@@ -1,0 +1,1 @@
+//! Listings of broken real servers are diagnosed, and the first remedy restores them.

@@ -1,0 +1,1 @@
+//! The card "Why is it down?" and its remedies.

@@ -1,0 +1,1 @@
+### Why a cluster is down: causes and their evidence.

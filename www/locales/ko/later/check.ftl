@@ -1,0 +1,1 @@
+### The diagnosis of a pasted cluster or a project in `slotlab check`.

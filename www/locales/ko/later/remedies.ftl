@@ -1,0 +1,1 @@
+### Remedies, and their results on a copy of the cluster.
