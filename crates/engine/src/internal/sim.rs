@@ -1,10 +1,17 @@
-//! The working view of the event log and the history.
+//! The working view of the event log and the history, and reseeding.
 
+use crate::sim::World;
 use crate::sim::history::History;
+use crate::words::Seed;
 
 pub use crate::sim::entry::kind::{EntryExt, EntryKind};
 
 /// Whether writes were dropped or not recorded, so that counts of all clients' writes are lower bounds.
 pub fn lacks_writes(history: &History) -> bool {
     history.is_partial()
+}
+
+/// Gives servers and network other random numbers from now on. No recording reproduces such a world.
+pub fn reseed(world: &mut World, seed: Seed) {
+    world.reseed(seed);
 }

@@ -107,7 +107,7 @@ pub struct Node {
     config: Config,
     /// That of its configuration.
     profile: Profile,
-    rng: Rng,
+    pub(crate) rng: Rng,
     started: Time,
     /// Identifies this start of the process in INFO.
     run_id: ReplId,

@@ -263,6 +263,17 @@ impl World {
     pub fn seed(&self) -> Seed {
         self.seed
     }
+    /// Each new stream depends on the old one, so that no node ID is drawn a second time.
+    pub(crate) fn reseed(&mut self, Seed(seed): Seed) {
+        let reseed = |rng: &mut Rng| *rng = Rng::new(Seed(rng.next_u64()), seed);
+        reseed(&mut self.network.rng);
+        for container in &mut self.containers {
+            reseed(&mut container.rng);
+            if let runtime::RuntimeState::Serving(process) = &mut container.state {
+                reseed(&mut process.node_mut().rng);
+            }
+        }
+    }
     /// Attaches data that [`World::annotation`] returns.
     #[doc(hidden)]
     pub fn annotate(&mut self, data: Arc<dyn Any + Send + Sync>) {
