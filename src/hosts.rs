@@ -29,12 +29,15 @@ pub struct Host {
     /// Whether the host is a guess.
     #[serde(default)]
     pub placement: Placement,
+    /// Whether it restarts a crashed server, as a Kubernetes worker does.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) supervised: bool,
 }
 
 impl Host {
     /// A host without a zone.
     pub fn new(name: String, servers: Vec<ContainerIx>) -> Host {
-        Host { name, zone: String::new(), servers, placement: Placement::Known }
+        Host { name, zone: String::new(), servers, placement: Placement::Known, supervised: false }
     }
 
     /// The variables that put a container on this host.
@@ -43,6 +46,7 @@ impl Host {
             host: Some(&self.name),
             zone: Some(&self.zone),
             placement: Some(Ok(self.placement)),
+            is_supervised: self.supervised,
             ..Variables::default()
         }
     }
@@ -123,7 +127,7 @@ pub(crate) fn group(
             };
             let name = name.unwrap_or_else(|| free_name(&hosts));
             let zone = variables.zone.unwrap_or_default().to_owned();
-            hosts.push(Host { name, zone, servers: Vec::new(), placement });
+            hosts.push(Host { name, zone, servers: Vec::new(), placement, supervised: false });
         }
         let host = known.unwrap_or(hosts.len() - 1);
         host_of[usize::from(ix.0)] = Some(host);
@@ -150,8 +154,9 @@ fn declared_hosts(
         };
         let servers: Vec<ContainerIx> = listed.filter(is_first).collect();
         if !servers.is_empty() {
+            let DeclaredHost { placement, supervised, .. } = *declared;
             let (name, zone) = (declared.name.clone(), declared.zone.clone());
-            hosts.push(Host { name, zone, servers, placement: declared.placement });
+            hosts.push(Host { name, zone, servers, placement, supervised });
         }
     }
     hosts

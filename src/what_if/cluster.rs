@@ -173,6 +173,7 @@ impl Cluster {
         self.check_timeout()?;
         self.check_client_options(self.client.as_ref().as_slice())?;
         for ix in self.members.iter().map(|it| it.ix).filter(|_| !self.is_layout_only) {
+            gaps::check_pasted_settings(&self.spec, ix)?;
             gaps::check(&self.spec, ix, gaps::ALWAYS)?;
             if gaps::restarts_after_crash(&self.spec, ix) {
                 gaps::check(&self.spec, ix, gaps::AT_RESTART)?;
@@ -206,7 +207,7 @@ impl Cluster {
         hasher.finish()
     }
 
-    /// Whether it comes from a pasted listing, which shows no settings.
+    /// Whether it comes from a pasted listing.
     pub(crate) fn is_pasted(&self) -> bool {
         self.members.iter().any(|member| listing::address(&self.spec, member.ix).is_some())
     }

@@ -1,7 +1,8 @@
-//! Withholds a verdict that depends on something in a Compose project that is not simulated.
+//! Withholds a verdict that depends on something in the input that is ambiguous or not simulated.
 
 use super::Error;
 use crate::compose::gaps::{GapKind, ServerGap};
+use crate::internal::variables::{ListedServer, Variables};
 use crate::say::{Lang, text};
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Restart};
@@ -18,14 +19,27 @@ pub(super) const AT_REPLACEMENT: &[GapKind] = &[
     GapKind::SplitStorage,
 ];
 
-/// Whether a loop or supervisord restarts the server inside its container.
+/// Whether something other than Docker restarts the server: a loop, supervisord, systemd or Kubernetes.
 pub(super) fn is_supervised(spec: &Spec, ix: ContainerIx) -> bool {
-    spec.container(ix).is_some_and(|it| ServerGap::find(it, &[GapKind::Supervised]).is_some())
+    spec.container(ix).is_some_and(|it| {
+        Variables::of(it).is_supervised || ServerGap::find(it, &[GapKind::Supervised]).is_some()
+    })
 }
 
 pub(super) fn restarts_after_crash(spec: &Spec, ix: ContainerIx) -> bool {
     let outer = spec.container(ix).and_then(|it| spec.container(it.inside.unwrap_or(ix)));
     outer.is_some_and(|it| it.restart != Restart::No) || is_supervised(spec, ix)
+}
+
+/// Fails if a pasted text leaves a setting of the server open, and none was given.
+#[inline(never)]
+pub(super) fn check_pasted_settings(spec: &Spec, ix: ContainerIx) -> Result<(), Error> {
+    let names = spec.container(ix).map(ListedServer::of).unwrap_or_default().ambiguous;
+    if names.is_empty() {
+        return Ok(());
+    }
+    let args = [("names", names.join(", ").into())];
+    Err(Error::Differs(Lang::ALL.map(|lang| text(lang, "listing-ambiguous", &args)).into()))
 }
 
 /// Fails if the server has a gap of one of these kinds.

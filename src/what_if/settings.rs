@@ -135,6 +135,7 @@ impl Cluster {
             self.spec = spec;
             self.list_assumed(&key, directives::masked_line(name, value));
         }
+        directives::override_pasted(&mut self.spec, &key, value);
         Ok(())
     }
 

@@ -23,6 +23,7 @@ mod not_simulated;
 mod pasted;
 mod pasted_facts;
 mod pasted_forms;
+mod pasted_servers;
 mod procedure;
 mod procedure_copy;
 mod projects;

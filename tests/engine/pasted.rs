@@ -218,12 +218,24 @@ fn spoilt(text: &str, rng: &mut Rng) -> String {
 }
 
 #[test]
+fn damaged_replies_never_keep_a_server_from_starting() {
+    let (mut rng, replies) = (Rng::new(Seed(7), 0), recorded("info-valkey-9.1.txt"));
+    for _ in 0..40 {
+        let text = recorded("nodes.txt") + &spoilt(&replies, &mut rng);
+        let files = paste::Listing::read(&text).project(Lang::En).files.expect("a project");
+        let spec = compose::read(&files).spec.expect("a spec");
+        assert!(spec.servers().all(|(_, server)| server.fatal.is_none()), "{files:#?}");
+    }
+}
+
+#[test]
 fn no_text_stops_it() {
     let mut rng = Rng::new(Seed(7), 0);
     let texts: Vec<String> = fs::read_dir("tests/pasted")
         .expect("the folder")
         .flatten()
         .map(|entry| fs::read_to_string(entry.path()).expect("a text"))
+        .filter(|text| !text.starts_with("# Server"))
         .collect();
     for _ in 0..300 {
         for text in &texts {

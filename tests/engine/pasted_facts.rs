@@ -9,24 +9,24 @@ use slotlab::what_if::{Host, check_listing, start_cluster};
 use std::fs;
 
 /// A file of `tests/cases/what-if`, or a folder of `tests/cases/pasted`.
-fn case(name: &str) -> String {
+pub(crate) fn case(name: &str) -> String {
     fs::read_to_string(format!("tests/cases/what-if/{name}"))
         .or_else(|_| fs::read_to_string(format!("tests/cases/pasted/{name}/state.txt")))
         .expect(name)
 }
 
-fn files(text: &str) -> Files {
+pub(crate) fn files(text: &str) -> Files {
     Listing::read(text).project(Lang::En).files.expect("a project")
 }
 
-fn spec(files: &Files) -> Spec {
+pub(crate) fn spec(files: &Files) -> Spec {
     let reading = compose::read(files);
     let errors = reading.remarks.iter().filter(|it| it.severity() == compose::Severity::Error);
     assert_eq!(errors.map(|it| it.told(Lang::En).says).collect::<Vec<_>>(), [""; 0]);
     reading.spec.expect("a spec")
 }
 
-fn notes(text: &str) -> String {
+pub(crate) fn notes(text: &str) -> String {
     Listing::read(text).project(Lang::En).notes.iter().map(|it| it.told(Lang::En) + "\n").collect()
 }
 
@@ -42,7 +42,7 @@ fn placements(files: &Files) -> Vec<Placement> {
     hosts(files).iter().map(|host| host.placement).collect()
 }
 
-fn differences(files: &Files) -> String {
+pub(crate) fn differences(files: &Files) -> String {
     check_listing(&start_cluster(&spec(files), None))
         .err()
         .map(|it| it.to_string())
@@ -60,7 +60,7 @@ fn view(count: usize, me: usize, address: impl Fn(usize) -> String) -> String {
     (1..=count).map(line).collect()
 }
 
-fn healthy(me: usize) -> String {
+pub(crate) fn healthy(me: usize) -> String {
     view(6, me, |n| format!("10.8.0.{n}:6379@16379"))
 }
 

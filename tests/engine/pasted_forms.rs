@@ -25,7 +25,10 @@ fn after_a_minute(text: &str, seed: u64) -> World {
 
 /// Checks that every running node sees the cluster as ok, with so many nodes, working masters and working replicas.
 fn assert_healthy(world: &World, counts: [usize; 3], context: &str) {
-    assert_eq!(world.nodes().count(), counts[1] + counts[2], "{context}");
+    // A left-over entry is listed as a working replica, but has no server.
+    let peers = world.nodes().take(1).flat_map(|(_, node)| node.cluster().topology().nodes);
+    let left_over = peers.filter(|it| it.flags.has(Flags::NOADDR) && it.slots.is_empty()).count();
+    assert_eq!(world.nodes().count() + left_over, counts[1] + counts[2], "{context}");
     for (_, node) in world.nodes() {
         let known = node.cluster().topology();
         let working = known.nodes.iter().filter(|it| !it.flags.has(Flags::FAIL.with(Flags::PFAIL)));
@@ -34,7 +37,7 @@ fn assert_healthy(world: &World, counts: [usize; 3], context: &str) {
         assert_eq!((node.cluster().state_ok(), seen), (true, counts), "{context}\n{known}");
     }
     let linked = world.nodes().filter(|(_, node)| node.replication().link_is_up());
-    assert_eq!(linked.count(), counts[2], "{context}");
+    assert_eq!(linked.count() + left_over, counts[2], "{context}");
 }
 
 fn notes(text: &str) -> Vec<String> {
@@ -52,7 +55,8 @@ fn every_case_opens_as_expected() {
         let counts = ["nodes", "masters", "replicas"].map(|key| expect[key].as_u64().expect(key));
         if expect["state"] != "ok" {
             let down = world.nodes().filter(|(_, node)| !node.cluster().state_ok());
-            assert_eq!(down.count() as u64, counts[0], "{folder:?}");
+            let stopped = world.spec().containers.iter().filter(|it| it.down);
+            assert_eq!((down.count() + stopped.count()) as u64, counts[0], "{folder:?}");
             continue;
         }
         assert_healthy(&world, counts.map(|count| count as usize), &folder.to_string_lossy());

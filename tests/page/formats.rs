@@ -33,14 +33,14 @@ fn exercise_error(text: &str) -> String {
 
 #[test]
 fn a_newer_recording_is_refused_whether_or_not_it_parses() {
-    let newer = Err(RecordingError::OtherForm { form: "8".into() });
+    let newer = Err(RecordingError::OtherForm { form: "9".into() });
     let with = |fields: &str| RECORDING.replacen('{', &format!("{{{fields},"), 1);
-    let json = with(r#""version":8,"profile":"valkey""#);
+    let json = with(r#""version":9,"profile":"valkey""#);
     assert_eq!(Recording::read(&json), newer);
     assert_eq!(Recording::read(&format!("#run={}", pack(&json))), newer);
     assert_eq!(Recording::read(&json.replace("OpenClient", "Teleport")), newer);
     assert_eq!(Recording::read(&with(r#""version":1"#)), Recording::read(RECORDING));
-    assert!(matches!(Recording::read(r#"{"version":8}"#), Err(RecordingError::NotARecording(_))));
+    assert!(matches!(Recording::read(r#"{"version":9}"#), Err(RecordingError::NotARecording(_))));
     assert_eq!(Recording::read("#run=0.abc"), Err(RecordingError::Damaged));
 }
 

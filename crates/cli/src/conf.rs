@@ -21,7 +21,7 @@ type Origin = Option<(PathBuf, usize)>;
 /// Settings in the order in which they were given.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Conf {
-    settings: Vec<(String, String)>,
+    pub(crate) settings: Vec<(String, String)>,
     /// One for each setting.
     origins: Vec<Origin>,
     files_read: usize,
@@ -68,6 +68,13 @@ impl Conf {
             return Cluster::capture_with(world, hosts, &self.settings);
         };
         cluster.assume_indexed(&self.settings).map_err(|error| self.locate(error))?;
+        // An assumed timeout may have a unit, but Redis refuses that in a directive.
+        for (index, line) in self.settings.iter().enumerate() {
+            if line.0.eq_ignore_ascii_case("cluster-node-timeout") {
+                configure(&mut world.spec().clone(), std::slice::from_ref(line))
+                    .map_err(|(_, error)| self.locate((index, error)))?;
+            }
+        }
         Ok(cluster)
     }
 

@@ -163,15 +163,18 @@ fn ignored_settings_that_matter_get_no_verdict() {
 }
 
 #[test]
-fn missing_replicas_and_settings_beside_a_listing_get_no_verdict() {
+fn what_stands_beside_a_listing_is_simulated_or_withholds_the_verdict() {
     let with = |text: &str| listing("beside", &(input("healthy.txt") + text));
     assert_withheld(&with("role:master\nconnected_slaves:0\n"), "connected_slaves:0");
     assert_withheld(&with("$ redis-cli -h 10.0.0.2 info\nconnected_slaves:0\n"), "not in sync");
-    assert_withheld(&with("1) \"min-replicas-to-write\"\n2) \"1\"\n"), "--conf");
-    assert_withheld(&with("cluster-node-timeout 60000\n"), "cluster-node-timeout");
+    assert_eq!(verdict(&with("1) \"min-replicas-to-write\"\n2) \"1\"\n"))["passed"], false);
+    assert_withheld(&with("We may use cluster-node-timeout 60000\n"), "cluster-node-timeout");
     verdict(&with("role:master\nconnected_slaves:1\nrole:slave\nconnected_slaves:0\n"));
-    assert_withheld(&with("/etc/redis/a.conf:12:min-replicas-to-write 1\n"), "--conf");
-    assert_withheld(&with("redis 7 redis-server --cluster-replica-no-failover yes\n"), "--conf");
+    assert_eq!(verdict(&with("/etc/redis/a.conf:12:min-replicas-to-write 1\n"))["passed"], false);
+    assert_eq!(
+        verdict(&with("redis 7 redis-server --cluster-replica-no-failover yes\n"))["passed"],
+        false
+    );
     assert_withheld(&with("role:master\nmin_slaves_good_slaves:1\n"), "min-replicas-to-write");
     assert_withheld(&with("slave\n10.0.0.1\n6379\nconnect\n-1\n"), "ROLE: connect");
     assert_withheld(&with("rdb_last_bgsave_status:err\n"), "bgsave_status");

@@ -31,7 +31,7 @@ fn declarations(spec: &Spec, hosts: &[Host]) -> Vec<DeclaredHost> {
     let declare = |host: &Host| {
         let services: Vec<String> = host.servers.iter().filter_map(name).collect();
         let mut declared = DeclaredHost::new(host.name.clone(), host.zone.clone(), services);
-        declared.placement = host.placement;
+        (declared.placement, declared.supervised) = (host.placement, host.supervised);
         (!declared.services.is_empty()).then_some(declared)
     };
     hosts.iter().filter_map(declare).collect()
@@ -102,7 +102,7 @@ impl Run {
             let Some((host, _)) = spec.container(ix)?.listed_address() else { continue };
             let by_hostname = || table.worker_at(&server.config.get("cluster-announce-hostname")?);
             if let Some(worker) = table.worker_at(host).or_else(by_hostname) {
-                move_server(&mut hosts, ix, worker);
+                move_server(&mut hosts, ix, worker).supervised = true;
                 is_placed = true;
             }
         }

@@ -4,6 +4,7 @@
 
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{self, Files};
+use crate::internal::variables::{Json, ListedServer, Variables};
 use crate::shapes::spec::Program;
 use crate::shapes::{Config, Profile, Spec};
 use crate::what_if::Error;
@@ -41,6 +42,7 @@ pub fn configure(
     for (index, (name, value)) in lines.iter().enumerate() {
         let (name, value) = (name.trim().to_ascii_lowercase(), value.trim());
         let key = key(&name, value);
+        override_pasted(spec, &key, value);
         let is_left_out =
             is_per_node(&key) || key.starts_with("tls-") || has_module && name.contains('.');
         let is_repeated = result.changed.iter().any(|(known, _)| *known == key);
@@ -60,6 +62,22 @@ pub fn configure(
         configs(spec).zip(&before).any(|(now, before)| differs(now, before, key))
     });
     Ok(result)
+}
+
+/// A given directive settles what a pasted text left ambiguous, and `supervised` shows a supervisor.
+pub(super) fn override_pasted(spec: &mut Spec, key: &str, value: &str) {
+    let is_supervised =
+        key == "supervised" && !value.trim_matches(['"', '\'']).eq_ignore_ascii_case("no");
+    for container in &mut spec.containers {
+        let mut listed = ListedServer::of(container);
+        if let Some(at) = listed.ambiguous.iter().position(|name| name == key) {
+            listed.ambiguous.remove(at);
+            Variables::update(&mut container.variables, |it| it.listed = Some(Json::new(&listed)));
+        }
+        if is_supervised {
+            Variables::update(&mut container.variables, |it| it.is_supervised = true);
+        }
+    }
 }
 
 pub(in crate::what_if) fn is_per_node(name: &str) -> bool {

@@ -30,12 +30,16 @@ pub struct DeclaredHost {
     /// Whether the host is a guess.
     #[serde(default, skip_serializing_if = "is_known")]
     pub placement: Placement,
+    /// Whether it restarts a crashed server, as a Kubernetes worker does.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub supervised: bool,
 }
 
 impl DeclaredHost {
     /// A host with these services.
     pub fn new(name: String, zone: String, services: Vec<String>) -> DeclaredHost {
-        DeclaredHost { name, zone, services, placement: Placement::Known }
+        DeclaredHost { name, zone, services, placement: Placement::Known, supervised: false }
     }
 }
 

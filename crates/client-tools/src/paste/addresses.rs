@@ -2,19 +2,24 @@
 
 use super::Pasted;
 use super::homes::{is_local, listed_host};
-use super::note::{PasteNote, list};
+use super::listing::Listing;
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::words::NodeId;
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
+use std::net::Ipv4Addr;
 
-pub(super) fn completed(pasted: &Pasted, notes: &mut Vec<PasteNote>) -> Pasted {
-    let mut pasted = pasted.clone();
+const UNKNOWN: &str = "noaddr";
+
+/// The views with their addresses completed, and the nodes that have moved to another one.
+pub(super) fn completed(listing: &Listing) -> (Pasted, Vec<NodeId>) {
+    let mut pasted = listing.pasted.clone();
     prefer_addresses_from_peers(&mut pasted);
     separate_unjoined(&mut pasted);
-    assume_running(&mut pasted, notes);
-    pasted
+    let moved = follow_moved(listing, &mut pasted);
+    place_masters_without_address(&mut pasted);
+    (pasted, moved)
 }
 
 fn lines(pasted: &mut Pasted) -> impl Iterator<Item = &mut NodeLine> {
@@ -46,23 +51,48 @@ fn separate_unjoined(pasted: &mut Pasted) {
     }
 }
 
-/// If the only view has lost a master's address, and nobody has marked it as failed, the others probably reach it.
-fn assume_running(pasted: &mut Pasted, notes: &mut Vec<PasteNote>) {
-    let [view] = &mut pasted.views[..] else { return };
-    let mut ports = view.known.nodes.iter().map(|node| node.address.port);
-    let Some(port) = ports.find(|port| *port != 0) else { return };
-    let mut ids = Vec::new();
-    for node in &mut view.known.nodes {
-        let has_failed = node.flags.has(Flags::FAIL.with(Flags::PFAIL));
-        if node.flags.has(Flags::NOADDR) && !has_failed && !node.slots.is_empty() {
-            node.flags.remove(Flags::NOADDR);
-            node.address = super::address(&placeholder("noaddr", node.id), port);
-            ids.push(node.id.to_string()[..8].to_owned());
+/// A node has moved if it answered at another IP address than the one at which all its peers miss it.
+fn follow_moved(listing: &Listing, pasted: &mut Pasted) -> Vec<NodeId> {
+    let mut is_missed: BTreeMap<NodeId, bool> = BTreeMap::new();
+    for node in lines(pasted).filter(|node| !node.flags.has(Flags::MYSELF)) {
+        *is_missed.entry(node.id).or_insert(true) &= node.flags.has(Flags::FAIL.with(Flags::PFAIL));
+    }
+    let is_ip = |host: &str| host.parse::<Ipv4Addr>().is_ok() && !is_local(host);
+    let mut moved = Vec::new();
+    for node in lines(pasted).filter(|node| is_missed.get(&node.id) == Some(&true)) {
+        let Some(origin) = listing.asked.get(&node.id) else { continue };
+        let host = origin.host.as_ref().or_else(|| Some(&listing.pod_of(node)?.ip));
+        if let Some(ip) =
+            host.filter(|ip| is_ip(ip) && is_ip(&node.address.ip) && **ip != node.address.ip)
+        {
+            node.address.ip.clone_from(ip);
+            moved.extend((!moved.contains(&node.id)).then_some(node.id));
         }
     }
-    if !ids.is_empty() {
-        notes.push(PasteNote::new(0, "paste-assumed-running", [("names", list(ids))]));
+    moved
+}
+
+/// Gives a placeholder to each master with slots whose address no view has. If there is only one view, and it does not
+/// suspect the master, the others probably reach it.
+fn place_masters_without_address(pasted: &mut Pasted) {
+    let is_only_view = pasted.views.len() == 1;
+    let Some(port) = lines(pasted).map(|node| node.address.port).find(|port| *port != 0) else {
+        return;
+    };
+    let placed: BTreeSet<NodeId> =
+        lines(pasted).filter(|it| !it.flags.has(Flags::NOADDR)).map(|it| it.id).gather();
+    for node in lines(pasted).filter(|it| !placed.contains(&it.id) && !it.slots.is_empty()) {
+        node.address = super::address(&placeholder(UNKNOWN, node.id), port);
+        if is_only_view && !node.flags.has(Flags::FAIL.with(Flags::PFAIL)) {
+            node.flags.remove(Flags::NOADDR);
+            node.connected = true;
+        }
     }
+}
+
+/// Whether a node has such a placeholder.
+pub(super) fn is_unknown(node: &NodeLine) -> bool {
+    node.address.ip.split_once('#').is_some_and(|(shown, _)| shown == UNKNOWN)
 }
 
 /// Stands for the unknown address of one node. The end of an id differs even where its start was masked.

@@ -3,7 +3,7 @@
 use super::homes::Homes;
 use super::{PasteSource, PastedView};
 use crate::shapes::message::{Epoch, Flags};
-use crate::shapes::topology::{NodeLine, OpenSlot, SlotDirection, Topology};
+use crate::shapes::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
 use crate::words::NodeId;
 use std::collections::BTreeMap;
 
@@ -22,12 +22,22 @@ pub(super) fn own(
     keeps_suspicions: bool,
     line: &NodeLine,
     unreachable: &[NodeId],
+    without_address: &[NodeId],
     homes: &Homes,
 ) -> String {
     let me = line.id;
     let mut nodes = others(view, homes, keeps_suspicions);
     for node in nodes.iter_mut().filter(|it| it.address.port != 0 && unreachable.contains(&it.id)) {
         node.address.bus_port = CLOSED_PORT;
+    }
+    for node in nodes.iter_mut().filter(|node| node.id != me) {
+        if without_address.contains(&node.id) {
+            node.flags.insert(Flags::NOADDR);
+            node.address = Address { bus_port: 0, ..super::address("", 0) };
+        } else if line.master == Some(node.id) && node.address.port != 0 {
+            // A running replica goes on trying its master's last address.
+            node.flags.remove(Flags::NOADDR);
+        }
     }
     let mirrored: Vec<OpenSlot> =
         view.known.nodes.iter().flat_map(|node| mirror(node, me)).collect();

@@ -1,10 +1,12 @@
-//! What a listing leaves open, or shows but a restarted copy cannot have. No verdict is given on a lab with a gap.
+//! What a listing leaves open, or shows but a restarted copy cannot have. A gap withholds the verdict, or is stated with it.
 //!
 //! The gaps are a variable of the lab's first server, so links and saved labs keep them.
 
+use super::addresses::is_unknown;
 use super::homes::listed_address;
+use super::internal::{self, gap_note};
 use super::listing::Listing;
-use super::members::{Member, own_views};
+use super::members::{Member, left_over, own_views};
 use super::note::{self, PasteNote, list};
 use super::status::Status;
 use super::{PasteSource, Pasted, PastedView};
@@ -20,46 +22,16 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Every link to the lab carries the details.
 const MAX_DETAIL_BYTES: usize = 200;
 
-fn gap_note(gap: Gap, detail: String) -> PasteNote {
-    let id = match gap {
-        Gap::UnreadLines | Gap::Skipped => "listing-unread",
-        Gap::Incomplete => "listing-incomplete",
-        Gap::Partitioned => "listing-partitioned",
-        Gap::Suspected => "listing-suspected",
-        Gap::NoAddress => "listing-no-address",
-        Gap::NoMaster => "listing-no-master",
-        Gap::Handshake => "listing-handshake",
-        Gap::Disagreement => "listing-disagreement",
-        Gap::HalfOpen => "listing-half-open",
-        Gap::NotSynced => "listing-not-synced",
-        Gap::Down => "listing-down",
-        Gap::PodStopped => "listing-pod-stopped",
-        Gap::MixedVersions => "listing-mixed-versions",
-        Gap::Settings => "listing-settings",
-        Gap::Zones => "listing-zones",
-        Gap::Refuses => "listing-refuses",
-    };
-    PasteNote::new(0, id, [("names", detail)])
-}
-
 /// The gaps of the listing that a spec was made from; empty if it was not pasted.
 #[inline(never)]
 pub fn gaps(spec: &Spec) -> Vec<PasteNote> {
-    let gaps = read(spec).into_iter().filter(|(gap, _)| *gap != Gap::Skipped);
-    gaps.map(|(gap, detail)| gap_note(gap, detail)).collect()
+    internal::notes(spec, &internal::withholds_verdict)
 }
 
 /// The numbers of the pasted lines that were not understood, if there are any.
 #[inline(never)]
 pub fn skipped_lines(spec: &Spec) -> Option<String> {
-    read(spec).into_iter().find(|(gap, _)| *gap == Gap::Skipped).map(|(_, lines)| lines)
-}
-
-fn read(spec: &Spec) -> Vec<(Gap, String)> {
-    let stored = spec.containers.iter().find_map(|it| Variables::of(it).listing_gaps);
-    stored
-        .map_or(Some(Vec::new()), |json| json.decode())
-        .unwrap_or_else(|| vec![(Gap::Incomplete, String::new())])
+    internal::detail(spec, Gap::Skipped)
 }
 
 /// The gaps of a listing, each with the nodes, lines or slots that it is about.
@@ -69,6 +41,7 @@ pub(super) struct Gaps {
     addresses: BTreeMap<NodeId, String>,
     /// The nodes that list each other as `noaddr`. The copy keeps that, so it is no gap.
     lost_addresses: BTreeSet<String>,
+    left_over: BTreeSet<NodeId>,
 }
 
 impl Gaps {
@@ -76,8 +49,12 @@ impl Gaps {
         let pasted = &listing.pasted;
         let lines = || pasted.views.iter().flat_map(|view| &view.known.nodes);
         let listed = lines().filter(|node| node.address.port != 0);
+        let listed = listed
+            .chain(members.iter().map(|it| it.line).filter(|it| !it.address.ip.contains('#')));
         let addresses = listed.map(|node| (node.id, listed_address(node))).gather();
-        let mut gaps = Gaps { addresses, ..Gaps::default() };
+        let mut gaps = Gaps { addresses, left_over: left_over(pasted), ..Gaps::default() };
+        gaps.left_over.clone().into_iter().for_each(|id| gaps.add_node(Gap::LeftOver, id));
+        listing.supervisor().into_iter().for_each(|name| gaps.add(Gap::Supervisor, name));
         pasted.notes.iter().for_each(|note| gaps.check_note(note));
         // Without slots there is no cluster that a copy could differ from.
         if let Some(best) = pasted.best().filter(|_| lines().any(|node| !node.slots.is_empty())) {
@@ -103,8 +80,15 @@ impl Gaps {
 
     /// The diagnostics for whoever opens the lab, except those that reading the text has made.
     pub(super) fn notes(&self) -> Vec<PasteNote> {
+        // An assumption about the same nodes says more than the gap.
+        let is_repeated = |gap| match gap {
+            Gap::Suspected => self.found.get(&gap) == self.found.get(&Gap::AssumedStopped),
+            Gap::Partitioned => self.has(Gap::CutOff),
+            _ => false,
+        };
         let new = self
             .details()
+            .filter(|it| !is_repeated(it.0))
             .filter(|it| !matches!(it.0, Gap::UnreadLines | Gap::Skipped | Gap::HalfOpen));
         let mut notes: Vec<PasteNote> = new.map(|(gap, detail)| gap_note(gap, detail)).collect();
         if !self.lost_addresses.is_empty() {
@@ -120,7 +104,11 @@ impl Gaps {
         })
     }
 
-    fn add(&mut self, gap: Gap, detail: &str) {
+    pub(super) fn has(&self, gap: Gap) -> bool {
+        self.found.contains_key(&gap)
+    }
+
+    pub(super) fn add(&mut self, gap: Gap, detail: &str) {
         self.found.entry(gap).or_default().insert(detail.to_owned());
     }
 
@@ -128,7 +116,7 @@ impl Gaps {
         self.addresses.get(&id).cloned().unwrap_or_else(|| id.to_string()[..8].to_owned())
     }
 
-    fn add_node(&mut self, gap: Gap, id: NodeId) {
+    pub(super) fn add_node(&mut self, gap: Gap, id: NodeId) {
         self.add(gap, &self.name(id));
     }
 
@@ -158,7 +146,9 @@ impl Gaps {
             let me = view.teller().map(|node| node.id);
             for node in view.known.nodes.iter().filter(is_peer) {
                 let answers = own.get(&node.id);
-                if failed.contains(&node.id) && answers.is_none() {
+                if failed.contains(&node.id) && answers.is_none()
+                    || self.left_over.contains(&node.id)
+                {
                     continue;
                 }
                 if node.flags.has(Flags::NOADDR) && !node.flags.has(Flags::FAIL.with(Flags::PFAIL))
@@ -177,7 +167,8 @@ impl Gaps {
     }
 
     fn check_members(&mut self, listing: &Listing, best: &PastedView, members: &[Member<'_>]) {
-        let ids: BTreeSet<NodeId> = members.iter().map(|member| member.line.id).gather();
+        let ids: BTreeSet<NodeId> =
+            members.iter().filter(|it| !is_unknown(it.line)).map(|it| it.line.id).gather();
         let addresses: BTreeSet<String> = members.iter().map(|it| listed_address(it.line)).gather();
         for node in listing.pasted.views.iter().flat_map(|view| &view.known.nodes) {
             let matters = !node.slots.is_empty() || node.connected && !node.flags.has(Flags::FAIL);
@@ -185,7 +176,7 @@ impl Gaps {
                 if !addresses.contains(&listed_address(node)) {
                     self.add_node(Gap::Handshake, node.id);
                 }
-            } else if matters && !ids.contains(&node.id) {
+            } else if matters && !ids.contains(&node.id) && !self.left_over.contains(&node.id) {
                 self.add_node(Gap::NoAddress, node.id);
             }
         }
@@ -193,6 +184,11 @@ impl Gaps {
             let is_listed = |id| ids.contains(&id) || best.known.node(id).is_some();
             if !node.flags.has(Flags::MASTER) && !node.master.is_some_and(is_listed) {
                 self.add_node(Gap::NoMaster, node.id);
+            }
+            if let Some(master) = node.master.and_then(|id| best.known.node(id))
+                && master.flags.has(Flags::REPLICA)
+            {
+                self.add(Gap::Chain, &format!("{} → {}", self.name(node.id), self.name(master.id)));
             }
             if !node.open.iter().all(|open| is_listed(open.peer)) {
                 self.add(Gap::Incomplete, "");
@@ -216,11 +212,13 @@ impl Gaps {
                     None => source != PasteSource::Slots || !node.slots.is_empty(),
                 };
                 for node in one.values().filter(|node| differs(node)) {
-                    self.add_node(Gap::Disagreement, node.id);
+                    if !self.left_over.contains(&node.id) {
+                        self.add_node(Gap::Disagreement, node.id);
+                    }
                 }
             }
             // One view is enough to name, and there may be thousands.
-            if self.found.contains_key(&Gap::Disagreement) {
+            if self.has(Gap::Disagreement) {
                 return;
             }
         }
@@ -238,7 +236,11 @@ impl Gaps {
 
     fn check_status(&mut self, listing: &Listing, best: &PastedView) {
         let nodes = &best.known.nodes;
-        let served = working(best).into_values().flat_map(|node| node.slots.ranges()).collect();
+        let served = working(best)
+            .into_values()
+            .filter(|node| !node.flags.has(Flags::PFAIL))
+            .flat_map(|node| node.slots.ranges())
+            .collect();
         let looks_up = SlotSet::of_ranges(served).len() == Slot::COUNT;
         let failed = nodes.iter().filter(|node| node.flags.has(Flags::FAIL));
         let failed: BTreeSet<String> = failed.map(listed_address).gather();
@@ -256,15 +258,11 @@ impl Gaps {
                 Status::Unreachable(node) if !failed.contains(node) => {
                     self.add(Gap::Suspected, node)
                 }
-                Status::Setting(name) => self.add(Gap::Settings, name),
-                Status::Replicas { count, is_master, address } => {
-                    if *count < fewest_replicas(best, *is_master, address.as_deref()) {
-                        self.add(Gap::NotSynced, &format!("connected_slaves:{count}"));
-                    }
-                }
+                Status::Provider(name) if !self.has(Gap::Managed) => self.add(Gap::Managed, name),
                 Status::Disagreement => self.add(Gap::Disagreement, "--cluster check"),
                 Status::Down | Status::KnownNodes(_) | Status::Unreachable(_) => {}
                 Status::Refuses(_) | Status::Version(_) | Status::ValkeyCli => {}
+                Status::Provider(_) | Status::Supervisor(_) => {}
             }
         }
         let versions = listing.versions();
@@ -273,18 +271,6 @@ impl Gaps {
             versions.iter().for_each(|version| self.add(Gap::MixedVersions, version));
         }
     }
-}
-
-/// The fewest listed replicas of the nodes that an `INFO` may be from.
-fn fewest_replicas(view: &PastedView, is_master: bool, address: Option<&str>) -> usize {
-    let nodes = working(view);
-    let mut counts: BTreeMap<NodeId, usize> = BTreeMap::new();
-    nodes.values().filter_map(|it| it.master).for_each(|id| *counts.entry(id).or_default() += 1);
-    let asked = nodes.values().find(|it| address == Some(listed_address(it).as_str()));
-    let possible = nodes
-        .values()
-        .filter(|it| asked.map_or(!is_master || it.master.is_none(), |asked| asked.id == it.id));
-    possible.map(|it| counts.get(&it.id).copied().unwrap_or(0)).min().unwrap_or(0)
 }
 
 fn working(view: &PastedView) -> BTreeMap<NodeId, &NodeLine> {

@@ -10,12 +10,13 @@ use super::listing::Listing;
 use super::members::{Member, hostname, members, own_views, playable, teller};
 use super::note::{PasteNote, list};
 use super::{
-    PasteSource, Pasted, PastedView, addresses, conf, placement, quarrels, summary::Summary,
+    MOMENTS_MS, PasteSource, Pasted, PastedView, addresses, attribution, conf, placement, quarrels,
+    servers, settings, summary::Summary,
 };
 use crate::compose::lab::LAB_FILE;
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Files, LabFile, hosts};
-use crate::internal::variables::Variables;
+use crate::internal::variables::{Json, ListedServer, Variables};
 use crate::say::{Lang, word};
 use crate::shapes::Profile;
 use crate::shapes::message::Flags;
@@ -52,7 +53,7 @@ impl Listing {
     #[inline(never)]
     pub fn project(&self, lang: Lang) -> PastedProject {
         let mut notes = Vec::new();
-        let pasted = &addresses::completed(&self.pasted, &mut notes);
+        let (pasted, moved) = &addresses::completed(self);
         let Some(best) = pasted.best() else { return PastedProject { files: None, notes } };
         let nodes = playable(pasted, best, &mut notes);
         if nodes.is_empty() || MAX_NODES < nodes.len() {
@@ -65,17 +66,26 @@ impl Listing {
         let mut members = members(pasted, &nodes, &homes);
         missing(pasted, best, &members, &mut notes);
         let declared = placement::hosts(self, best, &members, &mut notes);
-        let gaps = Gaps::find(self, &members, &declared);
+        let mut gaps = Gaps::find(self, &members, &declared);
+        let replies = attribution::attribute(self, &members);
+        settings::assign(&replies, self.profile(), &mut members, &mut gaps);
+        servers::record_info(&replies, &mut members, &mut gaps);
+        servers::record_reachability(pasted, moved, &mut members, &mut gaps);
+        servers::record_outage(pasted, &mut members, &mut gaps, &mut notes);
+        for member in &mut members {
+            member.listed.pod = self.pod_of(member.line).map(|pod| pod.name.clone());
+        }
+        let common_settings = settings::take_common(&mut members);
         notes.extend(gaps.notes().into_iter().chain(self.version_note()));
         let common = common_view(best, &members);
         write_confs(pasted, &common, &homes, &mut members, &mut notes);
         let shared = MAX_FILES < members.len();
         let compose = header(&self.pasted, shared, &notes, lang)
-            + &services(&members, self.profile(), gaps.stored())
+            + &services(&members, self.profile(), gaps.stored(), self.supervisor().is_some())
             + &networks(&members, &homes.subnets);
         let mut files = Files::new()
             .with("docker-compose.yml", compose)
-            .with("redis.conf", redis_conf(&members, lang))
+            .with("redis.conf", redis_conf(&members, &common_settings, lang))
             .with(LAB_FILE, lab(pasted, &members, shared));
         if let Some(text) = hosts::write(&files, &declared) {
             files.insert(LAB_FILE, text);
@@ -87,6 +97,11 @@ impl Listing {
             files.insert(KNOWN, conf::everybodys(&common, &homes));
         }
         for member in &mut members {
+            if !member.settings.is_empty() {
+                let text =
+                    format!("include /etc/redis.conf\n{}", settings::lines(&member.settings));
+                files.insert(&format!("{}.node.conf", member.service), text);
+            }
             if let Some(text) = member.conf.take() {
                 files.insert(&format!("{}/nodes.conf", member.service), text);
             }
@@ -127,20 +142,31 @@ fn write_confs(
     notes: &mut Vec<PasteNote>,
 ) {
     let (views, shared) = (own_views(pasted), MAX_FILES < members.len());
-    let is_suspected = |node: &NodeLine| node.flags.has(Flags::FAIL.with(Flags::PFAIL));
+    let unknown = members.iter().filter(|member| member.listed.has_no_address);
+    let unknown: Vec<(NodeId, bool)> = unknown.map(|it| (it.line.id, it.is_down)).collect();
     let mut is_partitioned = false;
     for member in members {
         let me = member.line.id;
         let own = views.get(&me).copied();
-        if shared && own.is_none() && conf::is_everybodys(common, me) {
+        if shared
+            && own.is_none()
+            && !member.listed.has_no_address
+            && conf::is_everybodys(common, me)
+        {
             continue;
         }
         let knows = |view: &&PastedView| view.known.node(me).is_some();
         let view = own.or_else(|| std::iter::once(common).chain(&pasted.views).find(knows));
-        let suspects_me =
-            |id: &NodeId| views.get(id).and_then(|it| it.known.node(me)).is_some_and(is_suspected);
-        let suspected = own.iter().flat_map(|view| &view.known.nodes).filter(|it| is_suspected(it));
-        let unreachable: Vec<NodeId> = suspected.map(|node| node.id).filter(suspects_me).collect();
+        let is_lost = |(id, is_down): &&(NodeId, bool)| {
+            (*is_down || own.is_some()) && member.line.master != Some(*id)
+        };
+        let mut without_address: Vec<NodeId> =
+            unknown.iter().filter(is_lost).map(|it| it.0).collect();
+        // If a running master had the address of the node that lost its own, one ping would repair that.
+        let has_lost_me =
+            |node: &&NodeLine| unknown.contains(&(me, false)) && node.master != Some(me);
+        without_address.extend(common.teller().filter(has_lost_me).map(|node| node.id));
+        let unreachable = &member.unreachable;
         is_partitioned |= !unreachable.is_empty();
         let keeps_suspicions = teller(common) == Some(me) || !unreachable.is_empty();
         let view = view.unwrap_or(common);
@@ -149,7 +175,8 @@ fn write_confs(
             own.is_none(),
             keeps_suspicions,
             member.line,
-            &unreachable,
+            unreachable,
+            &without_address,
             homes,
         ));
     }
@@ -174,16 +201,6 @@ fn missing(pasted: &Pasted, best: &PastedView, members: &[Member<'_>], notes: &m
         let names = list(down.map(|member| member.service.clone()));
         notes.push(PasteNote::new(0, "paste-down", [("names", names)]));
     }
-    // Redis lets no replica take over that has not heard of its master since its start.
-    let is_down = |id| members.iter().any(|member| member.is_down && member.line.id == id);
-    let orphans = members.iter().filter(|it| !it.is_down && it.line.master.is_some_and(is_down));
-    for (id, takes_over) in [("paste-orphans", false), ("paste-suspected", true)] {
-        let those = orphans.clone().filter(|member| member.awaits_failover == takes_over);
-        let names = list(those.map(|member| member.service.clone()));
-        if !names.is_empty() {
-            notes.push(PasteNote::new(0, id, [("names", names)]));
-        }
-    }
 }
 
 /// `shared`: whether the nodes find one file, each as its own.
@@ -192,9 +209,9 @@ fn lab(pasted: &Pasted, members: &[Member<'_>], shared: bool) -> String {
         members.iter().filter(|it| it.is_down).map(|it| it.service.clone()).collect();
     // Docker leaves them out; here they are made, so that somebody can start them.
     let profiles = if stopped.is_empty() { Vec::new() } else { vec!["down".into()] };
-    // Time goes on where the text stands, if that is a moment: 2009 to 2100.
+    // Time goes on where the text stands, if that is a moment.
     let pongs = pasted.views.iter().flat_map(|view| &view.known.nodes).map(|it| it.pong_received);
-    let last = pongs.max().filter(|ms| (1_230_768_000_000..4_102_444_800_000).contains(ms));
+    let last = pongs.max().filter(|ms| MOMENTS_MS.contains(ms));
     let start_ms = last.map_or(LabFile::default().start_ms, |ms| ms + 1000);
     let ids = members.iter().filter(|_| shared).map(|it| (it.service.clone(), it.line.id));
     let lab = LabFile {
@@ -217,11 +234,16 @@ fn comments(text: &mut String, sentences: impl IntoIterator<Item = String>) {
     }
 }
 
-fn redis_conf(members: &[Member<'_>], lang: Lang) -> String {
+fn redis_conf(members: &[Member<'_>], common: &[(&'static str, String)], lang: Lang) -> String {
     let mut text = String::new();
     comments(&mut text, [word(lang, "paste-conf")]);
-    text += "cluster-enabled yes\ncluster-config-file nodes.conf\ncluster-node-timeout 15000\n";
-    if would_migrate(members) {
+    text += "cluster-enabled yes\ncluster-config-file nodes.conf\n";
+    let is_shown = |name: &str| common.iter().any(|it| it.0 == name);
+    if !is_shown("cluster-node-timeout") {
+        text += "cluster-node-timeout 15000\n";
+    }
+    text += &settings::lines(common);
+    if would_migrate(members) && !is_shown("cluster-allow-replica-migration") {
         comments(&mut text, [word(lang, "paste-conf-no-migration")]);
         text += "cluster-allow-replica-migration no\n";
     }
@@ -250,7 +272,13 @@ fn header(pasted: &Pasted, shared: bool, notes: &[PasteNote], lang: Lang) -> Str
 }
 
 /// The first server gets the `gaps`.
-fn services(members: &[Member<'_>], profile: Profile, mut gaps: Variables<'_>) -> String {
+fn services(
+    members: &[Member<'_>],
+    profile: Profile,
+    mut gaps: Variables<'_>,
+    is_supervised: bool,
+) -> String {
+    let mut variables = || Variables { is_supervised, ..take(&mut gaps) };
     let (mut text, image) = (String::from("services:\n"), profile.image());
     let mut published = BTreeSet::new();
     let mut machines: BTreeMap<&str, Vec<&Member<'_>>> = BTreeMap::new();
@@ -270,7 +298,7 @@ fn services(members: &[Member<'_>], profile: Profile, mut gaps: Variables<'_>) -
         {
             inside
                 .iter()
-                .for_each(|member| service(&mut text, member, image, &network, take(&mut gaps)));
+                .for_each(|member| service(&mut text, member, image, &network, variables()));
             continue;
         }
         let machine = format!("machine-{}", nth + 1);
@@ -279,9 +307,7 @@ fn services(members: &[Member<'_>], profile: Profile, mut gaps: Variables<'_>) -
             "  {machine}:\n    image: {image}\n    command: sleep infinity\n{network}"
         );
         let network = format!("    network_mode: \"service:{machine}\"\n");
-        inside
-            .iter()
-            .for_each(|member| service(&mut text, member, image, &network, take(&mut gaps)));
+        inside.iter().for_each(|member| service(&mut text, member, image, &network, variables()));
     }
     text
 }
@@ -352,20 +378,20 @@ fn service(
     member: &Member<'_>,
     image: &str,
     network: &str,
-    gaps: Variables<'_>,
+    variables: Variables<'_>,
 ) {
-    let Member { line, service, home, bus_port, is_down, awaits_failover, no_failover, conf } =
-        member;
+    let Member { line, service, home, bus_port, is_down, no_failover, conf, listed, .. } = member;
     let address = &line.address;
-    let mut command = format!("redis-server /etc/redis.conf --port {}", address.port);
+    let (file, own) = match member.settings[..] {
+        [] => ("redis", String::new()),
+        _ => ("node", format!("      - ./{service}.node.conf:/etc/node.conf:ro\n")),
+    };
+    let mut command = format!("redis-server /etc/{file}.conf --port {}", address.port);
     if Some(*bus_port) != address.port.checked_add(10_000) {
         let _infallible = write!(command, " --cluster-port {bus_port}");
     }
     if let MachineAddress::Bound(ip) = home {
         let _infallible = write!(command, " --bind {ip} --bind-source-addr {ip}");
-    }
-    if *awaits_failover {
-        command += " --cluster-replica-validity-factor 0";
     }
     if *no_failover {
         command += " --cluster-replica-no-failover yes";
@@ -381,10 +407,12 @@ fn service(
     let _infallible = write!(
         text,
         "  {service}:\n    image: {image}\n    command: {command}\n{profile}    volumes:\n      \
-         - ./redis.conf:/etc/redis.conf:ro\n{data}{network}    environment:\n"
+         - ./redis.conf:/etc/redis.conf:ro\n{own}{data}{network}    environment:\n"
     );
     let host = stored_host(line);
-    let variables = Variables { listed_address: Some((&host, line.address.port)), ..gaps };
+    let listed = (*listed != ListedServer::default()).then(|| Json::new(listed));
+    let variables =
+        Variables { listed_address: Some((&host, line.address.port)), listed, ..variables };
     for (name, value) in variables.entries() {
         let _infallible = writeln!(text, "      {name}: {}", quoted(&value));
     }

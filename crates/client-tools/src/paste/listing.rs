@@ -1,15 +1,18 @@
 //! All that a pasted text shows: the views of the cluster, a table of pods, and the servers' status and version.
 
 use super::homes::is_local;
+use super::origin::Origin;
+use super::platform::KUBERNETES;
 use super::pods::{self, Pod};
+use super::replies::{self, Reply};
 use super::status::{self, Status};
-use super::{PasteSource, Pasted, cleaned, read_views, settings, shards, values, zones};
+use super::{PasteSource, Pasted, cleaned, read_views, shards, values, zones};
 use crate::shapes::Profile;
 use crate::shapes::topology::NodeLine;
 use crate::words::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A cluster listing with the other output around it: `kubectl get pods -o wide`, `INFO` and `CLUSTER INFO`.
+/// A cluster listing with the other output around it: `kubectl get pods -o wide`, `INFO`, `CLUSTER INFO` and `CONFIG GET`.
 #[derive(Clone, PartialEq, Debug, Default)]
 #[non_exhaustive]
 pub struct Listing {
@@ -21,8 +24,9 @@ pub struct Listing {
     /// The zone of each worker, by its name and addresses.
     pub(super) zones: BTreeMap<String, String>,
     pub(super) status: BTreeSet<Status>,
-    /// For a node that was asked with `kubectl exec`, the arguments of that command.
-    exec_args: BTreeMap<NodeId, Vec<String>>,
+    pub(super) replies: Vec<Reply>,
+    /// Where each node was asked for its view.
+    pub(super) asked: BTreeMap<NodeId, Origin>,
 }
 
 impl From<Pasted> for Listing {
@@ -39,13 +43,21 @@ impl Listing {
         let mut lines: Vec<&str> = text.lines().collect();
         let (pods, mut status) = (pods::take(&mut lines), status::take(&mut lines));
         let zones = zones::take(&mut lines);
-        status.extend(settings::changed(&lines).into_iter().map(Status::Setting));
+        let replies = replies::take(&mut lines);
         let (pasted, unwrapped) = read_views(lines.join("\n"), notes);
         if unwrapped.contains("loading") {
             let loading = shards::loading(&values::of(&unwrapped));
             status.extend(loading.into_iter().map(Status::Loading));
         }
-        Listing { exec_args: exec_args(&pasted, &lines), pasted, server: None, pods, zones, status }
+        Listing {
+            asked: asked(&pasted, &lines),
+            replies,
+            pasted,
+            server: None,
+            pods,
+            zones,
+            status,
+        }
     }
 
     /// Adds another text about the same cluster.
@@ -54,7 +66,8 @@ impl Listing {
         self.pods.extend(other.pods);
         self.zones.extend(other.zones);
         self.status.extend(other.status);
-        self.exec_args.extend(other.exec_args);
+        self.replies.extend(other.replies);
+        self.asked.extend(other.asked);
     }
 
     /// Whether the text has a table of pods.
@@ -71,13 +84,27 @@ impl Listing {
 
     pub(super) fn pod_of(&self, node: &NodeLine) -> Option<&Pod> {
         let by_command = || {
-            let args = self.exec_args.get(&node.id)?;
+            let args = &self.asked.get(&node.id)?.places;
             pods::find(&self.pods, &|pod| args.contains(&pod.name))
         };
         // The command comes first: after a restart, a node's own line may still show its old address.
         by_command()
             .or_else(|| pods::at(&self.pods, &node.address.ip))
             .or_else(|| pods::at(&self.pods, node.address.hostname.as_deref()?))
+    }
+
+    /// What restarts a crashed server, if the text shows it.
+    pub(super) fn supervisor(&self) -> Option<&str> {
+        let named = self.status.iter().find_map(|status| match status {
+            Status::Supervisor(name) => Some(*name),
+            _ => None,
+        });
+        let reported = self.replies.iter().find_map(|it| match it.field("process_supervised")? {
+            "systemd" | "auto" => Some("systemd"),
+            "upstart" => Some("upstart"),
+            _ => None,
+        });
+        self.has_pods().then_some(KUBERNETES).or(named).or(reported)
     }
 
     /// The versions that the text shows, as image names. Only without `INFO` does the client count.
@@ -101,7 +128,7 @@ impl Listing {
     }
 }
 
-fn exec_args(pasted: &Pasted, lines: &[&str]) -> BTreeMap<NodeId, Vec<String>> {
+fn asked(pasted: &Pasted, lines: &[&str]) -> BTreeMap<NodeId, Origin> {
     let (mut all, mut start) = (BTreeMap::new(), 0);
     for view in &pasted.views {
         let end = view.line as usize;
@@ -109,15 +136,8 @@ fn exec_args(pasted: &Pasted, lines: &[&str]) -> BTreeMap<NodeId, Vec<String>> {
         let is_entry =
             |it: &&NodeLine| view.source == PasteSource::Check && is_local(&it.address.ip);
         let node = view.teller().or_else(|| view.known.nodes.first().filter(is_entry));
-        let command = above.iter().rfind(|line| line.contains("-cli "));
-        // With a host or URI, the client may have asked another pod.
-        let command = command.filter(|line| !line.contains(" -h ") && !line.contains(" -u "));
-        if let (Some(node), Some((_, args))) =
-            (node, command.and_then(|it| it.split_once(" exec ")))
-        {
-            let args = args.split_whitespace().take_while(|arg| *arg != "--");
-            all.insert(node.id, args.map(|arg| arg.trim_start_matches("pod/").into()).collect());
-        }
+        let origin = above.iter().rev().find_map(|line| Origin::of_command(line));
+        all.extend(node.map(|node| node.id).zip(origin));
     }
     all
 }

@@ -3,6 +3,7 @@
 use super::homes::{Homes, MachineAddress, is_long_name, is_name};
 use super::note::{PasteNote, list};
 use super::{Pasted, PastedView};
+use crate::internal::variables::ListedServer;
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::words::NodeId;
@@ -16,13 +17,34 @@ pub(super) struct Member<'a> {
     pub(super) home: MachineAddress,
     pub(super) bus_port: u16,
     pub(super) is_down: bool,
-    /// Whether it is a replica whose master is down and not yet marked as failed. It was running when the master
-    /// stopped, so it has the data to take over.
-    pub(super) awaits_failover: bool,
+    /// The directives that the text shows for it.
+    pub(super) settings: Vec<(&'static str, String)>,
+    pub(super) listed: ListedServer,
+    /// The nodes that it suspects, and that suspect it.
+    pub(super) unreachable: Vec<NodeId>,
     /// Whether it has the flag `nofailover`: in its own view, or without that in any.
     pub(super) no_failover: bool,
     /// The `nodes.conf` that it alone has.
     pub(super) conf: Option<String>,
+}
+
+impl Member<'_> {
+    pub(super) fn setting(&self, name: &str) -> Option<&str> {
+        self.settings.iter().find(|it| it.0 == name).map(|it| it.1.as_str())
+    }
+}
+
+/// The entries that have neither an address nor slots in any view. They remain when a node is replaced.
+pub(super) fn left_over(pasted: &Pasted) -> BTreeSet<NodeId> {
+    let lines = || pasted.views.iter().flat_map(|view| &view.known.nodes);
+    let is_empty = |node: &&NodeLine| node.flags.has(Flags::NOADDR) && node.slots.is_empty();
+    let mut ids: BTreeSet<NodeId> = lines().filter(is_empty).map(|node| node.id).gather();
+    for node in
+        lines().filter(|it| !is_empty(it) && (!it.flags.has(Flags::FAIL) || !it.slots.is_empty()))
+    {
+        ids.remove(&node.id);
+    }
+    ids
 }
 
 pub(super) fn teller(view: &PastedView) -> Option<NodeId> {
@@ -54,8 +76,16 @@ pub(super) fn playable<'a>(
             }
         }
     }
+    let mut connected = BTreeSet::new();
+    for view in &pasted.views {
+        // A nodes.conf may have been saved before its server had connected.
+        let nodes =
+            view.known.nodes.iter().filter(|it| it.connected || view.current_epoch.is_some());
+        connected.extend(nodes.map(|node| node.id));
+    }
     let is_down = |node: &NodeLine| {
-        node.flags.has(Flags::FAIL.with(Flags::PFAIL).with(Flags::NOADDR))
+        (node.flags.has(Flags::FAIL.with(Flags::PFAIL).with(Flags::NOADDR))
+            || !connected.contains(&node.id))
             && !tellers.contains(&node.id)
     };
     let mut places: BTreeMap<(Option<std::net::Ipv4Addr>, &str, u16), &NodeLine> = BTreeMap::new();
@@ -74,6 +104,8 @@ pub(super) fn playable<'a>(
             ghosts.push(ghost.id);
         }
     }
+    let left_over = left_over(pasted);
+    ghosts.retain(|id| !left_over.contains(id));
     if !ghosts.is_empty() {
         let ids = list(ghosts.iter().map(|id| id.to_string()[..8].to_owned()));
         let args = [("count", ghosts.len().to_string()), ("ids", ids)];
@@ -97,11 +129,6 @@ pub(super) fn members<'a>(
         .map(|it| it.id)
         .gather();
     let mut used = BTreeSet::new();
-    let is_suspected = |id| {
-        let is_it =
-            |node: &NodeLine| node.id == id && !node.flags.has(Flags::FAIL.with(Flags::NOADDR));
-        nodes.iter().any(|(node, is_down)| *is_down && is_it(node))
-    };
     let member = |&(line, is_down): &(&'a NodeLine, bool)| {
         let home = homes.of[&line.address.ip].clone();
         let port = line.address.port;
@@ -123,10 +150,19 @@ pub(super) fn members<'a>(
             }
         }
         let no_failover = flagged.contains(&line.id);
-        let may_take_over = !is_down && !no_failover;
-        let awaits_failover = may_take_over && line.master.is_some_and(is_suspected);
         let bus_port = homes.bus_port(line);
-        Member { line, service, home, bus_port, is_down, awaits_failover, no_failover, conf: None }
+        Member {
+            line,
+            service,
+            home,
+            bus_port,
+            is_down,
+            settings: Vec::new(),
+            listed: ListedServer::default(),
+            unreachable: Vec::new(),
+            no_failover,
+            conf: None,
+        }
     };
     nodes.iter().map(member).collect()
 }

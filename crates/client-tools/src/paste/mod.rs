@@ -4,27 +4,35 @@
 //! rest. It takes `CLUSTER NODES`, `nodes.conf`, `CLUSTER SLOTS`, `CLUSTER SHARDS` (as a terminal, a pipe or JSON
 //! shows them) and what `redis-cli --cluster check` and `create` print, of any version, with prompts, time stamps
 //! and other lines between. [`lab::project`] makes a project of it that starts where the text stands.
-//! [`Listing`] does both, and also uses a table of pods, the version and the sync state that the text shows.
+//! [`Listing`] does both, and also uses a table of pods, and the `replies` to `INFO` and `CONFIG GET`.
 //!
 //! The text is cleaned (`clean`) and its wrapped lines are joined (`wrap`). It becomes words (`words`) or values
 //! (`values`), these a [`PastedView`] (`nodes`, `check`, `shards`, `slots`).
 //! Absent: anything that runs; what cannot be known from a text is named in a note.
 
 mod addresses;
+mod attribution;
 mod check;
 mod clean;
 mod conf;
+mod directives;
 mod gaps;
 mod homes;
 mod ids;
+#[doc(hidden)]
+pub mod internal;
 pub mod lab;
 mod listing;
 mod members;
 mod nodes;
 mod note;
+mod origin;
 mod placement;
+mod platform;
 mod pods;
 mod quarrel;
+mod replies;
+mod servers;
 mod settings;
 mod shards;
 mod slots;
@@ -60,6 +68,8 @@ pub const LARGEST: usize = 5 << 20;
 const MAX_NODES: usize = 100_000;
 /// The longest text in which wrapped lines are looked for, since that reads it several times.
 const MAX_WRAPPED_BYTES: usize = 1 << 20;
+/// The Unix times that can be real: 2009 to 2100.
+const MOMENTS_MS: std::ops::Range<u64> = 1_230_768_000_000..4_102_444_800_000;
 
 /// What a text is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

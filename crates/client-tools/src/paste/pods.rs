@@ -11,7 +11,7 @@ const NONE: &str = "<none>";
 pub(super) struct Pod {
     namespace: String,
     pub(super) name: String,
-    ip: String,
+    pub(super) ip: String,
     /// `None` if the pod is not scheduled.
     pub(super) worker: Option<String>,
     pub(super) is_running: bool,

@@ -1,62 +1,160 @@
-//! Settings beside a listing, from `CONFIG GET` or `redis.conf`. They do not say which nodes have them.
+//! Gives each member the settings that the text shows for it, or else those of the nodes that it shows.
 
-use crate::shapes::Config;
-use crate::shapes::config::directive;
+use super::attribution::{Attributed, closest};
+use super::directives::applied;
+use super::gaps::Gaps;
+use super::members::Member;
+use crate::internal::variables::ListingGap as Gap;
+use crate::shapes::{Config, Profile};
+use crate::words::order::Gather;
+use crate::words::quote;
+use std::collections::BTreeSet;
 
-/// The beginnings of the directives that can change a verdict.
-const RELEVANT: [&str; 16] = [
-    "append",
-    "cluster-allow-",
-    "cluster-migration-",
-    "cluster-node-",
-    "cluster-replica-",
-    "cluster-require-",
-    "cluster-slave-",
-    "masterauth",
-    "masteruser",
-    "maxmemory",
-    "min-",
-    "repl-",
-    "replica-",
-    "requirepass",
-    "save",
-    "shutdown-",
-];
+const NO_FAILOVER: &str = "cluster-replica-no-failover";
+const PASSWORD: &str = "requirepass";
+const MASTER_PASSWORD: &str = "masterauth";
+/// With these, logins depend on users that the text does not show.
+const ACL: [&str; 2] = ["aclfile", "masteruser"];
 
-/// The names of the relevant directives that the text shows with another value than the default.
-pub(super) fn changed(lines: &[&str]) -> Vec<&'static str> {
-    let defaults = Config::default();
-    let changed = |(at, line): (usize, &&str)| {
-        let mut own = words(line);
-        let Some(name) = relevant(own.next()?) else { return changed_within(line, &defaults) };
-        let mut value: Vec<&str> = own.collect();
-        if value.is_empty() && !line.contains("\"\"") {
-            value.extend(words(lines.get(at + 1).copied().unwrap_or_default()));
+pub(super) fn assign(
+    replies: &[Attributed<'_>],
+    profile: Profile,
+    members: &mut [Member<'_>],
+    gaps: &mut Gaps,
+) {
+    let names: BTreeSet<&'static str> =
+        replies.iter().flat_map(|it| &it.reply.settings).map(|it| it.0).gather();
+    let has_acl = replies.iter().any(|it| ACL.iter().any(|name| it.reply.setting(name) > Some("")));
+    let has_flags = members.iter().any(|member| member.no_failover);
+    let mut unchanged = Vec::new();
+    for name in names {
+        let showing: Vec<&Attributed<'_>> =
+            replies.iter().filter(|it| it.reply.setting(name).is_some()).collect();
+        let is_left_out = ACL.contains(&name) || has_acl && name == MASTER_PASSWORD;
+        for at in 0..members.len() {
+            let own = closest(&showing, at);
+            if name == NO_FAILOVER && has_flags && own.iter().all(|it| 1 < it.members.len()) {
+                continue;
+            }
+            let is_suggested = replies
+                .iter()
+                .any(|it| it.reply.settings.contains(&(name, None)) && it.members.contains(&at));
+            let value = match own.last() {
+                Some(last) if last.members.len() == 1 => last.reply.setting(name),
+                Some(_) => agreed(&own, name),
+                None => inferred(&showing, members, at, name)
+                    .filter(|it| !is_suggested || !is_default(profile, name, it)),
+            };
+            let Some(value) = value else {
+                let is_ambiguous = !own.is_empty() || is_suggested;
+                members[at].listed.ambiguous.extend(is_ambiguous.then(|| name.to_owned()));
+                continue;
+            };
+            match (
+                is_left_out || !is_simulated(profile, name, value),
+                is_default(profile, name, value),
+            ) {
+                (true, true) => {}
+                (true, false) => gaps.add(Gap::SettingsUnused, name),
+                (false, is_default) => {
+                    if is_default {
+                        unchanged.push(name)
+                    } else {
+                        gaps.add(Gap::SettingsUsed, name)
+                    }
+                    members[at].settings.push((name, value.into()));
+                }
+            }
         }
-        (defaults.get(name)? != value.join(" ")).then_some(name)
-    };
-    lines.iter().enumerate().filter_map(changed).collect()
+    }
+    if !gaps.has(Gap::SettingsUsed) {
+        unchanged.into_iter().for_each(|name| gaps.add(Gap::SettingsUsed, name));
+    }
+    complete_passwords(members, gaps);
+    drop_defaults(profile, members);
 }
 
-fn relevant(word: &str) -> Option<&'static str> {
-    let name = word.trim_start_matches("--");
-    RELEVANT.iter().any(|it| name.starts_with(it)).then(|| Some(directive(name)?.name))?
+/// `nofailover` is on the command line, as it is without any pasted setting.
+fn drop_defaults(profile: Profile, members: &mut [Member<'_>]) {
+    for member in members {
+        member.no_failover = member
+            .setting(NO_FAILOVER)
+            .map_or(member.no_failover, |it| it.eq_ignore_ascii_case("yes"));
+        member
+            .settings
+            .retain(|(name, value)| *name != NO_FAILOVER && !is_default(profile, name, value));
+    }
 }
 
-/// A directive with a valid value after other words, as grep, ps or a `CONFIG SET` shows it.
-fn changed_within(line: &str, defaults: &Config) -> Option<&'static str> {
-    let all: Vec<&str> = words(line).take_while(|word| !word.starts_with('#')).collect();
-    all.windows(2).find_map(|pair| {
-        let (name, mut config) = (relevant(pair[0])?, defaults.clone());
-        (config.apply(name, &pair[1..]).is_ok() && config.get(name) != defaults.get(name))
-            .then_some(name)
-    })
+fn agreed<'a>(replies: &[&Attributed<'a>], name: &str) -> Option<&'a str> {
+    let value = replies.first()?.reply.setting(name);
+    value.filter(|_| replies.iter().all(|it| it.reply.setting(name) == value))
 }
 
-/// The words of a line without redis-cli's numbering and quotes.
-fn words(line: &str) -> impl Iterator<Item = &str> {
-    let is_index =
-        |word: &str| word.strip_suffix([')', '#']).is_some_and(|it| it.parse::<u16>().is_ok());
-    line.split(|c: char| c.is_whitespace() || "\",:[]{}".contains(c))
-        .filter(move |word| !word.is_empty() && *word != "=>" && !is_index(word))
+/// For a member that was not asked: the value of all nodes that were, or of those with its role.
+fn inferred<'a>(
+    showing: &[&Attributed<'a>],
+    members: &[Member<'_>],
+    at: usize,
+    name: &str,
+) -> Option<&'a str> {
+    // One node's mistake in these says nothing about the others.
+    if [NO_FAILOVER, MASTER_PASSWORD].contains(&name) {
+        return None;
+    }
+    let is_master = |at: usize| members[at].line.master.is_none();
+    let alike = showing.iter().copied().filter(|it| is_master(it.members[0]) == is_master(at));
+    agreed(showing, name).or_else(|| agreed(&alike.collect::<Vec<_>>(), name))
+}
+
+fn is_simulated(profile: Profile, name: &str, value: &str) -> bool {
+    applied(profile, name, value).is_some_and(|config| config.unsimulated().all(|it| it != name))
+}
+
+/// A directive that the simulated version lacks is compared with a version that has it.
+fn is_default(profile: Profile, name: &str, value: &str) -> bool {
+    let config =
+        [profile].iter().chain(Profile::ALL.iter()).find_map(|it| applied(*it, name, value));
+    config.is_some_and(|it| it.get(name) == Config::default().with_profile(it.profile()).get(name))
+}
+
+/// A password that is not shown is assumed to be the right one, so that no failure is made up.
+fn complete_passwords(members: &mut [Member<'_>], gaps: &mut Gaps) {
+    let shown = |name| members.iter().find_map(|it| it.setting(name).filter(|it| !it.is_empty()));
+    let Some(usual) = shown(PASSWORD).or(shown(MASTER_PASSWORD)).map(String::from) else { return };
+    for name in [PASSWORD, MASTER_PASSWORD] {
+        for at in 0..members.len() {
+            if members[at].setting(name).is_none() {
+                let master = members.iter().find(|it| Some(it.line.id) == members[at].line.master);
+                let value =
+                    master.unwrap_or(&members[at]).setting(PASSWORD).unwrap_or(&usual).to_owned();
+                members[at].settings.push((name, value));
+                gaps.add(Gap::AssumedPassword, name);
+            }
+        }
+    }
+}
+
+/// Removes the settings that all members have, and returns them.
+pub(super) fn take_common(members: &mut [Member<'_>]) -> Vec<(&'static str, String)> {
+    let mut common = members[0].settings.clone();
+    common.retain(|setting| members.iter().all(|member| member.settings.contains(setting)));
+    members.iter_mut().for_each(|member| member.settings.retain(|it| !common.contains(it)));
+    common
+}
+
+/// Settings as lines of `redis.conf`.
+pub(super) fn lines(settings: &[(&'static str, String)]) -> String {
+    let mut text = Vec::new();
+    for (name, value) in settings {
+        text.extend(name.bytes().chain([b' ']));
+        let is_plain = value.chars().all(|c| c.is_ascii_alphanumeric() || " -".contains(c));
+        if is_plain && !value.is_empty() && ![PASSWORD, MASTER_PASSWORD].contains(name) {
+            text.extend(value.bytes());
+        } else {
+            quote::quoted(value.as_bytes(), &mut text);
+        }
+        text.push(b'\n');
+    }
+    String::from_utf8_lossy(&text).into_owned()
 }

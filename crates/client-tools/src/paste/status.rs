@@ -1,6 +1,6 @@
 //! What a text shows beside the layout: fields of `INFO` and `CLUSTER INFO`, the version, and errors of redis-cli.
 
-use super::words;
+use super::{platform, words};
 use std::collections::BTreeSet;
 
 /// The `redis_version` that every Valkey reports.
@@ -33,25 +33,30 @@ pub(super) enum Status {
     Unreachable(String),
     /// `--cluster check` found that the nodes disagree.
     Disagreement,
-    /// A directive that does not have its default value.
-    Setting(&'static str),
-    /// `connected_slaves`, with what the text shows of the node that was asked.
-    Replicas { count: usize, is_master: bool, address: Option<String> },
+    /// What restarts the servers.
+    Supervisor(&'static str),
+    /// The managed service that runs them.
+    Provider(&'static str),
 }
 
-/// Reads the statements, and empties the lines of `INFO`.
+/// Reads the statements, and empties the lines that are only a restart policy.
 pub(super) fn take(lines: &mut [&str]) -> BTreeSet<Status> {
-    let (mut all, mut has_info) = (BTreeSet::new(), false);
-    for line in lines.iter() {
+    let mut all = BTreeSet::new();
+    for line in lines.iter_mut() {
+        let lower = line.to_ascii_lowercase();
+        all.extend(platform::supervisor(&lower).map(Status::Supervisor));
+        all.extend(platform::provider(&lower).map(Status::Provider));
+        if platform::restart_policy(&lower).is_some() && line.split_whitespace().count() <= 2 {
+            *line = "";
+        }
         for word in words::of(line) {
             let word = word.text.trim_end_matches("\\r");
-            has_info |= word.starts_with("cluster_state:") || word.starts_with("role:");
             all.extend(
                 WRITE_ERRORS
                     .contains(&word.trim_start_matches('-'))
                     .then(|| Status::Refuses(word.into())),
             );
-            all.extend(field(word).inspect(|_| has_info = true));
+            all.extend(field(word));
         }
         all.extend(line.contains("valkey-cli ").then_some(Status::ValkeyCli));
         all.extend(line.contains("agree about configuration").then_some(Status::Disagreement));
@@ -61,7 +66,6 @@ pub(super) fn take(lines: &mut [&str]) -> BTreeSet<Status> {
             all.extend(address.map(|address| Status::Unreachable(address.into())));
         }
     }
-    all.extend(replica_counts(lines));
     all.extend(lagging_replicas(lines));
     all.extend(lines.windows(4).filter_map(unsynced_role));
     let is_valkey = |status: &Status| match status {
@@ -71,7 +75,6 @@ pub(super) fn take(lines: &mut [&str]) -> BTreeSet<Status> {
     if all.iter().any(is_valkey) {
         all.remove(&Status::Version(VALKEY_AS_REDIS.into()));
     }
-    lines.iter_mut().filter(|line| has_info && is_info(line.trim())).for_each(|line| *line = "");
     all
 }
 
@@ -105,33 +108,6 @@ fn lagging_replicas(lines: &[&str]) -> Vec<Status> {
     lagging.into_iter().map(|word| Status::NotSynced(word.into())).collect()
 }
 
-fn replica_counts(lines: &[&str]) -> Vec<Status> {
-    let (mut counts, mut is_master, mut address) = (Vec::new(), false, None);
-    for line in lines {
-        if let Some((_, args)) = line.split_once("-cli ") {
-            let option = |name: &str| args.split_whitespace().skip_while(|it| *it != name).nth(1);
-            let (host, port) =
-                (option("-h").unwrap_or("127.0.0.1"), option("-p").unwrap_or("6379"));
-            address = args.to_ascii_lowercase().contains("info").then(|| format!("{host}:{port}"));
-        }
-        for word in words::of(line) {
-            match word.text.trim_end_matches("\\r").split_once(':') {
-                Some(("role", role)) => is_master = role == "master",
-                Some(("connected_slaves", count)) => {
-                    let (is_master, address) = (std::mem::take(&mut is_master), address.take());
-                    counts.extend(count.parse().ok().map(|count| Status::Replicas {
-                        count,
-                        is_master,
-                        address,
-                    }));
-                }
-                _ => {}
-            }
-        }
-    }
-    counts
-}
-
 fn field(word: &str) -> Option<Status> {
     let is_version = |text: &str| text.split('.').all(|part| part.parse::<u8>().is_ok());
     let is_syncing = |text: &str| text.contains(",state=") && !text.contains(",state=online");
@@ -140,8 +116,6 @@ fn field(word: &str) -> Option<Status> {
         ("valkey_version", it) if is_version(it) => Status::Version(format!("valkey:{it}")),
         ("cluster_state", "fail") => Status::Down,
         (name, "err") if name.ends_with("_status") => Status::Refuses(word.into()),
-        // A server prints it only if that setting is on.
-        ("min_slaves_good_slaves", _) => Status::Setting("min-replicas-to-write"),
         ("cluster_known_nodes", count) => Status::KnownNodes(count.parse().ok()?),
         ("master_link_status", "down") | ("master_sync_in_progress" | "loading", "1") => {
             Status::NotSynced(word.into())
@@ -149,14 +123,4 @@ fn field(word: &str) -> Option<Status> {
         (name, it) if name.starts_with("slave") && is_syncing(it) => Status::NotSynced(word.into()),
         _ => return None,
     })
-}
-
-/// `# Replication` or `connected_slaves:1`.
-fn is_info(line: &str) -> bool {
-    let is_key = |key: &str| {
-        (key.contains('_') || key == "role" || key.starts_with("slave"))
-            && key.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
-    };
-    line.strip_prefix("# ").is_some_and(|title| title.chars().all(char::is_alphabetic))
-        || !line.contains([' ', '@']) && line.split_once(':').is_some_and(|(key, _)| is_key(key))
 }

@@ -51,8 +51,12 @@ impl Summary {
             !node.flags.has(Flags::FAIL)
                 && (!node.flags.has(Flags::PFAIL) || answering.contains_key(&node.id))
         };
-        let copied: BTreeSet<_> =
-            nodes.iter().filter(|node| is_well(node)).filter_map(|node| node.master).gather();
+        let left_over = super::members::left_over(pasted);
+        let copied: BTreeSet<_> = nodes
+            .iter()
+            .filter(|node| is_well(node) && !left_over.contains(&node.id))
+            .filter_map(|node| node.master)
+            .gather();
         let is_alone =
             |node: &NodeLine| is_well(node) && !node.slots.is_empty() && !copied.contains(&node.id);
         let names = super::homes::names(pasted);

@@ -16,6 +16,7 @@
 use crate::cli::pins::CreatePins;
 use crate::compose::server_choice::has_later_version;
 use crate::internal::action::recording_version;
+use crate::internal::variables::ListedServer;
 use crate::recording::check::MAX_ACTIONS;
 use crate::recording::revisions::SwitchedLab;
 use crate::recording::{Recording, Setting, revisions};
@@ -40,7 +41,7 @@ pub const MAX_CHAT_LINK: usize = 2_000;
 /// The newest version of run links that this build reads.
 pub const LINK_VERSION: u32 = 3;
 /// The newest version of a recording's JSON that this build reads.
-const JSON_VERSION: u32 = 7;
+const JSON_VERSION: u32 = 8;
 /// How hard zlib tries, of 10: beyond this it takes longer and saves less than one in a hundred.
 const EFFORT: u8 = 7;
 
@@ -48,7 +49,9 @@ impl Recording {
     /// As a file has it.
     pub fn to_json(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
-        let of_spec = if CreatePins::of(&self.spec) != CreatePins::default() {
+        let of_spec = if self.spec.containers.iter().any(|it| ListedServer::of(it).link.is_some()) {
+            8
+        } else if CreatePins::of(&self.spec) != CreatePins::default() {
             5
         } else if has_later_version(&self.spec) {
             3

@@ -28,7 +28,7 @@ impl Spec {
     /// Returns `None` if `like` is not a server, or if no port or address is free.
     pub fn add_beside(&mut self, like: ContainerIx) -> Option<ContainerIx> {
         let mut model = self.container(like)?.clone();
-        Variables::update(&mut model.variables, |it| it.listed_address = None);
+        Variables::update(&mut model.variables, |it| (it.listed_address, it.listed) = (None, None));
         let Program::Server(server) = &model.program else { return None };
         let ix = ContainerIx(u16::try_from(self.containers.len()).ok()?);
         let shared = self.is_shared(like);

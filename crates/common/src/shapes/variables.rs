@@ -3,11 +3,13 @@
 //! Only this file knows their names and encodings, which are part of labs and recordings.
 
 pub(crate) mod gaps;
+pub(crate) mod listed;
 pub(crate) mod placement;
 
 use crate::shapes::spec::Container;
 use crate::words::{NodeId, from_json};
 use gaps::{ListingGap, ServerGap};
+use listed::ListedServer;
 use placement::Placement;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -19,6 +21,8 @@ const HOST: &str = "SLOTLAB_HOST";
 const ZONE: &str = "SLOTLAB_ZONE";
 const PLACEMENT: &str = "SLOTLAB_PLACEMENT";
 const ADDRESS: &str = "SLOTLAB_ADDRESS";
+const LISTED: &str = "SLOTLAB_LISTED";
+const SUPERVISED: &str = "SLOTLAB_SUPERVISED";
 const LISTING_GAPS: &str = "SLOTLAB_GAPS";
 /// The name of [`Variables::server_gaps`], which is also a released constant.
 pub const SERVER_GAPS: &str = "SLOTLAB_SERVER_GAPS";
@@ -39,6 +43,10 @@ pub struct Variables<'a> {
     pub placement: Option<Result<Placement, &'a str>>,
     /// The host and port that a server had in a pasted listing.
     pub listed_address: Option<(&'a str, u16)>,
+    /// What else that text shows of it.
+    pub listed: Option<Json<'a, ListedServer>>,
+    /// Whether the input shows a supervisor outside the simulation, such as systemd or Kubernetes.
+    pub is_supervised: bool,
     /// On the first server: the gaps of that listing, each with its details.
     pub listing_gaps: Option<Json<'a, Vec<(ListingGap, String)>>>,
     /// What the project does to this server and the simulation does not.
@@ -74,6 +82,8 @@ impl<'a> Variables<'a> {
                     found.listed_address =
                         parts.and_then(|(host, port)| Some((host, port.parse().ok()?)));
                 }
+                LISTED => found.listed = Some(Json(value.into(), PhantomData)),
+                SUPERVISED => found.is_supervised = true,
                 LISTING_GAPS => found.listing_gaps = Some(Json(value.into(), PhantomData)),
                 SERVER_GAPS => found.server_gaps = Some(Json(value.into(), PhantomData)),
                 CREATE_PAIRS => found.create_pairs = Some(Json(value.into(), PhantomData)),
@@ -94,6 +104,8 @@ impl<'a> Variables<'a> {
             zone,
             placement,
             listed_address,
+            listed,
+            is_supervised,
             listing_gaps,
             server_gaps,
             create_pairs,
@@ -108,6 +120,8 @@ impl<'a> Variables<'a> {
             (ZONE, zone.map(String::from)),
             (PLACEMENT, placement.map(|it| it.map_or_else(String::from, |it| it.name().into()))),
             (ADDRESS, listed_address.map(|(host, port)| format!("{host}:{port}"))),
+            (LISTED, listed.map(|it| it.0.into())),
+            (SUPERVISED, flag(is_supervised)),
             (LISTING_GAPS, listing_gaps.map(|it| it.0.into())),
             (SERVER_GAPS, server_gaps.map(|it| it.0.into())),
             (CREATE_PAIRS, create_pairs.map(|it| it.0.into())),

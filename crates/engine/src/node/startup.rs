@@ -15,6 +15,7 @@ use super::replication::Replication;
 use super::slot_migration::SlotMigrations;
 use crate::data::Keyspace;
 use crate::internal::event::LogEvent;
+use crate::internal::variables::{ListedLink, ListedServer};
 use crate::shapes::spec::Server;
 use crate::shapes::{Config, Fact};
 use crate::words::{ReplId, Rng, Seed, Time};
@@ -112,5 +113,16 @@ impl Node {
             out.log.lines.truncate(lines_before_exit);
         }
         node
+    }
+
+    /// A pasted replica was running before its master stopped, so its data is not that of a restarted one.
+    #[inline(never)]
+    pub(crate) fn continue_listed(&mut self, listed: &ListedServer) {
+        if let Some(ListedLink::DownFor(age) | ListedLink::AssumedDownFor(age)) = listed.link {
+            let since = Time::from_unix_s(self.started.unix_s().saturating_sub(age));
+            // Replies show offsets as signed numbers, and this one must be able to grow.
+            let offset = listed.offset.unwrap_or(0).min(1 << 62);
+            super::replication::internal::continue_listed(&mut self.replication, since, offset);
+        }
     }
 }

@@ -8,6 +8,7 @@ use super::entry::{Life, Log, Trace, What, Who};
 use super::ids::Pid;
 use super::network::Socket;
 use super::runtime::{RuntimeState, ServerProcess};
+use crate::internal::variables::ListedServer;
 use crate::node::Node;
 use crate::node::cluster::{FoundConf, read_common};
 use crate::node::io::Port;
@@ -58,6 +59,10 @@ impl World {
         out.next_connection = self.connections.next;
         out.log.lines.extend(journal.lines);
         let mut node = Node::boot_with(clock, &server, &disk, read, node_seed, out);
+        let first_start = self.spec.container(ix).filter(|_| pid.incarnation == 1);
+        if let Some(container) = first_start.filter(|it| it.listed_address().is_some()) {
+            node.continue_listed(&ListedServer::of(container));
+        }
         self.processes += 1;
         node.journal = Journal::new(self.processes);
         *node.key_changes() = Some(Vec::new());

@@ -83,6 +83,8 @@ pub struct Replication {
     fork: Option<Fork>,
     /// What connections said of themselves that are not replicas yet.
     announced: BTreeMap<ConnId, Announced>,
+    /// When a pasted replica lost its master, until it first tries to connect.
+    listed_down_since: Option<Time>,
     /// When the last replica left (or the process began).
     alone_since: Time,
     /// Whether the stream has said `SELECT 0` since it began anew. In Redis: `slaveseldb`.
@@ -97,6 +99,18 @@ pub struct Replication {
     good_replicas: u32,
     syncs: Syncs,
     stats: stats::Stats,
+}
+
+/// No part of the API.
+#[doc(hidden)]
+pub mod internal {
+    use super::{Replication, Time};
+
+    /// Makes a replica that has just started continue where a pasted one stood.
+    pub fn continue_listed(replication: &mut Replication, down_since: Time, offset: u64) {
+        replication.listed_down_since = Some(down_since);
+        replication.history.offset = offset;
+    }
 }
 
 /// Where a replica says that it is.
@@ -135,6 +149,7 @@ impl Replication {
             replicas: Vec::new(),
             fork: None,
             announced: BTreeMap::new(),
+            listed_down_since: None,
             alone_since: now,
             selected: false,
             seconds: 0,
@@ -298,8 +313,9 @@ impl Replication {
             if resumable {
                 cx.out.log.write(Notice, CACHED_MYSELF);
             }
+            let down_since = self.listed_down_since.take();
             self.upstream =
-                Some(Upstream { master, link: MasterLink::Waiting, resumable, down_since: None });
+                Some(Upstream { master, link: MasterLink::Waiting, resumable, down_since });
         }
         self.stats.master_changed();
         self.connect_to_master(ConnectWhy::First, cx);

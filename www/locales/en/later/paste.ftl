@@ -4,7 +4,7 @@
 
 paste-lab = Pasted cluster
 paste-title = Paste a cluster
-paste-note = The output of CLUSTER NODES, CLUSTER SHARDS, CLUSTER SLOTS or redis-cli --cluster check, or a nodes.conf. Paste output from several nodes to see where they disagree. On Kubernetes, add kubectl get pods -o wide. It stays in your browser.
+paste-note = The output of CLUSTER NODES, CLUSTER SHARDS, CLUSTER SLOTS or redis-cli --cluster check, or a nodes.conf. Paste output from several nodes to see where they disagree. INFO and CONFIG GET give the settings. On Kubernetes, add kubectl get pods -o wide. It stays in your browser.
 paste-field = Output from your cluster
 paste-file = Choose files
 paste-boot = Open as a lab
@@ -63,9 +63,8 @@ paste-version = The text shows { $names }; the servers are simulated as { $versi
 paste-pods = Hosts from the pod table: { $names }.
 paste-no-pod = The pod table has no unique match for { $names }, so the host is a guess.
 paste-entry = { $names } is only the address that the client used, so that node may be on one of the other hosts. CLUSTER NODES from another node shows its real address.
-paste-lost-address = These nodes have no address for each other (noaddr): { $names }. They cannot report each other’s failure until CLUSTER MEET restores the addresses.
-paste-assumed-running = Masters without an address (noaddr) that are not marked as failed are assumed to be running: { $names }.
-paste-closed-port = Nodes that suspect each other start with a closed bus port (1) for each other here, until CLUSTER MEET or gossip corrects it.
+paste-lost-address = These nodes have no address for each other (noaddr): { $names }. They cannot report each other’s failure.
+paste-closed-port = Nodes that suspect each other start with a closed bus port (1) for each other here.
 paste-empty-shard = The shard of { $names } shows no slots after its failover; it is assumed to own those that no other shard has.
 paste-empty-shards = Several shards show no slots after their failovers, so the owners of the missing slots are unknown.
 paste-long-names = Redis 7.0 cannot use a name longer than 45 characters as an address. These nodes get IP addresses here and keep their names as hostnames.
@@ -79,9 +78,7 @@ paste-ghosts = { $count ->
 paste-no-epochs = This output has no config epochs or failed replicas; masters are numbered in order. CLUSTER NODES has more detail.
 paste-open-inferred = There is no output from the other node of an open slot; the slot is assumed to be open there too.
 paste-down = Failed, so not started: { $names }.
-paste-orphans = The master of { $names } is down. A replica that has just started has no data, so it is not promoted automatically; use CLUSTER FAILOVER FORCE, or TAKEOVER if a majority of masters are down.
-paste-suspected = The master of { $names } is suspected to be down (fail?), so it is not started. Such a replica gets cluster-replica-validity-factor 0 here, so that it takes over after the node timeout although it starts without data.
-paste-compose = The output has no keys, passwords or settings: every server starts empty, as after a restart, and is Redis 7.0.15 unless the text shows a version. The node timeout is Redis’s default of 15 s; change it in redis.conf. Managed services use other defaults, such as cluster-require-full-coverage no, and may handle a failover themselves.
+paste-compose = Every server starts without keys, and is Redis 7.0.15 unless the text shows a version. Settings that the text does not show have their defaults, such as a node timeout of 15 s; change them in redis.conf. Managed services use other defaults, such as cluster-require-full-coverage no, and may handle a failover themselves.
 paste-known = These nodes share one nodes.conf, and Slotlab gives each a copy. Real servers need one each, with myself on their own line.
 paste-conf = Applies to all nodes. If your cluster uses another node timeout, set it here.
 paste-conf-no-migration = A master has no replica although another has a spare one, so replicas do not seem to migrate in your cluster.
@@ -90,26 +87,44 @@ paste-conf-no-migration = A master has no replica although another has a spare o
 
 listing-unread = Node entries are truncated or unreadable (lines: { $names }). Paste the complete, unedited output of CLUSTER NODES.
 listing-incomplete = The listing lacks some of the cluster’s nodes or slots. Paste the complete output of CLUSTER NODES.
-listing-partitioned = Some nodes answer, but other nodes cannot reach them: { $names }. Repair the network, or run CLUSTER MEET if their addresses changed, then paste a new listing.
-listing-suspected = A node that is suspected (fail?) or disconnected may be down, or only one link to it may be: { $names }. Paste a new listing once it is connected or marked fail.
-listing-no-address = A node whose address is missing (noaddr) or used by another node may or may not be running: { $names }. Paste CLUSTER NODES from every node, or first repair the entry with CLUSTER MEET or CLUSTER FORGET.
+listing-partitioned = Some nodes answer, but other nodes cannot reach them: { $names }.
+listing-suspected = A node that is suspected (fail?) or disconnected may be down, or only one link to it may be: { $names }.
+listing-no-address = A node whose address is missing (noaddr) or used by another node may or may not be running: { $names }. Paste CLUSTER NODES from every node.
 listing-no-master = The listing does not show the master of { $names }. Paste the complete output of CLUSTER NODES.
 listing-handshake = The handshake with { $names } has not finished, so role and slots are unknown. Paste a new listing once it has.
 listing-disagreement = The nodes disagree about members, roles or slots ({ $names }). Paste a new listing of one cluster once redis-cli --cluster check passes.
-listing-half-open = The listing shows only one side of a slot migration ({ $names }). Paste CLUSTER NODES from every master, or first run redis-cli --cluster fix.
-listing-not-synced = A replica is not in sync ({ $names }) and may be unable to take over, but it would sync here. Paste a new listing once every replica is online, has caught up and shows master_link_status:up.
-listing-down = The text shows cluster_state:fail, but every slot has a master that is not marked fail. Paste a new listing once every node shows cluster_state:ok.
-listing-refuses = The text shows errors ({ $names }) that a copy would not have. Resolve them, and paste a new listing.
+listing-half-open = The listing shows only one side of a slot migration ({ $names }). Paste CLUSTER NODES from every master.
+listing-not-synced = A replica is not in sync ({ $names }) and may be unable to take over.
+listing-down = The text shows cluster_state:fail, but every slot has a master that is listed as up. Paste CLUSTER NODES from every node.
+listing-refuses = The text shows a server that refuses writes ({ $names }).
 listing-pod-stopped = The listing shows { $names } as up, but the pod table does not say Running. Paste both again, taken at the same time.
 listing-mixed-versions = The servers run different versions ({ $names }), but a pasted cluster is simulated with one. Describe it as a Compose project, or paste it again after the upgrade.
-listing-settings = The text shows settings that are not read from a listing ({ $names }). Remove them from the text, and pass them with --conf or put them in the lab’s redis.conf.
+listing-settings = This lab lacks settings of its pasted text ({ $names }). Paste the text again.
 listing-zones = The text has a table of zones that does not cover { $names }. Add the output of kubectl get pods -o wide, or remove the table and declare the zones (--zone, or Hosts in the page).
 listing-copy-stopped = Listed as up, but not running in the simulation: { $names }. Check the settings, and paste the unedited output of CLUSTER NODES.
 listing-copy-role = The role or master of { $names } changes in the simulation without any fault. Check the replica migration settings, or paste a new listing once the cluster is stable.
 listing-copy-slots = The slots of { $names } change in the simulation without any fault. Paste a new listing once redis-cli --cluster check passes.
-listing-copy-open = The open slots of { $names } are not as listed in the simulation. Finish the migration with redis-cli --cluster fix, then paste a new listing.
+listing-copy-open = The open slots of { $names } are not as listed in the simulation. Paste CLUSTER NODES from every master.
 listing-copy-unreachable = In the simulation, { $names } cannot reach every node that is listed as up. Paste CLUSTER NODES with the real addresses.
 listing-copy-sync = In the simulation, { $names } cannot sync with the master. Check masterauth, and that the replica’s CLUSTER NODES shows its master’s address.
+
+## What is assumed where the text does not say
+
+paste-no-majority = Masters that are up: { $count } of { $all }, which is no majority.
+listing-ambiguous = The text does not show which value of { $names } each node has. Paste CONFIG GET with each node’s prompt, or set it with --conf or under Assumptions.
+listing-left-over = A stale entry without address or slots (noaddr) is assumed to be dead: { $names }.
+listing-chain = A replica follows another replica: { $names }. Redis Cluster does not support such chains.
+listing-managed = This looks like a managed service ({ $names }). The provider’s own failover and default settings are not simulated, so yours may recover where this does not.
+listing-title-managed = as if self-run, without { $provider }
+listing-settings-used = Settings from the text, unless overridden: { $names }. Nodes that were not asked get the values that the others agree on, or else defaults.
+listing-settings-unused = Settings in the text that are not simulated: { $names }.
+listing-assumed-password = Where the text does not show { $names }, the passwords are assumed to match.
+listing-supervisor = The text shows a supervisor ({ $names }), so the failure cases include crashes with a restart.
+listing-assumed-stopped = Assumed to be stopped: { $names }. A listing cannot tell a dead master from one that is cut off.
+listing-assumed-running = Masters without an address (noaddr) that are not marked as failed are assumed to be running: { $names }.
+listing-assumed-in-sync = Assumed to have been in sync until the master stopped answering: { $names }. INFO replication shows whether that is so.
+listing-unexplained = The text does not show why { $names } did not take over. It is simulated as never synced, but it may be stale or about to be elected. Add its INFO replication.
+listing-cut-off = These nodes answer but cannot reach each other: { $names }. The text does not show whether the network or changed addresses are the cause.
 
 ## Errors in --host and --zone
 
@@ -156,8 +171,3 @@ transcript-title = { $count ->
 ## At the beginning
 
 begins-down = { $masters } of { $all } servers are running, without keys; the others had already failed
-repair-master = Master { $who } has failed, so its slots are not served. Here its replica { $replica } started without data, so it is not promoted automatically.
-repair-no-heir = Master { $who } has failed, so its slots are not served. It has no running replica.
-repair-down = { $who } had already failed and is still down. It serves no slots.
-repair-start = Start { $who }
-repair-open = Slot { $slot } is open: its migration was started but not finished.

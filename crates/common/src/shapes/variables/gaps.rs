@@ -95,4 +95,28 @@ pub enum ListingGap {
     Refuses,
     /// Lines that are no part of a listing. They qualify a verdict, and do not withhold it.
     Skipped,
+    /// An entry without address or slots is assumed to be dead. This and the following gaps withhold no verdict.
+    LeftOver,
+    /// A replica follows another replica.
+    Chain,
+    /// The cluster seems to belong to a managed service.
+    Managed,
+    /// Settings were taken from the text.
+    SettingsUsed,
+    /// Settings in the text are not simulated.
+    SettingsUnused,
+    /// Passwords that are not shown are assumed to match.
+    AssumedPassword,
+    /// Something restarts the servers.
+    Supervisor,
+    /// An unreachable node is assumed to be stopped.
+    AssumedStopped,
+    /// A master without an address is assumed to be running.
+    AssumedRunning,
+    /// A replica is assumed to have been in sync until its master stopped.
+    AssumedInSync,
+    /// A replica has not taken over, for a reason that is not shown.
+    Unexplained,
+    /// Running nodes cannot reach each other, for a reason that is not shown.
+    CutOff,
 }

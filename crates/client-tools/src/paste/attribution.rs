@@ -1,0 +1,80 @@
+//! Which members a reply may be from.
+
+use super::homes::{is_local, listed_host};
+use super::listing::Listing;
+use super::members::Member;
+use super::origin::Origin;
+use super::replies::Reply;
+use crate::shapes::topology::NodeLine;
+
+/// A reply, with the ascending indices of the members that may have given it.
+pub(super) struct Attributed<'a> {
+    pub(super) reply: &'a Reply,
+    pub(super) members: Vec<usize>,
+}
+
+pub(super) fn attribute<'a>(listing: &'a Listing, members: &[Member<'_>]) -> Vec<Attributed<'a>> {
+    let pods: Vec<Option<&str>> =
+        members.iter().map(|it| Some(listing.pod_of(it.line)?.name.as_str())).collect();
+    let one = |reply| Attributed { reply, members: candidates(listing, members, &pods, reply) };
+    listing.replies.iter().map(one).collect()
+}
+
+/// Each clue narrows the choice, unless no member fits it, as with a forwarded port.
+fn candidates(
+    listing: &Listing,
+    members: &[Member<'_>],
+    pods: &[Option<&str>],
+    reply: &Reply,
+) -> Vec<usize> {
+    let mut found: Vec<usize> = (0..members.len()).collect();
+    let mut narrow = |fits: &dyn Fn(usize, &NodeLine) -> bool| {
+        if found.iter().any(|at| fits(*at, members[*at].line)) {
+            found.retain(|at| fits(*at, members[*at].line));
+        }
+    };
+    let node_at = |host: Option<&str>, port: Option<&str>| {
+        let (host, port): (&str, u16) = (host?, port?.parse().ok()?);
+        members.iter().map(|it| it.line).find(|it| it.address.port == port && is_called(it, host))
+    };
+    let origin = &reply.origin;
+    if let Some(role) = reply.field("role") {
+        narrow(&|_, node| node.master.is_none() == (role == "master"));
+    }
+    narrow(&|_, node| reply.number("tcp_port") == Some(node.address.port.into()));
+    narrow(&|at, node| origin.names().any(|name| is_called(node, name) || pods[at] == Some(name)));
+    narrow(&|_, node| listing.asked.get(&node.id) == Some(origin) && is_one_place(origin));
+    narrow(&|_, node| origin.port == Some(node.address.port));
+    if let Some(master) = node_at(reply.field("master_host"), reply.field("master_port")) {
+        narrow(&|_, node| node.master == Some(master.id));
+    }
+    if let Some(replica) = node_at(reply.part("slave0", "ip="), reply.part("slave0", "port=")) {
+        narrow(&|_, node| replica.master == Some(node.id));
+    }
+    narrow(&|at, _| !members[at].is_down);
+    found
+}
+
+/// `127.0.0.1:6379` is another server on each machine.
+fn is_one_place(origin: &Origin) -> bool {
+    origin.names().any(|name| !is_local(name))
+}
+
+fn is_called(node: &NodeLine, name: &str) -> bool {
+    let is_short_for = |host: &str| {
+        name.starts_with(char::is_alphabetic)
+            && host.strip_prefix(name).is_some_and(|rest| rest.starts_with('.'))
+    };
+    let hosts = [Some(listed_host(&node.address.ip)), node.address.hostname.as_deref()];
+    hosts.into_iter().flatten().any(|host| host == name || is_short_for(host))
+}
+
+/// Of these replies, those that are most specific about a member, in the order of the text.
+pub(super) fn closest<'a, 'b>(
+    replies: &[&'a Attributed<'b>],
+    member: usize,
+) -> Vec<&'a Attributed<'b>> {
+    let own = || replies.iter().copied().filter(|it| it.members.binary_search(&member).is_ok());
+    let fewest = own().map(|it| it.members.len()).min();
+    own().filter(|it| Some(it.members.len()) == fewest).collect()
+}

@@ -1,0 +1,124 @@
+//! The state of each pasted server that its files cannot hold, and what is assumed where the text does not show it.
+
+use super::addresses;
+use super::attribution::{Attributed, closest};
+use super::gaps::Gaps;
+use super::members::{Member, own_views};
+use super::note::PasteNote;
+use super::replies::Reply;
+use super::{MOMENTS_MS, Pasted};
+use crate::internal::variables::{ListedLink, ListingGap as Gap};
+use crate::shapes::message::Flags;
+use crate::shapes::topology::NodeLine;
+use crate::words::NodeId;
+
+/// Records memory use and key counts, and the replies that show a server unlike its copy.
+pub(super) fn record_info(replies: &[Attributed<'_>], members: &mut [Member<'_>], gaps: &mut Gaps) {
+    let largest = |at: usize, read: &dyn Fn(&Reply) -> Option<u64>| {
+        let showing: Vec<&Attributed<'_>> =
+            replies.iter().filter(|it| read(it.reply).is_some()).collect();
+        let max = |all: &[&Attributed<'_>]| all.iter().filter_map(|it| read(it.reply)).max();
+        max(&closest(&showing, at)).or(max(&showing))
+    };
+    for (at, member) in members.iter_mut().enumerate() {
+        member.listed.used_memory = largest(at, &|it| it.number("used_memory"));
+        member.listed.keys = largest(at, &|it| it.part("db0", "keys=")?.parse().ok());
+    }
+    let replicas =
+        |id| members.iter().filter(|it| !it.is_down && it.line.master == Some(id)).count();
+    let counts: Vec<u64> = members.iter().map(|it| replicas(it.line.id) as u64).collect();
+    for Attributed { reply, members: possible } in replies {
+        let count = reply.number("connected_slaves");
+        if let Some(count) = count.filter(|count| possible.iter().all(|at| *count < counts[*at])) {
+            gaps.add(Gap::NotSynced, &format!("connected_slaves:{count}"));
+        }
+        let limit = reply.setting("maxmemory").and_then(|it| it.parse::<u64>().ok());
+        let is_full = Some(0) < limit && limit < reply.number("used_memory");
+        if is_full && reply.setting("maxmemory-policy") == Some("noeviction") {
+            gaps.add(Gap::Refuses, "used_memory > maxmemory");
+        }
+        if let [at] = possible[..] {
+            let listed = &mut members[at].listed;
+            listed.offset = reply.number("slave_repl_offset").or(listed.offset);
+            listed.link = match reply.field("master_link_down_since_seconds") {
+                Some("-1") => Some(ListedLink::NeverUp),
+                Some(seconds) => seconds.parse().ok().map(ListedLink::DownFor),
+                None => listed.link.filter(|_| reply.field("master_link_status") != Some("up")),
+            };
+        }
+    }
+}
+
+/// Completes the links of the replicas whose master is down.
+pub(super) fn record_outage(
+    pasted: &Pasted,
+    members: &mut [Member<'_>],
+    gaps: &mut Gaps,
+    notes: &mut Vec<PasteNote>,
+) {
+    let masters = || members.iter().filter(|it| !it.line.slots.is_empty());
+    let (all, up) = (masters().count(), masters().filter(|it| !it.is_down).count());
+    let has_majority = all < 2 * up;
+    if up < all && !has_majority {
+        notes.push(PasteNote::new(
+            0,
+            "paste-no-majority",
+            [("count", up.to_string()), ("all", all.to_string())],
+        ));
+    }
+    let lost: Vec<&NodeLine> = masters().filter(|it| it.is_down).map(|it| it.line).collect();
+    for master in lost {
+        gaps.add_node(Gap::AssumedStopped, master.id);
+        let is_replica = |it: &&mut Member<'_>| !it.is_down && it.line.master == Some(master.id);
+        for replica in members.iter_mut().filter(is_replica).filter(|it| it.listed.link.is_none()) {
+            let (gap, link) = if !has_majority || replica.no_failover {
+                (Gap::AssumedInSync, ListedLink::AssumedDownFor(silence_s(pasted, master.id)))
+            } else if master.flags.has(Flags::FAIL) {
+                (Gap::Unexplained, ListedLink::Unexplained)
+            } else {
+                // A majority would have agreed on a long silence, so the others still heard the master.
+                (Gap::AssumedInSync, ListedLink::AssumedDownFor(0))
+            };
+            replica.listed.link = Some(link);
+            gaps.add_node(gap, replica.line.id);
+        }
+    }
+}
+
+/// For how long no view has had a pong from a node; 0 if the text has no times.
+fn silence_s(pasted: &Pasted, id: NodeId) -> u64 {
+    let lines = || pasted.views.iter().flat_map(|view| &view.known.nodes);
+    let pong = |node: &NodeLine| Some(node.pong_received).filter(|ms| MOMENTS_MS.contains(ms));
+    let heard = lines().filter(|node| node.id == id).filter_map(pong).max();
+    lines().filter_map(pong).max().zip(heard).map_or(0, |(now, heard)| (now - heard) / 1000)
+}
+
+/// Records who answered, who has no address or a new one, and who cannot reach whom.
+pub(super) fn record_reachability(
+    pasted: &Pasted,
+    moved: &[NodeId],
+    members: &mut [Member<'_>],
+    gaps: &mut Gaps,
+) {
+    let views = own_views(pasted);
+    let is_suspected = |node: &NodeLine| node.flags.has(Flags::FAIL.with(Flags::PFAIL));
+    for member in members {
+        let (me, listed) = (member.line.id, &mut member.listed);
+        let suspects_me =
+            |id: &NodeId| views.get(id).and_then(|it| it.known.node(me)).is_some_and(is_suspected);
+        let seen = views.get(&me).into_iter().flat_map(|view| &view.known.nodes);
+        member.unreachable =
+            seen.filter(|it| is_suspected(it)).map(|it| it.id).filter(suspects_me).collect();
+        listed.has_view = views.contains_key(&me);
+        listed.has_moved = moved.contains(&me);
+        listed.has_no_address = addresses::is_unknown(member.line);
+        listed.is_cut_off =
+            !listed.has_moved && member.unreachable.iter().any(|it| !moved.contains(it));
+        if listed.is_cut_off {
+            gaps.add_node(Gap::CutOff, me);
+        }
+        if listed.has_no_address && !member.is_down {
+            gaps.add_node(Gap::AssumedRunning, me);
+        }
+    }
+}

@@ -1,0 +1,63 @@
+//! What a pasted text shows of one server, and its configuration and `nodes.conf` cannot hold.
+
+use super::Variables;
+use crate::shapes::spec::Container;
+use serde::{Deserialize, Serialize};
+
+/// A pasted server. The field names are stored in labs.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct ListedServer {
+    /// `used_memory` in bytes. Without its own `INFO`, the largest value that may apply to it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub used_memory: Option<u64>,
+    /// The number of its keys, chosen in the same way.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub keys: Option<u64>,
+    /// The replication offset in its own `INFO`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub offset: Option<u64>,
+    /// The link to its master, if that is down.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub link: Option<ListedLink>,
+    /// Its name in a table of pods.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pod: Option<String>,
+    /// Whether the text has its own `CLUSTER NODES`.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_view: bool,
+    /// Whether it answered at another address than the one that its peers know.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_moved: bool,
+    /// Whether it is listed only as `noaddr`, so that its address is a placeholder.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_no_address: bool,
+    /// Whether it and a peer both answer but suspect each other, for a reason that is not shown.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_cut_off: bool,
+    /// The directives for which the text has several values that may be its own.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub ambiguous: Vec<String>,
+}
+
+/// A replication link that is down. Times are in seconds.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ListedLink {
+    /// As `master_link_down_since_seconds` shows.
+    DownFor(u64),
+    /// That field is -1: the replica has not synced since its start.
+    NeverUp,
+    /// The replica is assumed to have been in sync until its master was last heard.
+    AssumedDownFor(u64),
+    /// The replica has not taken over, and the text does not show why. It starts as one that never synced.
+    Unexplained,
+}
+
+impl ListedServer {
+    /// That of a container; empty if it was not pasted.
+    #[inline(never)]
+    pub fn of(container: &Container) -> ListedServer {
+        Variables::of(container).listed.and_then(|json| json.decode()).unwrap_or_default()
+    }
+}
