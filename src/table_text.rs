@@ -2,11 +2,13 @@
 
 use crate::export::cell;
 
+/// The cells of a terminal that a text takes. Hangul and Chinese characters take two.
+pub(crate) fn width(text: &str) -> usize {
+    text.chars().map(|c| if matches!(c, '\u{2e80}'..='\u{d7a3}') { 2 } else { 1 }).sum()
+}
+
 /// Lines of equally many cells, in columns.
 pub(crate) fn aligned(lines: &[Vec<String>]) -> String {
-    // Hangul and Chinese characters take two cells of a terminal.
-    let is_wide = |c: &char| matches!(c, '\u{2e80}'..='\u{d7a3}');
-    let width = |cell: &str| cell.chars().count() + cell.chars().filter(is_wide).count();
     let widest = |nth: usize| lines.iter().map(|line| width(&line[nth])).max().unwrap_or(0);
     let widths: Vec<usize> = (0..lines.first().map_or(0, Vec::len)).map(widest).collect();
     let line = |cells: &Vec<String>| {

@@ -134,6 +134,13 @@ impl Tally {
         })
     }
 
+    /// The minimum, median and maximum downtime of the runs that have some and recover.
+    pub(super) fn outage(&self) -> Option<[Millis; 3]> {
+        let mut downtimes = self.downtimes.clone();
+        downtimes.insert(Some(Millis(0)), 0);
+        spread(&downtimes)
+    }
+
     /// Adds the runs of another tally; true if the worst is among them.
     pub(super) fn merge(&mut self, other: &Tally) -> bool {
         for (downtime, count) in &other.downtimes {

@@ -20,7 +20,7 @@ test('a report proposes a fix, which is applied and undone', async ({ open }) =>
   check(await inFocus(page.getByRole('heading', { name: 'Fix', exact: true })), 'the fix has no focus');
   await page.locator('.proposed pre', { hasText: 'redis-cli' }).waitFor();
   await button(page, 'Apply fix').click();
-  await heading(page, 'The cluster survives all');
+  await heading(page, 'The cluster recovers in the');
   await button(page, 'Undo the fix').click();
   await heading(page, STAYS_DOWN);
 });

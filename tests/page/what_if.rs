@@ -172,7 +172,7 @@ fn a_fix_is_applied_verified_again_and_undone() {
     assert_has(&fix.result[0], "Verified on a copy");
     press(&mut tab, &fix.buttons, "Apply fix");
     let fixed = finish(&mut tab);
-    assert_has(&fixed.title, "The cluster survives all");
+    assert_has(&fixed.title, "The cluster recovers in the");
     assert_eq!(
         (fixed.fix, fixed.applied_script, fixed.applied_warnings),
         (None, fix_script, fix_warnings)
@@ -194,7 +194,7 @@ fn an_applied_fix_is_there_after_the_tab_was_closed() {
     send(&mut tab, WhatIfMsg::ApplyFix);
     let mut tab = tab.reopened();
     tab.send(Msg::Topic(Topic::WhatIf));
-    assert_has(&finish(&mut tab).title, "The cluster survives all");
+    assert_has(&finish(&mut tab).title, "The cluster recovers in the");
 }
 
 #[test]

@@ -7,6 +7,7 @@
 use crate::addresses::server_ports;
 use crate::args::ServeOptions;
 use crate::language;
+use crate::notes::Notes;
 use crate::project::{self, Project};
 use crate::publish::{loopback_ports, ports_to, publish};
 use crate::setup::Setup;
@@ -14,7 +15,7 @@ use crate::source::{LabArgs, Simulated};
 use crate::state;
 use slotlab::cli::pins;
 use slotlab::compose::server_choice::{self, ServerChoice};
-use slotlab::compose::{self, Files};
+use slotlab::compose::{self, Files, Severity};
 use slotlab::internal::diagnostic::{Diagnostic, LoadedProject, mask_args};
 use slotlab::say::Lang;
 use slotlab::script;
@@ -64,12 +65,13 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
             (spec, create, Setup::read(script, language())?)
         }
         Simulated::Lab(named) => {
-            let Lab { spec, files, setup, .. } = lab(named, options.server, script, language())?;
+            let Lab { spec, files, setup, .. } =
+                read_lab(named, options.server, script, language(), &Notes::Printed)?;
             hosts = Host::of_project(&spec, &files);
             (spec, None, setup)
         }
         Simulated::State(paths) => {
-            let mut spec = state::project(paths, options.server, language())?.0;
+            let mut spec = state::read(paths, options.server, language(), &Notes::Printed)?.0;
             publish(&mut spec);
             report_ignored(&options.conf.configure(&mut spec, language())?);
             (spec, None, Setup::read(script, language())?)
@@ -152,12 +154,13 @@ pub(crate) struct Lab {
     pub(crate) setup: Option<Setup>,
 }
 
-/// A ready project by its name, or the files of one on this machine. Its diagnostics are printed.
-pub(crate) fn lab(
+/// A ready project by its name, or the files of one on this machine. Its diagnostics go to `notes`.
+pub(crate) fn read_lab(
     lab: &LabArgs,
     server: Option<Profile>,
     setup: Option<&Path>,
     lang: Lang,
+    notes: &Notes,
 ) -> Result<Lab, String> {
     let Project { files, caller, warnings } = project::read(lab)?;
     let mut files = match server {
@@ -165,13 +168,13 @@ pub(crate) fn lab(
         None => files,
     };
     for warning in warnings {
-        eprintln!("slotlab: {warning}");
+        notes.add(Severity::Warning, warning);
     }
     let setup = Setup::read_for_project(setup, &mut files, &caller, lang)?;
     let LoadedProject { reading, mut diagnostics } = LoadedProject::read_for(&caller, &files, None);
     mask_args(diagnostics.iter_mut().flat_map(|it| &mut it.args), reading.spec.as_ref());
     for diagnostic in diagnostics.iter().filter(|_| !lab.quiet || reading.spec.is_none()) {
-        eprintln!("{}", told(diagnostic, lang));
+        note(diagnostic, lang, notes);
     }
     if let (None, Some(setup)) = (&reading.spec, &setup) {
         // The script may have failed before it generated the project.
@@ -185,7 +188,7 @@ pub(crate) fn lab(
 }
 
 /// `compose.yaml:12: warning: what is wrong. What it means. How to mend it.`
-fn told(diagnostic: &Diagnostic, lang: Lang) -> String {
+fn note(diagnostic: &Diagnostic, lang: Lang, notes: &Notes) {
     let place = match (&*diagnostic.at.file, diagnostic.at.line) {
         ("", _) => String::new(),
         (file, 0) => format!("{file}: "),
@@ -193,7 +196,8 @@ fn told(diagnostic: &Diagnostic, lang: Lang) -> String {
     };
     let severity = format!("{:?}", diagnostic.severity()).to_lowercase();
     let told = diagnostic.told(lang);
-    format!("{place}{severity}: {} {}", told.says, told.more.join(" "))
+    let text = format!("{} {}", told.says, told.more.join(" "));
+    notes.add_at(place + &severity, diagnostic.severity(), text);
 }
 
 /// The ports of the host that lead to a server's client port, with the address that they have there.

@@ -15,6 +15,7 @@ mod door;
 mod flags;
 mod grade;
 mod host;
+mod notes;
 mod picture;
 mod programs;
 mod progress;
@@ -26,6 +27,7 @@ mod setup;
 mod source;
 mod split;
 mod state;
+mod terminal;
 mod test;
 mod text_file;
 mod what_if;
@@ -33,7 +35,6 @@ mod world;
 
 use args::{Rejection, Subcommand};
 use slotlab::say::Lang;
-use std::io::Write;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
@@ -60,10 +61,7 @@ fn run(command: Subcommand) -> Result<ExitCode, String> {
             print(concat!("slotlab ", env!("CARGO_PKG_VERSION"), ", Redis 7.0.15\n"))
         }
         Subcommand::Serve(options) => serve::run(&options),
-        Subcommand::WhatIf(options) => {
-            let (output, code) = what_if::run(&options)?;
-            return print(&output).map(|()| code);
-        }
+        Subcommand::WhatIf(options) => return Ok(what_if::run(&options)),
         Subcommand::Test(options) => return Ok(test::run(&options)),
         Subcommand::Link { path, page } => {
             record::link_to(&path, &page).and_then(|link| print(&link))
@@ -79,9 +77,8 @@ fn run(command: Subcommand) -> Result<ExitCode, String> {
     .map(|()| ExitCode::SUCCESS)
 }
 
-/// A reader that closed the pipe has read enough.
 fn print(text: &str) -> Result<(), String> {
-    _ = std::io::stdout().write_all(text.as_bytes());
+    terminal::print_verbatim(text);
     Ok(())
 }
 

@@ -1,7 +1,8 @@
 //! `--setup`: a shell script that prepares a cluster before it is served or analysed.
 
+use crate::notes::Notes;
 use crate::text_file;
-use slotlab::compose::{Caller, Files, server_choice};
+use slotlab::compose::{Caller, Files, Severity, server_choice};
 use slotlab::say::Lang;
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, ContainerState, Done, Log, Refusal, World};
@@ -22,6 +23,8 @@ pub(crate) struct Setup {
     path: PathBuf,
     script: Script,
     lang: Lang,
+    /// Where its warnings go.
+    notes: Notes,
 }
 
 impl Setup {
@@ -42,7 +45,11 @@ impl Setup {
         if !files.is_empty() {
             *files = server_choice::for_new_project(script.prepare_files(files), caller);
         }
-        Ok(Some(Setup { path: path.into(), script, lang }))
+        Ok(Some(Setup { path: path.into(), script, lang, notes: Notes::Printed }))
+    }
+
+    pub(crate) fn with_notes(self, notes: &Notes) -> Setup {
+        Setup { notes: notes.clone(), ..self }
     }
 
     /// Runs it without a log or a recording.
@@ -74,7 +81,7 @@ impl Setup {
         };
         let (path, mask) = (self.path.display(), |text: &str| self.script.mask(world.spec(), text));
         for (line, text) in Script::warnings(world) {
-            eprintln!("{path}:{line}: warning: {}", mask(&text));
+            self.notes.add_at(format!("{path}:{line}: warning"), Severity::Warning, mask(&text));
         }
         result.map_err(|error| format!("{path}: {}", mask(&error.message(self.lang))))?;
         world.run_until(world.now() + GRACE_PERIOD, log);

@@ -1,9 +1,10 @@
 //! `--state`: a cluster as its own nodes tell of it, from files or from a pipe.
 //!
-//! What was recognised is printed first, and what is otherwise here than in the text. Each server gets a port of this
+//! What was recognised is noted first, and what is otherwise here than in the text. Each server gets a port of this
 //! machine: its own, or the next one that is free.
 
-use slotlab::compose::{self, Files};
+use crate::notes::Notes;
+use slotlab::compose::{self, Files, Severity};
 use slotlab::paste::{self, Listing, Summary};
 use slotlab::say::Lang;
 use slotlab::shapes::files::decode_text;
@@ -12,33 +13,40 @@ use std::fs;
 use std::io::{self, Read};
 
 /// The cluster in these files, and its project, as the page has them; `-` is standard input. An error is a sentence.
-pub(crate) fn project(
+pub(crate) fn read(
     paths: &[String],
     server: Option<Profile>,
     lang: Lang,
+    notes: &Notes,
 ) -> Result<(Spec, Files), String> {
-    build(&listing(paths, server, lang)?, lang)
+    build(&listing(paths, server, lang, notes)?, lang, notes)
 }
 
-fn listing(paths: &[String], server: Option<Profile>, lang: Lang) -> Result<Listing, String> {
-    let (mut listing, mut notes) = (Listing::default(), Vec::new());
+fn listing(
+    paths: &[String],
+    server: Option<Profile>,
+    lang: Lang,
+    notes: &Notes,
+) -> Result<Listing, String> {
+    let (mut listing, mut unread) = (Listing::default(), Vec::new());
     listing.server = server;
     for path in paths {
         let one = Listing::read(&text(path)?);
         // A line number needs its file.
         let file = if 1 < paths.len() { format!("{path}: ") } else { String::new() };
-        notes.extend(one.pasted.notes.iter().map(|note| format!("{file}{}", note.told(lang))));
+        unread.extend(one.pasted.notes.iter().map(|note| format!("{file}{}", note.told(lang))));
         listing.join(one);
     }
     let summary = Summary::of(&listing.pasted).map(|summary| summary.told(lang));
-    summary.iter().chain(&notes).for_each(|line| eprintln!("slotlab: {line}"));
+    summary.iter().for_each(|line| notes.add(Severity::Hint, line.clone()));
+    unread.into_iter().for_each(|line| notes.add(Severity::Warning, line));
     summary.map(|_| listing).ok_or_else(|| Summary::nothing(lang))
 }
 
-fn build(listing: &Listing, lang: Lang) -> Result<(Spec, Files), String> {
+fn build(listing: &Listing, lang: Lang, notes: &Notes) -> Result<(Spec, Files), String> {
     let project = listing.project(lang);
     for note in paste::quarrels(&listing.pasted).iter().chain(&project.notes) {
-        eprintln!("slotlab: {}", note.told(lang));
+        notes.add(Severity::Warning, note.told(lang));
     }
     let built = project.files.and_then(|files| Some((compose::read(&files).spec?, files)));
     built.ok_or_else(|| "none of its nodes can be simulated".into())

@@ -2,10 +2,14 @@
 
 pub(crate) mod args;
 mod cluster;
+mod diagnosis;
+mod printing;
 mod threads;
 
-use crate::record;
+use crate::{record, terminal};
 use args::{Format, Tool, WhatIfOptions};
+use diagnosis::Diagnosed;
+use slotlab::internal::report::Stage;
 use slotlab::timeline::Recording;
 use slotlab::what_if::{
     Analysis, Cluster, Comparison, Error, Rehearsal, Report, Search, Thresholds, parse_seeds,
@@ -50,35 +54,72 @@ impl Status {
     }
 }
 
-/// What to print, and the exit code. An error is a sentence about bad input.
-pub(crate) fn run(options: &WhatIfOptions) -> Result<(String, ExitCode), String> {
-    let (output, status) = match analyse(options) {
-        Ok(result) => result,
-        Err(Failure::Analysis(error)) if error.no_verdict_reason().is_some() => {
-            eprintln!("slotlab: {}", error.message(options.lang));
-            let json = serde_json::json!({
-                "cases": [],
-                "passed": false,
-                "down": error.is_cluster_down().then_some(true),
-                "no_verdict": error.no_verdict_reason(),
-                "error": error.to_string(),
-            });
-            let output =
-                if options.format == Format::Json { format!("{json}\n") } else { String::new() };
-            (output, if error.is_cluster_down() { Status::Failed } else { Status::NoVerdict })
+/// Prints the result, and then the remarks on the input.
+pub(crate) fn run(options: &WhatIfOptions) -> ExitCode {
+    let mut diagnosed = Diagnosed::default();
+    let (said, status) = match analyse(options, &mut diagnosed) {
+        Ok((output, status)) => {
+            // Only a script can end an outage that the cluster begins with.
+            let stays_down = diagnosed.is_down && options.during.is_none();
+            let status = if stays_down { Status::Failed } else { status };
+            let output = diagnosed.add_to(output, matches!(status, Status::Passed));
+            terminal::print_verbatim(&output);
+            (if options.format == Format::Text { output } else { String::new() }, status)
         }
-        Err(Failure::Analysis(error)) => return Err(error.message(options.lang)),
-        Err(Failure::Other(message)) => return Err(message),
+        Err(Failure::Analysis(error)) => {
+            diagnosed.print_error(&error, options);
+            (error.message(options.lang), without_verdict(&error, &diagnosed.json, options))
+        }
+        Err(Failure::Other(message)) => {
+            // They say what is wrong with the input.
+            printing::remarks(options, &message);
+            terminal::warn(&message);
+            (message, Status::NoVerdict)
+        }
     };
-    Ok((output, ExitCode::from(status as u8)))
+    printing::remarks(options, &(diagnosed.text + &said));
+    ExitCode::from(status as u8)
 }
 
-fn analyse(options: &WhatIfOptions) -> Result<(String, Status), Failure> {
+/// Prints the JSON for a valid input that allows no verdict.
+fn without_verdict(
+    error: &Error,
+    diagnosis: &serde_json::Value,
+    options: &WhatIfOptions,
+) -> Status {
+    if options.format == Format::Json && error.no_verdict_reason().is_some() {
+        let json = serde_json::json!({
+            "cases": [],
+            "passed": false,
+            "down": error.is_cluster_down().then_some(true),
+            "no_verdict": error.no_verdict_reason(),
+            "error": error.to_string(),
+            "diagnosis": diagnosis,
+        });
+        terminal::print_verbatim(&format!("{json}\n"));
+    }
+    if error.is_cluster_down() { Status::Failed } else { Status::NoVerdict }
+}
+
+/// What is left to print, and the exit status.
+fn analyse(
+    options: &WhatIfOptions,
+    diagnosed: &mut Diagnosed,
+) -> Result<(String, Status), Failure> {
     let seeds = parse_seeds(&options.seeds)?;
     let mut thresholds =
         Thresholds::parse(options.max_downtime.as_deref().unwrap_or_default(), "")?;
     thresholds.max_lost_writes = options.max_lost_writes;
-    let (cluster, script) = cluster::read(options)?;
+    let mut outage = None;
+    let input = cluster::read(options, &mut outage);
+    // A report shows what only puts the cluster at risk.
+    let outage = outage.filter(|outage| match &input {
+        Ok(_) => outage.is_down(),
+        Err(Failure::Analysis(error)) => error.no_verdict_reason().is_some(),
+        Err(Failure::Other(_)) => false,
+    });
+    *diagnosed = outage.map(|it| Diagnosed::print(&it, options)).unwrap_or_default();
+    let (cluster, script) = input?;
     if let Some(script) = script {
         return rehearse(
             Rehearsal::new(cluster, seeds, script)?.with_thresholds(thresholds),
@@ -102,40 +143,80 @@ fn analyse(options: &WhatIfOptions) -> Result<(String, Status), Failure> {
     }
 }
 
-fn finish(analysis: &mut (impl Analysis + Send), options: &WhatIfOptions) -> Result<(), Failure> {
-    threads::run(analysis, options.threads)?;
+/// Runs an analysis to its end, or for as long as it `goes_on`.
+fn start<A: Analysis + Send>(
+    analysis: &mut A,
+    options: &WhatIfOptions,
+    goes_on: impl Fn(&A) -> bool + Sync,
+) -> Result<(), Failure> {
+    let pool = threads::pool(options.threads)?;
+    threads::announce(analysis, &pool);
+    threads::run_while(&pool, analysis, goes_on);
     analysis.error().map_or(Ok(()), |error| Err(error.clone().into()))
 }
 
+fn finish(analysis: &mut (impl Analysis + Send), options: &WhatIfOptions) -> Result<(), Failure> {
+    start(analysis, options, |_| true)
+}
+
 fn check(mut report: Report, options: &WhatIfOptions) -> Result<(String, Status), Failure> {
-    let folder = record_folder(options)?;
-    finish(&mut report, options)?;
-    match (&options.save_fix, report.fix_script()) {
-        (Some(path), Some(script)) => {
-            fs::write(path, script).map_err(|error| format!("{}: {error}", path.display()))?
-        }
-        (Some(path), None) => eprintln!("slotlab: no fix, so {} was not written", path.display()),
-        (None, _) => {}
+    let (folder, layout) = (record_folder(options)?, printing::layout(options));
+    let (is_full_text, is_json) = (printing::is_full_text(options), options.format == Format::Json);
+    // Client options are part of a headline, and of a pass.
+    start(&mut report, options, |it| match Stage::of(it) {
+        Stage::ClientOptions => !is_full_text || it.passes(),
+        stage => stage == Stage::Cases,
+    })?;
+    if let Some(path) = options.save_fix.as_ref().filter(|_| report.passes()) {
+        save_fix(&report, path)?;
+    }
+    if is_full_text {
+        printing::answer(options, |lines| layout.report(&report, lines));
+    } else {
+        printing::headline(options, &report.headline(options.lang));
+    }
+    if !report.is_done() && (is_full_text || is_json || options.save_fix.is_some()) {
+        find_fix(&mut report, options)?;
+    }
+    if let Some(path) = options.save_fix.as_ref().filter(|_| !report.passes()) {
+        save_fix(&report, path)?;
     }
     if let Some(folder) = folder {
-        save_all(
-            folder,
-            report
-                .cases()
-                .enumerate()
-                .map(|(index, (case, _))| (case.id(), report.recording(index))),
-        )?;
+        let cases = report.cases().enumerate();
+        save_all(folder, cases.map(|(index, (case, _))| (case.id(), report.recording(index))))?;
     }
     let output = match options.format {
         Format::Json => report.to_json(),
         Format::Csv => report.to_csv(),
-        _ if options.quiet => report.headline(options.lang),
-        Format::Text | Format::Svg => report.to_text(options.lang),
+        Format::Text | Format::Svg => String::new(),
     };
-    if options.format == Format::Csv {
-        eprint!("{}", report.headline(options.lang));
-    }
     Ok((output, Status::of(report.passes())))
+}
+
+/// Runs the stages after the verdict. A text report names each, and ends with what was found.
+fn find_fix(report: &mut Report, options: &WhatIfOptions) -> Result<(), String> {
+    let (pool, is_shown) = (threads::pool(options.threads)?, printing::is_full_text(options));
+    while !report.is_done() {
+        let stage = Stage::of(report);
+        if let Some(label) = stage.label(options.lang).filter(|_| is_shown) {
+            terminal::warn(&label);
+        }
+        threads::run_while(&pool, report, |it| Stage::of(it) == stage);
+    }
+    if is_shown {
+        terminal::print_verbatim(
+            &printing::layout(options).fix(report, options.save_fix.is_some()),
+        );
+    }
+    Ok(())
+}
+
+fn save_fix(report: &Report, path: &Path) -> Result<(), String> {
+    let Some(script) = report.fix_script() else {
+        terminal::warn(&format!("no fix, so {} was not written", path.display()));
+        return Ok(());
+    };
+    fs::write(path, script).map_err(|error| format!("{}: {error}", path.display()))
 }
 
 fn rehearse(rehearsal: Rehearsal, options: &WhatIfOptions) -> Result<(String, Status), Failure> {
@@ -143,22 +224,21 @@ fn rehearse(rehearsal: Rehearsal, options: &WhatIfOptions) -> Result<(String, St
     let mut rehearsal = if options.every_case { rehearsal.without_sharing() } else { rehearsal };
     let folder = record_folder(options)?;
     finish(&mut rehearsal, options)?;
+    if printing::is_full_text(options) {
+        printing::answer(options, |lines| printing::layout(options).rehearsal(&rehearsal, lines));
+    } else {
+        printing::headline(options, &rehearsal.headline(options.lang));
+    }
     match folder {
         Some(folder) => save_all(folder, rehearsal.recordings())?,
         None if options.quiet || rehearsal.passes() => {}
-        None => eprintln!(
-            "slotlab: --record FOLDER saves a run for each row; open it in the page to watch it"
-        ),
+        None => terminal::warn("--record FOLDER saves a run for each row, to watch in the page"),
     }
     let output = match options.format {
         Format::Json => rehearsal.to_json(),
         Format::Csv => rehearsal.to_csv(),
-        _ if options.quiet => rehearsal.headline(options.lang),
-        Format::Text | Format::Svg => rehearsal.to_text(options.lang),
+        Format::Text | Format::Svg => String::new(),
     };
-    if options.format == Format::Csv {
-        eprint!("{}", rehearsal.headline(options.lang));
-    }
     Ok((output, Status::of(rehearsal.passes())))
 }
 
@@ -226,7 +306,7 @@ fn search(
     });
     let output = match options.format {
         Format::Json => search.to_json(link.as_deref()),
-        _ if options.quiet => search.headline(options.lang),
+        _ if options.quiet => terminal::wrapped(&search.headline(options.lang)),
         _ => search.to_text(options.lang, link.as_deref()),
     };
     Ok((output, Status::of(!search.has_hit())))

@@ -118,6 +118,7 @@ impl Lab {
             ["sh", first, ..] if first.starts_with('"') => {
                 self.order(&["sh", line[3..].trim_matches('"')])
             }
+            ["crash", node] => self.order(&["crash", node]),
             ["yes"] => self.order(&["answer", "yes"]),
             _ => self.order(&["sh", line]),
         }
@@ -253,10 +254,27 @@ fn check_diagnostics(printed: &str, expect: &Value) -> Result<(), String> {
     }
 }
 
+fn expectation(folder: &Path) -> Value {
+    serde_json::from_slice(&fs::read(folder.join("expect.json")).expect("a file")).expect("JSON")
+}
+
+/// Runs `slotlab check` as the field `check` says.
+fn check_verdict(folder: &Path) -> Result<(), String> {
+    let wanted = &expectation(folder)["check"];
+    let cluster = if folder.join(LISTING).exists() { ["--state", LISTING] } else { ["--lab", "."] };
+    let mut command = Command::new(env!("CARGO_BIN_EXE_slotlab"));
+    command.current_dir(folder).env_clear().args(["check", "--seeds", "2"]).args(cluster);
+    let output = command.args(list(&wanted["args"]).iter().map(string)).output().expect("it runs");
+    let printed = text(&output.stdout) + &text(&output.stderr);
+    let unwrapped = printed.split_whitespace().collect::<Vec<_>>().join(" ");
+    let is_right = list(&wanted["exit"]).contains(&json!(output.status.code()))
+        && matches(string(&wanted["says"]), &printed)
+        && wanted["never"].as_str().is_none_or(|pattern| !matches(pattern, &unwrapped));
+    if is_right { Ok(()) } else { Err(format!("not {wanted}, but {}:\n{printed}", output.status)) }
+}
+
 fn check(folder: &Path, nth: usize) -> Result<(), String> {
-    let expect: Value =
-        serde_json::from_slice(&fs::read(folder.join("expect.json")).expect("a file"))
-            .expect("JSON");
+    let expect = expectation(folder);
     let lab = Lab::start(folder, &expect, nth);
     if !lab.ports.is_empty() {
         // A listed cluster may look healthy until the node timeout has passed.
@@ -273,12 +291,20 @@ fn check(folder: &Path, nth: usize) -> Result<(), String> {
 
 #[test]
 fn every_project_becomes_what_it_is_on_its_owners_machine() {
-    check_all("compose", 29, 1);
+    check_all("compose", 45, 1);
 }
 
 #[test]
 fn every_listing_becomes_the_cluster_that_it_shows() {
-    check_all("pasted", 16, 80);
+    check_all("pasted", 29, 80);
+}
+
+#[test]
+fn check_gives_each_case_its_verdict() {
+    let mut all = [folders("compose"), folders("pasted")].concat();
+    all.retain(|folder| !expectation(folder)["check"].is_null());
+    assert!(12 <= all.len());
+    assert_each(&all, |folder, _| check_verdict(folder));
 }
 
 /// Each case has a loopback address by its number, which counts from `first`.
@@ -286,11 +312,18 @@ fn check_all(kind: &str, at_least: usize, first: usize) {
     if skipped(&[Need::Cli, Need::LoopbackAddresses]) {
         return;
     }
-    let cases =
-        fs::read_dir(fs::canonicalize(CASES).expect("the cases").join(kind)).expect("a folder");
-    let folders: Vec<PathBuf> = cases.flatten().map(|entry| entry.path()).collect();
-    assert!(at_least <= folders.len());
-    let numbered: Vec<_> = (first..).zip(&folders).collect();
+    let all = folders(kind);
+    assert!(at_least <= all.len());
+    assert_each(&all, |folder, nth| check(folder, first + nth));
+}
+
+fn folders(kind: &str) -> Vec<PathBuf> {
+    let cases = fs::read_dir(fs::canonicalize(CASES).expect("the cases").join(kind));
+    cases.expect("a folder").flatten().map(|entry| entry.path()).collect()
+}
+
+fn assert_each(folders: &[PathBuf], check: impl Fn(&Path, usize) -> Result<(), String> + Sync) {
+    let numbered: Vec<_> = folders.iter().enumerate().collect();
     let failed = side::map_on(PROJECTS_AT_ONCE, &numbered, |&(nth, folder)| {
         Some(format!("{}: {}", folder.display(), check(folder, nth).err()?))
     });

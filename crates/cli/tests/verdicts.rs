@@ -1,6 +1,6 @@
 //! Inputs on which a verdict must be right or withheld. The expected results were measured on real servers.
 
-use crate::support::text;
+use crate::support::{UNWRAPPED, text};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::Command;
@@ -12,8 +12,7 @@ pub(crate) fn slotlab(line: &str) -> (i32, String, String) {
         .split(' ')
         .map(|word| word.replace('+', " ").replace("$TMP", env!("CARGO_TARGET_TMPDIR")));
     let mut command = Command::new(env!("CARGO_BIN_EXE_slotlab"));
-    let output =
-        command.current_dir(folder).env("LANG", "C").args(words).output().expect("it runs");
+    let output = command.current_dir(folder).envs(UNWRAPPED).args(words).output().expect("it runs");
     (output.status.code().expect("an exit code"), text(&output.stdout), text(&output.stderr))
 }
 
@@ -148,7 +147,7 @@ fn guessed_placement_is_in_the_headline() {
         );
     }
     let headline = &check("--state healthy.txt").1["headline"];
-    assert_eq!(headline, "The cluster survives all 18 failure cases, but can lose writes in 6");
+    assert_eq!(headline, "The cluster recovers in the 18 cases tried, but can lose writes in 6");
     let zones = "--zone a=10.244.1.5,10.244.1.6 --zone b=10.244.1.6,10.244.2.5";
     assert_eq!(slotlab(&format!("check --state pods.txt {zones}")).0, 2);
 }

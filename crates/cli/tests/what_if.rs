@@ -1,6 +1,6 @@
 //! `slotlab check`, `compare` and `search`.
 
-use crate::support::text;
+use crate::support::{UNWRAPPED, text};
 use serde_json::{Value, json};
 use std::io::Write;
 use std::path::Path;
@@ -21,7 +21,7 @@ fn run(arguments: &[&str], stdin: &str) -> (i32, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_slotlab"));
     command
         .args(arguments)
-        .env("LANG", "C")
+        .envs(UNWRAPPED)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped());

@@ -170,7 +170,7 @@ enable_aof() {
 "#;
 
 pub(super) const PAUSE_MIGRATION: &str = r#"
-# Keeps Redis from moving these replicas by itself while a master has none.
+# Keeps Redis from moving these replicas by itself while a master seems to have none.
 pause_migration() {
   paused=
   for node in "$@"; do

@@ -23,7 +23,7 @@ use super::secrets::Secrets;
 use super::simulation::Simulation;
 use super::{Cluster, Error, Script, ScriptError};
 use crate::hosts::Host;
-use crate::say::{Lang, text, word};
+use crate::say::{Lang, word};
 use crate::shapes::spec::{ContainerIx, Program};
 use plan::Plan;
 use serde::{Deserialize, Serialize};
@@ -123,10 +123,12 @@ fn rejection(id: &str) -> Error {
     Error::Script(Lang::ALL.map(|lang| word(lang, id)).into())
 }
 
+/// The user does not get a script that fails, so this names no line of it.
 fn script_failure(cluster: &Cluster, error: &ScriptError) -> Error {
-    let secrets = Secrets::of(cluster);
-    let message = |lang| {
-        text(lang, "what-if-fix-failed", &[("error", secrets.mask(&error.message(lang)).into())])
+    let output = match error {
+        ScriptError::Failed { output, .. } => Secrets::of(cluster).mask(output),
+        _ => String::new(),
     };
+    let message = |lang| format!("{} {output}", word(lang, "what-if-fix-failed")).trim_end().into();
     Error::Script(Lang::ALL.map(message).into())
 }

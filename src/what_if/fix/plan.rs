@@ -43,7 +43,7 @@ impl Plan {
                 orphaned.push(*master);
             }
             if step.master().is_some() {
-                pinned.extend(shards.migration_candidates());
+                pinned.extend(shards.migration_candidates(step));
             }
             shards.apply(cluster, step);
         }

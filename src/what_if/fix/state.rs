@@ -1,7 +1,7 @@
 //! The verification of a fix: a rehearsal of its script, then the same report on the changed cluster.
 
 use super::plan::Plan;
-use super::{Changed, Step, rejection, script_failure};
+use super::{Changed, rejection, script_failure};
 use crate::what_if::job::{Work, total_time};
 use crate::what_if::{Analysis, Case, Cluster, Error, Job, Output, Rehearsal, Report, equivalence};
 use std::time::Duration;
@@ -10,7 +10,7 @@ use std::time::Duration;
 const MAX_SEEDS: u128 = 3;
 const USUAL_TIME: Duration = Duration::from_secs(2);
 /// If one seed would take longer, the script is rehearsed only undisturbed.
-const MAX_TIME: Duration = Duration::from_secs(30);
+const MAX_TIME: Duration = Duration::from_secs(15);
 /// About so many times a step changes the state of a node.
 const CHANGES_PER_STEP: usize = 5;
 
@@ -52,7 +52,7 @@ impl FixState {
 
 impl Fix {
     fn new(original: &Report, Changed { cluster, plan, start }: Changed) -> Result<Fix, Error> {
-        let time = time_per_seed(&cluster, &plan.steps);
+        let time = time_per_seed(&cluster, &plan);
         let seeds = (USUAL_TIME.as_millis() / time.as_millis().max(1)).clamp(1, MAX_SEEDS);
         // The script is judged by what it does to the cluster.
         let before = Cluster { client: None, client_options: Vec::new(), ..start.0 };
@@ -83,7 +83,8 @@ impl Fix {
             rehearsal.accept(output)
         }
         if let Some(error) = rehearsal.error().or(report.error()) {
-            return Err(error.clone());
+            let names_a_line = matches!(error, Error::Script(_));
+            return Err(if names_a_line { rejection("what-if-fix-failed") } else { error.clone() });
         }
         match &rehearsal.exit_error {
             _ if !rehearsal.is_done() => Ok(()),
@@ -111,16 +112,19 @@ fn fatal_cases(report: &Report) -> usize {
 }
 
 /// Roughly how long a rehearsal with failures takes for one seed.
-fn time_per_seed(cluster: &Cluster, steps: &[Step]) -> Duration {
-    let (mut changed, mut changes) = (Vec::new(), 2);
-    for step in steps {
+fn time_per_seed(cluster: &Cluster, plan: &Plan) -> Duration {
+    let mut changed = Vec::from_iter(plan.pinned.iter().copied());
+    let mut changes = 2 + 2 * changed.len();
+    for step in &plan.steps {
         changed.extend(step.nodes().iter().copied().chain(step.master()));
         changes += if step.master().is_some() { CHANGES_PER_STEP } else { step.nodes().len() };
     }
     let cases = [Case::losses(cluster), Case::crashes(cluster, false)].concat();
+    // Unlike a run of the report, each has a client for every shard, and the rest of the script.
+    let weight = cluster.masters().count().max(4);
     total_time(
         cluster,
-        (4 * changes * equivalence::classes(cluster, &cases, &changed).len()) as u64,
+        (weight * changes * equivalence::classes(cluster, &cases, &changed).len()) as u64,
     )
 }
 

@@ -132,10 +132,15 @@ impl Shards {
         }
     }
 
-    /// The replicas that Redis may move by itself to a master without one.
-    pub(super) fn migration_candidates(&self) -> impl Iterator<Item = ContainerIx> {
+    /// The replicas that Redis may move by itself to a master without one, during this step. A
+    /// promoted node has none until the other nodes have heard from its replicas.
+    pub(super) fn migration_candidates(&self, step: &Step) -> impl Iterator<Item = ContainerIx> {
         let has_orphan = self.0.iter().any(|shard| shard.len() == 1);
-        let donors = self.0.iter().filter(move |shard| has_orphan && 2 < shard.len());
+        let donors = self.0.iter().filter(move |shard| {
+            let promotes_other =
+                matches!(step, Step::Failover { node, .. } if !shard.contains(node));
+            (has_orphan || promotes_other) && 2 < shard.len()
+        });
         donors.flat_map(|shard| &shard[1..]).copied()
     }
 }

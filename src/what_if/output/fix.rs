@@ -3,7 +3,9 @@
 mod warnings;
 
 use super::case::{CaseJson, case_json, causes, reason};
+use super::columns::Layout;
 use super::headline::{exceeded, guessed_hosts};
+use super::wrap::wrap;
 use super::{case_title, list, seconds};
 use crate::say::{Lang, text, word};
 use crate::shapes::spec::ContainerIx;
@@ -39,7 +41,7 @@ pub(crate) fn describe(lang: Lang, report: &Report) -> Option<FixText> {
         FixState::Planning => return Some(titled("what-if-fix-planning", Vec::new())),
         FixState::NotFound(error) => {
             let why = error.iter().map(|error| rejection(lang, error));
-            return Some(titled("what-if-fix-none", why.chain(remaining(lang, report)).collect()));
+            return Some(titled("what-if-fix-none", why.chain(limits(lang, report)).collect()));
         }
         FixState::Found(fix) => fix,
     };
@@ -91,7 +93,7 @@ fn verification(lang: Lang, Fix { plan, rehearsal, report, .. }: &Fix) -> Vec<St
     [result, exceeded(lang, report.thresholds, &recovered)].concat()
 }
 
-/// The cases that are still fatal, and what no step can change about them.
+/// The cases that are still fatal, and their [`limits`].
 fn remaining(lang: Lang, report: &Report) -> Vec<String> {
     let cluster = &report.cluster;
     let failing = || report.cases().filter(|(_, tally)| tally.is_fatal());
@@ -104,6 +106,13 @@ fn remaining(lang: Lang, report: &Report) -> Vec<String> {
         ("total", report.cases.len().into()),
         ("cases", names.join("; ").into()),
     ];
+    [vec![text(lang, "what-if-fix-remains", &args)], limits(lang, report)].concat()
+}
+
+/// What no step can change about the fatal cases.
+fn limits(lang: Lang, report: &Report) -> Vec<String> {
+    let cluster = &report.cluster;
+    let failing = || report.cases().filter(|(_, tally)| tally.is_fatal());
     let has_scope = |scope| failing().any(|(case, _)| case.scope == scope);
     let all_move = |keeps_disk| {
         let kind = (Fault::NewAddress { keeps_disk }, Scope::Cluster);
@@ -118,8 +127,7 @@ fn remaining(lang: Lang, report: &Report) -> Vec<String> {
         (all_move(false), "what-if-fix-no-disks"),
         (causes.any(|it| matches!(it, Cause::SnapshotVersion(_))), "what-if-fix-versions"),
     ];
-    let limits = limits.into_iter().filter(|(applies, _)| *applies).map(|(_, id)| word(lang, id));
-    [text(lang, "what-if-fix-remains", &args)].into_iter().chain(limits).collect()
+    limits.into_iter().filter(|(applies, _)| *applies).map(|(_, id)| word(lang, id)).collect()
 }
 
 fn remains(tally: &Tally) -> bool {
@@ -170,25 +178,26 @@ fn step_text(lang: Lang, fixed: &Cluster, step: &Step) -> (String, String) {
     (text(lang, what, &args), text(lang, effect, &args))
 }
 
-pub(super) fn to_text(lang: Lang, report: &Report) -> String {
+/// The script is shown only if the layout is verbose, and its warnings also if it `is_saved`.
+pub(super) fn to_text(layout: Layout, report: &Report, is_saved: bool) -> String {
+    let Layout { lang, columns, is_verbose } = layout;
     let Some(fix) = describe(lang, report) else { return String::new() };
     let mut lines = vec![fix.title];
     for (index, (what, effect)) in fix.steps.iter().enumerate() {
         lines.push(format!("{}. {what}\n   {effect}", index + 1));
     }
     lines.extend(fix.result);
-    if !fix.warnings.is_empty() {
+    if !fix.warnings.is_empty() && (is_verbose || is_saved) {
         lines.push(format!("\n{}", word(lang, "what-if-fix-read-first")));
         lines.extend(fix.warnings.iter().map(|warning| format!("- {warning}")));
     }
-    if !fix.script.is_empty() {
-        lines.push(format!(
-            "\n{}\n\n{}",
-            word(lang, "what-if-fix-how-to-run"),
-            fix.script.trim_end()
-        ));
+    let has_script = !fix.script.is_empty();
+    if has_script && is_verbose {
+        lines.push(format!("\n{}\n", word(lang, "what-if-fix-how-to-run")));
+    } else if has_script && !is_saved {
+        lines.push(text(lang, "what-if-fix-on-request", &[("count", fix.warnings.len().into())]));
     }
-    format!("\n{}\n", lines.join("\n"))
+    wrap(&format!("\n{}\n", lines.join("\n")), columns) + if is_verbose { &fix.script } else { "" }
 }
 
 #[derive(Serialize)]

@@ -1,6 +1,7 @@
 //! The first lines of a result: availability, data, limits, and what was guessed.
 
-use super::{exact_seconds, list, seconds, servers};
+use super::{exact_seconds, list, seconds};
+use crate::paste::internal::{has_settings, provider, verdict_assumptions};
 use crate::paste::skipped_lines;
 use crate::say::{Lang, text, word};
 use crate::what_if::{Cluster, Placement, Tally, Thresholds};
@@ -30,7 +31,7 @@ pub(super) fn guessed_hosts(cluster: &Cluster) -> Vec<&str> {
 }
 
 /// What a title must say of the input: guessed placement, and lines and directives that were left out.
-pub(super) fn reservations(lang: Lang, cluster: &Cluster) -> Vec<String> {
+fn reservations(lang: Lang, cluster: &Cluster) -> Vec<String> {
     let guessed = (!guessed_hosts(cluster).is_empty()).then(|| word(lang, "what-if-title-guessed"));
     let skipped = skipped_lines(&cluster.spec)
         .map(|it| text(lang, "what-if-title-skipped", &[("lines", it.into())]));
@@ -40,7 +41,9 @@ pub(super) fn reservations(lang: Lang, cluster: &Cluster) -> Vec<String> {
     let names = cluster.unchecked_directives().join(", ");
     let unchecked = (!names.is_empty())
         .then(|| text(lang, "what-if-title-unchecked", &[("names", names.into())]));
-    guessed.into_iter().chain(skipped).chain(tls).chain(unchecked).collect()
+    let managed = provider(&cluster.spec)
+        .map(|it| text(lang, "listing-title-managed", &[("provider", it.into())]));
+    guessed.into_iter().chain(managed).chain(skipped).chain(tls).chain(unchecked).collect()
 }
 
 /// A title with its [`reservations`].
@@ -66,10 +69,16 @@ pub(super) fn guesses(lang: Lang, cluster: &Cluster) -> Vec<String> {
     };
     let mut all: Vec<String> = placements.into_iter().filter_map(sentence).collect();
     if let Some(last) = all.last_mut() {
-        *last += &format!(" {}", word(lang, "what-if-guess-declare"));
+        let id = if cluster.is_pasted() {
+            "what-if-guess-declare.pasted"
+        } else {
+            "what-if-guess-declare"
+        };
+        *last += &format!(" {}", word(lang, id));
     }
-    if cluster.is_pasted() {
-        all.push(text(lang, "what-if-guess-settings", &[("server", servers(cluster).into())]));
+    all.extend(verdict_assumptions(&cluster.spec).iter().map(|note| note.told(lang)));
+    if cluster.is_pasted() && !has_settings(&cluster.spec) {
+        all.push(word(lang, "what-if-guess-settings"));
     }
     let mut unsaved: Vec<String> =
         cluster.runtime_settings.0.iter().map(|(_, name, _)| name.clone()).collect();

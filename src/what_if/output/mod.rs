@@ -2,6 +2,7 @@
 
 pub(crate) mod case;
 pub(crate) mod client;
+pub(crate) mod columns;
 pub(crate) mod compare;
 pub(crate) mod fix;
 pub(crate) mod headline;
@@ -10,6 +11,8 @@ pub(crate) mod rehearsal;
 pub(crate) mod report;
 pub(crate) mod search;
 pub(crate) mod table;
+pub(crate) mod terminal;
+pub(crate) mod wrap;
 
 use super::cause::Cause;
 use super::settings::millis;
@@ -54,9 +57,9 @@ pub fn estimate(lang: Lang, time: Duration) -> String {
     }
 }
 
-/// The median and the range.
+/// The median and the range. Runs without downtime count only if there are no others.
 pub(crate) fn downtime(lang: Lang, tally: &Tally) -> String {
-    match tally.downtime() {
+    match tally.outage().or(tally.downtime()) {
         None if tally.runs() == 0 => word(lang, "what-if-unknown"),
         None => word(lang, "what-if-until-repaired"),
         Some(range) => time_range(lang, range),

@@ -1,8 +1,9 @@
 //! A report as sentences, tables, JSON and CSV.
 
 use super::case::{CSV_HEAD, CaseJson, case_json, csv_cells, group, roles};
-use super::headline::{Headline, cost, exceeded, guesses, qualified, recovered_cost, reservations};
-use super::table::{self, Entry, Row, RowBuilder, Table};
+use super::columns::{self, Layout};
+use super::headline::{Headline, cost, exceeded, guesses, qualified, recovered_cost};
+use super::table::{Entry, Row, RowBuilder, Table};
 use super::{AssumptionsJson, assumptions_json, assumptions_text, client, fix, json, slots_down};
 use crate::say::{Lang, text, word};
 use crate::table_text::csv_of;
@@ -13,6 +14,9 @@ use serde::Serialize;
 use std::cmp::Reverse;
 use std::ops::Range;
 
+/// So many of the nodes that are down already are named.
+const MAX_ABSENT: usize = 6;
+
 fn title(lang: Lang, report: &Report) -> String {
     let count =
         |holds: &dyn Fn(&Tally) -> bool| report.tallies.iter().filter(|it| holds(it)).count();
@@ -22,15 +26,12 @@ fn title(lang: Lang, report: &Report) -> String {
     let stuck = count(&Tally::has_stuck_client) - slow;
     let is_client_over = 0 < count(&|it| report.thresholds.exceeds_client_downtime(it));
     let lossy = count(&|tally| tally.lost_writes().is_none_or(|(_, max)| 0 < max));
-    let is_partial =
-        !report.selection.only.is_empty() || !reservations(lang, &report.cluster).is_empty();
     let id = match (down, data, over) {
         _ if !report.has_all_runs() || report.seeds.is_empty() => "what-if-incomplete",
         (0, 0, _) if 0 < stuck => "what-if-client-stays-down",
         (0, 0, _) if 0 < slow => "what-if-cluster-slow",
         (0, 0, _) if is_client_over => "what-if-client-over-limit",
-        (0, 0, 0) if is_partial => "what-if-tried-recover",
-        (0, 0, 0) => "what-if-all-survive",
+        (0, 0, 0) => "what-if-tried-recover",
         (0, 0, _) => "what-if-some-over-limit",
         (0, ..) => "what-if-some-lose-data",
         (_, 0, _) => "what-if-some-stay-down",
@@ -59,16 +60,42 @@ fn title(lang: Lang, report: &Report) -> String {
 }
 
 pub(crate) fn headline(lang: Lang, report: &Report) -> Headline {
-    let cluster = &*report.cluster;
-    let recovered = Tally::sum(report.tallies.iter().filter(|tally| !tally.is_fatal()));
-    let cost = cost(lang, cluster, &recovered);
-    let mut details = client::summary(lang, cluster, &Vec::from_iter(&report.tallies));
-    details.extend(report.advice.iter().map(|it| client::advice(lang, cluster, it)));
+    headline_with(lang, report, advice(lang, report))
+}
+
+/// The client options that help, if any are looked for.
+pub(super) fn advice(lang: Lang, report: &Report) -> Option<String> {
+    report.advice.as_ref().map(|it| client::advice(lang, &report.cluster, it))
+}
+
+/// The kinds of failure that a pass rests on.
+fn tried(lang: Lang, report: &Report) -> String {
+    let mut kinds = Vec::new();
+    for case in &report.cases {
+        let name = if case.scope == Scope::Pair { case.scope.name() } else { case.fault.name() };
+        if !kinds.contains(&name) {
+            kinds.push(name);
+        }
+    }
+    let kinds: Vec<_> =
+        kinds.iter().map(|it| word(lang, &["what-if-tried", it].join("."))).collect();
+    let runs = report.seeds.end - report.seeds.start;
+    text(lang, "what-if-tried", &[("faults", kinds.join(", ").into()), ("runs", runs.into())])
+}
+
+pub(super) fn headline_with(lang: Lang, report: &Report, advice: Option<String>) -> Headline {
+    let (cluster, runs) = (&*report.cluster, Tally::sum(&report.tallies));
+    let mut details = exceeded(lang, report.thresholds, &runs);
+    details.extend(report.passes().then(|| tried(lang, report)));
+    details.extend(client::summary(lang, cluster, &Vec::from_iter(&report.tallies)));
+    details.extend(advice);
+    let cost = cost(lang, cluster, &runs).filter(|_| !runs.is_fatal());
     details.extend(cost.map(|it| recovered_cost(lang, cluster, it)));
-    details.extend(exceeded(lang, report.thresholds, &Tally::sum(&report.tallies)));
     if !cluster.absent.is_empty() {
-        let args =
-            [("nodes", cluster.absent.join(", ").into()), ("count", cluster.absent.len().into())];
+        let args = [
+            ("nodes", super::list(lang, &cluster.absent, MAX_ABSENT).into()),
+            ("count", cluster.absent.len().into()),
+        ];
         details.push(text(lang, "what-if-absent", &args));
     }
     details.extend(guesses(lang, cluster));
@@ -110,6 +137,7 @@ pub(crate) fn tables(lang: Lang, report: &Report, is_grouped: bool) -> Vec<Table
     let table =
         |all: &[Entry<'_>]| Table { title: group(lang, all[0].1), rows: builder.rows(all, &key) };
     let mut tables: Vec<Table> = entries.chunk_by(|a, b| kind(a) == kind(b)).map(table).collect();
+    tables.iter_mut().flat_map(|it| &mut it.rows).for_each(|row| row.repeats_nodes &= is_grouped);
     tables.arrange_by(|table| Reverse(table.rows.first().map(Row::severity)));
     tables
 }
@@ -136,8 +164,8 @@ impl Report {
     /// The results as plain text. Cases with equal results share a row, and the worst come first.
     pub fn to_text(&self, lang: Lang) -> String {
         self.headline(lang)
-            + &table::to_text(lang, &tables(lang, self, !self.selection.is_exhaustive))
-            + &fix::to_text(lang, self)
+            + &columns::with_causes(lang, &tables(lang, self, !self.selection.is_exhaustive))
+            + &fix::to_text(Layout::unlimited(lang), self, false)
             + &assumptions_text(lang, &self.cluster, &[intro(lang, self)])
     }
 

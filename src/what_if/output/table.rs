@@ -1,11 +1,11 @@
 //! The tables of a report or a rehearsal: cases with equal results share a row, and the worst come first.
 
 use super::case::{causes, explanation, reason, roles, tally_verdict};
-use super::{client, downtime, list, lost_writes, scope, slots_down, target_name};
+use super::{case_title, downtime, list, scope, target_name};
 use crate::say::{Lang, word};
-use crate::table_text::aligned;
+use crate::what_if::application::ClientCause;
 use crate::what_if::cause::Cause;
-use crate::what_if::{Case, Cluster, Tally, Thresholds, Verdict};
+use crate::what_if::{Case, Cluster, Placement, Scope, Tally, Thresholds, Verdict};
 use crate::words::order::Arrange;
 use std::cmp::Reverse;
 
@@ -31,6 +31,10 @@ pub(crate) struct Row {
     pub(crate) reason: String,
     pub(crate) downtime: String,
     pub(crate) explanation: String,
+    /// The title of its worst case.
+    case: String,
+    /// Whether its targets are guessed hosts of one node each, which has a row with the same result.
+    pub(super) repeats_nodes: bool,
 }
 
 /// A case with its index and its runs.
@@ -53,23 +57,38 @@ impl RowBuilder<'_> {
     ) -> Vec<Row> {
         let mut groups: Vec<(_, Vec<Entry<'_>>)> = Vec::new();
         for entry @ (_, case, tally) in entries {
-            let causes: Vec<_> = causes(tally).iter().map(Cause::name).collect();
-            let key = (
-                case.fault,
-                case.scope,
-                causes,
-                tally.client_cause(),
-                self.thresholds.is_exceeded(tally),
-                key(entry),
-            );
+            let key = (case.fault, case.scope, self.result(tally), key(entry));
             match groups.iter_mut().rfind(|(known, _)| *known == key) {
                 Some((_, group)) => group.push(*entry),
                 None => groups.push((key, vec![*entry])),
             }
         }
-        let mut rows: Vec<Row> = groups.iter().map(|(_, group)| self.of_group(group)).collect();
+        let row = |(_, group): &(_, Vec<Entry<'_>>)| Row {
+            repeats_nodes: group.iter().all(|entry| self.repeats_node(entry, entries)),
+            ..self.of_group(group)
+        };
+        let mut rows: Vec<Row> = groups.iter().map(row).collect();
         rows.arrange_by(|row| Reverse(row.severity()));
         rows
+    }
+
+    /// What the cases of one row have in common.
+    fn result(self, tally: &Tally) -> (Vec<&'static str>, bool, Option<ClientCause>, bool) {
+        let causes: Vec<_> = causes(tally).iter().map(Cause::name).collect();
+        let stays_up = tally.verdict() == Verdict::StaysUp;
+        (causes, stays_up, tally.client_cause(), self.thresholds.is_exceeded(tally))
+    }
+
+    fn repeats_node(self, (_, host, own): &Entry<'_>, entries: &[Entry<'_>]) -> bool {
+        let mut guessed = self.cluster.hosts.iter().filter(|it| it.placement != Placement::Known);
+        let result = |it: &Tally| (self.result(it), it.slow_client_downtime().is_some());
+        let is_same = |(_, case, tally): &Entry<'_>| {
+            (case.scope, case.fault, &case.nodes) == (Scope::Node, host.fault, &host.nodes)
+                && result(tally) == result(own)
+        };
+        host.scope == Scope::Host
+            && guessed.any(|it| it.name == host.target)
+            && entries.iter().any(is_same)
     }
 
     fn of_group(self, group: &[Entry<'_>]) -> Row {
@@ -87,6 +106,7 @@ impl RowBuilder<'_> {
             roles: roles(self.lang, self.cluster, case),
             targets,
             explanation: explanation(self.lang, self.cluster, case, &sum),
+            case: case_title(self.lang, case),
             ..self.of_tally(sum)
         }
     }
@@ -106,6 +126,8 @@ impl RowBuilder<'_> {
             reason: joined(&[&reason(lang, cluster, &tally), &limit], ", "),
             downtime: downtime(lang, &tally),
             explanation: String::new(),
+            case: String::new(),
+            repeats_nodes: false,
             tally,
         }
     }
@@ -129,42 +151,16 @@ pub(super) fn joined(parts: &[&str], separator: &str) -> String {
     parts.iter().copied().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(separator)
 }
 
-/// The tables under one row of headings, and then why each fatal row is fatal.
-pub(super) fn to_text(lang: Lang, tables: &[Table]) -> String {
-    let rows = || tables.iter().flat_map(|table| &table.rows);
-    let has_client = rows().any(|row| row.tally.has_client());
-    let mut columns = vec!["what-if-result", "what-if-slots-down", "what-if-downtime"];
-    columns.extend(has_client.then_some("what-if-client-downtime"));
-    columns.extend(["what-if-lost-writes", "what-if-which"]);
-    let cells = |row: &Row| {
-        let mut cells = vec![
-            format!("  {}", joined(&[&row.scope, &row.roles], ": ")),
-            joined(&[&row.verdict, &row.reason], ": "),
-            slots_down(lang, &row.tally),
-            row.downtime.clone(),
-        ];
-        cells.extend(has_client.then(|| client::cell(lang, &row.tally)));
-        cells.extend([lost_writes(lang, &row.tally), row.target_list(lang)]);
-        cells
-    };
-    let head = [String::new()].into_iter().chain(columns.iter().map(|id| word(lang, id))).collect();
-    let all = aligned(&[head].into_iter().chain(rows().map(cells)).collect::<Vec<_>>());
-    let mut lines = all.split_inclusive('\n');
-    let mut out = format!("\n{}", lines.next().unwrap_or_default());
-    for table in tables {
-        out += &format!("{}\n", table.title);
-        out.extend(lines.by_ref().take(table.rows.len()));
-    }
-    let mut explained = Vec::new();
-    for row in rows().filter(|row| row.tally.is_fatal()) {
-        let names: Vec<_> = causes(&row.tally).iter().map(Cause::name).collect();
-        if explained.is_empty() {
-            out += &format!("\n{}\n", word(lang, "what-if-why"));
-        }
-        if !explained.contains(&names) {
-            out += &format!("- {}\n", row.explanation);
-            explained.push(names);
+/// Why the fatal rows are fatal. A row without a new cause is left out.
+pub(super) fn causes_text(tables: &[Table]) -> Vec<String> {
+    let (mut explained, mut sentences) = (Vec::new(), Vec::new());
+    let rows = tables.iter().flat_map(|table| &table.rows);
+    for row in rows.filter(|row| row.tally.is_fatal() && !row.repeats_nodes) {
+        let kinds = causes(&row.tally).iter().map(std::mem::discriminant);
+        if kinds.clone().any(|kind| !explained.contains(&kind)) {
+            sentences.push(joined(&[&row.case, &row.explanation], ": "));
+            explained.extend(kinds);
         }
     }
-    out
+    sentences
 }

@@ -14,7 +14,7 @@ fn a_stuck_client_is_fixed_with_the_advised_options() {
     let row = &view.groups.iter().find(|it| it.title == FAILS).expect("losses").rows[0];
     assert_eq!((&*row.verdict, &*row.client_downtime), ("Fails over", "no recovery"));
     press(&mut tab, &view.run, "Use these client options");
-    assert_has(&finish(&mut tab).title, "survives");
+    assert_has(&finish(&mut tab).title, "The cluster recovers");
     assert_has(&tab.view().navigation.query, "client=lettuce:6.8&client-option=");
     choose(&mut tab, "Jedis 7.5");
     assert_has(&column(&tab).settings, "Client: Jedis 7.5.");

@@ -3,6 +3,7 @@
 use crate::conf::Conf;
 use crate::flags::{Flags, command, number, option, path, repeated, switch};
 use crate::language;
+use crate::notes::Notes;
 use crate::record::PAGE;
 use crate::source::{self, Simulated};
 use clap::builder::{PossibleValue, StringValueParser, TypedValueParser};
@@ -13,6 +14,7 @@ use slotlab::what_if::{Search, parse_directives};
 use std::ffi::OsStr;
 use std::num::NonZeroU8;
 use std::path::PathBuf;
+use std::sync::Arc;
 
 /// How the result is printed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -52,6 +54,10 @@ pub(crate) struct WhatIfOptions {
     pub(super) setup: Option<PathBuf>,
     /// Whether only the headline is printed.
     pub(super) quiet: bool,
+    /// Whether nothing is left out of the text.
+    pub(super) verbose: bool,
+    /// The remarks on the input, which follow the answer.
+    pub(super) notes: Notes,
     /// A script to rehearse. This and the following are flags of `check` alone.
     pub(super) during: Option<PathBuf>,
     /// Whether the script is rehearsed without failures.
@@ -198,6 +204,9 @@ fn shared() -> impl Iterator<Item = Arg> {
     let general = [
         switch("json", "Print JSON"),
         switch("quiet", "Print only the headline").short('q'),
+        switch("verbose", "Also print every row, assumption and remark, and the script of a fix")
+            .short('v')
+            .conflicts_with("quiet"),
         switch("korean", "Print in Korean"),
         option("seed", "N", "Run only this seed")
             .value_parser(number(0, u32::MAX))
@@ -251,6 +260,8 @@ pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<WhatIfOptions, Str
         lang: if flags.value("korean") { Lang::Ko } else { language() },
         setup: flags.get("setup"),
         quiet,
+        verbose: flags.value("verbose") || flags.value("every-case"),
+        notes: Notes::Held(Arc::default()),
         during,
         undisturbed: flags.value("undisturbed"),
         also: flags.all("also"),

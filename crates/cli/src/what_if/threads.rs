@@ -1,6 +1,6 @@
 //! Runs an analysis on all cores, and shows its progress on a terminal.
 
-use crate::progress;
+use crate::{progress, terminal};
 use rayon::iter::{ParallelBridge, ParallelIterator};
 use rayon::{ThreadPool, ThreadPoolBuilder};
 use slotlab::say::Lang;
@@ -12,42 +12,52 @@ use std::time::Duration;
 /// A job that is expected to take longer says so first.
 const LONG: Duration = Duration::from_secs(60);
 
-/// Runs it to its end. An error is a sentence.
-pub(super) fn run(
-    analysis: &mut (impl Analysis + Send),
-    threads: Option<NonZeroU8>,
-) -> Result<(), String> {
-    let pool =
-        ThreadPoolBuilder::new().num_threads(threads.map_or(0, |count| count.get().into())).build();
-    let pool = pool.map_err(|error| format!("--threads: {error}"))?;
-    announce(analysis, &pool);
+/// An error is a sentence.
+pub(super) fn pool(threads: Option<NonZeroU8>) -> Result<ThreadPool, String> {
+    let count = threads.map_or(0, |count| count.get().into());
+    ThreadPoolBuilder::new()
+        .num_threads(count)
+        .build()
+        .map_err(|error| format!("--threads: {error}"))
+}
+
+/// Runs it to its end, or for as long as it `goes_on`.
+pub(super) fn run_while<A: Analysis + Send>(
+    pool: &ThreadPool,
+    analysis: &mut A,
+    goes_on: impl Fn(&A) -> bool + Sync,
+) {
+    let is_running = |analysis: &A| !analysis.is_done() && goes_on(analysis);
+    let (before, _) = analysis.progress();
     let analysis = Mutex::new(analysis);
     let lock = || analysis.lock().unwrap_or_else(PoisonError::into_inner);
     // Each pass ends when the next job needs the outputs of all earlier ones, as the fix does.
-    while !lock().is_done() {
-        let jobs = std::iter::from_fn(|| lock().next_job()).par_bridge();
+    while is_running(&lock()) {
+        let next = || Some(lock()).filter(|it| is_running(it))?.next_job();
+        let jobs = std::iter::from_fn(next).par_bridge();
         pool.install(|| {
             jobs.for_each_init(Runner::default, |runner, job| {
                 let output = runner.run(&job);
                 let mut analysis = lock();
                 analysis.accept(output);
                 let (done, total) = analysis.progress();
-                progress::show(Some((done as usize, total as usize)));
+                progress::show(Some(
+                    [done, total].map(|it| it.saturating_sub(before) as usize).into(),
+                ));
             });
         });
     }
     progress::show(None);
-    Ok(())
 }
 
-fn announce(analysis: &impl Analysis, pool: &ThreadPool) {
+pub(super) fn announce(analysis: &impl Analysis, pool: &ThreadPool) {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let threads = pool.current_num_threads().min(cores);
     let time = analysis.estimate() / threads as u32;
     if LONG < time {
         let (runs, time) = (analysis.progress().1, estimate_text(Lang::En, time));
-        eprintln!(
-            "slotlab: estimate: {runs} runs take {time} on {threads} core(s); fewer --seeds take less"
-        );
+        terminal::warn(&format!(
+            "estimate: {runs} runs take {time} on {threads} core(s); fewer --seeds take less"
+        ));
     }
 }

@@ -145,9 +145,12 @@ impl Drop for Real {
     }
 }
 
+/// The environment for English output whose sentences are not wrapped.
+pub(crate) const UNWRAPPED: [(&str, &str); 2] = [("LANG", "C"), ("COLUMNS", "10000")];
+
 /// Runs `slotlab` to its end: the exit code, stdout and stderr.
 pub(crate) fn slotlab(words: &[&str]) -> (i32, String, String) {
-    let output = Command::new(env!("CARGO_BIN_EXE_slotlab")).args(words).env("LANG", "C").output();
+    let output = Command::new(env!("CARGO_BIN_EXE_slotlab")).args(words).envs(UNWRAPPED).output();
     let output = output.expect("it runs");
     (output.status.code().expect("an exit code"), text(&output.stdout), text(&output.stderr))
 }

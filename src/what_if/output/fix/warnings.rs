@@ -6,6 +6,7 @@ use crate::what_if::fix::state::Fix;
 use crate::what_if::fix::{Launch, NewNode, Setting, Step};
 use crate::what_if::output::case::{cause_label, causes};
 use crate::what_if::output::case_title;
+use crate::what_if::output::wrap::COMMAND_INDENT;
 use crate::what_if::rehearsal::run::Moment;
 use crate::what_if::{Cluster, Rehearsal, Tally};
 use std::collections::BTreeMap;
@@ -68,7 +69,13 @@ fn how_to_start(lang: Lang, fixed: &Cluster, node: &NewNode) -> String {
         ("port", node.port.to_string().into()),
         ("variable", node.variable.as_str().into()),
     ];
-    text(lang, id, &args)
+    let command = (node.launch == Launch::Manual).then(|| {
+        format!(
+            "\n{COMMAND_INDENT}redis-server redis.conf --port {} --dir NEW_DIRECTORY",
+            node.port
+        )
+    });
+    text(lang, id, &args) + &command.unwrap_or_default()
 }
 
 pub(super) fn warnings(lang: Lang, Fix { plan, rehearsal, report, .. }: &Fix) -> Vec<String> {

@@ -7,7 +7,7 @@ what-if-needs-file = “{ $name }” names a file that cannot be read here. Repl
 
 ## Errors
 
-what-if-no-cluster = There is no cluster yet: no node has slots. Create one first.
+what-if-no-cluster = There is no cluster yet: no node has slots. Create one first (on the command line, with --setup SCRIPT).
 what-if-down = The cluster is down already: { $count } of 16384 slots are not served. Restore the cluster first.
 what-if-down-with-settings = With these settings and network rules a copy of the cluster goes down even without a fault: { $count } of 16384 slots refuse writes.
 what-if-step-timeout = A change to { $node } did not finish: it did not start, join or sync with its master.
@@ -72,10 +72,6 @@ what-if-needless = Needless failovers
 what-if-until-repaired = until repaired
 what-if-no-downtime = none
 what-if-unknown = unknown
-what-if-all-survive = The cluster survives all { $total } failure cases{ $lossy ->
-        [0] {""}
-       *[other] , but can lose writes in { $lossy }
-    }
 what-if-some-stay-down = The cluster stays down in { $count } of { $total } failure cases
 what-if-absent = { $count ->
         [one] { $nodes } is already down, and stays down in every case. Bring it back
@@ -119,9 +115,10 @@ what-if-title-unchecked = not checked: { $names }
 what-if-guess-entry-node = The host of { $hosts } is unknown: it may be any of the other hosts, and fail with it.
 what-if-guess-own-address = Each address ({ $hosts }) was taken for a host. Pods or virtual machines that share a machine fail together, which was not tried.
 what-if-guess-one-project = Each container was taken for a host. Compose runs them all on one machine, whose loss takes the cluster down.
-what-if-guess-declare = Declare the hosts (--host, or Hosts in the page), or paste kubectl get pods -o wide with a listing.
-what-if-guess-settings = A listing shows no settings or restart policy. It ran as { $server }, with defaults where you gave none.
-what-if-guess-crash = If crashed servers restart by themselves, add crashes to the report (--also crash on the command line).
+what-if-guess-declare = Declare the hosts (--host, or Hosts in the page).
+    .pasted = Declare the hosts (--host, or Hosts in the page), or also paste “kubectl get pods -o wide”.
+what-if-guess-settings = A listing shows no settings, so defaults apply where you gave none.
+what-if-guess-crash = If your servers restart by themselves, also try crashes (--also crash).
 what-if-guess-jobs = Still running, and not part of this result: { $jobs }. If a job changes the cluster, rehearse its script.
 what-if-unsaved-settings = A restart undoes these settings, because they were only changed with CONFIG SET: { $names }. Put them into the configuration file, or assume them.
 what-if-cost = downtime up to { $downtime }; acknowledged writes lost: up to { $count } ({ $time } of one client’s writes).
@@ -129,12 +126,38 @@ what-if-cost = downtime up to { $downtime }; acknowledged writes lost: up to { $
 what-if-cost-none = no downtime, and no acknowledged write was lost.
 what-if-cost-no-loss = downtime up to { $downtime }; no acknowledged write was lost.
 what-if-cost-unknown = downtime up to { $downtime }; the number of lost writes is unknown.
-what-if-cost-recovered = Failures that it recovers from: { $cost }
+what-if-cost-recovered = After a failure: { $cost }
 what-if-cost-undisturbed = Undisturbed: { $cost }
 what-if-over-downtime = Downtime exceeds the limit of { $time }.
 what-if-over-lost-writes = Lost writes exceed the limit of { $count }.
 what-if-shared-runs = Equivalent cases (the same roles, slot counts and settings) share their runs: { $count } of the { $total } were simulated.
 what-if-preconditions = Before any fault, each copy was compared with the input, and every master acknowledged { $rate } writes per second.
+what-if-tried = Tried on a simulated copy, { $runs ->
+        [one] once
+       *[other] { $runs } times
+    } each: { $faults }. A real cluster can fail in other ways.
+    .lose = loss
+    .isolate = isolation
+    .pair = loss of two nodes
+    .crash = crash and restart
+    .pause = pause
+    .new-address = new address
+what-if-next =
+    .fix = Next: a fix is being looked for, and is tried on a copy (--no-fix skips it).
+    .no-fix = Next: run this without --no-fix, to look for a fix and try it on a copy.
+    .compare = Next: try other values of a setting with “slotlab compare --vary NAME”.
+what-if-stage =
+    .client = Trying client options…
+    .plan = Looking for a fix (1/3): planning…
+    .rehearsal = Looking for a fix (2/3): rehearsing its script…
+    .verification = Looking for a fix (3/3): running the cases again…
+what-if-more = --verbose shows every row and the assumptions{ $count ->
+        [0] .
+        [one] , and 1 more note.
+       *[other] , and { $count } more notes.
+    }
+    .rows = Further rows that fail: { $count }.
+    .remarks = Warnings about the input, shown with --verbose: { $count }.
 
 what-if-stays-up = Stays up
     .why = No master with slots is affected, so every slot is served throughout.
@@ -241,20 +264,24 @@ what-if-fix-new-addresses = No layout helps if all nodes change their addresses 
 what-if-fix-no-disks = No layout helps if all nodes lose their disks at once: use persistent volumes and keep backups.
 what-if-fix-versions = A fix changes no versions: give each replica a version that can load its master’s snapshots.
 what-if-fix-rejected = A planned change was rejected. { $reason }
-what-if-fix-failed = The script for this change does not finish on a copy. { $error }
-what-if-fix-unsafe = Even without a failure, its script can lose writes or leave the cluster down.
+what-if-fix-failed = It could not be completed on a copy.
+what-if-fix-unsafe = Even without a failure, it can lose writes or leave the cluster down.
 what-if-fix-no-gain = It does not reduce the number of cases that stay down or lose data.
 what-if-fix-no-port = There is no network or free port for a new node.
 what-if-fix-read-first = Before you run it
 what-if-fix-how-to-run = Save this script (--save-fix FILE), and run it with bash:
+what-if-fix-on-request = Next: --save-fix FILE saves the script{ $count ->
+        [0] .
+       *[other] , and lists its risks and prerequisites ({ $count }). Read them before you take any step.
+    }
 what-if-fix-sole-replica = Risk: the script moves the only replica of { $nodes }. Until another has synced, that shard has one copy of its data. Take a backup first.
 what-if-fix-exposed = Risk: the cluster is exposed during line { $line } ({ $text }). { $risks }
 what-if-fix-exposed-after = Risk: right after the script, failures matter that did not before. { $risks }
 what-if-fix-risk-down = { $case }, the cluster can stay down ({ $cause }).
 what-if-fix-risk-data = { $case }, data can be lost ({ $cause }).
 what-if-fix-exposure-unknown = Risk unknown: at this size the script was rehearsed only undisturbed. A failure while it runs was not tried.
-what-if-fix-start-at = First start an empty server at { $address }, with the version and configuration of { $model } and a new directory: redis-server redis.conf --port { $port } --dir NEW_DIRECTORY. For another address on { $host }, set { $variable }.
-what-if-fix-start-on = First start an empty server (or pod) on { $host }, with the version and configuration of { $model } and a new directory: redis-server redis.conf --port { $port } --dir NEW_DIRECTORY. Set { $variable } to its host:port.
+what-if-fix-start-at = First start an empty server at { $address }, with the version and configuration of { $model } and a new directory. For another address on { $host }, set { $variable }.
+what-if-fix-start-on = First start an empty server (or pod) on { $host }, with the version and configuration of { $model } and a new directory. Set { $variable } to its host:port.
 what-if-fix-starts-process = The script starts redis-server at { $address } (or at { $variable }) in the new directory node-{ $port }, with the main settings of { $model }. Nothing restarts it: add it to your services afterwards.
 what-if-fix-starts-container = The script starts the container { $node } with the main settings of { $model }, and counts it as running on { $host }. Add it to your Compose file afterwards, with its ports and a volume.
 what-if-fix-give-address = The input has no usable address for { $node }. Set { $variable } to its host:port.
@@ -355,7 +382,7 @@ what-if-client-why =
     .unknown = The client’s downtime is unknown: it ran in a container that was stopped, or made too many calls to track.
 what-if-client-error = The caller’s last error: “{ $error }”
 what-if-client-cost = Where { $client } recovers, it cannot write for up to { $time }.
-what-if-cost-cluster = Failures that the cluster recovers from: { $cost }
+what-if-cost-cluster = The cluster itself: { $cost }
 what-if-over-client-downtime = The client’s downtime exceeds the limit of { $time }.
 what-if-duplicated = { $count } applied twice
     .summary = Writes that were resent and applied twice: up to { $count } per run.
@@ -463,7 +490,7 @@ what-if-fault =
     .disconnect = Closed connection
 what-if-no-faults = Allow at least one fault.
 what-if-tool-rehearse = Rehearse
-    .title = Is this procedure safe?
+    .title = What can go wrong in this procedure?
 what-if-rehearse-intro = Runs a script on copies of this cluster: undisturbed, then with each failure at each step.
 what-if-title-no-verdict = No verdict
 what-if-wait = Let 10 seconds pass

@@ -7,7 +7,7 @@ what-if-needs-file = “{ $name }” 지시어가 가리키는 파일은 여기�
 
 ## Errors
 
-what-if-no-cluster = 아직 클러스터가 없습니다. 슬롯을 가진 노드가 없으니 클러스터를 먼저 만드세요.
+what-if-no-cluster = 아직 클러스터가 없습니다. 슬롯을 가진 노드가 없으니 클러스터를 먼저 만드세요(명령줄에서는 --setup SCRIPT).
 what-if-down = 클러스터가 이미 중단된 상태입니다. 슬롯 16384개 중 { $count }개가 응답하지 않습니다. 클러스터를 먼저 복구하세요.
 what-if-down-with-settings = 이 설정과 네트워크 규칙에서는 장애가 없어도 클러스터 복사본이 중단됩니다. 슬롯 16384개 중 { $count }개가 쓰기를 거부합니다.
 what-if-step-timeout = { $node }의 변경이 끝나지 않았습니다. 시작, 클러스터 합류, 마스터와의 동기화 중 하나에 실패했습니다.
@@ -66,10 +66,6 @@ what-if-needless = 불필요한 페일오버
 what-if-until-repaired = 수동 복구까지
 what-if-no-downtime = 없음
 what-if-unknown = 알 수 없음
-what-if-all-survive = 장애 { $total }가지를 모두 견딥니다{ $lossy ->
-        [0] {""}
-       *[other] . 단, { $lossy }가지에서는 쓰기가 유실될 수 있습니다
-    }
 what-if-some-stay-down = 장애 { $total }가지 중 { $count }가지는 자동 복구되지 않습니다
 what-if-absent = 이미 중단된 노드 { $count }개({ $nodes })는 모든 경우에서 중단된 채로 둡니다. 클러스터 전체를 점검하려면 먼저 복구하세요.
 what-if-report-intro = 이 클러스터의 복사본에서 장애마다 { $runs }번씩 시뮬레이션합니다. 중단 시간은 중앙값이고 괄호 안은 범위입니다.
@@ -104,9 +100,10 @@ what-if-title-unchecked = 검사하지 않은 설정: { $names }
 what-if-guess-entry-node = { $hosts }의 호스트를 알 수 없습니다. 다른 호스트 중 하나여서 함께 장애가 날 수 있습니다.
 what-if-guess-own-address = 주소({ $hosts })마다 별도의 호스트로 가정했습니다. 한 장비를 공유하는 파드나 가상 머신은 함께 장애가 나지만, 이 경우는 시험하지 않았습니다.
 what-if-guess-one-project = 컨테이너마다 별도의 호스트로 가정했습니다. Compose는 모두 한 장비에서 실행하므로 그 장비에 장애가 나면 클러스터가 중단됩니다.
-what-if-guess-declare = 호스트를 지정하거나(--host 또는 페이지의 호스트 항목), 노드 목록과 함께 kubectl get pods -o wide 출력을 붙여 넣으세요.
-what-if-guess-settings = 노드 목록에는 설정과 재시작 정책이 없습니다. { $server } 버전으로 실행했고, 지정하지 않은 설정은 기본값입니다.
-what-if-guess-crash = 서버가 자동으로 재시작된다면 보고서에 비정상 종료도 추가하세요(명령줄에서는 --also crash).
+what-if-guess-declare = 호스트를 지정하세요(--host 또는 페이지의 호스트 항목).
+    .pasted = 호스트를 지정하거나(--host 또는 페이지의 호스트 항목) “kubectl get pods -o wide” 출력도 붙여 넣으세요.
+what-if-guess-settings = 노드 목록에는 설정이 없으므로 지정하지 않은 설정은 기본값입니다.
+what-if-guess-crash = 서버가 자동으로 재시작된다면 비정상 종료도 시험하세요(--also crash).
 what-if-guess-jobs = 아직 실행 중이어서 결과에 반영되지 않은 작업: { $jobs }. 클러스터를 바꾸는 작업이라면 그 스크립트를 리허설하세요.
 what-if-unsaved-settings = CONFIG SET으로만 바꿔 재시작하면 되돌아가는 설정: { $names }. 설정 파일에 넣거나 가정에 입력하세요.
 what-if-cost = 중단 최대 { $downtime }, 쓰기 유실 최대 { $count }건(클라이언트 하나의 { $time } 분량).
@@ -114,12 +111,34 @@ what-if-cost = 중단 최대 { $downtime }, 쓰기 유실 최대 { $count }건(�
 what-if-cost-none = 중단과 쓰기 유실 모두 없음.
 what-if-cost-no-loss = 중단 최대 { $downtime }, 유실된 쓰기 없음.
 what-if-cost-unknown = 중단 최대 { $downtime }, 쓰기 유실은 알 수 없음.
-what-if-cost-recovered = 복구되는 장애: { $cost }
+what-if-cost-recovered = 장애가 났을 때: { $cost }
 what-if-cost-undisturbed = 장애가 없을 때: { $cost }
 what-if-over-downtime = 중단 시간이 한도({ $time })를 넘습니다.
 what-if-over-lost-writes = 쓰기 유실이 한도({ $count }건)를 넘습니다.
 what-if-shared-runs = 역할, 슬롯 수, 설정이 같은 경우는 실행 결과를 공유합니다. { $total }가지 중 { $count }가지를 시뮬레이션했습니다.
 what-if-preconditions = 장애를 넣기 전에 복사본을 입력과 비교하고, 모든 마스터가 초당 { $rate }건의 쓰기를 처리하는지 확인했습니다.
+what-if-tried = 시뮬레이션 복사본에서 { $runs }번씩 시험한 장애: { $faults }. 실제 클러스터에서는 다른 장애도 날 수 있습니다.
+    .lose = 중단
+    .isolate = 네트워크 고립
+    .pair = 두 노드 동시 중단
+    .crash = 비정상 종료 후 재시작
+    .pause = 일시 정지
+    .new-address = 주소 변경
+what-if-next =
+    .fix = 다음 단계: 해결 방법을 찾아 복사본에서 시험합니다(건너뛰려면 --no-fix).
+    .no-fix = 다음 단계: --no-fix 없이 실행하면 해결 방법을 찾아 복사본에서 시험합니다.
+    .compare = 다음 단계: “slotlab compare --vary NAME” 명령으로 다른 설정값을 시험하세요.
+what-if-stage =
+    .client = 클라이언트 옵션을 시험하는 중…
+    .plan = 해결 방법 찾기(1/3): 계획하는 중…
+    .rehearsal = 해결 방법 찾기(2/3): 스크립트를 리허설하는 중…
+    .verification = 해결 방법 찾기(3/3): 장애를 다시 시험하는 중…
+what-if-more = 전체 표와 가정은 --verbose 옵션으로 볼 수 있습니다{ $count ->
+        [0] .
+       *[other] (참고 사항 { $count }개 포함).
+    }
+    .rows = 실패한 행이 { $count }개 더 있습니다.
+    .remarks = 입력에 대한 경고 { $count }개는 --verbose 옵션으로 볼 수 있습니다.
 
 what-if-stays-up = 정상 유지
     .why = 슬롯을 가진 마스터가 영향을 받지 않으므로 모든 슬롯이 계속 응답합니다.
@@ -220,20 +239,24 @@ what-if-fix-new-addresses = 모든 노드의 주소가 한꺼번에 바뀌면 �
 what-if-fix-no-disks = 모든 노드가 한꺼번에 디스크를 잃으면 배치로는 해결할 수 없습니다. 영구 볼륨을 쓰고 백업을 보관하세요.
 what-if-fix-versions = 해결 방법은 버전을 바꾸지 않습니다. 각 레플리카를 마스터의 스냅샷을 읽을 수 있는 버전으로 맞추세요.
 what-if-fix-rejected = 계획한 변경이 검증을 통과하지 못했습니다. { $reason }
-what-if-fix-failed = 이 변경의 스크립트가 복사본에서 끝까지 실행되지 않습니다. { $error }
-what-if-fix-unsafe = 장애가 없어도 스크립트가 쓰기를 잃거나 클러스터를 중단시킬 수 있습니다.
+what-if-fix-failed = 복사본에서 끝까지 적용하지 못했습니다.
+what-if-fix-unsafe = 장애가 없어도 쓰기가 유실되거나 클러스터가 중단될 수 있습니다.
 what-if-fix-no-gain = 중단이 지속되거나 데이터를 잃는 경우가 줄지 않습니다.
 what-if-fix-no-port = 새 노드가 쓸 네트워크나 빈 포트가 없습니다.
 what-if-fix-read-first = 실행하기 전에
 what-if-fix-how-to-run = 이 스크립트를 저장한 뒤(--save-fix FILE) bash로 실행하세요.
+what-if-fix-on-request = 다음 단계: --save-fix FILE 옵션으로 스크립트를 저장하세요{ $count ->
+        [0] .
+       *[other] . 함께 표시되는 위험과 준비 사항 { $count }가지를 작업 전에 꼭 읽으세요.
+    }
 what-if-fix-sole-replica = 위험: 스크립트가 { $nodes }의 유일한 레플리카를 옮깁니다. 다른 레플리카가 동기화될 때까지 그 샤드의 데이터는 한 벌뿐입니다. 먼저 백업하세요.
 what-if-fix-exposed = 위험: { $line }번째 줄({ $text })을 실행하는 동안 클러스터가 장애에 취약합니다. { $risks }
 what-if-fix-exposed-after = 위험: 스크립트가 끝난 직후에는 이전에 견디던 장애에 취약합니다. { $risks }
 what-if-fix-risk-down = { $case }: 중단이 지속될 수 있습니다({ $cause }).
 what-if-fix-risk-data = { $case }: 데이터를 잃을 수 있습니다({ $cause }).
 what-if-fix-exposure-unknown = 위험 여부를 알 수 없음: 규모가 커서 장애 없이만 리허설했습니다. 실행 도중의 장애는 시험하지 않았습니다.
-what-if-fix-start-at = 먼저 { $address }에 빈 서버를 시작하세요. 버전과 설정은 { $model }의 것을 쓰고 디렉터리는 새로 만듭니다: redis-server redis.conf --port { $port } --dir NEW_DIRECTORY. { $host }의 다른 주소를 쓰려면 { $variable } 변수를 설정하세요.
-what-if-fix-start-on = 먼저 { $host }에 빈 서버(또는 파드)를 시작하세요. 버전과 설정은 { $model }의 것을 쓰고 디렉터리는 새로 만듭니다: redis-server redis.conf --port { $port } --dir NEW_DIRECTORY. { $variable } 변수에 그 서버의 host:port를 설정하세요.
+what-if-fix-start-at = 먼저 { $address }에 빈 서버를 시작하세요. 버전과 설정은 { $model }의 것을 쓰고 디렉터리는 새로 만듭니다. { $host }의 다른 주소를 쓰려면 { $variable } 변수를 설정하세요.
+what-if-fix-start-on = 먼저 { $host }에 빈 서버(또는 파드)를 시작하세요. 버전과 설정은 { $model }의 것을 쓰고 디렉터리는 새로 만듭니다. { $variable } 변수에 그 서버의 host:port를 설정하세요.
 what-if-fix-starts-process = 스크립트가 새 디렉터리 node-{ $port }에서 { $model }의 주요 설정으로 redis-server를 시작합니다. 주소는 { $address }이며 { $variable } 변수로 바꿀 수 있습니다. 자동으로 재시작되지 않으니 나중에 서비스로 등록하세요.
 what-if-fix-starts-container = 스크립트가 { $model }의 주요 설정으로 { $node } 컨테이너를 시작하며, 이 컨테이너는 { $host }에 있는 것으로 간주합니다. 나중에 포트, 볼륨과 함께 Compose 파일에 추가하세요.
 what-if-fix-give-address = 입력에 { $node }의 접속 주소가 없습니다. { $variable } 변수에 host:port를 설정하세요.
@@ -374,7 +397,7 @@ what-if-fault =
     .disconnect = 연결 끊김
 what-if-no-faults = 장애를 하나 이상 허용하세요.
 what-if-tool-rehearse = 리허설
-    .title = 이 작업 절차는 안전할까요?
+    .title = 이 작업 절차에서 무엇이 잘못될 수 있을까요?
 what-if-rehearse-intro = 클러스터 복사본에서 스크립트를 장애 없이 실행한 뒤, 단계마다 장애를 넣어 다시 실행합니다.
 what-if-title-no-verdict = 판정할 수 없습니다
 what-if-wait = 10초 진행
@@ -461,7 +484,7 @@ what-if-client-why =
     .unknown = 클라이언트 중단 시간을 알 수 없습니다. 클라이언트가 실행되던 컨테이너가 중지됐거나, 호출이 너무 많아 추적하지 못했습니다.
 what-if-client-error = 호출한 쪽이 받은 마지막 오류: “{ $error }”
 what-if-client-cost = { $client } 클라이언트는 복구되는 경우 최대 { $time } 동안 쓰지 못합니다.
-what-if-cost-cluster = 클러스터가 복구되는 장애: { $cost }
+what-if-cost-cluster = 클러스터 자체: { $cost }
 what-if-over-client-downtime = 클라이언트 중단 시간이 한도({ $time })를 넘습니다.
 what-if-duplicated = 중복 적용 { $count }건
     .summary = 재전송으로 두 번 적용된 쓰기: 실행당 최대 { $count }건.

@@ -1,0 +1,47 @@
+//! Remarks on the input. `serve` prints them at once; an analysis holds them back until it has answered.
+
+use slotlab::compose::Severity;
+use std::sync::{Arc, Mutex, PoisonError};
+
+#[derive(Debug)]
+pub(crate) struct Note {
+    pub(crate) severity: Severity,
+    /// `slotlab`, or a place in a file with the severity.
+    prefix: String,
+    pub(crate) text: String,
+}
+
+impl Note {
+    pub(crate) fn line(&self) -> String {
+        format!("{}: {}", self.prefix, self.text)
+    }
+}
+
+/// Where remarks go. Clones share those that are held back.
+#[derive(Clone, Debug)]
+pub(crate) enum Notes {
+    Printed,
+    Held(Arc<Mutex<Vec<Note>>>),
+}
+
+impl Notes {
+    pub(crate) fn add(&self, severity: Severity, text: String) {
+        self.add_at("slotlab".into(), severity, text);
+    }
+
+    pub(crate) fn add_at(&self, prefix: String, severity: Severity, text: String) {
+        let note = Note { severity, prefix, text };
+        match self {
+            Notes::Printed => eprintln!("{}", note.line()),
+            Notes::Held(all) => all.lock().unwrap_or_else(PoisonError::into_inner).push(note),
+        }
+    }
+
+    /// Removes those that were held back.
+    pub(crate) fn take(&self) -> Vec<Note> {
+        match self {
+            Notes::Printed => Vec::new(),
+            Notes::Held(all) => all.lock().unwrap_or_else(PoisonError::into_inner).split_off(0),
+        }
+    }
+}

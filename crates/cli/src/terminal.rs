@@ -1,0 +1,54 @@
+//! Prints text that is wrapped to the terminal.
+
+use slotlab::internal::report::wrap;
+use std::io::{IsTerminal, Write, stdout};
+use std::sync::LazyLock;
+use std::sync::atomic::{AtomicUsize, Ordering};
+
+const DEFAULT_COLUMNS: usize = 80;
+const MIN_COLUMNS: usize = 20;
+
+static WARNED_LINES: AtomicUsize = AtomicUsize::new(0);
+
+/// The terminal's width or `COLUMNS`, whichever is less.
+pub(crate) fn columns() -> usize {
+    static COLUMNS: LazyLock<usize> = LazyLock::new(|| {
+        let variable = std::env::var("COLUMNS").ok().and_then(|it| it.parse().ok());
+        let known = terminal_columns().into_iter().chain(variable).filter(|it| 0 < *it);
+        known.min().unwrap_or(DEFAULT_COLUMNS).max(MIN_COLUMNS)
+    });
+    *COLUMNS
+}
+
+/// The standard library has no call for this, and `ioctl` needs unsafe code.
+fn terminal_columns() -> Option<usize> {
+    let terminal = Some(stdout()).filter(IsTerminal::is_terminal)?;
+    let size = std::process::Command::new("stty").arg("size").stdin(terminal).output().ok()?;
+    String::from_utf8_lossy(&size.stdout).split_whitespace().nth(1)?.parse().ok()
+}
+
+pub(crate) fn wrapped(text: &str) -> String {
+    wrap(text, columns())
+}
+
+/// Writes to standard output.
+pub(crate) fn print(text: &str) {
+    print_verbatim(&wrapped(text));
+}
+
+/// A reader that closed the pipe has read enough.
+pub(crate) fn print_verbatim(text: &str) {
+    _ = stdout().write_all(text.as_bytes());
+}
+
+/// Writes to standard error, after the program's name.
+pub(crate) fn warn(text: &str) {
+    let text = wrapped(&format!("slotlab: {text}"));
+    WARNED_LINES.fetch_add(text.lines().count(), Ordering::Relaxed);
+    eprint!("{text}");
+}
+
+/// How many lines of the screen [`warn`] has used.
+pub(crate) fn warned_lines() -> usize {
+    WARNED_LINES.load(Ordering::Relaxed)
+}

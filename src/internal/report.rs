@@ -1,0 +1,5 @@
+//! Reports as text for a terminal.
+
+pub use crate::what_if::output::columns::Layout;
+pub use crate::what_if::output::terminal::Stage;
+pub use crate::what_if::output::wrap::wrap;
