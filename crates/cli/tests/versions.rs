@@ -120,3 +120,19 @@ fn migrateslots_takes_the_word_that_valkey_cli_sends() {
     let command = format!("CLUSTER MIGRATESLOTS \"SLOTSRANGE\\x00\" 0 9 NODE {id}\r\nQUIT\r\n");
     assert_eq!(text(&talk(served.port, command.as_bytes())), "+OK\r\n+OK\r\n");
 }
+
+/// Valkey 9.1.0 did in 7 of 7 runs.
+#[test]
+fn valkey_drains_a_master_that_loses_its_replica_or_its_role() {
+    for migration in ["no", "yes"] {
+        let script = format!(
+            "valkey-cli -p 7004 config set cluster-allow-replica-migration {migration}\n\
+             valkey-cli --cluster rebalance 127.0.0.1:7001 --cluster-weight $(valkey-cli -p 7004 cluster myid)=0\n"
+        );
+        crate::verdicts::write("valkey-drain.sh", &script);
+        let (code, out, error) = crate::verdicts::slotlab(
+            "check --nodes 8 --replicas 1 --server valkey:9.1 --undisturbed --seeds 3 --during $TMP/valkey-drain.sh",
+        );
+        assert_eq!(code, 0, "{migration}: {out}{error}");
+    }
+}

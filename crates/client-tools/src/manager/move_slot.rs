@@ -15,6 +15,8 @@ use std::sync::Arc;
 
 /// What the source says that has just given its last slot away and is a replica now.
 const ONLY_WITH_MASTERS: &str = "ERR Please use SETSLOT only with masters.";
+/// A source that waits for its replicas to run SETSLOT may become a replica meanwhile, or lose them to the target.
+const WHILE_REPLICATING: [&str; 2] = ["UNBLOCKED", "NOREPLICAS"];
 
 /// How a slot is moved, and what is shown of it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -87,10 +89,15 @@ fn hand_over(
         return Ok(Err(failure));
     }
     let source = &cluster.nodes[what.source];
+    let is_replicated = shell.tape.profile().rules().replicated_setslot;
+    let is_ignored = |error: &str| {
+        error.starts_with(ONLY_WITH_MASTERS)
+            || is_replicated && WHILE_REPLICATING.iter().any(|code| error.starts_with(code))
+    };
     match set_slot(shell, source, what.slot, "node", target, how)? {
         Ok(()) => {}
         Err(_) if how.tell_errors => {}
-        Err(Some(error)) if error.starts_with(ONLY_WITH_MASTERS) => {}
+        Err(Some(error)) if is_ignored(&error) => {}
         Err(failure) => return Ok(Err(failure)),
     }
     for other in cluster.masters().filter(|node| ![what.source, what.target].contains(node)) {
