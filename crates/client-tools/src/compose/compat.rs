@@ -17,6 +17,10 @@ impl Diagnostic {
     /// The released form; `None` if no release reported this problem.
     pub fn to_released(&self) -> Option<Remark> {
         let Diagnostic { at, code, mut args } = self.clone();
+        if code == DiagnosticCode::CreateInvalidAddress {
+            args.push(("first", self.arg("address")?.to_owned()));
+            return Some(Remark { at, code: Code::CreateUnknownNode, args });
+        }
         if let DiagnosticCode::Released(code) = code {
             return Some(Remark { at, code, args });
         }

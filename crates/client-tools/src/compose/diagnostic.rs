@@ -51,6 +51,8 @@ diagnostic_codes! {
     CreateOutputNodes = Error "create-output-nodes";
     /// The project's `--cluster create` cannot produce the pairs in the output that `{key}` names.
     CreateOutputPairs = Error "create-output-pairs";
+    /// `{address}`, an argument of `--cluster create`, is not `host:port`.
+    CreateInvalidAddress = Error "create-invalid-address";
 }
 
 impl DiagnosticCode {

@@ -1,7 +1,7 @@
 ### Files that users bring, and why one cannot be read.
 
 upload-not-text = not a text file
-upload-too-large = too large: the limit is { $file } MB for a file and { $zip } MB for a zip
+upload-too-large = too large: the limit is { $file } MB for a file and { $zip } MB for a zip; a workbook counts at its unpacked size, empty rows included
 upload-unreadable = could not be read
 upload-encrypted = protected by a password; unpack it first
 upload-unsupported = unsupported compression; unpack it first

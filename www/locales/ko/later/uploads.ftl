@@ -1,7 +1,7 @@
 ### Files that users bring, and why one cannot be read.
 
 upload-not-text = 텍스트 파일이 아님
-upload-too-large = 너무 큼: 파일은 { $file }MB, zip은 { $zip }MB까지 가능
+upload-too-large = 너무 큼: 파일은 { $file }MB, zip은 { $zip }MB까지 가능(통합 문서는 빈 행을 포함해 압축을 푼 크기 기준)
 upload-unreadable = 읽을 수 없음
 upload-encrypted = 암호가 걸려 있음, 먼저 압축을 풀어 주세요
 upload-unsupported = 지원하지 않는 압축 방식, 먼저 압축을 풀어 주세요

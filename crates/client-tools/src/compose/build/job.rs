@@ -4,6 +4,7 @@ use super::launch::{Launch, command_place};
 use super::reach::Ways;
 use super::rehearse::Called;
 use super::{Planned, until};
+use crate::compose::diagnostic::DiagnosticCode;
 use crate::compose::diagnostics::{Code, Diagnostics};
 use crate::compose::env::shorten;
 use crate::compose::model::Project;
@@ -24,6 +25,7 @@ pub(super) const MAX_NODES: usize = 2000;
 pub(super) struct Create<'a> {
     pub(super) ix: usize,
     it: &'a Planned<'a>,
+    argv: &'a [String],
     pub(super) nodes: Vec<(&'a str, u16)>,
     pub(super) replicas: usize,
     confirmed: bool,
@@ -54,6 +56,11 @@ pub(super) fn check(project: &Project, ways: &Ways, diagnostics: &mut Diagnostic
     let is_broken = diagnostics.has(Code::ScriptLineEnds);
     let joined = joined_later(ways);
     for job in jobs.iter().filter(|_| !is_broken) {
+        if let Some(word) = job.invalid_address() {
+            let (at, args) = (command_place(job.it.service), vec![("address", shorten(&word))]);
+            diagnostics.report(at, DiagnosticCode::CreateInvalidAddress, args);
+            continue;
+        }
         job.arguments(planned, diagnostics);
         job.timing(planned, diagnostics);
         job.nodes(ways, &joined, diagnostics);
@@ -141,7 +148,13 @@ impl<'a> Create<'a> {
         let piped = stdin.is_some_and(|text| text.starts_with("yes"));
         let nodes = named.into_iter().filter_map(|word| address(word)).take(MAX_NODES).collect();
         let (confirmed, sleep) = (yes || piped, Millis(0));
-        Some(Create { ix, it, nodes, replicas, confirmed, sleep, waited: false, ends: true })
+        Some(Create { ix, it, argv, nodes, replicas, confirmed, sleep, waited: false, ends: true })
+    }
+
+    /// The first argument that lacks a host or a port. redis-cli stops there.
+    fn invalid_address(&self) -> Option<String> {
+        let command = crate::cli::args::parse(self.argv).ok()?.cluster?;
+        command.args.into_iter().find(|word| !word.contains(':'))
     }
 
     fn arguments(&self, planned: &[Planned], diagnostics: &mut Diagnostics) {
