@@ -1,11 +1,10 @@
-//! Why a cluster stays down or loses data. A run ends when a cause is found that rules out a recovery.
+//! Why a run ends with the cluster down or data lost: the diagnosis of its state, given what was done to it.
+//!
+//! A run ends when a cause is found that rules out a recovery. The names of these causes are released.
 
-use super::conf_text::USER;
-use super::node_state::{flagged_peers, master_of, running_node};
 use super::service::{broken_migrations, lacks_replicas};
 use super::{Case, Cluster, Fault};
-use crate::node::Node;
-use crate::shapes::Config;
+use crate::internal::diagnosis::{self, Survey, running_node};
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
@@ -137,31 +136,35 @@ impl Impact {
         self.has_script || matches!(self.fault, Some(Fault::Crash | Fault::NewAddress { .. }))
     }
 
-    fn is_available(&self, world: &World, ix: ContainerIx) -> bool {
-        !self.gone.contains(&ix) && running_node(world, ix).is_some()
+    fn masters(&self, world: &World) -> Vec<ContainerIx> {
+        // The far side of a partition may have elected masters, which clients know nothing of.
+        if self.has_script { world.service().owners() } else { self.masters.clone() }
+    }
+
+    fn survey<'a>(&self, world: &'a World) -> Survey<'a> {
+        Survey::assuming(world, &self.masters(world), &self.gone)
     }
 }
 
 /// What prevents a failover now, each kind once; empty if one may still happen.
 pub(super) fn blocking(world: &World, impact: &Impact) -> Vec<Cause> {
-    let owners = world.service().owners();
-    // The far side of a partition may have elected masters, which clients know nothing of.
-    let all = if impact.has_script { &owners } else { &impact.masters };
-    let is_lost = |ix: &&ContainerIx| !impact.is_available(world, **ix);
-    let (masters, left) = (all.len(), all.len() - all.iter().filter(is_lost).count());
+    let survey = impact.survey(world);
+    let (masters, lost, owners) =
+        (survey.masters(), survey.lost_masters(), world.service().owners());
     let offline = |ix: ContainerIx| impact.may_restart() && world.has_lost_network(ix);
     let dependents = impact.dependents.max(world.nodes().filter(|(ix, _)| offline(*ix)).count());
-    let running = all.iter().filter(|ix| impact.unreachable.contains(ix) || offline(**ix)).count();
-    // They keep their loopback and their majority, so they lack nothing but the network.
-    if 0 < dependents && masters / 2 < running {
+    let runs_unreached = |ix| impact.unreachable.contains(&ix) || offline(ix);
+    if 0 < dependents && survey.is_majority_offline(&runs_unreached) {
         return vec![Cause::SharedNetwork(dependents)];
     }
-    let no_majority =
-        if running == masters { Cause::ClientsCutOff } else { Cause::NoMajority { left, masters } };
-    let has_majority = masters / 2 < left || masters == 0;
-    let mut causes = Vec::from_iter((!has_majority).then_some(no_majority));
-    for &master in all.iter().filter(is_lost).filter(|ix| owners.contains(ix)) {
-        let cause = of_shard(world, impact, master, has_majority);
+    let no_majority = if masters.iter().copied().all(runs_unreached) {
+        Cause::ClientsCutOff
+    } else {
+        Cause::NoMajority { left: masters.len() - lost.len(), masters: masters.len() }
+    };
+    let mut causes = Vec::from_iter((!survey.has_majority()).then_some(no_majority));
+    for &master in lost.iter().filter(|ix| owners.contains(ix)) {
+        let cause = of_shard(world, &survey, impact, master);
         causes.extend(cause.filter(|cause| causes.iter().all(|it| it.name() != cause.name())));
     }
     if !causes.is_empty() && 0 < dependents {
@@ -170,72 +173,39 @@ pub(super) fn blocking(world: &World, impact: &Impact) -> Vec<Cause> {
     causes
 }
 
-/// Why no replica can replace a lost master.
+/// The first obstacle to replacing a lost master.
 fn of_shard(
     world: &World,
+    survey: &Survey<'_>,
     impact: &Impact,
     master: ContainerIx,
-    has_majority: bool,
 ) -> Option<Cause> {
-    let available = world.nodes().filter(|(ix, _)| impact.is_available(world, *ix));
-    let replicas: Vec<&Node> = available
-        .map(|(_, node)| node)
-        .filter(|node| master_of(world, node) == Some(master))
-        .collect();
-    let willing = || replicas.iter().filter(|node| !node.config().replica_no_failover);
-    let Some(first) = willing().next() else {
-        return Some(if replicas.is_empty() {
-            interrupted_import(world, impact, master).unwrap_or(Cause::NoReplica(master))
-        } else {
-            Cause::FailoverDisabled(master)
-        });
-    };
-    if !willing().all(|node| is_stale(world, node)) {
-        return None;
-    }
-    // Every replica that cannot take over becomes stale in the end, so that is the last explanation.
-    let source = &world.server(master)?.config;
-    if lacks_password(first.config(), source) {
-        Some(Cause::ReplicaAuth(master))
-    } else if !first.config().profile().can_load(source.profile()) {
-        Some(Cause::SnapshotVersion(master))
-    } else if !has_majority {
-        None
-    } else if flagged_peers(world, first, Flags::FAIL).contains(&master) {
-        missing_address(world, impact).or(Some(Cause::StaleReplica(master)))
-    } else {
-        missing_address(world, impact).or(Some(Cause::NotDetected(master)))
-    }
-}
-
-/// A slot that a lost master had just taken over, which neither its source nor its promoted replica has learnt.
-fn interrupted_import(world: &World, impact: &Impact, master: ContainerIx) -> Option<Cause> {
-    let service = world.service();
-    let sources =
-        world.nodes().filter(|(ix, _)| impact.has_script && impact.is_available(world, *ix));
-    let mut slots =
-        sources.flat_map(|(_, node)| node.cluster().all_migrating()).map(|(slot, _)| slot);
-    slots
-        .find(|slot| service.of(*slot).owner == Some(master))
-        .map(|slot| Cause::OpenSlot(slot.number()))
-}
-
-/// With ACL users, `requirepass` does not show what a replica needs.
-fn lacks_password(replica: &Config, master: &Config) -> bool {
-    let names_user =
-        replica.get("masteruser").is_some_and(|user| !["", "default"].contains(&&*user));
-    master.others.iter().all(|(name, _)| name != USER)
-        && (names_user || replica.masterauth != master.requirepass)
+    use diagnosis::Cause as Obstacle;
+    Some(match survey.obstacles(master).first()? {
+        Obstacle::NoReplica { .. } => {
+            let slot = survey.interrupted_import(master).filter(|_| impact.has_script);
+            slot.map_or(Cause::NoReplica(master), |slot| Cause::OpenSlot(slot.number()))
+        }
+        Obstacle::FailoverDisabled { .. } => Cause::FailoverDisabled(master),
+        Obstacle::WrongCredentials { .. } => Cause::ReplicaAuth(master),
+        Obstacle::SnapshotVersion { .. } => Cause::SnapshotVersion(master),
+        // A run is long enough for any replica that is not elected to become stale, so that is the last explanation.
+        Obstacle::StaleReplica { replicas, .. } | Obstacle::UnsyncedReplica { replicas, .. }
+            if survey.has_majority() =>
+        {
+            let is_detected = replicas.iter().any(|ix| survey.has_flag(*ix, master, Flags::FAIL));
+            let cause = if is_detected { Cause::StaleReplica } else { Cause::NotDetected };
+            missing_address(world, impact).unwrap_or(cause(master))
+        }
+        _ => return None,
+    })
 }
 
 fn missing_address(world: &World, impact: &Impact) -> Option<Cause> {
-    let matters = |ix: &ContainerIx| impact.gone.contains(ix) || world.node(*ix).is_some();
-    world.nodes().filter(|(ix, _)| !impact.gone.contains(ix)).find_map(|(ix, node)| {
-        Some(Cause::NoAddress(
-            ix,
-            flagged_peers(world, node, Flags::NOADDR).into_iter().find(matters)?,
-        ))
-    })
+    let mut pairs = impact.survey(world).missing_addresses().into_iter();
+    let (ix, peer) =
+        pairs.find(|(_, peer)| impact.gone.contains(peer) || world.node(*peer).is_some())?;
+    Some(Cause::NoAddress(ix, peer))
 }
 
 /// A node that has lost the address of a master, and so redirects its clients to `:0`; and that master's slots.
@@ -245,34 +215,22 @@ pub(super) fn lost_redirection(
     impact: &Impact,
 ) -> Option<(Cause, u32)> {
     let had_addresses = |ix| cluster.member(ix).is_none_or(|it| it.unreachable.is_none());
-    let mut nodes =
-        world.nodes().filter(|(ix, _)| impact.is_available(world, *ix) && had_addresses(*ix));
-    nodes.find_map(|(ix, node)| {
-        flagged_peers(world, node, Flags::NOADDR).into_iter().find_map(|peer| {
-            let slots = running_node(world, peer)?.cluster().me().slots().len();
-            (0 < slots).then_some((Cause::NoAddress(ix, peer), slots.into()))
-        })
+    impact.survey(world).missing_addresses().into_iter().find_map(|(ix, peer)| {
+        let slots = running_node(world, peer)?.cluster().me().slots().len();
+        (had_addresses(ix) && 0 < slots).then_some((Cause::NoAddress(ix, peer), slots.into()))
     })
 }
 
 /// Why writes fail although every slot has a running master.
 pub(super) fn refusing(world: &World, impact: &Impact, wait: u32) -> Option<Cause> {
-    let service = world.service();
-    if !service.spans.iter().all(|span| span.owner.is_some_and(|ix| impact.is_available(world, ix)))
-    {
+    let (service, survey) = (world.service(), impact.survey(world));
+    if !service.spans.iter().all(|span| span.owner.is_some_and(|ix| survey.is_available(ix))) {
         return None;
     }
-    let lacks_good_replicas = |ix: &ContainerIx| {
-        world.node(*ix).is_some_and(|node| {
-            let config = node.config();
-            0 < config.min_replicas_max_lag
-                && node.replication().good_replicas() < config.min_replicas_to_write
-        })
-    };
     let owners = || service.owners().into_iter();
     let open = broken_migrations(world, &service, &impact.gone).iter().next();
     open.map(|slot| Cause::OpenSlot(slot.number()))
-        .or_else(|| owners().find(lacks_good_replicas).map(Cause::TooFewReplicas))
+        .or_else(|| owners().find(|ix| survey.lacks_good_replicas(*ix)).map(Cause::TooFewReplicas))
         .or_else(|| {
             owners()
                 .find(|ix| lacks_replicas(world, *ix, wait, &impact.gone))
@@ -301,14 +259,4 @@ pub(super) fn of_data_loss(impact: &Impact, promotions: u32) -> Cause {
         0 => Cause::KeysMissing,
         _ => Cause::UnsyncedReplica,
     }
-}
-
-/// In Redis: the check of the data's age in `clusterHandleSlaveFailover`.
-fn is_stale(world: &World, replica: &Node) -> bool {
-    let config = replica.config();
-    let age = replica
-        .replication()
-        .data_age_ms(world.now())
-        .saturating_sub(config.cluster_node_timeout.0);
-    config.replica_validity_factor != 0 && config.oldest_data().0 < age
 }

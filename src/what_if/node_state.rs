@@ -1,9 +1,9 @@
 //! What a verdict depends on in one node, so that two moments or two clusters can be compared.
 
-use crate::node::Node;
+pub(super) use crate::internal::diagnosis::{flagged_peers, master_of, running_node};
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{ContainerState, World};
+use crate::sim::World;
 use serde::{Deserialize, Serialize};
 
 /// A running node's role, as it sees it.
@@ -31,27 +31,6 @@ impl NodeState {
             is_synced: node.replication().link_is_up(),
         })
     }
-}
-
-/// The node, unless it is stopped or paused, or has lost its network.
-pub(super) fn running_node(world: &World, ix: ContainerIx) -> Option<&Node> {
-    world
-        .node(ix)
-        .filter(|_| world.state(ix) != ContainerState::Paused && !world.has_lost_network(ix))
-}
-
-pub(super) fn master_of(world: &World, node: &Node) -> Option<ContainerIx> {
-    node.cluster().my_master().and_then(|id| world.had_id(id))
-}
-
-/// The other nodes that have one of these flags in a node's view.
-pub(super) fn flagged_peers(world: &World, node: &Node, flags: Flags) -> Vec<ContainerIx> {
-    let peers = node.cluster().peers().filter(|(_, peer)| peer.flags().has(flags));
-    peers
-        .filter_map(|(_, peer)| {
-            world.had_id(peer.id()).filter(|ix| world.node_id(*ix) == Some(peer.id()))
-        })
-        .collect()
 }
 
 /// A running node that this one suspects, or has no address for.

@@ -1,21 +1,14 @@
 //! Which slots are served, and for how long they were not.
 
-use super::node_state::{NodeState, running_node};
+use super::node_state::NodeState;
+pub(super) use crate::internal::diagnosis::{broken_migrations, is_served};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
-use crate::sim::service::{Service, Silence, SlotAnswer, SlotSpan};
-use crate::words::{Millis, Slot, SlotSet, Time};
+use crate::sim::service::{Service, SlotSpan};
+use crate::words::{Millis, Slot, Time};
 
 /// Writes that a master delays for longer count as downtime, since clients time out.
 const MAX_DELAY: Millis = Millis(1000);
-
-/// A port that is not published is no outage: such a cluster has its clients in its own network.
-pub(super) fn is_served(world: &World, span: &SlotSpan) -> bool {
-    let serves_inside = |ix| !world.has_lost_network(ix) && world.answer_beside(ix).is_up();
-    span.answer.is_up()
-        || span.answer == SlotAnswer::Silent(Silence::NoPort)
-            && span.owner.is_some_and(serves_inside)
-}
 
 /// How many slots refuse writes or do not answer.
 pub(super) fn unserved(world: &World, service: &Service) -> u32 {
@@ -35,28 +28,6 @@ pub(super) fn lacks_replicas(
         .filter_map(|ix| NodeState::of(world, ix));
     0 < wait
         && states.filter(|it| it.is_synced && it.master == Some(master)).count() < wait as usize
-}
-
-/// The open slots whose moved keys clients cannot get: `ASK` leads to a lost node, or the new owner does not send it.
-pub(super) fn broken_migrations(world: &World, service: &Service, gone: &[ContainerIx]) -> SlotSet {
-    let is_master = |ix: ContainerIx| {
-        !gone.contains(&ix)
-            && running_node(world, ix).is_some_and(|node| node.cluster().me().is_master())
-    };
-    let mut slots = SlotSet::EMPTY;
-    for (ix, node) in world.nodes() {
-        let view = node.cluster();
-        let owns = |slot| service.of(slot).owner == Some(ix);
-        let migrating = view.all_migrating().filter(|(slot, _)| owns(*slot));
-        for (slot, peer) in migrating.chain(view.all_importing().filter(|(slot, _)| !owns(*slot))) {
-            let id = view.peer(peer).id();
-            let peer = world.had_id(id).filter(|peer| world.node_id(*peer) == Some(id));
-            if is_master(ix) && !peer.is_some_and(is_master) {
-                slots.insert(slot);
-            }
-        }
-    }
-    slots
 }
 
 /// Measures downtime, if it is told of every event and tick.

@@ -1,5 +1,7 @@
 //! Queries about the actual state of containers, packets and clients.
 
+mod prediction;
+
 use super::World;
 use super::client::ClientKind;
 use super::entry::PacketNote;

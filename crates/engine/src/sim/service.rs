@@ -291,6 +291,15 @@ impl World {
         }
     }
 
+    /// The servers that have lost a node ID which still owns slots, with that ID.
+    pub(crate) fn former_owners(&self, service: &Service) -> Vec<(ContainerIx, NodeId)> {
+        let unserved = || service.spans.iter().filter(|span| span.owner.is_none());
+        let former = self.departed.iter().filter(|(id, (ix, face))| {
+            self.node_id(*ix) != Some(**id) && unserved().any(|it| face.slots.contains(it.first))
+        });
+        former.map(|(id, (ix, _))| (*ix, *id)).collect()
+    }
+
     /// Every claim: those of the servers that have a process, and what the others have left.
     fn claims(&self) -> Vec<Claim> {
         let mut claims = Vec::new();
@@ -362,12 +371,16 @@ impl World {
     }
 
     /// Whether the rules let a connection from `a` to `b` open and hold.
-    fn passes(&self, a: Place, b: Place, port: Port) -> bool {
-        let open = |from, to| match self.network.verdict(from, to, port) {
+    pub(crate) fn passes(&self, a: Place, b: Place, port: Port) -> bool {
+        self.network.rules.is_empty() || self.delivers(a, b, port) && self.delivers(b, a, port)
+    }
+
+    /// Whether the rules let packets through in one direction.
+    pub(crate) fn delivers(&self, from: Place, to: Place, port: Port) -> bool {
+        match self.network.verdict(from, to, port) {
             Verdict::Drop | Verdict::Reject | Verdict::Reset => false,
             Verdict::Slow(_) | Verdict::Lossy(_) | Verdict::Pass => true,
-        };
-        self.network.rules.is_empty() || open(a, b) && open(b, a)
+        }
     }
 
     /// Whether the way from the host ends at this server.

@@ -169,6 +169,11 @@ impl Cluster {
         })
     }
 
+    /// Whether `DEBUG DROP-CLUSTER-PACKET-FILTER` is in effect.
+    #[doc(hidden)]
+    pub fn drops_packets(&self) -> bool {
+        self.drops.is_some_and(|kind| 0 <= kind)
+    }
     /// Whether a manual failover is under way here (`mf_end`).
     pub fn manual_failover_is_on(&self) -> bool {
         self.manual.is_pending()

@@ -54,6 +54,7 @@ pub(in crate::node) use gate::LOADING;
 pub(super) use scripting::Scripts;
 pub(super) use slowlog::SlowLog;
 pub(super) use users::Users;
+pub(crate) use users::accepts_replica;
 pub(super) use waits::Waits;
 
 pub(crate) use index::command_of;

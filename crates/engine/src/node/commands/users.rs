@@ -8,6 +8,7 @@ use super::facts::{Facts, every_row};
 use super::{Command, find};
 use crate::data::arguments::is;
 use crate::data::row::CommandFlags;
+use crate::node::Node;
 use crate::shapes::Config;
 use crate::shapes::config::AclUser;
 use crate::words::order::Arrange;
@@ -172,6 +173,25 @@ impl Users {
             self.facts = Some(Arc::new(Facts::read()));
         }
     }
+}
+
+/// Whether a replica can log in and synchronize. A master that does not run has the users of its `config`.
+pub(crate) fn accepts_replica(master: Option<&Node>, config: &Config, replica: &Config) -> bool {
+    let users = master.map_or_else(|| Users::new(config), |node| node.users.clone());
+    let name = replica.get("masteruser").filter(|name| !name.is_empty());
+    let user = match (&replica.masterauth, name) {
+        (None, _) => users.is_open().then(|| users.default_user()),
+        (Some(password), name) => {
+            // AUTH without a user is an error if no password is required.
+            let default = Some(users.default_user()).filter(|user| !user.nopass);
+            let user = name.map_or(default, |name| users.get(name.as_bytes()));
+            user.filter(|user| user.accepts(password.as_bytes()))
+        }
+    };
+    let restriction = users.facts.as_deref().zip(find(b"psync"));
+    user.is_some_and(|user| {
+        restriction.is_none_or(|(facts, psync)| may_run(facts, user, psync, None))
+    })
 }
 
 /// The last rule that is about the command decides.

@@ -14,7 +14,7 @@ use crate::client::machine::ClientInput;
 use crate::manager::Process;
 use crate::node::io::ConnId;
 use crate::shapes::action::Place;
-use crate::shapes::spec::ContainerIx;
+use crate::shapes::spec::{ContainerIx, Program};
 use crate::sim::World;
 use crate::sim::agenda::Event;
 use crate::sim::entry::{Cause, Log, Trace, What, Who};
@@ -101,6 +101,36 @@ struct Command<'a> {
 }
 
 impl World {
+    /// Whether a script or `redis-cli --cluster` is at work, or a container is about to run one.
+    pub(crate) fn is_job_running(&self) -> bool {
+        /// A script that sleeps longer only keeps its container up.
+        const MAX_SLEEP: Millis = Millis::from_s(300);
+        let works = |kind: &ClientKind| match kind {
+            ClientKind::Script(job) => job.prompt().is_none(),
+            ClientKind::Program(program) => match &program.run {
+                ProgramKind::RedisCli(process) => matches!(**process, Process::Manager(_)),
+                ProgramKind::Shell(_) => {
+                    !matches!(program.waiting, Some(Request::Sleep(span)) if MAX_SLEEP < span)
+                }
+                ProgramKind::Workload(_) => false,
+            },
+            ClientKind::Plain(_) | ClientKind::Outside(_) | ClientKind::Application(_) => false,
+        };
+        let is_due = |ix: ContainerIx| {
+            let program = &self.spec.containers[usize::from(ix.0)].program;
+            matches!(program, Program::Cli { .. } | Program::Shell(_))
+                && self.is_up(ix)
+                && self.job_of(ix).is_none()
+        };
+        let is_waiting = |id| {
+            let inner = self.clients.all.get(&self.clients.innermost(id)).map(|it| &it.kind);
+            matches!(inner, Some(ClientKind::Program(it))
+                if matches!(it.waiting, Some(Request::ReadLine { .. } | Request::Listen { .. })))
+        };
+        self.clients.all.iter().any(|(id, client)| works(&client.kind) && !is_waiting(*id))
+            || self.container_ixs().any(is_due)
+    }
+
     /// Whether a program waits for input with a connection whose network is gone. What it sends next is never answered.
     #[doc(hidden)]
     pub fn has_dead_connection(&self, id: ClientId) -> bool {

@@ -1,0 +1,209 @@
+//! What nodes say about a cause. A statement is read from a node that would answer now.
+
+use super::links::has_address;
+use super::nodes::{has_never_synced, select};
+use super::{Cause, Survey};
+use crate::shapes::action::Place;
+use crate::shapes::message::Flags;
+use crate::shapes::spec::ContainerIx;
+use crate::words::Slot;
+use serde::{Deserialize, Serialize};
+
+const MAX_STATEMENTS: usize = 3;
+
+/// Which node says what.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Evidence {
+    /// The node to ask.
+    pub node: ContainerIx,
+    /// What its answer shows.
+    pub says: Statement,
+}
+
+/// A part of a node's answer to a command.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Statement {
+    /// These peers have the flag `fail?`.
+    Suspects(Vec<ContainerIx>),
+    /// These peers have the flag `fail`.
+    MarksFailed(Vec<ContainerIx>),
+    /// These peers have the flag `noaddr`.
+    HasNoAddress(Vec<ContainerIx>),
+    /// This peer has this `ip:port@bus-port`.
+    ListsAt(ContainerIx, String),
+    /// No node is a replica of this master.
+    ListsNoReplica(ContainerIx),
+    /// It has the flag `nofailover`.
+    NoFailover,
+    /// It is migrating this slot.
+    Migrating(Slot),
+    /// It is importing this slot.
+    Importing(Slot),
+    /// `cluster_state:fail`
+    StateFail,
+    /// `cluster_slots_assigned`
+    SlotsAssigned(u16),
+    /// `master_link_status:down`
+    LinkDown,
+    /// `master_link_down_since_seconds:-1`
+    NeverSynced,
+    /// `min_slaves_good_slaves`
+    GoodReplicas(u32),
+}
+
+impl Evidence {
+    /// The command whose reply shows it.
+    pub fn command(&self) -> &'static str {
+        match self.says {
+            Statement::Suspects(_)
+            | Statement::MarksFailed(_)
+            | Statement::HasNoAddress(_)
+            | Statement::ListsAt(..)
+            | Statement::ListsNoReplica(_)
+            | Statement::NoFailover
+            | Statement::Migrating(_)
+            | Statement::Importing(_) => "CLUSTER NODES",
+            Statement::StateFail | Statement::SlotsAssigned(_) => "CLUSTER INFO",
+            Statement::LinkDown | Statement::NeverSynced | Statement::GoodReplicas(_) => {
+                "INFO replication"
+            }
+        }
+    }
+}
+
+pub(super) fn of(survey: &Survey<'_>, cause: &Cause) -> Vec<Evidence> {
+    let mut all = Collector { survey, evidence: Vec::new() };
+    let view = |ix| survey.node(ix).cluster();
+    let observers = &[survey.available_masters(), survey.available.clone()].concat();
+    match cause {
+        Cause::NoMajority { lost, .. } => {
+            all.flags(observers, lost);
+            all.state(observers);
+        }
+        Cause::FailingOver { master, replicas }
+        | Cause::NotDetected { master, replicas }
+        | Cause::NotReplaced { master, replicas } => all.flags(replicas, &[*master]),
+        Cause::NoReplica { master, .. } => {
+            all.flags(observers, &cause.nodes());
+            all.first(observers, &|ix| {
+                (!survey.peer(ix, *master)?.has_replicas())
+                    .then_some(Statement::ListsNoReplica(*master))
+            });
+        }
+        Cause::StaleReplica { replicas, .. }
+        | Cause::UnsyncedReplica { replicas, .. }
+        | Cause::WrongCredentials { replicas, .. }
+        | Cause::SnapshotVersion { replicas, .. } => all.link(replicas),
+        Cause::FailoverDisabled { master, replicas } => {
+            all.first(replicas, &|ix| {
+                survey.has_flag(ix, ix, Flags::NOFAILOVER).then_some(Statement::NoFailover)
+            });
+            all.flags(replicas, &[*master]);
+        }
+        Cause::TooFewReplicas { master, lost, .. } => {
+            all.good_replicas(*master);
+            all.flags(&[*master], lost);
+        }
+        Cause::NotCreated | Cause::UncoveredSlots { .. } => all.coverage(observers),
+        &Cause::OpenSlot { slot, source, target } => {
+            all.first(source.as_slice(), &|ix| {
+                view(ix).migrating(slot).map(|_| Statement::Migrating(slot))
+            });
+            all.first(target.as_slice(), &|ix| {
+                view(ix).importing(slot).map(|_| Statement::Importing(slot))
+            });
+        }
+        Cause::IdentityLost { node, .. } => all.flags(observers, &[*node]),
+        Cause::NoAddress { node, peer } => all.flags(&[*node], &[*peer]),
+        Cause::Partition { nodes, .. } => all.flags(nodes, &survey.available_masters()),
+        Cause::SharedNetwork { nodes, .. } | Cause::Unreachable { nodes } => {
+            all.flags(observers, nodes)
+        }
+        Cause::WrongAddress { .. } | Cause::AddressesChanged { .. } => all.address(&cause.nodes()),
+        Cause::Recovering { .. } | Cause::Unknown => {
+            all.state(observers);
+            all.flags(observers, &survey.masters);
+        }
+        Cause::ClientsCutOff { .. }
+        | Cause::Frozen { .. }
+        | Cause::Restarting { .. }
+        | Cause::WritesPaused { .. } => {}
+    }
+    all.evidence.truncate(MAX_STATEMENTS);
+    all.evidence
+}
+
+struct Collector<'a> {
+    survey: &'a Survey<'a>,
+    evidence: Vec<Evidence>,
+}
+
+impl Collector<'_> {
+    /// Adds the statement of the first running node that makes one.
+    fn first(&mut self, nodes: &[ContainerIx], says: &dyn Fn(ContainerIx) -> Option<Statement>) {
+        let mut running = nodes.iter().filter(|ix| self.survey.runs(**ix));
+        let found = running.find_map(|&node| Some(Evidence { node, says: says(node)? }));
+        self.evidence.extend(found);
+    }
+
+    /// Adds how these peers are flagged by the first observer that flags any.
+    fn flags(&mut self, observers: &[ContainerIx], peers: &[ContainerIx]) {
+        let (survey, before) = (self.survey, self.evidence.len());
+        let kinds = [Statement::MarksFailed, Statement::Suspects, Statement::HasNoAddress];
+        for &node in observers.iter().filter(|ix| survey.runs(**ix)) {
+            for (flag, kind) in [Flags::FAIL, Flags::PFAIL, Flags::NOADDR].into_iter().zip(kinds) {
+                let flagged = select(peers, &|peer| survey.has_flag(node, peer, flag));
+                if !flagged.is_empty() {
+                    self.evidence.push(Evidence { node, says: kind(flagged) });
+                }
+            }
+            if before < self.evidence.len() {
+                return;
+            }
+        }
+    }
+
+    fn state(&mut self, observers: &[ContainerIx]) {
+        let survey = self.survey;
+        self.first(observers, &|ix| {
+            (!survey.node(ix).cluster().state_ok()).then_some(Statement::StateFail)
+        });
+    }
+
+    fn coverage(&mut self, observers: &[ContainerIx]) {
+        let survey = self.survey;
+        self.first(observers, &|ix| {
+            let assigned = survey.node(ix).cluster().assigned();
+            (assigned < Slot::COUNT).then_some(Statement::SlotsAssigned(assigned))
+        });
+    }
+
+    fn link(&mut self, replicas: &[ContainerIx]) {
+        let survey = self.survey;
+        self.first(replicas, &|ix| {
+            let never = has_never_synced(survey.world, ix);
+            let says = if never { Statement::NeverSynced } else { Statement::LinkDown };
+            (!survey.node(ix).replication().link_is_up()).then_some(says)
+        });
+    }
+
+    fn good_replicas(&mut self, master: ContainerIx) {
+        let survey = self.survey;
+        self.first(&[master], &|ix| {
+            let good = survey.node(ix).replication().good_replicas();
+            survey.lacks_good_replicas(ix).then_some(Statement::GoodReplicas(good))
+        });
+    }
+
+    /// Adds the address that some peer has for the first of these nodes, if it does not lead there.
+    fn address(&mut self, nodes: &[ContainerIx]) {
+        let (survey, Some(&node)) = (self.survey, nodes.first()) else { return };
+        self.first(&survey.running, &|ix| {
+            let peer = survey.peer(ix, node).filter(|_| ix != node)?;
+            let at = peer.client_addr()?;
+            let works = has_address(survey.world, ix, node)
+                && survey.world.listener_for(Place::Container(ix), at).is_some();
+            (!works).then(|| Statement::ListsAt(node, format!("{at}@{}", peer.bus_port())))
+        });
+    }
+}

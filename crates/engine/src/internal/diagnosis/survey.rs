@@ -1,0 +1,211 @@
+//! What all checks start from: the masters, their replicas, and which nodes are lost.
+
+use super::links::{Links, admits_clients, passes, wrong_announcement};
+use super::nodes::{FAILING, holder, master_of, running_node, select};
+use crate::node::Node;
+use crate::node::cluster::Peer;
+use crate::node::io::Port;
+use crate::shapes::action::Verdict;
+use crate::shapes::message::Flags;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::service::{Silence, SlotAnswer};
+use crate::sim::{Service, World};
+use crate::words::NodeId;
+
+/// The true state of a cluster at one moment.
+pub struct Survey<'a> {
+    pub(super) world: &'a World,
+    pub(super) service: Service,
+    /// The owners of slots, including those in `former_ids`.
+    pub(super) masters: Vec<ContainerIx>,
+    /// The node IDs that own slots, and that their servers no longer have.
+    pub(super) former_ids: Vec<(ContainerIx, NodeId)>,
+    /// The members that run and have a network, in ascending order.
+    pub(super) running: Vec<ContainerIx>,
+    /// Those of them that are not cut off.
+    pub(super) available: Vec<ContainerIx>,
+    /// The servers that are about to start.
+    pub(super) starting: Vec<ContainerIx>,
+    pub(super) links: Links,
+    /// By container: its replicas that have a process.
+    replicas: Vec<Vec<ContainerIx>>,
+}
+
+impl<'a> Survey<'a> {
+    /// For a caller that caused the failure, and so knows which nodes are lost for good.
+    pub fn assuming(world: &'a World, masters: &[ContainerIx], gone: &[ContainerIx]) -> Survey<'a> {
+        let all: Vec<ContainerIx> = world.container_ixs().collect();
+        let running = select(&all, &|ix| running_node(world, ix).is_some());
+        let mut replicas = vec![Vec::new(); all.len()];
+        for (ix, node) in world.nodes() {
+            if let Some(master) = master_of(world, node) {
+                replicas[usize::from(master.0)].push(ix);
+            }
+        }
+        Survey {
+            world,
+            service: world.service(),
+            masters: masters.to_vec(),
+            former_ids: Vec::new(),
+            available: select(&running, &|ix| !gone.contains(&ix)),
+            running,
+            starting: Vec::new(),
+            links: Links::default(),
+            replicas,
+        }
+    }
+
+    pub(super) fn of(world: &'a World) -> Survey<'a> {
+        let mut survey = Survey::assuming(world, &[], &[]);
+        survey.masters = survey.service.owners();
+        let is_member = |ix| 1 < survey.node(ix).cluster().known() || survey.masters.contains(&ix);
+        survey.running = select(&survey.running, &is_member);
+        survey.former_ids = world.former_owners(&survey.service);
+        survey.masters.extend(survey.former_ids.iter().map(|(ix, _)| *ix));
+        let servers = world.spec().servers().map(|(ix, _)| ix);
+        survey.starting = servers.filter(|ix| world.will_start(*ix)).collect();
+        survey.links = Links::of(world, &survey.running);
+        survey.available = survey.main_side();
+        survey
+    }
+
+    /// The nodes that hear a majority of the masters. If no master does, those around the one that clients reach.
+    fn main_side(&self) -> Vec<ContainerIx> {
+        let voters = self.voters();
+        let hears = |a, b| {
+            let may_be_joined = self.links.are_joined(a, b) || !self.starting.is_empty();
+            may_be_joined && passes(self.world, a, b, Port::Bus)
+        };
+        let votes = |ix| voters.iter().filter(|voter| hears(ix, **voter)).count();
+        if voters.iter().any(|ix| self.is_majority(votes(*ix))) {
+            return select(&self.running, &|ix| self.is_majority(votes(ix)));
+        }
+        let best =
+            voters.iter().rev().max_by_key(|ix| (admits_clients(self.world, **ix), votes(**ix)));
+        select(&self.running, &|ix| best.is_none_or(|best| hears(ix, *best)))
+    }
+
+    /// The masters that run or are about to, on whichever side.
+    pub(super) fn voters(&self) -> Vec<ContainerIx> {
+        select(&self.masters, &|ix| {
+            self.former_id(ix).is_none() && (self.runs(ix) || self.starting.contains(&ix))
+        })
+    }
+
+    pub(super) fn is_majority(&self, count: usize) -> bool {
+        self.masters.len() / 2 < count
+    }
+
+    pub(super) fn runs(&self, ix: ContainerIx) -> bool {
+        self.running.binary_search(&ix).is_ok()
+    }
+
+    /// Whether a node runs under its ID, and is not cut off.
+    pub fn is_available(&self, ix: ContainerIx) -> bool {
+        self.available.binary_search(&ix).is_ok() && self.former_id(ix).is_none()
+    }
+
+    /// The owners of slots.
+    pub fn masters(&self) -> &[ContainerIx] {
+        &self.masters
+    }
+
+    /// The masters that are not available, and not about to start.
+    pub fn lost_masters(&self) -> Vec<ContainerIx> {
+        select(&self.masters, &|ix| !self.is_available(ix) && !self.starting.contains(&ix))
+    }
+
+    pub(super) fn available_masters(&self) -> Vec<ContainerIx> {
+        select(&self.masters, &|ix| self.is_available(ix))
+    }
+
+    /// A node that is known to have a process.
+    pub(super) fn node(&self, ix: ContainerIx) -> &'a Node {
+        self.world.node(ix).expect("it was chosen among the running nodes")
+    }
+
+    pub(super) fn former_id(&self, ix: ContainerIx) -> Option<NodeId> {
+        self.former_ids.iter().find(|(own, _)| *own == ix).map(|(_, id)| *id)
+    }
+
+    /// What one node knows of another.
+    pub(super) fn peer(&self, observer: ContainerIx, ix: ContainerIx) -> Option<Peer<'a>> {
+        let view = self.world.node(observer)?.cluster();
+        Some(view.peer(view.find(&self.former_id(ix).or(self.world.node_id(ix))?)?))
+    }
+
+    /// Whether a node has one of these flags in an observer's view.
+    pub fn has_flag(&self, observer: ContainerIx, ix: ContainerIx, flags: Flags) -> bool {
+        self.peer(observer, ix).is_some_and(|peer| peer.flags().has(flags))
+    }
+
+    pub(super) fn replicas(&self, master: ContainerIx) -> &[ContainerIx] {
+        &self.replicas[usize::from(master.0)]
+    }
+
+    pub(super) fn available_replicas(&self, master: ContainerIx) -> Vec<ContainerIx> {
+        select(self.replicas(master), &|ix| self.is_available(ix))
+    }
+
+    /// The replicas that are frozen or cut off, and the stopped ones that the cluster remembers.
+    pub(super) fn lost_replicas(&self, master: ContainerIx) -> Vec<ContainerIx> {
+        let mut lost = select(self.replicas(master), &|ix| !self.is_available(ix));
+        let known = self.running.iter().find_map(|ix| Some((*ix, self.peer(*ix, master)?)));
+        if let Some((observer, peer)) = known {
+            let view = self.node(observer).cluster();
+            let listed = peer.replicas().filter_map(|it| holder(self.world, view.peer(it).id()));
+            lost.extend(listed.filter(|ix| self.world.node(*ix).is_none()));
+        }
+        lost
+    }
+
+    /// Whether an available node takes another for the owner of this master's slots, so that roles may still change.
+    pub(super) fn is_disputed(&self, master: ContainerIx) -> bool {
+        let mut spans = self.service.spans.iter().filter(|span| span.owner == Some(master));
+        spans.any(|span| {
+            self.available.iter().map(|ix| self.node(*ix).cluster()).any(|view| {
+                let owner = view.owner(span.first).map(|owner| view.peer(owner).id());
+                owner.is_some() && owner != self.world.node_id(master)
+            })
+        })
+    }
+
+    /// Whether a replica might take over from a master that is available now.
+    pub(super) fn may_be_replaced(&self, master: ContainerIx) -> bool {
+        let replicas = self.available_replicas(master);
+        let is_suspected = |ix: &ContainerIx| self.has_flag(*ix, master, FAILING);
+        !replicas.is_empty() && (self.is_erratic() || self.available.iter().any(is_suspected))
+    }
+
+    /// Whether something is under way, or disturbs the bus, whose effect only a simulation can tell.
+    pub(super) fn is_erratic(&self) -> bool {
+        let world = self.world;
+        let is_changing = |&ix: &ContainerIx| {
+            self.node(ix).cluster().manual_failover_is_on()
+                || world.is_stopping(ix)
+                || world.answer_beside(ix) == SlotAnswer::Silent(Silence::Busy)
+                || wrong_announcement(world, &self.running, ix).is_some()
+        };
+        self.links.is_partial
+            || !self.starting.is_empty()
+            || self.is_disturbed()
+            || self.running.iter().any(is_changing)
+    }
+
+    /// Whether late or lost packets, or a wrong clock, may keep nodes suspecting each other.
+    pub(super) fn is_disturbed(&self) -> bool {
+        let (world, latency) = (self.world, self.world.latency());
+        let delay_us = world.rules().fold(0, |most, rule| match rule.verdict {
+            Verdict::Slow(delay_us) => delay_us.max(most),
+            Verdict::Lossy(_) => u64::MAX,
+            Verdict::Drop | Verdict::Reject | Verdict::Reset | Verdict::Pass => most,
+        });
+        let delay_us = delay_us.saturating_add(latency.base_us).saturating_add(latency.jitter_us);
+        let is_disturbed = |&ix: &ContainerIx| {
+            self.node(ix).config().cluster_node_timeout.0 / 10 < delay_us / 1000
+                || self.node(ix).cluster().drops_packets()
+                || world.clock_error(ix) != 0
+        };
+        self.running.iter().any(is_disturbed)
+    }
+}

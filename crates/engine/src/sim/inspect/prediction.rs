@@ -1,0 +1,62 @@
+//! What would happen, read from the present state: where a connection would lead, and which containers start or stop.
+
+use crate::node::clients::PausePurpose;
+use crate::node::io::Port;
+use crate::shapes::Config;
+use crate::shapes::action::Place;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::World;
+use crate::sim::connection::End;
+use crate::sim::route::NetworkRoute;
+use crate::sim::runtime::RuntimeState;
+use crate::words::{Host, HostPort};
+use std::net::{IpAddr, SocketAddrV4};
+
+impl World {
+    /// The server that would accept a connection to this address, if no network rule were in the way.
+    pub(crate) fn listener_for(&self, from: Place, to: HostPort) -> Option<(ContainerIx, Port)> {
+        let ip = match to.host() {
+            Host::Ip(IpAddr::V4(ip)) => ip,
+            Host::Ip(IpAddr::V6(_)) => return None,
+            Host::Name(name) => self.resolve(from, name.as_str())?,
+        };
+        match self.route(self.standpoint(from), None, SocketAddrV4::new(ip, to.port())) {
+            NetworkRoute::To { there, at, .. } => self
+                .listener(there, at)
+                .filter(|_| !self.is_vacated(End::Nobody, there.namespace, at)),
+            NetworkRoute::Nowhere | NetworkRoute::Unreachable | NetworkRoute::Silence => None,
+        }
+    }
+
+    /// Whether a container is starting, or is going to without anybody's help.
+    pub(crate) fn will_start(&self, ix: ContainerIx) -> bool {
+        let (runtime, container) = (self.runtime(ix), &self.spec.containers[usize::from(ix.0)]);
+        let starts_with_outer = || container.inside.is_some_and(|outer| self.will_start(outer));
+        match runtime.state {
+            RuntimeState::Starting | RuntimeState::Loading => true,
+            RuntimeState::Absent | RuntimeState::Created if runtime.incarnation == 0 => {
+                !container.down
+            }
+            RuntimeState::Created => true,
+            RuntimeState::Absent | RuntimeState::Exited(_) => starts_with_outer(),
+            RuntimeState::Serving(_) | RuntimeState::Job(_) | RuntimeState::Idle => {
+                runtime.restarting
+            }
+        }
+    }
+
+    /// Whether a server still runs, but was told to stop.
+    pub(crate) fn is_stopping(&self, ix: ContainerIx) -> bool {
+        self.node(ix).is_some_and(|node| {
+            self.runtime(ix).stopped
+                || node.clients().pause_for(self.now, PausePurpose::Shutdown).is_some()
+        })
+    }
+
+    /// A server's settings, or those that it would start with.
+    pub(crate) fn config_of(&self, ix: ContainerIx) -> Option<&Config> {
+        let server = self.server(ix)?;
+        let rewritten = || self.disks.get(&server.disk)?.redis_conf.as_deref();
+        Some(self.node(ix).map(|node| node.config()).or_else(rewritten).unwrap_or(&server.config))
+    }
+}
