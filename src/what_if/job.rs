@@ -147,7 +147,7 @@ impl Runner {
                 let baseline = self.baseline.insert(baseline);
                 match case {
                     Some(case) => Product::Disturbed(baseline.outcomes(case, *waits_long)?),
-                    None => Product::Undisturbed(Box::new(baseline.result.clone())),
+                    None => Product::Undisturbed(Box::new(baseline.undisturbed(*waits_long))),
                 }
             }
             Work::Shrink(goal, schedule) => {

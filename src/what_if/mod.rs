@@ -55,6 +55,7 @@ mod gaps;
 mod job;
 pub(crate) mod listing;
 mod node_state;
+pub(crate) mod outage;
 pub(crate) mod output;
 mod preconditions;
 mod procedure;

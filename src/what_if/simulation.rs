@@ -33,6 +33,10 @@ pub(super) struct Simulation {
 }
 
 impl Simulation {
+    pub(super) fn new(world: World) -> Simulation {
+        Simulation { world, keys: Vec::new(), actions: Vec::new() }
+    }
+
     /// A settled copy that meets the preconditions of a verdict.
     pub(super) fn boot(cluster: &Cluster, seed: u64) -> Result<Simulation, Error> {
         let copy = Simulation::settled(cluster, seed);
@@ -52,7 +56,7 @@ impl Simulation {
     /// A copy that has settled, with a key in each shard, at a random moment of its cycle of pings.
     pub(super) fn settled(cluster: &Cluster, seed: u64) -> Simulation {
         let world = World::new(&cluster.runtime_settings.startup_spec(&cluster.spec), Seed(seed));
-        let mut copy = Simulation { world, keys: Vec::new(), actions: Vec::new() };
+        let mut copy = Simulation::new(world);
         for rule in &cluster.rules {
             copy.act(Action::Rule(rule.clone()), &mut ());
         }

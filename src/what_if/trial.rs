@@ -11,6 +11,7 @@ use super::secrets::Secrets;
 use super::service::DowntimeMeter;
 use super::simulation::{Simulation, TICK};
 use super::{Cluster, data};
+use crate::shapes::Config;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place, World};
 use crate::timeline::Recording;
@@ -65,16 +66,27 @@ pub(super) struct Limits {
     /// By this, a master that can get another replica has it.
     migration: Millis,
     /// By this, every replica that could win an election has.
-    end: Millis,
+    pub(super) end: Millis,
 }
 
 impl Limits {
     pub(super) fn new(cluster: &Cluster, world: &World, impact: &Impact) -> Limits {
+        Limits::of(world, &Vec::from_iter(cluster.configs()), cluster.max_latency(), impact)
+    }
+
+    /// For a world in any state, to which anything may be done.
+    pub(super) fn of_world(world: &World) -> Limits {
+        let initial = Vec::from_iter(world.spec().servers().map(|(_, server)| &server.config));
+        let latency = Millis(world.latency().base_us.div_ceil(1000));
+        Limits::of(world, &initial, latency, &Impact { has_script: true, ..Impact::default() })
+    }
+
+    fn of(world: &World, initial: &[&Config], latency: Millis, impact: &Impact) -> Limits {
         // A script may have changed the settings.
-        let configs = || world.nodes().map(|(_, node)| node.config()).chain(cluster.configs());
+        let configs = || world.nodes().map(|(_, it)| it.config()).chain(initial.iter().copied());
         let timeout = configs().map(|it| it.cluster_node_timeout.0.min(600_000)).max().unwrap_or(0);
         let restart = if impact.may_restart() { RESTART.0 } else { 0 };
-        let detection = restart + 2 * timeout + 1500 + 4 * cluster.max_latency().0;
+        let detection = restart + 2 * timeout + 1500 + 4 * latency.0;
         let limited = configs().filter(|config| 0 < config.min_replicas_to_write);
         let lag =
             limited.map(|it| it.min_replicas_max_lag.min(600) * 1000 + 2500).max().unwrap_or(0);
@@ -162,6 +174,21 @@ impl Trial {
         let outside = writers.first().filter(|_| cluster.client.is_some());
         let applications = outside.map(|(_, place)| Applications::at(&copy.world, *place));
         Trial { copy, impact: Impact::default(), meter, log: RunLog::default(), applications }
+    }
+
+    /// Continues a world as it is, with only its own clients.
+    pub(super) fn of_world(world: World) -> Trial {
+        let (meter, copy) = (DowntimeMeter::new(&world, 0), Simulation::new(world));
+        Trial { copy, impact: Impact::default(), meter, log: RunLog::default(), applications: None }
+    }
+
+    /// Whether every slot takes writes without a delay.
+    pub(super) fn is_serving(&self) -> bool {
+        self.meter.is_serving()
+    }
+
+    pub(super) fn served_slots(&self) -> u32 {
+        u32::from(Slot::COUNT) - self.meter.unserved - self.meter.held
     }
 
     pub(super) fn world(&self) -> &World {

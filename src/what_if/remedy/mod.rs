@@ -1,1 +1,318 @@
-//! Remedies for an outage, each tried on copies.
+//! Remedies for a cluster that is broken now, each tried on copies of it before it is offered.
+//!
+//! `candidates` makes steps from a diagnosis, `plan` turns them into actions, `run` applies those to a copy, and `outcome`
+//! sums up the seeds. If no candidate repairs everything, the most promising copies are diagnosed again and extended.
+//!
+//! Invariants: one copy exists at a time, and no result depends on how the work is sliced.
+
+mod candidates;
+mod commands;
+mod loss;
+mod outcome;
+mod plan;
+mod run;
+mod step;
+mod text;
+
+pub use commands::Shell;
+pub use outcome::{Outcome, Recovery};
+pub use step::{Setting, Step};
+
+use crate::internal::diagnosis::{Cause, Diagnosis, master_of};
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Action, World};
+use crate::words::Millis;
+use crate::words::order::Arrange;
+use loss::Baseline;
+use plan::Plan;
+use run::Run;
+use step::Risk;
+
+/// A number of events that takes a few milliseconds in a browser.
+pub const SLICE: u32 = 2000;
+/// A cluster with more containers than this gets fewer seeds and combined remedies.
+const SMALL_CLUSTER: usize = 24;
+/// The time between a copy's last change and the next step of a combined remedy, in seconds.
+const SETTLING_S: u64 = 3;
+
+/// The caller's name for each node.
+pub type Names<'a> = &'a dyn Fn(ContainerIx) -> String;
+
+/// How much is known of a cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Source {
+    /// Everything.
+    Simulation,
+    /// It was rebuilt from pasted text, which shows no data and no reason for a node's silence.
+    Listing,
+}
+
+/// Steps that may restore service, and what they did to the copies.
+#[derive(Clone, Debug)]
+pub struct Remedy {
+    /// A hash of the steps.
+    pub id: u32,
+    /// What to do, in order.
+    pub steps: Vec<Step>,
+    /// None until it has been tried.
+    pub outcome: Option<Outcome>,
+    plan: Plan,
+    source: Source,
+    /// The masters of the replicas that it promotes.
+    replaced: Vec<ContainerIx>,
+    /// The slot owners that were stopped before it.
+    stopped_masters: Vec<ContainerIx>,
+    was_down: bool,
+    is_combined: bool,
+    /// Whether it also stands for waiting, which ends the same way.
+    is_like_waiting: bool,
+    /// Itself with each candidate for what was still wrong in its first copy.
+    extensions: Vec<Remedy>,
+}
+
+/// The search for remedies at one moment.
+#[derive(Clone, Debug)]
+pub struct Remedies {
+    world: World,
+    diagnosis: Diagnosis,
+    baseline: Option<Baseline>,
+    list: Vec<Remedy>,
+    /// The combined remedies, which are listed only if they turn out better.
+    combined: Vec<Remedy>,
+    run: Option<Run>,
+    /// The sum of the finished seeds of the remedy that is being tried.
+    partial: Option<Outcome>,
+    seeds: u32,
+    max_combined: usize,
+    is_done: bool,
+}
+
+impl Remedy {
+    /// The actions with their times since [`Remedies::world`]. They give exactly the result of the first copy.
+    pub fn actions(&self) -> &[(Millis, Action)] {
+        &self.plan.actions
+    }
+
+    /// Whether it restored service in every seed and lost nothing.
+    pub fn works(&self) -> bool {
+        self.restores() && self.loss() == 0
+    }
+
+    /// A cluster that was serving is only helped if its findings are gone.
+    fn restores(&self) -> bool {
+        let outcome = self.outcome.as_ref();
+        outcome.is_some_and(|it| it.is_restored() && (self.was_down || it.remaining.is_empty()))
+    }
+
+    /// Closing a slot strands the keys that have moved, which a listing does not show.
+    fn loss(&self) -> u32 {
+        let may_strand = self.source == Source::Listing && self.has("close-slots");
+        self.outcome.as_ref().map_or(0, Outcome::loss).max(may_strand.into())
+    }
+
+    fn has(&self, step: &str) -> bool {
+        self.steps.iter().any(|it| it.name() == step)
+    }
+
+    fn remaining(&self) -> &[Cause] {
+        self.outcome.as_ref().map_or(&[], |it| &it.remaining)
+    }
+
+    fn risk(&self) -> Option<Risk> {
+        let is_listing = self.source == Source::Listing;
+        let elects = is_listing && self.outcome.as_ref().is_some_and(|it| !it.elected.is_empty());
+        let risks = self.steps.iter().map(|step| step.risk(is_listing));
+        risks.chain(elects.then_some(Risk::UnknownReplica)).max()
+    }
+
+    /// Lower is better. Those that fail keep the order of the candidates.
+    fn rank(&self) -> (u8, u32, bool, Option<Risk>, usize) {
+        let class = match self.outcome.as_ref().map(|it| it.service) {
+            _ if self.restores() => 0,
+            Some(Recovery::Uncertain { restored: 1.., .. }) => 1,
+            Some(Recovery::Partial { .. }) => return (2, 0, false, None, 0),
+            _ => return (3, 0, false, None, 0),
+        };
+        (class, self.loss(), !self.remaining().is_empty(), self.risk(), self.steps.len())
+    }
+
+    /// Itself, followed by each candidate for `world`.
+    fn followed_by_candidates(&self, world: &World, diagnosis: &Diagnosis) -> Vec<Remedy> {
+        let extend = |steps: Vec<Step>| {
+            let mut next = self.clone();
+            for step in steps {
+                let is_useless =
+                    self.is_combined && step == Step::Wait || self.steps.contains(&step);
+                if is_useless || !next.plan.add(world, &step) {
+                    continue;
+                }
+                if let Step::Takeover(replicas) | Step::Force(replicas) = &step {
+                    let master = |ix: &ContainerIx| master_of(world, world.node(*ix)?);
+                    next.replaced.extend(replicas.iter().filter_map(master));
+                }
+                let nodes = step.nodes().unwrap_or_default().iter().map(|ix| ix.0);
+                for part in step.name().bytes().map(u16::from).chain(nodes) {
+                    next.id = (next.id ^ u32::from(part)).wrapping_mul(0x0100_0193);
+                }
+                next.steps.push(step);
+            }
+            (self.steps.len() < next.steps.len()).then_some(next)
+        };
+        candidates::of(world, diagnosis).into_iter().filter_map(extend).collect()
+    }
+
+    /// Keeps what could follow, since the copy itself is not kept.
+    fn prepare_extensions(&mut self, run: &Run, diagnosis: &Diagnosis) {
+        let mut first = Remedy { is_combined: true, ..self.clone() };
+        let busy_s = run.last_change.0.saturating_sub(self.plan.end.0).div_ceil(1000);
+        first.plan.sleep(Millis::from_s(busy_s + SETTLING_S));
+        self.extensions = first.followed_by_candidates(run.trial.world(), diagnosis);
+        self.extensions.retain(|it| !it.has("partial-coverage"));
+        self.extensions.arrange_by(Remedy::risk);
+    }
+}
+
+impl Remedies {
+    /// Lists the candidates for a world, and runs nothing yet.
+    #[inline(never)]
+    pub fn new(world: &World, source: Source) -> Remedies {
+        let diagnosis = Diagnosis::of(world);
+        let nothing = Remedy {
+            id: 0,
+            steps: Vec::new(),
+            outcome: None,
+            plan: Plan::default(),
+            source,
+            replaced: Vec::new(),
+            stopped_masters: candidates::select(&world.service().owners(), &|ix| !world.is_up(ix)),
+            was_down: diagnosis.is_down,
+            is_combined: false,
+            is_like_waiting: false,
+            extensions: Vec::new(),
+        };
+        let list = nothing.followed_by_candidates(world, &diagnosis);
+        let is_small = world.spec().containers.len() <= SMALL_CLUSTER;
+        let (seeds, max_combined) = if is_small { (4, 16) } else { (2, 6) };
+        Remedies {
+            world: world.clone(),
+            diagnosis,
+            baseline: None,
+            is_done: list.is_empty(),
+            list,
+            combined: Vec::new(),
+            run: None,
+            partial: None,
+            seeds,
+            max_combined,
+        }
+    }
+
+    /// Tries all remedies.
+    pub fn tried(world: &World, source: Source) -> Remedies {
+        let mut remedies = Remedies::new(world, source);
+        while !remedies.is_done {
+            remedies.advance(u32::MAX);
+        }
+        remedies
+    }
+
+    /// Simulates at most so many events, of one copy. Returns whether the list has changed.
+    #[inline(never)]
+    pub fn advance(&mut self, events: u32) -> bool {
+        let mut all = self.list.iter_mut().chain(&mut self.combined);
+        let Some(remedy) = all.find(|it| it.outcome.is_none()) else { return false };
+        let baseline =
+            self.baseline.get_or_insert_with(|| Baseline::new(self.world.clone(), remedy.source));
+        let seed = self.partial.as_ref().map_or(0, |it| it.runs);
+        let run =
+            self.run.get_or_insert_with(|| Run::new(baseline.world.clone(), &remedy.plan, seed));
+        let Some(after) = run.advance(&remedy.plan, events) else { return false };
+        let mut outcome = Outcome::of(baseline, &remedy.steps, run, [&self.diagnosis, &after]);
+        match self.partial.take() {
+            Some(earlier) => outcome = earlier.merge(outcome),
+            None => remedy.prepare_extensions(run, &after),
+        }
+        self.run = None;
+        if outcome.runs < self.seeds && (outcome.is_restored() || !remedy.is_combined) {
+            self.partial = Some(outcome);
+            return false;
+        }
+        remedy.outcome = Some(outcome);
+        let is_listed = !remedy.is_combined;
+        if all.next().is_none() {
+            match self.next_combined() {
+                Some(next) => self.combined.push(next),
+                None => self.finish(),
+            }
+        }
+        is_listed || self.is_done
+    }
+
+    /// Whether every remedy has its outcome, and the list its final order.
+    pub fn is_done(&self) -> bool {
+        self.is_done
+    }
+
+    /// The moment that the remedies are for.
+    pub fn world(&self) -> &World {
+        &self.world
+    }
+
+    /// The remedies. Once all are tried, the best is the first.
+    pub fn list(&self) -> &[Remedy] {
+        &self.list
+    }
+
+    /// The remedy with this [`Remedy::id`].
+    pub fn get(&self, id: u32) -> Option<&Remedy> {
+        self.list.iter().find(|it| it.id == id)
+    }
+
+    /// The first remedy, if all are tried and it restores service in every seed. It may lose keys.
+    pub fn best(&self) -> Option<&Remedy> {
+        self.list.first().filter(|it| self.is_done && it.restores())
+    }
+
+    /// An extension of the remedy that has come furthest, if that can still beat the best complete one.
+    fn next_combined(&mut self) -> Option<Remedy> {
+        if self.max_combined <= self.combined.len() {
+            return None;
+        }
+        let all: Vec<&Remedy> = self.list.iter().chain(&self.combined).collect();
+        let complete = all.iter().filter(|it| it.restores() && it.remaining().is_empty());
+        let least_loss = complete.map(|it| it.loss()).min().unwrap_or(u32::MAX);
+        // Of those that end alike, only the simplest is extended.
+        let effort = |it: &Remedy| (it.loss(), it.steps.len(), it.risk(), it.id);
+        let is_simplest = |it: &Remedy| {
+            all.iter()
+                .all(|other| other.remaining() != it.remaining() || effort(it) <= effort(other))
+        };
+        let has_changed = |it: &Remedy| !self.diagnosis.causes().eq(it.remaining());
+        let open = all.iter().filter(|it| !it.extensions.is_empty() && it.loss() < least_loss);
+        let id = open
+            .filter(|it| is_simplest(it) && has_changed(it))
+            .min_by_key(|it| (it.has("wait"), it.remaining().len(), effort(it)))?
+            .id;
+        let remedy = self.list.iter_mut().chain(&mut self.combined).find(|it| it.id == id)?;
+        Some(remedy.extensions.remove(0))
+    }
+
+    fn finish(&mut self) {
+        let best = self.list.iter().map(Remedy::rank).min();
+        let combined = self.combined.drain(..).filter(Remedy::restores).min_by_key(Remedy::rank);
+        self.list.extend(combined.filter(|it| Some(it.rank()) < best));
+        self.list.arrange_by(Remedy::rank);
+        self.list.iter_mut().for_each(|it| it.extensions.clear());
+        let failed = |step| {
+            let is_down = |it: &Outcome| it.service == Recovery::Down && it.loss() == 0;
+            self.list.iter().position(|it| it.has(step) && it.outcome.as_ref().is_some_and(is_down))
+        };
+        if let (Some(force), Some(wait)) = (failed("force"), failed("wait"))
+            && self.list[force].remaining().first() == self.list[wait].remaining().first()
+        {
+            self.list[force].is_like_waiting = true;
+            self.list.remove(wait);
+        }
+        (self.baseline, self.is_done) = (None, true);
+    }
+}

@@ -1,5 +1,6 @@
-//! The working view of the event log and the history, and reseeding.
+//! The working view of the event log and the history, and changes to a copy that are no actions.
 
+use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::history::History;
 use crate::words::Seed;
@@ -14,4 +15,9 @@ pub fn lacks_writes(history: &History) -> bool {
 /// Gives servers and network other random numbers from now on. No recording reproduces such a world.
 pub fn reseed(world: &mut World, seed: Seed) {
     world.reseed(seed);
+}
+
+/// Puts a key into a server's memory, where it stands for unknown data. It is neither replicated nor recorded.
+pub fn insert_probe(world: &mut World, ix: ContainerIx, key: &str) {
+    world.insert_probe(ix, &key.to_owned().into());
 }

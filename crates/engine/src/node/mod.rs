@@ -114,7 +114,7 @@ pub struct Node {
     /// How often `serverCron` has run.
     crons: u64,
     cluster: Cluster,
-    keyspace: Keyspace,
+    pub(crate) keyspace: Keyspace,
     clients: Clients,
     replication: Replication,
     persistence: Persistence,

@@ -274,6 +274,12 @@ impl World {
             }
         }
     }
+    pub(crate) fn insert_probe(&mut self, ix: ContainerIx, key: &bytes::Bytes) {
+        if let Some(process) = self.process_mut(self.pid(ix)) {
+            let value = crate::data::Value::Text(key.clone().into());
+            process.node_mut().keyspace.put(key, value, None);
+        }
+    }
     /// Attaches data that [`World::annotation`] returns.
     #[doc(hidden)]
     pub fn annotate(&mut self, data: Arc<dyn Any + Send + Sync>) {
