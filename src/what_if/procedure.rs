@@ -7,6 +7,7 @@
 //! 3. Make any later script from [`Script::files_after`].
 
 use crate::compose::{self, Caller, Files, HOST_FOLDER};
+use crate::internal::action::mount_files;
 use crate::say::{Lang, text, word};
 use crate::shapes::{Config, Spec};
 use crate::shell::{check_syntax, program};
@@ -21,15 +22,26 @@ use std::fmt;
 /// The longest simulated time that a script may take.
 pub(crate) const MAX_DURATION: Millis = procedure::MAX_DURATION;
 const MAX_BYTES: usize = 256 << 10;
-/// Programs that read the project without naming a file.
-const READERS: [&str; 5] = ["docker", "docker-compose", "make", "ls", "find"];
+/// Programs and commands that use the project without naming a file.
+const READERS: [&str; 8] =
+    ["docker", "docker-compose", "make", "ls", "find", "rewrite", "REWRITE", "set-timeout"];
 
 /// A bash script that prepares or changes a cluster.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Eq, Debug, Serialize, Deserialize)]
 pub struct Script {
     pub(crate) text: String,
     /// The project's files that it may need, by their paths in the project.
     pub(crate) files: BTreeMap<String, String>,
+    /// Whether its lines ended with a carriage return, which bash does not accept.
+    #[serde(default)]
+    pub(crate) had_crlf: bool,
+}
+
+/// Scripts that differ only in their line endings run alike here, and are equal.
+impl PartialEq for Script {
+    fn eq(&self, other: &Script) -> bool {
+        self.text == other.text && self.files == other.files
+    }
 }
 
 /// How far a script has come.
@@ -75,6 +87,7 @@ impl Script {
     #[inline(never)]
     pub fn new(text: &str, files: &Files) -> Result<Script, ScriptError> {
         let text = crate::shapes::files::split_encoding(text).1;
+        let had_crlf = text.contains("\r\n") || text.contains('\r') && !text.contains('\n');
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
         let text = if text.contains('\n') { text } else { text.replace('\r', "\n") };
         if MAX_BYTES < text.len() {
@@ -90,7 +103,7 @@ impl Script {
             });
         }
         match check_syntax(&text) {
-            Ok(true) => Ok(Script { files: needed_files(&text, files), text }),
+            Ok(true) => Ok(Script { files: needed_files(&text, files), text, had_crlf }),
             Ok(false) => Err(ScriptError::Empty),
             Err(line) => Err(ScriptError::Syntax { line }),
         }
@@ -134,7 +147,7 @@ impl Script {
             let outside = name.strip_prefix(HOST_FOLDER).filter(|path| path.starts_with('/'));
             (outside.map_or_else(|| format!("./{name}"), str::to_owned), Some(text.clone()))
         };
-        let mut actions = Action::copy_files(self.files.iter().map(file).collect());
+        let mut actions = mount_files(self.files.iter().map(file).collect());
         actions.push(Procedure::action(&self.text));
         actions
     }

@@ -225,3 +225,24 @@ fn a_restart_on_a_copy_undoes_config_set() {
     );
     assert_eq!(run(&mut played.expect("a run").world().clone(), &files, &text), Ok(()));
 }
+
+#[test]
+fn a_crashed_server_reads_its_edited_file_except_in_released_recordings() {
+    use slotlab::sim::{Action, Place};
+    let (files, node) = (three_hosts(), ContainerIx(1));
+    let (start, line) = (original(&files), "sed -i 's/appendonly yes/appendonly no/' redis.conf");
+    let released = files.iter().map(|(path, text)| (format!("./{path}"), Some(text.to_owned())));
+    for (copies, has_aof) in [
+        (start.file_updates(&files, line, Place::Host), false),
+        (Action::copy_files(released.collect()), true),
+    ] {
+        let mut world = start.clone();
+        for action in
+            copies.into_iter().chain([Action::script_job(Place::Host, line), Action::Crash(node)])
+        {
+            world.apply(&action, &mut ()).expect("it is possible");
+        }
+        world.run_until(world.now() + Millis(2000), &mut ());
+        assert_eq!(world.node(node).expect("it restarts").config().appendonly, has_aof);
+    }
+}

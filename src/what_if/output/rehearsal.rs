@@ -1,27 +1,29 @@
 //! A rehearsal as sentences, tables, JSON and CSV.
 
+mod notes;
+
 use super::case::{self, CSV_HEAD, CaseJson, TallyJson, case_json, csv_cells, tally_json};
 use super::headline::{Headline, cost, exceeded, guesses, qualified, recovered_cost};
-use super::table::{self, Entry, Row, RowBuilder, Table, joined};
+use super::table::{Entry, Row, RowBuilder, Table, joined};
 use super::{
     AssumptionsJson, assumptions_json, assumptions_text, case_title, client, exact_seconds, json,
-    list, optional, seconds,
+    optional, seconds,
 };
 use crate::say::{Lang, text, word};
 use crate::table_text::csv_of;
 use crate::timeline::Recording;
 use crate::what_if::cause::Cause;
 use crate::what_if::rehearsal::changes::Line;
-use crate::what_if::rehearsal::run::{MAX_WAIT, Moment, Undisturbed, restart_hint};
-use crate::what_if::secrets::Secrets;
+use crate::what_if::rehearsal::replacement::containers;
+use crate::what_if::rehearsal::run::{MAX_WAIT, Moment};
 use crate::what_if::{Analysis, Fault, Rehearsal, Tally, Verdict};
 use crate::words::order::Arrange;
+use notes::{conclusion, numbers, observations, with_lines};
 use serde::Serialize;
 use std::cmp::Reverse;
 use std::ops::Range;
 
-/// So many lines are named in a sentence, and so many characters of a line are quoted.
-const MAX_LINES: usize = 6;
+/// So many characters of a line are quoted.
 const MAX_QUOTED: usize = 100;
 
 const fn line_of(moment: Moment) -> Option<Line> {
@@ -34,22 +36,6 @@ const fn moment_name(moment: Moment) -> &'static str {
         Moment::At(_) => "during",
         Moment::After => "after",
     }
-}
-
-fn numbers(lines: impl Iterator<Item = Line>) -> Vec<u32> {
-    let mut numbers: Vec<u32> = lines.map(|line| line.number).collect();
-    numbers.arrange(Ord::cmp);
-    numbers.dedup();
-    numbers
-}
-
-fn with_lines(lang: Lang, id: &str, numbers: &[u32]) -> String {
-    let names: Vec<String> = numbers.iter().map(u32::to_string).collect();
-    text(
-        lang,
-        id,
-        &[("lines", list(lang, &names, MAX_LINES).into()), ("count", names.len().into())],
-    )
 }
 
 /// The lines at which one failure is fatal that is not without the script.
@@ -75,14 +61,15 @@ fn title(lang: Lang, rehearsal: &Rehearsal) -> String {
         (first.is_some_and(|it| it.startup_error.is_some()), "what-if-script-breaks-start"),
         (first.is_some_and(|it| it.broken_replica.is_some()), "what-if-script-breaks-sync"),
         (first.is_some_and(|it| it.has_split_passwords), "what-if-script-splits-passwords"),
+        (first.is_some_and(|it| it.restarts.harm.is_some()), "what-if-restart"),
         (rehearsal.fails_undisturbed(), "what-if-script-loses-writes"),
         (undisturbed.has_stuck_client(), "what-if-script-client-stuck"),
         (!exposed.is_empty() && loses_data, "what-if-script-exposes-data"),
         (!exposed.is_empty(), "what-if-script-exposes"),
         (0 < fatal_at(rehearsal, Moment::After), "what-if-script-weak-after"),
         (rehearsal.has_stuck_client(), "what-if-script-client-stuck.after-failure"),
+        (first.is_some_and(|it| it.data_line.is_some()), "what-if-script-needs-keys"),
         (!rehearsal.passes(), "what-if-script-over-limit"),
-        (first.is_some_and(|it| it.depends_on_keys), "what-if-script-needs-keys"),
         (first.is_some_and(|it| it.steps == 0), "what-if-script-no-change"),
         (first.is_some_and(|it| !it.warnings.is_empty()), "what-if-script-ignores-errors"),
         (!rehearsal.has_failures, "what-if-script-passes-undisturbed"),
@@ -114,18 +101,25 @@ pub(crate) fn headline(lang: Lang, rehearsal: &Rehearsal) -> Headline {
         rehearsal
             .exit_error
             .as_ref()
-            .map(|(_, it)| secrets.mask(&it.message(lang)) + &restart_hint(lang, cluster)),
+            .map(|(_, it)| secrets.mask(&it.message(lang)) + &containers(lang, cluster)),
     );
-    let own_cost = cost(lang, cluster, undisturbed).filter(|_| !undisturbed.is_fatal());
+    details.extend(rehearsal.script.had_crlf.then(|| word(lang, "what-if-script-crlf")));
+    details.extend(rehearsal.first.iter().flat_map(|first| observations(lang, first, &secrets)));
+    details.extend(advice(lang, rehearsal));
+    details.extend(conclusion(lang, rehearsal));
+    let own_cost = cost(lang, cluster, undisturbed).filter(|_| rehearsal.passes());
     details
         .extend(own_cost.map(|it| text(lang, "what-if-cost-undisturbed", &[("cost", it.into())])));
-    details.extend(rehearsal.first.iter().flat_map(|first| observations(lang, first, &secrets)));
     let during = rehearsal
         .runs
         .iter()
         .filter(|(key, runs)| key.0 != Moment::Before && !runs.tally.is_fatal());
     let recovered = Tally::sum(during.map(|(_, runs)| &runs.tally));
-    details.extend(cost(lang, cluster, &recovered).map(|it| recovered_cost(lang, cluster, it)));
+    details.extend(
+        cost(lang, cluster, &recovered)
+            .filter(|_| rehearsal.passes())
+            .map(|it| recovered_cost(lang, cluster, it)),
+    );
     details.extend(exceeded(lang, rehearsal.thresholds, &Tally::sum([undisturbed, &recovered])));
     let [before, after] = [Moment::Before, Moment::After].map(|moment| fatal_at(rehearsal, moment));
     if 0 < before + after {
@@ -136,40 +130,8 @@ pub(crate) fn headline(lang: Lang, rehearsal: &Rehearsal) -> Headline {
         ));
     }
     details.extend(client::summary(lang, cluster, &rehearsal.tallies().collect::<Vec<_>>()));
-    details.extend(advice(lang, rehearsal));
     details.extend(guesses(lang, cluster));
     Headline { title: title(lang, rehearsal), details }
-}
-
-/// What went wrong in the undisturbed run, and where.
-fn observations(lang: Lang, first: &Undisturbed, secrets: &Secrets) -> Vec<String> {
-    let mut details = Vec::new();
-    let about = |id, ix, error: &str| {
-        text(
-            lang,
-            id,
-            &[("node", first.cluster.name(ix).into()), ("error", secrets.mask(error).into())],
-        )
-    };
-    details.extend(
-        first
-            .startup_error
-            .iter()
-            .map(|(ix, it)| about("what-if-script-breaks-start.why", *ix, it)),
-    );
-    details.extend(first.broken_replica.map(|ix| about("what-if-script-breaks-sync.why", ix, "")));
-    details.extend(
-        first.loss_line.map(|line| with_lines(lang, "what-if-script-loss-line", &[line.number])),
-    );
-    let outages = numbers(first.outage_lines.iter().copied());
-    details.extend(
-        (!outages.is_empty()).then(|| with_lines(lang, "what-if-script-outage-lines", &outages)),
-    );
-    details.extend(first.warnings.iter().map(|(line, error)| {
-        let args = [("line", u64::from(*line).into()), ("error", secrets.mask(error).into())];
-        text(lang, "what-if-script-warning", &args)
-    }));
-    details
 }
 
 /// What removes the usual exposures.
@@ -202,8 +164,8 @@ pub(crate) fn intro(lang: Lang, rehearsal: &Rehearsal) -> String {
     ];
     let ids = [
         (true, "what-if-script-intro"),
-        (rehearsal.has_failures, "what-if-script-failures"),
-        (!rehearsal.has_failures, "what-if-script-no-failures"),
+        (rehearsal.has_failures && !rehearsal.passes(), "what-if-script-failures"),
+        (!rehearsal.has_failures && !rehearsal.passes(), "what-if-script-no-failures"),
         (1 < rehearsal.period, "what-if-script-period"),
         (0 < rehearsal.shared_cases, "what-if-script-shared"),
         (true, "what-if-preconditions"),
@@ -296,6 +258,9 @@ pub(crate) fn tables(lang: Lang, rehearsal: &Rehearsal) -> Vec<Table> {
     let mut own = worst_of(lang, rehearsal, builder.of_tally(rehearsal.undisturbed.clone()));
     own.scope = word(lang, "what-if-script");
     own.fails |= rehearsal.fails_undisturbed();
+    if rehearsal.first.as_ref().is_some_and(|it| it.restarts.harm.is_some()) {
+        own.reason = word(lang, "what-if-restart.label");
+    }
     tables.insert(0, Table { title: word(lang, "what-if-undisturbed"), rows: vec![own] });
     tables.retain(|table| !table.rows.is_empty());
     tables
@@ -345,7 +310,7 @@ impl Rehearsal {
 
     /// The results as plain text.
     pub fn to_text(&self, lang: Lang) -> String {
-        let tables = table::to_text(lang, &tables(lang, self));
+        let tables = super::columns::with_causes(lang, &tables(lang, self));
         let notes = assumptions_text(lang, &self.cluster, &[intro(lang, self), assumptions(lang)]);
         self.headline(lang) + &tables + &notes
     }

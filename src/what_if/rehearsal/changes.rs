@@ -1,43 +1,23 @@
-//! Notices when a running script changes the cluster, and at which line.
+//! Notices when a running script changes the cluster, and at which line, by comparing the nodes before and after.
+//!
+//! What changes while a line's `redis-cli` talks to a node, or while Docker acts, belongs to that line. What follows by
+//! itself, such as an election or a sync, belongs to the last line that changed something.
 
+use super::snapshot::NodeSnapshot;
+use crate::internal::procedure::ScriptView;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
-use crate::sim::history::{ClientKind, Operation, OperationId};
+use crate::sim::history::{ClientKind, Operation};
 use crate::what_if::Script;
 use crate::what_if::node_state::NodeState;
+use crate::what_if::simulation::TICK;
 use crate::what_if::trial::Trial;
-use crate::words::{Reply, Time};
+use crate::words::Time;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
+use std::sync::Arc;
 
-/// The commands that change a node, each with the subcommands that do; all if none is listed.
-const CHANGING: [(&str, &[&str]); 8] = [
-    (
-        "cluster",
-        &[
-            "addslots",
-            "addslotsrange",
-            "bumpepoch",
-            "delslots",
-            "delslotsrange",
-            "failover",
-            "flushslots",
-            "forget",
-            "meet",
-            "migrateslots",
-            "replicate",
-            "reset",
-            "setslot",
-        ],
-    ),
-    ("config", &["set"]),
-    ("client", &["kill", "pause", "unpause"]),
-    ("acl", &["deluser", "load", "setuser"]),
-    ("debug", &[]),
-    ("flushall", &[]),
-    ("flushdb", &[]),
-    ("shutdown", &[]),
-];
+/// Snapshots follow each answer that a program gets. After so many, as in a reshard, they follow each tick.
+const MAX_ANSWERS: u64 = 200;
 
 /// A line of the script, and the top-level line that called its function.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize, Deserialize)]
@@ -49,60 +29,87 @@ pub(crate) struct Line {
 /// What tells the steps of a script apart.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct StepKey {
-    /// The last line that sent a changing command, or stopped or started a node.
+    /// The last line that changed something.
     pub(super) line: Line,
-    /// The node that got that command.
-    pub(super) target: Option<ContainerIx>,
+    /// The node that its command changed, if it was sent to one node.
+    target: Option<ContainerIx>,
+    /// How often settings or configuration files have changed.
+    pub(super) revision: u32,
     /// By container. Slots count as none or some, so that a reshard is a few steps and not thousands.
-    pub(super) states: Vec<Option<NodeState>>,
+    states: Vec<Option<NodeState>>,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct ChangeTracker {
     pub(super) key: StepKey,
     pub(super) changed_at: Time,
-    /// The script's number of calls, and its line, at the last update.
-    position: (u64, Line),
-    last_operation: Option<OperationId>,
+    /// The nodes that have changed, and their masters.
+    pub(super) changed: Vec<ContainerIx>,
+    /// By container. A stopped node keeps its last one.
+    pub(super) snapshots: Vec<Option<Arc<NodeSnapshot>>>,
+    snapshots_at: Time,
+    start: Time,
+    /// [`ScriptView::counts`] at the last update.
+    counts: (u64, u64),
+    /// When the running program began, and the number of answers until then.
+    call: (Time, u64),
     container_actions: u32,
 }
 
 impl ChangeTracker {
     pub(super) fn new(world: &World) -> ChangeTracker {
-        ChangeTracker {
-            key: StepKey { states: states(world), ..StepKey::default() },
-            changed_at: world.now(),
-            position: Default::default(),
-            container_actions: 0,
-            last_operation: world.history().operations().next_back().map(|it| it.id),
-        }
+        let (key, start) = (StepKey { states: states(world), ..StepKey::default() }, world.now());
+        let mut tracker = ChangeTracker { key, start, changed_at: start, ..Default::default() };
+        tracker.take_snapshots(world);
+        tracker
     }
 
-    /// Whether the script has started a program, sent a command or acted on a container since the last update.
+    /// Whether the script has started a program, got an answer or acted on a container since the last update.
     #[inline]
     pub(super) fn is_outdated(&self, trial: &Trial) -> bool {
-        let latest = trial.world().history().operations().next_back();
-        Script::progress(trial.world()).calls != self.position.0
-            || trial.container_actions() != self.container_actions
-            || latest.is_some_and(|it| self.last_operation < Some(it.id) && is_changing(it))
+        trial.container_actions() != self.container_actions
+            || ScriptView::of(trial.world()).is_some_and(|it| {
+                it.counts() != self.counts
+                    && !(it.counts().0 == self.counts.0 && self.is_in_long_call(it))
+            })
     }
 
-    /// Whether the cluster has changed since the last update.
+    fn is_in_long_call(&self, script: ScriptView<'_>) -> bool {
+        MAX_ANSWERS < script.counts().1 - self.call.1 && script.has_client()
+    }
+
+    /// Whether the cluster has changed since the last update. The line is exact if that followed [`Self::is_outdated`].
     pub(super) fn update(&mut self, trial: &Trial) -> bool {
-        let world = trial.world();
-        let progress = Script::progress(world);
-        let current = Line { number: progress.line, caller: progress.caller };
-        let (_, previous) = std::mem::replace(&mut self.position, (progress.calls, current));
+        let (world, progress) = (trial.world(), Script::progress(trial.world()));
+        let Some(script) = ScriptView::of(world) else { return false };
+        let (calls, answers) = std::mem::replace(&mut self.counts, script.counts());
+        let is_new_call = calls != self.counts.0;
+        if is_new_call {
+            self.call = (world.now(), self.counts.1);
+        }
+        let has_talked = answers != self.counts.1 || script.has_client() && !is_new_call;
         let mut key = StepKey { states: states(world), ..self.key };
-        if let Some(operation) = self.changing_operation(world) {
-            key.line = previous;
-            key.target = operation.node().filter(|_| operation.kind == ClientKind::RedisCli);
+        let is_due = !self.is_in_long_call(script) || self.snapshots_at + TICK <= world.now();
+        let mut touched = self.compare_states(&key.states);
+        if key.states != self.key.states || is_due && (has_talked || script.has_client()) {
+            let (nodes, has_new_settings) = self.take_snapshots(world);
+            touched.extend(nodes);
+            key.revision += u32::from(has_new_settings);
+        }
+        let current = Line { number: progress.line, caller: progress.caller };
+        if has_talked && (is_due || !touched.is_empty()) {
+            let sent = last_command(world, self.call.0);
+            let target =
+                sent.filter(|it| it.kind == ClientKind::RedisCli).and_then(Operation::node);
+            touched.extend(sent.filter(|it| 0 < it.times_applied()).and_then(Operation::node));
+            touched.retain(|ix| target.is_none_or(|it| it == *ix));
+            if !touched.is_empty() {
+                (key.line, key.target) = (current, target);
+                self.add_changed(&touched);
+            }
         }
         let actions = std::mem::replace(&mut self.container_actions, trial.container_actions());
-        if actions != self.container_actions
-            || key.states != self.key.states
-                && (key.line.number == 0 || self.has_pending_command(world))
-        {
+        if actions != self.container_actions || key != self.key && key.line.number == 0 {
             (key.line, key.target) = (current, None);
         }
         let has_changed = key != self.key;
@@ -112,56 +119,59 @@ impl ChangeTracker {
         has_changed
     }
 
-    /// Whether a changing command awaits its reply. A server that shuts down is gone before its client learns of it.
-    fn has_pending_command(&self, world: &World) -> bool {
-        let mut recent =
-            world.history().operations().rev().take_while(|it| self.last_operation < Some(it.id));
-        recent.any(|it| it.ended_at.is_none() && is_changing(it))
+    /// A line has changed the files that these nodes start from.
+    pub(super) fn add_edit(&mut self, line: Line, nodes: &[ContainerIx]) {
+        (self.key.line, self.key.revision) = (line, self.key.revision + 1);
+        self.add_changed(nodes);
     }
 
-    /// The latest changing command that has ended since the last update.
-    fn changing_operation<'a>(&mut self, world: &'a World) -> Option<&'a Operation> {
-        if self.has_pending_command(world) {
-            return None;
+    fn add_changed(&mut self, nodes: &[ContainerIx]) {
+        for ix in nodes {
+            if !self.changed.contains(ix) {
+                self.changed.push(*ix);
+            }
         }
-        let operations = world.history().operations().rev();
-        let known =
-            std::mem::replace(&mut self.last_operation, operations.clone().next().map(|it| it.id));
-        let mut recent = operations.take_while(|it| known < Some(it.id));
-        recent.find(|it| is_changing(it) && it.error_code().is_none() && it.node().is_some())
+    }
+
+    /// Records the nodes whose state has changed, and returns those that have stopped.
+    fn compare_states(&mut self, states: &[Option<NodeState>]) -> Vec<ContainerIx> {
+        let mut stopped = Vec::new();
+        for index in 0..states.len().max(self.key.states.len()) {
+            let [old, new] =
+                [&self.key.states[..], states].map(|it| it.get(index).copied().flatten());
+            if old != new {
+                let ix = ContainerIx(index as u16);
+                self.add_changed(&[ix, new.and_then(|it| it.master).unwrap_or(ix)]);
+                stopped.extend(new.is_none().then_some(ix));
+            }
+        }
+        stopped
+    }
+
+    /// The nodes that differ from their last snapshot, and whether any does in its settings.
+    fn take_snapshots(&mut self, world: &World) -> (Vec<ContainerIx>, bool) {
+        let (mut nodes, mut has_new_settings) = (Vec::new(), false);
+        self.snapshots.resize(world.spec().containers.len(), None);
+        self.snapshots_at = world.now();
+        for (ix, node) in world.nodes() {
+            let (old, new) = (
+                &mut self.snapshots[usize::from(ix.0)],
+                NodeSnapshot::of(world, ix, node, self.start),
+            );
+            if old.as_deref() != Some(&new) {
+                has_new_settings |= old.as_ref().is_none_or(|it| it.settings != new.settings);
+                *old = Some(Arc::new(new));
+                nodes.push(ix);
+            }
+        }
+        (nodes, has_new_settings)
     }
 }
 
-/// Whether a script has searched the keys, used scripts or functions, written to a key that a copy lacks, or
-/// reassigned a slot that it has not found empty.
-pub(super) fn depends_on_keys(world: &World) -> bool {
-    const NEED_DATA: [&str; 7] =
-        ["scan", "keys", "randomkey", "eval", "evalsha", "function", "script"];
-    let mut empty_slots = BTreeSet::new();
-    let mut sent = world.history().operations().filter(|it| it.kind != ClientKind::Application);
-    sent.any(|it| {
-        let is = |index, word| has_word(it, index, word);
-        let is_empty =
-            it.reply().is_some_and(|it| [Reply::Int(0), Reply::Array(Vec::new())].contains(it));
-        if is_empty && (is(1, "getkeysinslot") || is(1, "countkeysinslot")) {
-            empty_slots.insert(it.command.get(2));
-        }
-        NEED_DATA.into_iter().any(|name| is(0, name))
-            || it.is_write() && it.times_applied() == 0 && it.error_code().is_none()
-            || is(1, "setslot") && is(3, "node") && !empty_slots.contains(&it.command.get(2))
-    })
-}
-
-fn has_word(operation: &Operation, index: usize, word: &str) -> bool {
-    operation.command.get(index).is_some_and(|it| it.eq_ignore_ascii_case(word.as_bytes()))
-}
-
-fn is_changing(operation: &Operation) -> bool {
-    let is = |index: usize, word: &str| has_word(operation, index, word);
-    operation.kind != ClientKind::Application
-        && CHANGING.iter().any(|(name, subcommands)| {
-            is(0, name) && (subcommands.is_empty() || subcommands.iter().any(|it| is(1, it)))
-        })
+/// The script's last command since a time.
+fn last_command(world: &World, since: Time) -> Option<&Operation> {
+    let mut recent = world.history().operations().rev().take_while(|it| since <= it.started_at);
+    recent.find(|it| it.kind != ClientKind::Application)
 }
 
 fn states(world: &World) -> Vec<Option<NodeState>> {

@@ -1,14 +1,11 @@
 //! Harm that a script leaves behind, and that clients do not notice yet.
 
-use crate::say::{Lang, text};
 use crate::shapes::Config;
 use crate::shapes::spec::{ContainerIx, Port};
 use crate::sim::{Action, Group, Rule, Verdict, World};
+use crate::what_if::Cluster;
 use crate::what_if::node_state::NodeState;
-use crate::what_if::preconditions::check_endpoints;
-use crate::what_if::settings::is_per_node;
 use crate::what_if::simulation::wait_for;
-use crate::what_if::{Cluster, Error};
 use crate::words::Millis;
 
 /// A replica sends an acknowledgement each second, which then meets the reset.
@@ -40,10 +37,8 @@ pub(super) fn replica_that_cannot_reconnect(before: &World, world: &World) -> Op
     probe.apply(&Action::Rule(reset.clone()), &mut ()).ok()?;
     probe.run_until(probe.now() + RESET_TIME, &mut ());
     probe.apply(&Action::Lift(reset), &mut ()).ok()?;
-    let delay =
-        world.nodes().map(|(_, node)| node.config().repl_diskless_sync_delay.min(600)).max()?;
     let unsynced = |world: &World| replicas.iter().copied().find(|ix| !is_synced(world, ix));
-    wait_for(&mut probe, Millis(SYNC_TIMEOUT.0 + delay * 1000), |world| unsynced(world).is_none());
+    wait_for(&mut probe, sync_timeout(world), |world| unsynced(world).is_none());
     unsynced(&probe)
 }
 
@@ -61,24 +56,11 @@ pub(super) fn startup_error(
     })
 }
 
-/// Fails if a server's addresses or paths have changed, or a setting that is not simulated.
-pub(super) fn check_settings(cluster: &Cluster, world: &World) -> Result<(), Error> {
-    let changed = cluster.members.iter().find_map(|member| {
-        let (old, new) = (cluster.config(member.ix)?, world.node(member.ix)?.config());
-        let mut names = (old != new).then(|| old.profile().directives())?.map(|it| it.name);
-        let differs = |name| old.get(name).zip(new.get(name)).is_some_and(|(old, new)| old != new);
-        Some((
-            member,
-            names.find(|name| {
-                differs(*name) && (is_per_node(name) || new.unsimulated().any(|it| it == *name))
-            })?,
-        ))
-    });
-    let Some((member, name)) = changed else { return check_endpoints(cluster, world) };
-    let args = [("node", member.name.as_str().into()), ("name", name.into())];
-    Err(Error::Script(
-        Lang::ALL.map(|lang| text(lang, "what-if-script-changes-address", &args)).into(),
-    ))
+/// How long a replica may take to sync again.
+pub(super) fn sync_timeout(world: &World) -> Millis {
+    let delay =
+        world.nodes().map(|(_, node)| node.config().repl_diskless_sync_delay.min(600)).max();
+    Millis(SYNC_TIMEOUT.0 + delay.unwrap_or(0) * 1000)
 }
 
 /// Whether the nodes had one password and now have several, so that no client can log in to all.

@@ -1,9 +1,15 @@
 //! The rehearsal of a procedure: a shell script under writing clients, undisturbed and with each single failure at each
 //! step that changes the cluster.
 
+mod audit;
 pub(crate) mod changes;
+mod coverage;
 mod final_state;
+pub(super) mod replacement;
+pub(crate) mod restart;
+mod rewrite;
 pub(crate) mod run;
+mod snapshot;
 
 use super::job::{Analysis, Job, Output, Product, Work, total_time};
 use super::secrets::Secrets;
@@ -73,6 +79,7 @@ impl Rehearsal {
         script: Script,
     ) -> Result<Rehearsal, Error> {
         cluster.prepare()?;
+        rewrite::allow(&mut cluster, &script);
         if seeds.is_empty() {
             return Err(Error::InvalidSeeds(format!("{seeds:?}")));
         }
@@ -116,11 +123,14 @@ impl Rehearsal {
 
     /// Whether the rehearsal is complete and found nothing: the undisturbed script succeeds and
     /// loses nothing, no line exposes the cluster, no failure is fatal afterwards, and no limit is
-    /// exceeded. A chosen client library must recover whenever the cluster does.
+    /// exceeded. Each node must come back from a restart as well as it did before, and the script
+    /// must not rely on keys that the copy lacks. A chosen client library must recover whenever
+    /// the cluster does.
     pub fn passes(&self) -> bool {
         self.is_done()
             && self.error.is_none()
             && !self.fails_undisturbed()
+            && self.first.as_ref().is_some_and(|it| it.data_line.is_none())
             && !self.has_stuck_client()
             && !self.thresholds.is_exceeded(&self.undisturbed)
             && !self.runs.iter().any(|((moment, _), runs)| self.is_finding(*moment, runs))
@@ -139,9 +149,7 @@ impl Rehearsal {
         let max_lost_writes = self.thresholds.max_lost_writes.or(Some(0));
         let limit = Thresholds { max_lost_writes, max_downtime: None };
         self.exit_error.is_some()
-            || self.first.as_ref().is_some_and(|it| {
-                it.broken_replica.is_some() || it.startup_error.is_some() || it.has_split_passwords
-            })
+            || self.first.as_ref().is_some_and(Undisturbed::has_harm)
             || self.undisturbed.is_fatal()
             || limit.is_exceeded(&self.undisturbed)
     }
@@ -197,6 +205,7 @@ impl Rehearsal {
     }
 
     /// Whether a wait times out hardly depends on the seed, and finding out takes long, so each failure does it once.
+    /// The same holds for the restarts after the script.
     fn waits_long(&self, seed: u64) -> bool {
         seed - self.seeds.start < self.period
     }
@@ -208,14 +217,19 @@ impl Rehearsal {
                 [("line", u64::from(*line).into()), ("error", self.secrets().mask(error).into())];
             let messages = Lang::ALL.map(|lang| {
                 text(lang, "what-if-script-no-effect", &args)
-                    + &run::restart_hint(lang, &self.cluster)
+                    + &replacement::containers(lang, &self.cluster)
             });
             self.error = Some(Error::Script(messages.into()));
         }
+        // Harm that was seen is a verdict, whatever else is unknown.
+        if first.untried.is_some()
+            && !first.has_harm()
+            && !self.thresholds.is_exceeded(&self.undisturbed)
+        {
+            self.error.clone_from(&first.untried);
+        }
         // If the script fails by itself, every run with a failure would only show that again.
-        self.has_failures &= first.error.is_none()
-            && first.outcome.causes.is_empty()
-            && !self.undisturbed.has_unrecovered_client();
+        self.has_failures &= !first.has_harm() && !self.undisturbed.has_unrecovered_client();
         if self.has_failures {
             let all = [Case::losses(&first.cluster), Case::crashes(&first.cluster, false)].concat();
             let classes = if self.shares_runs {

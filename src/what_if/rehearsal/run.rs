@@ -1,11 +1,14 @@
 //! The runs of a rehearsal: an undisturbed one with a snapshot at each step, and failures from those snapshots.
 
-use super::changes::{ChangeTracker, Line, StepKey, depends_on_keys};
-use super::final_state::{
-    check_settings, has_split_passwords, replica_that_cannot_reconnect, startup_error,
-};
+use super::audit::Audit;
+use super::changes::{ChangeTracker, Line};
+use super::final_state::{has_split_passwords, replica_that_cannot_reconnect, startup_error};
+use super::replacement;
+use super::restart::Restarts;
+use crate::internal::procedure::ScriptView;
 use crate::say::{Lang, text};
 use crate::shapes::spec::ContainerIx;
+use crate::sim::World;
 use crate::timeline::Recording;
 use crate::what_if::secrets::Secrets;
 use crate::what_if::simulation::{Simulation, TICK};
@@ -19,8 +22,6 @@ const MAX_STEPS: usize = 1000;
 /// Each range of slots has about this many keys, beside those in the slots that the script names.
 const KEYS_PER_RANGE: usize = 4;
 const MAX_KEYS: usize = 500;
-/// So many containers are named in a hint.
-const MAX_CONTAINERS: usize = 9;
 /// For how long a script that waits after a failure is followed, in case its wait times out and it goes on.
 pub(crate) const MAX_WAIT: Millis = Millis::from_s(330);
 
@@ -60,11 +61,30 @@ pub(crate) struct Undisturbed {
     /// A node that no longer starts, and why.
     pub(crate) startup_error: Option<(ContainerIx, String)>,
     pub(crate) has_split_passwords: bool,
-    pub(crate) depends_on_keys: bool,
+    /// The first line that relies on data which a copy lacks, and the last that changes the password.
+    pub(crate) data_line: Option<u32>,
+    pub(crate) password_line: Option<u32>,
+    /// Whether a `CONFIG REWRITE` was assumed to work.
+    pub(crate) has_rewritten: bool,
+    pub(crate) restarts: Restarts,
+    /// The first change whose real effect is unknown.
+    pub(super) untried: Option<Error>,
     /// Set if the script exits with an error.
     pub(crate) error: Option<ScriptError>,
     /// The errors that it went past, by line.
     pub(crate) warnings: Vec<(u32, String)>,
+}
+
+impl Undisturbed {
+    /// Whether the script fails by itself, whatever the limits.
+    pub(super) fn has_harm(&self) -> bool {
+        self.error.is_some()
+            || !self.outcome.causes.is_empty()
+            || self.broken_replica.is_some()
+            || self.startup_error.is_some()
+            || self.has_split_passwords
+            || self.restarts.harm.is_some()
+    }
 }
 
 /// The undisturbed run of one seed.
@@ -75,6 +95,8 @@ pub(in crate::what_if) struct Baseline {
     /// The longest time between two steps.
     longest_gap: Millis,
     script: Script,
+    /// Each changed setting, with its line.
+    setting_lines: Vec<(&'static str, u32)>,
 }
 
 impl Baseline {
@@ -85,55 +107,57 @@ impl Baseline {
     ) -> Result<Baseline, Error> {
         let mut run = ScriptTrial::new(cluster, settled.clone(), script);
         let (start, mut steps) = (run.trial.world().now(), vec![(Moment::Before, run.clone())]);
-        let (mut outage_lines, mut loss_line, mut is_down) = (Vec::new(), None, false);
+        let mut audit = Audit::new(cluster, script, run.trial.world(), &run.changes);
         script.actions().into_iter().for_each(|action| run.trial.act(action));
-        let end = loop {
-            let (has_changed, world) = (run.changes.update(&run.trial), run.trial.world());
-            let key = &run.changes.key;
-            if has_changed && steps.iter().all(|(_, step)| step.changes.key != *key) {
-                check_settings(cluster, world)?;
-                steps.push((Moment::At(key.line), run.clone()));
-            }
-            let was_down = std::mem::replace(&mut is_down, run.trial.is_down());
-            if is_down && !was_down && key.line.number != 0 && !outage_lines.contains(&key.line) {
-                outage_lines.push(key.line);
-            }
-            if has_changed
-                && loss_line.is_none()
-                && data::is_any_lost(world, &run.trial.copy.keys, &[])
-            {
-                loss_line = Some(key.line);
-            }
-            match Script::progress(world).end {
-                _ if MAX_STEPS < steps.len() => return Err(too_many_steps()),
-                Some(end) => break end,
-                None => run.advance(true),
-            }
-        };
-        let error = exit_error(cluster, script, end)?;
+        let (outage_lines, loss_line) = run.follow(&mut audit, &mut steps)?;
+        let error = exit_error(cluster, script, run.trial.world())?;
         let ended = run.trial.world().now();
         let outcome = run.trial.finish(cluster, ended);
-        check_settings(cluster, run.trial.world())?;
+        let world = run.trial.world();
+        // A node that the last line started may not have been running yet.
+        run.changes.update(&run.trial);
+        audit.check_settings(world, &run.changes)?;
+        audit.finish(world);
         let result = Undisturbed {
-            cluster: cluster.with_added_nodes(run.trial.world()),
+            cluster: cluster.with_added_nodes(world),
             duration: ended.since(start),
             steps: steps.len() - 1,
-            changed: changed_nodes(
-                &steps.iter().map(|(_, it)| &it.changes.key).collect::<Vec<_>>(),
-            ),
+            changed: run.changes.changed.clone(),
             outage_lines,
             loss_line: loss_line.filter(|_| outcome.has_lost_data),
             error,
-            depends_on_keys: depends_on_keys(run.trial.world()),
-            has_split_passwords: has_split_passwords(cluster, run.trial.world()),
-            broken_replica: replica_that_cannot_reconnect(&settled.world, run.trial.world()),
-            startup_error: startup_error(run.trial.world(), cluster.members.iter().map(|it| it.ix)),
-            warnings: Script::warnings(run.trial.world()),
+            data_line: audit.data_line(world),
+            has_rewritten: audit.has_rewritten(),
+            password_line: audit.lines.iter().find(|it| it.0 == "requirepass").map(|it| it.1),
+            has_split_passwords: has_split_passwords(cluster, world),
+            broken_replica: replica_that_cannot_reconnect(&settled.world, world),
+            startup_error: startup_error(world, cluster.members.iter().map(|it| it.ix)),
+            warnings: Script::warnings(world),
+            restarts: Restarts::default(),
+            untried: audit.untried,
             outcome,
         };
         let longest_gap = longest_gap(&steps, ended);
         steps.push((Moment::After, run));
-        Ok(Baseline { result, steps, longest_gap, script: script.clone() })
+        Ok(Baseline {
+            result,
+            steps,
+            longest_gap,
+            script: script.clone(),
+            setting_lines: audit.lines,
+        })
+    }
+
+    /// The undisturbed run. Only with `is_thorough` are the nodes restarted after it, and unknown effects reported.
+    pub(in crate::what_if) fn undisturbed(&self, is_thorough: bool) -> Undisturbed {
+        let mut result = self.result.clone();
+        result.untried.take_if(|_| !is_thorough);
+        if is_thorough && !result.has_harm() {
+            let copies = [0, self.steps.len() - 1].map(|it| &self.steps[it].1.trial.copy);
+            result.restarts =
+                Restarts::run(&result.cluster, copies, &result.changed, &self.setting_lines);
+        }
+        result
     }
 
     pub(in crate::what_if) fn is_of(&self, script: &Script) -> bool {
@@ -182,8 +206,8 @@ impl Baseline {
             run.changes.update(&run.trial);
             match Script::progress(world).end {
                 Some(Err(ScriptError::NeverEnds { .. })) => break,
-                Some(end) => {
-                    exit_error(cluster, &self.script, end)?;
+                Some(_) => {
+                    exit_error(cluster, &self.script, world)?;
                     break;
                 }
                 None if max_wait < world.now().since(run.changes.changed_at) => break,
@@ -214,6 +238,46 @@ impl ScriptTrial {
         ScriptTrial { changes: ChangeTracker::new(trial.world()), trial }
     }
 
+    /// Runs the script to its end, and adds its steps. Returns the lines at which an outage begins, and the first
+    /// after which data is missing.
+    fn follow(
+        &mut self,
+        audit: &mut Audit<'_>,
+        steps: &mut Vec<(Moment, ScriptTrial)>,
+    ) -> Result<(Vec<Line>, Option<Line>), Error> {
+        let (mut outage_lines, mut loss_line, mut is_down) = (Vec::new(), None, false);
+        loop {
+            let (world, revision) = (self.trial.world(), self.changes.key.revision);
+            let edit = audit.check_files(world);
+            if let Some((line, nodes)) = &edit {
+                self.changes.add_edit(*line, nodes);
+            }
+            let has_changed = self.changes.update(&self.trial) || edit.is_some();
+            let key = &self.changes.key;
+            if key.revision != revision {
+                audit.check_settings(world, &self.changes)?;
+            }
+            if has_changed && steps.iter().all(|(_, step)| step.changes.key != *key) {
+                steps.push((Moment::At(key.line), self.clone()));
+            }
+            let was_down = std::mem::replace(&mut is_down, self.trial.is_down());
+            if is_down && !was_down && key.line.number != 0 && !outage_lines.contains(&key.line) {
+                outage_lines.push(key.line);
+            }
+            if has_changed
+                && loss_line.is_none()
+                && data::is_any_lost(world, &self.trial.copy.keys, &[])
+            {
+                loss_line = Some(key.line);
+            }
+            match Script::progress(world).end {
+                _ if MAX_STEPS < steps.len() => return Err(too_many_steps()),
+                Some(_) => return Ok((outage_lines, loss_line)),
+                None => self.advance(true),
+            }
+        }
+    }
+
     /// Runs for a tick, or until a lost node returns. With `is_exact` it also stops at whatever may begin a step.
     fn advance(&mut self, is_exact: bool) {
         let (until, version) = (self.trial.world().now() + TICK, self.trial.world().stirs());
@@ -230,16 +294,18 @@ impl ScriptTrial {
 fn exit_error(
     cluster: &Cluster,
     script: &Script,
-    end: Result<(), ScriptError>,
+    world: &World,
 ) -> Result<Option<ScriptError>, Error> {
-    match end {
-        Ok(()) | Err(ScriptError::Failed { .. }) => Ok(end.err()),
-        Err(error) => {
-            let secrets = secrets(cluster, script);
+    let progress = Script::progress(world);
+    match progress.end.and_then(Result::err) {
+        error @ (None | Some(ScriptError::Failed { .. })) => Ok(error),
+        Some(error) => {
+            let (secrets, has_variables) =
+                (secrets(cluster, script), script.line(progress.line).contains('$'));
+            let call = ScriptView::of(world).map(ScriptView::refused).unwrap_or_default();
+            let hint = |lang| replacement::hint(lang, cluster, world, call, has_variables);
             Err(Error::Script(
-                Lang::ALL
-                    .map(|lang| secrets.mask(&error.message(lang)) + &restart_hint(lang, cluster))
-                    .into(),
+                Lang::ALL.map(|lang| secrets.mask(&(error.message(lang) + &hint(lang)))).into(),
             ))
         }
     }
@@ -251,20 +317,6 @@ pub(super) fn secrets(cluster: &Cluster, script: &Script) -> Secrets {
     texts.fold(Secrets::of(cluster), |secrets, text| secrets.with_script(text))
 }
 
-/// A sentence, after a space, on how a script restarts a pasted node, whose container the user cannot know.
-pub(in crate::what_if) fn restart_hint(lang: Lang, cluster: &Cluster) -> String {
-    if !cluster.is_pasted() {
-        return String::new();
-    }
-    let named = cluster
-        .members
-        .iter()
-        .filter_map(|it| Some(format!("{} ({})", cluster.spec.container(it.ix)?.name, it.name)));
-    let mut names: Vec<String> = named.take(MAX_CONTAINERS).collect();
-    names.extend((MAX_CONTAINERS < cluster.members.len()).then(|| "…".into()));
-    format!(" {}", text(lang, "what-if-script-containers", &[("names", names.join(", ").into())]))
-}
-
 fn longest_gap(steps: &[(Moment, ScriptTrial)], end: Time) -> Millis {
     let times: Vec<_> = steps.iter().map(|(_, it)| it.trial.world().now()).chain([end]).collect();
     times.windows(2).map(|two| two[1].since(two[0])).max().unwrap_or_default()
@@ -273,21 +325,6 @@ fn longest_gap(steps: &[(Moment, ScriptTrial)], end: Time) -> Millis {
 fn too_many_steps() -> Error {
     let args = [("count", MAX_STEPS.into())];
     Error::Script(Lang::ALL.map(|lang| text(lang, "what-if-too-many-steps", &args)).into())
-}
-
-/// The nodes that any step changes, and their masters.
-fn changed_nodes(keys: &[&StepKey]) -> Vec<ContainerIx> {
-    let mut nodes: Vec<ContainerIx> = keys.iter().filter_map(|key| key.target).collect();
-    for (before, after) in keys.iter().zip(&keys[1..]) {
-        for index in 0..before.states.len().max(after.states.len()) {
-            let [old, new] = [before, after].map(|key| key.states.get(index).copied().flatten());
-            if old != new {
-                nodes.push(ContainerIx(index as u16));
-                nodes.extend(new.and_then(|state| state.master));
-            }
-        }
-    }
-    nodes
 }
 
 /// A run for watching, with other passwords, and its outcome. `failure` has the arguments of [`Baseline::disturb`].

@@ -122,3 +122,14 @@ fn every_example_runs_in_the_example_project() {
         assert!(holds, "{name}: {} {:?}", view.title, view.details);
     }
 }
+
+#[test]
+fn an_edit_is_judged_by_the_next_restart() {
+    let view = run(&mut open("echo requirepass hunter2 >> redis.conf"));
+    assert_has(&view.title, "restarting a node breaks the cluster");
+    assert_has(&view.details.concat(), "requirepass (line 1)");
+    assert!(!view.details.concat().contains("hunter2"));
+    let view = run(&mut open("echo maxmemory 1gb >> redis.conf"));
+    assert_eq!(view.title, "No verdict");
+    assert_has(&view.status, "real memory use");
+}

@@ -31,6 +31,7 @@ mod shell;
 mod source;
 mod split;
 mod told;
+pub(crate) mod writable;
 mod yaml;
 
 pub use crate::shapes::files::Files;

@@ -5,6 +5,7 @@
 
 mod compat;
 
+pub use compat::mount_files;
 pub(crate) use compat::{check_encoding, recording_version};
 
 use crate::client::ApplicationSpec;
@@ -130,6 +131,8 @@ pub enum SimAction {
     CopyFiles {
         at: Place,
         files: Vec<(String, Option<String>)>,
+        /// Whether every start of a server reads them. In earlier recordings only `docker start` and `restart` do.
+        is_mounted: bool,
     },
     /// A `bash -c` without exactly one argument. It is logged and not run.
     InvalidScript {

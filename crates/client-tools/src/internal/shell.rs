@@ -1,5 +1,6 @@
-//! The reader of prompts.
+//! The reader of prompts, and what scripts can do to files.
 
+pub use crate::compose::writable::writable_configs;
 pub use crate::shell::prompt::{Prompt, is_comment, split_prompt, without_second_prompt};
 
 /// Whether a script tried to remove or move an RDB or AOF file, which the shell does not see.

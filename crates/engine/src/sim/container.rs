@@ -93,6 +93,7 @@ impl World {
             return;
         }
         self.forget_old_connections(ix);
+        self.reload_at_start(ix);
         if self.procedure().is_some() {
             self.check_start(ix);
         }

@@ -233,7 +233,7 @@ impl World {
                 self.outside_says(*client, bytes.clone(), Some(entry), log);
             }
             SimAction::Took { client, bytes } => self.outside_took(*client, *bytes, log),
-            SimAction::CopyFiles { files, .. } => self.copy_files(files),
+            SimAction::CopyFiles { files, is_mounted, .. } => self.copy_files(files, *is_mounted),
             SimAction::Shell { .. } | SimAction::InvalidScript { .. } => {}
             SimAction::Script { at, line, mode } => {
                 return self.start_script(*at, line, *mode, entry, log);

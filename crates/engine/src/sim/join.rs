@@ -19,6 +19,9 @@ impl World {
     pub(in crate::sim) fn join_network(&mut self, ix: ContainerIx) -> Result<(), Life> {
         let namespace = usize::from(self.spec.containers[usize::from(ix.0)].namespace.0);
         if self.namespace_owner(ix) == Some(ix) {
+            if self.procedure().is_some() {
+                self.check_address_order(ix);
+            }
             self.draw_addresses(ix, namespace);
             self.check_free(namespace)?;
             self.network.namespaces[namespace].up = true;

@@ -8,6 +8,20 @@ use crate::shapes::writer::Writer;
 use crate::words::from_json;
 use crate::workload::keys::spec::{ADD_PROGRAM, AddKeys, CANCEL_PROGRAM, TRAFFIC_PROGRAM};
 
+/// The `$0` of a job that copies files, if they are mounted, and its index among the arguments.
+const MOUNTS: (&str, usize) = ("mounts", 3);
+
+/// The stored form of [`SimAction::CopyFiles`] with `is_mounted`.
+pub fn mount_files(files: Vec<(String, Option<String>)>) -> Vec<Action> {
+    let mut actions = Action::copy_files(files);
+    for action in &mut actions {
+        if let Action::RunJob { argv, .. } = action {
+            argv[MOUNTS.1] = MOUNTS.0.into();
+        }
+    }
+    actions
+}
+
 impl SimAction {
     /// What a stored action means. A log entry has its action decoded already.
     pub fn decode(stored: &Action) -> SimAction {
@@ -90,7 +104,9 @@ fn decode_key_job(stored: &Action) -> Option<Result<SimAction, String>> {
 fn decode_bash(stored: &Action, at: Place) -> SimAction {
     if let Some(files) = stored.as_copied_files() {
         let files = files.into_iter().map(|(path, text)| (path.into(), text.map(String::from)));
-        return SimAction::CopyFiles { at, files: files.collect() };
+        let is_mounted =
+            matches!(stored, Action::RunJob { argv, .. } if argv[MOUNTS.1] == MOUNTS.0);
+        return SimAction::CopyFiles { at, files: files.collect(), is_mounted };
     }
     let Some(line) = stored.as_script() else { return SimAction::InvalidScript { at } };
     let mode = match stored {
@@ -121,7 +137,10 @@ pub(crate) fn recording_version(stored: &Action) -> u32 {
             1
         }
         SimAction::StartApplication { spec, .. } => spec.config.recording_version(),
-        SimAction::AddKeys { .. } | SimAction::CancelAddKeys | SimAction::SetTraffic { .. } => 7,
+        SimAction::AddKeys { .. }
+        | SimAction::CancelAddKeys
+        | SimAction::SetTraffic { .. }
+        | SimAction::CopyFiles { is_mounted: true, .. } => 7,
         SimAction::NewAddress(_) => 4,
         SimAction::Script { .. }
         | SimAction::CopyFiles { .. }

@@ -58,6 +58,12 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
     }),
 ];
 
+impl Node {
+    pub(crate) fn sorted_users(&self) -> Vec<&AclUser> {
+        self.users.sorted()
+    }
+}
+
 fn cat(call: &Call<'_>) -> Answer {
     let name = match &call.argv[2..] {
         [] => return Ok(Reply::Array(AclUser::CATEGORIES.map(Reply::bulk).to_vec())),

@@ -11,6 +11,11 @@ use crate::shapes::{Config, Spec};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+/// Whether Docker reads this file only when it creates a container.
+pub(super) fn is_definition(path: &str) -> bool {
+    [".yml", ".yaml", ".env"].iter().any(|end| path.ends_with(end))
+}
+
 /// What a container was created from.
 #[derive(Debug)]
 pub(super) struct Source {
@@ -35,13 +40,12 @@ impl Source {
 
     /// The files that a restart sees: the present ones, but the Compose files and variables that created the container.
     pub(super) fn files_at_restart(&self, mut present: Files) -> Files {
-        let defines = |path: &str| [".yml", ".yaml", ".env"].iter().any(|end| path.ends_with(end));
         let replaced: Vec<String> =
-            present.iter().filter(|it| defines(it.0)).map(|it| it.0.to_owned()).collect();
+            present.iter().filter(|it| is_definition(it.0)).map(|it| it.0.to_owned()).collect();
         replaced.iter().for_each(|path| _ = present.remove(path));
         self.files
             .iter()
-            .filter(|it| defines(it.0))
+            .filter(|it| is_definition(it.0))
             .fold(present, |all, (path, text)| all.with(path, text))
     }
 
@@ -51,6 +55,16 @@ impl Source {
             .get(service)
             .zip(other.definitions.get(service))
             .is_some_and(|(old, new)| old != new)
+    }
+
+    /// A key of a service that differs in `other`, and whose effect is neither simulated nor known to be harmless.
+    pub(super) fn unmodelled_key(&self, other: &Source, service: &str) -> Option<String> {
+        const KNOWN: &str = "command configs container_name entrypoint env_file environment expose \
+            healthcheck hostname image labels logging networks ports restart secrets volumes";
+        let read = |it: &Source| it.definitions.get(service)?.parse::<serde_json::Value>().ok();
+        let (old, new) = (read(self)?, read(other)?);
+        let mut keys = old.as_object()?.keys().chain(new.as_object()?.keys());
+        keys.find(|key| old[*key] != new[*key] && !KNOWN.split(' ').any(|it| it == *key)).cloned()
     }
 
     pub(super) fn image(&self, service: &str) -> Option<String> {
@@ -151,6 +165,9 @@ fn merge_config(base: &Config, running: &Config, new: &Config) -> Config {
     let [base, running, mut new] = [base, running, new].map(|it| it.clone().with_profile(profile));
     if new == base {
         return running;
+    }
+    if new.file == base.file {
+        new.file = running.file;
     }
     for directive in profile.directives() {
         let (before, value) = (base.read(directive), running.read(directive));

@@ -1,7 +1,9 @@
 //! The files that a shell sees: the project on the host, a container's image and mounts, and the servers' `nodes.conf`.
 
+use super::baseline::is_definition;
 use super::{Origin, TerminalState};
 use crate::compose::{self, Caller, Files, HOME, HOST_FOLDER, ROOT_VARIABLE};
+use crate::internal::action::mount_files;
 use crate::internal::shell::skipped_data_removal;
 use crate::shapes::action::{Action, Place};
 use crate::shapes::spec::ContainerIx;
@@ -25,7 +27,7 @@ const READERS: &str = "up run config scale build start restart compose docker-co
 /// A server's `nodes.conf`, as a file of a shell.
 #[derive(Clone, Debug)]
 pub(super) struct DataFile {
-    path: String,
+    pub(super) path: String,
     server: ContainerIx,
     text: Arc<str>,
 }
@@ -96,7 +98,7 @@ impl World {
             path.strip_prefix(&format!("{root}/")).is_some_and(|name| files.get(name).is_none())
         };
         changes.extend(copied.keys().filter(is_gone).map(|path| (path.clone(), None)));
-        Action::copy_files(changes)
+        mount_files(changes)
     }
 
     /// The files that the shell has changed and that are still as they were copied, with their new texts.
@@ -135,7 +137,7 @@ impl World {
         !self.terminal.copied.is_empty()
     }
 
-    fn terminal_mut(&mut self) -> &mut TerminalState {
+    pub(super) fn terminal_mut(&mut self) -> &mut TerminalState {
         Arc::make_mut(&mut self.terminal)
     }
 
@@ -147,6 +149,8 @@ impl World {
                 if path.starts_with('/') { (*path).to_owned() } else { absolute(&root, path) };
             let text: Option<Arc<str>> = text.map(Arc::from);
             session.set_file(&path, text.clone());
+            let is_edit = terminal.copied.get(&path).is_some_and(|old| Some(old) != text.as_ref());
+            terminal.has_edits |= is_edit && !is_definition(&path);
             match text {
                 Some(text) => terminal.copied.insert(path, text),
                 None => terminal.copied.remove(&path),

@@ -17,7 +17,7 @@ const UNCHANGEABLE: [&str; 8] = [
     "unixsocket",
     "protected-mode",
 ];
-const AT_RESTART: [GapKind; 5] = [
+pub(super) const AT_RESTART: [GapKind; 5] = [
     GapKind::SharedFiles,
     GapKind::Deletes,
     GapKind::Tmpfs,
@@ -111,7 +111,7 @@ impl World {
     }
 }
 
-fn describe(container: &Container, kinds: &[GapKind]) -> Option<String> {
+pub(super) fn describe(container: &Container, kinds: &[GapKind]) -> Option<String> {
     ServerGap::find(container, kinds).map(|gap| format!("{} ({})", gap.what, gap.place))
 }
 

@@ -110,7 +110,12 @@ impl World {
         }
     }
 
-    pub(in crate::sim) fn copy_files(&mut self, files: &[(String, Option<String>)]) {
+    pub(in crate::sim) fn copy_files(
+        &mut self,
+        files: &[(String, Option<String>)],
+        is_mounted: bool,
+    ) {
+        self.terminal_mut().is_mounted |= is_mounted;
         let files: Vec<_> = files.iter().map(|(path, text)| (&**path, text.as_deref())).collect();
         self.copy_to_host(&files);
     }
@@ -138,6 +143,7 @@ impl World {
             self.begin_procedure();
         }
         let client = self.add_script(&spawn, procedure.is_none());
+        self.terminal_mut().latest_procedure = procedure.map(|_| client);
         if let Some(text) = procedure {
             self.job_mut(client)?.run.set_procedure(text);
         }

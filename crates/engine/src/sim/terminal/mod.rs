@@ -12,9 +12,11 @@ mod files;
 mod gaps;
 mod image_tags;
 mod job;
+pub(crate) mod observed;
 pub mod procedure;
 mod processes;
 mod programs;
+pub(crate) mod unmodelled;
 
 pub(in crate::sim) use job::ScriptJob;
 
@@ -32,6 +34,12 @@ pub(in crate::sim) struct TerminalState {
     sessions: BTreeMap<Place, ShellSession>,
     /// The project's files as they were last copied to the host, by absolute path.
     copied: BTreeMap<String, Arc<str>>,
+    /// Whether every start of a server reads them, and not only `docker start` and `restart`.
+    is_mounted: bool,
+    /// Whether one of them is known to have changed since it was first copied.
+    has_edits: bool,
+    /// The procedure, unless another line has started since.
+    latest_procedure: Option<crate::sim::ClientId>,
     /// The files that each container's image and mounts had when its shell last looked.
     mounted: BTreeMap<ContainerIx, BTreeMap<String, String>>,
     initial_images: Arc<image_tags::InitialImages>,

@@ -3,6 +3,7 @@
 //! Invariant: it ends at the first thing that is not simulated, however the script treats the error.
 
 use super::baseline::{Baseline, Source};
+use super::unmodelled::Unmodelled;
 use crate::cli::io::{CliAnswer, Output, OutputStream};
 use crate::compose::{Caller, Files};
 use crate::internal::diagnostic::LoadedProject;
@@ -48,6 +49,13 @@ pub struct Procedure {
     pub warnings: BTreeMap<u32, String>,
     /// Whether it has tried to reach a server.
     pub has_connected: bool,
+    /// How many answers its programs have got.
+    pub(super) answers: u64,
+    pub(super) last_write: Position,
+    /// The words of the program call that is not simulated.
+    pub(super) refused: Vec<String>,
+    /// The first thing that it went past although the real effect may differ, and its line.
+    pub(super) unmodelled: Option<(u32, Unmodelled)>,
     pub(super) baseline: Option<Arc<Baseline>>,
     /// What the containers that it has created came from, by name.
     pub(super) sources: BTreeMap<String, Arc<Source>>,
@@ -126,6 +134,10 @@ impl World {
         }
         Arc::make_mut(&mut self.terminal).procedure = Some(Procedure {
             calls: 0,
+            answers: 0,
+            last_write: Position::default(),
+            refused: Vec::new(),
+            unmodelled: None,
             baseline,
             sources: BTreeMap::new(),
             position: Position::default(),
@@ -187,6 +199,13 @@ impl World {
         );
     }
 
+    /// The procedure does something whose real effect may differ, and goes on.
+    pub(super) fn note_unmodelled(&mut self, what: Unmodelled) -> Option<()> {
+        let procedure = self.running_procedure(self.procedure()?.client)?;
+        procedure.unmodelled.get_or_insert((procedure.position.line, what));
+        Some(())
+    }
+
     /// A script has changed a file in a way that no server sees.
     pub(super) fn note_unsupported_write(&mut self, client: ClientId, path: &str) -> Option<()> {
         let position = self.job(client)?.run.observation().last_write;
@@ -207,11 +226,12 @@ impl World {
     #[inline(never)]
     pub(super) fn observe_script(&mut self, client: ClientId) -> Option<()> {
         let is_top = self.procedure_of(client)?.client == client;
-        let Observation { position, unsupported, errors, .. } =
+        let Observation { position, last_write, unsupported, errors, .. } =
             self.job(client)?.run.observation().clone();
         let is_tested = self.is_tested(self.ancestors(client).skip(1));
         let procedure = self.running_procedure(client)?;
         if is_top {
+            procedure.last_write = last_write;
             procedure.position = unsupported.as_ref().map_or(position, |it| it.0);
         }
         for (line, text) in errors.iter().filter(|_| !is_tested) {
@@ -256,6 +276,7 @@ impl World {
     ) -> Option<()> {
         let procedure = self.running_procedure(client)?;
         procedure.has_connected = true;
+        procedure.answers += 1;
         match answer {
             CliAnswer::Reply(reply) => {
                 procedure.redirection = None;

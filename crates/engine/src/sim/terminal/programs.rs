@@ -4,6 +4,7 @@ use super::docker::Context;
 use super::{Failure, Outcome, Spawn};
 use crate::shapes::Spec;
 use crate::shapes::action::Place;
+use crate::shapes::profile::Section;
 use crate::shell::{note, program};
 use crate::sim::World;
 use crate::sim::entry::Log;
@@ -63,12 +64,8 @@ impl World {
             ("redis-server", _)
                 if args.first().is_some_and(|flag| flag == "-v" || flag == "--version") =>
             {
-                Ok(Outcome::prints(
-                    &self
-                        .spec
-                        .tool_profile(at)
-                        .translate_text(crate::shapes::profile::Section::Server, SERVER_VERSION),
-                ))
+                let profile = self.spec.tool_profile(at);
+                Ok(Outcome::prints(&profile.translate_text(Section::Server, SERVER_VERSION)))
             }
             ("hostname", Place::Host) => Ok(self.print_host_address()),
             ("ipconfig", Place::Host) if args.first().is_some_and(|verb| verb == "getifaddr") => {
@@ -95,6 +92,9 @@ impl World {
             _ => Err(Failure::NotSimulated(name.to_owned())),
         };
         if let Err(Failure::NotSimulated(what)) = &outcome {
+            if let Some(procedure) = self.running_procedure(client) {
+                procedure.refused.clone_from(&cx.call.argv);
+            }
             self.note_unsupported(client, what);
         }
         Some(outcome.unwrap_or_else(Outcome::from))

@@ -6,6 +6,7 @@ use crate::internal::diagnostic::{Diagnostic, DiagnosticCode, LoadedProject};
 use crate::shapes::Profile;
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::sim::terminal::baseline::Source;
+use crate::sim::terminal::unmodelled::Unmodelled;
 use crate::sim::{ClientId, World};
 
 /// Warnings that a terminal shows, because they say what is not simulated.
@@ -31,6 +32,16 @@ impl World {
         client: ClientId,
         reading: &LoadedProject,
     ) -> Option<()> {
+        self.note_unsupported(client, &self.new_limit(client, reading)?);
+        Some(())
+    }
+
+    /// What a procedure has added to its project that is not simulated.
+    pub(in crate::sim::terminal) fn new_limit(
+        &self,
+        client: ClientId,
+        reading: &LoadedProject,
+    ) -> Option<String> {
         let baseline = self.procedure_of(client)?.baseline.as_ref();
         let is_new_limit = |diagnostic: &&Diagnostic| {
             (is_limit(diagnostic.code) || diagnostic.code == Code::DirectiveNotSimulated)
@@ -40,8 +51,7 @@ impl World {
         let place = format!("{}:{}", at.file, at.line);
         // The directive's arguments may hold a password.
         let name = args.iter().find(|it| it.0 == "line").and_then(|it| it.1.split(' ').next());
-        self.note_unsupported(client, &name.map_or(place.clone(), |it| format!("{it} ({place})")));
-        Some(())
+        Some(name.map_or(place.clone(), |it| format!("{it} ({place})")))
     }
 
     /// The chosen containers whose service a procedure has changed, even in a setting that has no effect here. Records
@@ -72,6 +82,9 @@ impl World {
                 procedure.source(&container.name).filter(|old| old.differs(&new, service)).cloned();
             procedure.sources.insert(container.name.clone(), new.clone());
             redefined.extend(old.is_some().then_some(ix));
+            if let Some(key) = old.as_ref().and_then(|old| old.unmodelled_key(&new, service)) {
+                self.note_unmodelled(Unmodelled::ServiceKey(key));
+            }
             let unsupported = match (&container.program, old) {
                 (Program::Other { image }, _)
                     if call.names.contains(service)

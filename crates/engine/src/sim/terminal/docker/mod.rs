@@ -20,6 +20,7 @@ mod up;
 pub use super::container_id::id;
 use super::container_id::{container_id, long_id};
 use super::files::DataFile;
+use super::unmodelled::Unmodelled;
 use super::{Failure, Outcome, Spawn};
 use crate::compose::print::daemon_refuses;
 use crate::shapes::Spec;
@@ -171,6 +172,9 @@ impl World {
             .ok_or_else(unsupported)?;
         let ix = self.existing(name)?;
         self.copy_to_container(ix, from, to, text);
+        if !format!("{}/", super::files::absolute("/", to)).starts_with("/tmp/") {
+            self.note_unmodelled(Unmodelled::File(to.into()));
+        }
         Ok(Outcome::prints(""))
     }
 

@@ -2,60 +2,134 @@
 
 use super::Context;
 use crate::compose::Reading;
+use crate::internal::diagnostic::LoadedProject;
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Program, Server};
-use crate::sim::World;
+use crate::shell::ShellSession;
+use crate::sim::terminal::baseline::is_definition;
+use crate::sim::terminal::files::DataFile;
+use crate::sim::{ClientId, Place, World};
 use std::sync::Arc;
 
 impl World {
     /// What would become of the server in container `ix` if it read its file anew; None if that changes nothing.
     #[doc(hidden)]
     pub fn reloaded_server(&self, ix: ContainerIx, reading: &Reading) -> Option<Server> {
+        let (found, new) = self.server_in(ix, reading)?;
+        (reading.configs.contains_key(&found) && Some(&new) != self.server(ix)).then_some(new)
+    }
+
+    /// A server's index in a reading, and the server with the configuration that it has there.
+    pub(in crate::sim::terminal) fn server_in(
+        &self,
+        ix: ContainerIx,
+        reading: &Reading,
+    ) -> Option<(ContainerIx, Server)> {
         let (name, old) = (&self.spec.container(ix)?.name, self.server(ix)?);
         let spec = reading.spec.as_ref()?;
         let has_name = |ix| spec.container(ix).is_some_and(|own| own.name == *name);
-        let (_, new) =
-            spec.servers().find(|(ix, _)| has_name(*ix) && reading.configs.contains_key(ix))?;
+        let (found, new) = spec.servers().find(|(ix, _)| has_name(*ix))?;
         let Server { config, fatal, aborts, .. } = new.clone();
         // A restart keeps the container's image and address.
         let mut config = config.with_profile(old.config.profile());
         self.address_changes(ix).iter().for_each(|change| change.apply(&mut config));
-        Some(Server { config, fatal, aborts, ..old.clone() }).filter(|new| new != old)
+        Some((found, Server { config, fatal, aborts, ..old.clone() }))
     }
 
+    /// `docker start` and `docker restart`.
     pub(super) fn reload_configs(&mut self, targets: &[ContainerIx], cx: &Context) {
         let mut spec = Spec::clone(&self.spec);
-        let mut last = None;
-        let has_files = self.has_project_files();
-        for &ix in targets.iter().filter(|_| has_files) {
-            let origin = self.origin(ix, &cx.session);
-            // Most containers share one reading.
-            let source = self
-                .procedure_of(cx.client)
-                .and_then(|it| it.source(&self.spec.container(ix)?.name));
-            let key =
-                (origin.caller.files.clone(), origin.options.clone(), source.map(Arc::as_ptr));
-            let (_, reading) = match last.take().filter(|(before, _)| *before == key) {
-                Some(same) => last.insert(same),
-                None => {
-                    let files = self.project_files(&cx.session, &cx.data_files, &origin.options);
-                    let (caller, files) = match source {
-                        Some(source) => (&source.caller, source.files_at_restart(files)),
-                        None => (&origin.caller, files),
-                    };
-                    last.insert((key, self.read_for_client(cx.client, caller, &files)))
-                }
-            };
-            self.check_new_diagnostics(cx.client, reading);
+        for (ix, reading) in
+            self.readings(targets, Some(cx.client), (&cx.session, &cx.data_files[..]))
+        {
+            self.check_new_diagnostics(cx.client, &reading);
             if self.procedure_of(cx.client).is_some() {
-                self.check_reload(ix, reading);
+                self.check_reload(ix, &reading);
             }
-            if let Some(server) = self.reloaded_server(ix, reading) {
+            if let Some(server) = self.reloaded_server(ix, &reading) {
                 spec.containers[usize::from(ix.0)].program = Program::Server(Box::new(server));
             }
         }
         if spec != *self.spec {
             self.replace_spec(spec);
         }
+    }
+
+    /// Any later start of a server, such as by its restart policy.
+    pub(in crate::sim) fn reload_at_start(&mut self, ix: ContainerIx) {
+        if self.terminal.is_mounted && self.runtime(ix).has_run() {
+            self.reload_if_edited(ix);
+        }
+    }
+
+    #[inline(never)]
+    fn reload_if_edited(&mut self, ix: ContainerIx) -> Option<()> {
+        let (files, client) = (self.host_files()?, self.terminal.latest_procedure);
+        let nodes_conf = self.server(ix)?.config.cluster_config_file.as_str();
+        let is_edited = |(path, text): (&String, &Arc<str>)| {
+            files.0.files().get(path) != Some(text)
+                && !is_definition(path)
+                && !path.ends_with(nodes_conf)
+        };
+        if !self.terminal.has_edits && !self.terminal.copied.iter().any(is_edited) {
+            return None;
+        }
+        let (_, reading) = self.readings(&[ix], client, files).pop()?;
+        self.terminal_mut().has_edits = true;
+        // Only a procedure knows the Compose file that the container was created from.
+        let server = match client {
+            Some(_) => self.server_in(ix, &reading)?.1,
+            None => self.reloaded_server(ix, &reading)?,
+        };
+        if Some(&server) != self.server(ix) {
+            let mut spec = Spec::clone(&self.spec);
+            spec.containers[usize::from(ix.0)].program = Program::Server(Box::new(server));
+            self.replace_spec(spec);
+        }
+        Some(())
+    }
+
+    /// The host's files with what a running procedure has written, and which of them are servers' data.
+    pub(in crate::sim::terminal) fn host_files(&self) -> Option<(&ShellSession, &[DataFile])> {
+        match self.terminal.latest_procedure.and_then(|client| self.job(client)) {
+            Some(job) => Some((job.run.session(), &job.data_files[..])),
+            None => Some((self.shell_session(Place::Host)?, &[])),
+        }
+    }
+
+    /// The project as each of these containers finds it when `client` starts it again.
+    pub(in crate::sim::terminal) fn readings(
+        &self,
+        targets: &[ContainerIx],
+        client: Option<ClientId>,
+        (session, data_files): (&ShellSession, &[DataFile]),
+    ) -> Vec<(ContainerIx, Arc<LoadedProject>)> {
+        let (mut readings, mut last) = (Vec::new(), None);
+        for &ix in targets.iter().filter(|_| self.has_project_files()) {
+            let outer = self.spec.container(ix).and_then(|it| it.inside).unwrap_or(ix);
+            let origin = self.origin(outer, session);
+            let source = client
+                .and_then(|it| self.procedure_of(it)?.source(&self.spec.container(outer)?.name));
+            // Most containers share one reading.
+            let key =
+                (origin.caller.files.clone(), origin.options.clone(), source.map(Arc::as_ptr));
+            let (_, reading) = match last.take().filter(|(before, _)| *before == key) {
+                Some(same) => last.insert(same),
+                None => {
+                    let files = self.project_files(session, data_files, &origin.options);
+                    let (caller, files) = match source {
+                        Some(source) => (&source.caller, source.files_at_restart(files)),
+                        None => (&origin.caller, files),
+                    };
+                    let reading = match client {
+                        Some(client) => self.read_for_client(client, caller, &files),
+                        None => LoadedProject::read_for(caller, &files, Some(&self.spec)),
+                    };
+                    last.insert((key, Arc::new(reading)))
+                }
+            };
+            readings.push((ix, Arc::clone(reading)));
+        }
+        readings
     }
 }

@@ -1,0 +1,113 @@
+//! What a rehearsal reads of a procedure, of the files that it writes, and of the servers' users.
+
+use super::baseline::Source;
+use super::gaps::{AT_RESTART, describe};
+use super::procedure::Procedure;
+use super::unmodelled::Unmodelled;
+use crate::node::Node;
+use crate::shapes::config::AclUser;
+use crate::shapes::spec::{ContainerIx, Server};
+use crate::shell::Position;
+use crate::sim::World;
+use std::sync::Arc;
+
+/// A server's present users, by name.
+pub fn acl_users(node: &Node) -> Vec<AclUser> {
+    node.sorted_users().into_iter().cloned().collect()
+}
+
+/// The procedure that was started last in a world.
+#[derive(Clone, Copy, Debug)]
+pub struct ScriptView<'a> {
+    world: &'a World,
+    procedure: &'a Procedure,
+}
+
+impl<'a> ScriptView<'a> {
+    /// None if there is no procedure.
+    #[inline]
+    pub fn of(world: &'a World) -> Option<ScriptView<'a>> {
+        Some(ScriptView { world, procedure: world.procedure()? })
+    }
+
+    /// How many programs it has started, and how many answers they have got.
+    #[inline]
+    pub fn counts(self) -> (u64, u64) {
+        (self.procedure.calls, self.procedure.answers)
+    }
+
+    /// Whether it waits for `redis-cli`.
+    pub fn has_client(self) -> bool {
+        let client = self.world.clients.innermost(self.procedure.client);
+        client != self.procedure.client && !self.world.is_script(client)
+    }
+
+    /// Where it last wrote or removed a file.
+    pub fn last_write(self) -> Position {
+        self.procedure.last_write
+    }
+
+    /// The words of the program call that ended it by not being simulated.
+    pub fn refused(self) -> &'a [String] {
+        &self.procedure.refused
+    }
+
+    /// The first thing that it went past although the real effect may differ, and its line.
+    pub fn unmodelled(self) -> Option<&'a (u32, Unmodelled)> {
+        self.procedure.unmodelled.as_ref()
+    }
+
+    /// The host's files that it has written or removed, by absolute path, without the servers' `nodes.conf`.
+    #[inline(never)]
+    pub fn edits(self) -> Vec<(String, Option<Arc<str>>)> {
+        let Some((session, data)) = self.world.host_files() else { return Vec::new() };
+        let (old, new) = (&self.world.terminal.copied, session.files());
+        let paths = new.keys().chain(old.keys().filter(|path| !new.contains_key(*path)));
+        paths
+            .filter(|path| {
+                old.get(*path) != new.get(*path) && data.iter().all(|it| it.path != **path)
+            })
+            .map(|path| (path.clone(), new.get(path).cloned()))
+            .collect()
+    }
+
+    /// Each of these servers as it would start from the present files. An error names what is not simulated in them.
+    #[inline(never)]
+    pub fn next_starts(
+        self,
+        servers: &[ContainerIx],
+    ) -> Vec<(ContainerIx, Result<Server, String>)> {
+        let (world, client) = (self.world, self.procedure.client);
+        let Some(files) = world.host_files() else { return Vec::new() };
+        let readings = world.readings(servers, Some(client), files).into_iter();
+        let starts = readings.filter_map(|(ix, reading)| {
+            if let Some(what) = world.new_limit(client, &reading) {
+                return Some((ix, Err(what)));
+            }
+            let (found, server) = world.server_in(ix, &reading)?;
+            let had_gap = describe(world.spec.container(ix)?, &AT_RESTART).is_some();
+            let gap = describe(reading.spec.as_ref()?.container(found)?, &AT_RESTART);
+            Some((ix, gap.filter(|_| !had_gap).map_or(Ok(server), Err)))
+        });
+        starts.collect()
+    }
+
+    /// A running server whose service the files define otherwise than when its container was created.
+    #[inline(never)]
+    pub fn outdated_server(self) -> Option<ContainerIx> {
+        let (world, (session, data)) = (self.world, self.world.host_files()?);
+        let mut last: Option<(&Arc<Source>, Arc<Source>)> = None;
+        world.nodes().find_map(|(ix, _)| {
+            let outer = world.spec.container(ix)?.inside.unwrap_or(ix);
+            let container = world.spec.container(outer)?;
+            let old = self.procedure.source(&container.name)?;
+            last.take_if(|it| !Arc::ptr_eq(it.0, old));
+            let (_, new) = last.get_or_insert_with(|| {
+                let files =
+                    world.project_files(session, data, &world.origin(outer, session).options);
+                (old, Source::new(old.caller.clone(), files))
+            });
+            old.differs(new, &container.service).then_some(ix)
+        })
+    }
+}

@@ -1,0 +1,49 @@
+//! What a procedure does here with one result, where a real machine may give another.
+
+use crate::shapes::spec::{ContainerIx, Namespace};
+use crate::sim::{ContainerState, World};
+
+/// Something that a procedure went past.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Unmodelled {
+    /// The first server may get the address that the second had.
+    AddressOrder(ContainerIx, ContainerIx),
+    /// A key of a Compose service has changed, such as `mem_limit`.
+    ServiceKey(String),
+    /// A file was copied to this path in a container, where no simulated server sees it.
+    File(String),
+}
+
+impl World {
+    /// A container joins its network. A new one gets the address that the spec foresees, and those that start together
+    /// do so in one random order; Docker promises neither.
+    #[inline(never)]
+    pub(in crate::sim) fn check_address_order(&mut self, ix: ContainerIx) -> Option<()> {
+        let nodes = || self.spec.servers().filter_map(|(node, _)| self.dynamic_address(node));
+        let (node, own) = nodes().find(|it| it.1.owner == Some(ix))?;
+        let is_new = |ix| !self.runtime(ix).has_run();
+        let competes = |other: ContainerIx| {
+            other != ix
+                && !self.is_up(other)
+                && (is_new(ix) || is_new(other) || self.state(other) == ContainerState::Starting)
+        };
+        let (other, _) = nodes().find(|(other, space)| {
+            self.runtime(*other).node_id.is_some()
+                && space.owner.is_some_and(competes)
+                && space.drawn.iter().any(|it| own.drawn.contains(it))
+        })?;
+        self.note_unmodelled(Unmodelled::AddressOrder(node, other))
+    }
+
+    /// A cluster node with its network, if its peers know it by an address that Docker chooses.
+    fn dynamic_address(&self, ix: ContainerIx) -> Option<(ContainerIx, &Namespace)> {
+        let container = self.spec.container(ix).filter(|it| it.listed_address().is_none())?;
+        let space = self.spec.namespaces.get(usize::from(container.namespace.0))?;
+        let config = &self.server(ix)?.config;
+        let is_own = |ip: &String| space.addresses.iter().any(|it| it.1.to_string() == *ip);
+        (config.cluster_enabled
+            && !space.drawn.is_empty()
+            && config.announce_ip.as_ref().is_none_or(is_own))
+        .then_some((ix, space))
+    }
+}

@@ -1,0 +1,84 @@
+//! Which changes a rehearsal can judge. Whatever is not listed here cannot pass.
+
+use crate::shapes::Config;
+use crate::shapes::config::{AclUser, AppendFsync};
+use crate::sim::World;
+use crate::sim::history::{ClientKind, Operation};
+use crate::words::glob::matches;
+use crate::words::{Reply, Time};
+use std::collections::BTreeSet;
+
+/// Patterns of the directives whose effect on service and data is simulated.
+const SIMULATED: &str = "appendonly save shutdown-* requirepass masterauth masteruser min-replicas-* \
+    cluster-allow-* cluster-replica-* cluster-migration-barrier cluster-node-timeout \
+    cluster-manual-failover-timeout cluster-preferred-endpoint-type cluster-require-full-coverage \
+    repl-diskless-sync repl-diskless-sync-delay repl-ping-replica-period replica-serve-stale-data";
+/// Those that have no such effect: logs, statistics, background work, and what a cluster ignores.
+const HARMLESS: &str = "loglevel slowlog-* commandlog-* acllog-max-len latency-tracking* crash-* \
+    hide-user-data-from-log always-show-logo *proc-title* hz dynamic-hz lazyfree-* replica-lazy-flush \
+    activerehashing tcp-keepalive databases replica-priority replica-announced";
+/// Limits that only do harm if they are lowered.
+const LIMITS: &str = "maxclients repl-timeout repl-backlog-size tcp-backlog";
+const MEMORY: &str = "*maxmemory* *buf*-limit repl-backlog-size";
+
+fn is_listed(patterns: &str, name: &str) -> bool {
+    patterns.split(' ').any(|it| matches(it.as_bytes(), name.as_bytes()))
+}
+
+/// Whether the effect of a changed directive is simulated, or known to be harmless.
+pub(super) fn is_covered(name: &str, old: &Config, new: &Config) -> bool {
+    match name {
+        _ if new.unsimulated().any(|it| it == name) => false,
+        "protected-mode" => new.get(name).is_some_and(|it| it == "no"),
+        // A simulated disk loses nothing with its power.
+        "appendfsync" => {
+            old.appendfsync == AppendFsync::No || new.appendfsync == AppendFsync::Always
+        }
+        "repl-backlog-size" if new.number("maxmemory") != Some(0) => false,
+        _ if is_listed(LIMITS, name) => old.number(name) <= new.number(name),
+        _ => is_listed(SIMULATED, name) || is_listed(HARMLESS, name),
+    }
+}
+
+pub(super) fn depends_on_memory(name: &str) -> bool {
+    is_listed(MEMORY, name)
+}
+
+/// Whether a user can still do all that it could. Which commands and keys an application needs is unknown.
+pub(super) fn keeps_permissions(old: &AclUser, new: &AclUser) -> bool {
+    let has_all = |old: Vec<String>, new: Vec<String>| old.iter().all(|it| new.contains(it));
+    let added = new.commands.strip_prefix(&old.commands[..]);
+    new.enabled
+        && (new.is_unrestricted()
+            || old.all_commands == new.all_commands
+                && added.is_some_and(|rules| rules.iter().all(|(allows, _)| *allows))
+                && has_all(old.key_rules(), new.key_rules())
+                && has_all(old.channel_rules(), new.channel_rules()))
+}
+
+/// When a script first relied on data that a copy lacks: it searched the keys, ran or removed scripts or functions,
+/// wrote to a missing key, or reassigned a slot that it had not found empty.
+pub(super) fn first_use_of_data(world: &World) -> Option<Time> {
+    let mut empty_slots = BTreeSet::new();
+    let mut sent = world.history().operations().filter(|it| it.kind != ClientKind::Application);
+    let found = sent.find(|&it| {
+        let is = |index, words: &str| words.split(' ').any(|word| has_word(it, index, word));
+        let is_empty =
+            it.reply().is_some_and(|it| [Reply::Int(0), Reply::Array(Vec::new())].contains(it));
+        if is_empty && is(1, "getkeysinslot countkeysinslot") {
+            empty_slots.insert(it.command.get(2));
+        }
+        is(0, "scan keys randomkey eval evalsha")
+            || is(0, "function script") && !is(1, "list stats dump exists load")
+            || it.is_write()
+                && it.times_applied() == 0
+                && it.error_code().is_none()
+                && !is(0, "migrate flushall flushdb")
+            || is(1, "setslot") && is(3, "node") && !empty_slots.contains(&it.command.get(2))
+    });
+    found.map(|it| it.started_at)
+}
+
+fn has_word(operation: &Operation, index: usize, word: &str) -> bool {
+    operation.command.get(index).is_some_and(|it| it.eq_ignore_ascii_case(word.as_bytes()))
+}

@@ -1,0 +1,63 @@
+//! `CONFIG REWRITE` in a rehearsal. No input shows who owns a file, so it is assumed to work where the mounts allow it.
+
+use super::snapshot::{Settings, changed_directives};
+use crate::compose::Files;
+use crate::internal::shell::writable_configs;
+use crate::shapes::config::ConfigFile;
+use crate::shapes::spec::{ContainerIx, Program};
+use crate::sim::World;
+use crate::what_if::{Cluster, Script};
+
+/// Each service that can rewrite its file, and that file.
+fn writable(script: &Script) -> Vec<(String, String)> {
+    let files =
+        script.files.iter().fold(Files::new(), |all, (path, text)| all.with(path, text.as_str()));
+    writable_configs(&files).unwrap_or_default()
+}
+
+/// Lets the servers rewrite their files. Those without a project stand for real servers, which have a file each.
+pub(super) fn allow(cluster: &mut Cluster, script: &Script) {
+    let has_project = !cluster.is_pasted() && !cluster.spec.is_plain();
+    let services = has_project.then(|| writable(script));
+    for container in &mut cluster.spec.containers {
+        if let Program::Server(server) = &mut container.program
+            && services.as_ref().is_none_or(|all| all.iter().any(|it| it.0 == container.service))
+        {
+            server.config.file = ConfigFile::Ours;
+        }
+    }
+}
+
+/// A directive that a real server would not start with as it was rewritten: the message, the server and its name.
+pub(super) fn conflict(
+    world: &World,
+    script: &Script,
+) -> Option<(&'static str, ContainerIx, &'static str)> {
+    let files = writable(script);
+    let file = |ix| files.iter().find(|it| it.0 == world.name(ix)).map(|it| &it.1);
+    let saved = |(ix, node)| {
+        Some((
+            ix,
+            Settings::of(node).rewritten.as_deref().unwrap_or(&world.server(ix)?.config).clone(),
+        ))
+    };
+    let all: Vec<_> = world.nodes().filter_map(saved).collect();
+    all.iter().find_map(|(ix, config)| {
+        let own = file(*ix)?;
+        changed_directives(&world.server(*ix)?.config, config)
+            .into_iter()
+            .filter(|it| *it != "databases")
+            .find_map(|name| {
+                let option = format!("--{name}");
+                let has_option =
+                    |text: &String| text.split([' ', '"', '\'', ',', '\n']).any(|it| it == option);
+                if script.files.values().any(has_option) {
+                    return Some(("what-if-untried.option", *ix, name));
+                }
+                let differs = all
+                    .iter()
+                    .any(|it| file(it.0) == Some(own) && it.1.get(name) != config.get(name));
+                differs.then_some(("what-if-untried.shared", *ix, name))
+            })
+    })
+}
