@@ -11,6 +11,7 @@ use crate::app::controls::view::node_actions;
 use crate::app::effects::Effect;
 use crate::app::labs::view::sidebar;
 use crate::app::playback::view::frame;
+use crate::app::session::diagnosis;
 use crate::app::sharing::view::animation;
 use crate::app::stage::view::packets::Traffic;
 use crate::app::view::View;
@@ -89,6 +90,8 @@ const REFRESH_US: u64 = 150_000;
 const STEP_US: u64 = 1_000_000;
 /// For so long a frame plays a recording or grades, in wall microseconds: a press waits no longer.
 const WORK_US: u64 = 80_000;
+/// For so long a frame tries remedies while time runs, in wall microseconds: for missing results, and to refresh them.
+const TRIAL_US: (u64, u64) = (10_000, 3_000);
 /// For so long after something moved every frame is wanted, in wall microseconds.
 const LIVELY_US: u64 = 500_000;
 /// The gossip of a small cluster has no more events in a frame.
@@ -151,7 +154,8 @@ impl Backend {
     pub fn handle(&mut self, request: Request) -> Update {
         match request {
             Request::Message(Message::Basic(Msg::Frame { elapsed })) => {
-                let anew = self.frame(elapsed);
+                let began = (self.gauges.wall)();
+                let anew = self.frame(elapsed) | self.try_remedies(began);
                 if anew {
                     self.behind =
                         self.behind.max(if self.runs() { Behind::Time } else { Behind::Act });
@@ -217,6 +221,23 @@ impl Backend {
             || self.drawn.as_ref().is_none_or(stale)
     }
 
+    /// Gives the remedies the rest of the frame that began then, and at least one slice. Returns whether their list has changed.
+    fn try_remedies(&mut self, began: u64) -> bool {
+        let budget = match self.session.remedies() {
+            _ if !self.runs() => WORK_US / 2,
+            None => TRIAL_US.0,
+            Some(_) => TRIAL_US.1,
+        };
+        let mut has_changed = false;
+        while self.session.diagnosis.is_trying() {
+            has_changed |= diagnosis::advance(&mut self.session);
+            if began + budget <= (self.gauges.wall)() {
+                break;
+            }
+        }
+        has_changed
+    }
+
     /// Packets are seen flying where time is slowed; where it is hurried, or much happens, a frame should be short.
     fn pass(&mut self, elapsed: u64) {
         let read = |session: &Session| {
@@ -247,11 +268,12 @@ impl Backend {
     }
 
     fn cadence(&self) -> Cadence {
+        let is_trying = self.session.diagnosis.is_trying();
         if self.works() || 0 < self.heard().owed || self.door.as_ref().is_some_and(Door::is_busy) {
             Cadence::Works
         } else if !self.runs() {
-            Cadence::Rests
-        } else if self.session.playback.wall <= self.lively {
+            if is_trying { Cadence::Works } else { Cadence::Rests }
+        } else if is_trying || self.session.playback.wall <= self.lively {
             Cadence::Plays
         } else {
             Cadence::Drifts
@@ -291,7 +313,9 @@ impl Backend {
     }
 
     fn draw(&mut self) -> ViewChanges {
-        let (session, began) = (&self.session, (self.gauges.wall)());
+        let began = (self.gauges.wall)();
+        diagnosis::sync(&mut self.session);
+        let session = &self.session;
         let view = view::of(session);
         let mut changes = view.pack();
         changes.reel = Packed::of(&None);

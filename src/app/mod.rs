@@ -11,6 +11,7 @@ pub(crate) mod classroom;
 pub(crate) mod console;
 mod context;
 pub(crate) mod controls;
+pub(crate) mod diagnosis;
 pub(crate) mod diagrams;
 pub mod effects;
 pub(crate) mod explanation;
@@ -132,6 +133,7 @@ pub struct Session {
     pub(crate) keys_panel: keys::KeysPanel,
     pub(crate) nodes_panel: nodes::NodesPanel,
     pub(crate) failures_panel: failures::FailuresPanel,
+    pub(crate) diagnosis: diagnosis::DiagnosisCard,
     hashing: hashing::Hashing,
     pub(crate) builder: builder::Builder,
     pub(crate) what_if: what_if::WhatIf,

@@ -4,11 +4,20 @@ pub use crate::app::view::{View, of as view};
 pub use crate::backend::{Backend, Gauges};
 
 use crate::app::Session;
+use crate::app::session::diagnosis;
 use crate::protocol::internal::Message;
 
 /// Handles any message, as `Session::update` does a released one.
 pub fn dispatch(session: &mut Session, message: Message) {
     session.dispatch(message);
+}
+
+/// Tries the remedies of the card "Why is it down?" to the end, as [`Backend`] does over several frames.
+pub fn try_remedies(session: &mut Session) {
+    diagnosis::sync(session);
+    while session.diagnosis.is_trying() {
+        diagnosis::advance(session);
+    }
 }
 
 use crate::app::sharing::view::animation::{self, Look, Reel};

@@ -98,3 +98,24 @@ test('a phone shows a lost write, its chapter and a found key without scrolling'
   await page.keyboard.press('Enter');
   await expect(remove).toBeInViewport({ ratio: 0.99 });
 });
+
+test('the status leads to the remedies, which are chosen by keyboard, watched and applied', async ({ open }) => {
+  const page = await open({ viewport: laptop, path: '?keys=user:1..10' });
+  const status = page.locator('.state');
+  await expect(status).toContainText('10 keys served');
+  for (const name of ['7001', '7002']) await press(page, name, 'k');
+  await controlTab(page, 'keys');
+  await button(status, 'Why is it down?').click();
+  await expect(page.locator('#diagnosis-title')).toBeFocused();
+  const remedies = page.getByRole('listbox', { name: 'Remedies' });
+  await expect(page.locator('.remedies > [role=status]')).toContainText('Works');
+  await remedies.press('Home');
+  await expect(page.getByRole('complementary', { name: 'On the copy' })).toContainText('10 keys');
+  await expect(remedies).toBeFocused();
+  await button(page, 'Watch this copy').click();
+  await button(page, 'Back to my cluster').click();
+  await expect(remedies.getByRole('option', { selected: true })).toContainText('Works');
+  await button(page, 'Apply').click();
+  await speed(page, '5×');
+  await expect(status).toContainText('Cluster ok');
+});

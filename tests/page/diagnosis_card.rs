@@ -1,1 +1,227 @@
-//! The card "Why is it down?" and its remedies.
+//! The card "Why is it down?": its causes, and remedies that do what it says.
+
+use crate::tab::{Tab, assert_has};
+use slotlab::internal::page::{self, Backend, Gauges};
+use slotlab::protocol::Cadence;
+use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
+use slotlab::protocol::internal::diagnosis::{
+    CardView, DiagnosisMessage, RemediesView, RemedyResult, RemedyRow,
+};
+use slotlab::protocol::internal::keys::KeysMessage;
+use slotlab::protocol::internal::{Message, Request};
+use slotlab::protocol::msg::class::ClassMsg;
+use slotlab::protocol::page::Dialog;
+use slotlab::say::Lang;
+use slotlab::session::Msg;
+use slotlab::session::paste::PasteMsg;
+use slotlab::session::speed::Tempo;
+use slotlab::sim::Action;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+/// The default lab with 300 keys, so many seconds after two masters without persistence were killed.
+fn without_majority(seconds: u64) -> Tab {
+    let mut tab = Tab::new();
+    for name in ["7001", "7002"] {
+        let argv = ["config", "set", "appendonly", "no", "save", ""].map(str::to_owned).to_vec();
+        tab.send(Msg::Act(Action::Command { node: tab.node(name), argv }));
+    }
+    tab.skip(100);
+    tab.dispatch(Message::Keys(KeysMessage::AddPattern("user:1..300".into())));
+    tab.skip(5000);
+    tab.kill("7001");
+    tab.kill("7002");
+    tab.skip(seconds * 1000);
+    tab
+}
+
+fn send(tab: &mut Tab, message: DiagnosisMessage) {
+    tab.dispatch(Message::Diagnosis(message));
+}
+
+#[track_caller]
+fn card(tab: &Tab) -> CardView {
+    tab.page().diagnosis.expect("something is wrong").card.expect("the card is open")
+}
+
+#[track_caller]
+fn remedies(tab: &Tab) -> RemediesView {
+    card(tab).remedies.expect("remedies are offered")
+}
+
+fn tried(tab: &mut Tab) -> Vec<RemedyRow> {
+    page::try_remedies(&mut tab.session);
+    remedies(tab).rows
+}
+
+#[track_caller]
+fn row<'a>(rows: &'a [RemedyRow], title: &str) -> &'a RemedyRow {
+    rows.iter().find(|it| it.title == title).unwrap_or_else(|| panic!("no {title}: {rows:#?}"))
+}
+
+fn is_trying(tab: &Tab) -> bool {
+    remedies(tab).rows.iter().all(|it| it.label == "Trying…")
+}
+
+/// The keys that are served and lost ten seconds later.
+fn keys_later(tab: &mut Tab) -> (u64, u64) {
+    tab.skip(10_000);
+    let totals = tab.page().data.totals;
+    (totals.served, totals.lost)
+}
+
+#[test]
+fn after_75_seconds_without_a_majority_each_remedy_does_what_the_card_says() {
+    let mut tab = without_majority(75);
+    assert_has(&card(&tab).findings[0].cause, "2 of 3 masters");
+    assert!(is_trying(&tab));
+    assert_has(&tried(&mut tab)[0].title, "without a vote");
+    for (title, label, keys) in [
+        ("Start 7001 only", "Still down", (0, 95)),
+        ("Start both masters", "Loses 196 keys", (104, 196)),
+        ("Promote both without a vote", "Works", (300, 0)),
+    ] {
+        let remedy = row(&tried(&mut tab), title).clone();
+        assert_eq!(remedy.label, label);
+        send(&mut tab, DiagnosisMessage::Select(remedy.id));
+        assert_eq!(remedies(&tab).preview.expect("it is selected").has_loss, 0 < keys.1);
+        send(&mut tab, DiagnosisMessage::Apply(remedy.id));
+        assert_eq!(keys_later(&mut tab), keys, "{title}");
+        tab.send(Msg::Undo);
+        assert_eq!(tab.page().data.totals.unavailable, 300, "one Undo takes back {title}");
+    }
+    tab.send(Msg::Redo);
+    let mut other = Tab::new();
+    other.send(Msg::Open(tab.session.recording().expect("it runs").to_link()));
+    other.browser.settle(&mut other.session);
+    assert_eq!((other.page().data.totals.served, other.page().diagnosis), (300, None));
+}
+
+#[test]
+fn an_ordinary_failover_opens_the_card_only_on_request() {
+    let mut tab = Tab::new();
+    tab.kill("7001");
+    for _ in 0..50 {
+        tab.skip(200);
+        assert!(tab.page().diagnosis.is_none_or(|it| it.card.is_none() && !it.has_button));
+    }
+    tab.kill("7002");
+    send(&mut tab, DiagnosisMessage::Open);
+    assert_has(&card(&tab).findings[0].cause, "7002");
+}
+
+#[test]
+fn another_tab_leads_to_the_card_and_show_changes_nothing() {
+    let mut tab = without_majority(10);
+    tab.send(Msg::Lang(Lang::Ko));
+    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
+    assert!(tab.page().diagnosis.is_some_and(|it| it.has_button && it.title == "왜 멈췄을까요?"));
+    send(&mut tab, DiagnosisMessage::Open);
+    let evidence = |tab: &Tab| card(tab).findings[0].evidence[0].clone();
+    let (before, id) = (tab.session.recording(), evidence(&tab).id);
+    send(&mut tab, DiagnosisMessage::Show(Some(id)));
+    let output = evidence(&tab).output.expect("it is shown");
+    assert_has(&output, "127.0.0.1:7003> CLUSTER NODES\n");
+    assert_has(&output, "master,fail?");
+    assert_eq!(tab.session.recording(), before);
+}
+
+#[test]
+fn results_follow_time_and_changes_and_keep_the_selection() {
+    let mut tab = without_majority(10);
+    let rows = tried(&mut tab);
+    let early = row(&rows, "Start 7001 only");
+    assert_eq!(early.label, "Loses 95 keys");
+    send(&mut tab, DiagnosisMessage::Select(early.id));
+    tab.skip(2000);
+    assert_eq!(remedies(&tab).rows, rows, "they stay while they are refreshed");
+    assert_has(&remedies(&tab).moment, "made at");
+    tab.skip(65_000);
+    assert!(is_trying(&tab));
+    send(&mut tab, DiagnosisMessage::Apply(early.id));
+    assert_eq!(row(&tried(&mut tab), "Start 7001 only").label, "Still down");
+    assert_has(&remedies(&tab).notice, "Nothing was done");
+    assert!(tab.world().node(tab.node("7001")).is_none());
+    assert_eq!(remedies(&tab).selected, Some(early.id));
+    tab.kill("7004");
+    assert!(is_trying(&tab));
+}
+
+#[test]
+fn a_press_while_time_runs_takes_effect_once_this_moment_was_tried() {
+    let mut tab = without_majority(10);
+    let best = tried(&mut tab)[0].id;
+    tab.send(Msg::Tempo(Tempo::Auto.step(true)));
+    tab.play(1);
+    send(&mut tab, DiagnosisMessage::Apply(best));
+    assert_has(&remedies(&tab).notice, "Trying");
+    page::try_remedies(&mut tab.session);
+    assert_eq!(keys_later(&mut tab), (300, 0));
+}
+
+#[test]
+fn a_watched_copy_leaves_the_run_as_it_was_even_after_a_reload() {
+    let mut tab = without_majority(10);
+    let (before, undo) = (tab.session.recording(), tab.view().undo.undo);
+    for reloads in [false, true] {
+        let id = row(&tried(&mut tab), "Start both masters").id;
+        send(&mut tab, DiagnosisMessage::Watch(id));
+        tab.browser.settle(&mut tab.session);
+        assert_eq!(keys_later(&mut tab), (104, 196));
+        let (title, back) = tab.view().hints.watching.expect("there is a way back");
+        assert_has(&title, "Start both masters");
+        if reloads {
+            tab = tab.reopened();
+        } else {
+            tab.send(back.msg.expect("it is enabled"));
+            assert_eq!(remedies(&tab).selected, Some(id));
+        }
+        assert_eq!((&tab.session.recording(), &tab.view().undo.undo), (&before, &undo));
+    }
+}
+
+#[test]
+fn the_backend_tries_remedies_in_slices_while_time_is_paused() {
+    static WALL: AtomicU64 = AtomicU64::new(0);
+    let gauges = Gauges { wall: || WALL.fetch_add(20_000, Ordering::Relaxed), memory: || 0 };
+    let (mut backend, mut update) = Backend::new(without_majority(10).session, gauges);
+    let mut frames = 0;
+    while update.cadence == Cadence::Works && frames < 10_000 {
+        update = backend.handle(Request::Message(Msg::Frame { elapsed: 1000 }.into()));
+        frames += 1;
+    }
+    assert!(1 < frames && update.cadence == Cadence::Rests);
+    let sent = update.changes.diagnosis.open().flatten().and_then(|it| it.card?.remedies);
+    assert_eq!(sent.expect("the last frame is drawn").rows[0].result, RemedyResult::Works);
+}
+
+#[test]
+fn a_broken_listing_opens_with_the_card_in_its_own_addresses() {
+    let listing = std::fs::read_to_string("tests/pasted/nodes-failed.txt").expect("a recording");
+    let mut tab = Tab::new();
+    tab.send(Msg::Cluster(PasteMsg::Text(listing.replace("127.0.0.1", "10.9.8.7"))));
+    tab.send(Msg::Cluster(PasteMsg::Open));
+    let best = tried(&mut tab)[0].id;
+    send(&mut tab, DiagnosisMessage::Select(best));
+    let view = remedies(&tab);
+    assert_has(&view.commands.join("\n"), "10.9.8.7");
+    assert_eq!(view.preview.expect("it is selected").center.0, "", "a listing shows no keys");
+    send(&mut tab, DiagnosisMessage::Apply(best));
+    tab.skip(30_000);
+    assert_eq!(tab.world().service().served(), 16384);
+}
+
+#[test]
+fn an_exercise_has_the_cause_and_no_remedies() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Dialog(Some(Dialog::Lessons)));
+    tab.send(Msg::Class(ClassMsg::Enter("exercise-planned-failover".into())));
+    for master in tab.world().service().owners().into_iter().take(2) {
+        tab.send(Msg::Act(Action::KillProcess(master)));
+    }
+    tab.skip(10_000);
+    assert!(tab.session.class.at.is_some());
+    assert!(tab.page().diagnosis.expect("it is down").has_button);
+    send(&mut tab, DiagnosisMessage::Open);
+    assert_has(&card(&tab).findings[0].cause, "2 of 3 masters");
+    assert_eq!(card(&tab).remedies, None);
+}

@@ -9,7 +9,7 @@ use crate::words::{Slot, Time};
 use std::sync::{Arc, Mutex, PoisonError};
 
 /// Identifies a state of the run: the branch, the time, and the numbers of events and actions so far.
-type Position = (BranchId, Time, u64, usize);
+pub(crate) type Position = (BranchId, Time, u64, usize);
 
 /// The last census, which the next one starts from.
 #[derive(Debug, Default)]
@@ -59,11 +59,15 @@ impl MovedKeys {
 }
 
 impl Run {
-    /// The counts of keys. A caller that keeps them until the next frame makes that frame copy them.
-    pub(crate) fn key_census(&self) -> Arc<KeyCensus> {
+    pub(crate) fn position(&self) -> Position {
         let (timeline, world) = (&self.timeline, self.world());
         let actions = timeline.actions_played().len();
-        let position = (timeline.current_branch(), world.now(), world.events_handled(), actions);
+        (timeline.current_branch(), world.now(), world.events_handled(), actions)
+    }
+
+    /// The counts of keys. A caller that keeps them until the next frame makes that frame copy them.
+    pub(crate) fn key_census(&self) -> Arc<KeyCensus> {
+        let (position, world) = (self.position(), self.world());
         let mut cache = self.census.0.lock().unwrap_or_else(PoisonError::into_inner);
         if cache.0.replace(position) != Some(position) {
             Arc::make_mut(&mut cache.1).update(world);

@@ -4,6 +4,7 @@ pub(crate) mod action_impact;
 pub mod bootstrap;
 pub(crate) mod branch_state;
 pub(crate) mod branch_switch;
+mod diagnosis;
 pub(crate) mod forecast;
 pub mod host_access;
 pub(crate) mod hosts;
@@ -92,6 +93,7 @@ pub struct Run {
     /// The results of the lesson checks that run a report.
     pub(crate) survival: SurvivalCache,
     census: keys::CensusCache,
+    diagnosis: diagnosis::DiagnosisCache,
 }
 const MAX_GHOSTS: usize = 512;
 /// A container is not started again sooner: in between, its job can be seen.
@@ -147,6 +149,7 @@ impl Run {
             declared_hosts: None,
             survival: SurvivalCache::default(),
             census: keys::CensusCache::default(),
+            diagnosis: diagnosis::DiagnosisCache::default(),
         }
     }
     /// The world at the cursor.

@@ -163,6 +163,7 @@ impl Session {
             msg => {
                 let applies = msg == WhatIfMsg::ApplyFix;
                 if let Some((recording, title)) = what_if.update(msg, files, &mut cx) {
+                    self.diagnosis.copy_start = None;
                     self.opening = Some(Opening::playing(recording, Whose::Copy(title)));
                 } else if applies {
                     self.transport().follow_cursor();

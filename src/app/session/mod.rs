@@ -4,6 +4,7 @@ mod bar;
 pub(crate) mod block_command;
 mod course;
 mod course_steps;
+pub(crate) mod diagnosis;
 pub(crate) mod embed_source;
 mod failures;
 mod features;

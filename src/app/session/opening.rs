@@ -396,7 +396,7 @@ impl Session {
         }
     }
 
-    /// Plays a run of the topic "What if" from its beginning, in a lab that is in no list.
+    /// Plays a remedy or a run of the topic "What if" from its beginning, in a lab that is in no list.
     fn watch_copy(&mut self, mut run: Run, title: String) {
         let Some(back) = self.leave() else { return };
         self.new_lab(Files::new());
@@ -404,8 +404,8 @@ impl Session {
         self.shelf.christen(spot.lab, title.clone());
         self.shelf.get_mut(spot.lab).into_iter().for_each(|lab| lab.is_hand_in = true);
         let (actions, at) = (run.timeline().actions_played().len(), run.world().now());
-        let has_client = run.last_application(at).is_some();
-        run.seek(run.zero());
+        let has_client = self.diagnosis.copy_start.is_none() && run.last_application(at).is_some();
+        run.seek(self.diagnosis.copy_start.unwrap_or(run.zero()));
         self.enter(spot, run);
 
         self.guest = Some(Guest {
@@ -436,8 +436,12 @@ impl Session {
             }
             if self.shelf.open().lab == back.lab {
                 self.waits = true;
-                self.navigation.open(Topic::WhatIf);
-                self.effects.push(Effect::Focus(self.what_if.focus()));
+                if self.diagnosis.copy_start.is_some() && self.navigation.topic != Topic::WhatIf {
+                    super::diagnosis::open(self);
+                } else {
+                    self.navigation.open(Topic::WhatIf);
+                    self.effects.push(Effect::Focus(self.what_if.focus()));
+                }
             }
             if self.shelf.open().lab != copy {
                 self.what_if.watching = None;

@@ -33,9 +33,10 @@ use crate::protocol::page::{NarrationPace, StageKind, Topic};
 use crate::protocol::view::navigation::SideTab;
 use crate::shapes::Profile;
 use crate::shapes::spec::ContainerIx;
-use crate::teach::{LessonLine, ParsedLesson, PartError, Seen, Submission, Work};
+use crate::teach::{LessonLine, ParsedLesson, PartError, Seen, Submission, Task, Work};
 use crate::timeline::Recording;
 use crate::timeline::link::LONGEST_LINK;
+use crate::what_if::remedy::Remedies;
 
 impl Session {
     /// What stands beside the stage, if a failure has anything to say.
@@ -316,6 +317,21 @@ impl Session {
     /// Whether there is a notice or a warning to dismiss.
     pub(crate) fn has_warning(&self) -> bool {
         self.notice.is_some() || self.warnings.skipped.is_some() || self.warns_unsaved()
+    }
+
+    /// Remedies would solve an exercise, also in its copy in the playground. A watched copy gets no further copies.
+    pub(crate) fn hides_remedies(&self) -> bool {
+        let part = self.class.open_lesson().and_then(|(lesson, at)| lesson.parts.get(at.part));
+        let spot = self.class.screen.original(&self.shelf).unwrap_or(self.shelf.open());
+        let visit = self.shelf.get(spot.lab).and_then(|lab| lab.lesson.as_ref());
+        part.is_some_and(|it| !matches!(it.task, Task::Read))
+            || visit.is_some_and(|it| it.given.is_some())
+            || self.what_if.watching.is_some()
+    }
+
+    /// The results on the open card "Why is it down?".
+    pub(crate) fn remedies(&self) -> Option<&Remedies> {
+        self.diagnosis.trials.as_ref()?.results()
     }
 
     /// Whether the open lab is a lesson's, and which.

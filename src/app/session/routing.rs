@@ -1,6 +1,6 @@
 //! Sends each message to the feature that handles it.
 
-use super::{bar, failures, keys, nodes};
+use super::{bar, diagnosis, failures, keys, nodes};
 use super::{course_steps, feedback, history, lesson_screen, navigation, replay};
 use crate::app::console::input;
 use crate::app::console::queue::CommandQueue;
@@ -70,6 +70,9 @@ impl Session {
             feedback::sync(self);
         }
         bar::sync(self);
+        if !is_frame {
+            diagnosis::sync(self);
+        }
         self.console().keep_detour(is_frame);
         self.navigation.sync(self.run.as_ref(), &self.playback, &self.page, &self.class);
     }
@@ -97,6 +100,7 @@ impl Session {
             Message::Keys(msg) => keys::update(self, msg),
             Message::Nodes(msg) => nodes::update(self, msg),
             Message::Failures(msg) => failures::update(self, msg),
+            Message::Diagnosis(msg) => diagnosis::update(self, msg),
             Message::Application(msg) => replay::on_application(self, msg),
             Message::Replay(msg) => replay::on_replay(self, msg),
             Message::Lesson(msg) => lesson_screen::update(self, msg),

@@ -262,7 +262,7 @@ impl Session {
         self.effects.push(Effect::Focus("stage"));
         if spot.lab == before.lab {
             self.did(UserAction::Opened, Transition::Spot(before));
-        } else {
+        } else if !super::diagnosis::is_watching(self) {
             self.came_from(before);
         }
         if visit == Visit::Step {

@@ -73,6 +73,7 @@ impl Session {
             keys_panel: Default::default(),
             nodes_panel: Default::default(),
             failures_panel: Default::default(),
+            diagnosis: Default::default(),
             hashing: Hashing::default(),
             builder: Builder::default(),
             what_if: WhatIf::default(),

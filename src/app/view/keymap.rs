@@ -6,6 +6,7 @@ pub use slotlab_protocol::view::keymap::Keymap;
 
 use crate::app::controls::partition_draft::PartitionMsg;
 use crate::app::controls::slot_selection;
+use crate::app::diagnosis::view::leave_copy;
 use crate::app::labs::store::LabStoreMsg;
 use crate::app::lessons::view::lesson_panel::{presentation, screen};
 use crate::app::playback::view::timeline::branches;
@@ -79,7 +80,9 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
         "Escape" => match session.page.covering() {
             Some(panel) => Msg::Panel(panel),
             None if session.unfolded.is_some() => Msg::Unfold(None),
-            None if session.what_if.watching.is_some() => Msg::Topic(Topic::WhatIf),
+            None if session.what_if.watching.is_some() => {
+                leave_copy(session).unwrap_or(Msg::Topic(Topic::WhatIf))
+            }
             // First whom it is about, then the panel.
             None if session.selected.is_none() && session.page.open.has(Panel::Node) => {
                 Msg::Panel(Panel::Node)

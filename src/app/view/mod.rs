@@ -25,7 +25,7 @@ use crate::app::sharing::view::{embed_dialog, share_dialog};
 use crate::app::stage::view::current;
 use crate::app::stage::view::label_layout::LabelLayout;
 use crate::app::{Notice, Session, console, undo};
-use crate::app::{application, failures, keys, nodes, playground, replay};
+use crate::app::{application, diagnosis, failures, keys, nodes, playground, replay};
 use crate::app::{builder, diagrams, explanation, hashing, navigation, what_if};
 use crate::protocol::internal::ViewChanges;
 use crate::protocol::{Packed, view};
@@ -72,6 +72,7 @@ pub fn of(session: &Session) -> View {
         keys_panel: keys::view::draw(session, &members),
         nodes_panel: nodes::view::draw(session, &members),
         failures_panel: failures::view::draw(session, &members),
+        diagnosis: diagnosis::view::draw(session),
         diagram,
         builder,
         hashing,
@@ -140,6 +141,11 @@ pub fn of(session: &Session) -> View {
 fn add_derived_parts(session: &Session, view: &mut View) {
     let lang = session.page.lang;
     view.playground = playground::view::draw(session, view);
+    if let (Some((_, back)), Some(msg)) =
+        (&mut view.hints.watching, diagnosis::view::leave_copy(session))
+    {
+        (back.label, back.msg) = (word(lang, "down-back"), Some(msg));
+    }
     view.bar = playground::view::bar(session);
     view.console.height = playground::view::console_height(session);
     top_bar::count_keys(&mut view.top, &view.data.status);

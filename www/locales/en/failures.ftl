@@ -77,3 +77,28 @@ commands-interrupt = Press Ctrl-C, then close any open slot with redis-cli --clu
 commands-more-keys = Repeat MIGRATE for any other key in these slots.
 commands-traffic = An application repeats requests like these:
 commands-stop-application = No command: the application stops sending.
+
+## The card "Why is it down?"
+
+down-title = Why is it down?
+down-title-serving = What is wrong?
+down-show = Show
+down-hide = Hide
+down-more = Causes not shown: { $count }.
+down-no-reply = The node does not reply.
+down-simulated-reply = # The reply of the simulated node, not of yours.
+down-remedies = Remedies
+down-tried-now = each tried on a copy of this moment
+down-tried-at = each tried on a copy made at { $at } s
+down-trying-again = Trying it on this moment first…
+down-changed = Nothing was done: this moment has a new result. Check it first.
+down-commands = Commands of the selected remedy
+down-copy = Copy commands
+down-select-first = Select a remedy first.
+down-watch = Watch this copy
+down-apply = Apply
+down-back = Back to my cluster
+down-on-copy = On the copy
+down-lost = lost
+down-unavailable = unavailable
+down-served = served

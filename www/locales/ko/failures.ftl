@@ -74,3 +74,28 @@ commands-interrupt = Ctrl-C를 누른 뒤, 열린 슬롯이 있으면 redis-cli 
 commands-more-keys = 이 슬롯에 남은 키마다 MIGRATE를 반복합니다.
 commands-traffic = 애플리케이션이 다음과 같은 요청을 반복합니다:
 commands-stop-application = 명령은 없습니다. 애플리케이션이 요청을 멈춥니다.
+
+## The card "Why is it down?"
+
+down-title = 왜 멈췄을까요?
+down-title-serving = 무엇이 문제일까요?
+down-show = 보기
+down-hide = 닫기
+down-more = 표시하지 않은 원인이 { $count }개 더 있습니다.
+down-no-reply = 노드가 응답하지 않습니다.
+down-simulated-reply = # 실제 노드가 아니라 시뮬레이션한 노드의 응답입니다.
+down-remedies = 복구 방법
+down-tried-now = 이 순간을 복사해서 미리 해 본 결과
+down-tried-at = { $at }초 시점을 복사해서 미리 해 본 결과
+down-trying-again = 지금 시점에서 먼저 시험하는 중…
+down-changed = 지금 시점의 결과가 새로 나와서 실행하지 않았습니다. 결과를 먼저 확인하세요.
+down-commands = 선택한 방법의 명령어
+down-copy = 명령어 복사
+down-select-first = 복구 방법을 먼저 선택하세요.
+down-watch = 이 복사본 재생
+down-apply = 적용
+down-back = 내 클러스터로 돌아가기
+down-on-copy = 복사본에서는
+down-lost = 유실
+down-unavailable = 접근 불가
+down-served = 정상

@@ -1,6 +1,7 @@
 //! What the page sends to the backend.
 
 use super::bar::BarMessage;
+use super::diagnosis::DiagnosisMessage;
 use super::failures_message::FailuresMessage;
 use super::keys_message::KeysMessage;
 use super::nodes_message::NodesMessage;
@@ -64,6 +65,8 @@ pub enum Message {
     Course(CourseMsg),
     /// Opens, edits or exports feedback.
     Feedback(FeedbackMsg),
+    /// A control of the card "Why is it down?".
+    Diagnosis(DiagnosisMessage),
 }
 
 /// Following the page's address, switching views and tabs, and selecting something in a view.

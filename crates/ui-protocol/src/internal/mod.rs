@@ -4,6 +4,7 @@ pub mod action_marks;
 pub mod bar;
 pub mod button;
 pub mod data;
+pub mod diagnosis;
 pub mod failures;
 mod failures_message;
 pub mod keys;

@@ -82,6 +82,7 @@ macro_rules! with_view_parts {
             nodes_panel: Option<$crate::internal::nodes::NodesPanelView>,
             tour: Option<$crate::internal::tour::TourView>,
             failures_panel: Option<$crate::internal::failures::FailuresPanelView>,
+            diagnosis: Option<$crate::internal::diagnosis::DiagnosisView>,
             bar: $crate::internal::bar::BarView,
             data: $crate::internal::data::DataView,
             action_marks: Vec<$crate::internal::action_marks::ActionMark>,

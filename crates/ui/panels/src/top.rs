@@ -5,6 +5,8 @@ use crate::lab_store::LabButton;
 use crate::more::{Languages, server};
 use crate::shared::Shared;
 use crate::toast::UndoButton;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::diagnosis::DiagnosisMessage;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::page::{Dialog, Panels, Theme};
@@ -13,6 +15,7 @@ use slotlab_protocol::view::lab_store::LabMenu;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_protocol::view::top::Top;
 use slotlab_protocol::view::undo::Undo;
+use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
 use yew::prelude::*;
 
 /// Properties of [`TopBar`].
@@ -62,7 +65,7 @@ pub fn TopBar(props: &TopBarProps) -> Html {
                 { server(&props.servers, *lang, on_msg) }
             </div>
             <p class={classes!("state", top.tone)} role="group" title={say("state-for-clients")}>
-                <IconView icon={icon(top.tone)} /><span>{ &top.state }</span><i>{ &top.detail }</i>
+                <IconView icon={icon(top.tone)} /><span>{ &top.state }</span><i>{ &top.detail }</i><DiagnosisButton {on_msg} />
             </p>
             <nav aria-label={say("panels")}>
                 <UndoButton undo={undo.clone()} lang={*lang} {on_msg} />
@@ -82,6 +85,20 @@ pub fn TopBar(props: &TopBarProps) -> Html {
             </nav>
         </header>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct DiagnosisButtonProps {
+    on_msg: Callback<Msg>,
+}
+
+/// Covers the status pill while something is wrong.
+#[component]
+fn DiagnosisButton(DiagnosisButtonProps { on_msg }: &DiagnosisButtonProps) -> Html {
+    let diagnosis = use_context_parts().diagnosis;
+    let onclick = use_dispatch(on_msg).reform(|_| Message::Diagnosis(DiagnosisMessage::Open));
+    let Some(view) = &*diagnosis else { return html! {} };
+    html! { <button aria-label={view.title.clone()} title={view.title.clone()} {onclick}><IconView icon={Icon::Help} /></button> }
 }
 
 /// The way out of a lesson: to its assignment, or to one's own lab.

@@ -21,7 +21,9 @@ use slotlab_ui_panels::console::internal::{ConsoleOutput, ConsolePrompt};
 use slotlab_ui_panels::internal::{FailuresPanel, KeysPanel, NodesPanel};
 use slotlab_ui_stage::controls::RingControls;
 use slotlab_ui_stage::tools::StageTool;
-use slotlab_ui_story::lead::internal::{Banners, CourseCard, Narration};
+use slotlab_ui_story::lead::internal::{
+    Banners, CourseCard, DiagnosisCard, Narration, remedy_preview,
+};
 use slotlab_ui_story::loupe::LoupeView;
 use slotlab_ui_story::replay::ReplayPanel;
 use slotlab_ui_story::tour_bar::TourBar;
@@ -35,6 +37,10 @@ pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps
     let live = if open == Some(ControlTab::Failures) { "off" } else { "polite" };
     // It stops and restarts the application that the client settings have started.
     let keep_writing = parts.stage.tools.iter().find(|it| it.sign == ToolSign::Write);
+    let preview = parts
+        .diagnosis
+        .as_ref()
+        .and_then(|it| it.card.as_ref()?.remedies.as_ref()?.preview.as_ref());
     html! {
         <>
             if parts.bar.is_visible { <Bar {open} {lang} {on_msg} /> }
@@ -59,6 +65,7 @@ pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps
             <ContextProvider<RingControls> context={RingControls::new(true, !is_first_screen(parts))}>
                 { stage(parts, *acts, places, on_msg) }
             </ContextProvider<RingControls>>
+            if let Some(view) = preview { <aside class="copy-preview" aria-label={word(lang, "down-on-copy")}>{ remedy_preview(view, lang) }</aside> }
             <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} {lang} {on_msg} />
             if !has_panels_in_column { { side_panels(parts, on_msg) } }
             <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={without_loupe(&parts.moment)} {lang}
@@ -77,13 +84,14 @@ pub(super) fn is_first_screen(parts: &Parts) -> bool {
 fn tab_panel(tab: ControlTab, parts: &Parts, on_msg: &Callback<Msg>) -> Html {
     let (lang, lead) = (parts.outline.lang, lead_props(parts, on_msg));
     let narration = html! { <Narration ..lead.clone() /> };
+    let diagnosis = html! { <DiagnosisCard {lang} {on_msg} /> };
     let panel = match tab {
         ControlTab::Nodes => {
             html! { <NodesPanel view={&parts.nodes_panel} {lang} {on_msg}>{ narration }</NodesPanel> }
         }
         ControlTab::Keys => html! { <KeysPanel view={&parts.keys_panel} {lang} {on_msg} /> },
         ControlTab::Failures => {
-            html! { <FailuresPanel view={&parts.failures_panel} {lang} {on_msg}>{ narration }</FailuresPanel> }
+            html! { <FailuresPanel view={&parts.failures_panel} diagnosis={diagnosis.clone()} {lang} {on_msg}>{ narration }</FailuresPanel> }
         }
     };
     let is_told = tab == ControlTab::Keys || parts.telling.is_some() || parts.card.is_some();
@@ -92,6 +100,7 @@ fn tab_panel(tab: ControlTab, parts: &Parts, on_msg: &Callback<Msg>) -> Html {
         <div id={PANEL_ID} class={classes!("lead", is_told.then_some("told"), has_progress.then_some("has-progress"))}
             role="tabpanel" tabindex="-1" aria-labelledby={tab_id(tab)}>
             <Banners lead={lead.clone()} has_notes={tab == ControlTab::Keys} />
+            if tab != ControlTab::Failures { { diagnosis } }
             { panel }
             <Status caption={&parts.caption} />
             <CourseCard ..lead />

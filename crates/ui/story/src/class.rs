@@ -8,6 +8,7 @@ mod question;
 pub use crate::hints::client_side;
 
 use crate::browser;
+use crate::diagnosis::DiagnosisCard;
 use crate::icon::{Icon, IconView};
 use crate::input::sometimes;
 use crate::shared::Shared;
@@ -80,6 +81,7 @@ pub fn ClassPanel(props: &ClassPanelProps) -> Html {
                         { checks(goals, rules, None, *lang) }
                         { answer_forms(props, &screen) }
                     }
+                    <DiagnosisCard lang={*lang} {on_msg} />
                 </div>
                 if let TaskView::Ask { question, choices } = &class.body {
                     { question::open(question, choices, |it| Msg::Class(ClassMsg::Guess(it)), class.main.as_ref(), on_msg) }

@@ -7,6 +7,7 @@ use crate::actions::Rows;
 use crate::builder::Builder;
 use crate::class::ClassPanel;
 use crate::course::CourseOffer;
+use crate::diagnosis::DiagnosisCard;
 use crate::hashing::HashSteps;
 use crate::hints::{client_side, notes, pace_buttons, watching};
 use crate::icon::{Icon, IconView};
@@ -89,7 +90,10 @@ pub fn Lead(props: &LeadProps) -> Html {
     let dispatch = use_dispatch(&props.on_msg);
     let LeadProps { telling, task, lang, on_msg, .. } = props;
     let context = use_context_parts();
-    use_effect_with(context.application.is_none().then(|| subject(props)), |_| browser::to_top());
+    use_scroll_to_top(
+        context.application.is_none().then(|| subject(props)),
+        has_diagnosis(&context),
+    );
     let hashing = hash_view(props);
     if let Some(builder) = props.builder.as_ref().filter(|it| it.is_some()) {
         return html! {
@@ -110,6 +114,20 @@ pub fn Lead(props: &LeadProps) -> Html {
     narration(props, &context, &dispatch)
 }
 
+/// Scrolls to the top for each new subject, unless the learner is reading something else.
+#[hook]
+fn use_scroll_to_top(subject: Option<String>, is_reading: bool) {
+    use_effect_with(subject, move |_| {
+        if !is_reading {
+            browser::to_top();
+        }
+    });
+}
+
+fn has_diagnosis(context: &ContextParts) -> bool {
+    context.diagnosis.iter().any(|it| it.card.is_some())
+}
+
 /// The column outside lessons and the builder.
 fn narration(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Message>) -> Html {
     let LeadProps { telling, card, caption, lang, on_msg, .. } = props;
@@ -122,6 +140,7 @@ fn narration(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Mess
             { banners(props, context, dispatch) }
             { advice_and_notes(props) }
             { story(props, context, dispatch) }
+            <DiagnosisCard lang={*lang} {on_msg} />
             <Status {caption} />
             if offers_course(props, context) { <CourseOffer lang={*lang} {on_msg} /> }
         </section>
@@ -225,6 +244,7 @@ fn offers_course(props: &LeadProps, context: &ContextParts) -> bool {
         && props.telling.is_none()
         && props.partition.is_none()
         && props.advice.is_none()
+        && !has_diagnosis(context)
 }
 
 /// Whoever goes through steps goes on, whatever else is told.

@@ -12,6 +12,7 @@ pub mod class;
 #[doc(hidden)]
 pub mod course;
 pub mod create_steps;
+mod diagnosis;
 mod hashing;
 mod hints;
 pub mod lead;

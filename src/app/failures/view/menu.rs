@@ -67,8 +67,12 @@ fn without_panels(session: &Session, at: &At<'_>, menu: &Menu) -> Vec<MenuItem> 
     let item = |it: &NodeButton| {
         (*it == failover).then(|| at.promote()).flatten().unwrap_or_else(|| it.clone().into())
     };
-    let mut first: Vec<_> = menu.deeds.join.iter().chain(&menu.deeds.first).map(item).collect();
-    let mut more: Vec<_> = menu.deeds.more.iter().map(item).collect();
+    // Promote has it already.
+    let takeover = at.takeover();
+    let is_listed = |it: &&NodeButton| Some(*it) != takeover.as_ref();
+    let mut first: Vec<_> =
+        menu.deeds.join.iter().chain(&menu.deeds.first).filter(is_listed).map(item).collect();
+    let mut more: Vec<_> = menu.deeds.more.iter().filter(is_listed).map(item).collect();
     more.push(Button::new(word(lang, "act-terminal"), Msg::OpenTerminal(menu.node)).into());
     // A lesson keeps the first page short.
     let mut footer = Vec::from(footer(lang));

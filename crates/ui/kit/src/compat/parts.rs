@@ -42,6 +42,7 @@ macro_rules! parts {
                     keys_panel: Shared::default(),
                     nodes_panel: Shared::default(),
                     failures_panel: Shared::default(),
+                    diagnosis: extra.diagnosis,
                     tour: extra.tour,
                     bar: Shared::default(),
                     data: extra.data,

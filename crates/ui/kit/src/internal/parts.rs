@@ -35,6 +35,7 @@ macro_rules! context_parts {
             node_menu: Option<internal::node_menu::NodeMenuView>,
             partition_commands: Vec<String>,
             node_drag: internal::nodes::NodeDragView,
+            diagnosis: Option<internal::diagnosis::DiagnosisView>,
             tour: Option<internal::tour::TourView>,
             data: internal::data::DataView
         }

@@ -14,6 +14,8 @@ pub struct FailuresPanelProps {
     pub view: Shared<Option<FailuresPanelView>>,
     pub lang: Lang,
     pub on_msg: Callback<Msg>,
+    /// The card "Why is it down?".
+    pub diagnosis: Html,
     /// The narration.
     #[prop_or_default]
     pub children: Html,
@@ -21,7 +23,7 @@ pub struct FailuresPanelProps {
 
 #[component]
 pub fn FailuresPanel(
-    FailuresPanelProps { view, lang, on_msg, children }: &FailuresPanelProps,
+    FailuresPanelProps { view, lang, on_msg, diagnosis, children }: &FailuresPanelProps,
 ) -> Html {
     let dispatch = use_dispatch(on_msg);
     let Some(view) = &**view else { return children.clone() };
@@ -45,6 +47,7 @@ pub fn FailuresPanel(
                     <p class="panel-note" role="status">{ &offer.text }</p>
                 </div>
             }
+            { diagnosis.clone() }
             if !view.faults.is_empty() { { faults(view, *lang, on_msg) } }
             { children.clone() }
             if view.faults.is_empty() && view.picker.is_none() { <p class="no-faults">{ word(*lang, "failures-none") }</p> }

@@ -1,6 +1,11 @@
 //! The parts of the text column, which the playground places around a tab's panel. No part of the API.
 
-use super::{LeadProps, advice_and_notes, banners, offers_course, story, subject};
+pub use crate::diagnosis::{DiagnosisCard, DiagnosisProps, preview as remedy_preview};
+
+use super::{
+    LeadProps, advice_and_notes, banners, has_diagnosis, offers_course, story, subject,
+    use_scroll_to_top,
+};
 use crate::browser;
 use crate::course::CourseOffer;
 use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
@@ -27,7 +32,7 @@ pub fn Banners(BannersProps { lead, has_notes }: &BannersProps) -> Html {
 #[component]
 pub fn Narration(props: &LeadProps) -> Html {
     let (context, dispatch) = (use_context_parts(), use_dispatch(&props.on_msg));
-    use_effect_with(subject(props), |_| browser::to_top());
+    use_scroll_to_top(Some(subject(props)), has_diagnosis(&context));
     html! { <div class="narration">{ advice_and_notes(props) }{ story(props, &context, &dispatch) }</div> }
 }
 

@@ -17,7 +17,7 @@ pub(super) fn outline(mark: KeyMark, radius: f64) -> String {
     }
 }
 
-pub(super) fn dot(mark: KeyMark, at: Point, radius: f64) -> String {
+pub(crate) fn dot(mark: KeyMark, at: Point, radius: f64) -> String {
     format!("M{}{}", at.svg(), outline(mark, radius))
 }
 

@@ -7,7 +7,7 @@ mod center;
 mod columns;
 mod headline;
 mod legend;
-mod marks;
+pub(crate) mod marks;
 mod node_counts;
 mod plot;
 mod shards;

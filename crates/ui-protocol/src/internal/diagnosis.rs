@@ -1,0 +1,100 @@
+//! The card "Why is it down?".
+
+use crate::shapes::spec::ContainerIx;
+use serde::{Deserialize, Serialize};
+
+/// Remedies are given by their id.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum DiagnosisMessage {
+    /// Brings the card to the front, even if waiting helps.
+    Open,
+    /// Shows the reply behind one piece of evidence, or none.
+    Show(Option<EvidenceId>),
+    Select(u32),
+    Watch(u32),
+    Apply(u32),
+}
+
+/// A node, and the command to send to it.
+pub type EvidenceId = (ContainerIx, String);
+
+/// Present while something is wrong. The status pill then leads to the card.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct DiagnosisView {
+    pub title: String,
+    /// Whether a button stands in for the closed card.
+    pub has_button: bool,
+    pub card: Option<CardView>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct CardView {
+    pub findings: Vec<FindingView>,
+    pub waiting: String,
+    /// What is left out, and what a listing did not show.
+    pub notes: Vec<String>,
+    /// None where they would give away an exercise.
+    pub remedies: Option<RemediesView>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct FindingView {
+    pub cause: String,
+    pub evidence: Vec<EvidenceView>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct EvidenceView {
+    pub id: EvidenceId,
+    pub text: String,
+    /// The command with its prompt, and the reply, while they are shown.
+    pub output: Option<String>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct RemediesView {
+    /// Which moment they were tried on.
+    pub moment: String,
+    pub rows: Vec<RemedyRow>,
+    pub selected: Option<u32>,
+    /// Those of the selected remedy.
+    pub commands: Vec<String>,
+    pub preview: Option<Preview>,
+    /// Whether there are Watch and Apply.
+    pub has_buttons: bool,
+    /// Why a press has had no effect, or none yet.
+    pub notice: String,
+    /// The best result, for a screen reader; empty while they are tried.
+    pub spoken: String,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct RemedyRow {
+    pub id: u32,
+    pub title: String,
+    pub result: RemedyResult,
+    pub label: String,
+    /// The reason, then the assumptions.
+    pub details: Vec<String>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum RemedyResult {
+    Trying,
+    Works,
+    /// It helps only in part, or not for certain.
+    Doubtful,
+    Fails,
+}
+
+/// The small ring "On the copy". Its paths are centred on the origin, within a radius of 100.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Preview {
+    pub title: String,
+    /// Classes and path data.
+    pub paths: Vec<(String, String)>,
+    /// A number of keys and their state; empty without keys.
+    pub center: (String, String),
+    pub has_loss: bool,
+    pub summary: String,
+}

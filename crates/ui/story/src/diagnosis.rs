@@ -1,0 +1,195 @@
+//! The card "Why is it down?", and the preview of the selected remedy. No part of the API.
+
+use crate::browser;
+use crate::icon::{Icon, IconView};
+use slotlab_protocol::effect::Effect;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::button::Button;
+use slotlab_protocol::internal::diagnosis::{
+    CardView, DiagnosisMessage, EvidenceView, Preview, RemediesView, RemedyResult, RemedyRow,
+};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_ui_kit::internal::{ActionButton, use_context_parts, use_dispatch};
+use yew::prelude::*;
+
+/// Properties of [`DiagnosisCard`].
+#[derive(Properties, PartialEq)]
+pub struct DiagnosisProps {
+    /// The language.
+    pub lang: Lang,
+    /// Where it sends what the learner did.
+    pub on_msg: Callback<Msg>,
+}
+
+/// The card, the button that opens it, or nothing.
+#[component]
+pub fn DiagnosisCard(DiagnosisProps { lang, on_msg }: &DiagnosisProps) -> Html {
+    let view = use_context_parts().diagnosis;
+    let send = use_dispatch(on_msg).reform(Message::Diagnosis);
+    let card = view.as_ref().and_then(|it| it.card.as_ref());
+    use_effect_with(card.and_then(|it| it.remedies.as_ref()?.selected), |selected| {
+        if selected.is_some() {
+            browser::go_to(&Effect::See("selected-remedy"));
+        }
+    });
+    let painter = Card { lang: *lang, send: &send, on_msg };
+    match (&*view, card) {
+        (Some(view), Some(card)) => painter.open(&view.title, card),
+        (Some(view), None) if view.has_button => painter.closed(&view.title),
+        _ => html! {},
+    }
+}
+
+struct Card<'a> {
+    lang: Lang,
+    send: &'a Callback<DiagnosisMessage>,
+    on_msg: &'a Callback<Msg>,
+}
+
+impl Card<'_> {
+    fn press(&self, message: DiagnosisMessage) -> Callback<MouseEvent> {
+        self.send.reform(move |_| message.clone())
+    }
+
+    #[inline(never)]
+    fn closed(&self, title: &str) -> Html {
+        html! { <button class="btn to-diagnosis" onclick={self.press(DiagnosisMessage::Open)}><IconView icon={Icon::Help} />{ title }</button> }
+    }
+
+    #[inline(never)]
+    fn open(&self, title: &str, card: &CardView) -> Html {
+        html! {
+            <section class="diagnosis" aria-labelledby="diagnosis-title">
+                <h2 id="diagnosis-title" tabindex="-1">{ title }</h2>
+                <div class="findings">
+                    { for card.findings.iter().map(|it| html! { <><p class="cause">{ &it.cause }</p>{ for it.evidence.iter().map(|it| self.evidence(it)) }</> }) }
+                </div>
+                <p class="cause"><b>{ &card.waiting }</b></p>
+                <>{ for card.notes.iter().map(|it| html! { <p class="panel-note">{ it }</p> }) }</>
+                if let Some(view) = &card.remedies { { self.remedies(view) } }
+            </section>
+        }
+    }
+
+    fn evidence(&self, view: &EvidenceView) -> Html {
+        let is_open = view.output.is_some();
+        let onclick = self.press(DiagnosisMessage::Show((!is_open).then(|| view.id.clone())));
+        html! {
+            <div class="evidence">
+                <span>{ &view.text }</span>
+                <button aria-expanded={is_open.to_string()} aria-description={view.text.clone()} {onclick}>
+                    { word(self.lang, if is_open { "down-hide" } else { "down-show" }) }
+                </button>
+                if let Some(output) = &view.output { <pre tabindex="0" role="group" aria-label={view.id.1.clone()}>{ output }</pre> }
+            </div>
+        }
+    }
+
+    /// The list has the focus, not a row, so that a new order cannot take it away.
+    fn remedies(&self, view: &RemediesView) -> Html {
+        let (lang, send) = (self.lang, self.send.clone());
+        let ids: Vec<u32> = view.rows.iter().map(|it| it.id).collect();
+        let current = ids.iter().position(|id| Some(*id) == view.selected);
+        let onkeydown = move |event: KeyboardEvent| {
+            if let Some(id) = target(&event, current, ids.len()).and_then(|it| ids.get(it)) {
+                send.emit(DiagnosisMessage::Select(*id));
+            }
+        };
+        let commands = view.commands.join("\n");
+        let copy = Button::new(word(lang, "down-copy"), Msg::Copy(commands.clone()));
+        html! {
+            <div class="remedies">
+                <div class="panel-heading"><h3 id="remedies-title">{ word(lang, "down-remedies") }</h3><small>{ &view.moment }</small></div>
+                <ul role="listbox" tabindex="0" aria-labelledby="remedies-title" aria-activedescendant={view.selected.map(row_id)} {onkeydown}>
+                    { for view.rows.iter().map(|row| self.row(view, row)) }
+                </ul>
+                <p class="vh" role="status">{ &view.spoken }</p>
+                if !commands.is_empty() {
+                    <div class="remedy-commands">
+                        <pre tabindex="0" role="group" aria-label={word(lang, "down-commands")}>{ commands }</pre>
+                        <ActionButton button={copy} class="btn" icon={Icon::Copy} on_msg={self.on_msg} />
+                    </div>
+                }
+                if view.has_buttons { { self.buttons(view) } }
+            </div>
+        }
+    }
+
+    fn row(&self, view: &RemediesView, row: &RemedyRow) -> Html {
+        let is_selected = view.selected == Some(row.id);
+        let (class, icon) = match row.result {
+            RemedyResult::Trying => ("is-trying", None),
+            RemedyResult::Works => ("is-passing", Some(Icon::Check)),
+            RemedyResult::Doubtful => ("is-doubtful", Some(Icon::Warning)),
+            RemedyResult::Fails => ("is-failing", Some(Icon::Cross)),
+        };
+        html! {
+            <li key={row.id} id={row_id(row.id)} role="option" aria-selected={is_selected.to_string()} onclick={self.press(DiagnosisMessage::Select(row.id))}>
+                <div class={classes!("remedy", class)} id={is_selected.then_some("selected-remedy")}>
+                    <i>if let Some(icon) = icon { <IconView {icon} /> }</i>
+                    <b>{ &row.title }</b><em>{ &row.label }</em>
+                    <p>{ row.details.join(" ") }</p>
+                </div>
+                if let Some(it) = view.preview.as_ref().filter(|_| is_selected) { { preview(it, self.lang) } }
+            </li>
+        }
+    }
+
+    fn buttons(&self, view: &RemediesView) -> Html {
+        let button = |id, message: fn(u32) -> DiagnosisMessage| Button {
+            label: word(self.lang, id),
+            message: view.selected.map(|id| Message::Diagnosis(message(id))),
+            reason: word(self.lang, "down-select-first"),
+            ..Button::default()
+        };
+        let apply = Button {
+            commands: view.commands.clone(),
+            ..button("down-apply", DiagnosisMessage::Apply)
+        };
+        html! {
+            <div class={classes!("remedy-buttons", view.selected.map(|_| "has-selection"))}>
+                <p role="status">{ &view.notice }</p>
+                <ActionButton button={button("down-watch", DiagnosisMessage::Watch)} class="btn pri" icon={Icon::Play} on_msg={self.on_msg} />
+                <ActionButton button={apply} class="btn" on_msg={self.on_msg} />
+            </div>
+        }
+    }
+}
+
+fn row_id(id: u32) -> String {
+    format!("remedy-{id}")
+}
+
+/// The index of the row that a key selects.
+fn target(event: &KeyboardEvent, current: Option<usize>, count: usize) -> Option<usize> {
+    let index = match event.key().as_str() {
+        "ArrowDown" => current.map_or(0, |it| it + 1),
+        "ArrowUp" => current.unwrap_or(count).saturating_sub(1),
+        "Home" => 0,
+        "End" => count.saturating_sub(1),
+        "Enter" if current.is_some() => {
+            browser::focus_on(".remedy-buttons .pri");
+            count
+        }
+        "Enter" | " " => current.unwrap_or(0),
+        _ => return None,
+    };
+    event.prevent_default();
+    Some(index)
+}
+
+/// The small ring. The style sheet shows it beside the stage or in the selected row.
+#[inline(never)]
+pub fn preview(view: &Preview, lang: Lang) -> Html {
+    html! {
+        <div class={classes!("on-copy", view.has_loss.then_some("has-loss"))}>
+            <small>{ word(lang, "down-on-copy") }</small><b>{ &view.title }</b>
+            <svg viewBox="-100 -100 200 200" aria-hidden="true">
+                { for view.paths.iter().map(|(class, path)| html! { <path class={class.clone()} d={path.clone()} /> }) }
+                <text>{ &view.center.0 }</text><text y="17">{ &view.center.1 }</text>
+            </svg>
+            <small>{ &view.summary }</small>
+        </div>
+    }
+}

@@ -1,0 +1,221 @@
+//! Where the card "Why is it down?" appears, and its messages.
+
+use super::bar;
+use crate::app::Session;
+use crate::app::diagnosis::trials::{Trials, verdict};
+use crate::app::diagnosis::{DiagnosisCard, Press};
+use crate::app::effects::Effect;
+use crate::app::labs::opening::{Opening, Whose};
+use crate::app::narration::current_story::Beside;
+use crate::app::run::Run;
+use crate::internal::diagnosis::{Cause, Waiting};
+use crate::protocol::internal::Message;
+use crate::protocol::internal::bar::{BarMessage, ControlTab};
+use crate::protocol::internal::diagnosis::DiagnosisMessage;
+use crate::protocol::page::Topic;
+use crate::protocol::view::navigation::SideTab;
+use crate::sim::Action;
+use crate::teach::Task;
+use crate::words::Millis;
+
+const TITLE_ID: &str = "diagnosis-title";
+
+/// How much of the card is on the page.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Visibility {
+    /// Only the status pill leads to it.
+    Pill,
+    Button,
+    Open,
+}
+
+/// None if there is nothing to diagnose.
+pub(crate) fn visibility(session: &Session) -> Option<Visibility> {
+    let run = session.run.as_ref().filter(|run| is_allowed(session, run))?;
+    let (diagnosis, is_lesson) = (run.diagnosis(), session.class.at.is_some());
+    let is_intended = !diagnosis.is_down && (is_lesson || session.moving.is_some());
+    if is_intended || diagnosis.causes().all(|it| *it == Cause::NotCreated) {
+        return None;
+    }
+    if session.diagnosis.is_requested && has_room(session) {
+        return Some(Visibility::Open);
+    }
+    let has_formed = !run.world().spec().is_fresh()
+        || run.timeline().services().iter().any(|(_, service)| 0 < service.served());
+    if !has_formed {
+        return (diagnosis.waiting == Waiting::No).then_some(Visibility::Pill);
+    }
+    // A lesson and a lab's own tour explain the outage first.
+    let is_taught = || {
+        is_lesson
+            || matches!(session.beside(), Some(Beside::Chapter(..))) && session.lesson().is_some()
+    };
+    Some(match diagnosis.waiting {
+        Waiting::Yes => Visibility::Pill,
+        Waiting::No if has_room(session) && !is_taught() => Visibility::Open,
+        Waiting::No | Waiting::Uncertain => Visibility::Button,
+    })
+}
+
+fn is_allowed(session: &Session, run: &Run) -> bool {
+    let timeline = run.timeline();
+    let is_under_way =
+        is_watching(session) && timeline.actions_played().len() < timeline.actions().len();
+    session.navigation.topic != Topic::Build
+        && !is_under_way
+        && (session.class.at.is_none() || !gives_answer_away(session))
+}
+
+#[inline(never)]
+fn gives_answer_away(session: &Session) -> bool {
+    let class = &session.class;
+    let Some((lesson, at)) = class.open_lesson() else { return true };
+    class.hides_replicas()
+        || class.pending_follow_up().is_some() && class.shows_follow_up()
+        || lesson.parts.get(at.part).is_none_or(|it| matches!(it.task, Task::Predict(_)))
+        || !lesson.questions(at.part).is_empty()
+}
+
+/// Whether the column shows the panel that the card belongs to.
+fn has_room(session: &Session) -> bool {
+    session.navigation.topic == Topic::Failover
+        && !session.shows_application()
+        && session.drawing.is_none()
+        && (!session.has_bar() || session.navigation.tab == ControlTab::Failures)
+}
+
+/// Whether the open lab is a copy that plays a remedy.
+pub(crate) fn is_watching(session: &Session) -> bool {
+    session.what_if.watching.is_some() && session.diagnosis.copy_start.is_some()
+}
+
+/// Brings the card up to date with the run. Frames skip it until the view is drawn.
+pub(crate) fn sync(session: &mut Session) {
+    let Some(run) = &session.run else { return session.diagnosis.trials = None };
+    let subject = (run.life(), session.class.at.as_ref().map(|at| at.part));
+    if session.diagnosis.subject != subject && !is_watching(session) {
+        let is_new_listing = run.is_as_pasted() && session.has_bar();
+        let is_requested = is_new_listing && !run.diagnosis().is_healthy();
+        session.diagnosis = DiagnosisCard { subject, is_requested, ..DiagnosisCard::default() };
+        if is_requested {
+            session.navigation.tab = ControlTab::Failures;
+        }
+    }
+    let card = &session.diagnosis;
+    let is_used = card.is_requested || card.selected.is_some() || card.shown.is_some();
+    if is_used && !is_watching(session) && run.diagnosis().is_healthy() {
+        session.diagnosis = DiagnosisCard { subject, ..DiagnosisCard::default() };
+    }
+    let is_wanted = has_room(session)
+        && !session.hides_remedies()
+        && visibility(session) == Some(Visibility::Open);
+    let is_playing = session.playback.playing && !session.is_held();
+    let (card, wall) = (&mut session.diagnosis, session.playback.wall);
+    card.press.take_if(|_| is_playing || !is_wanted);
+    match &mut card.trials {
+        trials if !is_wanted => *trials = None,
+        Some(trials) => trials.follow(run, wall, is_playing),
+        None => card.trials = Some(Box::new(Trials::new(run, wall))),
+    }
+}
+
+/// Tries the remedies for one slice. Returns whether the card has changed.
+#[inline(never)]
+pub(crate) fn advance(session: &mut Session) -> bool {
+    let card = &mut session.diagnosis;
+    let Some(trials) = &mut card.trials else { return false };
+    let has_changed = trials.advance(session.playback.wall);
+    if !trials.is_running()
+        && let Some(Press::Deferred(message, expected)) = card.press.take()
+    {
+        let found = card.selected.and_then(|id| verdict(trials.listed().get(id)?));
+        let is_watch = matches!(message, DiagnosisMessage::Watch(_));
+        if found.is_some() && (is_watch || found == expected) {
+            session.dispatch(Message::Diagnosis(message));
+        } else {
+            card.press = Some(Press::Refused);
+        }
+    }
+    has_changed
+}
+
+#[inline(never)]
+pub(super) fn update(session: &mut Session, message: DiagnosisMessage) {
+    session.controls().close_menu();
+    match message {
+        DiagnosisMessage::Open => open(session),
+        DiagnosisMessage::Show(evidence) => session.diagnosis.shown = evidence,
+        DiagnosisMessage::Select(id) => select(session, id),
+        DiagnosisMessage::Watch(id) | DiagnosisMessage::Apply(id) => press(session, id, message),
+    }
+}
+
+pub(super) fn open(session: &mut Session) {
+    session.drawing = None;
+    if session.has_bar() {
+        bar::update(session, BarMessage::Open(ControlTab::Failures));
+        session.failures_panel.chosen = None;
+    } else {
+        session.navigation.open(Topic::Failover);
+        session.application.is_open = false;
+    }
+    session.navigation.front = SideTab::Text;
+    session.diagnosis.is_requested = true;
+    session.effects.push(Effect::Focus(TITLE_ID));
+    session.effects.push(Effect::Read(TITLE_ID));
+}
+
+/// Time stops, so that the result holds while the learner decides.
+fn select(session: &mut Session, id: u32) {
+    (session.diagnosis.selected, session.diagnosis.press) = (Some(id), None);
+    if session.class.at.is_none() {
+        session.playback.pause();
+    }
+}
+
+fn press(session: &mut Session, id: u32, message: DiagnosisMessage) {
+    let shown = session.diagnosis.trials.as_ref().filter(|it| !it.is_outdated());
+    let expected = shown.and_then(|it| verdict(it.listed().get(id)?));
+    select(session, id);
+    sync(session);
+    let (Some(run), Some(trials), None) =
+        (&session.run, &session.diagnosis.trials, &session.class.at)
+    else {
+        return;
+    };
+    let Some(remedy) = trials.current(run, id) else {
+        let deferred = trials.is_running().then_some(Press::Deferred(message, expected));
+        session.diagnosis.press = deferred.or(Some(Press::Refused));
+        return;
+    };
+    let actions = remedy.actions().to_vec();
+    if matches!(message, DiagnosisMessage::Apply(_)) {
+        return apply(session, actions);
+    }
+    let mut recording = run.timeline().recording();
+    let start = recording.at;
+    for (offset, action) in actions {
+        recording.at = start + offset.0 * 1000;
+        recording.actions.push((recording.at, action));
+    }
+    recording.zero = run.zero().micros_since(run.start());
+    let title = remedy.title(session.page.lang, &|ix| run.name_of(ix));
+    session.diagnosis.copy_start = Some(run.world().now());
+    session.opening = Some(Opening::playing(recording, Whose::Copy(title)));
+}
+
+/// Skips the pauses between the actions, so that they are one step for Undo.
+fn apply(session: &mut Session, actions: Vec<(Millis, Action)>) {
+    let Some(start) = session.run.as_ref().map(|run| run.world().now()) else { return };
+    let mut cx = session.context();
+    for (offset, action) in actions {
+        cx.run
+            .iter_mut()
+            .filter(|it| it.world().now() < start + offset)
+            .for_each(|it| it.seek(start + offset));
+        cx.act(action);
+    }
+    session.playback.play();
+    (session.diagnosis.is_requested, session.diagnosis.selected) = (false, None);
+    session.effects.push(Effect::Focus("stage"));
+}
