@@ -46,7 +46,6 @@ fn every_form_of_a_setting_is_read() {
         "port 6379\nsave 60 1\nsave \"\"\nCLUSTER-NODE-TIMEOUT 5000\n",
         "a.conf:3:save ''\na.conf:9:cluster-node-timeout 5000\n",
         "redis 7 redis-server --save '' --cluster-node-timeout 5000\n",
-        "10.8.0.1:6379> config set save \"\" cluster-node-timeout 5000\nOK\n",
     ] {
         assert_eq!(values(form, TIMEOUT), ["5000"; 6], "{form}");
         assert_eq!(values(form, "save"), [""; 6], "{form}");
@@ -104,7 +103,11 @@ fn a_reply_belongs_to_the_node_that_gave_it() {
 
 #[test]
 fn a_value_that_is_contradicted_or_only_mentioned_is_not_guessed() {
-    for beside in ["aof_enabled:1\naof_enabled:0\n", "We plan to set appendonly yes soon.\n"] {
+    for beside in [
+        "aof_enabled:1\naof_enabled:0\n",
+        "We plan to set appendonly yes soon.\n",
+        "10.8.0.1:6379> info\naof_enabled:1\n10.8.0.1:6379> config set appendonly no\nOK\n",
+    ] {
         assert_eq!(listed(&(healthy(1) + beside))[0].ambiguous, ["appendonly"], "{beside}");
     }
 }

@@ -4,8 +4,10 @@
 //! the file that names them.
 
 use crate::text_file;
+use slotlab::paste::internal::has_settings;
 use slotlab::say::Lang;
-use slotlab::shapes::Spec;
+use slotlab::shapes::spec::Server;
+use slotlab::shapes::{Config, Spec};
 use slotlab::sim::World;
 use slotlab::what_if::{Cluster, Error, Host, configure};
 use slotlab::words::{glob, quote};
@@ -82,6 +84,23 @@ impl Conf {
     pub(crate) fn configure(&self, spec: &mut Spec, lang: Lang) -> Result<Vec<String>, String> {
         let result = configure(spec, &self.settings);
         Ok(result.map_err(|error| self.locate(error).message(lang))?.ignored)
+    }
+
+    /// Replaces the pasted values of these settings before the servers start, since one may keep them from working.
+    pub(crate) fn override_pasted(&self, spec: &mut Spec) {
+        let is_pasted = |name: &str| {
+            spec.servers().any(|(_, Server { config, .. })| {
+                let is_needed = config.requirepass.is_some() && name.ends_with("auth");
+                is_needed
+                    || config.get(name)
+                        != Config::default().with_profile(config.profile()).get(name)
+            })
+        };
+        let lines: Vec<_> = self.settings.iter().filter(|it| is_pasted(&it.0)).cloned().collect();
+        if has_settings(spec) {
+            // An invalid one is reported when it is assumed.
+            _ = configure(spec, &lines);
+        }
     }
 
     fn locate(&self, (index, error): (usize, Error)) -> Error {

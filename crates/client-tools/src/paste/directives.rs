@@ -3,7 +3,10 @@
 use super::origin::Origin;
 use crate::shapes::config::{ConfigDirective, Shape};
 use crate::shapes::{Config, Profile};
+use crate::words::order::Gather;
 use crate::words::quote;
+use std::collections::BTreeMap;
+use std::sync::OnceLock;
 
 /// The directives that are also fields of `CLUSTER SHARDS`.
 const SHARD_FIELDS: [&str; 3] = ["port", "tls-port", "availability-zone"];
@@ -15,7 +18,13 @@ pub(super) type Pair = (String, String);
 
 /// The directive with this name in the newest version that has it.
 pub(super) fn known(name: &str) -> Option<&'static ConfigDirective> {
-    is_name(name).then(|| Profile::ALL.iter().rev().find_map(|profile| profile.directive(name)))?
+    // Every word of a text may be looked up.
+    static BY_NAME: OnceLock<BTreeMap<&str, &ConfigDirective>> = OnceLock::new();
+    let by_name = BY_NAME.get_or_init(|| {
+        let all = Profile::ALL.iter().flat_map(|profile| profile.directives());
+        all.flat_map(|it| [(it.name, it), (it.alias.unwrap_or(it.name), it)]).gather()
+    });
+    by_name.get(name.to_ascii_lowercase().as_str()).copied()
 }
 
 pub(super) fn is_valid(name: &str, value: &str) -> bool {
@@ -31,8 +40,7 @@ pub(super) fn applied(profile: Profile, name: &str, value: &str) -> Option<Confi
 }
 
 fn is_name(word: &str) -> bool {
-    1 < word.len()
-        && word.starts_with(|c: char| c.is_ascii_alphabetic())
+    word.starts_with(|c: char| c.is_ascii_alphabetic())
         && word.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
 }
 
@@ -150,7 +158,7 @@ pub(super) fn mentioned(line: &str) -> Vec<Pair> {
     let words = line.split(|c: char| c.is_whitespace() || "\"',:=[]{}".contains(c));
     let words = words.filter(|it| !it.is_empty()).map(|it| it.trim_start_matches("--"));
     let words: Vec<&str> = words.take_while(|it| !it.starts_with('#')).collect();
-    let pairs = words.windows(2).filter(|it| is_name(it[0]) && is_valid(it[0], it[1]));
+    let pairs = words.windows(2).filter(|it| known(it[0]).is_some() && is_valid(it[0], it[1]));
     pairs.map(|it| (it[0].into(), it[1].into())).collect()
 }
 

@@ -120,7 +120,7 @@ impl Reader {
         }
         let was_in_info = std::mem::take(&mut self.is_in_info);
         if let Some(origin) = Origin::of_command(line) {
-            self.command(origin, line, lines.get(1).is_some_and(|it| it.trim() == "OK"));
+            self.command(origin, line);
             return 0;
         }
         if line.starts_with("$ ") {
@@ -160,15 +160,16 @@ impl Reader {
         usize::from(self.is_after_config_get && line.starts_with("(empty "))
     }
 
-    fn command(&mut self, origin: Origin, line: &str, is_answered_ok: bool) {
+    fn command(&mut self, origin: Origin, line: &str) {
         self.begin(origin);
         self.is_after_config_get = line.to_ascii_lowercase().contains("config get");
         self.is_resp3 = self.is_after_config_get && line.contains(" -3 ");
-        let assigned = directives::assigned(line).unwrap_or_default();
-        if is_answered_ok {
-            assigned.iter().for_each(|(name, value)| self.setting(name, Some(value)));
-        } else {
-            self.mention(assigned);
+        // A `CONFIG SET` may have failed, and says nothing of other nodes or of the next restart.
+        for (name, _) in directives::assigned(line).unwrap_or_default() {
+            let name = directives::known(&name).map_or("", |it| it.name);
+            let earlier = self.replies.iter_mut().filter(|it| it.origin == self.current.origin);
+            earlier.for_each(|reply| reply.settings.retain(|it| it.0 != name));
+            self.setting(name, None);
         }
     }
 
