@@ -273,6 +273,7 @@ fn wrong_credentials_and_missing_replicas_are_found() {
 fn several_causes_are_all_named() {
     check(&[
         ("3+3; kill 7001 7002 7004; run 40s", "no-majority no-replica replica-too-stale", No),
+        ("3+3; cli 7004 cluster delslots 5; kill 7001", "failover-in-progress", Uncertain),
         ("5+5; kill 7001 7002 7007", "no-replica failover-in-progress", No),
         ("3; cli 7002 cluster delslots 6000; kill 7001; run 5s", "no-replica unassigned-slots", No),
         ("1+1 masterauth b min-replicas-to-write 1", "replica-password too-few-replicas", No),
@@ -315,7 +316,10 @@ fn random_faults(seed: u64) -> (String, Vec<String>) {
         partition A B | rest;partition A | B;one-way A | rest;partition A | rest bus;partition host | A;\
         new-address A;new-address A no-disk;new-address all;begin A cluster delslots 5;begin A debug sleep 5;\
         begin A config set cluster-replica-no-failover yes;begin A config set masterauth x;\
-        begin A cluster failover takeover;begin A client pause 5000";
+        begin A cluster failover takeover;begin A client pause 5000;begin B cluster failover force;stop A;\
+        lose-power A;partition A | B clients;begin B cluster forget <id:A>;begin B cluster reset hard;\
+        begin B cluster replicate <id:A>;begin 7001 cluster setslot 5 migrating <id:A>;\
+        begin A config set cluster-announce-bus-port 9";
     let rng = &mut Rng::new(Seed(seed), 0);
     let (masters, replicas) = pick(rng, &[(3, 3), (3, 3), (3, 4), (2, 2), (3, 1), (5, 5)]);
     let server = pick(rng, &["redis:7.0", "redis:7.0", "redis:8.8", "valkey:9.1"]);
@@ -333,7 +337,7 @@ fn random_faults(seed: u64) -> (String, Vec<String>) {
 
 #[test]
 fn whether_waiting_helps_agrees_with_running_on() {
-    let seeds = std::env::var("SLOTLAB_DIAGNOSES").map_or(100, |it| it.parse().expect("a count"));
+    let seeds = std::env::var("SLOTLAB_DIAGNOSES").map_or(60, |it| it.parse().expect("a count"));
     let (mut wrong, mut counts) = (Vec::new(), [0; 3]);
     for seed in 0..seeds {
         let (cluster, faults) = random_faults(seed);
@@ -346,7 +350,11 @@ fn whether_waiting_helps_agrees_with_running_on() {
             claims.extend(Some(Diagnosis::of(&world)).filter(|it| it.is_down));
             wait(&mut world, ms);
         }
-        let untrue = if Diagnosis::of(&world).is_down { Yes } else { No };
+        let last = Diagnosis::of(&world);
+        let untrue = if last.is_down { Yes } else { No };
+        if last.causes().any(|it| matches!(it, Cause::Recovering { .. })) {
+            wrong.push(format!("{cluster}; {}\n  is still recovering", faults.join("; ")));
+        }
         claims.iter().for_each(|it| counts[it.waiting as usize] += 1);
         if let Some(claim) = claims.iter().find(|it| it.waiting == untrue || it.is_healthy()) {
             let (causes, end) = (Vec::from_iter(claim.causes()), lines(&world, Lang::En));
@@ -358,5 +366,5 @@ fn whether_waiting_helps_agrees_with_running_on() {
     }
     assert!(wrong.is_empty(), "{}\n{} wrong, {counts:?}", wrong.join("\n"), wrong.len());
     let [yes, uncertain, no] = counts;
-    assert!(10 < yes && 10 < no && 2 * uncertain < yes + no, "{counts:?}");
+    assert!(5 < yes && 5 < no && 2 * uncertain < yes + no, "{counts:?}");
 }

@@ -10,8 +10,8 @@ use crate::internal::variables::ListedLink;
 use crate::shapes::message::{Flags, MessageKind};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{ContainerState, World};
-use crate::words::Time;
 use crate::words::order::Arrange;
+use crate::words::{Slot, Time};
 
 /// More elections at once may split the votes until the replicas' data is too old.
 const MAX_CERTAIN_ELECTIONS: usize = 2;
@@ -108,7 +108,9 @@ fn may_pass(survey: &Survey<'_>, master: ContainerIx, is_erratic: bool) -> bool 
     let may_stand = |&ix: &ContainerIx| {
         let node = survey.node(ix);
         // When a silent link times out, the age of the data starts again from zero.
-        let may_be_fresh = node.replication().link_is_up() || can_sync(survey, ix, master);
+        let may_be_fresh = node.replication().link_is_up()
+            || node.replication().is_loading()
+            || can_sync(survey, ix, master);
         node.cluster().manual_failover_is_on() || may_be_fresh && !node.config().replica_no_failover
     };
     let may_return =
@@ -157,6 +159,7 @@ fn check_election(survey: &Survey<'_>, master: ContainerIx, is_erratic: bool, fo
         let followers =
             select(&all, &|other| other != ix && survey.sync_obstacles(ix, &[other]).is_empty());
         admits_clients(survey.world, ix)
+            && survey.node(ix).cluster().assigned() == Slot::COUNT
             && needed_replicas(survey.node(ix)) as usize <= followers.len()
             && voters.iter().all(|voter| survey.peer(*voter, ix).is_some())
     };

@@ -7,6 +7,7 @@ use super::{Cause, Found, Survey, Waiting};
 use crate::node::clients::PausePurpose;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
+use crate::words::Slot;
 
 pub(super) fn check(survey: &Survey<'_>, found: &mut Found) {
     let (world, masters) = (survey.world, survey.available_masters());
@@ -22,7 +23,6 @@ pub(super) fn check(survey: &Survey<'_>, found: &mut Found) {
     if !found.is_down || Some(Waiting::Yes) < found.waiting() && paused.is_empty() {
         return;
     }
-    let is_explained = !found.outages.is_empty();
     let is_in_doubt =
         masters.iter().any(|ix| has_unfit_replica(survey, *ix) && survey.may_be_replaced(*ix));
     if !paused.is_empty() {
@@ -37,8 +37,7 @@ pub(super) fn check(survey: &Survey<'_>, found: &mut Found) {
         );
     } else if found.outages.is_empty() {
         found.add(Cause::Unknown, Waiting::Uncertain);
-    } else if is_stuck || is_in_doubt || !is_explained && !nodes.is_empty() && survey.is_disturbed()
-    {
+    } else if is_stuck || is_in_doubt || !nodes.is_empty() && survey.is_disturbed() {
         for (_, waiting) in &mut found.outages {
             *waiting = Waiting::Uncertain.max(*waiting);
         }
@@ -47,7 +46,11 @@ pub(super) fn check(survey: &Survey<'_>, found: &mut Found) {
 
 /// Whether a master has a replica that might not serve clients if it took over.
 fn has_unfit_replica(survey: &Survey<'_>, master: ContainerIx) -> bool {
-    let is_unfit = |ix| !admits_clients(survey.world, ix) || 0 < needed_replicas(survey.node(ix));
+    let is_unfit = |ix| {
+        !admits_clients(survey.world, ix)
+            || 0 < needed_replicas(survey.node(ix))
+            || survey.node(ix).cluster().assigned() < Slot::COUNT
+    };
     survey.available_replicas(master).into_iter().any(is_unfit)
 }
 
