@@ -1,1 +1,135 @@
-//! `check` on a cluster that is broken now.
+//! `check` on a cluster that is broken now. The listings in `broken/` are from Redis 7.0.15: one
+//! view (`.one`), all views (`.views`), or those with `INFO` and `CONFIG GET`.
+
+use crate::support::text;
+use crate::verdicts::{has, json_of, slotlab};
+use serde_json::{Value, json};
+use std::process::Command;
+
+const NO_MAJORITY: &str = "check --state broken/no-majority.one.txt";
+
+fn diagnosis(flags: &str) -> Value {
+    json_of(&format!("check --no-fix --state broken/{flags}")).1["diagnosis"].take()
+}
+
+fn unwrapped(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn each_listing_gets_its_cause_and_a_remedy() {
+    for (flags, status, cause) in [
+        ("no-majority.one.txt", 2, "no-majority"),
+        ("no-replica.one.txt", 1, "no-replica"),
+        ("stale-replica.txt", 2, "replica-too-stale"),
+        ("unsynced-replica.txt", 2, "unsynced-replica"),
+        ("failover-off.one.txt", 1, "failover-disabled"),
+        ("uncovered-slots.one.txt", 1, "unassigned-slots"),
+        ("open-slot.views.txt", 1, "open-slot"),
+        ("open-slot-dead-target.one.txt", 1, "open-slot"),
+        ("changed-addresses.views.txt", 2, "addresses-changed"),
+        ("wrong-credentials.txt", 2, "replica-password"),
+        (
+            "too-few-replicas.one.txt --conf min-replicas-to-write+1 --latency 1",
+            1,
+            "too-few-replicas",
+        ),
+    ] {
+        let (code, report) = json_of(&format!("check --state broken/{flags}"));
+        let found = &report["diagnosis"];
+        let (finding, remedy) = (&found["findings"][0], &found["remedies"][0]);
+        assert_eq!(
+            json!([
+                code,
+                report["passed"],
+                finding["cause"],
+                found["waiting_helps"],
+                remedy["service"]
+            ]),
+            json!([status, false, cause, "no", "restored"]),
+            "{flags}: {found}"
+        );
+        assert!(finding["evidence"][0].is_object() && remedy["lost_keys"].is_null(), "{found}");
+        assert!(!has(&report, "s3cret") && !has(&report, "0ldpass"), "{report}");
+    }
+}
+
+#[test]
+fn the_cause_comes_first_and_nothing_twice() {
+    let (code, out, err) = slotlab(NO_MAJORITY);
+    assert!(code == 2 && out.starts_with("The cluster is down already: no majority."), "{out}");
+    assert_eq!(err, "");
+    for part in [
+        "Waiting does not help",
+        "127.0.0.13:7303 suspects",
+        "redis-cli -h 127.0.0.14 -p 7304 CLUSTER FAILOVER TAKEOVER",
+        "TAKEOVER gives its slots two masters",
+    ] {
+        assert_eq!(unwrapped(&out).matches(part).count(), 1, "{part}: {out}");
+    }
+}
+
+#[test]
+fn sentences_are_wrapped_in_both_languages_and_commands_are_not() {
+    for (lang, start) in [("C", "The cluster is down"), ("ko_KR.UTF-8", "클러스터가 이미")] {
+        let output = Command::new(env!("CARGO_BIN_EXE_slotlab"))
+            .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cases/what-if"))
+            .envs([("LANG", lang), ("LC_ALL", lang), ("COLUMNS", "50")])
+            .args(NO_MAJORITY.split(' '))
+            .output();
+        let out = text(&output.expect("it runs").stdout);
+        assert!(
+            out.starts_with(start) && out.contains("-p 7304 CLUSTER FAILOVER TAKEOVER\n"),
+            "{out}"
+        );
+        assert!(out.lines().all(|it| it.chars().count() <= 50 || it.starts_with("    ")), "{out}");
+    }
+}
+
+#[test]
+fn other_formats_have_the_headline() {
+    let with = |flags: &str| slotlab(&format!("{NO_MAJORITY} {flags}"));
+    let headline = "The cluster is down already: no majority. Waiting does not help.\n";
+    assert_eq!(with("--quiet"), (2, headline.into(), String::new()));
+    let (code, out, err) = with("--csv");
+    assert!(code == 2 && out.is_empty() && err.contains(headline), "{out}{err}");
+    assert!(unwrapped(&with("--quiet --save-fix $TMP/outage.sh").2).contains("was not written"));
+    let (_, report) = json_of(&format!("{NO_MAJORITY} --no-fix"));
+    assert!(report["no_verdict"] == "copy-differs" && report["error"].is_string(), "{report}");
+    assert!(report["diagnosis"]["down"] == true && report["diagnosis"]["remedies"].is_null());
+}
+
+#[test]
+fn evidence_is_only_what_the_text_shows() {
+    let found = diagnosis("stale-replica.one.txt");
+    let evidence = json!([{
+        "node": "127.0.0.12:7332",
+        "command": "CLUSTER NODES",
+        "text": "127.0.0.12:7332 marks 127.0.0.11:7331 as failed (fail).",
+    }]);
+    assert_eq!(found["findings"][0]["evidence"], evidence);
+    assert_eq!(found["findings"][0]["cause"], "not-replaced");
+    assert!(found["waiting_helps"] == "uncertain" && has(&found, "INFO replication"), "{found}");
+    assert!(has(&diagnosis("stale-replica.txt")["findings"], "master_link_status:down"));
+}
+
+#[test]
+fn a_dead_replica_alone_is_no_outage() {
+    assert_eq!(diagnosis("too-few-replicas.one.txt --no-isolate"), Value::Null);
+}
+
+#[test]
+fn a_failure_that_the_copy_lacks_has_an_unknown_cause() {
+    crate::verdicts::write("state-fail.txt", "cluster_state:fail\n");
+    let (code, report) = json_of("check --state healthy.txt --state $TMP/state-fail.txt");
+    assert!(code == 2 && report["diagnosis"]["findings"][0]["cause"] == "unknown", "{report}");
+}
+
+#[test]
+fn a_project_gets_commands_for_its_containers() {
+    let script = "docker compose kill host-1a host-2a\nsleep 20\n";
+    crate::verdicts::write("two-masters-killed.sh", script);
+    let (code, out, err) = slotlab("check --lab three-hosts --setup $TMP/two-masters-killed.sh");
+    assert!(code == 1 && out.contains("No majority"), "{out}{err}");
+    assert!(out.contains("docker start three-hosts-host-1a-1"), "{out}");
+}

@@ -1,23 +1,30 @@
 //! The cluster that the flags describe, with its hosts and zones.
 
 use super::Failure;
-use super::args::WhatIfOptions;
+use super::args::{Tool, WhatIfOptions};
 use crate::boot::{self, Lab};
+use crate::notes::Notes;
 use crate::setup::{Setup, read_script};
 use crate::source::Simulated;
 use crate::state;
 use slotlab::compose::{Caller, Files};
+use slotlab::internal::outage::{Outage, with_settings};
 use slotlab::script;
+use slotlab::shapes::Spec;
+use slotlab::sim::{Action, World};
 use slotlab::what_if::{Cluster, Host, Script, check_listing, start_cluster};
 
-/// The cluster, and the script of `--during`.
-pub(super) fn read(options: &WhatIfOptions) -> Result<(Cluster, Option<Script>), Failure> {
+/// The cluster, and the script of `--during`. For `check`, `outage` gets what is wrong with the cluster, also on an error.
+pub(super) fn read(
+    options: &WhatIfOptions,
+    outage: &mut Option<Outage>,
+) -> Result<(Cluster, Option<Script>), Failure> {
     let WhatIfOptions { server, lang, .. } = *options;
     let setup = options.setup.as_deref();
     let generated = |(spec, files)| {
         Setup::read(setup, lang).map(|setup| Lab { spec, files, caller: Caller::default(), setup })
     };
-    let (Lab { spec, mut files, caller, setup }, create) = match &options.source {
+    let (Lab { mut spec, mut files, caller, setup }, create) = match &options.source {
         Simulated::Nodes { count, replicas, empty, port } => {
             let spec = script::loopback_of(server.unwrap_or_default(), *port, *count, &[])?;
             (
@@ -25,15 +32,23 @@ pub(super) fn read(options: &WhatIfOptions) -> Result<(Cluster, Option<Script>),
                 (!empty).then(|| boot::create(*port, *count, *replicas)),
             )
         }
-        Simulated::Lab(lab) => (boot::lab(lab, server, setup, lang)?, None),
-        Simulated::State(paths) => (generated(state::project(paths, server, lang)?)?, None),
+        Simulated::Lab(lab) => (boot::read_lab(lab, server, setup, lang, &options.notes)?, None),
+        Simulated::State(paths) => {
+            (generated(state::read(paths, server, lang, &options.notes)?)?, None)
+        }
     };
+    options.settings.override_pasted(&mut spec);
     let mut world = start_cluster(&spec, create.as_ref());
-    check_listing(&world)?;
-    if let Some(setup) = setup {
+    let as_listed = check_listing(&world);
+    let setup = setup.filter(|_| as_listed.is_ok()).map(|it| it.with_notes(&options.notes));
+    if let Some(setup) = &setup {
         setup.prepare(&mut world)?;
         files = Script::files_after(&world, &files);
     }
+    if matches!(options.tool, Tool::Check { .. }) {
+        *outage = diagnose(&world, &spec, create.as_ref(), setup, options);
+    }
+    as_listed?;
     let during =
         options.during.as_ref().map(|path| read_script(path, &files, &caller, lang)).transpose()?;
     let spec = world.spec();
@@ -47,4 +62,27 @@ pub(super) fn read(options: &WhatIfOptions) -> Result<(Cluster, Option<Script>),
     let mut cluster = options.settings.capture(&world, &hosts)?;
     cluster.use_listed_names();
     Ok((cluster, during))
+}
+
+/// Diagnoses the world that `spec` has led to, or another start with the settings of `--conf`.
+fn diagnose(
+    world: &World,
+    spec: &Spec,
+    create: Option<&Action>,
+    setup: Option<Setup>,
+    options: &WhatIfOptions,
+) -> Option<Outage> {
+    let outage = Outage::of(world);
+    // `--conf` completes a listing. For a project that works, it only asks what would happen.
+    let applies = outage.is_some() || matches!(options.source, Simulated::State(_));
+    let Some(spec) = with_settings(spec, &options.settings.settings).filter(|_| applies) else {
+        return outage;
+    };
+    let mut world = start_cluster(&spec, create);
+    // The script's warnings were noted in its first run.
+    let setup = setup.map(|it| it.with_notes(&Notes::Held(Default::default())));
+    match setup.map(|it| it.prepare(&mut world)) {
+        Some(Err(_)) => outage,
+        Some(Ok(())) | None => Outage::of(&world),
+    }
 }

@@ -1,0 +1,101 @@
+//! The evidence for a pasted cluster. It comes from the text, since the nodes of a copy have only just started.
+
+use crate::internal::diagnosis::{Diagnosis, Evidence, Finding, Statement};
+use crate::internal::variables::{ListedLink, ListedServer};
+use crate::shapes::Spec;
+use crate::shapes::message::Flags;
+use crate::shapes::spec::ContainerIx;
+use crate::shapes::topology::Topology;
+use crate::sim::World;
+use crate::what_if::listing;
+
+/// A node whose own `CLUSTER NODES` was pasted, with that view.
+type View = (ContainerIx, Topology);
+
+/// `host:port` as listed, or else the name of the service.
+pub(crate) fn name(spec: &Spec, ix: ContainerIx) -> String {
+    match listing::address(spec, ix) {
+        Some((host, port)) => format!("{host}:{port}"),
+        None => spec.container(ix).map(|it| it.service.clone()).unwrap_or_default(),
+    }
+}
+
+/// The diagnosis of a pasted cluster, with only the evidence that its text shows.
+#[inline(never)]
+pub(crate) fn shown(world: &World, mut diagnosis: Diagnosis) -> Diagnosis {
+    if diagnosis.is_healthy() {
+        return diagnosis;
+    }
+    let spec = world.spec();
+    let asked = spec.servers().filter(|(ix, _)| listed(spec, *ix).has_view);
+    let views: Vec<View> = asked.map(|(ix, _)| (ix, initial_view(spec, ix))).collect();
+    for finding in &mut diagnosis.findings {
+        let mut evidence = flags(world, &views, finding);
+        evidence.extend(finding.evidence.iter().filter_map(|it| confirmed(spec, &views, it)));
+        finding.evidence = evidence;
+    }
+    diagnosis
+}
+
+fn listed(spec: &Spec, ix: ContainerIx) -> ListedServer {
+    spec.container(ix).map(ListedServer::of).unwrap_or_default()
+}
+
+fn initial_view(spec: &Spec, ix: ContainerIx) -> Topology {
+    let own = spec.servers().find(|it| it.0 == ix).and_then(|it| it.1.nodes_conf.as_deref());
+    let lines = own.or(spec.known.as_deref()).unwrap_or_default().lines();
+    Topology { nodes: lines.filter_map(|line| line.parse().ok()).collect() }
+}
+
+/// For each failure flag, the first view that gives it to nodes of a finding.
+fn flags(world: &World, views: &[View], finding: &Finding) -> Vec<Evidence> {
+    let concerned = finding.cause.nodes();
+    let first_with = |flag: Flags, statement: fn(Vec<ContainerIx>) -> Statement| {
+        let own = views.iter().filter(|(node, _)| concerned.first() == Some(node));
+        own.chain(views).find_map(|(node, view)| {
+            let line = |ix: ContainerIx| view.node(world.node_id(ix)?);
+            let has_flag = |ix: &ContainerIx| line(*ix).is_some_and(|it| it.flags.has(flag));
+            let peers: Vec<ContainerIx> = concerned.iter().copied().filter(has_flag).collect();
+            (!peers.is_empty()).then(|| Evidence { node: *node, says: statement(peers) })
+        })
+    };
+    let all = [
+        first_with(Flags::FAIL, Statement::MarksFailed),
+        first_with(Flags::PFAIL, Statement::Suspects),
+        first_with(Flags::NOADDR, Statement::HasNoAddress),
+    ];
+    all.into_iter().flatten().collect()
+}
+
+/// A statement of the copy, from a node that makes it in the text too.
+fn confirmed(spec: &Spec, views: &[View], Evidence { node, says }: &Evidence) -> Option<Evidence> {
+    let (own, mut says) = (listed(spec, *node), says.clone());
+    let node = match says {
+        Statement::ListsNoReplica(_) => views.first()?.0,
+        Statement::SlotsAssigned(count) => {
+            let assigned = |view: &Topology| -> usize {
+                view.nodes.iter().map(|it| usize::from(it.slots.len())).sum()
+            };
+            views.iter().find(|(_, view)| assigned(view) == usize::from(count))?.0
+        }
+        Statement::NoFailover => {
+            initial_view(spec, *node).myself()?.flags.has(Flags::NOFAILOVER).then_some(*node)?
+        }
+        Statement::Migrating(_) | Statement::Importing(_) => own.has_view.then_some(*node)?,
+        Statement::LinkDown | Statement::NeverSynced => {
+            says = match own.link? {
+                ListedLink::DownFor(_) => Statement::LinkDown,
+                ListedLink::NeverUp => Statement::NeverSynced,
+                ListedLink::AssumedDownFor(_) | ListedLink::Unexplained => return None,
+            };
+            *node
+        }
+        Statement::Suspects(_)
+        | Statement::MarksFailed(_)
+        | Statement::HasNoAddress(_)
+        | Statement::ListsAt(..)
+        | Statement::StateFail
+        | Statement::GoodReplicas(_) => return None,
+    };
+    Some(Evidence { node, says })
+}

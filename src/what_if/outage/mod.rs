@@ -1,0 +1,96 @@
+//! A pasted cluster or a project that is broken before any fault: its diagnosis, in the user's addresses.
+
+pub(crate) mod listed;
+mod output;
+
+use super::remedy::{Remedies, Source};
+use super::service::DowntimeMeter;
+use super::settings::client::is_client_setting;
+use super::settings::{LATENCY, SERVER, WAIT, WRITE_RATE, configure};
+use super::simulation::wait_for;
+use crate::internal::diagnosis::{Cause, Diagnosis, Finding, Waiting};
+use crate::paste::internal::{has_whole_layout, shows_outage};
+use crate::shapes::Spec;
+use crate::sim::World;
+use crate::words::{Millis, Slot};
+
+/// A master serves 2 s after its start, and counts a replica a second after its sync.
+const STARTUP: Millis = Millis(2200);
+/// Enough for a first sync with the default delay.
+const SYNC_TIMEOUT: Millis = Millis::from_s(7);
+
+/// What is wrong with a cluster now.
+#[derive(Debug)]
+pub struct Outage {
+    world: World,
+    source: Source,
+    diagnosis: Diagnosis,
+    /// False if the text shows a failure that its copy does not have.
+    is_reproduced: bool,
+}
+
+impl Outage {
+    /// Diagnoses a world from [`start_cluster`](super::start_cluster). `None` if nothing is wrong,
+    /// no node has slots, or a listing lacks part of the cluster.
+    pub fn of(world: &World) -> Option<Outage> {
+        let spec = world.spec();
+        let (mut world, mut diagnosis) = (world.clone(), Diagnosis::of(world));
+        if !has_whole_layout(spec) || world.service().owners().is_empty() {
+            return None;
+        }
+        let is_pasted = spec.containers.iter().any(|it| it.listed_address().is_some());
+        if is_pasted && !diagnosis.is_healthy() {
+            world = after_startup(world);
+            diagnosis = listed::shown(&world, Diagnosis::of(&world));
+        }
+        let is_reproduced = !diagnosis.is_healthy();
+        if !is_reproduced {
+            let waiting = shows_outage(spec).then_some(Waiting::Uncertain)?;
+            let findings = vec![Finding { cause: Cause::Unknown, evidence: Vec::new(), waiting }];
+            diagnosis = Diagnosis { findings, is_down: false, waiting };
+        }
+        let source = if is_pasted { Source::Listing } else { Source::Simulation };
+        Some(Outage { world, source, diagnosis, is_reproduced })
+    }
+
+    /// Whether requests fail in the copy. Otherwise the findings only put the cluster at risk.
+    pub fn is_down(&self) -> bool {
+        self.diagnosis.is_down
+    }
+
+    /// The candidates, which are yet to be tried.
+    pub fn remedies(&self) -> Remedies {
+        Remedies::new(&self.world, self.source)
+    }
+
+    /// How many slots take no writes once every node has noticed the failure.
+    fn slots_down(&self) -> u32 {
+        let (world, spans) = (&self.world, self.world.service().spans);
+        let is_covered = spans.iter().all(|it| it.owner.is_some_and(|ix| world.node(ix).is_some()));
+        let stops_all = !is_covered && world.nodes().all(|it| it.1.config().require_full_coverage)
+            || self.diagnosis.causes().any(|it| matches!(it, Cause::NoMajority { .. }));
+        if stops_all && self.diagnosis.waiting != Waiting::Yes {
+            return Slot::COUNT.into();
+        }
+        DowntimeMeter::new(world, 0).unserved
+    }
+}
+
+/// `spec` with the directives among an analysis's settings. `None` if they change nothing or are invalid.
+pub fn with_settings(spec: &Spec, settings: &[(String, String)]) -> Option<Spec> {
+    let is_directive = |name: &str| {
+        ![LATENCY, SERVER, WAIT, WRITE_RATE].contains(&name) && !is_client_setting(name)
+    };
+    let directives: Vec<_> = settings.iter().filter(|it| is_directive(&it.0)).cloned().collect();
+    let mut configured = spec.clone();
+    configure(&mut configured, &directives).ok()?;
+    (configured != *spec).then_some(configured)
+}
+
+/// Lets the servers of a pasted cluster connect and sync, as the real ones have, unless that takes it past a failover.
+fn after_startup(world: World) -> World {
+    let mut later = world.clone();
+    wait_for(&mut later, SYNC_TIMEOUT, |it| !it.is_copying());
+    later.run_until(later.now() + STARTUP, &mut ());
+    if later.service().owners() == world.service().owners() { later } else { world }
+}
