@@ -12,6 +12,10 @@ use slotlab::shapes::{Profile, Spec};
 use std::fs;
 use std::io::{self, Read};
 
+/// The notes whose facts a diagnosis or a report states itself.
+const DIAGNOSED: [&str; 4] =
+    ["paste-down", "paste-no-majority", "paste-closed-port", "quarrel-state"];
+
 /// The cluster in these files, and its project, as the page has them; `-` is standard input. An error is a sentence.
 pub(crate) fn read(
     paths: &[String],
@@ -46,7 +50,9 @@ fn listing(
 fn build(listing: &Listing, lang: Lang, notes: &Notes) -> Result<(Spec, Files), String> {
     let project = listing.project(lang);
     for note in paste::quarrels(&listing.pasted).iter().chain(&project.notes) {
-        notes.add(Severity::Warning, note.told(lang));
+        let severity =
+            if DIAGNOSED.contains(&note.id) { Severity::Hint } else { Severity::Warning };
+        notes.add(severity, note.told(lang));
     }
     let built = project.files.and_then(|files| Some((compose::read(&files).spec?, files)));
     built.ok_or_else(|| "none of its nodes can be simulated".into())
