@@ -120,6 +120,9 @@ fn analyse(
     });
     *diagnosed = outage.map(|it| Diagnosed::print(&it, options)).unwrap_or_default();
     let (cluster, script) = input?;
+    if diagnosed.is_down && printing::is_full_text(options) {
+        terminal::print_verbatim("\n");
+    }
     if let Some(script) = script {
         return rehearse(
             Rehearsal::new(cluster, seeds, script)?.with_thresholds(thresholds),
