@@ -1,5 +1,6 @@
 //! The released `View` and `ExtraView`: two selections from the working view.
 
+use crate::app::narration::view::outage;
 use crate::app::playback::view::frame::{self, Moment};
 use crate::app::stage::view::label_layout::LabelLayout;
 use crate::app::{self, Session};
@@ -17,7 +18,8 @@ macro_rules! released_view {
 
         /// What the page shows for `session`.
         pub fn of(session: &Session) -> View {
-            let all = app::view::of(session);
+            let mut all = app::view::of(session);
+            all.advice = all.advice.or_else(|| outage::advice(session));
             View { $($name: all.$name,)* taken: all.taken }
         }
     };

@@ -134,26 +134,20 @@ fn a_master_that_is_killed_at_once_is_replaced_as_it_would_be_in_production() {
 }
 
 #[test]
-fn a_broken_cluster_is_shown_as_it_is_and_fixed_by_what_the_page_advises() {
+fn a_broken_cluster_is_shown_as_it_is_with_its_causes() {
     let mut session = visit(Lang::En);
     session.update(Msg::Cluster(PasteMsg::Text(recorded("nodes-failed.txt"))));
     session.update(Msg::Cluster(PasteMsg::Open));
     let owners = session.run.as_ref().expect("it runs").world().service().owners();
     assert_eq!(owners.len(), 3, "the slots of a failed master are not nobody's");
-    for says in [
-        "Master 7113 has failed",
-        "7113 had already failed",
-        "7116 had already failed",
-        "Slot 5460 is open",
-    ] {
-        let advice = view::of(&session).advice.expect(says);
-        assert!(advice.says.starts_with(says), "{advice:?}");
-        session.update(advice.deeds.last().and_then(|it| it.msg.clone()).expect("it works"));
-        session.update(Msg::Nudge(20_000_000));
-    }
+    let advice = view::of(&session).advice.expect("it is down");
+    assert!(
+        advice.says.contains("7113") && advice.says.contains("Slot 5460 is open"),
+        "{advice:?}"
+    );
+    assert_eq!(advice.deeds, [], "nothing was tried yet");
     let view = view::of(&session);
     assert!(!view.outline.warns, "nobody is warned of files that the page wrote");
-    assert_eq!((view.advice, view.top.detail.as_str()), (None, "all slots served"));
 }
 
 #[test]

@@ -1,7 +1,9 @@
 //! What stands beside the stage during and after a failure: true, about the last one, and with a way on.
 
 mod claims;
+mod outage;
 
+use slotlab::internal::page;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
@@ -192,8 +194,9 @@ fn an_old_master_that_is_back_without_data_does_not_hide_that_nobody_can_take_ov
     session.update(Msg::Act(Action::Start(first)));
     pass(&mut session, 30);
     let card = card(&session);
-    assert!(card.stuck.starts_with("No replica can take over from 7004: 7001"), "{}", card.stuck);
-    assert_eq!(card.help.map(|help| help.label).as_deref(), Some("Start 7004 again"));
+    assert!(card.stuck.contains("7001 cannot replace 7004"), "{}", card.stuck);
+    page::try_remedies(&mut session);
+    assert_eq!(self::card(&session).help.map(|help| help.label).as_deref(), Some("Start 7004"));
     let row = view::of(&session).chapters;
     assert!(
         row.boxes.iter().all(|own| own.part != StoryPart::Promoted),
@@ -214,5 +217,8 @@ fn a_cut_that_nobody_can_bridge_promises_no_side_that_goes_on() {
     let side = "Only a side with 2 of the 3 masters can fail over and keep serving.";
     assert!(text(&["7002"]).contains(side), "its replica takes over there");
     let gone = text(&["7002", "7005"]);
-    assert!(!gone.contains(side) && gone.contains("No replica can take over from 7002"), "{gone}");
+    assert!(
+        !gone.contains(side) && gone.contains("7002 is unavailable and has no replica left"),
+        "{gone}"
+    );
 }

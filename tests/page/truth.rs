@@ -73,9 +73,11 @@ fn a_dead_masters_slots_are_silent_from_the_first_moment_and_served_after_the_fa
 }
 
 /// Sentences that deny each other: never may both stand on the screen.
-const DENY: [(&str, &str); 14] = [
+const DENY: [(&str, &str); 16] = [
     ("may ask for votes", "No replica can take over"),
     ("Until one is promoted", "No replica can take over"),
+    ("Cluster ok", "Still down"),
+    ("Until one is promoted", "cannot replace"),
     ("was elected by", "No replica can take over"),
     (", with no failover.", "No replica can take over"),
     ("the other nodes can still reach it", "agreed"),

@@ -88,6 +88,28 @@ fn who_falls_in_the_first_moment_has_a_story() {
 }
 
 #[test]
+fn the_story_of_a_lasting_outage_has_its_cause_and_commands_that_end_it() {
+    if skipped(&[Need::Cli]) {
+        return;
+    }
+    let served = Served::start(6, &["--replicas", "1", "--seed", "5", "--speed", "50"]);
+    let order = |words: &[&str]| served.order(served.port, words);
+    order(&["new-address", "all"]);
+    let mut told = String::new();
+    until("the nodes suspect each other", || {
+        told = order(&["story"]);
+        told.contains("(PFAIL)") && told.contains("16384 of 16384")
+    });
+    assert!(told.contains("Still down since") && !told.contains("were unavailable"), "{told}");
+    assert!(told.contains("no longer at the addresses"), "{told}");
+    let first = told.lines().skip_while(|line| !line.starts_with("     "));
+    for command in first.take_while(|line| line.starts_with("     ")) {
+        order(&["sh", command.trim()]);
+    }
+    until(&told, || !order(&["story"]).contains("Still down"));
+}
+
+#[test]
 fn the_servers_own_logs_are_printed_and_need_no_reader() {
     let (served, stdout) = Served::printing(1, &["--empty", "--logs", "--server", "redis:7.0"]);
     let mut printed = BufReader::new(stdout);

@@ -1,7 +1,6 @@
 //! The cluster of the open run, as the input of an analysis.
 
 use crate::app::run::Run;
-use crate::app::run::action_impact::changes_cluster;
 use crate::sim::World;
 use crate::what_if::{Cluster, Error, check_listing};
 use crate::words::Millis;
@@ -12,16 +11,10 @@ const POLL_INTERVAL: Millis = Millis(500);
 /// The cluster at the run's cursor, without assumptions.
 pub(super) fn capture(run: Option<&Run>) -> Result<Cluster, Error> {
     let run = run.ok_or(Error::NoCluster)?;
-    if is_as_pasted(run) {
+    if run.is_as_pasted() {
         check_listing(run.world())?;
     }
     Cluster::capture(run.world(), &run.hosts())
-}
-
-/// Whether the run stands for a listing. Writing keys does not end that.
-pub(super) fn is_as_pasted(run: &Run) -> bool {
-    run.built().containers.iter().any(|container| container.listed_address().is_some())
-        && !run.timeline().actions_played().iter().any(|(_, action)| changes_cluster(action))
 }
 
 /// Runs until the project's own job has created the cluster, and starts the clock there.
@@ -38,7 +31,7 @@ pub(super) fn may_pass(run: &Run, error: &Error) -> bool {
     match error {
         Error::NoCluster => has_job(run.world()) || run.world().now() < run.zero(),
         Error::Down(_) | Error::Differs(_) => {
-            !is_as_pasted(run) || crate::paste::gaps(run.built()).is_empty()
+            !run.is_as_pasted() || crate::paste::gaps(run.built()).is_empty()
         }
         _ => false,
     }

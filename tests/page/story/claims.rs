@@ -90,14 +90,15 @@ fn slots_that_were_dragged_while_paused_have_not_moved_yet() {
 }
 
 #[test]
-fn an_outage_names_what_would_end_it() {
-    for (first, end) in [("7002", "a majority of masters"), ("7006", "one of its replicas")] {
+fn an_outage_names_its_cause_and_promises_no_end() {
+    for (first, cause) in [("7002", "takes a majority"), ("7006", "7006 is unavailable too")] {
         let mut tab = Tab::new();
         tab.kill(first);
         tab.skip(100);
         tab.kill("7003");
         tab.skip(15_000);
-        assert_has(&why(&mut tab, 1, "Unavailable"), end);
+        assert_eq!(why(&mut tab, 1, "Unavailable"), "");
+        assert_has(&tab.view().card.expect("a summary").stuck, cause);
     }
 }
 

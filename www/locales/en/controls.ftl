@@ -93,14 +93,13 @@ deed-add-replica-says = It replicates the master that has the fewest replicas.
 deed-give-slots = Rebalance slots
 deed-give-slots-says = Each master migrates some of its slots, with their keys, to this node.
 deed-fix = Fix the open slot
-deed-fix-says = A slot migration was interrupted. This moves its keys to one master.
+deed-fix-says = A slot migration was interrupted. This tries to move its keys to one master.
 deed-why-not-met = Not yet: every node must know it and report the cluster as ok. Play for a few seconds.
 deed-why-busy = redis-cli is still running.
 new-alone = { $who } is running but not in a cluster yet. Add it as a master or a replica?
 new-met = { $who } is joining the cluster…
 new-empty = { $who } has joined as a master, but it has no slots, so it cannot store keys yet.
 new-poor = { $who } has { $slots } slots. An even share is { $due }.
-new-open = A slot migration was left open. Fix it before giving { $who } more slots.
 
 ## What can be done to the lab
 lab-add-node = Add a node

@@ -20,7 +20,7 @@ chapter-to-come = { $name }: not yet
 part-of = { $node }: { $name }
 part-silence = No reply
 part-cut-off = Partition
-part-handover = Role swap
+part-handover = Requested
 part-suspected = Suspected
 part-agreed = Agreed
 part-votes = Votes
@@ -62,13 +62,6 @@ card-why-voted = { $election ->
        *[other] A replica waits before it asks for votes, so that FAIL reaches every node. The worse its rank, the longer it waits.
     }
 card-why-outage = These slots are unavailable until the other nodes detect the failure, agree and vote, or their master returns.
-card-why-outage-stuck = These slots are unavailable until { $awaited ->
-        [master] their master returns, or they are assigned to another
-        [replica] their master returns, or one of its replicas returns and is promoted
-        [majority] a majority of masters is back. Then a replica can take over if their master is still missing
-        [route] clients can reach their master again
-       *[failover] their master returns, or a replica is promoted with CLUSTER FAILOVER FORCE
-    }.
 card-why-all = Until a failed master is replaced, the other nodes reject commands too, unless cluster-require-full-coverage is set to no.
 card-refused = Writes rejected
 card-unanswered = Writes without a reply
@@ -85,6 +78,7 @@ card-replay = Replay with one change
 card-copy = Copy text
 card-again = Watch in slow motion
 card-still-there = Did your key survive?
+open-diagnosis = Show the diagnosis
 card-run = Run
 
 ## What interrupts a screen reader

@@ -93,14 +93,13 @@ deed-add-replica-says = 레플리카가 가장 적은 마스터를 복제합니�
 deed-give-slots = 슬롯 리밸런싱
 deed-give-slots-says = 모든 마스터가 슬롯 일부와 그 안의 키를 넘겨줍니다.
 deed-fix = 옮기다 만 슬롯 정리
-deed-fix-says = 두 마스터 사이에 걸쳐 있는 슬롯의 키를 한쪽으로 모읍니다.
+deed-fix-says = 두 마스터 사이에 걸쳐 있는 슬롯의 키를 한쪽으로 모아 봅니다.
 deed-why-not-met = 아직 안 됩니다. 먼저 모든 노드가 이 노드를 알고, 클러스터 상태를 ok로 봐야 합니다. 몇 초 동안 재생하세요.
 deed-why-busy = redis-cli가 아직 작업 중입니다.
 new-alone = { $who } 노드가 실행 중이지만 아직 클러스터에 속하지 않습니다. 어떤 역할로 추가할까요?
 new-met = { $who } 노드가 다른 노드들과 연결하는 중입니다…
 new-empty = { $who } 노드가 마스터로 추가됐지만 슬롯이 없어, 아직 키를 저장할 수 없습니다.
 new-poor = { $who }의 슬롯은 { $slots }개입니다. 고르게 나누면 { $due }개입니다.
-new-open = 옮기다 멈춘 슬롯이 있습니다. { $who }에 슬롯을 더 주기 전에 먼저 정리하세요.
 
 ## What can be done to the lab
 lab-add-node = 노드 추가

@@ -19,7 +19,7 @@ chapter-to-come = { $name }: 아직 아님
 part-of = { $node }: { $name }
 part-silence = 무응답
 part-cut-off = 격리
-part-handover = 역할 전환
+part-handover = 승격 요청
 part-suspected = 장애 의심
 part-agreed = 장애 확정
 part-votes = 투표
@@ -60,13 +60,6 @@ card-why-voted = { $election ->
        *[other] 레플리카는 모든 노드가 장애를 알 수 있도록 잠시 기다린 뒤 투표를 요청합니다. 순위가 낮을수록 더 오래 기다립니다.
     }
 card-why-outage = 다른 노드들이 장애를 알아채고, 합의하고, 투표를 마치거나 원래 마스터가 돌아올 때까지 이 슬롯에는 응답할 노드가 없습니다.
-card-why-outage-stuck = { $awaited ->
-        [master] 원래 마스터가 돌아오거나 다른 마스터에 할당할 때까지 이 슬롯을 쓸 수 없습니다
-        [replica] 원래 마스터가 돌아오거나 레플리카가 돌아와 승격될 때까지 이 슬롯을 쓸 수 없습니다
-        [majority] 마스터 과반이 돌아올 때까지 이 슬롯을 쓸 수 없습니다. 그때도 원래 마스터가 없으면 레플리카가 이어받을 수 있습니다
-        [route] 클라이언트가 마스터에 다시 연결될 때까지 이 슬롯을 쓸 수 없습니다
-       *[failover] 원래 마스터가 돌아오거나 CLUSTER FAILOVER FORCE로 레플리카를 승격할 때까지 이 슬롯을 쓸 수 없습니다
-    }.
 card-why-all = 장애로 판정된 마스터를 이어받은 노드가 없는 동안에는 나머지 노드도 명령을 거부합니다. cluster-require-full-coverage를 no로 설정하면 거부하지 않습니다.
 card-refused = 거부된 쓰기
 card-unanswered = 응답 없는 쓰기
@@ -83,6 +76,7 @@ card-replay = 하나만 바꿔 재실행
 card-copy = 텍스트 복사
 card-again = 느리게 다시 보기
 card-still-there = 키가 아직 남아 있을까요?
+open-diagnosis = 진단 보기
 card-run = 실행:
 
 ## 화면 읽기 프로그램에 바로 알릴 일

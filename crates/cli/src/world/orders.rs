@@ -4,13 +4,13 @@
 //! after `SLOTLAB` are a line of a script, its first word in any case of letters.
 
 mod shell;
+mod story;
 
 use crate::clock::PacedClock;
 use crate::record::{self, PAGE};
 use crate::world::Simulation;
 use slotlab::internal::client::directive_notes;
-use slotlab::say::Lang;
-use slotlab::script::{DIRECTIVES, ScriptRequest, WAIT_TIMEOUT, live, refused, told};
+use slotlab::script::{DIRECTIVES, ScriptRequest, WAIT_TIMEOUT, live, refused};
 use slotlab::sim::ClientId;
 use slotlab::words::{Argv, Reply, quote};
 
@@ -39,7 +39,7 @@ const OWN: [[&str; 3]; 10] = [
     [
         "story",
         "[chapters]",
-        "Summarizes each failure: detection, the promoted replica or why there is none, and the outage.",
+        "Summarizes each failure: detection, the promoted replica and the outage. If the cluster is still down, says since when and why, and tries remedies on copies.",
     ],
     ["help", "", "This."],
 ];
@@ -69,8 +69,10 @@ pub(crate) fn carry_out(simulation: &mut Simulation, argv: &Argv, from: ClientId
         ("clock", []) => lines(&clock(simulation)),
         ("speed", []) => lines(&simulation.clock.speed().to_string()),
         ("speed", [speed]) => set_speed(simulation, &String::from_utf8_lossy(speed)),
-        ("story", []) => story(simulation, false),
-        ("story", [word]) if word.eq_ignore_ascii_case(b"chapters") => story(simulation, true),
+        ("story", []) => lines(&story::text(simulation, false)),
+        ("story", [word]) if word.eq_ignore_ascii_case(b"chapters") => {
+            lines(&story::text(simulation, true))
+        }
         ("record", []) => Reply::bulk(simulation.recording().to_json()),
         ("record", [link]) if link.eq_ignore_ascii_case(b"link") => link_to(simulation, PAGE),
         ("record", [link, page]) if link.eq_ignore_ascii_case(b"link") => {
@@ -146,14 +148,6 @@ fn script_of(simulation: &mut Simulation, script: &str) -> Reply {
         }
     }
     if said.is_empty() { Reply::OK } else { lines(&said) }
-}
-
-fn story(simulation: &mut Simulation, chapters: bool) -> Reply {
-    let stories = simulation.stories().clone();
-    match told(&simulation.world, &stories, Lang::En, chapters) {
-        said if said.is_empty() => lines("Nothing has failed yet."),
-        said => lines(&said),
-    }
 }
 
 fn link_to(simulation: &mut Simulation, page: &str) -> Reply {

@@ -3,7 +3,9 @@
 pub mod diagnosis;
 pub mod key_census;
 pub mod limits;
+pub mod procedure;
 pub mod sim;
+pub mod story;
 pub mod traffic;
 
 pub use slotlab_tools::internal::*;

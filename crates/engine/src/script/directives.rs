@@ -349,7 +349,7 @@ pub const DIRECTIVES: &[Directive] = &[
     Directive {
         name: "story",
         args: "[in ko] [chapters]",
-        says: "Summarizes each failure: detection, the promoted replica or why there is none, and the outage.",
+        says: "Summarizes each failure: detection, the promoted replica and the outage. If the cluster is still down, says since when and why.",
         does: Runs(Runner::story),
     },
     Directive {

@@ -1,5 +1,6 @@
 //! Directives that tell what clients get, and the stories of failures.
 
+use crate::internal::diagnosis::{Diagnosis, Waiting, Wording};
 use crate::say::Lang;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
@@ -7,7 +8,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::service::{Silence, SlotAnswer, SlotSpan};
 use crate::story::tell::{Audience, Teller};
-use crate::story::{Stories, Story};
+use crate::story::{Stories, Story, StoryOutcome, present};
 use crate::words::Time;
 
 impl Runner {
@@ -22,7 +23,7 @@ impl Runner {
     }
 }
 
-/// The stories up to now, one a paragraph; with their chapters, one a line.
+/// The stories up to now, one a paragraph; with their chapters, one a line. Then what is wrong now.
 #[doc(hidden)]
 pub fn told(world: &World, stories: &Stories, lang: Lang, chapters: bool) -> String {
     let name = |ix: ContainerIx| world.name(ix).to_owned();
@@ -35,7 +36,19 @@ pub fn told(world: &World, stories: &Stories, lang: Lang, chapters: bool) -> Str
         said.extend(teller.summary_for(Audience::Script, story).into_iter().map(|it| it.text));
         said.push('\n');
     }
+    let diagnosis = Diagnosis::of(world);
+    // The story of a failover that takes its course says it all.
+    let is_told = diagnosis.waiting == Waiting::Yes && stories.all().any(is_in_progress);
+    if present::has_failure(stories, &diagnosis, world.now()) && !is_told {
+        let causes = Wording { lang, name: &name }.lines(&diagnosis);
+        let status = present::still_down(&teller, stories, world);
+        said.extend(status.into_iter().chain(causes).map(|line| line + "\n"));
+    }
     said
+}
+
+fn is_in_progress(story: &Story) -> bool {
+    story.outcome == StoryOutcome::Open && story.outage.is_some_and(|it| it.to.is_none())
 }
 
 fn lines(teller: &Teller<'_>, story: &Story) -> String {

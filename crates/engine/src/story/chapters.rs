@@ -66,6 +66,9 @@ impl Teller<'_> {
             says =
                 format!("{says} {}", self.turn(story, election, Tense::Now)).trim_end().to_owned();
         }
+        if chapter.kind == ChapterKind::Agreed && story.has_empty_reporter {
+            says = format!("{says} {}", self.text("chapter-empty-reporter", &[]));
+        }
         for more in what_follows(story, chapter) {
             says = format!("{says} {}", self.text(more, &parts));
         }
@@ -159,7 +162,7 @@ fn lacks_candidate(story: &Story) -> bool {
 
 fn chapter_id(story: &Story, chapter: &Chapter) -> &'static str {
     let spare = story.slots.is_empty();
-    let is_requested = story.first(|kind| kind == ChapterKind::Handover).is_some();
+    let is_requested = story.is_requested_at(chapter.at);
     match (chapter.kind, story.fault) {
         (ChapterKind::Silence, Fault::CutOff) => "chapter-cut-off",
         (ChapterKind::Silence, _) if spare => "chapter-spare",
@@ -175,7 +178,7 @@ fn chapter_id(story: &Story, chapter: &Chapter) -> &'static str {
         (ChapterKind::Suspected, _) => "chapter-suspected",
         (ChapterKind::Agreed, _) if spare => "chapter-agreed-spare",
         (ChapterKind::Agreed, _) => "chapter-agreed",
-        (ChapterKind::Asks, _) if story.forced => "chapter-asks-forced",
+        (ChapterKind::Asks, _) if story.is_forced_at(chapter.at) => "chapter-asks-forced",
         (ChapterKind::Asks, Fault::Handover) => "chapter-asks-handover",
         (ChapterKind::Asks, _) if is_requested && story.agreed.is_empty() => {
             "chapter-asks-handover"

@@ -33,6 +33,8 @@ impl Story {
             writes: self.writes.until(now, &self.recovered),
             recovered: self.recovered.iter().filter(|(_, at)| *at <= now).copied().collect(),
             first_late_loss: self.first_late_loss.filter(|at| *at <= now),
+            request_timed_out: self.request_timed_out.filter(|at| *at <= now),
+            has_empty_reporter: self.has_empty_reporter && agreed,
             over: self.over && last <= now,
             course: self.course.iter().filter(|(at, _)| *at <= now).cloned().collect(),
             gaps: self.gaps.iter().filter(|(at, _)| *at <= now).copied().collect(),

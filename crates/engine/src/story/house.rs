@@ -116,15 +116,24 @@ impl House {
     pub(super) fn reported(&mut self, whom: ContainerIx, to: ContainerIx, by: ContainerIx) {
         self.reports.entry(whom).or_default().push((to, by));
     }
-    /// The masters whose opinions made it a fact for `judge` that `whom` failed.
-    pub(super) fn agree_on(&self, whom: ContainerIx, judge: ContainerIx) -> Vec<ContainerIx> {
-        let reports = self.reports.get(&whom).into_iter().flatten();
-        let mut all: Vec<ContainerIx> =
-            reports.filter(|(to, _)| *to == judge).map(|(_, by)| *by).collect();
-        // A replica counts the masters' opinions, not its own.
-        all.extend(self.get(judge).follows.is_none().then_some(judge));
+    /// The `count` masters whose opinions made it a fact for `judge` that `whom` failed.
+    pub(super) fn agree_on(
+        &self,
+        whom: ContainerIx,
+        judge: ContainerIx,
+        count: u32,
+        may_report: &dyn Fn(ContainerIx) -> bool,
+    ) -> Vec<ContainerIx> {
+        let mut all = Vec::from_iter(may_report(judge).then_some(judge));
+        for (to, by) in self.reports.get(&whom).into_iter().flatten().rev() {
+            if *to == judge && !all.contains(by) {
+                all.push(*by);
+            }
+        }
+        // A report expires without a log entry when its sender no longer renews it.
+        all.arrange_by(|ix| *ix != judge && !(may_report(*ix) && self.takes_part(*ix)));
+        all.truncate(count as usize);
         all.arrange(Ord::cmp);
-        all.dedup();
         all
     }
     /// Its process is gone, and with it what it was told and what it thought.

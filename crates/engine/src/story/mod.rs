@@ -6,7 +6,7 @@
 //!
 //! Invariants: chapters are in the order of time; nothing is foretold; why nobody can take over is said as
 //! soon as it is known, and taken back if that changes. Every number knows its moment.
-//! Absent: what to do about it (`session`), and how it looks (`view`).
+//! Absent: why the cluster is down now (`internal::diagnosis`), what to do about it, and how it looks (`view`).
 
 mod attribution;
 mod chapters;
@@ -15,6 +15,7 @@ mod cut;
 mod house;
 mod numbers;
 mod outcome;
+pub(crate) mod present;
 mod reader;
 mod reason;
 mod summary;
@@ -259,6 +260,10 @@ pub struct Story {
     is_partial: bool,
     /// Whether the whole cluster restarted at addresses that its nodes do not know.
     all_moved: bool,
+    /// When the last manual failover during this failure timed out.
+    request_timed_out: Option<Time>,
+    /// Whether a master without slots is among those that agreed.
+    has_empty_reporter: bool,
 }
 
 impl Story {
@@ -288,6 +293,14 @@ impl Story {
     pub(crate) fn is_late(&self) -> bool {
         let served = self.outage.is_none_or(|outage| self.began < outage.from);
         self.fault == Fault::Unheard && served
+    }
+    /// Whether FORCE or TAKEOVER is in effect. A request that timed out has no part in a later election.
+    fn is_forced_at(&self, at: Time) -> bool {
+        self.forced && self.is_requested_at(at)
+    }
+    fn is_requested_at(&self, at: Time) -> bool {
+        self.first(|kind| kind == ChapterKind::Handover).is_some()
+            && self.request_timed_out.is_none_or(|end| at < end)
     }
     /// Whether its master was well and had its clients wait until the replica had caught up.
     pub fn is_orderly(&self) -> bool {

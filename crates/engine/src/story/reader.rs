@@ -16,7 +16,7 @@ use crate::sim::entry::POWER_LOSS_EXIT_CODE;
 use crate::sim::history::History;
 use crate::sim::{Entry, EntryId, Life, Service, Who, World, WriteOutcome};
 use crate::timeline::Timeline;
-use crate::words::{Millis, NodeId, Time};
+use crate::words::{Millis, NodeId, Slot, Time};
 use std::sync::Arc;
 
 /// The stories of a history. A clone reads on separately and shares what is told.
@@ -37,6 +37,8 @@ pub struct Stories {
     pub(super) wrote: Option<Time>,
     /// The index of the first change in the history of operations that was not read.
     pub(super) next_change: u64,
+    /// When some slots stopped taking writes and when all took them again, alternately.
+    pub(super) outage_edges: Vec<Time>,
 }
 
 /// An entry, as chapters need it.
@@ -176,6 +178,10 @@ impl Stories {
         let (at, service) = sample;
         let before = self.seen.replace(Arc::new(sample.clone()));
         let sign = Sign { at: *at, entry: self.heard.unwrap_or(EntryId(0)) };
+        self.outage_edges.pop_if(|last| last == at);
+        if (service.up() < u32::from(Slot::COUNT)) != (self.outage_edges.len() % 2 == 1) {
+            self.outage_edges.push(*at);
+        }
         self.note_cut_off(service, before.as_deref(), sign);
         self.note_silence(service, before.as_deref(), sign);
         self.serve(world, service, sign);
@@ -311,10 +317,9 @@ impl Stories {
                     self.house.reported(peer, ix, by);
                 }
             }
-            Fact::Fail { peer, .. } => {
-                let strict = config(world, ix).is_some_and(|config| config.require_full_coverage);
+            Fact::Fail { peer, reports, .. } => {
                 if let Some(peer) = who(peer) {
-                    self.agreed(peer, ix, strict, sign);
+                    self.agreed(peer, ix, *reports, config(world, ix), sign);
                 }
             }
             Fact::CannotFailOver { why: CannotWhy::DataTooOld } => {

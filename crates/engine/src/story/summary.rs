@@ -10,9 +10,14 @@ const JUST_BEGUN_US: u64 = 100_000;
 impl Teller<'_> {
     /// All that is known: what happened, who noticed, who took over or why nobody can, and what it cost.
     pub fn summary(&self, story: &Story) -> Vec<StoryPiece> {
-        self.summary_for(Audience::Page, story)
+        let mut pieces = self.summary_for(Audience::Page, story);
+        if matches!(story.outcome, StoryOutcome::Stuck { .. }) && story.fault != Fault::Handover {
+            pieces.push(StoryPiece { text: format!(" {}", self.stuck(story)), at: None });
+        }
+        pieces
     }
 
+    /// The summary without the reason why an outage lasts.
     pub(crate) fn summary_for(&self, audience: Audience, story: &Story) -> Vec<StoryPiece> {
         let mut pieces = self.began_for(audience, story);
         self.course(story, &mut pieces);
@@ -57,6 +62,10 @@ impl Teller<'_> {
             if story.first_late_loss.is_some() && !story.writes.lost.is_empty() {
                 self.say(&mut pieces, "story-side-lost", &parts, &[]);
             }
+        }
+        if let Some(at) = story.request_timed_out {
+            let parts = [("at", self.moment(at).into())];
+            self.say(&mut pieces, "story-request-timed-out", &parts, &[("at", Some(at))]);
         }
         pieces
     }
@@ -207,6 +216,7 @@ impl Teller<'_> {
             StoryOutcome::Open | StoryOutcome::TookOver { .. } | StoryOutcome::CameBack { .. } => {}
             StoryOutcome::Spare if is_back => {}
             StoryOutcome::Spare => self.say(pieces, "story-spare", &self.parts(story), &[]),
+            StoryOutcome::Stuck { .. } if story.fault != Fault::Handover => {}
             StoryOutcome::Stuck { .. } => {
                 pieces.push(StoryPiece { text: format!(" {}", self.stuck(story)), at: None });
             }

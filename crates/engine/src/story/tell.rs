@@ -3,7 +3,7 @@
 //! A text is made of pieces, and every number leads to its moment. Absent: where it stands (`view`) and
 //! whatever is not known yet at the moment to which a story was cut.
 
-use super::{ChapterKind, Fault, Hindrance, Story, StoryOutcome, count};
+use super::{ChapterKind, Fault, Story, StoryOutcome, count};
 pub use crate::say::StoryPiece;
 use crate::say::{self, Arg, Lang, text};
 use crate::shapes::spec::ContainerIx;
@@ -84,7 +84,6 @@ impl Teller<'_> {
             ("masters", masters.into()),
             ("needed", (masters / 2 + 1).into()),
             ("timeout", self.setting(story.timeout).into()),
-            ("awaited", awaited(story).into()),
             ("election", election_delay(story).into()),
         ]
     }
@@ -187,25 +186,10 @@ impl Teller<'_> {
     }
 }
 
-/// What would end an outage that no replica can end now, as a selector of its message.
-fn awaited(story: &Story) -> &'static str {
-    let StoryOutcome::Stuck { why, .. } = &story.outcome else { return "failover" };
-    match why {
-        Hindrance::NoReplica => "master",
-        Hindrance::ReplicasGone(_) => "replica",
-        Hindrance::FewMasters { .. } => "majority",
-        Hindrance::NotMissed => "route",
-        Hindrance::NoCopyYet(_)
-        | Hindrance::DataTooOld(_)
-        | Hindrance::Forbidden(_)
-        | Hindrance::TimedOut => "failover",
-    }
-}
-
 /// How long the elected replica waited before it asked for votes, as a selector of its message.
 fn election_delay(story: &Story) -> &'static str {
     let turn = story.won().and_then(|won| won.turn.filter(|turn| !turn.was_skipped(won.at)));
-    match turn.filter(|_| !story.forced).map(|turn| turn.delay) {
+    match turn.filter(|turn| !story.is_forced_at(turn.since)).map(|turn| turn.delay) {
         None | Some(0) => "immediate",
         Some(500..=1000) => "usual",
         Some(_) => "other",

@@ -3,6 +3,7 @@
 use super::house::Suspicion;
 use super::reader::{Sign, Stories};
 use super::{Chapter, ChapterKind, Fault, Hindrance, Outage, Story, StoryOutcome, Writes};
+use crate::shapes::Config;
 use crate::shapes::fact::ManualMode;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Service;
@@ -74,6 +75,8 @@ impl Stories {
             first_late_loss: None,
             is_partial: false,
             all_moved: self.house.get(of).has_stale_addresses,
+            request_timed_out: None,
+            has_empty_reporter: false,
         }));
     }
 
@@ -145,8 +148,15 @@ impl Stories {
         }
     }
 
-    /// `strict`: whether who agrees wants all slots served or none.
-    pub(super) fn agreed(&mut self, whom: ContainerIx, by: ContainerIx, strict: bool, sign: Sign) {
+    /// `by`, which has this `config`, marks `whom` FAIL on the word of so many masters.
+    pub(super) fn agreed(
+        &mut self,
+        whom: ContainerIx,
+        by: ContainerIx,
+        reports: u32,
+        config: Option<&Config>,
+        sign: Sign,
+    ) {
         if self.about(whom).is_none() {
             // Nothing happened to it that the log would know: it was slow, or packets were lost.
             let first = self.house.first_suspicion(whom);
@@ -159,11 +169,18 @@ impl Stories {
             }
         }
         self.house.get_mut(whom).failed_by.get_or_insert(by);
-        let agreed = self.house.agree_on(whom, by);
+        let strict = config.is_some_and(|it| it.require_full_coverage);
+        let needs_slots = config.is_some_and(|it| it.profile().rules().only_voters_report);
+        let owners = self.seen.as_ref().map(|seen| seen.1.owners()).unwrap_or_default();
+        let is_master = |ix| self.house.get(ix).follows.is_none();
+        let may_report = |ix| is_master(ix) && (!needs_slots || owners.contains(&ix));
+        let agreed = self.house.agree_on(whom, by, reports, &may_report);
+        let has_empty =
+            !needs_slots && agreed.iter().any(|ix| is_master(*ix) && !owners.contains(ix));
         if let Some(story) = self.about(whom)
             && story.first(|kind| kind == ChapterKind::Agreed).is_none()
         {
-            (story.agreed, story.strict) = (agreed, strict);
+            (story.agreed, story.strict, story.has_empty_reporter) = (agreed, strict, has_empty);
             story.add(ChapterKind::Agreed, by, sign);
         }
     }
@@ -172,7 +189,7 @@ impl Stories {
         let forced = mode != ManualMode::Default;
         let Some(master) = self.house.get(ix).follows else { return };
         if let Some(story) = self.about(master).filter(|story| story.goes_on()) {
-            story.forced = forced;
+            (story.forced, story.request_timed_out) = (forced, None);
             return story.add(ChapterKind::Handover, ix, sign);
         }
         // Its failure was before this run, and it hands nothing over.
@@ -187,9 +204,12 @@ impl Stories {
 
     pub(super) fn gave_up(&mut self, ix: ContainerIx, sign: Sign) {
         let of = self.house.get(ix).follows.unwrap_or(ix);
-        if let Some(story) = self.about(of).filter(|story| story.fault == Fault::Handover) {
+        let Some(story) = self.about(of) else { return };
+        if story.fault == Fault::Handover {
             story.ends(StoryOutcome::Stuck { why: Hindrance::TimedOut, since: sign.at }, sign.at);
             story.over = true;
+        } else if ix != of && story.is_requested_at(sign.at) && story.settled().is_none() {
+            story.request_timed_out = Some(sign.at);
         }
     }
 

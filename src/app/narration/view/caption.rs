@@ -8,7 +8,7 @@ pub use slotlab_protocol::view::caption::Caption;
 
 use super::chapter_text::{Reach, reach};
 use super::narrator::with_teller;
-use super::{initial_caption, log_sentence, operation};
+use super::{initial_caption, log_sentence, operation, outage};
 use crate::app::Session;
 use crate::app::application::view::outcomes;
 use crate::app::narration::current_story::Beside;
@@ -63,7 +63,8 @@ fn of_story(session: &Session, run: &Run) -> Option<(Time, String)> {
             Reach::Chapter(story, chapter) => (chapter.at, teller.chapter(&story, &chapter).line),
             Reach::Whole(story) => (
                 story.began,
-                teller.plain(&story) + &outcomes::summary_text(teller.lang, run, &story),
+                outage::summary(teller, run, &story)
+                    + &outcomes::summary_text(teller.lang, run, &story),
             ),
         }),
     })

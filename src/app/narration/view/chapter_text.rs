@@ -4,11 +4,12 @@ pub use slotlab_protocol::view::telling::{Help, Telling, Vote, Voter};
 
 use super::chapter_row::Chapters;
 use super::narrator::with_teller;
-use super::{chapter_row, operation};
+use super::{chapter_row, operation, outage};
 use crate::app::Session;
 use crate::app::narration::current_story::{Beside, goes_on};
 use crate::app::narration::operation_text;
 use crate::app::run::Run;
+use crate::internal::diagnosis::Waiting;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::rich::Rich;
 use crate::say::{Arg, text};
@@ -17,10 +18,12 @@ use crate::sim::{Action, ContainerState};
 use crate::story::tell::Teller;
 use crate::story::{Chapter, ChapterKind, Story, StoryOutcome, ToldElection};
 
-/// What brings back who failed, be it that its place was taken or that nobody can take it.
+/// A tried remedy, or the control that brings back a master that was replaced.
 pub(crate) fn help(session: &Session, run: &Run, story: &Story) -> Option<Help> {
-    if !matches!(story.outcome, StoryOutcome::Stuck { .. } | StoryOutcome::TookOver { .. }) {
-        return None;
+    if run.diagnosis().waiting != Waiting::Yes
+        || !matches!(story.outcome, StoryOutcome::TookOver { .. })
+    {
+        return outage::remedy(session, run);
     }
     let (id, action) = match run.world().state(story.of) {
         ContainerState::Exited(_) => ("card-start", Action::Start(story.of)),
@@ -58,7 +61,7 @@ pub fn draw(session: &Session) -> Option<Telling> {
         let (lang, phase) = (session.page.lang, it.chapters.get(nth)?.1);
         let [title, says] = operation_text::chapter(lang, run, it, phase);
         let warning = phase.is_last().then(|| operation::warning(lang, run, it)).flatten();
-        let (stuck, help) = warning.unwrap_or_default();
+        let (stuck, help) = (warning.unwrap_or_default(), outage::remedy(session, run));
         let place = place_of(session, &chapter_row::draw(session));
         let says = paragraph(session, &says);
         return Some(Telling { place, title, says, stuck, help, voters: Vec::new() });
@@ -75,7 +78,8 @@ pub fn draw(session: &Session) -> Option<Telling> {
             place: place_of(session, &chapter_row::draw(session)),
             title: told.title,
             says: paragraph(session, &told.says),
-            stuck: teller.stuck(&story),
+            stuck: outage::cause(teller.lang, run)
+                .unwrap_or_else(|| outage::aborted(teller, &story)),
             help: help(session, run, &story),
             voters: election.map(|election| voters(teller, election)).unwrap_or_default(),
         })

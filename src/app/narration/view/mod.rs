@@ -11,4 +11,5 @@ pub mod log_sentence;
 mod lost_writes;
 pub(crate) mod narrator;
 pub(crate) mod operation;
+pub(crate) mod outage;
 pub mod summary_card;

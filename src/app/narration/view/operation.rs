@@ -4,16 +4,13 @@ use crate::app::narration::operation_text::chapter;
 use crate::app::numbers::grouped;
 use crate::app::playback::view::time_format::{self, seconds};
 use crate::app::run::Run;
-use crate::app::run::host_access::address;
 use crate::app::run::operations::migration::Migration;
 use crate::app::run::operations::sample::{Transfer, slot_count};
 use crate::app::run::operations::{Kind, Operation, Phase};
 use crate::app::run::view::open_slots::why_not_fixable;
-use crate::protocol::msg::Msg;
 use crate::protocol::view::chapters::{ChapterBox, Chapters};
 use crate::protocol::view::part::StoryPart;
 use crate::protocol::view::story_card::{FigureRow, StoryCard};
-use crate::protocol::view::telling::Help;
 use crate::say::{Lang, StoryPiece, text, word};
 use crate::shapes::spec::ContainerIx;
 use crate::words::Time;
@@ -82,7 +79,7 @@ pub(super) fn summary(lang: Lang, run: &Run, story: usize) -> Option<StoryCard> 
         Kind::Join(join) => vec![(word(lang, "join-known-by"), grouped(join.known_by))],
         Kind::Migration(migration) => figures(lang, run, migration),
     };
-    let (stuck, help) = warning(lang, run, operation).unwrap_or_default();
+    let stuck = warning(lang, run, operation).unwrap_or_default();
     let mut lines = vec![title.clone(), says.clone(), stuck.clone()];
     lines.extend(figures.iter().map(|(label, value)| format!("{label}: {value}")));
     lines.retain(|line| !line.is_empty());
@@ -94,7 +91,7 @@ pub(super) fn summary(lang: Lang, run: &Run, story: usize) -> Option<StoryCard> 
         reason: String::new(),
         returned: Vec::new(),
         stuck,
-        help,
+        help: None,
         besides: Vec::new(),
         plain: lines.join("\n"),
         key: None,
@@ -129,11 +126,7 @@ fn figures(lang: Lang, run: &Run, migration: &Migration) -> Vec<(String, String)
 }
 
 /// What an operation that has ended leaves to do at the cursor, and the button for it.
-pub(super) fn warning(
-    lang: Lang,
-    run: &Run,
-    operation: &Operation,
-) -> Option<(String, Option<Help>)> {
+pub(super) fn warning(lang: Lang, run: &Run, operation: &Operation) -> Option<String> {
     let world = run.world();
     let mut masters = match &operation.kind {
         Kind::Join(_) => vec![operation.node],
@@ -149,23 +142,22 @@ pub(super) fn warning(
         masters.iter().find(|ix| cluster(ix).is_some_and(|it| it.me().slots().is_empty()))
     {
         let id = if run.replica_of(*ix).is_some() { "new-empty" } else { "join-no-slots" };
-        return Some((text(lang, id, &[("who", run.name_of(*ix).into())]), None));
+        return Some(text(lang, id, &[("who", run.name_of(*ix).into())]));
     }
     masters.retain(|ix| run.replica_of(*ix).is_none());
     let names: Vec<String> = masters.iter().map(|ix| run.name_of(*ix)).collect();
     let args = [("who", names.join(", ").into()), ("count", names.len().into())];
-    (!names.is_empty()).then(|| (text(lang, "move-no-replica", &args), None))
+    (!names.is_empty()).then(|| text(lang, "move-no-replica", &args))
 }
 
-fn open_slot(lang: Lang, run: &Run, migration: &Migration) -> Option<(String, Option<Help>)> {
+fn open_slot(lang: Lang, run: &Run, migration: &Migration) -> Option<String> {
     let (ix, (slot, _)) = run.world().nodes().find_map(|(ix, node)| {
         let mut open = node.cluster().all_migrating().chain(node.cluster().all_importing());
         Some((ix, open.find(|(slot, _)| migration.open.contains(*slot))?))
     })?;
-    let msg = Msg::Say(format!("redis-cli --cluster fix {}", address(run.world(), ix)));
     let says = text(lang, "move-still-open", &[("slot", slot.to_string().into())]);
     if let Some(reason) = why_not_fixable(lang, run, ix) {
-        return Some((format!("{says} {reason}"), None));
+        return Some(format!("{says} {reason}"));
     }
-    Some((says, Some(Help { label: word(lang, "deed-fix"), msg })))
+    Some(says)
 }

@@ -7,6 +7,7 @@ use super::chapter_text::{Reach, help, reach};
 use super::last_command::{known_keys, lost_a_write_to, pinned_keys, writes_since};
 use super::narrator::with_teller;
 use super::operation::{self, plain_row};
+use super::outage;
 use crate::app::Session;
 use crate::app::application::view::outcomes;
 use crate::app::narration::current_story::Beside;
@@ -23,7 +24,8 @@ pub fn draw(session: &Session) -> Option<StoryCard> {
     let Beside::Card(place) = session.beside()? else { return None };
     let run = session.run.as_ref()?;
     let Some(reach) = reach(run, place) else {
-        return operation::summary(session.page.lang, run, place);
+        let card = operation::summary(session.page.lang, run, place)?;
+        return Some(StoryCard { help: outage::remedy(session, run), ..card });
     };
     with_teller(session, run, |teller| {
         // The numbers stay where they led the cursor back: they are the way on, too.
@@ -64,10 +66,10 @@ pub fn draw(session: &Session) -> Option<StoryCard> {
             rows,
             reason: teller.reason(story),
             returned: teller.returned(story),
-            stuck: teller.stuck(story),
+            stuck: outage::status(teller, run).unwrap_or_else(|| outage::aborted(teller, story)),
             help: help(session, run, story),
             besides: besides(run, teller, place),
-            plain: Teller { now: until, ..*teller }.plain(story)
+            plain: outage::summary(&Teller { now: until, ..*teller }, run, story)
                 + &outcomes::summary_text(teller.lang, run, story),
             key: key_in(run, story),
         })
@@ -146,9 +148,7 @@ fn why(story: &Story, measure: Measure) -> Option<&'static str> {
         Measure::Noticed => Some("card-why-noticed"),
         Measure::Agreed => Some("card-why-agreed"),
         Measure::Elected if !story.voters().is_empty() => Some("card-why-voted"),
-        Measure::WithoutService if matches!(story.outcome, StoryOutcome::Stuck { .. }) => {
-            Some("card-why-outage-stuck")
-        }
+        Measure::WithoutService if matches!(story.outcome, StoryOutcome::Stuck { .. }) => None,
         Measure::WithoutService => Some("card-why-outage"),
         Measure::AllRefused if story.strict => Some("card-why-all"),
         _ => None,

@@ -8,7 +8,7 @@ mod status;
 
 use super::link::{OMITTED, shareable};
 use super::options::{Tool, ToolAnalysis};
-use super::source::{capture, is_as_pasted};
+use super::source::capture;
 use super::task::Task;
 use crate::app::Session;
 use crate::app::sharing::view::share_dialog::length_warning;
@@ -160,7 +160,7 @@ fn add_assumptions(view: &mut WhatIfView, session: &Session, cluster: &Cluster) 
         view.assumptions.push(word(lang, "what-if-zones-hint"));
     }
     view.offers_hosts |= cluster.hosts.iter().any(|host| host.placement != Placement::Known);
-    if cluster.is_pasted() && session.run.as_ref().is_some_and(|run| !is_as_pasted(run)) {
+    if cluster.is_pasted() && session.run.as_ref().is_some_and(|run| !run.is_as_pasted()) {
         view.details.push(word(lang, "what-if-changed-since-pasted"));
     }
 }

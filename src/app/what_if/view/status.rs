@@ -1,12 +1,15 @@
 //! The state of the open tool: its progress or its error, and the buttons that go with that.
 
-use super::button;
+use super::{button, link};
 use crate::app::Session;
+use crate::app::narration::view::outage;
 use crate::app::what_if::error::TaskError;
 use crate::app::what_if::options::{Tool, ToolAnalysis};
 use crate::app::what_if::source::may_pass;
 use crate::app::what_if::task::{Task, TaskState};
+use crate::protocol::msg::Msg;
 use crate::protocol::msg::what_if::WhatIfMsg;
+use crate::protocol::page::Topic;
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::what_if::WhatIfView;
 use crate::say::{text, word};
@@ -69,10 +72,15 @@ fn add_error(view: &mut WhatIfView, session: &Session, error: &TaskError) {
     if error.is_no_verdict() {
         view.title = word(lang, "what-if-title-no-verdict");
     }
-    if let (TaskError::Analysis(error), Some(run)) = (error, &session.run)
-        && may_pass(run, error)
-    {
-        view.run.iter_mut().for_each(|run| run.on = false);
-        view.buttons.push(Choice { on: true, ..button(lang, "what-if-wait", WhatIfMsg::Wait) });
-    }
+    let (TaskError::Analysis(error), Some(run)) = (error, &session.run) else { return };
+    let next = match outage::cause(lang, run).filter(|_| error.no_verdict_reason().is_some()) {
+        Some(cause) => {
+            view.status = format!("{} {cause}", view.status);
+            link(lang, "open-diagnosis", Msg::Topic(Topic::Failover))
+        }
+        None if may_pass(run, error) => button(lang, "what-if-wait", WhatIfMsg::Wait),
+        None => return,
+    };
+    view.run.iter_mut().for_each(|run| run.on = false);
+    view.buttons.push(Choice { on: true, ..next });
 }

@@ -7,14 +7,12 @@
 use super::{Advice, NodeButton};
 use crate::app::Session;
 use crate::app::controls::cluster_commands::manager;
-use crate::app::playground::view::shows_tab;
 use crate::app::run::Run;
 use crate::app::run::host_access::address;
 use crate::app::run::log_index::until;
 use crate::app::run::view::open_slots::why_not_fixable;
 use crate::app::run::view::server_state::{Member, Members, PeerBelief};
 use crate::node::cluster::Cluster;
-use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text};
 use crate::shapes::Fact;
@@ -39,11 +37,11 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
     let panel = &session.nodes_panel;
     let has_panel = panel.is_changing() || panel.change.is_some() && session.has_bar();
     let (run, lang) = (session.run.as_ref().filter(|_| !has_panel)?, session.page.lang);
-    // The Nodes panel has its own buttons to rebalance and to finish open slots.
+    // The Nodes panel has its own button to rebalance, and the diagnosis covers open slots.
     let is_needed = |stand: Stand| match stand {
         Stand::Alone | Stand::Met => true,
         Stand::Poor { .. } => !session.has_bar(),
-        Stand::Open => !shows_tab(session, ControlTab::Nodes),
+        Stand::Open => false,
     };
     let added =
         members.0.iter().filter(|member| run.is_added(member.ix) && !was_removed(run, member));
@@ -56,7 +54,7 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
         Stand::Met => ("new-met", 0, 0),
         Stand::Poor { slots: 0, due } => ("new-empty", 0, due),
         Stand::Poor { slots, due } => ("new-poor", slots, due),
-        Stand::Open => ("new-open", 0, 0),
+        Stand::Open => return None,
     };
     let args = [
         ("who", Arg::from(member.name.as_str())),
@@ -65,11 +63,7 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
     ];
     let mut actions = actions(lang, run, members, member);
     actions.retain(|_| stand != Stand::Met || !session.has_bar());
-    let mut says = text(lang, says, &args);
-    if let Some(fix) = actions.first().filter(|it| stand == Stand::Open && it.msg.is_none()) {
-        says = format!("{says} {}", fix.says);
-    }
-    Some(Advice { says, deeds: actions })
+    Some(Advice { says: text(lang, says, &args), deeds: actions })
 }
 
 /// Whether it was removed on purpose.

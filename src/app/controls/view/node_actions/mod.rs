@@ -12,7 +12,6 @@ pub(crate) mod faults;
 mod joining;
 mod new_address;
 mod promote;
-mod repair;
 mod replicate;
 
 pub use slotlab_protocol::view::actions::{Advice, NodeActions, NodeButton, by_key, is_key};
@@ -31,14 +30,9 @@ use crate::shapes::spec::{ContainerIx, Restart};
 use crate::sim::terminal::docker::containers;
 use crate::sim::{Action, ClockChange};
 
-/// The most urgent advice, if there is any.
+/// The next step in setting up a cluster or adding a server, if there is one.
 pub fn advice(session: &Session, members: &Members) -> Option<Advice> {
-    // What somebody is busy with comes first: a new server, slots that they move, a failure of their own.
-    let run =
-        session.run.as_ref().filter(|_| session.moving.is_none() && session.beside().is_none());
-    next_step::advice(session)
-        .or_else(|| joining::newcomer(session, members))
-        .or_else(|| repair::advice(session.page.lang, run?, members))
+    next_step::advice(session).or_else(|| joining::newcomer(session, members))
 }
 
 /// How long a clock jumps, in milliseconds: longer than any node timeout here.
@@ -136,7 +130,7 @@ impl<'a> At<'a> {
     }
     fn role_changes(&self) -> impl Iterator<Item = NodeButton> {
         let failover = self.hand_over().unwrap_or_else(|| self.failover());
-        std::iter::once(failover).chain(replicate::buttons(self))
+        std::iter::once(failover).chain(self.takeover()).chain(replicate::buttons(self))
     }
     fn is_off(&self) -> Option<&'static str> {
         (self.member.state == ProcessState::Off).then_some("act-why-not-running")

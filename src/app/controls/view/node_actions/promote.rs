@@ -1,6 +1,6 @@
 //! The three kinds of manual failover that a replica offers.
 
-use super::{At, Row};
+use super::{At, NodeButton, Row};
 use crate::app::controls::cluster_commands::cli;
 use crate::app::run::view::server_state::Member;
 use crate::protocol::internal::node_menu::MenuItem;
@@ -8,6 +8,17 @@ use crate::protocol::msg::Msg;
 use crate::say::word;
 
 impl At<'_> {
+    /// The button beside FORCE, in lists that have no submenus.
+    pub(crate) fn takeover(&self) -> Option<NodeButton> {
+        let master = &self.members.0[self.members.master_of(self.member)?];
+        (self.member.answers() && !master.answers()).then(|| {
+            let command = format!("{} cluster failover takeover", cli(self.run.world(), self.ix()));
+            let (label, says, msg) =
+                ("mode-takeover", "promote-takeover-says", Msg::Say(command.clone()));
+            self.action(Row { key: "", label, says, command, why_not: None, msg })
+        })
+    }
+
     /// The submenu Promote; None unless the node is a running replica.
     pub(crate) fn promote(&self) -> Option<MenuItem> {
         self.member.myself().filter(|_| self.member.answers())?.master?;

@@ -7,20 +7,20 @@ use crate::app::Session;
 use crate::app::console::view::plain;
 use crate::app::lessons::Seeing;
 use crate::app::narration::view::narrator::with_teller;
+use crate::app::narration::view::outage;
 use crate::app::playback::view::time_format::row;
 use crate::app::run::Run;
 use crate::protocol::msg::Msg;
 use crate::sim::{Action, What, Who};
-use crate::story::{ChapterKind, StoryOutcome};
+use crate::story::ChapterKind;
 use crate::words::Time;
 use crate::words::order::Arrange;
 
 /// More moments are no explanation.
 const MAX: usize = 12;
 const MAX_REPLY_LINES: usize = 2;
-const MAX_CAUSES: usize = 3;
 
-/// The moments of what was watched, and why nobody took over, if nobody did.
+/// The moments of what was watched, and why the cluster stays down, if it does.
 pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, String) {
     let (Some(run), Some(begin)) =
         (&session.run, session.class.at.as_ref().and_then(|at| at.begin()))
@@ -29,7 +29,6 @@ pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, Stri
     };
     let within = |at: Time| begin.at < at && at <= seeing.end;
     let mut found: Vec<(Time, String, bool)> = Vec::new();
-    let mut causes: Vec<String> = Vec::new();
     with_teller(session, run, |teller| {
         if session.class.hides_replicas() {
             return;
@@ -43,9 +42,6 @@ pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, Stri
                 if !is_vote && within(chapter.at) {
                     found.push((chapter.at, teller.chapter(&story, chapter).title, false));
                 }
-            }
-            if matches!(story.outcome, StoryOutcome::Stuck { .. }) {
-                causes.push(teller.stuck(&story));
             }
         }
     });
@@ -69,12 +65,11 @@ pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, Stri
                 is_current: last == Some(nth) && now < seeing.end,
             }
         });
-    // One cause for two dead masters makes one wonder what is different about the other.
-    causes.dedup();
-    (moments.collect(), causes[causes.len().saturating_sub(MAX_CAUSES)..].join(" "))
+    let cause = outage::cause(session.page.lang, run).filter(|_| !session.class.hides_replicas());
+    (moments.collect(), cause.unwrap_or_default())
 }
 
-/// Adds why nobody took over, and the commands with their replies unless the text shows output itself.
+/// Adds why the cluster stays down, and the commands with their replies unless the text shows output itself.
 pub(super) fn append_evidence(text: &mut Vec<PieceView>, task: &TaskView) {
     let TaskView::Seen { moments, cause, .. } = task else { return };
     if !cause.is_empty() {

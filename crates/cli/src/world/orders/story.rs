@@ -1,0 +1,51 @@
+//! `SLOTLAB STORY`: the failures so far, what is wrong now, and the remedies that were tried on copies.
+
+use crate::world::Simulation;
+use slotlab::internal::diagnosis::{Diagnosis, Waiting};
+use slotlab::internal::remedy::{Remedies, SLICE, Shell, Source};
+use slotlab::internal::story::has_failure;
+use slotlab::say::Lang;
+use slotlab::script::told;
+use slotlab::sim::terminal::docker::containers;
+use slotlab::sim::{Place, World};
+
+/// The most events of all copies together. Clients wait while they run.
+const MAX_EVENTS: u32 = 5_000_000;
+
+pub(super) fn text(simulation: &mut Simulation, chapters: bool) -> String {
+    // Time passes without samples before the first client connects.
+    simulation.services.look(&simulation.world);
+    let stories = simulation.stories().clone();
+    let world = &simulation.world;
+    let (text, diagnosis) = (told(world, &stories, Lang::En, chapters), Diagnosis::of(world));
+    if text.is_empty() {
+        "Nothing has failed yet.".to_owned()
+    } else if diagnosis.waiting != Waiting::Yes && has_failure(&stories, &diagnosis, world.now()) {
+        text + &remedies(world)
+    } else {
+        text
+    }
+}
+
+fn remedies(world: &World) -> String {
+    let mut remedies = Remedies::new(world, Source::Simulation);
+    for _ in 0..MAX_EVENTS / SLICE {
+        remedies.advance(SLICE);
+    }
+    if !remedies.is_done() {
+        return "No remedy is offered: trying them on a cluster of this size would hold up its clients.".to_owned();
+    }
+    let address = |ix| {
+        let address = world.door_from(Place::Host, ix);
+        (address.ip().to_string(), address.port())
+    };
+    let containers = containers(world.spec());
+    let container = |ix| {
+        world.spec().container(ix).filter(|_| containers.contains(&ix)).map(|it| it.name.clone())
+    };
+    let shell = Shell { address: &address, container: &container };
+    match remedies.text(Lang::En, &|ix| world.name(ix).to_owned(), Some(&shell)) {
+        list if list.is_empty() => "No remedy is known.".to_owned(),
+        list => format!("Remedies, tried on copies. Send their commands with SLOTLAB SH.\n{list}"),
+    }
+}

@@ -1,0 +1,38 @@
+//! Joins the stories, which tell what happened, with the diagnosis, which tells why the cluster is down now.
+
+use super::tell::{Audience, Teller};
+use super::{Stories, Story};
+use crate::internal::diagnosis::{Cause, Diagnosis};
+use crate::sim::World;
+use crate::words::{Slot, Time};
+
+/// A story's summary without the reason why it lasts, which the diagnosis gives.
+pub fn events(teller: &Teller<'_>, story: &Story) -> String {
+    teller.summary_for(Audience::Page, story).into_iter().map(|piece| piece.text).collect()
+}
+
+/// Whether something is wrong with a cluster. Servers that never formed one have not failed.
+pub fn has_failure(stories: &Stories, diagnosis: &Diagnosis, now: Time) -> bool {
+    let was_up = 1 < edges_until(stories, now).len()
+        || stories.first.as_ref().is_some_and(|service| 0 < service.up());
+    diagnosis.causes().any(|cause| was_up || *cause != Cause::NotCreated)
+}
+
+/// Since when slots have taken no writes, in a sentence. None if all take them.
+pub fn still_down(teller: &Teller<'_>, stories: &Stories, world: &World) -> Option<String> {
+    let count = u32::from(Slot::COUNT) - world.service().up();
+    // A story's outage includes moments of service that could not last.
+    let known = stories.all().filter_map(|story| story.until(teller.now));
+    let outages = known.filter(|story| !story.over).filter_map(|story| story.outage);
+    let starts = outages.filter(|it| it.to.is_none()).map(|it| it.from);
+    let since = starts.chain(edges_until(stories, teller.now).last().copied()).min();
+    let since = since.filter(|at| teller.zero < *at);
+    let mut args = vec![("count", u64::from(count).into())];
+    args.extend(since.map(|at| ("at", teller.moment(at).into())));
+    let id = if since.is_some() { "story-still-down" } else { "story-down-from-start" };
+    (0 < count).then(|| teller.text(id, &args))
+}
+
+fn edges_until(stories: &Stories, now: Time) -> &[Time] {
+    &stories.outage_edges[..stories.outage_edges.partition_point(|at| *at <= now)]
+}

@@ -1,0 +1,73 @@
+//! The diagnosis and its tried remedies in short, for chapters, summaries, lessons and What if.
+
+use crate::app::Session;
+use crate::app::run::Run;
+use crate::internal::diagnosis::{Diagnosis, Waiting, Wording};
+use crate::internal::story::{events, has_failure, still_down};
+use crate::protocol::msg::Msg;
+use crate::protocol::view::actions::{Advice, NodeButton};
+use crate::protocol::view::telling::Help;
+use crate::say::Lang;
+use crate::story::tell::Teller;
+use crate::story::{Fault, Story};
+use crate::words::Millis;
+
+const MAX_CAUSES: usize = 3;
+
+/// Why the cluster is down at the cursor. None if it is up, or recovers by itself.
+pub(crate) fn cause(lang: Lang, run: &Run) -> Option<String> {
+    let diagnosis = run.diagnosis();
+    (diagnosis.is_down && lasts(run, &diagnosis)).then(|| sentences(lang, run, &diagnosis))
+}
+
+fn lasts(run: &Run, diagnosis: &Diagnosis) -> bool {
+    diagnosis.waiting != Waiting::Yes && has_failure(run.stories(), diagnosis, run.world().now())
+}
+
+#[inline(never)]
+fn sentences(lang: Lang, run: &Run, diagnosis: &Diagnosis) -> String {
+    let wording = Wording { lang, name: &|ix| run.name_of(ix) };
+    let causes = diagnosis.causes().take(MAX_CAUSES).map(|it| wording.cause(it));
+    causes.chain([wording.waiting(diagnosis.waiting)]).collect::<Vec<_>>().join(" ")
+}
+
+/// That the cluster is still down, since when and why. This story may have ended all the same.
+pub(super) fn status(teller: &Teller<'_>, run: &Run) -> Option<String> {
+    let cause = cause(teller.lang, run)?;
+    let since = still_down(teller, run.stories(), run.world());
+    Some(since.map_or(String::new(), |it| it + " ") + &cause)
+}
+
+/// That a manual failover was aborted; empty for any other story.
+pub(super) fn aborted(teller: &Teller<'_>, story: &Story) -> String {
+    if story.fault == Fault::Handover { teller.stuck(story) } else { String::new() }
+}
+
+/// A story as text, and the [`status`] if it is told up to the cursor.
+pub(super) fn summary(teller: &Teller<'_>, run: &Run, story: &Story) -> String {
+    let status = status(teller, run).filter(|_| teller.now == run.world().now());
+    events(teller, story) + &status.map_or(String::new(), |it| format!(" {it}"))
+}
+
+/// The best remedy that worked on copies without loss and is a single action, as a [`Msg`] is.
+pub(super) fn remedy(session: &Session, run: &Run) -> Option<Help> {
+    session.remedies()?.list().iter().filter(|it| it.works()).find_map(|remedy| {
+        let [(Millis(0), action)] = remedy.actions() else { return None };
+        let label = remedy.title(session.page.lang, &|ix| run.name_of(ix));
+        Some(Help { label, msg: Msg::Act(action.clone()) })
+    })
+}
+
+/// What the released view, which has no diagnosis card, shows in its place.
+pub(crate) fn advice(session: &Session) -> Option<Advice> {
+    let run = session.run.as_ref().filter(|_| session.class.at.is_none())?;
+    let diagnosis = Some(run.diagnosis()).filter(|it| lasts(run, it))?;
+    let button = remedy(session, run).map(|Help { label, msg }| {
+        let (says, command) = Default::default();
+        NodeButton { key: "", label, says, msg: Some(msg), command, danger: false }
+    });
+    Some(Advice {
+        says: sentences(session.page.lang, run, &diagnosis),
+        deeds: Vec::from_iter(button),
+    })
+}
