@@ -11,6 +11,7 @@ mod diagnosis;
 mod dial;
 mod differential;
 mod export;
+mod keyed_cluster;
 mod manager;
 mod pair;
 mod server;
