@@ -98,6 +98,7 @@ fn every_diagnostic_has_a_sentence_and_none_is_left_over() {
 #[test]
 fn every_other_sentence_is_used_by_the_code() {
     let code: String = [
+        "crates/cli/src",
         "crates/common/src",
         "crates/client-tools/src",
         "crates/engine/src",

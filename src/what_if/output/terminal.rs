@@ -45,7 +45,7 @@ impl Stage {
     pub fn label(self, lang: Lang) -> Option<String> {
         let id = match self {
             Stage::Cases | Stage::Done => return None,
-            Stage::ClientOptions => "what-if-stage.client",
+            Stage::ClientOptions => "what-if-stage",
             Stage::Plan => "what-if-stage.plan",
             Stage::Rehearsal => "what-if-stage.rehearsal",
             Stage::Verification => "what-if-stage.verification",
@@ -158,7 +158,7 @@ fn next_step(report: &Report) -> Option<&'static str> {
     let has_fix = report.has_fatal_case() || report.tallies.iter().any(Tally::has_stuck_client);
     match report.fix {
         _ if report.passes() => None,
-        _ if !report.is_done() => Some("what-if-next.fix"),
+        _ if !report.is_done() => Some("what-if-next"),
         FixState::Off if has_fix => Some("what-if-next.no-fix"),
         _ => Some("what-if-next.compare"),
     }
