@@ -203,13 +203,13 @@ fn a_change_is_found_however_it_is_sent() {
     let set = "config set cluster-replica-no-failover";
     for script in [
         format!(
-            ":\nfor v in no yes no; do redis-cli --cluster call 10.0.0.1:6379 {set} $v; sleep 400; done"
+            ":\nfor v in yes no; do redis-cli --cluster call 10.0.0.1:6379 {set} $v; sleep 40; done"
         ),
         format!(
             ":\necho {set} yes | redis-cli -h 10.0.0.2 -p 6380\nredis-cli -h 10.0.0.2 -p 6380 ping"
         ),
     ] {
-        let flags = "--state healthy.txt --write-rate 1";
+        let flags = &format!("{LISTING} --write-rate 1");
         let (code, report) = rehearse("sent.sh", &script, flags);
         assert_eq!(json!([code, report["exposed_lines"]]), json!([1, [2]]), "{script}");
     }
@@ -338,6 +338,8 @@ fn a_change_with_an_unknown_effect_cannot_pass() {
             ),
             ("docker cp conf/node.conf alpha:/conf/other.conf", 2, "other.conf"),
             ("docker stop zeta; : > data/zeta/dump.rdb; docker start zeta", 2, "dump.rdb"),
+            ("rm -rf data/*/append*\nsleep 1", 2, "Line 1 changes data"),
+            ("docker compose down; docker compose up -d", 2, "Docker may give"),
             ("find data -name '*.aof' -delete", 2, "Line 1"),
             (
                 "docker rm -f delta zeta\ndocker compose up -d zeta delta",

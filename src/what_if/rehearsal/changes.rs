@@ -119,6 +119,13 @@ impl ChangeTracker {
         has_changed
     }
 
+    /// Whether one program has only changed the settings of further nodes since `earlier`, as `--cluster call` does.
+    pub(super) fn continues(&self, earlier: &ChangeTracker) -> bool {
+        self.call == earlier.call
+            && self.key.target.is_none()
+            && self.key == StepKey { revision: self.key.revision, ..earlier.key.clone() }
+    }
+
     /// A line has changed the files that these nodes start from.
     pub(super) fn add_edit(&mut self, line: Line, nodes: &[ContainerIx]) {
         (self.key.line, self.key.revision) = (line, self.key.revision + 1);

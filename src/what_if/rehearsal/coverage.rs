@@ -5,12 +5,12 @@ use crate::shapes::config::{AclUser, AppendFsync};
 use crate::sim::World;
 use crate::sim::history::{ClientKind, Operation};
 use crate::words::glob::matches;
-use crate::words::{Reply, Time};
+use crate::words::{Millis, Reply, Time};
 use std::collections::BTreeSet;
 
 /// Patterns of the directives whose effect on service and data is simulated.
 const SIMULATED: &str = "appendonly save shutdown-* requirepass masterauth masteruser min-replicas-* \
-    cluster-allow-* cluster-replica-* cluster-migration-barrier cluster-node-timeout \
+    cluster-allow-* cluster-replica-* cluster-migration-barrier \
     cluster-manual-failover-timeout cluster-preferred-endpoint-type cluster-require-full-coverage \
     repl-diskless-sync repl-diskless-sync-delay repl-ping-replica-period replica-serve-stale-data";
 /// Those that have no such effect: logs, statistics, background work, and what a cluster ignores.
@@ -20,6 +20,8 @@ const HARMLESS: &str = "loglevel slowlog-* commandlog-* acllog-max-len latency-t
 /// Limits that only do harm if they are lowered.
 const LIMITS: &str = "maxclients repl-timeout repl-backlog-size tcp-backlog";
 const MEMORY: &str = "*maxmemory* *buf*-limit repl-backlog-size";
+/// Below this, the forks and slow commands of a real server cause failovers.
+const MIN_NODE_TIMEOUT: Millis = Millis(1000);
 
 fn is_listed(patterns: &str, name: &str) -> bool {
     patterns.split(' ').any(|it| matches(it.as_bytes(), name.as_bytes()))
@@ -29,6 +31,9 @@ fn is_listed(patterns: &str, name: &str) -> bool {
 pub(super) fn is_covered(name: &str, old: &Config, new: &Config) -> bool {
     match name {
         _ if new.unsimulated().any(|it| it == name) => false,
+        "cluster-node-timeout" => {
+            old.cluster_node_timeout.min(MIN_NODE_TIMEOUT) <= new.cluster_node_timeout
+        }
         "protected-mode" => new.get(name).is_some_and(|it| it == "no"),
         // A simulated disk loses nothing with its power.
         "appendfsync" => {

@@ -258,6 +258,7 @@ impl ScriptTrial {
                 audit.check_settings(world, &self.changes)?;
             }
             if has_changed && steps.iter().all(|(_, step)| step.changes.key != *key) {
+                steps.pop_if(|(_, last)| edit.is_none() && self.changes.continues(&last.changes));
                 steps.push((Moment::At(key.line), self.clone()));
             }
             let was_down = std::mem::replace(&mut is_down, self.trial.is_down());

@@ -7,3 +7,8 @@ pub use crate::shell::prompt::{Prompt, is_comment, split_prompt, without_second_
 pub fn skipped_data_removal(run: &crate::shell::ScriptRun) -> bool {
     run.observation().skipped_data_removal
 }
+
+/// The first pattern with which it may have done so on a real machine, and its line.
+pub fn data_pattern(run: &crate::shell::ScriptRun) -> Option<(u32, String)> {
+    run.observation().data_pattern.clone()
+}

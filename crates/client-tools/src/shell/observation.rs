@@ -28,4 +28,6 @@ pub struct Observation {
     pub errors: Vec<(u32, String)>,
     /// Whether it tried to remove or move an RDB or AOF file, which the shell does not see.
     pub(crate) skipped_data_removal: bool,
+    /// The first pattern for `rm`, `mv` or `find` that would match such a file, and its line.
+    pub(crate) data_pattern: Option<(u32, String)>,
 }

@@ -5,6 +5,7 @@ use super::interactive::{NOTE_PREFIX, note};
 use super::limit::Limit;
 use super::run::Shell;
 use super::tape::Syscall;
+use crate::words::glob::matches;
 use std::sync::Arc;
 
 /// Parts of the names of a server's data files, which the shell does not see.
@@ -63,6 +64,12 @@ impl Shell<'_> {
 
     /// Notes a path that is missing here, but may exist on a real machine.
     pub(super) fn check_path(&mut self, command: &str, path: &str) {
+        if ["rm", "mv", "find"].contains(&command) && matches_data_file(path) {
+            self.tape
+                .observation
+                .data_pattern
+                .get_or_insert((self.state.position.line, path.into()));
+        }
         let whole = self.state.whole(path);
         let is_in_project =
             self.start.hostname == "localhost" && !path.starts_with("..") && !path.starts_with('/')
@@ -72,6 +79,14 @@ impl Shell<'_> {
             self.note_unsupported(&format!("{command} {path}"));
         }
     }
+}
+
+/// A lone `*` does not count: in a server's folder it matches `nodes.conf`, whose removal is simulated.
+fn matches_data_file(pattern: &str) -> bool {
+    let names =
+        ["dump.rdb", "appendonlydir", "appendonly.aof.1.incr.aof", "appendonly.aof.manifest"];
+    let mut parts = pattern.split('/').filter(|it| it.contains(char::is_alphabetic));
+    parts.any(|part| names.iter().any(|name| matches(part.as_bytes(), name.as_bytes())))
 }
 
 fn is_data_file(path: &str) -> bool {

@@ -28,6 +28,7 @@ what-if-script-exposes-data = The cluster is exposed at { $count ->
        *[other] lines
     } { $lines }: one failure can lose data
 what-if-script-weak-after = After the script, one failure can keep the cluster down or lose data
+    .as-before = With or without the script, one failure can keep the cluster down or lose data
 what-if-script-over-limit = The script exceeds a limit
 what-if-script-no-change = The script changes nothing in the simulated cluster
 what-if-script-needs-keys = The script finishes, but what it does to your own keys and functions is unknown: the copy does not have them
@@ -84,7 +85,7 @@ what-if-untried = Check that change on a test server, and rehearse the script wi
     .memory = Line { $line } changes { $name } on { $node }. The effect depends on real memory use, which is not simulated.
     .excess = The pasted INFO shows { $used } MB in use, above the new limit of { $limit } MB: Redis would evict keys or refuse writes.
     .user = Line { $line } removes or restricts the user “{ $name }” on { $node }. Which commands and keys your applications need is unknown.
-    .file = Line { $line } changes { $name }, which a real server may read but a simulated one does not.
+    .file = Line { $line } changes { $name }, which may affect a real server but does not reach a simulated one.
     .service = Line { $line } applies a change of { $name } in the Compose file, and the effect of that is not simulated.
     .definition = Line { $line } changes the Compose service of { $node }, which takes effect only when its container is recreated. To rehearse that, add: docker compose up -d { $name }
     .address = At line { $line }, Docker may give { $node } the address that { $name } had. That order was not tried, and nodes that swap addresses can lose each other.

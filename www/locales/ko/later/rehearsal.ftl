@@ -22,6 +22,7 @@ what-if-script-loses-writes = 장애가 없어도 스크립트 때문에 쓰기�
 what-if-script-exposes = { $lines }번째 줄이 위험합니다. 이때 장애가 하나만 나도 자동 복구되지 않습니다
 what-if-script-exposes-data = { $lines }번째 줄이 위험합니다. 장애가 하나만 나도 데이터를 잃을 수 있습니다
 what-if-script-weak-after = 스크립트가 끝난 뒤 장애가 하나만 나도 중단이 지속되거나 데이터를 잃을 수 있습니다
+    .as-before = 스크립트와 상관없이 장애가 하나만 나도 중단이 지속되거나 데이터를 잃을 수 있습니다
 what-if-script-over-limit = 스크립트 실행 중 한도를 넘습니다
 what-if-script-no-change = 스크립트가 시뮬레이션한 클러스터를 바꾸지 않습니다
 what-if-script-needs-keys = 스크립트는 끝나지만, 실제 키와 함수는 복사본에 없어 어떤 영향을 받는지 알 수 없습니다

@@ -7,6 +7,7 @@ use super::unmodelled::Unmodelled;
 use crate::cli::io::{CliAnswer, Output, OutputStream};
 use crate::compose::{Caller, Files};
 use crate::internal::diagnostic::LoadedProject;
+use crate::internal::shell::data_pattern;
 use crate::shapes::action::{Action, Place};
 use crate::shell::{Observation, Position};
 use crate::sim::World;
@@ -229,7 +230,12 @@ impl World {
         let Observation { position, last_write, unsupported, errors, .. } =
             self.job(client)?.run.observation().clone();
         let is_tested = self.is_tested(self.ancestors(client).skip(1));
+        let pattern = data_pattern(&self.job(client)?.run);
         let procedure = self.running_procedure(client)?;
+        if let Some((line, path)) = pattern {
+            let line = if is_top { line } else { procedure.position.line };
+            procedure.unmodelled.get_or_insert((line, Unmodelled::File(path)));
+        }
         if is_top {
             procedure.last_write = last_write;
             procedure.position = unsupported.as_ref().map_or(position, |it| it.0);

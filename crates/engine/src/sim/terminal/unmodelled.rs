@@ -10,7 +10,7 @@ pub enum Unmodelled {
     AddressOrder(ContainerIx, ContainerIx),
     /// A key of a Compose service has changed, such as `mem_limit`.
     ServiceKey(String),
-    /// A file was copied to this path in a container, where no simulated server sees it.
+    /// A file was written or removed at this path, where no simulated server notices that.
     File(String),
 }
 
@@ -24,7 +24,7 @@ impl World {
         let is_new = |ix| !self.runtime(ix).has_run();
         let competes = |other: ContainerIx| {
             other != ix
-                && !self.is_up(other)
+                && !self.runtime(other).is_up()
                 && (is_new(ix) || is_new(other) || self.state(other) == ContainerState::Starting)
         };
         let (other, _) = nodes().find(|(other, space)| {
