@@ -39,11 +39,12 @@ pub(super) fn of(world: &World, diagnosis: &Diagnosis) -> Vec<Vec<Step>> {
     }
     let mut needs = Needs::default();
     diagnosis.causes().for_each(|cause| needs.add(world, cause));
-    let heirs: Vec<_> = needs.lost.iter().filter_map(|ix| needs.best_replica(world, *ix)).collect();
-    let mut all = vec![vec![Step::Takeover(heirs.clone())]];
+    let replicas: Vec<_> =
+        needs.lost.iter().filter_map(|ix| needs.best_replica(world, *ix)).collect();
+    let mut all = vec![vec![Step::Takeover(replicas.clone())]];
     all.extend(needs.ends_of_faults(world));
     all.extend(needs.repairs(world));
-    all.extend([vec![Step::Force(heirs)], vec![Step::Wait]]);
+    all.extend([vec![Step::Force(replicas)], vec![Step::Wait]]);
     let mut distinct = Vec::new();
     for mut steps in all {
         steps.retain(|step| step.nodes() != Some(&[]));
@@ -93,7 +94,8 @@ impl Needs {
             Cause::WrongCredentials { replicas, .. } => add(&mut self.password, replicas),
             Cause::TooFewReplicas { master, lost, .. } => {
                 add(&mut self.min_replicas, &[*master]);
-                add(&mut self.missed, lost);
+                // A master that it has replaced returns as its replica.
+                add(&mut self.missed, &if lost.is_empty() { servers() } else { lost.clone() });
             }
             Cause::UncoveredSlots { .. } => {
                 self.has_uncovered_slots = true;

@@ -11,6 +11,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::service::SlotSpan;
 use crate::sim::{Service, World};
 use crate::what_if::data::{has_key, keys_in};
+use crate::words::order::Arrange;
 use crate::words::{Slot, SlotSet};
 
 /// How a shard's keys were lost.
@@ -51,7 +52,7 @@ impl Baseline {
         Baseline { world, service, census, probes }
     }
 
-    pub(super) fn loss(&self, world: &World, service: &Service) -> Loss {
+    pub(super) fn loss(&self, world: &World, service: &Service, is_restored: bool) -> Loss {
         let (mut loss, mut slots) = (Loss::default(), Vec::new());
         if let Some(probes) = &self.probes {
             let exists = |world: &World, key| world.nodes().any(|(ix, _)| has_key(world, ix, key));
@@ -64,7 +65,7 @@ impl Baseline {
                 slots.extend(is_lost.then_some(slot));
             }
         } else {
-            loss.keys = self.key_states(world, service);
+            loss.keys = self.key_states(world, service, is_restored);
             let count = loss.count.insert(0);
             for (slot, counts) in &loss.keys {
                 let lost = counts.lost.saturating_sub(self.census.slot(*slot).lost);
@@ -79,16 +80,27 @@ impl Baseline {
                 loss.shards.push((old, self.cause(old, service.of(slot).owner)));
             }
         }
+        loss.shards.arrange_by(|(ix, _)| *ix);
         loss
+    }
+
+    pub(super) fn is_listing(&self) -> bool {
+        self.probes.is_some()
     }
 
     /// Whether a stopped master would start with fewer keys than it had.
     pub(super) fn has_unsaved_keys(&self, master: ContainerIx) -> bool {
         let keys = self.census.node(master);
-        self.probes.is_some() || Some(keys.on_disk) < keys.had
+        self.is_listing() || Some(keys.on_disk) < keys.had
     }
 
-    fn key_states(&self, world: &World, service: &Service) -> Vec<(Slot, KeyCounts)> {
+    /// During an outage, the keys of an open slot may only be waiting for the other end.
+    fn key_states(
+        &self,
+        world: &World,
+        service: &Service,
+        is_restored: bool,
+    ) -> Vec<(Slot, KeyCounts)> {
         let mut census = self.census.clone();
         census.update(world);
         let open = open_slots(world);
@@ -96,7 +108,7 @@ impl Baseline {
             let span = service.of(slot);
             if 0 < counts.unavailable
                 && is_served(world, span)
-                && !open.contains(slot)
+                && (!open.contains(slot) || is_restored && span.answer.is_up())
                 && let Some(owner) = span.owner.and_then(|ix| world.node(ix))
             {
                 // Without a published port, the census calls the owner's keys unavailable too.
@@ -137,7 +149,9 @@ fn insert_probes(world: &mut World, service: &Service) -> Vec<String> {
         let Some(master) = service.of(Slot::of(key.as_bytes())).owner else { continue };
         for ix in replicas_of(world, master).into_iter().chain([master]) {
             let link = world.spec().container(ix).and_then(|it| ListedServer::of(it).link);
-            if ix == master || !matches!(link, Some(ListedLink::NeverUp)) {
+            // One that has synced in the copy since would never be sent the key.
+            let is_synced = world.node(ix).is_some_and(|it| it.replication().link_is_up());
+            if ix == master || is_synced || !matches!(link, Some(ListedLink::NeverUp)) {
                 insert_probe(world, ix, key);
             }
         }
@@ -146,6 +160,6 @@ fn insert_probes(world: &mut World, service: &Service) -> Vec<String> {
 }
 
 fn open_slots(world: &World) -> SlotSet {
-    let views = world.nodes().map(|(_, node)| node.cluster());
+    let views = world.nodes().map(|(_, node)| node.cluster()).filter(|it| !it.is_replica());
     views.flat_map(|it| it.all_migrating().chain(it.all_importing())).map(|it| it.0).collect()
 }

@@ -23,7 +23,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, World};
 use crate::words::Millis;
 use crate::words::order::Arrange;
-use loss::Baseline;
+use loss::{Baseline, LossCause};
 use plan::Plan;
 use run::Run;
 use step::Risk;
@@ -62,6 +62,8 @@ pub struct Remedy {
     replaced: Vec<ContainerIx>,
     /// The slot owners that were stopped before it.
     stopped_masters: Vec<ContainerIx>,
+    /// For a listing: the replicas that may lack data, since a majority has not elected them.
+    doubtful_replicas: Vec<ContainerIx>,
     was_down: bool,
     is_combined: bool,
     /// Whether it also stands for waiting, which ends the same way.
@@ -104,14 +106,21 @@ impl Remedy {
         outcome.is_some_and(|it| it.is_restored() && (self.was_down || it.remaining.is_empty()))
     }
 
-    /// Closing a slot strands the keys that have moved, which a listing does not show.
+    /// Probes show neither the moved keys that closing a slot strands, nor what an old copy lacks.
     fn loss(&self) -> u32 {
-        let may_strand = self.source == Source::Listing && self.has("close-slots");
-        self.outcome.as_ref().map_or(0, Outcome::loss).max(may_strand.into())
+        let may_strand =
+            self.source == Source::Listing && self.has(|step| matches!(step, Step::CloseSlots(_)));
+        let may_lack = !self.promoted_doubtful_replicas().is_empty();
+        self.outcome.as_ref().map_or(0, Outcome::loss).max((may_strand || may_lack).into())
     }
 
-    fn has(&self, step: &str) -> bool {
-        self.steps.iter().any(|it| it.name() == step)
+    fn promoted_doubtful_replicas(&self) -> Vec<ContainerIx> {
+        let owners = self.outcome.as_ref().map(|it| it.slots.owners()).unwrap_or_default();
+        candidates::select(&self.doubtful_replicas, &|ix| owners.contains(&ix))
+    }
+
+    fn has(&self, is_wanted: fn(&Step) -> bool) -> bool {
+        self.steps.iter().any(is_wanted)
     }
 
     fn remaining(&self) -> &[Cause] {
@@ -120,6 +129,13 @@ impl Remedy {
 
     fn risk(&self) -> Option<Risk> {
         let is_listing = self.source == Source::Listing;
+        let cause = self.outcome.as_ref().and_then(|it| it.loss_cause);
+        if is_listing
+            && cause == Some(LossCause::PromotedReplica)
+            && !self.has(|step| matches!(step, Step::Start(_)))
+        {
+            return Some(Risk::AbandonsKeys);
+        }
         let elects = is_listing && self.outcome.as_ref().is_some_and(|it| !it.elected.is_empty());
         let risks = self.steps.iter().map(|step| step.risk(is_listing));
         risks.chain(elects.then_some(Risk::UnknownReplica)).max()
@@ -167,7 +183,8 @@ impl Remedy {
         let busy_s = run.last_change.0.saturating_sub(self.plan.end.0).div_ceil(1000);
         first.plan.sleep(Millis::from_s(busy_s + SETTLING_S));
         self.extensions = first.followed_by_candidates(run.trial.world(), diagnosis);
-        self.extensions.retain(|it| !it.has("partial-coverage"));
+        self.extensions
+            .retain(|it| !it.has(|step| matches!(step, Step::Set(Setting::PartialCoverage, _))));
         self.extensions.arrange_by(Remedy::risk);
     }
 }
@@ -185,6 +202,7 @@ impl Remedies {
             source,
             replaced: Vec::new(),
             stopped_masters: candidates::select(&world.service().owners(), &|ix| !world.is_up(ix)),
+            doubtful_replicas: doubtful_replicas(&diagnosis, source),
             was_down: diagnosis.is_down,
             is_combined: false,
             is_like_waiting: false,
@@ -291,7 +309,9 @@ impl Remedies {
         let open = all.iter().filter(|it| !it.extensions.is_empty() && it.loss() < least_loss);
         let id = open
             .filter(|it| is_simplest(it) && has_changed(it))
-            .min_by_key(|it| (it.has("wait"), it.remaining().len(), effort(it)))?
+            .min_by_key(|it| {
+                (it.has(|step| matches!(step, Step::Wait)), it.remaining().len(), effort(it))
+            })?
             .id;
         let remedy = self.list.iter_mut().chain(&mut self.combined).find(|it| it.id == id)?;
         Some(remedy.extensions.remove(0))
@@ -303,16 +323,31 @@ impl Remedies {
         self.list.extend(combined.filter(|it| Some(it.rank()) < best));
         self.list.arrange_by(Remedy::rank);
         self.list.iter_mut().for_each(|it| it.extensions.clear());
-        let failed = |step| {
+        let failed = |step: fn(&Step) -> bool| {
             let is_down = |it: &Outcome| it.service == Recovery::Down && it.loss() == 0;
             self.list.iter().position(|it| it.has(step) && it.outcome.as_ref().is_some_and(is_down))
         };
-        if let (Some(force), Some(wait)) = (failed("force"), failed("wait"))
-            && self.list[force].remaining().first() == self.list[wait].remaining().first()
+        if let (Some(force), Some(wait)) = (
+            failed(|step| matches!(step, Step::Force(_))),
+            failed(|step| matches!(step, Step::Wait)),
+        ) && self.list[force].remaining().first() == self.list[wait].remaining().first()
         {
             self.list[force].is_like_waiting = true;
             self.list.remove(wait);
         }
         (self.baseline, self.is_done) = (None, true);
     }
+}
+
+/// Without a majority, even a replica that has everything becomes stale.
+fn doubtful_replicas(diagnosis: &Diagnosis, source: Source) -> Vec<ContainerIx> {
+    let has_majority = !diagnosis.causes().any(|it| matches!(it, Cause::NoMajority { .. }));
+    let replicas = |cause: &Cause| match cause {
+        Cause::StaleReplica { replicas, .. } if has_majority => replicas.clone(),
+        Cause::NotReplaced { replicas, .. } | Cause::WrongCredentials { replicas, .. } => {
+            replicas.clone()
+        }
+        _ => Vec::new(),
+    };
+    diagnosis.causes().filter(|_| source == Source::Listing).flat_map(replicas).collect()
 }

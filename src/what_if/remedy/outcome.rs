@@ -69,20 +69,22 @@ impl Outcome {
     ) -> Outcome {
         let world = run.trial.world();
         let slots = world.service();
-        let loss = baseline.loss(world, &slots);
-        let is_restored = run.trial.is_serving() && !after.is_down;
-        let is_promoted = |ix| {
-            steps
-                .iter()
-                .any(|it| matches!(it, Step::Takeover(all) | Step::Force(all) if all.contains(&ix)))
+        // A listing does not show the role in a stopped node's files, on which its open slots depend.
+        let is_started = |ix: &ContainerIx| steps.iter().any(|it| it.starts(*ix));
+        let is_unknown_end = |cause: &&Cause| {
+            baseline.is_listing()
+                && matches!(cause, Cause::OpenSlot { .. })
+                && cause.nodes().iter().any(is_started)
         };
-        let was_replica = |ix| baseline.world.node(ix).is_some_and(|it| it.cluster().is_replica());
-        let mut elected = slots.owners();
-        elected.retain(|ix| was_replica(*ix) && !is_promoted(*ix));
+        let unknown_slots = after.causes().filter(is_unknown_end).count() as u32;
+        let is_restored = run.trial.is_serving() && !after.is_down && unknown_slots == 0;
+        let loss = baseline.loss(world, &slots, is_restored);
+        let elected = elected(baseline, steps, &slots);
         let is_uncertain = !is_restored && after.waiting == Waiting::Yes
+            || steps == [Step::Wait] && after.waiting == Waiting::Uncertain
             || start_races_failover(baseline, steps, before)
             || election_races_validity(&baseline.world, steps, &elected, after);
-        let service = match run.trial.served_slots() {
+        let service = match run.trial.served_slots().min(u32::from(Slot::COUNT) - unknown_slots) {
             _ if is_uncertain => Recovery::Uncertain { restored: is_restored.into(), runs: 1 },
             _ if is_restored => Recovery::Restored { after: run.last_down },
             0 => Recovery::Down,
@@ -144,9 +146,10 @@ fn common_cause(a: LossCause, b: LossCause) -> LossCause {
 
 /// A master that returns without its keys before its replica is elected wipes that replica; a moment later it does not.
 fn start_races_failover(baseline: &Baseline, steps: &[Step], before: &Diagnosis) -> bool {
-    let is_started = |ix| steps.iter().any(|it| matches!(it, Step::Start(all) if all.contains(ix)));
+    let is_started = |ix| steps.iter().any(|it| it.starts(ix));
     before.causes().any(|cause| {
-        matches!(cause, Cause::FailingOver { master, .. } if is_started(master) && baseline.has_unsaved_keys(*master))
+        let Cause::FailingOver { master, .. } = *cause else { return false };
+        is_started(master) && baseline.has_unsaved_keys(master)
     })
 }
 
@@ -176,4 +179,16 @@ fn election_races_validity(
     is_near_limit
         && !steps.iter().any(|step| matches!(step, Step::Set(Setting::AllowStale, _)))
         && after.causes().all(|cause| !after.is_down || matches!(cause, Cause::StaleReplica { .. }))
+}
+
+fn elected(baseline: &Baseline, steps: &[Step], slots: &Service) -> Vec<ContainerIx> {
+    let is_promoted = |ix| {
+        steps
+            .iter()
+            .any(|it| matches!(it, Step::Takeover(all) | Step::Force(all) if all.contains(&ix)))
+    };
+    let was_replica = |ix| baseline.world.node(ix).is_some_and(|it| it.cluster().is_replica());
+    let mut elected = slots.owners();
+    elected.retain(|ix| was_replica(*ix) && !is_promoted(*ix));
+    elected
 }

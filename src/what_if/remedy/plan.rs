@@ -19,6 +19,8 @@ use std::net::SocketAddrV4;
 const PAUSE: Millis = Millis::from_s(2);
 /// A shell waits for each reply, and a simulated command does not.
 const REPLY_TIME: Millis = Millis(100);
+/// With more pairs of nodes than this, one node meets all others.
+const MAX_MEETS: usize = 200;
 
 /// An argument of redis-cli.
 #[derive(Clone, Debug)]
@@ -172,14 +174,16 @@ impl Plan {
         self.end.0 += REPLY_TIME.0;
     }
 
-    /// Gossip spreads a new address from one node, except to those that have none for the peer.
+    /// Gossip spreads a new address so slowly that failovers can happen, so in a small cluster every pair meets.
     fn meet(&mut self, world: &World, peer: ContainerIx, moved: &[ContainerIx]) {
         let running = running(world);
         let mut nodes = select(&running, &|ix| {
             world.node(ix).is_some_and(|it| flagged_peers(world, it, Flags::NOADDR).contains(&peer))
         });
-        if nodes.is_empty() {
-            let has_peers = |ix| world.node(ix).is_some_and(|it| 1 < it.cluster().known());
+        let has_peers = |ix| world.node(ix).is_some_and(|it| 1 < it.cluster().known());
+        if nodes.is_empty() && moved.len() * running.len() <= MAX_MEETS {
+            nodes = select(&running, &|ix| has_peers(ix) && (ix < peer || !moved.contains(&ix)));
+        } else if nodes.is_empty() {
             let first = running.iter().find(|ix| !moved.contains(ix) && has_peers(**ix));
             nodes.extend(first.or(moved.first()).filter(|ix| **ix != peer));
         }
@@ -250,15 +254,15 @@ impl Plan {
     }
 
     fn forget(&mut self, world: &World, master: ContainerIx) -> Option<()> {
-        let heir = smallest_master(world)?;
+        let new_owner = smallest_master(world)?;
         let is_master = |id: NodeId| world.had_id(id) == Some(master);
-        let mut peers = world.node(heir)?.cluster().peers().map(|(_, peer)| peer);
+        let mut peers = world.node(new_owner)?.cluster().peers().map(|(_, peer)| peer);
         let peer = peers.find(|peer| is_master(peer.id()) && peer.owns_slots())?;
         let knows = |ix| world.node(ix).is_some_and(|it| it.cluster().find(&peer.id()).is_some());
         let nodes = select(&running(world), &knows);
         self.send(world, &nodes, &["CLUSTER", "FORGET", &peer.id().to_string()]);
         self.end.0 += REPLY_TIME.0;
-        self.add_slots(world, heir, peer.slots());
+        self.add_slots(world, new_owner, peer.slots());
         Some(())
     }
 

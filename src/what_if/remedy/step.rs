@@ -108,6 +108,10 @@ impl Step {
         }
     }
 
+    pub(super) fn starts(&self, node: ContainerIx) -> bool {
+        matches!(self, Step::Start(nodes) if nodes.contains(&node))
+    }
+
     /// A listing shows neither whether a server can be started, nor what its files hold.
     pub(super) const fn risk(&self, is_listing: bool) -> Risk {
         match self {

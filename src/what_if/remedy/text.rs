@@ -66,8 +66,9 @@ impl Remedy {
             (Recovery::Partial { .. }, _) => "partial",
             (Recovery::Uncertain { .. }, _) => "uncertain",
             _ if !self.restores() => "not-fixed",
+            (_, None) if self.works() => "works-on-copy",
             _ if self.works() => "works",
-            (_, None) if self.has("forget") => "loses-data",
+            (_, None) if self.has(|step| matches!(step, Step::Forget(_))) => "loses-data",
             (_, None) => "may-lose-data",
             (_, Some((fewest, most))) if fewest == most => "loses",
             (_, Some(_)) => "loses-about",
@@ -95,12 +96,22 @@ impl Remedy {
 
     /// When service returns or why it does not, what is lost, and what else it costs.
     pub fn detail(&self, lang: Lang, names: Names<'_>) -> String {
+        self.detail_without(lang, names, &[])
+    }
+
+    /// The same for a reader who has just been told these causes.
+    fn detail_without(&self, lang: Lang, names: Names<'_>, known: &[&Cause]) -> String {
         let Some(outcome) = &self.outcome else { return String::new() };
         let wording = Wording { lang, name: names };
         let mut all = Vec::from_iter(self.service_text(lang, outcome));
         all.extend(outcome.remaining.first().map(|cause| match cause {
-            Cause::NoMajority { masters, .. } if self.has("force") => {
+            Cause::NoMajority { masters, .. }
+                if self.has(|step| matches!(step, Step::Force(_))) =>
+            {
                 text(lang, "remedy-needs-votes", &[("count", (masters / 2 + 1).into())])
+            }
+            _ if known.contains(&cause) => {
+                text(lang, "remedy-remains", &[("cause", wording.title(cause).into())])
             }
             _ => wording.cause(cause),
         }));
@@ -146,9 +157,26 @@ impl Remedy {
         let is_uncertain = matches!(outcome.service, Recovery::Uncertain { .. });
         let shards = &outcome.lost_shards;
         let name = match (self.source, outcome.loss_cause) {
-            _ if outcome.loss() == 0 && is_uncertain && self.has("start") => "race",
-            _ if outcome.loss() == 0 => return None,
-            (Source::Listing, Some(LossCause::Empty | LossCause::EmptyCopied)) => "unsaved",
+            _ if outcome.loss() == 0
+                && is_uncertain
+                && self.has(|step| matches!(step, Step::Start(_))) =>
+            {
+                "race"
+            }
+            _ if outcome.loss() == 0 && self.restores() && 0 < outcome.total.lost => {
+                let args = [count("keys", outcome.total.lost)];
+                return Some(part(wording.lang, "remedy-loss", "earlier", &args));
+            }
+            _ if outcome.loss() == 0 => {
+                let replicas = self.promoted_doubtful_replicas();
+                return (!replicas.is_empty())
+                    .then(|| about(wording, "remedy-loss", "doubtful", &replicas));
+            }
+            (Source::Listing, _)
+                if shards.iter().all(|ix| self.steps.iter().any(|it| it.starts(*ix))) =>
+            {
+                "unsaved"
+            }
             (Source::Listing, _) => "data",
             _ if is_uncertain => "at-most",
             (_, None) => {
@@ -198,10 +226,13 @@ impl Remedy {
                 | Step::ResetAddress(_) => {}
             }
         }
+        promoted.retain(|ix| !self.doubtful_replicas.contains(ix));
         if !promoted.is_empty() && outcome.loss_cause != Some(LossCause::PromotedReplica) {
             all.push(say("in-sync", &promoted));
         }
-        if !outcome.elected.is_empty() && !self.has("allow-stale") {
+        if !outcome.elected.is_empty()
+            && !self.has(|step| matches!(step, Step::Set(Setting::AllowStale, _)))
+        {
             all.push(say("eligible", &outcome.elected));
         }
         all
@@ -234,14 +265,15 @@ impl Remedy {
 }
 
 impl Remedies {
-    /// A numbered list, with sentences indented by three spaces and commands by five.
+    /// A numbered list to follow the diagnosis, with sentences indented by three spaces and commands by five.
     /// An assumption is stated once, and a remedy that leaves the cluster down has no commands.
     pub fn text(&self, lang: Lang, names: Names<'_>, shell: Option<&Shell<'_>>) -> String {
+        let known: Vec<&Cause> = self.diagnosis.causes().collect();
         let (mut text, mut stated) = (String::new(), Vec::new());
         for (number, remedy) in (1_u32..).zip(&self.list) {
             text += &format!("{number}. {}: {}\n", remedy.title(lang, names), remedy.label(lang));
             let Some(outcome) = &remedy.outcome else { continue };
-            text += &format!("   {}\n", remedy.detail(lang, names));
+            text += &format!("   {}\n", remedy.detail_without(lang, names, &known));
             if outcome.service == Recovery::Down {
                 continue;
             }

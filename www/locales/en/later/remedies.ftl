@@ -33,6 +33,7 @@ remedy-title = { $first }, then { $next }
 
 remedy-label = Trying…
     .works = Works
+    .works-on-copy = Works on the copy
     .loses = Loses { $keys ->
         [one] 1 key
        *[other] { $keys } keys
@@ -59,6 +60,7 @@ remedy-service = Every slot is served.
     .partial = { $slots } of 16384 slots take writes.
     .uncertain = The result depends on timing. Service returned in { $restored } of { $runs } runs.
 
+remedy-remains = Unchanged: { $cause }.
 remedy-needs-votes = FORCE also needs { $count ->
         [one] a master's vote
        *[other] { $count } votes
@@ -76,6 +78,10 @@ remedy-loss = { $keys ->
         [one] 1 key
        *[other] { $keys } keys
     }.
+    .earlier = { $keys ->
+        [one] 1 key was
+       *[other] { $keys } keys were
+    } lost already.
     .race = A master that returns before it is replaced loses its unsaved keys.
     .empty-copied = { $count ->
         [one] { $nodes } returns empty, and its replicas copy that.
@@ -87,6 +93,7 @@ remedy-loss = { $keys ->
         [one] replica lacks
        *[other] replicas lack
     } keys of { $nodes }.
+    .doubtful = The data of { $nodes } may be old or missing, and what a replica lacks is lost. Check DBSIZE first.
     .unsaved = What { $nodes } had not saved to disk is lost, on any replica too.
     .data = The data of { $nodes } is lost.
 
@@ -109,7 +116,7 @@ remedy-assumes = Assumes that no node returns by itself.
     } really down. A master that is only cut off loses the writes that it has accepted since.
     .start = Assumes that { $nodes } can be started at the same address and with the same nodes.conf. Without an AOF or RDB file, a master returns empty.
     .masterauth = Assumes that the master accepts the password in REDISCLI_AUTH, if it needs one.
-    .meet = Assumes that the addresses are right, and that no firewall blocks the cluster bus port.
+    .meet = Assumes that the addresses are right, and that no firewall blocks the cluster bus port. Afterwards, check master_link_status on each replica.
     .fix = Assumes that no resharding is still running. Moving real keys takes longer.
     .close-slots = Assumes that no key has moved yet. Clients can no longer reach those that have.
     .add-slots = Assumes that no other node has keys of these slots. Clients could not reach them.

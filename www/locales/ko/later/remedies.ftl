@@ -33,6 +33,7 @@ remedy-title = { $first } 후 { $next }
 
 remedy-label = 시험 중…
     .works = 복구됨
+    .works-on-copy = 복사본에서 복구됨
     .loses = 키 { $keys }개 유실
     .loses-about = 키 약 { $keys }개 유실
     .loses-data = 데이터 유실
@@ -53,16 +54,19 @@ remedy-service = 모든 슬롯이 서비스됩니다.
     .partial = 슬롯 16384개 중 { $slots }개에 쓸 수 있습니다.
     .uncertain = 타이밍에 따라 결과가 달라집니다. { $runs }번 중 { $restored }번 서비스가 복구되었습니다.
 
+remedy-remains = 그대로 남는 원인: { $cause }.
 remedy-needs-votes = FORCE에도 { $count }표가 필요합니다.
 
 remedy-loss = 키 { $keys }개가 유실됩니다.
     .keys = { $nodes }의 키 { $keys }개가 유실됩니다.
     .at-most = 가장 나쁜 경우에는 키 { $keys }개가 유실되었습니다.
+    .earlier = 키 { $keys }개는 이미 유실된 상태입니다.
     .race = 마스터가 교체되기 전에 돌아오면 저장하지 않은 키가 유실됩니다.
     .empty-copied = { JOSA($nodes, "이", "가") } 빈 상태로 돌아오고, 레플리카도 그 상태를 복제합니다.
     .empty = { $nodes }의 데이터는 디스크에 저장되지 않았습니다.
     .old-file = { $nodes }의 파일에는 최근의 키가 없습니다.
     .replica = { $nodes }의 키 중 승격된 레플리카에 없는 것이 유실됩니다.
+    .doubtful = { $nodes }의 데이터가 오래되었거나 없을 수 있습니다. 레플리카에 없는 데이터는 유실되므로 DBSIZE를 먼저 확인하세요.
     .unsaved = { JOSA($nodes, "이", "가") } 디스크에 저장하지 않은 데이터는 유실되며, 레플리카에서도 사라집니다.
     .data = { $nodes }의 데이터가 유실됩니다.
 
@@ -76,7 +80,7 @@ remedy-assumes = 저절로 돌아오는 노드는 없다고 가정합니다.
     .force = { JOSA($nodes, "이", "가") } 정말 종료되었다고 가정합니다. 네트워크만 끊긴 것이라면 그동안 받은 쓰기가 유실됩니다.
     .start = { JOSA($nodes, "을", "를") } 같은 주소와 같은 nodes.conf로 시작할 수 있다고 가정합니다. AOF나 RDB 파일이 없으면 마스터는 빈 상태로 돌아옵니다.
     .masterauth = 마스터에 비밀번호가 있다면 REDISCLI_AUTH의 값과 같다고 가정합니다.
-    .meet = 주소가 올바르고, 방화벽이 클러스터 버스 포트를 막지 않는다고 가정합니다.
+    .meet = 주소가 올바르고, 방화벽이 클러스터 버스 포트를 막지 않는다고 가정합니다. 실행한 뒤 각 레플리카의 master_link_status를 확인하세요.
     .fix = 진행 중인 리샤딩이 없다고 가정합니다. 실제 키를 옮기는 데는 시간이 더 걸립니다.
     .close-slots = 아직 옮겨진 키가 없다고 가정합니다. 이미 옮겨진 키에는 접근할 수 없게 됩니다.
     .add-slots = 다른 노드에는 이 슬롯의 키가 없다고 가정합니다. 있다면 그 키에는 접근할 수 없습니다.
