@@ -202,6 +202,9 @@ fn a_broken_listing_opens_with_the_card_in_its_own_addresses() {
     tab.send(Msg::Cluster(PasteMsg::Open));
     let best = tried(&mut tab)[0].id;
     send(&mut tab, DiagnosisMessage::Select(best));
+    send(&mut tab, DiagnosisMessage::Show(Some((0, 0))));
+    let evidence = card(&tab).findings.into_iter().flat_map(|it| it.evidence);
+    assert_eq!(evidence.filter(|it| it.output.is_some()).count(), 1, "two have the same command");
     let view = remedies(&tab);
     assert_has(&view.commands.join("\n"), "10.9.8.7");
     assert_eq!(view.preview.expect("it is selected").center.0, "", "a listing shows no keys");

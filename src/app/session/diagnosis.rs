@@ -162,7 +162,6 @@ pub(super) fn open(session: &mut Session) {
     session.navigation.front = SideTab::Text;
     session.diagnosis.is_requested = true;
     session.effects.push(Effect::Focus(TITLE_ID));
-    session.effects.push(Effect::Read(TITLE_ID));
 }
 
 /// Time stops, so that the result holds while the learner decides.

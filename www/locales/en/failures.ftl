@@ -84,6 +84,7 @@ down-title = Why is it down?
 down-title-serving = What is wrong?
 down-show = Show
 down-hide = Hide
+down-further = Also: { $causes }
 down-more = Causes not shown: { $count }.
 down-no-reply = The node does not reply.
 down-simulated-reply = # The reply of the simulated node, not of yours.

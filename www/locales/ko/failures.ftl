@@ -81,6 +81,7 @@ down-title = 왜 멈췄을까요?
 down-title-serving = 무엇이 문제일까요?
 down-show = 보기
 down-hide = 닫기
+down-further = 다른 원인: { $causes }
 down-more = 표시하지 않은 원인이 { $count }개 더 있습니다.
 down-no-reply = 노드가 응답하지 않습니다.
 down-simulated-reply = # 실제 노드가 아니라 시뮬레이션한 노드의 응답입니다.

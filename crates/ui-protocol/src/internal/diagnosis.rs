@@ -1,6 +1,5 @@
 //! The card "Why is it down?".
 
-use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 /// Remedies are given by their id.
@@ -15,8 +14,8 @@ pub enum DiagnosisMessage {
     Apply(u32),
 }
 
-/// A node, and the command to send to it.
-pub type EvidenceId = (ContainerIx, String);
+/// The index of a finding, and that of its evidence.
+pub type EvidenceId = (usize, usize);
 
 /// Present while something is wrong. The status pill then leads to the card.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -30,6 +29,8 @@ pub struct DiagnosisView {
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct CardView {
     pub findings: Vec<FindingView>,
+    /// Names the findings after the first, which are collapsed so that the remedies stay in view.
+    pub further: String,
     pub waiting: String,
     /// What is left out, and what a listing did not show.
     pub notes: Vec<String>,

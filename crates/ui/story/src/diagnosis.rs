@@ -6,7 +6,8 @@ use slotlab_protocol::effect::Effect;
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::button::Button;
 use slotlab_protocol::internal::diagnosis::{
-    CardView, DiagnosisMessage, EvidenceView, Preview, RemediesView, RemedyResult, RemedyRow,
+    CardView, DiagnosisMessage, EvidenceView, FindingView, Preview, RemediesView, RemedyResult,
+    RemedyRow,
 };
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
@@ -61,10 +62,11 @@ impl Card<'_> {
     fn open(&self, title: &str, card: &CardView) -> Html {
         html! {
             <section class="diagnosis" aria-labelledby="diagnosis-title">
-                <h2 id="diagnosis-title" tabindex="-1">{ title }</h2>
-                <div class="findings">
-                    { for card.findings.iter().map(|it| html! { <><p class="cause">{ &it.cause }</p>{ for it.evidence.iter().map(|it| self.evidence(it)) }</> }) }
-                </div>
+                <h2 id="diagnosis-title" tabindex="-1" onfocus={|_: FocusEvent| browser::scroll_to("diagnosis-title", true)}>{ title }</h2>
+                if let Some(first) = card.findings.first() { { self.finding(first) } }
+                if card.findings.len() > 1 {
+                    <details><summary>{ &card.further }</summary>{ for card.findings.iter().skip(1).map(|it| self.finding(it)) }</details>
+                }
                 <p class="cause"><b>{ &card.waiting }</b></p>
                 <>{ for card.notes.iter().map(|it| html! { <p class="panel-note">{ it }</p> }) }</>
                 if let Some(view) = &card.remedies { { self.remedies(view) } }
@@ -72,16 +74,20 @@ impl Card<'_> {
         }
     }
 
+    fn finding(&self, view: &FindingView) -> Html {
+        html! { <><p class="cause">{ &view.cause }</p>{ for view.evidence.iter().map(|it| self.evidence(it)) }</> }
+    }
+
     fn evidence(&self, view: &EvidenceView) -> Html {
         let is_open = view.output.is_some();
-        let onclick = self.press(DiagnosisMessage::Show((!is_open).then(|| view.id.clone())));
+        let onclick = self.press(DiagnosisMessage::Show((!is_open).then_some(view.id)));
         html! {
             <div class="evidence">
                 <span>{ &view.text }</span>
                 <button aria-expanded={is_open.to_string()} aria-description={view.text.clone()} {onclick}>
                     { word(self.lang, if is_open { "down-hide" } else { "down-show" }) }
                 </button>
-                if let Some(output) = &view.output { <pre tabindex="0" role="group" aria-label={view.id.1.clone()}>{ output }</pre> }
+                if let Some(output) = &view.output { <pre tabindex="0" role="group" aria-label={view.text.clone()}>{ output }</pre> }
             </div>
         }
     }

@@ -17,6 +17,7 @@ use crate::say::{Lang, text, word};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Place;
 use crate::what_if::credentials;
+use crate::words::order::Arrange;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Reply};
 
@@ -42,19 +43,27 @@ pub(crate) fn leave_copy(session: &Session) -> Option<Msg> {
 fn card(session: &Session, run: &Run) -> CardView {
     let (lang, diagnosis) = (session.page.lang, run.diagnosis());
     let wording = Wording { lang, name: &|ix| run.name_of(ix) };
-    let evidence = |it: &Evidence| {
-        let id = (it.node, it.command().to_owned());
-        let is_shown = session.diagnosis.shown.as_ref() == Some(&id);
+    let evidence = |id: (usize, usize), it: &Evidence| {
+        let is_shown = session.diagnosis.shown == Some(id);
         EvidenceView {
             id,
             text: wording.evidence(it),
             output: is_shown.then(|| output(lang, run, it)),
         }
     };
-    let findings = diagnosis.findings.iter().take(MAX_FINDINGS).map(|it| FindingView {
-        cause: wording.cause(&it.cause),
-        evidence: it.evidence.iter().map(evidence).collect(),
-    });
+    let findings =
+        diagnosis.findings.iter().take(MAX_FINDINGS).enumerate().map(|(finding, it)| FindingView {
+            cause: wording.cause(&it.cause),
+            evidence: it
+                .evidence
+                .iter()
+                .enumerate()
+                .map(|(index, it)| evidence((finding, index), it))
+                .collect(),
+        });
+    let mut titles: Vec<_> = diagnosis.causes().skip(1).map(|it| wording.title(it)).collect();
+    titles.arrange(Ord::cmp);
+    titles.dedup();
     let mut notes = Vec::new();
     if let more @ 1.. = diagnosis.findings.len().saturating_sub(MAX_FINDINGS) {
         notes.push(text(lang, "down-more", &[("count", more.into())]));
@@ -63,6 +72,7 @@ fn card(session: &Session, run: &Run) -> CardView {
     let trials = session.diagnosis.trials.as_ref().filter(|it| !it.listed().list().is_empty());
     CardView {
         findings: findings.collect(),
+        further: text(lang, "down-further", &[("causes", titles.join("; ").into())]),
         waiting: wording.waiting(diagnosis.waiting),
         notes,
         remedies: trials.map(|it| remedies::draw(session, run, it)),
