@@ -114,6 +114,13 @@ fn evidence_is_only_what_the_text_shows() {
 }
 
 #[test]
+fn nodes_that_restarted_at_new_addresses_only_need_to_meet() {
+    let (_, report) = json_of("check --state broken/changed-addresses.txt");
+    let remedy = &report["diagnosis"]["remedies"][0];
+    assert!(remedy["kinds"] == json!(["meet"]) && remedy["works"] == true, "{remedy}");
+}
+
+#[test]
 fn a_dead_replica_alone_is_no_outage() {
     assert_eq!(diagnosis("too-few-replicas.one.txt --no-isolate"), Value::Null);
 }
