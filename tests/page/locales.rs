@@ -122,9 +122,10 @@ fn every_other_sentence_is_used_by_the_code() {
             || id.strip_prefix("progress-of-").is_some_and(is_predicate)
             || MADE.iter().any(|(prefix, _)| id.starts_with(prefix))
     };
+    let literals: BTreeSet<&str> = code.split('"').collect();
     let unused: Vec<String> = ids(Lang::En)
         .into_iter()
-        .filter(|id| !made(id) && !code.contains(&format!("\"{id}\"")))
+        .filter(|id| !made(id) && !literals.contains(id.as_str()))
         .collect();
     assert!(unused.is_empty(), "{unused:?}");
 }
