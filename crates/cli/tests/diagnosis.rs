@@ -12,6 +12,10 @@ fn diagnosis(flags: &str) -> Value {
     json_of(&format!("check --no-fix --state broken/{flags}")).1["diagnosis"].take()
 }
 
+fn remedies(flags: &str) -> Value {
+    json_of(&format!("check --state broken/{flags}")).1["diagnosis"]["remedies"].take()
+}
+
 fn unwrapped(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
@@ -25,7 +29,7 @@ fn each_listing_gets_its_cause_and_a_remedy() {
         ("unsynced-replica.txt", 2, "unsynced-replica"),
         ("failover-off.one.txt", 1, "failover-disabled"),
         ("uncovered-slots.one.txt", 1, "unassigned-slots"),
-        ("open-slot.views.txt", 1, "open-slot"),
+        ("open-slot.views.txt --case lose:node:127.0.0.14:7374", 1, "open-slot"),
         ("open-slot-dead-target.one.txt", 1, "open-slot"),
         ("changed-addresses.views.txt", 2, "addresses-changed"),
         ("wrong-credentials.txt", 2, "replica-password"),
@@ -137,6 +141,61 @@ fn a_project_gets_commands_for_its_containers() {
     let script = "docker compose kill host-1a host-2a\nsleep 20\n";
     crate::verdicts::write("two-masters-killed.sh", script);
     let (code, out, err) = slotlab("check --lab three-hosts --setup $TMP/two-masters-killed.sh");
-    assert!(code == 1 && out.contains("No majority"), "{out}{err}");
+    assert!(code == 1 && out.contains("no majority"), "{out}{err}");
     assert!(out.contains("docker start three-hosts-host-1a-1"), "{out}");
+}
+
+#[test]
+fn an_empty_replica_is_not_made_electable_beside_one_with_data() {
+    let all = remedies("empty-sibling.txt");
+    assert!(has(&all, "allow-failover") && !has(&all, "-p 23007"), "{all}");
+}
+
+#[test]
+fn a_restarted_replica_with_keys_is_promoted_before_its_master_can_empty_it() {
+    let all = remedies("restarted-replica.txt");
+    assert!(all[0]["kinds"] == json!(["force"]) && all[0]["works"] == false, "{all}");
+    assert_eq!(all[0]["lost_shards"], json!([]));
+}
+
+#[test]
+fn a_short_view_does_not_take_the_first_lines_of_the_next() {
+    let found = diagnosis("two-new-ids.views.txt");
+    assert!(has(&found, "no-majority") && !has(&found, "unassigned-slots"), "{found}");
+}
+
+#[test]
+fn a_master_with_a_new_id_gets_no_made_up_address_and_no_promise_of_its_data() {
+    let found = diagnosis("new-id.views.txt");
+    assert!(has(&found["headline"], "5461 of 16384") && has(&found, "CLUSTER MYID"), "{found}");
+    let all = remedies("new-id.views.txt");
+    assert!(all[0]["service"] == "restored" && all[0]["works"] == false, "{all}");
+    let all = remedies("new-id.one.txt");
+    assert!(has(&all, "CLUSTER MEET") && !has(&all, "noaddr#"), "{all}");
+    assert_eq!(remedies("new-id-met.views.txt")[0]["kinds"], json!(["forget"]));
+}
+
+#[test]
+fn slots_that_cluster_check_cannot_reach_are_not_called_unassigned() {
+    let (code, report) = json_of("check --state broken/dead-shard.check.txt");
+    assert!(code == 2 && report["diagnosis"].is_null(), "{report}");
+    assert!(has(&report, "CLUSTER NODES"), "{report}");
+}
+
+#[test]
+fn state_ok_with_failed_slots_is_a_partial_outage() {
+    let found = diagnosis("partial-coverage.txt");
+    assert!(has(&found["headline"], "5461 of 16384"), "{found}");
+}
+
+#[test]
+fn an_election_that_may_be_pending_is_worth_waiting_for() {
+    assert_eq!(diagnosis("pending-election.one.txt")["waiting_helps"], "uncertain");
+    assert_eq!(remedies("failing-over.txt")[0]["kinds"], json!(["wait"]));
+}
+
+#[test]
+fn starting_a_replaced_master_is_not_said_to_fail() {
+    let all = remedies("replaced-master.one.txt --conf min-replicas-to-write+1");
+    assert!(all[1]["kinds"] == json!(["start"]) && all[1]["service"] == "uncertain", "{all}");
 }
