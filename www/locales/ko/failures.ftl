@@ -99,4 +99,4 @@ down-back = 내 클러스터로 돌아가기
 down-on-copy = 복사본에서는
 down-lost = 유실
 down-unavailable = 접근 불가
-down-served = 정상
+down-served = 서비스 중
