@@ -131,6 +131,13 @@ fn a_supervisor_is_recognised() {
         ("c-0.c.prod.svc:6379> ping", true),
         ("restart: unless-stopped", true),
         ("Restart=always", true),
+        ("CGroup: /system.slice/redis-server.service", true),
+        ("systemd[1]: redis.service: Scheduled restart job", true),
+        ("[program:redis]", true),
+        ("kind: StatefulSet", true),
+        ("$ k exec redis-0 -- redis-cli ping", true),
+        ("restart_policy:\n  condition: any", true),
+        ("unless-stopped", true),
         ("restart: \"no\"", false),
     ] {
         let spec = spec(&files(&(healthy(1) + beside)));

@@ -55,3 +55,11 @@ fn a_node_timeout_with_a_unit_is_refused_as_by_redis() {
     let (code, _, err) = slotlab("check --state healthy.txt --conf cluster-node-timeout+5s");
     assert!(code == 2 && err.contains("parsed into an integer"), "{err}");
 }
+
+#[test]
+fn a_limit_is_lowered_from_its_pasted_value() {
+    write("maxclients.sh", "redis-cli -h 10.0.0.1 config set maxclients 12000");
+    let check = check_with("maxclients", "# Clients\nmaxclients:65000\n").replace(" --no-fix", "");
+    let (code, report) = json_of(&format!("{check} --during $TMP/maxclients.sh --undisturbed"));
+    assert!(code == 2 && has(&report["error"], "changes maxclients"), "{report}");
+}

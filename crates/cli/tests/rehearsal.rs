@@ -409,3 +409,40 @@ fn a_pass_fits_on_a_screen() {
     let fits = text.lines().count() <= 24 && text.lines().all(|it| it.chars().count() <= 80);
     assert!(output.status.success() && fits && text.contains("Tried in simulation"), "{text}");
 }
+
+#[test]
+fn cluster_call_is_judged_like_a_loop() {
+    let expected = [
+        ("redis-cli --cluster call 10.0.0.1:6379 config set hertz 5", 2, "line 1 failed"),
+        ("redis-cli --cluster call 10.0.0.1:6379 script flush", 1, "Line 1 depends"),
+    ];
+    assert_results("cluster_call_is_judg.sh", LISTING, &expected);
+}
+
+#[test]
+fn a_change_of_what_a_listing_does_not_show_cannot_pass() {
+    let expected = [
+        ("redis-cli --cluster call 10.0.0.1:6379 config set appendonly no", 2, "already has"),
+        ("redis-cli --cluster call 10.0.0.1:6379 acl deluser app", 2, "no users"),
+        ("redis-cli -h 10.0.0.1 acl setuser app off", 2, "no users"),
+    ];
+    assert_results("a_change_of_what_a_l.sh", LISTING, &expected);
+}
+
+#[test]
+fn a_ping_period_must_stay_below_the_timeout() {
+    let expected = [
+        ("redis-cli -h 10.0.0.1 config set repl-ping-replica-period 120", 2, "Line 1 changes"),
+        ("redis-cli -h 10.0.0.1 config set repl-ping-replica-period 5", 0, "Tried"),
+    ];
+    assert_results("a_ping_period_must_s.sh", LISTING, &expected);
+}
+
+#[test]
+fn a_pass_names_new_acl_passwords_and_reads_but_no_saved_user() {
+    let script = "c='redis-cli -h 10.0.0.1'; $c acl setuser app on '>pw1'\n\
+                  $c acl setuser app resetpass '>pw2'\n$c config rewrite\n$c dbsize";
+    let (code, report) = rehearse("notes.sh", script, &format!("{LISTING} --undisturbed"));
+    let said = ["from line 2 on", "Line 4 reads", "differ in"].map(|it| has(&report["notes"], it));
+    assert_eq!((code, said), (0, [true, true, false]), "{report}");
+}

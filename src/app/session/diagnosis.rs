@@ -37,7 +37,7 @@ pub(crate) fn visibility(session: &Session) -> Option<Visibility> {
     if is_intended || diagnosis.causes().all(|it| *it == Cause::NotCreated) {
         return None;
     }
-    if session.diagnosis.is_requested && has_room(session) {
+    if session.diagnosis.is_requested && has_panel(session) {
         return Some(Visibility::Open);
     }
     let has_formed = !run.world().spec().is_fresh()
@@ -52,7 +52,7 @@ pub(crate) fn visibility(session: &Session) -> Option<Visibility> {
     };
     Some(match diagnosis.waiting {
         Waiting::Yes => Visibility::Pill,
-        Waiting::No if has_room(session) && !is_taught() => Visibility::Open,
+        Waiting::No if has_panel(session) && !is_taught() => Visibility::Open,
         Waiting::No | Waiting::Uncertain => Visibility::Button,
     })
 }
@@ -77,7 +77,7 @@ fn gives_answer_away(session: &Session) -> bool {
 }
 
 /// Whether the column shows the panel that the card belongs to.
-fn has_room(session: &Session) -> bool {
+fn has_panel(session: &Session) -> bool {
     session.navigation.topic == Topic::Failover
         && !session.shows_application()
         && session.drawing.is_none()
@@ -106,7 +106,7 @@ pub(crate) fn sync(session: &mut Session) {
     if is_used && !is_watching(session) && run.diagnosis().is_healthy() {
         session.diagnosis = DiagnosisCard { subject, ..DiagnosisCard::default() };
     }
-    let is_wanted = has_room(session)
+    let is_wanted = has_panel(session)
         && !session.hides_remedies()
         && visibility(session) == Some(Visibility::Open);
     let is_playing = session.playback.playing && !session.is_held();

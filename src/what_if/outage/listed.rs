@@ -12,8 +12,13 @@ use crate::what_if::listing;
 /// A node whose own `CLUSTER NODES` was pasted, with that view.
 type View = (ContainerIx, Topology);
 
-/// `host:port` as listed, or else the name of the service.
+/// `host:port` as listed, the start of the ID if no address is, or else the name of the service.
 pub(crate) fn name(spec: &Spec, ix: ContainerIx) -> String {
+    if listed(spec, ix).has_no_address
+        && let Some(id) = initial_view(spec, ix).myself().map(|it| it.id.to_string())
+    {
+        return id[..8].to_owned();
+    }
     match listing::address(spec, ix) {
         Some((host, port)) => format!("{host}:{port}"),
         None => spec.container(ix).map(|it| it.service.clone()).unwrap_or_default(),
@@ -37,7 +42,7 @@ pub(crate) fn shown(world: &World, mut diagnosis: Diagnosis) -> Diagnosis {
     diagnosis
 }
 
-fn listed(spec: &Spec, ix: ContainerIx) -> ListedServer {
+pub(super) fn listed(spec: &Spec, ix: ContainerIx) -> ListedServer {
     spec.container(ix).map(ListedServer::of).unwrap_or_default()
 }
 

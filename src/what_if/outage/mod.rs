@@ -11,6 +11,7 @@ use super::simulation::wait_for;
 use crate::internal::diagnosis::{Cause, Diagnosis, Finding, Waiting};
 use crate::paste::internal::{has_whole_layout, shows_outage};
 use crate::shapes::Spec;
+use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::words::{Millis, Slot};
 
@@ -66,7 +67,12 @@ impl Outage {
     /// How many slots take no writes once every node has noticed the failure.
     fn slots_down(&self) -> u32 {
         let (world, spans) = (&self.world, self.world.service().spans);
-        let is_covered = spans.iter().all(|it| it.owner.is_some_and(|ix| world.node(ix).is_some()));
+        let is_unnoticed = |ix: ContainerIx| {
+            let mut causes = self.diagnosis.causes();
+            causes.any(|it| matches!(it, Cause::NotDetected { master, .. } if *master == ix))
+        };
+        let seems_up = |ix: ContainerIx| world.node(ix).is_some() || is_unnoticed(ix);
+        let is_covered = spans.iter().all(|it| it.owner.is_some_and(seems_up));
         let stops_all = !is_covered && world.nodes().all(|it| it.1.config().require_full_coverage)
             || self.diagnosis.causes().any(|it| matches!(it, Cause::NoMajority { .. }));
         if stops_all && self.diagnosis.waiting != Waiting::Yes {

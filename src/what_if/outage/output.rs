@@ -131,15 +131,18 @@ impl Outage {
         if self.source != Source::Listing {
             return Vec::new();
         }
-        let message = |cause: &Cause| match cause {
+        let message = |finding: &Finding| match finding.cause {
+            Cause::UncoveredSlots { .. } if finding.evidence.is_empty() => Some("outage-ask.owner"),
             Cause::NotReplaced { .. } => Some("outage-ask.replica"),
             Cause::Unreachable { .. } => Some("outage-ask.addresses"),
             Cause::Unknown => Some("outage-ask.all"),
             _ => None,
         };
-        let mut ids: Vec<&str> = self.diagnosis.causes().filter_map(message).collect();
+        let mut ids: Vec<&str> = self.diagnosis.findings.iter().filter_map(message).collect();
         ids.dedup();
         let lacks_master = self.world.service().owners().iter().any(|ix| !self.world.is_up(*ix));
+        let has_no_address = |ix| listed::listed(self.world.spec(), ix).has_no_address;
+        ids.extend(self.world.container_ixs().any(has_no_address).then_some("outage-ask.noaddr"));
         ids.extend(lacks_master.then_some("outage-ask"));
         ids.into_iter().map(|id| word(lang, id)).collect()
     }

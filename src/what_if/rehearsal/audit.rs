@@ -1,7 +1,10 @@
 //! Follows the settings and files of the undisturbed run, and keeps the first change that a rehearsal cannot judge.
 
 use super::changes::{ChangeTracker, Line};
-use super::coverage::{depends_on_memory, first_use_of_data, is_covered, keeps_permissions};
+use super::coverage::{
+    depends_on_memory, first_unseen_change, first_use_of_data, has_logins, is_covered,
+    keeps_permissions,
+};
 use super::rewrite;
 use super::snapshot::{NodeSnapshot, Settings, changed_directives};
 use crate::internal::procedure::{ScriptView, Unmodelled};
@@ -37,6 +40,8 @@ pub(super) struct Audit<'a> {
     rewrite_line: Option<u32>,
     /// Each changed setting, with the last line that changed it.
     pub(super) lines: Vec<(&'static str, u32)>,
+    /// The last line after which a user's earlier password no longer works.
+    pub(super) password_line: Option<u32>,
     /// Why the script cannot pass.
     pub(super) untried: Option<Error>,
 }
@@ -60,6 +65,7 @@ impl<'a> Audit<'a> {
             definition_line: None,
             rewrite_line: None,
             lines: Vec::new(),
+            password_line: None,
             untried: None,
         }
     }
@@ -126,6 +132,12 @@ impl<'a> Audit<'a> {
         if old.users != new.users {
             if old.config.requirepass == new.config.requirepass {
                 self.set_line(USERS, line_of("user"));
+                let mut users = old.users.iter().filter(|it| it.enabled);
+                if users.any(|old| !new.users.iter().any(|it| has_logins(old, it))) {
+                    self.password_line = Some(line_of("user"));
+                }
+            } else {
+                self.password_line = Some(line_of("requirepass"));
             }
             let mut users = initial.users.iter().filter(|it| it.enabled);
             if let Some(user) = users.find(|old| {
@@ -233,9 +245,26 @@ impl<'a> Audit<'a> {
         {
             self.note(world, "what-if-untried.definition", line, Some(ix), world.name(ix));
         }
+        if self.cluster.is_pasted() {
+            self.check_unseen(world);
+        }
         let line = self.rewrite_line.filter(|_| !self.cluster.is_pasted())?;
         let (id, ix, name) = rewrite::conflict(world, self.script)?;
         self.note(world, id, line, Some(ix), name);
+        Some(())
+    }
+
+    /// The copy of a listing lacks the real ACL users, and has defaults for the settings that were not pasted.
+    fn check_unseen(&mut self, world: &World) -> Option<()> {
+        let users = self.cluster.configs().flat_map(Config::users);
+        let users = users.map(|it| String::from_utf8_lossy(&it.name).into_owned()).collect();
+        let is_assumed = |name: &str| {
+            self.lines.iter().all(|it| it.0 != name)
+                && self.cluster.configs().all(|it| it.get(name) == Config::default().get(name))
+        };
+        let (time, id, name) = first_unseen_change(world, users, &is_assumed)?;
+        let line = self.line_at(time)?;
+        self.note(world, id, line, None, &name);
         Some(())
     }
 
@@ -245,7 +274,10 @@ impl<'a> Audit<'a> {
 
     /// The first line that relies on data which a copy lacks.
     pub(super) fn data_line(&self, world: &World) -> Option<u32> {
-        let time = first_use_of_data(world)?;
+        self.line_at(first_use_of_data(world)?)
+    }
+
+    pub(super) fn line_at(&self, time: Time) -> Option<u32> {
         self.calls.iter().rfind(|it| it.0 <= time).map(|it| it.1)
     }
 
@@ -276,7 +308,7 @@ impl<'a> Audit<'a> {
                 node.filter(|_| name == "maxmemory").and_then(|ix| memory_excess(lang, world, ix));
             let next = match id {
                 "what-if-untried.address" => Some("what-if-untried.fix-addresses"),
-                "what-if-untried.definition" => None,
+                "what-if-untried.definition" | "what-if-untried.default" => None,
                 _ => Some("what-if-untried"),
             };
             let parts = [Some(text(lang, id, &args)), excess, next.map(|id| word(lang, id))];

@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 const SIMULATED: &str = "appendonly save shutdown-* requirepass masterauth masteruser min-replicas-* \
     cluster-allow-* cluster-replica-* cluster-migration-barrier \
     cluster-manual-failover-timeout cluster-preferred-endpoint-type cluster-require-full-coverage \
-    repl-diskless-sync repl-diskless-sync-delay repl-ping-replica-period replica-serve-stale-data";
+    repl-diskless-sync repl-diskless-sync-delay replica-serve-stale-data";
 /// Those that have no such effect: logs, statistics, background work, and what a cluster ignores.
 const HARMLESS: &str = "loglevel slowlog-* commandlog-* acllog-max-len latency-tracking* crash-* \
     hide-user-data-from-log always-show-logo *proc-title* hz dynamic-hz lazyfree-* replica-lazy-flush \
@@ -20,6 +20,10 @@ const HARMLESS: &str = "loglevel slowlog-* commandlog-* acllog-max-len latency-t
 /// Limits that only do harm if they are lowered.
 const LIMITS: &str = "maxclients repl-timeout repl-backlog-size tcp-backlog";
 const MEMORY: &str = "*maxmemory* *buf*-limit repl-backlog-size";
+/// Besides those, the directives whose return to the default can lose data or lock clients out.
+const RISKY_DEFAULTS: &str = "appendonly save requirepass masterauth maxclients";
+/// The ACL rules that take something away.
+const RESTRICTIONS: &str = "off reset* nocommands -*";
 /// Below this, the forks and slow commands of a real server cause failovers.
 const MIN_NODE_TIMEOUT: Millis = Millis(1000);
 
@@ -34,6 +38,8 @@ pub(super) fn is_covered(name: &str, old: &Config, new: &Config) -> bool {
         "cluster-node-timeout" => {
             old.cluster_node_timeout.min(MIN_NODE_TIMEOUT) <= new.cluster_node_timeout
         }
+        // Otherwise the link to an idle master times out, and a rehearsal's masters are never idle.
+        "repl-ping-replica-period" => new.repl_ping_replica_period < new.repl_timeout,
         "protected-mode" => new.get(name).is_some_and(|it| it == "no"),
         // A simulated disk loses nothing with its power.
         "appendfsync" => {
@@ -61,6 +67,27 @@ pub(super) fn keeps_permissions(old: &AclUser, new: &AclUser) -> bool {
                 && has_all(old.channel_rules(), new.channel_rules()))
 }
 
+/// A client that sends a password is also refused by a server that has none.
+pub(super) fn has_logins(old: &AclUser, new: &AclUser) -> bool {
+    new.enabled
+        && (&old.name, old.nopass) == (&new.name, new.nopass)
+        && old.passwords.iter().all(|it| new.passwords.contains(it))
+}
+
+/// When a script first read keys or sizes. Real servers answer differently, so it may take another branch.
+pub(super) fn first_read_of_data(world: &World) -> Option<Time> {
+    let mut sent = world.history().operations().filter(|it| it.kind != ClientKind::Application);
+    let found = sent.find(|&it| {
+        let is_size = has_word(it, 0, "dbsize")
+            || has_word(it, 0, "info")
+                && (has_word(it, 1, "memory") || has_word(it, 1, "keyspace"));
+        it.kind != ClientKind::Direct
+            && !it.is_auxiliary
+            && (is_size || !it.is_write() && !it.keys().is_empty())
+    });
+    found.map(|it| it.started_at)
+}
+
 /// When a script first relied on data that a copy lacks: it searched the keys, ran or removed scripts or functions,
 /// wrote to a missing key, or reassigned a slot that it had not found empty.
 pub(super) fn first_use_of_data(world: &World) -> Option<Time> {
@@ -82,6 +109,38 @@ pub(super) fn first_use_of_data(world: &World) -> Option<Time> {
             || is(1, "setslot") && is(3, "node") && !empty_slots.contains(&it.command.get(2))
     });
     found.map(|it| it.started_at)
+}
+
+/// The first command that changes what a listing does not show, so that comparing the copy's nodes cannot find it:
+/// its time, the message, and the user or directive. `is_assumed` tells whether a directive had its default throughout.
+pub(super) fn first_unseen_change(
+    world: &World,
+    mut users: Vec<String>,
+    is_assumed: &dyn Fn(&str) -> bool,
+) -> Option<(Time, &'static str, String)> {
+    let sent = world.history().operations().filter(|it| it.kind != ClientKind::Application);
+    sent.filter(|it| it.reply().is_some() && it.error_code().is_none()).find_map(|it| {
+        let is = |name: &str, sub: &str| has_word(it, 0, name) && has_word(it, 1, sub);
+        let mut args = it.command.iter().skip(2).map(|it| String::from_utf8_lossy(it).into_owned());
+        if is("config", "set") {
+            let is_risky = |name: &str| depends_on_memory(name) || is_listed(RISKY_DEFAULTS, name);
+            let mut names = args.step_by(2).map(|name| name.to_ascii_lowercase());
+            let name = names.find(|name| is_risky(name.as_str()) && is_assumed(name.as_str()))?;
+            return Some((it.started_at, "what-if-untried.default", name));
+        }
+        let user = if is("acl", "setuser") {
+            let user = args.next().filter(|name| !users.contains(name))?;
+            let rules: Vec<String> = args.map(|rule| rule.to_ascii_lowercase()).collect();
+            if rules.iter().any(|rule| rule == "on") {
+                users.push(user);
+                return None;
+            }
+            rules.iter().any(|rule| is_listed(RESTRICTIONS, rule)).then_some(user)?
+        } else {
+            args.find(|name| is("acl", "deluser") && !users.contains(name))?
+        };
+        Some((it.started_at, "what-if-untried.unlisted-user", user))
+    })
 }
 
 fn has_word(operation: &Operation, index: usize, word: &str) -> bool {

@@ -3,6 +3,7 @@
 //! Harm that a restart in the same shard does without the script is not the script's.
 
 use super::audit::USERS;
+use super::coverage::has_logins;
 use super::final_state::{startup_error, sync_timeout};
 use super::snapshot::{Settings, changed_directives};
 use crate::shapes::config::AclUser;
@@ -108,18 +109,20 @@ fn restart(
         return Some(vec![Harm::DoesNotStart(error.map(|it| it.1).unwrap_or_default())]);
     };
     names.extend(changed_directives(&old.config, &new.config));
-    names.extend((old.users != new.users).then_some(USERS));
+    names.extend((comparable_users(&old) != comparable_users(&new)).then_some(USERS));
     let locked_out =
         old.users.iter().find(|old| old.enabled && !new.users.iter().any(|it| has_logins(old, it)));
     let login = locked_out.map(|it| Harm::Login(String::from_utf8_lossy(&it.name).into()));
     Some(login.into_iter().chain(lasting_harm(cluster, copy, world)).collect())
 }
 
-/// A client that sends a password is also refused by a server that has none.
-fn has_logins(old: &AclUser, new: &AclUser) -> bool {
-    new.enabled
-        && (&old.name, old.nopass) == (&new.name, new.nopass)
-        && old.passwords.iter().all(|it| new.passwords.contains(it))
+/// Redis 7.0 adds `sanitize-payload` to a default user that it reads from a file.
+fn comparable_users(settings: &Settings) -> Vec<AclUser> {
+    let mut users = settings.users.clone();
+    for user in &mut users {
+        let _always_valid = user.apply(b"sanitize-payload", &settings.config);
+    }
+    users
 }
 
 /// What does not return to the state of `before` in a world where a node has just started.

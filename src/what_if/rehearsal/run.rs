@@ -2,6 +2,7 @@
 
 use super::audit::Audit;
 use super::changes::{ChangeTracker, Line};
+use super::coverage::first_read_of_data;
 use super::final_state::{has_split_passwords, replica_that_cannot_reconnect, startup_error};
 use super::replacement;
 use super::restart::Restarts;
@@ -64,6 +65,8 @@ pub(crate) struct Undisturbed {
     /// The first line that relies on data which a copy lacks, and the last that changes the password.
     pub(crate) data_line: Option<u32>,
     pub(crate) password_line: Option<u32>,
+    /// The first line that reads keys or sizes.
+    pub(crate) read_line: Option<u32>,
     /// Whether a `CONFIG REWRITE` was assumed to work.
     pub(crate) has_rewritten: bool,
     pub(crate) restarts: Restarts,
@@ -128,7 +131,8 @@ impl Baseline {
             error,
             data_line: audit.data_line(world),
             has_rewritten: audit.has_rewritten(),
-            password_line: audit.lines.iter().find(|it| it.0 == "requirepass").map(|it| it.1),
+            password_line: audit.password_line,
+            read_line: first_read_of_data(world).and_then(|time| audit.line_at(time)),
             has_split_passwords: has_split_passwords(cluster, world),
             broken_replica: replica_that_cannot_reconnect(&settled.world, world),
             startup_error: startup_error(world, cluster.members.iter().map(|it| it.ix)),

@@ -3,7 +3,7 @@
 //! Absent: any judgement of whether one works. Their number does not grow with the cluster.
 
 use super::step::{Setting, Step};
-use crate::internal::diagnosis::{Cause, Diagnosis, replicas_of, running_node};
+use crate::internal::diagnosis::{Cause, Diagnosis, master_of, replicas_of, running_node};
 use crate::internal::variables::ListedServer;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{ContainerState, World};
@@ -59,6 +59,11 @@ pub(super) fn of(world: &World, diagnosis: &Diagnosis) -> Vec<Vec<Step>> {
 pub(super) fn running(world: &World) -> Vec<ContainerIx> {
     let runs = |ix: &_| running_node(world, *ix).is_some_and(|it| it.config().cluster_enabled);
     world.container_ixs().filter(runs).collect()
+}
+
+/// Whether a listing has a node only as `noaddr`, so that its address in the copy is made up.
+pub(super) fn has_no_address(world: &World, ix: ContainerIx) -> bool {
+    world.spec().container(ix).is_some_and(|it| ListedServer::of(it).has_no_address)
 }
 
 impl Needs {
@@ -129,17 +134,25 @@ impl Needs {
         let replicas = replicas_of(world, master).into_iter();
         let rank = |ix| {
             let node = running_node(world, ix).filter(|_| !self.cut_off.contains(&ix))?;
-            Some((!node.keyspace().is_empty(), node.replication().bus_offset(), Reverse(ix)))
+            let has_data = !node.keyspace().is_empty()
+                || ListedServer::of(world.spec().container(ix)?).has_data;
+            Some((has_data, node.replication().bus_offset(), Reverse(ix)))
         };
         replicas.filter_map(rank).max().map(|(.., Reverse(ix))| ix)
     }
 
+    /// Where the best replica has failover turned off, no worse one may stand: it wins once the best is stale.
+    fn stale_to_allow(&self, world: &World) -> Vec<ContainerIx> {
+        select(&self.stale, &|ix| {
+            let master = world.node(ix).and_then(|node| master_of(world, node));
+            let best = master.and_then(|master| self.best_replica(world, master));
+            best.is_none_or(|best| best == ix || !self.no_failover.contains(&best))
+        })
+    }
+
     /// Ending all faults together, those of one kind, and starting a single node.
     fn ends_of_faults(&self, world: &World) -> Vec<Vec<Step>> {
-        let can_start = |ix| {
-            let container = world.spec().container(ix);
-            !world.is_up(ix) && container.is_some_and(|it| !ListedServer::of(it).has_no_address)
-        };
+        let can_start = |ix| !world.is_up(ix) && !has_no_address(world, ix);
         let is_frozen = |ix| world.state(ix) == ContainerState::Paused;
         let mut nodes = self.lost.clone();
         add(&mut nodes, &self.missed);
@@ -178,7 +191,7 @@ impl Needs {
         // No setting makes up for a missing majority.
         if !self.has_no_majority {
             let allow_failover = set(Setting::AllowFailover, &self.no_failover);
-            all.push(vec![allow_failover, set(Setting::AllowStale, &self.stale)]);
+            all.push(vec![allow_failover, set(Setting::AllowStale, &self.stale_to_allow(world))]);
             if self.has_uncovered_slots || !orphans.is_empty() {
                 let is_strict =
                     |ix| world.node(ix).is_some_and(|it| it.config().require_full_coverage);

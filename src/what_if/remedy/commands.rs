@@ -39,6 +39,9 @@ impl Remedy {
                     None => comment(verb, names(*ix)),
                 }),
                 Line::Heal => lines.push(comment("heal", String::new())),
+                Line::Meet(node, peer) => {
+                    lines.push(comment("meet", format!("{} → {}", names(*node), names(*peer))));
+                }
                 Line::Cli(targets, words) => {
                     needs_password |= targets.iter().any(|it| it.has_password)
                         || words.iter().any(|it| matches!(it, Word::Password));

@@ -135,7 +135,7 @@ impl Baseline {
     }
 }
 
-/// Gives each master a key, and each of its replicas too, unless the listing shows that it never connected.
+/// Gives each master a key, and each of its replicas too, unless the listing shows neither a sync nor data.
 fn insert_probes(world: &mut World, service: &Service) -> Vec<String> {
     let open = open_slots(world);
     let stable_slot = |span: &SlotSpan| {
@@ -148,10 +148,11 @@ fn insert_probes(world: &mut World, service: &Service) -> Vec<String> {
     for key in &keys {
         let Some(master) = service.of(Slot::of(key.as_bytes())).owner else { continue };
         for ix in replicas_of(world, master).into_iter().chain([master]) {
-            let link = world.spec().container(ix).and_then(|it| ListedServer::of(it).link);
+            let listed = world.spec().container(ix).map(ListedServer::of).unwrap_or_default();
+            let may_be_empty = listed.link == Some(ListedLink::NeverUp) && !listed.has_data;
             // One that has synced in the copy since would never be sent the key.
             let is_synced = world.node(ix).is_some_and(|it| it.replication().link_is_up());
-            if ix == master || is_synced || !matches!(link, Some(ListedLink::NeverUp)) {
+            if ix == master || is_synced || !may_be_empty {
                 insert_probe(world, ix, key);
             }
         }

@@ -18,7 +18,7 @@ pub use commands::Shell;
 pub use outcome::{Outcome, Recovery};
 pub use step::{Setting, Step};
 
-use crate::internal::diagnosis::{Cause, Diagnosis, master_of};
+use crate::internal::diagnosis::{Cause, Diagnosis, master_of, replicas_of};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, World};
 use crate::words::Millis;
@@ -128,6 +128,9 @@ impl Remedy {
     }
 
     fn risk(&self) -> Option<Risk> {
+        if self.steps == [Step::Wait] && self.works() {
+            return Some(Risk::None);
+        }
         let is_listing = self.source == Source::Listing;
         let cause = self.outcome.as_ref().and_then(|it| it.loss_cause);
         if is_listing
@@ -145,6 +148,7 @@ impl Remedy {
     fn rank(&self) -> (u8, u32, bool, Option<Risk>, usize) {
         let class = match self.outcome.as_ref().map(|it| it.service) {
             _ if self.restores() => 0,
+            _ if self.outcome.as_ref().is_some_and(|it| it.may_rejoin) => 1,
             Some(Recovery::Uncertain { restored: 1.., .. }) => 1,
             Some(Recovery::Partial { .. }) => return (2, 0, false, None, 0),
             _ => return (3, 0, false, None, 0),
@@ -202,7 +206,7 @@ impl Remedies {
             source,
             replaced: Vec::new(),
             stopped_masters: candidates::select(&world.service().owners(), &|ix| !world.is_up(ix)),
-            doubtful_replicas: doubtful_replicas(&diagnosis, source),
+            doubtful_replicas: doubtful_replicas(world, &diagnosis, source),
             was_down: diagnosis.is_down,
             is_combined: false,
             is_like_waiting: false,
@@ -340,14 +344,20 @@ impl Remedies {
 }
 
 /// Without a majority, even a replica that has everything becomes stale.
-fn doubtful_replicas(diagnosis: &Diagnosis, source: Source) -> Vec<ContainerIx> {
+/// Where a master is `noaddr`, its replicas may have copied the new, empty server at its address.
+fn doubtful_replicas(world: &World, diagnosis: &Diagnosis, source: Source) -> Vec<ContainerIx> {
     let has_majority = !diagnosis.causes().any(|it| matches!(it, Cause::NoMajority { .. }));
     let replicas = |cause: &Cause| match cause {
         Cause::StaleReplica { replicas, .. } if has_majority => replicas.clone(),
-        Cause::NotReplaced { replicas, .. } | Cause::WrongCredentials { replicas, .. } => {
-            replicas.clone()
-        }
+        Cause::NotReplaced { replicas, .. }
+        | Cause::UnsyncedReplica { replicas, .. }
+        | Cause::WrongCredentials { replicas, .. } => replicas.clone(),
         _ => Vec::new(),
     };
-    diagnosis.causes().filter(|_| source == Source::Listing).flat_map(replicas).collect()
+    let mut all: Vec<ContainerIx> = diagnosis.causes().flat_map(replicas).collect();
+    for master in world.container_ixs().filter(|ix| candidates::has_no_address(world, *ix)) {
+        let more = candidates::select(&replicas_of(world, master), &|ix| !all.contains(&ix));
+        all.extend(more);
+    }
+    if source == Source::Listing { all } else { Vec::new() }
 }

@@ -55,6 +55,8 @@ pub struct Outcome {
     pub(super) loss_cause: Option<LossCause>,
     /// The replicas that became masters without a command, in the first copy.
     pub(super) elected: Vec<ContainerIx>,
+    /// Whether a started server might become the replica that is missing.
+    pub(super) may_rejoin: bool,
     pub(super) runs: u32,
     restored: u32,
 }
@@ -80,7 +82,9 @@ impl Outcome {
         let is_restored = run.trial.is_serving() && !after.is_down && unknown_slots == 0;
         let loss = baseline.loss(world, &slots, is_restored);
         let elected = elected(baseline, steps, &slots);
-        let is_uncertain = !is_restored && after.waiting == Waiting::Yes
+        let may_rejoin = baseline.is_listing() && !is_restored && may_rejoin(world, steps, after);
+        let is_uncertain = may_rejoin
+            || !is_restored && after.waiting == Waiting::Yes
             || steps == [Step::Wait] && after.waiting == Waiting::Uncertain
             || start_races_failover(baseline, steps, before)
             || election_races_validity(&baseline.world, steps, &elected, after);
@@ -101,6 +105,7 @@ impl Outcome {
             remaining: after.causes().cloned().collect(),
             loss_cause: loss.shards.iter().map(|(_, cause)| *cause).reduce(common_cause),
             elected,
+            may_rejoin,
             runs: 1,
             restored: is_restored.into(),
         }
@@ -138,6 +143,16 @@ impl Outcome {
     pub(super) fn loss(&self) -> u32 {
         self.lost_keys.map_or(self.lost_shards.len() as u32, |(_, most)| most)
     }
+}
+
+/// A replaced master is listed without slots. Its own file still has them, so it follows their new owner; its copy does not.
+fn may_rejoin(world: &World, steps: &[Step], after: &Diagnosis) -> bool {
+    let owners = world.service().owners();
+    let masters = world.nodes().filter(|(_, node)| !node.cluster().is_replica());
+    let mut empty = masters.map(|(ix, _)| ix).filter(|ix| !owners.contains(ix));
+    after.is_down
+        && after.causes().all(|cause| matches!(cause, Cause::TooFewReplicas { .. }))
+        && empty.any(|ix| steps.iter().any(|step| step.starts(ix)))
 }
 
 fn common_cause(a: LossCause, b: LossCause) -> LossCause {

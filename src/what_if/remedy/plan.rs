@@ -2,7 +2,7 @@
 //!
 //! Invariants: an action and its line are added together, and no line holds a password.
 
-use super::candidates::{running, select};
+use super::candidates::{has_no_address, running, select};
 use super::step::Step;
 use crate::hosts::network_owner;
 use crate::internal::diagnosis::{flagged_peers, master_of};
@@ -49,6 +49,8 @@ pub(super) enum Line {
     /// A subcommand of `docker`.
     Container(&'static str, ContainerIx),
     Heal,
+    /// `CLUSTER MEET` from one node to another, where the real address of either is unknown.
+    Meet(ContainerIx, ContainerIx),
     Cli(Vec<Target>, Vec<Word>),
 }
 
@@ -197,6 +199,11 @@ impl Plan {
             let bus_port = (config.cluster_port != 0).then(|| config.cluster_port.to_string());
             let mut words = vec!["CLUSTER", "MEET", &ip, &port];
             words.extend(bus_port.as_deref());
+            if has_no_address(world, node) || has_no_address(world, peer) {
+                self.actions.push((self.end, command(world, node, &words)));
+                self.lines.push(Line::Meet(node, peer));
+                continue;
+            }
             let mut shown = texts(&words);
             shown.remove(3);
             shown[2] = Word::IpAndPort(peer, address);
@@ -256,7 +263,9 @@ impl Plan {
     fn forget(&mut self, world: &World, master: ContainerIx) -> Option<()> {
         let new_owner = smallest_master(world)?;
         let is_master = |id: NodeId| world.had_id(id) == Some(master);
-        let mut peers = world.node(new_owner)?.cluster().peers().map(|(_, peer)| peer);
+        // A master that has joined since does not know the lost one.
+        let views = [new_owner].into_iter().chain(masters(world)).filter_map(|ix| world.node(ix));
+        let mut peers = views.flat_map(|node| node.cluster().peers()).map(|(_, peer)| peer);
         let peer = peers.find(|peer| is_master(peer.id()) && peer.owns_slots())?;
         let knows = |ix| world.node(ix).is_some_and(|it| it.cluster().find(&peer.id()).is_some());
         let nodes = select(&running(world), &knows);

@@ -103,6 +103,9 @@ impl Remedy {
     fn detail_without(&self, lang: Lang, names: Names<'_>, known: &[&Cause]) -> String {
         let Some(outcome) = &self.outcome else { return String::new() };
         let wording = Wording { lang, name: names };
+        if outcome.may_rejoin && outcome.loss() == 0 {
+            return word(lang, "remedy-service.may-rejoin");
+        }
         let mut all = Vec::from_iter(self.service_text(lang, outcome));
         all.extend(outcome.remaining.first().map(|cause| match cause {
             Cause::NoMajority { masters, .. }
@@ -155,7 +158,7 @@ impl Remedy {
 
     fn loss_text(&self, wording: Wording<'_>, outcome: &Outcome) -> Option<String> {
         let is_uncertain = matches!(outcome.service, Recovery::Uncertain { .. });
-        let shards = &outcome.lost_shards;
+        let (shards, replicas) = (&outcome.lost_shards, self.promoted_doubtful_replicas());
         let name = match (self.source, outcome.loss_cause) {
             _ if outcome.loss() == 0
                 && is_uncertain
@@ -168,7 +171,6 @@ impl Remedy {
                 return Some(part(wording.lang, "remedy-loss", "earlier", &args));
             }
             _ if outcome.loss() == 0 => {
-                let replicas = self.promoted_doubtful_replicas();
                 return (!replicas.is_empty())
                     .then(|| about(wording, "remedy-loss", "doubtful", &replicas));
             }
@@ -176,6 +178,10 @@ impl Remedy {
                 if shards.iter().all(|ix| self.steps.iter().any(|it| it.starts(*ix))) =>
             {
                 "unsaved"
+            }
+            // A replica that has not synced since its start may have loaded its own files.
+            (Source::Listing, Some(LossCause::PromotedReplica)) if !replicas.is_empty() => {
+                return Some(about(wording, "remedy-loss", "doubtful", &replicas));
             }
             (Source::Listing, _) => "data",
             _ if is_uncertain => "at-most",

@@ -88,6 +88,13 @@ impl ManagerProcess {
         self.advance()
     }
 
+    /// The command that `--cluster call` sends to each node.
+    #[doc(hidden)]
+    pub fn called(&self) -> Option<&[String]> {
+        let command = self.job.as_ref().ok()?.options.cluster.as_ref()?;
+        command.args.get(1..).filter(|_| command.name == "call")
+    }
+
     fn advance(&mut self) -> CliStep {
         let ManagerProcess { job, tape } = self;
         tape.rewind();

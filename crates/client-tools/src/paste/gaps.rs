@@ -256,7 +256,11 @@ impl Gaps {
                 Status::NotSynced(field) => self.add(Gap::NotSynced, field),
                 Status::Loading(node) => self.add(Gap::NotSynced, &format!("{node} loading")),
                 Status::Unreachable(node) if !failed.contains(node) => {
-                    self.add(Gap::Suspected, node)
+                    self.add(Gap::Suspected, node);
+                    // `--cluster check` leaves out such a node, and calls its slots uncovered.
+                    if best.source == PasteSource::Check && !looks_up && !self.has(Gap::NoMaster) {
+                        self.add(Gap::Incomplete, "");
+                    }
                 }
                 Status::Provider(name) if !self.has(Gap::Managed) => self.add(Gap::Managed, name),
                 Status::Disagreement => self.add(Gap::Disagreement, "--cluster check"),

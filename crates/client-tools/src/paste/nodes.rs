@@ -2,10 +2,11 @@
 //!
 //! A node is found by its id, an address and flags that follow each other, wherever that is in a line: so it does
 //! not matter what stands before, nor whether the ends of lines are still there. A new view begins where a node is
-//! told a second time, or where a second one says `myself`.
+//! told a second time, or where a second one says `myself`; in that case already below its command or heading.
 
 use super::ids::Ids;
 use super::note::{self, PasteNote};
+use super::origin::Origin;
 use super::words::{self, PastedWord};
 use super::{MAX_NODES, PasteSource, PastedView, plain};
 use crate::shapes::message::{Epoch, Flags};
@@ -19,8 +20,18 @@ const LINK_STATE: usize = 7;
 pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
     let words = words::of(text);
     let mut reader = Reader { words: &words, ..Reader::default() };
+    let is_heading =
+        |line: &str| Origin::of_command(line).or_else(|| Origin::of_heading(line.trim())).is_some();
+    let mut headings = (1_u32..).zip(text.lines()).filter(|it| is_heading(it.1)).peekable();
+    let mut first_line = None;
     for at in (0..words.len()).filter(|at| begins(&words, *at)) {
         reader.ids.declare(words[at].text, words[at + 1].text);
+        while headings.next_if(|it| it.0 <= words[at].line).is_some() {
+            first_line = Some(words[at].line);
+        }
+        if flags(words[at + 2].text).is_some_and(|it| it.has(Flags::MYSELF)) {
+            reader.starts.extend(first_line.take());
+        }
     }
     let (mut at, mut used) = (0, BTreeSet::new());
     while at < words.len() {
@@ -53,6 +64,8 @@ struct Reader<'a> {
     views: Vec<PastedView>,
     /// Who is in the last view.
     in_view: BTreeSet<NodeId>,
+    /// The line of the first entry below each command or heading that a `myself` follows.
+    starts: BTreeSet<u32>,
     count: usize,
     /// The lines with an entry that was read only in part.
     broken: BTreeSet<u32>,
@@ -160,7 +173,8 @@ impl<'a> Reader<'a> {
             return;
         }
         let has_teller = |view: &PastedView| view.teller().is_some();
-        let second = node.flags.has(Flags::MYSELF) && self.views.last().is_some_and(has_teller);
+        let is_start = self.starts.remove(&line) || node.flags.has(Flags::MYSELF);
+        let second = is_start && self.views.last().is_some_and(has_teller);
         if self.views.is_empty() || second || self.in_view.contains(&node.id) {
             self.views.push(PastedView::new(PasteSource::Nodes, line));
             self.in_view.clear();

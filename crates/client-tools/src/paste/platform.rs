@@ -32,12 +32,17 @@ pub(super) fn supervisor(line: &str) -> Option<&'static str> {
     let has = |parts: &[&str]| parts.iter().any(|part| line.contains(part));
     let names =
         ["kubectl ", "oc exec ", ".cluster.local", ".svc.", ".svc:", ".svc ", ".svc,", "-headless"];
-    if has(&names) || has(&[" ready "]) && has(&[" restarts "]) {
+    let units = ["/system.slice/", "systemd[1]:", "journalctl ", "/systemd/system/"];
+    if has(&names) || has(&["statefulset", " k exec "]) || has(&[" ready "]) && has(&[" restarts "])
+    {
         Some(KUBERNETES)
-    } else if has(&["systemctl ", "/systemd/system/", "--supervised systemd"]) {
+    } else if has(&units) || has(&["systemctl ", "--supervised systemd"]) {
         Some("systemd")
-    } else if has(&["supervisorctl "]) {
+    } else if has(&["supervisorctl ", "[program:", "autorestart=true"]) {
         Some("supervisord")
+    } else if has(&["docker service ", "docker stack ", "condition: any", "condition: on-failure"])
+    {
+        Some("Docker")
     } else {
         restart_policy(line)
     }
@@ -52,6 +57,10 @@ pub(super) fn restart_policy(line: &str) -> Option<&'static str> {
         "restart=onfailure",
         "restart=on-abnormal",
     ];
+    // `docker inspect -f` prints it alone. A lone "always" may also be the value of `appendfsync`.
+    if line.trim() == "unless-stopped" {
+        return Some(POLICIES[1]);
+    }
     let keys = ["restart:", "restart=", "--restart ", "restartpolicy", "\"name\":"];
     let (_, rest) = keys.iter().find_map(|key| line.split_once(key))?;
     let is_comment = line.trim_start().starts_with('#');

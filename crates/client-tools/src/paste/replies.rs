@@ -8,7 +8,7 @@ use crate::shapes::Config;
 /// The beginnings of the directives that can change a verdict.
 const RELEVANT: &str = "aclfile appendfsync appendonly client-output- cluster-allow- cluster-manual- \
     cluster-migration- cluster-node- cluster-replica- cluster-require- masterauth masteruser maxmemory \
-    min-replicas- repl- replica-ignore- replica-read- replica-serve- requirepass save shutdown- \
+    maxclients min-replicas- repl- replica-ignore- replica-read- replica-serve- requirepass save shutdown- \
     stop-writes- timeout tls-cluster tls-replication";
 /// The fields of `INFO` that are kept.
 const FIELDS: [&str; 12] = [
@@ -102,10 +102,13 @@ struct Reader {
     is_in_info: bool,
     is_after_config_get: bool,
     is_resp3: bool,
+    /// Whether the current reply has `cluster_state:ok`.
+    is_state_ok: bool,
 }
 
 impl Reader {
     fn begin(&mut self, origin: Origin) {
+        self.is_state_ok = false;
         let last = std::mem::replace(&mut self.current, Reply { origin, ..Reply::default() });
         if !last.fields.is_empty() || !last.settings.is_empty() {
             self.replies.push(last);
@@ -196,8 +199,18 @@ impl Reader {
         match word.split_once(':') {
             Some(("aof_enabled", "0")) => self.setting("appendonly", Some("no")),
             Some(("aof_enabled", "1")) => self.setting("appendonly", Some("yes")),
-            Some((name @ ("maxmemory" | "maxmemory_policy" | "repl_backlog_size"), value)) => {
+            Some((
+                name @ ("maxclients" | "maxmemory" | "maxmemory_policy" | "repl_backlog_size"),
+                value,
+            )) => {
                 self.setting(&name.replace('_', "-"), Some(value));
+            }
+            Some(("cluster_state", state)) => self.is_state_ok = state == "ok",
+            Some(("cluster_slots_assigned", "16384") | ("cluster_slots_fail", "0")) => {}
+            Some(("cluster_slots_assigned" | "cluster_slots_fail", count))
+                if self.is_state_ok && count.parse::<u16>().is_ok() =>
+            {
+                self.setting("cluster-require-full-coverage", Some("no"));
             }
             // A server prints it only if that setting is on.
             Some(("min_slaves_good_slaves", _)) => self.setting("min-replicas-to-write", None),

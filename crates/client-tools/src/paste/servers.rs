@@ -40,6 +40,7 @@ pub(super) fn record_info(replies: &[Attributed<'_>], members: &mut [Member<'_>]
         if let [at] = possible[..] {
             let listed = &mut members[at].listed;
             listed.offset = reply.number("slave_repl_offset").or(listed.offset);
+            listed.has_data |= reply.field("db0").is_some() || Some(1) < listed.offset;
             listed.link = match reply.field("master_link_down_since_seconds") {
                 Some("-1") => Some(ListedLink::NeverUp),
                 Some(seconds) => seconds.parse().ok().map(ListedLink::DownFor),
@@ -72,7 +73,10 @@ pub(super) fn record_outage(
         let is_replica = |it: &&mut Member<'_>| !it.is_down && it.line.master == Some(master.id);
         for replica in members.iter_mut().filter(is_replica).filter(|it| it.listed.link.is_none()) {
             let (gap, link) = if !has_majority || replica.no_failover {
-                (Gap::AssumedInSync, ListedLink::AssumedDownFor(silence_s(pasted, master.id)))
+                // It goes on replicating from whichever server has taken its master's address.
+                let is_linked = addresses::is_unknown(master);
+                let seconds = if is_linked { 0 } else { silence_s(pasted, master.id) };
+                (Gap::AssumedInSync, ListedLink::AssumedDownFor(seconds))
             } else if master.flags.has(Flags::FAIL) {
                 (Gap::Unexplained, ListedLink::Unexplained)
             } else {

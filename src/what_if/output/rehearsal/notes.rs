@@ -126,6 +126,7 @@ pub(super) fn conclusion(lang: Lang, rehearsal: &Rehearsal) -> Vec<String> {
     notes.extend(
         first.password_line.map(|it| with_lines(lang, "what-if-script-tried.password", &[it])),
     );
+    notes.extend(first.read_line.map(|it| with_lines(lang, "what-if-script-tried.read", &[it])));
     notes.extend(first.has_rewritten.then(|| word(lang, "what-if-script-tried.rewrite")));
     notes
 }

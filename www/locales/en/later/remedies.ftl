@@ -55,6 +55,7 @@ remedy-summary = Cluster ok
     .down = No slot takes writes
 
 remedy-service = Every slot is served.
+    .may-rejoin = A master that was replaced returns as a replica of its successor, and counts for writes once it has synced. The listing does not show which slots it had, so the copy cannot try that.
     .keys = All { $keys } keys are served after { $time }.
     .slots = Every slot is served after { $time }.
     .partial = { $slots } of 16384 slots take writes.
@@ -129,6 +130,7 @@ remedy-assumes = Assumes that no node returns by itself.
 
 ## Comments among command lines
 remedy-comment = First export REDISCLI_AUTH with the password.
+    .meet = Look up the missing address, and send CLUSTER MEET: { $node }.
     .start = Start the server { $node }.
     .restart = Restart the server { $node }.
     .unpause = Resume the process of { $node } (kill -CONT).

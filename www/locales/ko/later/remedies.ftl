@@ -49,6 +49,7 @@ remedy-summary = 클러스터 정상
     .down = 쓸 수 있는 슬롯 없음
 
 remedy-service = 모든 슬롯이 서비스됩니다.
+    .may-rejoin = 교체된 마스터는 새 마스터의 레플리카로 돌아오며, 동기화가 끝나면 쓰기에 필요한 레플리카 수에 포함됩니다. 출력에 이전 슬롯이 나와 있지 않아 복사본에서는 시험할 수 없습니다.
     .keys = { $time } 뒤에 키 { $keys }개가 모두 서비스됩니다.
     .slots = { $time } 뒤에 모든 슬롯이 서비스됩니다.
     .partial = 슬롯 16384개 중 { $slots }개에 쓸 수 있습니다.
@@ -90,6 +91,7 @@ remedy-assumes = 저절로 돌아오는 노드는 없다고 가정합니다.
 
 ## Comments among command lines
 remedy-comment = 먼저 비밀번호를 REDISCLI_AUTH 환경 변수로 설정하세요.
+    .meet = 빠진 주소를 확인한 뒤 CLUSTER MEET을 보내세요: { $node }.
     .start = { $node } 서버를 시작하세요.
     .restart = { $node } 서버를 재시작하세요.
     .unpause = { $node }의 프로세스를 재개하세요(kill -CONT).

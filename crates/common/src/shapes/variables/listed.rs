@@ -14,6 +14,9 @@ pub struct ListedServer {
     /// The number of its keys, chosen in the same way.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub keys: Option<u64>,
+    /// Whether its own `INFO` shows keys, or a replication offset beyond that of an empty start.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_data: bool,
     /// The replication offset in its own `INFO`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub offset: Option<u64>,

@@ -84,7 +84,10 @@ pub(super) fn check(survey: &Survey<'_>, found: &mut Found) {
         }
         if !obstacles.is_empty() {
             let waiting = Waiting::No.unless(may_pass(survey, master, is_erratic));
-            found.outages.extend(obstacles.into_iter().map(|it| as_listed(world, it, waiting)));
+            let causes: Vec<Cause> = obstacles.into_iter().map(|it| as_listed(world, it)).collect();
+            // One replica that may yet be elected is enough.
+            let may_elect = causes.iter().any(|it| matches!(it, Cause::NotReplaced { .. }));
+            found.outages.extend(causes.into_iter().map(|it| (it, waiting.unless(may_elect))));
         } else if has_majority {
             check_election(survey, master, is_erratic || MAX_CERTAIN_ELECTIONS < lost.len(), found);
         }
@@ -122,15 +125,15 @@ fn may_pass(survey: &Survey<'_>, master: ContainerIx, is_erratic: bool) -> bool 
 }
 
 /// A pasted replica is simulated as unsynced if its listing does not show why it has not taken over.
-fn as_listed(world: &World, cause: Cause, waiting: Waiting) -> (Cause, Waiting) {
+fn as_listed(world: &World, cause: Cause) -> Cause {
     let is_unexplained = |ix: &ContainerIx| {
         matches!(listed(world, *ix).and_then(|it| it.link), Some(ListedLink::Unexplained))
     };
     match cause {
         Cause::UnsyncedReplica { master, replicas } if replicas.iter().any(is_unexplained) => {
-            (Cause::NotReplaced { master, replicas }, Waiting::Uncertain)
+            Cause::NotReplaced { master, replicas }
         }
-        cause => (cause, waiting),
+        cause => cause,
     }
 }
 

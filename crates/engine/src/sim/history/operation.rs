@@ -18,7 +18,7 @@ pub struct OperationId(pub(super) u64);
 pub enum ClientKind {
     /// `redis-cli`, at a prompt or in a script.
     RedisCli,
-    /// `redis-cli --cluster`. Only its commands on data are recorded, such as those of `call`.
+    /// `redis-cli --cluster`. Only its commands on data are recorded, and in a procedure that of `call`.
     ClusterManager,
     /// A simulated application that keeps writing.
     Application,

@@ -77,7 +77,7 @@ impl World {
             _ => Access::of(&command),
         };
         // One reshard would push everything else out of the history.
-        if kind == ClientKind::ClusterManager && access == Access::Other {
+        if kind == ClientKind::ClusterManager && is_auxiliary && access == Access::Other {
             return None;
         }
         let (id, bytes) = (OperationId(self.history.operations.end()), heap_bytes(&command));

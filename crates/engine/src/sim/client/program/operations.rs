@@ -36,6 +36,19 @@ impl ProgramKind {
         }
     }
 
+    /// The command of `--cluster call`.
+    fn called(&self) -> Option<&[String]> {
+        if let Process::Manager(manager) = self.cli()? { manager.called() } else { None }
+    }
+
+    /// Whether an answer is to the user's own command. `--cluster call` also sends it to nodes that it is not for.
+    fn is_own_answer(&self, answer: &CliAnswer) -> bool {
+        let is_failure = |it: &str| !it.starts_with("MOVED") && !it.starts_with("READONLY");
+        matches!(self.cli(), Some(Process::Session(_)))
+            || self.called().is_some()
+                && matches!(answer, CliAnswer::Reply(it) if it.as_error().is_some_and(is_failure))
+    }
+
     fn client_kind(&self) -> ClientKind {
         match (self, self.cli()) {
             (_, Some(Process::Manager(_))) => ClientKind::ClusterManager,
@@ -87,7 +100,11 @@ impl World {
         }
         let (link, argv) = call?;
         let current = current.filter(|_| command.is_some_and(|(command, _)| command == *argv));
-        let operation = current.or_else(|| self.begin_operation(sender, argv.clone(), true));
+        let is_called = self.procedure().is_some()
+            && self.program_mut(client)?.run.called().is_some_and(|words| {
+                words.iter().map(String::as_bytes).eq(argv.iter().map(|it| &it[..]))
+            });
+        let operation = current.or_else(|| self.begin_operation(sender, argv.clone(), !is_called));
         let node = link.and_then(|(_, node)| node);
         let attempt = operation.and_then(|id| self.begin_attempt(id, node, self.now));
         let operations = &mut self.program_mut(client)?.operations;
@@ -103,8 +120,7 @@ impl World {
             return None;
         }
         if self.clients.parents.contains_key(&client) {
-            let is_command =
-                matches!(self.program_mut(client)?.run.cli(), Some(Process::Session(_)));
+            let is_command = self.program_mut(client)?.run.is_own_answer(answer);
             self.observe_answer(client, answer, is_command);
         }
         let operations = &mut self.program_mut(client)?.operations;
