@@ -146,6 +146,16 @@ fn a_project_gets_commands_for_its_containers() {
 }
 
 #[test]
+fn a_project_without_keys_or_aof_is_not_told_that_a_restart_works() {
+    crate::verdicts::write(
+        "unsaved.sh",
+        "for p in 7001 7002; do redis-cli -p $p shutdown nosave; done\nsleep 20\n",
+    );
+    let (_, out, err) = slotlab("check --nodes 6 --replicas 1 --setup $TMP/unsaved.sh");
+    assert!(out.contains("2. Start both masters: May lose data"), "{out}{err}");
+}
+
+#[test]
 fn an_empty_replica_is_not_made_electable_beside_one_with_data() {
     let all = remedies("empty-sibling.txt");
     assert!(has(&all, "allow-failover") && !has(&all, "-p 23007"), "{all}");

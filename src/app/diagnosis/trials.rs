@@ -27,10 +27,8 @@ pub(crate) fn verdict(remedy: &Remedy) -> Option<Verdict> {
     Some((discriminant(&outcome.service), remedy.works(), outcome.lost_shards.len()))
 }
 
-/// A pasted cluster has no data until the learner adds some.
 pub(crate) fn source(run: &Run) -> Source {
-    let has_keys = || run.key_census().slots().next().is_some();
-    if run.is_pasted() && !has_keys() { Source::Listing } else { Source::Simulation }
+    Source::of(run.world(), &run.key_census())
 }
 
 #[derive(Debug)]

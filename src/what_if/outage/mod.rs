@@ -50,7 +50,7 @@ impl Outage {
             let findings = vec![Finding { cause: Cause::Unknown, evidence: Vec::new(), waiting }];
             diagnosis = Diagnosis { findings, is_down: false, waiting };
         }
-        let source = if is_pasted { Source::Listing } else { Source::Simulation };
+        let source = if is_pasted { Source::Listing } else { Source::Project };
         Some(Outage { world, source, diagnosis, is_reproduced })
     }
 

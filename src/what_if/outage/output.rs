@@ -150,7 +150,7 @@ impl Outage {
     fn assumptions(&self, lang: Lang, is_verbose: bool) -> Vec<String> {
         let general = match self.source {
             Source::Listing => "outage-assumptions.listing",
-            Source::Simulation => "outage-assumptions.project",
+            Source::Project | Source::Simulation => "outage-assumptions.project",
         };
         let mut notes = outage_assumptions(self.world.spec());
         notes.retain(|note| is_verbose || !STATED.contains(&note.id));
@@ -163,7 +163,7 @@ impl Outage {
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
         let short = server_names::of(spec, &servers);
         move |ix| match (self.source, servers.binary_search(&ix)) {
-            (Source::Simulation, Ok(index)) => short[index].clone(),
+            (Source::Project, Ok(index)) => short[index].clone(),
             _ => listed::name(spec, ix),
         }
     }
@@ -176,7 +176,7 @@ impl Outage {
                 (ip.to_string(), self.world.server(ix).map_or(0, |it| it.config.port))
             })
         };
-        let has_docker = matches!(self.source, Source::Simulation) && !spec.is_plain();
+        let has_docker = self.source == Source::Project && !spec.is_plain();
         let container = |ix| {
             let outer = spec.container(spec.container(ix)?.inside.unwrap_or(ix))?;
             has_docker.then(|| outer.name.clone())

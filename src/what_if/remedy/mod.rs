@@ -19,6 +19,7 @@ pub use outcome::{Outcome, Recovery};
 pub use step::{Setting, Step};
 
 use crate::internal::diagnosis::{Cause, Diagnosis, master_of, replicas_of};
+use crate::internal::key_census::KeyCensus;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, World};
 use crate::words::Millis;
@@ -43,8 +44,22 @@ pub type Names<'a> = &'a dyn Fn(ContainerIx) -> String;
 pub enum Source {
     /// Everything.
     Simulation,
+    /// Everything but the data: it stands for the real cluster of a project.
+    Project,
     /// It was rebuilt from pasted text, which shows no data and no reason for a node's silence.
     Listing,
+}
+
+impl Source {
+    /// For a running lab with these keys. A pasted cluster has no data until the user adds some.
+    pub fn of(world: &World, keys: &KeyCensus) -> Source {
+        let is_pasted = world.spec().containers.iter().any(|it| it.listed_address().is_some());
+        if is_pasted && keys.slots().next().is_none() {
+            Source::Listing
+        } else {
+            Source::Simulation
+        }
+    }
 }
 
 /// Steps that may restore service, and what they did to the copies.
@@ -62,6 +77,8 @@ pub struct Remedy {
     replaced: Vec<ContainerIx>,
     /// The slot owners that were stopped before it.
     stopped_masters: Vec<ContainerIx>,
+    /// For a project: those of them that have no append-only file.
+    unsaved_masters: Vec<ContainerIx>,
     /// For a listing: the replicas that may lack data, since a majority has not elected them.
     doubtful_replicas: Vec<ContainerIx>,
     was_down: bool,
@@ -110,8 +127,13 @@ impl Remedy {
     fn loss(&self) -> u32 {
         let may_strand =
             self.source == Source::Listing && self.has(|step| matches!(step, Step::CloseSlots(_)));
-        let may_lack = !self.promoted_doubtful_replicas().is_empty();
+        let may_lack = !self.promoted_doubtful_replicas().is_empty()
+            || !self.started_unsaved_masters().is_empty();
         self.outcome.as_ref().map_or(0, Outcome::loss).max((may_strand || may_lack).into())
+    }
+
+    fn started_unsaved_masters(&self) -> Vec<ContainerIx> {
+        candidates::select(&self.unsaved_masters, &|ix| self.steps.iter().any(|it| it.starts(ix)))
     }
 
     fn promoted_doubtful_replicas(&self) -> Vec<ContainerIx> {
@@ -198,6 +220,10 @@ impl Remedies {
     #[inline(never)]
     pub fn new(world: &World, source: Source) -> Remedies {
         let diagnosis = Diagnosis::of(world);
+        let stopped_masters = candidates::select(&world.service().owners(), &|ix| !world.is_up(ix));
+        let is_unsaved = |ix| {
+            source == Source::Project && world.server(ix).is_some_and(|it| !it.config.appendonly)
+        };
         let nothing = Remedy {
             id: 0,
             steps: Vec::new(),
@@ -205,7 +231,8 @@ impl Remedies {
             plan: Plan::default(),
             source,
             replaced: Vec::new(),
-            stopped_masters: candidates::select(&world.service().owners(), &|ix| !world.is_up(ix)),
+            unsaved_masters: candidates::select(&stopped_masters, &is_unsaved),
+            stopped_masters,
             doubtful_replicas: doubtful_replicas(world, &diagnosis, source),
             was_down: diagnosis.is_down,
             is_combined: false,

@@ -189,6 +189,10 @@ impl Plan {
             let first = running.iter().find(|ix| !moved.contains(ix) && has_peers(**ix));
             nodes.extend(first.or(moved.first()).filter(|ix| **ix != peer));
         }
+        // A node learns its own new address only from a MEET that it receives.
+        if nodes.is_empty() {
+            nodes.extend(running.iter().rfind(|ix| **ix != peer && has_peers(**ix)));
+        }
         let Some(config) = world.node(peer).map(|it| it.config()) else { return };
         for node in nodes {
             let mut address = world.door_from(Place::Container(node), peer);

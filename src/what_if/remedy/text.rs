@@ -69,7 +69,7 @@ impl Remedy {
             (_, None) if self.works() => "works-on-copy",
             _ if self.works() => "works",
             (_, None) if self.has(|step| matches!(step, Step::Forget(_))) => "loses-data",
-            (_, None) => "may-lose-data",
+            (_, None | Some((_, 0))) => "may-lose-data",
             (_, Some((fewest, most))) if fewest == most => "loses",
             (_, Some(_)) => "loses-about",
         };
@@ -121,7 +121,7 @@ impl Remedy {
         all.extend(self.loss_text(wording, outcome));
         for step in self.steps.iter().filter(|_| self.restores()) {
             let has_cost = match step {
-                Step::Takeover(_) => self.source == Source::Simulation,
+                Step::Takeover(_) => self.source != Source::Listing,
                 _ => matches!(step, Step::Set(Setting::AllowStale | Setting::NoMinReplicas, _)),
             };
             all.extend(
@@ -159,7 +159,11 @@ impl Remedy {
     fn loss_text(&self, wording: Wording<'_>, outcome: &Outcome) -> Option<String> {
         let is_uncertain = matches!(outcome.service, Recovery::Uncertain { .. });
         let (shards, replicas) = (&outcome.lost_shards, self.promoted_doubtful_replicas());
+        let unsaved = self.started_unsaved_masters();
         let name = match (self.source, outcome.loss_cause) {
+            _ if outcome.loss() == 0 && !unsaved.is_empty() => {
+                return Some(about(wording, "remedy-loss", "unsaved", &unsaved));
+            }
             _ if outcome.loss() == 0
                 && is_uncertain
                 && self.has(|step| matches!(step, Step::Start(_))) =>

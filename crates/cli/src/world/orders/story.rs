@@ -2,6 +2,7 @@
 
 use crate::world::Simulation;
 use slotlab::internal::diagnosis::{Diagnosis, Waiting};
+use slotlab::internal::key_census::KeyCensus;
 use slotlab::internal::remedy::{Remedies, SLICE, Shell, Source};
 use slotlab::internal::story::has_failure;
 use slotlab::say::Lang;
@@ -28,7 +29,7 @@ pub(super) fn text(simulation: &mut Simulation, chapters: bool) -> String {
 }
 
 fn remedies(world: &World) -> String {
-    let mut remedies = Remedies::new(world, Source::Simulation);
+    let mut remedies = Remedies::new(world, Source::of(world, &KeyCensus::of(world)));
     for _ in 0..MAX_EVENTS / SLICE {
         remedies.advance(SLICE);
     }
