@@ -84,7 +84,7 @@ impl Restarts {
                 break;
             }
         }
-        let unsaved = lines.iter().filter(|it| names.iter().any(|name| *name == it.0));
+        let unsaved = lines.iter().filter(|it| names.contains(&it.0));
         Restarts { unsaved: unsaved.map(|it| (it.0.to_owned(), it.1)).collect(), ..result }
     }
 }

@@ -70,7 +70,7 @@ impl Run {
             self.trial.act(action.clone());
             self.actions_done += 1;
         }
-        self.next_tick = self.next_tick + TICK;
+        self.next_tick += TICK;
         let world = self.trial.world();
         if !self.trial.is_serving() {
             self.last_down = Millis(elapsed.0 + TICK.0);
