@@ -91,7 +91,7 @@ const STEP_US: u64 = 1_000_000;
 /// For so long a frame plays a recording or grades, in wall microseconds: a press waits no longer.
 const WORK_US: u64 = 80_000;
 /// For so long a frame tries remedies while time runs, in wall microseconds: for missing results, and to refresh them.
-const TRIAL_US: (u64, u64) = (10_000, 3_000);
+const TRIAL_US: (u64, u64) = (28_000, 3_000);
 /// For so long after something moved every frame is wanted, in wall microseconds.
 const LIVELY_US: u64 = 500_000;
 /// The gossip of a small cluster has no more events in a frame.

@@ -38,6 +38,7 @@ const COMMANDS: [Usage; 7] = [
         arguments: "[<folder>].. [<option>]",
         says: "Measure a built page's load time on a slow phone and its runtime cost",
         details: "  <folder>..    Outputs of `build` to compare (default dist/)\n  \
+                  --diagnosis   Only the card \"Why is it down?\"\n  \
                   --keys        Only adding keys, and frames and memory with them\n  \
                   --requests    Only the view Requests\n  \
                   --lighthouse  Also report Lighthouse scores; npx downloads it",

@@ -8,6 +8,7 @@ import { chromium } from 'playwright-core';
 import { desktop, findChromium, flags, phone, rememberVisit } from '../../../tests/browser/harness.mjs';
 import { read, written } from '../../../tests/browser/hand-in.mjs';
 import { more, speed } from '../../../tests/browser/learner.mjs';
+import { diagnosis } from './diagnosis.mjs';
 import { host } from './host.mjs';
 import { keys } from './keys.mjs';
 import { requests, topics } from './topics.mjs';
@@ -231,6 +232,7 @@ async function round(line) {
     ...await topics(await returningPage(), line.address, frames),
     ...await requestsRound(line),
     ...await keysRound(line),
+    ...await diagnosisRound(line),
     '1,000 nodes: there after, s': large.ready,
     '1,000 nodes: simulated seconds a second at 1×': large.pace,
     '1,000 nodes: frames a second': large.drawn,
@@ -252,7 +254,12 @@ function keysRound(line) {
   return keys(returningPage, line.address, frames);
 }
 
-const parts = { '--keys': keysRound, '--requests': requestsRound };
+/** @param {{ address: string }} line the served page */
+async function diagnosisRound(line) {
+  return diagnosis(await returningPage(), line.address);
+}
+
+const parts = { '--diagnosis': diagnosisRound, '--keys': keysRound, '--requests': requestsRound };
 const measure = Object.entries(parts).find(([option]) => process.argv.includes(option))?.[1] ?? round;
 const lines = await Promise.all(folders.map(host));
 // A browser that has just started looks for its fonts first, which is no page's doing.
