@@ -228,3 +228,32 @@ fn an_exercise_has_the_cause_and_no_remedies() {
     assert_has(&card(&tab).findings[0].cause, "2 of 3 masters");
     assert_eq!(card(&tab).remedies, None);
 }
+
+#[test]
+fn reassigning_a_dead_shard_is_no_migration() {
+    let mut tab = Tab::new();
+    tab.dispatch(Message::Keys(KeysMessage::AddPattern("user:1..30".into())));
+    tab.skip(5000);
+    tab.kill("7004");
+    tab.kill("7001");
+    tab.skip(20_000);
+    let rows = tried(&mut tab);
+    let forget = row(&rows, "Forget 7001 and reassign the slots");
+    assert_has(&forget.details[0], "count as lost");
+    send(&mut tab, DiagnosisMessage::Apply(forget.id));
+    tab.skip(10_000);
+    assert_eq!(tab.world().service().served(), 16384);
+    assert!(tab.page().nodes_panel.is_none(), "the tab Nodes would count its keys as moved");
+}
+
+#[test]
+fn a_listing_without_a_majority_is_neither_empty_nor_half_healthy() {
+    let path = "tests/cases/pasted/two-masters-one-down/state.txt";
+    let mut tab = Tab::new();
+    tab.send(Msg::Cluster(PasteMsg::Text(std::fs::read_to_string(path).expect("a listing"))));
+    tab.send(Msg::Cluster(PasteMsg::Open));
+    assert_has(&card(&tab).notes.concat(), "stop serving too");
+    assert_has(&format!("{:?}", tab.page().data), "A listing shows no keys");
+    tab.skip(30_000);
+    assert_eq!(tab.world().service().served(), 0);
+}

@@ -122,6 +122,7 @@ impl Remedy {
         for step in self.steps.iter().filter(|_| self.restores()) {
             let has_cost = match step {
                 Step::Takeover(_) => self.source != Source::Listing,
+                Step::Forget(_) => self.source != Source::Listing && 0 < outcome.loss(),
                 _ => matches!(step, Step::Set(Setting::AllowStale | Setting::NoMinReplicas, _)),
             };
             all.extend(

@@ -60,6 +60,8 @@ data-table = Keys by state
 
 ## Above the ring
 
+data-headline-pasted = A listing shows no keys.
+    .rest = This copy starts empty.
 data-headline-empty = There are no keys.
     .rest = Each key you add appears at its slot.
 data-headline-slots = Every key hashes to one slot.

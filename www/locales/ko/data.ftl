@@ -51,6 +51,8 @@ data-table = 상태별 키 개수
 
 ## 링 위
 
+data-headline-pasted = 노드 목록에는 키 정보가 없습니다.
+    .rest = 이 복사본은 빈 상태로 시작합니다.
 data-headline-empty = 키가 없습니다.
     .rest = 키를 추가하면 해당 슬롯 자리에 나타납니다.
 data-headline-slots = 모든 키는 슬롯 하나로 해시됩니다.

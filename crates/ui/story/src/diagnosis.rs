@@ -112,10 +112,7 @@ impl Card<'_> {
                 </ul>
                 <p class="vh" role="status">{ &view.spoken }</p>
                 if !commands.is_empty() {
-                    <div class="remedy-commands">
-                        <pre tabindex="0" role="group" aria-label={word(lang, "down-commands")}>{ commands }</pre>
-                        <ActionButton button={copy} class="btn" icon={Icon::Copy} on_msg={self.on_msg} />
-                    </div>
+                    <ActionButton button={copy} class="btn" icon={Icon::Copy} on_msg={self.on_msg} />
                 }
                 if view.has_buttons { { self.buttons(view) } }
             </div>
@@ -136,6 +133,7 @@ impl Card<'_> {
                     <i>if let Some(icon) = icon { <IconView {icon} /> }</i>
                     <b>{ &row.title }</b><em>{ &row.label }</em>
                     <p>{ row.details.join(" ") }</p>
+                    if is_selected && !view.commands.is_empty() { <pre>{ view.commands.join("\n") }</pre> }
                 </div>
                 if let Some(it) = view.preview.as_ref().filter(|_| is_selected) { { preview(it, self.lang) } }
             </li>

@@ -8,7 +8,7 @@ use crate::app::run::Run;
 use crate::app::session::diagnosis::{Visibility, is_watching, visibility};
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
-use crate::internal::diagnosis::{Evidence, Wording};
+use crate::internal::diagnosis::{Cause, Evidence, Waiting, Wording};
 use crate::paste::internal::outage_assumptions;
 use crate::protocol::internal::diagnosis::{CardView, DiagnosisView, EvidenceView, FindingView};
 use crate::protocol::msg::Msg;
@@ -68,11 +68,15 @@ fn card(session: &Session, run: &Run) -> CardView {
     if let more @ 1.. = diagnosis.findings.len().saturating_sub(MAX_FINDINGS) {
         notes.push(text(lang, "down-more", &[("count", more.into())]));
     }
+    let has_no_majority = diagnosis.causes().any(|it| matches!(it, Cause::NoMajority { .. }));
+    if has_no_majority && diagnosis.waiting == Waiting::No && 0 < run.world().service().served() {
+        notes.push(word(lang, "down-not-noticed"));
+    }
     notes.extend(outage_assumptions(run.built()).iter().map(|it| it.told(lang)));
     let trials = session.diagnosis.trials.as_ref().filter(|it| !it.listed().list().is_empty());
     CardView {
         findings: findings.collect(),
-        further: text(lang, "down-further", &[("causes", titles.join("; ").into())]),
+        further: text(lang, "down-further", &[("causes", titles.join(", ").into())]),
         waiting: wording.waiting(diagnosis.waiting),
         notes,
         remedies: trials.map(|it| remedies::draw(session, run, it)),

@@ -2,7 +2,7 @@
 
 use crate::app::Session;
 use crate::app::run::Run;
-use crate::internal::diagnosis::{Diagnosis, Waiting, Wording};
+use crate::internal::diagnosis::{Cause, Diagnosis, Waiting, Wording};
 use crate::internal::story::{events, has_failure, still_down};
 use crate::protocol::msg::Msg;
 use crate::protocol::view::actions::{Advice, NodeButton};
@@ -28,7 +28,12 @@ fn lasts(run: &Run, diagnosis: &Diagnosis) -> bool {
 fn sentences(lang: Lang, run: &Run, diagnosis: &Diagnosis) -> String {
     let wording = Wording { lang, name: &|ix| run.name_of(ix) };
     let causes = diagnosis.causes().take(MAX_CAUSES).map(|it| wording.cause(it));
-    causes.chain([wording.waiting(diagnosis.waiting)]).collect::<Vec<_>>().join(" ")
+    // A start takes a moment, after which the diagnosis can tell.
+    let is_starting = diagnosis.causes().all(|it| matches!(it, Cause::Restarting { .. }));
+    causes
+        .chain((!is_starting).then(|| wording.waiting(diagnosis.waiting)))
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// That the cluster is still down, since when and why. This story may have ended all the same.

@@ -95,7 +95,12 @@ impl Sample {
                 continue;
             };
             let mut gained = new.slots.without(&old.slots);
-            for source in before.nodes.iter().filter(|node| !node.is_replaced) {
+            // The slots of a master that stays down are reassigned without their keys.
+            let can_migrate = |it: &NodeSample| {
+                it.is_up || !old.open.is_empty() || self.node(it.ix).is_some_and(|now| now.is_up)
+            };
+            for source in before.nodes.iter().filter(|node| !node.is_replaced && can_migrate(node))
+            {
                 let rest = gained.without(&source.slots);
                 if rest.len() < gained.len() {
                     let slots = gained.without(&rest);

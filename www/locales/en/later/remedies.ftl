@@ -99,6 +99,7 @@ remedy-loss = { $keys ->
     .data = The data of { $nodes } is lost.
 
 remedy-cost = CONFIG SET lasts until a restart.
+    .forget = Keys on a forgotten master's disk stay unavailable, and count as lost here.
     .takeover = TAKEOVER is safe only if the old { $count ->
         [one] master is
        *[other] masters are

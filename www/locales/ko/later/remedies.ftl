@@ -32,7 +32,7 @@ remedy-title = { $first } 후 { $next }
     .forget = { $nodes } 제거 및 슬롯 재할당
 
 remedy-label = 시험 중…
-    .works = 복구됨
+    .works = 복구 가능
     .works-on-copy = 복사본에서 복구됨
     .loses = 키 { $keys }개 유실
     .loses-about = 키 약 { $keys }개 유실
@@ -40,7 +40,7 @@ remedy-label = 시험 중…
     .may-lose-data = 데이터 유실 가능
     .not-fixed = 해결 안 됨
     .partial = 일부 중단
-    .down = 계속 중단
+    .down = 복구 안 됨
     .uncertain = 불확실
 
 remedy-summary = 클러스터 정상
@@ -72,6 +72,7 @@ remedy-loss = 키 { $keys }개가 유실됩니다.
     .data = { $nodes }의 데이터가 유실됩니다.
 
 remedy-cost = CONFIG SET은 재시작 전까지만 유지됩니다.
+    .forget = 제거한 마스터의 디스크에 남은 키는 계속 접근할 수 없으므로 여기서는 유실로 셉니다.
     .takeover = TAKEOVER는 기존 마스터가 정말 종료된 경우에만 안전합니다.
     .allow-stale = 이후로는 빈 레플리카도 선출될 수 있습니다.
     .min-replicas = 이후의 쓰기는 노드 하나에만 남을 수 있습니다.
