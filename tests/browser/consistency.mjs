@@ -48,7 +48,7 @@ async function summaryCounts(page) {
 async function whatIfWorks(page) {
   await button(page, 'Try every failure').click();
   const column = page.locator('.what-if');
-  const report = column.getByRole('heading', { name: /\d+ failure cases/ });
+  const report = column.getByRole('heading', { name: /\d+ (failure cases|cases tried)/ });
   const refusal = column.getByText(/is down already|goes down even/);
   // A node that has just rejoined may still be syncing.
   const wait = button(page, 'Let 10 seconds pass');

@@ -59,7 +59,7 @@ export async function topics(page, address, frames) {
     await press('Try every failure');
     await page.locator('.cases .verdict b').first().waitFor();
   });
-  const rest = await seconds(() => page.getByRole('heading', { name: 'failure cases' }).waitFor());
+  const rest = await seconds(() => page.getByRole('heading', { name: /failure cases|cases tried/ }).waitFor());
   figures['What if, 6 nodes: first row after, s'] = firstRow;
   figures['What if, 6 nodes: all rows after, s'] = firstRow + rest;
 

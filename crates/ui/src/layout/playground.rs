@@ -65,11 +65,11 @@ pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps
             <ContextProvider<RingControls> context={RingControls::new(true, !is_first_screen(parts))}>
                 { stage(parts, *acts, places, on_msg) }
             </ContextProvider<RingControls>>
-            if let Some(view) = preview { <aside class="copy-preview" aria-label={word(lang, "down-on-copy")}>{ remedy_preview(view, lang) }</aside> }
             <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} {lang} {on_msg} />
             if !has_panels_in_column { { side_panels(parts, on_msg) } }
             <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={without_loupe(&parts.moment)} {lang}
                 track={places.track.clone()} {on_msg} /></div>
+            if let Some(view) = preview { <aside class="copy-preview" aria-label={word(lang, "down-on-copy")}>{ remedy_preview(view, lang) }</aside> }
             if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} {on_msg} /> }
             <ConsolePrompt console={&parts.console} {lang} {on_msg} />
         </>
