@@ -13,6 +13,11 @@ use crate::words::order::Gather;
 use crate::words::{Millis, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// Whether a project was made from a pasted listing.
+pub(crate) fn is_pasted(spec: &Spec) -> bool {
+    spec.containers.iter().any(|container| container.listed_address().is_some())
+}
+
 /// A replica without keys has synced this long after its start and its master's sync delay.
 const SYNC_TIME: Millis = Millis::from_s(5);
 

@@ -78,6 +78,7 @@ pub use cluster::Cluster;
 pub use compare::Comparison;
 pub use error::Error;
 pub use job::{Analysis, Job, Output, Runner};
+pub(crate) use listing::is_pasted;
 #[doc(hidden)]
 pub use output::estimate as estimate_text;
 pub use preconditions::check_listing;

@@ -75,10 +75,10 @@ fn after_75_seconds_without_a_majority_each_remedy_does_what_the_card_says() {
     assert_has(&card(&tab).findings[0].cause, "2 of 3 masters");
     assert!(is_trying(&tab));
     assert_has(&tried(&mut tab)[0].title, "without a vote");
-    for (title, label, keys) in [
-        ("Start 7001 only", "Still down", (0, 95)),
-        ("Start both masters", "Loses 196 keys", (104, 196)),
-        ("Promote both without a vote", "Works", (300, 0)),
+    for (title, label, keys, undo) in [
+        ("Start 7001 only", "Still down", (0, 95), "7001"),
+        ("Start both masters", "Loses 196 keys", (104, 196), "7001, 7002"),
+        ("Promote both without a vote", "Works", (300, 0), "2 commands"),
     ] {
         let remedy = row(&tried(&mut tab), title).clone();
         assert_eq!(remedy.label, label);
@@ -86,6 +86,7 @@ fn after_75_seconds_without_a_majority_each_remedy_does_what_the_card_says() {
         assert_eq!(remedies(&tab).preview.expect("it is selected").has_loss, 0 < keys.1);
         send(&mut tab, DiagnosisMessage::Apply(remedy.id));
         assert_eq!(keys_later(&mut tab), keys, "{title}");
+        assert_has(&tab.view().undo.undo.expect("it can be undone"), undo);
         tab.send(Msg::Undo);
         assert_eq!(tab.page().data.totals.unavailable, 300, "one Undo takes back {title}");
     }
@@ -94,6 +95,22 @@ fn after_75_seconds_without_a_majority_each_remedy_does_what_the_card_says() {
     other.send(Msg::Open(tab.session.recording().expect("it runs").to_link()));
     other.browser.settle(&mut other.session);
     assert_eq!((other.page().data.totals.served, other.page().diagnosis), (300, None));
+}
+
+#[test]
+fn next_does_not_deny_a_recovery_that_is_under_way() {
+    let mut tab = without_majority(75);
+    let id = row(&tried(&mut tab), "Start both masters").id;
+    send(&mut tab, DiagnosisMessage::Apply(id));
+    for _ in 0..100 {
+        tab.send(Msg::Next);
+        if tab.world().service().served() == 16384 {
+            return;
+        }
+        assert_eq!(tab.view().notice, None);
+        tab.skip(500);
+    }
+    panic!("the cluster did not recover");
 }
 
 #[test]
@@ -167,6 +184,7 @@ fn a_watched_copy_leaves_the_run_as_it_was_even_after_a_reload() {
         send(&mut tab, DiagnosisMessage::Watch(id));
         tab.browser.settle(&mut tab.session);
         assert_eq!(keys_later(&mut tab), (104, 196));
+        assert_eq!(tab.page().tour, None);
         let (title, back) = tab.view().hints.watching.expect("there is a way back");
         assert_has(&title, "Start both masters");
         if reloads {
@@ -208,6 +226,8 @@ fn a_broken_listing_opens_with_the_card_in_its_own_addresses() {
     let view = remedies(&tab);
     assert_has(&view.commands.join("\n"), "10.9.8.7");
     assert_eq!(view.preview.expect("it is selected").center.0, "", "a listing shows no keys");
+    let labels = format!("{:?}", tab.view().stage.labels);
+    assert!(labels.contains("keys unknown") && !labels.contains("0 keys"), "{labels}");
     send(&mut tab, DiagnosisMessage::Apply(best));
     tab.skip(30_000);
     assert_eq!(tab.world().service().served(), 16384);

@@ -138,6 +138,8 @@ impl PlaybackHandler<'_> {
             }
             match Scout::search(run) {
                 Some(at) => run.advance(at, wall),
+                // Not every recovery has a chapter.
+                None if run.may_recover() => return self.cx.playback.play(),
                 None => {
                     *self.cx.notice = Some(Notice::NothingAhead);
                     return;

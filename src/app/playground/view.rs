@@ -67,7 +67,8 @@ fn has_main_button(session: &Session) -> bool {
 
 /// The tour, unless a chapter narrates something that the user did instead.
 fn visible_tour<'a>(session: &Session, view: &'a View) -> Option<&'a StepsView> {
-    let tour = view.steps.as_ref().filter(|_| has_main_button(session))?;
+    let is_copy = session.what_if.watching.is_some();
+    let tour = view.steps.as_ref().filter(|_| has_main_button(session) && !is_copy)?;
     let is_at_end = tour.steps.last().is_some_and(|step| step.stands != StepStatus::Later);
     (view.telling.is_none() || tour.goes_on || is_at_end).then_some(tour)
 }

@@ -3,7 +3,8 @@
 use super::Run;
 use super::action_impact::changes_cluster;
 use super::keys::Position;
-use crate::internal::diagnosis::Diagnosis;
+use crate::internal::diagnosis::{Diagnosis, Waiting};
+use crate::what_if::is_pasted;
 use crate::what_if::outage::listed;
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -23,8 +24,19 @@ impl Run {
         if self.is_as_pasted() { listed::shown(self.world(), diagnosis) } else { diagnosis }
     }
 
+    /// Whether the cluster is down, and waiting may end that.
+    pub(crate) fn may_recover(&self) -> bool {
+        let diagnosis = self.diagnosis();
+        diagnosis.is_down && diagnosis.waiting != Waiting::No
+    }
+
     pub(crate) fn is_pasted(&self) -> bool {
-        self.built().containers.iter().any(|container| container.listed_address().is_some())
+        is_pasted(self.built())
+    }
+
+    /// A listing says nothing about keys, so its nodes have no count until the user adds some.
+    pub(crate) fn has_unknown_keys(&self) -> bool {
+        self.key_census().total().total() == 0 && self.is_pasted()
     }
 
     /// Whether the run stands for a listing. Writing keys does not end that.

@@ -9,6 +9,7 @@ use crate::app::Session;
 use crate::app::controls::slot_migration::Arrival;
 use crate::app::narration::view::log_sentence;
 use crate::app::run::Run;
+use crate::app::run::action_impact::changes;
 use crate::app::run::log_importance::{Weight, weight};
 use crate::internal::action::SimAction;
 use crate::internal::sim::{EntryExt, EntryKind};
@@ -19,7 +20,8 @@ use crate::sim::Entry;
 /// Undo and redo of a session.
 pub fn draw(session: &Session) -> Undo {
     let said = |action: Option<&UserAction>| action.map(|action| action_said(session, action));
-    let (undo, redo) = (said(session.past.last()), said(session.past.next()));
+    let undo = several_actions(session).or_else(|| said(session.past.last()));
+    let redo = said(session.past.next());
     let toast = toast(session, undo.as_deref(), redo.as_deref());
     let replay = || word(session.page.lang, "card-replay");
     let is_open = session.replays.comparison.is_some();
@@ -109,8 +111,6 @@ fn acted(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
 
 fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<Toast> {
     let lang = session.page.lang;
-    let started = started_together(session);
-    let done = started.as_deref().or(done);
     let parted = done.and_then(|done| parted(session, done));
     let done = parted.as_deref().or(done);
     // Whoever is greeted hears that another lab is open, and has the way back.
@@ -148,11 +148,10 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
     }
 }
 
-/// A step keeps only its main action, but one press may have started several nodes.
-fn started_together(session: &Session) -> Option<String> {
+/// A step keeps only its main action, but one press may have started several nodes or run several commands.
+fn several_actions(session: &Session) -> Option<String> {
     let (past, run) = (&session.past, session.run.as_ref()?);
-    let (UndoToast::Done, UserAction::Acted(main), Transition::Without(mark)) =
-        (past.said()?, past.last()?, past.way_back()?)
+    let (UserAction::Acted(main), Transition::Without(mark)) = (past.last()?, past.way_back()?)
     else {
         return None;
     };
@@ -160,9 +159,14 @@ fn started_together(session: &Session) -> Option<String> {
         SimAction::Start(ix) => Some(run.name_of(*ix)),
         _ => None,
     };
+    let (lang, actions) = (session.page.lang, run.actions_since(mark));
+    let is_job = |entry: &Entry| matches!(entry.action(), Some(SimAction::RunJob { .. }));
+    let count = actions.iter().filter(|it| it.action().is_some_and(changes)).count();
+    if is_job(main) && 1 < count {
+        return Some(text(lang, "toast-commands", &[("count", count.into())]));
+    }
     started(main)?;
-    let names: Vec<_> = run.actions_since(mark).into_iter().filter_map(started).collect();
-    let lang = session.page.lang;
+    let names: Vec<_> = actions.into_iter().filter_map(started).collect();
     match names.len() {
         0 | 1 => None,
         2..=4 => Some(text(lang, "did-start", &[("who", names.join(", ").into())])),

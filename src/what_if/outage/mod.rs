@@ -39,7 +39,7 @@ impl Outage {
         if !has_whole_layout(spec) || world.service().owners().is_empty() {
             return None;
         }
-        let is_pasted = spec.containers.iter().any(|it| it.listed_address().is_some());
+        let is_pasted = super::is_pasted(spec);
         if is_pasted && !diagnosis.is_healthy() {
             world = after_startup(world);
             diagnosis = listed::shown(&world, Diagnosis::of(&world));

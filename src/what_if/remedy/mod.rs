@@ -53,8 +53,7 @@ pub enum Source {
 impl Source {
     /// For a running lab with these keys. A pasted cluster has no data until the user adds some.
     pub fn of(world: &World, keys: &KeyCensus) -> Source {
-        let is_pasted = world.spec().containers.iter().any(|it| it.listed_address().is_some());
-        if is_pasted && keys.slots().next().is_none() {
+        if super::is_pasted(world.spec()) && keys.slots().next().is_none() {
             Source::Listing
         } else {
             Source::Simulation
@@ -282,7 +281,9 @@ impl Remedies {
             None => remedy.prepare_extensions(run, &after),
         }
         self.run = None;
-        if outcome.runs < self.seeds && (outcome.is_restored() || !remedy.is_combined) {
+        // Further seeds could not make it advisable.
+        let seeds = if outcome.restored == 0 { 2 } else { self.seeds };
+        if outcome.runs < seeds && (outcome.is_restored() || !remedy.is_combined) {
             self.partial = Some(outcome);
             return false;
         }

@@ -4,6 +4,7 @@ data-keys = { $number } { $count ->
     [one] key
    *[other] keys
 }
+data-keys-unknown = keys unknown
 data-had = had { $number } { $count ->
     [one] key
    *[other] keys

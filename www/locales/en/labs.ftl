@@ -39,6 +39,7 @@ deed-restored = You restored the lab “{ $name }”
 toast-undone = Undone: { $deed }
 toast-undone-stays = Undone: { $deed }. The clock is back at that moment
 toast-started-nodes = You started { $count } nodes
+toast-commands = You ran { $count } commands
 deed-piped = You sent { $count ->
     [one] 1 command
    *[other] { $count } commands

@@ -1,6 +1,7 @@
 ### 링과 다른 보기에 표시하는 키.
 
 data-keys = 키 { $number }개
+data-keys-unknown = 키 수 모름
 data-had = 종료 전 키 { $number }개
 data-served = 키 { $number }개 서비스 중
 data-none-served = 읽을 수 있는 키 없음

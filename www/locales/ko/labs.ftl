@@ -36,6 +36,7 @@ deed-restored = ‘{ $name }’ 실습을 되살렸습니다
 toast-undone = 되돌렸습니다: “{ $deed }”
 toast-undone-stays = 되돌렸습니다: “{ $deed }”. 시계도 그 시점으로 돌아갔습니다
 toast-started-nodes = 노드 { $count }개를 시작했습니다
+toast-commands = 명령 { $count }개를 실행했습니다
 deed-piped = 클러스터에 명령 { $count }개를 보냈습니다
 deed-parted = { $deed }. 그 뒤에 있었던 일은 기록 { $number }에 남아 있습니다
 deed-kept = { $deed }. 실행 취소 전 상태는 기록 { $number }에 남아 있습니다

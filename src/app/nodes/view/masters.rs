@@ -22,7 +22,7 @@ const MAX_BARS: usize = 8;
 struct Master {
     node: ContainerIx,
     slots: SlotSet,
-    /// None while it is down.
+    /// None while it is down, and in a pasted cluster.
     keys: Option<usize>,
     replicas: usize,
 }
@@ -37,6 +37,10 @@ pub(super) fn draw(
     let (lang, census) = (session.page.lang, run.key_census());
     let mut masters: Vec<Master> =
         members.0.iter().filter_map(|it| master(&census, members, it)).collect();
+    let no_count = if run.has_unknown_keys() { "data-keys-unknown" } else { "nodes-keys-unknown" };
+    if run.has_unknown_keys() {
+        masters.iter_mut().for_each(|master| master.keys = None);
+    }
     let active = progress.filter(|it| it.is_active());
     let outcome = active.and_then(|it| Some(it.baseline.owners_after(it.planned.as_ref()?)));
     if let Some(owners) = &outcome {
@@ -50,7 +54,7 @@ pub(super) fn draw(
         name: run.name_of(master.node),
         hue: hue(master.node),
         slots: grouped(master.slots.len().into()),
-        keys: master.keys.map_or_else(|| word(lang, "nodes-keys-unknown"), grouped),
+        keys: master.keys.map_or_else(|| word(lang, no_count), grouped),
         replicas: master.replicas,
         percent: percent(master.keys.unwrap_or(0), most),
         crowded: master.keys.filter(|_| order.is_none()).and_then(|own| {

@@ -109,7 +109,7 @@ diagnosis-unknown = Some slots are not served, and Slotlab does not know why.
 diagnosis-waiting = { $helps ->
         [yes] Waiting helps: the cluster recovers by itself.
         [no] Waiting does not help.
-       *[other] It is uncertain whether waiting helps.
+       *[other] The present state alone does not show whether waiting helps.
     }
 diagnosis-more-findings = { $count ->
         [one] There is 1 more cause.

@@ -73,7 +73,7 @@ diagnosis-unknown = 일부 슬롯을 사용할 수 없지만, Slotlab은 그 원
 diagnosis-waiting = { $helps ->
         [yes] 기다리면 클러스터가 스스로 복구됩니다.
         [no] 기다려도 해결되지 않습니다.
-       *[other] 기다리면 해결될지는 확실하지 않습니다.
+       *[other] 지금 상태만으로는 기다리면 복구될지 알 수 없습니다.
     }
 diagnosis-more-findings = 원인이 { $count }개 더 있습니다.
 diagnosis-and-more = { $first } 외 { $count }개

@@ -24,7 +24,7 @@ fn choose(source: &Source<'_>, ring: &DataRing) -> Sentence {
     let counted = |id, count: u32| (id, Vec::from(count_args(count)));
     let moved = || (0 < source.moved.total()).then(|| ("data-headline-moved", Vec::new()));
     match (keys.served, keys.unavailable, keys.lost) {
-        (0, 0, 0) if source.run.is_pasted() => ("data-headline-pasted", Vec::new()),
+        (0, 0, 0) if source.has_unknown_keys => ("data-headline-pasted", Vec::new()),
         (0, 0, 0) => ("data-headline-empty", Vec::new()),
         (0, 0, 1..) => counted("data-headline-lost", keys.lost),
         (_, 1.., _) => still_flagged(source).unwrap_or_else(|| unavailable(source)),

@@ -82,7 +82,11 @@ impl<'a> NodeLabel<'a> {
             source,
             index,
             state: node_labels::state(source.scene, &source.runs, index).or_else(refusal),
-            keys: node_keys(source.lang, source.census.node(node.ix)),
+            keys: if source.has_unknown_keys {
+                Some(word(source.lang, "data-keys-unknown"))
+            } else {
+                node_keys(source.lang, source.census.node(node.ix))
+            },
             share: node.share.filter(|_| !refuses && source.scene.members.0[index].answers()),
         }
     }

@@ -28,6 +28,7 @@ pub(super) struct Source<'a> {
     pub(super) scene: &'a Scene<'a>,
     pub(super) runs: Vec<OwnedSlots>,
     pub(super) census: Arc<KeyCensus>,
+    pub(super) has_unknown_keys: bool,
     pub(super) moved: MovedKeys,
     pub(super) nodes: Vec<NodeData>,
     /// The number of typed keys in each slot, sorted by slot.
@@ -56,6 +57,7 @@ impl<'a> Source<'a> {
             runs: slot_owners::runs(scene.members, scene.service),
             nodes: scene.members.0.iter().map(node).collect(),
             census,
+            has_unknown_keys: run.has_unknown_keys(),
             moved: run.moved_keys(),
             preview: if shows_tab(session, ControlTab::Keys) {
                 session.keys_panel.preview()
