@@ -20,7 +20,8 @@ macro_rules! files {
             "later/hashing" "later/views" "later/builder" "later/create" "later/explain" "later/what-if"
             "later/requests" "later/clients" "later/replay" "later/course" "later/checks" "later/pictures"
             "later/operations" "later/answers" "later/roster" "later/feedback"
-            "later/rehearsal" "later/diagnosis" "later/remedies" "later/check")
+            "later/rehearsal" "later/diagnosis" "later/remedies" "later/check"
+            "later/score" "later/design" "later/design-test" "later/inputs" "later/challenges" "later/lesson-controls")
     };
     ($tag:literal: $($name:literal)*) => {
         concat!($(include_str!(concat!(
