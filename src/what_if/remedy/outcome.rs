@@ -58,7 +58,7 @@ pub struct Outcome {
     /// Whether a started server might become the replica that is missing.
     pub(super) may_rejoin: bool,
     pub(super) runs: u32,
-    restored: u32,
+    pub(super) restored: u32,
 }
 
 impl Outcome {
