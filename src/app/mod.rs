@@ -7,10 +7,12 @@
 
 pub(crate) mod application;
 pub(crate) mod builder;
+pub(crate) mod challenges;
 pub(crate) mod classroom;
 pub(crate) mod console;
 mod context;
 pub(crate) mod controls;
+pub(crate) mod design;
 pub(crate) mod diagnosis;
 pub(crate) mod diagrams;
 pub mod effects;
@@ -19,6 +21,8 @@ pub(crate) mod failures;
 pub(crate) mod hashing;
 pub(crate) mod keys;
 pub(crate) mod labs;
+pub(crate) mod lesson_controls;
+pub(crate) mod lesson_input;
 pub(crate) mod lessons;
 pub(crate) mod narration;
 pub(crate) mod navigation;
@@ -134,6 +138,10 @@ pub struct Session {
     pub(crate) nodes_panel: nodes::NodesPanel,
     pub(crate) failures_panel: failures::FailuresPanel,
     pub(crate) diagnosis: diagnosis::DiagnosisCard,
+    pub(crate) lesson_controls: lesson_controls::LessonControls,
+    pub(crate) lesson_input: lesson_input::LessonInput,
+    pub(crate) challenges: challenges::Challenges,
+    pub(crate) design: design::DesignEditor,
     hashing: hashing::Hashing,
     pub(crate) builder: builder::Builder,
     pub(crate) what_if: what_if::WhatIf,

@@ -2,8 +2,10 @@
 
 mod bar;
 pub(crate) mod block_command;
+pub(crate) mod challenges;
 mod course;
 mod course_steps;
+pub(crate) mod design;
 pub(crate) mod diagnosis;
 pub(crate) mod embed_source;
 mod failures;
@@ -12,6 +14,8 @@ mod feedback;
 mod files;
 mod history;
 mod keys;
+pub(crate) mod lesson_controls;
+pub(crate) mod lesson_input;
 mod lesson_lab;
 mod lesson_screen;
 mod lesson_stage;

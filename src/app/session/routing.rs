@@ -1,6 +1,7 @@
 //! Sends each message to the feature that handles it.
 
 use super::{bar, diagnosis, failures, keys, nodes};
+use super::{challenges, design, lesson_controls, lesson_input};
 use super::{course_steps, feedback, history, lesson_screen, navigation, replay};
 use crate::app::console::input;
 use crate::app::console::queue::CommandQueue;
@@ -65,6 +66,10 @@ impl Session {
             self.playback.director.check(run.beats());
         }
         self.look_at_class();
+        lesson_controls::follow(self);
+        lesson_input::follow(self);
+        challenges::follow(self);
+        design::follow(self);
         self.classroom().sync_classroom();
         if self.desk.feedback.is_active() {
             feedback::sync(self);
@@ -101,6 +106,10 @@ impl Session {
             Message::Nodes(msg) => nodes::update(self, msg),
             Message::Failures(msg) => failures::update(self, msg),
             Message::Diagnosis(msg) => diagnosis::update(self, msg),
+            Message::LessonControls(msg) => lesson_controls::update(self, msg),
+            Message::LessonInput(msg) => lesson_input::update(self, msg),
+            Message::Challenges(msg) => challenges::update(self, msg),
+            Message::Design(msg) => design::update(self, msg),
             Message::Application(msg) => replay::on_application(self, msg),
             Message::Replay(msg) => replay::on_replay(self, msg),
             Message::Lesson(msg) => lesson_screen::update(self, msg),

@@ -27,6 +27,7 @@ use crate::app::stage::view::label_layout::LabelLayout;
 use crate::app::{Notice, Session, console, undo};
 use crate::app::{application, diagnosis, failures, keys, nodes, playground, replay};
 use crate::app::{builder, diagrams, explanation, hashing, navigation, what_if};
+use crate::app::{challenges, design, lesson_controls, lesson_input};
 use crate::protocol::internal::ViewChanges;
 use crate::protocol::{Packed, view};
 use crate::say::word;
@@ -73,6 +74,10 @@ pub fn of(session: &Session) -> View {
         nodes_panel: nodes::view::draw(session, &members),
         failures_panel: failures::view::draw(session, &members),
         diagnosis: diagnosis::view::draw(session),
+        lesson_controls: lesson_controls::view::draw(session),
+        lesson_input: lesson_input::view::draw(session),
+        challenges: challenges::view::draw(session),
+        design: design::view::draw(session),
         diagram,
         builder,
         hashing,

@@ -70,7 +70,8 @@ macro_rules! conversions {
             pub fn into_released(self) -> Option<Msg> {
                 match self {
                     Message::Basic(msg) => Some(msg),
-                    Message::Bar(_) | Message::Keys(_) | Message::Nodes(_) | Message::Failures(_) | Message::Diagnosis(_) => None,
+                    Message::Bar(_) | Message::Keys(_) | Message::Nodes(_) | Message::Failures(_) | Message::Diagnosis(_)
+                    | Message::LessonControls(_) | Message::LessonInput(_) | Message::Challenges(_) | Message::Design(_) => None,
                     Message::Navigate(navigation) => Some(navigation.into()),
                     $(Message::$other $(($($field),*))? => Some(Msg::Navigate(NavigationMsg::$other $(($($field),*))?)),)*
                 }

@@ -1,9 +1,13 @@
 //! What the page sends to the backend.
 
 use super::bar::BarMessage;
+use super::challenges::ChallengesMessage;
+use super::design::DesignMessage;
 use super::diagnosis::DiagnosisMessage;
 use super::failures_message::FailuresMessage;
 use super::keys_message::KeysMessage;
+use super::lesson_controls::LessonControlsMessage;
+use super::lesson_input::LessonInputMessage;
 use super::nodes_message::NodesMessage;
 use crate::crossing::{Crossing, crossing};
 use crate::msg::Msg;
@@ -67,6 +71,14 @@ pub enum Message {
     Feedback(FeedbackMsg),
     /// A control of the card "Why is it down?".
     Diagnosis(DiagnosisMessage),
+    /// A message of the design editor.
+    Design(DesignMessage),
+    /// A message of the list of challenges.
+    Challenges(ChallengesMessage),
+    /// A message of a lesson's input form.
+    LessonInput(LessonInputMessage),
+    /// A message of the playground's controls in a lesson.
+    LessonControls(LessonControlsMessage),
 }
 
 /// Following the page's address, switching views and tabs, and selecting something in a view.

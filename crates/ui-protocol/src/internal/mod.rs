@@ -3,12 +3,16 @@
 pub mod action_marks;
 pub mod bar;
 pub mod button;
+pub mod challenges;
 pub mod data;
+pub mod design;
 pub mod diagnosis;
 pub mod failures;
 mod failures_message;
 pub mod keys;
 mod keys_message;
+pub mod lesson_controls;
+pub mod lesson_input;
 pub(crate) mod message;
 pub mod node_menu;
 pub mod nodes;

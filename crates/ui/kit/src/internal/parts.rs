@@ -36,6 +36,10 @@ macro_rules! context_parts {
             partition_commands: Vec<String>,
             node_drag: internal::nodes::NodeDragView,
             diagnosis: Option<internal::diagnosis::DiagnosisView>,
+            lesson_controls: Option<internal::lesson_controls::LessonControlsView>,
+            lesson_input: Option<internal::lesson_input::LessonInputView>,
+            challenges: Option<internal::challenges::ChallengesView>,
+            design: Option<internal::design::DesignView>,
             tour: Option<internal::tour::TourView>,
             data: internal::data::DataView
         }
