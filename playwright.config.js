@@ -7,6 +7,9 @@ import { findBrowser } from './tests/browser/programs.mjs';
 /** The modules of tests/browser that are not test files. */
 const helpers = ['elsewhere', 'hand', 'hand-in', 'harness', 'learner', 'lesson-screen', 'look', 'matrix', 'patient', 'programs', 'site', 'summary-reporter'];
 
+/** Validating every function of the large test build takes a fifth of each page load. The published build is validated whole. */
+const args = process.env.SLOTLAB_PUBLISHED ? flags : [...flags, '--js-flags=--wasm-lazy-validation'];
+
 export default defineConfig({
   testDir: 'tests/browser',
   testMatch: '*.mjs',
@@ -25,6 +28,6 @@ export default defineConfig({
   use: {
     actionTimeout: patience,
     navigationTimeout: patience,
-    launchOptions: inFirefox ? {} : { executablePath: findBrowser(), args: flags },
+    launchOptions: inFirefox ? {} : { executablePath: findBrowser(), args },
   },
 });
