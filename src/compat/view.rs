@@ -53,7 +53,7 @@ pub mod grades {
 
     /// A row for each hand-in.
     pub fn rows(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> Vec<GradeRow> {
-        results::rows(lang, &exercise.to_parsed(), marks)
+        results::rows(lang, &exercise.to_parsed(), marks, &[])
     }
     /// The predictions of the class.
     pub fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<Bars> {
@@ -65,11 +65,11 @@ pub mod grades {
     }
     /// The table for a terminal.
     pub fn told(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
-        results::told(lang, &exercise.to_parsed(), marks)
+        results::told(lang, &exercise.to_parsed(), marks, &[])
     }
     /// The table for a spreadsheet.
     pub fn csv(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
-        results::csv(lang, &exercise.to_parsed(), marks)
+        results::csv(lang, &exercise.to_parsed(), marks, &[])
     }
 }
 

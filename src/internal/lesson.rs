@@ -19,7 +19,7 @@ pub fn grader(known: Vec<ParsedLesson>, selected: &[ParsedLesson]) -> Grader {
 /// The detailed results of one exercise, as CSV or for a terminal.
 pub fn results_table(lang: Lang, grader: &Grader, exercise: &ParsedLesson, is_csv: bool) -> String {
     let table = if is_csv { results::csv } else { results::told };
-    table(lang, exercise, &grader.marks_of(exercise))
+    table(lang, exercise, &grader.marks_of(exercise), &grader.task_scores(exercise))
 }
 
 /// Plays an exercise as each of these students.

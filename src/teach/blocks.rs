@@ -5,6 +5,9 @@ use super::error::LessonError;
 /// The name of the course's file in the lesson bundle.
 pub(super) const COURSE: &str = "course";
 
+/// The lines of a fenced block, with their numbers.
+pub(super) type Lines<'a> = [(usize, &'a str)];
+
 /// A block, with the line that it begins in.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct LessonBlock<'a> {

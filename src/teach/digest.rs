@@ -4,6 +4,7 @@
 //! exercise; nor do hints and solutions, which change nothing in a run.
 
 use super::blocks::{BlockKind, blocks};
+use super::score::Score;
 use super::tokens::split_at_arrow;
 use sha1::{Digest, Sha1};
 use std::fmt::Write;
@@ -22,7 +23,9 @@ pub(super) fn digest(head: &str, body: &str) -> String {
     for block in blocks(body, 1).unwrap_or_default() {
         match block.kind {
             BlockKind::Heading(_) => add("##"),
-            BlockKind::Fence("begin", lines) => lines.iter().for_each(|(_, line)| add(line)),
+            BlockKind::Fence("begin" | "design" | "failures", lines) => {
+                lines.iter().for_each(|(_, line)| add(line))
+            }
             BlockKind::Fence("predict" | "check", lines) => {
                 for (_, line) in lines {
                     match split_at_arrow(line) {
@@ -43,6 +46,9 @@ pub(super) fn digest(head: &str, body: &str) -> String {
                 for line in lines.iter().map(|it| it.1.trim()).filter(|it| !it.starts_with('*')) {
                     add(&format!("?{}", split_at_arrow(line).map_or(line, |it| it.1)));
                 }
+            }
+            BlockKind::Fence("score", lines) => {
+                lines.iter().filter_map(|it| Score::digest_line(it.1)).for_each(&mut add);
             }
             BlockKind::Fence(..) | BlockKind::Paragraph(_) => {}
         }

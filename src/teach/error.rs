@@ -29,6 +29,10 @@ impl LessonError {
     pub(super) fn newer(line: usize, format: String) -> LessonError {
         LessonError::new(line, "wrong-newer").with("form", format)
     }
+    /// A block or a field that may occur only once.
+    pub(super) fn repeated(line: usize, name: &str) -> LessonError {
+        LessonError::new(line, "wrong-only-once").with("name", name)
+    }
     /// With one more argument of its sentence.
     pub(super) fn with(mut self, name: &'static str, value: impl Into<Arg>) -> LessonError {
         self.args.push((name, value.into()));

@@ -1,7 +1,15 @@
 //! The working model of a lesson. `read` fills it, and `compat` derives the released `Lesson` from it.
 
+use super::challenge::Challenge;
+use super::input::InputForm;
+use super::score::Score;
 use super::{Cached, Expression, Lesson, LessonLine, OWN, PartView, Piece, Task, TypedQuestion};
+use crate::design::DesignSpec;
 use crate::timeline::Recording;
+use crate::what_if::failure_test::FailureSpec;
+
+/// The `lab` of a lesson that starts without containers.
+pub(super) const EMPTY_LAB: &str = "empty";
 
 /// A lesson or an exercise, with everything that its file says.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -13,6 +21,7 @@ pub struct ParsedLesson {
     pub(crate) chapter: usize,
     pub(crate) order: u32,
     pub(crate) minutes: u32,
+    pub(crate) challenge: Option<Challenge>,
     /// Error messages and search terms that lead to it.
     pub(crate) symptoms: Vec<String>,
     /// Search terms that count less, such as the names of libraries.
@@ -66,8 +75,15 @@ impl ParsedLesson {
         self.parts.iter().position(|part| part.name == name)
     }
 
+    pub(crate) fn starts_empty(&self) -> bool {
+        self.lab == EMPTY_LAB
+    }
+
     /// The files of its built-in lab.
     pub(crate) fn lab_files(&self, lang: crate::say::Lang) -> Option<crate::compose::Files> {
+        if self.starts_empty() {
+            return Some(crate::compose::Files::default());
+        }
         let files = crate::compose::labs::find(&self.lab)?.files_in(lang);
         Some(
             self.server
@@ -96,6 +112,12 @@ pub(crate) struct ParsedPart {
     /// Shown once the task is done.
     pub(crate) after: Vec<Piece>,
     pub(super) questions: Vec<TypedQuestion>,
+    pub(crate) input: Option<InputForm>,
+    pub(crate) design: Option<DesignSpec>,
+    pub(crate) failures: Option<FailureSpec>,
+    pub(crate) score: Option<Score>,
+    /// Explanations, each shown while its check holds.
+    pub(crate) mistakes: Vec<(String, Expression)>,
     pub(crate) view: PartView,
     /// The view once the prediction runs or the exercise is solved.
     pub(crate) answered_view: PartView,

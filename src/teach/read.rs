@@ -1,27 +1,27 @@
 //! Reads a lesson's file.
 
 use super::ask::Expression;
-use super::blocks::{BlockKind, LessonBlock, blocks};
-use super::client_line::ClientLine;
+use super::blocks::{BlockKind, LessonBlock, Lines, blocks};
+use super::challenge::Challenge;
 use super::digest::digest;
 use super::error::LessonError;
-use super::fill::fill;
+use super::lesson::EMPTY_LAB;
+use super::lines::{buttons, script};
 use super::part_view::{PartView, set_views};
-use super::question;
-use super::tokens::span;
+use super::score::Score;
+use super::tasks::{check, check_values, mistakes, predict, why};
 use super::values::{SAMPLE, definitions, substitute};
 use super::whitespace::{trimmed, with_plain_spaces};
-use super::{CHAPTERS, Exercise, LessonLine, ParsedLesson, ParsedPart, Piece, Predict, Task, Why};
+use super::{CHAPTERS, Exercise, ParsedLesson, ParsedPart, Piece, Task};
+use super::{design_blocks, input, question};
 use crate::compose::labs::LABS;
-use crate::node::commands;
-use crate::script::DIRECTIVES;
 use crate::shapes::Profile;
 use crate::timeline::{Recording, RecordingError};
 
 /// What stands between two fences, by name.
-const FENCES: [&str; 12] = [
+const FENCES: [&str; 17] = [
     "begin", "do", "output", "predict", "check", "hint", "solution", "wrong", "why", "view",
-    "values", "answer",
+    "values", "answer", "score", "mistake", "input", "design", "failures",
 ];
 /// What the lines at the top say.
 const HEAD: [&str; 15] = [
@@ -59,6 +59,9 @@ pub(super) fn parse_substituted(id: &str, text: &str) -> Result<ParsedLesson, Le
     let (head, body) = head_and_body(text)?;
     for (line, text) in (2..).zip(head.lines()) {
         said(&mut lesson, line, text)?;
+        if lesson.starts_empty() && lesson.server.is_some() {
+            return Err(LessonError::new(line, "wrong-empty-server"));
+        }
     }
     if lesson.title.is_empty() {
         return Err(LessonError::new(1, "wrong-no-title"));
@@ -67,7 +70,12 @@ pub(super) fn parse_substituted(id: &str, text: &str) -> Result<ParsedLesson, Le
     blocks.iter().try_for_each(|block| put(&mut lesson, block))?;
     set_views(&mut lesson.parts, head, &blocks)?;
     lesson.text = text.to_owned();
-    if lesson.parts.is_empty() { Err(LessonError::new(1, "wrong-no-part")) } else { Ok(lesson) }
+    lesson.challenge = Challenge::parse(head)?;
+    let first = lesson.parts.first().ok_or_else(|| LessonError::new(1, "wrong-no-part"))?;
+    if lesson.challenge.is_some() && first.score.is_none() {
+        return Err(LessonError::new(first.line, "wrong-challenge-score"));
+    }
+    Ok(lesson)
 }
 
 /// Comes before all other lines, which a newer file may use in ways that are errors here.
@@ -107,9 +115,11 @@ fn said(lesson: &mut ParsedLesson, line: usize, text: &str) -> Result<(), Lesson
         "symptoms" => {
             lesson.symptoms = value.split('|').map(|own| own.trim().to_owned()).collect();
         }
-        "lab" if LABS.iter().any(|lab| lab.name == value) => lesson.lab = value.to_owned(),
+        "lab" if value == EMPTY_LAB || LABS.iter().any(|lab| lab.name == value) => {
+            lesson.lab = value.to_owned()
+        }
         "lab" => {
-            let names = LABS.iter().map(|lab| lab.name);
+            let names = LABS.iter().map(|lab| lab.name).chain([EMPTY_LAB]);
             return Err(LessonError::unknown(line, "wrong-lab", value, names));
         }
         "start" if ["boot", "whole"].contains(&value) => lesson.from_boot = value == "boot",
@@ -131,18 +141,15 @@ fn said(lesson: &mut ParsedLesson, line: usize, text: &str) -> Result<(), Lesson
         "keywords" => lesson.keywords.extend(value.split('|').map(|it| it.trim().to_owned())),
         "formerly" => _ = lesson.former_goal.get_or_insert(Expression::read(value, line)?),
         name if PartView::FIELDS.contains(&name) => PartView::default().apply(&[(line, text)])?,
+        name if Challenge::FIELDS.contains(&name) => {}
         "server" => {
             let names = Profile::ALL.iter().map(|profile| profile.name());
             let unknown = |_| LessonError::unknown(line, "wrong-server", value, names);
             lesson.server.get_or_insert(value.parse().map_err(unknown)?);
         }
         other => {
-            return Err(LessonError::unknown(
-                line,
-                "wrong-name",
-                other,
-                HEAD.into_iter().chain(PartView::FIELDS),
-            ));
+            let known = HEAD.into_iter().chain(PartView::FIELDS).chain(Challenge::FIELDS);
+            return Err(LessonError::unknown(line, "wrong-name", other, known));
         }
     }
     Ok(())
@@ -161,7 +168,7 @@ fn put(lesson: &mut ParsedLesson, block: &LessonBlock<'_>) -> Result<(), LessonE
             return Err(LessonError::new(line, "wrong-no-heading"));
         }
         BlockKind::Paragraph(text) => {
-            values(text, line)?;
+            check_values(text, line)?;
             add(lesson, Piece::Text(text.clone()));
         }
         BlockKind::Fence(name, lines) => fence(lesson, line, name, lines)?,
@@ -193,8 +200,6 @@ fn add(lesson: &mut ParsedLesson, piece: Piece) {
     }
 }
 
-type Lines<'a> = [(usize, &'a str)];
-
 fn fence(
     lesson: &mut ParsedLesson,
     line: usize,
@@ -216,18 +221,37 @@ fn fence(
     let Some(part) = lesson.parts.last_mut() else { return Ok(()) };
     let task = match name {
         "predict" => Some(Task::Predict(predict(line, lines)?)),
-        "check" => Some(Task::Exercise(check(line, lines)?)),
+        "check" => match check(lines)? {
+            own if own.goals.is_empty() && part.failures.is_none() => {
+                return Err(LessonError::new(line, "wrong-no-goal"));
+            }
+            own => Some(Task::Exercise(own)),
+        },
+        "failures" => {
+            set_once(&mut part.failures, line, name, || design_blocks::failures(line, lines))?;
+            Some(Task::Exercise(Exercise::default()))
+        }
         "answer" => {
             let questions = question::parse(line, lines)?;
-            questions.iter().try_for_each(|it| values(&it.text, it.line))?;
+            questions.iter().try_for_each(|it| check_values(&it.text, it.line))?;
             part.questions.extend(questions);
             Some(Task::Exercise(Exercise::default()))
         }
         _ => None,
     };
-    if let Some(task) = task {
-        return set_task(part, line, task);
+    match task {
+        Some(task) => set_task(part, line, task),
+        None => set_detail(part, line, name, lines),
     }
+}
+
+/// A block that is neither text nor a task.
+fn set_detail(
+    part: &mut ParsedPart,
+    line: usize,
+    name: &str,
+    lines: &Lines<'_>,
+) -> Result<(), LessonError> {
     match (name, &mut part.task) {
         ("begin", _) => part.begin = script(lines)?,
         // Read by `set_views`, once the task is known.
@@ -235,7 +259,15 @@ fn fence(
         ("hint", Task::Exercise(own)) => own.hints.push(paragraph(lines)),
         ("solution", Task::Exercise(own)) => own.solution = script(lines)?,
         ("wrong", Task::Exercise(own)) => own.wrong = script(lines)?,
-        ("hint" | "solution" | "wrong", _) => {
+        ("mistake", Task::Exercise(_)) => part.mistakes.extend(mistakes(lines)?),
+        ("input", _) => set_once(&mut part.input, line, name, || input::parse(line, lines))?,
+        ("design", _) => {
+            set_once(&mut part.design, line, name, || design_blocks::design(line, lines))?
+        }
+        ("score", Task::Exercise(_)) => {
+            set_once(&mut part.score, line, name, || Score::parse(line, lines))?
+        }
+        ("hint" | "solution" | "wrong" | "mistake" | "score", _) => {
             return Err(LessonError::new(line, "wrong-before-check").with("name", name));
         }
         _ => return Err(LessonError::unknown(line, "wrong-block", name, FENCES)),
@@ -243,7 +275,20 @@ fn fence(
     Ok(())
 }
 
-/// An `answer` block is an exercise without goals, and may share its part with a `check` block.
+fn set_once<T>(
+    field: &mut Option<T>,
+    line: usize,
+    name: &str,
+    parse: impl FnOnce() -> Result<T, LessonError>,
+) -> Result<(), LessonError> {
+    if field.is_some() {
+        return Err(LessonError::repeated(line, name));
+    }
+    *field = Some(parse()?);
+    Ok(())
+}
+
+/// An `answer` or `failures` block is an exercise without goals, and may share its part with a `check` block.
 fn set_task(part: &mut ParsedPart, line: usize, task: Task) -> Result<(), LessonError> {
     match (&mut part.task, task) {
         (Task::Read, task) => part.task = task,
@@ -261,156 +306,6 @@ fn set_task(part: &mut ParsedPart, line: usize, task: Task) -> Result<(), Lesson
 fn paragraph(lines: &Lines<'_>) -> String {
     let lines: Vec<&str> = lines.iter().map(|(_, text)| text.trim()).collect();
     lines.join(" ")
-}
-
-/// Values in braces are checked when the file is read.
-fn values(text: &str, line: usize) -> Result<(), LessonError> {
-    let read = |ask: &str| Expression::read_value(ask, line).map(|_| String::new());
-    match fill(text, read)? {
-        Some(_) => Ok(()),
-        None => Err(LessonError::new(line, "wrong-open-brace")),
-    }
-}
-
-/// `text => check`
-fn asked(line: usize, text: &str) -> Result<(String, Expression), LessonError> {
-    let (says, ask) = super::tokens::split_at_arrow(text)
-        .ok_or_else(|| LessonError::new(line, "wrong-no-arrow"))?;
-    values(says, line)?;
-    Ok((says.trim().to_owned(), Expression::read(ask, line)?))
-}
-
-fn predict(line: usize, lines: &Lines<'_>) -> Result<Predict, LessonError> {
-    let mut predict = Predict { question: String::new(), choices: Vec::new(), run: Vec::new() };
-    for &(line, text) in lines {
-        if let Some(choice) = text.strip_prefix("- ") {
-            predict.choices.push(asked(line, choice)?);
-        } else if let Some(done) = text.strip_prefix("> ") {
-            predict.run.push(one(line, done)?);
-        } else if predict.choices.is_empty() {
-            predict.question = format!("{} {}", predict.question, text.trim()).trim().to_owned();
-        } else {
-            return Err(LessonError::new(line, "wrong-predict-line"));
-        }
-    }
-    if predict.choices.len() < 2 || predict.question.is_empty() || predict.run.is_empty() {
-        let why = "wrong-predict";
-        return Err(LessonError::new(line, why));
-    }
-    Ok(predict)
-}
-
-fn check(line: usize, lines: &Lines<'_>) -> Result<Exercise, LessonError> {
-    let mut exercise = Exercise::default();
-    for &(line, text) in lines {
-        if let Some(goal) = text.strip_prefix("- ") {
-            exercise.goals.push(asked(line, goal)?);
-        } else if let Some(rule) = text.strip_prefix("! ") {
-            exercise.rules.push(asked(line, rule)?);
-        } else {
-            let why = "wrong-check-line";
-            return Err(LessonError::new(line, why));
-        }
-    }
-    if exercise.goals.is_empty() {
-        Err(LessonError::new(line, "wrong-no-goal"))
-    } else {
-        Ok(exercise)
-    }
-}
-
-fn why(line: usize, lines: &Lines<'_>) -> Result<Why, LessonError> {
-    let mut why = Why::default();
-    let mut right = None;
-    for (_, text) in lines {
-        if let Some(says) = text.strip_prefix("> ") {
-            why.says = format!("{} {}", why.says, says.trim()).trim().to_owned();
-        } else if let Some(choice) = text.strip_prefix("- ").or(text.strip_prefix("* ")) {
-            if text.starts_with('*') {
-                right = Some(why.choices.len());
-            }
-            why.choices.push(choice.trim().to_owned());
-        } else {
-            why.question = format!("{} {}", why.question, text.trim()).trim().to_owned();
-        }
-    }
-    why.right = right.ok_or_else(|| LessonError::new(line, "wrong-no-right"))?;
-    Ok(why)
-}
-
-fn script(lines: &Lines<'_>) -> Result<Vec<LessonLine>, LessonError> {
-    lines.iter().map(|&(line, text)| one(line, text.trim())).collect()
-}
-
-/// The lines of a `do` block. Only they may show settings or leave the lesson.
-fn buttons(lines: &Lines<'_>) -> Result<Vec<LessonLine>, LessonError> {
-    let button = |line: usize, text: &str| match ClientLine::parse(line, text)? {
-        Some(ClientLine::Settings(_) | ClientLine::Playground(_)) => {
-            Ok(LessonLine::Do(text.to_owned()))
-        }
-        None if text == EXPORT_LINE => Ok(LessonLine::Do(text.to_owned())),
-        Some(ClientLine::Application(_)) | None => one(line, text),
-    };
-    lines.iter().map(|&(line, text)| button(line, text.trim())).collect()
-}
-
-fn one(line: usize, text: &str) -> Result<LessonLine, LessonError> {
-    if let Some(typed) = text.strip_prefix("$ ") {
-        return Ok(LessonLine::Type(typed.trim().to_owned()));
-    }
-    let (name, rest) = text.split_once(' ').unwrap_or((text, ""));
-    match name {
-        "again" => Ok(LessonLine::Again),
-        "application" => Ok(match ClientLine::parse(line, text)? {
-            Some(_) if !rest.trim().is_empty() => LessonLine::Do(text.to_owned()),
-            _ => LessonLine::Application,
-        }),
-        "settings" | "playground" => {
-            Err(LessonError::new(line, "wrong-outside-do").with("name", name))
-        }
-        WHAT_IF if ["", "compare", "search"].contains(&rest) => Ok(LessonLine::Do(text.to_owned())),
-        "wait" => {
-            let why = || LessonError::new(line, "wrong-no-span").with("name", name);
-            span(rest).map(LessonLine::Wait).ok_or_else(why)
-        }
-        _ if DIRECTIVES.iter().any(|own| own.name == name && own.is_live()) => {
-            Ok(LessonLine::Do(text.to_owned()))
-        }
-        _ => {
-            let live = DIRECTIVES.iter().filter(|own| own.is_live()).map(|own| own.name);
-            Err(LessonError::unknown(
-                line,
-                "wrong-directive",
-                name,
-                live.chain(["again", "wait", "what-if compare", "what-if search", WHAT_IF]),
-            ))
-        }
-    }
-}
-
-/// The line of a `do` block that downloads the lab as a Compose project.
-pub(crate) const EXPORT_LINE: &str = "export";
-
-/// The line that opens the topic "What if".
-const WHAT_IF: &str = "what-if";
-
-/// The tool that a directive opens, if it is [`WHAT_IF`]; empty for the report.
-pub(crate) fn what_if_tool(directive: &str) -> Option<&str> {
-    directive.strip_prefix(WHAT_IF).map(str::trim)
-}
-
-/// A line as an article writes it, without `$`: what Redis knows is typed, and so is whatever is no directive.
-pub fn loose_line(text: &str) -> LessonLine {
-    let name = text.split(' ').next().unwrap_or_default();
-    let for_redis = |line: &LessonLine| {
-        matches!(line, LessonLine::Do(_)) && commands::find(name.as_bytes()).is_some()
-    };
-    one(1, text)
-        .ok()
-        // Running it reports what is wrong with its arguments.
-        .or_else(|| (name == "application").then(|| LessonLine::Do(text.to_owned())))
-        .filter(|line| !for_redis(line))
-        .unwrap_or_else(|| LessonLine::Type(text.to_owned()))
 }
 
 #[cfg(test)]

@@ -95,7 +95,7 @@ impl Submission {
     }
     /// Reads the first hand-in link of any version in a text.
     pub fn read(text: &str) -> Result<Submission, Trouble> {
-        let (version, json) = unpack_json(text, LOG_VERSION)?;
+        let (version, json) = unpack_json(text, HAND_IN, LOG_VERSION)?;
         let read = match version {
             SET_VERSION | LOG_VERSION => serde_json::from_slice(&json),
             _ => serde_json::from_slice(&json).map(|one| Submission::new("", vec![one])),

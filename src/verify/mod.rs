@@ -1,7 +1,8 @@
 //! Tests an exercise file by playing it under many names, as `slotlab test` does.
 //!
-//! Each task must be unsolved at the start, after waiting and after its `wrong` block, and solved by its solution. The
-//! nodes, hosts and zones that it names must exist. In an individual exercise, each student also tries another's answers.
+//! Each task must be unsolved at the start, after waiting and after its `wrong` block, and solved by its solution,
+//! at par and without a mistake. The nodes, hosts and zones that it names must exist.
+//! In an individual exercise, each student also tries another's answers.
 
 mod blocks;
 mod names;
@@ -11,6 +12,7 @@ mod run;
 pub use report::{ExerciseFinding, ExerciseReport};
 pub use run::ExerciseRun;
 
+use crate::teach::part_view::Control;
 use crate::teach::{Exercise, Lesson, LessonLine, ParsedLesson, Task};
 use report::Problem;
 use std::ops::Range;
@@ -101,6 +103,11 @@ fn verify_student(
                     *report.copies.entry(nth).or_default() +=
                         usize::from(is_solved_by(run, copied));
                 }
+                // The prompt and a replayed solution can do anything.
+                let is_restricted = !part.view.offers(Control::Prompt) && part.design.is_none();
+                if part.score.is_some() && is_restricted && exercise.rules.is_empty() {
+                    problems.push(Problem::NoRule);
+                }
                 names::allow_next_node(run, exercise);
                 problems.extend(verify_start(run, exercise));
                 problems.extend(verify_solution(run, exercise));
@@ -152,13 +159,16 @@ fn verify_solution(run: &mut ExerciseRun, exercise: &Exercise) -> Option<Problem
     if let Some(line) = run.unanswerable_question() {
         return Some(Problem::NoAnswer(line));
     }
-    if exercise.solution.is_empty() && !exercise.goals.is_empty() {
+    if exercise.solution.is_empty() && (!exercise.goals.is_empty() || !run.unmet().is_empty()) {
         return Some(Problem::NoSolution);
     }
     run.answer(&run.expected_answers());
     match run.play(&exercise.solution) {
         Err(error) => Some(Problem::Line("solution", error)),
-        Ok(_) if run.is_solved() => None,
+        Ok(_) if run.is_solved() => match run.score().filter(|it| Some(*it) != run.par()) {
+            Some(score) => Some(Problem::NotPar(score)),
+            None => run.first_mistake().map(Problem::FalseMistake),
+        },
         Ok(_) if run.exceeds_limits() => Some(Problem::Ungradable),
         Ok(_) => Some(Problem::Unsolved(run.unmet().join("; "))),
     }

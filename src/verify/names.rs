@@ -65,10 +65,11 @@ fn expressions(lesson: &ParsedLesson, nth: usize) -> Vec<Expression> {
     let checks = match &part.task {
         Task::Read => Vec::new(),
         Task::Predict(predict) => predict.choices.clone(),
-        Task::Exercise(exercise) => [&exercise.goals[..], &exercise.rules].concat(),
+        Task::Exercise(exercise) => [&exercise.goals[..], &exercise.rules, &part.mistakes].concat(),
     };
     let questions = lesson.questions(nth).iter().map(|it| (it.text.clone(), it.value.clone()));
     let (labels, mut all): (Vec<_>, Vec<_>) = checks.into_iter().chain(questions).unzip();
+    all.extend(part.score.iter().map(|it| it.value.clone()));
     let paragraphs = part.before.iter().chain(&part.after).filter_map(|piece| match piece {
         Piece::Text(text) => Some(text),
         Piece::Do(_) | Piece::Output(_) | Piece::Why(_) => None,

@@ -58,7 +58,13 @@ pub(super) enum Problem {
     /// The line of the question.
     NoAnswer(usize),
     NoSolution,
+    /// A scored task is restricted only by its controls.
+    NoRule,
     Ungradable,
+    /// The solution's score.
+    NotPar(u64),
+    /// A `mistake` line that holds at the start or during the solution.
+    FalseMistake(String),
     /// The checks that the solution does not meet.
     Unsolved(String),
 }
@@ -124,8 +130,11 @@ impl ExerciseFinding {
             Problem::NoOutcome => find(&["```predict"]),
             Problem::BrokenRule(rule) => find(&[&format!("! {rule}"), "```check"]),
             Problem::SolvedAtStart | Problem::SolvedByWaiting | Problem::NoSolution => {
-                find(&["```check"])
+                find(&["```check", "```failures"])
             }
+            Problem::NoRule => find(&["controls:"]),
+            Problem::NotPar(_) => find(&["par:", "```score"]),
+            Problem::FalseMistake(text) => find(&[&format!("- {text}"), "```mistake"]),
             Problem::SolvedByWrong => find(&["```wrong"]),
             Problem::Ungradable | Problem::Unsolved(_) => find(&["```solution"]),
         };
@@ -160,6 +169,9 @@ impl ExerciseFinding {
             Problem::SolvedByWrong => say("verify-solved-by-wrong", ""),
             Problem::NoAnswer(_) => say("verify-no-answer", ""),
             Problem::NoSolution => say("verify-no-solution", ""),
+            Problem::NoRule => say("verify-no-rule", ""),
+            Problem::NotPar(score) => say("verify-not-par", &score.to_string()),
+            Problem::FalseMistake(text) => say("verify-false-mistake", text),
             Problem::Ungradable => say("verify-ungradable", ""),
             Problem::Unsolved(unmet) => say("verify-unsolved", unmet),
         };

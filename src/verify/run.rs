@@ -9,7 +9,10 @@ use crate::app::lessons::{ClassMsg, Given, PartPhase};
 use crate::protocol::internal::Message;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Page;
-use crate::teach::{Exercise, HandIn, LessonLine, NameKind, OWN, ParsedLesson, Task};
+use crate::say::Lang;
+use crate::teach::condition::Condition;
+use crate::teach::{Exercise, HandIn, LessonLine, NameKind, OWN, ParsedLesson, TEST_LINE, Task};
+use crate::what_if::failure_test::FailureTest;
 use std::collections::BTreeSet;
 
 /// The checks are evaluated this often, because one moment at which they all hold solves a task.
@@ -24,6 +27,10 @@ pub struct ExerciseRun {
     pub(crate) lesson: ParsedLesson,
     student: String,
     part: usize,
+    /// The lowest score of this try.
+    score: Option<u64>,
+    /// The failure that the last test did not survive.
+    failure: Option<String>,
     /// The names that existed in earlier tries of this part, which may have added nodes.
     earlier_names: BTreeSet<(NameKind, String)>,
 }
@@ -63,6 +70,8 @@ impl ExerciseRun {
             lesson,
             student: student.into(),
             part: 0,
+            score: None,
+            failure: None,
             earlier_names: BTreeSet::new(),
         })
     }
@@ -71,33 +80,56 @@ impl ExerciseRun {
     pub fn go_to(&mut self, part: usize) {
         if self.part < part && part < self.lesson.parts.len() {
             self.session.come_on(&self.lesson, part);
-            self.part = part;
+            (self.part, self.score, self.failure) = (part, None, None);
             self.earlier_names.clear();
         }
     }
 
     /// Returns to the start of the open part.
     pub fn restart(&mut self) {
-        self.earlier_names = self.names();
+        (self.earlier_names, self.score, self.failure) = (self.names(), None, None);
         self.send(Msg::Class(ClassMsg::Part(self.part)));
     }
 
-    /// Plays lines until all checks hold, and returns whether they did. An error says why a line was refused.
+    /// Plays lines until all checks hold, and returns whether they did. A scored task can improve, so all lines are
+    /// played. An error says why a line was refused.
     pub fn play(&mut self, lines: &[LessonLine]) -> Result<bool, String> {
-        for line in lines {
-            if !matches!(line, LessonLine::Wait(_)) {
+        let has_failures = self.lesson.parts[self.part].failures.is_some();
+        let test = LessonLine::Do(TEST_LINE.into());
+        let last = (has_failures && !lines.contains(&test)).then_some(&test);
+        for line in lines.iter().chain(last) {
+            if has_failures && *line == test {
+                self.test_failures();
+            } else if !matches!(line, LessonLine::Wait(_)) {
                 self.send(Msg::Class(ClassMsg::Do(line.clone())));
                 self.take_error().map_or(Ok(()), Err)?;
             }
             let mut left = duration(line);
             while 0 < left && !self.exceeds_limits() {
                 left -= self.wait_for_event(left);
-                if self.meets_checks() {
+                if self.meets_checks() && !self.session.lesson_state().is_scored() {
                     return Ok(true);
                 }
             }
         }
-        Ok(self.meets_checks())
+        Ok(self.meets_checks() || self.score.is_some())
+    }
+
+    /// Stops at the first failure that is not survived.
+    fn test_failures(&mut self) -> Option<()> {
+        self.failure = None;
+        let (candidate, run) =
+            (self.session.lesson_state().candidate()?, self.session.run.as_ref()?);
+        let mut test = FailureTest::new(
+            run.world(),
+            &run.hosts(),
+            self.lesson.parts[self.part].failures.as_ref()?,
+        );
+        while !test.is_done() && test.first_cross().is_none() {
+            test.advance(u32::MAX);
+        }
+        self.failure = test.first_cross().map(|it| test.results()[it].0.label(Lang::En));
+        test.passed().then(|| self.session.lessons().accept(candidate))
     }
 
     /// Lets time pass in steps until the session has something to check, and returns how much has passed.
@@ -117,16 +149,52 @@ impl ExerciseRun {
         passed
     }
 
-    /// Whether the student sees the open part as solved.
+    /// Whether this try has solved the open part.
     pub fn is_solved(&self) -> bool {
-        self.session.class.at.as_ref().is_some_and(|at| at.stage == PartPhase::Solved)
+        self.score.is_some()
+            || self.session.class.at.as_ref().is_some_and(|at| at.stage == PartPhase::Solved)
     }
 
-    /// The texts of the goals and rules that do not hold.
+    /// The lowest score with which this try has solved the task.
+    #[doc(hidden)]
+    pub fn score(&self) -> Option<u64> {
+        self.score
+    }
+
+    /// The par of the open part.
+    #[doc(hidden)]
+    pub fn par(&self) -> Option<u64> {
+        Some(self.lesson.parts[self.part].score.as_ref()?.par)
+    }
+
+    /// The `mistake` lines that are shown.
+    #[doc(hidden)]
+    pub fn mistakes(&self) -> Vec<String> {
+        self.session.lesson_state().mistakes().into_iter().map(str::to_owned).collect()
+    }
+
+    /// The first `mistake` line that was shown in this try.
+    pub(super) fn first_mistake(&self) -> Option<String> {
+        let index = *self.session.class.at.as_ref()?.mistakes.first()?;
+        Some(self.lesson.parts[self.part].mistakes[index].0.clone())
+    }
+
+    /// The texts of the goals and rules that do not hold, the label of a score over its budget, and the first failure
+    /// that was not survived.
     pub fn unmet(&self) -> Vec<String> {
         let checks = self.exercise().into_iter().flat_map(|it| it.goals.iter().chain(&it.rules));
         let unmet = self.session.lesson_state().with_seen(|seen| {
-            checks.filter(|(_, check)| !check.holds(seen)).map(|(text, _)| text.clone()).collect()
+            let checks = checks.filter(|(_, check)| !check.holds(seen)).map(|it| it.0.clone());
+            let conditions = self.lesson.parts[self.part].conditions();
+            let conditions =
+                conditions.filter(|it| !it.holds(seen, self.is_solved())).map(|it| match it {
+                    Condition::Budget(score) => score.label.clone(),
+                    Condition::Design(_) => it.text(Lang::En),
+                    Condition::Failures => {
+                        self.failure.clone().unwrap_or_else(|| it.text(Lang::En))
+                    }
+                });
+            checks.chain(conditions).collect()
         });
         unmet.unwrap_or_default()
     }
@@ -220,5 +288,6 @@ impl ExerciseRun {
 
     fn send(&mut self, msg: Msg) {
         self.session.update(msg);
+        self.score = self.score.into_iter().chain(self.session.lesson_state().solved_score()).min();
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! `SHOW=1 cargo test --test page -- lessons:: --nocapture` prints what one reads, with the numbers of the engine.
 
-mod answers;
+pub(crate) mod answers;
 mod check_language;
 mod clients;
 mod corrections;
@@ -29,7 +29,20 @@ fn all(lang: Lang) -> Vec<Lesson> {
     built_in(lang).into_iter().filter(|lesson| !lesson.is_individual()).collect()
 }
 
-fn built_in(lang: Lang) -> Vec<Lesson> {
+pub(crate) fn is_challenge(lesson: &Lesson) -> bool {
+    lesson.text.lines().skip(1).take_while(|it| *it != "---").any(|it| it.starts_with("challenge:"))
+}
+
+/// The lessons that are studied on their own: no challenges, and no files that only hold steps of the course.
+fn library() -> Vec<Lesson> {
+    let course = std::fs::read_to_string("www/lessons/en/course.md").expect("a file");
+    let is_only_steps = |it: &Lesson| {
+        it.symptoms.is_empty() && course.matches(&format!(" {}.", it.id)).count() == it.parts.len()
+    };
+    all(Lang::En).into_iter().filter(|it| !is_challenge(it) && !is_only_steps(it)).collect()
+}
+
+pub(crate) fn built_in(lang: Lang) -> Vec<Lesson> {
     let text = lessons(lang.tag());
     let read = |(id, text): (&str, &str)| {
         read(id, text).unwrap_or_else(|error| panic!("www/lessons/{}/{id}.md: {error}", lang.tag()))
@@ -154,6 +167,16 @@ fn every_lesson_can_be_gone_through() {
     side::map(&wanted, |(lang, lesson)| go_through(*lang, lesson));
 }
 
+/// Every check, and the fields of a challenge that are no text.
+fn untranslated(lesson: &Lesson) -> Vec<&str> {
+    let fields = ["challenge:", "kind:", "level:", "par:", "budget:"];
+    let lines = lesson.text.lines().filter_map(|line| {
+        let field = fields.iter().any(|it| line.starts_with(it)).then_some(line);
+        field.or_else(|| Some(line.rsplit_once(" => ")?.1))
+    });
+    lines.collect()
+}
+
 #[test]
 fn both_languages_teach_the_same() {
     let bones = |lesson: &Lesson| {
@@ -185,13 +208,14 @@ fn both_languages_teach_the_same() {
     let [en, ko] = Lang::ALL.map(built_in);
     for (en, ko) in en.iter().zip(&ko) {
         assert_eq!(bones(en), bones(ko));
+        assert_eq!(untranslated(en), untranslated(ko), "{}", en.id);
     }
     assert_eq!(en.len(), ko.len());
 }
 
 #[test]
 fn every_lesson_asks_before_it_shows_and_has_something_to_do() {
-    for lesson in all(Lang::En) {
+    for lesson in library() {
         let count = |is: fn(&Task) -> bool| lesson.parts.iter().filter(|p| is(&p.task)).count();
         assert!(
             2 <= count(|task| matches!(task, Task::Predict(_))),
@@ -208,10 +232,15 @@ fn every_lesson_asks_before_it_shows_and_has_something_to_do() {
 fn numbers_come_from_the_engine() {
     for lang in Lang::ALL {
         for lesson in all(lang) {
+            // A challenge states its goal with the numbers of its own setup and checks.
+            let blocks =
+                lesson.text.split("```").skip(1).step_by(2).filter(|_| is_challenge(&lesson));
+            let stated: Vec<_> =
+                blocks.flat_map(|it| it.split(|c: char| !c.is_ascii_digit())).collect();
             for part in &lesson.parts {
                 for piece in part.before.iter().chain(&part.after) {
                     let Piece::Text(text) = piece else { continue };
-                    let number = typed_number(text, &format!("{lesson:?}"));
+                    let number = typed_number(text, &format!("{lesson:?}"), &stated);
                     assert_eq!(number, None, "{} {}: {text}", lang.tag(), lesson.id);
                 }
             }
@@ -221,7 +250,7 @@ fn numbers_come_from_the_engine() {
 
 /// A number of more than one digit that stands neither in braces nor in backquotes, and is neither a server's name
 /// nor a time that the lesson lets pass.
-fn typed_number(text: &str, lesson: &str) -> Option<String> {
+fn typed_number(text: &str, lesson: &str, stated: &[&str]) -> Option<String> {
     let mut plain = String::new();
     let mut inside = false;
     for letter in text.chars() {
@@ -236,7 +265,7 @@ fn typed_number(text: &str, lesson: &str) -> Option<String> {
         is_server || number == "16384" || lesson.contains(&format!("Wait({number}000000)"))
     };
     let mut numbers = plain.split(|c: char| !c.is_ascii_digit()).filter(|number| 1 < number.len());
-    numbers.find(|number| !known(number)).map(str::to_owned)
+    numbers.find(|number| !known(number) && !stated.contains(number)).map(str::to_owned)
 }
 
 #[test]
@@ -272,7 +301,7 @@ fn who_pastes_an_error_is_led_to_its_lesson() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     browser.send(&mut session, Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
-    for lesson in all(Lang::En) {
+    for lesson in library() {
         let symptom = lesson.symptoms[0].clone();
         browser.send(&mut session, Msg::Class(ClassMsg::Search(format!("(error) {symptom}"))));
         let map = view::of(&session).map.expect("it is open");

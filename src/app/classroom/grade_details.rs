@@ -18,6 +18,9 @@ pub struct GradeDetails {
     pub solutions: Vec<usize>,
     /// Each part with a refused command or a broken rule, and the microseconds from its start to that action.
     pub mistakes: Vec<(usize, u64)>,
+    /// Each solved part that has a `score` block, and its score. Lower is better.
+    #[serde(default)]
+    pub scores: Vec<(usize, u64)>,
 }
 
 /// An answer with its verdict.

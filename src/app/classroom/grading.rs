@@ -4,6 +4,7 @@
 //! that nobody sees. Invariants: whatever was handed in, it ends, for each part has an event budget; a part that is
 //! refused does not affect the others. Absent: words (`classroom::view::results`).
 
+pub use super::grade::{Grade, Guess, Judged, Wrong};
 pub use super::grade_details::{GradeDetails, GradedAnswer};
 
 use super::action_summary::{describe_action, describe_actions, failed_with, refused};
@@ -13,7 +14,6 @@ use crate::app::lessons::{Begin, Given, PartPhase, see};
 use crate::app::run::Run;
 use crate::protocol::page::Page;
 use crate::script::fingerprint;
-use crate::teach::course::LessonRef;
 use crate::teach::hand_in::Trouble;
 use crate::teach::limits::MAX_PART_EVENTS;
 use crate::teach::{
@@ -21,104 +21,8 @@ use crate::teach::{
     PartError, RecordedAnswer, Seen, Task, Work, seed_of,
 };
 use crate::timeline::{Recording, Setting};
+use crate::what_if::failure_test::FailureTest;
 use crate::words::Time;
-use serde::{Deserialize, Serialize};
-
-/// What came of a hand-in.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Grade {
-    /// What was handed in.
-    pub hand: HandIn,
-    /// Each part with something to bring about.
-    pub tasks: Vec<Judged>,
-    /// Each question that the run answers.
-    pub guesses: Vec<Guess>,
-    /// Whether the seed of the run is that of somebody with another name.
-    pub is_borrowed: bool,
-}
-
-/// A part, played again.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Judged {
-    /// Which.
-    pub part: usize,
-    /// Which of the things that must become true are, and then which graded questions are answered correctly.
-    pub goals: Vec<bool>,
-    /// Which of the things that must stay true are.
-    pub rules: Vec<bool>,
-    /// What was done.
-    pub way: Vec<String>,
-    /// The first thing that did not work, or broke a rule.
-    pub wrong: Option<Wrong>,
-    /// How long it took in the run, in microseconds.
-    pub took: u64,
-    /// Whether the run came to the moment that the student saw; None if that is not known.
-    pub same: Option<bool>,
-    /// The run as a link, to watch it.
-    pub link: String,
-    /// Why the part was refused, if it was. Then no goal is reached, and there is no way and no link.
-    #[serde(default)]
-    pub error: Option<PartError>,
-}
-
-/// A wrong turn.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Wrong {
-    /// Something that was refused, and in which words.
-    Refused(String, String),
-    /// Something that broke the rule with this place.
-    Broke(String, usize),
-}
-
-/// A prediction.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Guess {
-    /// In which part.
-    pub part: usize,
-    /// What was guessed, if anything.
-    pub guess: Option<usize>,
-    /// What happened in this run.
-    pub happened: Option<usize>,
-}
-
-impl Judged {
-    /// Whether all is as it must be.
-    pub fn is_solved(&self) -> bool {
-        !self.goals.is_empty() && self.goals.iter().chain(&self.rules).all(|holds| *holds)
-    }
-    /// Why this part could not be graded. A refused part is not solved.
-    pub fn refusal(&self) -> Option<PartError> {
-        self.error
-    }
-    /// A part that was not replayed: nothing was done in it, or it was refused.
-    fn unplayed(
-        lesson: &ParsedLesson,
-        part: usize,
-        exercise: &Exercise,
-        error: Option<PartError>,
-    ) -> Judged {
-        let (goals, rules) =
-            (vec![false; lesson.goal_texts(part).len()], vec![true; exercise.rules.len()]);
-        Judged { part, goals, rules, error, ..Judged::default() }
-    }
-}
-
-impl Grade {
-    /// Whether every part is solved. Steps of the course without an exercise only ask for their predictions.
-    pub fn is_solved(&self) -> bool {
-        let has_predicted = LessonRef::decode(&self.hand.exercise).parts.is_some()
-            && self.guesses.iter().all(|it| it.guess.is_some());
-        (!self.tasks.is_empty() || has_predicted) && self.tasks.iter().all(Judged::is_solved)
-    }
-    /// How many hints were opened.
-    pub fn hints(&self) -> usize {
-        self.hand.works.iter().map(|work| work.hints).fold(0, usize::saturating_add)
-    }
-    /// The first wrong turn of all.
-    pub fn wrong(&self) -> Option<&Wrong> {
-        self.tasks.iter().find_map(|task| task.wrong.as_ref())
-    }
-}
 
 /// A hand-in that is played again.
 #[derive(Debug)]
@@ -131,6 +35,7 @@ pub struct Grading {
     /// Which part comes next; None before the beginning.
     next: Option<usize>,
     playing: Option<Playing>,
+    replayed: Option<Replayed>,
     /// The grade with the current version, while work that was carried over is replayed in the archived one.
     current_grade: Option<(Grade, GradeDetails)>,
 }
@@ -148,6 +53,14 @@ struct Playing {
     wrong: Option<(Wrong, u64)>,
     /// Which graded questions are answered correctly.
     answers: Vec<bool>,
+}
+
+/// A part whose actions have been replayed, while its failures are tried.
+#[derive(Debug)]
+struct Replayed {
+    judged: Judged,
+    begin: Begin,
+    test: Option<Box<FailureTest>>,
 }
 
 impl Grading {
@@ -172,6 +85,7 @@ impl Grading {
             details,
             next: None,
             playing: None,
+            replayed: None,
             current_grade: None,
         }
     }
@@ -197,6 +111,10 @@ impl Grading {
 
     /// Plays on, about so many events; what came of it, once it is known.
     pub fn go_on(&mut self, events: u64) -> Option<Result<Grade, Trouble>> {
+        if let Some(replayed) = self.replayed.take() {
+            self.finish_part(replayed, events);
+            return None;
+        }
         if let Some(playing) = self.playing.take() {
             let part = playing.work.part;
             if let Err(error) = self.play(playing, events) {
@@ -329,6 +247,27 @@ impl Grading {
         Ok(())
     }
 
+    /// Goes on with the failures. Once their verdict is known, it adds the part's conditions and score.
+    fn finish_part(&mut self, mut own: Replayed, events: u64) {
+        if let Some(test) =
+            own.test.as_mut().filter(|it| !it.is_done() && it.first_cross().is_none())
+        {
+            test.advance(u32::try_from(events).unwrap_or(u32::MAX));
+            self.replayed = Some(own);
+            return;
+        }
+        let Replayed { mut judged, begin, test } = own;
+        let Some(run) = &self.session.run else { return };
+        let (part, survives) =
+            (&self.exercise.parts[judged.part], test.is_some_and(|it| it.passed()));
+        see(run, begin, |seen| {
+            judged.goals.extend(part.conditions().map(|it| it.holds(seen, survives)));
+            let score = part.score.as_ref().filter(|_| judged.is_solved());
+            self.details.scores.extend(score.and_then(|it| Some((judged.part, it.of(seen)?))));
+        });
+        self.grade.tasks.push(judged);
+    }
+
     /// Plays a piece of what was done.
     fn play(&mut self, mut own: Playing, mut events: u64) -> Result<(), PartError> {
         let Some(Task::Exercise(exercise)) =
@@ -357,9 +296,15 @@ impl Grading {
             }
             let Some((time, action)) = next else {
                 let setting = setting(&self.exercise, &self.grade.hand.name);
+                let (part, begin) = (&self.exercise.parts[own.work.part], own.begin);
                 let (judged, mistake) = judge(run, own, exercise, former, setting);
                 self.details.mistakes.extend(mistake.map(|at| (judged.part, at)));
-                self.grade.tasks.push(judged);
+                // This also bounds the size of the cluster that is copied.
+                let is_allowed = part.design.iter().all(|it| it.check_world(run.world()).is_ok());
+                let failures = part.failures.as_ref().filter(|_| is_allowed);
+                let test =
+                    failures.map(|it| Box::new(FailureTest::new(run.world(), &run.hosts(), it)));
+                self.finish_part(Replayed { judged, begin, test }, events);
                 return Ok(());
             };
             let did = describe_action(run, action);
@@ -377,7 +322,7 @@ impl Grading {
 fn setting(exercise: &ParsedLesson, student: &str) -> Box<Setting> {
     let mut setting = match exercise.run.as_ref().and_then(|run| run.setting.clone()) {
         Some(setting) => setting,
-        None if exercise.server.is_some() => Box::new(Setting {
+        None if exercise.server.is_some() || exercise.starts_empty() => Box::new(Setting {
             files: exercise.lab_files(crate::say::Lang::En).unwrap_or_default(),
             ..Setting::default()
         }),

@@ -7,6 +7,7 @@ pub(crate) mod action_summary;
 pub(crate) mod assignments;
 pub mod draft;
 pub(crate) mod feedback;
+mod grade;
 pub(crate) mod grade_details;
 pub mod gradebook;
 pub mod grading;
@@ -19,6 +20,7 @@ pub mod results;
 mod roster_handler;
 mod roster_upload;
 pub(crate) mod saved_gradebooks;
+pub(crate) mod score_replay;
 pub mod teacher_storage;
 pub(crate) mod view;
 

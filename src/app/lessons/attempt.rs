@@ -12,6 +12,7 @@ use crate::teach::{
     AnswerLog, ExerciseAttempt, HandIn, Handout, OWN, ParsedLesson, Task, Work, parse_exercise,
 };
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 /// Somebody's run of an exercise that was handed out, as far as it is.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -27,8 +28,11 @@ pub struct Given {
     pub(crate) withholds_solutions: bool,
     /// The part that one is in.
     pub(crate) part: usize,
-    /// The parts that are solved: what is done in them afterwards is not handed in.
+    /// The parts that are solved: what is done in them afterwards is handed in only if it scores better.
     pub(crate) solved: Vec<usize>,
+    /// The score of the work on each solved part that has one.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) scores: BTreeMap<usize, u64>,
     /// Whether the hand-in was shown: who goes back from there need not pass all parts again.
     #[serde(default)]
     pub was_at_end: bool,
@@ -47,6 +51,25 @@ impl Given {
     /// Whether this part was solved.
     pub fn has_solved(&self, part: usize) -> bool {
         self.solved.contains(&part)
+    }
+    /// Makes this work the solution of a part.
+    pub(super) fn solve(
+        &mut self,
+        part: usize,
+        hints: usize,
+        work: Option<Work>,
+        score: Option<u64>,
+    ) {
+        if !self.has_solved(part) {
+            self.solved.push(part);
+        }
+        self.scores.extend(score.map(|it| (part, it)));
+        self.set_work(part, hints, work);
+    }
+    fn set_work(&mut self, part: usize, hints: usize, work: Option<Work>) {
+        let known = self.hand.work_mut(part);
+        let hints = hints.max(known.hints);
+        *known = Work { part, hints, ..work.unwrap_or_else(|| known.clone()) };
     }
     /// Whether it is the work of the student with this name, in upper or lower case.
     pub(crate) fn is_by(&self, name: &str) -> bool {
@@ -67,9 +90,9 @@ impl LessonHandler<'_> {
         }
     }
 
-    /// Notes what was done in this part: when it is solved, and when it is handed in as it is. Work that cannot be
+    /// Notes what was done in an unsolved part, to hand it in as it is. Work that cannot be
     /// graded is not noted, so the hand-in keeps the last state that can.
-    pub(crate) fn note_work(&mut self, solved: bool) {
+    pub(crate) fn record_work(&mut self) {
         let Some(at) = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Work) else {
             return;
         };
@@ -80,11 +103,12 @@ impl LessonHandler<'_> {
         };
         let work = self.lesson_state().current_work().and_then(Result::ok).map(seen);
         if let Some(given) = self.given_mut().filter(|given| !given.solved.contains(&part)) {
-            given.solved.extend(solved.then_some(part));
-            let known = given.hand.work_mut(part);
-            let hints = hints.max(known.hints);
-            *known = Work { part, hints, ..work.unwrap_or_else(|| known.clone()) };
+            given.set_work(part, hints, work);
         }
+    }
+
+    pub(crate) fn note_work(&mut self, _: bool) {
+        self.record_work()
     }
 
     /// Opens the next hint or the solution. The hand-in records it, however often the part is restarted.

@@ -12,7 +12,7 @@ impl LessonState<'_> {
     /// What was done in the open part up to the cursor; None unless it is an unsolved task that was handed out.
     pub(crate) fn current_work(self) -> Option<Result<Work, PartError>> {
         let at = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Work)?;
-        self.given().filter(|given| !given.has_solved(at.part))?;
+        self.given().filter(|given| !given.has_solved(at.part) || self.is_scored())?;
         Some(work(self.run.as_ref()?, at))
     }
 }
@@ -30,13 +30,18 @@ impl LessonHandler<'_> {
     }
 }
 
-fn work(run: &Run, at: &Attended) -> Result<Work, PartError> {
+pub(super) fn work(run: &Run, at: &Attended) -> Result<Work, PartError> {
     let now = run.world().now();
     let begin = at.begin().filter(|begin| !at.is_rebooted && begin.at <= now);
     let begin = begin.ok_or(PartError::Impossible)?;
     let acts = run.acts_since(&begin.mark, begin.at).ok_or(PartError::Impossible)?;
     let acts = acts.iter().map(|(time, action)| (time.micros_since(begin.at), action.clone()));
-    let work = Work { acts: acts.collect(), at: now.micros_since(begin.at), ..Work::default() };
+    let work = Work {
+        part: at.part,
+        acts: acts.collect(),
+        at: now.micros_since(begin.at),
+        ..Work::default()
+    };
     let events = run.world().events_handled().saturating_sub(at.events_before);
     work.validate(run.world().spec(), events)?;
     Ok(work)

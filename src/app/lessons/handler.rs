@@ -96,6 +96,10 @@ impl LessonHandler<'_> {
             Task::Predict(_) => PartPhase::Ask { guess: None },
             Task::Exercise(_) => PartPhase::Work,
         };
+        (at.solved_try, at.mistakes, at.design) = (None, Vec::new(), None);
+        let is_over_budget = self.lesson_state().is_over_budget();
+        let at = self.class.at.as_mut()?;
+        at.starts_over_budget = is_over_budget;
         Some(at.stage)
     }
 
@@ -108,25 +112,13 @@ impl LessonHandler<'_> {
         if at.looked == now && run.world().applications().all(|it| it.waiting.is_none()) {
             return;
         }
-        let solved = self
-            .lesson_state()
-            .checks()
-            .is_some_and(|(goals, rules)| goals.iter().chain(&rules).all(|holds| *holds))
-            && self.lesson_state().questions().iter().all(|it| it.is_right);
         let is_spoilt = self.lesson_state().took_too_long().unwrap_or(false);
         let Some(at) = &mut self.class.at else { return };
         at.looked = now;
         if !std::mem::replace(&mut at.is_spoilt, is_spoilt) && is_spoilt {
             self.cx.effects.push(Effect::Read("checks"));
         }
-        if solved {
-            self.note_work(true);
-            self.set_stage(PartPhase::Solved);
-            self.cx.effects.push(Effect::Read("checks"));
-            let part = self.class.at.as_ref().map_or(0, |at| at.part);
-            self.note_progress(part + 1);
-            self.keep_given();
-        }
+        self.evaluate();
     }
 
     /// Lets a short time pass before something happens.

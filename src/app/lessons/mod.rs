@@ -2,7 +2,7 @@
 //!
 //! A lesson has a lab of its own, in no list; the learner's own is left as it was, and is come back to. A
 //! prediction is played ahead to its end at once, so that what happened is known, and is then watched from its
-//! beginning. Invariants: what counts is the run, at its cursor; what was reached stays reached.
+//! beginning. Invariants: what counts is the run, at its cursor; `scoring` decides when a task is solved.
 //! Absent: what lessons say (`teach`), their words on the screen (`lessons::view::lesson_panel`).
 
 pub(crate) mod answers;
@@ -23,6 +23,7 @@ pub(crate) mod query;
 pub(crate) mod resume;
 pub(crate) mod saved_attempts;
 pub(crate) mod saved_progress;
+pub(crate) mod scoring;
 pub(crate) mod screen;
 pub(crate) mod view;
 
@@ -47,6 +48,7 @@ use crate::timeline::BranchId;
 use crate::what_if::survival;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 /// All that is known of lessons.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -132,6 +134,23 @@ pub struct Attended {
     /// The answers in this part, unless they belong to an attempt.
     #[serde(default, skip_serializing_if = "AnswerLog::is_empty")]
     pub(crate) answers: AnswerLog,
+    /// The best solution of each scored part, unless they belong to an attempt.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    best: BTreeMap<usize, scoring::Solution>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    solved_try: Option<scoring::SolvedTry>,
+    /// Whether the task is to bring the score down to its budget.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    starts_over_budget: bool,
+    /// The indexes of the `mistake` lines that have held in this try.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) mistakes: Vec<usize>,
+    /// The texts typed into forms, by part and field.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) inputs: BTreeMap<String, BTreeMap<String, String>>,
+    /// The draft in the design editor.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) design: Option<crate::design::Design>,
     /// What a class is shown, if the lesson is on the wall.
     #[serde(skip)]
     pub presented: Option<Presented>,
@@ -307,6 +326,12 @@ impl Attended {
             values: None,
             expected: Vec::new(),
             answers: AnswerLog::default(),
+            best: BTreeMap::new(),
+            solved_try: None,
+            starts_over_budget: false,
+            mistakes: Vec::new(),
+            inputs: BTreeMap::new(),
+            design: None,
             is_spoilt: false,
             events_before: 0,
             is_rebooted: false,

@@ -12,6 +12,7 @@ pub(crate) struct WorkRevision {
     guesses: usize,
     answers: usize,
     solved: usize,
+    best_score: Option<u64>,
     actions: (BranchId, usize),
 }
 
@@ -27,6 +28,7 @@ impl LessonState<'_> {
             guesses: given.hand.guesses.len(),
             answers: given.log.answers.len(),
             solved: given.solved.len(),
+            best_score: self.best_score(),
             actions: (timeline.current_branch(), timeline.actions().len()),
         })
     }

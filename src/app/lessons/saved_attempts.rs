@@ -1,7 +1,7 @@
 //! A student's saved work on an exercise: one record for each exercise and name, and for an individual exercise
 //! also for each assignment.
 //!
-//! Copies from other tabs are merged, so a solved part stays solved and the first prediction counts.
+//! Copies from other tabs are merged, so a solved part stays solved, and the best score and the first prediction count.
 
 use super::Given;
 use crate::app::lessons::handler::LessonHandler;
@@ -43,9 +43,12 @@ impl Given {
             let hints = mine.hints.max(theirs.hints);
             let is_further =
                 mine.acts.len() < theirs.acts.len() && theirs.acts.starts_with(&mine.acts);
-            if !solved.0 && (solved.1 || is_further) {
+            let score = other.scores.get(&theirs.part);
+            let is_better = score.is_some() && score < self.scores.get(&theirs.part);
+            if is_better || !solved.0 && (solved.1 || is_further) {
                 mine.clone_from(theirs);
-                self.solved.extend(solved.1.then_some(theirs.part));
+                self.solved.extend((solved.1 && !solved.0).then_some(theirs.part));
+                self.scores.extend(score.map(|it| (theirs.part, *it)));
             }
             mine.hints = hints;
         }
@@ -96,7 +99,7 @@ impl LessonHandler<'_> {
 
     /// Saves the work on the open exercise, merged with what other tabs have saved.
     pub(crate) fn keep_given(&mut self) {
-        self.note_work(false);
+        self.record_work();
         let Some(mut given) = self.lesson_state().given().cloned() else { return };
         given.unsolve_ungradable();
         let (id, mut replaced) = (given.id(), Vec::new());

@@ -10,6 +10,7 @@ use crate::app::storage::lab_format::Lab;
 use crate::app::undo::history::Past;
 use crate::compose::print;
 use crate::protocol::page::Dialog;
+use crate::shapes::{Config, Spec};
 use crate::teach::{Handout, LessonError, ParsedLesson};
 use crate::timeline::Recording;
 use crate::words::Seed;
@@ -183,6 +184,11 @@ pub(super) fn first_run(session: &mut Session, lesson: &ParsedLesson, seed: Seed
         let mut run = played((**recording).clone())?;
         run.count_from(run.world().now());
         return Some(run);
+    }
+    if lesson.starts_empty() {
+        let lab = &session.bench.reading().lab;
+        let spec = Spec::loopback(lab.starts(), &Config::default(), &[]);
+        return Some(Run::new(&Spec { project: lab.project.clone(), ..spec }, seed, Vec::new()));
     }
     let spec = session.bench.spec()?;
     let warnings = print::warnings(session.bench.reading(), &spec);

@@ -1,5 +1,7 @@
 //! Opening a lesson, going through its parts and leaving it. A lesson's lines act through the console and the controls.
 
+mod lines;
+
 use super::{course_steps, lesson_lab, lesson_stage};
 use crate::app::console::shell::suggest::Suggestion;
 use crate::app::effects::Effect;
@@ -8,15 +10,12 @@ use crate::app::lessons::bookmark::Bookmark;
 use crate::app::lessons::{Attended, Begin, Given, LessonVisit, PartPhase, Seeing, see};
 use crate::app::run::Run;
 use crate::app::undo::history::Past;
-use crate::app::{Notice, Session, effects};
+use crate::app::{Session, effects};
 use crate::compose::labs::LABS;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::speed::Tempo;
-use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::page::{Dialog, StageKind};
-use crate::teach::{
-    AnswerValue, ClientLine, Handout, LessonLine, OWN, ParsedLesson, Seen, Task, what_if_tool,
-};
+use crate::teach::{AnswerValue, Handout, LessonLine, OWN, ParsedLesson, Seen, Task};
 use crate::timeline::Setting;
 use crate::words::{Seed, Time};
 use slotlab_protocol::msg::class::ClassMsg;
@@ -53,17 +52,7 @@ impl Session {
                 self.lessons().record_answer(AnswerValue::Why(answer));
                 self.effects.push(Effect::See("why-says"));
             }
-            ClassMsg::Do(line) => {
-                if let Some(ClientLine::Playground(config)) = ClientLine::of(&line) {
-                    return lesson_stage::open_playground(self, &config);
-                }
-                // An open report would cover the effect.
-                self.navigation.open(crate::protocol::page::Topic::Failover);
-                course_steps::finish_wait(self, &line);
-                let trouble = self.perform(&line);
-                self.class.trouble = trouble;
-                self.playback.play();
-            }
+            ClassMsg::Do(line) => lines::press(self, &line),
             ClassMsg::Present(id) => self.present(&id),
             ClassMsg::Hands(choice, hands) => self.lessons().count_hands(choice, hands),
             ClassMsg::Reveal(shown, at, place) => self.reveal(shown, at, place),
@@ -216,7 +205,7 @@ impl Session {
         }
         let Some((lesson, at)) = self.class.open_lesson() else { return };
         let (lesson, next, stage) = (lesson.clone(), at.part + 1, at.stage);
-        self.lessons().note_work(false);
+        self.lessons().record_work();
         // The next part begins where this one ended; behind the last, what was tried since stays on the stage.
         let goes_on = next < lesson.parts.len() || self.given().is_some();
         if goes_on && matches!(stage, PartPhase::Seen(_)) {
@@ -244,7 +233,7 @@ impl Session {
         if is_locked || !lesson.steps().contains(&part) {
             return;
         }
-        self.lessons().note_work(false);
+        self.lessons().record_work();
         self.lessons().note_progress(from + usize::from(is_over));
         self.show(None);
         lesson_lab::save_snapshot(self);
@@ -347,34 +336,7 @@ impl Session {
 
     /// Does a line; why it did not work, if it did not.
     pub(super) fn perform(&mut self, line: &LessonLine) -> Option<String> {
-        self.notice = None;
-        match line {
-            LessonLine::Type(line) => self.console().say(line),
-            LessonLine::Wait(span) => {
-                let run = self.run.as_mut()?;
-                run.seek(run.world().now().plus_micros(*span));
-            }
-            LessonLine::Again => {
-                let begin = *self.class.at.as_ref()?.begins.first()?;
-                let run = self.run.as_mut()?;
-                run.again(&begin.mark);
-                run.look();
-            }
-            LessonLine::Application => self.take(Msg::Application(true)),
-            LessonLine::Do(directive) if what_if_tool(directive).is_some() => {
-                self.on_what_if(WhatIfMsg::Choose("tool".into(), what_if_tool(directive)?.into()));
-            }
-            LessonLine::Do(line) if line == crate::teach::EXPORT_LINE => self.take(Msg::Export),
-            LessonLine::Do(directive) => {
-                if let Err(trouble) = lesson_stage::run_directive(self, directive) {
-                    return Some(format!("{directive}: {trouble}"));
-                }
-            }
-        }
-        match &self.notice {
-            Some(Notice::Refused(refusal)) => Some(format!("{line:?}: {refusal}")),
-            _ => None,
-        }
+        lines::perform(self, line)
     }
 
     /// Does all of it, while time stands still but for what it says.
@@ -462,6 +424,7 @@ impl Session {
             // What the grader would refuse is not solved, whatever its checks say.
             PartPhase::Work if at.error.is_some() => {}
             PartPhase::Work => self.lessons().check_work(),
+            PartPhase::Solved if self.lesson_state().is_scored() => self.lessons().check_work(),
             PartPhase::Read | PartPhase::Ask { .. } | PartPhase::Seen(_) | PartPhase::Solved => {}
         }
     }

@@ -40,6 +40,9 @@ impl Session {
             Some(action) => self.did(action, way),
             // Who only looked has nothing to take back.
             None => {
+                if self.class.at.is_some() {
+                    super::lesson_undo::record_read(self, mark, way);
+                }
                 // Who asks once more in the past still needs the way out of it.
                 let stays = self.past.said().filter(|_| self.past.asks_back_then());
                 let waits = self.is_busy().then_some(UndoToast::Asked);

@@ -49,7 +49,7 @@ fn changed(old: &str, new: &str) -> Lesson {
 #[test]
 fn every_built_in_lesson_passes() {
     let errors = side::map(&wanted(built_in(Lang::En)), |it| {
-        messages(it, &verify_exercise(it, 0..students(2)))
+        messages(it, &verify_exercise(it, 0..students(if super::is_challenge(it) { 1 } else { 2 })))
     });
     assert!(errors.concat().is_empty(), "{}", errors.concat().join("\n"));
 }

@@ -24,6 +24,9 @@ pub(crate) struct HandInFindings {
     /// Ordered by part and time.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) mistakes: Vec<StudentMistake>,
+    /// See [`GradeDetails::scores`].
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) scores: Vec<(usize, u64)>,
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -76,6 +79,7 @@ impl HandInFindings {
             variant: details.variant.clone(),
             solutions: details.solutions.clone(),
             mistakes,
+            scores: details.scores.clone(),
         }
     }
 

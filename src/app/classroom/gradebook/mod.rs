@@ -98,6 +98,13 @@ impl Grader {
         marks
     }
 
+    /// The scored parts of each row of [`Grader::marks_of`].
+    pub(crate) fn task_scores(&self, exercise: &ParsedLesson) -> Vec<&[(usize, u64)]> {
+        let rows = self.details(exercise).rows.into_iter();
+        let graded = rows.map(|(_, key)| self.grades.get(&key.ok()?));
+        graded.map(|it| it.map_or(&[][..], |it| &it.details.scores)).collect()
+    }
+
     /// The exercise with which hand-ins for this digest are graded, if it is known and selected.
     pub(crate) fn exercise(&self, digest: &str) -> Option<&ParsedLesson> {
         let is_selected =

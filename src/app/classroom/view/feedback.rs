@@ -141,7 +141,7 @@ fn answered(lang: Lang, answer: String) -> String {
 
 fn task(lang: Lang, work: &ReviewedWork, exercise: usize, judged: &Judged) -> TaskFeedback {
     let (ReviewedWork { wording, findings, .. }, part) = (work, judged.part);
-    let goals = wording.lesson.goal_texts(part).into_iter().zip(&judged.goals);
+    let goals = wording.lesson.graded_goals(lang, part).into_iter().zip(&judged.goals);
     let checks = goals.chain(wording.rules(part).into_iter().zip(&judged.rules));
     let mistake = findings.first_mistake(part);
     let buttons = [
@@ -151,7 +151,9 @@ fn task(lang: Lang, work: &ReviewedWork, exercise: usize, judged: &Judged) -> Ta
         (!judged.way.is_empty())
             .then(|| button(lang, "feedback-watch", FeedbackMsg::Watch(exercise, part))),
     ];
+    let score = findings.scores.iter().find(|it| it.0 == part);
     let notes = [
+        score.and_then(|it| super::results::score_notes(lang, &wording.lesson, &[*it]).pop()),
         findings.solutions.contains(&part).then(|| word(lang, "feedback-solution-opened")),
         judged.refusal().map(|why| part_refused(lang, part, why)),
     ];

@@ -29,17 +29,45 @@ pub const COLUMNS: [&str; 8] = [
 ];
 
 /// A row for each hand-in.
-pub(crate) fn rows(lang: Lang, exercise: &ParsedLesson, marks: &ClassMarks) -> Vec<GradeRow> {
+pub(crate) fn rows(
+    lang: Lang,
+    exercise: &ParsedLesson,
+    marks: &ClassMarks,
+    scores: &[&[(usize, u64)]],
+) -> Vec<GradeRow> {
     let related = RelatedRows::new(marks);
-    let texts: Vec<_> = (0..exercise.parts.len()).map(|part| check_texts(exercise, part)).collect();
+    let texts: Vec<_> =
+        (0..exercise.parts.len()).map(|part| check_texts(lang, exercise, part)).collect();
     let with_checks = |(nth, marked): (usize, &Marked)| {
         let checks = marked.came.iter().flat_map(|grade| &grade.tasks).flat_map(|task| {
             let texts = texts.get(task.part).into_iter().flatten().cloned();
             texts.zip(task.goals.iter().chain(&task.rules).copied())
         });
-        GradeRow { checks: checks.collect(), ..row(lang, exercise, &related, nth) }
+        let mut row = GradeRow { checks: checks.collect(), ..row(lang, exercise, &related, nth) };
+        let scores = scores.get(nth).copied().unwrap_or_default();
+        row.notes.splice(..0, score_notes(lang, exercise, scores));
+        row
     };
     marks.0.iter().enumerate().map(with_checks).collect()
+}
+
+/// The lowest of these scores in each part, with its par.
+pub(super) fn score_notes(
+    lang: Lang,
+    exercise: &ParsedLesson,
+    scores: &[(usize, u64)],
+) -> Vec<String> {
+    let note = |part: usize| {
+        let score = exercise.parts[part].score.as_ref()?;
+        let best = scores.iter().filter(|it| it.0 == part).map(|it| it.1).min()?;
+        let args = [
+            ("label", plain(&score.label)),
+            ("score", best.to_string()),
+            ("par", score.par.to_string()),
+        ];
+        Some(text(lang, "grade-task-score", &args.map(|(name, it)| (name, Arg::from(it)))))
+    };
+    exercise.steps().filter_map(note).collect()
 }
 
 /// For each row, the others with the same run or the same name, found in one pass.
@@ -189,9 +217,9 @@ pub(super) fn part_refused(lang: Lang, part: usize, why: PartError) -> String {
 }
 
 /// A part's goals, questions and rules, in the order of its grade.
-fn check_texts(exercise: &ParsedLesson, part: usize) -> Vec<String> {
+fn check_texts(lang: Lang, exercise: &ParsedLesson, part: usize) -> Vec<String> {
     let Task::Exercise(own) = &exercise.parts[part].task else { return Vec::new() };
-    let goals = exercise.goal_texts(part);
+    let goals = exercise.graded_goals(lang, part);
     goals.iter().chain(own.rules.iter().map(|it| &it.0)).map(|it| plain(it)).collect()
 }
 
@@ -241,16 +269,26 @@ pub(crate) fn headline(lang: Lang, exercise: &ParsedLesson, marks: &ClassMarks) 
 }
 
 /// The table as a terminal shows it.
-pub(crate) fn told(lang: Lang, exercise: &ParsedLesson, marks: &ClassMarks) -> String {
+pub(crate) fn told(
+    lang: Lang,
+    exercise: &ParsedLesson,
+    marks: &ClassMarks,
+    scores: &[&[(usize, u64)]],
+) -> String {
     let head = COLUMNS.map(|id| word(lang, id));
-    let rows = rows(lang, exercise, marks);
+    let rows = rows(lang, exercise, marks, scores);
     let lines = [head].into_iter().chain(rows.iter().map(GradeRow::cells));
     let lines: Vec<Vec<String>> = lines.map(Vec::from).collect();
     format!("{}\n\n{}", headline(lang, exercise, marks), aligned(&lines))
 }
 
 /// The table for a spreadsheet: [`COLUMNS`], then the exercise and the score.
-pub(crate) fn csv(lang: Lang, exercise: &ParsedLesson, marks: &ClassMarks) -> String {
+pub(crate) fn csv(
+    lang: Lang,
+    exercise: &ParsedLesson,
+    marks: &ClassMarks,
+    scores: &[&[(usize, u64)]],
+) -> String {
     let head = COLUMNS.iter().chain(&["grade-exercise", "grade-score"]).map(|id| word(lang, id));
     let line = |mut row: GradeRow| {
         let grade = marks.0[row.nth].came.as_ref().ok();
@@ -262,7 +300,7 @@ pub(crate) fn csv(lang: Lang, exercise: &ParsedLesson, marks: &ClassMarks) -> St
         let score = grade.map(|grade| percent(grade.solved_parts()).to_string());
         row.cells().into_iter().chain([exercise.title.clone(), score.unwrap_or_default()]).collect()
     };
-    let rows = rows(lang, exercise, marks).into_iter().map(line);
+    let rows = rows(lang, exercise, marks, scores).into_iter().map(line);
     csv_of(&[head.collect()].into_iter().chain(rows).collect::<Vec<_>>())
 }
 

@@ -32,7 +32,8 @@ pub fn draw(session: &Session) -> Option<ClassroomView> {
     let (by, turned) = classroom.sorted;
     let columns = COLUMNS.iter().enumerate();
     let columns = columns.map(|(nth, id)| (word(lang, id), (nth == by).then_some(turned)));
-    let mut rows = chosen.map(|own| rows(lang, own, &classroom.marks)).unwrap_or_default();
+    let scores = chosen.map(|own| classroom.grader.task_scores(own)).unwrap_or_default();
+    let mut rows = chosen.map(|own| rows(lang, own, &classroom.marks, &scores)).unwrap_or_default();
     sort(&mut rows, by);
     if turned {
         rows.reverse();
@@ -65,7 +66,7 @@ pub fn draw(session: &Session) -> Option<ClassroomView> {
             .map(|own| bars(own, &classroom.marks))
             .unwrap_or_default(),
         csv: match chosen.filter(|_| done != 0 && done == of) {
-            Some(own) => csv(lang, own, &classroom.marks),
+            Some(own) => csv(lang, own, &classroom.marks, &scores),
             None => String::new(),
         },
         assignment: classroom.state.assignment.map(|index| assignment_form(lang, classroom, index)),

@@ -1,7 +1,7 @@
 //! Nodes keep their positions within a part, in every built-in lesson.
 
 use super::pictures::{LAPTOP, PHONE};
-use crate::lessons::{all, begin, does};
+use crate::lessons::{begin, does};
 use crate::side;
 use slotlab::protocol::view::curve::Point;
 use slotlab::protocol::view::diagram::{Shape, Target};
@@ -75,7 +75,7 @@ fn play(lesson: &Lesson) -> Positions {
 
 #[test]
 fn no_node_moves_within_a_part() {
-    let lessons = side::map(&all(Lang::En), play);
+    let lessons = side::map(&crate::lessons::library(), play);
     assert!(lessons.iter().all(|positions| !positions.is_empty()));
     let moved: Vec<String> = (lessons.iter().flatten().filter(|(_, path)| 1 < path.len()))
         .map(|(node, path)| format!("{node}: {:?}", Vec::from_iter(path.iter().map(|it| it.svg()))))

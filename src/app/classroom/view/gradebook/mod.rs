@@ -203,6 +203,11 @@ fn exercise_notes(
     let entries = &student.entries[column];
     let scores = || entries.iter().filter_map(|entry| grader.score(entry));
     let mut notes = Vec::new();
+    if let Some(exercise) = entries.first().and_then(|it| grader.exercise(&it.exercise)) {
+        let findings = entries.iter().filter_map(|it| grader.findings(it));
+        let all: Vec<_> = findings.flat_map(|it| &it.scores).copied().collect();
+        notes.extend(super::results::score_notes(lang, exercise, &all));
+    }
     if 1 < entries.len() {
         notes.push(text(lang, "gradebook-best", &[("count", entries.len().into())]));
     }

@@ -1,0 +1,62 @@
+//! What a task demands besides its checks and questions. A grade lists these conditions after them.
+
+use super::score::Score;
+use super::{ParsedLesson, ParsedPart, Seen};
+use crate::design::DesignSpec;
+use crate::say::{Lang, text, word};
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Condition<'a> {
+    /// The score is known and within its budget.
+    Budget(&'a Score),
+    /// The cluster is one that the editor allows.
+    Design(&'a DesignSpec),
+    Failures,
+}
+
+impl ParsedPart {
+    pub(crate) fn conditions(&self) -> impl Iterator<Item = Condition<'_>> {
+        self.score
+            .iter()
+            .map(Condition::Budget)
+            .chain(self.design.iter().map(Condition::Design))
+            .chain(self.failures.iter().map(|_| Condition::Failures))
+    }
+}
+
+impl ParsedLesson {
+    /// The wording of a part's goals, questions and conditions, in the order of its grade.
+    pub(crate) fn graded_goals(&self, lang: Lang, part: usize) -> Vec<String> {
+        let conditions = self.parts.get(part).into_iter().flat_map(ParsedPart::conditions);
+        self.goal_texts(part).into_iter().chain(conditions.map(|it| it.text(lang))).collect()
+    }
+}
+
+impl Condition<'_> {
+    /// Testing the failures takes long, so the caller supplies their verdict.
+    pub(crate) fn holds(self, seen: &Seen<'_>, survives: bool) -> bool {
+        match self {
+            Condition::Budget(score) => score.of(seen).is_some_and(|it| score.allows(it)),
+            Condition::Design(spec) => spec.check_world(seen.world).is_ok(),
+            Condition::Failures => survives,
+        }
+    }
+
+    pub(crate) fn text(self, lang: Lang) -> String {
+        match self {
+            Condition::Design(_) => word(lang, "condition-design"),
+            Condition::Failures => word(lang, "condition-failures"),
+            Condition::Budget(score) => {
+                let label = ("label", score.label.as_str().into());
+                match score.budget {
+                    Some(budget) => text(
+                        lang,
+                        "condition-budget",
+                        &[label, ("budget", budget.to_string().into())],
+                    ),
+                    None => text(lang, "condition-score", &[label]),
+                }
+            }
+        }
+    }
+}
