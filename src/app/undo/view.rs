@@ -160,9 +160,11 @@ fn several_actions(session: &Session) -> Option<String> {
         _ => None,
     };
     let (lang, actions) = (session.page.lang, run.actions_since(mark));
-    let is_job = |entry: &Entry| matches!(entry.action(), Some(SimAction::RunJob { .. }));
+    let is_command = |entry: &Entry| {
+        matches!(entry.action(), Some(SimAction::Command { .. } | SimAction::RunJob { .. }))
+    };
     let count = actions.iter().filter(|it| it.action().is_some_and(changes)).count();
-    if is_job(main) && 1 < count {
+    if is_command(main) && 1 < count {
         return Some(text(lang, "toast-commands", &[("count", count.into())]));
     }
     started(main)?;
