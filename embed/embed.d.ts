@@ -57,6 +57,8 @@ export interface Options extends Partial<Record<WhatIfOption, string | number>> 
   zones?: number;
   /** For `topic: 'build'`: nodes on another host, as `7004:2,7005:1`. */
   moved?: string;
+  /** For `topic: 'build'`: added, removed and reassigned nodes, as `7007:master,7006:none,7004:7002`. */
+  roles?: string;
   /** For `topic: 'build'` and `'what-if'`: `cluster-node-timeout`, in milliseconds. */
   'node-timeout'?: number | string;
   /** For `topic: 'build'`: the step of `--cluster create` that is open. */

@@ -49,6 +49,7 @@ struct Heard {
     create_step: Option<Step>,
     /// The results of the topic "What if", which other workers bring.
     what_if: u64,
+    design: u64,
 }
 
 /// The session, and what the page knows of it.
@@ -258,6 +259,8 @@ impl Backend {
     fn works(&self) -> bool {
         self.session.is_opening()
             || self.session.awaits_keys()
+            || self.session.design.is_working()
+            || self.session.challenges.is_replaying()
             || self.session.desk.is_busy()
             || self.session.replays.is_computing()
             || self.session.what_if.needs_frames()
@@ -271,6 +274,8 @@ impl Backend {
         let is_trying = self.session.diagnosis.is_trying();
         if self.works() || 0 < self.heard().owed || self.door.as_ref().is_some_and(Door::is_busy) {
             Cadence::Works
+        } else if self.session.design.has_timer() && !self.runs() {
+            Cadence::Drifts
         } else if !self.runs() {
             if is_trying { Cadence::Works } else { Cadence::Rests }
         } else if is_trying || self.session.playback.wall <= self.lively {
@@ -295,6 +300,7 @@ impl Backend {
             hop: self.session.navigation.requests.position(),
             create_step,
             what_if: self.session.what_if.revision,
+            design: self.session.design.revision,
         }
     }
 

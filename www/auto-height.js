@@ -32,7 +32,7 @@ function contentHeight() {
   // Panels that share their place with the text scroll.
   if (find('.app.sheet')) return Math.max(MIN_HEIGHT_PX.sheet, innerHeight);
   if (!set || find('.app.text-tab')) return innerHeight;
-  setLength('--diagram-height', heightOf('.diagram'));
+  setLength('--diagram-height', heightOf('.diagram, .design-stage'));
   return Math.max(MIN_HEIGHT_PX.lab, innerHeight - heightOf('.scene') + naturalHeight(set));
 }
 

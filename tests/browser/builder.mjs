@@ -26,15 +26,20 @@ test('a layout is changed, linked to, created and found again', async ({ open })
   await node(page, '7015').waitFor();
 });
 
-test('a node is moved to another host by dragging, and back with the list', async ({ open }) => {
+test('a node is moved to another host by dragging, and back with the keyboard', async ({ open }) => {
   const page = await open({ path: '?topic=build&masters=3&replicas=1&hosts=3' });
   const [from, to] = [await planned(page, '7005').boundingBox(), await planned(page, '7001').boundingBox()];
   await page.mouse.move(from.x + from.width / 2, from.y + from.height / 2);
   await page.mouse.down();
-  await page.mouse.move(to.x + to.width, to.y + to.height / 2, { steps: 5 });
+  await page.mouse.move(to.x - to.width, to.y + to.height / 2, { steps: 5 });
   await page.mouse.up();
   await page.getByText('7005 and its master 7001 both run on host-1.').waitFor();
-  await page.getByLabel('Move to host').selectOption({ label: 'host-2' });
+  await page.keyboard.press('Enter');
+  check(await becomes(() => inFocus(button(page, 'Move to host-2'))), 'the first target lacks the focus');
+  await page.keyboard.press('Escape');
+  check(await becomes(() => inFocus(planned(page, '7005'))), 'Esc does not return to the node');
+  for (const key of ['Enter', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+  check(await becomes(() => page.url().endsWith('moved=7005:3')), page.url());
   await page.getByText('Replicas are on other hosts').waitFor();
 });
 

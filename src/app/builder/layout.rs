@@ -1,5 +1,6 @@
 //! The numbers that describe a cluster to build, and where its nodes stand.
 
+use crate::design::Role;
 use crate::hosts::zone_name;
 use crate::protocol::msg::builder::LayoutField;
 use crate::shapes::Profile;
@@ -7,11 +8,9 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 pub(crate) const MAX_NODES: usize = 100;
-const MIN_MASTERS: usize = 3;
+pub(super) const MIN_MASTERS: usize = 3;
 const MAX_HOSTS: usize = 20;
 const FIRST_PORT: usize = 7001;
-/// The hosts' network. Docker takes its first address for the gateway.
-pub(super) const SUBNET: &str = "10.20.0.0/24";
 
 /// The fields with their names in the page's address, in the order in which they limit each other.
 pub(crate) const FIELDS: [(LayoutField, &str); 5] = [
@@ -34,6 +33,8 @@ pub(crate) struct ClusterLayout {
     pub(crate) server: Profile,
     /// The host of each node that was moved.
     moved: BTreeMap<usize, usize>,
+    /// The role of each node that was added or given another master; None for one that was removed.
+    pub(super) roles: BTreeMap<usize, Option<Role>>,
 }
 
 /// Why a value was not taken.
@@ -46,6 +47,8 @@ pub(crate) enum LayoutError {
     OutOfRange(LayoutField, RangeInclusive<usize>),
     /// An entry of `moved` in the address names no node or host.
     UnknownMove(String),
+    /// An entry of `roles` in the address names no node or master.
+    UnknownRole(String),
     /// `server` in the address names no version.
     UnknownServer(String),
 }
@@ -60,46 +63,66 @@ impl Default for ClusterLayout {
             timeout_ms: 5000,
             server: Profile::default(),
             moved: BTreeMap::new(),
+            roles: BTreeMap::new(),
         }
     }
 }
 
-pub(crate) fn port(node: usize) -> usize {
-    FIRST_PORT + node
+pub(crate) fn port(node: usize) -> u16 {
+    (FIRST_PORT + node) as u16
 }
 
-pub(crate) fn host_name(host: usize) -> String {
-    format!("host-{}", host + 1)
+/// An entry of `roles`: a port, a colon, and `master`, `none` or the port of its master.
+fn read_role(entry: &str) -> Option<(usize, Option<Role>)> {
+    let (node, role) = entry.trim().split_once(':')?;
+    let node = node.parse::<usize>().ok()?.checked_sub(FIRST_PORT).filter(|it| *it < MAX_NODES)?;
+    let role = match role {
+        "none" => None,
+        "master" => Some(Role::Master),
+        master => Some(Role::Replica(Some(master.parse().ok()?))),
+    };
+    Some((node, role))
 }
 
-pub(crate) fn host_address(host: usize) -> String {
-    format!("10.20.0.{}", host + 11)
+fn write_role((node, role): (&usize, &Option<Role>)) -> String {
+    match role {
+        Some(Role::Master) => format!("{}:master", port(*node)),
+        Some(Role::Replica(Some(master))) => format!("{}:{master}", port(*node)),
+        Some(Role::Replica(None)) | None => format!("{}:none", port(*node)),
+    }
 }
 
 impl ClusterLayout {
-    pub(crate) fn nodes(&self) -> usize {
+    /// Before any edit.
+    pub(super) fn planned_nodes(&self) -> usize {
         self.masters * (1 + self.replicas)
     }
+    pub(super) fn has_node(&self, node: usize) -> bool {
+        self.roles.get(&node).map_or(node < self.planned_nodes(), Option::is_some)
+    }
+    pub(crate) fn nodes(&self) -> usize {
+        (0..MAX_NODES).filter(|node| self.has_node(*node)).count()
+    }
     /// Where a node stood before any move: there it got its role.
-    pub(crate) fn first_host(&self, node: usize) -> usize {
+    pub(super) fn first_host(&self, node: usize) -> usize {
         node % self.hosts
     }
-    pub(crate) fn host_of(&self, node: usize) -> usize {
+    pub(super) fn host_of(&self, node: usize) -> usize {
         self.moved.get(&node).copied().unwrap_or(self.first_host(node))
     }
     /// Empty if there is only one zone.
     pub(crate) fn zone_of(&self, host: usize) -> String {
         if 1 < self.zones { zone_name(host % self.zones) } else { String::new() }
     }
-    pub(crate) fn has_moves(&self) -> bool {
-        !self.moved.is_empty()
+    pub(crate) fn is_edited(&self) -> bool {
+        !self.moved.is_empty() || !self.roles.is_empty()
     }
-    pub(super) fn reset_moves(&mut self) {
-        self.moved.clear();
+    pub(super) fn unedited(&self) -> ClusterLayout {
+        ClusterLayout { moved: BTreeMap::new(), roles: BTreeMap::new(), ..*self }
     }
     /// False if there is no such node or host.
     pub(super) fn move_node(&mut self, node: usize, host: usize) -> bool {
-        let exists = node < self.nodes() && host < self.hosts;
+        let exists = self.has_node(node) && host < self.hosts;
         if exists && host == self.first_host(node) {
             self.moved.remove(&node);
         } else if exists {
@@ -122,13 +145,13 @@ impl ClusterLayout {
         match field {
             LayoutField::Masters => MIN_MASTERS..=MAX_NODES,
             LayoutField::Replicas => 0..=MAX_NODES / MIN_MASTERS - 1,
-            LayoutField::Hosts => 1..=MAX_HOSTS.min(self.nodes()),
+            LayoutField::Hosts => 1..=MAX_HOSTS.min(self.planned_nodes()),
             LayoutField::Zones => 1..=self.hosts,
             _ => 100..=600_000,
         }
     }
 
-    /// The layout with another value. Hosts and zones shrink to fit, and other nodes or hosts undo the moves.
+    /// The layout with another value. Hosts and zones shrink to fit, and other nodes or hosts undo the edits.
     pub(super) fn with(
         &self,
         field: LayoutField,
@@ -150,13 +173,13 @@ impl ClusterLayout {
             LayoutField::Zones => &mut next.zones,
             _ => &mut next.timeout_ms,
         } = value;
-        if MAX_NODES < next.nodes() {
-            return Err(LayoutError::TooManyNodes(next.nodes()));
+        if MAX_NODES < next.planned_nodes() {
+            return Err(LayoutError::TooManyNodes(next.planned_nodes()));
         }
-        next.hosts = next.hosts.min(next.nodes());
+        next.hosts = next.hosts.min(next.planned_nodes());
         next.zones = next.zones.min(next.hosts);
         if !next.assigns_like(self) {
-            next.reset_moves();
+            next = next.unedited();
         }
         Ok(next)
     }
@@ -179,7 +202,11 @@ impl ClusterLayout {
             (self.server != Profile::default()).then(|| ("server", self.server.name().to_owned())),
         );
         let moves = self.moved.iter().map(|(node, host)| format!("{}:{}", port(*node), host + 1));
-        pairs.extend(self.has_moves().then(|| ("moved", moves.collect::<Vec<_>>().join(","))));
+        let edits: [(_, Vec<_>); 2] =
+            [("moved", moves.collect()), ("roles", self.roles.iter().map(write_role).collect())];
+        pairs.extend(
+            edits.iter().filter(|it| !it.1.is_empty()).map(|(name, list)| (*name, list.join(","))),
+        );
         pairs
     }
 
@@ -201,6 +228,15 @@ impl ClusterLayout {
             Some(Ok(server)) => layout.server = server,
             Some(Err(name)) => error = error.or(Some(LayoutError::UnknownServer(name.into()))),
             None => {}
+        }
+        for entry in value("roles").into_iter().flat_map(|list| list.split(',')) {
+            match read_role(entry) {
+                Some((node, role)) => _ = layout.roles.insert(node, role),
+                None => {
+                    error =
+                        error.or(Some(LayoutError::UnknownRole(entry.chars().take(40).collect())))
+                }
+            }
         }
         for entry in value("moved").into_iter().flat_map(|list| list.split(',')) {
             let index =

@@ -3,6 +3,7 @@
 //! Nothing here touches the open run. The session starts the project when Create is pressed.
 
 pub(crate) mod address;
+mod edits;
 pub(crate) mod layout;
 mod plan;
 mod project;
@@ -13,15 +14,19 @@ mod transcript;
 pub(crate) mod view;
 
 use crate::app::context::Context;
+use crate::app::design::edit;
 use crate::app::effects::{Effect, Kept};
 use crate::app::labs::editor::SEED;
 use crate::app::navigation::query;
 use crate::compose::{self, Files};
+use crate::design::Design;
+use crate::protocol::internal::design::{Item, Target};
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg, LayoutField};
 use crate::say::Lang;
 use crate::words::Seed;
 use layout::{ClusterLayout, LayoutError};
 use plan::Plan;
+use std::borrow::Cow;
 use std::cell::OnceCell;
 use steps::{CreateSteps, Origin, Source, Step};
 use transcript::TranscriptError;
@@ -72,7 +77,12 @@ impl Builder {
 
     /// With the layout that an address describes.
     pub(crate) fn of_pairs(pairs: &[(String, String)]) -> Builder {
-        let (layout, error) = ClusterLayout::from_pairs(pairs);
+        let (mut layout, mut error) = ClusterLayout::from_pairs(pairs);
+        if !layout.roles.is_empty()
+            && let Err(why) = edits::check(&edits::design(&layout, &project::plan(&layout)))
+        {
+            (layout, error) = (layout.unedited(), error.or(Some(why)));
+        }
         Builder { layout, error: error.map(BuildError::Layout), ..Builder::default() }
     }
 
@@ -80,7 +90,20 @@ impl Builder {
         &self.layout
     }
 
-    fn plan(&self) -> &Plan {
+    fn design(&self) -> Design {
+        edits::design(&self.layout, self.create_plan())
+    }
+
+    /// Its nodes are those of the design, in the same order.
+    fn plan(&self) -> Cow<'_, Plan> {
+        if self.layout.roles.is_empty() {
+            Cow::Borrowed(self.create_plan())
+        } else {
+            Cow::Owned(project::edited_plan(&self.design()))
+        }
+    }
+
+    fn create_plan(&self) -> &Plan {
         self.plan.get_or_init(|| project::plan(&self.layout))
     }
 
@@ -94,7 +117,7 @@ impl Builder {
 
     /// The layout as a compose project.
     pub(crate) fn project(&self, lang: Lang) -> Files {
-        project::files(&self.layout, self.plan(), lang)
+        project::files(&self.layout, &self.design(), &self.plan(), lang)
     }
 
     /// Wall time passes, in microseconds.
@@ -119,11 +142,7 @@ impl Builder {
                     .map_or(self.layout.nodes(), |steps| steps.transcript.plan.nodes.len());
                 self.selected = Some(node).filter(|node| *node < nodes);
             }
-            BuildMsg::ResetMoves => {
-                let mut layout = self.layout.clone();
-                layout.reset_moves();
-                self.set_layout(layout, cx);
-            }
+            BuildMsg::ResetMoves => self.set_layout(self.layout.unedited(), cx),
             BuildMsg::Create => {
                 (self.screen, self.typed, self.selected) = (Screen::Form, None, None);
                 self.set_layout(self.layout.clone(), cx);
@@ -138,12 +157,24 @@ impl Builder {
         }
     }
 
+    /// Moves the node with this index.
     pub(crate) fn move_node(&mut self, node: usize, host: usize, cx: &mut Context<'_>) {
-        let mut layout = self.layout.clone();
-        if layout.move_node(node, host) {
-            self.set_layout(layout, cx);
-            self.selected = Some(node);
+        if let Some(node) = self.design().nodes.get(node) {
+            self.drop_item(Item::Node(node.port), Target::Host(host), cx);
         }
+    }
+
+    pub(crate) fn drop_item(&mut self, item: Item, target: Target, cx: &mut Context<'_>) {
+        let Some(design) = edit::dropped(&self.design(), item, target) else { return };
+        match edits::layout(&self.layout, self.create_plan(), design) {
+            Ok(layout) => self.set_layout(layout, cx),
+            Err(error) => self.error = Some(BuildError::Layout(error)),
+        }
+        self.select(item);
+    }
+
+    pub(crate) fn select(&mut self, item: Item) {
+        self.selected = self.design().nodes.iter().position(|it| Item::Node(it.port) == item);
     }
 
     pub(crate) fn set_server(&mut self, server: crate::shapes::Profile, cx: &mut Context<'_>) {
@@ -218,7 +249,12 @@ impl Builder {
     }
 
     fn simulate(&self, lang: Lang, source: Source) -> Option<CreateSteps> {
-        let spec = compose::read(&self.project(lang)).spec?;
+        let unedited = Builder {
+            layout: self.layout.unedited(),
+            plan: self.plan.clone(),
+            ..Builder::default()
+        };
+        let spec = compose::read(&unedited.project(lang)).spec?;
         let mut steps = CreateSteps::simulated(&spec, Seed(SEED), self.layout.replicas, source)?;
         steps.origin = Origin::Layout(self.layout.clone());
         Some(steps)

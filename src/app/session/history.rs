@@ -2,6 +2,7 @@
 //!
 //! A history entry is a lab and an address. Back and Forward never change a run.
 
+use super::design;
 use crate::app::Session;
 use crate::app::builder::Builder;
 use crate::app::effects::{Effect, Visit};
@@ -33,6 +34,8 @@ struct Before {
     state: PageState,
     address: String,
     spot: Spot,
+    part: Option<usize>,
+    undone: usize,
     depth: Depth,
     effects: usize,
 }
@@ -87,6 +90,8 @@ fn before(session: &mut Session, msg: &Message) -> Option<Before> {
         state: state(session),
         address: session.page_address(),
         spot: session.shelf.open(),
+        part: session.class.at.as_ref().map(|at| at.part),
+        undone: session.past.page.undone.len(),
         depth: session.undo_depth(),
         effects: session.effects.0.len(),
     })
@@ -102,11 +107,13 @@ fn after(session: &mut Session, before: Before) {
     // After a reload in another topic, Undo first returns to the cluster that it would change.
     let hides_steps = now.location.topic != Topic::Failover && session.past.has_work();
     let is_step = match before.cause {
-        Cause::User | Cause::BackOrForward => true,
+        // A button that undoes a mistake makes no step either.
+        Cause::User | Cause::BackOrForward => session.past.page.undone.len() <= before.undone,
         Cause::PageLoad => hides_steps && session.article.is_none(),
         Cause::UndoOrRedo => false,
     };
-    let is_only_change = (before.spot, before.depth) == (session.shelf.open(), depth);
+    let is_only_change = (before.spot, before.depth) == (session.shelf.open(), depth)
+        && before.part == session.class.at.as_ref().map(|at| at.part);
     if has_changed {
         session.recorder.field = before.field;
     }
@@ -156,7 +163,10 @@ fn state(session: &Session) -> PageState {
         Topic::Hash => Settings::Hash(session.hashing.snapshot()),
         Topic::Build => Settings::Build(session.builder.layout().clone()),
         Topic::WhatIf => Settings::WhatIf(session.what_if.snapshot()),
-        _ => Settings::Failover { shows_application: session.application.is_open },
+        _ => match design::draft(session) {
+            Some(draft) => Settings::Design(draft.clone()),
+            None => Settings::Failover { shows_application: session.application.is_open },
+        },
     };
     let is_text = session.navigation.is_text;
     PageState { location: Location { topic, view, is_text, has_create_steps }, settings }
@@ -207,6 +217,7 @@ fn restore(session: &mut Session, state: &PageState, is_edit: bool) {
             let (builder, mut cx) = session.builder();
             builder.restore_layout(layout, &mut cx);
         }
+        Settings::Design(draft) => _ = design::set_draft(session, draft.clone()),
         Settings::WhatIf(snapshot) => {
             let (what_if, _, mut cx) = session.what_if();
             what_if.restore_snapshot(snapshot, &mut cx);

@@ -19,6 +19,7 @@ pub(crate) mod lesson_input;
 mod lesson_lab;
 mod lesson_screen;
 mod lesson_stage;
+mod lesson_undo;
 mod lessons;
 mod navigation;
 mod nodes;

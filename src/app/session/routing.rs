@@ -54,13 +54,14 @@ impl Session {
         self.console().curb(seeks);
         self.console().unfold();
         replay::after(self);
-        self.note(before);
+        let is_same_run = !std::mem::take(&mut self.design.has_replaced_run);
+        self.note(before.filter(|_| is_same_run));
         self.take_cue();
         replay::follow_address(self);
         self.follow_what_if();
         nodes::follow(self);
         if let Some(run) = &mut self.run {
-            if self.class.at.is_some() {
+            if self.class.ignores_operations() {
                 run.ignore_operations();
             }
             self.playback.director.check(run.beats());
@@ -109,7 +110,7 @@ impl Session {
             Message::LessonControls(msg) => lesson_controls::update(self, msg),
             Message::LessonInput(msg) => lesson_input::update(self, msg),
             Message::Challenges(msg) => challenges::update(self, msg),
-            Message::Design(msg) => design::update(self, msg),
+            Message::Design(msg) => _ = design::update(self, msg),
             Message::Application(msg) => replay::on_application(self, msg),
             Message::Replay(msg) => replay::on_replay(self, msg),
             Message::Lesson(msg) => lesson_screen::update(self, msg),
@@ -325,9 +326,11 @@ impl Session {
         }
         self.lessons().spend(elapsed);
         self.builder.pass(elapsed);
+        if self.design.task.is_some() {
+            design::pass(self, elapsed);
+        }
         let can_wait = self.has_next_button();
-        self.playback.hides_chapters =
-            self.shows_application() || lesson_screen::is_about_client(self);
+        self.playback.hides_chapters = self.shows_application();
         if self.is_held() {
             self.playback.wall += elapsed;
         } else if let Some(percent) = nodes::speed_percent(self) {

@@ -3,6 +3,7 @@
 use crate::app::builder::layout::ClusterLayout;
 use crate::app::hashing::snapshot::HashSnapshot;
 use crate::app::what_if::snapshot::WhatIfSnapshot;
+use crate::design::Design;
 use crate::protocol::msg::builder::{CreateStepsMsg, LayoutField};
 use crate::protocol::page::{StageKind, Topic};
 
@@ -18,9 +19,13 @@ pub(crate) struct Location {
 /// What can be edited in the open topic.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum Settings {
-    Failover { shows_application: bool },
+    Failover {
+        shows_application: bool,
+    },
     Hash(HashSnapshot),
     Build(ClusterLayout),
+    /// The draft of a lesson.
+    Design(Design),
     WhatIf(WhatIfSnapshot),
 }
 

@@ -3,7 +3,7 @@
 pub use slotlab_protocol::view::undo::{Toast, Undo};
 
 use super::history::{Transition, UndoToast};
-use super::page_steps::PageStep;
+use super::page_steps::{PageStep, Settings};
 use super::user_action::UserAction;
 use crate::app::Session;
 use crate::app::controls::slot_migration::Arrival;
@@ -36,6 +36,9 @@ pub fn draw(session: &Session) -> Undo {
 }
 
 fn page_step(lang: Lang, step: &PageStep) -> String {
+    if step.is_edit() && matches!(step.after.settings, Settings::Design(_)) {
+        return word(lang, "board-edited");
+    }
     let (before, after) = (step.before.location, step.after.location);
     let (id, name) = if before.topic != after.topic {
         ("deed-navigated", after.topic.label())

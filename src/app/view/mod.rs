@@ -77,7 +77,10 @@ pub fn of(session: &Session) -> View {
         lesson_controls: lesson_controls::view::draw(session),
         lesson_input: lesson_input::view::draw(session),
         challenges: challenges::view::draw(session),
-        design: design::view::draw(session),
+        design: match diagram.as_ref().filter(|_| builder.is_some()) {
+            Some(preview) => builder::view::editor::draw(session, preview),
+            None => design::view::draw(session),
+        },
         diagram,
         builder,
         hashing,

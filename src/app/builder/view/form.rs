@@ -28,8 +28,9 @@ pub(super) fn draw(lang: Lang, builder: &Builder) -> LayoutForm {
         fields: FIELDS.map(field).to_vec(),
         servers: server_version::choices(Some(layout.server)),
         error: builder.error.as_ref().map(|error| error_text(lang, error)).unwrap_or_default(),
-        checks: checks::draw(lang, layout, builder.plan()),
-        command: (!layout.has_moves()).then(|| project::create_command(layout, builder.plan())),
+        checks: checks::draw(lang, layout, &builder.design(), &builder.plan()),
+        command: (!layout.is_edited())
+            .then(|| project::create_command(layout, builder.create_plan())),
     }
 }
 
@@ -43,7 +44,7 @@ fn label(field: LayoutField) -> &'static str {
     }
 }
 
-fn error_text(lang: Lang, error: &BuildError) -> String {
+pub(super) fn error_text(lang: Lang, error: &BuildError) -> String {
     let BuildError::Layout(error) = error else {
         return text(lang, "build-no-create", &[("most", MAX_NODES.into())]);
     };
@@ -61,6 +62,9 @@ fn error_text(lang: Lang, error: &BuildError) -> String {
             text(lang, "build-out-of-range", &args)
         }
         LayoutError::UnknownServer(name) => server_version::unknown(lang, name),
+        LayoutError::UnknownRole(entry) => {
+            text(lang, "build-unknown-role", &[("entry", entry.as_str().into())])
+        }
         LayoutError::UnknownMove(entry) => {
             text(lang, "build-unknown-move", &[("entry", entry.as_str().into())])
         }

@@ -1,6 +1,7 @@
 //! View data for the topic "Build a cluster".
 
 mod checks;
+pub(crate) mod editor;
 mod form;
 pub(crate) mod lesson;
 mod pairs;
@@ -46,12 +47,13 @@ fn column(session: &Session) -> BuildView {
 #[inline(never)]
 fn stage(session: &Session) -> Diagram {
     let (builder, frame) = (&session.builder, frame(session));
-    let plan = builder.steps().map_or_else(|| builder.plan(), |steps| &steps.transcript.plan);
+    let own = builder.plan();
+    let plan = builder.steps().map_or(&*own, |steps| &steps.transcript.plan);
     let planned = Planned::new(frame, plan, builder.selected);
     match (session.stage_kind(), builder.steps()) {
         _ if is_bar(session) => slot_map::bar(frame, &planned.ranges(), &planned.marks_by_shard()),
         (StageKind::Hosts, Some(steps)) => step_picture::draw(&planned, steps, steps.step),
-        (StageKind::Hosts, None) => preview::hosts(&planned, builder.layout()),
+        (StageKind::Hosts, None) => preview::hosts(&planned, builder.layout(), &builder.design()),
         (StageKind::Slots, _) => preview::slots(&planned, session.navigation.slot),
         (StageKind::Ring, _) => preview::ring(&planned),
         (kind, _) => not_created(frame, kind),

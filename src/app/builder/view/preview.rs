@@ -1,7 +1,7 @@
 //! The preview of a layout in the views Hosts, Slots and Ring.
 
 use super::planned::Planned;
-use crate::app::builder::layout::{ClusterLayout, host_address, host_name};
+use crate::app::builder::layout::ClusterLayout;
 use crate::app::diagrams::view::canvas::{label, line};
 use crate::app::diagrams::view::grid::{GridHost, Link};
 use crate::app::diagrams::view::hosts::{host_menu, node_menu};
@@ -9,6 +9,8 @@ use crate::app::diagrams::view::slot_map::SlotMap;
 use crate::app::run::forecast::FutureRole;
 use crate::app::stage::view::geometry;
 use crate::app::stage::view::layout::Layout;
+use crate::design::Design;
+use crate::design::project::{host_address, host_name};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::BuildMsg;
 use crate::protocol::view::curve::angle_of;
@@ -17,7 +19,7 @@ use crate::protocol::view::partition::Choice;
 use crate::say::{text, word};
 use crate::words::Slot;
 
-pub(super) fn hosts(planned: &Planned<'_>, layout: &ClusterLayout) -> Diagram {
+pub(super) fn hosts(planned: &Planned<'_>, layout: &ClusterLayout, design: &Design) -> Diagram {
     let lang = planned.frame.lang;
     let mut grid = planned.grid(&planned.plan.result(), Link::Replicating);
     let host = |host| GridHost {
@@ -27,17 +29,19 @@ pub(super) fn hosts(planned: &Planned<'_>, layout: &ClusterLayout) -> Diagram {
         is_down: false,
     };
     grid.hosts = (0..layout.hosts).map(host).collect();
-    grid.nodes.iter_mut().enumerate().for_each(|(index, node)| node.host = layout.host_of(index));
+    grid.nodes
+        .iter_mut()
+        .enumerate()
+        .for_each(|(index, node)| node.host = design.nodes[index].host);
     grid.is_editable = 1 < layout.hosts;
     let title = text(
         lang,
         "build-size",
         &[("nodes", layout.nodes().into()), ("hosts", layout.hosts.into())],
     );
-    let hint =
-        if grid.is_editable && !grid.is_aggregated() { "build-hint-drag" } else { "build-hint" };
-    let status =
-        planned.selected.map_or_else(|| word(lang, hint), |node| reason(planned, layout, node));
+    let status = planned
+        .selected
+        .map_or_else(|| word(lang, "build-hint"), |node| reason(planned, layout, node));
     let mut diagram = Diagram { title, status, ..grid.draw(planned.frame) };
     if grid.is_aggregated() || planned.frame.is_text {
         diagram.menus.push(node_menu(lang, &grid));
@@ -45,7 +49,7 @@ pub(super) fn hosts(planned: &Planned<'_>, layout: &ClusterLayout) -> Diagram {
     diagram.menus.extend(
         planned.selected.filter(|_| grid.is_editable).map(|node| host_menu(lang, &grid, node)),
     );
-    if layout.has_moves() {
+    if layout.is_edited() {
         diagram.buttons.push(Choice {
             label: word(lang, "build-reset"),
             msg: Some(Msg::Build(BuildMsg::ResetMoves)),
@@ -66,6 +70,7 @@ fn reason(planned: &Planned<'_>, layout: &ClusterLayout, node: usize) -> String 
     };
     let sibling = (0..nodes.len()).find(is_sibling);
     let id = match own.master {
+        _ if !layout.roles.is_empty() => "build-reason-edited",
         _ if is_moved(node) || own.master.is_some_and(is_moved) => "build-reason-moved",
         None => "build-reason-master",
         Some(master) if layout.host_of(master) == layout.host_of(node) => "build-reason-same-host",

@@ -31,7 +31,7 @@ pub(super) fn draw(session: &Session, steps: &CreateSteps) -> CreateStepView {
     let unknown = steps.transcript.lines.iter().filter(|line| line.step.is_none()).count();
     args.push(("unknown", unknown.into()));
     paragraphs.extend(match steps.source {
-        Source::Layout if builder.layout().has_moves() => Some("create-source-moved"),
+        Source::Layout if builder.layout().is_edited() => Some("create-source-moved"),
         Source::Hypothetical => Some("create-source-hypothetical"),
         Source::Pasted if 0 < unknown => Some("create-source-unknown"),
         _ => None,

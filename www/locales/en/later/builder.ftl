@@ -21,18 +21,18 @@ build-of-lab = How the running cluster was created
 build-paste = Explain my own create output
 build-download = Download Compose files
 build-copy = Copy command
-build-script = Nodes were moved, so the project assigns slots and replicas itself, in create.sh.
-build-reset = Undo all moves
+build-script = You edited the layout, so the project assigns slots and replicas itself, in create.sh.
+build-reset = Undo all edits
 build-size = { $nodes } nodes on { $hosts ->
         [one] 1 host
        *[other] { $hosts } hosts
     }
 build-hint = Filled circles are masters, and rings are replicas. Select a node to see why it has its role.
-build-hint-drag = Filled circles are masters, and rings are replicas. Select a node to see why it has its role, or drag it to another host.
 build-master-of = master of slots { $slots }
 build-replica-of = replica of { $master }
 build-no-role = no role yet
 
+build-reason-edited = You edited the roles. The masters share the slots equally, in the order of their ports.
 build-reason-master = { $who } is a master: create takes one node from each host in turn, and the first ones become masters.
 build-reason-draft = { $who } replicates { $master }: it was the next free node on a different host, so one host cannot take both down.
 build-reason-swapped = { $who } replicates { $master }. The draft gave it to { $draft }, on its own host, so create swapped it.
@@ -54,12 +54,14 @@ build-any-host = Any one host can fail
 build-any-zone = Any one zone can fail
 build-fatal-loss = Losing { $place } stops the cluster
 build-keeps-majority = At least { $left } of { $masters } masters remain; { $needed } are a majority.
+build-loses-master = { $master } runs there and has no replica.
 build-loses-majority = { $left } of { $masters } masters would remain, but a failover needs { $needed }.
 build-loses-shard = { $master } and all its replicas run there.
 
 build-too-few = Redis Cluster requires at least 3 master nodes.
 build-too-many = That makes { $count } nodes; the builder allows { $most }.
 build-out-of-range = { $field }: enter a whole number from { $least } to { $most }.
+build-unknown-role = The address gives the role “{ $entry }”, but this layout has no such node or master.
 build-unknown-move = “{ $entry }” in the address names no node and host of this layout.
 build-no-create = Create cannot be shown for this lab. It needs 3 to { $most } servers in cluster mode that can reach each other.
 build-file-hosts = Each host-N container holds one address, which the nodes of that host share.

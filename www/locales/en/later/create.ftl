@@ -81,7 +81,7 @@ create-failed = Create failed at this step
     .connect = redis-cli could not connect to a node. Check that it is running, and that its address and port can be reached from where redis-cli runs.
     .bus = The nodes cannot reach each other on the [cluster bus](cluster-bus), whose port is the client port plus 10000 by default.
     .other = The highlighted line gives the error that redis-cli reported.
-create-source-moved = These steps show the layout before your moves. Create keeps the roles and uses the new hosts.
+create-source-moved = These steps show the layout before your edits. Create cluster uses the edited one.
 create-source-hypothetical = This create ran on a copy. Your running cluster is unchanged.
 create-source-unknown = { $unknown ->
         [one] 1 line is

@@ -75,7 +75,7 @@ create-failed = 이 단계에서 생성에 실패했습니다
     .connect = redis-cli가 노드에 연결하지 못했습니다. 노드가 실행 중인지, redis-cli를 실행한 곳에서 그 주소와 포트에 접근할 수 있는지 확인하세요.
     .bus = 노드끼리 [클러스터 버스](cluster-bus)로 연결하지 못했습니다. 버스 포트는 기본적으로 클라이언트 포트에 10000을 더한 값입니다.
     .other = 강조된 줄이 redis-cli가 보고한 오류입니다.
-create-source-moved = 노드를 옮기기 전 구성의 과정입니다. 생성할 때는 역할은 그대로 두고 옮긴 호스트를 적용합니다.
+create-source-moved = 편집하기 전 구성의 과정입니다. 클러스터를 생성할 때는 편집한 구성을 적용합니다.
 create-source-hypothetical = 사본에서 실행한 결과입니다. 실행 중인 클러스터는 그대로입니다.
 create-source-unknown = create의 출력이 아닌 줄이 { $unknown }개 있습니다. “전체 출력 보기”에 취소선으로 표시됩니다.
 

@@ -4,6 +4,7 @@ mod action_button;
 mod command_preview;
 pub mod connection;
 mod control_icon;
+pub mod design;
 mod parts;
 mod popup;
 

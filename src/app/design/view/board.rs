@@ -1,0 +1,136 @@
+//! Lays out a board: a column for each host, and the nodes of a shard level with each other.
+
+use crate::app::run::view::slot_owners::hue;
+use crate::design::project::host_name;
+use crate::design::{Design, DesignNode, Role};
+use crate::protocol::internal::design::{Board, BoardHost, BoardNode, LabelSide};
+use crate::protocol::view::curve::Point;
+use crate::say::{Lang, text, word};
+
+/// A narrower host has no room for a label beside a node, in pixels.
+const LABELLED_WIDTH: f64 = 230.0;
+/// The space of a node without a label, in pixels.
+const CELL: usize = 46;
+
+/// A design's hosts and nodes, not yet arranged.
+pub(crate) fn of(lang: Lang, design: &Design) -> Board {
+    let host = |host: usize| {
+        let count = design.nodes.iter().filter(|it| it.host == host).count();
+        let note = text(lang, "board-nodes", &[("count", count.into())]);
+        BoardHost { name: host_name(host), note, is_down: false }
+    };
+    let node = |node: &DesignNode| {
+        let is_master = node.role == Role::Master;
+        let master = if let Role::Replica(master) = node.role { master } else { None };
+        let shard = design.masters().position(|it| it.port == master.unwrap_or(node.port));
+        BoardNode {
+            id: node.port,
+            name: node.port.to_string(),
+            host: node.host,
+            is_master,
+            master,
+            class: class(shard, is_master),
+            role: role(lang, is_master, master.map(|it| it.to_string())),
+            ..BoardNode::default()
+        }
+    };
+    Board {
+        hosts: (0..design.hosts).map(host).collect(),
+        nodes: design.nodes.iter().map(node).collect(),
+        ..Board::default()
+    }
+}
+
+pub(super) fn class(shard: Option<usize>, is_master: bool) -> String {
+    format!("{} {}", hue(shard), if is_master { "is-master" } else { "is-replica" })
+}
+
+pub(super) fn role(lang: Lang, is_master: bool, master: Option<String>) -> String {
+    match master {
+        Some(master) => text(lang, "build-replica-of", &[("master", master.into())]),
+        None => word(lang, if is_master { "board-master" } else { "board-unpaired" }),
+    }
+}
+
+/// Places the nodes and links for a width in pixels. `keeps_notes`: masters show theirs on a narrow board too.
+pub(crate) fn arrange(board: &mut Board, width: f64, keeps_notes: bool) {
+    let hosts = board.hosts.len();
+    board.is_compact = width < LABELLED_WIDTH * hosts as f64;
+    let mut used_rows = vec![0; hosts];
+    let shard_of =
+        |node: &BoardNode| node.master.and_then(|id| board.nodes.iter().position(|it| it.id == id));
+    let shards: Vec<usize> =
+        board.nodes.iter().enumerate().map(|(index, it)| shard_of(it).unwrap_or(index)).collect();
+    for shard in 0..shards.len() {
+        let mut cells = vec![Vec::new(); hosts];
+        for index in (0..shards.len()).filter(|it| shards[*it] == shard) {
+            cells[board.nodes[index].host].push(index);
+        }
+        place_shard(board, &cells, &mut used_rows);
+    }
+    let rows = used_rows.into_iter().fold(3, usize::max);
+    for node in &mut board.nodes {
+        node.at = Point { x: 100.0 * node.at.x / hosts as f64, y: 100.0 * node.at.y / rows as f64 };
+        if board.is_compact && keeps_notes && node.is_master {
+            node.label = LabelSide::Below;
+        }
+    }
+    let has_line_below = board.nodes.iter().any(|it| it.label == LabelSide::Below);
+    board.radii = match rows {
+        _ if board.is_compact => (19, 21),
+        ..=4 => (25, 30),
+        _ => (21, 22),
+    };
+    let row = 2 * board.radii.1 + if has_line_below { 20 } else { 4 };
+    board.min_size = (hosts * (2 * CELL + 8), rows * row);
+    board.links =
+        board.nodes.iter().filter_map(|it| Some((link(board, it, it.master?)?, false))).collect();
+}
+
+/// Puts a shard below all that is on its hosts and between them, in units of columns and rows.
+fn place_shard(board: &mut Board, cells: &[Vec<usize>], used_rows: &mut [usize]) -> Option<()> {
+    let first = cells.iter().position(|it| !it.is_empty())?;
+    let last = cells.iter().rposition(|it| !it.is_empty())?;
+    let per_row = if board.is_compact { 2 } else { 1 };
+    let height = cells.iter().map(|it| it.len().div_ceil(per_row)).max()?;
+    let top = *used_rows[first..=last].iter().max()?;
+    used_rows[first..=last].fill(top + height);
+    for (host, cell) in cells.iter().enumerate() {
+        let margin = (height - cell.len().div_ceil(per_row)) as f64 / 2.0;
+        for (nth, index) in cell.iter().enumerate() {
+            // A label is on the side that no link leaves from.
+            let (x, label) = match board.is_compact {
+                true if nth % 2 == 1 => (0.73, LabelSide::Hidden),
+                true if nth + 1 < cell.len() => (0.27, LabelSide::Hidden),
+                true => (0.5, LabelSide::Hidden),
+                false if host == last => (0.3, LabelSide::Right),
+                false if host == first => (0.7, LabelSide::Left),
+                false => (0.5, LabelSide::Below),
+            };
+            let at = Point { x: host as f64 + x, y: (top + nth / per_row) as f64 + margin + 0.5 };
+            (board.nodes[*index].at, board.nodes[*index].label) = (at, label);
+        }
+    }
+    Some(())
+}
+
+/// The path from a replica to its master. It bends around a node between them, which would look like a chain.
+pub(super) fn link(board: &Board, replica: &BoardNode, master: u16) -> Option<String> {
+    let (from, to) = (replica.at, board.nodes.iter().find(|it| it.id == master)?.at);
+    let is_between = |at: Point| {
+        at != from && at != to && from.distance(at) + at.distance(to) < from.distance(to) + 0.3
+    };
+    let mut control = Point { x: from.x.midpoint(to.x), y: from.y.midpoint(to.y) };
+    if board.nodes.iter().any(|it| is_between(it.at)) {
+        if (from.x - to.x).abs() < 1.0 {
+            let side = if replica.label == LabelSide::Left { 35.0 } else { -35.0 };
+            control.x += side / board.hosts.len() as f64;
+        } else {
+            control.y -= 220.0 * board.radii.1 as f64 / board.min_size.1 as f64;
+        }
+    }
+    Some(format!(
+        "M{:.2} {:.2}Q{:.2} {:.2} {:.2} {:.2}",
+        from.x, from.y, control.x, control.y, to.x, to.y
+    ))
+}
