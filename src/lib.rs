@@ -85,6 +85,7 @@ pub mod api;
 mod app;
 mod backend;
 mod compat;
+mod design;
 mod facade;
 mod hosts;
 mod server_names;

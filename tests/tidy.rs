@@ -36,7 +36,7 @@ const LAYERS: &[&[&str]] = &[
     &["story"],
     &["script"],
     &["export"],
-    &["facade", "hosts", "server_names", "table_text"],
+    &["design", "facade", "hosts", "server_names", "table_text"],
     // A check can ask for a report, and a search can have a check as its goal.
     &["teach", "what_if"],
     &["app"],

@@ -32,6 +32,7 @@ pub(crate) const ALL: &[Work] = &[
     ("what if, each loss of 100 nodes, 3 seeds", what_if::hundred_nodes),
     ("what if, 60 nodes, 10 seeds", what_if::sixty_nodes),
     ("what if, rolling restarts of 6 nodes, 5 seeds", what_if::rolling_restarts),
+    ("test of a design, 9 nodes, 6 failures, 5 seeds", what_if::design),
 ];
 
 const START: Time = Time::from_unix_s(1_726_896_968);

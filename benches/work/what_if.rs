@@ -2,6 +2,9 @@
 
 use super::{START, best, config, settled};
 use slotlab::compose::{self, Files};
+use slotlab::internal::design::{Design, FailureKind, FailureSpec, FailureTest, Target};
+use slotlab::internal::key_set::KeySet;
+use slotlab::shapes::Spec;
 use slotlab::shapes::writer::Writer;
 use slotlab::sim::{Action, Place, World};
 use slotlab::what_if::{Analysis, Cluster, Host, Rehearsal, Report, Script, start_cluster};
@@ -142,4 +145,41 @@ pub(super) fn rolling_restarts() -> String {
         format!("{name}: {took:.1} s for {} runs", rehearsal.progress().0)
     };
     scripts.map(measure).join("; ")
+}
+
+/// Builds a design with 300 keys, and tries the failures of the challenges "A bad day" and "Worth the wait".
+pub(super) fn design() -> String {
+    let line =
+        "7001 7006>7003 7008>7002 | 7002 7004>7001 7009>7003 | 7003 7005>7002 7007>7001 wait=1";
+    let (design, keys) =
+        (line.parse::<Design>().expect("a design"), KeySet::parse("user:1..300").ok());
+    let measure = |spec: FailureSpec| {
+        1000.0
+            * best(5, || {
+                let mut world =
+                    World::new(&Spec::loopback(START, &config(NODE_TIMEOUT), &[]), Seed(1));
+                design.build(&mut world, keys.as_ref()).expect("it forms");
+                assert!(FailureTest::passes(
+                    &world,
+                    &Host::of_project(world.spec(), &Files::new()),
+                    &spec
+                ));
+            })
+    };
+    let successors = measure(FailureSpec {
+        failures: vec![
+            (Target::Host, FailureKind::Loss),
+            (Target::Master, FailureKind::LossWithSuccessor),
+        ],
+        ..FailureSpec::default()
+    });
+    let writes = measure(FailureSpec {
+        failures: vec![
+            (Target::Master, FailureKind::Loss),
+            (Target::Master, FailureKind::Isolation),
+        ],
+        max_write_outage: Some(Millis::from_s(10)),
+        keeps_writes: true,
+    });
+    format!("{successors:.0} ms with successors, {writes:.0} ms with writing clients")
 }

@@ -50,6 +50,7 @@ mod copy;
 mod data;
 mod equivalence;
 mod error;
+pub(crate) mod failure_test;
 mod fix;
 mod gaps;
 mod job;

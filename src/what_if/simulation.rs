@@ -106,6 +106,11 @@ impl Simulation {
         self.world.run_until(self.world.now() + span, log);
     }
 
+    pub(super) fn timed_actions(&self) -> Vec<(Time, Action)> {
+        let start = self.world.spec().start;
+        self.actions.iter().map(|(at, action)| (start.plus_micros(*at), action.clone())).collect()
+    }
+
     /// The run until now, with its clock at 0 at `zero`.
     pub(super) fn recording(self, cluster: &Cluster, zero: Time) -> Recording {
         let start = cluster.spec.start;

@@ -58,6 +58,7 @@ pub(crate) struct Outcome {
 }
 
 /// Times since the last disturbance.
+#[derive(Clone, Debug)]
 pub(super) struct Limits {
     /// Before this, slots that are served may still stop.
     stable: Millis,
@@ -249,13 +250,7 @@ impl Trial {
         let causes = loop {
             let until = self.world().now() + TICK;
             while self.step(until) {}
-            let elapsed = until.since(since);
-            let decided = if self.meter.is_serving() {
-                self.has_recovered(elapsed, &limits).then(Vec::new)
-            } else {
-                self.causes(elapsed, &limits)
-            };
-            if let Some(causes) = decided {
+            if let Some(causes) = self.decided(until.since(since), &limits) {
                 break causes;
             }
         };
@@ -271,6 +266,15 @@ impl Trial {
             outcome.client = Some(applications.outcome(self.world(), downtime));
         }
         outcome
+    }
+
+    /// Once the outcome is certain, why the cluster stays down; empty if it has recovered.
+    pub(super) fn decided(&self, elapsed: Millis, limits: &Limits) -> Option<Vec<Cause>> {
+        if self.meter.is_serving() {
+            self.has_recovered(elapsed, limits).then(Vec::new)
+        } else {
+            self.causes(elapsed, limits)
+        }
     }
 
     /// Goes on after the cluster has recovered, until the applications have too or their time is up.

@@ -1,0 +1,30 @@
+//! Building a design in a run.
+
+use super::Run;
+use crate::design::{BuildTarget, Design, DesignError};
+use crate::internal::key_set::KeySet;
+use crate::sim::{Action, World};
+use crate::words::Millis;
+
+impl Run {
+    /// Acts at the cursor, and leaves it where the cluster has settled.
+    pub(crate) fn build_design(
+        &mut self,
+        design: &Design,
+        keys: Option<&KeySet>,
+    ) -> Result<(), DesignError> {
+        design.build(self, keys)
+    }
+}
+
+impl BuildTarget for Run {
+    fn state(&self) -> &World {
+        self.world()
+    }
+    fn perform(&mut self, action: Action) -> bool {
+        self.act(action).is_ok()
+    }
+    fn wait(&mut self, span: Millis) {
+        self.seek(self.world().now() + span);
+    }
+}

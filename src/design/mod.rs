@@ -1,0 +1,200 @@
+//! A cluster as a learner designs it: nodes on hosts, whom each replica copies, and a few settings.
+//!
+//! `project` makes a Compose project of a design, `build` starts that in an empty world, and [`Design::of`] reads it
+//! back. Invariant: whatever judges a design reads it from the world.
+
+mod build;
+mod error;
+mod line;
+pub(crate) mod project;
+mod spec;
+
+pub use build::BuildTarget;
+pub use error::DesignError;
+pub use spec::DesignSpec;
+
+use crate::internal::diagnosis::master_of;
+use crate::manager::allocate::slot_ranges;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::World;
+use crate::words::order::Arrange;
+use serde::{Deserialize, Serialize};
+use std::ops::RangeInclusive;
+
+pub(crate) const MAX_HOSTS: usize = 6;
+pub(crate) const MAX_NODES: usize = 18;
+const PORTS: RangeInclusive<u16> = 7001..=7999;
+
+/// It may be incomplete. It is displayed and stored as a lesson's `design` line.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(into = "String", try_from = "String")]
+pub struct Design {
+    /// The number of hosts, including empty ones.
+    pub hosts: usize,
+    /// In the order of their ports.
+    pub nodes: Vec<DesignNode>,
+    settings: [u32; Setting::ALL.len()],
+}
+
+/// One server of a design.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct DesignNode {
+    /// Also its name.
+    pub port: u16,
+    /// From 0.
+    pub host: usize,
+    /// Its role when the cluster is created.
+    pub role: Role,
+}
+
+/// What a node does in a design.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Role {
+    /// It gets an equal share of the slots.
+    Master,
+    /// Of the master with this port. Without one it joins the cluster and stays empty.
+    Replica(Option<u16>),
+}
+
+/// A number that holds for the whole design.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Setting {
+    /// In milliseconds.
+    NodeTimeout,
+    /// How many replicas the application waits for after each write.
+    Wait,
+    /// `min-replicas-to-write`
+    MinReplicas,
+}
+
+impl Setting {
+    /// All settings.
+    pub const ALL: [Setting; 3] = [Setting::NodeTimeout, Setting::Wait, Setting::MinReplicas];
+
+    /// Its name in a lesson, and in `redis.conf` if it is a directive.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Setting::NodeTimeout => "cluster-node-timeout",
+            Setting::Wait => "wait",
+            Setting::MinReplicas => "min-replicas-to-write",
+        }
+    }
+
+    pub(crate) fn named(name: &str) -> Option<Setting> {
+        Setting::ALL.into_iter().find(|it| it.name() == name)
+    }
+
+    pub(crate) fn parse(self, text: &str) -> Result<u32, DesignError> {
+        let value = text.parse().ok().filter(|it| self.range().contains(it));
+        value.ok_or(DesignError::OutOfRange(self))
+    }
+
+    fn initial(self) -> u32 {
+        if self == Setting::NodeTimeout { 5000 } else { 0 }
+    }
+
+    fn range(self) -> RangeInclusive<u32> {
+        if self == Setting::NodeTimeout { 500..=60_000 } else { 0..=5 }
+    }
+}
+
+impl Design {
+    /// Empty hosts, with a node timeout of 5 s.
+    pub fn new(hosts: usize) -> Design {
+        Design { hosts, nodes: Vec::new(), settings: Setting::ALL.map(Setting::initial) }
+    }
+
+    /// The design that a world has now. None if it has no servers, or one is down or on no host of a design.
+    pub fn of(world: &World) -> Option<Design> {
+        let read = |ix: ContainerIx| {
+            let (node, address) = (world.node(ix)?, world.spec().address_of(ix)?.to_string());
+            let host = (0..MAX_HOSTS).find(|host| project::host_address(*host) == address)?;
+            let master = master_of(world, node).and_then(|ix| Some(world.server(ix)?.config.port));
+            let has_slots = !node.cluster().me().slots().is_empty();
+            let role = if has_slots { Role::Master } else { Role::Replica(master) };
+            Some(DesignNode { port: node.config().port, host, role })
+        };
+        let mut nodes = world.spec().servers().map(|it| read(it.0)).collect::<Option<Vec<_>>>()?;
+        nodes.arrange_by(|node| node.port);
+        let config = world.nodes().next()?.1.config();
+        let settings = Setting::ALL.map(|setting| match setting {
+            Setting::NodeTimeout => config.cluster_node_timeout.0.try_into().unwrap_or(u32::MAX),
+            Setting::Wait => application_wait(world),
+            Setting::MinReplicas => config.min_replicas_to_write,
+        });
+        Some(Design { hosts: nodes.iter().map(|node| node.host + 1).max()?, nodes, settings })
+    }
+
+    /// The node with this port.
+    pub fn node(&self, port: u16) -> Option<&DesignNode> {
+        self.nodes.iter().find(|node| node.port == port)
+    }
+
+    /// In the order of their slots.
+    pub fn masters(&self) -> impl Iterator<Item = &DesignNode> {
+        self.nodes.iter().filter(|node| node.role == Role::Master)
+    }
+
+    /// The first and last slot of a master.
+    pub fn slots(&self, port: u16) -> Option<(u32, u32)> {
+        let index = self.masters().position(|node| node.port == port)?;
+        slot_ranges(self.masters().count()).get(index).copied()
+    }
+
+    /// Adds a node with the lowest free port, and returns that.
+    pub fn add(&mut self, host: usize, role: Role) -> u16 {
+        let index = self.nodes.iter().zip(PORTS).take_while(|(it, port)| it.port == *port).count();
+        let port = PORTS.start() + index as u16;
+        self.nodes.insert(index, DesignNode { port, host, role });
+        port
+    }
+
+    /// Removes a node. Its replicas stay, without a master.
+    pub fn remove(&mut self, port: u16) {
+        self.nodes.retain(|node| node.port != port);
+        for node in self.nodes.iter_mut().filter(|node| node.role == Role::Replica(Some(port))) {
+            node.role = Role::Replica(None);
+        }
+    }
+
+    /// The value of a setting.
+    pub fn get(&self, setting: Setting) -> u32 {
+        self.settings[setting as usize]
+    }
+
+    /// Changes a setting.
+    pub fn set(&mut self, setting: Setting, value: u32) {
+        self.settings[setting as usize] = value;
+    }
+
+    /// Whether the two differ at most in their settings and in whom replicas copy.
+    fn has_nodes_of(&self, other: &Design) -> bool {
+        let fixed = |node: &DesignNode| (node.port, node.host, node.role == Role::Master);
+        self.nodes.iter().map(fixed).eq(other.nodes.iter().map(fixed))
+    }
+
+    /// Whether it can be built.
+    pub(crate) fn validate(&self) -> Result<(), DesignError> {
+        self.masters().next().ok_or(DesignError::NoMaster)?;
+        self.check_pairs()
+    }
+
+    fn check_pairs(&self) -> Result<(), DesignError> {
+        self.nodes.iter().try_for_each(|node| match node.role {
+            Role::Replica(Some(port)) if self.masters().all(|it| it.port != port) => {
+                Err(DesignError::NotAMaster(port))
+            }
+            _ => Ok(()),
+        })
+    }
+}
+
+/// The container of a design's node.
+pub(crate) fn container(world: &World, port: u16) -> Option<ContainerIx> {
+    world.spec().servers().find(|(_, server)| server.config.port == port).map(|(ix, _)| ix)
+}
+
+/// How many replicas the newest application waits for.
+pub(crate) fn application_wait(world: &World) -> u32 {
+    world.applications().next_back().map_or(0, |it| it.spec.wait)
+}

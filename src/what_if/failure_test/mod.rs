@@ -1,0 +1,122 @@
+//! "Test my design": each failure of a task, tried on copies of a world with its keys.
+//!
+//! Invariants: the results depend only on that world, and not on how the work is sliced. One copy exists at a time.
+
+mod result;
+mod run;
+mod spec;
+
+pub use result::{FailureResult, Reason};
+pub use spec::{FailureCase, FailureKind, FailureSpec, Target};
+
+use super::service::unserved;
+use super::{Cluster, Host};
+use crate::design::application_wait;
+use crate::internal::diagnosis::Diagnosis;
+use crate::internal::key_census::KeyCensus;
+use crate::sim::World;
+use run::{Run, Setup};
+
+/// A failure is survived if it is with each of this many seeds.
+const SEEDS: u64 = 5;
+
+/// A test in progress, or its results.
+#[derive(Clone, Debug)]
+pub struct FailureTest {
+    world: World,
+    /// None if the cluster is down.
+    setup: Option<Box<Setup>>,
+    results: Vec<(FailureCase, Option<FailureResult>)>,
+    /// Of the first case without a result.
+    seed: u64,
+    run: Option<Box<Run>>,
+}
+
+impl FailureTest {
+    /// Lists the cases, and runs nothing yet. Clients use the `WAIT` of the world's newest application.
+    #[inline(never)]
+    pub fn new(world: &World, hosts: &[Host], spec: &FailureSpec) -> FailureTest {
+        let cluster = Cluster::capture_in_any_state(world, hosts).ok();
+        let results = spec.cases_in(cluster.as_ref()).into_iter().map(|it| (it, None)).collect();
+        let setup =
+            cluster.filter(|_| unserved(world, &world.service()) == 0).map(|mut cluster| {
+                cluster.wait = if spec.needs_writers() { application_wait(world) } else { 0 };
+                Box::new(Setup { cluster, spec: spec.clone(), keys: KeyCensus::of(world) })
+            });
+        FailureTest { world: world.clone(), setup, results, seed: 0, run: None }
+    }
+
+    /// Whether a world survives every failure. It stops at the first that it does not.
+    pub fn passes(world: &World, hosts: &[Host], spec: &FailureSpec) -> bool {
+        let mut test = FailureTest::new(world, hosts, spec);
+        while !test.is_done() && test.first_cross().is_none() {
+            test.advance(u32::MAX);
+        }
+        test.passed()
+    }
+
+    /// Simulates at most so many events, of one copy. Returns whether a case got its result.
+    #[inline(never)]
+    pub fn advance(&mut self, events: u32) -> bool {
+        let Some((failure, result)) = self.results.iter_mut().find(|it| it.1.is_none()) else {
+            return false;
+        };
+        let ended = match &self.setup {
+            None => untried(&self.world, Reason::AlreadyDown),
+            Some(_) if failure.case.nodes.is_empty() => untried(&self.world, Reason::NoTarget),
+            Some(setup) => {
+                let start = || Box::new(Run::new(setup, &self.world, failure, self.seed));
+                let run = self.run.get_or_insert_with(start);
+                let Some(ended) = run.advance(setup, events) else { return false };
+                ended
+            }
+        };
+        (self.run, self.seed) = (None, self.seed + 1);
+        if !ended.passed() || self.seed == SEEDS {
+            (*result, self.seed) = (Some(ended), 0);
+        }
+        result.is_some()
+    }
+
+    /// Tries all remaining cases.
+    pub fn finish(&mut self) {
+        while !self.is_done() {
+            self.advance(u32::MAX);
+        }
+    }
+
+    /// Whether every case has its result.
+    pub fn is_done(&self) -> bool {
+        self.results.iter().all(|(_, result)| result.is_some())
+    }
+
+    /// Whether it is done, and every failure was survived.
+    pub fn passed(&self) -> bool {
+        self.is_done() && self.first_cross().is_none()
+    }
+
+    /// The moment that is tested.
+    pub fn world(&self) -> &World {
+        &self.world
+    }
+
+    /// How many cases have their result, and how many there are.
+    pub fn progress(&self) -> (usize, usize) {
+        (self.results.iter().filter(|(_, result)| result.is_some()).count(), self.results.len())
+    }
+
+    /// Each case, with its result once it has been tried.
+    pub fn results(&self) -> &[(FailureCase, Option<FailureResult>)] {
+        &self.results
+    }
+
+    /// The index of the first failure that was not survived.
+    pub fn first_cross(&self) -> Option<usize> {
+        self.results.iter().position(|(_, result)| result.as_ref().is_some_and(|it| !it.passed()))
+    }
+}
+
+fn untried(world: &World, reason: Reason) -> FailureResult {
+    let (diagnosis, now) = (Diagnosis::of(world), world.now());
+    FailureResult { reason, diagnosis, seed: 0, actions: Vec::new(), fault_at: now, end: now }
+}

@@ -1,0 +1,99 @@
+//! How one failure ended, and the run that shows it.
+
+use crate::internal::diagnosis::Diagnosis;
+use crate::say::{Arg, Lang, text};
+use crate::sim::Action;
+use crate::words::{Millis, Time};
+
+/// Why a failure was survived, or not.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Reason {
+    /// Every slot was served throughout.
+    StaysUp,
+    /// Everything holds after an outage.
+    Recovers,
+    /// The cluster has no such host, zone or node.
+    NoTarget,
+    /// Some slots were not served before the failure.
+    AlreadyDown,
+    /// The diagnosis says why.
+    StaysDown,
+    /// The master with this name has fewer replicas than its clients wait for.
+    WaitFails(String),
+    /// This many keys are not served although their slots are.
+    LostKeys(u32),
+    /// This many confirmed writes are gone.
+    LostWrites(u32),
+    /// A client had no write confirmed for too long.
+    SlowWrites {
+        /// For how long.
+        outage: Millis,
+        /// What the task allows.
+        limit: Millis,
+    },
+    /// The clients' history does not show that their writes resumed and survived.
+    Unconfirmed,
+}
+
+/// The first run that failed, or else the last.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct FailureResult {
+    /// How it ended.
+    pub reason: Reason,
+    /// Of the copy at `end`.
+    pub diagnosis: Diagnosis,
+    /// It picked `fault_at`.
+    pub seed: u64,
+    /// Applied to the tested world, they give exactly this run.
+    pub actions: Vec<(Time, Action)>,
+    /// The time of the first fault.
+    pub fault_at: Time,
+    /// When the outcome was certain.
+    pub end: Time,
+}
+
+impl Reason {
+    pub(super) fn passes(&self) -> bool {
+        matches!(self, Reason::StaysUp | Reason::Recovers)
+    }
+
+    fn message(&self) -> (&'static str, Vec<(&'static str, Arg)>) {
+        let count = |count: &u32| vec![("count", u64::from(*count).into())];
+        // Rounded up, so that an outage never reads as equal to the limit that it exceeds.
+        let seconds = |span: &Millis| (span.0.div_ceil(100) as f64 / 10.0).to_string().into();
+        match self {
+            Reason::StaysUp => ("failure-test-stays-up", Vec::new()),
+            Reason::Recovers => ("failure-test-recovers", Vec::new()),
+            Reason::NoTarget => ("failure-test-no-target", Vec::new()),
+            Reason::AlreadyDown => ("failure-test-already-down", Vec::new()),
+            Reason::StaysDown => ("failure-test-stays-down", Vec::new()),
+            Reason::WaitFails(name) => ("failure-test-wait", vec![("name", name.as_str().into())]),
+            Reason::LostKeys(keys) => ("failure-test-lost-keys", count(keys)),
+            Reason::LostWrites(writes) => ("failure-test-lost-writes", count(writes)),
+            Reason::SlowWrites { outage, limit } => {
+                ("failure-test-slow", vec![("outage", seconds(outage)), ("limit", seconds(limit))])
+            }
+            Reason::Unconfirmed => ("failure-test-unconfirmed", Vec::new()),
+        }
+    }
+}
+
+impl FailureResult {
+    /// Whether everything held, with every seed.
+    pub fn passed(&self) -> bool {
+        self.reason.passes()
+    }
+
+    /// A few words, such as "stays down".
+    pub fn verdict(&self, lang: Lang) -> String {
+        let (id, args) = self.reason.message();
+        text(lang, id, &args)
+    }
+
+    /// What went wrong, unless the diagnosis says it.
+    pub fn explanation(&self, lang: Lang) -> Option<String> {
+        let is_diagnosed = matches!(self.reason, Reason::StaysDown | Reason::AlreadyDown);
+        let (id, args) = self.reason.message();
+        (!self.passed() && !is_diagnosed).then(|| text(lang, &format!("{id}.why"), &args))
+    }
+}
