@@ -18,7 +18,7 @@ const NOTICEABLE: Millis = Millis(50);
 pub(crate) struct RequestIndex {
     /// The key that followed requests have to name.
     pub(crate) key: Option<Bytes>,
-    /// Commands that were typed before this time, as the setup of a lesson, are not followed unless they are lost writes.
+    /// Commands that were typed before this time, as the setup of a lesson, are not followed unless a failure lost them.
     pub(crate) since: Option<Time>,
     /// The run and the branch that were read.
     source: Option<(u64, BranchId)>,
@@ -138,12 +138,21 @@ impl RequestIndex {
             newest(&self.typed, history).next().filter(|it| self.since <= Some(it.started_at));
         let Some(latest) = self.calls(history).next() else {
             let last_write = || newest(&self.typed, history).find(|it| 0 < it.times_applied());
-            return typed.or_else(|| last_write().filter(|it| it.loss().is_some()));
+            // A master that only gave the slot away drops the key, however it was written.
+            let is_replaced = |node| !run.world().service().owners().contains(&node);
+            let is_lost = |write: &&Operation| {
+                write.loss().is_some_and(|it| it.node == it.owner || is_replaced(it.node))
+            };
+            return typed.or_else(|| last_write().filter(is_lost));
         };
         let is_current = |typed: &&Operation| {
             let acted = run.timeline().actions_played().last().map(|(at, _)| *at);
             let is_active = typed.id < latest.id || latest.outcome == Outcome::Waiting;
+            // A lesson with an application is about its slot map, not about the tool that moves its key.
+            let is_migration = self.since.is_some()
+                && typed.command.first().is_some_and(|it| it.eq_ignore_ascii_case(b"migrate"));
             self.dismissed != Some(typed.id.number())
+                && !is_migration
                 && !(is_active && Some(typed.started_at) < acted)
         };
         let is_visible = |it: &&Operation| {

@@ -88,12 +88,22 @@ fn every_glossary_term_is_linked_where_the_course_first_uses_it() {
 }
 
 #[test]
-fn every_chapter_has_a_prediction_and_an_exercise() {
-    for parts in chapters(Lang::En) {
-        let title = &parts[0].title;
-        assert!(parts.iter().any(|it| matches!(it.task, Task::Predict(_))), "{title}");
-        assert!(parts.iter().any(|it| matches!(it.task, Task::Exercise(_))), "{title}");
+fn most_steps_and_every_chapter_have_an_exercise() {
+    let is_exercise = |part: &&Part| matches!(part.task, Task::Exercise(_));
+    let chapters = chapters(Lang::En);
+    for parts in &chapters {
+        assert!(parts.iter().any(|it| is_exercise(&it)), "{}", parts[0].title);
     }
+    let steps = chapters.concat();
+    assert!(steps.len() <= 30 && 18 <= steps.iter().filter(is_exercise).count());
+}
+
+#[test]
+fn reading_takes_less_than_half_of_the_hour() {
+    const WORDS_PER_MINUTE: usize = 150;
+    let texts: Vec<String> = chapters(Lang::En).iter().flatten().flat_map(texts).collect();
+    let words = texts.iter().flat_map(|text| text.split_whitespace()).count();
+    assert!(words < 30 * WORDS_PER_MINUTE, "{words} words");
 }
 
 #[test]

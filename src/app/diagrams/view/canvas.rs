@@ -119,7 +119,7 @@ pub(crate) struct NodeMark {
     /// `master`, `replica` or `none`.
     pub(crate) role: &'static str,
     pub(crate) hue: &'static str,
-    /// `fail`, `off`, `paused`, `cutoff`, or empty.
+    /// `fail`, `off`, `paused`, `cutoff`, `refusing`, or empty.
     pub(crate) state: &'static str,
     /// A word below it.
     pub(crate) note: String,

@@ -200,10 +200,10 @@ impl Grid {
         let frame = |columns: &[(usize, f64, f64)]| {
             let (left, (_, x, width)) = (columns[0].1, columns[columns.len() - 1]);
             let size = (x + width - left + 6.0, bottom + 3.0);
-            let name = fit(zone(&columns[0]), Typeface::Small, size.0 - 12.0);
+            let name = fit(zone(&columns[0]), Typeface::SmallBold, size.0 - 12.0);
             [
                 rounded("zone", at(left - 3.0, 1.0), size, 12.0),
-                label("sec", at(left + 6.0, 16.0), name),
+                label("b", at(left + 6.0, 16.0), name),
             ]
         };
         groups.filter(|columns| !zone(&columns[0]).is_empty()).flat_map(frame).collect()

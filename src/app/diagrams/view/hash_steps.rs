@@ -27,7 +27,7 @@ pub(super) fn draw(session: &Session, cluster: &LiveCluster) -> Diagram {
     let (frame, part) = (cluster.frame, cluster.part);
     let declared = part.followed_key.as_ref().or(part.keys.first()).map(String::as_bytes);
     let typed = typed_keys(cluster.run, &session.class);
-    let typed = typed.first().map(|key| &key[..]);
+    let typed = session.lesson_input.key().or(typed.first().map(|key| &key[..]));
     let is_prediction = session
         .class
         .at

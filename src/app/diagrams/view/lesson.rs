@@ -3,7 +3,7 @@
 use super::canvas::{Frame, MARGIN, STATIC, at, described, pill, rounded};
 use super::live::LiveCluster;
 use super::slot_ring::label_shapes;
-use super::{hash_steps, hosts, of_cluster, role_grid, slots};
+use super::{hash_steps, hosts, memory, of_cluster, role_grid, slots};
 use crate::app::run::Run;
 use crate::app::run::forecast::FutureRole;
 use crate::app::run::view::server_state::Members;
@@ -14,6 +14,7 @@ use crate::protocol::msg::Msg;
 use crate::protocol::page::{StageKind, Topic};
 use crate::protocol::view::diagram::{Diagram, SLOTS_PER_ROW, Target};
 use crate::say::word;
+use crate::sim::service::SlotAnswer;
 use crate::teach::part_view::{Control, Detail, LessonPicture, PartView};
 
 /// On a larger stage the picture is magnified. In pixels.
@@ -58,6 +59,7 @@ pub(super) fn draw(session: &Session, run: &Run, members: &Members, part: &PartV
             let steps = session.navigation.picture.create.as_ref();
             builder::view::lesson::draw(frame, run, steps, part, &named(), &facts(&cluster))
         }
+        (StageKind::Ring, Some(LessonPicture::Memory)) => memory::draw(&cluster),
         (StageKind::Ring, None) => ring_tables(&cluster, &named()),
         (StageKind::Hosts, _) => hosts_by_role(&cluster),
         (StageKind::Slots, _) => slot_map(&cluster, &named()),
@@ -110,6 +112,13 @@ fn hosts_by_role(cluster: &LiveCluster) -> Diagram {
     for (index, node) in grid.nodes.iter_mut().enumerate() {
         let was_master = matches!(cluster.first.roles.get(index), Some(FutureRole::Master { .. }));
         node.row = usize::from(!was_master);
+        let answer = cluster.run.world().answer_beside(cluster.members.0[index].ix);
+        let is_refusing = matches!(answer, SlotAnswer::Refused(_)) && !answer.is_read_only();
+        let mark = &mut node.mark;
+        if is_refusing && mark.role == "master" && mark.state.is_empty() {
+            (mark.state, mark.note) = ("refusing", word(cluster.frame.lang, "picture-refuses"));
+            mark.spoken += &format!(", {}", mark.note);
+        }
     }
     role_grid::draw(cluster.frame, grid, cluster.part, &facts(cluster))
 }

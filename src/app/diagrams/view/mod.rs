@@ -8,6 +8,7 @@ mod hash_steps;
 pub(crate) mod hosts;
 pub(crate) mod lesson;
 mod live;
+mod memory;
 mod migration_rows;
 mod requests;
 pub(crate) mod role_grid;

@@ -1,12 +1,14 @@
 //! What a part's picture shows before and after its answer, also in tables and to a screen reader.
 
 use crate::classroom::student;
+use crate::lessons::does;
 use crate::tab::{Tab, assert_has};
 use slotlab::protocol::view::curve::Point;
 use slotlab::protocol::view::diagram::Shape;
 use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
+use slotlab::teach::loose_line;
 
 pub(super) const LAPTOP: (f64, f64) = (848.0, 620.0);
 pub(super) const PHONE: (f64, f64) = (390.0, 346.0);
@@ -325,6 +327,62 @@ fn the_menu_begins_with_the_actions_that_repair_a_placement() {
 fn a_short_rejected_range_keeps_its_label() {
     let ranges = built_in("slot-allocation", 3).view().stage.ranges;
     assert!(ranges.iter().any(|it| it.text.starts_with("12000–16382")));
+}
+
+fn run_line(tab: &mut Tab, line: &str) {
+    does(&mut tab.browser, &mut tab.session, &[loose_line(line)], line);
+}
+
+#[test]
+fn memory_fills_until_keys_are_refused() {
+    let mut tab = built_in("course-servers", 1);
+    assert_drawn_and_listed(&mut tab, "0%");
+    run_line(&mut tab, "add-keys a:1..55");
+    assert_drawn_and_listed(&mut tab, "55 keys");
+    assert_drawn_and_listed(&mut tab, "50%");
+    run_line(&mut tab, "add-keys b:1..99");
+    assert_drawn_and_listed(&mut tab, "full");
+    assert_eq!(tab.diagram().title, "Out of memory: 43 keys did not fit");
+}
+
+#[test]
+fn the_slot_map_is_stale_until_the_next_write() {
+    let mut tab = built_in("course-redirects", 1);
+    assert_hidden(&mut tab, &["≠", "MOVED"]);
+    run_line(&mut tab, "submit move slot=10778 target=7003");
+    assert_has(&drawn(&tab), "7002\n7003\n≠");
+    run_line(&mut tab, "submit write");
+    tab.browser.wait(&mut tab.session, 5);
+    assert_has(&drawn(&tab), "MOVED");
+    assert_hidden(&mut tab, &["≠"]);
+}
+
+#[test]
+fn a_master_without_a_majority_does_not_look_healthy() {
+    let mut tab = built_in("zones", 1);
+    assert_hidden(&mut tab, &["refuses"]);
+    answer(&mut tab);
+    assert_has(&drawn(&tab), "7003\nmaster\nrefuses");
+}
+
+#[test]
+fn crossslot_is_explained_with_both_slots() {
+    let mut tab = built_in("crossslot", 1);
+    answer(&mut tab);
+    assert_drawn_and_listed(&mut tab, "10778");
+    assert_drawn_and_listed(&mut tab, "6777");
+}
+
+#[test]
+fn a_dropped_key_is_drawn_without_the_command_of_the_setup() {
+    let mut tab = built_in("ask", 2);
+    run_line(
+        &mut tab,
+        "$ redis-cli -p 7003 cluster setslot 10778 node $(redis-cli -p 7003 cluster myid)",
+    );
+    run_line(&mut tab, "wait 2 s");
+    assert_has(&drawn(&tab), "\"3\"\nlost");
+    assert_hidden(&mut tab, &["MSET", "No slot map"]);
 }
 
 #[test]

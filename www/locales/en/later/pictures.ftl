@@ -45,3 +45,16 @@ picture-gets-snapshot = receives snapshot
 picture-readded = re-added
 picture-report-options = All options
 picture-report-dots = Each dot is one run.
+picture-memory = Memory for keys
+picture-memory-refused = { $count ->
+    [one] Out of memory: 1 key did not fit
+   *[other] Out of memory: { $number } keys did not fit
+}
+picture-memory-keys = { $count ->
+    [one] 1 key
+   *[other] { $number } keys
+}
+picture-memory-full = full
+picture-memory-unused = unused
+picture-memory-unlimited = no limit
+picture-refuses = refuses

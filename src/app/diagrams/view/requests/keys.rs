@@ -100,9 +100,16 @@ pub(super) fn lost_value(scene: &Scene, node: ContainerIx) -> Option<String> {
         writes.max_by_key(|write| write.id)
     };
     let write = scene.operation_then().filter(|it| it.is_write()).or_else(last_write)?;
-    write.loss().filter(|loss| loss.node == node && !scene.world.node_has_write(node, write))?;
+    let loss = write.loss().filter(|loss| loss.node == node)?;
+    // A master that loses only this slot deletes the key, but keeps its record of the write.
+    let lacks_key = |ix| scene.keyspace(ix).is_some_and(|it| it.get(key).is_none());
+    let is_dropped = lacks_key(node) && lacks_key(loss.owner);
+    (is_dropped || !scene.world.node_has_write(node, write)).then_some(())?;
     Some(match &write.command[..] {
         [name, _, value, ..] if name.eq_ignore_ascii_case(b"set") => text::quoted(value),
+        [name, pairs @ ..] if name.eq_ignore_ascii_case(b"mset") => {
+            text::quoted(&pairs.chunks_exact(2).rfind(|pair| pair[0] == *key)?[1])
+        }
         _ => text::command(&write.command),
     })
 }

@@ -76,7 +76,8 @@ pub(super) fn describe(scene: &Scene, node: ContainerIx) -> (String, String, boo
     }
     let cluster = scene.world.node(node).map(|it| it.cluster());
     let open_slot = cluster.zip(scene.slot).and_then(|(cluster, slot)| {
-        let id = cluster.migrating(slot).map(|_| "requests-migrating");
+        let is_owner = scene.owner() == Some(node);
+        let id = cluster.migrating(slot).filter(|_| is_owner).map(|_| "requests-migrating");
         let id = id.or(cluster.importing(slot).map(|_| "requests-importing"))?;
         Some(scene.text(id, &[("slot", slot.to_string().into())]))
     });

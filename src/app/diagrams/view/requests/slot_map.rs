@@ -64,7 +64,8 @@ pub(super) fn fold(scene: &Scene, rows: &mut Vec<MapRow>, max: usize) -> Option<
 pub(super) fn notes(scene: &Scene) -> [String; 2] {
     let id = match (&scene.client, scene.operation) {
         _ if scene.hides(Detail::Slots) => return Default::default(),
-        (None, _) if scene.cluster.frame.is_lesson && scene.service.owners().is_empty() => {
+        // A lesson's text is about clients in general, which "No slot map" would contradict.
+        (None, _) if scene.cluster.frame.is_lesson && scene.operation.is_none_or(is_typed) => {
             return Default::default();
         }
         (Some(client), _) if client.has_slot_map => {
