@@ -18,7 +18,7 @@
   root.lang = (chosen('lang') ?? navigator.language).startsWith('ko') ? 'ko' : 'en';
   root.dataset.theme = chosen('theme') ?? (matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
 
-  const isNew = !framed && !location.hash && !['topic', 'view', 'client', 'server', 'course', 'lesson', 'keys', 'traffic'].some((name) => asked.has(name))
+  const isNew = !framed && !location.hash && !['topic', 'view', 'client', 'server', 'course', 'challenges', 'lesson', 'keys', 'traffic'].some((name) => asked.has(name))
     && !Object.keys(kept).some((key) => /^slotlab\.(saved\.(lab|progress)\.|lab\.|open|files|tools|tab$|tour$|add-keys$)/.test(key));
   const screen = document.getElementById(`screen-${root.lang}`);
   first.classList.toggle('other', !isNew);

@@ -23,6 +23,9 @@ use slotlab::view;
 /// Starts in the middle of a lesson, and leaves out the end of another.
 const SHORT: &str = "# Short\n## One\nminutes: 2\nsteps: two-masters 2, moved 1\n## Two\nminutes: 2\nsteps: ask 1, ask 2\n";
 
+const STALE_MAP: &str = "course=course-redirects.stale-map";
+const KEY_BY_KEY: &str = "course=course-migration.key-by-key";
+
 fn library(lang: Lang) -> Vec<Lesson> {
     bundle(&lessons(lang.tag())).map(|(id, text)| read(id, text).expect(id)).collect()
 }
@@ -37,18 +40,18 @@ fn pairs(query: &str) -> Vec<(String, String)> {
     pairs.map(|(name, value)| (name.into(), value.into())).collect()
 }
 
-struct Tab {
-    browser: Browser,
-    session: Session,
+pub(crate) struct Tab {
+    pub(crate) browser: Browser,
+    pub(crate) session: Session,
 }
 
 impl Tab {
-    fn open(mut browser: Browser, query: &str) -> Tab {
+    pub(crate) fn open(mut browser: Browser, query: &str) -> Tab {
         let mut tab = Tab { session: browser.load(), browser };
         tab.send(Msg::Navigate(NavigationMsg::Start(pairs(query), NarrationPace::stored(None))));
         tab
     }
-    fn at(query: &str) -> Tab {
+    pub(crate) fn at(query: &str) -> Tab {
         Tab::open(Browser::new(), query)
     }
     fn with_course(file: &str) -> Tab {
@@ -61,7 +64,7 @@ impl Tab {
         self.send(Msg::Leave);
         Tab::open(self.browser.window(), "")
     }
-    fn send(&mut self, msg: impl Into<Msg>) {
+    pub(crate) fn send(&mut self, msg: impl Into<Msg>) {
         self.browser.send(&mut self.session, msg.into());
         self.browser.settle(&mut self.session);
         // A restored run's other branches are replayed in the following frames.
@@ -71,19 +74,19 @@ impl Tab {
             }
         }
     }
-    fn class(&mut self, msg: ClassMsg) {
+    pub(crate) fn class(&mut self, msg: ClassMsg) {
         self.send(Msg::Class(msg));
     }
     fn course(&self) -> CourseView {
         slotlab::internal::page::view(&self.session).course
     }
-    fn outline(&self) -> CourseOutline {
+    pub(crate) fn outline(&self) -> CourseOutline {
         self.course().outline.expect("the outline is open")
     }
     fn address(&self) -> String {
         view::of(&self.session).navigation.query
     }
-    fn phase(&self) -> PartPhase {
+    pub(crate) fn phase(&self) -> PartPhase {
         self.session.class.at.as_ref().expect("a step is open").stage
     }
     fn press_offer(&mut self, label: &str) {
@@ -91,8 +94,16 @@ impl Tab {
         assert_eq!(button.label, label);
         self.send(button.msg);
     }
+    /// The test of a design takes frames, but no time.
+    fn finish_test(&mut self) {
+        for _ in 0..2000 {
+            if self.phase() == PartPhase::Work {
+                self.send(Msg::Frame { elapsed: 0 });
+            }
+        }
+    }
     /// Does all that the open step asks for.
-    fn answer(&mut self) {
+    pub(crate) fn answer(&mut self) {
         let (lesson, at) = self.session.class.lesson().expect("a step is open");
         let part = lesson.parts[at.part].clone();
         match &part.task {
@@ -113,6 +124,7 @@ impl Tab {
                     self.class(ClassMsg::Do(line.clone()));
                     self.class(ClassMsg::Do(LessonLine::Wait(400_000)));
                 }
+                self.finish_test();
                 assert_eq!(self.phase(), PartPhase::Solved, "{}", part.title);
             }
         }
@@ -123,12 +135,18 @@ impl Tab {
     }
 }
 
-/// Every chapter and step, counted from 1.
+/// The address of every step. Three have kept their numbers since the first edition.
 fn steps() -> Vec<String> {
-    let chapters = (1..).zip(Tab::at("course").course().progress);
-    chapters
-        .flat_map(|(nth, (_, of))| (1..=of).map(move |step| format!("course={nth}.{step}")))
-        .collect()
+    let file = std::fs::read_to_string("www/lessons/en/course.md").expect("the file");
+    let names =
+        file.lines().filter_map(|it| it.strip_prefix("steps: ")).flat_map(|it| it.split(", "));
+    let steps = names.map(|name| match name {
+        "ask.migrating" => "4.2",
+        "two-masters.together" => "6.3",
+        "errors-after-failover.defaults" => "7.3",
+        name => name,
+    });
+    steps.map(|step| format!("course={step}")).collect()
 }
 
 #[test]
@@ -174,12 +192,12 @@ fn the_whole_course_is_played_and_the_last_answer_completes_it() {
         tab.answer();
         assert_eq!(tab.course().progress.iter().map(|it| it.0).sum::<usize>(), nth + 1);
     }
-    Tab::open(tab.browser.window(), "").press_offer("Explore the library");
+    Tab::open(tab.browser.window(), "").press_offer("Your design and challenges");
     tab.class(ClassMsg::Next);
-    assert_eq!(tab.outline().title, "You finished the course");
+    assert_eq!(tab.ending().steps, "26 of 26 steps");
     let is_done = |id| tab.session.class.progress.of(id).map(|it| it.done);
     assert_eq!(
-        (is_done("one-server"), is_done("moved")),
+        (is_done("course-servers"), is_done("ask")),
         (Some(true), None),
         "only whole lessons count"
     );
@@ -192,7 +210,8 @@ fn every_step_works_from_its_address_and_completes_only_itself() {
         assert_eq!((tab.address(), tab.browser.steps.len()), (format!("?{step}"), 1));
         tab.answer();
         assert_eq!(tab.course().progress.iter().map(|it| it.0).sum::<usize>(), 1, "{step}");
-        assert_eq!(tab.session.class.progress.last(), None, "{step}");
+        let completed = tab.session.class.progress.last().and_then(|id| tab.session.class.find(id));
+        assert!(completed.is_none_or(|it| it.parts.len() == 1 && step.contains(&it.id)), "{step}");
     }
 }
 
@@ -214,7 +233,7 @@ fn continue_returns_to_the_step_and_its_unfinished_work() {
     tab.answer();
     let mut tab = tab.reopen();
     tab.press_offer("Continue chapter 4");
-    assert_eq!((tab.address().as_str(), tab.phase()), ("?course=4.3", PartPhase::Work));
+    assert_eq!((tab.address(), tab.phase()), (format!("?{KEY_BY_KEY}"), PartPhase::Work));
     tab.class(ClassMsg::Do(LessonLine::Type("set mine 1".into())));
     let work = |tab: &Tab| tab.session.run.as_ref().map(|run| run.timeline().actions().to_vec());
     let before = work(&tab);
@@ -226,12 +245,12 @@ fn continue_returns_to_the_step_and_its_unfinished_work() {
     tab.class(ClassMsg::Next);
     assert_eq!(work(&tab), before, "a look at the previous step loses nothing");
     tab.send(Msg::Leave);
-    assert_eq!(work(&Tab::open(tab.browser, "course=4.3")), before, "nor does a reload");
+    assert_eq!(work(&Tab::open(tab.browser, KEY_BY_KEY)), before, "nor does a reload");
 }
 
 #[test]
 fn back_opens_the_previous_step_without_a_new_history_entry() {
-    for query in ["course=4.1", "course=4.3", "lesson=ask&step=1"] {
+    for query in [STALE_MAP, KEY_BY_KEY, "lesson=ask&step=1"] {
         let mut tab = Tab::at(query);
         let lab = tab.session.shelf.open().lab;
         tab.answer();
@@ -248,14 +267,14 @@ fn skipped_steps_stay_open_at_the_end() {
     tab.send(CourseMsg::Continue);
     tab.answer();
     (0..4).for_each(|_| tab.class(ClassMsg::Next));
-    assert!(tab.outline().text.contains("3 steps that you skipped"));
+    assert_eq!(tab.ending().review.pop().expect("a row").title, "3 steps are still open");
     tab.send(CourseMsg::Continue);
     assert_eq!(tab.address(), "?course=moved.wrong-node");
 }
 
 #[test]
 fn steps_from_two_tabs_add_up_and_survive_an_export() {
-    let mut one = Tab::at("course=4.1");
+    let mut one = Tab::at(STALE_MAP);
     let mut other = Tab::open(one.browser.window(), "course=4.2");
     one.answer();
     other.answer();
@@ -289,7 +308,8 @@ fn a_library_lesson_continues_counts_with_its_last_answer_and_leads_on() {
     let saved = Tab::open(tab.browser.window(), "").session.class.progress;
     assert!(saved.of("moved").is_some_and(|it| it.done && it.unsolved.is_empty()));
     tab.send(CourseMsg::NextLesson);
-    let next = tab.session.class.lessons().iter().skip_while(|it| it.id != "moved").nth(1);
+    let chapters = view::of(&Tab::at("course").session).map.expect("the library").chapters;
+    let next = chapters.iter().flat_map(|it| &it.lessons).skip_while(|it| it.id != "moved").nth(1);
     assert_eq!(tab.address(), format!("?lesson={}&step=1", next.expect("a lesson").id));
 }
 
@@ -315,11 +335,11 @@ fn a_search_for_an_introduction_finds_the_course() {
 
 #[test]
 fn back_to_an_unfinished_step_needs_no_further_message() {
-    let mut tab = Tab::at("course=4.3");
+    let mut tab = Tab::at(KEY_BY_KEY);
     let lab = tab.session.shelf.open().lab;
     tab.class(ClassMsg::Next);
-    tab.session.update(Msg::Navigate(NavigationMsg::Return(lab, pairs("course=4.3"))));
-    assert_eq!((tab.address().as_str(), tab.phase()), ("?course=4.3", PartPhase::Work));
+    tab.session.update(Msg::Navigate(NavigationMsg::Return(lab, pairs(KEY_BY_KEY))));
+    assert_eq!((tab.address(), tab.phase()), (format!("?{KEY_BY_KEY}"), PartPhase::Work));
 }
 
 #[test]
@@ -333,6 +353,7 @@ fn a_solution_works_when_its_buttons_are_pressed_without_a_pause() {
         buttons
             .chain([LessonLine::Wait(20_000_000)])
             .for_each(|line| tab.class(ClassMsg::Do(line)));
+        tab.finish_test();
         assert_eq!(tab.phase(), PartPhase::Solved, "{step}");
     }
 }
@@ -344,7 +365,8 @@ fn a_copy_in_the_playground_is_named_after_its_step_and_explains_the_spare_serve
         ("one-server.crash", "The server dies", Some("7002, 7003, 7004, 7005, 7006")),
         ("minority.isolated", "A master is cut off", None),
     ] {
-        let mut tab = Tab::at(&format!("course={step}"));
+        let mut tab = Tab::with_course(&format!("# One step\n## One\nsteps: {step}"));
+        tab.send(CourseMsg::Continue);
         tab.send(LessonMsg::OpenInPlayground);
         let store = &tab.session.shelf;
         assert_eq!(store.get(store.open().lab).expect("the copy").name, name);

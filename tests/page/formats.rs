@@ -112,7 +112,7 @@ fn a_file_that_mentions_a_link_is_a_file() {
 fn a_newer_or_damaged_progress_file_says_so_and_changes_nothing() {
     for (rest, reason) in [
         (r#""version":4,"lessons":{"moved":{"part":1}}"#, "newer Slotlab (format 4)"),
-        (r#""version":3"#, "newer Slotlab (format 3)"),
+        (r#""version":5"#, "newer Slotlab (format 5)"),
         (r#""lessons":{"moved":7}"#, "damaged"),
     ] {
         let mut browser = Browser::new();

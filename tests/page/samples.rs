@@ -103,6 +103,7 @@ fn every_sample_opens() {
                 assert_eq!(digest(set.exercises.pop()), "a65ba01f");
             }
             (Some("progress"), _) => check_progress(text),
+            (Some("challenge"), _) => assert!(include_str!("challenge_list.rs").contains(name)),
             (Some("storage"), _) => check_storage(),
             _ => panic!("no test opens {}", path.display()),
         }

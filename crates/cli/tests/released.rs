@@ -96,6 +96,11 @@ fn released_individual_exercises_and_the_course_keep_their_scores() {
         );
     }
     assert_eq!(
+        scores(&slotlab(&["grade", "--exercise", "course", &path("course-handin.txt"), "--csv"])),
+        scores(&read(&path("course-handin.csv"))),
+        "the hand-ins choose the course's edition"
+    );
+    assert_eq!(
         grade("handins.txt", "assignment.txt", "--wrong-answers"),
         read(&path("wrong-answers.csv"))
     );

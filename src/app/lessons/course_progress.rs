@@ -7,8 +7,10 @@ use super::saved_progress::{ProgressKey, SavedLesson, chapter_key};
 use super::{Class, LessonProgress, PartPhase, Progress};
 use crate::app::labs::ids::LabId;
 use crate::protocol::msg::course::CourseMsg;
+use crate::teach::challenge::{Challenge, ChallengeKind};
 use crate::teach::course::{CourseStep, step_name};
 use crate::teach::{ParsedLesson, ParsedPart, Piece, Task};
+use crate::words::order::Arrange;
 
 /// A step that a button or an address asks for.
 #[derive(Clone, PartialEq, Debug)]
@@ -18,6 +20,27 @@ pub(crate) enum Destination {
     CourseAddress(String),
     /// The values of `lesson=` and `step=`.
     LessonAddress(String, Option<String>),
+    Screen(ChallengeScreen),
+}
+
+/// What takes the place of the dialog Lessons. Each has an address.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum ChallengeScreen {
+    List,
+    /// The course's end.
+    Ending,
+    /// The challenge link that this tab opened last.
+    Received,
+}
+
+impl ChallengeScreen {
+    pub(crate) fn address(self) -> &'static str {
+        match self {
+            ChallengeScreen::List => "?challenges",
+            ChallengeScreen::Ending => "?course=end",
+            ChallengeScreen::Received => "?challenges=shared",
+        }
+    }
 }
 
 /// The state of this tab that is not saved.
@@ -27,8 +50,6 @@ pub(crate) struct CourseState {
     pub(crate) pending: Option<Destination>,
     /// Whether the outline is open because the address is `?course`.
     pub(crate) is_addressed: bool,
-    /// Whether the outline is open because the last step was left.
-    pub(crate) has_ended: bool,
     /// The lab and the part that were recorded last, and whether that part was complete.
     recorded: Option<(LabId, usize, bool)>,
 }
@@ -82,17 +103,50 @@ impl Class {
 
     /// The part at which a lesson or an excerpt opens.
     pub(crate) fn part_to_continue(&self, lesson: &ParsedLesson) -> usize {
-        if !lesson.is_excerpt() {
+        if !lesson.is_excerpt() && lesson.challenge.is_none() {
             return self.progress.of(&lesson.id).map_or(0, LessonProgress::next_part);
         }
         let step = self.course.part(self.step_to_continue()).filter(|it| it.0.id == lesson.id);
         step.map_or(lesson.steps().start, |(_, part)| part)
     }
 
-    /// The next lesson of the library that is not done, wrapping around.
+    /// The challenges, by their numbers.
+    pub(crate) fn challenges(&self) -> Vec<&ParsedLesson> {
+        let mut all: Vec<_> = self.library().iter().filter(|it| it.challenge.is_some()).collect();
+        all.arrange_by(|it| it.order);
+        all
+    }
+
+    /// Whether the library lists a lesson. Challenges have their own list, and the outline has the course's steps.
+    pub(crate) fn is_listed(&self, lesson: &ParsedLesson) -> bool {
+        let excerpts = self.course.excerpts.iter().filter(|it| it.source_id() == lesson.id);
+        let steps: usize = excerpts.map(|it| it.steps().len()).sum();
+        lesson.challenge.is_none() && steps < lesson.parts.len()
+    }
+
+    /// The course's last design challenge, and its step.
+    pub(crate) fn design_step(&self) -> Option<(CourseStep, &ParsedLesson)> {
+        let is_design = |it: &Challenge| it.kind == ChallengeKind::Design;
+        let mut scored = self.course.excerpts.iter().rev().filter(|it| it.steps().start == 0);
+        let excerpt = scored.find(|it| it.challenge.iter().any(is_design))?;
+        self.course.step_of(&excerpt.id, 0).zip(self.named(excerpt.source_id()))
+    }
+
+    /// Whether the learner has been at the course's last step.
+    pub(crate) fn has_reached_end(&self) -> bool {
+        let last = self.course.steps().last().and_then(|at| self.course.name_of(at));
+        last.is_some_and(|name| self.saved_progress.steps.contains_key(&name))
+    }
+
+    /// The next lesson of the library that is not done, or the next unsolved challenge, wrapping around.
     pub(crate) fn lesson_after(&self, id: &str) -> Option<&ParsedLesson> {
         let (all, nth) = (self.library(), self.library().iter().position(|it| it.id == id)?);
-        let mut others = all[nth + 1..].iter().chain(&all[..nth]);
+        if all[nth].challenge.is_some() {
+            let others = self.challenges().into_iter().filter(|it| it.id != id);
+            let unsolved = others.filter(|it| self.results().best(&it.id).is_none());
+            return unsolved.min_by_key(|it| it.order < all[nth].order);
+        }
+        let mut others = all[nth + 1..].iter().chain(&all[..nth]).filter(|it| self.is_listed(it));
         others.find(|lesson| self.progress.of(&lesson.id).is_none_or(|known| !known.done))
     }
 }

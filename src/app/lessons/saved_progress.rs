@@ -1,12 +1,15 @@
 //! The learner's progress as it is saved, merged and exported. Steps go by name, so that they can be moved.
 //!
-//! Version 1 was a [`Progress`], with the positions of the first edition.
+//! Version 1 was a [`Progress`], with the positions of the first edition. Version 2 had no results.
+
+pub(crate) mod results;
 
 use super::{Class, LessonProgress, Progress};
 use crate::app::storage::{ReadError, RecordKind, SavedRecord, data};
 use crate::teach::course::{CourseStep, index_of};
 use crate::teach::editions;
 use crate::words::from_json;
+use results::SavedResults;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -20,6 +23,8 @@ pub(crate) struct SavedProgress {
     pub(super) lessons: BTreeMap<String, SavedLesson>,
     /// The visited steps of the course, also those that have left it since.
     pub(super) steps: BTreeMap<String, SavedStep>,
+    #[serde(default)]
+    results: SavedResults,
 }
 
 /// A [`LessonProgress`] with the names of parts.
@@ -60,6 +65,7 @@ struct ProgressFile<'a> {
     version: u32,
     lessons: &'a BTreeMap<String, SavedLesson>,
     steps: &'a BTreeMap<String, SavedStep>,
+    results: &'a SavedResults,
 }
 
 /// What an entry of [`Progress`] is about. That type has one map for both, with text keys.
@@ -120,9 +126,14 @@ impl SavedLesson {
 
 impl SavedProgress {
     pub(super) fn to_file(&self) -> String {
-        let SavedProgress { lessons, steps } = self;
-        let file =
-            ProgressFile { slotlab: FILE_KIND, version: Self::KIND.version(), lessons, steps };
+        let SavedProgress { lessons, steps, results } = self;
+        let file = ProgressFile {
+            slotlab: FILE_KIND,
+            version: Self::KIND.version(),
+            lessons,
+            steps,
+            results,
+        };
         serde_json::to_string_pretty(&file).unwrap_or_default() + "\n"
     }
 
@@ -169,9 +180,29 @@ impl SavedProgress {
         dates.map(|date| date.saturating_add(1)).fold(now, u64::max)
     }
 
+    /// If the step that was visited last has left the course, the first open one takes its place and its date.
+    fn restart_step<'a>(&self, chapters: &'a [Vec<String>]) -> Option<(&'a str, SavedStep)> {
+        let (latest, step) = self.steps.iter().max_by_key(|it| it.1.date)?;
+        let names = || chapters.iter().flatten();
+        let open = names().find(|it| self.steps.get(*it).is_none_or(|it| !it.done))?;
+        names()
+            .all(|it| it != latest)
+            .then_some((open.as_str(), SavedStep { done: false, ..*step }))
+    }
+
     /// The progress in a chapter with these steps; None if none of them was visited.
-    fn chapter(&self, names: &[String]) -> Option<LessonProgress> {
-        let steps = names.iter().map(|name| self.steps.get(name)).enumerate();
+    fn chapter(
+        &self,
+        names: &[String],
+        restart: Option<(&str, SavedStep)>,
+    ) -> Option<LessonProgress> {
+        let step = |name: &String| {
+            restart
+                .filter(|it| it.0 == name.as_str())
+                .map(|it| it.1)
+                .or(self.steps.get(name).copied())
+        };
+        let steps = names.iter().map(step).enumerate();
         let (date, part) = steps.clone().filter_map(|(index, it)| Some((it?.date, index))).max()?;
         let mut chapter =
             LessonProgress { part, of: names.len(), date, ..LessonProgress::default() };
@@ -187,16 +218,25 @@ impl SavedRecord for SavedProgress {
     fn read_legacy(_key: &str, text: &str) -> serde_json::Result<SavedProgress> {
         from_json(text).map(SavedProgress::migrate)
     }
-    fn read_older(_version: u32, text: &str) -> serde_json::Result<SavedProgress> {
-        data(text).map(SavedProgress::migrate)
+    fn read_older(version: u32, text: &str) -> serde_json::Result<SavedProgress> {
+        if version <= 1 { data(text).map(SavedProgress::migrate) } else { data(text) }
     }
 }
 
 impl Class {
+    pub(crate) fn results(&self) -> &SavedResults {
+        &self.saved_progress.results
+    }
+
+    pub(crate) fn results_mut(&mut self) -> &mut SavedResults {
+        &mut self.saved_progress.results
+    }
+
     /// Merges another copy: of a lesson the later entry counts, and a step is done if it is done in either. Returns how
-    /// many lessons and chapters have changed.
+    /// many lessons, challenges and chapters have changed.
     pub(crate) fn join_progress(&mut self, other: SavedProgress) -> usize {
-        let SavedProgress { lessons, steps } = &mut self.saved_progress;
+        let SavedProgress { lessons, steps, results } = &mut self.saved_progress;
+        let challenges = results.merge(other.results);
         for (id, theirs) in other.lessons {
             if lessons.get(&id).is_none_or(|mine| mine.date < theirs.date) {
                 lessons.insert(id, theirs);
@@ -208,7 +248,8 @@ impl Class {
         }
         let before = std::mem::take(&mut self.progress);
         self.refresh_progress();
-        self.progress.0.iter().filter(|(key, entry)| before.of(key) != Some(entry)).count()
+        let changed = self.progress.0.iter().filter(|(key, entry)| before.of(key) != Some(entry));
+        changed.filter(|(key, _)| !challenges.contains(key)).count() + challenges.len()
     }
 
     /// Derives `progress`. Until the lessons are loaded, their latest editions give the positions.
@@ -220,12 +261,11 @@ impl Class {
             progress.0.insert(id.clone(), saved.by_position(&names));
         }
         let loaded = Some(self.course.step_names()).filter(|it| !it.is_empty());
-        for (index, names) in
-            loaded.or_else(|| editions::of_course().last()).iter().flatten().enumerate()
-        {
-            progress
-                .0
-                .extend(self.saved_progress.chapter(names).map(|it| (chapter_key(index), it)));
+        let chapters = loaded.or_else(|| editions::of_course().last()).unwrap_or_default();
+        let restart = self.saved_progress.restart_step(&chapters);
+        for (index, names) in chapters.iter().enumerate() {
+            let chapter = self.saved_progress.chapter(names, restart);
+            progress.0.extend(chapter.map(|it| (chapter_key(index), it)));
         }
         self.derived_progress.clone_from(&progress);
         self.progress = progress;
@@ -234,7 +274,9 @@ impl Class {
     /// Takes over what a program has written into the released field `progress`.
     pub(crate) fn adopt_released_progress(&mut self) {
         if self.progress != self.derived_progress {
-            self.saved_progress = SavedProgress::migrate(self.progress.clone());
+            let results = std::mem::take(&mut self.saved_progress.results);
+            self.saved_progress =
+                SavedProgress { results, ..SavedProgress::migrate(self.progress.clone()) };
             self.refresh_progress();
         }
     }

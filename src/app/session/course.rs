@@ -2,7 +2,7 @@
 
 use crate::app::Session;
 use crate::app::classroom::draft::ExerciseDraft;
-use crate::app::classroom::grading::solved_parts;
+use crate::app::classroom::score_replay::solved_parts;
 use crate::app::effects::{Effect, Visit};
 use crate::app::lessons::assignment::{
     AssignedExercise, LINK_KEY, OpenAssignment, STUDENT_KEY, tasks,
@@ -117,6 +117,7 @@ impl Session {
     /// Moves the work in the open lab to the current version of its lesson, which a reload may have brought.
     #[inline(never)] // Keeps the grader out of the page's first download.
     pub(super) fn migrate_open_lesson(&mut self) -> Option<()> {
+        super::course_steps::migrate_retired_steps(self);
         let visit = self.shelf.get_mut(self.shelf.open().lab)?.lesson.as_mut()?;
         if let Some(given) = visit.given.as_ref().filter(|_| visit.id != OWN) {
             // Assigned work stays in the edition in which it began.
@@ -173,7 +174,7 @@ impl Session {
         text: &str,
     ) -> Result<(), Trouble> {
         let attempt = ExerciseAttempt::read(text)?;
-        let solved = solved_parts(exercise, attempt.clone())?;
+        let (solved, scores) = solved_parts(exercise, attempt.clone())?;
         let ExerciseAttempt { hand, log } = attempt;
         let hand = HandIn { exercise: exercise.digest.clone(), ..hand };
         let worked = hand.works.iter().map(|work| work.part);
@@ -184,7 +185,7 @@ impl Session {
         self.update(Msg::Class(ClassMsg::Accept(hand.name.clone())));
         let begun = self.given().cloned().ok_or(Trouble::Impossible)?;
         let micros = hand.seconds.saturating_mul(1_000_000).min(u64::MAX / 2);
-        let given = Given { hand, log, part, solved, micros, ..begun };
+        let given = Given { hand, log, part, solved, scores, micros, ..begun };
         self.attend_as(&exercise.id, Some(given), None);
         if let Some(work) = work {
             self.resume_part(&work);
@@ -195,7 +196,7 @@ impl Session {
 
     /// Adds the unfinished work in the open part to the hand-in.
     pub(crate) fn update_hand_in(&mut self) {
-        self.lessons().note_work(false);
+        self.lessons().record_work();
     }
 
     /// What the console and the stage remember of the learner does nothing to what a lesson does by itself.
@@ -459,9 +460,9 @@ impl Session {
 /// Work on an earlier version as work on `exercise`, whose checks decide what is solved.
 fn regraded(earlier: Given, exercise: &ParsedLesson) -> Option<Given> {
     let hand = HandIn { exercise: exercise.digest.clone(), ..earlier.hand };
-    let solved =
+    let (solved, scores) =
         solved_parts(exercise, ExerciseAttempt::new(hand.clone(), earlier.log.clone())).ok()?;
     let part = earlier.part.min(exercise.parts.len() - 1);
     let text = if exercise.id == OWN { exercise.text.clone() } else { String::new() };
-    Some(Given { text, hand, part, solved, ..earlier })
+    Some(Given { text, hand, part, solved, scores, ..earlier })
 }

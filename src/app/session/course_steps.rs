@@ -2,12 +2,12 @@
 
 use super::lesson_lab;
 use crate::app::effects::{Effect, Visit};
-use crate::app::lessons::course_progress::Destination;
+use crate::app::lessons::course_progress::{ChallengeScreen, Destination};
 use crate::app::{Notice, Session};
 use crate::protocol::msg::course::CourseMsg;
 use crate::protocol::page::Dialog;
 use crate::say::word;
-use crate::teach::course::{CourseStep, index_of};
+use crate::teach::course::{CourseStep, LessonRef, index_of};
 use crate::teach::{LessonLine, ParsedLesson, Task, editions};
 
 /// The time between two lines of a solution, in microseconds: enough for a reply.
@@ -15,17 +15,40 @@ const REPLY_US: u64 = 400_000;
 
 #[inline(never)]
 pub(super) fn on_course(session: &mut Session, msg: CourseMsg) {
+    request(session, Destination::Button(msg));
+}
+
+pub(super) fn request(session: &mut Session, target: Destination) {
     match session.class.book {
-        Some(_) => go(session, Destination::Button(msg)),
-        None => wait_for_lessons(session, Destination::Button(msg)),
+        Some(_) => go(session, target),
+        None => wait_for_lessons(session, target),
     }
+}
+
+/// Before Back or Forward: closes a dialog that has its own entry in the history.
+pub(super) fn close_addressed(session: &mut Session) {
+    let is_outline = std::mem::take(&mut session.class.course_state.is_addressed);
+    let is_sharing = std::mem::take(&mut session.challenges.is_sharing);
+    if session.challenges.screen.take().is_some() || is_outline || is_sharing {
+        session.show(None);
+    }
+}
+
+fn open_screen(session: &mut Session, screen: ChallengeScreen) {
+    session.show(Some(Dialog::Lessons));
+    (session.challenges.screen, session.challenges.reviewed) = (Some(screen), None);
+    session.class.course_state.is_addressed = false;
+    session.effects.push(Effect::Address(Visit::Step, session.shelf.open().lab.0));
 }
 
 /// Opens the outline or the step that an address names; whether it names a step.
 pub(super) fn follow_address(session: &mut Session, pairs: &[(String, String)]) -> bool {
     let value = |name: &str| pairs.iter().find(|it| it.0 == name).map(|it| it.1.as_str());
-    // An article has its own option for lessons, and an exercise in the address comes first.
-    if session.article.is_some() || session.page.dialog == Some(Dialog::Exercise) {
+    let received = ChallengeScreen::Received;
+    let has_link = session.class.course_state.pending == Some(Destination::Screen(received))
+        || session.challenges.screen == Some(received);
+    // An article has its own option for lessons, and an exercise or a challenge in the address comes first.
+    if session.article.is_some() || has_link || session.page.dialog == Some(Dialog::Exercise) {
         return false;
     }
     let target = match (value("course"), value("lesson")) {
@@ -34,16 +57,21 @@ pub(super) fn follow_address(session: &mut Session, pairs: &[(String, String)]) 
             session.class.course_state.is_addressed = true;
             return false;
         }
+        (Some("end"), _) => Destination::Screen(ChallengeScreen::Ending),
         (Some(step), _) => Destination::CourseAddress(step.into()),
         (None, Some(id)) => Destination::LessonAddress(id.into(), value("step").map(str::to_owned)),
-        (None, None) => return false,
+        (None, None) => match value("challenges") {
+            Some("shared") => Destination::Screen(ChallengeScreen::Received),
+            Some(_) => Destination::Screen(ChallengeScreen::List),
+            None => return false,
+        },
     };
     wait_for_lessons(session, target);
     true
 }
 
 /// The list of lessons shows that they are loading, or why not. Closing it cancels the request.
-fn wait_for_lessons(session: &mut Session, target: Destination) {
+pub(super) fn wait_for_lessons(session: &mut Session, target: Destination) {
     session.class.course_state.pending = Some(target);
     if session.visit().is_none() && !session.is_opening() {
         session.show(Some(Dialog::Lessons));
@@ -53,9 +81,11 @@ fn wait_for_lessons(session: &mut Session, target: Destination) {
 /// After every message: goes where the learner asked to, once that is possible.
 pub(super) fn follow_pending(session: &mut Session) {
     let is_listed = session.page.dialog == Some(Dialog::Lessons);
+    if is_listed {
+        migrate_retired_steps(session);
+    }
     let state = &mut session.class.course_state;
     state.is_addressed &= is_listed;
-    state.has_ended &= is_listed;
     state.pending.take_if(|it| matches!(it, Destination::Button(_)) && !is_listed);
     if state.pending.is_some() && session.class.book.is_some() && !session.is_opening() {
         go_to_pending(session);
@@ -80,13 +110,39 @@ fn go_to_pending(session: &mut Session) {
     }
 }
 
+/// Self-study in a step that has left the course continues in its lesson in the library.
+#[inline(never)]
+pub(super) fn migrate_retired_steps(session: &mut Session) {
+    for excerpt in session.class.built_in().filter(|it| it.is_retired && it.is_excerpt()) {
+        for lab in
+            session.shelf.unfinished(&excerpt.id).into_iter().chain([session.shelf.open().lab])
+        {
+            let visit = session.shelf.get_mut(lab).and_then(|it| it.lesson.as_mut());
+            let Some(visit) = visit.filter(|it| it.id == excerpt.id && it.is_self_study()) else {
+                continue;
+            };
+            visit.id = excerpt.source_id().into();
+            if let Some(bookmark) = &mut visit.bookmark {
+                bookmark.at.id.clone_from(&visit.id);
+                bookmark.digest = LessonRef::decode(&bookmark.digest).lesson.into();
+            }
+        }
+    }
+}
+
 fn go(session: &mut Session, target: Destination) {
+    migrate_retired_steps(session);
+    let (leaves_screen, earlier) =
+        (session.challenges.screen.take().is_some(), session.effects.0.len());
     let opened = match target {
+        Destination::Screen(screen) => return open_screen(session, screen),
         Destination::Button(msg) => match msg {
             CourseMsg::Continue => open_step(session, session.class.step_to_continue()),
             CourseMsg::Step(chapter, step) => open_step(session, CourseStep { chapter, step }),
             CourseMsg::Lesson(id, part) => open_lesson(session, &id, part),
             CourseMsg::NextLesson => open_next_lesson(session),
+            CourseMsg::Challenges => return open_screen(session, ChallengeScreen::List),
+            CourseMsg::Ending => return open_screen(session, ChallengeScreen::Ending),
             _ => return,
         },
         Destination::CourseAddress(step) => open_course_address(session, &step),
@@ -96,6 +152,12 @@ fn go(session: &mut Session, target: Destination) {
             restored.or_else(|| open_lesson(session, &id, part))
         }
     };
+    // The step may have been open behind the list, which keeps its entry in the history.
+    if leaves_screen
+        && !session.effects.0.iter().skip(earlier).any(|it| matches!(it, Effect::Address(..)))
+    {
+        push_history(session);
+    }
     if opened.is_none() {
         session.show(Some(Dialog::Lessons));
         session.notice = Some(Notice::Miscued(word(session.page.lang, "course-no-step")));
@@ -177,7 +239,7 @@ fn open_step(session: &mut Session, step: CourseStep) -> Option<()> {
     Some(())
 }
 
-/// Leaves `step` for the next one. After the last comes the outline with the closing words, or the hand-in.
+/// Leaves `step` for the next one. After the last comes the course's end, or the hand-in.
 #[inline(never)]
 pub(super) fn next(session: &mut Session, step: CourseStep) {
     let is_assigned = session.given().is_some();
@@ -187,15 +249,15 @@ pub(super) fn next(session: &mut Session, step: CourseStep) {
         session.lessons().note_progress(passed);
         session.lessons().complete_step(step);
     }
-    match session.lesson_state().adjacent_steps().1 {
+    let is_reviewed = session.challenges.reviewed == Some(step);
+    match session.lesson_state().adjacent_steps().1.filter(|_| !is_reviewed) {
         Some(next) => _ = open_step(session, next),
         None if is_assigned => session.show_hand_in(),
         None => {
             let skipped = session.class.next_open_step(CourseStep::default());
             session.lessons().continue_at(skipped.unwrap_or(step));
             session.class.wanted.clear();
-            session.show(Some(Dialog::Lessons));
-            session.class.course_state.has_ended = true;
+            open_screen(session, ChallengeScreen::Ending);
         }
     }
 }

@@ -22,6 +22,7 @@ use crate::app::undo::user_action::UserAction;
 use crate::compose::lab::LAB_FILE;
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Files, Severity};
+use crate::protocol::internal::challenges::CHALLENGE;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg};
 use crate::protocol::msg::feedback::FEEDBACK;
@@ -281,6 +282,7 @@ impl Session {
             // A compose file may have any name on its way here.
             let is_exercise = text.contains(HAND_IN)
                 || text.contains(FEEDBACK)
+                || text.contains(CHALLENGE)
                 || text.contains(ASSIGNMENT)
                 || Handout::read(text).is_some();
             if is_recording || is_exercise || (files.compose_file().is_none() && is_compose(text)) {
@@ -332,6 +334,9 @@ impl Session {
         if let Some(handout) = Handout::read(text) {
             return self.open_handout(handout);
         }
+        if !text.starts_with('{') && text.contains(CHALLENGE) {
+            return super::challenges::open_link(self, text);
+        }
         self.opening = Some(match Recording::read(text) {
             Ok(mut recording) => {
                 let setting = recording.setting.take();
@@ -348,6 +353,7 @@ impl Session {
     pub(super) fn paste(&mut self, text: &str) {
         if text.contains(MARK)
             || text.contains(EXERCISE)
+            || text.contains(CHALLENGE)
             || text.contains(FEEDBACK)
             || text.contains(ASSIGNMENT)
             || text.contains(HAND_IN)

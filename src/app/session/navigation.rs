@@ -12,6 +12,7 @@ pub(super) fn update(session: &mut Session, msg: Navigation) {
     match msg {
         Navigation::Start(pairs, pace) => session.follow_address(&pairs, pace),
         Navigation::Return(lab, pairs) => {
+            course_steps::close_addressed(session);
             if lesson_screen::is_copy_of(session, lab) {
                 lesson_screen::return_to_lesson(session, Visit::Same);
             } else if !course_steps::follow_address(session, &pairs) {

@@ -3,6 +3,7 @@
 use crate::app::application::ApplicationPanel;
 use crate::app::builder::Builder;
 use crate::app::builder::address::{StepsRequest, has_layout};
+use crate::app::challenges::Challenges;
 use crate::app::classroom::Classroom;
 use crate::app::classroom::draft::ExerciseDraft;
 use crate::app::console::fallback_node::Detour;
@@ -139,6 +140,7 @@ impl Session {
         session.storage = Storage::new(&kept.always, kept.luck);
         super::bar::restore(&mut session, kept);
         session.keys_panel = KeysPanel::restore(kept);
+        session.challenges = Challenges::restore(kept);
         session.steps = Steps::restore(kept);
         session.playback.seen = SeenChapters::restore(kept);
         session.hashing = Hashing::restore(kept);

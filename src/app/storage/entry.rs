@@ -45,10 +45,8 @@ impl RecordKind {
     /// also in nested formats such as run links, and read the previous one in `SavedRecord::read_older`.
     pub(crate) fn version(self) -> u32 {
         match self {
-            RecordKind::Lab
-            | RecordKind::Attempt
-            | RecordKind::Gradebook
-            | RecordKind::Progress => 2,
+            RecordKind::Lab | RecordKind::Attempt | RecordKind::Gradebook => 2,
+            RecordKind::Progress => 3,
             RecordKind::Exercise => 1,
         }
     }

@@ -1,6 +1,6 @@
 //! Inserting, reordering and removing steps moves nobody's progress, links or grades.
 
-use super::released::{read, stored};
+use super::released::{first_edition, read, stored};
 use super::{Tab, course, library, pairs};
 use crate::browser::{Browser, lessons};
 use crate::released::scores;
@@ -89,8 +89,7 @@ fn progress_in_the_course_stays_with_its_steps() {
         assert_eq!(["course/1", "course/2"].map(open), [vec![0, 1, 2], vec![0, 2]]);
         tab.send(CourseMsg::Continue);
         assert_eq!(title(&tab), "Keep three keys together");
-        let back = Tab::open(tab.browser.window(), "");
-        assert_eq!(back.course().progress[..2], [(4, 4), (3, 4)], "steps that left stay done");
+        assert_eq!(first_edition(&tab.browser), [(4, 4), (3, 4)], "steps that left stay done");
     }
 }
 

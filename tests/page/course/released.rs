@@ -1,7 +1,7 @@
 //! The files in `tests/released/c3ae1202` show what their README says. `crates/cli/tests/released.rs` has the outputs.
 
 use super::{Tab, pairs};
-use crate::browser::Browser;
+use crate::browser::{Browser, lessons};
 use crate::released::{assert_value, scores};
 use crate::tab::assert_has;
 use slotlab::compose::Files;
@@ -10,6 +10,7 @@ use slotlab::protocol::msg::classroom::ClassroomMsg;
 use slotlab::protocol::msg::lab::Change;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{Dialog, NarrationPace};
+use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::lab_store::LabStoreMsg;
@@ -29,7 +30,7 @@ pub(super) fn stored() -> Browser {
 }
 
 impl Tab {
-    pub(super) fn import(&mut self, text: &str) {
+    pub(crate) fn import(&mut self, text: &str) {
         self.send(Msg::Files(Change::Take(Files::new().with("file.json", text))));
     }
 
@@ -46,6 +47,31 @@ impl Tab {
             self.send(Msg::Frame { elapsed: 0 });
         }
     }
+}
+
+/// The saved progress in the first two chapters of the first edition.
+pub(super) fn first_edition(browser: &Browser) -> Vec<(usize, usize)> {
+    let course = "# First\n## One\nsteps: one-server 1, one-server 2, one-server 3, one-server 4\n\
+        ## Two\nsteps: hashing 1, hashing 2, crossslot 1, crossslot 2";
+    let mut tab = Tab::open(browser.window(), "");
+    tab.class(ClassMsg::Leave);
+    tab.class(ClassMsg::Book(Lang::En, Some(format!("=== course\n{course}\n{}", lessons("en")))));
+    tab.course().progress
+}
+
+#[test]
+fn the_first_editions_assignment_is_worked_through_to_its_hand_in() {
+    let mut tab = Tab::at("");
+    tab.send(Msg::Open(read("course-assignment.txt")));
+    tab.class(ClassMsg::Accept("Ada".into()));
+    tab.class(ClassMsg::Assignment(AssignmentMsg::Begin(0)));
+    for _ in 0..29 {
+        assert_eq!(tab.session.page.dialog, None);
+        tab.answer();
+        tab.send(view::of(&tab.session).class.and_then(|it| it.main).expect("a button").msg);
+    }
+    let hand_in = view::of(&tab.session).hand_in.expect("the last step leads to it");
+    assert!(hand_in.exercises.iter().all(|it| it.is_solved), "{:?}", hand_in.exercises);
 }
 
 fn open_run(name: &str) -> crate::tab::Tab {
@@ -110,9 +136,11 @@ fn the_feedback_has_its_score_comment_and_mistake() {
 fn assert_saved_data(browser: &Browser) {
     let mut tab = Tab::open(browser.window(), "");
     tab.class(ClassMsg::Leave);
-    assert_eq!(tab.course().progress[..2], [(4, 4), (3, 4)]);
-    tab.press_offer("Continue chapter 2");
-    assert_eq!((&*tab.address(), tab.phase()), ("?course=2.4", PartPhase::Work));
+    assert_eq!(first_edition(browser)[..2], [(4, 4), (3, 4)]);
+    // These steps have left the course. The unfinished one continues in the library.
+    tab.press_offer("Continue chapter 1");
+    tab.send(Msg::Navigate(NavigationMsg::Start(pairs("course=2.4"), NarrationPace::Quick)));
+    assert_eq!((&*tab.address(), tab.phase()), ("?lesson=crossslot&step=2", PartPhase::Work));
     tab.class(ClassMsg::Do(LessonLine::Type("set {pen}:c 3".into())));
     tab.browser.wait(&mut tab.session, 1);
     assert_eq!(tab.phase(), PartPhase::Solved);
@@ -155,7 +183,7 @@ fn the_backup_and_the_progress_file_import_the_same_data() {
         &view::of(&backup.session).shelf.list.expect("it is open").storage,
         "Imported 7 items",
     );
-    assert_eq!(progress.course().progress[..2], [(4, 4), (3, 4)]);
+    assert_eq!(first_edition(&progress.browser)[..2], [(4, 4), (3, 4)]);
     assert_saved_data(&backup.browser);
 }
 

@@ -29,13 +29,13 @@ impl Tab {
         format!("{:?}", (clock, &view.navigation, text, &view.diagram, ring))
     }
 
-    fn entry(&self) -> HistoryEntry {
+    pub(crate) fn entry(&self) -> HistoryEntry {
         let query = self.address().trim_start_matches('?').to_owned();
         (*self.browser.steps.last().expect("an entry"), query)
     }
 
     /// A closing page stores what it was told in advance. The next one starts, reads its address and gets the lessons.
-    fn reloaded(&mut self) -> Tab {
+    pub(crate) fn reloaded(&mut self) -> Tab {
         let (noted, steps) = (self.browser.noted.clone(), self.browser.steps.clone());
         let mut browser = Browser { noted, steps, ..self.browser.window() };
         for effect in self.session.last_effects() {
@@ -44,7 +44,7 @@ impl Tab {
         Tab::open(browser, &self.entry().1)
     }
 
-    fn pop_state(&mut self, (lab, query): &HistoryEntry) {
+    pub(crate) fn pop_state(&mut self, (lab, query): &HistoryEntry) {
         self.browser.steps = vec![*lab];
         self.send(Msg::Navigate(NavigationMsg::Return(LabId(*lab), pairs(query))));
     }
@@ -155,7 +155,7 @@ fn every_step_survives_a_reload_and_back_and_forward() {
             tab.pop_state(&next);
         }
     }
-    assert_eq!(tab.outline().title, "You finished the course");
+    assert_eq!(tab.ending().steps, "26 of 26 steps");
     let mut tab = tab.reloaded();
     for (entry, work) in finished.iter().rev() {
         tab.pop_state(entry);
@@ -200,7 +200,7 @@ fn back_in_a_library_lesson_leaves_no_second_copy_of_unfinished_work() {
 
 #[test]
 fn a_step_whose_snapshot_is_damaged_starts_again() {
-    let mut tab = Tab::at("course=4.1");
+    let mut tab = Tab::at("course=4.2");
     let (first, start) = (tab.entry(), tab.phase());
     tab.answer();
     tab.class(ClassMsg::Next);

@@ -14,4 +14,8 @@ pub enum CourseMsg {
     Lesson(String, Option<usize>),
     /// From the end of a lesson of the library to the next one.
     NextLesson,
+    /// To the list of challenges.
+    Challenges,
+    /// To the course's end, with the learner's design and mistakes.
+    Ending,
 }

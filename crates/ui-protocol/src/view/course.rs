@@ -53,10 +53,13 @@ pub struct CourseOutline {
     pub time_left: String,
     /// The chapters.
     pub chapters: Vec<OutlineChapter>,
-    /// Starts or continues the course, or leaves it once it is complete.
+    /// Starts or continues the course, or shows its end once it is complete.
     pub main: Option<Button>,
     /// The course as a search result, if it matches.
     pub found: Option<Button>,
+    /// Opens the course's end, if it was reached with steps left open.
+    #[serde(default)]
+    pub ending: Option<Button>,
 }
 
 /// A chapter in the outline.

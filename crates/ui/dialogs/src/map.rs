@@ -1,5 +1,7 @@
 //! The course and, below it, the library: all lessons, what was done, and a search for whoever comes with an error message.
 
+mod challenge_link;
+mod challenge_list;
 mod course_outline;
 
 use crate::choose::ChooseFiles;
@@ -7,7 +9,10 @@ use crate::dialog::DialogFrame;
 use crate::focus::{give, use_start};
 use crate::icon::{Icon, IconView};
 use crate::input;
+use challenge_link::{ReceivedDialog, ShareChallengeDialog};
+use challenge_list::ChallengeListView;
 use course_outline::{outline_view, send, show_library};
+use slotlab_protocol::internal::challenges::ChallengesDialog;
 use slotlab_protocol::msg::class::ClassMsg;
 use slotlab_protocol::msg::{Msg, drill};
 use slotlab_protocol::page::Dialog;
@@ -27,9 +32,27 @@ pub struct MapViewProps {
     pub on_msg: Callback<Msg>,
 }
 
-/// The map. The course's main button takes the focus once it is there.
+/// The dialog Lessons, or the challenges in its place.
 #[component]
 pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
+    let (lang, challenges) = (*lang, use_context_parts().challenges);
+    match challenges.iter().find_map(|it| it.dialog.clone()) {
+        Some(ChallengesDialog::List(list)) => {
+            html! { <ChallengeListView {list} {lang} {on_msg} /> }
+        }
+        Some(ChallengesDialog::Share(view)) => {
+            html! { <ShareChallengeDialog {view} {lang} {on_msg} /> }
+        }
+        Some(ChallengesDialog::Received(view)) => {
+            html! { <ReceivedDialog {view} {lang} {on_msg} /> }
+        }
+        None => html! { <Library map={map.clone()} {lang} {on_msg} /> },
+    }
+}
+
+/// The course's main button takes the focus once it is there.
+#[component]
+fn Library(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
     let dispatch = use_dispatch(on_msg);
     let (search, close) = (use_node_ref(), use_node_ref());
     let (main, course) = (use_node_ref(), use_context_parts().course);

@@ -32,7 +32,7 @@ pub fn ShareDialog(ShareDialogProps { share, lang, on_msg }: &ShareDialogProps) 
     html! {
         <DialogFrame name="share" title={say("share-title")} lang={*lang} {close} {on_msg}>
             <p class="sec">{ say("share-note") }</p>
-            <Give share={share.clone()} button={copy} lang={*lang} on_msg={on_msg} />
+            <Give share={share.clone()} button={copy} label="share-link" lang={*lang} on_msg={on_msg} />
             if share.works {
                 <h2>{ say("share-article") }</h2>
                 <p class="sec">{ say("share-article-says") }</p>
@@ -49,17 +49,19 @@ pub fn ShareDialog(ShareDialogProps { share, lang, on_msg }: &ShareDialogProps) 
 }
 
 #[derive(Properties, PartialEq)]
-struct GiveProps {
-    share: Share,
+pub(crate) struct GiveProps {
+    pub(crate) share: Share,
     /// What copies the link.
-    button: NodeRef,
-    lang: Lang,
-    on_msg: Callback<Msg>,
+    pub(crate) button: NodeRef,
+    /// The message that names the link's field.
+    pub(crate) label: &'static str,
+    pub(crate) lang: Lang,
+    pub(crate) on_msg: Callback<Msg>,
 }
 
 /// The link, its length, and the run as a file.
 #[component]
-fn Give(GiveProps { share, button, lang, on_msg }: &GiveProps) -> Html {
+pub(crate) fn Give(GiveProps { share, button, label, lang, on_msg }: &GiveProps) -> Html {
     let say = |id: &str| word(*lang, id);
     let field = use_node_ref();
     let copied = use_state(|| None::<bool>);
@@ -90,7 +92,7 @@ fn Give(GiveProps { share, button, lang, on_msg }: &GiveProps) -> Html {
     html! {
         <>
             if let Some(link) = &share.link {
-                <input class="field mono" ref={field} readonly=true value={link.clone()} aria-label={say("share-link")}
+                <input class="field mono" ref={field} readonly=true value={link.clone()} aria-label={say(label)}
                     onfocus={Callback::from(select)} />
             }
             <p class="sec" role="status">{ says }</p>

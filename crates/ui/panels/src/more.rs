@@ -8,12 +8,13 @@ use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::application::ApplicationMsg;
 use slotlab_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_protocol::msg::course::CourseMsg;
 use slotlab_protocol::page::{ConsoleTab, Dialog, Panel, Theme, Topic};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::navigation::NavigationView;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::ChoiceSelect;
-use slotlab_ui_kit::internal::{ShowCommands, use_dispatch};
+use slotlab_ui_kit::internal::{ControlIcon, ShowCommands, use_dispatch};
 use yew::prelude::*;
 
 /// Properties of [`More`].
@@ -76,7 +77,10 @@ pub fn More(MoreProps { framed, navigation, lang, theme, on_msg }: &MoreProps) -
                     { topic(Icon::Warning, Topic::WhatIf) }
                 }
                 { dialog(Icon::Book, "lesson-title", Dialog::Lessons) }
-                if !*framed { { dialog(Icon::Board, "desk-open", Dialog::Desk) } }
+                if !*framed {
+                    <button class="btn" onclick={leave(on_msg, CourseMsg::Challenges.into())}>{ ControlIcon::Star.view() }{ word(*lang, "challenges-title") }</button>
+                    { dialog(Icon::Board, "desk-open", Dialog::Desk) }
+                }
             </div>
             <div class="more-group">
                 { dialog(Icon::Help, "help-title", Dialog::Help) }

@@ -9,13 +9,14 @@ use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::diagnosis::DiagnosisMessage;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab_protocol::msg::course::CourseMsg;
 use slotlab_protocol::page::{Dialog, Panels, Theme};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::lab_store::LabMenu;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_protocol::view::top::Top;
 use slotlab_protocol::view::undo::Undo;
-use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
+use slotlab_ui_kit::internal::{ControlIcon, use_context_parts, use_dispatch};
 use yew::prelude::*;
 
 /// Properties of [`TopBar`].
@@ -72,6 +73,9 @@ pub fn TopBar(props: &TopBarProps) -> Html {
                 if !*framed {
                     <button class="btn bare to-lessons" title={say("lesson-title")} onclick={dialog(Dialog::Lessons)}>
                         <IconView icon={Icon::Book} /><span>{ say("lesson-title") }</span>
+                    </button>
+                    <button class="btn bare to-challenges" title={say("challenges-title")} onclick={on_msg.reform(|_| Msg::from(CourseMsg::Challenges))}>
+                        { ControlIcon::Star.view() }<span>{ say("challenges-title") }</span>
                     </button>
                 }
                 if *framed {

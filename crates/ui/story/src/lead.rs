@@ -6,7 +6,7 @@ pub mod internal;
 use crate::actions::Rows;
 use crate::builder::Builder;
 use crate::class::ClassPanel;
-use crate::course::CourseOffer;
+use crate::course::{ChallengeLinks, CourseOffer};
 use crate::diagnosis::DiagnosisCard;
 use crate::hashing::HashSteps;
 use crate::hints::{client_side, notes, pace_buttons, watching};
@@ -285,6 +285,7 @@ fn greeting(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -> Ht
     html! {
         <div class="greeting" role="status">
             <p>{ says }</p>
+            <ChallengeLinks {lang} {on_msg} />
             if card.is_hand_in {
                 <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Dialog(Some(Dialog::Desk)))}>{ word(lang, "guest-to-desk") }</button>
             }

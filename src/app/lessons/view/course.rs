@@ -70,7 +70,7 @@ fn offer(session: &Session, progress: &[(usize, usize)]) -> CourseLink {
         return CourseLink::new(say("course-offer-for"), start, say("course-offer-detail"));
     };
     if progress.iter().all(|(done, of)| done == of) {
-        let open = button(say("course-explore"), Msg::Dialog(Some(Dialog::Lessons)));
+        let open = button(say("course-explore"), CourseMsg::Ending.into());
         return CourseLink::new(say("course-complete"), open, say("course-explore-detail"));
     }
     let label = numbered(lang, "course-continue", at.chapter, progress.len());
@@ -112,9 +112,6 @@ fn outline(session: &Session, progress: &[(usize, usize)]) -> CourseOutline {
     outline.title = current.map_or_else(|| word(lang, "course-complete"), |_| course.title.clone());
     outline.text = Rich::marked(&match open_steps {
         0 => word(lang, "course-ending"),
-        _ if class.course_state.has_ended => {
-            text(lang, "course-skipped", &[("count", open_steps.into())])
-        }
         _ => course.intro.clone(),
     })
     .to_text();
@@ -123,9 +120,10 @@ fn outline(session: &Session, progress: &[(usize, usize)]) -> CourseOutline {
     outline.time_left = time_left(session, progress);
     outline.chapters = (0..progress.len()).map(|nth| chapter(session, nth, current)).collect();
     let resume = |label| button(label, CourseMsg::Continue.into());
-    let leave = session.visit().map_or(Msg::Dialog(None), |_| Msg::Class(ClassMsg::Leave));
+    let ending = button(word(lang, "ending-open"), CourseMsg::Ending.into());
+    outline.ending = (current.is_some() && class.has_reached_end()).then(|| ending.clone());
     outline.main = Some(match (current, class.progress.course_position()) {
-        (None, _) => button(word(lang, "course-to-playground"), leave),
+        (None, _) => ending,
         (_, None) => resume(word(lang, "course-start")),
         (Some(at), _) => resume(numbered(lang, "course-continue", at.chapter, progress.len())),
     });

@@ -36,14 +36,14 @@ pub fn draw(session: &Session) -> Option<Map> {
         return None;
     }
     let class = &session.class;
-    let lessons = class.library();
+    let lessons: Vec<_> = class.library().iter().filter(|it| class.is_listed(it)).collect();
     let finds_course = asks_for_course(lang, class);
-    let found = if finds_course { Vec::new() } else { find(lang, lessons, &class.wanted) };
+    let found = if finds_course { Vec::new() } else { find(lang, class.library(), &class.wanted) };
     let has_results = finds_course || !found.is_empty();
     let card =
         |lesson: &ParsedLesson| card(session, lesson, found.iter().any(|own| own.id == lesson.id));
     let chapters = (0..CHAPTERS.len()).map(|nth| {
-        let own = lessons.iter().filter(|lesson| lesson.chapter == nth);
+        let own = lessons.iter().copied().filter(|lesson| lesson.chapter == nth);
         let lessons: Vec<LessonCard> = own.map(card).collect();
         let done = lessons.iter().filter(|card| card.stands == LessonStatus::Done).count();
         let says = word(lang, &format!("{}.says", chapter_id(nth)));
@@ -68,7 +68,7 @@ pub fn draw(session: &Session) -> Option<Map> {
     };
     let last = class.progress.last().and_then(|id| lessons.iter().position(|own| own.id == id));
     // After the last one comes the next that is not done, around.
-    let after = lessons.iter().cycle().skip(last.unwrap_or(0)).take(lessons.len());
+    let after = lessons.iter().copied().cycle().skip(last.unwrap_or(0)).take(lessons.len());
     let resume = after.into_iter().find(|lesson| !is_done(lesson));
     let args = [("done", Arg::from(done)), ("of", lessons.len().into())];
     Some(Map {
@@ -81,7 +81,7 @@ pub fn draw(session: &Session) -> Option<Map> {
             None => String::new(),
         },
         // Under what was found stands no other lesson.
-        resume: resume.or(lessons.first()).filter(|_| !has_results).map(card),
+        resume: resume.or(lessons.first().copied()).filter(|_| !has_results).map(card),
         found: found.iter().map(|lesson| card(lesson)).collect(),
         chapters,
     })

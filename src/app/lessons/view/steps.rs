@@ -22,11 +22,16 @@ pub(crate) fn next(session: &Session) -> Option<Button> {
     let (lang, course) = (session.page.lang, &session.class.course);
     let titled = |id: &str, title: &str| text(lang, id, &[("title", title.into())]);
     let label = match session.lesson_state().adjacent_steps().1 {
+        _ if session.challenges.reviewed == Some(at) => word(lang, "ending-open"),
         Some(next) if next.chapter != at.chapter => {
             titled("course-next-chapter", &course.chapters[next.chapter].title)
         }
         Some(next) => {
             course.part(next).map(|(it, part)| titled("lesson-next", &it.parts[part].title))?
+        }
+        // An assignment of an earlier edition goes on with exercises that have left the course.
+        None if session.assigned_position() < session.next_assigned().map(|it| it.0) => {
+            return super::assignment::next(session, true);
         }
         None if session.given().is_some() => word(lang, "hand-in"),
         None => word(lang, "course-finish"),
@@ -39,7 +44,8 @@ fn next_lesson(session: &Session) -> Option<Button> {
     let (lesson, _) =
         session.class.open_lesson().filter(|(it, at)| at.part + 1 == it.parts.len())?;
     let title = session.class.lesson_after(&lesson.id)?.title.as_str();
-    let label = text(session.page.lang, "course-next-lesson", &[("title", title.into())]);
+    let id = if lesson.challenge.is_some() { "challenges-next" } else { "course-next-lesson" };
+    let label = text(session.page.lang, id, &[("title", title.into())]);
     Some(Button { label, msg: CourseMsg::NextLesson.into(), works: true })
 }
 
@@ -67,7 +73,10 @@ fn open_step(session: &Session) -> Option<Destination> {
     let (id, name) = (lesson.source_id(), &lesson.parts.get(at.part)?.name);
     let has_moved = editions::first_part_at(id, at.part) != Some(name);
     let step = if has_moved { name.clone() } else { (at.part + 1).to_string() };
-    Some(Destination::LessonAddress(id.into(), Some(step)))
+    Some(Destination::LessonAddress(
+        id.into(),
+        Some(step).filter(|_| lesson.challenge.is_none() || 1 < lesson.parts.len()),
+    ))
 }
 
 /// The address of the outline or of the open step, from its `?` on.
@@ -77,10 +86,12 @@ pub(crate) fn address(session: &Session) -> Option<String> {
         return Some("?course".into());
     }
     let pending = state.pending.clone().filter(|it| !matches!(it, Destination::Button(_)));
-    let pairs = match pending.or_else(|| open_step(session))? {
+    let screen = session.challenges.screen.map(Destination::Screen);
+    let pairs = match pending.or(screen).or_else(|| open_step(session))? {
         Destination::CourseAddress(step) => vec![("course", step)],
         Destination::LessonAddress(id, Some(step)) => vec![("lesson", id), ("step", step)],
         Destination::LessonAddress(id, None) => vec![("lesson", id)],
+        Destination::Screen(screen) => return Some(screen.address().into()),
         Destination::Button(_) => return None,
     };
     Some(format!("?{}", query(&pairs)))

@@ -93,10 +93,12 @@ pub fn opening(session: &Session) -> Option<OpeningView> {
 pub fn guest(session: &Session) -> Option<GuestCard> {
     let lang = session.page.lang;
     let (guest, run) = (session.guest.as_ref()?, session.run.as_ref()?);
+    let is_solution = session.challenges.is_watched(session.shelf.open().lab);
     Some(GuestCard {
         title: word(lang, "guest-title"),
         greeting: (guest.greets && session.what_if.watching.is_none()).then(|| {
             match &guest.student {
+                _ if is_solution => word(lang, "challenges-watching"),
                 Some((name, way)) => {
                     let more = if MAX_ACTIONS < way.len() { " …" } else { "" };
                     let way = if way.is_empty() {
@@ -117,13 +119,13 @@ pub fn guest(session: &Session) -> Option<GuestCard> {
                 ),
             }
         }),
-        is_hand_in: guest.student.is_some(),
+        is_hand_in: guest.student.is_some() && !is_solution,
         what: what(lang, guest, run),
         files: word(
             lang,
             if session.bench.is_blank() { "guest-no-files" } else { "guest-came-with-files" },
         ),
-        back: guest.before.map(|lab| Msg::Shelf(LabStoreMsg::Go(lab))),
+        back: guest.before.filter(|_| !is_solution).map(|lab| Msg::Shelf(LabStoreMsg::Go(lab))),
         same: guest
             .same
             .map(|same| (same, word(lang, if same { "guest-same" } else { "guest-differs" }))),

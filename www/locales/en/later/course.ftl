@@ -14,10 +14,6 @@ course-library = Library
 course-to-library = Search the library by error or symptom
 course-to-playground = Back to my own lab
 course-ending = You have seen how a key finds its slot, how slots and replicas are assigned, how a failover works and when it loses writes. Next, try your own Compose file in the playground, or go deeper in the library.
-course-skipped = That was the last step. { $count ->
-    [1] One step that you skipped is
-   *[other] { $count } steps that you skipped are
-  } still open.
 course-no-step = There is no such step. Choose a chapter or a lesson.
 course-assign = Assign the whole course
 wrong-course-line = Cannot read “{ $found }”. Use question, minutes, steps or library, name only lessons and parts that exist, and list each step once.

@@ -14,7 +14,6 @@ course-library = 전체 학습 목록
 course-to-library = 오류 메시지나 증상으로 학습 찾기
 course-to-playground = 내 실습으로 돌아가기
 course-ending = 키의 슬롯이 정해지는 과정, 슬롯과 레플리카의 배정, 페일오버의 동작과 쓰기가 유실되는 경우를 살펴봤습니다. 이제 실습 화면에서 내 Compose 파일을 실행해 보거나, 전체 학습 목록에서 더 깊이 알아보세요.
-course-skipped = 마지막 단계까지 왔습니다. 건너뛴 단계가 { $count }개 남아 있습니다.
 course-no-step = 없는 단계입니다. 장이나 학습을 선택하세요.
 course-assign = 코스 전체를 과제로 내기
 wrong-course-line = “{ $found }” 줄을 읽을 수 없습니다. question, minutes, steps, library 중 하나를 쓰고, 실제로 있는 학습과 단계를 한 번씩만 적으세요.

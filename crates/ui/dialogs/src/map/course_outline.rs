@@ -8,6 +8,7 @@ use slotlab_protocol::msg::course::CourseMsg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::course::{CourseOutline, OutlineChapter};
 use slotlab_ui_kit::course_bars::course_bars;
+use slotlab_ui_kit::internal::ControlIcon;
 use yew::prelude::*;
 
 pub(crate) fn send(msg: Msg, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
@@ -48,7 +49,13 @@ pub(crate) fn outline_view(
                 { course_bars(progress) }
             </div>
             <ol>{ for chapters.map(|(nth, chapter)| chapter_view(nth, chapter, lang, on_msg, dispatch)) }</ol>
-            <button class="btn bare course-to-library" onclick={to_library}><IconView icon={Icon::Book} />{ word(lang, "course-to-library") }</button>
+            <div class="course-links">
+                <button class="btn" onclick={send(CourseMsg::Challenges.into(), on_msg)}>{ ControlIcon::Star.view() }{ word(lang, "challenges-offer") }</button>
+                if let Some(button) = &outline.ending {
+                    <button class="btn bare" onclick={send(button.msg.clone(), on_msg)}><IconView icon={Icon::Check} />{ &button.label }</button>
+                }
+                <button class="btn bare course-to-library" onclick={to_library}><IconView icon={Icon::Book} />{ word(lang, "course-to-library") }</button>
+            </div>
             if let Some(button) = &outline.main {
                 <button class="btn pri" ref={main} aria-describedby="course-text" onclick={send(button.msg.clone(), on_msg)}>{ &button.label }</button>
             }

@@ -2,6 +2,7 @@
 
 use js_sys::Array;
 use slotlab_protocol::effect::Visit;
+use slotlab_protocol::internal::challenges::CHALLENGE;
 use slotlab_protocol::msg::class::{ASSIGNMENT, EXERCISE, HAND_IN};
 use slotlab_protocol::msg::feedback::FEEDBACK;
 use slotlab_protocol::shapes::history::MARK;
@@ -31,9 +32,9 @@ pub fn asked() -> Vec<(String, String)> {
         .collect()
 }
 
-/// The run, exercise, assignment, hand-in or feedback in the page's address, if there is one.
+/// The run, exercise, assignment, hand-in, feedback or challenge in the page's address, if there is one.
 pub fn link() -> Option<String> {
-    let ours = [MARK, EXERCISE, ASSIGNMENT, HAND_IN, FEEDBACK];
+    let ours = [MARK, EXERCISE, ASSIGNMENT, HAND_IN, FEEDBACK, CHALLENGE];
     let is_ours = |hash: &String| {
         ours.iter().any(|own| hash.trim_start_matches('#').starts_with(own.trim_start_matches('#')))
     };
@@ -76,7 +77,7 @@ fn navigation_query() -> String {
         pair.split('=').next().is_some_and(|name| {
             QUERY_NAMES.contains(&name)
                 || ["client", "client-option", "replay"].contains(&name)
-                || ["course", "lesson", "step", "create"].contains(&name)
+                || ["course", "challenges", "lesson", "step", "create", "roles"].contains(&name)
                 || name == "keys" && compares_keys
                 || what_if_option(name).is_some()
         })

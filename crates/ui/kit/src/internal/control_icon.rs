@@ -11,6 +11,7 @@ pub enum ControlIcon {
     Bolt,
     Search,
     Right,
+    Star,
 }
 
 impl ControlIcon {
@@ -24,6 +25,9 @@ impl ControlIcon {
             ControlIcon::Bolt => "M9 1.5 3.5 9H8l-1 5.5L12.5 7H8Z",
             ControlIcon::Search => "M11.5 7a4.5 4.5 0 1 1-9 0 4.5 4.5 0 0 1 9 0M10.5 10.5 14 14",
             ControlIcon::Right => "M6.5 4.5 10 8l-3.5 3.5",
+            ControlIcon::Star => {
+                "M8 2l1.8 4 4.2.4-3.2 2.9 1 4.2L8 11.3 4.2 13.5l1-4.2L2 6.4 6.2 6Z"
+            }
         };
         svg(path, "")
     }

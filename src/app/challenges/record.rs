@@ -1,0 +1,90 @@
+//! Saves the best score and the mistakes of the open part. Assigned work is left out: a class may share a browser.
+
+use crate::app::lessons::handler::LessonHandler;
+use crate::app::lessons::query::LessonState;
+use crate::app::lessons::saved_progress::results::{BestScore, SavedChallenge, SavedMistake};
+use crate::app::lessons::{Class, PartPhase};
+use crate::teach::{ParsedLesson, Task};
+
+/// Changes whenever there may be a new result.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct Revision {
+    run: u64,
+    part: usize,
+    phase: PartPhase,
+    score: Option<u64>,
+    hints: usize,
+    answers: usize,
+    mistakes: usize,
+}
+
+impl Revision {
+    /// None outside of self-study.
+    pub(crate) fn of(state: LessonState<'_>) -> Option<Revision> {
+        state.visit.filter(|visit| visit.is_self_study())?;
+        let at = state.class.at.as_ref()?;
+        Some(Revision {
+            run: at.life,
+            part: at.part,
+            phase: at.stage,
+            score: state.best_score(),
+            hints: at.hints,
+            answers: at.answers.answers.len(),
+            mistakes: at.mistakes.len(),
+        })
+    }
+}
+
+impl Class {
+    /// The whole challenge whose scored part is open, also as a step of the course.
+    pub(crate) fn open_challenge(&self) -> Option<&ParsedLesson> {
+        let (lesson, at) = self.open_lesson().filter(|it| it.0.challenge.is_some())?;
+        self.named(lesson.source_id()).filter(|_| at.part == 0 && at.presented.is_none())
+    }
+}
+
+impl LessonState<'_> {
+    /// What the learner has reached in this visit of the open challenge, and that challenge's name.
+    pub(crate) fn challenge_result(self) -> Option<(String, SavedChallenge)> {
+        let (id, at) = (&self.class.open_challenge()?.id, self.class.at.as_ref()?);
+        let Task::Exercise(exercise) = &self.part()?.task else { return None };
+        let has_seen_solution = exercise.hints_before_solution() < at.hints
+            || self.class.results().challenges.get(id).is_some_and(|it| it.has_seen_solution);
+        let best = self.best_score().map(|score| BestScore {
+            score,
+            is_assisted: has_seen_solution,
+            solution: self.best_solution().map(|it| it.to_text()),
+        });
+        Some((id.clone(), SavedChallenge { best, has_seen_solution }))
+    }
+}
+
+impl LessonHandler<'_> {
+    pub(crate) fn save_challenge(&mut self, id: String, result: SavedChallenge) {
+        if result != SavedChallenge::default()
+            && self.class.results_mut().challenges.entry(id).or_default().merge(result)
+        {
+            self.keep_progress();
+        }
+    }
+
+    /// Saves a mistake in the open step of the course. Without one, a correct second visit clears the saved mistake.
+    pub(crate) fn save_mistake(&mut self, text: Option<String>, is_review: bool) -> Option<()> {
+        let step = self.class.course.name_of(self.class.course_step()?)?;
+        let (at, saved) = (self.class.at.as_ref()?, self.class.results().mistakes.get(&step));
+        let is_answered = match at.stage {
+            PartPhase::Seen(seeing) => seeing.guess.is_some(),
+            phase => phase.is_over(),
+        };
+        let is_corrected = is_answered
+            && self.class.pending_follow_up().is_none()
+            && saved.is_some_and(|it| it.text.is_some() && (is_review || it.run != at.life));
+        if text.is_some() || is_corrected {
+            let date = self.date.max(saved.map_or(0, |it| it.date.saturating_add(1)));
+            let (lang, run) = (self.cx.page.lang.tag().into(), at.life);
+            self.class.results_mut().mistakes.insert(step, SavedMistake { text, lang, run, date });
+            self.keep_progress();
+        }
+        Some(())
+    }
+}

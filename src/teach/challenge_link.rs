@@ -1,0 +1,41 @@
+//! A challenge with a score to beat: `#challenge=1.` and JSON, packed and limited like a hand-in. Field and variant
+//! names are part of the format.
+
+use super::HandIn;
+use super::hand_in::{Trouble, unpack_json};
+use crate::protocol::internal::challenges::CHALLENGE;
+use crate::timeline::link::pack_version;
+use serde::{Deserialize, Serialize};
+
+const VERSION: u32 = 1;
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) struct ChallengeLink {
+    pub(crate) challenge: ChallengeSource,
+    /// What the sender claims. Only a replay of `solution` proves a score.
+    pub(crate) score: Option<u64>,
+    pub(crate) solution: Option<HandIn>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) enum ChallengeSource {
+    /// The name of a built-in challenge.
+    Name(String),
+    /// The text of a teacher's own.
+    File(String),
+}
+
+impl ChallengeLink {
+    /// The end of an address, from its `#` on.
+    pub(crate) fn to_text(&self) -> String {
+        let json = serde_json::to_string(self).unwrap_or_default();
+        format!("{CHALLENGE}{}", pack_version(VERSION, &json))
+    }
+
+    /// Reads the first such link in a text.
+    pub(crate) fn read(text: &str) -> Result<ChallengeLink, Trouble> {
+        let (_, json) = unpack_json(text, CHALLENGE, VERSION)?;
+        let link: ChallengeLink = serde_json::from_slice(&json).map_err(|_| Trouble::Damaged)?;
+        Ok(ChallengeLink { solution: link.solution.map(HandIn::checked).transpose()?, ..link })
+    }
+}
