@@ -2,8 +2,10 @@
 
 use super::blocks::COURSE;
 use super::course::LessonRef;
+use super::scan::find_links;
 use super::{Course, ParsedLesson, drill, editions};
 use crate::say::Lang;
+use crate::shapes::files::Upload;
 use crate::words::order::Arrange;
 
 /// Everything that is read from `www/lessons/` in one language.
@@ -44,9 +46,21 @@ impl LessonLibrary {
         self.lessons.iter().filter(|it| it.is_exercise()).chain(drill::templates(lang))
     }
 
-    /// The exercises that make up the course, in order.
-    pub fn course_excerpts(&self) -> &[ParsedLesson] {
-        &self.course.excerpts
+    /// The course's exercises in the edition that most of these hand-ins are for, or else in the newest.
+    pub fn course_excerpts(&self, uploads: &[Upload]) -> Vec<ParsedLesson> {
+        let links = uploads.iter().flat_map(|it| &it.text).flat_map(|it| find_links(it));
+        let hand_ins: Vec<_> =
+            links.flat_map(|it| it.submission).flat_map(|it| it.hand_ins).collect();
+        let find =
+            |id: &str| self.course.excerpts.iter().chain(&self.retired).find(|it| it.id == id);
+        let edition = |ids: Vec<Vec<&'static str>>| {
+            ids.into_iter().flatten().filter_map(find).cloned().collect()
+        };
+        let matches = |edition: &Vec<ParsedLesson>| {
+            let digests: Vec<_> = edition.iter().flat_map(ParsedLesson::versions).collect();
+            hand_ins.iter().filter(|it| digests.contains(&it.exercise.as_str())).count()
+        };
+        editions::course_excerpts().map(edition).max_by_key(matches).unwrap_or_default()
     }
 
     /// Everything that an assignment can name.

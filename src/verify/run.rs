@@ -117,9 +117,8 @@ impl ExerciseRun {
 
     /// Stops at the first failure that is not survived.
     fn test_failures(&mut self) -> Option<()> {
-        self.failure = None;
         let (candidate, run) =
-            (self.session.lesson_state().candidate()?, self.session.run.as_ref()?);
+            (self.session.lesson_state().candidate(), self.session.run.as_ref()?);
         let mut test = FailureTest::new(
             run.world(),
             &run.hosts(),
@@ -129,7 +128,11 @@ impl ExerciseRun {
             test.advance(u32::MAX);
         }
         self.failure = test.first_cross().map(|it| test.results()[it].0.label(Lang::En));
-        test.passed().then(|| self.session.lessons().accept(candidate))
+        match candidate.filter(|_| test.passed()) {
+            Some(solution) => self.session.lessons().accept(solution),
+            None => self.session.lessons().reject(),
+        }
+        Some(())
     }
 
     /// Lets time pass in steps until the session has something to check, and returns how much has passed.
@@ -189,12 +192,9 @@ impl ExerciseRun {
             let conditions =
                 conditions.filter(|it| !it.holds(seen, self.is_solved())).map(|it| match it {
                     Condition::Budget(score) => score.label.clone(),
-                    Condition::Design(_) => it.text(Lang::En),
-                    Condition::Failures => {
-                        self.failure.clone().unwrap_or_else(|| it.text(Lang::En))
-                    }
+                    Condition::Design(_) | Condition::Failures => it.text(Lang::En),
                 });
-            checks.chain(conditions).collect()
+            checks.chain(conditions).chain(self.failure.clone()).collect()
         });
         unmet.unwrap_or_default()
     }

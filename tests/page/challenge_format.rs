@@ -4,6 +4,9 @@ use crate::browser::{Browser, lessons};
 use crate::classroom::{stage, student};
 use serde_json::Value;
 use slotlab::api::Door;
+use slotlab::internal::page;
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::lesson_controls::LessonControlsMessage;
 use slotlab::say::Lang;
 use slotlab::session::article::Article;
 use slotlab::session::class::grade::Grading;
@@ -86,6 +89,12 @@ impl Tab {
         }
         stage(&self.1)
     }
+    fn reload(mut self) -> Tab {
+        self.1 = self.0.reload(self.1);
+        self.0.settle(&mut self.1);
+        self.0.wait(&mut self.1, 1);
+        self
+    }
     fn retry(&mut self, lines: &[&str]) -> PartPhase {
         self.send(Msg::Class(ClassMsg::Part(0)));
         self.run(lines)
@@ -144,7 +153,7 @@ fn only_what_decides_a_grade_changes_the_digest() {
         (FILE, "\n", " \r\n", true),
         (FILE, "budget: 2", "budget: 3", false),
         (FILE, "total_keys", "masters", false),
-        (DESIGN, "each host", "each node", false),
+        (DESIGN, "each host", "each zone", false),
         (DESIGN, "nodes: 6", "nodes: 7", false),
     ] {
         let digest = |file: &str| exercise(file).expect(new).digest;
@@ -187,9 +196,7 @@ fn the_best_try_is_handed_in() {
     assert_eq!(ada.send(Msg::Undo), PartPhase::Work);
     assert_eq!(graded(FILE, ada.hand_in()), Some(2));
     assert_eq!(ada.run(&["set a 1", "del b"]), PartPhase::Solved);
-    ada.1 = ada.0.reload(ada.1);
-    ada.0.settle(&mut ada.1);
-    ada.0.wait(&mut ada.1, 1);
+    ada = ada.reload();
     assert_eq!(ada.retry(&["set b 1", "set a 1"]), PartPhase::Solved);
     assert_eq!(graded(FILE, ada.hand_in()), Some(1));
 }
@@ -215,8 +222,14 @@ fn a_read_that_broke_a_rule_is_undone_and_earlier_work_stays() {
     let mut ada = Tab::student(FILE);
     assert_eq!(ada.run(&["set b 1", "mget a b", "set a 1"]), PartPhase::Work);
     assert_eq!(graded(FILE, ada.hand_in()), None);
-    ada.send(Msg::Undo);
-    ada.send(Msg::Undo);
+    let undo = Message::LessonControls(LessonControlsMessage::UndoMistake);
+    page::dispatch(&mut ada.1, undo.clone());
+    ada.run(&["set user:1 1", "get b"]);
+    let shown = |tab: &Tab| page::view(&tab.1).lesson_controls?.mistake.map(|it| it.to_text());
+    assert_eq!(shown(&ada).as_deref(), Some("7002 got 1 instead."));
+    ada = ada.reload();
+    page::dispatch(&mut ada.1, undo);
+    assert_eq!(shown(&ada), None);
     assert_eq!(ada.run(&["set a 1"]), PartPhase::Solved);
     assert_eq!(graded(FILE, ada.hand_in()), Some(2));
 }

@@ -46,8 +46,10 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String
     let lang = options.lang;
     let library = exercises::built_in(lang);
     let (mut selected, mut assignments) = (Vec::new(), Vec::new());
+    let uploads = inputs::read(&options.what);
     for which in &options.exercises {
-        let (exercises, assignment) = exercises::find(which, &library, lang)?;
+        let (exercises, assignment) =
+            exercises::find(which, &library, uploads.as_deref().unwrap_or_default(), lang)?;
         selected.extend(exercises);
         assignments
             .extend(assignment.map(|it| Upload { path: String::new(), text: Ok(it.to_link()) }));
@@ -57,7 +59,7 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String
         roster.load(lang, &mut grader)?;
     }
     grader.add(&assignments);
-    grader.add(&inputs::read(&options.what)?);
+    grader.add(&uploads?);
     replay_all(&mut grader);
     let mut account = gradebook::account(lang, &grader);
     if !grader.has_hand_ins() {

@@ -400,15 +400,3 @@ fn link(run: &Run, zero: Time, setting: Box<Setting>) -> String {
     let setting = Some(setting);
     Recording { zero, setting, ..recording }.to_link()
 }
-
-/// Grading does not pause for frames here, so the size of its pieces only bounds the overshoot of its limit.
-const GRADING_EVENTS: u64 = 5_000;
-
-/// The parts that a hand-in solves.
-pub(crate) fn solved_parts(
-    exercise: &ParsedLesson,
-    attempt: ExerciseAttempt,
-) -> Result<Vec<usize>, Trouble> {
-    let grade = Grading::of(exercise, attempt).finish(GRADING_EVENTS)?;
-    Ok(grade.tasks.iter().filter(|task| task.is_solved()).map(|task| task.part).collect())
-}

@@ -107,10 +107,6 @@ impl LessonHandler<'_> {
         }
     }
 
-    pub(crate) fn note_work(&mut self, _: bool) {
-        self.record_work()
-    }
-
     /// Opens the next hint or the solution. The hand-in records it, however often the part is restarted.
     pub(crate) fn open_hint(&mut self) {
         let Some((lesson, at)) = self.class.open_lesson() else { return };

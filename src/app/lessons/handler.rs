@@ -97,6 +97,7 @@ impl LessonHandler<'_> {
             Task::Exercise(_) => PartPhase::Work,
         };
         (at.solved_try, at.mistakes, at.design) = (None, Vec::new(), None);
+        at.test_mistakes.clear();
         let is_over_budget = self.lesson_state().is_over_budget();
         let at = self.class.at.as_mut()?;
         at.starts_over_budget = is_over_budget;

@@ -136,15 +136,18 @@ pub struct Attended {
     pub(crate) answers: AnswerLog,
     /// The best solution of each scored part, unless they belong to an attempt.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    best: BTreeMap<usize, scoring::Solution>,
+    pub(crate) best: BTreeMap<usize, scoring::Solution>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    solved_try: Option<scoring::SolvedTry>,
+    pub(crate) solved_try: Option<scoring::SolvedTry>,
     /// Whether the task is to bring the score down to its budget.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    starts_over_budget: bool,
+    pub(crate) starts_over_budget: bool,
     /// The indexes of the `mistake` lines that have held in this try.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) mistakes: Vec<usize>,
+    /// Those that held when the design failed its test, until it is edited.
+    #[serde(skip)]
+    pub(crate) test_mistakes: Vec<usize>,
     /// The texts typed into forms, by part and field.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) inputs: BTreeMap<String, BTreeMap<String, String>>,
@@ -332,6 +335,7 @@ impl Attended {
             mistakes: Vec::new(),
             inputs: BTreeMap::new(),
             design: None,
+            test_mistakes: Vec::new(),
             is_spoilt: false,
             events_before: 0,
             is_rebooted: false,

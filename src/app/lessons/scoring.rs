@@ -75,8 +75,19 @@ impl<'a> LessonState<'a> {
         })
     }
 
-    /// The indexes of the `mistake` lines that hold at the cursor.
+    /// The indexes of the `mistake` lines that are shown. A design that has not been tested may be unfinished.
     pub(crate) fn mistake_indexes(self) -> Vec<usize> {
+        match &self.class.at {
+            Some(at) if self.has_failures() => at.test_mistakes.clone(),
+            _ => self.mistakes_at_cursor(),
+        }
+    }
+
+    fn has_failures(self) -> bool {
+        self.part().is_some_and(|part| part.failures.is_some())
+    }
+
+    fn mistakes_at_cursor(self) -> Vec<usize> {
         let is_open =
             self.is_scored() || self.class.at.iter().any(|at| at.stage == PartPhase::Work);
         let Some(part) = self.part().filter(|it| is_open && !it.mistakes.is_empty()) else {
@@ -89,7 +100,7 @@ impl<'a> LessonState<'a> {
 
     /// Their texts, with the values still in braces.
     pub(crate) fn mistakes(self) -> Vec<&'a str> {
-        let text = |index: usize| Some(self.part()?.mistakes[index].0.as_str());
+        let text = |index: usize| Some(self.part()?.mistakes.get(index)?.0.as_str());
         self.mistake_indexes().into_iter().filter_map(text).collect()
     }
 
@@ -157,7 +168,7 @@ impl LessonHandler<'_> {
         }
         let state = self.lesson_state();
         // Its test decides, and watching a result does not undo that.
-        if state.part().is_some_and(|part| part.failures.is_some()) {
+        if state.has_failures() {
             return;
         }
         match state.candidate() {
@@ -197,8 +208,17 @@ impl LessonHandler<'_> {
         }
     }
 
-    /// Makes a solved task unsolved again. Its best solution is kept.
+    /// Shows the mistakes of the design at the cursor, which has failed its test.
+    pub(crate) fn reject(&mut self) {
+        self.reopen();
+        let mistakes = self.lesson_state().mistakes_at_cursor();
+        self.class.at.iter_mut().for_each(|at| at.test_mistakes.clone_from(&mistakes));
+        self.evaluate();
+    }
+
+    /// Withdraws the last verdict. The best solution is kept.
     pub(crate) fn reopen(&mut self) {
+        self.class.at.iter_mut().for_each(|at| at.test_mistakes.clear());
         if let Some(at) = self.class.at.as_mut().filter(|at| at.stage == PartPhase::Solved) {
             (at.stage, at.solved_try) = (PartPhase::Work, None);
         }

@@ -120,7 +120,7 @@ impl Session {
         }
     }
 
-    pub(super) fn lessons(&mut self) -> LessonHandler<'_> {
+    pub(crate) fn lessons(&mut self) -> LessonHandler<'_> {
         let (lab, date) = (self.shelf.open().lab, self.shelf.date());
         let visit = self.shelf.get_mut(lab).and_then(|lab| lab.lesson.as_mut());
         LessonHandler {

@@ -4,6 +4,7 @@ use super::inputs::text_of;
 use include_dir::{Dir, include_dir};
 use slotlab::internal::lesson::{LessonLibrary, ParsedLesson, parse_exercise};
 use slotlab::say::Lang;
+use slotlab::shapes::files::Upload;
 use slotlab::teach::assignment::AssignmentError;
 use slotlab::teach::{Handout, Homework};
 use std::path::Path;
@@ -21,11 +22,12 @@ pub(super) fn built_in(lang: Lang) -> LessonLibrary {
 pub(super) fn find(
     which: &str,
     library: &LessonLibrary,
+    hand_ins: &[Upload],
     lang: Lang,
 ) -> Result<(Vec<ParsedLesson>, Option<Homework>), String> {
     let is_file = Path::new(which).is_file();
     if which == "course" && !is_file {
-        return Ok((library.course_excerpts().to_vec(), None));
+        return Ok((library.course_excerpts(hand_ins), None));
     }
     let text = if is_file { text_of(Path::new(which))? } else { which.to_owned() };
     let place: String = which.chars().take(if is_file { usize::MAX } else { 60 }).collect();

@@ -66,7 +66,7 @@ fn directive(session: &mut Session, text: &str) -> Result<(), String> {
         if session.lesson_state().part().is_none_or(|part| part.failures.is_none()) {
             return Err(word(session.page.lang, "test-without-failures"));
         }
-        //HOOK design::run_test(session);
+        design::run_test(session);
     } else if let Ok(Some(line)) = NodeLine::parse(0, text) {
         nodes::line::perform(session, line)?;
     } else if let Some(stated) =
