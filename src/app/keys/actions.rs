@@ -4,10 +4,7 @@ use crate::app::context::Context;
 use crate::app::controls::cluster_commands::comment;
 use crate::app::numbers::{count_args, grouped};
 use crate::app::run::Run;
-use crate::internal::key_set::{
-    KeySet, KeySetError, KeySetErrorKind, MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES,
-    display_name,
-};
+use crate::internal::key_set::{KeySet, KeySetError, MAX_BULK_BYTES, MAX_BULK_KEYS, display_name};
 use crate::internal::key_workload::{
     Access, AddKeys, AddProgress, FailureCause, SampledKey, SetTraffic, Traffic, shell_line,
 };
@@ -16,6 +13,7 @@ use crate::say::{Lang, text};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, Place, World};
+use crate::teach::data_line::key_set_message;
 use crate::what_if::credentials;
 use crate::words::Argv;
 use crate::words::order::Arrange;
@@ -110,17 +108,7 @@ pub(crate) fn traffic_commands(lang: Lang, run: &Run, traffic: Option<&Traffic>)
 
 /// The message for the field. It names the place unless that is the start of the text.
 pub(crate) fn error_text(lang: Lang, error: &KeySetError) -> String {
-    let (id, limit) = match error.kind {
-        KeySetErrorKind::Empty => ("key-set-empty", 0),
-        KeySetErrorKind::UnbalancedQuote => ("key-set-quote", 0),
-        KeySetErrorKind::IncompleteRange => ("key-set-incomplete", 0),
-        KeySetErrorKind::ReversedRange => ("key-set-reversed", 0),
-        KeySetErrorKind::SeveralRanges => ("key-set-several-ranges", 0),
-        KeySetErrorKind::NumberTooLarge => ("key-set-large-number", 0),
-        KeySetErrorKind::NameTooLong => ("key-set-long-name", MAX_KEY_BYTES),
-        KeySetErrorKind::TooManyKeys => ("key-set-too-many", MAX_BULK_KEYS as usize),
-        KeySetErrorKind::TooManyBytes => ("key-set-too-large", MAX_BULK_BYTES as usize / 1_000_000),
-    };
+    let (id, limit) = key_set_message(error.kind);
     let cause = text(lang, id, &[("limit", grouped(limit).into())]);
     let (id, place) = match (error.line, error.column) {
         (1, 1) => return cause,
@@ -161,7 +149,7 @@ pub(crate) fn failure_texts(lang: Lang, progress: &AddProgress) -> Vec<String> {
 }
 
 /// Where a workload runs and how it connects. Its seeds are the servers that are most likely to answer.
-fn access(run: &Run) -> (Place, Access) {
+pub(super) fn access(run: &Run) -> (Place, Access) {
     let world = run.world();
     let at = place(world);
     let config = |ix: ContainerIx| {

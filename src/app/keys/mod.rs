@@ -3,6 +3,7 @@
 pub(crate) mod actions;
 pub(crate) mod address;
 pub(crate) mod edit;
+pub(crate) mod requests;
 pub(crate) mod view;
 
 use crate::app::context::Context;
@@ -37,6 +38,8 @@ pub(crate) struct KeysPanel {
     sector: Option<(Slot, Slot)>,
     /// The switch while there is no traffic.
     reads_from_replicas: bool,
+    /// Text that is typed in a lesson must not replace the playground's stored one.
+    pub(crate) is_in_lesson: bool,
     /// What the page's address asks for, until the run has opened.
     pub(crate) requested: Option<address::KeysRequest>,
 }
@@ -58,6 +61,7 @@ impl KeysPanel {
             value: None,
             sector: None,
             reads_from_replicas: false,
+            is_in_lesson: false,
             requested: None,
         }
     }
@@ -78,9 +82,11 @@ impl KeysPanel {
 
     pub(crate) fn set_text(&mut self, text: String, effects: &mut Effects) {
         self.parsed = KeySet::parse(&text);
-        self.preview = self.parsed.as_ref().map(keys_per_slot).unwrap_or_default();
+        self.preview = keys_per_slot(&self.parsed);
         let value = (text.len() <= MAX_STORED).then(|| text.clone());
-        effects.push(Effect::Note { key: STORAGE_KEY.into(), value });
+        if !self.is_in_lesson {
+            effects.push(Effect::Note { key: STORAGE_KEY.into(), value });
+        }
         self.text = text;
     }
 
@@ -171,8 +177,8 @@ impl KeysPanel {
     }
 }
 
-fn keys_per_slot(keys: &KeySet) -> Vec<(Slot, u32)> {
+pub(crate) fn keys_per_slot<'a>(sets: impl IntoIterator<Item = &'a KeySet>) -> Vec<(Slot, u32)> {
     let mut counts = vec![0; Slot::COUNT.into()];
-    keys.iter().for_each(|key| counts[Slot::of(&key).index()] += 1);
+    sets.into_iter().flat_map(|it| it.iter()).for_each(|key| counts[Slot::of(&key).index()] += 1);
     Slot::all().zip(counts).filter(|(_, count)| 0 < *count).collect()
 }

@@ -81,7 +81,12 @@ impl Run {
     /// The user's own actions since `mark`.
     pub(crate) fn actions_since(&self, mark: &RunMark) -> Vec<&Entry> {
         let log = self.timeline.whole_log();
-        let since = &log[log.partition_point(|entry| entry.id <= mark.last)..];
+        // A lesson's form may have gone back before `mark`, to act in a new branch.
+        let parted = self.timeline.parting(mark.branch_id(), self.timeline.current_branch());
+        let since = &log[match parted.filter(|at| *at < mark.place.at) {
+            Some(at) => log.partition_point(|entry| entry.at <= at),
+            None => log.partition_point(|entry| entry.id <= mark.last),
+        }..];
         since
             .iter()
             .filter(|entry| entry.who == Who::Person && matches!(entry.what, What::Action(_)))

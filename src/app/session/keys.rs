@@ -19,6 +19,7 @@ pub(super) fn update(session: &mut Session, msg: KeysMessage) {
     if matches!(msg, KeysMessage::FocusFind | KeysMessage::Select(_) | KeysMessage::Sector(..)) {
         session.navigation.show_tab(ControlTab::Keys);
     }
+    session.keys_panel.is_in_lesson = session.class.at.is_some();
     let (panel, mut cx) = session.keys_panel();
     match msg {
         KeysMessage::Type(text) => panel.set_text(text, cx.effects),

@@ -1,11 +1,55 @@
 //! The view and the messages of a lesson's input form.
 
+use crate::view::hashing::MasterTag;
 use serde::{Deserialize, Serialize};
 
 /// What the user does.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum LessonInputMessage {}
+pub enum LessonInputMessage {
+    /// The name of a field, and its new text.
+    Type(String, String),
+    /// Presses the button with this name.
+    Submit(String),
+}
 
-/// What is shown.
+/// The form, and what its last press did.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct LessonInputView {}
+pub struct LessonInputView {
+    pub rows: Vec<FormRow>,
+    /// How many keys were added.
+    pub note: Option<String>,
+    pub errors: Vec<String>,
+    pub exchanges: Vec<Exchange>,
+}
+
+/// Fields and the buttons that follow them.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct FormRow {
+    pub fields: Vec<FieldView>,
+    /// The name and the label of each.
+    pub buttons: Vec<(String, String)>,
+}
+
+/// A text field, or a menu if it has options.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct FieldView {
+    pub name: String,
+    pub label: String,
+    pub text: String,
+    pub is_number: bool,
+    /// The label and the value of each.
+    pub options: Vec<(String, String)>,
+    /// A key's checksum, slot and master.
+    pub route: Option<(String, String, MasterTag)>,
+    /// Where a pattern's keys would go.
+    pub preview: Option<String>,
+    pub error: Option<String>,
+}
+
+/// A command, and the reply of each node that it was sent to.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Exchange {
+    pub command: String,
+    /// Each with whether it is an error.
+    pub replies: Vec<(String, bool)>,
+}

@@ -65,7 +65,7 @@ pub(super) fn draw(lang: Lang, panel: &KeysPanel, run: &Run, owners: &Owners) ->
     }
 }
 
-fn result_text(lang: Lang, progress: &AddProgress) -> String {
+pub(crate) fn result_text(lang: Lang, progress: &AddProgress) -> String {
     let first = match progress.state {
         AddState::Running => return counted(lang, "add-keys-running", progress.total),
         AddState::Finished => counted(lang, "add-keys-written", progress.written),
@@ -74,7 +74,12 @@ fn result_text(lang: Lang, progress: &AddProgress) -> String {
     with_counts(lang, first, &[("add-keys-existing", progress.existing)])
 }
 
-fn preview_text(lang: Lang, keys: &KeySet, slots: &[(Slot, u32)], owners: &Owners) -> String {
+pub(crate) fn preview_text(
+    lang: Lang,
+    keys: &KeySet,
+    slots: &[(Slot, u32)],
+    owners: &Owners,
+) -> String {
     let mut shares: Vec<(Option<usize>, u32)> = Vec::new();
     for &(slot, count) in slots {
         let master = owners.find(slot).map(|(_, master)| master);

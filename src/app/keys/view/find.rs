@@ -11,6 +11,7 @@ use crate::protocol::internal::button::Button;
 use crate::protocol::internal::keys::{FindKeyView, KeyView, KeysMessage};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::hashing::HashMsg;
+use crate::protocol::view::hashing::MasterTag;
 use crate::say::{Lang, text, word};
 use crate::shapes::spec::ContainerIx;
 use crate::words::Slot;
@@ -28,20 +29,27 @@ pub(super) fn draw(lang: Lang, panel: &KeysPanel, run: &Run, owners: &Owners) ->
     }
 }
 
+/// A key's checksum, slot and master.
+pub(crate) fn route(lang: Lang, name: &[u8], owners: &Owners) -> (String, String, MasterTag) {
+    let slot = Slot::of(name);
+    (
+        format!("CRC16 {}", checksum(hash_tag(name))),
+        text(lang, "find-key-slot", &[("slot", slot.to_string().into())]),
+        owners.tag(lang, owners.find(slot).map(|(_, master)| master)),
+    )
+}
+
 fn key(lang: Lang, name: &[u8], draft: Option<&str>, run: &Run, owners: &Owners) -> KeyView {
     let (slot, details) = (Slot::of(name), run.find_key(name));
     let (owner, state) = (owners.find(slot), details.as_ref().map(|it| it.status.state));
     let stored = details.as_ref().and_then(editable_value);
     let draft = stored.and(draft);
     let steps = edit::single_line(name).map(|name| Msg::Hash(HashMsg::Show(name.into())).into());
+    let (checksum, label, master) = route(lang, name, owners);
     KeyView {
-        checksum: format!("CRC16 {}", checksum(hash_tag(name))),
-        slot: Button {
-            label: text(lang, "find-key-slot", &[("slot", slot.to_string().into())]),
-            message: steps,
-            ..Button::default()
-        },
-        master: owners.tag(lang, owner.map(|(_, master)| master)),
+        checksum,
+        slot: Button { label, message: steps, ..Button::default() },
+        master,
         note: match &details {
             Some(details) => note(lang, run, details, owner.and_then(|(span, _)| span.owner)),
             None => word(lang, "find-key-missing"),

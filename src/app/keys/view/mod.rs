@@ -5,6 +5,9 @@ mod find;
 pub(crate) mod marks;
 mod traffic;
 
+pub(crate) use add::{preview_text, result_text};
+pub(crate) use find::route;
+
 use super::actions;
 use crate::app::Session;
 use crate::app::hashing::view::Owners;

@@ -4,6 +4,7 @@ use crate::browser;
 use crate::input::value;
 use crate::shared::Shared;
 use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::bar::{Section, Sections};
 use slotlab_protocol::internal::button::Button;
 use slotlab_protocol::internal::keys::{
     AddKeysView, FindKeyView, KeyView, KeysMessage, KeysPanelView, TrafficView,
@@ -17,46 +18,52 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct KeysPanelProps {
     pub view: Shared<Option<KeysPanelView>>,
+    #[prop_or_default]
+    pub sections: Sections,
     pub lang: Lang,
     pub on_msg: Callback<Msg>,
 }
 
 /// The panel.
 #[component]
-pub fn KeysPanel(KeysPanelProps { view, lang, on_msg }: &KeysPanelProps) -> Html {
+pub fn KeysPanel(KeysPanelProps { view, sections, lang, on_msg }: &KeysPanelProps) -> Html {
     let send = use_dispatch(on_msg).reform(Message::Keys);
-    let Some(view) = &**view else { return html! {} };
-    let panel = Sections { lang: *lang, on_msg, send };
+    let Some(view) = &**view else { return Html::from("") };
+    let panel = Panel { lang: *lang, sections: *sections, on_msg, send };
+    let has_traffic = sections.has(Section::Traffic) || sections.has(Section::ReplicaReads);
     html! {
         <div class="control-panel keys-panel">
-            { panel.add(&view.add) }
-            if let Some(find) = &view.find { { panel.find(find) } }
-            if let Some(traffic) = &view.traffic { { panel.traffic(traffic) } }
-            { panel.button(&view.hashing, "key-link hashing-steps") }
+            if sections.has(Section::AddKeys) || sections.has(Section::Samples) { { panel.add(&view.add) } }
+            if let Some(find) = view.find.as_ref().filter(|_| sections.has(Section::FindKey)) { { panel.find(find) } }
+            if let Some(traffic) = view.traffic.as_ref().filter(|_| has_traffic) { { panel.traffic(traffic) } }
+            if sections.has(Section::Links) { { panel.button(&view.hashing, "key-link hashing-steps") } }
         </div>
     }
 }
 
-struct Sections<'a> {
+struct Panel<'a> {
     lang: Lang,
+    sections: Sections,
     on_msg: &'a Callback<Msg>,
     send: Callback<KeysMessage>,
 }
 
-impl Sections<'_> {
+impl Panel<'_> {
     fn add(&self, view: &AddKeysView) -> Html {
         let rows = view.text.split('\n').take(4).count().to_string();
         html! {
             <div class="add-section">
-                { self.heading("add-keys-title", "add-keys-hint") }
-                <div class="key-row">
-                    <textarea id="add-keys" class="panel-field" {rows} wrap="off" value={view.text.clone()}
-                        autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go"
-                        aria-label={word(self.lang, "add-keys-title")} aria-describedby="add-keys-status"
-                        aria-invalid={view.error.is_some().to_string()}
-                        oninput={self.on_input(KeysMessage::Type)} onkeydown={self.on_enter(KeysMessage::Add)} />
-                    { self.button(&view.button, "btn") }
-                </div>
+                if self.sections.has(Section::AddKeys) {
+                    { self.heading("add-keys-title", "add-keys-hint") }
+                    <div class="key-row">
+                        <textarea id="add-keys" class="panel-field" {rows} wrap="off" value={view.text.clone()}
+                            autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go"
+                            aria-label={word(self.lang, "add-keys-title")} aria-describedby="add-keys-status"
+                            aria-invalid={view.error.is_some().to_string()}
+                            oninput={self.on_input(KeysMessage::Type)} onkeydown={self.on_enter(KeysMessage::Add)} />
+                        { self.button(&view.button, "btn") }
+                    </div>
+                }
                 if let Some((done, total)) = view.progress {
                     <progress value={done.to_string()} max={total.to_string()} aria-label={view.note.clone()} />
                 }
@@ -64,10 +71,12 @@ impl Sections<'_> {
                     if !view.note.is_empty() { <p class="panel-note">{ &view.note }</p> }
                     { for view.error.iter().chain(&view.failures).map(|it| html! { <p class="panel-error">{ it }</p> }) }
                 </div>
-                <div class="key-chips" role="group" aria-labelledby="key-samples">
-                    <span id="key-samples" class="panel-note">{ word(self.lang, "add-keys-samples") }</span>
-                    { for view.samples.iter().map(|it| self.button(it, "chip")) }
-                </div>
+                if self.sections.has(Section::Samples) {
+                    <div class="key-chips" role="group" aria-labelledby="key-samples">
+                        <span id="key-samples" class="panel-note">{ word(self.lang, "add-keys-samples") }</span>
+                        { for view.samples.iter().map(|it| self.button(it, "chip")) }
+                    </div>
+                }
             </div>
         }
     }
@@ -108,7 +117,7 @@ impl Sections<'_> {
             <div class="key-card">
                 <ol class="key-route">
                     <li>{ &view.checksum }</li>
-                    <li>{ self.button(&view.slot, "key-link") }</li>
+                    <li>if self.sections.has(Section::Links) { { self.button(&view.slot, "key-link") } } else { { &view.slot.label } }</li>
                     <li>{ word(self.lang, "find-key-master") }<b class={view.master.hue}>{ &view.master.name }</b></li>
                 </ol>
                 <div class="key-row">
@@ -134,14 +143,18 @@ impl Sections<'_> {
         html! {
             <div class="traffic-section">
                 { self.heading("traffic-title", "traffic-hint") }
-                <div class="segmented" role="group" aria-label={word(self.lang, "traffic-title")}>
-                    { for view.modes.iter().map(|it| html! { <ActionButton button={it.clone()} is_toggle=true on_msg={self.on_msg} /> }) }
-                </div>
-                if let Some(button) = &view.make_hot { { self.button(button, "key-link") } }
-                <button class="switch" role="switch" aria-checked={is_on.to_string()}
-                    onclick={self.send.reform(move |_| KeysMessage::ReplicaReads(!is_on))}>
-                    <span>{ word(self.lang, "traffic-replica-reads") }</span><i />
-                </button>
+                if self.sections.has(Section::Traffic) {
+                    <div class="segmented" role="group" aria-label={word(self.lang, "traffic-title")}>
+                        { for view.modes.iter().map(|it| html! { <ActionButton button={it.clone()} is_toggle=true on_msg={self.on_msg} /> }) }
+                    </div>
+                    if let Some(button) = &view.make_hot { { self.button(button, "key-link") } }
+                }
+                if self.sections.has(Section::ReplicaReads) {
+                    <button class="switch" role="switch" aria-checked={is_on.to_string()}
+                        onclick={self.send.reform(move |_| KeysMessage::ReplicaReads(!is_on))}>
+                        <span>{ word(self.lang, "traffic-replica-reads") }</span><i />
+                    </button>
+                }
                 if !view.note.is_empty() { <p class="panel-note">{ &view.note }</p> }
             </div>
         }

@@ -1,0 +1,98 @@
+//! A lesson's form: its fields and buttons, and what the last press did.
+
+use crate::input::value;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::lesson_input::{FieldView, FormRow, LessonInputMessage};
+use slotlab_protocol::msg::Msg;
+use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct InputFormProps {
+    pub(super) on_msg: Callback<Msg>,
+}
+
+#[component]
+pub(super) fn InputForm(props: &InputFormProps) -> Html {
+    let send = use_dispatch(&props.on_msg).reform(Message::LessonInput);
+    let part = use_context_parts().lesson_input;
+    let Some(view) = &*part else { return Html::from("") };
+    html! {
+        <div class="input-form" id="lesson-input" role="group" aria-labelledby="lesson-title">
+            <div class="input-rows">{ for view.rows.iter().map(|it| row(it, &send)) }</div>
+            <div id="input-result" role="status">
+                { for view.errors.iter().map(|it| html! { <p class="panel-error">{ it }</p> }) }
+                { for view.note.iter().map(|it| html! { <p class="panel-note">{ it }</p> }) }
+                { for view.exchanges.iter().map(|it| html! {
+                    <p class="input-exchange">
+                        <code>{ &it.command }</code>
+                        { for it.replies.iter().map(|(text, is_error)| html! { <samp class={classes!(is_error.then_some("is-error"))}>{ text }</samp> }) }
+                    </p>
+                }) }
+            </div>
+        </div>
+    }
+}
+
+/// Enter in a field clicks the row's first button.
+fn row(row: &FormRow, send: &Callback<LessonInputMessage>) -> Html {
+    let button = |(name, label): &(String, String)| {
+        let message = LessonInputMessage::Submit(name.clone());
+        let onclick = send.reform(move |_: MouseEvent| message.clone());
+        html! { <button class="btn" id={format!("submit-{name}")} {onclick}>{ label }</button> }
+    };
+    html! {
+        <form onsubmit={|event: SubmitEvent| event.prevent_default()}>
+            <div class="input-controls">
+                <>{ for row.fields.iter().map(|it| field(it, send)) }</>
+                <>{ for row.buttons.iter().map(button) }</>
+            </div>
+            <div aria-live="polite">{ for row.fields.iter().map(|it| status(it, 1 < row.fields.len())) }</div>
+        </form>
+    }
+}
+
+fn field(field: &FieldView, send: &Callback<LessonInputMessage>) -> Html {
+    let name = field.name.clone();
+    let (id, status) = (format!("input-{name}"), format!("status-of-{name}"));
+    let oninput =
+        send.reform(move |event: InputEvent| LessonInputMessage::Type(name.clone(), value(&event)));
+    html! {
+        <label key={id.clone()}>
+            <span>{ &field.label }</span>
+            if field.options.is_empty() {
+                <input {id} class="panel-field" type="text" value={field.text.clone()} {oninput}
+                    inputmode={field.is_number.then_some("numeric")} enterkeyhint="go"
+                    autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
+                    aria-describedby={status} aria-invalid={field.error.is_some().to_string()} />
+            } else {
+                // An option that was once chosen ignores its attribute, so the key replaces it.
+                <select {id} class="panel-field" {oninput} aria-describedby={status}>
+                    { for field.options.iter().enumerate().map(|(index, (label, value))| {
+                        let selected = *value == field.text;
+                        html! { <option key={format!("{index} {selected}")} value={value.clone()} {selected}>{ label }</option> }
+                    }) }
+                </select>
+            }
+        </label>
+    }
+}
+
+fn status(field: &FieldView, is_named: bool) -> Html {
+    let name = if is_named { format!("{} · ", field.label) } else { String::new() };
+    html! {
+        <div id={format!("status-of-{}", field.name)}>
+            if let Some(error) = &field.error {
+                <p class="panel-error">{ name }{ error }</p>
+            } else if let Some((checksum, slot, master)) = &field.route {
+                <ol class="key-route">
+                    <li>{ name }{ checksum }</li>
+                    <li>{ slot }</li>
+                    <li><b class={master.hue}>{ &master.name }</b></li>
+                </ol>
+            } else if let Some(preview) = &field.preview {
+                <p class="panel-note">{ name }{ preview }</p>
+            }
+        </div>
+    }
+}
