@@ -8,13 +8,13 @@ use crate::words::{Reply, Time};
 
 impl<'a> Seen<'a> {
     /// Whether a step of an operation happened in this part. The part's setup may end at its very first moment.
-    fn includes(&self, operation: &Operation, at: Option<Time>) -> bool {
+    pub(super) fn includes(&self, operation: &Operation, at: Option<Time>) -> bool {
         let began_here = self.log.first().is_some_and(|first| first.id <= operation.after);
         at.is_some_and(|at| at <= self.now && (self.since < at || began_here))
     }
 
     /// The operations that ended in this part, without those that clients send for their own purposes.
-    pub(super) fn operations(&self) -> impl Iterator<Item = &'a Operation> {
+    pub(super) fn operations(&self) -> impl DoubleEndedIterator<Item = &'a Operation> {
         let all = self.world.history().operations();
         all.filter(|it| (!it.is_auxiliary || it.is_write()) && self.includes(it, it.ended_at))
     }

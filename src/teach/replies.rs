@@ -33,7 +33,7 @@ fn reads_value(operation: &Operation, reply: &Reply, key: &str, value: &str) -> 
 
 impl<'a> Seen<'a> {
     /// Each command with its result, which for a command in a transaction is an element of the reply to `EXEC`.
-    fn results(&self) -> Vec<(&'a Operation, &'a Reply)> {
+    pub(super) fn results(&self) -> Vec<(&'a Operation, &'a Reply)> {
         let mut queued: BTreeMap<_, Vec<&'a Operation>> = BTreeMap::new();
         let mut results = Vec::new();
         for operation in self.operations() {

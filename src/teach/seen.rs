@@ -82,7 +82,7 @@ impl<'a> Seen<'a> {
         let next = self.services.partition_point(|(from, _)| *from <= at);
         Some(&self.services.get(next.checked_sub(1)?)?.1)
     }
-    fn spans(&self) -> impl Iterator<Item = &'a SlotSpan> {
+    pub(super) fn spans(&self) -> impl Iterator<Item = &'a SlotSpan> {
         self.service_at(self.now).into_iter().flat_map(|service| &service.spans)
     }
     /// The servers that own slots.
@@ -272,13 +272,23 @@ impl<'a> Seen<'a> {
     pub(super) fn masters_together(&self) -> Evaluated {
         let owners = self.owners();
         let beside = |ix: &ContainerIx| {
-            let machine = self.world.servers_beside(*ix);
+            let machine = self.servers_beside(*ix);
             owners.iter().filter(|own| machine.contains(own)).count()
         };
         number(owners.iter().map(beside).max().unwrap_or(0))
     }
     pub(super) fn survives(&self, scope: Scope) -> Evaluated {
-        Evaluated::Truth(survival::survives(self.world, scope))
+        Evaluated::Truth(survival::survives(self.world, scope).is_ok())
+    }
+    /// The nodes, hosts or zones that keep a `survives_any_*` check from holding; None for another check.
+    pub(crate) fn fatal_losses(&self, check: &str) -> Option<String> {
+        let scope = match check {
+            "survives_any_node" => Scope::Node,
+            "survives_any_host" => Scope::Host,
+            "survives_any_zone" => Scope::Zone,
+            _ => return None,
+        };
+        Some(survival::survives(self.world, scope).err().filter(|it| !it.is_empty())?.join(", "))
     }
     pub(super) fn node_timeout(&self) -> Evaluated {
         let first = self.world.nodes().next();

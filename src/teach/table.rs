@@ -1,10 +1,16 @@
 //! The table of what checks can ask. `docs/CHECKS.md` shows the same rows, and a test compares them.
 
+mod actions;
+mod keys;
+mod requests;
+mod servers;
+
 pub use super::ask::predicate::{ExpressionType, Predicate};
 
+pub(super) use super::ask::predicate::word;
+use super::ask::predicate::{naming, now, of_data, of_history, of_node, one_of};
 use super::seen::Seen;
 use super::topology::NameKind;
-use crate::teach::evaluated::Evaluated;
 use crate::what_if::Scope;
 
 /// What a client can be answered with, as `answered` and `never` know it.
@@ -25,58 +31,37 @@ pub const ANSWERS: [&str; 11] = [
 /// What somebody can have used, as `used` knows it.
 pub const ACTION_NAMES: [&str; 6] = ["FAILOVER", "FORCE", "TAKEOVER", "START", "KILL", "HEAL"];
 
-pub(super) const fn word(
-    name: &'static str,
-    args: &'static [ExpressionType],
-    gives: ExpressionType,
-    says: &'static str,
-    look: fn(&Seen<'_>, &[Evaluated]) -> Evaluated,
-) -> Predicate {
-    Predicate {
-        name,
-        args,
-        gives,
-        values: &[],
-        past: true,
-        says,
-        reads_history: false,
-        takes_node: false,
-        result_name: None,
-        gives_data: false,
-        operands: &[],
-        look,
-    }
-}
-
-/// One that can be asked of the present only.
-const fn now(word: Predicate) -> Predicate {
-    Predicate { past: false, ..word }
-}
-
-const fn of_history(word: Predicate) -> Predicate {
-    Predicate { reads_history: true, ..word }
-}
-
-const fn of_node(word: Predicate) -> Predicate {
-    Predicate { takes_node: true, ..word }
-}
-
-const fn naming(kind: NameKind, word: Predicate) -> Predicate {
-    Predicate { result_name: Some(kind), ..word }
-}
-
-const fn of_data(word: Predicate) -> Predicate {
-    Predicate { gives_data: true, ..word }
-}
-
-const fn one_of(values: &'static [&'static str], word: Predicate) -> Predicate {
-    Predicate { values, ..word }
-}
-
 use ExpressionType::{Number, Place, Span, Text, Truth};
 
 /// Everything that can be asked beside `answered`, `never` and `used`.
-pub const TABLE: &[Predicate] = &[
+pub const TABLE: &[Predicate] = &{
+    let mut rows = [const { Predicate { ..ROWS[0] } }; count_rows(SECTIONS)];
+    let mut index = 0;
+    while index < rows.len() {
+        rows[index] = row(SECTIONS, index);
+        index += 1;
+    }
+    rows
+};
+
+const SECTIONS: &[&[Predicate]] =
+    &[ROWS, keys::ROWS, super::key_checks::ROWS, servers::ROWS, actions::ROWS, requests::ROWS];
+
+const fn count_rows(sections: &[&[Predicate]]) -> usize {
+    match sections {
+        [] => 0,
+        [first, rest @ ..] => first.len() + count_rows(rest),
+    }
+}
+
+const fn row(sections: &[&[Predicate]], index: usize) -> Predicate {
+    match index.checked_sub(sections[0].len()) {
+        None => Predicate { ..sections[0][index] },
+        Some(later) => row(sections.split_at(1).1, later),
+    }
+}
+
+const ROWS: &[Predicate] = &[
     // -- what is true
     one_of(
         &["ok", "partly", "down"],

@@ -2,7 +2,7 @@
 
 use super::evaluated::Evaluated;
 use super::seen::{Seen, number, text};
-use crate::hosts::Host;
+use crate::hosts::{Host, is_placed_by_network};
 use crate::node::Node;
 use crate::shapes::spec::ContainerIx;
 use crate::what_if::survival::hosts_of;
@@ -38,6 +38,15 @@ impl<'a> Seen<'a> {
         names
     }
 
+    /// The servers on the host of this one. A host label comes before the guess from its network.
+    pub(super) fn servers_beside(&self, server: ContainerIx) -> Vec<ContainerIx> {
+        if is_placed_by_network(self.world.spec(), server) {
+            return self.world.servers_beside(server);
+        }
+        let mut hosts = hosts_of(self.world).into_iter().map(|host| host.servers);
+        hosts.find(|servers| servers.contains(&server)).unwrap_or_default()
+    }
+
     fn host_of(&self, args: &[Evaluated]) -> Option<Host> {
         let server = self.find(text(args, 0))?;
         hosts_of(self.world).into_iter().find(|host| host.servers.contains(&server))
@@ -71,7 +80,7 @@ impl<'a> Seen<'a> {
 
     pub(super) fn masters_with_remote_replica(&self) -> Evaluated {
         let has_one = |master: &ContainerIx| {
-            let host = self.world.servers_beside(*master);
+            let host = self.servers_beside(*master);
             self.replicas_of(*master)
                 .any(|(ix, node)| !host.contains(&ix) && node.replication().link_is_up())
         };

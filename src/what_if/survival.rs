@@ -2,16 +2,27 @@
 
 use super::{Analysis, Case, Cluster, Report, Scope};
 use crate::hosts::{self, Host};
+use crate::internal::key_census::KeyCensus;
 use crate::sim::World;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::{Arc, Mutex, PoisonError};
 
 const SEEDS: Range<u64> = 0..3;
 const MAX_CACHED: usize = 64;
 
-/// Results by layout. A check is evaluated after every event, and the layout rarely changes.
-pub(crate) type SurvivalCache = Arc<Mutex<BTreeMap<(u64, Scope), bool>>>;
+pub(crate) type SurvivalCache = Arc<Cache>;
+
+/// A check is evaluated after every event, and the layout and the keys rarely change.
+#[derive(Debug, Default)]
+pub(crate) struct Cache {
+    /// By layout.
+    verdicts: Mutex<BTreeMap<(u64, Scope), Verdict>>,
+    census: Mutex<Arc<KeyCensus>>,
+}
+
+/// An error has the nodes, hosts or zones whose loss is fatal. It has none if the report could not run.
+type Verdict = Result<(), Vec<String>>;
 
 struct Context {
     /// None if the world's spec tells them.
@@ -24,6 +35,14 @@ pub(crate) fn attach(world: &mut World, hosts: Option<Vec<Host>>, cache: Surviva
     world.annotate(Arc::new(Context { hosts, cache }));
 }
 
+/// The counts of keys, updated from those that the last check saw.
+pub(crate) fn census_of(world: &World) -> Arc<KeyCensus> {
+    let cache = world.annotation::<Context>().map(|it| it.cache.clone()).unwrap_or_default();
+    let mut census = cache.census.lock().unwrap_or_else(PoisonError::into_inner);
+    Arc::make_mut(&mut census).update(world);
+    census.clone()
+}
+
 /// The attached hosts, or else those that the world's spec tells.
 pub(crate) fn hosts_of(world: &World) -> Vec<Host> {
     let attached = world.annotation::<Context>().and_then(|it| it.hosts.clone());
@@ -31,28 +50,31 @@ pub(crate) fn hosts_of(world: &World) -> Vec<Host> {
 }
 
 /// Whether the cluster is up, its replicas are in sync, and it recovers from the loss of each node, host or zone.
-/// False for zones if there are none.
+/// An error for zones if there are none.
 #[inline(never)] // Keeps the report out of the page's first download.
-pub(crate) fn survives(world: &World, scope: Scope) -> bool {
+pub(crate) fn survives(world: &World, scope: Scope) -> Verdict {
     let context = world.annotation::<Context>();
     let hosts = hosts_of(world);
     let Some(cluster) = Cluster::capture(world, &hosts)
         .ok()
         .filter(|it| !world.is_copying() && it.check_timeout().is_ok())
     else {
-        return false;
+        return Err(Vec::new());
     };
     let cache = context.map(|it| it.cache.clone()).unwrap_or_default();
-    let mut cache = cache.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut cache = cache.verdicts.lock().unwrap_or_else(PoisonError::into_inner);
     if MAX_CACHED <= cache.len() {
         cache.clear();
     }
-    *cache.entry((cluster.signature(), scope)).or_insert_with(|| {
+    let verdict = cache.entry((cluster.signature(), scope)).or_insert_with(|| {
         let mut cases = Case::losses(&cluster);
         cases.retain(|case| case.scope == scope);
         let mut report =
             Report::of_cases(Cluster { is_layout_only: true, ..cluster }, SEEDS, cases);
         report.run();
-        report.passes()
-    })
+        let fatal = report.cases.iter().zip(&report.tallies).filter(|(_, it)| it.is_fatal());
+        let targets: BTreeSet<_> = fatal.map(|(case, _)| case.target.clone()).collect();
+        if report.passes() { Ok(()) } else { Err(targets.into_iter().collect()) }
+    });
+    verdict.clone()
 }

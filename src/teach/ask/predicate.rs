@@ -88,3 +88,54 @@ impl Predicate {
         }
     }
 }
+
+pub(in crate::teach) const fn word(
+    name: &'static str,
+    args: &'static [ExpressionType],
+    gives: ExpressionType,
+    says: &'static str,
+    look: fn(&Seen<'_>, &[Evaluated]) -> Evaluated,
+) -> Predicate {
+    Predicate {
+        name,
+        args,
+        gives,
+        values: &[],
+        past: true,
+        says,
+        reads_history: false,
+        takes_node: false,
+        result_name: None,
+        gives_data: false,
+        operands: &[],
+        look,
+    }
+}
+
+/// One that can be asked of the present only.
+pub(in crate::teach) const fn now(word: Predicate) -> Predicate {
+    Predicate { past: false, ..word }
+}
+
+pub(in crate::teach) const fn of_history(word: Predicate) -> Predicate {
+    Predicate { reads_history: true, ..word }
+}
+
+pub(in crate::teach) const fn of_node(word: Predicate) -> Predicate {
+    Predicate { takes_node: true, ..word }
+}
+
+pub(in crate::teach) const fn naming(kind: NameKind, word: Predicate) -> Predicate {
+    Predicate { result_name: Some(kind), ..word }
+}
+
+pub(in crate::teach) const fn of_data(word: Predicate) -> Predicate {
+    Predicate { gives_data: true, ..word }
+}
+
+pub(in crate::teach) const fn one_of(
+    values: &'static [&'static str],
+    word: Predicate,
+) -> Predicate {
+    Predicate { values, ..word }
+}

@@ -60,7 +60,7 @@ progress-of-has = { $value ->
    *[no] { $a } does not have { $b }
 }
 progress-of-reply = Reply of { $a } to { $b }: { $value }
-progress-of-value = { $a } on its slot’s master: { $value }
+progress-of-value = Value of { $a } on the master that owns it: { $value }
 progress-of-keys = { $n ->
     [one] { $count } key on { $a }
    *[other] { $count } keys on { $a }
@@ -225,6 +225,37 @@ progress-of-host = Host of { $a }: { $value }
 progress-of-zone = Zone of { $a }: { $value }
 progress-of-hashed-part = Hashed part of { $a }: { $value }
 progress-of-keys-in-slot = Keys in the same slot ({ $a }): { $count }
+progress-of-keys-served = Keys served: { $count }
+progress-of-keys-unavailable = Keys unavailable: { $count }
+progress-of-keys-lost = Keys lost: { $count }
+progress-of-keys-kept = Original keys left unchanged: { $count }
+progress-of-keys-moved = Keys moved: { $count }
+progress-of-max-keys = Keys on the fullest master: { $count }
+progress-of-min-keys = Keys on the emptiest master: { $count }
+progress-of-fullest-master = Master with the most keys: { $value }
+progress-of-emptiest-master = Master with the fewest keys: { $value }
+progress-of-slot-spread = Largest difference in slots between masters: { $value }
+progress-of-nodes = Nodes in use: { $count }
+progress-of-setting = Value of { $a } that all nodes share: { $value }
+progress-of-lag = Bytes that { $a } has yet to copy: { $value }
+progress-of-election-rank = Rank of { $a } in the election: { $value }
+progress-of-faults = Faults caused: { $count }
+progress-of-admin-commands = Admin commands used: { $count }
+progress-of-actions = Changes to nodes or the network: { $count }
+progress-of-stops = Times that a node was killed or stopped: { $value }
+progress-of-reassignments = Times that a replica was reassigned: { $value }
+progress-of-replica-migrations = Replicas that moved by themselves: { $count }
+progress-of-writes = Writes acknowledged: { $count }
+progress-of-last-error = Error of the last request: { $value }
+progress-of-stale-reads = Reads that returned an old value: { $count }
+progress-of-staleness = Time from the overwrite to the read: { $value }
+progress-of-stays-down = { $value ->
+    [yes] The cluster will not recover by itself
+   *[no] The cluster is up, or may still recover
+}
+progress-of-application-wait = Replicas that each write waits for: { $count }
+progress-fatal-losses = The cluster would not survive losing: { $a }
+progress-no-value = Nothing to measure on { $a } yet
 progress-no-node = There is no node { $a }
 
 ## Errors in a check

@@ -153,6 +153,37 @@ progress-of-host = { $a }의 호스트: { $value }
 progress-of-zone = { $a }의 가용 영역: { $value }
 progress-of-hashed-part = { $a }에서 해시되는 부분: { $value }
 progress-of-keys-in-slot = 같은 슬롯에 있는 키({ $a }): { $count }
+progress-of-keys-served = 읽을 수 있는 키: { $count }
+progress-of-keys-unavailable = 접근할 수 없는 키: { $count }
+progress-of-keys-lost = 유실된 키: { $count }
+progress-of-keys-kept = 처음 그대로 남은 키: { $count }
+progress-of-keys-moved = 옮긴 키: { $count }
+progress-of-max-keys = 키가 가장 많은 마스터의 키: { $count }
+progress-of-min-keys = 키가 가장 적은 마스터의 키: { $count }
+progress-of-fullest-master = 키가 가장 많은 마스터: { $value }
+progress-of-emptiest-master = 키가 가장 적은 마스터: { $value }
+progress-of-slot-spread = 마스터 간 슬롯 수의 최대 차이: { $value }개
+progress-of-nodes = 사용한 노드: { $count }
+progress-of-setting = 모든 노드에 공통인 { $a } 값: { $value }
+progress-of-lag = { JOSA($a, "이", "가") } 아직 복제하지 못한 양: { $value }바이트
+progress-of-election-rank = 선출에서 { $a }의 순위: { $value }
+progress-of-faults = 일으킨 장애: { $count }
+progress-of-admin-commands = 실행한 관리 명령: { $count }
+progress-of-actions = 노드나 네트워크를 바꾼 횟수: { $value }
+progress-of-stops = 노드가 종료된 횟수: { $value }
+progress-of-reassignments = 레플리카를 재배정한 횟수: { $value }
+progress-of-replica-migrations = 스스로 옮겨 간 레플리카: { $count }
+progress-of-writes = 성공 응답을 받은 쓰기: { $count }
+progress-of-last-error = 마지막 요청의 오류: { $value }
+progress-of-stale-reads = 예전 값을 돌려준 읽기: { $count }
+progress-of-staleness = 덮어쓴 뒤 읽기까지 지난 시간: { $value }
+progress-of-stays-down = { $value ->
+    [yes] 클러스터가 스스로 복구되지 않습니다
+   *[no] 클러스터가 정상이거나 아직 복구될 수 있습니다
+}
+progress-of-application-wait = 쓰기마다 기다리는 레플리카: { $count }
+progress-fatal-losses = 잃으면 복구되지 않는 곳: { $a }
+progress-no-value = { $a }에서 아직 측정할 값이 없습니다
 progress-no-node = { $a } 노드가 없습니다
 
 ## Errors in a check

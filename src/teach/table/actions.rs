@@ -1,0 +1,144 @@
+//! Checks that count what was done to the cluster. They read effects, so a menu, a prompt and a script count alike.
+
+use crate::internal::action::SimAction;
+use crate::internal::event::LogEvent;
+use crate::internal::sim::{EntryExt, EntryKind};
+use crate::shapes::Fact;
+use crate::shapes::fact::ReplicaWhy;
+use crate::sim::history::Outcome;
+use crate::sim::{ClockChange, Entry, Life, Who};
+use crate::teach::ask::predicate::ExpressionType::Number;
+use crate::teach::ask::predicate::{Predicate, of_history, word};
+use crate::teach::seen::{Seen, number};
+use crate::words::Time;
+
+pub(super) const ROWS: &[Predicate] = &[
+    word(
+        "faults",
+        &[],
+        Number,
+        "How many faults were injected. Ending or adjusting one does not count.",
+        |s, _| number(interventions(s).into_iter().filter(|it| !is_repair(it)).count()),
+    ),
+    of_history(word(
+        "admin_commands",
+        &[],
+        Number,
+        "How many accepted commands changed a server or the layout, such as CLUSTER FAILOVER or CONFIG SET.",
+        |s, _| number(admin_commands(s)),
+    )),
+    of_history(word(
+        "actions",
+        &[],
+        Number,
+        "The faults, their repairs, added servers and admin commands together.",
+        |s, _| number(interventions(s).len() + admin_commands(s)),
+    )),
+    word("stops", &[], Number, "How often a server's process ended, for any reason.", |s, _| {
+        number(s.entries().filter(|it| is_stop(s, it)).count())
+    }),
+    word(
+        "reassignments",
+        &[],
+        Number,
+        "How often a node was told to replicate a master.",
+        |s, _| number(new_masters(s, ReplicaWhy::Told)),
+    ),
+    word(
+        "replica_migrations",
+        &[],
+        Number,
+        "How often a replica moved to an orphaned master by itself.",
+        |s, _| number(new_masters(s, ReplicaWhy::Migrated)),
+    ),
+];
+
+/// `CLUSTER FAILOVER` and `CLUSTER REPLICATE` are counted by their events.
+const ADMIN_COMMANDS: [(&str, &[&str]); 7] = [
+    ("acl", &["setuser", "deluser", "load"]),
+    ("client", &["kill", "pause", "unpause"]),
+    (
+        "cluster",
+        &[
+            "addslots",
+            "addslotsrange",
+            "delslots",
+            "delslotsrange",
+            "flushslots",
+            "setslot",
+            "migrateslots",
+        ],
+    ),
+    ("cluster", &["meet", "forget", "reset", "bumpepoch", "set-config-epoch"]),
+    ("config", &["set"]),
+    ("debug", &[]),
+    ("shutdown", &[]),
+];
+
+/// The faults and repairs. The page adjusts a network rule by lifting it and adding another, which is neither.
+fn interventions<'a>(seen: &Seen<'a>) -> Vec<&'a SimAction> {
+    let mut all: Vec<(Time, &SimAction)> = Vec::new();
+    for entry in seen.entries() {
+        let Some(action) = entry.action().filter(|it| it.is_fault()) else { continue };
+        match (all.last().copied(), action) {
+            (Some((at, SimAction::Lift(old))), SimAction::Rule(new))
+                if at == entry.at
+                    && [(&new.from, &new.to), (&new.to, &new.from)]
+                        .contains(&(&old.from, &old.to)) =>
+            {
+                all.pop();
+            }
+            _ => all.push((entry.at, action)),
+        }
+    }
+    all.into_iter().map(|(_, action)| action).collect()
+}
+
+fn is_repair(action: &SimAction) -> bool {
+    matches!(
+        action,
+        SimAction::Start(_)
+            | SimAction::Resume(_)
+            | SimAction::Lift(_)
+            | SimAction::Heal
+            | SimAction::AddServer { .. }
+            | SimAction::Clock { change: ClockChange::Right, .. }
+    )
+}
+
+fn is_admin_command(words: &[impl AsRef<[u8]>]) -> bool {
+    let is = |index: usize, name: &str| {
+        words.get(index).is_some_and(|it| it.as_ref().eq_ignore_ascii_case(name.as_bytes()))
+    };
+    ADMIN_COMMANDS.iter().any(|(name, subcommands)| {
+        is(0, name) && (subcommands.is_empty() || subcommands.iter().any(|it| is(1, it)))
+    })
+}
+
+fn admin_commands(seen: &Seen<'_>) -> usize {
+    let sent = seen.world.history().operations().filter(|it| {
+        seen.includes(it, Some(it.started_at))
+            && !matches!(it.outcome, Outcome::Rejected | Outcome::Cancelled)
+            && is_admin_command(&it.command[..])
+    });
+    let logged = seen.entries().filter(|entry| match entry.kind() {
+        EntryKind::Fact(Fact::ManualRequested { .. }) => true,
+        // The history does not record what `--cluster call` sends.
+        EntryKind::Action(SimAction::OpenClient { argv, .. } | SimAction::RunJob { argv, .. }) => {
+            let call = argv.windows(2).position(|it| it[0] == "--cluster" && it[1] == "call");
+            call.is_some_and(|call| (call..argv.len()).any(|at| is_admin_command(&argv[at..])))
+        }
+        _ => false,
+    });
+    sent.count() + logged.count() + new_masters(seen, ReplicaWhy::Told)
+}
+
+fn is_stop(seen: &Seen<'_>, entry: &Entry) -> bool {
+    matches!(entry.kind(), EntryKind::Life(Life::Exited(_)) | EntryKind::Event(LogEvent::PowerLost))
+        && matches!(entry.who, Who::Container(ix) if seen.world.server(ix).is_some())
+}
+
+fn new_masters(seen: &Seen<'_>, reason: ReplicaWhy) -> usize {
+    let facts = seen.entries().filter_map(Entry::fact);
+    facts.filter(|it| matches!(it, Fact::BecameReplica { why, .. } if *why == reason)).count()
+}

@@ -1,0 +1,111 @@
+//! Checks on all keys together: their states, and how evenly they and the slots are spread.
+
+use crate::internal::key_census::{KeyState, find_key};
+use crate::shapes::spec::ContainerIx;
+use crate::teach::ask::NO_VALUE;
+use crate::teach::ask::predicate::ExpressionType::{Number, Text};
+use crate::teach::ask::predicate::{Predicate, naming, now, of_history, word};
+use crate::teach::evaluated::Evaluated;
+use crate::teach::replies::is_command;
+use crate::teach::seen::{Seen, number};
+use crate::teach::topology::NameKind;
+use crate::what_if::survival::census_of;
+use std::collections::BTreeSet;
+
+pub(super) const ROWS: &[Predicate] = &[
+    now(word("keys_served", &[], Number, "How many keys a client can read.", |s, _| {
+        in_state(s, KeyState::Served)
+    })),
+    now(word(
+        "keys_unavailable",
+        &[],
+        Number,
+        "How many keys have a copy but cannot be read.",
+        |s, _| in_state(s, KeyState::Unavailable),
+    )),
+    now(word(
+        "keys_lost",
+        &[],
+        Number,
+        "How many keys have no copy in memory or on disk.",
+        |s, _| in_state(s, KeyState::Lost),
+    )),
+    now(of_history(word(
+        "keys_kept",
+        &[],
+        Number,
+        "How many of the part's starting keys still have a copy, and were not written since.",
+        |s, _| kept(s),
+    ))),
+    now(word(
+        "keys_moved",
+        &[],
+        Number,
+        "How many keys moved in their slot's latest migration, if that was in this part.",
+        |s, _| moved(s),
+    )),
+    now(word("max_keys", &[], Number, "How many keys the fullest slot owner has.", |s, _| {
+        keys_by_owner(s).into_iter().max().map_or(NO_VALUE, |(keys, _)| number(keys))
+    })),
+    now(word("min_keys", &[], Number, "How many keys the emptiest slot owner has.", |s, _| {
+        keys_by_owner(s).into_iter().min().map_or(NO_VALUE, |(keys, _)| number(keys))
+    })),
+    now(naming(
+        NameKind::Node,
+        word("fullest_master", &[], Text, "The slot owner with the most keys.", |s, _| {
+            s.named(keys_by_owner(s).into_iter().max().map(|(_, ix)| ix))
+        }),
+    )),
+    now(naming(
+        NameKind::Node,
+        word("emptiest_master", &[], Text, "The slot owner with the fewest keys.", |s, _| {
+            s.named(keys_by_owner(s).into_iter().min().map(|(_, ix)| ix))
+        }),
+    )),
+    word(
+        "slot_spread",
+        &[],
+        Number,
+        "How many more slots the largest slot owner has than the smallest.",
+        |s, _| slot_spread(s),
+    ),
+];
+
+fn in_state(seen: &Seen<'_>, state: KeyState) -> Evaluated {
+    Evaluated::Number(census_of(seen.world).total().of(state).into())
+}
+
+fn kept(seen: &Seen<'_>) -> Evaluated {
+    // A write changes its key before its client has the reply, so those that still wait count too.
+    let operations = seen.world.history().operations().filter(|it| !is_command(it, "migrate"));
+    let applied = operations.flat_map(|it| &it.attempts).filter_map(|it| it.applied.as_ref());
+    let written: BTreeSet<_> =
+        applied.filter(|it| seen.since < it.at).flat_map(|it| it.keys()).collect();
+    let existing = written.iter().filter_map(|key| find_key(seen.world, key));
+    let changed = existing.filter(|it| it.status.state != KeyState::Lost).count();
+    number((census_of(seen.world).total().existing() as usize).saturating_sub(changed))
+}
+
+fn moved(seen: &Seen<'_>) -> Evaluated {
+    let census = census_of(seen.world);
+    let moves = census.moves().filter(|(_, it)| seen.since < it.at);
+    number(moves.map(|(_, it)| it.keys as usize).sum())
+}
+
+/// The keys in each owner's slots. Unlike `DBSIZE`, this does not fall when a master is down or a slot is half moved.
+fn keys_by_owner(seen: &Seen<'_>) -> Vec<(usize, ContainerIx)> {
+    let census = census_of(seen.world);
+    let keys = |owner| {
+        let spans = seen.spans().filter(|it| it.owner == Some(owner));
+        spans.map(|it| census.range(it.first, it.last).existing() as usize).sum()
+    };
+    seen.owners().into_iter().map(|owner| (keys(owner), owner)).collect()
+}
+
+fn slot_spread(seen: &Seen<'_>) -> Evaluated {
+    let slots =
+        |owner| seen.spans().filter(|it| it.owner == Some(owner)).map(|it| it.count()).sum();
+    let counts: Vec<u32> = seen.owners().into_iter().map(slots).collect();
+    let range = counts.iter().max().zip(counts.iter().min());
+    range.map_or(NO_VALUE, |(max, min)| Evaluated::Number((max - min).into()))
+}
