@@ -109,6 +109,8 @@ fn every_lasting_fault_ends_with_one_press() {
         ("Kill", "7002", "Start 7002"),
         ("Freeze", "7002", "Resume 7002"),
         ("Cut off", "7005", "Reconnect 7005"),
+        ("Cut replication", "7005", "Heal"),
+        ("Slow replication", "7005", "Heal"),
         ("Lose a host", "host-1", "Power on"),
         ("Stop the container", "7002", "Start 7002"),
         ("Kill the container", "7001", "Restore all"),
@@ -139,7 +141,7 @@ fn an_older_partition_is_healed_alone() {
 
 #[test]
 fn a_double_press_does_not_end_the_fault() {
-    for kind in ["Freeze", "Cut off"] {
+    for kind in ["Freeze", "Cut off", "Cut replication"] {
         let mut tab = lab();
         press(&mut tab, &["Fail a node…", kind]);
         let message = button(&tab, "7004").message.expect("it runs");

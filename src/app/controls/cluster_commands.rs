@@ -9,10 +9,12 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Place, World};
 use crate::what_if::credentials;
 use crate::words::quote::{for_shell, quoted};
-use crate::words::{Millis, Slot};
+use crate::words::{Millis, Slot, SlotSet};
 
 /// As many keys as `redis-cli` moves at once.
 const KEYS_AT_ONCE: usize = 10;
+/// Up to so many slots get a command line each.
+const MAX_LISTED_SLOTS: u16 = 16;
 /// One press simulates at most so many events while it waits for a command.
 const MAX_EVENTS: u64 = 200_000;
 
@@ -41,6 +43,25 @@ pub(crate) fn replicate(
     master: ContainerIx,
 ) -> Option<String> {
     Some(format!("{} cluster replicate {}", cli(world, replica), world.node_id(master)?))
+}
+
+/// CLUSTER SETSLOT for many slots as one shell line; None for a few. A line for each slot would soon make the run too
+/// large for a link or a hand-in.
+pub(crate) fn set_many_slots(
+    world: &World,
+    node: ContainerIx,
+    slots: &SlotSet,
+    state: &str,
+) -> Option<String> {
+    (MAX_LISTED_SLOTS < slots.len()).then(|| {
+        let ranges: Vec<_> =
+            slots.ranges().iter().map(|(first, last)| format!("$(seq {first} {last})")).collect();
+        format!(
+            "printf 'cluster setslot %s {state}\\n' {} | {} | uniq -c",
+            ranges.join(" "),
+            cli(world, node)
+        )
+    })
 }
 
 /// The MIGRATE commands for at most `limit` keys of each slot, as lines for `redis-cli`'s input.

@@ -95,6 +95,12 @@ fn select(
 }
 
 fn set_slots(cx: &mut Context<'_>, node: ContainerIx, slots: &SlotSet, state: &str) -> Option<()> {
+    if let Some(line) =
+        cluster_commands::set_many_slots(cx.run.as_ref()?.world(), node, slots, state)
+    {
+        let client = cluster_commands::start(cx, line)?;
+        return wait_until(cx, |world| !is_running(world, client));
+    }
     let lines: Vec<String> =
         slots.iter().map(|slot| format!("cluster setslot {slot} {state}")).collect();
     send(cx, node, &lines)

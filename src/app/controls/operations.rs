@@ -5,6 +5,7 @@
 //! Absent: the table of what can be done to a node (`controls::view::node_actions`), and rules of the network.
 
 use super::client_side::{self, applications};
+use super::cluster_commands;
 use super::key_form;
 use super::key_form::KeysMsg;
 use super::slot_migration::{MoveStep, Moving};
@@ -103,6 +104,9 @@ impl ControlsHandler<'_> {
         // A move of one step is there until somebody has noted what it was.
         *self.moving = self.moving.take().filter(|moving| !moving.is_over());
         match self.moving.as_mut()?.next(run)? {
+            MoveStep::Type(line) if self.moving.as_ref()?.is_piped => {
+                self.moving.as_mut()?.job = cluster_commands::start(&mut self.cx, line);
+            }
             MoveStep::Type(line) => return Some(ControlsRequest::Type(line)),
             MoveStep::Arrived(arrival) => return Some(ControlsRequest::Arrived(arrival)),
             MoveStep::Pipe(node, lines) => self.moving.as_mut()?.job = self.cx.pipe(node, lines),

@@ -86,6 +86,8 @@ pub struct Moving {
     is_new: bool,
     /// The `redis-cli` of the last piped step. The next step waits for it.
     pub(crate) job: Option<ClientId>,
+    /// Whether its lines run as such jobs, instead of being typed at the prompt.
+    pub(crate) is_piped: bool,
 }
 
 impl Moving {
@@ -104,9 +106,11 @@ impl Moving {
         let slots: Vec<Slot> = all.iter().filter(|slot| first <= *slot && *slot <= last).collect();
         let ids = (node.cluster().myself(), world.node(to)?.cluster().myself());
         let transfer = Transfer { from, to, slots: slots.iter().copied().collect() };
-        let steps = match reshard_command(world, &transfer) {
+        let reshard = reshard_command(world, &transfer);
+        let is_piped = reshard.is_none() && BY_HAND < slots.len();
+        let steps = match reshard {
             Some(line) => [(Millis(0), MoveStep::Type(line)), END].into(),
-            None if BY_HAND < slots.len() => piped(&slots, from, to, ids).into(),
+            None if is_piped => piped(world, &slots, from, to, ids).into(),
             None => slots.iter().flat_map(|&slot| typed(run, slot, from, to, ids)).collect(),
         };
         Some(Moving {
@@ -120,6 +124,7 @@ impl Moving {
             gone: None,
             is_new: true,
             job: None,
+            is_piped,
         })
     }
 
@@ -237,13 +242,18 @@ fn typed(
 
 /// Many slots at once, in the same steps.
 fn piped(
+    world: &World,
     slots: &[Slot],
     from: ContainerIx,
     to: ContainerIx,
     (theirs, ours): (NodeId, NodeId),
 ) -> [(Millis, MoveStep); 8] {
     let set = |node: ContainerIx, what: &str, id: NodeId| {
-        let line = |slot: &Slot| format!("cluster setslot {slot} {what} {id}\n");
+        let (all, state) = (slots.iter().copied().collect(), format!("{what} {id}"));
+        if let Some(line) = cluster_commands::set_many_slots(world, node, &all, &state) {
+            return MoveStep::Type(line);
+        }
+        let line = |slot: &Slot| format!("cluster setslot {slot} {state}\n");
         MoveStep::Pipe(node, slots.iter().map(line).collect())
     };
     [

@@ -24,6 +24,11 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
         FailuresMessage::Choose(kind) => panel.chosen = kind,
         FailuresMessage::TogglePartition => panel.chosen = None,
         FailuresMessage::CutOff(node) => cut_off(session, node),
+        FailuresMessage::AddRule(rule) => {
+            if cx.run.as_ref().is_some_and(|run| run.world().rules().all(|it| *it != rule)) {
+                session.take(Msg::Act(Action::Rule(rule)));
+            }
+        }
         FailuresMessage::Write(master) => {
             if let Some(write) = cx.run.as_ref().and_then(|run| CutOffWrite::on(run, master)) {
                 write.run(&mut cx);

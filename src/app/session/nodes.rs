@@ -1,5 +1,7 @@
 //! Handles the Nodes control, and follows a change of the layout until it is over.
 
+pub(super) mod line;
+
 use crate::app::Session;
 use crate::app::context::Context;
 use crate::app::controls::cluster_commands::{self, is_running, wait_until};
@@ -98,7 +100,7 @@ pub(super) fn follow(session: &mut Session) {
 /// The speed of a change of the layout, if that takes the place of the narration's.
 pub(super) fn speed_percent(session: &Session) -> Option<u64> {
     let is_auto = session.playback.playing && session.playback.tempo == Tempo::Auto;
-    let run = session.run.as_ref().filter(|_| is_auto && session.class.at.is_none())?;
+    let run = session.run.as_ref().filter(|_| is_auto && !session.class.ignores_operations())?;
     speed::percent(run, session.nodes_panel.is_changing(), session.moving.is_some())
 }
 
@@ -124,7 +126,7 @@ pub(super) fn advance(session: &mut Session) {
 
 #[inline(never)]
 pub(super) fn drain(session: &mut Session, node: ContainerIx) {
-    if session.has_bar() && session.layout_blocker().is_some() {
+    if session.has_tab(ControlTab::Nodes) && session.layout_blocker().is_some() {
         return show_panel(session);
     }
     let has_slots = session.run.as_ref().is_some_and(|run| drain::has_slots(run.world(), node));
@@ -140,12 +142,12 @@ pub(super) fn drain(session: &mut Session, node: ContainerIx) {
 pub(super) fn move_slots(session: &mut Session, first: u16, last: u16, to: ContainerIx) {
     let form = MoveForm::new(first.min(last), first.max(last), Some(to));
     show_panel(session);
-    if session.has_bar() && session.layout_blocker().is_some() {
+    if session.has_tab(ControlTab::Nodes) && session.layout_blocker().is_some() {
         session.nodes_panel.form = Some(form);
         return;
     }
     close_form(session);
-    let is_key_by_key = session.has_bar() && session.nodes_panel.is_key_by_key;
+    let is_key_by_key = session.has_tab(ControlTab::Nodes) && session.nodes_panel.is_key_by_key;
     let run = session.run.as_ref().filter(|_| is_key_by_key);
     if let Some(transfer) = run.and_then(|run| form.transfer(run).ok()) {
         let result = open_slots::open(&mut session.context(), &transfer);
@@ -158,9 +160,13 @@ pub(super) fn move_slots(session: &mut Session, first: u16, last: u16, to: Conta
 }
 
 fn show_panel(session: &mut Session) {
-    if session.has_bar() {
+    if session.has_tab(ControlTab::Nodes) {
         session.navigation.show_tab(ControlTab::Nodes);
-        session.effects.push(Effect::Top);
+        session.effects.push(if session.has_bar() {
+            Effect::Top
+        } else {
+            Effect::See("nodes-panel")
+        });
     }
 }
 
@@ -233,7 +239,7 @@ fn step(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> Option<()
 
 fn open_form(session: &mut Session, master: ContainerIx) {
     let form = session.run.as_ref().and_then(|run| MoveForm::for_master(run, master));
-    if session.has_bar() {
+    if session.has_tab(ControlTab::Nodes) {
         session.nodes_panel.form = form;
         show_panel(session);
         session.effects.push(Effect::Select("move-first"));

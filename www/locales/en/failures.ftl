@@ -10,6 +10,11 @@ failures-other = Other…
 failures-rare-kinds = Other faults
 failures-lose-host = Lose a host
 failures-lose-host-says = All nodes of the host lose power. Other nodes just stop getting replies.
+failures-cut-replication = Cut replication
+failures-cut-replication-says = A replica and its master cannot reach each other. Clients still reach both.
+failures-slow-replication = Slow replication
+failures-slow-replication-says = Packets between a replica and its master take two seconds longer.
+failures-no-replica = Choose a replica.
 failures-crash-says = The server dies, and Docker restarts it if your file has a restart policy.
 failures-shared-network = Nodes that use this container’s network lose it.
 failures-no-container = It does not run in a container.
@@ -49,6 +54,7 @@ menu-slots = { $count ->
    *[other] { $slots } slots
 }
 menu-pauses-time = Time is paused while this menu is open.
+menu-empty = No action for this node here
 menu-more = More…
 promote = Promote…
 promote-planned = Planned

@@ -1,6 +1,6 @@
 //! The messages of the Failures panel.
 
-use crate::shapes::action::Action;
+use crate::shapes::action::{Action, Rule};
 use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
@@ -10,6 +10,8 @@ pub enum FailuresMessage {
     Choose(Option<FaultKind>),
     /// Cuts off a node. If it is a master, time pauses so that a key can still be written on it.
     CutOff(ContainerIx),
+    /// Adds a network rule, unless it is active already.
+    AddRule(Rule),
     /// Begins or cancels drawing a partition.
     TogglePartition,
     /// Writes a new key on a master that is cut off, from its side of the partition.
@@ -24,6 +26,9 @@ pub enum FaultKind {
     Kill,
     Freeze,
     CutOff,
+    /// Drops the packets between a replica and its master.
+    CutReplication,
+    SlowReplication,
     LoseHost,
     Restart,
     Crash,

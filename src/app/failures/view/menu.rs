@@ -1,12 +1,13 @@
-//! The items of the node menu. The playground has at most six verbs; lessons and embeds, which have no panels, keep
+//! The items of the node menu. The playground has at most six verbs; lessons and embeds without panels keep
 //! the other actions in a submenu.
 
 use crate::app::Session;
-use crate::app::controls::view::node_actions::{At, NodeButton};
+use crate::app::controls::view::node_actions::{At, NodeButton, is_offered};
 use crate::app::nodes::cluster::Blocker;
 use crate::app::nodes::view::verbs::verbs;
 use crate::app::numbers::grouped;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
+use crate::protocol::internal::bar::{Section, Sections};
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::failures::FaultKind;
 use crate::protocol::internal::node_menu::{MenuItem, NodeMenuView};
@@ -19,7 +20,7 @@ pub(crate) fn draw(session: &Session, members: &Members, menu: &Menu) -> Option<
     let (lang, run, member) = (session.page.lang, session.run.as_ref()?, members.get(menu.node)?);
     let at = At::new(lang, run, members, member);
     let mut view = NodeMenuView::from(menu);
-    if !session.has_bar() {
+    if !session.has_panels() {
         return Some(NodeMenuView { items: without_panels(session, &at, menu), ..view });
     }
     let layout = verbs(session, members, menu.node).into_iter().map(|mut verb| {
@@ -28,12 +29,18 @@ pub(crate) fn draw(session: &Session, members: &Members, menu: &Menu) -> Option<
         }
         MenuItem::from(verb)
     });
-    view.items = at.promote().into_iter().chain(layout).collect();
-    if !view.items.is_empty() {
-        view.items.push(MenuItem::Separator);
+    let sections = session.sections();
+    let promote = at.promote().filter(|_| sections.has(Section::Promote));
+    let mut groups =
+        vec![promote.into_iter().chain(layout).collect(), faults(&at, member, sections)];
+    groups.retain(|it: &Vec<MenuItem>| !it.is_empty());
+    view.items = groups.join(&MenuItem::Separator);
+    view.shortcuts.retain(|(_, msg)| is_offered(session, msg));
+    if sections.has(Section::Links) {
+        view.items.extend(footer(lang));
+    } else if view.items.is_empty() {
+        view.items.push(Button { label: word(lang, "menu-empty"), ..Button::default() }.into());
     }
-    view.items.extend(faults(&at, member));
-    view.items.extend(footer(lang));
     let slots = member.myself().map_or(0, |me| usize::from(me.slots.len()));
     if 0 < slots && member.answers() && !run.world().service().is_off(Some(menu.node)) {
         view.summary =
@@ -43,17 +50,22 @@ pub(crate) fn draw(session: &Session, members: &Members, menu: &Menu) -> Option<
 }
 
 /// The usual faults, or what ends those that the node has.
-fn faults(at: &At<'_>, member: &Member) -> Vec<MenuItem> {
-    let fault = |kind| MenuItem::from(at.fault_button(kind));
+fn faults(at: &At<'_>, member: &Member, sections: Sections) -> Vec<MenuItem> {
+    let fault = |kind| (Section::FailNode, MenuItem::from(at.fault_button(kind)));
+    let restore = |button: NodeButton| (Section::Restore, MenuItem::from(button));
     let mut items = match member.state {
-        ProcessState::Off => vec![at.restart().into()],
-        ProcessState::Paused => vec![at.pause().into(), fault(FaultKind::Kill)],
+        ProcessState::Off => vec![restore(at.restart())],
+        ProcessState::Paused => vec![restore(at.pause()), fault(FaultKind::Kill)],
         ProcessState::Up | ProcessState::Loading => {
             vec![fault(FaultKind::Kill), fault(FaultKind::Freeze)]
         }
     };
-    items.push(if member.isolated { at.isolate().into() } else { fault(FaultKind::CutOff) });
-    items
+    items.push(if member.isolated {
+        restore(at.isolate())
+    } else {
+        (Section::CutNetwork, at.fault_button(FaultKind::CutOff).into())
+    });
+    items.into_iter().filter(|(section, _)| sections.has(*section)).map(|it| it.1).collect()
 }
 
 fn footer(lang: Lang) -> [MenuItem; 3] {

@@ -9,14 +9,20 @@ use crate::protocol::internal::button::Button;
 use crate::protocol::internal::failures::{FailuresMessage, FaultKind, FaultPicker, FaultTarget};
 use crate::say::{Lang, word};
 
-const USUAL: [FaultKind; 4] =
-    [FaultKind::Kill, FaultKind::Freeze, FaultKind::CutOff, FaultKind::LoseHost];
-const RARE: [FaultKind; 10] = [
+const USUAL: [FaultKind; 5] = [
+    FaultKind::Kill,
+    FaultKind::Freeze,
+    FaultKind::CutOff,
+    FaultKind::CutReplication,
+    FaultKind::LoseHost,
+];
+const RARE: [FaultKind; 11] = [
     FaultKind::Restart,
     FaultKind::Crash,
     FaultKind::StopContainer,
     FaultKind::KillContainer,
     FaultKind::WipeDisk,
+    FaultKind::SlowReplication,
     FaultKind::ClockAhead,
     FaultKind::ClockBack,
     FaultKind::NewAddress,
@@ -78,6 +84,8 @@ impl Picker<'_> {
             FaultKind::Kill => "deed-kill-says",
             FaultKind::Freeze => "deed-pause-says",
             FaultKind::CutOff => "deed-isolate-says",
+            FaultKind::CutReplication => "failures-cut-replication-says",
+            FaultKind::SlowReplication => "failures-slow-replication-says",
             FaultKind::LoseHost => "failures-lose-host-says",
             FaultKind::Restart => "deed-restart-says",
             FaultKind::Crash => "failures-crash-says",

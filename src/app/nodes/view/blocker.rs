@@ -5,7 +5,7 @@ use crate::app::nodes::cluster::Blocker;
 use crate::say::{text, word};
 
 impl Blocker {
-    pub(super) fn text(self, session: &Session) -> String {
+    pub(crate) fn text(self, session: &Session) -> String {
         let (id, node) = match self {
             Blocker::NoCluster => ("nodes-no-cluster", None),
             Blocker::Moving => ("nodes-wait-moving", None),

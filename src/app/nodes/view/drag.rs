@@ -4,19 +4,23 @@ use crate::app::Session;
 use crate::app::nodes::cluster;
 use crate::app::run::Run;
 use crate::app::run::view::server_state::Members;
+use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::internal::nodes::{HeldReplicaView, NodeDragView};
 use crate::say::text;
 use crate::shapes::spec::ContainerIx;
 
 pub(crate) fn draw(session: &Session, members: &Members) -> NodeDragView {
-    let Some(run) = session.run.as_ref().filter(|_| session.class.at.is_none()) else {
+    let Some(run) = &session.run else {
         return NodeDragView::default();
     };
     let replicas = members.0.iter().filter(|it| it.myself().is_some_and(|me| me.master.is_some()));
+    let can_move = session.sections().has(Section::MoveReplica);
     NodeDragView {
-        replicas: replicas.map(|member| member.ix).collect(),
+        replicas: replicas.filter(|_| can_move).map(|member| member.ix).collect(),
         held: session.nodes_panel.held.map(|it| held(session, run, it)),
-        is_key_by_key: session.article.is_none().then_some(session.nodes_panel.is_key_by_key),
+        is_key_by_key: session
+            .has_tab(ControlTab::Nodes)
+            .then_some(session.nodes_panel.is_key_by_key),
     }
 }
 

@@ -8,6 +8,7 @@ use crate::app::run::Run;
 use crate::app::run::operations::Phase;
 use crate::app::run::operations::progress::MoveProgress;
 use crate::app::run::operations::sample::{Transfer, slot_count};
+use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::nodes::{Comparison, ComparisonRow, MigrationView, Role};
 use crate::say::{Lang, text, word};
@@ -103,17 +104,19 @@ fn comparison(lang: Lang, progress: &MoveProgress<'_>, hue: String) -> Option<Co
 
 /// Removing a node that was drained, or adding a replica to a master that got slots.
 fn next_step(verbs: &Verbs<'_>, run: &Run, transfers: &[Transfer]) -> Option<Button> {
-    let world = run.world();
+    let (world, sections) = (run.world(), verbs.session.sections());
     let label = |id, ix| text(verbs.session.page.lang, id, &[("who", run.name_of(ix).into())]);
     let is_member = |ix| world.node(ix).is_some_and(|node| 1 < node.cluster().known());
-    let mut sources = transfers.iter().map(|it| it.from);
+    let mut sources =
+        transfers.iter().map(|it| it.from).filter(|_| sections.has(Section::RemoveNode));
     if let Some(drained) = sources.find(|ix| is_member(*ix) && !has_slots(world, *ix)) {
         return Some(Button {
             label: label("nodes-remove-drained", drained),
             ..verbs.remove(run, drained)
         });
     }
-    let mut targets = transfers.iter().map(|it| it.to);
+    let mut targets =
+        transfers.iter().map(|it| it.to).filter(|_| sections.has(Section::AddReplica));
     let master =
         targets.find(|ix| has_slots(world, *ix) && replicas(world, *ix).next().is_none())?;
     let add = verbs.add("nodes-add-replica", Role::Replica(Some(master)));

@@ -5,7 +5,7 @@ mod choice;
 pub(crate) mod drag;
 mod masters;
 mod migration;
-mod move_form;
+pub(crate) mod move_form;
 pub(crate) mod verbs;
 
 use super::cluster::{self, Blocker};
@@ -58,6 +58,8 @@ fn panel(session: &Session, members: &Members) -> NodesPanelView {
     };
     let progress =
         run.move_progress().filter(|it| it.end.is_none_or(|(at, _)| !run.has_failure_since(at)));
+    let part_began = session.class.at.as_ref().and_then(|at| Some(at.begin()?.at));
+    let progress = progress.filter(|it| it.is_active() || part_began <= Some(it.began));
     view.form = session.nodes_panel.form.as_ref().map(|it| move_form::draw(&verbs, run, it));
     view.choice = choice::draw(&verbs, run);
     view.migration = progress.as_ref().and_then(|it| migration::draw(&verbs, run, it, &hue));

@@ -54,7 +54,7 @@ fn summary(lang: Lang, run: &Run, Transfer { from, to, slots }: &Transfer) -> St
     text(lang, "nodes-form-summary", &args)
 }
 
-fn error_text(lang: Lang, run: &Run, error: FormError) -> String {
+pub(crate) fn error_text(lang: Lang, run: &Run, error: FormError) -> String {
     let who = |ix| ("who", run.name_of(ix).into());
     match error {
         FormError::First => word(lang, "nodes-form-bad-first"),

@@ -9,6 +9,7 @@ use crate::app::run::Run;
 use crate::app::run::host_access::address;
 use crate::app::run::view::server_state::Members;
 use crate::protocol::internal::Message;
+use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::nodes::{NodesMessage, Role};
 use crate::protocol::msg::Msg;
@@ -20,22 +21,26 @@ pub(crate) fn verbs(session: &Session, members: &Members, node: ContainerIx) -> 
     let (Some(run), Some(member)) = (&session.run, members.get(node)) else { return Vec::new() };
     let Some(me) = member.myself() else { return Vec::new() };
     let verbs = Verbs::new(session);
-    if member.is_alone() && me.slots.is_empty() {
+    let all = if member.is_alone() && me.slots.is_empty() {
         vec![
-            verbs.join(run, "nodes-join-master", node, Role::Master),
-            verbs.join(run, "nodes-join-replica", node, Role::Replica(None)),
+            (Section::AddMaster, verbs.join(run, "nodes-join-master", node, Role::Master)),
+            (Section::AddReplica, verbs.join(run, "nodes-join-replica", node, Role::Replica(None))),
         ]
     } else if me.master.is_some() {
         let hold = Message::Nodes(NodesMessage::HoldReplica { replica: node, is_dragged: false });
         let hold = drag::targets(session, run, node).map(|_| hold);
-        vec![button(verbs.word("nodes-move-replica"), hold, None), verbs.remove(run, node)]
+        vec![
+            (Section::MoveReplica, button(verbs.word("nodes-move-replica"), hold, None)),
+            (Section::RemoveNode, verbs.remove(run, node)),
+        ]
     } else {
         vec![
-            verbs.add("nodes-add-replica", Role::Replica(Some(node))),
-            verbs.move_slots(Some(node)),
-            verbs.remove(run, node),
+            (Section::AddReplica, verbs.add("nodes-add-replica", Role::Replica(Some(node)))),
+            (Section::MoveSlots, verbs.move_slots(Some(node))),
+            (Section::RemoveNode, verbs.remove(run, node)),
         ]
-    }
+    };
+    all.into_iter().filter(|(section, _)| session.sections().has(*section)).map(|it| it.1).collect()
 }
 
 /// A button with its message, or with the reason why it is disabled.

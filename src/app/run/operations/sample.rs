@@ -178,6 +178,9 @@ impl Program {
         let ended = before.tools.iter().filter(|it| !sample.tools.contains(it));
         // Until a slot has moved, a script's `redis-cli --cluster` is itself among the running programs.
         let has_moved = !sample.transfers(before).is_empty();
+        // A script that has only opened slots is one step of a migration by hand.
+        let is_step = !has_moved && !open_transfers(world).is_empty();
+        let ended = ended.filter(|it| !(is_step && it.may_be_script));
         let running = sample.tools.iter().filter(|it| has_moved || !it.may_be_script);
         let tool = jobs.chain(ended.chain(running).copied()).max_by_key(|it| it.client);
         Program { tool, exit: None }

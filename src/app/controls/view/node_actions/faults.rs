@@ -1,11 +1,18 @@
 //! A node's faults by kind. Unlike the keys P, R and I, these buttons never end a fault.
 
-use super::{At, JUMP, NodeButton, new_address};
+use super::{At, JUMP, NodeButton, Row, new_address};
+use crate::app::controls::network_commands;
+use crate::app::controls::partition::{Cut, CutDirection, Harm, Scope};
 use crate::app::run::view::server_state::ProcessState;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::failures::{FailuresMessage, FaultKind};
+use crate::protocol::msg::Msg;
 use crate::say::word;
+use crate::sim::{Action, Rule, Verdict};
+
+/// Long enough to read from the replica by hand before a write arrives.
+const REPLICATION_DELAY_US: u64 = 2_000_000;
 
 /// The id of a fault's name.
 pub(crate) fn label_id(kind: FaultKind) -> &'static str {
@@ -13,6 +20,8 @@ pub(crate) fn label_id(kind: FaultKind) -> &'static str {
         FaultKind::Kill => "deed-kill",
         FaultKind::Freeze => "act-pause",
         FaultKind::CutOff => "act-isolate",
+        FaultKind::CutReplication => "failures-cut-replication",
+        FaultKind::SlowReplication => "failures-slow-replication",
         FaultKind::LoseHost => "failures-lose-host",
         FaultKind::Restart => "act-restart",
         FaultKind::Crash => "deed-crash",
@@ -42,7 +51,11 @@ impl At<'_> {
 
     /// The playground's button for a fault.
     pub(crate) fn fault_button(&self, kind: FaultKind) -> Button {
-        let mut button = Button::from(self.fault(kind));
+        let fault = self.fault(kind);
+        let mut button = Button::from(fault.clone());
+        if let Some(Msg::Act(Action::Rule(rule))) = fault.msg {
+            button.message = Some(Message::Failures(FailuresMessage::AddRule(rule)));
+        }
         if kind == FaultKind::CutOff && button.message.is_some() {
             button.message = Some(Message::Failures(FailuresMessage::CutOff(self.ix())));
         }
@@ -51,6 +64,25 @@ impl At<'_> {
 
     pub(crate) fn correct_clock(&self) -> NodeButton {
         self.change_clock(JUMP, true)
+    }
+
+    /// A network rule between this replica and its master.
+    fn replication_fault(
+        &self,
+        kind: FaultKind,
+        says: &str,
+        verdict: Verdict,
+    ) -> Result<NodeButton, &'static str> {
+        let master = self.members.master_of(self.member).ok_or("failures-no-replica")?;
+        let master = self.members.0[master].ix;
+        let behind = vec![master.min(self.ix()), master.max(self.ix())];
+        let cut =
+            Cut { behind, scope: Scope::Pair, way: CutDirection::Both, harm: Some(Harm::Stop) };
+        let rule = Rule { verdict, ..cut.rule() };
+        let why_not = self.run.world().rules().any(|it| *it == rule).then_some("failures-already");
+        let command = network_commands::of(self.lang, self.run, &rule, true).replace('\n', "; ");
+        let msg = Msg::Act(Action::Rule(rule));
+        Ok(self.action(Row { key: "", label: label_id(kind), says, command, why_not, msg }))
     }
 
     fn try_fault(&self, kind: FaultKind) -> Result<NodeButton, &'static str> {
@@ -65,6 +97,14 @@ impl At<'_> {
             FaultKind::Kill => self.kill(),
             FaultKind::Freeze => self.pause(),
             FaultKind::CutOff => self.isolate(),
+            FaultKind::CutReplication => {
+                self.replication_fault(kind, "failures-cut-replication-says", Verdict::Drop)?
+            }
+            FaultKind::SlowReplication => self.replication_fault(
+                kind,
+                "failures-slow-replication-says",
+                Verdict::Slow(REPLICATION_DELAY_US),
+            )?,
             FaultKind::LoseHost => self.power(),
             FaultKind::Restart => self.restart(),
             FaultKind::Crash => self.crash(),

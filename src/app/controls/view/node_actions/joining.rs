@@ -13,6 +13,7 @@ use crate::app::run::log_index::until;
 use crate::app::run::view::open_slots::why_not_fixable;
 use crate::app::run::view::server_state::{Member, Members, PeerBelief};
 use crate::node::cluster::Cluster;
+use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text};
 use crate::shapes::Fact;
@@ -35,12 +36,13 @@ enum Stand {
 /// The first server that was added and has no place yet.
 pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
     let panel = &session.nodes_panel;
-    let has_panel = panel.is_changing() || panel.change.is_some() && session.has_bar();
+    let has_panel =
+        panel.is_changing() || panel.change.is_some() && session.has_tab(ControlTab::Nodes);
     let (run, lang) = (session.run.as_ref().filter(|_| !has_panel)?, session.page.lang);
     // The Nodes panel has its own button to rebalance, and the diagnosis covers open slots.
     let is_needed = |stand: Stand| match stand {
         Stand::Alone | Stand::Met => true,
-        Stand::Poor { .. } => !session.has_bar(),
+        Stand::Poor { .. } => !session.has_tab(ControlTab::Nodes),
         Stand::Open => false,
     };
     let added =
@@ -62,7 +64,7 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
         ("due", usize::from(due).into()),
     ];
     let mut actions = actions(lang, run, members, member);
-    actions.retain(|_| stand != Stand::Met || !session.has_bar());
+    actions.retain(|_| stand != Stand::Met || !session.has_tab(ControlTab::Nodes));
     Some(Advice { says: text(lang, says, &args), deeds: actions })
 }
 

@@ -23,6 +23,7 @@ use crate::app::failures::active::missing_owner;
 use crate::app::labs::view::next_step;
 use crate::app::run::Run;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
+use crate::protocol::internal::bar::Section;
 use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text};
 use crate::shapes::message::Flags;
@@ -94,7 +95,19 @@ pub fn for_key(session: &Session, name: &str, key: &str) -> Option<Msg> {
     let run = session.run.as_ref()?;
     let members = Members::of(run);
     let member = members.0.iter().find(|member| member.name == name)?;
-    by_key(&of(session.page.lang, run, &members, member), key)
+    by_key(&of(session.page.lang, run, &members, member), key).filter(|it| is_offered(session, it))
+}
+
+/// Whether a shortcut's action is among the controls of a part that offers only some.
+pub(crate) fn is_offered(session: &Session, shortcut: &Msg) -> bool {
+    let section = match shortcut {
+        Msg::Act(Action::KillProcess(_) | Action::Pause(_) | Action::Restart(_)) => {
+            Section::FailNode
+        }
+        Msg::Isolate(_) => Section::CutNetwork,
+        _ => Section::Restore,
+    };
+    !session.has_panels() || session.sections().has(section)
 }
 
 /// The node whose actions are listed.
