@@ -2,21 +2,23 @@
 //!
 //! The answers are in `answers/<lesson>.txt`; `docs/CHECKS.md` describes the format.
 
-use super::all;
+use super::{all, is_challenge};
 use crate::side;
 use slotlab::say::Lang;
 use slotlab::teach::{Evaluated, Exercise, Expression, Lesson, LessonLine, Task, loose_line};
 use slotlab::verify::ExerciseRun;
 
-struct Answer {
-    part: usize,
-    title: String,
+pub(crate) struct Answer {
+    pub(crate) part: usize,
+    pub(crate) title: String,
     /// The text of a check that refuses it; None for a correct solution.
-    refused_by: Option<String>,
-    lines: Vec<LessonLine>,
+    pub(crate) refused_by: Option<String>,
+    /// The score of a correct solution.
+    pub(crate) score: Option<u64>,
+    pub(crate) lines: Vec<LessonLine>,
 }
 
-fn answers(lesson: &Lesson) -> Vec<Answer> {
+pub(crate) fn answers(lesson: &Lesson) -> Vec<Answer> {
     let path = format!("tests/page/lessons/answers/{}.txt", lesson.id);
     let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
     let (mut answers, mut part) = (Vec::new(), None);
@@ -26,19 +28,24 @@ fn answers(lesson: &Lesson) -> Vec<Answer> {
             part = lesson.parts.iter().position(|part| part.title == title);
             continue;
         }
-        let (title, refused_by) = match heading.split_once(" => ") {
-            Some((title, check)) if title.starts_with("wrong: ") => (title, Some(check.into())),
-            None if heading.starts_with("right: ") => (heading, None),
+        let (title, refused_by, score) = match heading.split_once(" => ") {
+            Some((title, check)) if title.starts_with("wrong: ") => {
+                (title, Some(check.into()), None)
+            }
+            Some((title, score)) if title.starts_with("right: ") => {
+                (title, None, Some(score.parse().expect(heading)))
+            }
+            None if heading.starts_with("right: ") => (heading, None, None),
             _ => panic!("{path}: {heading}"),
         };
         let part = part.unwrap_or_else(|| panic!("{path}: no part for {heading}"));
         let lines = lines.lines().map(loose_line).collect();
-        answers.push(Answer { part, title: title.into(), refused_by, lines });
+        answers.push(Answer { part, title: title.into(), refused_by, score, lines });
     }
     answers
 }
 
-fn exercises(lesson: &Lesson) -> impl Iterator<Item = (usize, &Exercise)> {
+pub(crate) fn exercises(lesson: &Lesson) -> impl Iterator<Item = (usize, &Exercise)> {
     lesson.parts.iter().enumerate().filter_map(|(nth, part)| match &part.task {
         Task::Exercise(exercise) => Some((nth, exercise)),
         Task::Read | Task::Predict(_) => None,
@@ -82,6 +89,10 @@ fn every_exercise_has_a_second_solution_and_a_near_miss() {
 #[test]
 fn correct_solutions_are_accepted_and_near_misses_are_refused() {
     check_each(|lesson, part, _| {
+        // `crate::challenges` plays those, with their scores.
+        if is_challenge(lesson) {
+            return Vec::new();
+        }
         let mut attempt = open(lesson, part);
         let mut errors = Vec::new();
         for answer in answers(lesson).iter().filter(|answer| answer.part == part) {
