@@ -45,7 +45,30 @@ const painted = () => new Promise((done) => {
   new PerformanceObserver(done).observe({ type: 'paint', buffered: true });
 });
 
+/**
+ * Tells the style sheets what an on-screen keyboard leaves visible. iOS shrinks only the visual viewport.
+ * @param {VisualViewport} viewport
+ */
+function followKeyboard(viewport) {
+  const root = document.documentElement;
+  let full = { width: innerWidth, height: innerHeight };
+  const update = () => {
+    if (full.width !== innerWidth || full.height < innerHeight) full = { width: innerWidth, height: innerHeight };
+    const field = document.querySelector('.lesson-screen :is(input, textarea):focus');
+    const height = viewport.height * viewport.scale;
+    // The layout outlasts the focus: otherwise a button would move while it is being pressed.
+    const isOpen = height < 0.75 * full.height && (field !== null || root.classList.contains('has-keyboard'));
+    if (!root.classList.toggle('has-keyboard', isOpen)) return null;
+    root.style.setProperty('--visible-height', `${height}px`);
+    root.style.setProperty('--visible-top', `${viewport.scale > 1.01 ? 0 : viewport.offsetTop}px`);
+    return field;
+  };
+  viewport.addEventListener('resize', () => update()?.scrollIntoView({ block: 'nearest' }));
+  viewport.addEventListener('scroll', update);
+}
+
 async function boot() {
+  if (visualViewport && top === self) followKeyboard(visualViewport);
   await Promise.all([wanted(), painted()]);
   const language = isKept ? fetchAllTexts() : Promise.all([document.documentElement.lang, 'rehearsal'].map(fetchText));
   const withWords = async (module) => (await Promise.all([module, language]))[0];

@@ -5,6 +5,7 @@
 
 use super::blocks::{BlockKind, LessonBlock};
 use super::{LessonError, ParsedPart, Task};
+use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::page::StageKind;
 use crate::words::Slot;
 
@@ -15,6 +16,8 @@ pub(crate) enum LessonPicture {
     Hash,
     /// A step of `--cluster create`.
     Create,
+    /// How full each server is.
+    Memory,
 }
 
 /// The steps of `--cluster create`, in order.
@@ -52,6 +55,45 @@ const CONTROLS: [(&str, Control); 11] = [
     ("application", Control::Application),
     ("views", Control::Views),
 ];
+
+const PANELS: [(&str, ControlTab); 3] = [
+    ("keys-panel", ControlTab::Keys),
+    ("nodes-panel", ControlTab::Nodes),
+    ("failures-panel", ControlTab::Failures),
+];
+
+const SECTIONS: [(&str, Section, ControlTab); 17] = [
+    ("add-keys", Section::AddKeys, ControlTab::Keys),
+    ("samples", Section::Samples, ControlTab::Keys),
+    ("find-key", Section::FindKey, ControlTab::Keys),
+    ("traffic", Section::Traffic, ControlTab::Keys),
+    ("replica-reads", Section::ReplicaReads, ControlTab::Keys),
+    ("add-master", Section::AddMaster, ControlTab::Nodes),
+    ("add-replica", Section::AddReplica, ControlTab::Nodes),
+    ("rebalance", Section::Rebalance, ControlTab::Nodes),
+    ("move-slots", Section::MoveSlots, ControlTab::Nodes),
+    ("move-replica", Section::MoveReplica, ControlTab::Nodes),
+    ("remove-node", Section::RemoveNode, ControlTab::Nodes),
+    ("promote", Section::Promote, ControlTab::Nodes),
+    ("key-counts", Section::KeyCounts, ControlTab::Nodes),
+    ("mod-n", Section::ModN, ControlTab::Nodes),
+    ("fail-node", Section::FailNode, ControlTab::Failures),
+    ("cut-network", Section::CutNetwork, ControlTab::Failures),
+    ("restore", Section::Restore, ControlTab::Failures),
+];
+
+/// How a part plays a failure.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Pace {
+    /// Without slow motion or reading time.
+    Fast,
+    /// Narrated, in slow motion.
+    Slow,
+    /// Narrated, and each chapter waits for Next.
+    Step,
+}
+
+const PACES: [(&str, Pace); 3] = [("fast", Pace::Fast), ("slow", Pace::Slow), ("step", Pace::Step)];
 
 /// Something that a part can leave out of its picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -109,6 +151,8 @@ pub(crate) struct PartView {
     /// The ring if there is a `picture`, which takes its place.
     pub(crate) kind: StageKind,
     pub(crate) picture: Option<LessonPicture>,
+    /// Whether the ring is the playground's, with a dot for each key.
+    pub(crate) has_data: bool,
     pub(crate) followed_key: Option<String>,
     /// The keys that are named on the ring.
     pub(crate) keys: Vec<String>,
@@ -122,6 +166,11 @@ pub(crate) struct PartView {
     /// The names of the nodes that are drawn; empty for all.
     pub(crate) only: Vec<String>,
     pub(crate) controls: Vec<Control>,
+    /// The sections of the playground's panels and node menu.
+    pub(crate) sections: Vec<Section>,
+    /// The panels of those sections. The first one is open when the part begins.
+    pub(crate) tabs: Vec<ControlTab>,
+    pub(crate) pace: Option<Pace>,
     /// The label of the button that runs the prediction.
     pub(crate) action: Option<String>,
     /// The labels of the `do` lines, in order.
@@ -130,7 +179,7 @@ pub(crate) struct PartView {
 
 impl PartView {
     /// The names that a `view` block and the front matter accept.
-    pub(super) const FIELDS: [&'static str; 11] = [
+    pub(super) const FIELDS: [&'static str; 12] = [
         "view",
         "follow",
         "keys",
@@ -140,12 +189,18 @@ impl PartView {
         "show",
         "only",
         "controls",
+        "pace",
         "action",
         "buttons",
     ];
 
     pub(crate) fn offers(&self, control: Control) -> bool {
         self.controls.contains(&control)
+    }
+
+    /// Whether it offers every control, as an exercise does that names none.
+    pub(crate) fn offers_all(&self) -> bool {
+        default_controls().all(|it| self.offers(it))
     }
 
     pub(crate) fn hides(&self, detail: Detail) -> bool {
@@ -172,7 +227,10 @@ impl PartView {
 
     fn set(&mut self, line: usize, name: &str, value: &str) -> Result<(), LessonError> {
         match name {
-            "view" => (self.kind, self.picture) = picture(line, value)?,
+            "view" => {
+                (self.kind, self.picture) = picture(line, value)?;
+                self.has_data = value == "data";
+            }
             "follow" => self.followed_key = Some(value.to_owned()).filter(|key| !key.is_empty()),
             "keys" => self.keys = list(value).map(str::to_owned).collect(),
             "only" => self.only = list(value).map(str::to_owned).collect(),
@@ -184,10 +242,49 @@ impl PartView {
             "highlight" => self.set_highlights(line, value)?,
             "hide" => self.hidden = choices(line, name, value, &DETAILS)?,
             "show" => self.fact = FACTS[position(line, name, value, &FACTS.map(|it| it.0))?].1,
-            "controls" => self.controls = choices(line, name, value, &CONTROLS)?,
+            "controls" => self.set_controls(line, value)?,
+            "pace" => {
+                self.pace = Some(PACES[position(line, name, value, &PACES.map(|it| it.0))?].1)
+            }
             _ => return Err(LessonError::unknown(line, "wrong-name", name, Self::FIELDS)),
         }
         Ok(())
+    }
+
+    fn set_controls(&mut self, line: usize, value: &str) -> Result<(), LessonError> {
+        let known =
+            [&CONTROLS.map(|it| it.0)[..], &PANELS.map(|it| it.0), &SECTIONS.map(|it| it.0)]
+                .concat();
+        (self.controls, self.sections, self.tabs) = Default::default();
+        for word in list(value).map(|word| word.trim_end_matches(',')) {
+            position(line, "controls", word, &known)?;
+            self.controls.extend(CONTROLS.iter().filter(|it| it.0 == word).map(|it| it.1));
+            for (name, section, tab) in SECTIONS {
+                if name == word || PANELS.contains(&(word, tab)) {
+                    self.add_section(section, tab);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Also adds what the section needs on the stage.
+    fn add_section(&mut self, section: Section, tab: ControlTab) {
+        self.sections.push(section);
+        if tab == ControlTab::Failures {
+            self.sections.push(Section::Restore);
+        }
+        // Promote is only in the node menu.
+        if section != Section::Promote && !self.tabs.contains(&tab) {
+            self.tabs.push(tab);
+        }
+        self.controls.extend_from_slice(match section {
+            Section::MoveSlots => &[Control::Nodes, Control::Slots],
+            Section::CutNetwork => &[Control::Nodes, Control::Partition],
+            Section::AddMaster | Section::Rebalance | Section::KeyCounts | Section::ModN => &[],
+            _ if tab == ControlTab::Keys => &[],
+            _ => &[Control::Nodes],
+        });
     }
 
     fn set_highlights(&mut self, line: usize, value: &str) -> Result<(), LessonError> {
@@ -207,6 +304,13 @@ impl PartView {
     }
 }
 
+fn default_controls() -> impl Iterator<Item = Control> {
+    CONTROLS
+        .into_iter()
+        .map(|it| it.1)
+        .filter(|it| !matches!(it, Control::Roles | Control::Replicate))
+}
+
 /// The words of a list. `none` is the empty list.
 fn list(value: &str) -> impl Iterator<Item = &str> {
     value.split_whitespace().filter(move |_| value != "none")
@@ -214,10 +318,15 @@ fn list(value: &str) -> impl Iterator<Item = &str> {
 
 fn picture(line: usize, value: &str) -> Result<(StageKind, Option<LessonPicture>), LessonError> {
     match value {
+        "data" => Ok((StageKind::Ring, None)),
         "hash" => Ok((StageKind::Ring, Some(LessonPicture::Hash))),
+        "memory" => Ok((StageKind::Ring, Some(LessonPicture::Memory))),
         "create" => Ok((StageKind::Ring, Some(LessonPicture::Create))),
         _ => StageKind::named(value).map(|kind| (kind, None)).ok_or_else(|| {
-            let names = StageKind::ALL.iter().map(|kind| kind.name()).chain(["hash", "create"]);
+            let names = StageKind::ALL
+                .iter()
+                .map(|kind| kind.name())
+                .chain(["data", "hash", "create", "memory"]);
             LessonError::unknown(line, "wrong-view", value, names)
         }),
     }
@@ -258,13 +367,14 @@ pub(super) fn set_views(
     for (part, blocks) in parts.iter_mut().zip(sections) {
         let (mut view, mut unanswered) = (PartView::default(), None);
         if matches!(part.task, Task::Exercise(_)) {
-            view.controls = CONTROLS.map(|(_, control)| control).to_vec();
-            view.controls.retain(|control| !matches!(control, Control::Roles | Control::Replicate));
+            view.controls = default_controls().collect();
         }
         view.apply(&defaults)?;
         for block in blocks {
             match &block.kind {
-                BlockKind::Fence("predict" | "check" | "answer", _) if unanswered.is_none() => {
+                BlockKind::Fence("predict" | "check" | "answer" | "failures", _)
+                    if unanswered.is_none() =>
+                {
                     unanswered = Some(view.clone());
                 }
                 BlockKind::Fence("view", lines) => view.apply(lines)?,

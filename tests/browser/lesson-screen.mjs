@@ -3,6 +3,8 @@
 /** @typedef {import('@playwright/test').Page} Page */
 
 export const MAX_CONTROLS = 15;
+/** What Safari's bars leave of an iPhone's screen. */
+export const phoneViewport = { width: 390, height: 664 };
 
 /**
  * Presses an entry of the lesson's More menu.
@@ -24,12 +26,12 @@ export async function skipToResult(page) {
 }
 
 /**
- * The texts of the main button, the open question and its answers, where they are cut off or covered.
+ * The texts of the main button, the open question with its answers, or the task, where they are cut off or covered.
  * @param {Page} page
  * @returns {Promise<string[]>}
  */
 export function outOfView(page) {
-  return page.locator('#lesson-main, .choices legend, .choices label').evaluateAll((all) => all.filter((element) => {
+  return page.locator('#lesson-main, #design-test, .choices legend, .choices label, .is-working .task-brief .prose').evaluateAll((all) => all.filter((element) => {
     const { left, right, top, bottom } = element.getBoundingClientRect();
     return [[left + 8, top + 2], [right - 8, bottom - 2]].some(([x, y]) => !element.contains(document.elementFromPoint(x, y)));
   }).map((element) => element.textContent));

@@ -1,9 +1,9 @@
 // Lessons: found by an error message, gone through by keyboard, and one's own lab is there again afterwards.
 
 import { readFileSync, readdirSync } from 'node:fs';
-import { check, needsChromium, phone, test } from './harness.mjs';
+import { check, needsChromium, test } from './harness.mjs';
 import { button, leave, more, node, nodeIs, press, say } from './learner.mjs';
-import { MAX_CONTROLS, controls, fromMore, outOfView, skipToResult } from './lesson-screen.mjs';
+import { MAX_CONTROLS, controls, fromMore, outOfView, phoneViewport as phone, skipToResult } from './lesson-screen.mjs';
 
 const minute = { timeout: 60_000 };
 const name = (text) => ({ name: text, ...minute });
@@ -239,4 +239,30 @@ test('an unfinished exercise continues in a new tab', async ({ open: visit }) =>
   await later.getByRole('heading', { name: 'Keep three keys together' }).waitFor();
   await say(later, 'set {a}3 3');
   await later.locator('.solved').waitFor();
+});
+
+test('on a phone, a keyboard leaves the task and its field in view, and a mistake has Undo beside it', async ({ open: visit }) => {
+  const page = await visit({ path: '?lesson=challenge-pile-up', viewport: phone, hasTouch: true });
+  const field = page.locator('#input-names');
+  await field.fill('shop:user:1..300');
+  check((await outOfView(page)).length === 0, 'the task is out of view');
+  // As iOS does, which leaves the layout viewport as it is.
+  const setVisibleHeight = (height) => page.evaluate((value) => {
+    Object.defineProperty(visualViewport, 'height', { value, configurable: true });
+    visualViewport.dispatchEvent(new Event('resize'));
+  }, height);
+  await setVisibleHeight(phone.height / 2);
+  for (const part of [page.locator('.task-brief .prose'), field]) {
+    const { y, height } = await part.boundingBox();
+    check(y >= 0 && y + height <= phone.height / 2, `${part} is behind the keyboard`);
+  }
+  await page.locator('#submit-rename').tap();
+  await setVisibleHeight(phone.height);
+  await page.locator('.mistake').getByRole('button', { name: 'Undo' }).tap();
+  await page.locator('.mistake p').waitFor({ state: 'detached' });
+  await field.fill('{a}user:1..300');
+  await field.press('Enter');
+  await page.locator('.solved', { hasText: '1 over par' }).waitFor();
+  await button(page, 'Try again for a better score').tap();
+  await page.locator('.is-working').waitFor();
 });

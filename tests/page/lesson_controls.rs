@@ -1,1 +1,122 @@
-//! lesson_controls
+//! The lesson screen as a place to play: panels, score, mistakes, real commands and time.
+
+use crate::tab::{Tab, assert_has};
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::bar::{BarMessage, ControlTab, Section};
+use slotlab::protocol::internal::keys::KeysMessage;
+use slotlab::protocol::internal::lesson_controls::{LessonControlsMessage, LessonControlsView};
+use slotlab::protocol::internal::node_menu::MenuItem;
+use slotlab::protocol::internal::nodes::NodesMessage;
+use slotlab::protocol::msg::Msg;
+use slotlab::protocol::msg::class::ClassMsg;
+use slotlab::say::Lang;
+
+const UNSOLVED: &str = "```check\n- Done => value(\"done\") == \"1\"\n```";
+
+fn enter(mut tab: Tab, view: &str, task: &str) -> Tab {
+    let file = format!("=== t\n---\ntitle: T\n---\n## T\n\n```view\n{view}\n```\n\n{task}\n");
+    tab.send(Msg::Class(ClassMsg::Book(Lang::En, Some(file))));
+    tab.send(Msg::Class(ClassMsg::Enter("t".into())));
+    tab
+}
+
+fn controls(tab: &Tab) -> LessonControlsView {
+    tab.page().lesson_controls.expect("a lesson is open")
+}
+
+#[test]
+fn a_part_has_only_the_panels_and_verbs_that_it_names() {
+    let mut tab = enter(Tab::new(), "view: data\ncontrols: move-slots find-key", UNSOLVED);
+    let (view, page) = (controls(&tab), tab.page());
+    assert_eq!(view.tabs, [ControlTab::Nodes, ControlTab::Keys]);
+    assert!(view.sections.has(Section::FindKey) && !view.sections.has(Section::Links));
+    assert!(page.nodes_panel.is_some() && page.node_drag.replicas.is_empty());
+    assert!(page.data.ring.expect("it has key dots").add_button.is_none());
+    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
+    assert!(tab.page().keys_panel.is_some());
+    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Failures)));
+    assert!(tab.page().failures_panel.is_none());
+    tab.send(Msg::Menu(tab.node("7001")));
+    let items = tab.page().node_menu.expect("it is open").items;
+    assert!(
+        matches!(&items[..], [MenuItem::Action(it, _)] if it.label == "Move slots…"),
+        "{items:?}"
+    );
+}
+
+#[test]
+fn the_playground_gets_its_tab_and_fields_back() {
+    let mut tab = Tab::new();
+    tab.dispatch(Message::Keys(KeysMessage::Type("mine:1..5".into())));
+    tab = enter(tab, "controls: failures-panel keys-panel", UNSOLVED);
+    tab.dispatch(Message::Keys(KeysMessage::Type("other".into())));
+    tab.send(Msg::Class(ClassMsg::Leave));
+    assert_eq!(tab.page().keys_panel.expect("it is open again").add.text, "mine:1..5");
+}
+
+#[test]
+fn a_dragged_replica_shows_its_real_command_until_it_is_undone() {
+    let mut tab = enter(Tab::new(), "view: data\ncontrols: move-replica", UNSOLVED);
+    let replica = tab.node("7004");
+    tab.dispatch(Message::Nodes(NodesMessage::HoldReplica { replica, is_dragged: true }));
+    let master = tab.page().node_drag.held.expect("it is held").targets[0].0;
+    tab.dispatch(Message::Nodes(NodesMessage::DropReplica(Some(master))));
+    assert_has(&controls(&tab).commands[0], "7004 cluster replicate <id of 700");
+    tab.send(Msg::Undo);
+    assert!(controls(&tab).commands.is_empty());
+}
+
+#[test]
+fn a_result_over_par_offers_another_try_and_a_mistake_is_undone_alone() {
+    let task = "```check\n- Done => value(\"done\") == \"1\"\n! No bad key => value(\"bad\") != \"1\"\n```\n\n\
+        ```score\n- Keys => keys_served\nunit: {n} key | {n} keys\npar: 1\nbudget: 5\n```";
+    let mut tab = enter(Tab::new(), "controls: prompt", task);
+    ["set extra 1", "set bad 1"].into_iter().for_each(|line| tab.say(line));
+    assert_eq!(controls(&tab).mistake.unwrap().to_text(), "That broke a rule: No bad key");
+    tab.dispatch(Message::LessonControls(LessonControlsMessage::UndoMistake));
+    assert_eq!(controls(&tab).mistake, None);
+    tab.say("set done 1");
+    let score = controls(&tab).score.unwrap();
+    assert_eq!(
+        [score.amount, score.limits, score.result],
+        ["2 keys", "par 1 · budget 5", "1 over par"]
+    );
+    tab.dispatch(score.retry.unwrap().message.unwrap());
+    tab.say("set done 1");
+    let score = controls(&tab).score.unwrap();
+    assert_eq!((&score.result[..], score.retry), ("You matched par", None));
+}
+
+#[test]
+fn a_failover_in_a_task_is_over_in_seconds_unless_the_part_asks_for_slow_motion() {
+    for (pace, is_fast) in [("", true), ("\npace: slow", false)] {
+        let mut tab = enter(Tab::new(), &format!("controls: fail-node{pace}"), UNSOLVED);
+        tab.kill("7001");
+        tab.play(10);
+        assert_eq!(tab.world().service().served() == 16_384, is_fast);
+        assert_eq!(controls(&tab).narrates, !is_fast);
+    }
+}
+
+#[test]
+fn with_the_pace_step_each_chapter_waits_for_next() {
+    let mut tab = enter(Tab::new(), "controls: fail-node\npace: step", UNSOLVED);
+    tab.kill("7001");
+    let mut titles = Vec::new();
+    while tab.world().service().served() < 16_384 {
+        tab.browser.wait(&mut tab.session, 6);
+        assert!(!tab.page().transport.playing && titles.len() < 20, "{titles:?}");
+        titles.push(tab.page().telling.expect("a chapter is shown").title);
+        tab.send(Msg::Continue);
+    }
+    assert!(5 <= titles.len(), "{titles:?}");
+}
+
+#[test]
+fn a_step_without_a_chapter_ahead_passes_one_second() {
+    let mut tab = enter(Tab::new(), "controls: fail-node", UNSOLVED);
+    let before = tab.world().now();
+    tab.dispatch(Message::LessonControls(LessonControlsMessage::Step));
+    assert_eq!(tab.world().now().micros_since(before), 1_000_000);
+    assert!(controls(&tab).has_clock && tab.session.is_paused() && tab.page().notice.is_none());
+}

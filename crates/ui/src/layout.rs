@@ -47,6 +47,7 @@ use slotlab_protocol::view::navigation::{NavigationView, SideTab};
 use slotlab_protocol::view::outline::Outline;
 use slotlab_protocol::view::steps::StepStatus;
 use slotlab_ui_kit::internal::Parts;
+use slotlab_ui_kit::internal::design::DesignStage;
 use slotlab_ui_stage::tools::StageTool;
 use slotlab_ui_stage::what_if::WhatIfPanel;
 use slotlab_ui_story::replay::ReplayPanel;
@@ -218,12 +219,18 @@ fn lab_actions(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-/// The ring or a diagram.
+fn has_board(parts: &Parts) -> bool {
+    parts.design.iter().any(|it| it.board.is_some())
+}
+
+/// The ring, a diagram or the design editor.
 pub(super) fn stage(parts: &Parts, acts: u64, places: &ScreenRefs, on_msg: &Callback<Msg>) -> Html {
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     html! {
         <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
-            if parts.diagram.is_some() {
+            if has_board(parts) {
+                <DesignStage {lang} {on_msg} />
+            } else if parts.diagram.is_some() {
                 <DiagramView key={navigation.view.name()} diagram={&parts.diagram} {lang} {on_msg} />
             } else {
                 <StageView stage={&parts.stage} packets={&parts.packets} {acts} {lang} {on_msg} />

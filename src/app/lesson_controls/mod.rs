@@ -2,5 +2,11 @@
 
 pub(crate) mod view;
 
+use crate::app::keys::KeysPanel;
+use crate::protocol::internal::bar::ControlTab;
+
 #[derive(Debug, Default)]
-pub(crate) struct LessonControls {}
+pub(crate) struct LessonControls {
+    /// The playground's tab and key fields, which return when the lesson is left.
+    pub(crate) playground: Option<(ControlTab, KeysPanel)>,
+}

@@ -3,8 +3,10 @@
 use super::{Class, PartPhase};
 use crate::app::labs::ids::{LabId, Spot};
 use crate::app::labs::store::LabStore;
+use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::page::StageKind;
 use crate::teach::Why;
-use crate::teach::part_view::{Control, Detail};
+use crate::teach::part_view::{Control, Detail, Pace, PartView};
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct ScreenState {
@@ -38,9 +40,30 @@ impl Class {
     }
 
     pub(crate) fn allows_all(&self) -> bool {
-        use Control::*;
-        let all = [Nodes, Prompt, Timeline, Partition, Slots, Add, Files, Application, Views];
-        self.part_view().is_none_or(|view| all.into_iter().all(|it| view.offers(it)))
+        self.part_view().is_none_or(PartView::offers_all)
+    }
+
+    /// Whether the ring is a lesson's own, without key dots.
+    pub(crate) fn has_plain_ring(&self) -> bool {
+        self.at.is_some() && self.part_view().is_none_or(|it| !it.has_data)
+    }
+
+    /// A lesson explains joins and migrations itself, unless the Nodes panel or the key dots show them.
+    pub(crate) fn ignores_operations(&self) -> bool {
+        let shows = |view: &PartView| view.has_data || view.tabs.contains(&ControlTab::Nodes);
+        self.open_lesson().is_some_and(|(it, _)| !it.parts.iter().any(|part| shows(&part.view)))
+    }
+
+    /// How the open part plays a failure.
+    pub(crate) fn pace(&self) -> Option<Pace> {
+        let (at, view) = (self.at.as_ref()?, self.part_view()?);
+        Some(match (at.stage, view.pace) {
+            (PartPhase::Solved, _) if !view.offers_all() => Pace::Fast,
+            (_, Some(pace)) => pace,
+            (PartPhase::Work, None) if !view.offers_all() => Pace::Fast,
+            _ if view.kind == StageKind::Requests => Pace::Fast,
+            _ => Pace::Slow,
+        })
     }
 
     /// The open part's follow-up question, if it has not been answered.

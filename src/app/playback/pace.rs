@@ -9,6 +9,7 @@ use crate::app::run::story_steps::Beat;
 use crate::protocol::page::NarrationPace;
 use crate::say::Lang;
 use crate::story::tell::Teller;
+use crate::teach::part_view::Pace;
 
 /// The time to read one letter, in microseconds: about 230 English words a minute.
 const LETTER_US: u64 = 45_000;
@@ -63,9 +64,12 @@ impl Playback {
             self.is_repeat = self.seen.note_repeat(run, beat);
         }
         let is_live = run.timeline().horizon() <= run.world().now();
+        let brisk = if beat.begins { BRISK_FIRST_US } else { BRISK_US };
         match self.pace {
+            _ if self.lesson_pace == Some(Pace::Fast) => self.director.play_briskly(brisk),
+            _ if self.lesson_pace == Some(Pace::Step) => self.pause(),
             NarrationPace::Read | NarrationPace::Quick if self.is_repeat && is_live => {
-                self.director.play_briskly(if beat.begins { BRISK_FIRST_US } else { BRISK_US });
+                self.director.play_briskly(brisk);
             }
             NarrationPace::Quick => {}
             _ if self.hides_chapters => {}

@@ -5,6 +5,7 @@ use super::lookahead::Scout;
 use crate::app::narration::seen::SeenChapters;
 use crate::protocol::msg::speed::Tempo;
 use crate::protocol::page::NarrationPace;
+use crate::teach::part_view::Pace;
 
 /// A frame longer than this (a hidden tab) counts as this, in wall microseconds.
 const LONGEST_FRAME_US: u64 = 100_000;
@@ -26,6 +27,8 @@ pub struct Playback {
     pub director: Director,
     /// How long a chapter stays at the speed Auto.
     pub(crate) pace: NarrationPace,
+    /// The pace of the open lesson's part, which comes before the user's.
+    pub(crate) lesson_pace: Option<Pace>,
     pub(crate) seen: SeenChapters,
     /// Whether the last beat that was paced repeated a chapter that was seen before.
     pub(super) is_repeat: bool,
@@ -62,6 +65,7 @@ impl Playback {
             wall: 0,
             director: Director::default(),
             pace: NarrationPace::default(),
+            lesson_pace: None,
             seen: SeenChapters::default(),
             is_repeat: false,
             held: false,

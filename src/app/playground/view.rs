@@ -62,7 +62,7 @@ pub(crate) fn tour(session: &Session, view: &View) -> Option<TourView> {
 }
 
 fn has_main_button(session: &Session) -> bool {
-    shows_tab(session, session.navigation.tab) && session.drawing.is_none()
+    session.has_bar() && shows_tab(session, session.navigation.tab) && session.drawing.is_none()
 }
 
 /// The tour, unless a chapter narrates something that the user did instead.
@@ -115,7 +115,7 @@ pub(crate) fn bar(session: &Session) -> BarView {
 
 /// Whether this tab's panel is in the column.
 pub(crate) fn shows_tab(session: &Session, tab: ControlTab) -> bool {
-    session.has_bar()
+    session.has_tab(tab)
         && (session.navigation.topic, session.navigation.tab) == (Topic::Failover, tab)
         && !session.shows_application()
 }

@@ -1,11 +1,50 @@
-//! The messages of the playground's controls in a lesson.
+//! Prepares the playground's controls for a lesson's part, and handles the part's own.
 
-use crate::app::Session;
+use crate::app::effects::Effect;
+use crate::app::{Notice, Session};
 use crate::protocol::internal::lesson_controls::LessonControlsMessage;
+use crate::protocol::msg::Msg;
 
-pub(super) fn update(_session: &mut Session, message: LessonControlsMessage) {
-    match message {}
+#[inline(never)]
+pub(super) fn update(session: &mut Session, message: LessonControlsMessage) {
+    match message {
+        LessonControlsMessage::Step => step(session),
+        LessonControlsMessage::UndoMistake => {
+            super::lesson_undo::undo_mistake(session);
+            // The pressed button disappears.
+            session.effects.push(Effect::See("checks"));
+        }
+    }
+}
+
+fn step(session: &mut Session) {
+    const STEP_US: i64 = 1_000_000;
+    session.waits = false;
+    session.take(Msg::Next);
+    let has_no_chapter = session.notice.take_if(|it| *it == Notice::NothingAhead).is_some();
+    if has_no_chapter || session.playback.playing {
+        session.take(Msg::Nudge(STEP_US));
+    }
+}
+
+/// Every part begins with empty panels, and with nothing held or half drawn.
+pub(super) fn begin_part(session: &mut Session) {
+    let keys = std::mem::take(&mut session.keys_panel);
+    session.lesson_controls.playground.get_or_insert((session.navigation.tab, keys));
+    (session.nodes_panel, session.failures_panel) = Default::default();
+    (session.menu, session.hand, session.drawing) = (None, None, None);
+    if let Some(first) = session.class.part_view().and_then(|it| it.tabs.first()) {
+        session.navigation.tab = *first;
+    }
 }
 
 /// Runs after every message.
-pub(super) fn follow(_session: &mut Session) {}
+pub(super) fn follow(session: &mut Session) {
+    session.playback.lesson_pace = session.class.pace();
+    if let Some(view) = session.class.part_view() {
+        let tab = &mut session.navigation.tab;
+        *tab = *view.tabs.first().filter(|_| !view.tabs.contains(tab)).unwrap_or(tab);
+    } else if let Some(saved) = session.lesson_controls.playground.take() {
+        (session.navigation.tab, session.keys_panel) = saved;
+    }
+}

@@ -7,9 +7,10 @@ use crate::app::lessons::bookmark::{ClockState, SavedScreen};
 use crate::app::narration::current_story::Beside;
 use crate::app::run::replay::played;
 use crate::app::{Notice, Session};
+use crate::design::Design;
 use crate::protocol::msg::lesson::LessonMsg;
 use crate::protocol::msg::speed::Tempo;
-use crate::protocol::page::{Panels, StageKind};
+use crate::protocol::page::Panels;
 use crate::say::text;
 
 #[inline(never)]
@@ -30,6 +31,7 @@ pub(super) fn begin_part(session: &mut Session) {
     let screen = &mut session.class.screen;
     (screen.is_follow_up_open, screen.selected_answer, screen.submitted) = (false, None, None);
     close_panels(session);
+    super::lesson_controls::begin_part(session);
 }
 
 /// The screen of the open part, for its bookmark.
@@ -126,7 +128,11 @@ fn open_in_playground(session: &mut Session) {
         session.notice = Some(Notice::Full);
         return;
     };
-    let (files, asked) = (session.bench.files().clone(), session.asked);
+    // A design is built by actions, so its lesson has no files.
+    let design = Design::of(run.world()).filter(|_| session.bench.is_blank());
+    let files =
+        design.map_or_else(|| session.bench.files().clone(), |it| it.files(session.page.lang));
+    let asked = session.asked;
     let Some(original) = session.leave() else { return };
     session.class.at = None;
     session.new_lab(files);
@@ -182,11 +188,4 @@ pub(super) fn hurry_command(session: &mut Session, elapsed_us: u64) {
         run.advance(until, session.playback.wall);
         session.playback.director.follow(0, run.beats());
     }
-}
-
-/// Whether an exercise follows an application's calls, so that the failover's chapters need no reading time.
-pub(super) fn is_about_client(session: &Session) -> bool {
-    session.class.at.as_ref().is_some_and(|at| at.stage == PartPhase::Work)
-        && session.stage_kind() == StageKind::Requests
-        && session.is_writing()
 }

@@ -28,6 +28,7 @@ use crate::app::undo::page_steps::Depth;
 use crate::app::undo::user_action::UserAction;
 use crate::app::{application, navigation};
 use crate::client::ClientConfig;
+use crate::protocol::internal::bar::{ControlTab, Sections};
 use crate::protocol::msg::speed::Tempo;
 use crate::protocol::page::{NarrationPace, StageKind, Topic};
 use crate::protocol::view::navigation::SideTab;
@@ -250,6 +251,21 @@ impl Session {
     /// An article's author and a lesson choose their own controls.
     pub(crate) fn has_bar(&self) -> bool {
         self.article.is_none() && self.class.at.is_none()
+    }
+
+    /// Whether this panel can be opened: in the playground, or in a part that offers it.
+    pub(crate) fn has_tab(&self, tab: ControlTab) -> bool {
+        self.class.part_view().map_or(self.has_bar(), |it| it.tabs.contains(&tab))
+    }
+
+    /// Whether any of the playground's controls are offered.
+    pub(crate) fn has_panels(&self) -> bool {
+        self.class.part_view().map_or(self.has_bar(), |it| !it.sections.is_empty())
+    }
+
+    /// The sections of the panels and the node menu that are offered.
+    pub(crate) fn sections(&self) -> Sections {
+        self.class.part_view().map(|it| it.sections.iter().copied().collect()).unwrap_or_default()
     }
 
     pub(crate) fn layout_blocker(&self) -> Option<Blocker> {

@@ -25,6 +25,48 @@ impl ControlTab {
     }
 }
 
+/// A group of controls in a panel or in the node menu. A lesson's part offers only those that it needs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Section {
+    AddKeys,
+    Samples,
+    FindKey,
+    Traffic,
+    ReplicaReads,
+    AddMaster,
+    AddReplica,
+    Rebalance,
+    MoveSlots,
+    MoveReplica,
+    RemoveNode,
+    Promote,
+    KeyCounts,
+    ModN,
+    FailNode,
+    CutNetwork,
+    Restore,
+    /// The buttons that lead to another topic. No lesson has them.
+    Links,
+}
+
+/// The sections that are shown. By default, all are.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Sections {
+    hidden: u32,
+}
+
+impl Sections {
+    pub const fn has(self, section: Section) -> bool {
+        self.hidden & (1 << section as u32) == 0
+    }
+}
+
+impl FromIterator<Section> for Sections {
+    fn from_iter<T: IntoIterator<Item = Section>>(shown: T) -> Sections {
+        Sections { hidden: !shown.into_iter().fold(0, |bits, it| bits | (1 << it as u32)) }
+    }
+}
+
 /// What the user does in the bar.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum BarMessage {

@@ -1,11 +1,58 @@
-//! The view and the messages of the playground's controls in a lesson.
+//! What a lesson's task shows for playing: panels, score, mistakes and the clock.
 
+use super::bar::{ControlTab, Sections};
+use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 
-/// What the user does.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum LessonControlsMessage {}
+pub enum LessonControlsMessage {
+    /// Pauses at the next chapter of a failure, or a second later if none is ahead.
+    Step,
+    /// Undoes actions until the mistake is gone.
+    UndoMistake,
+}
 
-/// What is shown.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct LessonControlsView {
+    /// Whether the task's text stays in place while its controls scroll.
+    pub pins_task: bool,
+    pub tabs: Vec<ControlTab>,
+    pub sections: Sections,
+    pub challenge: Option<ChallengeHeading>,
+    pub score: Option<ScoreView>,
+    pub mistake: Option<Rich>,
+    /// The real commands of the learner's last action.
+    pub commands: Vec<String>,
+    pub has_clock: bool,
+    /// Whether the column has the text of a failure's chapters.
+    pub narrates: bool,
+    /// Whether each chapter waits for Next.
+    pub waits_for_next: bool,
+}
+
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct LessonControlsView {}
+pub struct ChallengeHeading {
+    /// `Challenge 9 of 12`
+    pub position: String,
+    pub mechanism: String,
+    /// `Design · Hard`
+    pub kind: String,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct ScoreView {
+    /// What is counted.
+    pub label: String,
+    /// None while it is unknown.
+    pub value: Option<u64>,
+    /// `8 nodes`
+    pub amount: String,
+    pub par: u64,
+    pub budget: Option<u64>,
+    /// `par 7 · budget 9`
+    pub limits: String,
+    /// `1 over par`; empty until the task is solved.
+    pub result: String,
+    /// Starts again, if the result is over par.
+    pub retry: Option<super::button::Button>,
+}

@@ -194,9 +194,9 @@ pub struct RichTextProps {
 /// A sentence with explained words in it.
 #[component]
 pub fn RichText(RichTextProps { text }: &RichTextProps) -> Html {
-    // A line may break after a button, but a Korean particle belongs to its word.
+    // A line may break after a button or code, but a Korean particle belongs to its word.
     let particle = |nth: usize| match text.0.get(nth..nth + 2) {
-        Some([RichPiece::Term { .. }, RichPiece::Text(after)]) => {
+        Some([RichPiece::Term { .. } | RichPiece::Code(_), RichPiece::Text(after)]) => {
             after.split(|letter: char| letter.is_ascii()).next().unwrap_or_default()
         }
         _ => "",
@@ -207,14 +207,13 @@ pub fn RichText(RichTextProps { text }: &RichTextProps) -> Html {
             html! { <code class="command">{ text }</code> }
         }
         RichPiece::Code(text) => html! { <code>{ text }</code> },
-        RichPiece::Term { id, text } => match particle(nth) {
-            "" => html! { <Term {id} text={text.clone()} /> },
-            particle => {
-                html! { <span class="with-particle"><Term {id} text={text.clone()} />{ particle }</span> }
-            }
-        },
+        RichPiece::Term { id, text } => html! { <Term {id} text={text.clone()} /> },
     };
-    text.0.iter().enumerate().map(piece).collect()
+    let with_particle = |it: (usize, &RichPiece)| match particle(it.0) {
+        "" => piece(it),
+        particle => html! { <span class="with-particle">{ piece(it) }{ particle }</span> },
+    };
+    text.0.iter().enumerate().map(with_particle).collect()
 }
 
 /// Where the pointer was when it last moved.

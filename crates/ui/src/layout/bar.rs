@@ -13,6 +13,8 @@ pub(super) const PANEL_ID: &str = "tab-panel";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct BarProps {
+    #[prop_or_else(|| ControlTab::ALL.to_vec())]
+    pub(super) tabs: Vec<ControlTab>,
     pub(super) open: Option<ControlTab>,
     pub(super) lang: Lang,
     pub(super) on_msg: Callback<Msg>,
@@ -20,7 +22,7 @@ pub(super) struct BarProps {
 
 /// One tab stop. The arrow keys open the other tabs.
 #[component]
-pub(super) fn Bar(BarProps { open, lang, on_msg }: &BarProps) -> Html {
+pub(super) fn Bar(BarProps { tabs, open, lang, on_msg }: &BarProps) -> Html {
     let on_open = use_dispatch(on_msg).reform(|tab| Message::Bar(BarMessage::Open(tab)));
     let button = |(index, tab): (usize, ControlTab)| {
         let (icon, label) = match tab {
@@ -29,8 +31,9 @@ pub(super) fn Bar(BarProps { open, lang, on_msg }: &BarProps) -> Html {
             ControlTab::Failures => (ControlIcon::Bolt, "bar-failures"),
         };
         let (onclick, on_open) = (on_open.reform(move |_| tab), on_open.clone());
+        let tabs = tabs.clone();
         let onkeydown = move |event: KeyboardEvent| {
-            if let Some(next) = move_focus(&event, index) {
+            if let Some(next) = move_focus(&event, &tabs, index) {
                 on_open.emit(next);
             }
         };
@@ -45,7 +48,7 @@ pub(super) fn Bar(BarProps { open, lang, on_msg }: &BarProps) -> Html {
     };
     html! {
         <nav class="control-bar" aria-label={word(*lang, "bar-name")}>
-            <div role="tablist">{ for ControlTab::ALL.into_iter().enumerate().map(button) }</div>
+            <div role="tablist">{ for tabs.iter().copied().enumerate().map(button) }</div>
         </nav>
     }
 }
@@ -55,8 +58,8 @@ pub(super) fn tab_id(tab: ControlTab) -> String {
 }
 
 /// Focuses and returns the tab to which a key leads from the one at `index`.
-fn move_focus(event: &KeyboardEvent, index: usize) -> Option<ControlTab> {
-    let count = ControlTab::ALL.len();
+fn move_focus(event: &KeyboardEvent, tabs: &[ControlTab], index: usize) -> Option<ControlTab> {
+    let count = tabs.len();
     let next = match event.key().as_str() {
         _ if event.alt_key() || event.meta_key() => return None,
         "ArrowLeft" => (index + count - 1) % count,
@@ -67,7 +70,7 @@ fn move_focus(event: &KeyboardEvent, index: usize) -> Option<ControlTab> {
     };
     event.prevent_default();
     event.stop_propagation();
-    let tab = ControlTab::ALL[next];
+    let tab = tabs[next];
     browser::focus(&tab_id(tab));
     Some(tab)
 }

@@ -1,5 +1,6 @@
 //! The screen of every lesson: a header, the text column, one picture, and the controls that the part declares.
 
+mod controls;
 mod header;
 mod picture;
 
@@ -7,14 +8,17 @@ use crate::inspector::InspectorView;
 use crate::layout::{ScreenProps, dialog};
 use crate::opening::OpeningDialog;
 use crate::rail::RailView;
+use crate::shared::Shared;
 use crate::status::Notice;
 use crate::term;
 use slotlab_protocol::page::{Dialog, Panel, Topic};
 use slotlab_protocol::view::class::{ClassView, TaskView};
 use slotlab_protocol::view::lesson::LessonScreenView;
+use slotlab_protocol::view::moment::Moment;
 use slotlab_protocol::view::outline::Outline;
 use slotlab_ui_kit::internal::{Parts, use_dispatch};
 use slotlab_ui_story::class::ClassPanel;
+use slotlab_ui_story::class::internal::ColumnSlots;
 use yew::prelude::*;
 
 /// Whether this screen is shown. "Why?" can lead from a lesson to a topic of the playground.
@@ -36,7 +40,11 @@ fn LessonScreen(props: &ScreenProps) -> Html {
     html! {
         <div class={classes(parts, class, &parts.lesson)} onpointermove={Callback::from(term::remember)}>
             { header::view(parts, class, on_msg, &dispatch) }
-            <ClassPanel class={class.clone()} telling={&parts.telling} {lang} {on_msg} />
+            <ContextProvider<Shared<Moment>> context={&parts.moment}>
+                <ContextProvider<ColumnSlots> context={controls::slots(parts, on_msg)}>
+                    <ClassPanel class={class.clone()} telling={&parts.telling} {lang} {on_msg} />
+                </ContextProvider<ColumnSlots>>
+            </ContextProvider<Shared<Moment>>>
             { picture::view(props, class, &parts.lesson, &dispatch) }
             if open.has(Panel::Files) { <RailView open=true rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} /> }
             if open.has(Panel::Node) { <InspectorView open=true inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} /> }
@@ -71,6 +79,9 @@ fn classes(parts: &Parts, class: &ClassView, screen: &LessonScreenView) -> Class
         parts.outline.on_wall.then_some("on-wall"),
         parts.diagram.is_some().then_some("has-diagram"),
         parts.what_if.is_some().then_some("has-report"),
+        parts.lesson_controls.iter().any(|it| it.pins_task).then_some("pins-task"),
+        super::has_board(parts).then_some("has-board"),
+        parts.data.ring.is_some().then_some("has-data"),
         screen.has_prompt.then_some("has-prompt"),
         screen.has_slots.then_some("has-slots"),
         screen.has_all_controls.then_some("has-all-controls"),

@@ -1,6 +1,11 @@
 //! A lesson's text column: what is read, the task, and the buttons at its foot.
 
 mod answer_form;
+mod footer;
+mod input_form;
+#[doc(hidden)]
+pub mod internal;
+mod play;
 pub mod present;
 mod question;
 
@@ -8,9 +13,9 @@ mod question;
 pub use crate::hints::client_side;
 
 use crate::browser;
+use crate::course::ChallengeLinks;
 use crate::diagnosis::DiagnosisCard;
 use crate::icon::{Icon, IconView};
-use crate::input::sometimes;
 use crate::shared::Shared;
 use crate::telling::TellingView;
 use crate::term::RichText;
@@ -18,15 +23,15 @@ use answer_form::AnswerForm;
 use present::CountedView;
 use slotlab_protocol::effect::Effect;
 use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::lesson_controls::LessonControlsView;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{ClassMsg, LessonLine};
 use slotlab_protocol::msg::lesson::LessonMsg;
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::class::{
-    Button, CheckView, ClassView, Hint, MomentLink, PieceView, TaskView,
-};
+use slotlab_protocol::view::class::{CheckView, ClassView, Hint, MomentLink, PieceView, TaskView};
 use slotlab_protocol::view::lesson::LessonScreenView;
 use slotlab_protocol::view::telling::Telling;
+use slotlab_ui_kit::internal::design::DesignResults;
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
@@ -47,89 +52,86 @@ pub struct ClassPanelProps {
 #[component]
 pub fn ClassPanel(props: &ClassPanelProps) -> Html {
     let ClassPanelProps { class, lang, on_msg, .. } = props;
-    let screen = use_context_parts().lesson;
+    let (parts, slots) =
+        (use_context_parts(), use_context::<internal::ColumnSlots>().unwrap_or_default());
+    let screen = &*parts.lesson;
+    let play = (*parts.lesson_controls)
+        .clone()
+        .unwrap_or_else(|| LessonControlsView { narrates: true, ..Default::default() });
+    use_effect_with(play.waits_for_next && props.telling.is_some(), |waits| {
+        if *waits {
+            browser::go_to(&Effect::Read("narration"));
+        }
+    });
     let follow_up = follow_up(props).filter(|_| screen.shows_follow_up);
     use_effect_with(follow_up.is_some(), |is_shown| {
         if *is_shown && browser::is_on("#lesson-main") {
             browser::focus("why");
         }
     });
-    let has_broken_rule = matches!(&class.body, TaskView::Work { rules, solved: false, .. } if rules.iter().any(|it| !it.holds));
-    use_effect_with(has_broken_rule, |is_broken| {
-        if *is_broken {
-            browser::go_to(&Effect::See("rules"));
-        }
-    });
-    let pieces =
-        |all: &[PieceView]| html! { { for all.iter().map(|it| piece_view(it, *lang, on_msg)) } };
     // The follow-up question takes the place of the finished task.
     let shows_task = follow_up.is_none() || class.body == TaskView::Read;
+    let pieces = |all: &[PieceView]| -> Html {
+        all.iter().map(|it| piece_view(it, *lang, on_msg)).collect()
+    };
+    let before = if shows_task { &class.before[..] } else { &[] };
+    let is_pinned = |it: &&PieceView| play.pins_task && matches!(it, PieceView::Text(_));
+    let (pinned, before) = before.split_at(before.iter().take_while(is_pinned).count());
     html! {
         <section class="class" aria-labelledby="lesson-title">
+            if play.pins_task {
+                <div class="task-brief" tabindex="0" role="group" aria-labelledby="lesson-title">
+                    { heading(props, screen, &play) }<div class="before">{ pieces(pinned) }</div>
+                </div>
+            }
             <div class="lesson-body">
                 <div class="lesson-text" tabindex="0" role="group" aria-labelledby="lesson-title">
-                    <p class="lesson-step">{ &screen.step }</p>
-                    <h2 id="lesson-title" tabindex="-1">{ &class.title }</h2>
-                    if screen.has_prompt { <a class="btn to-prompt" href="#cli" onclick={skip_to_prompt}>{ word(*lang, "skip-to-prompt") }</a> }
-                    if shows_task { <div class="before">{ pieces(&class.before) }</div> }
+                    if !play.pins_task { { heading(props, screen, &play) } }
+                    if !before.is_empty() { <div class="before">{ pieces(before) }</div> }
                     if !class.warnings.is_empty() {
                         <div class="work-warnings" id="work-warnings" role="alert">{ for class.warnings.iter().map(|text| html! { <p>{ text }</p> }) }</div>
                     }
-                    if shows_task { { task(props, &screen) } }
+                    if shows_task { { task(props, screen, &play) } }
+                    <ChallengeLinks lang={*lang} {on_msg} />
                     <div class="after" id="after">{ pieces(&class.after) }</div>
-                    if let (TaskView::Work { goals, rules, solved: true, .. }, true) = (&class.body, shows_task) {
-                        { checks(goals, rules, None, *lang) }
-                        { answer_forms(props, &screen) }
+                    if shows_task {
+                        <input_form::InputForm {on_msg} />
+                        { slots.controls.clone() }
+                        <DesignResults lang={*lang} {on_msg} />
+                        { play::commands(&play.commands, *lang) }
+                        { below_controls(props, screen, &play) }
                     }
                     <DiagnosisCard lang={*lang} {on_msg} />
                 </div>
+                { play::mistake(play.mistake.as_ref(), *lang, on_msg) }
                 if let TaskView::Ask { question, choices } = &class.body {
                     { question::open(question, choices, |it| Msg::Class(ClassMsg::Guess(it)), class.main.as_ref(), on_msg) }
                 }
                 if let Some(follow_up) = follow_up { <div class="why" id="why" tabindex="-1">{ follow_up }</div> }
             </div>
             <p class="vh" role="status">{ &class.status }</p>
-            { footer(props, &screen) }
+            { footer::view(props, &parts, &slots) }
         </section>
+    }
+}
+
+fn heading(
+    ClassPanelProps { class, lang, .. }: &ClassPanelProps,
+    screen: &LessonScreenView,
+    play: &LessonControlsView,
+) -> Html {
+    html! {
+        <>
+            <p class="lesson-step">{ play.challenge.as_ref().map_or(&screen.step, |it| &it.kind) }</p>
+            <h2 id="lesson-title" tabindex="-1">{ &class.title }</h2>
+            if screen.has_prompt { <a class="btn to-prompt" href="#cli" onclick={skip_to_prompt}>{ word(*lang, "skip-to-prompt") }</a> }
+        </>
     }
 }
 
 fn skip_to_prompt(event: MouseEvent) {
     event.prevent_default();
     browser::focus("cli");
-}
-
-/// The main button comes first, so that Tab leads to it from the answers.
-fn footer(props: &ClassPanelProps, screen: &LessonScreenView) -> Html {
-    let ClassPanelProps { class, lang, on_msg, .. } = props;
-    let back = class.back.as_ref();
-    let label = back.map_or_else(|| word(*lang, "lesson-previous"), |it| it.label.clone());
-    html! {
-        <div class="on" id="next-step">
-            if let Some(main) = &class.main {
-                <button class="btn pri" id="lesson-main" aria-disabled={(!main.works).then_some("true")} onclick={press(Some(main), on_msg)}>
-                    <span>{ &main.label }</span>
-                </button>
-            }
-            <button class="btn previous" aria-label={label.clone()} title={label} onclick={press(back, on_msg)}
-                aria-disabled={back.is_none().then_some("true")} aria-description={back.is_none().then(|| word(*lang, "disabled-first-step"))}>
-                <IconView icon={Icon::Down} />
-            </button>
-            <div class="other-ways">
-                if let Some(it) = &screen.time_button { { button(it, "btn bare time-button", on_msg) } }
-                <>{ for class.side.iter().map(|it| button(it, "btn bare", on_msg)) }</>
-            </div>
-        </div>
-    }
-}
-
-fn press(button: Option<&Button>, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
-    let msg = button.filter(|it| it.works).map(|it| it.msg.clone());
-    sometimes(on_msg, move |_: MouseEvent| msg.clone())
-}
-
-fn button(button: &Button, class: &'static str, on_msg: &Callback<Msg>) -> Html {
-    html! { <button {class} aria-disabled={(!button.works).then_some("true")} onclick={press(Some(button), on_msg)}>{ &button.label }</button> }
 }
 
 /// The way back from a lab that "Open in playground" made.
@@ -150,28 +152,63 @@ fn follow_up(ClassPanelProps { class, lang, on_msg, .. }: &ClassPanelProps) -> O
     })
 }
 
-fn task(props: &ClassPanelProps, screen: &LessonScreenView) -> Html {
-    let ClassPanelProps { class, telling, on_msg, .. } = props;
+fn task(props: &ClassPanelProps, screen: &LessonScreenView, play: &LessonControlsView) -> Html {
+    let ClassPanelProps { class, on_msg, .. } = props;
     let lang = props.lang;
     let answers = screen.prediction.iter().map(|it| question::answered(it, lang));
     match &class.body {
         TaskView::Read | TaskView::Ask { .. } => html! {},
-        TaskView::Watch { .. } => html! { <>{ for answers }<TellingView {telling} {lang} /></> },
+        TaskView::Watch { .. } => html! { <>{ for answers }{ narration(props, play) }</> },
         TaskView::Seen { .. } => html! { { for answers } },
         TaskView::Counted { question, choices, counts, other, moments, cause } => html! {
             <CountedView question={question.clone()} choices={choices.clone()} {counts} {other} moments={moments.clone()}
                 cause={cause.clone()} {lang} {on_msg} />
         },
-        TaskView::Work { solved: true, .. } => html! {
-            <p class="solved" id="checks" tabindex="-1"><IconView icon={Icon::Check} />{ word(lang, "lesson-solved") }</p>
-        },
-        TaskView::Work { goals, rules, hints, .. } => html! {
+        TaskView::Work { solved: true, .. } => play::result(play.score.as_ref(), lang, on_msg),
+        TaskView::Work { goals, rules, .. } => html! {
             <>
-                { checks(goals, rules, Some("checks"), lang) }
+                if play.pins_task { { narration(props, play) } }
+                if let Some(score) = &play.score { { play::score(score, lang) } }
+                { checks(goals, if play.pins_task { &[] } else { rules }, Some("checks"), lang) }
                 { answer_forms(props, screen) }
-                <ol class="hints" id="hints" aria-live="polite">{ for hints.iter().zip(1..).map(|(one, nth)| hint(one, hints.get(nth), lang, on_msg)) }</ol>
             </>
         },
+    }
+}
+
+/// What an exercise shows last. The controls above keep their elements, and the focus, when it gets solved.
+fn below_controls(
+    props: &ClassPanelProps,
+    screen: &LessonScreenView,
+    play: &LessonControlsView,
+) -> Html {
+    let ClassPanelProps { class, lang, on_msg, .. } = props;
+    let TaskView::Work { goals, rules, hints, solved } = &class.body else { return html! {} };
+    html! {
+        if *solved {
+            if !play.pins_task { { checks(goals, rules, None, *lang) } }
+            { answer_forms(props, screen) }
+        } else {
+            if play.pins_task { { checks(&[], rules, None, *lang) } }
+            <ol class="hints" id="hints" aria-live="polite">{ for hints.iter().zip(1..).map(|(one, nth)| hint(one, hints.get(nth), *lang, on_msg)) }</ol>
+            if !play.pins_task { { narration(props, play) } }
+        }
+    }
+}
+
+fn narration(
+    ClassPanelProps { telling, lang, on_msg, .. }: &ClassPanelProps,
+    play: &LessonControlsView,
+) -> Html {
+    html! {
+        if play.narrates && telling.is_some() {
+            <div class="lesson-narration" id="narration" tabindex="-1">
+                if play.waits_for_next {
+                    <button class="btn" id="next-event" onclick={on_msg.reform(|_| Msg::Continue)}>{ word(*lang, "lesson-skip-ahead") }</button>
+                }
+                <TellingView {telling} lang={*lang} />
+            </div>
+        }
     }
 }
 
@@ -187,13 +224,15 @@ fn answer_forms(props: &ClassPanelProps, screen: &LessonScreenView) -> Html {
 }
 
 fn checks(goals: &[CheckView], rules: &[CheckView], id: Option<&'static str>, lang: Lang) -> Html {
-    if goals.is_empty() {
+    if goals.is_empty() && rules.is_empty() {
         return html! {};
     }
     html! {
         <div class="checks" {id} tabindex={id.map(|_| "-1")}>
-            <h3>{ word(lang, "lesson-must") }</h3>
-            <ul>{ for goals.iter().map(|one| check(one, true)) }</ul>
+            if !goals.is_empty() {
+                <h3>{ word(lang, "lesson-must") }</h3>
+                <ul>{ for goals.iter().map(|one| check(one, true)) }</ul>
+            }
             if !rules.is_empty() {
                 <h3>{ word(lang, "lesson-stay") }</h3>
                 <ul id="rules" tabindex="-1">{ for rules.iter().map(|one| check(one, false)) }</ul>

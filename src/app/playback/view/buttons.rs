@@ -7,7 +7,8 @@ use crate::app::Session;
 use crate::app::run::Run;
 use crate::protocol::msg::speed::{LADDER, Tempo};
 use crate::say::{text, word};
-use crate::words::Millis;
+use crate::teach::part_view::Control;
+use crate::words::{Millis, Time};
 
 /// What a session has of them.
 pub fn draw(session: &Session) -> Transport {
@@ -18,6 +19,11 @@ pub fn draw(session: &Session) -> Transport {
 pub fn clock(session: &Session) -> (String, String) {
     let Some(run) = &session.run else { return (String::new(), String::new()) };
     let (lang, now) = (session.page.lang, run.world().now());
+    if let Some(begin) = session.class.at.as_ref().and_then(|at| at.begin())
+        && !session.class.allows(Control::Timeline)
+    {
+        return lesson_clock(session, run, begin.at);
+    }
     let untouched = !session.playback.playing && now == run.zero();
     let below = match magnified(session) {
         _ if untouched => word(lang, "time-waits"),
@@ -29,6 +35,25 @@ pub fn clock(session: &Session) -> (String, String) {
         None => word(lang, "virtual-time"),
     };
     (time_format::moment(lang, run.zero(), now), below)
+}
+
+/// Without a timeline, the clock counts from the part's latest failure, or else from its beginning.
+#[inline(never)]
+fn lesson_clock(session: &Session, run: &Run, begin: Time) -> (String, String) {
+    let (lang, now) = (session.page.lang, run.world().now());
+    let failure =
+        run.stories().all().map(|it| it.began).filter(|at| begin < *at && *at <= now).max();
+    let tenths = now.0.saturating_sub(failure.unwrap_or(begin).0) / 100_000;
+    let below = match failure {
+        _ if session.is_paused() => "time-stands",
+        _ if magnified(session).is_some() && !session.playback.director.is_brisk() => {
+            "play-slow-motion"
+        }
+        Some(_) => "play-since-failure",
+        None => "play-simulated",
+    };
+    let seconds = format!("{}.{}", tenths / 10, tenths % 10);
+    (text(lang, "story-seconds", &[("n", seconds.into())]), word(lang, below))
 }
 
 /// Whether more was seen after this moment.

@@ -29,7 +29,7 @@ pub(crate) fn styled(
         let stage = Stage { width: size.0, height: size.1, ..Stage::default() };
         return (stage, LabelLayout::default(), DataView::default());
     };
-    let is_lesson = session.class.at.is_some();
+    let is_lesson = session.class.has_plain_ring();
     let is_plain = is_lesson || style == RingStyle::Plain;
     let pinned = hashing::view::ring_keys(session)
         .or_else(|| is_plain.then(|| last_command::pinned_keys(run, run.world().now())));
@@ -64,7 +64,10 @@ pub(crate) fn styled(
         lang: session.page.lang,
     };
     let (mut stage, taken, data) = match style {
-        RingStyle::Data => data::draw(session, run, &scene),
+        RingStyle::Data => match session.class.part_view() {
+            Some(part) => lesson_ring::with_keys(session, run, &scene, part),
+            None => data::draw(session, run, &scene),
+        },
         RingStyle::Plain => {
             let (stage, taken) = lesson_ring::draw(session, &scene);
             (
@@ -74,6 +77,6 @@ pub(crate) fn styled(
             )
         }
     };
-    stage.tools.retain(|tool| lesson_panel::screen::allows(session, &tool.msg));
+    stage.tools.retain(|tool| lesson_panel::screen::shows_tool(session, &tool.msg));
     (stage, taken, data)
 }

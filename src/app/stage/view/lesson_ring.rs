@@ -5,7 +5,7 @@ use super::label_layout::{Area, LabelLayout, LabelLine, LabelWords, around};
 use super::node_facts::NodeFacts;
 use super::ring::KeyTick;
 use super::scene::Scene;
-use super::{node_labels, slot_labels, votes};
+use super::{data, node_labels, slot_labels, votes};
 use crate::app::Session;
 use crate::app::controls::view::node_menu::what_it_is;
 use crate::app::diagrams::view::lesson;
@@ -15,6 +15,7 @@ use crate::app::run::forecast::FutureRole;
 use crate::app::run::view::server_state::Members;
 use crate::app::view::text_width::Typeface;
 use crate::node::cluster::Counters;
+use crate::protocol::internal::data::DataView;
 use crate::say::word;
 use crate::shapes::message::MessageKind;
 use crate::teach::part_view::{Detail, PartView};
@@ -26,7 +27,7 @@ pub(crate) fn roles(
     members: &Members,
     current: Vec<FutureRole>,
 ) -> Vec<FutureRole> {
-    match session.class.open_lesson() {
+    match session.class.open_lesson().filter(|_| session.class.has_plain_ring()) {
         Some((lesson, at)) => fixed_roles(session, members, &lesson.parts[at.part].view, current),
         None => current,
     }
@@ -94,10 +95,6 @@ fn draw_part(
             && named.iter().all(|it| it.slot.number() != *slot)
     });
     let mut stage = without_hidden(&Scene { keys: &keys, ..*scene }, part);
-    for disc in stage.discs.iter_mut().filter(|disc| part.highlights(&disc.name)) {
-        disc.class += " highlighted";
-        disc.spoken += &format!(", {}", word(scene.lang, "picture-highlighted"));
-    }
     let since = session.class.at.as_ref().and_then(|at| at.begin()).map_or(0, |begin| begin.log);
     let election = votes::last(run, since);
     if part.fact.is_some() {
@@ -124,7 +121,33 @@ fn draw_part(
     (stage, layout)
 }
 
-fn without_hidden(scene: &Scene<'_>, part: &PartView) -> Stage {
+/// The playground's ring, with the nodes that the part shows.
+#[inline(never)]
+pub(super) fn with_keys(
+    session: &Session,
+    run: &Run,
+    scene: &Scene<'_>,
+    part: &PartView,
+) -> (Stage, LabelLayout, DataView) {
+    let mut drawn = draw_shown_nodes(scene, part, |scene| data::draw(session, run, scene));
+    mark_nodes(&mut drawn.0, scene, part);
+    drawn
+}
+
+fn mark_nodes(stage: &mut Stage, scene: &Scene<'_>, part: &PartView) {
+    let mut shown = (0..scene.members.0.len()).map(|node| is_shown(part, scene.members, node));
+    stage.seats.retain(|_| shown.next() == Some(true));
+    for disc in stage.discs.iter_mut().filter(|disc| part.highlights(&disc.name)) {
+        disc.class += " highlighted";
+        disc.spoken += &format!(", {}", word(scene.lang, "picture-highlighted"));
+    }
+}
+
+fn draw_shown_nodes<T>(
+    scene: &Scene<'_>,
+    part: &PartView,
+    draw: impl FnOnce(&Scene<'_>) -> T,
+) -> T {
     let (mut members, mut layout) = (scene.members.clone(), scene.layout.clone());
     let mut shards = scene.shards.to_vec();
     let is_shown = |node| is_shown(part, scene.members, node);
@@ -142,10 +165,11 @@ fn without_hidden(scene: &Scene<'_>, part: &PartView) -> Stage {
             layout.host[node] = usize::MAX;
         }
     }
-    let (mut stage, _) =
-        drawing::draw(&Scene { members: &members, layout: &layout, shards: &shards, ..*scene });
-    let mut shown = (0..members.0.len()).map(is_shown);
-    stage.seats.retain(|_| shown.next() == Some(true));
+    draw(&Scene { members: &members, layout: &layout, shards: &shards, ..*scene })
+}
+
+fn without_hidden(scene: &Scene<'_>, part: &PartView) -> Stage {
+    let (mut stage, _) = draw_shown_nodes(scene, part, drawing::draw);
     if part.hides(Detail::Slots) {
         (stage.arcs, stage.bounds, stage.ranges, stage.keys) = Default::default();
         (stage.stems, stage.on_the_way) = Default::default();
@@ -156,13 +180,14 @@ fn without_hidden(scene: &Scene<'_>, part: &PartView) -> Stage {
         let names = node_labels::names(&stage.discs, &stage.ring, &mut occupied(&stage));
         stage.labels.extend(names);
         for disc in &mut stage.discs {
-            disc.spoken = if members.get(disc.ix).is_some_and(|it| it.answers()) {
+            disc.spoken = if scene.members.get(disc.ix).is_some_and(|it| it.answers()) {
                 disc.name.clone()
             } else {
                 format!("{}, {}", disc.name, word(scene.lang, "tag-off"))
             };
         }
     }
+    mark_nodes(&mut stage, scene, part);
     stage
 }
 
@@ -204,6 +229,7 @@ fn add_notes(
             None if is_notable && !is_labelled => {
                 let role = what_it_is(scene.lang, scene.members, member, false);
                 LabelWords::new(vec![LabelLine::new(role, Typeface::SmallBold, "")])
+                    .only_where_nothing_is()
             }
             None => continue,
         };

@@ -32,12 +32,13 @@ pub(crate) fn of_part(session: &Session, run: &Run, part: &PartView) -> Vec<Name
         return Vec::new();
     }
     let typed = typed_keys(run, &session.class);
+    let typed = session.lesson_input.key().into_iter().chain(typed.iter().map(|key| &key[..]));
     let declared = part.followed_key.iter().chain(&part.keys).map(String::as_bytes);
     let hidden =
         part.followed_key.as_deref().filter(|_| part.hides(Detail::Result)).map(str::as_bytes);
     let empty = |slot: &Slot| NamedSlot { slot: *slot, keys: Vec::new() };
     let mut named: Vec<NamedSlot> = part.highlighted_slots.iter().map(empty).collect();
-    for key in declared.chain(typed.iter().map(|key| &key[..])).filter(|key| Some(*key) != hidden) {
+    for key in declared.chain(typed).filter(|key| Some(*key) != hidden) {
         let (slot, key) = (Slot::of(key), argument(key));
         match named.iter().position(|it| it.slot == slot) {
             Some(index) if !named[index].keys.contains(&key) => named[index].keys.push(key),

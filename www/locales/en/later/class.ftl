@@ -53,7 +53,6 @@ lesson-solved = Solved
 lesson-idea = Hint
 lesson-way = Steps
 lesson-answer = Solution
-lesson-slow-motion = (In slow motion)
 lesson-playground = { $client } in my lab
 lesson-snippet = { $title }:
 lesson-snippet-not-run = { $title } (this code was not run against real servers):

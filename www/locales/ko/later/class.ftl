@@ -53,7 +53,6 @@ lesson-solved = 해결
 lesson-idea = 힌트
 lesson-way = 풀이 순서
 lesson-answer = 정답
-lesson-slow-motion = (느리게 재생 중)
 lesson-playground = 내 실습에서 { $client }
 lesson-snippet = { $title }:
 lesson-snippet-not-run = { $title } (실제 서버에서 실행해 보지 않은 코드):

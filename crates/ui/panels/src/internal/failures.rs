@@ -3,6 +3,7 @@
 use crate::input::value;
 use crate::shared::Shared;
 use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::bar::{Section, Sections};
 use slotlab_protocol::internal::failures::{FailuresPanelView, FaultPicker, FaultTarget};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
@@ -12,6 +13,8 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct FailuresPanelProps {
     pub view: Shared<Option<FailuresPanelView>>,
+    #[prop_or_default]
+    pub sections: Sections,
     pub lang: Lang,
     pub on_msg: Callback<Msg>,
     /// The card "Why is it down?".
@@ -23,16 +26,16 @@ pub struct FailuresPanelProps {
 
 #[component]
 pub fn FailuresPanel(
-    FailuresPanelProps { view, lang, on_msg, diagnosis, children }: &FailuresPanelProps,
+    FailuresPanelProps { view, sections, lang, on_msg, diagnosis, children }: &FailuresPanelProps,
 ) -> Html {
     let dispatch = use_dispatch(on_msg);
     let Some(view) = &**view else { return children.clone() };
     html! {
         <div class="control-panel failures-panel" id="failures-panel" tabindex="-1">
             <div class="panel-row">
-                <ActionButton button={view.fail_node.clone()} class="btn" is_toggle=true {on_msg} />
-                <ActionButton button={view.cut_network.clone()} class="btn" is_toggle=true {on_msg} />
-                <ActionButton button={view.try_all.clone()} class="btn" {on_msg} />
+                if sections.has(Section::FailNode) { <ActionButton button={view.fail_node.clone()} class="btn" is_toggle=true {on_msg} /> }
+                if sections.has(Section::CutNetwork) { <ActionButton button={view.cut_network.clone()} class="btn" is_toggle=true {on_msg} /> }
+                if sections.has(Section::Links) { <ActionButton button={view.try_all.clone()} class="btn" {on_msg} /> }
             </div>
             if let Some(view) = &view.picker { { picker(view, *lang, &dispatch, on_msg) } }
             if !view.quick_cuts.is_empty() {
@@ -50,7 +53,7 @@ pub fn FailuresPanel(
             { diagnosis.clone() }
             if !view.faults.is_empty() { { faults(view, *lang, on_msg) } }
             { children.clone() }
-            if view.faults.is_empty() && view.picker.is_none() { <p class="no-faults">{ word(*lang, "failures-none") }</p> }
+            if view.faults.is_empty() && view.picker.is_none() && sections.has(Section::Links) { <p class="no-faults">{ word(*lang, "failures-none") }</p> }
         </div>
     }
 }

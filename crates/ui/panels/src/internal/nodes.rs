@@ -4,7 +4,9 @@ mod charts;
 mod move_form;
 
 use crate::shared::Shared;
-use slotlab_protocol::internal::nodes::{Choice, MigrationView, NodesPanelView};
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::bar::{Section, Sections};
+use slotlab_protocol::internal::nodes::{Choice, MigrationView, NodesMessage, NodesPanelView};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_ui_kit::icon::Icon;
@@ -14,6 +16,8 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct NodesPanelProps {
     pub view: Shared<Option<NodesPanelView>>,
+    #[prop_or_default]
+    pub sections: Sections,
     pub lang: Lang,
     pub on_msg: Callback<Msg>,
     /// The narration.
@@ -22,18 +26,25 @@ pub struct NodesPanelProps {
 }
 
 #[component]
-pub fn NodesPanel(NodesPanelProps { view, lang, on_msg, children }: &NodesPanelProps) -> Html {
+pub fn NodesPanel(
+    NodesPanelProps { view, sections, lang, on_msg, children }: &NodesPanelProps,
+) -> Html {
     let dispatch = use_dispatch(on_msg);
     let Some(view) = &**view else { return children.clone() };
     let is_moving = view.migration.as_ref().is_some_and(|it| it.is_active);
     let is_asking = view.form.is_some() || view.choice.is_some();
+    let stops = view.rebalance.message == Some(Message::Nodes(NodesMessage::Stop));
+    let is_whole = sections.has(Section::Links);
+    let move_slots =
+        html! { <ActionButton button={view.move_slots.clone()} class="btn" {on_msg} /> };
     html! {
         <div class="control-panel nodes-panel" id="nodes-panel" tabindex="-1">
             <div class="panel-row">
-                <ActionButton button={view.add_master.clone()} class="btn" icon={Icon::Plus} name={word(*lang, "nodes-add-master")} {on_msg} />
-                <ActionButton button={view.add_replica.clone()} class="btn" icon={Icon::Plus} name={word(*lang, "nodes-add-replica")} {on_msg} />
-                <ActionButton button={view.rebalance.clone()} class={classes!("btn", view.rebalance.is_on.then_some("pri"))} {on_msg} />
-                <ActionButton button={view.new_cluster.clone()} class="btn" {on_msg} />
+                if sections.has(Section::AddMaster) { <ActionButton button={view.add_master.clone()} class="btn" icon={Icon::Plus} name={word(*lang, "nodes-add-master")} {on_msg} /> }
+                if sections.has(Section::AddReplica) { <ActionButton button={view.add_replica.clone()} class="btn" icon={Icon::Plus} name={word(*lang, "nodes-add-replica")} {on_msg} /> }
+                if stops || sections.has(Section::Rebalance) { <ActionButton button={view.rebalance.clone()} class={classes!("btn", view.rebalance.is_on.then_some("pri"))} {on_msg} /> }
+                if is_whole { <ActionButton button={view.new_cluster.clone()} class="btn" {on_msg} /> }
+                if !is_whole && !is_asking && sections.has(Section::MoveSlots) { { move_slots.clone() } }
             </div>
             <p class="panel-note" role="status">{ &view.note }</p>
             if !view.error.is_empty() {
@@ -49,17 +60,17 @@ pub fn NodesPanel(NodesPanelProps { view, lang, on_msg, children }: &NodesPanelP
                 if view.choice.is_none() {
                     { progress(migration) }
                 }
-                { for migration.comparison.iter().map(charts::comparison) }
+                { for migration.comparison.iter().filter(|_| sections.has(Section::ModN)).map(charts::comparison) }
             } else if !is_asking {
                 { children.clone() }
             }
             if !view.masters.rows.is_empty() {
-                { charts::masters(&view.masters, *lang, &dispatch) }
+                if sections.has(Section::KeyCounts) { { charts::masters(&view.masters, *lang, &dispatch) } }
                 <div class="panel-row">
                     if let Some(button) = view.migration.as_ref().and_then(|it| it.next_step.clone()) {
                         <ActionButton {button} class="btn" {on_msg} />
                     }
-                    <ActionButton button={view.move_slots.clone()} class="btn" {on_msg} />
+                    if is_whole { { move_slots } }
                 </div>
             }
             if view.migration.is_some() && !is_moving {

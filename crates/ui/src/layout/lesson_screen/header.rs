@@ -2,14 +2,16 @@
 
 use crate::layout::ScreenProps;
 use crate::more::{Languages, leave, theme_switch};
+use crate::toast::UndoButton;
 use crate::top::Logo;
+use slotlab_protocol::internal::lesson_controls::ChallengeHeading;
 use slotlab_protocol::internal::{Message, Navigation};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::ClassMsg;
 use slotlab_protocol::msg::lesson::LessonMsg;
 use slotlab_protocol::page::{ConsoleTab, Dialog, Panel};
 use slotlab_protocol::say::word;
-use slotlab_protocol::view::class::{ClassView, PartMark};
+use slotlab_protocol::view::class::{ClassView, PartMark, TaskView};
 use slotlab_protocol::view::outline::Outline;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::focus::use_focus;
@@ -25,16 +27,24 @@ pub(super) fn view(
     dispatch: &Callback<Message>,
 ) -> Html {
     let say = |id: &str| word(parts.outline.lang, id);
+    let challenge = parts
+        .lesson_controls
+        .iter()
+        .find_map(|it| it.challenge.as_ref())
+        .filter(|_| class.assignment.is_none());
     html! {
         <header class="lesson-header">
             <div class="brand"><Logo /><h1 class="name">{ say("brand") }</h1></div>
             if parts.course.header.is_some() {
                 <CourseHeader lang={parts.outline.lang} {on_msg} />
+            } else if let Some(heading) = challenge {
+                { challenge_position(parts, class, heading, on_msg) }
             } else {
                 { position(parts, class, on_msg) }
                 <span class="grow" />
                 <span class="lesson-step">{ &parts.lesson.step }</span>
             }
+            if matches!(class.body, TaskView::Work { .. }) { <UndoButton undo={parts.undo.clone()} lang={parts.outline.lang} {on_msg} /> }
             <button class="btn bare to-playground" onclick={dispatch.reform(|_| Message::Lesson(LessonMsg::OpenInPlayground))}>
                 <IconView icon={Icon::Window} /><span>{ say("lesson-open-playground") }</span>
             </button>
@@ -42,6 +52,28 @@ pub(super) fn view(
                 <IconView icon={Icon::Menu} /><span>{ say("lesson-more") }</span>
             </button>
         </header>
+    }
+}
+
+/// A challenge's number, which opens the list of challenges. A phone has its title here instead of its mechanism.
+fn challenge_position(
+    parts: &Parts,
+    class: &ClassView,
+    heading: &ChallengeHeading,
+    on_msg: &Callback<Msg>,
+) -> Html {
+    let name = html! { <><span>{ &heading.position }</span><b class="mechanism">{ &heading.mechanism }</b><b class="challenge-title">{ &class.title }</b></> };
+    html! {
+        <>
+            if is_only_lesson(&parts.outline) {
+                <p class="lesson-name">{ name }</p>
+            } else {
+                <button class="btn bare lesson-name" aria-haspopup="dialog" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Lessons)))}>
+                    { name }<IconView icon={Icon::Down} />
+                </button>
+            }
+            <span class="grow" />
+        </>
     }
 }
 

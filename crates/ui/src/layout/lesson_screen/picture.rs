@@ -1,10 +1,9 @@
 //! A lesson's picture, with its caption above it and its moments or its prompt below.
 
 use crate::console::ConsoleView;
-use crate::layout::{ScreenProps, lab_actions, stage};
+use crate::layout::{ScreenProps, has_board, lab_actions, stage};
 use crate::status::Status;
 use crate::timeline::TimelineRow;
-use crate::toast::UndoButton;
 use slotlab_protocol::internal::{Message, Navigation};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lesson::LessonMsg;
@@ -17,10 +16,8 @@ use slotlab_ui_kit::choice::ChoiceSelect;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::internal::Parts;
-use slotlab_ui_kit::partition::PartitionNoteView;
 use slotlab_ui_stage::controls::RingControls;
 use slotlab_ui_stage::what_if::WhatIfPanel;
-use slotlab_ui_story::class::client_side;
 use yew::prelude::*;
 
 pub(super) fn view(
@@ -31,6 +28,9 @@ pub(super) fn view(
 ) -> Html {
     let ScreenProps { parts, places, on_msg, .. } = props;
     let lang = parts.outline.lang;
+    if has_board(parts) {
+        return html! { <div class="lesson-picture"><div class="lesson-stage">{ stage(parts, props.acts, places, on_msg) }</div></div> };
+    }
     let hops = parts.diagram.as_ref().and_then(|it| it.steps());
     let has_hops = hops.is_some_and(|it| !it.steps.is_empty());
     let is_prediction =
@@ -50,12 +50,7 @@ pub(super) fn view(
                 if parts.what_if.is_some() { <WhatIfPanel view={&parts.what_if} task={None::<String>} {lang} {on_msg} /> }
             </div>
             { lab_actions(parts, on_msg) }
-            if screen.has_partition {
-                <div class="lesson-partition">
-                    { client_side(&parts.hints, lang, on_msg) }
-                    if let Some(note) = parts.partition.as_ref().filter(|it| it.drawing) { <PartitionNoteView note={note.clone()} {on_msg} /> }
-                </div>
-            }
+            if screen.has_partition && parts.failures_panel.is_none() { { super::controls::partition(parts, on_msg) } }
             if is_prediction && !has_hops && !screen.has_prompt {
                 <section class="moment-strip" aria-label={word(lang, "lesson-how")} onkeydown={|event: KeyboardEvent| step_among(&event, ".moment-strip .btn", false)}>
                     if matches!(class.body, TaskView::Seen { .. }) { { moments(&screen.moments, lang, on_msg, dispatch) } }
@@ -75,15 +70,14 @@ fn caption(parts: &Parts, task: &TaskView, screen: &LessonScreenView) -> Html {
     if is_open || parts.what_if.is_some() {
         return html! { <p /> };
     }
+    let is_in_column = matches!(task, TaskView::Watch { .. })
+        && parts.lesson_controls.iter().any(|it| it.narrates);
     html! {
         <>
-            <p>if let Some(telling) = &*parts.telling {
+            <p>if let Some(telling) = parts.telling.as_ref().filter(|_| !is_in_column) {
                 <b>{ &telling.title }</b>
-                // While the learner watches, the text column has this paragraph.
-                if !matches!(task, TaskView::Watch { .. }) { { " " }<span>{ telling.says.to_text() }</span> }
-                if parts.transport.playing && matches!(task, TaskView::Work { .. }) {
-                    { " " }<small>{ word(parts.outline.lang, "lesson-slow-motion") }</small>
-                }
+            } else if let Some(it) = parts.data.headline.as_ref().filter(|_| parts.diagram.is_none()) {
+                <b>{ &it.lead }</b>{ " " }<span>{ &it.rest }</span>
             } else if parts.diagram.is_none() && screen.has_outage {
                 <b>{ &parts.top.state }</b>{ " " }<span>{ &parts.top.detail }</span>
             }</p>
@@ -108,7 +102,6 @@ fn tools(parts: &Parts, screen: &LessonScreenView, on_msg: &Callback<Msg>) -> Ht
     };
     html! {
         <>
-            if screen.has_all_controls { <UndoButton undo={parts.undo.clone()} {lang} {on_msg} /> }
             if screen.has_views { <ChoiceSelect label={word(lang, "views")} choices={StageKind::ALL.iter().map(choice).collect::<Vec<_>>()} {on_msg} /> }
             if screen.has_files {
                 <button class="btn" aria-pressed={parts.outline.open.has(Panel::Files).to_string()} onclick={on_msg.reform(|_| Msg::Panel(Panel::Files))}>

@@ -7,6 +7,7 @@ use crate::diagram::shape;
 use crate::shared::Shared;
 use motion::KeyMotion;
 use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::bar::Section;
 use slotlab_protocol::internal::data::{AddButton, DataRing, DataView, KeyPath, KeyTarget};
 use slotlab_protocol::internal::keys::KeysMessage;
 use slotlab_protocol::msg::Msg;
@@ -28,7 +29,9 @@ pub(crate) struct KeyLayerProps {
 /// What lies below the nodes: a path for each colour and state, and one button for all keys.
 #[component]
 pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Html {
-    let ContextParts { data, playground, .. } = use_context_parts();
+    let ContextParts { data, playground, lesson_controls, .. } = use_context_parts();
+    let can_find =
+        playground.is_some() || lesson_controls.iter().any(|it| it.sections.has(Section::FindKey));
     let send = use_dispatch(on_msg).reform(Message::Keys);
     let Some(ring) = &data.ring else { return html! {} };
     let path = |it: &KeyPath| {
@@ -45,7 +48,7 @@ pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Htm
                 <KeyMotion data={&data} />
             </g>
             if 0 < data.totals.total() {
-                if playground.is_some() && !covered {
+                if can_find && !covered {
                     <KeyArea data={&data} send={&send} />
                 } else {
                     <path class="hit labels" d={pressable_area(ring)} role="img" aria-label={ring.spoken.clone()} />

@@ -84,6 +84,8 @@ impl Draw<'_> {
         let again = self.step_button("lesson-part-again", ClassMsg::Part(self.at.part));
         let leave = if self.has_seen_hand_in() || self.session.given().is_some() && self.is_last() {
             self.hand_in(false)
+        } else if self.session.lesson_state().best_score().is_some() {
+            Button { label: self.say("pace-next"), ..self.next() }
         } else {
             self.step_button("lesson-skip", ClassMsg::Next)
         };
@@ -98,7 +100,10 @@ impl Draw<'_> {
         let mut all = exercise.goals.iter().chain(&exercise.rules);
         let has_failed =
             self.session.with_seen(|seen| all.any(|(_, it)| checks::needs_restart(it, seen)));
-        if has_failed == Some(true) || self.at.error.is_some() {
+        // A mistake has its own button, which undoes only that.
+        if has_failed == Some(true) && !self.session.lesson_state().has_mistake()
+            || self.at.error.is_some()
+        {
             return (again, hint.into_iter().chain([leave]).collect());
         }
         // Restarting gives no tries back.

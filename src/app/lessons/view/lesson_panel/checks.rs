@@ -95,12 +95,17 @@ fn is_calculation(predicate: &Predicate) -> bool {
 /// A calculation, and a call without a value, are described by their operands.
 fn describe_call(lang: Lang, call: &Expression, seen: &Seen<'_>, target: Option<i64>) -> String {
     let Expression::Word(predicate, literals) = call else { return String::new() };
+    if let Some(names) = seen.fatal_losses(predicate.name) {
+        return text(lang, "progress-fatal-losses", &[("a", names.into())]);
+    }
     match (call.defined_value(seen), literals.first()) {
         (Some(value), _) if !is_calculation(predicate) => {
             fact(lang, predicate, &predicate.arguments(literals, seen), &value, target)
         }
         (None, Some(Evaluated::Text(name))) => {
-            text(lang, "progress-no-node", &[("a", name.as_str().into())])
+            let exists = seen.names().iter().any(|(_, it)| it == name);
+            let id = if exists { "progress-no-value" } else { "progress-no-node" };
+            text(lang, id, &[("a", name.as_str().into())])
         }
         _ => joined(predicate.operands.iter().map(|it| describe(lang, it, seen))),
     }

@@ -54,7 +54,10 @@ pub fn draw(session: &Session) -> Option<ClassView> {
     if !session.class.shows_follow_up() {
         moments::append_evidence(&mut after, &body);
     }
-    let is_alone = session.given().is_none() && at.presented.is_none() && !view.is_in_course();
+    let is_alone = session.given().is_none()
+        && at.presented.is_none()
+        && !view.is_in_course()
+        && lesson.challenge.is_none();
     if over && is_alone && view.is_at_end() && !view.asks_why() {
         let id = if view.skipped().is_some() { "lesson-end-skipped" } else { "lesson-end" };
         after.push(PieceView::Text(Rich::marked(&view.say(id))));
@@ -79,6 +82,11 @@ pub fn draw(session: &Session) -> Option<ClassView> {
         assignment: super::assignment::nav(session),
         warnings: super::attempt_warnings::for_exercise(session),
     })
+}
+
+/// A sentence of a lesson, with the values at the cursor.
+pub(crate) fn filled(session: &Session, text: &str) -> Rich {
+    Prose { session, when: When::Now }.rich(text)
 }
 
 struct Draw<'a> {

@@ -69,10 +69,10 @@ pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, Stri
     (moments.collect(), cause.unwrap_or_default())
 }
 
-/// Adds why the cluster stays down, and the commands with their replies unless the text shows output itself.
+/// Adds why the cluster stays down unless the part explains its result, and the commands unless it shows output.
 pub(super) fn append_evidence(text: &mut Vec<PieceView>, task: &TaskView) {
     let TaskView::Seen { moments, cause, .. } = task else { return };
-    if !cause.is_empty() {
+    if !cause.is_empty() && !text.iter().any(|it| matches!(it, PieceView::Text(_))) {
         text.push(PieceView::Text(Rich::marked(cause)));
     }
     let commands: Vec<String> =

@@ -5,6 +5,7 @@ pub use slotlab_protocol::view::class::PieceView;
 use super::checks::shown;
 use crate::app::Session;
 use crate::app::console::view::so_far;
+use crate::app::lesson_input::view::submit_label;
 use crate::app::lessons::output::matching_lines;
 use crate::app::lessons::{ClassMsg, When};
 use crate::protocol::msg::Msg;
@@ -66,6 +67,7 @@ impl Prose<'_> {
     pub(super) fn lines(&self, lines: &[LessonLine]) -> PieceView {
         let line = |line: &LessonLine| {
             let (says, works) = super::line(self.session.page.lang, line);
+            let says = submit_label(self.session, line).unwrap_or(says);
             (says, works.then(|| Msg::Class(ClassMsg::Do(line.clone()))))
         };
         PieceView::Do(lines.iter().map(line).collect())

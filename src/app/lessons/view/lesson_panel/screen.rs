@@ -8,6 +8,7 @@ use crate::app::narration::current_story::Beside;
 use crate::app::run::view::cluster_status::has_outage;
 use crate::app::view::View;
 use crate::app::view::build::build;
+use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::{Message, Navigation};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lesson::LessonMsg;
@@ -35,7 +36,8 @@ pub(crate) fn omits_narration(session: &Session) -> bool {
         return false;
     };
     let chapter = run.stories().all().nth(story).and_then(|it| it.chapters.get(nth));
-    chapter.is_some_and(|it| it.at <= begin.at) || session.class.hides_replicas()
+    // The Nodes panel and the key dots show an operation, which has no chapter here.
+    chapter.is_none_or(|it| it.at <= begin.at) || session.class.hides_replicas()
 }
 
 /// Whether a shortcut or a button on the stage may send this message in the open part.
@@ -56,6 +58,12 @@ pub(crate) fn allows(session: &Session, msg: &Msg) -> bool {
         }
         _ => return true,
     })
+}
+
+/// Whether the stage has a button for this message. A part's Failures panel has its own for a partition.
+pub(crate) fn shows_tool(session: &Session, msg: &Msg) -> bool {
+    let is_in_panel = session.class.at.is_some() && session.sections().has(Section::CutNetwork);
+    allows(session, msg) && !(is_in_panel && matches!(msg, Msg::Partition(_)))
 }
 
 /// Selects the answer with this index, if a question is open and has one.

@@ -91,9 +91,9 @@ fn add_button(lang: Lang, center: Point, layout: &mut LabelLayout) -> Option<Add
     })
 }
 
-/// The tour has its own button, and an article's author decides what the reader may do.
+/// The tour has its own button, and an article or a lesson decides what the reader may do.
 fn offers_keys(session: &Session, source: &Source<'_>) -> bool {
-    session.article.is_none()
+    session.has_bar()
         && session.drawing.is_none()
         && source.runs.iter().all(|run| run.answer.is_up())
         && first_steps::draw(session, source.scene.members).is_none()

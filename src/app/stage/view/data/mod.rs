@@ -1,4 +1,4 @@
-//! The playground's ring with its keys. Lessons use `lesson_ring`.
+//! The playground's ring with its keys. A lesson has it with `view: data`.
 //!
 //! Its cost does not depend on the number of keys: it lists at most 600, and reads counts for the rest.
 
@@ -20,6 +20,7 @@ use super::ring;
 use super::scene::Scene;
 use crate::app::Session;
 use crate::app::run::Run;
+use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::data::{DataRing, DataView};
 use columns::Columns;
 use source::Source;
@@ -49,7 +50,11 @@ pub(super) fn draw(
     let (mut stage, mut layout) = drawing::unlabelled(scene, &source.runs);
     let (geometry, columns) = (stage.ring, Columns::of(&source));
     let mut ring = DataRing {
-        spoken: wording::spoken(source.lang, source.census.total(), session.article.is_none()),
+        spoken: wording::spoken(
+            source.lang,
+            source.census.total(),
+            session.has_tab(ControlTab::Keys),
+        ),
         transfers: shards::transfers(&source),
         ..plot::draw(&source, &columns)
     };

@@ -50,6 +50,8 @@ impl<'a> Source<'a> {
                 share: share(run, &[member.ix]),
             }
         };
+        let begin = session.class.at.as_ref().and_then(|at| at.begin());
+        let is_setup = begin.is_some_and(|begin| census.moves().all(|(_, it)| it.at <= begin.at));
         Source {
             lang: scene.lang,
             run,
@@ -58,13 +60,12 @@ impl<'a> Source<'a> {
             nodes: scene.members.0.iter().map(node).collect(),
             census,
             has_unknown_keys: run.has_unknown_keys(),
-            moved: run.moved_keys(),
-            preview: if shows_tab(session, ControlTab::Keys) {
-                session.keys_panel.preview()
-            } else {
-                &[]
+            moved: if is_setup { MovedKeys::default() } else { run.moved_keys() },
+            preview: match session.lesson_input.preview() {
+                [] if shows_tab(session, ControlTab::Keys) => session.keys_panel.preview(),
+                typed => typed,
             },
-            selected: session.keys_panel.selected(),
+            selected: session.lesson_input.key().or(session.keys_panel.selected()),
             hot_key: traffic::traffic(run.world()).and_then(|it| it.hot_key.as_deref()),
         }
     }

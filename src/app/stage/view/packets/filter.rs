@@ -28,7 +28,7 @@ impl<'a> PacketFilter<'a> {
             recent.filter(|(_, it)| it.kind == PacketKind::Request && !is_between_servers(run, it));
         PacketFilter {
             run,
-            is_lesson: session.class.at.is_some(),
+            is_lesson: session.class.has_plain_ring(),
             is_narrated: !director.is_done()
                 && director.beat().is_some_and(|it| it.pace == Pace::Packets),
             is_busy: traffic::traffic(run.world()).is_some()

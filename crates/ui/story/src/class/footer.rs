@@ -1,0 +1,65 @@
+//! The buttons at the foot of a lesson's column.
+
+use super::ClassPanelProps;
+use super::internal::ColumnSlots;
+use crate::icon::{Icon, IconView};
+use crate::input::sometimes;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::class::ClassMsg;
+use slotlab_protocol::say::word;
+use slotlab_protocol::view::class::{Button, TaskView};
+use slotlab_ui_kit::internal::ContextParts;
+use slotlab_ui_kit::internal::design::TestButton;
+use yew::prelude::*;
+
+/// The main button comes first, so that Tab leads to it from the answers.
+pub(super) fn view(props: &ClassPanelProps, parts: &ContextParts, slots: &ColumnSlots) -> Html {
+    let ClassPanelProps { class, lang, on_msg, .. } = props;
+    let back = class.back.as_ref();
+    let label = back.map_or_else(|| word(*lang, "lesson-previous"), |it| it.label.clone());
+    let is_one_row = parts.lesson_controls.iter().any(|it| it.pins_task);
+    let button = |button: &Button, id: Option<&'static str>, class: &'static str| {
+        let short = short_label(props, button).filter(|_| is_one_row);
+        html! {
+            <button {id} {class} aria-label={short.as_ref().map(|_| button.label.clone())} aria-disabled={(!button.works).then_some("true")}
+                onclick={press(Some(button), on_msg)}><span>{ short.as_ref().unwrap_or(&button.label) }</span></button>
+        }
+    };
+    // In one row there is no room for a restart, which is also under More.
+    let is_working = matches!(class.body, TaskView::Work { solved: false, .. });
+    let fits = |it: &&Button| {
+        !(is_one_row && is_working && matches!(it.msg, Msg::Class(ClassMsg::Part(_))))
+    };
+    let time_button = parts.lesson.time_button.as_ref().filter(|_| parts.lesson_controls.is_none());
+    html! {
+        <div class="on" id="next-step">
+            if is_working && parts.design.iter().any(|it| it.test.is_some()) { <TestButton lang={*lang} {on_msg} /> }
+            if let Some(main) = &class.main { { button(main, Some("lesson-main"), "btn pri") } }
+            <button class="btn previous" aria-label={label.clone()} title={label} onclick={press(back, on_msg)}
+                aria-disabled={back.is_none().then_some("true")} aria-description={back.is_none().then(|| word(*lang, "disabled-first-step"))}>
+                <IconView icon={Icon::Down} />
+            </button>
+            <div class="other-ways">
+                { slots.clock.clone() }
+                if let Some(it) = time_button { { button(it, None, "btn bare time-button") } }
+                <>{ for class.side.iter().filter(fits).map(|it| button(it, None, "btn bare")) }</>
+            </div>
+        </div>
+    }
+}
+
+fn short_label(
+    ClassPanelProps { class, lang, .. }: &ClassPanelProps,
+    button: &Button,
+) -> Option<String> {
+    let TaskView::Work { hints, solved: false, .. } = &class.body else { return None };
+    match button.msg {
+        Msg::Class(ClassMsg::Hint) => hints.iter().find(|it| it.is_next).map(|it| it.title.clone()),
+        _ => (button.label == word(*lang, "lesson-skip")).then(|| word(*lang, "play-skip")),
+    }
+}
+
+fn press(button: Option<&Button>, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
+    let msg = button.filter(|it| it.works).map(|it| it.msg.clone());
+    sometimes(on_msg, move |_: MouseEvent| msg.clone())
+}

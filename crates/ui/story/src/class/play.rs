@@ -1,0 +1,82 @@
+//! The parts of the column that make a task a game: score, result, mistake, real commands and narration.
+
+use crate::icon::{Icon, IconView};
+use crate::term::RichText;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::button::Button;
+use slotlab_protocol::internal::lesson_controls::{LessonControlsMessage, ScoreView};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::rich::Rich;
+use slotlab_ui_kit::internal::ActionButton;
+use yew::prelude::*;
+
+/// A larger scale is drawn as a bar.
+const MAX_DOTS: u64 = 12;
+/// Longer commands are folded, in characters.
+const MAX_OPEN_LENGTH: usize = 110;
+
+pub(super) fn score(view: &ScoreView, lang: Lang) -> Html {
+    html! {
+        <div class="score-meter" role="group" aria-label={view.label.clone()} title={word(lang, "play-par-explained")}>
+            <b>{ &view.amount }</b><small class="score-label">{ &view.label }</small>
+            { meter(view) }
+            <small class="score-limits">{ &view.limits }</small>
+        </div>
+    }
+}
+
+fn meter(view: &ScoreView) -> Html {
+    let value = view.value.unwrap_or(0);
+    let end = view.budget.unwrap_or(view.par.saturating_add(view.par / 2 + 2)).max(value).max(1);
+    let x = |amount: f64| format!("{:.1}%", 100.0 * amount / end as f64);
+    let dot = |nth: u64| html! { <circle class={(nth < value).then_some("used")} cx={x(nth as f64 + 0.5)} cy="11" r="6" /> };
+    let width = if end <= MAX_DOTS { end * 18 } else { 160 };
+    html! {
+        <svg aria-hidden="true" width={width.to_string()} height="22">
+            if end <= MAX_DOTS {
+                { for (0..end).map(dot) }
+            } else {
+                <rect y="6" width="100%" height="10" rx="3" /><rect class="used" y="6" width={x(value as f64)} height="10" rx="3" />
+            }
+            <line x1={x(view.par as f64)} x2={x(view.par as f64)} y2="22" />
+        </svg>
+    }
+}
+
+pub(super) fn result(score: Option<&ScoreView>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        <>
+            <p class="solved" id="checks" tabindex="-1">
+                <IconView icon={Icon::Check} />{ word(lang, "lesson-solved") }
+                if let Some(score) = score { { " " }<span class="par-result">{ &score.result }</span> }
+            </p>
+            if let Some(view) = score { { self::score(view, lang) } }
+            if let Some(button) = score.and_then(|it| it.retry.clone()) { <ActionButton {button} class="btn retry" {on_msg} /> }
+        </>
+    }
+}
+
+/// The region is always there, so that a screen reader hears what comes into it.
+pub(super) fn mistake(text: Option<&Rich>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let undo = Message::LessonControls(LessonControlsMessage::UndoMistake);
+    html! {
+        <div class="mistake" aria-live="polite">
+            if let Some(text) = text {
+                <p><RichText text={text.clone()} /></p>
+                <ActionButton button={Button::new(word(lang, "undo"), undo)} class="btn" {on_msg} />
+            }
+        </div>
+    }
+}
+
+pub(super) fn commands(lines: &[String], lang: Lang) -> Html {
+    let (title, code) = (word(lang, "play-commands"), lines.join("\n"));
+    html! {
+        if MAX_OPEN_LENGTH < code.chars().count() {
+            <details class="real-command"><summary>{ title }</summary><pre>{ code }</pre></details>
+        } else if !lines.is_empty() {
+            <div class="real-command"><small>{ title }</small><pre>{ code }</pre></div>
+        }
+    }
+}
