@@ -151,6 +151,9 @@ pub struct Attended {
     /// The texts typed into forms, by part and field.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) inputs: BTreeMap<String, BTreeMap<String, String>>,
+    /// The name of the key field that was edited last, which the picture follows.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) key_field: Option<String>,
     /// The draft in the design editor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) design: Option<crate::design::Design>,
@@ -334,6 +337,7 @@ impl Attended {
             starts_over_budget: false,
             mistakes: Vec::new(),
             inputs: BTreeMap::new(),
+            key_field: None,
             design: None,
             test_mistakes: Vec::new(),
             is_spoilt: false,
