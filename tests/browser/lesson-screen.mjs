@@ -28,10 +28,11 @@ export async function skipToResult(page) {
 /**
  * The texts of the main button, the open question with its answers, or the task, where they are cut off or covered.
  * @param {Page} page
+ * @param {string} [selector] Other elements to look at.
  * @returns {Promise<string[]>}
  */
-export function outOfView(page) {
-  return page.locator('#lesson-main, #design-test, .choices legend, .choices label, .is-working .task-brief .prose').evaluateAll((all) => all.filter((element) => {
+export function outOfView(page, selector = '#lesson-main, #design-test, .choices legend, .choices label, .is-working .task-brief .prose') {
+  return page.locator(selector).evaluateAll((all) => all.filter((element) => {
     const { left, right, top, bottom } = element.getBoundingClientRect();
     return [[left + 8, top + 2], [right - 8, bottom - 2]].some(([x, y]) => !element.contains(document.elementFromPoint(x, y)));
   }).map((element) => element.textContent));

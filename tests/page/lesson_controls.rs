@@ -81,7 +81,7 @@ fn a_result_over_par_offers_another_try_and_a_mistake_is_undone_alone() {
         [score.amount, score.limits, score.result],
         ["2 keys", "par 1 · budget 5", "1 over par"]
     );
-    tab.dispatch(score.retry.unwrap().message.unwrap());
+    tab.send(score.retry.unwrap());
     tab.say("set done 1");
     let score = controls(&tab).score.unwrap();
     assert_eq!((&score.result[..], score.retry), ("You matched par", None));

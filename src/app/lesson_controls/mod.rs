@@ -4,9 +4,10 @@ pub(crate) mod view;
 
 use crate::app::keys::KeysPanel;
 use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::msg::speed::Tempo;
 
 #[derive(Debug, Default)]
 pub(crate) struct LessonControls {
-    /// The playground's tab and key fields, which return when the lesson is left.
-    pub(crate) playground: Option<(ControlTab, KeysPanel)>,
+    /// The playground's tab, key fields and speed, which return when the lesson is left.
+    pub(crate) playground: Option<(ControlTab, KeysPanel, Tempo)>,
 }

@@ -4,6 +4,8 @@ use crate::app::effects::Effect;
 use crate::app::{Notice, Session};
 use crate::protocol::internal::lesson_controls::LessonControlsMessage;
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::speed::Tempo;
+use crate::teach::part_view::Control;
 
 #[inline(never)]
 pub(super) fn update(session: &mut Session, message: LessonControlsMessage) {
@@ -30,7 +32,15 @@ fn step(session: &mut Session) {
 /// Every part begins with empty panels, and with nothing held or half drawn.
 pub(super) fn begin_part(session: &mut Session) {
     let keys = std::mem::take(&mut session.keys_panel);
-    session.lesson_controls.playground.get_or_insert((session.navigation.tab, keys));
+    session.lesson_controls.playground.get_or_insert((
+        session.navigation.tab,
+        keys,
+        session.playback.tempo,
+    ));
+    // Without a timeline, another speed could be neither seen nor changed.
+    if !session.class.allows(Control::Timeline) {
+        session.playback.tempo = Tempo::Auto;
+    }
     (session.nodes_panel, session.failures_panel) = Default::default();
     (session.menu, session.hand, session.drawing) = (None, None, None);
     if let Some(first) = session.class.part_view().and_then(|it| it.tabs.first()) {
@@ -45,6 +55,6 @@ pub(super) fn follow(session: &mut Session) {
         let tab = &mut session.navigation.tab;
         *tab = *view.tabs.first().filter(|_| !view.tabs.contains(tab)).unwrap_or(tab);
     } else if let Some(saved) = session.lesson_controls.playground.take() {
-        (session.navigation.tab, session.keys_panel) = saved;
+        (session.navigation.tab, session.keys_panel, session.playback.tempo) = saved;
     }
 }

@@ -73,7 +73,7 @@ fn a_count_is_reported_with_its_target() {
 #[test]
 fn the_main_button_restarts_an_exercise_that_can_no_longer_be_solved() {
     let (mut browser, mut session) =
-        exercise(Lang::En, "- A => masters == 4\n! B => never CROSSSLOT");
+        exercise(Lang::En, "- A => masters == 4\n- B => never CROSSSLOT");
     does(&mut browser, &mut session, &["$ mget a b"]);
     assert_eq!(progress(&session)[1], "Some command got the reply CROSSSLOT");
     assert_eq!(press_main(&mut browser, &mut session), "Do this part again");

@@ -1,6 +1,7 @@
 //! What a lesson's task shows for playing: panels, score, mistakes and the clock.
 
 use super::bar::{ControlTab, Sections};
+use crate::msg::Msg;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 
@@ -41,7 +42,7 @@ pub struct ChallengeHeading {
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct ScoreView {
-    /// What is counted.
+    /// What is counted; if the unit says that already, that fewer is better.
     pub label: String,
     /// None while it is unknown.
     pub value: Option<u64>,
@@ -54,5 +55,5 @@ pub struct ScoreView {
     /// `1 over par`; empty until the task is solved.
     pub result: String,
     /// Starts again, if the result is over par.
-    pub retry: Option<super::button::Button>,
+    pub retry: Option<Msg>,
 }

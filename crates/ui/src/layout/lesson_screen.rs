@@ -35,6 +35,7 @@ pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenPro
 fn LessonScreen(props: &ScreenProps) -> Html {
     let dispatch = use_dispatch(&props.on_msg);
     let ScreenProps { parts, on_msg, .. } = props;
+    controls::use_reveal_panel(parts);
     let Some(class) = &*parts.class else { return html! {} };
     let Outline { lang, open, .. } = *parts.outline;
     html! {

@@ -58,11 +58,7 @@ pub fn ClassPanel(props: &ClassPanelProps) -> Html {
     let play = (*parts.lesson_controls)
         .clone()
         .unwrap_or_else(|| LessonControlsView { narrates: true, ..Default::default() });
-    use_effect_with(play.waits_for_next && props.telling.is_some(), |waits| {
-        if *waits {
-            browser::go_to(&Effect::Read("narration"));
-        }
-    });
+    use_reveal_chapter((*props.telling).as_ref().filter(|_| play.waits_for_next));
     let follow_up = follow_up(props).filter(|_| screen.shows_follow_up);
     use_effect_with(follow_up.is_some(), |is_shown| {
         if *is_shown && browser::is_on("#lesson-main") {
@@ -82,6 +78,7 @@ pub fn ClassPanel(props: &ClassPanelProps) -> Html {
             if play.pins_task {
                 <div class="task-brief" tabindex="0" role="group" aria-labelledby="lesson-title">
                     { heading(props, screen, &play) }<div class="before">{ pieces(pinned) }</div>
+                    { for play.score.iter().filter(|it| it.result.is_empty()).map(|it| play::score(it, *lang)) }
                 </div>
             }
             <div class="lesson-body">
@@ -113,6 +110,16 @@ pub fn ClassPanel(props: &ClassPanelProps) -> Html {
             { footer::view(props, &parts, &slots) }
         </section>
     }
+}
+
+/// Scrolls to each chapter that waits for Next.
+#[hook]
+fn use_reveal_chapter(chapter: Option<&Telling>) {
+    use_effect_with(chapter.map(|it| it.title.clone()), |title| {
+        if title.is_some() {
+            browser::go_to(&Effect::Read("narration"));
+        }
+    });
 }
 
 fn heading(
@@ -168,7 +175,7 @@ fn task(props: &ClassPanelProps, screen: &LessonScreenView, play: &LessonControl
         TaskView::Work { goals, rules, .. } => html! {
             <>
                 if play.pins_task { { narration(props, play) } }
-                if let Some(score) = &play.score { { play::score(score, lang) } }
+                if let Some(score) = play.score.as_ref().filter(|_| !play.pins_task) { { play::score(score, lang) } }
                 { checks(goals, if play.pins_task { &[] } else { rules }, Some("checks"), lang) }
                 { answer_forms(props, screen) }
             </>

@@ -3,8 +3,8 @@
 use crate::app::Session;
 use crate::app::lessons::ClassMsg;
 use crate::app::lessons::view::lesson_panel::filled;
+use crate::app::lessons::view::steps;
 use crate::app::numbers::grouped;
-use crate::protocol::internal::button::Button;
 use crate::protocol::internal::lesson_controls::{ChallengeHeading, ScoreView};
 use crate::protocol::msg::Msg;
 use crate::protocol::view::rich::Rich;
@@ -24,9 +24,15 @@ pub(super) fn heading(session: &Session, lesson: &ParsedLesson) -> Option<Challe
         None => word(lang, "play-challenge"),
     };
     let name = |id, key: &str| text(lang, id, &[("key", key.into())]);
+    let step = steps::position(session)
+        .map(|(nth, of)| text(lang, "lesson-step", &[("nth", nth.into()), ("of", of.into())]));
     let kind = [name("play-kind", challenge.kind.key()), name("play-level", challenge.level.key())];
     let mechanism = name("play-mechanism", challenge.mechanism.key());
-    Some(ChallengeHeading { position, mechanism, kind: kind.join(" · ") })
+    Some(ChallengeHeading {
+        position,
+        mechanism,
+        kind: [step.as_slice(), &kind[..]].concat().join(" · "),
+    })
 }
 
 pub(super) fn score(session: &Session, score: &Score, part: usize) -> ScoreView {
@@ -40,16 +46,16 @@ pub(super) fn score(session: &Session, score: &Score, part: usize) -> ScoreView 
         Ordering::Equal => word(lang, "play-at-par"),
         Ordering::Greater => counted("play-over-par", value - score.par),
     });
-    let retry = || Button::new(word(lang, "play-retry"), Msg::Class(ClassMsg::Part(part)));
+    let is_in_unit = score.amount(2).to_lowercase().contains(&score.label.to_lowercase());
     ScoreView {
-        label: score.label.clone(),
+        label: if is_in_unit { word(lang, "play-lower-wins") } else { score.label.clone() },
         value,
         amount: value.map_or_else(|| word(lang, "play-no-score"), |it| score.amount(it)),
         par: score.par,
         budget: score.budget,
         limits: counted("play-par", score.par) + &budget.unwrap_or_default(),
         result: result.unwrap_or_default(),
-        retry: (Some(score.par) < solved).then(retry),
+        retry: (Some(score.par) < solved).then_some(Msg::Class(ClassMsg::Part(part))),
     }
 }
 

@@ -21,6 +21,7 @@ play-mechanism = { $key ->
 play-par = par { $n }
 play-budget = budget { $n }
 play-par-explained = Lower is better. Par is the score of the reference solution.
+play-lower-wins = fewer is better
 play-no-score = No score yet
 play-under-par = { $n } under par
 play-at-par = You matched par

@@ -21,6 +21,7 @@ play-mechanism = { $key ->
 play-par = 기준 { $n }
 play-budget = 최대 { $n }
 play-par-explained = 낮을수록 좋습니다. 기준은 모범 답안의 점수입니다.
+play-lower-wins = 적을수록 좋음
 play-no-score = 아직 점수 없음
 play-under-par = 기준보다 { $n } 적음
 play-at-par = 기준 달성

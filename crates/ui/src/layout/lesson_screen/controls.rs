@@ -28,6 +28,20 @@ pub(super) fn slots(parts: &Parts, on_msg: &Callback<Msg>) -> ColumnSlots {
     }
 }
 
+/// Scrolls to the Failures panel when it opens a choice, which would otherwise be below the column's edge.
+#[hook]
+pub(super) fn use_reveal_panel(parts: &Parts) {
+    let open = parts
+        .failures_panel
+        .as_ref()
+        .map(|it| [it.picker.is_some(), it.write.is_some(), parts.stage.drawing]);
+    use_effect_with(open, |open| {
+        if open.is_some_and(|it| it.contains(&true)) {
+            crate::browser::scroll_to(PANEL_ID, true);
+        }
+    });
+}
+
 fn panel(
     parts: &Parts,
     view: &LessonControlsView,

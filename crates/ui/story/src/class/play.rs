@@ -18,7 +18,7 @@ const MAX_OPEN_LENGTH: usize = 110;
 
 pub(super) fn score(view: &ScoreView, lang: Lang) -> Html {
     html! {
-        <div class="score-meter" role="group" aria-label={view.label.clone()} title={word(lang, "play-par-explained")}>
+        <div class="score-meter" title={word(lang, "play-par-explained")}>
             <b>{ &view.amount }</b><small class="score-label">{ &view.label }</small>
             { meter(view) }
             <small class="score-limits">{ &view.limits }</small>
@@ -52,7 +52,7 @@ pub(super) fn result(score: Option<&ScoreView>, lang: Lang, on_msg: &Callback<Ms
                 if let Some(score) = score { { " " }<span class="par-result">{ &score.result }</span> }
             </p>
             if let Some(view) = score { { self::score(view, lang) } }
-            if let Some(button) = score.and_then(|it| it.retry.clone()) { <ActionButton {button} class="btn retry" {on_msg} /> }
+            if let Some(msg) = score.and_then(|it| it.retry.clone()) { <ActionButton button={Button::new(word(lang, "play-retry"), msg)} class="btn retry" {on_msg} /> }
         </>
     }
 }

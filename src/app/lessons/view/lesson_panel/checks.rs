@@ -1,5 +1,7 @@
 //! Says in words how far a check is from holding. Each predicate has a message `progress-of-<name>`.
 
+pub(crate) use crate::app::lessons::output::shown;
+
 use crate::say::{Arg, Lang, text, word};
 use crate::teach::{Evaluated, Expression, ExpressionType, Predicate, Seen, TABLE};
 use std::cmp::Ordering;
@@ -152,26 +154,4 @@ fn fact(
 
 fn yes_or_no(holds: bool) -> Arg {
     if holds { "yes" } else { "no" }.into()
-}
-
-pub(crate) fn shown(lang: Lang, value: &Evaluated) -> String {
-    match value {
-        Evaluated::Text(text) if text.is_empty() => word(lang, "lesson-nobody"),
-        Evaluated::Text(text) => text.clone(),
-        Evaluated::Number(number) => number.to_string(),
-        // In tenths of a second the wait of a handover would read 0.0.
-        Evaluated::Span(micros @ 1..100_000) => text(
-            lang,
-            "story-milliseconds",
-            &[("n", format!("{:.1}", *micros as f64 / 1e3).into())],
-        ),
-        Evaluated::Span(micros) => {
-            let number = match micros % 1_000_000 {
-                0 => format!("{}", micros / 1_000_000),
-                _ => format!("{:.1}", *micros as f64 / 1e6),
-            };
-            text(lang, "story-seconds", &[("n", number.into())])
-        }
-        Evaluated::Truth(_) => String::new(),
-    }
 }

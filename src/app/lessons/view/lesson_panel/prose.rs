@@ -2,7 +2,6 @@
 
 pub use slotlab_protocol::view::class::PieceView;
 
-use super::checks::shown;
 use crate::app::Session;
 use crate::app::console::view::so_far;
 use crate::app::lesson_input::view::submit_label;
@@ -13,8 +12,7 @@ use crate::protocol::view::rich::Rich;
 use crate::say::text;
 use crate::sim::{Action, What};
 use crate::teach::part_view::Control;
-use crate::teach::{ClientLine, Expression, LessonLine, Piece, Seen, Why, fill};
-use std::convert::Infallible;
+use crate::teach::{ClientLine, Expression, LessonLine, Piece, Why};
 
 /// Sentences about a run at one of its moments.
 pub(super) struct Prose<'a> {
@@ -97,21 +95,12 @@ impl Prose<'_> {
 
     /// A sentence with its marks, and with values of the run where it has braces.
     pub(super) fn rich(&self, text: &str) -> Rich {
-        let said = fill(text, |ask| Ok::<_, Infallible>(self.value(ask)));
-        Rich::marked(said.ok().flatten().as_deref().unwrap_or(text))
+        Rich::marked(&self.session.lesson_state().filled(self.session.page.lang, self.when, text))
     }
     /// How far a check is from holding.
     pub(super) fn miss(&self, ask: &Expression) -> String {
         let lang = self.session.page.lang;
         self.session.with_seen(|seen| super::checks::progress(lang, ask, seen)).unwrap_or_default()
-    }
-    fn value(&self, ask: &str) -> String {
-        let Ok(ask) = Expression::read_value(ask, 0) else { return String::new() };
-        let lang = self.session.page.lang;
-        let value = self.session.with_seen_at(self.when, |seen: &Seen<'_>| {
-            if ask.is_unknown(seen) { "?".into() } else { shown(lang, &ask.value(seen)) }
-        });
-        value.unwrap_or_default()
     }
 }
 

@@ -1,4 +1,4 @@
-//! Which packets the ring shows. Outside lessons it leaves routine messages to the view Sequence.
+//! Which packets the ring shows. Except in a narrated lesson, it leaves routine messages to the view Sequence.
 
 use crate::app::Session;
 use crate::app::run::story_steps::Pace;
@@ -6,13 +6,14 @@ use crate::app::run::{GHOST_US, Run};
 use crate::internal::traffic;
 use crate::shapes::message::MessageKind;
 use crate::sim::{PacketKind, PacketNote, Place};
+use crate::teach::part_view;
 
 /// The most requests that are drawn one by one.
 const MAX_REQUESTS: usize = 12;
 
 pub(crate) struct PacketFilter<'a> {
     run: &'a Run,
-    is_lesson: bool,
+    shows_all: bool,
     /// Whether the narration is following single packets, such as the PONG that announces a new master.
     is_narrated: bool,
     /// Traffic, bulk writes and a rebalance are shown by the keys, which their packets would cover.
@@ -28,7 +29,8 @@ impl<'a> PacketFilter<'a> {
             recent.filter(|(_, it)| it.kind == PacketKind::Request && !is_between_servers(run, it));
         PacketFilter {
             run,
-            is_lesson: session.class.has_plain_ring(),
+            shows_all: session.class.has_plain_ring()
+                && session.class.pace() == Some(part_view::Pace::Slow),
             is_narrated: !director.is_done()
                 && director.beat().is_some_and(|it| it.pace == Pace::Packets),
             is_busy: traffic::traffic(run.world()).is_some()
@@ -38,7 +40,7 @@ impl<'a> PacketFilter<'a> {
 
     pub(crate) fn shows(&self, note: &PacketNote) -> bool {
         match note.kind {
-            _ if self.is_lesson || note.lost_at.is_some() => true,
+            _ if self.shows_all || note.lost_at.is_some() => true,
             PacketKind::Bus(MessageKind::Ping | MessageKind::Pong) => self.is_narrated,
             PacketKind::Bus(MessageKind::Update) => self.is_narrated || !self.is_busy,
             PacketKind::Bus(_) => true,
