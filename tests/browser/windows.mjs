@@ -12,7 +12,7 @@ const windows = [
 
 /** The drawing has the size of its stage. */
 const drawn = (page) => page.waitForFunction(() => {
-  if (document.querySelector('.diagram')) return !document.querySelector('[data-awaits]');
+  if (document.querySelector('.diagram, .design-stage')) return !document.querySelector('[data-awaits]');
   const area = (part) => document.querySelector(part).getBoundingClientRect();
   const [stage, drawing] = [area('main.stage'), area('.stage-svg')];
   // A panel may leave next to nothing of the stage: no drawing is smaller than this.

@@ -118,7 +118,7 @@ fn edits_keep_to_the_limit_and_leave_no_branches_behind() {
     let mut tab = Tab::at("lesson=challenge-bad-day");
     place(&mut tab, &[0, 1, 2, 0, 1, 2, 0, 1, 2, 0]);
     assert_eq!(board(&tab).nodes.len(), 9);
-    assert_has(&view(&tab).title, "9 nodes");
+    assert_has(&view(&tab).title, "the limit is 9");
     for (port, left) in [(7009, 8), (7008, 7), (7001, 6)] {
         drag(&mut tab, port, Target::Tray);
         wait(&mut tab, 1);
@@ -171,4 +171,46 @@ fn a_bad_role_in_the_address_is_named() {
         assert_has(&form.error, entry);
         assert_eq!(board(&tab).nodes.len(), 6);
     }
+}
+
+fn file(lab: &str, task: &str) -> String {
+    format!("---\ntitle: Own\n{lab}---\n## Own\n{task}")
+}
+
+fn assigned(lab: &str, task: &str) -> Tab {
+    let (browser, session) =
+        crate::classroom::student(&file(lab, task), "Ada", slotlab::say::Lang::En);
+    Tab { browser, session }
+}
+
+#[test]
+fn a_task_without_an_editor_shows_the_board_only_while_a_result_plays() {
+    let mut tab =
+        assigned("", "```failures\n- each master is killed\n```\n```solution\ntest\n```\n");
+    assert_eq!(view(&tab).board, None);
+    tab.kill("7004");
+    assert_eq!(finish(&mut tab, DesignMessage::Test).title, "2 of 3 survived");
+    assert_eq!((view(&tab).title.as_str(), board(&tab).nodes.len()), ("7001 dies.", 6));
+    tab.send(Msg::Undo);
+    assert_eq!(view(&tab).board, None);
+}
+
+#[test]
+fn an_assigned_design_without_failures_is_solved_by_its_checks_and_replays() {
+    let task = "```design\nwait: 0 1\n```\n```check\n- Three => masters == 3\n```\n\
+        ```solution\ndesign 7001 | 7002 | 7003\n```\n";
+    let mut tab = assigned("lab: empty\n", task);
+    send(&mut tab, DesignMessage::Set(0, 1));
+    send(&mut tab, DesignMessage::Set(0, 2));
+    assert_eq!(view(&tab).settings[0].value, 1);
+    for host in 0..3 {
+        assert!(!is_solved(&tab));
+        place(&mut tab, &[host]);
+        wait(&mut tab, 1);
+    }
+    let given = tab.session.given().expect("an attempt");
+    let lesson = slotlab::teach::exercise(&file("lab: empty\n", task)).expect("an exercise");
+    let grading = slotlab::session::class::grade::Grading::new(&lesson, given.hand.clone());
+    let (grade, _) = grading.finish_with_details(1_500).expect("it replays");
+    assert!(grade.is_solved());
 }

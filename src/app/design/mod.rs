@@ -10,7 +10,7 @@ pub(crate) mod view;
 
 use crate::app::lessons::scoring::Solution;
 use crate::app::run::Run;
-use crate::design::{Design, DesignError};
+use crate::design::DesignError;
 use crate::timeline::BranchId;
 use crate::what_if::failure_test::FailureTest;
 use playback::FailurePlayback;
@@ -19,8 +19,6 @@ use playback::FailurePlayback;
 pub(crate) struct DesignEditor {
     /// Present while a part with a `design` or `failures` block is open.
     pub(crate) task: Option<Box<DesignTask>>,
-    /// The last design that passed in the course.
-    pub(crate) saved: Option<Design>,
     /// Whether this message has replaced the run, so that earlier marks are invalid.
     pub(crate) has_replaced_run: bool,
     /// Grows when a frame changes what is shown.

@@ -1,18 +1,10 @@
 //! The course's design as a lab in My labs.
 
-use crate::app::effects::Kept;
 use crate::app::labs::ids::LabId;
 use crate::app::labs::store::LabStore;
 use crate::app::storage::lab_format::Lab;
 use crate::design::Design;
 use crate::say::{Lang, word};
-
-/// Under this key the design is stored, as a lesson's line.
-pub(crate) const STORAGE_KEY: &str = "design";
-
-pub(crate) fn restore(kept: &Kept) -> Option<Design> {
-    kept.always.get(STORAGE_KEY)?.parse().ok()
-}
 
 /// The lab that has a design's files. Their comments may be in another language.
 pub(crate) fn find<'a>(

@@ -52,7 +52,7 @@ pub(super) fn update(session: &mut Session, message: DesignMessage) -> Option<()
         }
         DesignMessage::OpenSaved => open_saved(session)?,
         DesignMessage::ExportSaved => {
-            let files = session.design.saved.as_ref()?.files(session.page.lang);
+            let files = session.class.results().design()?.files(session.page.lang);
             let files = files.iter().map(|(path, text)| (path.to_owned(), text.to_owned()));
             session.effects.push(Effect::Pack { name: ARCHIVE.into(), files: files.collect() });
         }
@@ -230,18 +230,18 @@ fn finish_test(session: &mut Session) -> Option<()> {
     let test = session.design.test()?;
     if let Some(index) = test.failures.first_cross() {
         session.lessons().reject();
-        session.effects.push(Effect::See("design-results"));
+        session.effects.push(Effect::See("design-played"));
         return play(session, index);
     }
     let solution = test.solution.clone()?;
     session.lessons().accept(solution);
     session.shelf.touch();
     if session.class.course_step().is_some() && !spec(session)?.is_fixed {
-        let (design, previous) = (draft(session)?.clone(), session.design.saved.take());
+        let (design, previous) = (draft(session)?.clone(), session.class.results().design());
         let lab = saved::store(&mut session.shelf, &design, previous.as_ref(), session.page.lang);
         session.keep_lab(lab);
-        session.effects.persist(saved::STORAGE_KEY, design.to_string());
-        session.design.saved = Some(design);
+        session.class.results_mut().set_design(&design, session.shelf.date());
+        session.lessons().keep_progress();
     }
     Some(())
 }
@@ -254,7 +254,8 @@ fn play(session: &mut Session, index: usize) -> Option<()> {
 }
 
 fn open_saved(session: &mut Session) -> Option<()> {
-    let (lab, _) = saved::find(&session.shelf, session.design.saved.as_ref()?, session.page.lang)?;
+    let (lab, _) =
+        saved::find(&session.shelf, &session.class.results().design()?, session.page.lang)?;
     session.dismiss();
     session.play_at_once();
     session.show(None);

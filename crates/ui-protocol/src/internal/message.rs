@@ -1,7 +1,7 @@
 //! What the page sends to the backend.
 
 use super::bar::BarMessage;
-use super::challenges::ChallengesMessage;
+use super::challenges_message::ChallengesMessage;
 use super::design::DesignMessage;
 use super::diagnosis::DiagnosisMessage;
 use super::failures_message::FailuresMessage;

@@ -4,6 +4,7 @@ pub mod action_marks;
 pub mod bar;
 pub mod button;
 pub mod challenges;
+mod challenges_message;
 pub mod data;
 pub mod design;
 pub mod diagnosis;

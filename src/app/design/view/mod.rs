@@ -22,7 +22,7 @@ pub(crate) fn draw(session: &Session) -> Option<DesignView> {
 /// The course's design, while it is in My labs.
 #[inline(never)]
 pub(crate) fn saved(session: &Session) -> Option<SavedDesignView> {
-    let (lang, design) = (session.page.lang, session.design.saved.as_ref()?);
+    let (lang, design) = (session.page.lang, &session.class.results().design()?);
     let (_, lab) = super::saved::find(&session.shelf, design, lang)?;
     let mut board = board::of(lang, design);
     board::arrange(&mut board, 0.0, false);

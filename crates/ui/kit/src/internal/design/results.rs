@@ -36,7 +36,7 @@ pub fn DesignResults(DesignProps { lang, on_msg }: &DesignProps) -> Html {
         html! {
             <button key={index} class={classes!("design-result", mark.map(|it| it.0))} aria-pressed={row.is_selected.to_string()}
                 aria-disabled={mark.is_none().to_string()} tabindex={if index == tab_stop { "0" } else { "-1" }}
-                onclick={send.reform(move |_| DesignMessage::Play(index))}>
+                id={row.is_selected.then_some("design-played")} onclick={send.reform(move |_| DesignMessage::Play(index))}>
                 <i>if let Some((_, icon)) = mark { <IconView {icon} /> }</i><span>{ &row.label }</span>{ " " }<small>{ &row.verdict }</small>
             </button>
         }
