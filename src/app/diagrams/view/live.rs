@@ -134,10 +134,12 @@ impl<'a> LiveCluster<'a> {
             ProcessState::Up => ("", member.candidate.map(|_| "candidate")),
         };
         let fail = badge.as_ref().map(|badge| format!(", {badge}")).unwrap_or_default();
+        // In a lesson, the colour of a former shard would suggest an answer.
+        let has_hue = role != "none" || !(member.is_alone() || self.frame.is_lesson);
         NodeMark {
             name: member.name.clone(),
             role,
-            hue: hue(self.shards[node].filter(|_| role != "none" || !member.is_alone())),
+            hue: hue(self.shards[node].filter(|_| has_hue)),
             state,
             note: note.map(|id| word(lang, id)).or(badge).unwrap_or_default(),
             spoken: format!("{}: {}{fail}", member.name, self.description(node, role, note)),

@@ -121,6 +121,8 @@ impl SlotRing<'_> {
             let count = text(frame.lang, "slots-count", &[("count", count.into())]);
             lines.push(LabelLine::new(count, Typeface::SmallBold, ""));
         }
-        (!ranges.is_empty()).then(|| LabelWords::new(lines))
+        let words = (!ranges.is_empty()).then(|| LabelWords::new(lines))?;
+        // Beside named keys, a range is left out rather than written across the ring.
+        Some(if self.named.is_empty() { words } else { words.only_where_nothing_is() })
     }
 }
