@@ -323,6 +323,11 @@ impl Run {
     }
     /// Does what somebody did, at the cursor.
     pub(crate) fn repeat(&mut self, action: &Action) -> Result<(), Refusal> {
+        // A server that this action removes keeps the colour of its last shard.
+        let seats = &mut self.books[self.timeline.current_branch().0].seats;
+        if seats.are_settled() {
+            seats.look(self.timeline.world(), &self.servers);
+        }
         self.read_operations();
         let done = self.do_it(action.clone())?;
         // A program that starts now may have ended by the next sample.
