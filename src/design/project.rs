@@ -114,9 +114,10 @@ pub(crate) fn script(design: &Design, lang: Lang) -> String {
         let (address, port) = (host_address(first.host), first.port);
         lines.extend(others.iter().map(|node| format!("{} meet {address} {port}", cluster(node))));
     }
-    // A replica migrates to a master without any if it learns of that master's slots after the first pairing.
-    let is_copied = |port| design.nodes.iter().any(|it| it.role == Role::Replica(Some(port)));
-    if !design.masters().all(|master| is_copied(master.port)) {
+    // A spare that learns of a master's slots after the first pairing may take it for an orphan, and migrate.
+    let replicas =
+        |port| design.nodes.iter().filter(|it| it.role == Role::Replica(Some(port))).count();
+    if design.masters().any(|master| 1 < replicas(master.port)) {
         lines.extend(design.nodes.iter().filter(|it| it.role != Role::Master).map(|node| {
             format!("until {} info | grep -q cluster_state:ok; do sleep 1; done", cluster(node))
         }));
