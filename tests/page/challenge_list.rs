@@ -188,7 +188,9 @@ fn a_watched_solution_changes_neither_the_recipients_score_nor_their_work() {
     let work = |tab: &Tab| tab.session.run.as_ref().map(|it| it.timeline().actions().to_vec());
     let (before, mut sender) = (work(&tab), solved("{user}:1..300"));
     assert_eq!(tab.receive(&sender.link(true)).score, "Score to beat: 2 characters");
-    tab.press(ChallengesMessage::Watch);
+    page::dispatch(&mut tab.session, Message::Challenges(ChallengesMessage::Watch));
+    assert_eq!(tab.entry().1, "challenges=shared", "Back returns to the link");
+    tab.send(Msg::Frame { elapsed: 0 });
     assert_eq!(work(&tab), work(&sender));
     let mut tab = tab.reloaded();
     tab.dispatch(tab.challenges().links[0].message.clone().expect("the way back"));

@@ -4,7 +4,7 @@ pub(crate) mod received;
 mod record;
 pub(crate) mod view;
 
-pub(crate) use record::Revision;
+pub(crate) use record::{Revision, current_mistake};
 
 use crate::app::effects::Kept;
 use crate::app::labs::ids::LabId;

@@ -3,7 +3,9 @@
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::app::lessons::saved_progress::results::{BestScore, SavedChallenge, SavedMistake};
-use crate::app::lessons::{Class, PartPhase};
+use crate::app::lessons::{Class, PartPhase, When};
+use crate::protocol::view::rich::Rich;
+use crate::say::{Arg, Lang, text};
 use crate::teach::{ParsedLesson, Task};
 
 /// Changes whenever there may be a new result.
@@ -56,6 +58,26 @@ impl LessonState<'_> {
             solution: self.best_solution().map(|it| it.to_text()),
         });
         Some((id.clone(), SavedChallenge { best, has_seen_solution }))
+    }
+}
+
+/// A wrong prediction or answer in the open step of the course, or a `mistake` line that holds.
+pub(crate) fn current_mistake(state: LessonState<'_>, lang: Lang) -> Option<String> {
+    let filled = |it: &str| Rich::marked(&state.filled(lang, When::Now, it));
+    let (part, at) = (state.part()?, state.class.course_step().and(state.class.at.as_ref())?);
+    let quoted = |choice: &str| Arg::from(filled(choice.trim_end_matches('.')).to_text());
+    if let (Task::Predict(predict), PartPhase::Seen(seeing)) = (&part.task, at.stage)
+        && let Some((guess, _)) = seeing.guess.zip(seeing.happened).filter(|it| it.0 != it.1)
+    {
+        let guess = quoted(&predict.choices.get(guess)?.0);
+        return Some(text(lang, "ending-predicted", &[("answer", guess)]));
+    }
+    let why = part.follow_up().zip(at.why).filter(|(why, answer)| why.right != *answer);
+    let chosen = why.and_then(|(why, answer)| why.choices.get(answer)).map(|it| quoted(it));
+    let typed = state.questions().iter().filter(|it| !it.is_right).find_map(|it| it.answer);
+    match chosen.or(typed.map(Arg::from)) {
+        Some(answer) => Some(text(lang, "ending-answered", &[("answer", answer)])),
+        None => state.mistakes().first().map(|it| filled(it).to_text()),
     }
 }
 

@@ -1,7 +1,12 @@
-//! The lines that an `output` block shows.
+//! What a lesson's text takes from the run: the lines of an `output` block, and the values in braces.
 
+use super::When;
+use super::query::LessonState;
 use crate::app::run::Run;
+use crate::say::{Lang, text, word};
 use crate::sim::What;
+use crate::teach::{Evaluated, Expression, fill};
+use std::convert::Infallible;
 
 /// More lines of a program are no example.
 const MAX_LINES: usize = 14;
@@ -41,4 +46,44 @@ fn plain(line: &str) -> String {
         }
     }
     said
+}
+
+impl LessonState<'_> {
+    /// A sentence with values of the run where it has braces.
+    pub(crate) fn filled(self, lang: Lang, when: When, sentence: &str) -> String {
+        let value = |source: &str| {
+            let value = Expression::read_value(source, 0).ok()?;
+            self.with_seen_at(when, |seen| {
+                if value.is_unknown(seen) {
+                    "?".to_owned()
+                } else {
+                    shown(lang, &value.value(seen))
+                }
+            })
+        };
+        let filled = fill(sentence, |it| Ok::<_, Infallible>(value(it).unwrap_or_default()));
+        filled.ok().flatten().unwrap_or_else(|| sentence.to_owned())
+    }
+}
+
+pub(crate) fn shown(lang: Lang, value: &Evaluated) -> String {
+    match value {
+        Evaluated::Text(text) if text.is_empty() => word(lang, "lesson-nobody"),
+        Evaluated::Text(text) => text.clone(),
+        Evaluated::Number(number) => number.to_string(),
+        // In tenths of a second the wait of a handover would read 0.0.
+        Evaluated::Span(micros @ 1..100_000) => text(
+            lang,
+            "story-milliseconds",
+            &[("n", format!("{:.1}", *micros as f64 / 1e3).into())],
+        ),
+        Evaluated::Span(micros) => {
+            let number = match micros % 1_000_000 {
+                0 => format!("{}", micros / 1_000_000),
+                _ => format!("{:.1}", *micros as f64 / 1e6),
+            };
+            text(lang, "story-seconds", &[("n", number.into())])
+        }
+        Evaluated::Truth(_) => String::new(),
+    }
 }

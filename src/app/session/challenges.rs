@@ -3,13 +3,13 @@
 use super::course_steps;
 use crate::app::Session;
 use crate::app::challenges::received::{Received, SavedLink};
-use crate::app::challenges::{Revision, view};
+use crate::app::challenges::{Revision, current_mistake};
 use crate::app::effects::{Effect, Visit};
 use crate::app::lessons::course_progress::{ChallengeScreen, Destination};
 use crate::app::lessons::saved_progress::results::SavedChallenge;
 use crate::protocol::internal::challenges::ChallengesMessage;
 use crate::protocol::msg::course::CourseMsg;
-use crate::protocol::page::Dialog;
+use crate::protocol::page::{Dialog, StageKind};
 use crate::teach::course::CourseStep;
 use crate::teach::{Handout, OWN};
 
@@ -129,6 +129,17 @@ fn follow_received(session: &mut Session) {
         received.saved.watched = has_opened.then_some(session.shelf.open().lab);
         session.effects.push(received.save());
         session.past.hush();
+        if let Some((lab, lesson)) =
+            received.saved.watched.zip(received.challenge(&session.class).ok())
+        {
+            session.shelf.christen(lab, lesson.title.clone());
+            let has_hosts = lesson.parts[0].design.is_some();
+            session.navigation.show_cluster(if has_hosts {
+                StageKind::Hosts
+            } else {
+                StageKind::Ring
+            });
+        }
     }
 }
 
@@ -142,7 +153,7 @@ fn save_results(session: &mut Session) {
     if let Some((id, result)) = session.lesson_state().challenge_result() {
         session.lessons().save_challenge(id, result);
     }
-    let mistake = view::review::current_mistake(session);
+    let mistake = current_mistake(session.lesson_state(), session.page.lang);
     let is_review = session.challenges.reviewed.is_some();
     session.lessons().save_mistake(mistake, is_review);
 }

@@ -1,5 +1,7 @@
 //! The list of challenges, the course's end and shared challenges. Each takes the place of the dialog Lessons.
 
+pub use super::challenges_message::ChallengesMessage;
+
 use super::button::Button;
 use super::design::SavedDesignView;
 use super::message::Message;
@@ -8,27 +10,6 @@ use serde::{Deserialize, Serialize};
 
 /// What precedes a shared challenge in an address.
 pub const CHALLENGE: &str = "#challenge=";
-
-/// What the learner does. `CourseMsg` opens the list and the course's end.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum ChallengesMessage {
-    /// Shows the course's outline and the library.
-    Outline,
-    /// Goes to the playground.
-    Leave,
-    /// Opens this chapter and step, whose Next returns to the course's end.
-    Review(usize, usize),
-    /// Shows a link to the open challenge, or to the course's design.
-    Share,
-    /// Whether that link contains the solution.
-    IncludeSolution(bool),
-    /// Shows the link that was received last.
-    ShowReceived,
-    /// Starts its challenge.
-    Accept,
-    /// Plays its solution.
-    Watch,
-}
 
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct ChallengesView {

@@ -3,7 +3,7 @@
 mod ending;
 mod links;
 mod list;
-pub(crate) mod review;
+mod review;
 
 use crate::app::Session;
 use crate::app::lessons::course_progress::ChallengeScreen;

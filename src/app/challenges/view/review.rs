@@ -1,36 +1,13 @@
-//! The learner's mistakes in words: when they are made, and at the course's end.
+//! The learner's mistakes and open steps, at the course's end.
 
 use crate::app::Session;
-use crate::app::lessons::PartPhase;
-use crate::app::lessons::view::lesson_panel::filled;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::challenges::{ChallengesMessage, ReviewRow};
 use crate::protocol::view::rich::Rich;
-use crate::say::{Arg, text, word};
-use crate::teach::Task;
+use crate::say::{text, word};
 use crate::teach::course::CourseStep;
 
 const MAX_MISTAKES: usize = 3;
-
-/// A wrong prediction or answer in the open step of the course, or a `mistake` line that holds.
-pub(crate) fn current_mistake(session: &Session) -> Option<String> {
-    let (lang, state) = (session.page.lang, session.lesson_state());
-    let (part, at) = (state.part()?, session.class.course_step().and(session.class.at.as_ref())?);
-    let quoted = |choice: &str| Arg::from(filled(session, choice.trim_end_matches('.')).to_text());
-    if let (Task::Predict(predict), PartPhase::Seen(seeing)) = (&part.task, at.stage)
-        && let Some((guess, _)) = seeing.guess.zip(seeing.happened).filter(|it| it.0 != it.1)
-    {
-        let guess = quoted(&predict.choices.get(guess)?.0);
-        return Some(text(lang, "ending-predicted", &[("answer", guess)]));
-    }
-    let why = part.follow_up().zip(at.why).filter(|(why, answer)| why.right != *answer);
-    let chosen = why.and_then(|(why, answer)| why.choices.get(answer)).map(|it| quoted(it));
-    let typed = state.questions().iter().filter(|it| !it.is_right).find_map(|it| it.answer);
-    match chosen.or(typed.map(Arg::from)) {
-        Some(answer) => Some(text(lang, "ending-answered", &[("answer", answer)])),
-        None => state.mistakes().first().map(|it| filled(session, it).to_text()),
-    }
-}
 
 /// The first mistakes in the course's order, and the first of the steps that are still open.
 pub(super) fn rows(session: &Session, open_steps: usize) -> Vec<ReviewRow> {

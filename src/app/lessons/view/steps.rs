@@ -2,7 +2,7 @@
 
 use crate::app::Session;
 use crate::app::lessons::ClassMsg;
-use crate::app::lessons::course_progress::Destination;
+use crate::app::lessons::course_progress::{ChallengeScreen, Destination};
 use crate::app::navigation::query;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::course::CourseMsg;
@@ -86,7 +86,12 @@ pub(crate) fn address(session: &Session) -> Option<String> {
         return Some("?course".into());
     }
     let pending = state.pending.clone().filter(|it| !matches!(it, Destination::Button(_)));
-    let screen = session.challenges.screen.map(Destination::Screen);
+    // A shared solution gets its entry in the history only once it has opened.
+    let opening = session.challenges.received.iter().any(|it| it.is_opening);
+    let screen = opening
+        .then_some(ChallengeScreen::Received)
+        .or(session.challenges.screen)
+        .map(Destination::Screen);
     let pairs = match pending.or(screen).or_else(|| open_step(session))? {
         Destination::CourseAddress(step) => vec![("course", step)],
         Destination::LessonAddress(id, Some(step)) => vec![("lesson", id), ("step", step)],
