@@ -32,7 +32,7 @@ const heightOf = async (page) => (await page.locator('iframe').boundingBox()).he
 const started = (frame, selector) => frame.locator(`body:not(:has(#first)) ${selector}`).first().waitFor();
 
 /** The parts of a frame that have more content than they show. */
-const cutOff = (frame) => frame.locator('html, .scene, .lead, .diagram-scroll, .lesson-text, .lesson-body').evaluateAll((all) => (
+const cutOff = (frame) => frame.locator('html, .scene, .lead, .diagram-scroll, .design-scroll, .lesson-text, .lesson-body').evaluateAll((all) => (
   all.filter((it) => it.scrollHeight > it.clientHeight + 1).map((it) => `${it.className}: ${it.scrollHeight} > ${it.clientHeight}`)
 ));
 
@@ -42,7 +42,7 @@ for (const [name, [attributes, selector]] of Object.entries(SCREENS)) {
     await started(frame, selector);
     for (const width of [700, 360]) {
       await page.setViewportSize({ width, height: 1800 });
-      await expect.poll(() => frame.locator(':is(.diagram-svg, .stage-svg)').first().evaluate((it) => it.clientWidth)).toBeLessThan(width);
+      await expect.poll(() => frame.locator(':is(.diagram-svg, .design-board, .stage-svg)').first().evaluate((it) => it.clientWidth)).toBeLessThan(width);
       await expect.poll(() => cutOff(frame)).toEqual([]);
       await screenshot(page, `embed-size-${width}-${name}`);
       expect(await heightOf(page)).toBeLessThan(name === 'report' ? 4000 : 2400);

@@ -129,7 +129,7 @@ fn edits_keep_to_the_limit_and_leave_no_branches_behind() {
 
 #[test]
 fn the_courses_design_shows_its_spare_migrating_and_is_saved_as_a_lab() {
-    let mut tab = Tab::at("course=8.1");
+    let mut tab = Tab::at("course=challenge-bad-day.solve");
     place(&mut tab, &AT_PAR);
     assert_eq!(finish(&mut tab, DesignMessage::Test).title, "6 of 6 survived");
     finish(&mut tab, DesignMessage::Play(4));
