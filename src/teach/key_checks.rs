@@ -168,13 +168,15 @@ fn request_share(seen: &Seen<'_>, master: ContainerIx) -> usize {
     if traffic(seen.world).is_none() || !owners.contains(&master) {
         return 0;
     }
+    // The hot key is requested even if it does not exist.
+    let hot_owner =
+        hot_key(seen).and_then(|key| seen.service_at(seen.now)?.of(Slot::of(key)).owner);
     let counts = |ix: ContainerIx| {
-        let hot = seen.world.node(ix).and_then(|it| it.keyspace().get(hot_key(seen)?));
-        let hot = usize::from(hot.is_some());
-        [hot, key_count(seen, ix) - hot]
+        let stored = seen.world.node(ix).and_then(|it| it.keyspace().get(hot_key(seen)?));
+        [usize::from(hot_owner == Some(ix)), key_count(seen, ix) - usize::from(stored.is_some())]
     };
     let total = owners.into_iter().map(counts).fold([0, 0], |a, b| [a[0] + b[0], a[1] + b[1]]);
-    // The hot key and all other keys get one half each, if both exist.
+    // The hot key and all other keys get one half each, if there are both.
     let groups = counts(master).into_iter().zip(total).filter(|(_, all)| 0 < *all);
     let shares: Vec<f64> = groups.map(|(own, all)| own as f64 / all as f64).collect();
     (100.0 * shares.iter().sum::<f64>() / shares.len().max(1) as f64).round() as usize

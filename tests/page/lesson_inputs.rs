@@ -145,7 +145,6 @@ fn wait_reports_the_replicas_that_have_the_write() {
 fn a_cut_off_master_takes_writes_and_settings_from_its_own_side() {
     let mut tab = sample();
     run(&mut tab, "partition 7002 | rest");
-    assert_has(&press(&mut tab, "write"), "waiting");
     fill(&mut tab, "server", "7002");
     assert_eq!(press(&mut tab, "inside"), "7002: OK");
     tab.send(Msg::ClientBehind(true));
@@ -157,12 +156,24 @@ fn a_cut_off_master_takes_writes_and_settings_from_its_own_side() {
 }
 
 #[test]
+fn an_unreachable_master_does_not_leave_the_previous_reply() {
+    for (fault, expected) in [("partition 7002 | rest", "connecting"), ("kill 7002", "refused")] {
+        for button in ["write", "confirm"] {
+            let mut tab = sample();
+            press(&mut tab, button);
+            run(&mut tab, fault);
+            assert_has(&press(&mut tab, button), expected);
+        }
+    }
+}
+
+#[test]
 fn the_calculated_shares_are_those_of_the_traffic() {
     let mut tab = sample();
     run(&mut tab, "add-keys user:1..300");
     assert_holds(&tab, "total_keys == 300 and refused_keys == 0 and max_request_share == 0");
     for (line, share) in
-        [("traffic even", 34), ("traffic hot missing", 34), ("traffic hot user:1", 67)]
+        [("traffic even", 34), ("traffic hot {a}missing", 17), ("traffic hot user:1", 67)]
     {
         run(&mut tab, line);
         tab.skip(4_000);

@@ -95,24 +95,21 @@ impl LessonInput {
         if !fields.iter().map(|it| open.text(it)).eq(self.values.iter().map(|it| it.0.as_str())) {
             self.values = fields.iter().map(|it| (open.text(it), open.value(it))).collect();
         }
-        let first = fields.iter().position(|it| it.kind == FieldKind::Key);
-        self.key_field = self.key_field.or(first).filter(|_| open.shows_slots());
+        let mut keys = (0..fields.len()).filter(|it| fields[*it].kind == FieldKind::Key);
+        let edited = keys.clone().find(|it| open.at.key_field.as_ref() == Some(&fields[*it].name));
+        self.key_field = edited.or(keys.next()).filter(|_| open.shows_slots());
     }
 
     pub(crate) fn edited(&mut self, open: OpenForm<'_>, field: usize) {
         self.sync(open);
         self.error = None;
-        match open.form.fields[field].kind {
-            FieldKind::Key => self.key_field = Some(field),
-            FieldKind::Pattern if open.shows_slots() => {
-                let sets = self.values.iter().map(|(_, value)| match value {
-                    Ok(FieldValue::Keys(keys)) => Some(keys),
-                    _ => None,
-                });
-                self.previews = sets.clone().map(keys_per_slot).collect();
-                self.preview = keys_per_slot(sets.flatten());
-            }
-            _ => {}
+        if open.form.fields[field].kind == FieldKind::Pattern && open.shows_slots() {
+            let sets = self.values.iter().map(|(_, value)| match value {
+                Ok(FieldValue::Keys(keys)) => Some(keys),
+                _ => None,
+            });
+            self.previews = sets.clone().map(keys_per_slot).collect();
+            self.preview = keys_per_slot(sets.flatten());
         }
     }
 

@@ -1,7 +1,6 @@
 //! The messages of a lesson's input form, and the lesson lines about keys, traffic and settings.
 
 use crate::app::Session;
-use crate::app::effects::Effect;
 use crate::app::keys::{actions, requests};
 use crate::app::lesson_input::{LessonInput, OpenForm};
 use crate::app::lessons::handler::APART;
@@ -9,7 +8,7 @@ use crate::internal::traffic::is_adding_keys;
 use crate::protocol::internal::lesson_input::LessonInputMessage;
 use crate::say::word;
 use crate::teach::data_line::DataLine;
-use crate::teach::input::FilledLine;
+use crate::teach::input::{FieldKind, FilledLine};
 use crate::words::Millis;
 
 /// Keys whose master does not reply are written, or fail, while time runs.
@@ -26,7 +25,6 @@ pub(super) fn update(session: &mut Session, message: LessonInputMessage) {
         LessonInputMessage::Submit(button) => {
             let is_done = submit(session, &button).is_ok();
             session.playback.play_if(is_done);
-            session.effects.push(Effect::See("input-result"));
         }
     }
 }
@@ -79,8 +77,12 @@ fn open(session: &Session) -> Result<OpenForm<'_>, String> {
 fn set_text(session: &mut Session, field: String, text: String) -> Result<(), String> {
     let open = open(session)?;
     let index = open.form.field(0, &field).map_err(|it| it.why(session.page.lang))?;
-    let part = open.part_name.to_owned();
+    let (part, is_key) =
+        (open.part_name.to_owned(), open.form.fields[index].kind == FieldKind::Key);
     if let Some(at) = &mut session.class.at {
+        if is_key {
+            at.key_field = Some(field.clone());
+        }
         at.inputs.entry(part).or_default().insert(field, text);
     }
     if let Some(open) = OpenForm::of(&session.class, &session.run) {

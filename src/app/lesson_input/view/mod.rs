@@ -7,11 +7,12 @@ use crate::app::keys::actions;
 use crate::app::keys::view::{preview_text, result_text, route};
 use crate::app::requests::text::{command, response};
 use crate::app::run::view::server_state::Members;
-use crate::internal::action::SimAction;
+use crate::internal::event::LogEvent;
 use crate::internal::key_workload::AddProgress;
-use crate::internal::sim::EntryExt;
+use crate::internal::sim::{EntryExt, EntryKind};
 use crate::protocol::internal::lesson_input::{Exchange, FieldView, FormRow, LessonInputView};
 use crate::say::{Lang, word};
+use crate::sim::ClientId;
 use crate::sim::history::{Attempt, ClientKind, Operation, Response};
 use crate::teach::LessonLine;
 use crate::teach::data_line::DataLine;
@@ -102,9 +103,19 @@ fn field(
 fn added_keys(open: OpenForm<'_>) -> Option<&AddProgress> {
     let first = open.at.begin()?.log;
     let places = open.run.index().key_workloads().iter().filter(|it| first <= **it);
-    let mut actions = places.filter_map(|it| open.run.log().get(*it)?.action());
-    actions.find(|it| matches!(it, SimAction::AddKeys { .. }))?;
+    let mut entries = places.filter_map(|it| open.run.log().get(*it));
+    entries.find(|it| matches!(it.kind(), EntryKind::Event(LogEvent::KeysAdded { .. })))?;
     actions::progress(open.run)
+}
+
+/// A `redis-cli` that reads its commands has no operation until it has connected.
+fn dialed_address(open: OpenForm<'_>, after: Option<ClientId>) -> Option<(&str, i32)> {
+    let world = open.run.world();
+    let client = world.clients().filter(|it| it.address.is_some() && it.prompt.is_none()).last()?;
+    let is_new = after < Some(client.id) && !open.form.commands.is_empty();
+    client
+        .address
+        .filter(|_| is_new && world.history().operations().all(|it| it.client != client.id))
 }
 
 /// The commands of the last connection that sent one of the form's.
@@ -118,6 +129,11 @@ fn exchanges(lang: Lang, open: OpenForm<'_>) -> Vec<Exchange> {
     let operations = open.run.world().history().operations().rev();
     let own = operations.take_while(|it| since < Some(it.started_at)).filter(is_own);
     let latest: Vec<_> = own.take(MAX_EXCHANGES).collect();
+    let connecting = || (word(lang, "input-connecting"), false);
+    if let Some((host, port)) = dialed_address(open, latest.first().map(|it| it.client)) {
+        let command = format!("redis-cli -h {host} -p {port}");
+        return vec![Exchange { command, replies: vec![connecting()] }];
+    }
     let reply = |attempt: &Attempt| {
         let id = if attempt.response.is_none() { "input-waiting" } else { "input-no-reply" };
         let text = match attempt.response {
@@ -130,7 +146,10 @@ fn exchanges(lang: Lang, open: OpenForm<'_>) -> Vec<Exchange> {
     let exchange = |it: &&Operation| {
         let redirections = it.attempts.len().saturating_sub(1);
         let hidden = if open.view.hides(Detail::Slots) { redirections } else { 0 };
-        let replies = it.attempts[hidden..].iter().map(reply).collect();
+        let mut replies: Vec<_> = it.attempts[hidden..].iter().map(reply).collect();
+        if it.ended_at.is_none() && it.attempts.iter().all(|it| it.response.is_some()) {
+            replies.push(connecting());
+        }
         Exchange { command: command(&it.command), replies }
     };
     latest.iter().rev().filter(|it| it.client == latest[0].client).map(exchange).collect()

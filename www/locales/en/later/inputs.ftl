@@ -4,6 +4,7 @@ input-empty = Fill in this field.
 input-choose = Choose one of the options.
 input-number = Enter a whole number from { $min } to { $max }.
 input-long = Enter at most { $limit } bytes.
+input-connecting = connecting…
 input-waiting = waiting for the reply…
 input-no-reply = no reply
 input-no-server = The lab has no server.

@@ -4,6 +4,7 @@ input-empty = 값을 입력하세요.
 input-choose = 항목을 하나 고르세요.
 input-number = { $min }부터 { $max }까지의 정수를 입력하세요.
 input-long = { $limit }바이트까지만 입력할 수 있습니다.
+input-connecting = 연결하는 중…
 input-waiting = 응답을 기다리는 중…
 input-no-reply = 응답 없음
 input-no-server = 서버가 없습니다.

@@ -1,5 +1,6 @@
 //! A lesson's form: its fields and buttons, and what the last press did.
 
+use crate::browser;
 use crate::input::value;
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::lesson_input::{FieldView, FormRow, LessonInputMessage};
@@ -16,11 +17,14 @@ pub(super) struct InputFormProps {
 pub(super) fn InputForm(props: &InputFormProps) -> Html {
     let send = use_dispatch(&props.on_msg).reform(Message::LessonInput);
     let part = use_context_parts().lesson_input;
+    let (result, shown) =
+        (use_node_ref(), (*part).clone().map(|it| (it.errors, it.note, it.exchanges)));
+    use_effect_with((result.clone(), shown), |(result, _)| _ = reveal(result));
     let Some(view) = &*part else { return Html::from("") };
     html! {
         <div class="input-form" id="lesson-input" role="group" aria-labelledby="lesson-title">
             <div class="input-rows">{ for view.rows.iter().map(|it| row(it, &send)) }</div>
-            <div id="input-result" role="status">
+            <div id="input-result" ref={result} role="status">
                 { for view.errors.iter().map(|it| html! { <p class="panel-error">{ it }</p> }) }
                 { for view.note.iter().map(|it| html! { <p class="panel-note">{ it }</p> }) }
                 { for view.exchanges.iter().map(|it| html! {
@@ -34,15 +38,35 @@ pub(super) fn InputForm(props: &InputFormProps) -> Html {
     }
 }
 
-/// Enter in a field clicks the row's first button.
+/// Scrolls a pressed button's result into view, and no further, so that the fields stay in view too.
+fn reveal(result: &NodeRef) -> Option<()> {
+    let result = result.cast::<web_sys::Element>().filter(|_| browser::is_on("#lesson-input *"))?;
+    result.first_element_child()?;
+    let column = result.closest(".lesson-text").ok()??;
+    let hidden =
+        result.get_bounding_client_rect().bottom() - column.get_bounding_client_rect().bottom();
+    column.scroll_by_with_x_and_y(0.0, hidden.max(0.0));
+    Some(())
+}
+
+/// Enter in a field clicks the row's first button. Safari focuses a pressed button only if it has a tabindex.
 fn row(row: &FormRow, send: &Callback<LessonInputMessage>) -> Html {
     let button = |(name, label): &(String, String)| {
         let message = LessonInputMessage::Submit(name.clone());
-        let onclick = send.reform(move |_: MouseEvent| message.clone());
-        html! { <button class="btn" id={format!("submit-{name}")} {onclick}>{ label }</button> }
+        let onclick = send.reform(move |event: MouseEvent| {
+            event.prevent_default();
+            message.clone()
+        });
+        html! { <button class="btn" tabindex="0" id={format!("submit-{name}")} {onclick}>{ label }</button> }
     };
+    // `www/ahead.js` replays an early Enter by submitting the form, without a click.
+    let first = row.buttons.first().map(|(name, _)| name.clone());
+    let onsubmit = send.filter_reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        first.clone().map(LessonInputMessage::Submit)
+    });
     html! {
-        <form onsubmit={|event: SubmitEvent| event.prevent_default()}>
+        <form onsubmit={move |event: SubmitEvent| _ = onsubmit.emit(event)}>
             <div class="input-controls">
                 <>{ for row.fields.iter().map(|it| field(it, send)) }</>
                 <>{ for row.buttons.iter().map(button) }</>
