@@ -3,6 +3,7 @@
 use crate::app::controls::slot_selection::{PIECE, owner, takers};
 use crate::app::run::Run;
 use crate::app::run::operations::sample::Transfer;
+use crate::say::{Lang, text, word};
 use crate::shapes::spec::ContainerIx;
 use crate::words::{Slot, SlotSet};
 
@@ -62,5 +63,22 @@ impl MoveForm {
             Some(to) if takers(run, from).contains(&to) => Ok(Transfer { from, to, slots }),
             _ => Err(FormError::NoTarget),
         }
+    }
+}
+
+pub(crate) fn error_text(lang: Lang, run: &Run, error: FormError) -> String {
+    let who = |ix| ("who", run.name_of(ix).into());
+    match error {
+        FormError::First => word(lang, "nodes-form-bad-first"),
+        FormError::Last => word(lang, "nodes-form-bad-last"),
+        FormError::Reversed => word(lang, "nodes-form-reversed"),
+        FormError::NoOwner => word(lang, "hand-no-owner"),
+        FormError::SeveralOwners(owner, slot) => text(
+            lang,
+            "nodes-form-owners",
+            &[who(owner), ("last", (slot.number() - 1).to_string().into())],
+        ),
+        FormError::SameMaster(owner) => text(lang, "nodes-form-same", &[who(owner)]),
+        FormError::NoTarget => word(lang, "nodes-form-no-target"),
     }
 }

@@ -41,6 +41,7 @@ fn step(tab: &mut Tab, line: &str, id: &str) {
         "last" => tab.dispatch(Message::Nodes(NodesMessage::SetLast(rest.into()))),
         "target" => tab.dispatch(Message::Nodes(NodesMessage::SetTarget(tab.node(rest)))),
         "key-by-key" => tab.dispatch(Message::Nodes(NodesMessage::SetKeyByKey(true))),
+        "move-client" => tab.send(Msg::ClientBehind(true)),
         // Seconds of wall time, without pressing Play.
         "idle" => tab.browser.wait(&mut tab.session, rest.parse().expect(line)),
         "submit" => tab.send(Msg::Class(ClassMsg::Do(loose_line(line)))),

@@ -5,7 +5,7 @@ mod choice;
 pub(crate) mod drag;
 mod masters;
 mod migration;
-pub(crate) mod move_form;
+mod move_form;
 pub(crate) mod verbs;
 
 use super::cluster::{self, Blocker};

@@ -4,13 +4,13 @@ use super::choice::{finish_commands, set_slots};
 use super::verbs::{Verbs, button};
 use crate::app::controls::slot_migration::reshard_command;
 use crate::app::nodes::cluster;
-use crate::app::nodes::form::{FormError, MoveForm};
+use crate::app::nodes::form::{FormError, MoveForm, error_text};
 use crate::app::numbers::grouped;
 use crate::app::run::Run;
 use crate::app::run::operations::sample::Transfer;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::nodes::{MoveFormView, NodesMessage};
-use crate::say::{Lang, text, word};
+use crate::say::{Lang, text};
 use crate::sim::World;
 
 pub(super) fn draw(verbs: &Verbs<'_>, run: &Run, form: &MoveForm) -> MoveFormView {
@@ -52,23 +52,6 @@ fn summary(lang: Lang, run: &Run, Transfer { from, to, slots }: &Transfer) -> St
         ("keys", grouped(keys).into()),
     ];
     text(lang, "nodes-form-summary", &args)
-}
-
-pub(crate) fn error_text(lang: Lang, run: &Run, error: FormError) -> String {
-    let who = |ix| ("who", run.name_of(ix).into());
-    match error {
-        FormError::First => word(lang, "nodes-form-bad-first"),
-        FormError::Last => word(lang, "nodes-form-bad-last"),
-        FormError::Reversed => word(lang, "nodes-form-reversed"),
-        FormError::NoOwner => word(lang, "hand-no-owner"),
-        FormError::SeveralOwners(owner, slot) => text(
-            lang,
-            "nodes-form-owners",
-            &[who(owner), ("last", (slot.number() - 1).to_string().into())],
-        ),
-        FormError::SameMaster(owner) => text(lang, "nodes-form-same", &[who(owner)]),
-        FormError::NoTarget => word(lang, "nodes-form-no-target"),
-    }
 }
 
 fn commands(
