@@ -39,12 +39,12 @@ export function outOfView(page, selector = '#lesson-main, #design-test, .choices
 }
 
 /**
- * The names of the controls on the screen, without glossary terms in sentences and skip links.
+ * The names of the controls on the screen, without glossary terms, skip links, and Undo, pause and step, which no part chooses.
  * @param {Page} page
  * @returns {Promise<string[]>}
  */
 export function controls(page) {
-  const selector = '.lesson-screen :is(button, input, select, summary, [role=button], [role=slider]):not(.term, :disabled)';
+  const selector = '.lesson-screen :is(button, input, select, summary, [role=button], [role=slider]):not(.term, :disabled, .lesson-header .undo, .lesson-clock *)';
   return page.locator(selector).evaluateAll((all) => all
     .filter((element) => element.checkVisibility({ visibilityProperty: true }))
     .map((element) => element.getAttribute('aria-label') || element.textContent || element.type));

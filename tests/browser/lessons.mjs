@@ -100,14 +100,15 @@ async function reach(page, which, key) {
 }
 
 const everyLesson = process.env.SLOTLAB_LESSONS === 'all';
+// course.mjs plays the course's own files.
 const lessons = readdirSync(new URL('../../www/lessons/en', import.meta.url))
-  .map((file) => file.replace('.md', '')).filter((id) => id !== 'course');
+  .map((file) => file.replace('.md', '')).filter((id) => !id.startsWith('course'));
 const laptop = { width: 1280, height: 720 };
 
 /**
  * Checks in both windows that the question fits, that the main button has not moved, and that there are few controls.
  * @param {import('@playwright/test').Page} page
- * @param {Map<object, string>} places Where the main button was first seen in each window.
+ * @param {Map<string, string>} places Where the main button was first seen in each window and layout.
  */
 async function checkLayout(page, places) {
   for (const viewport of [phone, laptop]) {
@@ -118,8 +119,10 @@ async function checkLayout(page, places) {
     // Outside an embed, the lesson's title is one more.
     check(all.length + 1 <= MAX_CONTROLS, `${at}: too many controls: ${all.join(' | ')}`);
     const place = JSON.stringify(await page.locator('#lesson-main').boundingBox());
-    check(place === (places.get(viewport) ?? place), `${at}: the main button has moved`);
-    places.set(viewport, place);
+    // During a task, Hint shares its row with the clock.
+    const layout = `${viewport.width} ${await page.locator('.pins-task').count()}`;
+    check(place === (places.get(layout) ?? place), `${at}: the main button has moved`);
+    places.set(layout, place);
   }
 }
 

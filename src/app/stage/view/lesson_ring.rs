@@ -220,12 +220,21 @@ fn add_notes(
         let is_empty = member.myself().is_some_and(|it| it.slots.is_empty() && it.master.is_none());
         let is_notable = is_empty && !scene.service.owners().is_empty()
             || part.highlights(&disc.name) && !part.hides(Detail::Replication);
+        let is_refusing = member.cluster_ok == Some(false)
+            && member.myself().is_some_and(|it| !it.slots.is_empty());
         let messages = run.world().node(disc.ix).and_then(|it| published(it.cluster().counters()));
         let words = match messages.map(|id| word(scene.lang, id)) {
             Some(note) => {
                 disc.spoken += &format!(", {note}");
                 LabelWords::pill(note, "plain", "")
             }
+            // A small ring has no room for a node's description, without which it would look healthy.
+            None if is_refusing && !is_labelled => LabelWords::new(vec![LabelLine::new(
+                word(scene.lang, "master-refuses"),
+                Typeface::SmallBold,
+                "bad",
+            )])
+            .only_where_nothing_is(),
             None if is_notable && !is_labelled => {
                 let role = what_it_is(scene.lang, scene.members, member, false);
                 LabelWords::new(vec![LabelLine::new(role, Typeface::SmallBold, "")])

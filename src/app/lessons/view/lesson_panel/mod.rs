@@ -126,7 +126,8 @@ impl Draw<'_> {
         if let Some(given) = self.session.given() {
             return super::hand_in::place(self.session, given);
         }
-        let lessons = self.session.class.library();
+        let class = &self.session.class;
+        let lessons: Vec<_> = class.library().iter().filter(|it| class.is_listed(it)).collect();
         let nth = lessons.iter().position(|own| own.id == self.lesson.id).unwrap_or(0);
         let chapter = chapter(self.lang, self.lesson.chapter);
         let args = [
