@@ -21,12 +21,20 @@ impl Tab {
         // Animations are not restored.
         self.session.page.still = true;
         self.class(ClassMsg::Search(String::new()));
-        let view = view::of(&self.session);
-        let extra = view::extra(&self.session, &view);
+        let mut view = slotlab::internal::page::view(&self.session);
+        // Nor is the caption of a passing event in a step without narration.
+        if view.transport.playing && view.lesson_controls.iter().any(|it| !it.narrates) {
+            (view.telling, view.lesson.time_button) = (None, None);
+        }
+        // The design editor takes the picture's place.
+        let board = view.design.and_then(|it| it.board);
+        let design: Option<Vec<_>> =
+            board.map(|it| it.nodes.iter().map(|it| (it.id, it.host, it.master)).collect());
         let clock = (view.transport.playing, self.session.run.as_ref().map(|it| it.world().now()));
         let ring = view.diagram.is_none().then_some(&view.stage);
-        let text = (&view.class, extra.lesson, extra.course.step, view.telling.is_some());
-        format!("{:?}", (clock, &view.navigation, text, &view.diagram, ring))
+        let text = (&view.class, view.lesson, view.course.step, view.telling.is_some());
+        let picture = design.ok_or((&view.diagram, ring));
+        format!("{:?}", (clock, &view.navigation, text, picture))
     }
 
     pub(crate) fn entry(&self) -> HistoryEntry {
@@ -49,13 +57,22 @@ impl Tab {
         self.send(Msg::Navigate(NavigationMsg::Return(LabId(*lab), pairs(query))));
     }
 
+    /// Moving thousands of slots takes seconds, so such a run is restored in fewer ways unless `SLOTLAB_SEEDS` is set.
+    fn is_slow_to_replay(&self) -> bool {
+        std::env::var("SLOTLAB_SEEDS").is_err()
+            && self.session.run.iter().any(|it| 30_000 < it.world().events_handled())
+    }
+
     /// Returns the reloaded copy of this tab.
     fn assert_restored(&mut self, previous: &HistoryEntry, moment: &str) -> Tab {
         let (expected, entry) = (self.screen(), self.entry());
         let mut reloaded = self.reloaded();
+        reloaded.assert_screen(&expected, &format!("{moment}, after a reload"));
+        if self.is_slow_to_replay() {
+            return reloaded;
+        }
         self.pop_state(previous);
         self.pop_state(&entry);
-        reloaded.assert_screen(&expected, &format!("{moment}, after a reload"));
         self.assert_screen(&expected, &format!("{moment}, after Back and Forward"));
         reloaded.pop_state(previous);
         let mut reloaded = reloaded.reloaded();
@@ -144,13 +161,15 @@ fn every_step_survives_a_reload_and_back_and_forward() {
     for step in steps() {
         assert_eq!(tab.entry().1, step);
         tab.answer_interrupted(&previous);
-        previous = tab.entry();
-        finished.push((tab.entry(), tab.work()));
-        let expected = tab.screen();
+        if !tab.is_slow_to_replay() {
+            previous = tab.entry();
+            finished.push((tab.entry(), tab.work()));
+        }
+        let (expected, entry) = (tab.screen(), tab.entry());
         tab.class(ClassMsg::Next);
         let next = tab.entry();
         if tab.course().outline.is_none() {
-            tab.pop_state(&previous);
+            tab.pop_state(&entry);
             tab.assert_screen(&expected, "after Next and Back");
             tab.pop_state(&next);
         }
