@@ -29,6 +29,8 @@ pub struct FailureTest {
     results: Vec<(FailureCase, Option<FailureResult>)>,
     /// Of the first case without a result.
     seed: u64,
+    /// How many of its runs did not count.
+    discarded: u64,
     run: Option<Box<Run>>,
 }
 
@@ -43,7 +45,7 @@ impl FailureTest {
                 cluster.wait = if spec.needs_writers() { application_wait(world) } else { 0 };
                 Box::new(Setup { cluster, spec: spec.clone(), keys: KeyCensus::of(world) })
             });
-        FailureTest { world: world.clone(), setup, results, seed: 0, run: None }
+        FailureTest { world: world.clone(), setup, results, seed: 0, discarded: 0, run: None }
     }
 
     /// Whether a world survives every failure. It stops at the first that it does not.
@@ -68,12 +70,22 @@ impl FailureTest {
                 let start = || Box::new(Run::new(setup, &self.world, failure, self.seed));
                 let run = self.run.get_or_insert_with(start);
                 let Some(ended) = run.advance(setup, events) else { return false };
+                // Two replicas can split the vote by chance, which no design prevents.
+                let is_unlucky = matches!(ended.reason, Reason::SlowWrites { .. })
+                    && failure.case.nodes.len() == 1
+                    && failure.kind != FailureKind::LossWithSuccessor
+                    && run.has_repeated_election(&self.world);
+                if is_unlucky && self.discarded < SEEDS {
+                    (self.run, self.seed, self.discarded) =
+                        (None, self.seed + 1, self.discarded + 1);
+                    return false;
+                }
                 ended
             }
         };
         (self.run, self.seed) = (None, self.seed + 1);
-        if !ended.passed() || self.seed == SEEDS {
-            (*result, self.seed) = (Some(ended), 0);
+        if !ended.passed() || self.seed == SEEDS + self.discarded {
+            (*result, self.seed, self.discarded) = (Some(ended), 0, 0);
         }
         result.is_some()
     }

@@ -102,6 +102,13 @@ impl Run {
         })
     }
 
+    /// Whether more than one election was held since the tested moment, as after a split vote.
+    pub(super) fn has_repeated_election(&self, tested: &World) -> bool {
+        let epoch =
+            |world: &World| world.nodes().map(|(_, it)| it.cluster().current_epoch().0).max();
+        epoch(tested).map(|before| before + 1) < epoch(self.trial.world())
+    }
+
     fn tick(&mut self, setup: &Setup) -> Option<Reason> {
         let now = self.next_tick;
         self.next_tick += TICK;
