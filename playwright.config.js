@@ -5,7 +5,7 @@ import { flags, inFirefox, patience } from './tests/browser/harness.mjs';
 import { findBrowser } from './tests/browser/programs.mjs';
 
 /** The modules of tests/browser that are not test files. */
-const helpers = ['elsewhere', 'hand', 'hand-in', 'harness', 'learner', 'lesson-screen', 'look', 'matrix', 'patient', 'programs', 'site', 'summary-reporter'];
+const helpers = ['course-tasks', 'elsewhere', 'hand', 'hand-in', 'harness', 'learner', 'lesson-screen', 'look', 'matrix', 'patient', 'programs', 'site', 'summary-reporter'];
 
 /** Validating every function of the large test build takes a fifth of each page load. The published build is validated whole. */
 const args = process.env.SLOTLAB_PUBLISHED ? flags : [...flags, '--js-flags=--wasm-lazy-validation'];

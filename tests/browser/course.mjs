@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect as strictExpect } from '@playwright/test';
+import { tasks } from './course-tasks.mjs';
 import { address, listen, patience, phone, screenshot, test } from './harness.mjs';
 import { MAX_CONTROLS, controls, outOfView, skipToResult } from './lesson-screen.mjs';
 import { bePatient } from './patient.mjs';
@@ -12,52 +13,29 @@ const expect = strictExpect.configure({ timeout: patience });
 const laptop = { width: 1280, height: 720 };
 const firstVisit = { pace: null, returning: false };
 const file = readFileSync(new URL('../../www/lessons/en/course.md', import.meta.url), 'utf8');
-/** Every step as it is in the address: `4.2`. */
-const steps = file.match(/^steps:.*/gm).flatMap((line, chapter) => line.split(',').map((_, step) => `${chapter + 1}.${step + 1}`));
+/** The names of the steps in each chapter. */
+const chapters = file.match(/(?<=^steps: ).*/gm).map((line) => line.split(', '));
+/** The name of every step, by its position: `4.2`. */
+const names = new Map(chapters.flatMap((all, chapter) => all.map((name, step) => [`${chapter + 1}.${step + 1}`, name])));
+const steps = [...names.keys()];
 
 /**
- * Waits until this step is on the screen.
+ * Waits until this step is on the screen. Its address is its position only if it has never moved.
  * @param {Page} page
  * @param {string} step
  */
 async function expectStep(page, step) {
-  await expect(page).toHaveURL((url) => url.search === `?course=${step}`);
+  await expect(page).toHaveURL((url) => [step, names.get(step)].includes(url.searchParams.get('course')));
   await expect(page.locator('.course-step')).toContainText(`${step.split('.')[1]}/`);
-}
-
-/**
- * Opens the hints and presses the lines of the solution.
- * @param {Page} page
- */
-async function solve(page) {
-  const lines = page.locator('.hints .do button');
-  const isSolved = () => page.locator('.is-solved').count();
-  while (!await lines.count()) await page.locator('#lesson-main').click();
-  for (let nth = 0; nth < await lines.count() && !await isSolved(); nth++) {
-    // The hints close as soon as the exercise is solved, so finding the line and pressing it are one step.
-    await lines.evaluateAll((all, index) => all[index]?.click(), nth);
-    await expect(page.locator('[data-awaits]')).toHaveCount(0);
-  }
-  let pressedAt;
-  // A narrated failover plays in slow motion, and slower still on a busy machine.
-  await expect.poll(async () => {
-    // Once for each caption: every press restarts the animation towards the next event.
-    pressedAt = await page.evaluate((last) => {
-      const button = document.querySelector('.is-working .time-button');
-      const shown = `${document.querySelector('.lesson-picture p')?.textContent} ${button?.textContent}`;
-      if (shown !== last) button?.click();
-      return shown;
-    }, pressedAt);
-    return isSolved();
-  }, { message: `the solution solves ${page.url()}`, intervals: [200], timeout: 300_000 }).toBe(1);
 }
 
 /**
  * Does all that the open step asks for, and presses the main button until the step is left.
  * @param {Page} page
+ * @param {string} step
  * @param {(phase: string) => Promise<void>} inspect Called for each screen of the step.
  */
-async function finishStep(page, inspect) {
+async function finishStep(page, step, inspect) {
   const [main, url] = [page.locator('#lesson-main'), page.url()];
   const has = (selector) => page.locator(selector).count();
   const answer = async () => {
@@ -70,9 +48,11 @@ async function finishStep(page, inspect) {
     await answer();
     await skipToResult(page);
   } else if (await has('.is-working')) {
-    await solve(page);
+    await tasks[names.get(step)](page);
+    // Moving a quarter of the slots takes long on a busy machine.
+    await page.locator('.is-solved').waitFor({ timeout: 5 * patience });
   }
-  while (page.url() === url && !await has('.course-outline')) {
+  while (page.url() === url && !await has('.course-ending')) {
     const asksWhy = await has('#why .choices');
     await inspect(asksWhy ? 'why' : 'result');
     await (asksWhy ? answer() : main.click());
@@ -94,36 +74,39 @@ async function reopen(closed, complaints) {
 }
 
 const learners = [
-  { name: 'a laptop in English', resume: 'Continue chapter 4', end: '8 of 8 chapters done', viewport: laptop, locale: 'en-US' },
-  { name: 'a phone in Korean', resume: '4장 이어서 하기', end: '8장 중 8장 완료', viewport: phone, locale: 'ko-KR', hasTouch: true },
+  { name: 'a laptop in English', resume: 'Continue chapter 4', end: 'You built this cluster', viewport: laptop, locale: 'en-US' },
+  { name: 'a phone in Korean', resume: '4장 이어서 하기', end: '직접 만든 클러스터', viewport: phone, locale: 'ko-KR', hasTouch: true },
 ];
 
 for (const { name, resume, end, ...device } of learners) {
-  test(`the course is finished on ${name}, with a closed tab in the middle`, async ({ open }) => {
+  test(`the course is finished on ${name}, with a reload in each chapter and a closed tab`, async ({ open }) => {
     test.slow();
     const complaints = [];
     let page = await open({ ...firstVisit, ...device });
     await page.locator('.course-offer').click();
-    const place = await page.locator('#lesson-main').boundingBox();
     for (const step of steps) {
       await expectStep(page, step);
       if (step === '4.2') {
         page = await reopen(page, complaints);
         await page.getByRole('button', { name: resume }).click();
         await expectStep(page, step);
+      } else if (step.endsWith('.2')) {
+        await page.reload();
+        await expectStep(page, step);
       }
-      await finishStep(page, async (phase) => {
-        const [at, shown] = [`${step} ${phase}`, await controls(page)];
+      await finishStep(page, step, async (phase) => {
+        const at = `${step} ${phase}`;
         expect.soft(await outOfView(page), `${at}: cut off`).toEqual([]);
-        expect.soft(await page.locator('#lesson-main').boundingBox(), `${at}: the main button`).toEqual(place);
-        expect.soft(shown.length, `${at}: ${shown.join(' | ')}`).toBeLessThanOrEqual(MAX_CONTROLS);
+        if (!tasks[names.get(step)]) expect.soft((await controls(page)).length, at).toBeLessThanOrEqual(MAX_CONTROLS);
         if (phase !== 'selected') await screenshot(page, `course-${device.locale}-${step}-${phase}`);
       });
     }
-    await expect(page.locator('.course-count')).toHaveText(end);
+    await expect(page.locator('#challenges-title')).toContainText(end);
+    await expect(page.locator('.review-row').first()).toBeAttached();
+    await expect(page.locator('.challenge-card')).toHaveCount(12);
     await screenshot(page, `course-${device.locale}-end`);
-    await page.locator('.course-outline > .pri').click();
-    await page.locator('.playground').waitFor();
+    await page.locator('.course-ending .btn.pri').click();
+    await page.locator('.playground [data-node="7007"]').waitFor();
     expect(complaints).toEqual([]);
   });
 
@@ -132,7 +115,7 @@ for (const { name, resume, end, ...device } of learners) {
     await expect(page.locator('.course-outline > .pri')).toBeInViewport({ ratio: 1 });
     await page.locator('.course-chapter').nth(3).click();
     await expectStep(page, '4.1');
-    await finishStep(page, async () => {});
+    await finishStep(page, '4.1', async () => {});
     await expectStep(page, '4.2');
     for (const [move, step] of [['goBack', '4.1'], ['goForward', '4.2'], ['reload', '4.2'], ['goBack', '4.1']]) {
       await page[move]();

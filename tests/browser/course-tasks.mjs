@@ -1,0 +1,130 @@
+// Solves each task of the course with its controls. No hint is opened and no command is typed.
+
+import { expect as strictExpect } from '@playwright/test';
+import { patience } from './harness.mjs';
+import { button, node } from './learner.mjs';
+import { outOfView } from './lesson-screen.mjs';
+
+const expect = strictExpect.configure({ timeout: patience });
+
+/** Types into a field. On a phone a keyboard takes half the height meanwhile. */
+async function type(page, field, text) {
+  const size = page.viewportSize();
+  if (size.width > size.height) return field.fill(text);
+  await field.focus();
+  await page.setViewportSize({ ...size, height: size.height / 2 });
+  await field.fill(text);
+  await expect(field).toBeInViewport({ ratio: 0.99 });
+  await expect.poll(() => outOfView(page, '.task-brief .prose'), `${page.url()}: the task above a keyboard`).toEqual([]);
+  await page.setViewportSize(size);
+}
+
+async function submit(page, name, values = {}) {
+  for (const [id, value] of Object.entries(values)) {
+    const field = page.locator(`#input-${id}`);
+    const isChoice = await field.evaluate((element) => element.tagName === 'SELECT');
+    await (isChoice ? field.selectOption(value) : type(page, field, value));
+  }
+  await page.locator(`#submit-${name}`).click();
+}
+
+async function fromMenu(page, name, ...items) {
+  await node(page, name).click();
+  for (const item of items) await button(page, item).last().click();
+}
+
+async function fail(page, fault, target) {
+  await button(page, /^(Fail a node|노드 장애)…$/).click();
+  await button(page, new RegExp(`^(${fault})$`)).click();
+  await button(page, new RegExp(`(${fault}): ${target}`)).click();
+}
+
+const designItem = (page, name) => page.locator(`#design-${name}`);
+
+/** By the name of the step. */
+export const tasks = {
+  'course-servers.fill': (page) => submit(page, 'add', { keys: 'cart:1..200' }),
+  'course-servers.add-masters': (page) => submit(page, 'store', { masters: '4' }),
+  'course-hashing.each-master': async (page) => {
+    for (const name of ['a', 'b', 'c']) await submit(page, 'store', { name });
+  },
+  'course-hashing.tag': async (page) => {
+    await submit(page, 'write');
+    await expect(page.locator('#input-result')).toContainText('CROSSSLOT');
+    await submit(page, 'write', { cart: '{ada}:cart', city: '{ada}:city' });
+  },
+  'challenge-checkout.solve': (page) => submit(page, 'rename', { carts: 'cart:{1..100}', orders: 'order:{1..100}' }),
+  'course-hashing.hot-key': async (page) => {
+    await submit(page, 'heat', { name: 'user:1' });
+    await submit(page, 'move', { target: '7001' });
+  },
+  'course-slots.divide': (page) => submit(page, 'assign', { first: '8192', second: '4096', third: '4096' }),
+  'course-slots.grow': async (page) => {
+    await button(page, /^(Add a master|마스터 추가)/).click();
+    await page.getByRole('button', { name: /^(Rebalance|리밸런)/ }).last().click();
+  },
+  'challenge-one-too-many.solve': (page) => fromMenu(page, 'node-2', /Drain and remove|슬롯을 옮기고 제거/),
+  'course-redirects.stale-map': async (page) => {
+    await submit(page, 'move', { slot: '10778', target: '7003' });
+    await submit(page, 'write');
+  },
+  'course-migration.key-by-key': async (page) => {
+    await submit(page, 'move');
+    await submit(page, 'read');
+    await submit(page, 'move', { name: '{user:1}:cart' });
+    await submit(page, 'finish');
+    await submit(page, 'read');
+  },
+  'course-replicas.pair': async (page) => {
+    for (const host of [1, 2, 3]) await submit(page, 'pair', { replica: `host-${host}b`, master: `host-${host % 3 + 1}a` });
+  },
+  'challenge-bad-neighbours.solve': async (page) => {
+    for (const [replica, master] of [[7006, 7001], [7004, 7003]]) {
+      await designItem(page, replica).click();
+      await designItem(page, master).click();
+      await expect(designItem(page, replica)).toHaveAccessibleName(new RegExp(master));
+    }
+    await designItem(page, 'test').click();
+  },
+  'challenge-old-news.solve': async (page) => {
+    await fail(page, 'Cut replication|복제 끊기', '7004');
+    await submit(page, 'write');
+    await submit(page, 'read', { reader: { index: 2 } });
+  },
+  'course-spare.migrate': async (page) => {
+    await fromMenu(page, '7001', /^(Add a replica|레플리카 추가)/);
+    await page.locator('.checks .holds').first().waitFor({ state: 'attached' });
+    await fromMenu(page, '7005', /^(Kill|강제 종료)/);
+  },
+  'course-failover.timeout': async (page) => {
+    await submit(page, 'kill', { seconds: '3' });
+    // The button goes once the task is solved, so finding and pressing it are one step.
+    await expect.poll(() => page.evaluate(() => {
+      document.querySelector('.is-working #next-event')?.click();
+      return Boolean(document.querySelector('.is-solved'));
+    })).toBe(true);
+  },
+  'course-failover.rank': (page) => submit(page, 'kill', { replica: '7005', writes: '3' }),
+  'challenge-no-majority.solve': async (page) => {
+    for (const name of ['7004', '7005']) await fromMenu(page, name, /Promote…|승격…/, /Without a vote|투표 없이 승격/);
+  },
+  'challenge-broken-promise.solve': async (page) => {
+    await fromMenu(page, '7001', /^(Cut off|격리)/);
+    await button(page, /Write a key on 7001|7001에 키 쓰기/).click();
+    await page.getByText(/2 of 3 masters|3개 중 2개/).first().waitFor({ state: 'attached' });
+    await button(page, /Reconnect 7001|7001 다시 연결/).click();
+  },
+  'course-writes.remedies': (page) => submit(page, 'cut', { copies: '1', connected: '1' }),
+  'challenge-bad-day.solve': async (page) => {
+    for (const [nth, host] of [0, 1, 2, 1, 2, 0, 2].entries()) {
+      await designItem(page, nth < 3 ? 'master' : 'replica').click();
+      await page.locator(`[data-host="${host}"] .design-drop`).click();
+      await designItem(page, 7001 + nth).waitFor();
+    }
+    await designItem(page, 'test').click();
+  },
+  'challenge-bad-day.break': async (page) => {
+    // It stops whether or not the first failover is complete.
+    for (const host of ['host-1', 'host-2']) await fail(page, 'Lose a host|호스트 장애', host);
+  },
+};
