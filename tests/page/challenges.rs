@@ -9,7 +9,7 @@ use crate::lessons::answers::{answers, exercises};
 use crate::lessons::{built_in, is_challenge};
 use crate::side;
 use slotlab::say::Lang;
-use slotlab::teach::{Exercise, Lesson, LessonLine};
+use slotlab::teach::{Exercise, Lesson, LessonLine, loose_line};
 use slotlab::verify::ExerciseRun;
 
 const DEFAULT_SEEDS: usize = 1;
@@ -75,4 +75,20 @@ fn solutions_get_their_scores_and_mistakes_are_refused() {
     assert!(!cases.is_empty(), "no challenge matches {only}");
     let errors = side::map(&cases, |(lesson, seed)| play(lesson, *seed)).concat();
     assert!(errors.is_empty(), "\n{}", errors.join("\n"));
+}
+
+#[test]
+fn a_reconnected_replica_is_not_blamed_for_a_later_outage() {
+    let lesson = challenges().into_iter().find(|it| it.id == "challenge-broken-promise");
+    let mut run = ExerciseRun::open(&lesson.expect("it exists"), "Ada").expect("it starts");
+    let lines = [
+        "partition 7004 | rest",
+        "wait 12 s",
+        "heal",
+        "wait 5 s",
+        "partition 7001 7002 | rest",
+        "wait 12 s",
+    ];
+    assert_eq!(run.play(&lines.map(loose_line)), Ok(false));
+    assert_eq!(run.mistakes(), [""; 0]);
 }

@@ -8,7 +8,7 @@ use crate::shapes::fact::ReplicaWhy;
 use crate::sim::history::Outcome;
 use crate::sim::{ClockChange, Entry, Life, Who};
 use crate::teach::ask::predicate::ExpressionType::Number;
-use crate::teach::ask::predicate::{Predicate, of_history, word};
+use crate::teach::ask::predicate::{Predicate, now, of_history, word};
 use crate::teach::seen::{Seen, number};
 use crate::words::Time;
 
@@ -20,6 +20,13 @@ pub(super) const ROWS: &[Predicate] = &[
         "How many faults were injected. Ending or adjusting one does not count.",
         |s, _| number(interventions(s).into_iter().filter(|it| !is_repair(it)).count()),
     ),
+    now(word(
+        "network_rules",
+        &[],
+        Number,
+        "How many partitions, delays and other network rules are active.",
+        |s, _| number(s.world.rules().count()),
+    )),
     of_history(word(
         "admin_commands",
         &[],

@@ -2,6 +2,7 @@
 
 use crate::internal::key_census::{KeyState, find_key};
 use crate::shapes::spec::ContainerIx;
+use crate::sim::service::Service;
 use crate::teach::ask::NO_VALUE;
 use crate::teach::ask::predicate::ExpressionType::{Number, Text};
 use crate::teach::ask::predicate::{Predicate, naming, now, of_history, word};
@@ -69,6 +70,13 @@ pub(super) const ROWS: &[Predicate] = &[
         "How many more slots the largest slot owner has than the smallest.",
         |s, _| slot_spread(s),
     ),
+    word(
+        "slot_moves",
+        &[],
+        Number,
+        "How often a slot got another owner. Unlike in moved_slots, there and back counts twice.",
+        |s, _| slot_moves(s),
+    ),
 ];
 
 fn in_state(seen: &Seen<'_>, state: KeyState) -> Evaluated {
@@ -108,4 +116,24 @@ fn slot_spread(seen: &Seen<'_>) -> Evaluated {
     let counts: Vec<u32> = seen.owners().into_iter().map(slots).collect();
     let range = counts.iter().max().zip(counts.iter().min());
     range.map_or(NO_VALUE, |(max, min)| Evaluated::Number((max - min).into()))
+}
+
+fn slot_moves(seen: &Seen<'_>) -> Evaluated {
+    let after = |time| seen.services.partition_point(|(at, _)| *at <= time);
+    let services = seen.services.get(after(seen.since).saturating_sub(1)..after(seen.now));
+    number(services.unwrap_or_default().windows(2).map(|it| reassigned(&it[0].1, &it[1].1)).sum())
+}
+
+/// How many slots have a new owner.
+fn reassigned(before: &Service, after: &Service) -> usize {
+    let (mut old, mut new, mut count) = (0, 0, 0);
+    while let (Some(a), Some(b)) = (before.spans.get(old), after.spans.get(new)) {
+        let (first, last) = (a.first.max(b.first), a.last.min(b.last));
+        if b.owner.is_some() && a.owner != b.owner {
+            count += usize::from(last.number() - first.number()) + 1;
+        }
+        old += usize::from(a.last == last);
+        new += usize::from(b.last == last);
+    }
+    count
 }
