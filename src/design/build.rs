@@ -50,9 +50,10 @@ impl Design {
         self.validate()?;
         let world = target.state();
         let is_new = world.spec().servers().next().is_none();
-        let actions = match is_new {
-            true => self.deployment(world),
-            false => self.changes(world).ok_or(DesignError::FixedNodes)?,
+        let actions = if is_new {
+            self.deployment(world)
+        } else {
+            self.changes(world).ok_or(DesignError::FixedNodes)?
         };
         run(target, actions, &|world| {
             Design::of(world).is_some_and(|it| it.nodes == self.nodes) && world.is_settled()

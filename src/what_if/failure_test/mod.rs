@@ -112,11 +112,6 @@ impl FailureTest {
         &self.world
     }
 
-    /// How many cases have their result, and how many there are.
-    pub fn progress(&self) -> (usize, usize) {
-        (self.results.iter().filter(|(_, result)| result.is_some()).count(), self.results.len())
-    }
-
     /// Each case, with its result once it has been tried.
     pub fn results(&self) -> &[(FailureCase, Option<FailureResult>)] {
         &self.results

@@ -63,9 +63,10 @@ impl Run {
         copy.world.watch_packets(false);
         let cycle = cluster.node_timeout().clamp(Millis::from_s(1), Millis::from_s(15));
         copy.advance(Millis(Rng::new(Seed(seed), 0).below(cycle.0)), &mut ());
-        let writers = match setup.spec.needs_writers() {
-            true => start_writers(cluster, &mut copy, case),
-            false => Vec::new(),
+        let writers = if setup.spec.needs_writers() {
+            start_writers(cluster, &mut copy, case)
+        } else {
+            Vec::new()
         };
         let mut trial = Trial::start(cluster, copy, &[]);
         let earlier_lost_writes = clients::lost_writes(trial.world(), &[]).unwrap_or(0);
