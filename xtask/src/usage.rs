@@ -38,7 +38,7 @@ const COMMANDS: [Usage; 7] = [
         arguments: "[<folder>].. [<option>]",
         says: "Measure a built page's load time on a slow phone and its runtime cost",
         details: "  <folder>..    Outputs of `build` to compare (default dist/)\n  \
-                  --diagnosis   Only the card \"Why is it down?\"\n  \
+                  --diagnosis   Only the card \"Why is it down?\" and the test of a design\n  \
                   --keys        Only adding keys, and frames and memory with them\n  \
                   --requests    Only the view Requests\n  \
                   --lighthouse  Also report Lighthouse scores; npx downloads it",

@@ -8,6 +8,7 @@ import { chromium } from 'playwright-core';
 import { desktop, findChromium, flags, phone, rememberVisit } from '../../../tests/browser/harness.mjs';
 import { read, written } from '../../../tests/browser/hand-in.mjs';
 import { more, speed } from '../../../tests/browser/learner.mjs';
+import { design } from './design.mjs';
 import { diagnosis } from './diagnosis.mjs';
 import { host } from './host.mjs';
 import { keys } from './keys.mjs';
@@ -256,7 +257,7 @@ function keysRound(line) {
 
 /** @param {{ address: string }} line the served page */
 async function diagnosisRound(line) {
-  return diagnosis(await returningPage(), line.address);
+  return { ...await diagnosis(await returningPage(), line.address), ...await design(await returningPage(), line.address) };
 }
 
 const parts = { '--diagnosis': diagnosisRound, '--keys': keysRound, '--requests': requestsRound };
