@@ -71,11 +71,11 @@ pub fn TopBar(props: &TopBarProps) -> Html {
             <nav aria-label={say("panels")}>
                 <UndoButton undo={undo.clone()} lang={*lang} {on_msg} />
                 if !*framed {
-                    <button class="btn bare to-lessons" title={say("lesson-title")} onclick={dialog(Dialog::Lessons)}>
-                        <IconView icon={Icon::Book} /><span>{ say("lesson-title") }</span>
-                    </button>
                     <button class="btn bare to-challenges" title={say("challenges-title")} onclick={on_msg.reform(|_| Msg::from(CourseMsg::Challenges))}>
                         { ControlIcon::Star.view() }<span>{ say("challenges-title") }</span>
+                    </button>
+                    <button class="btn bare to-lessons" title={say("lesson-title")} onclick={dialog(Dialog::Lessons)}>
+                        <IconView icon={Icon::Book} /><span>{ say("lesson-title") }</span>
                     </button>
                 }
                 if *framed {
