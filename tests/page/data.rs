@@ -16,6 +16,7 @@ use slotlab::session::class::ClassMsg;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
+use slotlab::sim::{Action, Place};
 use slotlab::words::Slot;
 
 const LAPTOP: (f64, f64) = (880.0, 515.0);
@@ -290,6 +291,29 @@ fn a_large_cluster_has_a_tick_for_each_shard_and_at_most_eight_labels() {
     assert_has(&texts(&tab), "fullest master");
     tab.page().data.nodes.iter().step_by(4).for_each(|node| tab.kill(&node.name));
     assert!((5..=8).contains(&counts(&tab)), "{:?}", tab.labels());
+}
+
+#[test]
+fn a_phone_draws_no_packets_to_the_hidden_client_of_a_rebalance() {
+    let mut tab = Tab::new();
+    tab.session.page.stage = PHONES[1];
+    let argv = ["--cluster", "rebalance", "127.0.0.1:7001"].map(String::from).into();
+    tab.send(Msg::Act(Action::RunJob { at: Place::Host, argv, stdin: None }));
+    if tab.view().transport.playing {
+        tab.send(Msg::TogglePlay);
+    }
+    let is_from_host = |tab: &Tab| tab.world().packets().iter().any(|it| it.0.from == Place::Host);
+    for _ in 0..10_000 {
+        if !is_from_host(&tab) {
+            tab.send(Msg::Seek(tab.world().now().plus_micros(20)));
+        }
+    }
+    assert!(is_from_host(&tab));
+    let flights =
+        |tab: &Tab| slotlab::view::moment::draw(&tab.session, &tab.view()).packets.flights.len();
+    let on_phone = flights(&tab);
+    tab.session.page.stage = LAPTOP;
+    assert!(on_phone < flights(&tab));
 }
 
 #[test]

@@ -7,6 +7,7 @@ use crate::app::Session;
 use crate::app::controls::view::partition_card::Choice;
 use crate::app::lessons::PartPhase;
 use crate::app::narration::view::chapter_row;
+use crate::app::run::operations::sample::running_manager;
 use crate::app::run::{GHOST_US, LOUD_GHOST_US, Run};
 use crate::app::stage::view::drawing::Stage;
 use crate::app::stage::view::geometry::Point;
@@ -47,14 +48,19 @@ pub(crate) fn draw(
 struct Map<'a> {
     run: &'a Run,
     stage: &'a Stage,
+    /// Whether `redis-cli --cluster` runs on a stage that has no room for the client's sign.
+    hides_client: bool,
 }
 
 impl Map<'_> {
     fn is_server(&self, place: Place) -> bool {
         matches!(place, Place::Container(ix) if self.run.servers().contains(&ix))
     }
-    /// Whether it is a server that a lesson leaves out.
+    /// Whether it is a server that a lesson leaves out, or a hidden client.
     fn is_hidden(&self, place: Place) -> bool {
+        if self.hides_client && !self.is_server(place) {
+            return true;
+        }
         let seats = &self.stage.seats;
         seats.len() < self.run.servers().len()
             && self.is_server(place)
@@ -79,7 +85,8 @@ fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> 
     if !session.playback.playing && session.class.at.as_ref().is_some_and(|at| is_still(at.stage)) {
         return Packets::default();
     }
-    let map = Map { run, stage };
+    let hides_client = stage.client.name.is_empty() && running_manager(run.world()).is_some();
+    let map = Map { run, stage, hides_client };
     let now = run.world().now();
     let wall = session.playback.wall;
     let flying = run.world().packets();
