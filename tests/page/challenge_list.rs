@@ -291,5 +291,7 @@ fn the_end_keeps_the_design_after_the_tab_is_closed() {
     assert_eq!(tab.ending(), ending);
     tab.dispatch(ending.main.message.expect("Play with my design"));
     assert!(tab.session.page.dialog.is_none() && tab.session.class.at.is_none());
+    tab.browser.wait(&mut tab.session, 2);
+    assert_eq!(page::view(&tab.session).data.totals.served, 300);
     assert_eq!(tab.session.run.expect("the design runs").servers().len(), 7);
 }

@@ -79,6 +79,15 @@ fn the_first_cross_is_played_with_its_cause_and_leaves_the_run_alone() {
 }
 
 #[test]
+fn a_failed_design_says_what_it_would_score() {
+    let mut tab = Tab::at("lesson=challenge-bad-day");
+    place(&mut tab, &[0; 8]);
+    assert_eq!(view(&tab).test.expect("rows").note, None);
+    let note = finish(&mut tab, DesignMessage::Test).note.expect("it has failed");
+    assert_eq!(note, "Survive every failure to score. With 8 nodes, that would be 1 over par.");
+}
+
+#[test]
 fn a_repair_changes_only_pairs_and_an_edit_discards_the_results() {
     let mut tab = Tab::at("lesson=challenge-bad-neighbours");
     let start = board(&tab);
@@ -141,6 +150,8 @@ fn the_courses_design_shows_its_spare_migrating_and_is_saved_as_a_lab() {
     let labs = &tab.session.shelf;
     assert_eq!(labs.get(labs.open().lab).expect("a lab").name, "My design");
     assert_has(&tab.rows()[6], "7007 | host-3");
+    tab.skip(2_000);
+    assert_eq!(tab.page().data.totals.served, 300);
 }
 
 #[test]

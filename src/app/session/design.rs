@@ -5,12 +5,15 @@ use crate::app::builder::ARCHIVE;
 use crate::app::design::playback::FailurePlayback;
 use crate::app::design::{DesignTask, Test, edit, saved};
 use crate::app::effects::Effect;
+use crate::app::keys::address::KeysRequest;
+use crate::app::labs::ids::LabId;
 use crate::app::labs::store::LabStoreMsg;
 use crate::app::lessons::PartPhase;
 use crate::app::lessons::handler::APART;
 use crate::app::run::Run;
 use crate::design::{Design, DesignSpec};
 use crate::protocol::internal::design::{DesignMessage, Item, Target};
+use crate::protocol::internal::keys::TrafficMode;
 use crate::protocol::page::{StageKind, Topic};
 use crate::timeline::BranchId;
 use crate::what_if::failure_test::FailureTest;
@@ -253,9 +256,24 @@ fn play(session: &mut Session, index: usize) -> Option<()> {
     Some(())
 }
 
+fn saved_lab(session: &Session) -> Option<LabId> {
+    Some(saved::find(&session.shelf, &session.class.results().design()?, session.page.lang)?.0)
+}
+
+/// A project holds no data, so the course's design gets the sample keys while nothing was done in it.
+#[inline(never)]
+pub(super) fn request_keys(session: &mut Session, lab: LabId) {
+    if saved_lab(session) != Some(lab) {
+        return;
+    }
+    if session.shelf.get(lab).is_some_and(|it| it.runs.iter().all(|run| run.acts == 0)) {
+        session.play_at_once();
+        session.keys_panel.requested = Some(KeysRequest { keys: None, traffic: TrafficMode::Off });
+    }
+}
+
 fn open_saved(session: &mut Session) -> Option<()> {
-    let (lab, _) =
-        saved::find(&session.shelf, &session.class.results().design()?, session.page.lang)?;
+    let lab = saved_lab(session)?;
     session.dismiss();
     session.play_at_once();
     session.show(None);

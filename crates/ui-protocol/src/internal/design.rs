@@ -132,6 +132,8 @@ pub struct TestView {
     pub title: String,
     pub rows: Vec<ResultRow>,
     pub is_running: bool,
+    /// After a failed test of a scored task: what the design would score.
+    pub note: Option<String>,
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -118,5 +118,18 @@ fn results(session: &Session, spec: &FailureSpec, draft: Option<&Design>) -> Tes
     let passed = rows.iter().filter(|it| it.passed == Some(true)).count();
     let id = if test.is_some() && !is_running { "board-survived" } else { "board-failures" };
     let title = text(lang, id, &[("passed", passed.into()), ("count", rows.len().into())]);
-    TestView { title, rows, is_running }
+    let failed = test.filter(|it| !is_running && !it.failures.passed());
+    TestView { title, rows, is_running, note: failed.and_then(|_| score_note(session)) }
+}
+
+/// A score under par is left out, since such a design may be unable to pass.
+fn score_note(session: &Session) -> Option<String> {
+    let (lang, state) = (session.page.lang, session.lesson_state());
+    let (score, value) = (state.part()?.score.as_ref()?, state.live_score()?);
+    let mut note = word(lang, "board-no-score");
+    if let Some(over) = value.checked_sub(score.par).filter(|_| score.allows(value)) {
+        let args = [("score", score.amount(value).into()), ("count", over.into())];
+        note = format!("{note} {}", text(lang, "board-would-score", &args));
+    }
+    Some(note)
 }

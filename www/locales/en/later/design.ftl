@@ -53,6 +53,11 @@ board-failures = { $count ->
        *[other] { $count } failures to survive
     }
 board-survived = { $passed } of { $count } survived
+board-no-score = Survive every failure to score.
+board-would-score = { $count ->
+    [0] With { $score }, that would match par.
+   *[other] With { $score }, that would be { $count } over par.
+}
 board-select-result = select one to play it
 board-passed = Your design survived every failure tested.
 board-unmet = It does not meet the task’s other conditions yet.

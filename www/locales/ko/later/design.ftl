@@ -46,6 +46,11 @@ board-failures = { $count ->
        *[other] 견뎌야 할 장애 { $count }개
     }
 board-survived = 장애 { $count }개 중 { $passed }개 통과
+board-no-score = 모든 장애를 통과해야 점수가 납니다.
+board-would-score = { $count ->
+    [0] 지금은 { $score }, 기준과 같습니다.
+   *[other] 지금은 { $score }, 기준보다 { $count } 많습니다.
+}
 board-select-result = 누르면 재생합니다
 board-passed = 시험한 장애를 모두 견뎠습니다.
 board-unmet = 과제의 다른 조건은 아직 충족하지 못했습니다.

@@ -83,9 +83,10 @@ fn node_button(board: &Board, node: &BoardNode, gestures: &Gestures, lang: Lang)
             it.press(item, true);
         }
     });
-    let name = match gestures.accepts(target) {
-        true => text(lang, "board-copy", &[("node", spoken(board, node).into())]),
-        false => spoken(board, node),
+    let name = if gestures.accepts(target) {
+        text(lang, "board-copy", &[("node", spoken(board, node).into())])
+    } else {
+        spoken(board, node)
     };
     let is_tab_stop = gestures.accepts(target) || board.nodes[0].id == node.id;
     let ring = html! { <circle class="design-ring" r={(radius(board, node) + 4).to_string()} /> };

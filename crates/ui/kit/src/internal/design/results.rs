@@ -50,6 +50,7 @@ pub fn DesignResults(DesignProps { lang, on_msg }: &DesignProps) -> Html {
                 }
             </p>
             <div onkeydown={|event: KeyboardEvent| step_among(&event, ".design-result", true)}>{ for test.rows.iter().enumerate().map(row) }</div>
+            if let Some(note) = &test.note { <small class="design-score">{ note }</small> }
         </div>
     }
 }
