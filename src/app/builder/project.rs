@@ -1,8 +1,7 @@
 //! A layout as an ordinary compose project.
 //!
-//! The preview and the project agree
-//! although create's swaps are random: `lab.json` fixes the node ids, and a start time that makes create run in the
-//! second that the preview assumed.
+//! The preview and the project agree although create's swaps are random: `lab.json` fixes the node ids, and a start
+//! time that makes create run in the second that the preview assumed.
 
 use super::layout::{ClusterLayout, port};
 use super::plan::{Plan, PlannedNode};

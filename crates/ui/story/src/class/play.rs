@@ -1,4 +1,4 @@
-//! The parts of the column that make a task a game: score, result, mistake, real commands and narration.
+//! The parts of the column that make a task a game: score, result, mistake and real commands.
 
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;

@@ -128,8 +128,10 @@ impl Draw<'_> {
         }
         let class = &self.session.class;
         let lessons: Vec<_> = class.library().iter().filter(|it| class.is_listed(it)).collect();
-        let nth = lessons.iter().position(|own| own.id == self.lesson.id).unwrap_or(0);
         let chapter = chapter(self.lang, self.lesson.chapter);
+        let Some(nth) = lessons.iter().position(|own| own.id == self.lesson.id) else {
+            return chapter;
+        };
         let args = [
             ("chapter", Arg::from(chapter)),
             ("nth", (nth + 1).into()),
