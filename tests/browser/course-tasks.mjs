@@ -34,8 +34,9 @@ async function fromMenu(page, name, ...items) {
 }
 
 async function fail(page, fault, target) {
-  await button(page, /^(Fail a node|노드 장애)…$/).click();
-  await button(page, new RegExp(`^(${fault})$`)).click();
+  const kind = button(page, new RegExp(`^(${fault})$`));
+  if (!await kind.count()) await button(page, /^(Fail a node|노드 장애)…$/).click();
+  await kind.click();
   await button(page, new RegExp(`(${fault}): ${target}`)).click();
 }
 

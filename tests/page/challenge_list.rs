@@ -148,6 +148,15 @@ fn the_best_score_of_all_tries_and_tabs_is_kept_and_exported() {
 }
 
 #[test]
+fn a_solution_can_be_shared_after_leaving_it_and_closing_the_tab() {
+    let mut tab = solved("{x}user:1..300");
+    tab.class(ClassMsg::Leave);
+    let mut tab = Tab::open(tab.browser.window(), PILE_UP);
+    assert_eq!(tab.phase(), PartPhase::Solved);
+    assert_has(&Tab::at("").receive(&tab.link(true)).evidence, "Checked by replaying");
+}
+
+#[test]
 fn only_a_score_after_the_solution_is_marked() {
     for (first, expected) in
         [("{x}user:1..300", "2 characters, solution seen"), ("{user}:1..300", "2 characters")]

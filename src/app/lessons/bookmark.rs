@@ -49,13 +49,15 @@ impl LessonVisit {
         self.given.is_none() && self.presents.is_none()
     }
 
-    /// The part whose work makes the lab worth saving: an unsolved exercise, or a prediction that was run and not left.
+    /// The part whose work makes the lab worth saving: an unsolved exercise, a solution whose score can still be
+    /// improved or shared, or a prediction that was run and not left.
     pub(crate) fn unfinished_part(&self) -> Option<usize> {
         let at = &self.bookmark.as_ref().filter(|_| self.is_self_study())?.at;
         let is_unfinished = match at.stage {
             PartPhase::Work => true,
             PartPhase::Watch(_) | PartPhase::Seen(_) => at.passed <= at.part,
-            PartPhase::Read | PartPhase::Ask { .. } | PartPhase::Solved => false,
+            PartPhase::Solved => !at.best.is_empty(),
+            PartPhase::Read | PartPhase::Ask { .. } => false,
         };
         is_unfinished.then_some(at.part)
     }

@@ -28,6 +28,11 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
             if cx.run.as_ref().is_some_and(|run| run.world().rules().all(|it| *it != rule)) {
                 session.take(Msg::Act(Action::Rule(rule)));
             }
+            // The picker would cover a task's next control.
+            if session.class.at.is_some() {
+                session.failures_panel.chosen = None;
+                session.effects.push(Effect::Focus(PANEL_ID));
+            }
         }
         FailuresMessage::Write(master) => {
             if let Some(write) = cx.run.as_ref().and_then(|run| CutOffWrite::on(run, master)) {
