@@ -37,7 +37,7 @@ async function fail(page, fault, target) {
   const kind = button(page, new RegExp(`^(${fault})$`));
   if (!await kind.count()) await button(page, /^(Fail a node|노드 장애)…$/).click();
   await kind.click();
-  await button(page, new RegExp(`(${fault}): ${target}`)).click();
+  await button(page.locator('#failures-panel'), new RegExp(`: ${target} `)).click();
 }
 
 const designItem = (page, name) => page.locator(`#design-${name}`);

@@ -266,6 +266,6 @@ test('on a phone, a keyboard leaves the task and its field in view, and a mistak
   await field.fill('{a}user:1..300');
   await field.press('Enter');
   await page.locator('.solved', { hasText: '1 over par' }).waitFor();
-  await button(page, 'Try again for a better score').tap();
+  await button(page, 'Start over for a better score').tap();
   await page.locator('.is-working').waitFor();
 });
