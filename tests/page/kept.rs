@@ -283,7 +283,8 @@ fn after_a_lesson_that_is_over_the_map_offers_the_one_behind_it() {
     let mut session = browser.load();
     browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
     let lessons = session.class.lessons();
-    let behind = lessons.iter().skip_while(|lesson| lesson.id != "moved").nth(1);
+    let library = lessons.iter().filter(|lesson| !crate::lessons::is_challenge(lesson));
+    let behind = library.skip_while(|lesson| lesson.id != "moved").nth(1);
     let offered = view::of(&session).map.and_then(|map| map.resume).map(|card| card.id);
     assert_eq!(offered.as_ref(), behind.map(|lesson| &lesson.id));
 

@@ -67,8 +67,9 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<FailuresPanel
 
 /// None if the prompt is behind the partition, where the narration offers a write. A lesson has no such narration.
 fn write_offer(session: &Session, run: &Run) -> Option<WriteOffer> {
-    client_side::partition(run)
-        .filter(|cut| !session.has_bar() || !client_side::is_behind(run, cut, session.foreground()))?;
+    client_side::partition(run).filter(|cut| {
+        !session.has_bar() || !client_side::is_behind(run, cut, session.foreground())
+    })?;
     let (lang, write) = (session.page.lang, CutOffWrite::offered(run)?);
     let args = [("who", run.name_of(write.master).into())];
     let button = Button::new(
