@@ -17,7 +17,7 @@ const DIGESTS: &[(&str, &str)] = &[
     ("challenge-broken-promise", "84363ee7"),
     ("challenge-checkout", "8a301eb9"),
     ("challenge-half-moved", "eeddadf8"),
-    ("challenge-hot-counter", "94964223"),
+    ("challenge-hot-counter", "65fab8de"),
     ("challenge-no-majority", "80209418"),
     ("challenge-old-news", "4735bb8a"),
     ("challenge-one-too-many", "f497a158"),
