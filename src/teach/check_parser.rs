@@ -2,6 +2,7 @@
 
 use super::arithmetic::{self, ABS, TO_NUMBER, call};
 use super::ask::Expression;
+use super::data_line::key_set;
 use super::error::LessonError;
 use super::evaluated::Evaluated;
 use super::table::{ACTION_NAMES, ANSWERS, ExpressionType, Predicate, TABLE};
@@ -257,6 +258,11 @@ impl Reader {
         }
         if !word.args.is_empty() && !self.eat(")") {
             return Err(self.misused(word));
+        }
+        for argument in args.iter().filter(|_| word.takes_patterns) {
+            if let Expression::Just(Evaluated::Text(pattern)) = argument {
+                key_set(self.line, pattern)?;
+            }
         }
         Ok((call(word, args), word.gives))
     }

@@ -1,7 +1,8 @@
 //! The checks about the names of keys, and about each master's share of the traffic.
 
+use super::ask::NO_VALUE;
 use super::ask::predicate::ExpressionType::{Number, Text};
-use super::ask::predicate::{Predicate, now, of_data, of_node, word};
+use super::ask::predicate::{Predicate, now, of_data, of_node, of_patterns, word};
 use super::data_line::key_set;
 use super::evaluated::Evaluated;
 use super::seen::{Seen, number, text};
@@ -27,35 +28,30 @@ pub(super) const ROWS: &[Predicate] = &[
             number(names(s).filter(|it| String::from_utf8_lossy(it).contains(text(a, 0))).count())
         },
     )),
-    now(word(
+    now(of_patterns(word(
         "renamed_keys",
         &[Text],
         Number,
         "How many keys of this pattern exist, under any name that keeps their letters and numbers.",
-        |s, a| number(renamed(s, &pattern(text(a, 0))).iter().flatten().count()),
-    )),
-    now(word(
+        |s, a| renames(s, text(a, 0)).map_or(NO_VALUE, |all| number(all.len())),
+    ))),
+    now(of_patterns(word(
         "added_characters",
         &[Text],
         Number,
         "The most characters that such a name has gained. Removed ones are not subtracted.",
         |s, a| {
-            number(
-                renamed(s, &pattern(text(a, 0)))
-                    .iter()
-                    .flatten()
-                    .map(Rename::added)
-                    .fold(0, usize::max),
-            )
+            renames(s, text(a, 0))
+                .map_or(NO_VALUE, |all| number(all.iter().map(Rename::added).fold(0, usize::max)))
         },
-    )),
-    now(word(
+    ))),
+    now(of_patterns(word(
         "paired_keys",
         &[Text, Text],
         Number,
         "For how many n the nth keys of these two patterns, renamed or not, share a slot.",
-        |s, a| number(paired_keys(s, text(a, 0), text(a, 1))),
-    )),
+        |s, a| paired_keys(s, text(a, 0), text(a, 1)).map_or(NO_VALUE, number),
+    ))),
     now(of_data(word(
         "hot_key",
         &[],
@@ -67,7 +63,7 @@ pub(super) const ROWS: &[Predicate] = &[
         "request_share",
         &[Text],
         Number,
-        "The percentage of the traffic that is for this master's keys; 0 without traffic.",
+        "The rounded percentage of the traffic that is for this master's keys; 0 without traffic.",
         |s, a| number(s.find(text(a, 0)).map_or(0, |ix| request_share(s, ix))),
     ))),
     now(word("max_request_share", &[], Number, "The largest request_share.", |s, _| {
@@ -117,16 +113,21 @@ fn keeps_name(old: &[u8], new: &[u8]) -> bool {
         && numbers(old).all(|number| numbers(new).any(|it| it == number))
 }
 
-fn pattern(text: &str) -> Vec<Vec<u8>> {
-    key_set(0, text).map(|keys| keys.iter().collect()).unwrap_or_default()
+/// None for a malformed pattern. That is a computed one, since the parser refuses a literal.
+fn pattern(text: &str) -> Option<Vec<Vec<u8>>> {
+    key_set(0, text).ok().map(|keys| keys.iter().collect())
 }
 
-fn paired_keys(seen: &Seen<'_>, first: &str, second: &str) -> usize {
-    let patterns = [first, second].map(pattern);
+fn renames<'a>(seen: &Seen<'a>, text: &str) -> Option<Vec<Rename<'a>>> {
+    Some(renamed(seen, &pattern(text)?).into_iter().flatten().collect())
+}
+
+fn paired_keys(seen: &Seen<'_>, first: &str, second: &str) -> Option<usize> {
+    let patterns = [pattern(first)?, pattern(second)?];
     let found = renamed(seen, &patterns.concat());
     let (first, second) = found.split_at(patterns[0].len());
     let slot = |key: &Option<Rename<'_>>| key.as_ref().map(|it| Slot::of(it.new));
-    first.iter().zip(second).filter(|(a, b)| a.is_some() && slot(a) == slot(b)).count()
+    Some(first.iter().zip(second).filter(|(a, b)| a.is_some() && slot(a) == slot(b)).count())
 }
 
 /// Finds a different existing key for each of these names.

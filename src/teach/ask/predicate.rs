@@ -52,6 +52,8 @@ pub struct Predicate {
     pub(crate) reads_history: bool,
     /// Whether its first argument is the name of a node.
     pub(crate) takes_node: bool,
+    /// Whether its arguments are key patterns.
+    pub(crate) takes_patterns: bool,
     /// What its result is the name of.
     pub(crate) result_name: Option<NameKind>,
     /// Whether its result is from a key's name or value, where case matters.
@@ -105,6 +107,7 @@ pub(in crate::teach) const fn word(
         says,
         reads_history: false,
         takes_node: false,
+        takes_patterns: false,
         result_name: None,
         gives_data: false,
         operands: &[],
@@ -123,6 +126,10 @@ pub(in crate::teach) const fn of_history(word: Predicate) -> Predicate {
 
 pub(in crate::teach) const fn of_node(word: Predicate) -> Predicate {
     Predicate { takes_node: true, ..word }
+}
+
+pub(in crate::teach) const fn of_patterns(word: Predicate) -> Predicate {
+    Predicate { takes_patterns: true, ..word }
 }
 
 pub(in crate::teach) const fn naming(kind: NameKind, word: Predicate) -> Predicate {

@@ -5,7 +5,7 @@ use crate::internal::event::LogEvent;
 use crate::internal::sim::{EntryExt, EntryKind};
 use crate::shapes::Fact;
 use crate::shapes::fact::ReplicaWhy;
-use crate::sim::history::Outcome;
+use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::sim::{ClockChange, Entry, Life, Who};
 use crate::teach::ask::predicate::ExpressionType::Number;
 use crate::teach::ask::predicate::{Predicate, now, of_history, word};
@@ -123,21 +123,29 @@ fn is_admin_command(words: &[impl AsRef<[u8]>]) -> bool {
 }
 
 fn admin_commands(seen: &Seen<'_>) -> usize {
+    let mut calls = Vec::new();
     let sent = seen.world.history().operations().filter(|it| {
         seen.includes(it, Some(it.started_at))
             && !matches!(it.outcome, Outcome::Rejected | Outcome::Cancelled)
             && is_admin_command(&it.command[..])
+            && (it.kind != ClientKind::ClusterManager || begins_call(&mut calls, it))
     });
-    let logged = seen.entries().filter(|entry| match entry.kind() {
-        EntryKind::Fact(Fact::ManualRequested { .. }) => true,
-        // The history does not record what `--cluster call` sends.
-        EntryKind::Action(SimAction::OpenClient { argv, .. } | SimAction::RunJob { argv, .. }) => {
-            let call = argv.windows(2).position(|it| it[0] == "--cluster" && it[1] == "call");
-            call.is_some_and(|call| (call..argv.len()).any(|at| is_admin_command(&argv[at..])))
-        }
-        _ => false,
-    });
-    sent.count() + logged.count() + new_masters(seen, ReplicaWhy::Told)
+    let facts = seen.entries().filter_map(Entry::fact);
+    let failovers = facts.filter(|it| matches!(it, Fact::ManualRequested { .. }));
+    sent.count() + failovers.count() + new_masters(seen, ReplicaWhy::Told)
+}
+
+/// A `--cluster call` counts once, though it has an operation for each node. `calls` has those of each client's latest call.
+fn begins_call<'a>(calls: &mut Vec<&'a Operation>, next: &'a Operation) -> bool {
+    let node = |it: &Operation| it.attempts.first().and_then(|attempt| attempt.node);
+    let mut own = calls.iter().filter(|it| it.client == next.client).peekable();
+    let is_new =
+        own.peek().is_none() || own.any(|it| it.command != next.command || node(it) == node(next));
+    if is_new {
+        calls.retain(|it| it.client != next.client);
+    }
+    calls.push(next);
+    is_new
 }
 
 fn is_stop(seen: &Seen<'_>, entry: &Entry) -> bool {

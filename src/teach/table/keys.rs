@@ -1,6 +1,7 @@
 //! Checks on all keys together: their states, and how evenly they and the slots are spread.
 
 use crate::internal::key_census::{KeyState, find_key};
+use crate::internal::sim::key_moves;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::Service;
 use crate::teach::ask::NO_VALUE;
@@ -42,8 +43,8 @@ pub(super) const ROWS: &[Predicate] = &[
         "keys_moved",
         &[],
         Number,
-        "How many keys moved in their slot's latest migration, if that was in this part.",
-        |s, _| moved(s),
+        "How often a key migrated to another node. There and back counts twice.",
+        |s, _| key_moves(s.world.history(), s.since, s.now).map_or(NO_VALUE, number),
     )),
     now(word("max_keys", &[], Number, "How many keys the fullest slot owner has.", |s, _| {
         keys_by_owner(s).into_iter().max().map_or(NO_VALUE, |(keys, _)| number(keys))
@@ -92,12 +93,6 @@ fn kept(seen: &Seen<'_>) -> Evaluated {
     let existing = written.iter().filter_map(|key| find_key(seen.world, key));
     let changed = existing.filter(|it| it.status.state != KeyState::Lost).count();
     number((census_of(seen.world).total().existing() as usize).saturating_sub(changed))
-}
-
-fn moved(seen: &Seen<'_>) -> Evaluated {
-    let census = census_of(seen.world);
-    let moves = census.moves().filter(|(_, it)| seen.since < it.at);
-    number(moves.map(|(_, it)| it.keys as usize).sum())
 }
 
 /// The keys in each owner's slots. Unlike `DBSIZE`, this does not fall when a master is down or a slot is half moved.

@@ -3,13 +3,18 @@
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::history::History;
-use crate::words::Seed;
+use crate::words::{Seed, Time};
 
 pub use crate::sim::entry::kind::{EntryExt, EntryKind};
 
 /// Whether writes were dropped or not recorded, so that counts of all clients' writes are lower bounds.
 pub fn lacks_writes(history: &History) -> bool {
     history.is_partial()
+}
+
+/// How often a key migrated to another node in a period. None if the history has dropped a part of it.
+pub fn key_moves(history: &History, after: Time, until: Time) -> Option<usize> {
+    history.key_moves(after, until)
 }
 
 /// Gives servers and network other random numbers from now on. No recording reproduces such a world.

@@ -188,6 +188,7 @@ impl World {
             }
             JournalEvent::KeysMigrated { keys } => {
                 keys.iter().for_each(|key| _ = self.expected_keys.mark_moved(self.now, key, node));
+                self.history.record_key_moves(self.now, keys.len());
                 self.track_migration(&keys);
             }
             JournalEvent::SlotsImported { slots, id } => {

@@ -161,6 +161,8 @@ impl World {
     /// The target of an atomic migration has stored the keys of these slots.
     pub(super) fn track_imported_keys(&mut self, ix: ContainerIx, slots: &SlotSet) {
         let Some(dataset) = self.node(ix).map(Node::keyspace).cloned() else { return };
+        let count = slots.iter().map(|slot| dataset.count_in_slot(slot)).sum();
+        self.history.record_key_moves(self.now, count);
         for slot in slots.iter() {
             for key in dataset.slot_keys(slot) {
                 let writer = self.expected_keys.get(slot, key).map(|known| known.node);

@@ -37,6 +37,7 @@ mod survival;
 
 pub(in crate::sim) use connections::ClientConnections;
 pub use downtime::ApplicationOutage;
+pub(in crate::sim) use operation::is_data_command;
 pub use operation::{
     Applied, Attempt, ClientKind, Loss, Operation, OperationId, Outcome, Push, Response, Survival,
 };
@@ -50,7 +51,7 @@ use paged::Paged;
 
 /// The estimated size above which the oldest operations are dropped: about 100,000 small writes.
 const DEFAULT_LIMIT_BYTES: usize = 64 << 20;
-/// Pushed messages and changes may each take this fraction of the limit in addition.
+/// Pushed messages, changes and key moves may each take this fraction of the limit in addition.
 const SMALL_LIST_DIVISOR: usize = 8;
 
 /// The client operations so far, as returned by [`World::history`]. Clones share their memory.
@@ -59,6 +60,8 @@ pub struct History {
     operations: Paged<Operation>,
     pushes: Paged<Push>,
     changes: Paged<Change>,
+    /// When keys migrated to another node, and how many.
+    key_moves: Paged<(Time, usize)>,
     limit_bytes: usize,
     /// Whether a key set was too large to be recorded.
     pub(in crate::sim) has_unrecorded_writes: bool,
@@ -91,6 +94,7 @@ impl Default for History {
             operations: Paged::default(),
             pushes: Paged::default(),
             changes: Paged::default(),
+            key_moves: Paged::default(),
             limit_bytes: DEFAULT_LIMIT_BYTES,
             has_unrecorded_writes: false,
         }
@@ -128,6 +132,16 @@ impl History {
     /// Whether writes were dropped or not recorded.
     pub(crate) fn is_partial(&self) -> bool {
         0 < self.dropped() || self.has_unrecorded_writes
+    }
+
+    fn record_key_moves(&mut self, at: Time, keys: usize) {
+        self.key_moves.push((at, keys), 0, self.limit_bytes / SMALL_LIST_DIVISOR);
+    }
+
+    pub(crate) fn key_moves(&self, after: Time, until: Time) -> Option<usize> {
+        let is_complete = self.key_moves.start() == 0 || self.key_moves.iter().next()?.0 <= after;
+        let moves = self.key_moves.iter().filter(|(at, _)| after < *at && *at <= until);
+        is_complete.then(|| moves.map(|(_, keys)| keys).sum())
     }
 
     /// The first change at or after an index, and the index behind it.

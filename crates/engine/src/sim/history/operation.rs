@@ -18,7 +18,8 @@ pub struct OperationId(pub(super) u64);
 pub enum ClientKind {
     /// `redis-cli`, at a prompt or in a script.
     RedisCli,
-    /// `redis-cli --cluster`. Only its commands on data are recorded, and in a procedure that of `call`.
+    /// `redis-cli --cluster`. Only its commands on data are recorded, and that of `call`, which is
+    /// auxiliary outside a procedure.
     ClusterManager,
     /// A simulated application that keeps writing.
     Application,
@@ -169,6 +170,11 @@ pub(super) enum Access {
     Script,
     /// It is a write if it changes something.
     Other,
+}
+
+/// Whether a command reads or writes keys, or runs a script.
+pub(in crate::sim) fn is_data_command(argv: &Argv) -> bool {
+    !argv.is_empty() && Access::of(argv) != Access::Other
 }
 
 impl Access {

@@ -76,10 +76,6 @@ impl World {
             ClientKind::Application | ClientKind::Load if !is_auxiliary => Access::Write,
             _ => Access::of(&command),
         };
-        // One reshard would push everything else out of the history.
-        if kind == ClientKind::ClusterManager && is_auxiliary && access == Access::Other {
-            return None;
-        }
         let (id, bytes) = (OperationId(self.history.operations.end()), heap_bytes(&command));
         let operation = Operation {
             id,

@@ -9,7 +9,7 @@ use crate::manager::Process;
 use crate::shapes::action::Place;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
-use crate::sim::history::{AttemptId, ClientKind, OperationId, Response};
+use crate::sim::history::{AttemptId, ClientKind, OperationId, Response, is_data_command};
 use crate::sim::ids::ClientId;
 use crate::words::{Argv, Time};
 use std::net::SocketAddrV4;
@@ -100,11 +100,17 @@ impl World {
         }
         let (link, argv) = call?;
         let current = current.filter(|_| command.is_some_and(|(command, _)| command == *argv));
-        let is_called = self.procedure().is_some()
-            && self.program_mut(client)?.run.called().is_some_and(|words| {
-                words.iter().map(String::as_bytes).eq(argv.iter().map(|it| &it[..]))
-            });
-        let operation = current.or_else(|| self.begin_operation(sender, argv.clone(), !is_called));
+        let is_called = self.program_mut(client)?.run.called().is_some_and(|words| {
+            words.iter().map(String::as_bytes).eq(argv.iter().map(|it| &it[..]))
+        });
+        // One reshard would push everything else out of the history.
+        let is_recorded =
+            sender.1 != ClientKind::ClusterManager || is_called || is_data_command(argv);
+        let is_auxiliary = !is_called || self.procedure().is_none();
+        let operation = match current {
+            None if is_recorded => self.begin_operation(sender, argv.clone(), is_auxiliary),
+            _ => current,
+        };
         let node = link.and_then(|(_, node)| node);
         let attempt = operation.and_then(|id| self.begin_attempt(id, node, self.now));
         let operations = &mut self.program_mut(client)?.operations;
