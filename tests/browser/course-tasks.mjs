@@ -38,6 +38,7 @@ async function fail(page, fault, target) {
   if (!await kind.count()) await button(page, /^(Fail a node|노드 장애)…$/).click();
   await kind.click();
   await button(page.locator('#failures-panel'), new RegExp(`: ${target} `)).click();
+  await kind.waitFor({ state: 'detached' });
 }
 
 const designItem = (page, name) => page.locator(`#design-${name}`);

@@ -127,6 +127,28 @@ fn the_list_and_a_challenge_survive_a_reload_and_back_and_forward() {
 }
 
 #[test]
+fn a_card_says_continue_once_something_was_done_in_its_challenge() {
+    let mut tab = Tab::at(PILE_UP).reloaded();
+    for verb in ["Start", "Continue"] {
+        tab.send(CourseMsg::Challenges);
+        assert_eq!(tab.list().groups[0].cards[0].verdict, verb);
+        tab.class(ClassMsg::Leave);
+        assert_eq!([tab.card(0).verdict, tab.card(1).verdict], [verb, "Start"]);
+        tab.dispatch(tab.card(0).open);
+        tab.rename("longer-user:1..300");
+    }
+}
+
+#[test]
+fn sharing_from_a_local_page_suggests_no_file() {
+    let mut tab = Tab::at(PILE_UP);
+    tab.session.page.address = "http://localhost:8080/".into();
+    tab.press(ChallengesMessage::Share);
+    let Some(ChallengesDialog::Share(view)) = tab.challenges().dialog else { panic!("no link") };
+    assert!(view.share.only_here.expect("a warning").ends_with("on a web server first."));
+}
+
+#[test]
 fn the_best_score_of_all_tries_and_tabs_is_kept_and_exported() {
     let (mut one, mut other) =
         (solved("{x}user:1..300"), Tab::open(Tab::at("").browser.window(), PILE_UP));

@@ -9,13 +9,15 @@ use slotlab::protocol::internal::diagnosis::{
 };
 use slotlab::protocol::internal::keys::KeysMessage;
 use slotlab::protocol::internal::{Message, Request};
-use slotlab::protocol::msg::class::ClassMsg;
+use slotlab::protocol::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab::protocol::msg::lesson::LessonMsg;
 use slotlab::protocol::page::Dialog;
 use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::paste::PasteMsg;
 use slotlab::session::speed::Tempo;
 use slotlab::sim::Action;
+use slotlab::teach::{Handout, Homework};
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// The default lab with 300 keys, so many seconds after two masters without persistence were killed.
@@ -247,6 +249,25 @@ fn an_exercise_has_the_cause_and_no_remedies() {
     send(&mut tab, DiagnosisMessage::Open);
     assert_has(&card(&tab).findings[0].cause, "2 of 3 masters");
     assert_eq!(card(&tab).remedies, None);
+    tab.send(LessonMsg::OpenInPlayground.into());
+    send(&mut tab, DiagnosisMessage::Open);
+    assert!(tab.session.class.at.is_none() && card(&tab).remedies.is_none());
+}
+
+#[test]
+fn a_withheld_solution_is_no_remedy_in_a_reloaded_copy() {
+    let mut homework = Homework::new("Week", vec![Handout::Known("challenge-no-majority".into())]);
+    homework.withholds_solutions = true;
+    let (browser, session) = crate::classroom::student(&homework.to_link(), "Ada", Lang::En);
+    let mut tab = Tab { browser, session };
+    tab.send(Msg::Class(ClassMsg::Assignment(AssignmentMsg::Begin(0))));
+    tab.send(LessonMsg::OpenInPlayground.into());
+    let mut tab = tab.reopened();
+    send(&mut tab, DiagnosisMessage::Open);
+    assert_eq!(card(&tab).remedies, None);
+    assert_has(&card(&tab).notes.concat(), "withholds solutions");
+    tab.send(Msg::Class(ClassMsg::Assignment(AssignmentMsg::Leave)));
+    assert!(card(&tab).remedies.is_some());
 }
 
 #[test]

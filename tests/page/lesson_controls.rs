@@ -3,6 +3,7 @@
 use crate::tab::{Tab, assert_has};
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab, Section};
+use slotlab::protocol::internal::failures::{FailuresMessage, FaultKind};
 use slotlab::protocol::internal::keys::KeysMessage;
 use slotlab::protocol::internal::lesson_controls::{LessonControlsMessage, LessonControlsView};
 use slotlab::protocol::internal::node_menu::MenuItem;
@@ -119,4 +120,34 @@ fn a_step_without_a_chapter_ahead_passes_one_second() {
     tab.dispatch(Message::LessonControls(LessonControlsMessage::Step));
     assert_eq!(tab.world().now().micros_since(before), 1_000_000);
     assert!(controls(&tab).has_clock && tab.session.is_paused() && tab.page().notice.is_none());
+}
+
+#[test]
+fn every_fault_closes_the_picker() {
+    let picker = |tab: &Tab| tab.page().failures_panel.expect("it is open").picker;
+    let mut tab = enter(Tab::new(), "controls: failures-panel", UNSOLVED);
+    tab.dispatch(Message::Failures(FailuresMessage::Choose(Some(FaultKind::Restart))));
+    let all = picker(&tab).expect("it is open");
+    for kind in all.kinds.into_iter().chain(all.rare_kinds) {
+        tab.send(Msg::Class(ClassMsg::Part(0)));
+        tab.dispatch(kind.message.expect("it is enabled"));
+        let targets = picker(&tab).expect("it is open").targets;
+        if let Some(fault) = targets.into_iter().rev().find_map(|it| it.button.message) {
+            tab.dispatch(fault);
+            assert_eq!(picker(&tab), None, "{}", kind.label);
+        }
+    }
+}
+
+#[test]
+fn a_write_on_a_cut_off_master_shows_its_reply_until_it_is_undone() {
+    let mut tab = enter(Tab::new(), "controls: failures-panel", UNSOLVED);
+    let reply = |tab: &Tab| tab.page().failures_panel.expect("it is open").write_reply;
+    for message in [FailuresMessage::CutOff, FailuresMessage::Write] {
+        tab.dispatch(Message::Failures(message(tab.node("7001"))));
+    }
+    tab.skip(10_000);
+    assert_has(&reply(&tab), "7001 replied OK to SET order:");
+    tab.send(Msg::Undo);
+    assert_eq!(reply(&tab), "");
 }

@@ -6,6 +6,7 @@ use crate::app::controls::cluster_commands::{is_running, wait_until};
 use crate::app::run::Run;
 use crate::app::run::host_access::login_options;
 use crate::shapes::spec::ContainerIx;
+use crate::sim::history::Operation;
 use crate::sim::service::SlotAnswer;
 use crate::sim::terminal::docker::containers;
 use crate::sim::{Action, Place};
@@ -54,11 +55,12 @@ impl CutOffWrite {
     }
 
     /// Runs it in the console, until its reply.
-    pub(crate) fn run(self, cx: &mut Context<'_>) -> Option<()> {
+    pub(crate) fn run(self, cx: &mut Context<'_>) -> Option<Operation> {
         let line = self.command(cx.run.as_ref()?);
         cx.act(Action::Shell { at: Place::Host, line })?;
         let at = Place::Container(self.master);
         let client = cx.act(Action::OpenClient { at, argv: self.argv })?.client?;
-        wait_until(cx, |world| !is_running(world, client))
+        wait_until(cx, |world| !is_running(world, client))?;
+        cx.run.as_ref()?.world().history().writes().rfind(|it| it.client == client).cloned()
     }
 }

@@ -131,6 +131,11 @@ pub(crate) fn tasks(lesson: &ParsedLesson) -> impl Iterator<Item = usize> {
 }
 
 impl Class {
+    /// It holds in every lab, because an exercise's run can be copied, reloaded or opened as a link.
+    pub(crate) fn assignment_withholds_solutions(&self) -> bool {
+        self.assignment.as_ref().is_some_and(|it| it.withholds_solutions)
+    }
+
     /// Whether the assignment names built-in lessons that have not been fetched yet.
     pub(crate) fn assignment_lacks_lessons(&self) -> bool {
         let mut exercises = self.assignment.iter().flat_map(|it| &it.exercises);

@@ -62,6 +62,11 @@ impl LessonVisit {
         is_unfinished.then_some(at.part)
     }
 
+    /// Whether the lab was saved in an exercise that is not solved.
+    pub(crate) fn is_unsolved(&self) -> bool {
+        self.bookmark.as_ref().is_some_and(|it| it.at.stage == PartPhase::Work)
+    }
+
     /// Sets the lab that opens when the lesson is left.
     pub(crate) fn set_back(&mut self, back: Option<Spot>) {
         self.back = back;

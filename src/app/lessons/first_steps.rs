@@ -95,9 +95,13 @@ impl Steps {
         if shown && std::mem::take(&mut self.is_dismissed) {
             effects.push(Effect::Forget(STORAGE_KEY.into()));
         } else if !shown && is_first_tour {
-            self.is_dismissed = true;
-            effects.persist(STORAGE_KEY, "closed");
+            self.dismiss_first_tour(effects);
         }
+    }
+
+    pub(crate) fn dismiss_first_tour(&mut self, effects: &mut Effects) {
+        self.is_dismissed = true;
+        effects.persist(STORAGE_KEY, "closed");
     }
 
     /// Where the learner is in this run; None where no step would be true.

@@ -81,12 +81,17 @@ impl PlaybackHandler<'_> {
         playback.seen.store(self.cx.effects);
     }
 
-    pub(crate) fn turn_to(&mut self, msg: Msg) {
+    /// Notes whether the present is paused, for when the learner returns to it.
+    fn note_pause(&mut self) {
         if self.cx.run.as_ref().is_none_or(|run| run.world().now() == run.timeline().horizon()) {
             self.cx.playback.rests = !self.cx.playback.playing;
         }
+    }
+
+    pub(crate) fn turn_to(&mut self, msg: Msg) {
+        self.note_pause();
         match msg {
-            Msg::Next => self.next_chapter(),
+            Msg::Next => self.next_chapter_or_notice(),
             Msg::Continue => self.cx.playback.go_on(),
             Msg::Pace(pace) => {
                 self.cx.playback.set_pace(pace, self.cx.effects);
@@ -124,29 +129,45 @@ impl PlaybackHandler<'_> {
         self.cx.effects.persist("speed", tempo.kept());
     }
 
-    /// To the next chapter. If none is in sight, time stays where it is and the page says so.
-    fn next_chapter(&mut self) {
+    /// To the next chapter, or one second on if none is in sight.
+    pub(crate) fn step_forward(&mut self) {
+        const STEP_US: i64 = 1_000_000;
+        self.note_pause();
+        if !self.next_chapter() {
+            self.turn_to(Msg::Nudge(STEP_US));
+        }
+    }
+
+    fn next_chapter_or_notice(&mut self) {
+        if self.next_chapter() {
+            return;
+        }
+        match &self.cx.run {
+            // Not every recovery has a chapter.
+            Some(run) if run.may_recover() => self.cx.playback.play(),
+            Some(_) => *self.cx.notice = Some(Notice::NothingAhead),
+            None => {}
+        }
+    }
+
+    /// Pauses at the next chapter. Returns false, and leaves time where it is, if none is in sight.
+    fn next_chapter(&mut self) -> bool {
         self.cx.playback.pause();
         let wall = self.cx.playback.wall;
-        let Some(run) = &mut self.cx.run else { return };
+        let Some(run) = &mut self.cx.run else { return false };
         let place = self.cx.playback.director.told().min(run.beats().len());
         if run.all_beats().len() <= place {
             // Nothing comes in what was seen: first to where that ends, and only from there into the new.
             let horizon = run.timeline().horizon();
             if run.world().now() < horizon {
-                return self.seek(horizon);
+                self.seek(horizon);
+                return true;
             }
-            match Scout::search(run) {
-                Some(at) => run.advance(at, wall),
-                // Not every recovery has a chapter.
-                None if run.may_recover() => return self.cx.playback.play(),
-                None => {
-                    *self.cx.notice = Some(Notice::NothingAhead);
-                    return;
-                }
-            }
+            let Some(at) = Scout::search(run) else { return false };
+            run.advance(at, wall);
         }
         self.go_to_beat(place);
+        true
     }
 
     /// To where what was seen ends, and on from there.

@@ -32,6 +32,9 @@ impl RunMark {
     pub(crate) fn life(&self) -> u64 {
         self.life
     }
+    pub(crate) fn user_actions(&self) -> usize {
+        self.done
+    }
     pub(crate) fn branch_id(&self) -> BranchId {
         self.place.lane
     }

@@ -262,10 +262,12 @@ fn saved_lab(session: &Session) -> Option<LabId> {
 
 /// A project holds no data, so the course's design gets the sample keys while nothing was done in it.
 #[inline(never)]
-pub(super) fn request_keys(session: &mut Session, lab: LabId) {
+pub(super) fn prepare_saved(session: &mut Session, lab: LabId) {
     if saved_lab(session) != Some(lab) {
         return;
     }
+    // Whoever has built it is past the first tour.
+    session.steps.dismiss_first_tour(&mut session.effects);
     if session.shelf.get(lab).is_some_and(|it| it.runs.iter().all(|run| run.acts == 0)) {
         session.play_at_once();
         session.keys_panel.requested = Some(KeysRequest { keys: None, traffic: TrafficMode::Off });

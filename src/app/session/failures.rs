@@ -4,6 +4,7 @@ use crate::app::Session;
 use crate::app::effects::Effect;
 use crate::app::failures::active;
 use crate::app::failures::cut_off_write::CutOffWrite;
+use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::failures::FailuresMessage;
 use crate::protocol::msg::Msg;
@@ -28,15 +29,10 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
             if cx.run.as_ref().is_some_and(|run| run.world().rules().all(|it| *it != rule)) {
                 session.take(Msg::Act(Action::Rule(rule)));
             }
-            // The picker would cover a task's next control.
-            if session.class.at.is_some() {
-                session.failures_panel.chosen = None;
-                session.effects.push(Effect::Focus(PANEL_ID));
-            }
         }
         FailuresMessage::Write(master) => {
             if let Some(write) = cx.run.as_ref().and_then(|run| CutOffWrite::on(run, master)) {
-                write.run(&mut cx);
+                panel.written = write.run(&mut cx);
             }
             cx.playback.play();
             cx.effects.push(Effect::Focus(PANEL_ID));
@@ -47,6 +43,18 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
             cx.playback.play_if(is_done);
             cx.effects.push(Effect::Focus(PANEL_ID));
         }
+    }
+}
+
+/// In a lesson a fault closes the picker, which would cover the task's next control.
+pub(super) fn close_picker_on_fault(session: &mut Session, message: &Message) {
+    let is_fault = matches!(
+        message,
+        Message::Basic(Msg::Act(_) | Msg::Say(_) | Msg::LoseDisk(_))
+            | Message::Failures(FailuresMessage::AddRule(_) | FailuresMessage::CutOff(_))
+    );
+    if is_fault && session.class.at.is_some() && session.failures_panel.chosen.take().is_some() {
+        session.effects.push(Effect::Focus(PANEL_ID));
     }
 }
 

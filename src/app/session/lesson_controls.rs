@@ -1,31 +1,24 @@
 //! Prepares the playground's controls for a lesson's part, and handles the part's own.
 
+use crate::app::Session;
 use crate::app::effects::Effect;
-use crate::app::{Notice, Session};
 use crate::protocol::internal::lesson_controls::LessonControlsMessage;
-use crate::protocol::msg::Msg;
 use crate::protocol::msg::speed::Tempo;
 use crate::teach::part_view::Control;
 
 #[inline(never)]
 pub(super) fn update(session: &mut Session, message: LessonControlsMessage) {
     match message {
-        LessonControlsMessage::Step => step(session),
+        LessonControlsMessage::Step => {
+            session.waits = false;
+            session.past.travelled();
+            session.transport().step_forward();
+        }
         LessonControlsMessage::UndoMistake => {
             super::lesson_undo::undo_mistake(session);
             // The pressed button disappears.
             session.effects.push(Effect::See("checks"));
         }
-    }
-}
-
-fn step(session: &mut Session) {
-    const STEP_US: i64 = 1_000_000;
-    session.waits = false;
-    session.take(Msg::Next);
-    let has_no_chapter = session.notice.take_if(|it| *it == Notice::NothingAhead).is_some();
-    if has_no_chapter || session.playback.playing {
-        session.take(Msg::Nudge(STEP_US));
     }
 }
 

@@ -341,7 +341,8 @@ impl Session {
         let spot = self.class.screen.original(&self.shelf).unwrap_or(self.shelf.open());
         let visit = self.shelf.get(spot.lab).and_then(|lab| lab.lesson.as_ref());
         part.is_some_and(|it| !matches!(it.task, Task::Read))
-            || visit.is_some_and(|it| it.given.is_some())
+            || visit.is_some_and(|it| it.given.is_some() || part.is_none() && it.is_unsolved())
+            || self.class.assignment_withholds_solutions()
             || self.what_if.watching.is_some()
     }
 

@@ -47,6 +47,7 @@ impl Session {
         }
         let seeks = matches!(msg, Message::Basic(Msg::Seek(_)));
         let (panels, files) = (self.side_panels(), self.bench.revision());
+        failures::close_picker_on_fault(self, &msg);
         self.route(msg);
         let before = self.run_queue(before);
         self.follow_shell_edits();

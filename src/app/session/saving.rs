@@ -249,7 +249,7 @@ impl Session {
         let last = self.shelf.get(lab).and_then(|lab| lab.runs.last());
         let run = away.map(|away| away.spot.run).or(last.map(|run| run.nth)).unwrap_or(0);
         self.go_from(Spot { lab, run }, visit);
-        super::design::request_keys(self, lab);
+        super::design::prepare_saved(self, lab);
     }
 
     fn go_from(&mut self, spot: Spot, visit: Visit) {

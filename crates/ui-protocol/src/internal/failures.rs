@@ -14,6 +14,8 @@ pub struct FailuresPanelView {
     /// While a partition is drawn: the masters, each of which one press cuts off.
     pub quick_cuts: Vec<FaultTarget>,
     pub write: Option<WriteOffer>,
+    /// The reply to that write in a lesson, which may have no console.
+    pub write_reply: String,
     pub faults: Vec<FaultRow>,
     /// Present if there are several faults.
     pub restore_all: Option<Button>,

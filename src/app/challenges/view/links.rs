@@ -48,7 +48,7 @@ fn address(session: &Session, link: &ChallengeLink) -> Share {
         Some(link) => length_warning(lang, link).unwrap_or_default(),
         None => word(lang, "challenges-link-too-large"),
     };
-    let only_here = embed_snippets::is_only_here(page).then(|| word(lang, "share-only-here"));
+    let only_here = embed_snippets::is_only_here(page).then(|| word(lang, "challenges-only-here"));
     Share { link, says, works: false, only_here }
 }
 

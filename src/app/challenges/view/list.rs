@@ -2,6 +2,7 @@
 
 use super::{par, with_score};
 use crate::app::Session;
+use crate::app::lessons::Attended;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::challenges::{
     ChallengeCard, ChallengeGroup, ChallengeList, ChallengeStatus, CourseEnding,
@@ -40,8 +41,10 @@ fn card(session: &Session, lesson: &ParsedLesson, is_next: bool) -> Option<Chall
     use ChallengeStatus::{Next, Par, Solved, Unsolved};
     let (lang, challenge, par) = (session.page.lang, lesson.challenge.as_ref()?, par(lesson)?);
     let best = session.class.results().best(&lesson.id);
+    let verb =
+        if is_started(session, &lesson.id) { "challenges-continue" } else { "challenges-start" };
     let (status, verdict, score) = match best {
-        None => (if is_next { Next } else { Unsolved }, Some("challenges-start"), "challenges-par"),
+        None => (if is_next { Next } else { Unsolved }, Some(verb), "challenges-par"),
         Some(best) if best.is_assisted => (Solved, None, "challenges-assisted"),
         Some(best) if best.score < par => (Par, Some("challenges-under-par"), "challenges-score"),
         Some(best) if best.score == par => (Par, Some("challenges-at-par"), "challenges-score"),
@@ -58,4 +61,19 @@ fn card(session: &Session, lesson: &ParsedLesson, is_next: bool) -> Option<Chall
         score: with_score(lang, score, lesson, best.map_or(par, |it| it.score)),
         open: Message::Course(CourseMsg::Lesson(lesson.id.clone(), Some(0))),
     })
+}
+
+/// Whether opening the challenge resumes something that the learner did in it.
+fn is_started(session: &Session, id: &str) -> bool {
+    let is_after_begin =
+        |at: &Attended, actions| at.begin().is_some_and(|it| it.mark.user_actions() < actions);
+    let is_open = session.visit().is_some_and(|it| it.id == id && it.is_self_study());
+    if is_open && let (Some(at), Some(run)) = (&session.class.at, &session.run) {
+        return is_after_begin(at, run.user_actions());
+    }
+    let saved = session.shelf.unfinished(id).pop().and_then(|lab| {
+        let lab = session.shelf.get(lab)?;
+        Some((&lab.lesson.as_ref()?.bookmark.as_ref()?.at, lab.runs.last()?.acts))
+    });
+    saved.is_some_and(|(at, actions)| is_after_begin(at, actions))
 }

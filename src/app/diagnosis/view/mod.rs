@@ -72,6 +72,9 @@ fn card(session: &Session, run: &Run) -> CardView {
     if has_no_majority && diagnosis.waiting == Waiting::No && 0 < run.world().service().served() {
         notes.push(word(lang, "down-not-noticed"));
     }
+    if session.class.at.is_none() && session.class.assignment_withholds_solutions() {
+        notes.push(word(lang, "down-withheld"));
+    }
     notes.extend(outage_assumptions(run.built()).iter().map(|it| it.told(lang)));
     let trials = session.diagnosis.trials.as_ref().filter(|it| !it.listed().list().is_empty());
     CardView {

@@ -9,6 +9,7 @@ use super::cut_off_write::CutOffWrite;
 use crate::app::Session;
 use crate::app::controls::client_side;
 use crate::app::playground::view::shows_tab;
+use crate::app::requests::text::command;
 use crate::app::run::Run;
 use crate::app::run::view::server_state::Members;
 use crate::protocol::internal::Message;
@@ -20,6 +21,7 @@ use crate::protocol::internal::failures::{
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Topic;
 use crate::say::{text, word};
+use crate::sim::history::Outcome;
 
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<FailuresPanelView> {
     if !shows_tab(session, ControlTab::Failures) {
@@ -48,6 +50,7 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<FailuresPanel
         picker: None,
         quick_cuts: Vec::new(),
         write: None,
+        write_reply: String::new(),
         faults: Vec::new(),
         restore_all: None,
     };
@@ -59,6 +62,9 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<FailuresPanel
     let (list, faults) = (fault_list::FaultList { lang, run, members }, active::all(run));
     view.picker = chosen.map(|kind| picker.draw(kind));
     view.write = write_offer(session, run);
+    if session.class.at.is_some() {
+        view.write_reply = write_reply(session, run).unwrap_or_default();
+    }
     view.faults = faults.iter().map(|fault| list.row(fault)).collect();
     view.restore_all =
         (1 < faults.len()).then(|| list.button(word(lang, "failures-restore-all"), &faults));
@@ -83,4 +89,16 @@ fn write_offer(session: &Session, run: &Run) -> Option<WriteOffer> {
             .waits_for_play()
             .then(|| Button::new(word(lang, "failures-continue"), Msg::TogglePlay)),
     })
+}
+
+/// None once the write is undone.
+#[inline(never)]
+fn write_reply(session: &Session, run: &Run) -> Option<String> {
+    let sent = session.failures_panel.written.as_ref()?;
+    let write = run.world().history().get(sent.id).filter(|it| it.command == sent.command)?;
+    let who = run.name_of(write.attempts.last()?.node?);
+    let is_ok = write.outcome == Outcome::Acknowledged;
+    let id = if is_ok { "failures-write-ok" } else { "failures-write-no-ok" };
+    let args = [("who", who.into()), ("command", command(&write.command).into())];
+    Some(text(session.page.lang, id, &args))
 }

@@ -13,6 +13,7 @@ challenges-summary = { $solved ->
     }.
   }
 challenges-start = Start
+challenges-continue = Continue
 challenges-at-par = At par
 challenges-under-par = Under par
 challenges-score = { $score }
@@ -29,6 +30,7 @@ challenges-share-unsolved = The link opens this challenge. Solve it to add a sco
 challenges-share-score = The link has your best score, { $score }. Without the solution, it is shown as a claim.
 challenges-share-solution = The link has your best solution, { $score }. It is scored again when the link is opened, and can be watched.
 challenges-link = Link to this challenge
+challenges-only-here = This page is only on your computer, so nobody else can open the link. Put the page on a web server first.
 challenges-received = Challenge: { $title }
 challenges-to-beat = Score to beat: { $score }
 challenges-beaten = You beat the shared score of { $score }

@@ -13,6 +13,7 @@ challenges-summary = { $solved ->
     }
   }
 challenges-start = 시작
+challenges-continue = 이어서 하기
 challenges-at-par = 기준 달성
 challenges-under-par = 기준 경신
 challenges-score = { $score }
@@ -29,6 +30,7 @@ challenges-share-unsolved = 이 챌린지를 여는 링크입니다. 챌린지�
 challenges-share-score = 내 최고 기록({ $score })을 담은 링크입니다. 풀이가 없으면 미검증 기록으로 표시됩니다.
 challenges-share-solution = 내 최고 기록({ $score })의 풀이를 담은 링크입니다. 링크를 열면 다시 채점하며, 풀이도 볼 수 있습니다.
 challenges-link = 이 챌린지의 링크
+challenges-only-here = 이 페이지는 이 컴퓨터에만 있어서 다른 사람은 링크를 열 수 없습니다. 페이지를 먼저 웹 서버에 올리세요.
 challenges-received = 챌린지: { $title }
 challenges-to-beat = 도전할 기록: { $score }
 challenges-beaten = 공유받은 기록을 깼습니다: { $score }

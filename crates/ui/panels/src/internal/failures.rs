@@ -41,6 +41,7 @@ pub fn FailuresPanel(
             if !view.quick_cuts.is_empty() {
                 <div class="quick-cuts"><span>{ word(*lang, "failures-quick-cut") }</span>{ targets(&view.quick_cuts, on_msg) }</div>
             }
+            <p class={if view.write_reply.is_empty() { "vh" } else { "write-reply" }} aria-live="polite">{ &view.write_reply }</p>
             if let Some(offer) = &view.write {
                 <div class="cut-off-write">
                     <div class="panel-row">
