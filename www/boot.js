@@ -2,40 +2,41 @@
 
 import { showBroken } from './broken.js';
 import { handOver, wanted } from './early.js';
-import { fetchAllTexts, fetchText, file, isKept } from './host.js';
-import { settled, shareTexts, startEngine } from './wire.js';
+import { load, loader } from './host.js';
+import { restoreText } from './resume.js';
+import { install } from './update.js';
+import { provide, settled, startEngine } from './wire.js';
 
-const bar = document.getElementById('wait-progress');
 const asked = new URLSearchParams(location.search);
-/** An embed downloads the later parts of the programs and texts only when it needs them, unless they cost nothing. */
-const onDemand = asked.has('embed') && !isKept && !import.meta.url.startsWith('blob:');
-/** These screens are in the later parts, and a download on demand would block the frame. */
-const opensLaterScreen = ['lesson', 'panels', 'client', 'replay', 'keys', 'traffic'].some((name) => asked.get(name))
-  || ['topic', 'view'].some((name) => !['', 'failover', 'ring', 'story'].includes(asked.get(name) ?? ''))
-  || /^#(?!run=)/.test(location.hash);
-/** Whoever comes back, or comes by a link, needs more than a first minute does. */
-const needsAll = onDemand ? opensLaterScreen : isKept || document.querySelector('#first.other');
+/** How long the programs leave the line to the small files of the first screen. */
+const HEAD_START_MS = 2000;
 
-/** A program, compiled while it comes. A published page knows how long both are, and its bar moves. */
-async function compiled(address) {
-  const answer = await file(address);
-  // A copy is counted: a program compiled from a stream of ours is now and then reported as an aborted
-  // request by Chromium, although all of it came. What fails there fails here, too.
-  if (bar.max > 1) count(answer.clone().body.getReader()).catch(() => {});
-  const streams = answer.headers.get('content-type') === 'application/wasm';
-  return streams ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer());
+/**
+ * What this address is known to need besides the two programs. The engine asks for anything else when it gets there.
+ * @param {string} lang
+ */
+function entranceFiles(lang) {
+  const needsLessons = asked.has('course') || asked.has('challenges') || asked.get('lesson');
+  const needsRest = ['hash', 'build', 'what-if'].includes(asked.get('topic')) || asked.get('replay') || asked.get('lesson');
+  if (!needsLessons && !needsRest) return [];
+  return [`${lang}-later`, 'course', needsLessons && `lessons-${lang}`, needsRest && 'rest'].filter(Boolean);
 }
 
-async function count(reader) {
-  for (let part = await reader.read(); !part.done; part = await reader.read()) bar.value += part.value.length;
-  // The rest of the programs is not counted, and a full bar would say that nothing more is to come.
-  if (needsAll && bar.position === 1) bar.removeAttribute('value');
-}
-
-/** A published page keeps itself for visits without a network; a frame in an article keeps nothing. */
-async function install() {
-  const keeper = document.querySelector('meta[name=keeper]');
-  if (keeper && top === self) await navigator.serviceWorker?.register(`${keeper.content}.js`);
+/**
+ * Downloads everything else, in the order in which a learner needs it, and keeps it for offline use.
+ * A file that fails does not hold up the others.
+ * @param {string} lang
+ */
+async function prefetch(lang) {
+  const ofLanguage = (tag) => [tag, `${tag}-later`, `lessons-${tag}`];
+  const all = [];
+  for (const names of [[...ofLanguage(lang), 'course'], ['rest'], ['ledger', ...['en', 'ko'].flatMap(ofLanguage)]]) {
+    await loader.idle();
+    all.push(Promise.allSettled(names.map((name) => provide(name, true))));
+  }
+  await Promise.all(all);
+  await install(loader.responses);
+  loader.responses.clear();
 }
 
 /** What is read comes first: programs that are fetched and compiled meanwhile make it wait. */
@@ -70,19 +71,22 @@ function followKeyboard(viewport) {
 async function boot() {
   if (visualViewport && top === self) followKeyboard(visualViewport);
   await Promise.all([wanted(), painted()]);
-  const language = isKept ? fetchAllTexts() : Promise.all([document.documentElement.lang, 'rehearsal'].map(fetchText));
-  const withWords = async (module) => (await Promise.all([module, language]))[0];
-  const engine = startEngine(withWords(compiled(new URL('../pkg/engine_bg.wasm', import.meta.url))), onDemand);
-  const module = withWords(compiled(new URL('../pkg/page_bg.wasm', import.meta.url)));
-  const page = await import('../pkg/page.js');
-  if (needsAll) await page.compileRest?.();
+  await Promise.race([loader.idle(), new Promise((done) => { setTimeout(done, HEAD_START_MS); })]);
+  const { lang } = document.documentElement;
+  const script = loader.startup(new URL('../pkg/page.js', import.meta.url), () => import('../pkg/page.js'));
+  const engine = startEngine(loader.wasm(new URL('../pkg/engine_bg.wasm', import.meta.url)));
+  const program = loader.wasm(new URL('../pkg/page_bg.wasm', import.meta.url));
+  const texts = Promise.all([provide(lang), load('rehearsal')]);
+  const entrance = Promise.allSettled(entranceFiles(lang).map((name) => provide(name)));
+  const [page, module] = await Promise.all([script, program, texts]);
+  // Another tab may have changed the language meanwhile.
+  await provide(loader.language());
   // The page is the smaller one, and makes ready while the engine is still on its way.
-  await Promise.all([page.default({ module_or_path: module }), engine]);
+  await Promise.all([page.default({ module_or_path: module }), engine, entrance]);
   await settled;
-  handOver();
-  if (onDemand) return;
-  await Promise.all([page.fetchRest?.(), shareTexts()]);
-  install().catch(() => {}); // A browser that refuses has the page while it has a network.
+  const shown = handOver().then(restoreText);
+  // An embed downloads only what its reader uses.
+  await Promise.all([shown, asked.has('embed') || prefetch(lang)]);
 }
 
 boot().catch((error) => {

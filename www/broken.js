@@ -11,6 +11,9 @@ const TRIAL_KEY = 'slotlab.trial';
 const FRESH_KEY = 'slotlab.fresh';
 const OURS = 'slotlab.';
 
+/** An embed shares its storage with the site, and its address holds what it shows. */
+const isEmbed = new URLSearchParams(location.search).has('embed');
+
 const element = (id) => document.getElementById(id);
 
 function stored(key) {
@@ -68,6 +71,10 @@ async function copyReport() {
 }
 
 function startOver() {
+  if (isEmbed) {
+    location.reload();
+    return;
+  }
   try {
     Object.keys(sessionStorage).filter((key) => key.startsWith(OURS)).forEach((key) => sessionStorage.removeItem(key));
   } catch {
@@ -95,7 +102,7 @@ element('broken-reload').addEventListener('click', loadAgain);
 element('broken-reset').addEventListener('click', startOver);
 
 function stopped(what) {
-  note(TRIAL_KEY);
+  if (!isEmbed) note(TRIAL_KEY);
   showBroken(what);
 }
 

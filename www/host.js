@@ -1,53 +1,56 @@
-// What both programs, the page and the engine, need from wherever they run: texts, a clock, a last word.
+// The texts and the parts of the engine, by name. www/loader.js downloads them.
 
-/** Texts that are no part of a program, because most readers need one of them only. */
-const ADDRESSES = {
-  en: new URL('./texts/en.txt', import.meta.url),
-  ko: new URL('./texts/ko.txt', import.meta.url),
-  'en-later': new URL('./texts/en-later.txt', import.meta.url),
-  'ko-later': new URL('./texts/ko-later.txt', import.meta.url),
-  rehearsal: new URL('./texts/rehearsal.txt', import.meta.url),
-  ledger: new URL('./texts/ledger.txt', import.meta.url),
+export const loader = globalThis.slotlabLoader;
+
+const LOCALES = {
+  en: './texts/en.txt',
+  ko: './texts/ko.txt',
+  'en-later': './texts/en-later.txt',
+  'ko-later': './texts/ko-later.txt',
 };
 
+const TEXTS = {
+  ...LOCALES,
+  rehearsal: './texts/rehearsal.txt',
+  ledger: './texts/ledger.txt',
+  'lessons-en': './lessons/en.txt',
+  'lessons-ko': './lessons/ko.txt',
+};
+
+/** Only a published engine has parts. @param {string} name */
+const part = (name) => loader.files[`pkg/engine_${name}.wasm`];
+
+/** All that the engine can ask for. */
+export const ENGINE_FILES = [...Object.keys(LOCALES), ...['course', 'rest'].filter(part)];
+
+/** @type {Record<string, string | WebAssembly.Module>} The files that have arrived. */
+export const loaded = {};
+
 /**
- * Whether the page's files come from its service worker. Then all is taken before anything starts: it costs nothing,
- * and a request that is waited for would go past that worker, to a network that may not be there.
+ * Resolves to a text or a compiled part. Rejects only if the user cancels the lessons or the ledger.
+ * @param {string} name
+ * @param {boolean} [background]
  */
-export const isKept = globalThis.isSecureContext && origin !== 'null' && Boolean(navigator.serviceWorker?.controller);
-
-/** Those that are here, by name. */
-export const texts = {};
-
-/** The answer for a file of the page's. */
-export async function file(address) {
-  const answer = await fetch(address);
-  if (!answer.ok) throw new Error(`${address}: ${answer.status}`);
-  return answer;
-}
-
-export async function fetchText(name) {
-  texts[name] ??= await (await file(ADDRESSES[name])).text();
-}
-
-/** One that does not come is asked for again when it is needed. */
-export const fetchAllTexts = () => Promise.allSettled(Object.keys(ADDRESSES).map(fetchText));
-
-/** A text, at once: a sentence cannot be said later. Only who needs it in the first seconds waits here. */
-export function text(name) {
-  if (!(name in texts)) {
-    dispatchEvent(new Event('slotlab:late'));
-    const request = new XMLHttpRequest();
-    request.open('GET', ADDRESSES[name], false);
-    request.send();
-    if (request.status !== 200) throw new Error(`${ADDRESSES[name]}: ${request.status}`);
-    texts[name] = request.responseText;
+export async function load(name, background = false) {
+  if (name in TEXTS) {
+    const isLessons = name.startsWith('lessons-');
+    const options = { background, label: isLessons ? 'lessons' : 'texts', cancellable: isLessons || name === 'ledger' };
+    loaded[name] = await loader.text(new URL(TEXTS[name], import.meta.url), options);
+  } else if (part(name)) {
+    loaded[name] = await loader.wasm(part(name).url, { background, label: name });
   }
-  return texts[name];
+  return loaded[name];
 }
 
-export const now = () => performance.now();
-
-export function panicked(message) {
-  throw new Error(message);
+/** A file beside index.html. Rejects if the user cancels, and in slotlab.html. @param {string} path */
+export async function loadSibling(path) {
+  if (import.meta.url.startsWith('blob:')) throw new Error('slotlab.html cannot download files');
+  return loader.text(path, { label: 'file', cancellable: true });
 }
+
+/**
+ * A text for the page's program, or nothing if it has not arrived. A language's first file has all messages of that program
+ * (xtask/src/build/texts.rs), and the engine waits for that file before it answers in the language.
+ * @param {string} name
+ */
+export const text = (name) => loaded[name] ?? '';

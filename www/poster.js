@@ -2,7 +2,7 @@
 
 import { followContent } from './auto-height.js';
 import { connect } from './embed-script.js';
-import { file } from './host.js';
+import { loader } from './host.js';
 
 /** Puts the picture that the address asks for in the place of `sign`, if there is one. */
 export async function show(sign, asked) {
@@ -13,7 +13,7 @@ export async function show(sign, asked) {
     draw(sign, asked.get('sketch'));
   } else if (!location.hash && !hasData && !['script', 'at', 'lesson', 'src', 'seed'].some((name) => asked.has(name))) {
     // A ready lab looks the same for everybody: this is markup of our own build, chosen by name.
-    const posters = await (await file(new URL('./texts/posters.txt', import.meta.url))).json();
+    const posters = JSON.parse(await loader.text(new URL('./texts/posters.txt', import.meta.url), { background: true }));
     const poster = posters[`${document.documentElement.lang} ${asked.get('lab') ?? ''}`];
     if (poster) sign.outerHTML = poster;
   }

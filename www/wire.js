@@ -2,30 +2,34 @@
 
 import { holdKeys } from './ahead.js';
 import { engineStopped } from './broken.js';
-import { fetchAllTexts, isKept, texts } from './host.js';
+import { ENGINE_FILES, load, loaded, loader } from './host.js';
 
 const app = document.getElementById('app');
 let page; // Whom to tell of answers and frames.
 let worker;
 let engine; // A promise of the function that tells it something.
 let program; // A promise of its compiled module.
-let onDemand; // Whether the rest of that program waits until it is needed.
+
+const ENGINE_SCRIPT = new URL('./engine.js', import.meta.url);
 
 /** Starts an engine. What is sent before its program has come waits. */
-export function startEngine(module, isOnDemand) {
-  [program, onDemand] = [module, isOnDemand];
-  engine = Promise.all([inWorker().catch(inPage), module]).then(([tell, compiled]) => {
-    tell({ module: compiled, texts, whole: isKept, onDemand });
+export function startEngine(module) {
+  program = module;
+  // The page as one file, and a sandboxed frame, have no origin from which a worker could load its scripts.
+  const hasWorker = globalThis.Worker && origin !== 'null' && ENGINE_SCRIPT.protocol !== 'blob:';
+  const started = hasWorker ? loader.script(ENGINE_SCRIPT, inWorker).catch(inPage) : inPage();
+  engine = Promise.all([started, module]).then(([tell, compiled]) => {
+    const files = Object.fromEntries(Object.entries(loaded).filter(([name]) => ENGINE_FILES.includes(name)));
+    tell({ module: compiled, files, names: ENGINE_FILES });
     return tell;
   });
   return engine;
 }
 
-function inWorker() {
+function inWorker(signal) {
   return new Promise((ready, failed) => {
-    // The page as one file has no address from which a worker could load its parts.
-    if (import.meta.url.startsWith('blob:')) throw new Error('one file');
-    const own = new Worker(new URL('./engine.js', import.meta.url), { type: 'module' });
+    const own = new Worker(ENGINE_SCRIPT, { type: 'module' });
+    signal.addEventListener('abort', () => own.terminate());
     own.onerror = failed;
     own.onmessage = () => {
       worker = own;
@@ -36,33 +40,37 @@ function inWorker() {
 }
 
 async function inPage() {
-  const { open } = await import('./engine.js');
+  const { open } = await loader.startup(ENGINE_SCRIPT, () => import('./engine.js'));
   // Apart from the engine's turn: what goes wrong in the page is not the engine's fault.
   return open((message) => queueMicrotask(() => hear(message)));
 }
 
-function hear({ answer, stopped, late }) {
-  document.querySelector('#late p').hidden = !late;
-  if (late) return;
-  if (answer) {
+function hear({ answer, stopped, needs }) {
+  if (needs) {
+    provide(needs).catch((error) => hear({ stopped: String(error) }));
+  } else if (answer) {
     page.answered(answer);
-    return;
+  } else {
+    dispatchEvent(new Event('slotlab:engine-stopped'));
+    engineStopped(stopped, app.firstElementChild && startAgain);
   }
-  dispatchEvent(new Event('slotlab:engine-stopped'));
-  // Within the page a program can be started once only.
-  engineStopped(stopped, app.firstElementChild && (worker ? startAgain : () => location.reload()));
 }
 
 function startAgain() {
-  worker.terminate();
-  startEngine(program, onDemand);
+  worker?.terminate();
+  startEngine(program);
   dispatchEvent(new Event('slotlab:new-engine'));
 }
 
-/** Both programs get the texts that were not needed so far. */
-export async function shareTexts() {
-  await fetchAllTexts();
-  (await engine)({ texts });
+/**
+ * Downloads a file of www/host.js, and hands it to the engine if that uses it.
+ * @param {string} name
+ * @param {boolean} [background]
+ */
+export async function provide(name, background) {
+  if (name in loaded) return;
+  const value = await load(name, background);
+  if (ENGINE_FILES.includes(name)) engine.then((tell) => tell({ files: { [name]: value } }));
 }
 
 export function connect(answered, frame) {

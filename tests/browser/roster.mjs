@@ -58,6 +58,7 @@ test('the workbook reader is downloaded only when a workbook is chosen, and a fa
   const choose = () => page.getByLabel('Choose a roster file').setInputFiles(file('page/rosters/korean.xlsx'));
   await page.route(/workbook_bg/, (route) => route.abort('aborted'), { times: 1 });
   await choose();
+  await page.locator('#download-cancel').click();
   await expect(page.locator('#roster-status')).toContainText('could not be downloaded');
   await choose();
   await expect(preview).toContainText('Four, Delta');

@@ -58,7 +58,9 @@ fn packed(page: &[Part]) -> Result<String> {
     for line in text(index)?.lines() {
         match reference(line) {
             Some(path) if line.contains("\"stylesheet\"") => styles += &text(path)?,
-            Some(path) if line.contains("<script") => starts.push(path.to_owned()),
+            Some(path) if line.contains("<script") || line.contains(" data-run") => {
+                starts.push(path.to_owned());
+            }
             // Nothing comes from elsewhere, so nothing can be fetched before it is needed; and a file has no address
             // that a chat could show.
             Some(_) if line.contains("preload\"") || line.contains("og:image") => {}

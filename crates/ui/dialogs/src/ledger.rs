@@ -2,12 +2,13 @@
 
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
-use crate::{input, wire};
+use crate::input;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::LedgerFilter;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::ledger;
 use slotlab_protocol::view::ledger::{ClaimArea, StateFilter};
+use slotlab_ui_kit::internal::connection;
 use yew::prelude::*;
 
 /// Properties of [`Ledger`].
@@ -26,8 +27,15 @@ pub struct LedgerProps {
 pub fn Ledger(LedgerProps { lang, filter, on_msg }: &LedgerProps) -> Html {
     let search = use_node_ref();
     use_focus(&search);
-    let shown = use_memo((*lang, filter.clone()), |(lang, filter)| {
-        ledger::draw(&wire::text("ledger"), *lang, filter)
+    let data = use_state_eq(|| connection::text("ledger"));
+    let setter = data.setter();
+    use_effect_with((), move |()| {
+        yew::platform::spawn_local(async move {
+            setter.set(connection::download_text("ledger").await.unwrap_or_default());
+        });
+    });
+    let shown = use_memo((*lang, filter.clone(), !data.is_empty()), |(lang, filter, is_here)| {
+        is_here.then(|| ledger::draw(&data, *lang, filter))
     });
     html! {
         <DialogFrame name="ledger" title={word(*lang, "ledger-title")} lang={*lang} {on_msg}>
@@ -35,11 +43,13 @@ pub fn Ledger(LedgerProps { lang, filter, on_msg }: &LedgerProps) -> Html {
             <input type="search" ref={search} value={filter.words.clone()} aria-label={word(*lang, "ledger-search")}
                 placeholder={word(*lang, "ledger-search")}
                 oninput={on_msg.reform(|event: InputEvent| Msg::LedgerWords(input::value(&event)))} />
-            <div class="chips" role="group" aria-label={word(*lang, "ledger-states")}>
-                { for shown.states.iter().map(|choice| chip(choice, on_msg)) }
-            </div>
-            <p class="sec" role="status">{ &shown.shown }</p>
-            { for shown.areas.iter().map(area) }
+            if let Some(shown) = &*shown {
+                <div class="chips" role="group" aria-label={word(*lang, "ledger-states")}>
+                    { for shown.states.iter().map(|choice| chip(choice, on_msg)) }
+                </div>
+                <p class="sec" role="status">{ &shown.shown }</p>
+                { for shown.areas.iter().map(area) }
+            }
         </DialogFrame>
     }
 }

@@ -3,7 +3,7 @@
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
 use slotlab_ui_kit::{
-    browser, carry, choose, dialog, focus, glyph, icon, input, keyboard, shared, term, wire,
+    browser, carry, choose, dialog, focus, glyph, icon, input, keyboard, shared, term,
 };
 
 mod assignment;

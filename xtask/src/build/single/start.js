@@ -28,6 +28,9 @@
   }
   const scripts = [...document.querySelectorAll('[data-starts]')].sort((a, b) => a.dataset.starts - b.dataset.starts);
   (async () => {
-    for (const { id } of scripts) await import(await address(id.split('-')[1]));
+    for (const { id } of scripts) {
+      await import(await address(id.split('-')[1]));
+      await globalThis.slotlabLoader.started;
+    }
   })();
 }

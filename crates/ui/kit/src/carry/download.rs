@@ -1,6 +1,6 @@
 //! Files that the page gives to the user.
 
-use super::fetch::fetch;
+use crate::internal::connection::download_sibling;
 use crate::picture;
 use js_sys::{Array, Uint8Array};
 use slotlab_protocol::page::StageKind;
@@ -17,7 +17,7 @@ pub const SINGLE: &str = "slotlab.html";
 /// Gives the teacher an exercise as a package for a learning management system; `told` hears whether that was possible.
 pub fn save_scorm(title: String, run: String, told: Callback<bool>) {
     spawn_local(async move {
-        let page = fetch(SINGLE).await;
+        let page = download_sibling(SINGLE).await;
         told.emit(page.is_some());
         if let Some(page) = page {
             save_bytes("slotlab-scorm.zip", &zip(&scorm::package(&title, &run, page)));

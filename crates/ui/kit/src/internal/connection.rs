@@ -4,11 +4,13 @@
 //! answer never puts an older text into a field; keys that follow an act wait for what it brings (`www/ahead.js`).
 
 use crate::browser;
+use js_sys::Promise;
 use slotlab_protocol::internal::{Message, Request, Update};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::{Cadence, Crossing, Hello};
 use std::collections::VecDeque;
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
 use yew::Callback;
 
 #[wasm_bindgen(raw_module = "../www/wire.js")]
@@ -22,8 +24,28 @@ extern "C" {
 
 #[wasm_bindgen(raw_module = "../www/host.js")]
 extern "C" {
-    /// A text that is no part of the program: a language by its tag, `ledger` or `rehearsal`.
+    /// A text that is no part of the program: a language by its tag, `ledger` or `rehearsal`. Empty until it has arrived.
     pub fn text(name: &str) -> String;
+    fn load(name: &str) -> Promise;
+    #[wasm_bindgen(js_name = loadSibling)]
+    fn load_sibling(path: &str) -> Promise;
+}
+
+#[wasm_bindgen(raw_module = "../www/resume.js")]
+extern "C" {
+    /// Notes the link that reopens the run of an embed, in case its frame has to be reloaded.
+    #[wasm_bindgen(js_name = rememberRun)]
+    pub fn remember_run(link: &str);
+}
+
+/// Downloads a text of `www/host.js`, unless it is here. None if the user cancels.
+pub async fn download_text(name: &str) -> Option<String> {
+    JsFuture::from(load(name)).await.ok()?.as_string()
+}
+
+/// The same for a file beside `index.html`.
+pub(crate) async fn download_sibling(path: &str) -> Option<String> {
+    JsFuture::from(load_sibling(path)).await.ok()?.as_string()
 }
 
 /// What waits for its answer.

@@ -1,0 +1,235 @@
+// Downloads from a server that misbehaves: each fault has its own message, and the learner's work survives it.
+
+import { expect as baseExpect } from '@playwright/test';
+import { laptop, patience, phone, screenshot, test } from './harness.mjs';
+import { button, more, say } from './learner.mjs';
+import { startServer, underTest } from './server.mjs';
+
+const expect = baseExpect.configure({ timeout: patience });
+const PUBLISHED = { tag: '@published' };
+/** A command outside the engine's earlier parts, and its reply. */
+const [RARE_COMMAND, RARE_REPLY] = ['zincrby board 4711 ada', '"4711"'];
+
+const MESSAGES = {
+  stalled: { en: 'has stalled', ko: '다운로드가 멈췄습니다' },
+  failed: { en: 'could not be downloaded', ko: '내려받지 못했습니다' },
+  missing: { en: 'missing from the server', ko: '서버에 없습니다' },
+  type: { en: 'wrong type of file', ko: '잘못된 형식' },
+  old: { en: 'too old', ko: '오래되었거나' },
+};
+
+/** Runs in the page: lets a test advance the loader's stall timer. */
+function exposeTimer() {
+  const { setInterval } = window;
+  window.setInterval = (callback, delay) => {
+    if (delay === 1000) window.skipSeconds = () => Array.from({ length: 10 }, callback);
+    return setInterval(callback, delay);
+  };
+}
+
+/** Opens a page that waits for nothing. Failed requests are expected; an uncaught error still fails the test. */
+async function visit(open, url, options = {}) {
+  const page = await open({ path: 'about:blank', viewport: laptop, init: exposeTimer, expected: /Failed to load|request failed|MIME type|was preloaded/, ...options });
+  page.hasty = true;
+  await page.goto(url, { waitUntil: 'commit' });
+  return page;
+}
+
+const runs = (page) => page.locator('body:not(:has(#first)) #app:not([data-awaits]) > *').first().waitFor({ state: 'attached' });
+const retry = (page) => page.locator('#download-retry').click();
+const reloadWith = (page, id) => Promise.all([page.waitForEvent('domcontentloaded'), page.locator(id).click()]);
+
+async function shows(page, fault, file, lang = 'en') {
+  await expect.poll(async () => {
+    if (fault === 'stalled') await page.evaluate(() => window.skipSeconds?.());
+    return page.locator('#download').innerText();
+  }).toMatch(new RegExp(`${MESSAGES[fault][lang]}[^]*${file}`));
+  await expect(page.locator('#download-fault')).toBeVisible();
+  await expect(page.locator('#broken')).toBeHidden();
+}
+
+/** The next release: the engine's last part has another name, and the old file is deleted. */
+async function nextRelease(path) {
+  if (path === 'index.html') return String(await underTest(path)).replace(/engine_rest\.(?=\w+\.wasm)/, 'engine_rest.next');
+  return /engine_rest\.(?!next)/.test(path) ? undefined : underTest(path.replace('.next', '.'));
+}
+
+test('a command waits through each fault of a download, and then runs', PUBLISHED, async ({ open }) => {
+  const server = await startServer();
+  let end = server.fault(/engine_rest/, 'stall');
+  const page = await visit(open, server.address);
+  await runs(page);
+  await say(page, 'set mine precious', 'OK');
+  await expect(page.locator('#download')).toBeHidden();
+  await say(page, RARE_COMMAND);
+  await page.keyboard.type('get mi');
+  await expect(page.locator('#download-percent')).toHaveText(/^[1-9]\d%$/);
+  await shows(page, 'stalled', 'engine_rest');
+  for (const [kind, fault] of [['cut', 'failed'], ['missing', 'missing'], ['error', 'failed'], ['hold', 'stalled'], ['drop', 'failed'], ['fallback', 'type']]) {
+    // Ending a stall would complete its download, so the next fault applies only once Retry has aborted it.
+    server.offline = true;
+    await retry(page);
+    await shows(page, 'failed', 'engine_rest.\\w+.wasm\\n');
+    end();
+    [end, server.offline] = [server.fault(/engine_rest/, kind), false];
+    await retry(page);
+    await shows(page, fault, 'engine_rest');
+  }
+  await screenshot(page, 'download-wrong-type');
+  end();
+  // For wasm, a wrong type with the right content is no fault.
+  server.fault(/engine_rest/, 'wrong-type');
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('#app')).toContainText(RARE_REPLY);
+  await expect(page.locator('#cli')).toHaveValue('get mi');
+  await expect(page.locator('#download')).toBeHidden();
+  await say(page, 'get mine', '"precious"');
+});
+
+for (const [where, query] of [['the page', ''], ['an embed', '?embed&script=incr+visits']]) {
+  test(`${where} keeps its keys and typed text when a release has deleted a file`, PUBLISHED, async ({ open }) => {
+    const server = await startServer();
+    const end = server.fault(/engine_rest/, 'drop');
+    const page = await visit(open, server.address + query, { locale: 'ko-KR', viewport: phone });
+    await runs(page);
+    await say(page, 'set mine precious', 'OK');
+    server.site = nextRelease;
+    end();
+    await say(page, RARE_COMMAND);
+    await page.keyboard.type('get mi');
+    await shows(page, 'missing', 'engine_rest', 'ko');
+    await screenshot(page, `download-missing${query && '-embed'}`);
+    await reloadWith(page, '#download-reload');
+    await expect(page.locator('#app')).toContainText(RARE_REPLY);
+    await expect(page.locator('#cli')).toHaveValue('get mi');
+    await say(page, 'get mine', '"precious"');
+    if (query) await say(page, 'get visits', '"1"');
+  });
+}
+
+test('faults of scripts and styles are reported although no module runs', PUBLISHED, async ({ open }) => {
+  const page = await visit(open, 'about:blank');
+  for (const [files, kind, fault, name] of [
+    [/\.css/, 'hold', 'stalled', 'css'],
+    [/\.css/, 'missing', 'missing', 'css'],
+    [/\.css/, 'wrong-type', 'type', 'css'],
+    [/www\/first\./, 'drop', 'failed', 'first'],
+    [/wire\./, 'missing', 'missing', 'wire'],
+    [/boot\./, 'hold', 'stalled', 'boot'],
+    [/\.js/, 'wrong-type', 'type', 'text/plain'],
+  ]) {
+    const server = await startServer();
+    server.fault(files, kind);
+    server.fault(/\.wasm/, 'hold');
+    await page.goto(`${server.address}?topic=build`, { waitUntil: 'commit' });
+    await expect.poll(() => server.requests(files).length).toBeGreaterThan(0);
+    await shows(page, fault, name);
+    // Only a page that is painted gets a frame.
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+  }
+  const server = await startServer();
+  server.fault(/loader\./, 'missing');
+  await page.goto(server.address);
+  await page.evaluate(() => document.getAnimations().forEach((animation) => animation.finish()));
+  await expect(page.getByText('startup script has not run')).toBeVisible();
+});
+
+test('what was typed on the first screen runs after faults of a module, the worker, a text and a program', PUBLISHED, async ({ open }) => {
+  const server = await startServer();
+  const endModule = server.fault(/wire\./, 'wrong-type');
+  const faults = [['pkg/engine\\.', 'missing', 'missing'], ['texts/en\\.', 'fallback', 'type'], ['pkg/page_bg', 'cut', 'failed']];
+  const page = await visit(open, server.address, { returning: false });
+  await shows(page, 'type', 'wire');
+  await page.locator('#first input').fill('set mine precious');
+  await page.keyboard.press('Enter');
+  endModule();
+  let ends;
+  // Retry first checks that the scripts can be had again.
+  await page.route(server.address, (route) => {
+    ends = faults.map(([path, kind]) => server.fault(new RegExp(path), kind));
+    return route.continue();
+  });
+  await reloadWith(page, '#download-retry');
+  for (const [index, [path, , fault]] of faults.entries()) {
+    await shows(page, fault, path.split('/')[1]);
+    ends[index]();
+    await retry(page);
+  }
+  await runs(page);
+  expect(page.workers().length).toBeGreaterThan(0);
+  await say(page, 'get mine', '"precious"');
+});
+
+test('the lessons, the ledger and the other language arrive after Retry', PUBLISHED, async ({ open }) => {
+  const server = await startServer();
+  const [endLessons, endLedger, endKorean] = [/lessons\//, /ledger/, /texts\/ko/].map((files) => server.fault(files, 'error'));
+  const page = await visit(open, server.address);
+  const recover = async (file, end) => {
+    await shows(page, 'failed', file);
+    end();
+    await retry(page);
+  };
+  await runs(page);
+  await say(page, 'set mine precious', 'OK');
+  await button(page, 'Lessons').click();
+  await page.locator('#download-cancel').click();
+  await button(page, 'Try again').click();
+  await recover('en', endLessons);
+  await page.locator('.lesson-card').first().waitFor();
+  await page.keyboard.press('Escape');
+  await more(page, 'Help');
+  await page.locator('.help .btn').last().click();
+  await recover('ledger', endLedger);
+  await page.locator('.claim').first().waitFor();
+  await page.keyboard.press('Escape');
+  await more(page, '한국어');
+  await recover('ko', endKorean);
+  await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
+  await page.keyboard.press('Escape');
+  await runs(page);
+  await say(page, 'get mine', '"precious"');
+});
+
+test('the course starts before the rest is requested, and no file is sent twice', PUBLISHED, async ({ open }) => {
+  const server = await startServer({ cacheControl: 'no-store' });
+  const [endCourse, endRest] = [/engine_course/, /engine_rest/].map((file) => server.fault(file, 'hold'));
+  const page = await visit(open, `${server.address}?course=1.2`);
+  await expect(page.locator('#download-percent')).toHaveText(/^[1-9]\d%$/);
+  await expect(page.locator('#download')).toBeVisible();
+  await screenshot(page, 'download-progress');
+  expect(server.requests(/engine_rest/)).toEqual([]);
+  endCourse();
+  await runs(page);
+  await page.locator('#app .lesson-screen').waitFor();
+  endRest();
+  await expect.poll(() => server.requests(/lessons\/ko/).some(({ done }) => done)).toBe(true);
+  expect(server.repeated()).toEqual([]);
+});
+
+test('an old browser is told so, and may continue if only its layout suffers', async ({ open }) => {
+  const server = await startServer();
+  server.fault(/\.wasm/, 'hold');
+  const withoutWasm = await visit(open, server.address, { locale: 'ko-KR', init: () => delete window.WebAssembly });
+  await shows(withoutWasm, 'old', 'WebAssembly', 'ko');
+  await expect(withoutWasm.getByRole('button')).toHaveCount(0);
+  const page = await visit(open, server.address, { init: () => { CSS.supports = (feature) => !feature.includes(':has'); } });
+  await shows(page, 'old', ':has');
+  expect(server.requests(/_bg/)).toEqual([]);
+  await button(page, 'Continue anyway').click();
+  await expect.poll(() => server.requests(/engine_bg/).length).toBe(1);
+});
+
+test('Start over in a stopped embed restarts that embed, and leaves the site’s storage alone', async ({ open }) => {
+  const server = await startServer();
+  const url = `${server.address}?embed&lab=tutorial-6&start=click`;
+  const page = await visit(open, url);
+  await button(page, 'Start the cluster').waitFor();
+  await page.evaluate(() => {
+    sessionStorage['slotlab.open'] = 'of the site';
+    dispatchEvent(new CustomEvent('slotlab:panic', { detail: 'a test' }));
+  });
+  await reloadWith(page, '#broken-reset');
+  expect(page.url()).toBe(url);
+  expect(await page.evaluate(() => ({ ...sessionStorage }))).toEqual({ 'slotlab.open': 'of the site' });
+});

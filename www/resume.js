@@ -1,0 +1,106 @@
+// Carries what is not saved otherwise across a reload during a download: typed text, and the run of an embed.
+
+import { heldText, inTurn, press } from './ahead.js';
+
+/** The options that prepare an embed's run. Its link already holds their result. */
+const SETUP_OPTIONS = ['script', 'at', 'keys', 'traffic', 'start'];
+
+const isEmbed = new URLSearchParams(location.search).has('embed');
+/** The frames of an article share their storage. */
+const storageKey = () => `slotlab-typed ${isEmbed ? location.search : ''}`;
+
+/** @typedef {HTMLInputElement | HTMLTextAreaElement} Field */
+/** @type {Set<Field>} */
+const edited = new Set();
+let runLink = '';
+/** Whether Enter was pressed on the prompt's present text. */
+let hasEntered = false;
+
+/** @param {string} link The run of an embed, as `#run=…`. */
+export function rememberRun(link) {
+  runLink = link;
+}
+
+const nameOf = (/** @type {Element} */ field) => field.id || field.getAttribute('aria-label') || field.closest('label')?.textContent;
+
+function putRunInAddress() {
+  const url = new URL(location.href);
+  const options = url.searchParams;
+  // The article sends its `src` again, and the other topics do not show this run.
+  if (!runLink || options.has('src') || (options.get('topic') || 'failover') !== 'failover') return;
+  SETUP_OPTIONS.forEach((name) => options.delete(name));
+  url.hash = runLink;
+  history.replaceState(history.state, '', url);
+}
+
+function saveText() {
+  const fields = [...edited].filter((field) => field.isConnected && nameOf(field));
+  const texts = fields.map((field) => {
+    // The prompt is emptied by the answer, so a command that is still there has not run.
+    const isPending = field.id === 'cli' && hasEntered && field.value && field.closest('[data-awaits]');
+    if (isPending) return [field.id, field.value, `\n${heldText()}`];
+    return [nameOf(field), field.value + (field === document.activeElement ? heldText() : ''), ''];
+  });
+  try {
+    if (texts.length > 0) sessionStorage.setItem(storageKey(), JSON.stringify(texts));
+  } catch {
+    // Storage is forbidden or full.
+  }
+}
+
+/** @returns {[name: string, value: string, keys: string][]} */
+function takeSavedText() {
+  try {
+    const saved = sessionStorage.getItem(storageKey());
+    if (saved) sessionStorage.removeItem(storageKey());
+    return JSON.parse(saved ?? '[]');
+  } catch {
+    return [];
+  }
+}
+
+/** Puts the saved text back. A field appears only when its lab or lesson has opened, so this waits until the user acts. */
+export function restoreText() {
+  const app = /** @type {HTMLElement} */ (document.getElementById('app'));
+  const saved = new Set(takeSavedText());
+  if (saved.size === 0) return;
+  const fill = () => {
+    const fields = /** @type {Field[]} */ ([...app.querySelectorAll(':is(input, textarea):read-write')]);
+    for (const entry of saved) {
+      const [name, value, keys] = entry;
+      const field = fields.find((it) => nameOf(it) === name);
+      if (!field) continue;
+      saved.delete(entry);
+      if (field.value !== value) {
+        field.value = value;
+        field.dispatchEvent(new InputEvent('input', { bubbles: true }));
+      }
+      if (keys) field.focus({ preventScroll: true });
+      inTurn([...keys].map((key) => () => press({ key: key === '\n' ? 'Enter' : key, code: '', shiftKey: false })));
+    }
+    if (saved.size === 0) observer.disconnect();
+  };
+  const observer = new MutationObserver(() => inTurn([fill]));
+  observer.observe(app, { subtree: true, childList: true, attributeFilter: ['disabled'] });
+  app.addEventListener('beforeinput', () => saved.clear(), { once: true });
+  inTurn([fill]);
+}
+
+addEventListener('input', ({ target }) => {
+  const field = /** @type {Field} */ (target);
+  if (!field.matches('#app :is(input, textarea):read-write')) return;
+  hasEntered = false;
+  edited.forEach((other) => other.isConnected || edited.delete(other));
+  edited.add(field);
+}, true);
+addEventListener('keydown', ({ key, target, isComposing }) => {
+  if (key === 'Enter' && !isComposing) hasEntered = target === document.getElementById('cli');
+  else if (!document.querySelector('[data-awaits]')) hasEntered = false;
+}, true);
+addEventListener('slotlab:reload', () => {
+  putRunInAddress();
+  saveText();
+});
+addEventListener('pagehide', () => {
+  if (!isEmbed && document.querySelector('#download:not([hidden])')) saveText();
+});
