@@ -20,6 +20,9 @@ impl SavedRecord for Given {
     fn read_older(_version: u32, text: &str) -> serde_json::Result<Given> {
         data(text)
     }
+    fn is_valuable(&self) -> bool {
+        0 < self.part || !self.solved.is_empty()
+    }
 }
 
 fn attempt_id(name: &str, exercise: &str, variant: &str) -> String {

@@ -17,6 +17,8 @@ use std::collections::BTreeMap;
 const FILE_KIND: &str = "progress";
 /// What precedes a chapter's number in a key of [`Progress`]. No lesson's name contains a slash.
 const CHAPTER_KEY: &str = "course/";
+/// How many finished steps of the course are worth a request for persistent storage.
+const VALUABLE_STEPS: usize = 5;
 
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct SavedProgress {
@@ -220,6 +222,11 @@ impl SavedRecord for SavedProgress {
     }
     fn read_older(version: u32, text: &str) -> serde_json::Result<SavedProgress> {
         if version <= 1 { data(text).map(SavedProgress::migrate) } else { data(text) }
+    }
+    fn is_valuable(&self) -> bool {
+        VALUABLE_STEPS <= self.steps.values().filter(|step| step.done).count()
+            || self.lessons.values().any(|lesson| lesson.done)
+            || self.results.challenges.values().any(|challenge| challenge.best.is_some())
     }
 }
 

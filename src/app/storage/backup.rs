@@ -77,6 +77,7 @@ impl Records<'_> {
             let Some(value) = backup.read::<T>(&copy.key) else { continue };
             if !present.iter().any(|own| own.contains(&value)) {
                 let json = serde_json::to_string(&value).unwrap_or_default();
+                self.storage.needs_persistence = true;
                 let write = self.storage.import(T::KIND, &copy, &json);
                 self.effects.push(Effect::Store(write));
                 added += 1;

@@ -20,6 +20,9 @@ use serde::de::Error;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
+/// From this many actions on, a built-in lab counts as the user's work. The tour takes fewer.
+const VALUABLE_ACTIONS: usize = 30;
+
 /// The stored copy of each lab.
 pub(crate) type LabCopies = BTreeMap<LabId, RecordCopy>;
 
@@ -57,6 +60,11 @@ impl SavedRecord for SavedLab {
             newer(link, LINK_VERSION).or(newer(&run.lanes, Branches::VERSION))
         };
         newer(&self.lab.past, Past::VERSION).or(self.lab.runs.iter().find_map(in_run))
+    }
+    fn is_valuable(&self) -> bool {
+        let Lab { name, files, runs, lesson, .. } = &self.lab;
+        let is_long = runs.iter().any(|run| VALUABLE_ACTIONS <= run.acts);
+        lesson.is_none() && (!name.is_empty() || is_long || labs::ready(files).is_none())
     }
     fn contains(&self, other: &SavedLab) -> bool {
         (self.deleted.is_none() || other.deleted.is_some()) && has_same_work(&self.lab, &other.lab)

@@ -45,6 +45,10 @@ pub(crate) trait SavedRecord: Serialize + DeserializeOwned + PartialEq {
     fn contains(&self, other: &Self) -> bool {
         self == other
     }
+    /// Whether losing it would cost enough work to request persistent storage, for which Firefox shows a prompt.
+    fn is_valuable(&self) -> bool {
+        true
+    }
 }
 
 /// The data in the stored text of a record.
@@ -83,6 +87,8 @@ pub(crate) struct Storage {
     pub(crate) is_preview: bool,
     /// Whether the browser refuses all writes, as opposed to being full.
     pub(crate) is_forbidden: bool,
+    /// Whether this tab imported a backup, or saved a record that [`SavedRecord::is_valuable`].
+    pub(crate) needs_persistence: bool,
     /// Whether the browser promised not to evict this site's data.
     pub(crate) is_persistent: bool,
     /// How many records the last import added, until the list of labs is closed.

@@ -23,6 +23,7 @@ impl Records<'_> {
     /// Saves a record in the place of the copies under these keys.
     pub(crate) fn save_copy<T: SavedRecord>(&mut self, id: &str, value: &T, replaced: &[String]) {
         let json = serde_json::to_string(value).unwrap_or_default();
+        self.storage.needs_persistence = self.storage.needs_persistence || value.is_valuable();
         let write = self.storage.write((T::KIND, id), &json, replaced, self.date);
         self.effects.push(Effect::Store(write));
     }

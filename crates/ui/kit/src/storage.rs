@@ -9,16 +9,26 @@ use yew::Callback;
 
 /// Requests persistent storage, and reports whether it was granted.
 pub fn request_persistence(on_msg: Callback<Msg>) {
-    let Some(request) = persist() else { return };
+    let Some(request) = call_storage_manager("persist") else { return };
     spawn_local(async move {
         let granted = JsFuture::from(request).await.is_ok_and(|answer| answer.is_truthy());
         on_msg.emit(Msg::Storage(StorageMsg::Persistent(granted)));
     });
 }
 
+/// Reports persistent storage that was granted on an earlier visit. It never shows a prompt.
+pub fn check_persistence(on_msg: Callback<Msg>) {
+    let Some(query) = call_storage_manager("persisted") else { return };
+    spawn_local(async move {
+        if JsFuture::from(query).await.is_ok_and(|answer| answer.is_truthy()) {
+            on_msg.emit(Msg::Storage(StorageMsg::Persistent(true)));
+        }
+    });
+}
+
 /// None where there is no `navigator.storage`, as on a page without TLS.
-fn persist() -> Option<Promise> {
+fn call_storage_manager(method: &str) -> Option<Promise> {
     let manager = Reflect::get(&web_sys::window()?.navigator(), &"storage".into()).ok()?;
-    let persist: Function = Reflect::get(&manager, &"persist".into()).ok()?.dyn_into().ok()?;
-    persist.call0(&manager).ok()?.dyn_into().ok()
+    let method: Function = Reflect::get(&manager, &method.into()).ok()?.dyn_into().ok()?;
+    method.call0(&manager).ok()?.dyn_into().ok()
 }
