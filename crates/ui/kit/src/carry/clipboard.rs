@@ -1,36 +1,64 @@
 //! Copying to the clipboard and pasting from it.
 
 use super::download::save;
-use js_sys::{Promise, Reflect};
-use wasm_bindgen::{JsCast, JsValue};
+use js_sys::{Function, Promise, Reflect};
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DataTransfer, Event, HtmlInputElement};
 use yew::Callback;
 
 /// Copies a text. A browser that refuses leaves the clipboard as it is.
 pub fn copy_text(text: &str) {
-    if let Some(writing) = write_to_clipboard(text) {
-        after(writing, |_| ());
-    }
+    write(text.to_owned(), Callback::noop());
 }
 
 /// Copies a text; where that is not possible, the learner gets it as a file.
 pub fn hand_over(name: String, text: String) {
-    match write_to_clipboard(&text) {
-        Some(writing) => after(writing, move |written| {
-            if written.is_err() {
-                save(&name, &text);
-            }
-        }),
-        None => save(&name, &text),
-    }
+    let content = text.clone();
+    let save_instead = move |is_copied: bool| {
+        if !is_copied {
+            save(&name, &content);
+        }
+    };
+    write(text, Callback::from(save_instead));
 }
 
 /// Copies the text of a field; `told` hears whether that was possible. The field is selected in any case.
 pub fn copy(field: &HtmlInputElement, told: Callback<bool>) {
     field.select();
-    let Some(writing) = write_to_clipboard(&field.value()) else { return told.emit(false) };
-    after(writing, move |written| told.emit(written.is_ok()));
+    write(field.value(), told);
+}
+
+/// Tries the Clipboard API, then the older command, and reports whether either worked.
+fn write(text: String, done: Callback<bool>) {
+    let Some(writing) = write_to_clipboard(&text) else { return done.emit(copy_by_command(text)) };
+    spawn_local(async move {
+        done.emit(JsFuture::from(writing).await.is_ok() || copy_by_command(text));
+    });
+}
+
+/// Uses `execCommand`, which needs no TLS. The text goes through the event, so the focus and the selection stay.
+fn copy_by_command(text: String) -> bool {
+    // Without a selection, Safari copies only if `beforecopy` is cancelled.
+    const EVENTS: [&str; 2] = ["beforecopy", "copy"];
+    let Some(document) = web_sys::window().and_then(|it| it.document()) else { return false };
+    let listener = Closure::<dyn FnMut(Event)>::new(move |event: Event| {
+        event.prevent_default();
+        if let Some(data) = clipboard_data(&event) {
+            _ = data.set_data("text/plain", &text);
+        }
+    });
+    for name in EVENTS {
+        _ = document.add_event_listener_with_callback(name, listener.as_ref().unchecked_ref());
+    }
+    let copied = Reflect::get(&document, &"execCommand".into())
+        .and_then(|command| command.dyn_into::<Function>())
+        .and_then(|command| command.call1(&document, &"copy".into()));
+    for name in EVENTS {
+        _ = document.remove_event_listener_with_callback(name, listener.as_ref().unchecked_ref());
+    }
+    copied.is_ok_and(|it| it.is_truthy())
 }
 
 /// None where there is no clipboard, as on a page without TLS.
@@ -42,12 +70,9 @@ fn write_to_clipboard(text: &str) -> Option<Promise> {
 
 /// The text that is pasted.
 pub fn pasted(event: &Event) -> Option<String> {
-    let held =
-        Reflect::get(event, &"clipboardData".into()).ok()?.dyn_into::<DataTransfer>().ok()?;
-    held.get_data("text").ok()
+    clipboard_data(event)?.get_data("text").ok()
 }
 
-/// Calls `then` with what comes of a promise.
-fn after(promise: Promise, then: impl FnOnce(Result<JsValue, JsValue>) + 'static) {
-    spawn_local(async move { then(JsFuture::from(promise).await) });
+fn clipboard_data(event: &Event) -> Option<DataTransfer> {
+    Reflect::get(event, &"clipboardData".into()).ok()?.dyn_into().ok()
 }
