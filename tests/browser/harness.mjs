@@ -38,12 +38,11 @@ export function needsChromium(what) {
  * Playwright's `test` with the fixture `open`. `open(options)` gives a new page in a context of
  * its own: `path` after the address, `init` to run in the page first, `prepare(context)`, `waitUntil`, whether it `installs`,
  * the narration's stored `pace` (null for a first visit, which leaves time to read), whether the visitor is `returning` (false for
- * the first screen, which has no timeline yet), and what Playwright's newContext takes.
+ * the first screen, which has no timeline yet), a RegExp for `expected` complaints, and what Playwright's newContext takes.
  */
 export const test = base.extend({
   open: openFixture,
-  ...inFirefox && { browser: [firefoxFixture, { scope: 'worker' }] },
-  ...!inFirefox && !findBrowser() && { open: ({}, use, testInfo) => testInfo.skip(true, NO_BROWSER) },
+  ...!findBrowser() && { open: ({}, use, testInfo) => testInfo.skip(true, NO_BROWSER) },
 });
 
 /** Fails unless it is true. */
@@ -70,32 +69,16 @@ export async function screenshot(page, name) {
 
 /** Keeps a picture of the page under target/screenshots/, in CI too. */
 export async function evidence(page, name) {
-  // There Playwright would put a style into the page, which its policy refuses aloud.
-  if (inFirefox) return;
   mkdirSync(screenshots, { recursive: true });
   await page.screenshot({ path: `${screenshots}${name}.png` });
 }
 
-/** The machine's own Firefox, if SLOTLAB_FIREFOX names it. Newer Playwrights ask it for what no ESR knows yet. */
-async function firefoxFixture({}, use) {
-  const { firefox } = await import('playwright-for-firefox');
-  // Without a screen it has no mouse, and no window that is in front.
-  const FINE_AND_HOVERS = 6;
-  const firefoxUserPrefs = { 'ui.primaryPointerCapabilities': FINE_AND_HOVERS, 'focusmanager.testmode': true };
-  const browser = await firefox.launch({ channel: 'moz-firefox', executablePath: process.env.SLOTLAB_FIREFOX, firefoxUserPrefs });
-  await use(browser);
-  await browser.close();
-}
-
-async function openFixture({ browser, actionTimeout }, use, testInfo) {
+async function openFixture({ browser }, use, testInfo) {
   const contexts = [];
   const complaints = [];
-  const open = async ({ init, prepare, path = '', waitUntil = 'load', installs = false, pace = 'quick', returning = true, ...options } = {}) => {
-    ['hasTouch', 'reducedMotion'].filter((name) => options[name]).forEach(needsChromium);
+  const open = async ({ init, prepare, expected, path = '', waitUntil = 'load', installs = false, pace = 'quick', returning = true, ...options } = {}) => {
     const context = await browser.newContext({ viewport: desktop, locale: 'en-US', ...options });
     contexts.push(context);
-    // The older Playwright that drives Firefox does not read the configuration.
-    context.setDefaultTimeout(actionTimeout);
     if (!installs) await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
     if (process.env.SLOTLAB_WORKER === 'no') await context.addInitScript(() => delete globalThis.Worker);
     if (pace) {
@@ -113,7 +96,7 @@ async function openFixture({ browser, actionTimeout }, use, testInfo) {
     if (options.locale?.startsWith('ko') && process.platform === 'linux') {
       test.skip(!await page.evaluate(hasKoreanFont), 'no Korean font; run: sudo apt-get install fonts-noto-cjk');
     }
-    listen(page, complaints);
+    listen(page, { push: (complaint) => expected?.test(complaint) || complaints.push(complaint) });
     bePatient(page);
     await page.goto(new URL(path, address).href, { waitUntil });
     return page;
