@@ -1,8 +1,10 @@
 // ESLint's recommended rules for all JavaScript but the files that are older than this check.
-// The type check (xtask/src/test/typecheck.mjs) exempts the same files.
+// The type check (xtask/src/test/typecheck.mjs) exempts the same files. CSS is checked for browser support.
 
+import css from '@eslint/css';
 import js from '@eslint/js';
 import globals from 'globals';
+import cssSupport from './xtask/src/test/css-support.mjs';
 
 /** @type {Record<string, string[]>} The exempt files by folder. This list does not grow. */
 const exempt = {
@@ -20,7 +22,6 @@ const exempt = {
   'xtask/src/build/first': ['draw.mjs'],
   'xtask/src/build/keeper': ['keeper.js'],
   'xtask/src/build/single': ['start.js'],
-  'xtask/src/build/split': ['first-minute.mjs', 'rest.js'],
   'xtask/src/measure': ['host.mjs', 'measure.mjs'],
   'xtask/src/serve': ['reload.js'],
 };
@@ -30,9 +31,28 @@ export const exemptFiles = Object.entries(exempt).flatMap(([folder, names]) => n
 /** Build output, and the symbolic links through which the crates package files of embed/ and www/. */
 export const ignoredFolders = ['target', 'fuzz/target', 'dist', 'crates/**/assets/embed', 'crates/**/assets/www'];
 
+/** The minimum versions of docs/LIMITS.md. */
+const browsers = { safari: 16.4, safari_ios: 16.4, firefox: 121, chrome: 109, edge: 109 };
+
+/** CSS that a browser may ignore without harm. Anything else that is too new needs `@supports` and a fallback. */
+const optional = [
+  '-webkit-tap-highlight-color', '-webkit-touch-callout', 'contain-intrinsic-size', 'content-visibility', 'cursor',
+  'forced-color-adjust', 'overflow-anchor', 'overflow-clip-margin', 'resize', 'scrollbar-color', 'scrollbar-width',
+  'text-indent: each-line', 'text-indent: hanging', 'text-wrap',
+];
+
 export default [
   { ignores: [...ignoredFolders, ...exemptFiles] },
-  js.configs.recommended,
-  // Browser tests run in Node and pass functions to the page.
-  { languageOptions: { globals: { ...globals.browser, ...globals.node } } },
+  {
+    ...js.configs.recommended,
+    files: ['**/*.{js,mjs,cjs}'],
+    // Browser tests run in Node and pass functions to the page.
+    languageOptions: { globals: { ...globals.browser, ...globals.node } },
+  },
+  {
+    files: ['**/*.css'],
+    language: 'css/css',
+    plugins: { css, slotlab: { rules: { 'css-support': cssSupport } } },
+    rules: { 'slotlab/css-support': ['error', { browsers, optional }] },
+  },
 ];

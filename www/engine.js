@@ -1,89 +1,125 @@
 // Runs the engine's program: as a worker, or within the page where a browser has none for us.
 
-import * as program from '../pkg/engine.js';
-import { texts } from './host.js';
+import { Program } from '../pkg/engine.js';
+import { createPool } from './pool.js';
 
 /** The engine looks up from its own work only now and then: so many hand-ins lie ready for each grader. */
 const AHEAD = 5;
 
 /**
+ * Starts a grader or a worker of the pool. It gets its files through this engine.
+ * @param {Program} program
+ */
+function startWorker({ module, files, names, load }) {
+  const worker = new Worker(import.meta.url, { type: 'module' });
+  worker.addEventListener('message', async ({ data: { needs } }) => {
+    if (!needs) return;
+    await load(needs);
+    worker.postMessage({ files });
+  });
+  worker.postMessage({ module, files, names });
+  return worker;
+}
+
+/**
  * The other cores grade hand-ins, too. What this returns gives them what the engine lends; they last while there is
  * any. One that fails is not missed: the engine grades whatever does not come back (src/app/classroom/grading_job.rs).
  */
-function graders(module, hear) {
+function graders(program, hear) {
   const most = globalThis.document || !globalThis.Worker ? 0 : Math.min(3, (navigator.hardwareConcurrency ?? 1) - 1);
   const all = Array.from({ length: most }, () => ({ worker: null, owes: 0 }));
   function start(grader) {
-    const worker = new Worker(import.meta.url, { type: 'module' });
+    const worker = startWorker(program);
     worker.onerror = (error) => error.preventDefault();
     worker.onmessage = ({ data: { graded } }) => {
       if (!graded) return;
       grader.owes -= 1;
       hear({ graded });
     };
-    worker.postMessage({ module, texts, whole: true });
     return worker;
   }
-  return () => all.forEach((grader) => {
-    for (let lent; grader.owes < AHEAD && (lent = program.lend()); grader.owes += 1) {
-      (grader.worker ??= start(grader)).postMessage({ lent });
+  return async () => {
+    for (const grader of all) {
+      for (let lent; grader.owes < AHEAD && (lent = await program.call('lend')); grader.owes += 1) {
+        (grader.worker ??= start(grader)).postMessage({ lent });
+      }
+      if (grader.owes) continue;
+      grader.worker?.terminate();
+      grader.worker = null;
     }
-    if (grader.owes) return;
-    grader.worker?.terminate();
-    grader.worker = null;
-  });
+  };
 }
 
 /** What this returns gives the jobs of the topic "What if" to a pool. Without one the engine runs them itself. */
-function simulators(module, hear) {
+function simulators(program, hear) {
   let usable = !globalThis.document && Boolean(globalThis.Worker);
-  let pool;
+  let feed;
   const onFailure = () => {
     usable = false;
     hear({});
   };
-  const options = { script: import.meta.url, greeting: { module, texts, whole: true }, nextJob: program.lendJob, onFailure };
-  return () => {
-    if (!program.setPool(Uint8Array.of(usable)) || !usable) return;
-    pool ??= import('./pool.js').then(({ createPool }) => createPool({ ...options, onOutput: (output) => hear({ output }) }));
-    pool.then((feed) => feed(), onFailure);
+  const options = { startWorker: () => startWorker(program), nextJob: () => program.call('lend_job'), onFailure };
+  return async () => {
+    if (!await program.call('set_pool', Uint8Array.of(usable)) || !usable) return;
+    feed ??= createPool({ ...options, onOutput: (output) => hear({ output }) });
+    await feed();
   };
 }
 
 /**
- * An engine: what this returns hears `{ module, whole, onDemand }` first, then `{ said }` and `{ texts }`; `tell` gets `{ answer }` for
- * each that was said, in order, or `{ stopped }` once. As a grader it answers `{ lent }` with `{ graded }`,
- * and in the pool `{ job }` with `{ output }`.
+ * The texts and later parts that an engine has.
+ * @param {(name: string) => void} request Called once for each file that is waited for.
+ */
+function createFileStore(request) {
+  const [files, waits, resolvers] = [{}, {}, {}];
+  function load(name) {
+    if (name in files) return undefined;
+    waits[name] ??= new Promise((resolve) => {
+      resolvers[name] = resolve;
+      request(name);
+    });
+    return waits[name];
+  }
+  function add(arrived = {}) {
+    Object.assign(files, arrived);
+    for (const name of Object.keys(arrived)) resolvers[name]?.();
+  }
+  return { files, load, add };
+}
+
+/**
+ * An engine: what this returns hears `{ module, files, names }` first, then `{ said }` and `{ files }`; `tell` gets `{ answer }` for
+ * each that was said, in order, or `{ stopped }` once. After `{ needs }` it waits for that file, which is one of `names`.
+ * As a grader it answers `{ lent }` with `{ graded }`, and in the pool `{ job }` with `{ output }`.
  */
 export function open(tell) {
-  let runs = false;
+  const { files, load, add } = createFileStore((needs) => tell({ needs }));
+  let program;
   let lend;
   let simulate;
   let turn = Promise.resolve();
   async function hear(message) {
-    Object.assign(texts, message.texts);
     if (message.module) {
-      if (message.whole) await program.compileRest?.();
-      await program.default(message.module);
-      runs = true;
-      lend = graders(message.module, inTurn);
-      simulate = simulators(message.module, inTurn);
-      if (!message.onDemand) program.fetchRest?.();
+      program = new Program({ module: message.module, names: message.names, files, load });
+      lend = graders(program, inTurn);
+      simulate = simulators(program, inTurn);
     }
-    if (!runs) return;
-    if (message.said) tell({ answer: program.hear(message.said) });
-    if (message.lent) tell({ graded: program.grade(message.lent) });
-    if (message.graded) program.takeBack(message.graded);
-    if (message.job) tell({ output: program.runJob(message.job) });
-    if (message.output) program.acceptOutput(message.output);
-    lend();
-    simulate();
+    if (!program) return;
+    if (message.said) tell({ answer: await program.call('hear', message.said) });
+    if (message.lent) tell({ graded: await program.call('grade', message.lent) });
+    if (message.graded) await program.call('take_back', message.graded);
+    if (message.job) tell({ output: await program.call('run_job', message.job) });
+    if (message.output) await program.call('accept_output', message.output);
+    await lend();
+    await simulate();
   }
   function stop(error) {
-    runs = false; // Its state may be half changed.
+    program = undefined; // Its state may be half changed.
     tell({ stopped: `${error}\n${error?.stack ?? ''}` });
   }
   function inTurn(message) {
+    // Files skip the queue, whose first message may be waiting for one.
+    add(message.files);
     turn = turn.then(() => hear(message)).catch(stop);
   }
   return inTurn;
@@ -92,7 +128,5 @@ export function open(tell) {
 if (!globalThis.document) {
   const hear = open((message) => postMessage(message, message.answer ? [message.answer.buffer] : []));
   onmessage = ({ data }) => hear(data);
-  // Said before the worker stands still for a file, so that the page can tell why nothing happens.
-  addEventListener('slotlab:late', () => postMessage({ late: true }));
   postMessage({});
 }

@@ -1,4 +1,4 @@
-// The workers that run the jobs of the topic "What if". The engine's worker loads this with the first job.
+// The workers that run the jobs of the topic "What if".
 
 const MAX_WORKERS = 4;
 /** A worker has its next job already, so that it does not wait for the engine. */
@@ -8,9 +8,8 @@ const IDLE_TIMEOUT = 20_000;
 
 /**
  * @typedef {object} PoolOptions
- * @property {string} script The address of the workers' script.
- * @property {object} greeting The first message to each of them.
- * @property {() => Uint8Array | undefined} nextJob
+ * @property {() => Worker} startWorker
+ * @property {() => Promise<Uint8Array | undefined>} nextJob
  * @property {(output: Uint8Array) => void} onOutput
  * @property {() => void} onFailure Called once if a worker fails. The jobs that were handed out are then lost.
  */
@@ -18,9 +17,9 @@ const IDLE_TIMEOUT = 20_000;
 /**
  * Returns the function that hands out the jobs which are waiting.
  * @param {PoolOptions} options
- * @returns {() => void}
+ * @returns {() => Promise<void>}
  */
-export function createPool({ script, greeting, nextJob, onOutput, onFailure }) {
+export function createPool({ startWorker, nextJob, onOutput, onFailure }) {
   const size = Math.min(MAX_WORKERS, navigator.hardwareConcurrency || 1);
   /** @type {{ worker?: Worker, jobs: number }[]} */
   const slots = Array.from({ length: size }, () => ({ jobs: 0 }));
@@ -44,7 +43,7 @@ export function createPool({ script, greeting, nextJob, onOutput, onFailure }) {
 
   /** @param {{ jobs: number }} slot */
   function start(slot) {
-    const worker = new Worker(script, { type: 'module' });
+    const worker = startWorker();
     worker.onerror = (error) => {
       error.preventDefault();
       fail();
@@ -56,27 +55,22 @@ export function createPool({ script, greeting, nextJob, onOutput, onFailure }) {
       onOutput(output);
       if (slots.every(({ jobs }) => jobs === 0)) idleTimer = setTimeout(stopAll, IDLE_TIMEOUT);
     };
-    worker.postMessage(greeting);
     return worker;
   }
 
-  function feed() {
+  return async () => {
     while (!hasFailed) {
       const slot = slots.reduce((least, other) => (other.jobs < least.jobs ? other : least));
-      const job = slot.jobs < JOBS_AHEAD && nextJob();
-      if (!job) return;
+      const job = slot.jobs < JOBS_AHEAD && await nextJob();
+      if (!job || hasFailed) return;
       clearTimeout(idleTimer);
       slot.jobs += 1;
-      (slot.worker ??= start(slot)).postMessage({ job }, [job.buffer]);
-    }
-  }
-
-  return () => {
-    try {
-      feed();
-    } catch {
-      // A browser may refuse a worker inside a worker.
-      fail();
+      try {
+        (slot.worker ??= start(slot)).postMessage({ job }, [job.buffer]);
+      } catch {
+        // A browser may refuse a worker inside a worker.
+        fail();
+      }
     }
   };
 }

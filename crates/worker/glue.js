@@ -1,53 +1,183 @@
 // The script of the engine's program; the build puts it beside that, as pkg/engine.js. Its other side is src/host.rs.
+//
+// A call may need a text or a later part of the program that has not been downloaded, and wasm cannot wait. So the call
+// is abandoned with its instance. Once the file is there, a new instance starts from the last checkpoint of the memory,
+// repeats the calls since then with the same clock readings, and runs the abandoned call from its beginning.
 
-import { now, panicked, text } from '../www/host.js';
+/** Milliseconds of work between two checkpoints, and so about the most that is repeated. */
+const CHECKPOINT_INTERVAL = 250;
+/** Bounds the journal where the clock is too coarse to measure a call. */
+const MAX_JOURNAL_LENGTH = 4000;
+/** Bytes. Rather than keep a copy of a larger memory, the program waits for all files. */
+const MAX_CHECKPOINT_SIZE = 64 << 20;
 
-let wasm;
-/** Bytes on their way into the program or out of it. */
-let tray;
+/**
+ * @typedef {Record<string, string | WebAssembly.Module>} Files Texts and compiled parts, by name.
+ * @typedef {{ name: string, input?: Uint8Array, times: number[] }} Call `times` are its clock readings.
+ */
 
-/** A view that ends when the memory grows. An address above 2 GB arrives as a negative number. */
-const memory = (at, length) => new Uint8Array(wasm.memory.buffer, at >>> 0, length >>> 0);
-
-function taken() {
-  const bytes = tray;
-  tray = undefined;
-  return bytes;
-}
-
-const takenText = () => new TextDecoder().decode(taken());
-
-const host = {
-  waiting: () => tray.length,
-  take: (into) => memory(into, tray.length).set(taken()),
-  give: (from, length) => { tray = memory(from, length).slice(); },
-  text: () => { tray = new TextEncoder().encode(text(takenText())); },
-  decode_cp949: () => { tray = new TextEncoder().encode(new TextDecoder('euc-kr').decode(taken())); },
-  panicked: () => panicked(takenText()),
-  now,
-};
-
-/** Starts the compiled module, once, and gives its exports. */
-export default async function start(module) {
-  if (!wasm) {
-    wasm = (await WebAssembly.instantiate(module, { host })).exports;
-    wasm.main();
+class MissingFiles extends Error {
+  /** @param {string[]} names */
+  constructor(names) {
+    super(`Not loaded: ${names}`);
+    this.names = names;
   }
-  return wasm;
 }
 
-const call = (name) => (bytes) => {
-  tray = bytes;
-  wasm[name]();
-  return taken();
-};
+/** An instance of the program's first part, and of the later parts that are linked to it. */
+class Instance {
+  /** Bytes on their way into the program or out of it. */
+  tray;
+  /** @type {Record<string, Record<string, any>>} The exports of each linked part. */
+  linked = {};
 
-// See src/calls.rs.
-export const hear = call('hear');
-export const lend = call('lend');
-export const grade = call('grade');
-export const takeBack = call('take_back');
-export const setPool = call('set_pool');
-export const lendJob = call('lend_job');
-export const runJob = call('run_job');
-export const acceptOutput = call('accept_output');
+  /**
+   * @param {WebAssembly.Module} module
+   * @param {Files} files
+   */
+  constructor(module, files) {
+    this.module = module;
+    this.files = files;
+    // See xtask/src/build/split/cut.rs.
+    this.parts = WebAssembly.Module.imports(module).filter((it) => it.module === 'missing').map((it) => it.name);
+  }
+
+  /** @param {Uint8Array} [checkpoint] Between two calls the memory is the program's whole state. */
+  async start(checkpoint) {
+    const missing = Object.fromEntries(this.parts.map((name, nth) => [name, () => {
+      throw new MissingFiles(this.parts.slice(0, nth + 1));
+    }]));
+    const { exports } = await WebAssembly.instantiate(this.module, { host: this.host(), missing });
+    this.linked.first = exports;
+    if (checkpoint) {
+      exports.memory.grow((checkpoint.length - this.memory().length) / 65_536);
+      this.memory().set(checkpoint);
+    } else {
+      exports.main();
+    }
+    await this.link();
+  }
+
+  /** Links the parts that have arrived. */
+  async link() {
+    for (const name of this.parts) {
+      if (!this.files[name]) return;
+      if (this.linked[name]) continue;
+      this.linked[name] = (await WebAssembly.instantiate(this.files[name], this.linked)).exports;
+      this.linked.first[`has_${name}`].value = 1;
+    }
+  }
+
+  /** A view that ends when the memory grows. */
+  memory() {
+    return new Uint8Array(this.linked.first.memory.buffer);
+  }
+
+  taken() {
+    const bytes = this.tray;
+    this.tray = undefined;
+    return bytes;
+  }
+
+  host() {
+    const takenText = (encoding) => new TextDecoder(encoding).decode(this.taken());
+    const giveText = (text) => { this.tray = new TextEncoder().encode(text); };
+    // An address above 2 GB arrives as a negative number.
+    return {
+      waiting: () => this.tray.length,
+      take: (into) => this.memory().set(this.taken(), into >>> 0),
+      give: (from, length) => { this.tray = this.memory().slice(from >>> 0, (from >>> 0) + (length >>> 0)); },
+      text: () => {
+        const name = takenText();
+        if (!(name in this.files)) throw new MissingFiles([name]);
+        giveText(this.files[name]);
+      },
+      decode_cp949: () => giveText(takenText('euc-kr')),
+      panicked: () => { throw new Error(takenText()); },
+      now: () => this.now(),
+    };
+  }
+
+  /**
+   * @param {Call} call It gets the readings that it lacks from `clock`.
+   * @param {() => number} clock
+   */
+  run({ name, input, times }, clock) {
+    let read = 0;
+    this.now = () => (times[read++] ??= clock());
+    this.tray = input;
+    this.linked.first[name]();
+    return this.taken();
+  }
+}
+
+export class Program {
+  /** @type {Instance | undefined} */
+  instance;
+  /** @type {Uint8Array | undefined} Without one, the journal begins at the program's start. */
+  checkpoint;
+  /** @type {Call[]} The completed calls since the checkpoint. */
+  journal = [];
+  /** How long they took, in milliseconds. */
+  work = 0;
+
+  /**
+   * @param {object} options
+   * @param {WebAssembly.Module} options.module
+   * @param {Files} options.files The caller adds to them at any time.
+   * @param {string[]} [options.names] All files that the program can need.
+   * @param {(name: string) => Promise<void> | void} [options.load] Resolves once that file is in `files`.
+   * @param {() => number} [options.clock] Milliseconds.
+   */
+  constructor({ module, files, names = [], load, clock = () => performance.now() }) {
+    Object.assign(this, { module, files, names, load, clock });
+  }
+
+  /**
+   * Calls a function of src/calls.rs. The previous call must have ended.
+   * @param {string} name
+   * @param {Uint8Array} [input]
+   * @returns {Promise<Uint8Array | undefined>}
+   */
+  async call(name, input) {
+    for (;;) {
+      await this.start();
+      await this.renewCheckpoint();
+      await this.instance.link();
+      const [call, began] = [{ name, input, times: [] }, this.clock()];
+      try {
+        const output = this.instance.run(call, this.clock);
+        this.journal.push(call);
+        this.work += this.clock() - began;
+        return output;
+      } catch (error) {
+        // Only a file in `names` has a checkpoint to return to.
+        if (!(error instanceof MissingFiles) || !error.names.every((it) => this.names.includes(it))) throw error;
+        this.instance = undefined;
+        await Promise.all(error.names.map(this.load));
+      }
+    }
+  }
+
+  /** Unless there is an instance, makes one in the state after the last completed call. */
+  async start() {
+    if (this.instance) return;
+    this.instance = new Instance(this.module, this.files);
+    await this.instance.start(this.checkpoint);
+    for (const call of this.journal) this.instance.run(call, this.clock);
+  }
+
+  async renewCheckpoint() {
+    if (this.names.every((name) => name in this.files)) {
+      this.checkpoint = undefined;
+    } else if (this.work < CHECKPOINT_INTERVAL && this.journal.length < MAX_JOURNAL_LENGTH) {
+      return;
+    } else if (this.instance.memory().length > MAX_CHECKPOINT_SIZE) {
+      await Promise.all(this.names.map(this.load));
+    } else {
+      this.checkpoint = this.instance.memory().slice();
+    }
+    this.journal = [];
+    this.work = 0;
+  }
+}

@@ -1,8 +1,7 @@
 // The engine is a program apart: it may be slow, panic, or have no worker, and the page goes on.
 
-import { address, becomes, check, needsChromium, screenshot, test } from './harness.mjs';
+import { check, test } from './harness.mjs';
 import { button, clock, more, node, nodeIs, press, say, speed } from './learner.mjs';
-import { firstStep } from './site.mjs';
 
 const skipWithoutWorker = (title, body) => test.skip(title, { annotation: { type: 'skip', description: 'SLOTLAB_WORKER=no' } }, body);
 const withWorker = process.env.SLOTLAB_WORKER === 'no' ? skipWithoutWorker : test;
@@ -12,8 +11,8 @@ function tap() {
   if (!globalThis.Worker) return;
   const { postMessage } = Worker.prototype;
   Worker.prototype.postMessage = function late(message) {
-    const sent = globalThis.garble ? { said: new Uint8Array([255]) } : message;
-    globalThis.garble = false;
+    const sent = globalThis.garble && message.said ? { said: new Uint8Array([255]) } : message;
+    if (message.said) globalThis.garble = false;
     setTimeout(() => postMessage.call(this, sent), globalThis.lag ?? 0);
   };
 }
@@ -89,56 +88,4 @@ test('packets are painted while they move, and are elements when time stands sti
   }
   check(await page.locator('.flight.resting').count() > 0, 'no packet can be reached');
   await painted(false);
-});
-
-test('the first step does not wait for the other language', async ({ open }) => {
-  for (const locale of ['en-US', 'ko-KR']) {
-    const waited = [];
-    const note = (request) => request.resourceType() === 'xhr' && waited.push(request.url());
-    await firstStep(await open({ locale, returning: false, prepare: (context) => context.on('request', note) }));
-    check(waited.length === 0, `${locale}: ${waited}`);
-  }
-});
-
-// The build chooses what goes into the rest by tracing a visit with a worker.
-withWorker('the first step does not wait for the rest of a program @published', async ({ open }) => {
-  needsChromium('to hold back what a worker asks for');
-  // The service worker lists every file of a build.
-  const isSplit = (await (await fetch(new URL('keeper.js', address))).text()).includes('_rest.');
-  check(isSplit, 'the published build has no _rest files');
-  for (const locale of ['en-US', 'ko-KR']) {
-    const [held, waited] = [[], []];
-    // The background fetch is never answered, so code that needs the rest has to load it with a synchronous request.
-    const holdBack = (route) => {
-      const isSynchronous = route.request().resourceType() === 'xhr';
-      (isSynchronous ? waited : held).push(route.request().url());
-      return isSynchronous && route.continue();
-    };
-    const page = await open({ locale, returning: false, prepare: (context) => context.route(/_rest\./, holdBack) });
-    const forBoth = (urls) => ['page_rest.', 'engine_rest.'].every((name) => urls.some((url) => url.includes(name)));
-    check(await becomes(() => forBoth(held)), `${locale}: held back only ${held}`);
-    await firstStep(page);
-    check(waited.length === 0, `${locale}: ${waited}`);
-
-    // Lessons are in the rest of both programs: this shows that the check above would have seen a request.
-    await button(page, locale === 'ko-KR' ? '학습' : 'Lessons').click();
-    check(await becomes(() => forBoth(waited)), `${locale}: the lessons loaded only ${waited}`);
-  }
-});
-
-withWorker('while the engine waits for what is still on its way the page says so', async ({ open }) => {
-  needsChromium('to hold back what a worker asks for');
-  let come;
-  const coming = new Promise((resolve) => { come = resolve; });
-  const prepare = (context) => context.route(/engine_rest|-later/, (route) => coming.then(() => route.continue()));
-  const page = await open({ pace: null, returning: false, prepare });
-  const notice = page.getByText('Slotlab is still loading');
-  check(await notice.isHidden(), 'nothing waits yet');
-  page.hasty = true;
-  await button(page, 'Lessons').click();
-  await notice.waitFor();
-  await screenshot(page, 'still-loading');
-  come();
-  await page.locator('.lesson-card').first().waitFor();
-  await notice.waitFor({ state: 'hidden' });
 });

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname } from 'node:path';
 import { home, listening } from './elsewhere.mjs';
-import { leave, say, told } from './learner.mjs';
+import { say, told } from './learner.mjs';
 
 const TYPES = { '.html': 'text/html; charset=utf-8', '.js': 'text/javascript', '.css': 'text/css' };
 
@@ -48,7 +48,7 @@ export const labArticle = (lang) => serve({
 });
 
 /**
- * Starts that lab, adds keys, kills a master, and reads one of its keys after the failover.
+ * Starts that lab, adds keys, kills a master, and after the failover reads one of its keys and the cluster's state.
  * @param {import('@playwright/test').Page} page
  */
 export async function firstStepsInArticle(page) {
@@ -59,12 +59,18 @@ export async function firstStepsInArticle(page) {
   await frame.locator('.steps .cur .btn.danger').click();
   // Each chapter stays long enough to be read.
   await frame.locator('.story-card dl .link').first().waitFor({ timeout: 240_000 });
-  await frame.locator('#cli').pressSequentially('get user:3\n');
+  const enter = (line) => frame.locator('#cli').pressSequentially(`${line}\n`);
+  await enter('get user:3');
   await frame.locator('.answer', { hasText: '"value-' }).waitFor();
+  await enter('cluster nodes');
+  await frame.locator('.answer > .btn').press('Enter');
+  await enter('cluster info');
+  await enter('cluster slots');
+  await frame.locator('.panel-con .body', { hasText: /myself.*cluster_state:ok.*\(integer\) 16383/s }).waitFor({ state: 'attached' });
 }
 
 /**
- * Takes the tour with two commands in between, and leaves the page, which then saves its state.
+ * Takes the tour with two commands in between.
  * @param {import('@playwright/test').Page} page
  */
 export async function firstStep(page) {
@@ -75,5 +81,14 @@ export async function firstStep(page) {
   await page.locator('.answer').getByText('Redirected').waitFor();
   await page.locator('.tour-button.danger').click();
   await told(page);
-  await page.evaluate(leave);
+}
+
+/** Runs in the page, and collects in `requests` what it sends to the engine's worker. */
+export function keepRequests() {
+  const { postMessage } = Worker.prototype;
+  globalThis.requests = [];
+  Worker.prototype.postMessage = function post(message) {
+    if (message.said) globalThis.requests.push(message.said);
+    postMessage.call(this, message);
+  };
 }

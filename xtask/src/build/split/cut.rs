@@ -1,24 +1,23 @@
-//! A wasm program in two, by functions.
+//! Cuts a wasm program into parts, by functions.
 //!
-//! The first part has the memory and the tables. Of a function that is not in it there is a stub, which asks the
-//! page for the rest (`rest.load`) if that is not there yet, and calls the real one through a table of its own. The
-//! rest imports whatever it needs from the first part (`first`), and fills that table when it begins.
+//! The first part has the memory, the data and the tables. A part imports what it needs from the earlier ones, under
+//! their names. For a function of a later part it has a stub, which calls the import `missing.NAME` unless the global
+//! `has_NAME` is set, and then the function through a table that the later part fills. `crates/worker/glue.js` links them.
 //!
-//! Both parts begin as copies of the whole program, whose things are then in the same order.
+//! All parts begin as copies of the whole program, whose items are then in the same order.
 
-use std::collections::BTreeSet;
-use std::ops::Range;
+use std::collections::{BTreeMap, BTreeSet};
 
-use anyhow::{Context, Result};
-use walrus::ir::{Const, GlobalSet, UnaryOp, Value, Visitor, dfs_in_order};
+use anyhow::Result;
+use walrus::ir::{Const, GlobalSet, UnaryOp, Value};
 use walrus::{
     ConstExpr, ElementItems, ElementKind, ExportItem, FunctionBuilder, FunctionId, FunctionKind,
     GlobalId, GlobalKind, ImportedFunction, LocalId, Module, ModuleConfig, RefType, TableId,
     ValType, passes,
 };
 
-/// What the rest calls the first part.
-const FIRST: &str = "first";
+use super::PARTS;
+use super::plan::Plan;
 
 pub(super) fn parse(program: &[u8]) -> Result<Module> {
     let mut config = ModuleConfig::new();
@@ -36,8 +35,7 @@ fn flag(module: &mut Module) -> GlobalId {
 }
 
 /// The program, which notes for each function whether it was called: `called_3` is 1 then.
-pub(super) fn traced(program: &[u8]) -> Result<Vec<u8>> {
-    let mut module = parse(program)?;
+pub(super) fn traced(mut module: Module) -> Vec<u8> {
     for (nth, id) in functions(&module).into_iter().enumerate() {
         let global = flag(&mut module);
         module.exports.add(&format!("called_{nth}"), global);
@@ -45,83 +43,76 @@ pub(super) fn traced(program: &[u8]) -> Result<Vec<u8>> {
         let mut body = function.builder_mut().func_body();
         body.instr_at(0, Const { value: Value::I32(1) }).instr_at(1, GlobalSet { global });
     }
-    Ok(module.emit_wasm())
+    module.emit_wasm()
 }
 
-/// The part with the functions at these places, and the rest. What they call and has at most `trifle` instructions
-/// stays with them, and those `constants` that they can reach.
-pub(super) fn cut(
-    program: &[u8],
-    used: &BTreeSet<usize>,
-    trifle: u64,
-    constants: Vec<Range<usize>>,
-) -> Result<(Vec<u8>, Vec<u8>)> {
-    let (mut first, mut rest) = (parse(program)?, parse(program)?);
-    let all = functions(&first);
-    let used = used.iter().filter_map(|nth| all.get(*nth).copied()).chain(first.start);
-    let stays = with_trifles(&first, used.collect(), trifle);
-    let goes = |(_, id): &(usize, FunctionId)| !stays.contains(id);
-    let gone: Vec<(usize, FunctionId)> =
-        functions(&first).into_iter().enumerate().filter(goes).collect();
-    let real: Vec<FunctionId> = functions(&rest);
-    let real: Vec<FunctionId> = gone.iter().map(|(nth, _)| real[*nth]).collect();
-    let lent = things(&first);
+/// The parts, in the order of [`PARTS`].
+pub(super) fn cut(program: &[u8], plan: &Plan) -> Result<Vec<Vec<u8>>> {
+    let mut parts = Vec::new();
+    // By the part that must export them, which is why the last part comes first.
+    let mut imported: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
+    for (part, name) in PARTS.iter().enumerate().rev() {
+        let mut module = parse(program)?;
+        let items = reduce(&mut module, plan, part);
+        for nth in imported.remove(*name).unwrap_or_default() {
+            module.exports.add(&nth.to_string(), items[nth]);
+        }
+        passes::gc::run(&mut module);
+        for import in module.imports.iter().filter(|it| PARTS.contains(&it.module.as_str())) {
+            imported.entry(import.module.clone()).or_default().insert(import.name.parse()?);
+        }
+        parts.insert(0, module.emit_wasm());
+    }
+    Ok(parts)
+}
 
-    for (nth, item) in things(&rest).into_iter().enumerate() {
-        if !matches!(item, ExportItem::Function(id) if real.contains(&id)) {
-            borrow(&mut rest, item, &nth.to_string());
+/// How stubs reach a later part.
+#[derive(Clone, Copy)]
+struct Link {
+    is_loaded: GlobalId,
+    missing: FunctionId,
+    table: TableId,
+}
+
+fn add_link(module: &mut Module, name: &str, size: u64) -> Link {
+    let ty = module.types.add(&[], &[]);
+    let (missing, _) = module.add_import_func("missing", name, ty);
+    let is_loaded = flag(module);
+    module.exports.add(&format!("has_{name}"), is_loaded);
+    let table = module.tables.add_local(false, size, Some(size), RefType::FUNCREF);
+    Link { is_loaded, missing, table }
+}
+
+/// Turns the whole program into one part, and returns its [`items`]. What it no longer refers to is left to remove.
+fn reduce(module: &mut Module, plan: &Plan, part: usize) -> Vec<ExportItem> {
+    let all = functions(module);
+    let links: Vec<(usize, Link)> = (1..PARTS.len())
+        .map(|later| (later, add_link(module, PARTS[later], plan.entries[later].len() as u64)))
+        .collect();
+    let items = items(module);
+    let owners: BTreeMap<&FunctionId, &usize> = all.iter().zip(&plan.owners).collect();
+    for (nth, item) in items.iter().enumerate() {
+        let owner = match item {
+            ExportItem::Function(id) => owners.get(id).map_or(0, |owner| **owner),
+            _ => 0,
+        };
+        if owner < part {
+            import(module, *item, PARTS[owner], &nth.to_string());
         }
     }
-    fill_table(&mut rest, real);
-    passes::gc::run(&mut rest);
-
-    leave_stubs(&mut first, &gone.into_iter().map(|(_, id)| id).collect::<Vec<_>>());
-    for import in rest.imports.iter().filter(|import| import.module == FIRST) {
-        // The others have names in both parts.
-        if let Ok(nth) = import.name.parse::<usize>() {
-            first.exports.add(&import.name, *lent.get(nth).context("both are one program")?);
+    for (later, link) in links {
+        let entries = plan.entries[later].iter().map(|nth| all[*nth]);
+        if later == part {
+            fill_table(module, link.table, entries.collect());
+        } else if part < later {
+            entries.zip(0..).for_each(|(id, slot)| replace_with_stub(module, id, link, slot));
         }
     }
-    passes::gc::run(&mut first);
-    super::data::share_out(&mut first, &mut rest, constants)?;
-    Ok((first.emit_wasm(), rest.emit_wasm()))
+    items
 }
 
-/// Whether a list has to grow, or which value is dropped, differs from visit to visit: nobody shall wait for the rest
-/// because of that. So a function stays if it is small together with all that it calls.
-fn with_trifles(module: &Module, used: BTreeSet<FunctionId>, most: u64) -> BTreeSet<FunctionId> {
-    let near: BTreeSet<FunctionId> = used.iter().flat_map(|id| body(module, *id).1).collect();
-    let trifle = |id: FunctionId| {
-        let (mut all, mut open, mut size) = (Vec::new(), vec![id], 0);
-        while let Some(id) = open.pop().filter(|_| size <= most) {
-            if !used.contains(&id) && !all.contains(&id) {
-                let (own, calls) = body(module, id);
-                size += own;
-                all.push(id);
-                open.extend(calls);
-            }
-        }
-        (size <= most).then_some(all)
-    };
-    near.into_iter().filter_map(trifle).flatten().chain(used.iter().copied()).collect()
-}
-
-/// How many instructions a function has, and whom it calls by name.
-fn body(module: &Module, id: FunctionId) -> (u64, Vec<FunctionId>) {
-    struct Calls(Vec<FunctionId>);
-    impl Visitor<'_> for Calls {
-        fn visit_function_id(&mut self, id: &FunctionId) {
-            self.0.push(*id);
-        }
-    }
-    let FunctionKind::Local(function) = &module.funcs.get(id).kind else { return (0, Vec::new()) };
-    let mut calls = Calls(Vec::new());
-    dfs_in_order(&mut calls, function, function.entry_block());
-    (function.size(), calls.0)
-}
-
-/// Everything that one part can lend the other.
-fn things(module: &Module) -> Vec<ExportItem> {
+/// Everything that one part can import from another.
+fn items(module: &Module) -> Vec<ExportItem> {
     let functions = module.funcs.iter().map(|it| it.id().into());
     let memories = module.memories.iter().map(|it| it.id().into());
     let tables = module.tables.iter().map(|it| it.id().into());
@@ -129,133 +120,105 @@ fn things(module: &Module) -> Vec<ExportItem> {
     functions.chain(memories).chain(tables).chain(globals).collect()
 }
 
-/// A thing of the rest is the first part's.
-fn borrow(rest: &mut Module, item: ExportItem, name: &str) {
+/// Replaces an item with an import from that part.
+fn import(module: &mut Module, item: ExportItem, part: &str, name: &str) {
     match item {
         ExportItem::Function(id) => {
-            let ty = rest.funcs.get(id).ty();
-            let import = rest.imports.add(FIRST, name, id);
-            if let FunctionKind::Import(before) = &rest.funcs.get(id).kind {
+            let ty = module.funcs.get(id).ty();
+            let import = module.imports.add(part, name, id);
+            if let FunctionKind::Import(before) = &module.funcs.get(id).kind {
                 let before = before.import;
-                rest.imports.delete(before);
+                module.imports.delete(before);
             }
-            rest.funcs.get_mut(id).kind = FunctionKind::Import(ImportedFunction { import, ty });
+            module.funcs.get_mut(id).kind = FunctionKind::Import(ImportedFunction { import, ty });
         }
         ExportItem::Memory(id) => {
-            let import = rest.imports.add(FIRST, name, id);
-            let memory = rest.memories.get_mut(id);
+            let import = module.imports.add(part, name, id);
+            let memory = module.memories.get_mut(id);
             (memory.import, memory.data_segments) = (Some(import), Default::default());
         }
         ExportItem::Table(id) => {
-            let import = rest.imports.add(FIRST, name, id);
-            let table = rest.tables.get_mut(id);
+            let import = module.imports.add(part, name, id);
+            let table = module.tables.get_mut(id);
             (table.import, table.elem_segments) = (Some(import), Default::default());
         }
         ExportItem::Global(id) => {
-            let import = rest.imports.add(FIRST, name, id);
-            rest.globals.get_mut(id).kind = GlobalKind::Import(import);
+            let import = module.imports.add(part, name, id);
+            module.globals.get_mut(id).kind = GlobalKind::Import(import);
         }
         // rustc makes none for a page.
         ExportItem::Tag(_) => {}
     }
 }
 
-/// The rest begins by telling the first part where its functions are, and does nothing else by itself.
-fn fill_table(rest: &mut Module, functions: Vec<FunctionId>) {
-    rest.start = None;
-    let exports: Vec<_> = rest.exports.iter().map(|it| it.id()).collect();
-    exports.into_iter().for_each(|id| rest.exports.delete(id));
-    let data: Vec<_> = rest.data.iter().map(|it| it.id()).collect();
-    data.into_iter().for_each(|id| rest.data.delete(id));
-    let elements: Vec<_> = rest.elements.iter().map(|it| it.id()).collect();
-    elements.into_iter().for_each(|id| rest.elements.delete(id));
-    let size = functions.len() as u64;
-    let (table, _) =
-        rest.add_import_table(FIRST, "rest_table", false, size, Some(size), RefType::FUNCREF);
+/// A later part fills its table when it is instantiated, and does nothing else by itself.
+fn fill_table(module: &mut Module, table: TableId, functions: Vec<FunctionId>) {
+    module.start = None;
+    let exports: Vec<_> = module.exports.iter().map(|it| it.id()).collect();
+    exports.into_iter().for_each(|id| module.exports.delete(id));
+    let data: Vec<_> = module.data.iter().map(|it| it.id()).collect();
+    data.into_iter().for_each(|id| module.data.delete(id));
+    let elements: Vec<_> = module.elements.iter().map(|it| it.id()).collect();
+    elements.into_iter().for_each(|id| module.elements.delete(id));
     let kind = ElementKind::Active { table, offset: ConstExpr::Value(Value::I32(0)) };
-    let element = rest.elements.add(kind, ElementItems::Functions(functions));
-    rest.tables.get_mut(table).elem_segments.insert(element);
+    let element = module.elements.add(kind, ElementItems::Functions(functions));
+    module.tables.get_mut(table).elem_segments.insert(element);
 }
 
-/// The first part calls what is gone through a table, once the rest is there.
-fn leave_stubs(first: &mut Module, gone: &[FunctionId]) {
-    let ty = first.types.add(&[], &[]);
-    let (load, _) = first.add_import_func("rest", "load", ty);
-    let there = flag(first);
-    first.exports.add("rest_there", there);
-    let size = gone.len() as u64;
-    let table = first.tables.add_local(false, size, Some(size), RefType::FUNCREF);
-    first.exports.add("rest_table", table);
-    for (slot, id) in gone.iter().enumerate() {
-        let stub = stub(first, *id, (load, there), (table, slot as i32));
-        first.funcs.get_mut(*id).kind = stub;
-    }
-}
-
-fn stub(
-    first: &mut Module,
-    of: FunctionId,
-    (load, there): (FunctionId, GlobalId),
-    (table, slot): (TableId, i32),
-) -> FunctionKind {
-    let ty = first.funcs.get(of).ty();
-    let (takes, gives) = (first.types.params(ty).to_vec(), first.types.results(ty).to_vec());
-    let given: Vec<LocalId> = takes.iter().map(|ty| first.locals.add(*ty)).collect();
-    let mut stub = FunctionBuilder::new(&mut first.types, &takes, &gives);
+fn replace_with_stub(module: &mut Module, id: FunctionId, link: Link, slot: i32) {
+    let ty = module.funcs.get(id).ty();
+    let (params, results) = (module.types.params(ty).to_vec(), module.types.results(ty).to_vec());
+    let arguments: Vec<LocalId> = params.iter().map(|ty| module.locals.add(*ty)).collect();
+    let mut stub = FunctionBuilder::new(&mut module.types, &params, &results);
     let mut body = stub.func_body();
-    body.global_get(there).unop(UnaryOp::I32Eqz).if_else(None, |ask| _ = ask.call(load), |_| {});
-    given.iter().for_each(|local| _ = body.local_get(*local));
-    body.i32_const(slot).call_indirect(ty, table);
-    FunctionKind::Local(stub.local_func(given))
+    body.global_get(link.is_loaded).unop(UnaryOp::I32Eqz);
+    body.if_else(None, |then| _ = then.call(link.missing), |_| {});
+    arguments.iter().for_each(|local| _ = body.local_get(*local));
+    body.i32_const(slot).call_indirect(ty, link.table);
+    module.funcs.get_mut(id).kind = FunctionKind::Local(stub.local_func(arguments));
 }
 
 #[cfg(test)]
 mod tests {
+    use super::super::plan::CallGraph;
     use super::*;
 
-    /// `one` gives what `two` does and 1 more; `two` gives what lies in the memory.
+    /// The export `run` calls a second function, and that a third. They are emitted in this order, the largest first.
     fn program() -> Vec<u8> {
         let mut module = Module::default();
-        let memory = module.memories.add_local(false, false, 1, None, None);
-        let mut two = FunctionBuilder::new(&mut module.types, &[], &[ValType::I32]);
-        let load = walrus::ir::LoadKind::I32_8 { kind: walrus::ir::ExtendedLoad::ZeroExtend };
-        let at = walrus::ir::MemArg { align: 1, offset: 0 };
-        two.func_body().i32_const(0).load(memory, load, at);
-        let two = two.finish(Vec::new(), &mut module.funcs);
-        let mut one = FunctionBuilder::new(&mut module.types, &[], &[ValType::I32]);
-        one.func_body().call(two).i32_const(1).binop(walrus::ir::BinaryOp::I32Add);
-        let one = one.finish(Vec::new(), &mut module.funcs);
-        module.exports.add("one", one);
-        module.exports.add("memory", memory);
+        let mut callee = None;
+        for size in [1000, 2000, 3000] {
+            let mut function = FunctionBuilder::new(&mut module.types, &[], &[]);
+            (0..size).for_each(|number| _ = function.func_body().i32_const(number).drop());
+            callee.into_iter().for_each(|id| _ = function.func_body().call(id));
+            callee = Some(function.finish(Vec::new(), &mut module.funcs));
+        }
+        module.exports.add("run", callee.unwrap());
         module.emit_wasm()
     }
 
-    fn names(program: &[u8]) -> (Vec<String>, Vec<String>) {
-        let module = parse(program).expect("it is wasm");
-        let imports = module.imports.iter().map(|it| format!("{}.{}", it.module, it.name));
-        (imports.collect(), module.exports.iter().map(|it| it.name.clone()).collect())
+    fn exports(module: &Module) -> Vec<&str> {
+        module.exports.iter().map(|it| it.name.as_str()).collect()
     }
 
     #[test]
-    fn what_is_not_used_first_goes_and_shares_the_memory() {
-        let (first, rest) =
-            cut(&program(), &BTreeSet::from([0]), 0, Vec::new()).expect("it can be cut");
-        let (imports, exports) = names(&first);
-        assert_eq!(imports, ["rest.load"]);
-        assert_eq!(exports, ["one", "memory", "rest_there", "rest_table", "2"]);
-        assert_eq!(names(&rest), (vec!["first.2".into(), "first.rest_table".into()], Vec::new()));
-    }
-
-    #[test]
-    fn a_trifle_stays_with_who_calls_it() {
-        let (_, rest) =
-            cut(&program(), &BTreeSet::from([0]), 2, Vec::new()).expect("it can be cut");
-        assert!(functions(&parse(&rest).expect("it is wasm")).is_empty());
+    fn each_function_is_in_one_part_and_an_earlier_part_exports_each_import() {
+        let graph = CallGraph::of(&parse(&program()).unwrap());
+        let parts = cut(&program(), &graph.plan(&[vec![0], vec![2]])).unwrap();
+        let parts: Vec<Module> = parts.iter().map(|part| parse(part).unwrap()).collect();
+        let thousands =
+            |part: &Module| part.funcs.iter_local().map(|(_, it)| it.size() / 1000).sum();
+        assert_eq!(parts.iter().map(thousands).collect::<Vec<u64>>(), [6, 2, 4]);
+        assert!(parts[2].imports.iter().any(|it| it.module == "course"));
+        for import in parts[1..].iter().flat_map(|part| part.imports.iter()) {
+            let from = PARTS.iter().position(|name| *name == import.module).unwrap();
+            assert!(exports(&parts[from]).contains(&import.name.as_str()), "{import:?}");
+        }
     }
 
     #[test]
     fn a_traced_program_tells_of_each_function() {
-        let traced = traced(&program()).expect("it is wasm");
-        assert_eq!(names(&traced).1, ["one", "memory", "called_0", "called_1"]);
+        let traced = parse(&traced(parse(&program()).unwrap())).unwrap();
+        assert_eq!(exports(&traced), ["run", "called_0", "called_1", "called_2"]);
     }
 }

@@ -1,0 +1,56 @@
+// Prints, as JSON, the numbers of the engine's functions that the visits of each part call. The folder has the page and
+// `traced.wasm`, an engine that notes its calls. Each visit is recorded once in a browser, and replayed here with several timings.
+
+import { readFileSync, readdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { Program } from '../../../../crates/worker/glue.js';
+import { browser } from '../visit.mjs';
+import { FAST_MACHINE, SLOW_MACHINE, SLOW_READER, retime } from './timing.mjs';
+import { DEVICES, VISITS, record } from './visits.mjs';
+
+const FLAG = 'called_';
+
+const folder = process.argv[2];
+const texts = join(folder, 'www/texts');
+const module = await WebAssembly.compile(readFileSync(join(folder, 'traced.wasm')));
+const files = Object.fromEntries(readdirSync(texts).map((name) => [basename(name, '.txt'), readFileSync(join(texts, name), 'utf8')]));
+
+/**
+ * The functions that a recording calls with this timing.
+ * @param {Uint8Array[]} recording
+ * @param {import('./timing.mjs').Timing} timing
+ */
+async function replay(recording, timing) {
+  let now = 0;
+  const program = new Program({ module, files, clock: () => (now += timing.tick) });
+  for (const request of retime(recording, timing)) {
+    now += timing.frame;
+    // As www/engine.js does.
+    await program.call('hear', request);
+    await program.call('lend');
+    await program.call('set_pool', Uint8Array.of(1));
+    // The browser is recording the next visit.
+    await setImmediate();
+  }
+  await program.call('set_pool', Uint8Array.of(0));
+  // A panic is reported without a download.
+  await program.call('hear', Uint8Array.of(255)).catch(() => {});
+  const flags = Object.entries(program.instance?.linked.first ?? {}).filter(([name, flag]) => name.startsWith(FLAG) && flag.value);
+  return flags.map(([name]) => Number(name.slice(FLAG.length)));
+}
+
+const parts = Object.values(VISITS).map((visits) => ({ visits, replays: /** @type {Promise<number[]>[]} */ ([]) }));
+await Promise.all(DEVICES.map(async (device) => {
+  for (const { visits, replays } of parts) {
+    for (const visit of visits) {
+      const recordings = await record(visit, device);
+      replays.push(...recordings.flatMap((recording) => [replay(recording, FAST_MACHINE), replay(recording, SLOW_MACHINE)]));
+      // Once for each part, since it takes longest.
+      if (visit === visits[0] && device === DEVICES[0]) replays.push(replay(recordings[0], SLOW_READER));
+    }
+  }
+}));
+await browser.close();
+const traces = await Promise.all(parts.map(({ replays }) => Promise.all(replays)));
+console.log(JSON.stringify(traces.map((called) => [...new Set(called.flat())])));

@@ -1,0 +1,190 @@
+// The visits that each part of the engine must serve. A browser plays them, to learn what the page sends to the engine.
+
+import { tasks } from '../../../../tests/browser/course-tasks.mjs';
+import { address, laptop, phone } from '../../../../tests/browser/harness.mjs';
+import { leave } from '../../../../tests/browser/learner.mjs';
+import { bePatient } from '../../../../tests/browser/patient.mjs';
+import { firstStepsInArticle, keepRequests, labArticle } from '../../../../tests/browser/site.mjs';
+import { browser } from '../visit.mjs';
+
+/**
+ * @typedef {import('playwright-core').Page} Page
+ * @typedef {import('playwright-core').BrowserContextOptions & { locale: string }} Device
+ * @typedef {(page: Page, device: Device, save: () => Promise<void>) => Promise<void>} Visit It calls `save` before it leaves a page.
+ */
+
+/** @type {Device[]} */
+export const DEVICES = [
+  { viewport: laptop, locale: 'en-US' },
+  { viewport: phone, locale: 'ko-KR', hasTouch: true, isMobile: true },
+];
+
+/** Runs in the page: every frame is then as long as the engine allows. */
+function speedUpClock() {
+  const now = performance.now.bind(performance);
+  performance.now = () => 8 * now();
+}
+
+/**
+ * Plays a visit, and returns the requests to each engine that it started.
+ * @param {Visit} visit
+ * @param {Device} device
+ */
+export async function record(visit, device) {
+  const page = await browser.newPage(device);
+  page.setDefaultTimeout(240_000);
+  page.on('pageerror', (error) => console.error(error));
+  bePatient(page);
+  await page.addInitScript(keepRequests);
+  await page.addInitScript(speedUpClock);
+  /** @type {Uint8Array[][]} */
+  const recordings = [];
+  const save = async () => {
+    const frame = page.frames()[1] ?? page.mainFrame();
+    await frame.evaluate(leave);
+    recordings.push(await frame.evaluate('requests'));
+  };
+  await visit(page, device, save);
+  await save();
+  await page.close();
+  return recordings;
+}
+
+/**
+ * @param {Page} page
+ * @param {string[]} selectors
+ */
+async function press(page, ...selectors) {
+  for (const selector of selectors) await page.locator(selector).first().click();
+}
+
+/**
+ * Moves the pointer over those that are on the screen.
+ * @param {Page} page
+ * @param {string[]} selectors
+ */
+async function hover(page, ...selectors) {
+  for (const selector of selectors) {
+    const box = await page.evaluate((it) => document.querySelector(it)?.getBoundingClientRect().toJSON(), selector);
+    if (box) await page.mouse.move(box.x + 8, box.y + 8);
+  }
+}
+
+/**
+ * Types letter by letter, since each gets its own hint.
+ * @param {Page} page
+ * @param {string} field
+ * @param {string[]} lines
+ */
+async function enter(page, field, ...lines) {
+  for (const line of lines) {
+    await page.locator(field).fill('');
+    await page.keyboard.type(`${line}\n`);
+    // On a phone the focused console covers the buttons.
+    await page.locator(field).blur();
+  }
+}
+
+/** @type {Visit} */
+async function tour(page, { hasTouch }) {
+  // A visitor who has stored only a preference also gets the tour.
+  if (!hasTouch) await page.addInitScript(() => localStorage.setItem('slotlab.pace', 'quick'));
+  await page.goto(address);
+  if (hasTouch) await page.locator('#app .tour-button').tap();
+  else await enter(page, '#cli', 'set user:1 alice');
+  await page.locator('.tour-button.danger').waitFor();
+  await enter(page, '#cli', 'set score 42', hasTouch ? 'set 이름 철수' : 'SET cart "two apples"');
+  if (!hasTouch) await enter(page, '#add-keys', '{user:1}:cart', 'user:1..300');
+  await page.locator('.stage-svg text', { hasText: /\b30\d\b/ }).first().waitFor();
+  await hover(page, '[data-node]', '.client', '.key-dots', '.chip', '.add-section .btn');
+  await press(page, '.tour-button.danger');
+  await page.locator('.telling').waitFor();
+  await hover(page, '.lead .term', '.tour-button');
+  // One visitor skips ahead. The button changes when the story ends, so the test and the click are one step.
+  await page.waitForFunction((skips) => {
+    const next = document.querySelector('#app:not([data-awaits]):has(.telling):not(:has(.voters)) .tour-button');
+    if (skips && next instanceof HTMLElement) next.click();
+    return document.querySelector('.story-card dl .link');
+  }, hasTouch, { polling: 300 });
+  await hover(page, '.track');
+  await press(page, '#tab-keys', '#tab-failures', '.tour-close');
+  await enter(page, '#cli', 'get user:3', 'get nothing');
+  await press(page, 'dl .link', '[data-node]');
+  await page.keyboard.press('Escape');
+}
+
+/**
+ * The tour with a single key, so that most masters have none.
+ * @type {Visit}
+ */
+async function shortTour(page, { hasTouch }) {
+  if (!hasTouch) await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.addInitScript(() => localStorage.setItem('slotlab.pace', 'quick'));
+  await page.goto(address);
+  await page.locator('#add-keys').fill(hasTouch ? 'name' : '이름');
+  await press(page, '#app .tour-button', '.tour-button.danger');
+  await page.locator('.story-card').waitFor();
+}
+
+/** @type {Visit} */
+async function embed(page, { locale }) {
+  await page.goto(await labArticle(locale));
+  await firstStepsInArticle(page);
+}
+
+/**
+ * A frame without the article's script, whose reader begins with commands.
+ * @type {Visit}
+ */
+async function plainEmbed(page) {
+  await page.goto(`${address}?embed&lab=tutorial-6`);
+  await enter(page, '#cli', 'CLUSTER NODES', 'CLUSTER INFO', 'CLUSTER SLOTS', 'set a 1');
+}
+
+/**
+ * Submits a lesson's form with each of these values.
+ * @param {Page} page
+ * @param {string} field
+ * @param {string} button
+ * @param {string[]} values
+ */
+async function attempt(page, field, button, values) {
+  for (const value of values) {
+    await page.locator(`#input-${field}`).fill(value);
+    await press(page, `#submit-${button}`);
+  }
+}
+
+/** @type {Visit} */
+async function firstChapter(page, { hasTouch }, save) {
+  const comeBack = async (path = '') => {
+    await save();
+    await page.goto(address + path);
+  };
+  await page.goto(hasTouch ? `${address}?course` : address);
+  await press(page, hasTouch ? '#app .course-outline > .pri' : '#app .course-offer');
+  for (const invalid of ['', 'a:9..', 'a:9..1', 'a:1..99999999']) await page.locator('#input-keys').fill(invalid);
+  await attempt(page, 'keys', 'add', hasTouch ? ['이름', '사용자:1..9'] : ['user:1..40', 'user:1..40', 'a b, {c}:1..3']);
+  await hover(page, '[data-node]', '.key-dots');
+  if (hasTouch) await comeBack('?course=course-servers.fill');
+  else await press(page, '.lesson-header .undo', 'button:has-text("Hint")');
+  await tasks['course-servers.fill'](page);
+  await press(page, '.is-solved #lesson-main');
+  await page.locator('#input-masters').waitFor();
+  await hover(page, '.term');
+  await attempt(page, 'masters', 'store', hasTouch ? ['2', '5'] : ['1', '3', '6']);
+  await tasks['course-servers.add-masters'](page);
+  await page.locator('.is-solved').waitFor();
+  await press(page, '.course-header .btn');
+  if (hasTouch) await comeBack('?course');
+  else await comeBack();
+  if (hasTouch) await comeBack('?challenges');
+}
+
+/** @type {Visit} */
+async function lists(page, { hasTouch }) {
+  await page.goto(address + (hasTouch ? '?challenges' : '?course=course-servers.fill'));
+}
+
+/** By the name of the part, in the order of `PARTS` in mod.rs. */
+export const VISITS = { first: [tour, shortTour, embed, plainEmbed], course: [firstChapter, lists] };
