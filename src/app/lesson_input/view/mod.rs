@@ -126,9 +126,14 @@ fn exchanges(lang: Lang, open: OpenForm<'_>) -> Vec<Exchange> {
             && !it.is_auxiliary
             && open.form.commands.iter().any(|name| it.command[0].eq_ignore_ascii_case(name))
     };
-    let operations = open.run.world().history().operations().rev();
-    let own = operations.take_while(|it| since < Some(it.started_at)).filter(is_own);
-    let latest: Vec<_> = own.take(MAX_EXCHANGES).collect();
+    let operations = || open.run.world().history().operations().rev();
+    let own = || operations().take_while(|it| since < Some(it.started_at)).filter(is_own);
+    // Of a command that went to every node, the reply is that of a node in the picture.
+    let keyless = own().next().filter(|it| it.slot().is_none());
+    let shown = own()
+        .take_while(|it| keyless.is_some_and(|last| last.command == it.command))
+        .position(|it| it.node().is_none_or(|ix| open.view.includes(&open.run.name_of(ix))));
+    let latest: Vec<_> = own().skip(shown.unwrap_or(0)).take(MAX_EXCHANGES).collect();
     let connecting = || (word(lang, "input-connecting"), false);
     if let Some((host, port)) = dialed_address(open, latest.first().map(|it| it.client)) {
         let command = format!("redis-cli -h {host} -p {port}");

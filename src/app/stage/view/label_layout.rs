@@ -84,6 +84,17 @@ impl LabelLayout {
         let nearer = |other: [f64; 2]| mine[0] < other[0] && mine[1] < other[1] + SLACK;
         discs().all(|(at, other)| at.distance(own) < 1.0 || nearer(other))
     }
+    /// Whether text there is level with a nearby disc but not with its own, and so reads as that disc's label.
+    fn is_ambiguous(&self, area: &Area, own: Point) -> bool {
+        /// In pixels.
+        const NEARBY: f64 = 48.0;
+        let is_level = |at: Point| (area.y..=area.y + area.height).contains(&at.y);
+        !is_level(own)
+            && self.things.iter().any(|thing| match *thing {
+                Thing::Disc(at, radius) => is_level(at) && area.is_nearer(at, radius + NEARBY),
+                Thing::Text(_) => false,
+            })
+    }
     /// The way from words to the disc with this middle, if it is long enough to be seen.
     fn tail(&self, area: &Area, own: Point) -> Option<(Point, Point)> {
         /// In pixels.
@@ -111,7 +122,11 @@ impl LabelLayout {
     pub fn place(&mut self, words: &LabelWords, spots: &[LabelSpot]) -> Option<Label> {
         let areas = spots.iter().map(|spot| (spot, words.area(spot)));
         let free = areas.filter(|(_, area)| {
-            self.is_free(area) && words.of.is_none_or(|own| self.is_beside(area, own))
+            self.is_free(area)
+                && words.of.is_none_or(|own| {
+                    self.is_beside(area, own)
+                        && (words.may_be_ambiguous || !self.is_ambiguous(area, own))
+                })
         });
         let mut cheapest = None;
         for (spot, area) in free {
@@ -183,6 +198,7 @@ pub struct LabelWords {
     most: u32,
     /// The middle of the disc that they speak of: nobody may think that they speak of another.
     of: Option<Point>,
+    may_be_ambiguous: bool,
     /// What is left of a line that has no room.
     brief: Option<&'static str>,
     /// Space that is kept free below the lines, in pixels.
@@ -199,6 +215,7 @@ impl LabelWords {
             pill: None,
             most: u32::MAX,
             of: None,
+            may_be_ambiguous: true,
             brief: None,
             footer: 0.0,
             bounds: None,
@@ -247,6 +264,10 @@ impl LabelWords {
 
     pub(crate) fn lines(&self) -> &[LabelLine] {
         &self.lines
+    }
+    /// Left out where it would read as the label of a neighbouring disc.
+    pub(crate) fn unambiguous(self) -> LabelWords {
+        LabelWords { may_be_ambiguous: false, ..self }
     }
     pub(crate) fn with_footer(self, footer: f64) -> LabelWords {
         LabelWords { footer, ..self }

@@ -393,3 +393,76 @@ fn two_masters_on_one_host_have_their_own_rows_on_a_phone() {
     let y = |name: &str| places.iter().find(|it| it.1 == name).expect("it is drawn").0.y;
     assert!(y("host-2a") + 40.0 < y("host-2b"));
 }
+
+/// A lesson on a phone of 390 x 664, where a task leaves the stage this height.
+fn on_low_phone(lang: Lang, id: &str, height: f64) -> Tab {
+    let (browser, mut session) = crate::lessons::begin(lang, id);
+    session.page.stage = (PHONE.0, height);
+    Tab { browser, session }
+}
+
+#[test]
+fn on_a_low_phone_a_role_is_not_level_with_a_node_of_the_other_role() {
+    for master in ["7001", "7002", "7003"] {
+        let mut tab = on_low_phone(Lang::Ko, "course-spare", 264.0);
+        run_line(&mut tab, &format!("add-replica {master}"));
+        run_line(&mut tab, "wait 8 s");
+        for height in [239.0, 264.0] {
+            tab.session.page.stage.1 = height;
+            let stage = tab.page().stage;
+            assert!(tab.labels().contains(&"마스터".into()));
+            for label in &stage.labels {
+                let (area, role) = (label.area, &label.lines.last().expect("a line").text);
+                let level = stage
+                    .discs
+                    .iter()
+                    .filter(|it| (area.y..area.y + area.height).contains(&it.at.y));
+                let nearest = level.min_by_key(|it| area.distance(it.at) as u32);
+                if let Some(disc) = nearest.filter(|it| area.distance(it.at) < it.radius + 48.0) {
+                    let other =
+                        if disc.name.as_str() <= "7003" { "레플리카" } else { "마스터" };
+                    assert_ne!(role, other, "{}, spare of {master}, {height}", disc.name);
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn on_a_low_phone_the_ring_has_its_slot_boundaries() {
+    for lang in Lang::ALL {
+        let mut tab = on_low_phone(lang, "challenge-big-tenant", 264.0);
+        for height in [239.0, 264.0] {
+            tab.session.page.stage.1 = height;
+            let labels = tab.labels();
+            assert!(
+                ["5461", "10923"].iter().all(|it| labels.contains(&(*it).into())),
+                "{labels:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn on_a_low_phone_both_keys_of_a_migrating_slot_are_drawn() {
+    let mut tab = on_low_phone(Lang::Ko, "course-migration", 240.0);
+    for line in
+        ["wait 1 s", "submit move name=user:1", "submit move name={user:1}:cart", "submit finish"]
+    {
+        run_line(&mut tab, line);
+        assert_has(&drawn(&tab), "user:1\n\"ada\"");
+        assert_has(&drawn(&tab), "{user:1}:cart\n\"3\"");
+        assert!(tab.diagram().size.1 <= 214.0, "it fits below the caption");
+    }
+}
+
+#[test]
+fn on_a_low_phone_the_client_keeps_its_name_and_a_drawn_node_replies() {
+    let mut tab = on_low_phone(Lang::Ko, "course-writes", 240.0);
+    run_line(&mut tab, "submit cut copies=0 connected=2");
+    assert_has(&drawn(&tab), "클라이언트");
+    assert_hidden(&mut tab, &["Standalone"]);
+    let form = tab.page().lesson_input.expect("a form");
+    let reply = form.exchanges[0].replies[0].0.as_str();
+    assert!(["7002: OK", "7005: OK"].contains(&reply), "{reply}");
+}

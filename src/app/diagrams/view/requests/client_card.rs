@@ -12,6 +12,7 @@ use crate::app::requests::hops::HopKind;
 use crate::app::requests::index::is_typed;
 use crate::app::requests::text;
 use crate::app::view::text_width::{Typeface, width};
+use crate::client::Library;
 use crate::protocol::msg::requests::RequestsMsg;
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::teach::part_view::Detail;
@@ -105,6 +106,13 @@ fn calls(scene: &Scene) -> Vec<Call> {
 pub(super) fn title(scene: &Scene) -> (String, String) {
     let is_application = scene.client.is_some() || scene.operation.is_some_and(|it| !is_typed(it));
     let name = match (&scene.client, scene.operation.map(|it| it.kind)) {
+        // A lesson uses it for any client that stays with one node.
+        (Some(client), _)
+            if scene.cluster.frame.is_lesson
+                && client.spec.config.preset().library == Library::Standalone =>
+        {
+            return (scene.word("requests-client"), String::new());
+        }
         (Some(client), _) => client.spec.config.preset().title().to_owned(),
         (None, None | Some(ClientKind::RedisCli | ClientKind::ClusterManager)) => {
             "redis-cli".into()

@@ -189,6 +189,15 @@ fn narrow_cards(scene: &Scene, shards: &[Shard]) -> Vec<ContainerIx> {
     preferred
 }
 
+/// Whether these are two masters with several keys of one slot between them, as before, during and after its migration.
+fn has_keys_in_one_slot(scene: &Scene, nodes: &[ContainerIx]) -> bool {
+    let keyspaces = || nodes.iter().filter_map(|node| scene.keyspace(*node));
+    let any_slot = || keyspaces().find_map(|it| it.entries().next().map(|(key, _)| Slot::of(key)));
+    let has_several = |slot| 1 < keyspaces().flat_map(|it| it.slot_keys(slot)).take(2).count();
+    matches!(*nodes, [a, b] if scene.shard_of(a) != scene.shard_of(b))
+        && scene.slot.or_else(any_slot).is_some_and(has_several)
+}
+
 /// The client on top, and the cards side by side below it. Returns the bottom.
 fn narrow(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> Option<f64> {
     let nodes = narrow_cards(scene, shards);
@@ -198,16 +207,21 @@ fn narrow(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) ->
     let has_map = scene.world.applications().next().is_some() && !scene.hides(Detail::Slots);
     area.take(if has_map { client.h.max(APPLICATION_CARD) } else { client.h });
     area.take((area.h - SMALL_CARD - KEY_ROW - LINE).clamp(58.0, 100.0));
-    let row = area.take((area.h - LINE).clamp(SMALL_CARD, SMALL_CARD + 5.0 * KEY_ROW));
-    let (footer, gap) = (area.take(LINE), if nodes.len() < MAX_OPEN { 24.0 } else { 6.0 });
-    let pitch = (row.w + gap) / nodes.len() as f64;
     let (partition, migration) = (arrows::partition_label(scene), arrows::migration_labels(scene));
+    // On a low stage a slot's second key takes the place of the footer.
+    let has_footer = SMALL_CARD + KEY_ROW + LINE <= area.h
+        || partition.is_some()
+        || !has_keys_in_one_slot(scene, &nodes);
+    let (least, footer) = if has_footer { (SMALL_CARD, LINE) } else { (SMALL_CARD + KEY_ROW, 0.0) };
+    let row = area.take((area.h - LINE).clamp(least, SMALL_CARD + 5.0 * KEY_ROW));
+    let (footer, gap) = (area.take(footer), if nodes.len() < MAX_OPEN { 24.0 } else { 6.0 });
+    let pitch = (row.w + gap) / nodes.len() as f64;
     let footer = Rect { y: footer.y + 4.0, ..footer };
     for (nth, &node) in nodes.iter().enumerate() {
         let card = Rect { x: row.x + pitch * nth as f64, w: pitch - gap, ..row };
         node_card::card(scene, out, node, card);
         vertical::draw_arrows(scene, out, Some(node), client, card);
-        let shard = shards.iter().find(|shard| shard.master == node);
+        let shard = shards.iter().find(|shard| has_footer && shard.master == node);
         if let Some(shard) = shard.filter(|_| partition.is_none() && migration.is_none()) {
             out.centered(
                 NOTE,
@@ -221,7 +235,7 @@ fn narrow(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) ->
             arrows::link(scene, out, (before, node), at(card.x - gap, card.y + 26.0), gap);
         }
     }
-    match (partition, migration) {
+    match (partition, migration.filter(|_| has_footer)) {
         (Some(partition), _) => out.centered(WARNING, footer, &partition),
         (None, Some((title, progress))) => out.pair(footer, (HEADING, &title), (NOTE, &progress)),
         (None, None) => {}

@@ -1,6 +1,6 @@
 //! The label beside each node: its keys, its role or state, and its share of the requests with a bar.
 
-use super::shards::is_refused;
+use super::shards::{self, is_refused};
 use super::source::Source;
 use super::wording::{counted, node_keys};
 use crate::app::diagrams::view::canvas::{at, rounded};
@@ -35,8 +35,18 @@ pub(super) fn draw(source: &Source<'_>, stage: &mut Stage, layout: &mut LabelLay
     };
     let mut nodes: Vec<_> =
         indexes.into_iter().map(|index| NodeLabel::new(source, index)).collect();
-    nodes.arrange_by(|node| (node.state.is_none(), !source.scene.layout.seats[node.index].on_ring));
-    nodes.iter().filter_map(|node| node.place(stage, layout)).flatten().collect()
+    let rank = |node: &NodeLabel<'_>| {
+        (node.state.is_none(), !source.scene.layout.seats[node.index].on_ring)
+    };
+    nodes.arrange_by(rank);
+    let (first, replicas) = nodes.split_at(nodes.partition_point(|it| rank(it) != (true, true)));
+    let mut bars: Vec<_> =
+        first.iter().filter_map(|it| it.place(stage, layout)).flatten().collect();
+    if shards::has_early_boundaries(source) {
+        shards::label_boundaries(source, stage, layout);
+    }
+    bars.extend(replicas.iter().filter_map(|it| it.place(stage, layout)).flatten());
+    bars
 }
 
 /// The selected node, the fullest master and those that have failed; one of each shard.
@@ -167,6 +177,9 @@ impl<'a> NodeLabel<'a> {
         spots.extend(
             [-5.0, 8.0].into_iter().flat_map(|gap| around(center, reach + gap, stage.ring.center)),
         );
+        // Between two replicas there is room only a little higher or lower.
+        let side = around(center, reach - 5.0, stage.ring.center)[0];
+        spots.extend([0.7, 0.3, 0.9, 0.1].map(|down| LabelSpot { down, ..side }));
         if source.has_many_nodes() {
             // Without space outside the ring, it stands inside the bars.
             let at = stage.ring.center.step_to(center, stage.ring.radius * 0.45);
@@ -192,9 +205,9 @@ impl<'a> NodeLabel<'a> {
             (words.with_footer(if has_bar { BAR.1 + 3.0 } else { 0.0 }), has_bar)
         };
         let variants: Vec<_> = self.variants().into_iter().map(words).collect();
-        let clear = variants
-            .iter()
-            .map(|(words, has_bar)| (words.clone().only_where_nothing_is(), *has_bar));
+        let clear = variants.iter().map(|(words, has_bar)| {
+            (words.clone().only_where_nothing_is().unambiguous(), *has_bar)
+        });
         let mut attempts = clear.chain(variants.last().cloned());
         let (label, has_bar) =
             attempts.find_map(|(words, has_bar)| Some((layout.place(&words, &spots)?, has_bar)))?;

@@ -71,23 +71,45 @@ pub(super) fn label_ranges(source: &Source<'_>, stage: &mut Stage, layout: &mut 
     };
     let special: Vec<OwnedSlots> = source.runs.iter().copied().filter(is_special).collect();
     stage.ranges = ring::ranges(source.scene, &special, layout);
-    if source.is_small() {
-        return;
+    if !has_early_boundaries(source) {
+        label_boundaries(source, stage, layout);
     }
-    let (ring, count) = (stage.ring, source.runs.len());
+}
+
+/// A small ring has room for its boundaries only before the replicas' labels. The state of a range matters more.
+pub(super) fn has_early_boundaries(source: &Source<'_>) -> bool {
+    source.is_small() && source.runs.iter().all(|run| run.answer == SlotAnswer::Served)
+}
+
+pub(super) fn label_boundaries(source: &Source<'_>, stage: &mut Stage, layout: &mut LabelLayout) {
+    let count = source.runs.len();
     for run in source.runs.iter().take(if count <= MAX_LABELLED_RANGES { count } else { 1 }) {
         let number = match run.first {
             0 => text(source.lang, "hash-slot-number", &[("slot", 0_u64.into())]),
             first => first.to_string(),
         };
-        let spots = [11.0, 18.0, 25.0].map(|gap| LabelSpot {
-            at: ring.center.polar(angle_of(run.first), ring.radius + ring.band / 2.0 + gap),
-            anchor: Anchor::Middle,
-            down: 0.5,
-        });
+        let spots = boundary_spots(source, run.first);
         let words = LabelWords::new(vec![LabelLine::new(number, Typeface::Small, "mut")]);
         stage.labels.extend(layout.place(&words.only_where_nothing_is(), &spots));
     }
+}
+
+/// Outside the ring at the slot `first`, or a little to the side where no other boundary is nearer.
+fn boundary_spots(source: &Source<'_>, first: u16) -> Vec<LabelSpot> {
+    let (ring, boundary) = (source.scene.layout.ring, angle_of(first));
+    let is_nearest = |angle: &f64| {
+        let distance = |other: f64| ((other - angle + 180.0).rem_euclid(360.0) - 180.0).abs();
+        source.runs.iter().all(|run| distance(boundary) <= distance(angle_of(run.first)))
+    };
+    let spots = |angle| {
+        [11.0, 18.0, 25.0].map(|gap| LabelSpot {
+            at: ring.center.polar(angle, ring.radius + ring.band / 2.0 + gap),
+            anchor: Anchor::Middle,
+            down: 0.5,
+        })
+    };
+    let angles = [0.0, 3.0, -3.0, 6.0, -6.0, 9.0, -9.0].map(|shift| boundary + shift);
+    angles.into_iter().filter(is_nearest).flat_map(spots).collect()
 }
 
 /// From each master to its replicas, and between the masters of the latest migration.
