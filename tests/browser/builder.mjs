@@ -1,7 +1,7 @@
 // The topic "Build a cluster": the fields, moving a node, the steps of create, and "Why?".
 
 import { readFileSync } from 'node:fs';
-import { becomes, check, needsChromium, phone, screenshot, test } from './harness.mjs';
+import { becomes, check, phone, screenshot, test } from './harness.mjs';
 import { button, controlTab, inFocus, node, ready, say, tab } from './learner.mjs';
 
 const heading = (page, name) => page.getByRole('heading', { name }).waitFor();
@@ -55,7 +55,6 @@ test('“Why?” beside a line of create leads to its step, and keys go through 
 });
 
 test('a pasted transcript is explained on a phone in Korean', async ({ open }) => {
-  needsChromium('touch');
   const page = await open({ path: '?topic=build', viewport: phone, locale: 'ko-KR', hasTouch: true });
   await button(page, '내 create 출력 붙여 넣기').tap();
   await page.locator('#create-output').fill(readFileSync(new URL('../testdata/create/tutorial.txt', import.meta.url), 'utf8'));

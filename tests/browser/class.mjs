@@ -1,14 +1,13 @@
 // A class: an exercise is handed out by link, solved, handed in, and played again on the teacher's page.
 
 import { read, written } from './hand-in.mjs';
-import { check, needsChromium, phone, test } from './harness.mjs';
+import { check, phone, test } from './harness.mjs';
 import { more } from './learner.mjs';
 
 const minute = { timeout: 60_000 };
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 
 test('what a student hands in is played again by the teacher', async ({ open }) => {
-  needsChromium('to fill in a long text at once');
   const teacher = await open();
   await teacher.locator('[data-node="7001"]').waitFor({ state: 'attached', ...minute });
   await button(teacher, 'Lessons').click();

@@ -1,6 +1,6 @@
 // The console: the cursor is where one types, Ctrl-C ends what runs, and a long answer reads well.
 
-import { becomes, check, needsChromium, phone, screenshot, test } from './harness.mjs';
+import { becomes, check, phone, screenshot, test } from './harness.mjs';
 
 const prompt = '#cli';
 const focused = (page) => page.evaluate(() => document.activeElement?.id);
@@ -151,7 +151,6 @@ test('on a phone every node is one tap away in the panel of nodes', async ({ ope
 });
 
 test('a cluster that is pasted into the prompt opens its dialog, and a command stays', async ({ open }) => {
-  needsChromium('a clipboard');
   const page = await open();
   const paste = (text) => page.locator('#cli').evaluate((field, pasted) => {
     const clipboardData = new DataTransfer();

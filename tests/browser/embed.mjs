@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { article } from './elsewhere.mjs';
-import { check, needsChromium, screenshot, test } from './harness.mjs';
+import { check, screenshot, test } from './harness.mjs';
 import { button, more, nodeIs, press, speed } from './learner.mjs';
 
 async function afterAFailover(open) {
@@ -32,7 +32,6 @@ test('what the preview shows is what the pasted line shows', async ({ open }) =>
 });
 
 test('a moment is saved as PNG, and a failure as SVG and GIF that last as long as it is told', async ({ open }) => {
-  needsChromium('downloads');
   const page = await afterAFailover(open);
   const saved = async (name) => {
     const [download] = await Promise.all([page.waitForEvent('download', { timeout: 240_000 }), button(page, name).click()]);

@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { check, needsChromium, test } from './harness.mjs';
+import { check, test } from './harness.mjs';
 import { more, panel } from './learner.mjs';
 
 const PROJECT = fileURLToPath(new URL('../testdata/projects/nested-confs', import.meta.url));
@@ -22,7 +22,6 @@ async function drag(page, files) {
 }
 
 test('a folder that is dropped is a project, whatever else lies in it', async ({ open }) => {
-  needsChromium('a dropped folder');
   const folder = join(mkdtempSync(join(tmpdir(), 'slotlab-')), 'nested');
   cpSync(PROJECT, folder, { recursive: true });
   mkdirSync(join(folder, '.git', 'objects'), { recursive: true });
@@ -38,7 +37,6 @@ test('a folder that is dropped is a project, whatever else lies in it', async ({
 });
 
 test('a lab leaves as a zip, with the run as text and as a picture, and comes back from it', async ({ open }) => {
-  needsChromium('downloads');
   const page = await open();
   await nodes(page, 6);
   await more(page, 'Share');
@@ -61,7 +59,6 @@ test('a lab leaves as a zip, with the run as text and as a picture, and comes ba
 });
 
 test('a file from Korean Windows is read, and one that is no text is named', async ({ open }) => {
-  needsChromium('a dropped folder');
   const folder = mkdtempSync(join(tmpdir(), 'slotlab-'));
   const compose = '\ufeffservices:\r\n  one:\r\n    image: redis:7.0\r\n    command: redis-server --port 7555\r\n';
   writeFileSync(join(folder, 'compose.yaml'), compose, 'utf16le');

@@ -1,6 +1,6 @@
 // The topic "Hash a key": the steps, the address, and the key list.
 
-import { becomes, check, needsChromium, phone, screenshot, test } from './harness.mjs';
+import { becomes, check, phone, screenshot, test } from './harness.mjs';
 import { controlTab, panel } from './learner.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -27,7 +27,6 @@ test('a key is hashed as it is typed, and the address brings it back', async ({ 
 });
 
 test('a list of keys shows its distribution and is written to the cluster', async ({ open }) => {
-  needsChromium('to choose a file');
   const page = await open({ path: '?topic=hash' });
   await button(page, 'Paste keys').click();
   await button(page, 'Use sample keys').click();

@@ -1,6 +1,6 @@
 // Nothing of one's own is lost: reload, Back, a browser that keeps nothing, one that is full, dropped files.
 
-import { check, needsChromium, phone, test } from './harness.mjs';
+import { check, phone, test } from './harness.mjs';
 
 const minute = { timeout: 60_000 };
 const node = (page, name) => page.locator(`[data-node="${name}"]`);
@@ -44,7 +44,6 @@ test('a reload comes back to the same moment of the same run', async ({ open }) 
 });
 
 test('who leaves while the page is slow loses no moment that was shown', async ({ open }) => {
-  needsChromium('a slower processor');
   const page = await open();
   await ready(page);
   await kill(page);

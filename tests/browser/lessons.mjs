@@ -1,7 +1,7 @@
 // Lessons: found by an error message, gone through by keyboard, and one's own lab is there again afterwards.
 
 import { readFileSync, readdirSync } from 'node:fs';
-import { check, needsChromium, test } from './harness.mjs';
+import { check, test } from './harness.mjs';
 import { button, leave, more, node, nodeIs, press, say } from './learner.mjs';
 import { MAX_CONTROLS, controls, fromMore, outOfView, phoneViewport as phone, skipToResult } from './lesson-screen.mjs';
 
@@ -129,7 +129,6 @@ async function checkLayout(page, places) {
 for (const lesson of everyLesson ? lessons : ['two-masters']) {
   for (const lang of ['en', 'ko']) {
     test(`every question of ${lesson} fits in ${lang}, and Tab leads through them and the hints`, async ({ open: visit }) => {
-      needsChromium('Tab that comes round again, and does not leave for the address bar');
       const page = await visit({ path: `?embed&lesson=${lesson}&lang=${lang}`, viewport: laptop, reducedMotion: 'reduce' });
       await page.locator('.class').waitFor();
       const there = (which) => page.locator(which).count();

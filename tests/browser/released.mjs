@@ -3,7 +3,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { check, needsChromium, test } from './harness.mjs';
+import { check, test } from './harness.mjs';
 import { button, more, panel, ready } from './learner.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -86,7 +86,6 @@ test('a released exercise file opens', async ({ open }) => {
 });
 
 test('a released hand-in is listed, with markup in its name as text', async ({ open }) => {
-  needsChromium('to fill in a long text at once');
   const page = await open();
   await started(page);
   await more(page, 'For teachers');

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { inflateRawSync } from 'node:zlib';
 import { home, listening } from './elsewhere.mjs';
-import { check, inFirefox, test } from './harness.mjs';
+import { check, test } from './harness.mjs';
 
 const minute = { timeout: 120_000 };
 
@@ -20,18 +20,10 @@ function unpacked(zip) {
   return files;
 }
 
-/** The file that a button gives. Of a download in Firefox Playwright hears nothing: there it is taken on its way. */
+/** The file that a button gives. */
 async function saved(page, button) {
-  if (!inFirefox) {
-    const [download] = await Promise.all([page.waitForEvent('download', minute), button.click()]);
-    return readFileSync(await download.path());
-  }
-  await page.evaluate(() => {
-    const address = URL.createObjectURL;
-    globalThis.given = new Promise((done) => { URL.createObjectURL = (blob) => { done(blob); return address(blob); }; });
-  });
-  await button.click();
-  return Buffer.from(await page.evaluate(async () => (await (await globalThis.given).bytes()).toBase64()), 'base64');
+  const [download] = await Promise.all([page.waitForEvent('download', minute), button.click()]);
+  return readFileSync(await download.path());
 }
 
 const RUNTIME = readFileSync(new URL('../../node_modules/scorm-again/dist/scorm12.js', import.meta.url), 'utf8');

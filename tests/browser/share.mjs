@@ -3,7 +3,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { becomes, check, desktop, needsChromium, phone, screenshot, test } from './harness.mjs';
+import { becomes, check, desktop, phone, screenshot, test } from './harness.mjs';
 import { button, clock, inFocus, more, nodeIs, panel, press, ready, say, tab } from './learner.mjs';
 import { onPath } from './programs.mjs';
 
@@ -56,7 +56,6 @@ test('a moment after a kill is the same moment for whoever opens its link', asyn
 });
 
 test('a link brings its compose files, and the files of whoever opens it are kept', async ({ open }) => {
-  needsChromium('to fill in a long text at once');
   const page = await open();
   await ready(page);
   await panel(page, 'Files');
@@ -120,7 +119,6 @@ test('the dialog fits a phone, in both languages, and gives the focus back', asy
 });
 
 test('a run can be kept as a file, and opened or dropped on the page again', async ({ open }) => {
-  needsChromium('downloads');
   const page = await open();
   await ready(page);
   await press(page, '7002', 'k');

@@ -1,6 +1,6 @@
 // What a learner does with slots, keys and the lab on the stage itself: with a mouse, a finger and the keyboard.
 
-import { check, needsChromium, phone, test } from './harness.mjs';
+import { check, phone, test } from './harness.mjs';
 import { button, controlTab, inFocus, node, nodeIs, press, ready, say } from './learner.mjs';
 
 /** A place on the ring, by its share of the way around from the top. */
@@ -150,7 +150,6 @@ test('no tip stays over the ring after a kill by keyboard', async ({ open }) => 
 });
 
 test('a shard that is drawn as one disc opens into its nodes', async ({ open }) => {
-  needsChromium('to fill in a long text at once');
   const page = await open();
   await ready(page);
   await page.evaluate(() => {

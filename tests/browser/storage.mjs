@@ -1,7 +1,7 @@
 // Saved data in a real browser: what the released page stored, export and import, and data that cannot be opened.
 
 import { readFileSync } from 'node:fs';
-import { check, needsChromium, phone, test } from './harness.mjs';
+import { check, phone, test } from './harness.mjs';
 
 const released = JSON.parse(readFileSync(new URL('../released/741d0831/storage.json', import.meta.url), 'utf8'));
 const stored = { ...released.localStorage, 'slotlab.lang': 'en', 'slotlab.saved.lab.7.1': '{"version":9,"data":{}}' };
@@ -21,7 +21,6 @@ async function showsEverything(page) {
 }
 
 test('released storage opens, and an export brings it to a phone', async ({ open }) => {
-  needsChromium('a download');
   const page = await open({ init: `for (const [key, value] of Object.entries(${JSON.stringify(stored)})) localStorage.setItem(key, value)` });
   await openLabs(page);
   await showsEverything(page);

@@ -1,13 +1,12 @@
 // The views, the first failover's Next button, and the stage beside open panels.
 
 import { readFileSync } from 'node:fs';
-import { becomes, check, needsChromium, phone, screenshot, test } from './harness.mjs';
+import { becomes, check, phone, screenshot, test } from './harness.mjs';
 import { button, inFocus, node, press, ready, story, told, view } from './learner.mjs';
 
 const VIEWS = ['Ring', 'Hosts', 'Slots', 'Beliefs', 'Sequence', 'Requests'];
 
 test('each view is reached by its key, has a table and is saved as SVG', async ({ open }) => {
-  needsChromium('downloads');
   const page = await open();
   await ready(page);
   await press(page, '7001', 'k');

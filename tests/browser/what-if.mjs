@@ -1,7 +1,7 @@
 // The topic "What if": the pool of workers, a fix, watching a run, a rehearsal, and the phone.
 
 import { deflateSync } from 'node:zlib';
-import { becomes, check, inFirefox, needsChromium, phone, screenshot, test } from './harness.mjs';
+import { becomes, check, phone, screenshot, test } from './harness.mjs';
 import { button, inFocus } from './learner.mjs';
 
 /** The lab three-zones, 15 s after its start. */
@@ -29,7 +29,7 @@ test('a report is the same in a pool of workers and without workers', async ({ o
   const table = async (init) => {
     const page = await open({ path: REPORT, init });
     await heading(page, STAYS_DOWN);
-    const hasPool = !init && !inFirefox && process.env.SLOTLAB_WORKER !== 'no';
+    const hasPool = !init && process.env.SLOTLAB_WORKER !== 'no';
     if (hasPool) check(await becomes(() => page.workers().length > 1), 'there is no pool');
     return page.locator('.cases').first().textContent();
   };
@@ -58,7 +58,6 @@ test('a long analysis is cancelled, and keeps its results so far', async ({ open
 });
 
 test('on a phone in Korean all four tools fit the width', async ({ open }) => {
-  needsChromium('touch');
   const page = await open({ path: REPORT, viewport: phone, locale: 'ko-KR', hasTouch: true });
   const fits = async (name) => {
     await screenshot(page, `what-if-phone-${name}`);
