@@ -18,11 +18,11 @@ const exempt = {
     'windows.mjs'],
   'crates/worker': ['glue.js'],
   'www': ['ahead.js', 'boot.js', 'broken.js', 'early.js', 'engine.js', 'first.js', 'host.js', 'poster.js', 'wire.js'],
-  'xtask/src/build': ['brotli.mjs', 'visit.mjs'],
+  'xtask/src/build': ['visit.mjs'],
   'xtask/src/build/first': ['draw.mjs'],
   'xtask/src/build/keeper': ['keeper.js'],
   'xtask/src/build/single': ['start.js'],
-  'xtask/src/measure': ['host.mjs', 'measure.mjs'],
+  'xtask/src/measure': ['measure.mjs'],
   'xtask/src/serve': ['reload.js'],
 };
 

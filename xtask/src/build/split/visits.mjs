@@ -10,8 +10,10 @@ import { browser } from '../visit.mjs';
 /**
  * @typedef {import('playwright-core').Page} Page
  * @typedef {import('playwright-core').BrowserContextOptions & { locale: string }} Device
- * @typedef {(page: Page, device: Device, save: () => Promise<void>) => Promise<void>} Visit It calls `save` before it leaves a page.
+ * @typedef {(page: Page, device: Device, comeBack: (query: string, awaited: string) => Promise<void>) => Promise<void>} Visit
  */
+
+const FIRST_STEP = '?course=course-servers.fill';
 
 /** @type {Device[]} */
 export const DEVICES = [
@@ -44,7 +46,11 @@ export async function record(visit, device) {
     await frame.evaluate(leave);
     recordings.push(await frame.evaluate('requests'));
   };
-  await visit(page, device, save);
+  await visit(page, device, async (query, awaited) => {
+    await save();
+    await page.goto(address + query);
+    await page.locator(`#app ${awaited}`).first().waitFor();
+  });
   await save();
   await page.close();
   return recordings;
@@ -156,17 +162,13 @@ async function attempt(page, field, button, values) {
 }
 
 /** @type {Visit} */
-async function firstChapter(page, { hasTouch }, save) {
-  const comeBack = async (path = '') => {
-    await save();
-    await page.goto(address + path);
-  };
+async function firstChapter(page, { hasTouch }, comeBack) {
   await page.goto(hasTouch ? `${address}?course` : address);
   await press(page, hasTouch ? '#app .course-outline > .pri' : '#app .course-offer');
   for (const invalid of ['', 'a:9..', 'a:9..1', 'a:1..99999999']) await page.locator('#input-keys').fill(invalid);
   await attempt(page, 'keys', 'add', hasTouch ? ['이름', '사용자:1..9'] : ['user:1..40', 'user:1..40', 'a b, {c}:1..3']);
   await hover(page, '[data-node]', '.key-dots');
-  if (hasTouch) await comeBack('?course=course-servers.fill');
+  if (hasTouch) await comeBack(FIRST_STEP, '#input-keys');
   else await press(page, '.lesson-header .undo', 'button:has-text("Hint")');
   await tasks['course-servers.fill'](page);
   await press(page, '.is-solved #lesson-main');
@@ -176,15 +178,28 @@ async function firstChapter(page, { hasTouch }, save) {
   await tasks['course-servers.add-masters'](page);
   await page.locator('.is-solved').waitFor();
   await press(page, '.course-header .btn');
-  if (hasTouch) await comeBack('?course');
-  else await comeBack();
-  if (hasTouch) await comeBack('?challenges');
+  await (hasTouch ? comeBack('?course', '.course-outline') : comeBack('', '.stage'));
 }
 
-/** @type {Visit} */
-async function lists(page, { hasTouch }) {
-  await page.goto(address + (hasTouch ? '?challenges' : '?course=course-servers.fill'));
+/**
+ * A visitor who comes by a link, and one who has a lab already.
+ * @type {Visit}
+ */
+async function otherEntrances(page, { hasTouch }, comeBack) {
+  if (hasTouch) {
+    await page.goto(address + FIRST_STEP);
+    await attempt(page, 'keys', 'add', ['user:1..500']);
+    await comeBack('?challenges', '.challenge-card');
+  } else {
+    await page.goto(`${address}?challenges`);
+    await page.locator('#app .challenge-card').first().waitFor();
+    await page.keyboard.press('Escape');
+    await press(page, '.tour-button', '.tour-button.danger');
+    await enter(page, '#cli', 'set a 1');
+    await comeBack('', '.stage');
+    await press(page, 'button:has-text("Lessons")', '.course-outline > .pri', '#submit-add');
+  }
 }
 
 /** By the name of the part, in the order of `PARTS` in mod.rs. */
-export const VISITS = { first: [tour, shortTour, embed, plainEmbed], course: [firstChapter, lists] };
+export const VISITS = { first: [tour, shortTour, embed, plainEmbed], course: [firstChapter, otherEntrances] };
