@@ -34,7 +34,8 @@ jobs:
           - name: lint
             parts: fmt clippy doc eslint tsc
           - name: native
-            parts: compile native live oracle serve
+            parts: compile native cli live oracle serve
+          # The published build with its size budgets, in Chromium, Firefox and WebKit.
           - name: browser
             parts: wasm page browser
     runs-on: ubuntu-latest
@@ -71,7 +72,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/rust
       - uses: Swatinem/rust-cache@v2
-      - run: cargo xtask test --only native
+      - run: cargo xtask test --only native cli
 
   minimum-rust:
     runs-on: ubuntu-latest

@@ -27,13 +27,6 @@ export const flags = [
 /** A slow machine with a debug build may need so long for one thing. */
 export const patience = 1000 * (process.env.SLOTLAB_PATIENCE ?? 60);
 
-export const inFirefox = Boolean(process.env.SLOTLAB_FIREFOX);
-
-/** Ends a test in Firefox, where Playwright cannot do this. */
-export function needsChromium(what) {
-  test.skip(inFirefox, `needs Chromium: ${what}`);
-}
-
 /**
  * Playwright's `test` with the fixture `open`. `open(options)` gives a new page in a context of
  * its own: `path` after the address, `init` to run in the page first, `prepare(context)`, `waitUntil`, whether it `installs`,
