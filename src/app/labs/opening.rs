@@ -7,6 +7,7 @@ use crate::compose::Files;
 use crate::paste;
 use crate::paste::PasteSource;
 use crate::timeline::{Recording, RecordingError, Setting};
+use crate::words::from_json;
 
 /// A recording that is being opened.
 #[derive(Debug)]
@@ -71,8 +72,7 @@ pub(crate) fn is_cluster(text: &str) -> bool {
         #[serde(rename = "spec")]
         _spec: serde::de::IgnoredAny,
     }
-    let is_recording =
-        text.trim_start().starts_with('{') && serde_json::from_str::<HasSpec>(text).is_ok();
+    let is_recording = text.trim_start().starts_with('{') && from_json::<HasSpec>(text).is_ok();
     SHORTEST < text.len()
         && !is_recording
         && paste::read(text).best().is_some_and(|view| {

@@ -10,6 +10,7 @@ use crate::internal::traffic::is_adding_keys;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::story::{Fault, Story, StoryOutcome};
+use crate::words::order::Gather;
 use crate::words::{Slot, Time};
 use std::collections::BTreeSet;
 
@@ -186,10 +187,10 @@ fn replicated_masters(run: &Run) -> BTreeSet<ContainerIx> {
     let linked = run.world().nodes().filter(|(_, node)| node.replication().link_is_up());
     let followed: BTreeSet<_> = linked
         .filter_map(|(_, node)| Some(node.cluster().peer(node.cluster().me().master()?).id()))
-        .collect();
+        .gather();
     let masters =
         run.world().nodes().filter(|(_, node)| followed.contains(&node.cluster().myself()));
-    masters.map(|(ix, _)| ix).collect()
+    masters.map(|(ix, _)| ix).gather()
 }
 
 /// A key in this master's slots, the last typed one if possible; failing that, any key.

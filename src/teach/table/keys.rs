@@ -12,6 +12,7 @@ use crate::teach::replies::is_command;
 use crate::teach::seen::{Seen, number};
 use crate::teach::topology::NameKind;
 use crate::what_if::survival::census_of;
+use crate::words::order::Gather;
 use std::collections::BTreeSet;
 
 pub(super) const ROWS: &[Predicate] = &[
@@ -89,7 +90,7 @@ fn kept(seen: &Seen<'_>) -> Evaluated {
     let operations = seen.world.history().operations().filter(|it| !is_command(it, "migrate"));
     let applied = operations.flat_map(|it| &it.attempts).filter_map(|it| it.applied.as_ref());
     let written: BTreeSet<_> =
-        applied.filter(|it| seen.since < it.at).flat_map(|it| it.keys()).collect();
+        applied.filter(|it| seen.since < it.at).flat_map(|it| it.keys()).gather();
     let existing = written.iter().filter_map(|key| find_key(seen.world, key));
     let changed = existing.filter(|it| it.status.state != KeyState::Lost).count();
     number((census_of(seen.world).total().existing() as usize).saturating_sub(changed))

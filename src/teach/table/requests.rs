@@ -6,6 +6,7 @@ use crate::teach::ask::predicate::{Predicate, now, of_history, word};
 use crate::teach::evaluated::Evaluated;
 use crate::teach::replies::is_command;
 use crate::teach::seen::{Seen, number};
+use crate::words::order::Gather;
 use crate::words::{Reply, Time};
 use bytes::Bytes;
 use std::collections::BTreeMap;
@@ -88,7 +89,7 @@ fn stale_ages(seen: &Seen<'_>) -> Vec<u64> {
         }
     }
     let mut versions: BTreeMap<Bytes, Vec<Version>> =
-        reads.iter().map(|(_, key, _)| (key.clone(), Vec::new())).collect();
+        reads.iter().map(|(_, key, _)| (key.clone(), Vec::new())).gather();
     if !reads.is_empty() {
         seen.world.history().writes().for_each(|write| add_versions(&mut versions, write));
     }

@@ -11,6 +11,7 @@ use super::ids::EntryId;
 use super::runtime::RuntimeState;
 use crate::cli::pins::CreatePins;
 use crate::shapes::spec::ContainerIx;
+use crate::words::order::Gather;
 use std::sync::Arc;
 
 impl World {
@@ -75,7 +76,7 @@ impl World {
             self.server(ix).is_none_or(|server| !self.disks.contains_key(&server.disk))
         };
         let left = self.departed.iter().filter(|(_, (ix, _))| !gone(*ix));
-        let left = left.map(|(id, claim)| (*id, claim.clone())).collect();
+        let left = left.map(|(id, claim)| (*id, claim.clone())).gather();
         // An article's ids hold again when its project starts from nothing.
         let restores_ids =
             CreatePins::of(&self.spec).is_pinned() && self.spec.servers().all(|(ix, _)| gone(ix));

@@ -10,6 +10,7 @@ use crate::say::{Arg, Lang, text};
 use crate::sim::{Entry, What, Who};
 use crate::timeline::{BranchId, BranchView};
 use crate::words::Time;
+use crate::words::order::Gather;
 
 /// The names of all runs, since one may depend on the others.
 pub(super) struct Names<'a> {
@@ -23,7 +24,7 @@ impl<'a> Names<'a> {
     pub(super) fn new(lang: Lang, run: &'a Run) -> Names<'a> {
         let actions =
             run.branch_views().filter_map(|branch| Some((branch.id, action(lang, run, &branch)?)));
-        Names { lang, run, actions: actions.collect() }
+        Names { lang, run, actions: actions.gather() }
     }
 
     /// Where the same was done in two runs, the moment tells them apart.

@@ -29,6 +29,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::shell::{ProgramCall, ShellSession, note};
 use crate::sim::entry::Log;
 use crate::sim::{ClientId, ContainerState, World};
+use crate::words::order::Gather;
 use args::{DockerTool, Invocation};
 
 /// The script that calls Docker.
@@ -236,7 +237,7 @@ fn spawn(call: &Invocation, cx: &Context, ix: ContainerIx, argv: Vec<String>) ->
         argv,
         input: if reads { cx.call.input.clone() } else { Some(String::new()) },
         tty: tty && cx.tty,
-        variables: call.variables(&cx.call.variables).into_iter().collect(),
+        variables: call.variables(&cx.call.variables).into_iter().gather(),
         folder: call.value("workdir").map(str::to_owned),
         ends_container: None,
     }
