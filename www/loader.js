@@ -367,7 +367,7 @@
     }
   }
 
-  /** @type {Task['load']} */
+  /** @param {Task} task Its retry is "Continue anyway". */
   async function checkBrowser({ retries }) {
     const lacking = hasWasm() ? CSS_FEATURES.filter((it) => retries === 0 && !CSS.supports(it)) : ['WebAssembly'];
     if (lacking.length > 0) throw new DownloadError('old', '', lacking.join(', '));

@@ -100,7 +100,7 @@ fn packed(page: &[Part]) -> Result<String> {
     if !head.contains(policy::CONTENT_SECURITY_POLICY) {
         head = policy::with_meta(&head)?;
     }
-    let head = numbered(&head, index, &parts)
+    let head = head
         .replace(policy::CONTENT_SECURITY_POLICY, &allowed(START, &styles))
         .replace("</head>", &format!("<style>{styles}</style>\n  </head>"))
         .replace("<body>", &format!("<body>\n{PLAIN}"));
@@ -155,8 +155,7 @@ mod tests {
                 "index.html",
                 "<head>\n<meta charset=\"utf-8\" />\n<link rel=\"stylesheet\" href=\"./www/a.css\" />\n\
                  <link rel=\"preload\" href=\"./pkg/a.wasm\" />\n\
-                 <link rel=\"help\" href=\"./www/en.txt\" />\n\
-                 <script type=\"module\" src=\"./www/boot.js\"></script>\n</head>\n<body>\n</body>",
+                 <link rel=\"modulepreload\" href=\"./www/boot.js\" data-run />\n</head>\n<body>\n</body>",
             ),
             file("pkg/a.wasm", "\0asm"),
             file("www/a.css", "p{}"),
@@ -164,10 +163,7 @@ mod tests {
             file("www/en.txt", "lessons"),
         ];
         let html = packed(&page).expect("it is whole");
-        assert!(
-            html.contains("<style>p{}</style>") && html.contains("href=\"./single:2\""),
-            "{html}"
-        );
+        assert!(html.contains("<style>p{}</style>"), "{html}");
         assert_eq!(html.matches("id=\"single-").count(), 4, "three parts and a sentence: {html}");
         assert!(html.contains("id=\"single-1\" data-is=\"text/javascript\" data-starts"), "{html}");
         assert!(!html.contains("\"./www") && !html.contains("\"./pkg"), "{html}");

@@ -23,9 +23,6 @@
 
   // A browser that cannot read this script, or runs none, leaves the sentence where it is.
   document.getElementById('single-plain').hidden = 'DecompressionStream' in globalThis;
-  for (const link of document.querySelectorAll('link[href*="single:"]')) {
-    named(link.getAttribute('href')).then((href) => { link.href = href; });
-  }
   const scripts = [...document.querySelectorAll('[data-starts]')].sort((a, b) => a.dataset.starts - b.dataset.starts);
   (async () => {
     for (const { id } of scripts) {
