@@ -11,7 +11,7 @@ use crate::app::controls::view::node_actions;
 use crate::app::effects::Effect;
 use crate::app::labs::view::sidebar;
 use crate::app::playback::view::frame;
-use crate::app::session::diagnosis;
+use crate::app::session::{diagnosis, newer_link};
 use crate::app::sharing::view::animation;
 use crate::app::stage::view::packets::Traffic;
 use crate::app::view::View;
@@ -72,6 +72,8 @@ pub struct Backend {
     behind: Behind,
     /// From when on there is time for a new one, in wall microseconds: after an act, and for the clock alone.
     farewell: (u64, u64),
+    /// See [`Update::embed_link`]. It shares the time limit of the farewell.
+    embed_link: Option<String>,
 }
 
 /// What has happened since the last farewell.
@@ -120,6 +122,7 @@ impl Backend {
             lively: 0,
             behind: Behind::Act,
             farewell: (0, 0),
+            embed_link: None,
         };
         let update = backend.answer(true);
         (backend, update)
@@ -315,7 +318,19 @@ impl Backend {
         }
         changes.omit_sent(&mut self.sent);
         let parting = self.parting(changes.moment.is_new());
-        Update { changes, effects, parting, replies, cadence: self.cadence() }
+        let embed_link = self.embed_link.take();
+        let needs_update = newer_link::take_request(&mut self.session);
+        let (cadence, needs_persistence) = (self.cadence(), self.session.storage.needs_persistence);
+        Update {
+            changes,
+            effects,
+            parting,
+            embed_link,
+            replies,
+            cadence,
+            needs_update,
+            needs_persistence,
+        }
     }
 
     fn draw(&mut self) -> ViewChanges {
@@ -389,6 +404,7 @@ impl Backend {
             return None;
         }
         let effects = self.session.last_effects();
+        self.embed_link = self.session.embed_link();
         let took = (self.gauges.wall)().saturating_sub(began);
         let soonest = began + if took < QUICK_US { 0 } else { 10 * took };
         self.behind = Behind::Nothing;

@@ -54,6 +54,7 @@ mod line;
 mod links;
 mod locales;
 mod new_address;
+mod newer_links;
 mod nodes_panel;
 mod operations;
 mod operator;

@@ -41,8 +41,8 @@ pub(super) struct App {
     /// The channel to the article around the page, and what waits for it.
     port: Option<ArticlePort>,
     bell: Option<Bell>,
-    /// Whether a record was written since the page was loaded.
-    has_saved: bool,
+    /// Whether persistent storage was requested since the page was loaded.
+    requested_persistence: bool,
     /// The query that was last put into the address.
     query: String,
     /// Whether Back or Forward waits for its answer. Until then, the view is that of another entry.
@@ -57,6 +57,7 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> App {
         let kept = browser::kept();
+        events::check_link_kind();
         // Where nobody looks, and in a frame, a browser may be in no hurry with timers.
         let pieces = (kept.article.is_none() && !browser::is_hidden()).then_some(0);
         App {
@@ -74,7 +75,7 @@ impl Component for App {
             focus: None,
             port: None,
             bell: None,
-            has_saved: false,
+            requested_persistence: false,
             query: String::new(),
             is_returning: false,
             initial_query: Some(carry::asked()),
@@ -200,6 +201,8 @@ impl App {
         if self.kept.article.is_some() {
             let (opened, heard) = (link.callback(PageEvent::Door), link.callback(PageEvent::Asked));
             self.bell = Bell::hang(move |port| opened.emit(port), move |text| heard.emit(text));
+        } else {
+            slotlab_ui_kit::storage::check_persistence(self.on_msg.clone());
         }
     }
 
@@ -236,6 +239,16 @@ impl App {
         self.parts = self.parts.take().or_else(|| Parts::new(&update.changes));
         update.effects.into_iter().for_each(|effect| self.carry_out(effect));
         self.update_address();
+        if update.needs_update {
+            events::request_update();
+        }
+        if update.needs_persistence && self.kept.article.is_none() && !self.requested_persistence {
+            self.requested_persistence = true;
+            slotlab_ui_kit::storage::request_persistence(self.on_msg.clone());
+        }
+        if let Some(link) = &update.embed_link {
+            crate::connection::remember_run(link);
+        }
         if let Some(parting) = update.parting {
             self.farewell.follow(parting);
         }
@@ -301,12 +314,6 @@ impl App {
             Effect::Pack { name, files } => carry::save_lab(name, files),
             Effect::Lessons(lang) => carry::fetch_lessons(lang, self.on_msg.clone()),
             Effect::Keep { .. } | Effect::Forget(_) | Effect::Note { .. } | Effect::Store(_) => {
-                // Firefox asks the user, so the request waits until there is something to lose.
-                if matches!(effect, Effect::Store(_))
-                    && !std::mem::replace(&mut self.has_saved, true)
-                {
-                    slotlab_ui_kit::storage::request_persistence(self.on_msg.clone());
-                }
                 if let Some(answer) = browser::store(effect) {
                     self.take(answer.into());
                 }

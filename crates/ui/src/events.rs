@@ -55,6 +55,7 @@ const EVENTS: [(&str, Meaning); 9] = [
         Some(PageEvent::Message(Message::Navigate(entry)))
     }),
     ("hashchange", |_| {
+        check_link_kind();
         // A step of the browser's history that was made here knows its lab.
         let link = carry::link().filter(|_| carry::lab().is_none())?;
         Some(PageEvent::from(Msg::Open(link)))
@@ -64,6 +65,21 @@ const EVENTS: [(&str, Meaning); 9] = [
     ("slotlab:engine-stopped", |_| Some(PageEvent::from(Msg::Leave))),
     ("slotlab:new-engine", |_| Some(PageEvent::NewEngine)),
 ];
+
+/// Asks `www/update.js` to look for a newer release.
+pub(super) fn request_update() {
+    if let (Some(window), Ok(event)) = (web_sys::window(), Event::new("slotlab:needs-update")) {
+        _ = window.dispatch_event(&event);
+    }
+}
+
+/// An unknown `#name=` may be a kind of link that a newer release has added.
+pub(super) fn check_link_kind() {
+    let fragment = web_sys::window().and_then(|window| window.location().hash().ok());
+    if fragment.is_some_and(|it| it.contains('=')) && carry::link().is_none() {
+        request_update();
+    }
+}
 
 /// Connects the page with the browser, for as long as it lives.
 pub(super) fn listen(hear: &Callback<PageEvent>) {

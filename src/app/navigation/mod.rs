@@ -37,6 +37,10 @@ pub(crate) struct Navigation {
     pub(crate) was_requested: bool,
     /// Whether the address named a topic or a view, which a lesson that is still loading must not replace.
     pub(crate) overrides_bookmark: bool,
+    /// Whether a link had an unknown name, or replayed to another state than it recorded. See `session::newer_link`.
+    pub(crate) needs_update: bool,
+    /// Whether the page was told about the link whose error is on the screen.
+    pub(crate) showed_link_error: bool,
     /// The server version that the address asked for.
     pub(crate) requested_server: Option<crate::shapes::Profile>,
     /// An embed's address, whose topic and view also apply to the file in `src`.
@@ -58,6 +62,8 @@ impl Default for Navigation {
             is_text: false,
             was_requested: false,
             overrides_bookmark: false,
+            needs_update: false,
+            showed_link_error: false,
             requested_server: None,
             embed_address: Vec::new(),
             front: SideTab::Text,

@@ -134,6 +134,7 @@ fn go(session: &mut Session, target: Destination) {
     migrate_retired_steps(session);
     let (leaves_screen, earlier) =
         (session.challenges.screen.take().is_some(), session.effects.0.len());
+    let is_address = !matches!(target, Destination::Button(_));
     let opened = match target {
         Destination::Screen(screen) => return open_screen(session, screen),
         Destination::Button(msg) => match msg {
@@ -147,7 +148,8 @@ fn go(session: &mut Session, target: Destination) {
         },
         Destination::CourseAddress(step) => open_course_address(session, &step),
         Destination::LessonAddress(id, step) => {
-            let part = step.and_then(|step| part_of_address(session.class.named(&id)?, &step));
+            let part = step.as_ref().and_then(|it| part_of_address(session.class.named(&id)?, it));
+            session.navigation.needs_update |= step.is_some() && part.is_none();
             let restored = part.and_then(|part| lesson_lab::return_to(session, &id, part));
             restored.or_else(|| open_lesson(session, &id, part))
         }
@@ -159,6 +161,7 @@ fn go(session: &mut Session, target: Destination) {
         push_history(session);
     }
     if opened.is_none() {
+        session.navigation.needs_update |= is_address;
         session.show(Some(Dialog::Lessons));
         session.notice = Some(Notice::Miscued(word(session.page.lang, "course-no-step")));
     }

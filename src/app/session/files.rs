@@ -319,6 +319,7 @@ impl Session {
 
     /// Begins to open what a link or a file says. A compose file is no recording, but a project.
     pub(super) fn open_recording(&mut self, text: &str) {
+        self.navigation.showed_link_error = false;
         self.show(None);
         self.controls().close_menu();
         self.leave_builder();

@@ -22,6 +22,7 @@ mod lesson_stage;
 mod lesson_undo;
 mod lessons;
 mod navigation;
+pub(crate) mod newer_link;
 mod nodes;
 mod opening;
 mod practice;

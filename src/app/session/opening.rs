@@ -376,10 +376,12 @@ impl Session {
         let last = || self.shelf.used().into_iter().map(|(id, _)| id).next();
         let before = before.map(|spot| spot.lab).or_else(last);
         let Some(run) = &self.run else { return };
+        let same = recorded.map(|recorded| recorded == fingerprint(run.world(), &[]));
+        self.navigation.needs_update |= same == Some(false);
         self.guest = Some(Guest {
             actions: run.timeline().actions_played().len(),
             at: run.world().now(),
-            same: recorded.map(|recorded| recorded == fingerprint(run.world(), &[])),
+            same,
             before,
             // The article around it says whose lab it is.
             greets: self.article.is_none(),

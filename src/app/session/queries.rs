@@ -76,6 +76,11 @@ impl Session {
     pub fn report(&self) -> Option<String> {
         recording::report(self.run.as_ref()?)
     }
+    /// In an embed outside a lesson: the run as a link, once something was done in it.
+    pub(crate) fn embed_link(&self) -> Option<String> {
+        let is_ready = self.article.is_some() && self.cue.is_none() && self.visit().is_none();
+        recording::report(self.run.as_ref().filter(|run| is_ready && 0 < run.user_actions())?)
+    }
     /// The steps of the lab that is open, if it has some of its own.
     pub fn lesson(&self) -> Option<Tour> {
         let ready = &self.shelf.get(self.shelf.open().lab)?.ready;

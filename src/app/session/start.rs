@@ -239,6 +239,7 @@ impl Session {
         let unknown =
             [value("topic").filter(|_| topic.is_none()), value("view").filter(|_| view.is_none())];
         if let Some(name) = unknown.into_iter().flatten().find(|name| !name.is_empty()) {
+            self.navigation.needs_update = true;
             let name: String = name.chars().take(40).collect();
             let says = text(self.page.lang, "address-unknown", &[("name", name.into())]);
             self.notice = Some(Notice::Miscued(says));
@@ -253,6 +254,7 @@ impl Session {
             return;
         };
         let Ok(profile) = server.map(str::parse).transpose() else {
+            self.navigation.needs_update = true;
             let name = server.unwrap_or_default();
             self.notice = Some(Notice::Miscued(server_version::unknown(self.page.lang, name)));
             return;

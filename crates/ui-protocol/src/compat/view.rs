@@ -39,7 +39,7 @@ impl From<Up> for Response {
 }
 
 impl From<Update> for Response {
-    fn from(Update { mut changes, effects, parting, replies, cadence }: Update) -> Response {
+    fn from(Update { mut changes, effects, parting, replies, cadence, .. }: Update) -> Response {
         let (extra, changes) = (take_extra(&mut changes), take_changes(&mut changes));
         Response { up: Up { changes, wishes: effects, parting, told: replies, cadence }, extra }
     }

@@ -14,10 +14,16 @@ pub struct Update {
     pub effects: Vec<Effect>,
     /// What it has to save when the page closes, if that has changed.
     pub parting: Option<Parting>,
+    /// An embed saves nothing. This is the link that would reopen its run, sent along with a whole `parting`.
+    pub embed_link: Option<String>,
     /// Messages for the embedding article.
     pub replies: Vec<String>,
     /// When the backend needs the next frame.
     pub cadence: Cadence,
+    /// Whether a link was opened that may need a newer release.
+    pub needs_update: bool,
+    /// Whether enough work is saved to request persistent storage.
+    pub needs_persistence: bool,
 }
 
 /// Calls a macro with every part of the view, so that backend and page are built from one list. The parts after the

@@ -1,0 +1,71 @@
+//! Recognizes a link that a newer release may have made, so that the page looks for an update (`www/update.js`).
+
+use crate::app::Session;
+use crate::app::challenges::received::{LinkError, Received};
+use crate::app::classroom::gradebook::{InputError, InputOutcome};
+use crate::app::labs::opening::Opening;
+use crate::app::lessons::Class;
+use crate::app::lessons::course_progress::ChallengeScreen;
+use crate::protocol::page::Dialog;
+use crate::teach::assignment::AssignmentError;
+use crate::teach::feedback_link::FeedbackError;
+use crate::teach::hand_in::Trouble;
+use crate::timeline::RecordingError;
+use std::mem::{replace, take};
+
+/// Whether such a link was opened since the last call.
+pub(crate) fn take_request(session: &mut Session) -> bool {
+    let is_shown = shows_error(session);
+    let was_shown = replace(&mut session.navigation.showed_link_error, is_shown);
+    take(&mut session.navigation.needs_update) || is_shown && !was_shown
+}
+
+/// Read from the state, because a lesson's name turns out to be unknown only when the lessons have loaded.
+fn shows_error(session: &Session) -> bool {
+    use RecordingError::{NotARecording, OtherForm, Refused};
+    let Session { class, challenges, desk: classroom, .. } = session;
+    if let Some(Opening::Failed(error)) = &session.opening {
+        return matches!(error, OtherForm { .. } | NotARecording(_) | Refused { .. });
+    }
+    match session.page.dialog {
+        Some(Dialog::Exercise) => is_unknown_exercise(class),
+        Some(Dialog::HandIn) => {
+            classroom.feedback.is_shown && classroom.feedback.error == Some(FeedbackError::Newer)
+        }
+        Some(Dialog::Desk) => classroom.grader.report.items.iter().any(|it| is_newer_input(&it.1)),
+        Some(Dialog::Lessons) if challenges.screen == Some(ChallengeScreen::Received) => {
+            challenges.received.as_ref().is_some_and(|it| is_unknown_challenge(it, class))
+        }
+        _ => false,
+    }
+}
+
+/// A file that does not parse may use a newer lab or directive.
+fn is_unknown_exercise(class: &Class) -> bool {
+    if class.flaw.is_some() || class.assignment_error == Some(AssignmentError::Newer) {
+        return true;
+    }
+    let mut assigned = class.assignment.iter().flat_map(|it| &it.exercises);
+    class.book.is_some()
+        && match class.offered {
+            Some(_) => class.offered_lesson().is_none(),
+            None => assigned.any(|it| it.lesson(class).is_err()),
+        }
+}
+
+fn is_newer_input(outcome: &InputOutcome) -> bool {
+    matches!(
+        outcome,
+        InputOutcome::Unreadable(InputError::HandIn(Trouble::OtherForm))
+            | InputOutcome::BadAssignment(AssignmentError::Newer)
+    )
+}
+
+fn is_unknown_challenge(received: &Received, class: &Class) -> bool {
+    match received.challenge(class) {
+        Ok(_) => matches!(received.replayed, Some(Err(Trouble::OtherExercise))),
+        Err(LinkError::Unreadable(trouble)) => trouble == Trouble::OtherForm,
+        Err(LinkError::InvalidFile(_)) => true,
+        Err(LinkError::NoChallenge) => class.book.is_some(),
+    }
+}
