@@ -2,13 +2,10 @@
 
 use super::{LessonError, LessonLine};
 use crate::internal::key_set::{
-    KeySet, KeySetErrorKind, MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES,
+    KeySet, KeySetErrorKind, MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES, MAX_LESSON_KEYS,
 };
 use crate::internal::key_workload::Traffic;
 use crate::words::quote;
-
-/// A line waits until its keys are written, so more would freeze the page.
-const MAX_KEYS: u32 = 10_000;
 
 pub(crate) type Words = Vec<Vec<u8>>;
 
@@ -83,9 +80,9 @@ pub(super) fn usage_error(line: usize, usage: &str) -> LessonError {
 
 pub(super) fn key_set(line: usize, text: &str) -> Result<KeySet, LessonError> {
     let (id, limit) = match KeySet::parse(text) {
-        Ok(keys) if keys.count() <= MAX_KEYS => return Ok(keys),
+        Ok(keys) if keys.count() <= MAX_LESSON_KEYS => return Ok(keys),
         Err(error) if error.kind != KeySetErrorKind::TooManyKeys => key_set_message(error.kind),
-        _ => ("key-set-too-many", MAX_KEYS as usize),
+        _ => ("key-set-too-many", MAX_LESSON_KEYS as usize),
     };
     Err(LessonError::new(line, id).with("limit", limit))
 }

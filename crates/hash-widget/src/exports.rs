@@ -8,7 +8,7 @@ use slotlab_tools::manager::allocate::slot_ranges;
 use std::cell::RefCell;
 
 thread_local! {
-    static KEY: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
+    pub(crate) static KEY: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
     /// The first and last slot of each master.
     static RANGES: RefCell<Vec<(u32, u32)>> = const { RefCell::new(Vec::new()) };
 }

@@ -10,7 +10,7 @@ use crate::app::context::Context;
 use crate::app::effects::{Effect, Effects, Kept};
 use crate::app::run::Run;
 use crate::internal::key_census::KeyState;
-use crate::internal::key_set::{KeySet, KeySetError, MAX_KEY_BYTES};
+use crate::internal::key_set::{KeySet, KeySetError, MAX_KEY_BYTES, keys_per_slot};
 use crate::internal::key_workload::Traffic;
 use crate::protocol::internal::keys::TrafficMode;
 use crate::words::Slot;
@@ -175,10 +175,4 @@ impl KeysPanel {
                 .map(|it| it.name.to_vec())
         })
     }
-}
-
-pub(crate) fn keys_per_slot<'a>(sets: impl IntoIterator<Item = &'a KeySet>) -> Vec<(Slot, u32)> {
-    let mut counts = vec![0; Slot::COUNT.into()];
-    sets.into_iter().flat_map(|it| it.iter()).for_each(|key| counts[Slot::of(&key).index()] += 1);
-    Slot::all().zip(counts).filter(|(_, count)| 0 < *count).collect()
 }

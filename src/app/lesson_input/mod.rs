@@ -2,9 +2,9 @@
 
 pub(crate) mod view;
 
-use crate::app::keys::keys_per_slot;
 use crate::app::lessons::{Attended, Begin, Class, PartPhase};
 use crate::app::run::Run;
+use crate::internal::key_set::keys_per_slot;
 use crate::teach::LessonError;
 use crate::teach::input::{Field, FieldKind, FieldValue, InputForm};
 use crate::teach::part_view::{Detail, PartView};

@@ -5,7 +5,7 @@ mod pattern;
 
 pub use lines::{is_redis_cli_text, key_in, list_lines};
 
-use crate::words::quote;
+use crate::words::{Slot, quote};
 use pattern::Pattern;
 use std::collections::BTreeSet;
 use std::fmt;
@@ -16,6 +16,8 @@ pub const MAX_BULK_KEYS: u64 = 250_000;
 pub const MAX_BULK_BYTES: u64 = 64_000_000;
 /// The longest name of a key in a set or a workload.
 pub const MAX_KEY_BYTES: usize = 1024;
+/// A lesson's line waits until its keys are written, so more would freeze the page.
+pub const MAX_LESSON_KEYS: u32 = 10_000;
 
 /// At least one key, and at most [`MAX_BULK_KEYS`]. It is displayed as one line that has the same keys.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -72,12 +74,26 @@ impl KeySet {
     ///
     /// In a text of several lines, a line without a range is one name, as `redis-cli --scan` prints it.
     pub fn parse(text: &str) -> Result<KeySet, KeySetError> {
+        KeySet::parse_skipping(text, is_redis_cli_text)
+    }
+
+    /// As [`KeySet::parse`], but None if a line may have a prompt. Recognizing one would more than double the size of
+    /// the hashing program.
+    pub fn parse_without_prompts(text: &str) -> Option<Result<KeySet, KeySetError>> {
+        let has_none = !list_lines(text).any(|(.., line)| lines::may_have_prompt(line));
+        has_none.then(|| KeySet::parse_skipping(text, lines::is_status))
+    }
+
+    fn parse_skipping(
+        text: &str,
+        is_skipped: fn(&str, Option<&str>) -> bool,
+    ) -> Result<KeySet, KeySetError> {
         let is_list = list_lines(text).nth(1).is_some();
         let mut builder = Builder::default();
         let mut lines = list_lines(text).peekable();
         while let Some((line, column, content)) = lines.next() {
             (builder.line, builder.column) = (line, column);
-            if is_redis_cli_text(content, lines.peek().map(|(.., next)| *next)) {
+            if is_skipped(content, lines.peek().map(|(.., next)| *next)) {
                 builder.skipped_lines += 1;
             } else if is_list && !pattern::has_range(content) {
                 builder.add(Term::Name(key_in(content)))?;
@@ -120,6 +136,16 @@ impl KeySet {
         self.skipped_lines
     }
 
+    /// `1..100` for a single name that contains `1-100` or `1~100`.
+    pub fn intended_range(&self) -> Option<String> {
+        const SEPARATORS: [char; 2] = ['-', '~'];
+        let name = String::from_utf8(self.iter().next().filter(|_| self.count == 1)?).ok()?;
+        name.split(|it: char| !it.is_ascii_digit() && !SEPARATORS.contains(&it)).find_map(|part| {
+            let (first, last) = part.trim_matches(SEPARATORS).split_once(SEPARATORS)?;
+            (first.parse::<u32>().ok()? < last.parse().ok()?).then(|| format!("{first}..{last}"))
+        })
+    }
+
     /// The keys, in the order of the text.
     pub fn iter(&self) -> impl Iterator<Item = Vec<u8>> {
         (0..self.count).map(|index| self.key(index))
@@ -154,6 +180,13 @@ impl fmt::Display for KeySet {
         }
         Ok(())
     }
+}
+
+/// The slots that get keys, in order, and how many.
+pub fn keys_per_slot<'a>(sets: impl IntoIterator<Item = &'a KeySet>) -> Vec<(Slot, u32)> {
+    let mut counts = vec![0; Slot::COUNT.into()];
+    sets.into_iter().flat_map(|it| it.iter()).for_each(|key| counts[Slot::of(&key).index()] += 1);
+    Slot::all().zip(counts).filter(|(_, count)| 0 < *count).collect()
 }
 
 /// A name as one literal word, for a key set and for redis-cli.

@@ -74,6 +74,7 @@ pub(crate) fn result_text(lang: Lang, progress: &AddProgress) -> String {
     with_counts(lang, first, &[("add-keys-existing", progress.existing)])
 }
 
+/// `www/key-preview.js` says the same until the engine has loaded.
 pub(crate) fn preview_text(
     lang: Lang,
     keys: &KeySet,
@@ -100,7 +101,7 @@ pub(crate) fn preview_text(
     } else {
         counted(lang, "add-keys-slots", slots.len() as u32)
     };
-    let first = match intended_range(keys) {
+    let first = match keys.intended_range() {
         Some(range) => {
             format!("{first} {}", text(lang, "add-keys-range-hint", &[("range", range.into())]))
         }
@@ -112,16 +113,6 @@ pub(crate) fn preview_text(
         first,
         &[("add-keys-duplicates", keys.duplicates()), ("add-keys-skipped", skipped)],
     )
-}
-
-/// `1..100` for a single name that contains `1-100` or `1~100`.
-fn intended_range(keys: &KeySet) -> Option<String> {
-    const SEPARATORS: [char; 2] = ['-', '~'];
-    let name = String::from_utf8(keys.iter().next().filter(|_| keys.count() == 1)?).ok()?;
-    name.split(|it: char| !it.is_ascii_digit() && !SEPARATORS.contains(&it)).find_map(|part| {
-        let (first, last) = part.trim_matches(SEPARATORS).split_once(SEPARATORS)?;
-        (first.parse::<u32>().ok()? < last.parse().ok()?).then(|| format!("{first}..{last}"))
-    })
 }
 
 /// Appends a sentence for each count that is not zero.

@@ -19,23 +19,27 @@ fn is_padding(letter: char) -> bool {
 
 /// A prompt with its command, a line in which redis-cli reports something, or the cursor in a reply to `SCAN`.
 pub fn is_redis_cli_text(line: &str, next: Option<&str>) -> bool {
-    const STARTS: [&str; 4] = ["(empty ", "(error) ", "-> Redirected ", "redis> "];
-    // A key can look like a prompt, as `user:12>name` and `$price` do.
-    let may_have_prompt = line.contains(' ') || line.ends_with('>');
-    let is_prompt = may_have_prompt
+    let is_prompt = may_have_prompt(line)
         && split_prompt(line, false).is_some_and(|(prompt, command)| {
             matches!(prompt, Prompt::Redis(_)) || command.contains("-cli ")
         });
+    is_prompt || is_status(line, next)
+}
+
+pub(super) fn may_have_prompt(line: &str) -> bool {
+    // A key can look like a prompt, as `user:12>name` and `$price` do.
+    line.ends_with('>') || line.contains('>') && line.contains(' ') || line.contains("-cli ")
+}
+
+pub(super) fn is_status(line: &str, next: Option<&str>) -> bool {
+    const STARTS: [&str; 4] = ["(empty ", "(error) ", "-> Redirected ", "redis> "];
     let is_cursor = line.starts_with("1) ")
         && next.and_then(|it| it.strip_prefix("2) ")).is_some_and(|it| {
             ["1) ", "(empty "].iter().any(|start| it.trim_start().starts_with(start))
         });
     let seconds = line.strip_prefix('(').and_then(|it| it.strip_suffix("s)")?.split_once('.'));
     let is_duration = seconds.is_some_and(|(whole, part)| is_number(whole) && is_number(part));
-    is_prompt
-        || is_cursor
-        || is_duration
-        || STARTS.iter().any(|start| without_numbers(line).starts_with(start))
+    is_cursor || is_duration || STARTS.iter().any(|start| without_numbers(line).starts_with(start))
 }
 
 fn is_number(text: &str) -> bool {
