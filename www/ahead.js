@@ -14,6 +14,8 @@ export function holdKeys(hold) {
 /** What only the browser can do cannot wait: its shortcuts, a syllable that is composed, the way of Tab. */
 function canWait({ key = '', ctrlKey, metaKey, altKey, isComposing, target }) {
   if (ctrlKey || metaKey || altKey || isComposing || document.body.matches('.is-broken')) return false;
+  // A first screen keeps its own input.
+  if (target.closest?.('#first[data-screen]')) return false;
   if (key === 'Tab') return target.id === 'cli' && waiting.length > 0;
   if (key.startsWith('Arrow')) return !target.matches?.('input, textarea, select');
   return key.length === 1 || ['Enter', 'Escape', 'Backspace'].includes(key);
@@ -23,8 +25,17 @@ addEventListener('keydown', (event) => {
   if (!event.isTrusted || !held || !canWait(event)) return;
   event.preventDefault();
   event.stopImmediatePropagation();
-  if (!event.repeat) waiting.push(() => press(event));
+  if (!event.repeat) waiting.push(Object.assign(() => press(event), { key: event.key }));
 }, true);
+
+/** @returns {string} The text of the keys that wait, with a line break for Enter. */
+export function heldText() {
+  return waiting.reduce((text, { key = '' }) => {
+    if (key === 'Backspace') return text.replace(/.$/, '');
+    if (key === 'Enter') return `${text}\n`;
+    return key.length === 1 ? text + key : text;
+  }, '');
+}
 
 function release() {
   while (!held && waiting.length) waiting.shift()();

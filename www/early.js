@@ -2,36 +2,36 @@
 // In an article they are not even fetched before they are wanted.
 
 import { inTurn, press } from './ahead.js';
+import { previewKeys } from './key-preview.js';
 
 const first = document.getElementById('first');
 const app = document.getElementById('app');
 const asked = new URLSearchParams(location.search);
-const PRESSABLE = 'button, [role=button]';
 
-const field = first.querySelector('input');
 const prompt = () => document.getElementById('cli');
-const keysField = first.querySelector('textarea');
-const addKeys = () => document.getElementById('add-keys');
+/** The same element of the living page; none if an act before has taken it away. */
+const twin = (control) => first.find(control, app);
 
-/** Does what www/first.js has noted: a line that was entered, or an element that was pressed. */
-function makeUpFor({ pressed, line }) {
-  const button = pressed && twin(pressed);
-  if (button) {
-    follow(pressed);
-    button.dispatchEvent(new PointerEvent('click', { bubbles: true, detail: 1 }));
-  } else if (line !== undefined) {
-    follow(field);
+first.hashing?.then((module) => previewKeys(first, module));
+
+/** Does what www/first.js has noted: a line that was entered, a text that was typed, or an element that was pressed. */
+function makeUpFor({ pressed, line, field, text }) {
+  if (pressed) {
+    const button = twin(pressed);
+    button?.focus({ preventScroll: true });
+    button?.dispatchEvent(new PointerEvent('click', { bubbles: true, cancelable: true, detail: 1 }));
+  } else if (field) {
+    type(text, document.getElementById(field));
+  } else if (prompt()) {
+    prompt().focus({ preventScroll: true });
     type(line);
     press({ key: 'Enter' });
   }
 }
 
-/**
- * The steps that put a text into the field "Add keys", whose tab an earlier press may have closed.
- * @param {string} text
- */
-function typeKeys(text) {
-  return [() => addKeys() || document.getElementById('tab-keys')?.click(), () => addKeys() && type(text, addKeys())];
+/** An earlier press may have closed the tab of "Add keys". @param {{ field?: string }} act */
+function revealField({ field }) {
+  if (field === 'add-keys' && !document.getElementById(field)) document.getElementById('tab-keys')?.click();
 }
 
 /** Who presses one spot again and again while waiting does not mean what takes its place: the next step kills a master. */
@@ -48,38 +48,88 @@ function ignoreDrumming() {
   }, true);
 }
 
-/** The same element of the living page; none if an act before has taken it away. */
-function twin(of) {
-  if (of === field) return prompt();
-  if (of === keysField) return addKeys();
-  const name = (element) => element.getAttribute('aria-label') ?? element.textContent;
-  const same = [...app.querySelectorAll(PRESSABLE)].find((other) => name(other) === name(of));
-  // Add is named after the typed keys, and the tour's first button is gone once there is a key.
-  return same ?? (of.matches('textarea + button, .tour-button') ? addKeys()?.nextElementSibling : undefined);
-}
-
-/** The focus goes where it was on the first screen. */
-function follow(was) {
-  (twin(was) ?? document.getElementById('stage')).focus({ preventScroll: true });
-}
-
 function type(line, into = prompt()) {
+  if (!into) return;
   into.value = line;
   into.dispatchEvent(new InputEvent('input', { bubbles: true }));
 }
 
-/** The living page takes the place of the first screen. */
-export function handOver() {
+let isPressing = false;
+first.addEventListener('pointerdown', () => { isPressing = true; });
+for (const end of ['pointerup', 'pointercancel', 'contextmenu']) addEventListener(end, () => { isPressing = false; }, true);
+
+/**
+ * Takes the hidden page to the screen that is shown, and waits until replacing it would interrupt no press or composition.
+ * @returns {Promise<number>} How many of the noted acts that took.
+ */
+async function catchUp() {
+  const POLL_MS = 25;
+  let [done, wasFree] = [0, false];
+  for (;;) {
+    // The list of lessons has neither content nor a button to try again.
+    const awaitsLessons = app.querySelector('.map') && !app.querySelector('.course-outline, .lesson-card, .map-search > .btn');
+    const isLoading = awaitsLessons || app.matches('[data-awaits]') || app.querySelector('.opening');
+    const isBehind = first.owed.slice(done).some((act) => act.opens);
+    const isFree = !(isLoading || isBehind || isPressing || first.isComposing);
+    // Twice, because a tap's click follows its release, and one syllable's composition follows another's.
+    if (isFree && wasFree) return done;
+    wasFree = isFree;
+    if (isBehind && !isLoading) makeUpFor(first.owed[done++]);
+    await new Promise((resolve) => { setTimeout(resolve, POLL_MS); });
+  }
+}
+
+/** @returns {() => void} Puts the focus and the selection where they are on the first screen. */
+function saveFocus() {
   const { activeElement } = document;
+  const isInside = first.contains(activeElement);
+  if (!first.dataset.screen) return () => isInside && document.getElementById('stage')?.focus({ preventScroll: true });
+  const focused = isInside && activeElement !== first ? activeElement : top === self && first.querySelector('[data-focus]');
+  if (!focused) return () => {};
+  const control = first.describe(focused);
+  const { selectionStart, selectionEnd, selectionDirection } = focused;
+  return () => {
+    twin(control)?.focus({ preventScroll: true });
+    if (typeof selectionStart === 'number') twin(control)?.setSelectionRange(selectionStart, selectionEnd, selectionDirection);
+  };
+}
+
+function copyScrollPositions() {
+  if (first.scrollTop) scrollTo(0, first.scrollTop);
+  for (const scrolled of [...first.querySelectorAll('[class]')].filter((element) => element.scrollTop)) {
+    const { selector, index } = first.describe(scrolled);
+    app.querySelectorAll(selector)[index]?.scrollTo(0, scrolled.scrollTop);
+  }
+}
+
+/** Passes on the file of "Load progress", whose picker may still be open. @param {HTMLInputElement | null} picker */
+function forwardFile(picker) {
+  if (!picker) return;
+  const forward = () => {
+    const own = app.querySelector('.dialog [type=file]');
+    if (!own || !picker.files.length) return;
+    own.files = picker.files;
+    own.dispatchEvent(new Event('change', { bubbles: true }));
+  };
+  picker.addEventListener('change', forward);
+  forward();
+}
+
+/** The living page takes the place of the first screen. */
+export async function handOver() {
+  const done = first.dataset.screen || first.owed.length ? await catchUp() : 0;
+  const acts = first.owed.slice(done);
+  const restoreFocus = saveFocus();
   // What was pressed decides for itself where the focus goes.
-  const focused = first.contains(activeElement) && !activeElement.matches(field ? '.noted, #first' : '.noted') && activeElement;
+  const keepsFocus = !document.activeElement.matches('body, #first, .noted, [data-focus]');
+  app.inert = false;
+  copyScrollPositions();
+  // Before the old field is removed, so that an on-screen keyboard stays open.
+  restoreFocus();
   first.remove();
-  if (first.owed.length) ignoreDrumming();
-  inTurn([...first.owed.flatMap((act) => (act.keys === undefined ? () => makeUpFor(act) : typeKeys(act.keys))), () => {
-    if (field?.value) type(field.value);
-    if (focused) follow(focused);
-    if (focused === keysField) addKeys()?.setSelectionRange(keysField.selectionStart, keysField.selectionEnd);
-  }]);
+  forwardFile(first.querySelector('[type=file]'));
+  if (acts.some((act) => act.pressed)) ignoreDrumming();
+  inTurn([...acts.flatMap((act) => [() => revealField(act), () => makeUpFor(act)]), () => keepsFocus && restoreFocus()]);
 }
 
 /** Until the lab is wanted: at once, when it is seen, or by its button; the article's script may want it, too. */

@@ -1,22 +1,26 @@
 // The first second, and the visits after it. Only a page that `cargo xtask` has built has all this.
 
+import { expect } from '@playwright/test';
 import { mirror } from './elsewhere.mjs';
-import { address, check, desktop, inFirefox, phone, screenshot, test } from './harness.mjs';
+import { address, check, desktop, patience, phone, screenshot, test } from './harness.mjs';
 import { nodeIs, press, ready, say, told } from './learner.mjs';
 import { NO_BROWSER, findBrowser } from './programs.mjs';
 
 test.beforeAll(async () => {
   test.skip(!findBrowser(), NO_BROWSER);
-  const isBuilt = (await (await fetch(address)).text()).includes('id="screen-en"');
+  const isBuilt = (await (await fetch(address)).text()).includes('id="screen-home-en"');
   check(isBuilt || !process.env.CI, 'the page has no first screen');
   test.skip(!isBuilt, 'the development server has no prerendered first screen');
 });
 
+const PROGRAMS = /_bg\..*wasm$/;
+const FIRST_STEP = '?course=course-servers.fill';
+
 /** A page whose modules and programs come when `arrive` is called. */
-async function waiting(open, options) {
+async function waiting(open, { held = /\.wasm$|\/early\./, ...options } = {}) {
   let come;
   const coming = new Promise((resolve) => { come = resolve; });
-  const prepare = (context) => context.route(/\.wasm$|\/early\./, (route) => coming.then(() => route.continue()));
+  const prepare = (context) => context.route(held, (route) => coming.then(() => route.continue()));
   const page = await open({ returning: false, ...options, prepare, waitUntil: 'commit' });
   await page.locator('html[data-theme]').waitFor({ state: 'attached' });
   return [page, () => { come(); return page.locator('#first').waitFor({ state: 'detached' }); }];
@@ -42,6 +46,125 @@ for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
     check(after.length === before.length && after.every(stays), `it jumped:\n${before}\n${after}`);
   });
 }
+
+/** The text, the focus and the places of the controls, on the first screen or in the running page. */
+const appearance = (page) => page.evaluate(() => {
+  const root = document.querySelector('#first') ?? document.querySelector('#app');
+  const screen = root.querySelector('.dialog') ?? root.querySelector('.lesson-screen');
+  const places = [...screen.querySelectorAll('button, input, .machine')].map((part) => {
+    const { x, y, width, height } = part.getBoundingClientRect();
+    return [x, y, width, height].map(Math.round).join();
+  });
+  return { text: screen.innerText, focus: document.activeElement.textContent, places };
+});
+
+for (const [path, viewport, locale, presses] of [
+  ['?course', phone, 'ko-KR', []],
+  ['?challenges', phone, 'en-US', []],
+  [FIRST_STEP, phone, 'ko-KR', []],
+  ['?course', desktop, 'en-US', ['Start the course']],
+  ['', desktop, 'en-US', ['Lessons', 'Close', 'Lessons', 'Challenges', 'Playground', 'Lessons', 'Challenges', 'Close', 'Lessons', 'Challenges', 'Lessons']],
+]) {
+  test(`/${path} shows at once what the program will, after ${presses.length} presses, in ${locale}`, async ({ open }) => {
+    const [page, arrive] = await waiting(open, { path, viewport, locale });
+    for (const name of presses) await page.getByRole('button', { name: new RegExp(`^${name}`) }).last().click();
+    await page.locator('#first :is(.map, .challenges-body, .lesson-text)').evaluate((list) => list.scrollTo(0, 40));
+    const before = await appearance(page);
+    await screenshot(page, `first-${path.slice(1)}-${locale}`);
+    await arrive();
+    await expect.poll(() => appearance(page), { timeout: patience }).toEqual(before);
+  });
+}
+
+const NAMES = ['name', '{user}:1', 'a{}{b}', '사용자:{김}', ' two words ', '"two words"', '"\\xff"', 'a b a', 'user:01-20', '<b>x', 'a@b $c', 'user:1..4000', '{shop}:1..40'];
+const INVALID = ['', 'user:1..', '"open', 'a:1..250001'];
+
+for (const [path, locale, id, valid, invalid] of [
+  ['', 'ko-KR', 'add-keys', [...NAMES, 'two words\nb:1..9\n', '1) "a"\n2) "b"\n(0.52s)'], INVALID],
+  [FIRST_STEP, 'en-US', 'input-keys', NAMES, [...INVALID, 'a:1..10001', 'ab '.repeat(400)]],
+]) {
+  test(`keys typed on /${path} get the engine's preview before it has loaded`, async ({ open }) => {
+    const [page, arrive] = await waiting(open, { path, locale, held: PROGRAMS });
+    const previews = async (field) => {
+      const all = [];
+      for (const text of [...valid, ...invalid]) {
+        await field.fill(text);
+        all.push(await field.evaluate((it) => ({
+          note: document.querySelector(`#${it.getAttribute('aria-describedby')} .panel-note`)?.textContent,
+          button: it.nextElementSibling?.textContent,
+          rows: it.rows,
+        })));
+      }
+      return all;
+    };
+    await page.locator(`#${id}-first`).fill('name');
+    await page.locator('.key-preview', { hasText: path ? '5798 (7001)' : '5798(7002)' }).waitFor();
+    await screenshot(page, `first-preview-${locale}`);
+    const early = await previews(page.locator(`#${id}-first`));
+    expect(early.filter(({ note }) => note)).toHaveLength(valid.length);
+    await page.locator(`#${id}-first`).fill('127.0.0.1:7001> keys *');
+    expect(await page.locator('.key-preview').count(), 'a prompt is no key').toBe(0);
+    await arrive();
+    expect(await previews(page.locator(`#${id}`))).toEqual(early);
+  });
+}
+
+test('input in the first step outlasts a reload, and a composition outlasts the start', async ({ open }) => {
+  const [page, arrive] = await waiting(open, { held: PROGRAMS });
+  await page.locator('.course-offer').click();
+  const field = page.locator('#input-keys-first');
+  for (const text of ['a:1..20', 'b:1..5']) {
+    await field.fill(text);
+    await field.press('Enter');
+  }
+  await field.fill(':1..3');
+  await page.reload({ waitUntil: 'commit' });
+  await field.press('Home');
+  const ime = await page.context().newCDPSession(page);
+  const compose = (text) => ime.send('Input.imeSetComposition', { text, selectionStart: 1, selectionEnd: 1 });
+  await compose('하');
+  const arrived = arrive();
+  await page.locator('#app:not([data-awaits]) #input-keys').waitFor({ state: 'attached' });
+  await compose('한');
+  await ime.send('Input.insertText', { text: '한' });
+  await arrived;
+  await page.locator('.diagram').getByText('25 keys').waitFor();
+  await page.keyboard.type('x');
+  expect(await page.locator('#input-keys').inputValue()).toBe('한x:1..3');
+});
+
+test('the outline stays until the lessons have loaded, and keeps a search', async ({ open }) => {
+  const [page, arrive] = await waiting(open, { path: '?course', held: /\/lessons\// });
+  page.hasty = true;
+  await page.locator('#map-search-first').fill('CROSS');
+  await page.locator('#app .map').waitFor({ state: 'attached' });
+  await page.keyboard.type('SL');
+  expect(await page.locator('#map-search-first').inputValue()).toBe('CROSSSL');
+  await arrive();
+  await page.keyboard.type('OT');
+  await page.locator('.map-search .lesson-card', { hasText: 'CROSSSLOT' }).waitFor();
+  await expect.poll(() => page.locator('#map-search').inputValue(), { timeout: patience }).toBe('CROSSSLOT');
+});
+
+test('a challenge that is pressed while loading opens, and its learner then gets no prerendered screen', async ({ open }) => {
+  const [page, arrive] = await waiting(open, { path: '?challenges' });
+  await page.getByRole('button', { name: 'Pile-up' }).click();
+  await arrive();
+  await page.locator('.lesson-screen', { hasText: 'Pile-up' }).waitFor();
+  await page.waitForFunction(() => Object.keys(localStorage).some((key) => key.startsWith('slotlab.saved.')));
+  const storageState = await page.context().storageState();
+  for (const path of ['', '?course', '?challenges', FIRST_STEP]) {
+    const [later] = await waiting(open, { path, storageState });
+    expect(await later.locator('#first .stage').count(), path).toBe(0);
+  }
+});
+
+test('a press that follows a change of language is kept', async ({ open }) => {
+  const [page, arrive] = await waiting(open);
+  for (const name of ['한국어', 'One big tenant']) await page.getByRole('button', { name }).click();
+  await arrive();
+  await page.locator('.state', { hasText: '40개' }).waitFor();
+});
 
 test('the first tour waits for no text that comes later', async ({ open }) => {
   for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
@@ -121,12 +244,11 @@ test('patterns that are entered or half typed while loading are kept', async ({ 
   await page.locator('.state', { hasText: '25 keys' }).waitFor();
 });
 
-test('an address with keys or traffic is not shown the empty cluster meanwhile', async ({ open }) => {
-  for (const path of ['?keys=a:1..9', '?traffic=even']) {
-    const [page, arrive] = await waiting(open, { path });
+test('an address of another screen is not shown the empty cluster meanwhile', async ({ open }) => {
+  for (const path of ['?keys=a:1..9', '?traffic=even', '?seed=2', '?course=ask.finish', '?challenges=shared']) {
+    const [page] = await waiting(open, { path });
     await page.getByText('Loading the cluster').waitFor();
-    check(await page.locator('#first .app').count() === 0, `${path} shows the first screen`);
-    await arrive();
+    check(await page.locator('#first .stage').count() === 0, `${path} shows the first screen`);
   }
 });
 
@@ -168,10 +290,8 @@ test('after one visit the page opens without a network, with lessons and both la
   const { path, leave } = await mirror();
   const page = await open({ path, installs: true });
   await page.waitForFunction(() => navigator.serviceWorker.controller);
-  if (!inFirefox) {
-    const { installabilityErrors } = await (await page.context().newCDPSession(page)).send('Page.getInstallabilityErrors');
-    check(installabilityErrors.every(({ errorId }) => errorId === 'in-incognito'), JSON.stringify(installabilityErrors));
-  }
+  const { installabilityErrors } = await (await page.context().newCDPSession(page)).send('Page.getInstallabilityErrors');
+  check(installabilityErrors.every(({ errorId }) => errorId === 'in-incognito'), JSON.stringify(installabilityErrors));
   leave();
   await page.reload();
   await ready(page);

@@ -20,7 +20,8 @@ const LOCALE_FILES: [&str; 2] = ["later/hashing.ftl", "widget/hash.ftl"];
 pub(super) fn write(built: &Path, page: &Path) -> Result<()> {
     let (root, folder) = (project::root(), page.join(FOLDER));
     files::copy(&root.join("embed/hash"), &folder)?;
-    fs::copy(built.join(PROGRAM).with_extension("wasm"), folder.join("calculator.wasm"))?;
+    let calculator = fs::read_to_string(folder.join("calculator.js"))?;
+    fs::write(folder.join("calculator.wasm"), program_for(&calculator, built)?)?;
     fs::copy(root.join("www/css/tokens.css"), folder.join("tokens.css"))?;
     let script = fs::read_to_string(folder.join("widget.js"))?;
     for language in ["en", "ko"] {
@@ -29,21 +30,33 @@ pub(super) fn write(built: &Path, page: &Path) -> Result<()> {
         for file in LOCALE_FILES {
             fluent += &fs::read_to_string(locale.join(file))?;
         }
-        let messages = used_messages(&script, &fluent)
+        let messages = used_messages(&script, "hash-", &fluent)
             .with_context(|| format!("www/locales/{language}: {LOCALE_FILES:?}"))?;
         fs::write(folder.join(language).with_extension("txt"), messages)?;
     }
     Ok(())
 }
 
-/// The lines of `fluent` whose ids `script` has in single quotes.
-fn used_messages(script: &str, fluent: &str) -> Result<String> {
+/// The hashing program with only the functions that `script` calls.
+pub(super) fn program_for(script: &str, built: &Path) -> Result<Vec<u8>> {
+    let file = built.join(PROGRAM).with_extension("wasm");
+    let mut module = walrus::ModuleConfig::new().generate_name_section(false).parse_file(file)?;
+    let unused = module.exports.iter().filter(|it| !script.contains(&format!(".{}(", it.name)));
+    for export in unused.map(walrus::Export::id).collect::<Vec<_>>() {
+        module.exports.delete(export);
+    }
+    walrus::passes::gc::run(&mut module);
+    Ok(module.emit_wasm())
+}
+
+/// The lines of `fluent` whose ids begin with `prefix`, and which `script` has in single quotes.
+pub(super) fn used_messages(script: &str, prefix: &str, fluent: &str) -> Result<String> {
     let mut messages = String::new();
-    for rest in script.split("'hash-").skip(1) {
-        let id = format!("hash-{}", rest.split('\'').next().unwrap_or_default());
+    for rest in script.split(&format!("'{prefix}")).skip(1) {
+        let id = format!("{prefix}{}", rest.split('\'').next().unwrap_or_default());
         let value = fluent.lines().find_map(|line| line.strip_prefix(&id)?.strip_prefix(" = "));
-        let value = value.with_context(|| format!("the hashing widget needs {id} on one line"))?;
-        ensure!(is_simple(value), "{id}: the hashing widget formats only variables and literals");
+        let value = value.with_context(|| format!("a script needs {id} on one line"))?;
+        ensure!(is_simple(value), "{id}: a script formats only variables and literals");
         messages += &format!("{id} = {value}\n");
     }
     Ok(messages)
@@ -66,13 +79,16 @@ mod tests {
     #[test]
     fn only_the_messages_that_the_script_names_are_shipped() {
         let fluent = "hash-a-b = other\nhash-a = slot { $slot }\n";
-        assert_eq!(used_messages("t('hash-a')", fluent).unwrap(), "hash-a = slot { $slot }\n");
+        assert_eq!(
+            used_messages("t('hash-a')", "hash-", fluent).unwrap(),
+            "hash-a = slot { $slot }\n"
+        );
     }
 
     #[test]
     fn a_message_that_the_widget_cannot_format_fails_the_build() {
         for fluent in ["hash-b = other", "hash-a = { $count ->", "hash-a = { JOSA($key) }"] {
-            assert!(used_messages("t('hash-a')", fluent).is_err(), "{fluent}");
+            assert!(used_messages("t('hash-a')", "hash-", fluent).is_err(), "{fluent}");
         }
     }
 }

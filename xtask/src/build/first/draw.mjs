@@ -1,4 +1,4 @@
-// Prints the first screen of the page as templates, and writes the picture of each ready lab into its folder.
+// Prints the first screens of the page as templates, and writes the picture of each ready lab into its folder.
 
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,59 +8,131 @@ const [folder] = process.argv.slice(2);
 const LANGUAGES = ['en', 'ko'];
 /** A phone, the same with a browser's bars, a low window, two laptops, a desk. */
 const WINDOWS = [[390, 844], [390, 664], [720, 480], [1366, 650], [1280, 720], [1440, 900]];
+/** For each screen, the buttons of the others that open it. */
+const LINKS = {
+  home: '.map > header .ib, .challenges-header > p ~ button',
+  course: '.to-lessons, .challenges-header > b + button',
+  challenges: '.to-challenges, .course-links > :first-child',
+  step: '.course-offer, .course-outline > .pri, .course-chapter[aria-current]',
+};
+const KEY_FIELD = '#add-keys, #lesson-input input';
 const labs = readdirSync(new URL('../../../../www/labs', import.meta.url), { withFileTypes: true });
 
-/** The screen without its stage, and the stage. */
+/** Runs in the page, until it has drawn for its present size. A resize is reported between two frames. */
+async function settled() {
+  for (let idleFrames = 0; idleFrames < 3;) {
+    await new Promise(requestAnimationFrame);
+    idleFrames = document.querySelector('[data-awaits]') ? 0 : idleFrames + 1;
+  }
+}
+
+/** The screen without its stage, the stage, and the open dialog. */
 async function copy(page) {
   await page.waitForFunction(() => {
     const { clientWidth, clientHeight, firstElementChild: drawn } = document.querySelector('.stage');
-    return drawn.querySelector('.node') && drawn.width.baseVal.value === clientWidth && drawn.height.baseVal.value === clientHeight;
+    return drawn.matches('.diagram')
+      || (drawn.querySelector('.node') && drawn.width.baseVal.value === clientWidth && drawn.height.baseVal.value === clientHeight);
   });
-  return page.evaluate(() => {
-    const app = document.querySelector('.app').cloneNode(true);
+  await page.evaluate(settled);
+  return page.evaluate((links) => {
+    document.activeElement.toggleAttribute('data-focus', true);
+    const app = document.querySelector('.app, .lesson-screen').cloneNode(true);
+    document.activeElement.removeAttribute('data-focus');
     // What is closed is not sent, and only the living page has what is looked for by name.
     app.querySelectorAll('.rail, .insp, .skip, .time > *, .views, canvas, pattern').forEach((closed) => closed.remove());
+    for (const [name, buttons] of Object.entries(links)) {
+      for (const button of app.querySelectorAll(buttons)) button.dataset.opens = name;
+    }
     for (const element of app.querySelectorAll('*')) {
       if (element.style.length) element.dataset.style = element.getAttribute('style');
-      for (const name of ['style', 'data-node', 'aria-describedby']) element.removeAttribute(name);
-      if (element.id) element.id += '-first';
-      for (const name of ['aria-labelledby', 'aria-controls'].filter((it) => element.hasAttribute(it))) {
+      for (const name of ['style', 'data-node']) element.removeAttribute(name);
+      for (const name of ['id', 'for', 'aria-labelledby', 'aria-describedby', 'aria-controls'].filter((it) => element.hasAttribute(it))) {
         element.setAttribute(name, `${element.getAttribute(name)}-first`);
       }
-      if (element.matches('textarea')) element.textContent = element.value;
+      if (element.matches('input, textarea')) element.defaultValue = element.value;
       if (element.matches('textPath')) element.setAttribute('href', `${element.getAttribute('href')}-first`);
     }
     const stage = app.querySelector('.stage');
     const drawn = stage.firstElementChild;
-    const [width, height] = ['width', 'height'].map((side) => drawn.getAttribute(side));
-    drawn.setAttribute('viewBox', `0 0 ${width} ${height}`);
+    const { clientWidth: width, clientHeight: height } = document.querySelector('.stage');
+    if (drawn.matches('svg')) drawn.setAttribute('viewBox', `0 0 ${width} ${height}`);
     const inside = stage.innerHTML;
     stage.replaceChildren();
     drawn.setAttribute('role', 'img');
     const picture = drawn.outerHTML.replace(/ (tabindex|aria-pressed|aria-haspopup)="[^"]*"| role="button"/g, '');
-    return { screen: app.outerHTML, inside, picture, width, height };
-  });
+    return { screen: app.outerHTML, dialog: app.querySelector('.dialog')?.outerHTML, inside, picture, width, height };
+  }, LINKS);
 }
 
 const pages = await Promise.all(LANGUAGES.map((locale) => visit({ locale })));
-// The languages of one drawing follow each other, where a compressor finds what they share.
-let copies;
-for (const [width, height] of WINDOWS) {
-  copies = await Promise.all(pages.map((page) => page.setViewportSize({ width, height }).then(() => copy(page))));
-  copies.forEach((one, nth) => console.log(
-    `<template class="stage-${LANGUAGES[nth]}" data-width="${one.width}" data-height="${one.height}">${one.inside}</template>`,
-  ));
+const inAll = (act) => Promise.all(pages.map(act));
+
+/**
+ * Asks an embed who owns which slots, and notes that on the key field for www/key-preview.js.
+ * @param {import('../../../../embed/embed.js').Options} options
+ * @param {string} shown What the embed shows once its cluster is set up.
+ */
+async function noteOwners(options, shown) {
+  const lab = await pages[0].evaluateHandle(async (given) => {
+    const { embed } = await import(new URL('embed.mjs', location.href));
+    const made = embed(document.body, given);
+    made.frame.style.cssText = 'position: fixed; inset: 0; width: 480px; height: 400px';
+    await made.state();
+    return made;
+  }, options);
+  await pages[0].frameLocator('iframe').locator(shown).waitFor({ state: 'attached' });
+  const { nodes } = await lab.evaluate((it) => it.state().finally(() => it.destroy()));
+  const owners = nodes.filter(({ slots }) => slots).flatMap(({ name, slots }) => slots.split(' ').map((range) => {
+    const [first, last = first] = range.split('-').map(Number);
+    return { name, first, last };
+  }));
+  await inAll((page) => page.locator(KEY_FIELD).evaluate((field, json) => { field.dataset.owners = json; }, JSON.stringify(owners)));
 }
-copies.forEach(({ screen }, nth) => console.log(`<template id="screen-${LANGUAGES[nth]}">${screen}</template>`));
+
+/** @param {string} name @param {string} [attributes] */
+async function printLayout(name, attributes = '') {
+  // The languages of one drawing follow each other, where a compressor finds what they share.
+  const screens = [];
+  for (const [width, height] of WINDOWS) {
+    const copies = await inAll((page) => page.setViewportSize({ width, height }).then(() => copy(page)));
+    screens.push(copies.map(({ screen }) => screen));
+    copies.forEach((one, nth) => console.log(
+      `<template class="stage-${name}-${LANGUAGES[nth]}" data-width="${one.width}" data-height="${one.height}">${one.inside}</template>`,
+    ));
+  }
+  LANGUAGES.forEach((lang, nth) => {
+    const [phone, wide] = [screens[0][nth], screens.at(-1)[nth]];
+    console.log(`<template id="screen-${name}-${lang}"${attributes}>${wide}</template>`);
+    if (phone !== wide) console.log(`<template id="screen-${name}-phone-${lang}">${phone}</template>`);
+  });
+}
+
+/** @param {keyof LINKS} name @param {string} shown */
+const open = (name, shown) => inAll(async (page) => {
+  await page.locator(LINKS[name]).last().dispatchEvent('click');
+  await page.locator(shown).waitFor();
+});
+
+await noteOwners({}, '#app .stage');
+await printLayout('home');
+for (const [name, shown] of [['challenges', '.challenge-grid'], ['course', '.course-outline']]) {
+  await open(name, shown);
+  (await inAll(copy)).forEach(({ dialog }, nth) => console.log(`<template id="screen-${name}-${LANGUAGES[nth]}">${dialog}</template>`));
+}
+await open('step', '#lesson-input');
+const step = await pages[0].evaluate(() => new URLSearchParams(location.search).get('course'));
+await noteOwners({ lesson: step.split('.')[0] }, '#lesson-input');
+await printLayout('step', ` data-course="${step}"`);
+writeFileSync(join(folder, 'www/texts/rehearsal.txt'), await pages[0].evaluate(() => globalThis.firstAnswer));
+await inAll((page) => page.close());
 
 const posters = {};
 for (const lab of ['', ...labs.filter((entry) => entry.isDirectory()).map(({ name }) => name)]) {
-  for (const locale of LANGUAGES) {
+  const pictures = await Promise.all(LANGUAGES.map(async (locale) => {
     const page = await visit({ locale, viewport: { width: 480, height: 400 } }, `?embed&view=ring&controls=none&lab=${lab}`);
-    posters[`${locale} ${lab}`] = (await copy(page)).picture;
-    await page.close();
-  }
+    return [`${locale} ${lab}`, (await copy(page).finally(() => page.close())).picture];
+  }));
+  Object.assign(posters, Object.fromEntries(pictures));
 }
 writeFileSync(join(folder, 'www/texts/posters.txt'), JSON.stringify(posters));
-writeFileSync(join(folder, 'www/texts/rehearsal.txt'), await pages[0].evaluate(() => globalThis.firstAnswer));
 await browser.close();

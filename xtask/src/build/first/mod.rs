@@ -1,4 +1,4 @@
-//! The first screen as HTML, and a picture of each ready lab for articles.
+//! The first screens as HTML, and a picture of each ready lab for articles.
 //!
 //! Same seed, same bytes: what the programs draw now is what they will draw for a reader. They do so in a browser and
 //! not on a server, because the ring is laid out for the room that the style sheets leave it. Absent: who is shown
@@ -9,33 +9,37 @@ use std::path::Path;
 
 use anyhow::Result;
 
-use super::bind::{PROGRAMS, WASM};
-use super::visit;
-use crate::say;
+use super::{hash_widget, visit};
+use crate::{project, say};
 
-/// Writes them into the page in `folder`.
-pub(super) fn draw(folder: &Path) -> Result<()> {
-    const SCRIPT: &str = "<script src=\"./www/first.js\">";
-    let drawn = say::step("Drawing the first screen", || visit::play("first/draw.mjs", folder))?;
-    if drawn.is_none() {
+/// Writes them into the page in `folder`. `built` is where cargo left the programs.
+pub(super) fn draw(folder: &Path, built: &Path) -> Result<()> {
+    let drawn = say::step("Drawing the first screens", || visit::play("first/draw.mjs", folder))?;
+    let Some(screens) = drawn else {
         say::note(
             "the first screen is not prerendered: that needs Node and Chrome, Chromium or Edge",
         );
-    }
-    rewrite(folder, SCRIPT, &(drawn.unwrap_or_default() + SCRIPT))
-}
-
-/// Tells its bar of progress how much there is to wait for.
-pub(super) fn weigh(folder: &Path) -> Result<()> {
-    let mut bytes = 0;
-    for program in &PROGRAMS {
-        bytes += program.file(folder, WASM).metadata()?.len();
-    }
-    let bar = |most: u64| format!("id=\"wait-progress\" max=\"{most}\"");
-    rewrite(folder, &bar(1), &bar(bytes))
-}
-
-fn rewrite(folder: &Path, old: &str, new: &str) -> Result<()> {
+        return Ok(());
+    };
+    let end = screens + &key_preview(folder, built)? + "</body>";
     let index = folder.join("index.html");
-    Ok(fs::write(&index, fs::read_to_string(&index)?.replace(old, new))?)
+    Ok(fs::write(&index, fs::read_to_string(&index)?.replace("</body>", &end))?)
+}
+
+/// Writes the program of `www/key-preview.js`, and returns its messages as HTML.
+fn key_preview(folder: &Path, built: &Path) -> Result<String> {
+    const PROGRAM: &str = "pkg/hash.wasm";
+    let script = fs::read_to_string(folder.join("www/key-preview.js"))?;
+    fs::write(folder.join(PROGRAM), hash_widget::program_for(&script, built)?)?;
+    let mut html = String::new();
+    for language in ["en", "ko"] {
+        let locale = project::root().join("www/locales").join(language);
+        let fluent = fs::read_to_string(locale.join("keys.ftl"))?;
+        let messages = hash_widget::used_messages(&script, "add-keys-", &fluent)?;
+        html += &format!(
+            "<script type=\"text/plain\" id=\"key-preview-{language}\" \
+             data-program=\"./{PROGRAM}\">{messages}</script>\n"
+        );
+    }
+    Ok(html)
 }
