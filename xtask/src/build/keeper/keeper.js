@@ -1,42 +1,115 @@
-// Keeps the page for visits without a network. The build writes FILES above this line.
+// The service worker. The build writes VERSION, and FILES with the SHA-256 of each, above this line.
 //
-// A file's name has the hash of its content, so what is kept is never old. The page itself is asked for anew where
-// there is a network; the copy here is always the one that came with the files. Each address that a Slotlab has, and so
-// each version, has a store of its own.
+// Each version has its own cache, and takes over once that is complete. Open tabs keep running their version, whose
+// files have other names and stay cached.
 
 const HOME = registration.scope;
-const KEPT = [HOME, ...FILES.map((name) => HOME + name)];
-/** A classroom's network may be there and not answer; in milliseconds. */
-const PATIENCE = 3000;
+/** Alone, this is the cache of releases before there was one for each version. */
+const PREFIX = `slotlab ${HOME}`;
+const CACHE = `${PREFIX} ${VERSION}`;
+/** What the page has downloaded itself (www/update.js). It is not verified yet, so it is never served. */
+const DOWNLOADS = `slotlab-downloads ${HOME}`;
+/** The entry of a replaced version's cache that lists the tabs that were open then. */
+const TABS = `${HOME}?tabs`;
+const HASHED = /\.[0-9a-f]{8}\.\w+$/;
+/** Browsers refuse these files under another type. */
+const TYPES = { js: /javascript|ecmascript/i, css: /css/i };
+const STALL_MS = 20_000;
+const EMBED_TIMEOUT_MS = 3000;
 
-const store = () => caches.open(`slotlab ${HOME}`);
+const inCache = (cacheName, url) => caches.match(url, { cacheName, ignoreVary: true });
+const otherCaches = async () => (await caches.keys()).filter((name) => name !== CACHE && `${name} `.startsWith(`${PREFIX} `));
 
-async function keepAll() {
-  // All or nothing.
-  await (await store()).addAll([new Request(HOME, { cache: 'no-cache' }), ...KEPT.slice(1)]);
+async function inAnyVersion(url) {
+  let response = await inCache(CACHE, url);
+  for (const name of response ? [] : await otherCaches()) response ??= await inCache(name, url);
+  return response;
 }
 
-/** Once no window has the build before open. */
-async function forgetOlder() {
-  const kept = await store();
-  const older = (await kept.keys()).filter(({ url }) => !KEPT.includes(url));
-  await Promise.all([clients.claim(), ...older.map((request) => kept.delete(request))]);
+/** Fails on a stall, which would otherwise block every later update for minutes. */
+async function download(url, cache) {
+  const stall = new AbortController();
+  const startTimer = () => setTimeout(() => stall.abort(), STALL_MS);
+  let timer = startTimer();
+  try {
+    const response = await fetch(url, { cache, signal: stall.signal });
+    for (const reader = response.clone().body.getReader(); !(await reader.read()).done;) {
+      clearTimeout(timer);
+      timer = startTimer();
+    }
+    return response;
+  } finally {
+    clearTimeout(timer);
+  }
 }
 
-const copyOf = async (address) => (await store()).match(address, { ignoreVary: true });
+/** A half-deployed site may answer with a part of a file, an error page or the previous index.html. */
+async function isIntact(name, response) {
+  if (!response?.ok) return false;
+  // Hosts add to HTML, so its bytes are not compared.
+  if (!name) return new RegExp(`${VERSION}.*</html>`, 's').test(await response.clone().text());
+  const digest = await crypto.subtle.digest('SHA-256', await response.clone().arrayBuffer());
+  const hasType = TYPES[name.split('.').pop()]?.test(response.headers.get('content-type')) ?? true;
+  return hasType && btoa(String.fromCharCode(...new Uint8Array(digest))) === FILES[name];
+}
+
+/** A file, or the page for the empty name, from the cheapest source that has it. */
+async function obtain(name) {
+  const url = HOME + name;
+  const sources = [() => inAnyVersion(url), () => inCache(DOWNLOADS, url), () => download(url, 'force-cache'), () => download(url, 'reload')];
+  for (const source of sources) {
+    const response = await source();
+    // A redirected response cannot answer a navigation.
+    if (await isIntact(name, response)) return response.redirected ? new Response(response.body, response) : response;
+  }
+  throw new Error(`${url} does not belong to version ${VERSION}`);
+}
+
+/** One file at a time, which leaves bandwidth to the page. The next attempt continues where this one fails. */
+async function install() {
+  const page = await obtain('');
+  const cache = await caches.open(CACHE);
+  await cache.delete(TABS);
+  for (const name of Object.keys(FILES)) {
+    if (!await inCache(CACHE, HOME + name)) await cache.put(HOME + name, await obtain(name));
+  }
+  await cache.put(HOME, page);
+  skipWaiting();
+}
+
+/** The version that is replaced now always stays: a tab that is just opening it is not listed yet. */
+async function deleteUnusedVersions() {
+  const open = (await clients.matchAll({ includeUncontrolled: true })).filter(({ url }) => url.startsWith(HOME)).map(({ id }) => id);
+  for (const name of await otherCaches()) {
+    const tabs = await (await inCache(name, TABS))?.json();
+    if (!tabs) await (await caches.open(name)).put(TABS, new Response(JSON.stringify(open)));
+    else if (!tabs.some((id) => open.includes(id))) await caches.delete(name);
+  }
+}
 
 async function page(request) {
-  const fresh = fetch(request);
-  const late = new Promise((resolve) => { setTimeout(resolve, PATIENCE); });
-  const answer = await Promise.race([fresh.catch(() => {}), late]);
-  return answer?.ok ? answer : (await copyOf(HOME)) ?? fresh;
+  const cached = await inCache(CACHE, HOME).catch(() => {});
+  // Another application of this origin has deleted the cache. The page will install it again.
+  if (!cached) registration.unregister();
+  return cached ?? fetch(request);
 }
 
-addEventListener('install', (event) => event.waitUntil(keepAll()));
-addEventListener('activate', (event) => event.waitUntil(forgetOlder()));
+/** An embed must match the article's embed.js, which comes from the network. */
+async function embed(request) {
+  const fresh = fetch(request);
+  const timeout = new Promise((resolve) => { setTimeout(resolve, EMBED_TIMEOUT_MS); });
+  const response = await Promise.race([fresh.catch(() => {}), timeout]);
+  return response?.ok ? response : (await inCache(CACHE, HOME)) ?? fresh;
+}
+
+const file = async (request) => (await inAnyVersion(request.url).catch(() => {})) ?? fetch(request);
+
+addEventListener('install', (event) => event.waitUntil(install()));
+addEventListener('activate', (event) => event.waitUntil(Promise.all([clients.claim(), deleteUnusedVersions(), caches.delete(DOWNLOADS)])));
 addEventListener('fetch', (event) => {
   const { request } = event;
-  const address = request.url.split(/[?#]/)[0];
-  if (address === HOME || address === `${HOME}index.html`) event.respondWith(page(request));
-  else if (address.startsWith(HOME)) event.respondWith(copyOf(address).then((copy) => copy ?? fetch(request)));
+  if (request.method !== 'GET' || !request.url.startsWith(HOME)) return;
+  const [name] = request.url.slice(HOME.length).split(/[?#]/);
+  if (name === '' || name === 'index.html') event.respondWith(new URL(request.url).searchParams.has('embed') ? embed(request) : page(request));
+  else if (HASHED.test(name)) event.respondWith(file(request));
 });

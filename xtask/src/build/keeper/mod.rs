@@ -1,34 +1,52 @@
-//! A page that installs, and opens without a network after one visit: its manifest and its service worker.
+//! The manifest and the service worker, with which a second visit starts from the cache.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
 use anyhow::Result;
+use base64::Engine;
+use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
+use sha2::{Digest, Sha256};
 
 use super::bind::is_on_demand;
 use super::{files, hash_widget};
 
-/// The worker's name stands without its extension, for it must get no hash: a browser asks there for a newer one.
-const HEAD: &str = r#"  <link rel="manifest" href="./app.webmanifest" />
-    <meta name="keeper" content="./keeper" />
-  </head>"#;
+const MANIFEST: &str = r#"<link rel="manifest" href="./app.webmanifest" />"#;
 
 /// Tells browsers that the page in `folder` can be installed; before its files get their hashes.
 pub(super) fn announce(folder: &Path) -> Result<()> {
-    let index = folder.join("index.html");
     fs::write(folder.join("app.webmanifest"), include_str!("app.webmanifest"))?;
-    Ok(fs::write(&index, fs::read_to_string(&index)?.replacen("</head>", HEAD, 1))?)
+    add_to_head(folder, MANIFEST)
 }
 
-/// Writes the service worker, which knows every file of the page by its final name.
+/// Writes the service worker, and the version into it and the page. The files that it lists must not change afterwards.
 pub(super) fn write(folder: &Path) -> Result<()> {
-    let all = files::under(folder)?;
-    let all = all.iter().filter(|path| !path.starts_with(hash_widget::FOLDER));
-    let names = all.map(|path| path.to_string_lossy().replace('\\', "/"));
-    // What lies beside index.html is for articles, and the picture for chats.
-    let needed =
-        |name: &String| (name.contains('/') || name.starts_with("app.")) && !name.ends_with(".png");
-    let names: Vec<String> = names.filter(needed).filter(|name| !is_on_demand(name)).collect();
-    let script = format!("const FILES = {names:?};\n{}", include_str!("keeper.js"));
-    Ok(fs::write(folder.join("keeper.js"), script)?)
+    let mut digests = BTreeMap::new();
+    for path in files::under(folder)? {
+        let name = path.to_string_lossy().replace('\\', "/");
+        if is_cached(&name) {
+            digests.insert(name, STANDARD.encode(Sha256::digest(fs::read(folder.join(path))?)));
+        }
+    }
+    let script = format!("const FILES = {digests:?};\n{}", include_str!("keeper.js"));
+    let digest = Sha256::digest(fs::read_to_string(folder.join("index.html"))? + &script);
+    let version = URL_SAFE_NO_PAD.encode(&digest[..12]);
+    // Installed workers look for their successor under this name.
+    fs::write(folder.join("keeper.js"), format!("const VERSION = {version:?};\n{script}"))?;
+    add_to_head(folder, &format!(r#"<meta name="slotlab-version" content="{version}" />"#))
+}
+
+/// The files beside index.html are for articles, and the picture is for link previews.
+fn is_cached(name: &str) -> bool {
+    (name.contains('/') || name.starts_with("app."))
+        && !Path::new(name).starts_with(hash_widget::FOLDER)
+        && !name.ends_with(".png")
+        && !is_on_demand(name)
+}
+
+fn add_to_head(folder: &Path, element: &str) -> Result<()> {
+    let index = folder.join("index.html");
+    let end = format!("  {element}\n  </head>");
+    Ok(fs::write(&index, fs::read_to_string(&index)?.replacen("</head>", &end, 1))?)
 }

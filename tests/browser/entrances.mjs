@@ -1,0 +1,102 @@
+// The ways into the page, for the byte budgets (budgets.mjs) and the timings (xtask/src/measure/entrances.mjs).
+
+import { tasks } from './course-tasks.mjs';
+import { becomes, check } from './harness.mjs';
+import { told } from './learner.mjs';
+import { firstStepsInArticle, html, serve } from './site.mjs';
+
+/**
+ * @typedef {import('@playwright/test').Page} Page
+ * @typedef {import('./server.mjs').Server} Server
+ * @typedef {object} Entrance
+ * @property {string} name Its line in docs/page-size.txt.
+ * @property {RegExp} later The files that it must work without. Every other request counts.
+ * @property {boolean} [needsEngine]
+ * @property {(page: Page, server: Server) => Promise<unknown>} reach Ends when it is usable.
+ * @property {(page: Page, server: Server) => Promise<unknown>} [use] What the learner can then do without `later`.
+ * @typedef {{ url: (server: Server) => string | Promise<string>, entrances: Entrance[] }} Visit
+ */
+
+const PROGRAMS = /^pkg\/(?!hash)|^www\/(texts\/|lessons\/|(engine|pool)\.)/;
+const NOTHING = /^$/;
+
+/** Without a locator, whose script would delay a slow phone. @param {Page} page @param {string} selector */
+const painted = (page, selector) => page.evaluate(async (wanted) => {
+  const frame = () => new Promise(requestAnimationFrame);
+  for (const end = Date.now() + 120_000; !document.querySelector(wanted); await frame()) {
+    if (end < Date.now()) throw new Error(`${wanted} did not appear`);
+  }
+  await frame().then(() => new Promise((resolve) => { setTimeout(resolve); }));
+}, selector);
+
+/** @param {Page} page @param {string} selector */
+export const running = (page, selector = '.stage') => painted(page, `body:not(:has(#first)) #app ${selector}`);
+
+/** @param {Page} page */
+export const cached = (page) => page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', null, { polling: 50 });
+
+/** It counts all scripts that load before the programs. @param {string} query @param {string} selector @returns {Entrance} */
+const firstScreen = (query, selector) => ({
+  name: `first screen of /${query}`,
+  later: PROGRAMS,
+  reach: (page) => painted(page, `#first ${selector}`),
+  use: async (_, server) => check(await becomes(() => server.requests(PROGRAMS).length), 'no program was requested'),
+});
+
+/** @param {string} query @param {string} selector @param {Entrance[]} more @returns {Visit} */
+const visitOf = (query, selector, ...more) => ({ url: ({ address }) => address + query, entrances: [firstScreen(query, selector), ...more] });
+
+/** @param {Page} page */
+async function typeKey(page) {
+  await page.evaluate(() => document.getElementById('add-keys-first').focus());
+  await page.keyboard.insertText('name');
+  await painted(page, '#first .key-preview');
+}
+
+/** @param {Page} page */
+async function takeTour(page) {
+  await page.locator('#app .tour-button').click();
+  await page.locator('.tour-button.danger').click();
+  await told(page);
+}
+
+/** @param {Page} page */
+async function solveChapter(page) {
+  await tasks['course-servers.fill'](page);
+  await page.locator('.is-solved').waitFor();
+  while (!await page.locator('#submit-store').count()) {
+    if (await page.locator('#why .choices').count()) await page.locator('.choices label').first().click();
+    await page.locator('#lesson-main').click();
+  }
+  await tasks['course-servers.add-masters'](page);
+  await page.locator('.is-solved').waitFor();
+}
+
+/** @param {string} lang @returns {Visit} */
+function embed(lang) {
+  let steps;
+  const reach = (page) => {
+    steps = firstStepsInArticle(page);
+    return Promise.race([steps, page.frameLocator('iframe').locator('body:not(:has(#first)) #app .stage').waitFor()]);
+  };
+  const lab = `<slotlab-lab lab="tutorial-6" lang="${lang}"></slotlab-lab>`;
+  return {
+    url: ({ address }) => serve({ 'index.html': html(`<script src="${address}embed.js"></script>${lab}`) }),
+    entrances: [{ name: 'embed', later: NOTHING, needsEngine: true, reach, use: () => steps }],
+  };
+}
+
+/** First visits, each with the entrances that it passes in order. @param {string} lang @returns {Visit[]} */
+export function visits(lang) {
+  const rest = `engine_rest|/ledger\\.|/${lang === 'ko' ? 'en' : 'ko'}[.-]`;
+  const tour = { name: 'tour', later: RegExp(`${rest}|engine_course|-later\\.|/lessons/`), reach: (page) => running(page), use: takeTour };
+  const chapter = { name: 'chapter 1', later: RegExp(rest), reach: (page) => running(page, '#submit-add'), use: solveChapter };
+  const all = { name: 'whole page, cached', later: NOTHING, reach: cached, needsEngine: true };
+  return [
+    visitOf('', '.tour-button', { name: 'typing a key', later: PROGRAMS, reach: typeKey }, { ...tour, needsEngine: true }),
+    visitOf('?course', '.course-outline'),
+    visitOf('?challenges', '.challenge-card'),
+    visitOf('?course=course-servers.fill', '.lesson-screen', { ...chapter, needsEngine: true }, all),
+    embed(lang),
+  ];
+}
