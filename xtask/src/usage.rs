@@ -27,8 +27,8 @@ const COMMANDS: [Usage; 7] = [
     Usage {
         name: "test",
         arguments: "[--published] [--only <part>]..",
-        says: "Run everything; the parts are fmt clippy doc compile native oracle live serve page wasm eslint tsc browser",
-        details: "  --published      Test the release build and check its size; slower to compile\n  \
+        says: "Run everything; the parts are fmt clippy doc compile native oracle live serve cli page wasm eslint tsc browser",
+        details: "  --published      Has no effect: the published build is always tested\n  \
                   --only <part>..  Run these parts only: cargo xtask test --only fmt clippy native\n\n\
                   The last line is `N passed, N failed`, with `, N skipped` if a program is missing.\n\
                   The exit code is 0 if nothing failed. With CI=true a skipped test fails.",
@@ -39,6 +39,7 @@ const COMMANDS: [Usage; 7] = [
         says: "Measure a built page's load time on a slow phone and its runtime cost",
         details: "  <folder>..    Outputs of `build` to compare (default dist/)\n  \
                   --diagnosis   Only the card \"Why is it down?\" and the test of a design\n  \
+                  --entrances   Only the bytes and seconds until each entrance is usable\n  \
                   --keys        Only adding keys, and frames and memory with them\n  \
                   --requests    Only the view Requests\n  \
                   --lighthouse  Also report Lighthouse scores; npx downloads it",

@@ -8,9 +8,10 @@ import { chromium } from 'playwright-core';
 import { desktop, findChromium, flags, phone, rememberVisit } from '../../../tests/browser/harness.mjs';
 import { read, written } from '../../../tests/browser/hand-in.mjs';
 import { more, speed } from '../../../tests/browser/learner.mjs';
+import { folder as siteIn, precompress, startServer } from '../../../tests/browser/server.mjs';
 import { design } from './design.mjs';
 import { diagnosis } from './diagnosis.mjs';
-import { host } from './host.mjs';
+import { entrances, phonePage } from './entrances.mjs';
 import { keys } from './keys.mjs';
 import { requests, topics } from './topics.mjs';
 
@@ -57,19 +58,18 @@ function watch() {
 }
 
 /** A browser slows down the main thread only, so `alone` is how a phone without a second core would do. */
-async function load(line, encoding, alone) {
-  Object.assign(line, { slow: true, encoding, sent: 0 });
-  const page = await browser.newPage({ viewport: phone, isMobile: true, hasTouch: true });
-  await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
+async function load(line, alone) {
+  Object.assign(line, { slow: true, log: [] });
+  const page = await phonePage(browser);
   await page.addInitScript(watch);
   if (alone) await page.addInitScript(() => delete globalThis.Worker);
   // Nothing is asked of the page meanwhile: the script that would be put there for it is a long task itself.
   const answered = page.waitForEvent('console', { predicate: (said) => said.text() === 'answered', timeout: 120_000 });
   await page.goto(line.address, { waitUntil: 'commit' });
   await answered;
-  const seen = { sent: line.sent, ...await page.evaluate(() => globalThis.seen) };
+  const seen = { sent: line.bytes, ...await page.evaluate(() => globalThis.seen) };
   await page.close();
-  Object.assign(line, { slow: false, encoding: 'br' });
+  line.slow = false;
   return seen;
 }
 
@@ -81,8 +81,7 @@ async function unscripted(line) {
   await source.evaluate(() => document.querySelectorAll('script, template, [rel$=preload], [http-equiv]').forEach((part) => part.remove()));
   const body = await source.content();
   await source.close();
-  const page = await browser.newPage({ viewport: phone, isMobile: true, hasTouch: true });
-  await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  const page = await phonePage(browser);
   await page.route(line.address, (route) => route.fulfill({ body, contentType: 'text/html' }));
   await page.addInitScript(watch);
   await page.goto(line.address);
@@ -94,8 +93,7 @@ async function unscripted(line) {
 
 /** The longest task of a page with nothing in it, from the browser's trace: that one comes before any observer. */
 async function empty(line) {
-  const page = await browser.newPage({ viewport: phone, isMobile: true, hasTouch: true });
-  await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  const page = await phonePage(browser);
   await page.route(line.address, (route) => route.fulfill({ body: '<!doctype html>', contentType: 'text/html' }));
   await browser.startTracing(page, { categories: ['devtools.timeline', 'disabled-by-default-devtools.timeline'] });
   await page.goto(line.address);
@@ -212,14 +210,13 @@ async function lighthouse(line, ...more) {
 }
 
 async function round(line) {
-  const [first, run, large] = [await load(line, 'br'), await running(line), await thousand(line)];
+  const [first, run, large] = [await load(line), await running(line), await thousand(line)];
   return {
     'phone: first content, s': first.content / 1000,
     'phone: the true ring, s': first.ring / 1000,
     'phone: the cluster answers, s': first.answers / 1000,
-    'the same with gzip, s': (await load(line, 'gzip')).answers / 1000,
-    'the same without a worker, s': (await load(line, 'br', true)).answers / 1000,
-    'phone: files that have come by then, KB': first.sent / 1000,
+    'the same without a worker, s': (await load(line, true)).answers / 1000,
+    'phone: sent by then, KB': first.sent / 1000,
     'phone: layout shift': first.shift,
     'phone: longest task while booting, ms (0: none of 50)': first.booting,
     'the same with the first answer': first.longest,
@@ -260,9 +257,12 @@ async function diagnosisRound(line) {
   return { ...await diagnosis(await returningPage(), line.address), ...await design(await returningPage(), line.address) };
 }
 
-const parts = { '--diagnosis': diagnosisRound, '--keys': keysRound, '--requests': requestsRound };
+const entrancesRound = (line) => entrances(browser, line.site);
+
+const parts = { '--entrances': entrancesRound, '--diagnosis': diagnosisRound, '--keys': keysRound, '--requests': requestsRound };
 const measure = Object.entries(parts).find(([option]) => process.argv.includes(option))?.[1] ?? round;
-const lines = await Promise.all(folders.map(host));
+await Promise.all(folders.map(precompress));
+const lines = await Promise.all(folders.map((one) => startServer({ site: siteIn(one) })));
 // A browser that has just started looks for its fonts first, which is no page's doing.
 const warm = await browser.newPage();
 await warm.goto(lines[0].address);
@@ -273,6 +273,6 @@ for (let turn = 0; turn < ROUNDS; turn += 1) {
   for (const [nth, line] of lines.entries()) rounds[nth].push(await measure(line));
 }
 await browser.close();
-const median = (all, name) => Number(all.map((one) => one[name]).sort((a, b) => a - b)[all.length >> 1].toPrecision(3));
+const median = (all, name) => Number(all.map((one) => one[name]).sort((a, b) => a - b)[all.length >> 1].toPrecision(name.endsWith('KB') ? 4 : 3));
 console.log(`| | ${folders.join(' | ')} |\n|---|${'---|'.repeat(folders.length)}`);
 for (const name of Object.keys(rounds[0][0])) console.log(`| ${name} | ${rounds.map((all) => median(all, name)).join(' | ')} |`);
