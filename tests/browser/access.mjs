@@ -67,11 +67,16 @@ test('a screen reader finds its way in every panel and dialog', async ({ open: o
   check(found.length === 0, found.join('\n'));
 });
 
-test('a screen reader finds its way in every topic and view', async ({ open: opener }) => {
+test('a screen reader finds its way through a failure, and in every topic and view', async ({ open: opener }) => {
   const page = await open(opener);
-  const found = [];
   await press(page, '7001', 'k');
+  await page.locator('.telling').waitFor();
+  const found = await wrong(page, 'during a failure');
+  await speed(page, '5×');
+  await nodeIs(page, '7004', 'master');
   await told(page);
+  await button(page, 'Pause (Space)').click();
+  found.push(...await wrong(page, 'the card of a failure'));
   for (const name of ['Hosts', 'Slots', 'Beliefs', 'Sequence', 'Requests', 'Show as a table', 'Show as a table']) {
     await view(page, name);
     found.push(...await wrong(page, name));
@@ -90,7 +95,7 @@ test('a screen reader finds its way in every topic and view', async ({ open: ope
 
 for (const viewport of [laptop, phone]) {
   test(`a screen reader finds its way in Keys, Nodes and Failures at ${viewport.width} px`, async ({ open: opener }) => {
-    const page = await open(opener, { viewport });
+    const page = await open(opener, { viewport, reducedMotion: 'reduce' });
     const controls = page.locator('.control-panel');
     const found = [];
     const look = async (state, selector) => {
@@ -128,18 +133,6 @@ for (const viewport of [laptop, phone]) {
     check(found.length === 0, found.join('\n'));
   });
 }
-
-test('a screen reader finds its way through a failure', async ({ open: opener }) => {
-  const page = await open(opener);
-  await press(page, '7001', 'k');
-  await page.locator('.telling').waitFor();
-  const found = await wrong(page, 'during a failure');
-  await speed(page, '5×');
-  await nodeIs(page, '7004', 'master');
-  await told(page);
-  found.push(...await wrong(page, 'the card of a failure'));
-  check(found.length === 0, found.join('\n'));
-});
 
 test('a screen reader finds its way on a phone', async ({ open: opener }) => {
   const page = await open(opener, { viewport: phone, hasTouch: true, isMobile: true });

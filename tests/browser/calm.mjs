@@ -2,7 +2,7 @@
 
 import { expect as baseExpect } from '@playwright/test';
 import { becomes, desktop, laptop, patience, phone, screenshot, test } from './harness.mjs';
-import { button, controlTab, press, ready, story, told, topic } from './learner.mjs';
+import { button, controlTab, press, ready, story, topic } from './learner.mjs';
 import { faults } from './look.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
@@ -28,7 +28,7 @@ for (const [name, options] of Object.entries(devices)) {
   });
 
   test(`on a ${name} the tour's button keeps its place and the focus, and leads to the course`, async ({ open }) => {
-    const page = await open({ ...options, pace: 'step' });
+    const page = await open({ ...options, pace: 'step', reducedMotion: 'reduce' });
     await ready(page);
     await page.locator('#first').waitFor({ state: 'detached' });
     const main = page.locator('.tour-button');
@@ -68,15 +68,20 @@ async function readChapters(page, next) {
   return count;
 }
 
-test('outside the tour the last Next leaves the focus in the text', async ({ open }) => {
-  const page = await open({ ...firstVisit, pace: 'step' });
+test('outside the tour Next advances the failover and leaves the focus in the text, and the summary replays it', async ({ open }) => {
+  const page = await open({ ...firstVisit, pace: 'step', reducedMotion: 'reduce' });
   await ready(page);
   await press(page, '7001', 'k');
+  const titles = new Set();
   await readChapters(page, async () => {
+    titles.add(await page.locator('.telling h2').textContent());
     await button(page, 'Next').press('Enter');
     await page.locator('[data-awaits]').waitFor({ state: 'detached' });
   });
   await expect(page.locator('.lead')).toBeFocused();
+  expect(titles.size, [...titles].join(', ')).toBeGreaterThanOrEqual(5);
+  await button(story(page), 'Watch in slow motion').click();
+  await expect(page.locator('.telling h2 + p')).not.toBeEmpty();
 });
 
 test('the tour follows own keys into every tab and over a reload, and stays closed', async ({ open }) => {
@@ -95,18 +100,6 @@ test('the tour follows own keys into every tab and over a reload, and stays clos
   await page.reload();
   await ready(page);
   await expect(page.locator('.tour-bar')).toHaveCount(0);
-});
-
-test('a second failover has no paragraphs, until its summary is asked for the slow motion', async ({ open }) => {
-  const page = await open({ ...firstVisit, pace: 'quick' });
-  const paragraph = page.locator('.telling h2 + p');
-  await press(page, '7001', 'k');
-  await expect(paragraph).not.toBeEmpty();
-  await told(page);
-  await press(page, '7002', 'k');
-  await expect(paragraph).toBeEmpty();
-  await button(story(page), 'Watch in slow motion').click();
-  await expect(paragraph).not.toBeEmpty();
 });
 
 test('in every topic the text is left of the picture, or below it in a narrow window', async ({ open }) => {

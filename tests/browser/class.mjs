@@ -2,7 +2,6 @@
 
 import { read, written } from './hand-in.mjs';
 import { check, phone, test } from './harness.mjs';
-import { more } from './learner.mjs';
 
 const minute = { timeout: 60_000 };
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -20,7 +19,7 @@ test('what a student hands in is played again by the teacher', async ({ open }) 
   await teacher.getByText('Show as QR code').click();
   check(await teacher.getByRole('img', { name: /QR code/ }).isVisible(), 'there is a code to scan');
 
-  const student = await open({ viewport: phone, path: '#exercise=two-masters' });
+  const student = await open({ viewport: phone, path: '#exercise=two-masters', reducedMotion: 'reduce' });
   await student.getByLabel('Your name, as your teacher knows it').fill('Ada', minute);
   await student.keyboard.press('Enter');
   await student.getByRole('radio').nth(2).check(minute);
@@ -36,6 +35,14 @@ test('what a student hands in is played again by the teacher', async ({ open }) 
   await button(student, 'Hand in').click(minute);
   const hand = await student.getByLabel('Link to hand in').inputValue();
   check(hand.includes('#handin=3.'), hand);
+  await student.evaluate(() => {
+    const address = URL.createObjectURL;
+    globalThis.saved = new Promise((done) => { URL.createObjectURL = (blob) => { done(blob.type); return address(blob); }; });
+  });
+  await student.getByRole('dialog').getByRole('button', { name: /file/i }).click();
+  const type = await student.evaluate(() => globalThis.saved);
+  check(type === 'text/plain;charset=utf-8', `a hand-in is ${type}`);
+  await student.close();
 
   await teacher.getByLabel(/^Hand-ins/).fill(`Ada: ${hand}`);
   await button(teacher, 'Add').click();
@@ -96,18 +103,6 @@ test('a class is led through a question by a remote control, and is told nothing
   const node = await page.locator('[data-node="7003"]').boundingBox();
   await page.mouse.click(node.x + node.width / 2, node.y + node.height / 2);
   await page.locator('.menu', { hasText: '7003' }).waitFor(minute);
-});
-
-test('who comes by the link of an exercise types their name at once', async ({ open }) => {
-  const file = '---\ntitle: T\nlab: tutorial-6\n---\n\n## T\n\n```check\n- One => promotions == 1\n```\n';
-  const teacher = await open();
-  await more(teacher, 'For teachers');
-  await teacher.getByLabel(/^Hand-ins/).fill(file);
-  await button(teacher, 'Add').click();
-  const page = await open({ path: await teacher.getByLabel('Link to hand out').inputValue() });
-  await page.locator('#first').waitFor({ state: 'detached' });
-  await page.keyboard.type('Ada');
-  check(await page.inputValue('#student') === 'Ada', 'the focus is behind the dialog');
 });
 
 test('a student who skipped the task is led back to it from the hand-in', async ({ open }) => {

@@ -46,7 +46,6 @@ async function summaryCounts(page) {
  * @param {Page} page
  */
 async function whatIfWorks(page) {
-  await button(page, 'Try every failure').click();
   const column = page.locator('.what-if');
   const report = column.getByRole('heading', { name: /\d+ (failure cases|cases tried)/ });
   const refusal = column.getByText(/is down already|goes down even/);
@@ -102,11 +101,16 @@ async function startApplication(page) {
 const timelineCounts = async (page) => counts((await page.locator('.legend-of-writes span').allTextContents()).join(' '), IN_COUNTER);
 
 test('the tour, a lost write and What if show no contradiction', async ({ open }) => {
-  const page = await open({ init: recordCopies });
+  // Reports take 2 seeds in place of 20. The search waits for its button, so there is no report yet.
+  const page = await open({ init: recordCopies, path: '?topic=what-if&tool=search&seeds=2', reducedMotion: 'reduce' });
+  await controlTab(page, 'keys');
   await ready(page);
   await takeTour(page);
   const first = await summaryCounts(page);
   expect(await timelineCounts(page)).toEqual(first);
+  await button(page, 'Try every failure').click();
+  await page.locator('.what-if .seg button').first().click();
+  await expect(page).toHaveURL(/seeds=2\b/);
   await whatIfWorks(page);
 
   await loseWrite(page);
@@ -121,5 +125,6 @@ test('the tour, a lost write and What if show no contradiction', async ({ open }
   if (await button(page, 'Play (Space)').isVisible()) await button(page, 'Play (Space)').click();
   await nodeIs(page, '7002', 'replica');
   await say(page, 'redis-cli -p 7005 get name', '(nil)');
+  await button(page, 'Try every failure').click();
   await whatIfWorks(page);
 });

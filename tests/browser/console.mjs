@@ -1,6 +1,7 @@
 // The console: the cursor is where one types, Ctrl-C ends what runs, and a long answer reads well.
 
 import { becomes, check, phone, screenshot, test } from './harness.mjs';
+import { speed } from './learner.mjs';
 
 const prompt = '#cli';
 const focused = (page) => page.evaluate(() => document.activeElement?.id);
@@ -57,7 +58,7 @@ test('a long answer opens the panel, which can be made as high as one likes', as
 });
 
 test('a thousand lines scroll, and stay where one reads until one types again', async ({ open }) => {
-  const page = await open();
+  const page = await open({ reducedMotion: 'reduce' });
   for (let nth = 0; nth < 6; nth += 1) {
     await say(page, 'info everything');
   }
@@ -112,6 +113,7 @@ test('who asks for a key while time stands and its master is dead lets time run,
   await page.getByRole('button', { name: 'Kill 7001' }).click();
   await page.locator('.choice').waitFor();
   await page.locator('.transport .play').click();
+  await speed(page, '5×');
   await say(page, 'get score');
   await page.getByRole('button', { name: 'Keep playing' }).click();
   await page.locator('.story-card').waitFor({ timeout: 120_000 });

@@ -2,7 +2,7 @@
 // (That each chapter stands long enough is in walk, that nothing moves meanwhile in windows.)
 
 import { becomes, check, phone, screenshot, test } from './harness.mjs';
-import { button, ready, say, story, told } from './learner.mjs';
+import { button, failOver, ready, say, speed, story } from './learner.mjs';
 
 const minute = { timeout: 60_000 };
 const node = (page, name) => page.locator(`[data-node="${name}"]`);
@@ -15,6 +15,7 @@ async function kill(page, name) {
 
 test('a number of the card leads to its moment and stays there; the card is closed by its button', async ({ open }) => {
   const page = await open();
+  await speed(page, '5×');
   await kill(page, '7001');
   const card = page.locator('.story-card');
   await card.waitFor({ timeout: 120_000 });
@@ -66,8 +67,7 @@ test('in small windows an answer has its command, and the card stays readable', 
   const [room, command] = await Promise.all(['.answer > div', '.answer p'].map((it) => page.locator(it).first().boundingBox()));
   check(command && room.y <= command.y, 'the command is out of sight');
   await screenshot(page, 'low-answer');
-  await kill(page, '7001');
-  await told(page);
+  await failOver(page);
   await page.setViewportSize(phone);
   await screenshot(page, 'card-on-phone');
   const { width } = await page.locator('.story-card dt').first().boundingBox();
@@ -78,8 +78,8 @@ test('a line that is typed again for somebody gives way to what they type themse
   const page = await open();
   await ready(page);
   await say(page, 'set score 42', 'OK');
-  await kill(page, '7001');
-  await told(page);
+  await failOver(page);
+  await speed(page, /^Auto/);
   await story(page).locator('dd .link').first().click();
   await button(page, 'Connect to 7002').click();
   await say(page, 'get score', 'Redirected to 7001');

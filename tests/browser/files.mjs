@@ -75,25 +75,11 @@ test('a file from Korean Windows is read, and one that is no text is named', asy
   await page.waitForFunction(() => document.querySelector('.ed textarea').value === '# 김똠');
 });
 
-test('all of a thousand chosen files are read, and a download has its own media type', async ({ open }) => {
+test('all of a thousand chosen files are read', async ({ open }) => {
   const page = await open();
   await nodes(page, 6);
   await panel(page, 'Files');
   const file = (_, nth) => ({ name: `${nth}.bin`, mimeType: 'application/octet-stream', buffer: Buffer.from([0, 1, 2]) });
   await page.locator('input[type=file][multiple]').setInputFiles(Array.from({ length: 1000 }, file));
   await page.getByRole('alert').filter({ hasText: '1000 files were skipped' }).waitFor();
-
-  const student = await open({ path: '#exercise=two-masters' });
-  await student.evaluate(() => {
-    const address = URL.createObjectURL;
-    globalThis.saved = new Promise((done) => { URL.createObjectURL = (blob) => { done(blob.type); return address(blob); }; });
-  });
-  await student.getByRole('dialog').getByRole('textbox').fill('Ada');
-  await student.keyboard.press('Enter');
-  await student.getByRole('radio').first().check();
-  const steps = ['Kill both and see', 'To the end', 'Skip for now', 'Skip for now', 'Just watch', 'To the end', 'Hand in'];
-  for (const name of steps) await student.getByRole('button', { name, exact: true }).click();
-  await student.getByRole('dialog').getByRole('button', { name: /file/i }).click();
-  const type = await student.evaluate(() => globalThis.saved);
-  check(type === 'text/plain;charset=utf-8', `a hand-in is ${type}`);
 });

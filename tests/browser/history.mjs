@@ -36,7 +36,7 @@ test('an embedded page adds no history entries', async ({ open }) => {
 });
 
 test('a new master and its rebalance take one press each', async ({ open }) => {
-  const page = await open({ pace: 'step', viewport: { width: 1280, height: 720 } });
+  const page = await open({ pace: 'step', reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
   await controlTab(page, 'nodes');
   await button(page, 'Add a master').click();
   await story(page).getByText('no slots').waitFor();

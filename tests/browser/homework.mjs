@@ -81,7 +81,7 @@ test('individual homework comes back as scores and feedback, and a copied answer
   const teacher = await open();
   const path = await handOut(teacher);
   /** @type {(name: string, given?: Partial<Work>) => ReturnType<typeof doHomework>} */
-  const student = async (name, given = {}) => doHomework(await open({ path }), name, given);
+  const student = async (name, given = {}) => doHomework(await open({ path, reducedMotion: 'reduce' }), name, given);
   const alpha = await student('Alpha One');
   const all = [
     alpha,
@@ -116,6 +116,7 @@ test('individual homework comes back as scores and feedback, and a copied answer
   expect(row).toContain(`Use a <b>tag</b>. ${link}`);
   await teacher.getByRole('button', { name: /^Present this part: Part 2/ }).first().click();
   await expect(teacher.locator('.on-wall #lesson-title')).toContainText('Join an existing key');
+  await teacher.close();
 
   const delta = await open({ path: link, viewport: phone });
   await expect(delta.getByRole('dialog', { name: 'Feedback for Delta Four' })).toContainText('Score: 65 / 100');

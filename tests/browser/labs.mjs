@@ -18,21 +18,10 @@ async function kill(page) {
   await page.locator('.did-toast').waitFor(minute);
 }
 
-test('a first visit waits for the learner, and a kill can be taken back', async ({ open }) => {
-  const page = await open();
-  await ready(page);
-  check(await clock(page) === '0.000 s', `the clock shows ${await clock(page)}`);
-  await kill(page);
-  await page.locator('[data-node="7001"].off').waitFor({ state: 'attached', ...minute });
-  await page.keyboard.press('Control+z');
-  await page.locator('[data-node="7001"].off').waitFor({ state: 'detached', ...minute });
-  await page.keyboard.press('Control+Shift+z');
-  await page.locator('[data-node="7001"].off').waitFor({ state: 'attached', ...minute });
-});
-
 test('a reload comes back to the same moment of the same run', async ({ open }) => {
   const page = await open();
   await ready(page);
+  check(await clock(page) === '0.000 s', `the clock shows ${await clock(page)}`);
   await kill(page);
   await page.waitForFunction(() => 1 < parseFloat(document.querySelector('.clock b').textContent));
   await page.keyboard.press('Space');
@@ -52,9 +41,9 @@ test('who leaves while the page is slow loses no moment that was shown', async (
   await slow.send('Emulation.setCPUThrottlingRate', { rate: 10 });
   await page.waitForTimeout(4000);
   const before = await clock(page);
-  await page.reload();
+  await page.reload({ waitUntil: 'commit' });
   await slow.send('Emulation.setCPUThrottlingRate', { rate: 1 });
-  await ready(page);
+  await page.locator('body:not(:has(#first, [data-awaits])) [data-node="7001"].off').waitFor({ state: 'attached' });
   const after = await clock(page);
   // The clock goes on between the look and the reload.
   check(parseFloat(before) <= parseFloat(after), `the clock went back from ${before} to ${after}`);

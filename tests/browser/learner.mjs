@@ -38,6 +38,17 @@ export async function speed(page, name) {
   await page.getByRole('menuitemradio', { name, exact: true }).click();
 }
 
+/**
+ * Kills 7001 and pauses at the summary, at 5× speed. For tests that only need the result: a playing page costs CPU.
+ * @param {Page} page
+ */
+export async function failOver(page) {
+  await speed(page, '5×');
+  await press(page, '7001', 'k');
+  await told(page);
+  await button(page, 'Pause (Space)').click();
+}
+
 /** Opens a tab of the console's panel. */
 export async function tab(page, name) {
   if (await page.locator('.panel-con').count() === 0) {

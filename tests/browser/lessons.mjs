@@ -206,7 +206,7 @@ test('a moment opens in the playground, and the lesson continues where it was', 
   await button(page, 'Just watch').waitFor();
 });
 
-test('a command in a sentence is finished at the prompt', async ({ open: visit }) => {
+test('a student types their name at once, and finishes a command from a sentence at the prompt', async ({ open: visit }) => {
   const command = 'redis-cli --cluster call 127.0.0.1:7001 config set cluster-node-timeout';
   const file = ['---', 'title: T', '---', '## T', `Use \`${command}\`.`, '', '```check', '- Short => node_timeout < 2 s', '```', ''];
   const teacher = await visit();
@@ -214,7 +214,9 @@ test('a command in a sentence is finished at the prompt', async ({ open: visit }
   await teacher.getByLabel(/^Hand-ins/).fill(file.join('\n'));
   await button(teacher, 'Add').click();
   const page = await visit({ path: await teacher.getByLabel('Link to hand out').inputValue() });
-  await page.locator('#student').fill('Ada');
+  await page.locator('#first').waitFor({ state: 'detached' });
+  await page.keyboard.type('Ada');
+  check(await page.inputValue('#student') === 'Ada', 'the focus is behind the dialog');
   await page.keyboard.press('Enter');
   await page.locator('.prose .command').click();
   await page.keyboard.type('1500');

@@ -13,15 +13,6 @@ const file = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url));
 /** @type {(path: string) => string} */
 const text = (path) => readFileSync(file(path), 'utf8').trim();
 
-const samples = ['released/1f724b2', 'released/741d0831', 'released/b53bc98d', 'samples']
-  .flatMap((folder) => readdirSync(file(folder)).map((name) => `${folder}/${name}`));
-/** @type {(pattern: RegExp) => string[]} */
-const named = (pattern) => {
-  const found = samples.filter((path) => pattern.test(path));
-  check(found.length > 0, `no sample matches ${pattern}`);
-  return found;
-};
-
 /**
  * Waits until the page has started and shows its first lab.
  * @param {Page} page
@@ -63,9 +54,20 @@ async function beginsExercise(page) {
   await page.getByText('7001 runs again').first().waitFor();
 }
 
-for (const path of named(/\/run-.*\.(txt|link)$/)) {
-  test(`the link in ${path} opens at its recorded moment`, async ({ open }) => {
-    await reachesRecordedMoment(await open({ path: text(path) }));
+for (const folder of ['released/1f724b2', 'released/741d0831', 'released/b53bc98d', 'samples']) {
+  test(`the links in ${folder} open at their recorded moments`, async ({ open }) => {
+    const [first, ...others] = readdirSync(file(folder)).filter((name) => /^run-.*\.(txt|link)$/.test(name));
+    check(first, 'the folder has no link');
+    const page = await open({ path: text(`${folder}/${first}`) });
+    await test.step(first, () => reachesRecordedMoment(page));
+    for (const name of others) {
+      // The next greeting then belongs to the next link.
+      await page.locator('#stage').press('[');
+      await button(page.locator('.greeting'), 'Close').click();
+      await page.locator('.greeting').waitFor({ state: 'detached' });
+      await page.evaluate((link) => { location.hash = link; }, text(`${folder}/${name}`));
+      await test.step(name, () => reachesRecordedMoment(page));
+    }
   });
 }
 

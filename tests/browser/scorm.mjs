@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 import { inflateRawSync } from 'node:zlib';
 import { home, listening } from './elsewhere.mjs';
 import { check, test } from './harness.mjs';
+import { skipToResult } from './lesson-screen.mjs';
 
 const minute = { timeout: 120_000 };
 
@@ -64,7 +65,7 @@ test('a learning system keeps each step, resumes it in a new browser, and hears 
     const [suspend_data, lesson_status, raw] = page ? await Promise.all(['suspend_data', 'core.lesson_status', 'core.score.raw'].map(kept)) : [];
     await page?.close();
     const stored = { suspend_data, core: { student_name: 'Lovelace, Ada', lesson_status, score: { raw } } };
-    page = await open({ path: await system(files, course(stored)) });
+    page = await open({ path: await system(files, course(stored)), reducedMotion: 'reduce' });
     lab = page.frameLocator('iframe').frameLocator('iframe');
   };
   /** Does a step, and waits until it is saved. */
@@ -80,7 +81,8 @@ test('a learning system keeps each step, resumes it in a new browser, and hears 
   check(await kept('core.lesson_status') === 'incomplete', await kept('core.lesson_status'));
   check(await lab.getByText('not saved').count() === 0, 'it says that work is not saved');
   await step(lab.getByRole('button', { name: 'Kill both and see' }));
-  await reopen();
+  await skipToResult(lab);
+  await lab.getByRole('button', { name: 'Skip for now' }).click(minute);
   for (const hint of ['Show a hint', 'Show the steps', 'Show the solution']) await step(lab.getByRole('button', { name: hint }));
   await reopen();
   await lab.locator('.hints .do button', { hasText: 'start 7001' }).click(minute);
@@ -89,6 +91,8 @@ test('a learning system keeps each step, resumes it in a new browser, and hears 
   await reopen();
   await lab.locator('.solved').waitFor(minute);
   check(await kept('core.score.raw') === '100', await kept('core.score.raw'));
+  const handIn = await kept('suspend_data');
+  await page.close();
 
   // Under a page of another origin there is no system; the exercise still runs.
   const frame = `<iframe src="${await system(files)}package/index.html" width="1200" height="800"></iframe>`;
@@ -97,7 +101,7 @@ test('a learning system keeps each step, resumes it in a new browser, and hears 
   await alone.frameLocator('iframe').getByRole('dialog').getByRole('textbox').waitFor(minute);
 
   // The mark could have been forged. What was done is played again.
-  await teacher.getByLabel(/^Hand-ins/).fill(await kept('suspend_data'));
+  await teacher.getByLabel(/^Hand-ins/).fill(handIn);
   await teacher.getByRole('button', { name: 'Add', exact: true }).click();
   await teacher.locator('.desk tbody tr', { hasText: 'Ada' }).locator('.came', { hasText: 'solved' }).waitFor(minute);
 });

@@ -26,7 +26,7 @@ const paste = (page, text) => page.locator('#cli').evaluate((field, text) => {
 }, text);
 
 test('the files and commands of the tutorial give its cluster', async ({ open }) => {
-  const page = await open();
+  const page = await open({ reducedMotion: 'reduce' });
   await page.locator('#labs').click();
   await page.locator('.labs-list').getByText('Empty lab').click();
   await page.waitForFunction(() => document.querySelectorAll('[data-node]').length === 0);
@@ -47,7 +47,7 @@ test('the files and commands of the tutorial give its cluster', async ({ open })
 });
 
 test('the tutorial can be followed on a phone in Korean, with its one conf file', async ({ open }) => {
-  const page = await open({ viewport: phone, locale: 'ko-KR', hasTouch: true, returning: false });
+  const page = await open({ viewport: phone, locale: 'ko-KR', hasTouch: true, returning: false, reducedMotion: 'reduce' });
   let step = 0;
   const tap = async (name) => {
     const next = page.getByRole('button', { name }).locator('visible=true').first();

@@ -65,6 +65,7 @@ test('a link brings its compose files, and the files of whoever opens it are kep
   await page.locator('#boot').click();
   await page.locator('.state', { hasText: 'Cluster ok' }).waitFor();
   const run = await link(page);
+  await page.close();
 
   const other = await open();
   await ready(other);
@@ -82,9 +83,7 @@ test('a link brings its compose files, and the files of whoever opens it are kep
 });
 
 test('a link that was cut off says so, and the page goes on', async ({ open }) => {
-  const page = await open();
-  await ready(page);
-  const run = await link(page);
+  const run = readFileSync(new URL('../samples/run-2.txt', import.meta.url), 'utf8').trim();
   for (const viewport of [desktop, phone]) {
     const other = await open({ viewport, path: run.slice(0, -9) });
     const error = other.getByRole('alertdialog', { name: 'This recording cannot be opened' });

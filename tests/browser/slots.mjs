@@ -56,7 +56,7 @@ test('what is dropped elsewhere, or while Esc is pressed, stays', async ({ open 
 });
 
 test('by keyboard slots go to another master, too, and what came of it is said', async ({ open }) => {
-  const page = await open();
+  const page = await open({ reducedMotion: 'reduce' });
   await ready(page);
   await say(page, 'set user:16 42', 'OK');
   const key = page.locator('.explained', { has: page.locator('.arc') }).first();
@@ -150,7 +150,7 @@ test('no tip stays over the ring after a kill by keyboard', async ({ open }) => 
 });
 
 test('a shard that is drawn as one disc opens into its nodes', async ({ open }) => {
-  const page = await open();
+  const page = await open({ reducedMotion: 'reduce' });
   await ready(page);
   await page.evaluate(() => {
     const service = (nth) => `  r${nth}: {image: "redis:7.0", command: "redis-server --cluster-enabled yes"}\n`;

@@ -50,14 +50,14 @@ test('a kill by the steps closes the card of the node, and time goes on', async 
 });
 
 test('who types a command after a kill, or with a card open, types it at the prompt', async ({ open }) => {
-  for (const kills of [true, false]) {
-    const page = await open();
-    await ready(page);
+  const page = await open();
+  await ready(page);
+  for (const [kills, word] of [[false, 'kirk'], [true, 'kirkuk']]) {
     await node(page, '7002').click();
     await card(page).waitFor();
     if (kills) await card(page).getByRole('button', { name: /^Kill/ }).first().click();
-    await page.keyboard.type('echo kirk\n');
-    await page.locator('.answer').getByText('"kirk"').waitFor();
+    await page.keyboard.type(`echo ${word}\n`);
+    await page.locator('.answer').getByText(`"${word}"`).waitFor();
     await card(page).waitFor({ state: 'detached' });
     check(await page.locator('[data-node].off').count() === Number(kills), 'a letter was taken for a key of the node');
   }

@@ -67,9 +67,10 @@ test('Esc closes a card alone and gives the focus back to its word', async ({ op
 });
 
 test('a card lies in every window, beside its word', async ({ open }) => {
+  const page = await open({ viewport: phone, hasTouch: true });
+  await help(page);
   for (const viewport of [phone, { width: 480, height: 360 }, { width: 360, height: 400 }]) {
-    const page = await open({ viewport, hasTouch: true });
-    await help(page);
+    await page.setViewportSize(viewport);
     for (const name of ['key', 'quorum', 'restart policy']) {
       await page.locator('.words .term', { hasText: new RegExp(`^${name}$`) }).tap();
       await card(page).getByText(name, { exact: true }).waitFor();

@@ -1,16 +1,15 @@
-// The views, the first failover's Next button, and the stage beside open panels.
+// The views, and the stage beside open panels.
 
 import { readFileSync } from 'node:fs';
 import { becomes, check, phone, screenshot, test } from './harness.mjs';
-import { button, inFocus, node, press, ready, story, told, view } from './learner.mjs';
+import { failOver, inFocus, node, ready, view } from './learner.mjs';
 
 const VIEWS = ['Ring', 'Hosts', 'Slots', 'Beliefs', 'Sequence', 'Requests'];
 
 test('each view is reached by its key, has a table and is saved as SVG', async ({ open }) => {
   const page = await open();
   await ready(page);
-  await press(page, '7001', 'k');
-  await told(page);
+  await failOver(page);
   for (const [index, name] of VIEWS.entries()) {
     await page.locator('#stage').focus();
     await page.keyboard.press(String(index + 1));
@@ -38,20 +37,6 @@ test('nodes and slots are selected with the arrow keys', async ({ open }) => {
   await page.getByText('Slot 16383: 7003').waitFor();
   await page.locator('.slot-grid').press('ArrowUp');
   await page.getByText('Slot 16255: 7003').waitFor();
-});
-
-test('step by step the failover advances by Next', async ({ open }) => {
-  const page = await open({ pace: 'step' });
-  await ready(page);
-  await press(page, '7001', 'k');
-  const isWaiting = async () => await button(page, 'Next').isVisible() && await button(page, 'Play (Space)').isVisible();
-  const titles = new Set();
-  while (await becomes(async () => await story(page).isVisible() || await isWaiting()) && !await story(page).isVisible()) {
-    titles.add(await page.locator('.telling h2').textContent());
-    await button(page, 'Next').click();
-    await page.locator('[data-awaits]').waitFor({ state: 'detached' });
-  }
-  check(5 <= titles.size, [...titles].join(', '));
 });
 
 /** The names of the nodes that a click at their centre would miss. */

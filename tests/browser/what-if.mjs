@@ -11,9 +11,24 @@ const STAYS_DOWN = 'The cluster stays down in 4 of 30 failure cases';
 const SCRIPT = 'docker compose stop redis-7004\nsleep 2\ndocker compose start redis-7004';
 const heading = (page, name) => page.getByRole('heading', { name }).waitFor();
 
-test('a report proposes a fix, which is applied and undone', async ({ open }) => {
+/** @param {import('@playwright/test').Page} page */
+async function watchCaseByKeyboard(page) {
+  await page.locator('.cases .case').first().focus();
+  await page.keyboard.press('ArrowDown');
+  await page.locator('#what-if-selected', { hasText: 'zone-b' }).waitFor();
+  await page.keyboard.press('Enter');
+  await page.getByText('You are watching a copy: If zone-b fails').waitFor();
+  await button(page, 'Back to What if').click();
+  check(await becomes(() => inFocus(page.locator('#what-if-selected'))), 'the focus is elsewhere');
+}
+
+test('a report is the same with and without workers, a case is watched by keyboard, and the fix is applied and undone', async ({ open }) => {
   const page = await open({ path: REPORT });
   await heading(page, STAYS_DOWN);
+  if (process.env.SLOTLAB_WORKER !== 'no') check(await becomes(() => page.workers().length > 1), 'there is no pool');
+  const table = await page.locator('.cases').first().textContent();
+  await watchCaseByKeyboard(page);
+
   await button(page, 'Show the fix').waitFor();
   await screenshot(page, 'what-if');
   await button(page, 'Show the fix').click();
@@ -23,29 +38,11 @@ test('a report proposes a fix, which is applied and undone', async ({ open }) =>
   await heading(page, 'The cluster recovers in the');
   await button(page, 'Undo the fix').click();
   await heading(page, STAYS_DOWN);
-});
+  await page.close();
 
-test('a report is the same in a pool of workers and without workers', async ({ open }) => {
-  const table = async (init) => {
-    const page = await open({ path: REPORT, init });
-    await heading(page, STAYS_DOWN);
-    const hasPool = !init && process.env.SLOTLAB_WORKER !== 'no';
-    if (hasPool) check(await becomes(() => page.workers().length > 1), 'there is no pool');
-    return page.locator('.cases').first().textContent();
-  };
-  check(await table() === await table(() => delete globalThis.Worker), 'the tables differ');
-});
-
-test('a case is chosen and watched by keyboard, and the focus comes back to it', async ({ open }) => {
-  const page = await open({ path: REPORT });
-  await heading(page, STAYS_DOWN);
-  await page.locator('.cases .case').first().focus();
-  await page.keyboard.press('ArrowDown');
-  await page.locator('#what-if-selected', { hasText: 'zone-b' }).waitFor();
-  await page.keyboard.press('Enter');
-  await page.getByText('You are watching a copy: If zone-b fails').waitFor();
-  await button(page, 'Back to What if').click();
-  check(await becomes(() => inFocus(page.locator('#what-if-selected'))), 'the focus is elsewhere');
+  const withoutWorkers = await open({ path: REPORT, init: () => delete globalThis.Worker });
+  await heading(withoutWorkers, STAYS_DOWN);
+  check(await withoutWorkers.locator('.cases').first().textContent() === table, 'the tables differ');
 });
 
 test('a long analysis is cancelled, and keeps its results so far', async ({ open }) => {

@@ -1,7 +1,7 @@
 // Every window: nothing is covered, cut off or too small to read, and nothing moves by itself.
 
 import { check, desktop, evidence, phone, screenshot, test } from './harness.mjs';
-import { node, press, ready, say, told } from './learner.mjs';
+import { node, press, ready, say, told, topic } from './learner.mjs';
 import { faults } from './look.mjs';
 import { inMatrix } from './matrix.mjs';
 
@@ -77,11 +77,16 @@ for (const [language, locale] of [['en', 'en-US'], ['ko', 'ko-KR']]) {
   });
 
   test(`in every window the topics and views can be read and used: ${language}`, async ({ open }) => {
-    for (const query of ['view=hosts', 'view=slots', 'view=beliefs', 'view=sequence', 'view=requests', 'topic=hash', 'topic=build']) {
-      const page = await open({ locale, path: `?${query}` });
+    const page = await open({ locale, path: '?view=hosts' });
+    for (const [index, name] of ['hosts', 'slots', 'beliefs', 'sequence', 'requests'].entries()) {
+      await page.locator('#stage').press(String(index + 2));
+      await page.waitForURL((url) => url.searchParams.get('view') === name);
       await page.locator('.navigated').waitFor();
-      await inEvery(page, language, (look) => look(query));
-      await page.close();
+      await inEvery(page, language, (look) => look(`view=${name}`));
+    }
+    for (const name of ['hash', 'build']) {
+      await topic(page, name);
+      await inEvery(page, language, (look) => look(`topic=${name}`));
     }
   });
 }
