@@ -57,11 +57,12 @@ export async function record(visit, device) {
 }
 
 /**
+ * Without the pointer: where that comes to rest on a term, a card opens after a delay and stops the time.
  * @param {Page} page
  * @param {string[]} selectors
  */
 async function press(page, ...selectors) {
-  for (const selector of selectors) await page.locator(selector).first().click();
+  for (const selector of selectors) await page.locator(selector).first().dispatchEvent('click');
 }
 
 /**
@@ -74,6 +75,7 @@ async function hover(page, ...selectors) {
     const box = await page.evaluate((it) => document.querySelector(it)?.getBoundingClientRect().toJSON(), selector);
     if (box) await page.mouse.move(box.x + 8, box.y + 8);
   }
+  await page.mouse.move(0, 0);
 }
 
 /**
@@ -91,6 +93,21 @@ async function enter(page, field, ...lines) {
   }
 }
 
+/**
+ * Runs in the page until the story has ended. Its chapters come and go, so finding and pressing are one step.
+ * @param {{ skips: boolean, terms: number }} reader Whether it presses Next, and how many terms it will still look up.
+ */
+function followStory(reader) {
+  if (document.querySelector('[data-awaits]')) return false;
+  const [veil, term, next, end] = ['.word .veil', '.telling .term', '#app:has(.telling):not(:has(.voters)) .tour-button', '.story-card dl .link']
+    .map((selector) => /** @type {HTMLElement | null} */ (document.querySelector(selector)));
+  if (veil) veil.click();
+  else if (end) return true;
+  else if (term && reader.terms-- > 0) term.click();
+  else if (reader.skips) next?.click();
+  return false;
+}
+
 /** @type {Visit} */
 async function tour(page, { hasTouch }) {
   // A visitor who has stored only a preference also gets the tour.
@@ -104,18 +121,12 @@ async function tour(page, { hasTouch }) {
   await page.locator('.stage-svg text', { hasText: /\b30\d\b/ }).first().waitFor();
   await hover(page, '[data-node]', '.client', '.key-dots', '.chip', '.add-section .btn');
   await press(page, '.tour-button.danger');
-  await page.locator('.telling').waitFor();
-  await hover(page, '.lead .term', '.tour-button');
-  // One visitor skips ahead. The button changes when the story ends, so the test and the click are one step.
-  await page.waitForFunction((skips) => {
-    const next = document.querySelector('#app:not([data-awaits]):has(.telling):not(:has(.voters)) .tour-button');
-    if (skips && next instanceof HTMLElement) next.click();
-    return document.querySelector('.story-card dl .link');
-  }, hasTouch, { polling: 300 });
+  await page.waitForFunction(followStory, { skips: Boolean(hasTouch), terms: 3 }, { polling: 200 });
   await hover(page, '.track');
   await press(page, '#tab-keys', '#tab-failures', '.tour-close');
   await enter(page, '#cli', 'get user:3', 'get nothing');
-  await press(page, 'dl .link', '[data-node]');
+  await press(page, 'dl .link');
+  await page.locator('[data-node]').first().click();
   await page.keyboard.press('Escape');
 }
 
@@ -167,13 +178,13 @@ async function firstChapter(page, { hasTouch }, comeBack) {
   await press(page, hasTouch ? '#app .course-outline > .pri' : '#app .course-offer');
   for (const invalid of ['', 'a:9..', 'a:9..1', 'a:1..99999999']) await page.locator('#input-keys').fill(invalid);
   await attempt(page, 'keys', 'add', hasTouch ? ['이름', '사용자:1..9'] : ['user:1..40', 'user:1..40', 'a b, {c}:1..3']);
-  await hover(page, '[data-node]', '.key-dots');
   if (hasTouch) await comeBack(FIRST_STEP, '#input-keys');
   else await press(page, '.lesson-header .undo', 'button:has-text("Hint")');
   await tasks['course-servers.fill'](page);
+  await hover(page, '[data-node]', '.key-dots');
   await press(page, '.is-solved #lesson-main');
   await page.locator('#input-masters').waitFor();
-  await hover(page, '.term');
+  await press(page, '.task-brief .term', '.word .veil');
   await attempt(page, 'masters', 'store', hasTouch ? ['2', '5'] : ['1', '3', '6']);
   await tasks['course-servers.add-masters'](page);
   await page.locator('.is-solved').waitFor();
