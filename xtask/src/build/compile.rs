@@ -4,19 +4,9 @@ use std::process::Command;
 
 use crate::run;
 
-/// Packages that `profile.release` builds for speed, with their level in wasm. Those that run for every simulated
-/// packet get `s`, which still inlines small functions.
-const OPT_LEVELS: [(&str, char); 9] = [
-    ("slotlab-common", 's'),
-    ("slotlab-cluster", 's'),
-    ("slotlab-engine", 'z'),
-    ("slotlab-clients", 'z'),
-    ("slotlab-data", 'z'),
-    ("slotlab-hall", 'z'),
-    ("slotlab-migrate", 'z'),
-    ("slotlab-persistence", 'z'),
-    ("slotlab-replication", 'z'),
-];
+/// The packages that simulate, which `profile.release` builds for speed. In wasm they get level `s`: `z` saves about 1%
+/// and takes 10 to 18% more time.
+const SIMULATING: &str = "common cluster engine clients data hall migrate persistence replication";
 
 /// LLVM inlines a function with one caller up to 3,000 instructions, which would pull rarely used code into the engine's
 /// first part. That limit has no option, so the costs that are compared with it are multiplied by twenty.
@@ -30,8 +20,8 @@ const RUSTFLAGS: [&str; 3] = [
 pub(crate) fn release(subcommand: &str) -> Command {
     let mut cargo = run::cargo(&[subcommand, "--target", "wasm32-unknown-unknown", "--release"]);
     cargo.arg("--config=profile.release.opt-level='z'");
-    for (package, level) in OPT_LEVELS {
-        cargo.arg(format!("--config=profile.release.package.{package}.opt-level='{level}'"));
+    for name in SIMULATING.split(' ') {
+        cargo.arg(format!("--config=profile.release.package.slotlab-{name}.opt-level='s'"));
     }
     // The target aborts anyway. `cargo test` ignores "abort", and would compile every library again.
     cargo.arg("--config=profile.release.panic='unwind'");

@@ -1,12 +1,13 @@
 //! From Rust to a folder of static files.
 //!
 //! cargo compiles page and engine to wasm, wasm-bindgen (a library here) writes the page's JavaScript, and the
-//! hand-written files come along as they are: index.html and www/. A published page goes on: wasm-opt, each
-//! program in two parts, the first screen, what keeps it without a network,
+//! hand-written files come along as they are: index.html and www/. A published page goes on: wasm-opt, the
+//! first screens, the engine's parts, the service worker,
 //! names with a hash, sizes. Every path in the page is relative, so that it works under any address.
 
 mod article;
 mod bind;
+pub(crate) mod compile;
 mod embed_scripts;
 mod files;
 mod first;
@@ -14,6 +15,7 @@ mod hash_widget;
 mod keeper;
 mod names;
 mod ratchet;
+mod reorder;
 mod shrink;
 pub(crate) mod single;
 mod sizes;
@@ -25,6 +27,7 @@ mod visit;
 use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use anyhow::{Context, Result};
 use lexopt::prelude::*;
@@ -45,54 +48,16 @@ pub(crate) enum Outcome {
     Refused(String),
 }
 
-/// For whom a page in `dist/` is made.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum For {
-    /// For everybody: as small as it can be, which takes the compiler a long time.
-    Readers,
-    /// For tests: the same files from the same sources, two to three times as large, in a fraction of the time.
-    Tests,
-}
-
-impl For {
-    /// The profile of cargo.
-    fn profile(self) -> &'static str {
-        match self {
-            For::Readers => "release",
-            For::Tests => PAGE_TEST,
-        }
-    }
-}
-
 /// The profile of xtask itself and of the development page.
 pub(crate) const QUICK: &str = "quick";
 
-/// The profile of what is tried in a browser and in Node; both share the compiled engine.
-pub(crate) const PAGE_TEST: &str = "page-test";
-
-/// The packages that simulate, without the `slotlab-` that their names begin with.
-const SIMULATING: [&str; 9] = [
-    "common",
-    "data",
-    "hall",
-    "clients",
-    "cluster",
-    "migrate",
-    "persistence",
-    "replication",
-    "engine",
-];
-
-/// Natively the engine is built for speed. A phone would wait for a tenth more of the page, and its six nodes run a
-/// thousand times faster than they need to either way.
-fn engine_for_size() -> [String; SIMULATING.len()] {
-    SIMULATING
-        .map(|name| format!("--config=profile.release.package.slotlab-{name}.opt-level=\"s\""))
-}
+/// The profile of the published page.
+const RELEASE: &str = "release";
 
 /// Builds the page for the dev server, into `target/page`.
 pub(crate) fn dev() -> Result<Outcome> {
-    let (success, said) = run::listen(compile(&["--profile", QUICK]), Stream::Stderr)?;
+    let cargo = run::cargo(&["build", "--target", "wasm32-unknown-unknown", "--profile", QUICK]);
+    let (success, said) = run::listen(with_programs(cargo), Stream::Stderr)?;
     if !success {
         return Ok(Outcome::Refused(said));
     }
@@ -116,38 +81,33 @@ pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
             other => return Err(other.unexpected().into()),
         }
     }
-    dist(For::Readers, home.as_deref())
+    dist(home.as_deref())
 }
 
 /// Builds the page into `dist/`. Where its address is known, chats and editors that look at a link are told what is
 /// behind it. Without `home` the address is `SLOTLAB_HOME`, so that a release tests the files that it deploys.
-pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
+pub(crate) fn dist(home: Option<&str>) -> Result<()> {
     let from_environment = std::env::var("SLOTLAB_HOME").ok().filter(|url| !url.is_empty());
     let home = home.or(from_environment.as_deref());
     setup::wasm_target()?;
-    let profile = whom.profile();
     say::step("Compiling the page (the slow part: minutes on a cold machine)", || {
-        run::check(compile(&["--profile", profile]))
+        run::check(with_programs(compile::release("build")))
     })?;
     let next = project::target().join("dist-next");
-    say::step("Writing its JavaScript with wasm-bindgen", || assemble(profile, &next))?;
-    if whom == For::Readers {
-        split::tighten(&next)?;
-        shrink::all(&all_programs().map(|it| it.file(&next, bind::WASM)).collect::<Vec<_>>())?;
-    }
+    say::step("Writing its JavaScript with wasm-bindgen", || assemble(RELEASE, &next))?;
+    shrink::programs(&next)?;
     texts::join_styles(&next)?;
     let index = next.join("index.html");
     fs::write(&index, policy::with_meta(&fs::read_to_string(&index)?)?)?;
     // A file from a disk can fetch nothing later: its program is whole.
     let single = say::step("Packing the page into one file", || single::of(&next))?;
-    first::draw(&next)?;
-    if whom == For::Readers {
-        split::page(&next, &built(profile))?;
-    }
-    first::weigh(&next)?;
+    first::draw(&next, &built(RELEASE))?;
+    split::engine(&next)?;
+    reorder::all(&next)?;
+    texts::list_files(&next)?;
     keeper::announce(&next)?;
     names::hash(&next)?;
-    hash_widget::write(&built(profile), &next)?;
+    hash_widget::write(&built(RELEASE), &next)?;
     names::hash(&next.join(hash_widget::FOLDER))?;
     shrink::texts(&next)?;
     keeper::write(&next)?;
@@ -155,11 +115,7 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
         unfurl::write(&next, home)?;
     }
     files::replace(&next, &project::dist())?;
-    let mut sizes = Vec::new();
-    if whom == For::Readers {
-        sizes = sizes::of(&project::dist())?;
-        sizes::print(&sizes);
-    }
+    sizes::print(&project::dist())?;
     if setup::have_node() {
         setup::npm_packages()?;
         article::write(&project::dist())?;
@@ -169,25 +125,17 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
     crate::notices::copy_into(&[project::dist(), project::dist().join(hash_widget::FOLDER)])?;
     fs::write(project::dist().join(single::NAME), &single)?;
     say::note(format_args!("{}: {} bytes, works from a disk", single::NAME, single.len()));
-    ratchet::check(whom, &sizes, single.len())?;
+    ratchet::check(single.len())?;
     say::ready("dist/ is ready: copy it to any web server, under any path");
     Ok(())
 }
 
-fn compile(more: &[&str]) -> std::process::Command {
-    let mut cargo = run::cargo(&["build", "--target", "wasm32-unknown-unknown"]);
-    if more.contains(&"release") {
-        cargo.args(engine_for_size());
-        // What only shows the cluster is as small as it can be.
-        cargo.args(["--config", "profile.release.opt-level=\"z\""]);
-        let flags = format!("target.wasm32-unknown-unknown.rustflags={:?}", split::RUSTFLAGS);
-        cargo.args(["--config", &flags]);
-    }
+/// Adds every wasm program of the site to a cargo command.
+fn with_programs(mut cargo: Command) -> Command {
     for program in all_programs() {
         cargo.args(["--package", program.package, "--bin", program.bin]);
     }
     cargo.args(["--package", hash_widget::PROGRAM, "--bin", hash_widget::PROGRAM]);
-    cargo.args(more);
     cargo
 }
 

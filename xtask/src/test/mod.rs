@@ -16,7 +16,7 @@ use anyhow::{Context, Result, bail};
 use lexopt::prelude::*;
 
 use crate::{project, say};
-use parts::{PARTS, PUBLISHED, Part};
+use parts::{PARTS, Part};
 use tally::Tally;
 
 /// Runs the parts that were asked for and prints `N passed, N failed`.
@@ -57,7 +57,6 @@ fn run_all(chosen: &[&'static Part]) -> Vec<Outcome> {
 
 fn parse(arguments: Vec<OsString>) -> Result<Vec<&'static Part>> {
     let mut chosen = Vec::new();
-    let mut published = false;
     let mut parser = lexopt::Parser::from_args(arguments);
     while let Some(argument) = parser.next()? {
         match argument {
@@ -66,7 +65,8 @@ fn parse(arguments: Vec<OsString>) -> Result<Vec<&'static Part>> {
                     chosen.push(named(&name.string()?)?);
                 }
             }
-            Long("published") => published = true,
+            // Accepted for earlier scripts.
+            Long("published") => {}
             other => return Err(other.unexpected().into()),
         }
     }
@@ -77,11 +77,6 @@ fn parse(arguments: Vec<OsString>) -> Result<Vec<&'static Part>> {
     }
     if chosen.is_empty() {
         chosen.extend(PARTS);
-    }
-    if published {
-        for part in &mut chosen {
-            *part = PUBLISHED.iter().find(|other| other.name == part.name).unwrap_or(part);
-        }
     }
     Ok(chosen)
 }

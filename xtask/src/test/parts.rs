@@ -1,11 +1,11 @@
 //! The parts of the test run, and their order.
 
 use std::fs;
+use std::process::Command;
 
 use anyhow::Result;
 
 use super::tally::Tally;
-use crate::build::For;
 use crate::run::{self, Stream};
 use crate::{build, project, say, serve, setup};
 
@@ -40,9 +40,7 @@ const fn part(
 /// Browser tests measure animations, so they run last and alone.
 const BROWSER_PART: Part = Part {
     needs: Some("page"),
-    ..part("browser", "the page in a real browser", &["tsc", "oracle", LIVE, SERVE], || {
-        browser(For::Tests)
-    })
+    ..part("browser", "the published page in real browsers", &["tsc", "oracle", LIVE, CLI], browser)
 };
 
 /// All parts. The page and the native code build side by side, in different folders. Tests with real servers mostly
@@ -56,17 +54,12 @@ pub(super) const PARTS: &[Part] = &[
     part(ORACLE, "recordings of real servers", &["native"], oracle),
     part(LIVE, "comparisons with a running server and with Compose", &["compile"], live),
     part(SERVE, "redis-cli and client libraries on real sockets", &["compile"], serve_part),
-    part("page", "building the page, and its size", &[], || page(For::Tests)),
+    part(CLI, "check, grade, test and the other commands on files", &[SERVE], cli),
+    part("page", "building the published page", &[], page),
     part("wasm", "the transcripts in wasm, in Node", &["page"], wasm),
     part("eslint", "JavaScript lints", &["wasm"], eslint),
     part("tsc", "JavaScript types", &["eslint"], tsc),
     BROWSER_PART,
-];
-
-/// With `--published`, these replace the parts of the same names.
-pub(super) const PUBLISHED: &[Part] = &[
-    part("page", "building the published page, and its size", &[], || page(For::Readers)),
-    Part { run: || browser(For::Readers), ..BROWSER_PART },
 ];
 
 // Test targets that are parts of their own.
@@ -74,6 +67,11 @@ const ORACLE: &str = "oracle";
 const LIVE: &str = "live";
 const SERVE: &str = "serve";
 const IN_WASM: &str = "everywhere";
+
+const CLI: &str = "cli";
+/// The modules of the target `serve` that need no socket and no other program, and so run on every system.
+const CLI_MODULES: &str = "articles:: diagnosis:: encodings:: gaps:: grade:: pasted_settings:: picture:: \
+    rehearsal:: released:: report:: usage:: verdicts:: what_if:: what_if_clients::";
 
 /// For tests that mostly wait for real clocks.
 const WAITING_THREADS: &str = "--test-threads=6";
@@ -120,7 +118,7 @@ fn native() -> Result<Tally> {
     Ok([
         tests(&["--lib", "--bins"], &names, &[])?,
         tests(&["--doc"], &[], &[])?,
-        count(&["test", "--package", "xtask", "--profile", build::QUICK])?,
+        count(run::cargo(&["test", "--package", "xtask", "--profile", build::QUICK]))?,
     ]
     .into_iter()
     .sum())
@@ -143,7 +141,12 @@ fn serve_part() -> Result<Tally> {
     if let Err(error) = setup::python_packages() {
         say::note(format_args!("the tests with redis-py will be skipped: {error:#}"));
     }
-    tests(&[], &[SERVE.to_owned()], &[WAITING_THREADS])
+    let skipped = CLI_MODULES.split(' ').flat_map(|module| ["--skip", module]);
+    tests(&[], &[SERVE.to_owned()], &skipped.chain([WAITING_THREADS]).collect::<Vec<_>>())
+}
+
+fn cli() -> Result<Tally> {
+    tests(&[], &[SERVE.to_owned()], &CLI_MODULES.split(' ').collect::<Vec<_>>())
 }
 
 /// Runs the test targets with these names, whosever they are.
@@ -153,23 +156,24 @@ fn tests(which: &[&str], names: &[String], arguments: &[&str]) -> Result<Tally> 
     line.extend(names.iter().flat_map(|name| ["--test", name.as_str()]));
     line.push("--");
     line.extend(arguments);
-    count(&line)
+    count(run::cargo(&line))
 }
 
 fn wasm() -> Result<Tally> {
     setup::wasm_target()?;
     setup::node()?;
-    let target = "--target=wasm32-unknown-unknown";
+    let mut cargo = build::compile::release("test");
     // With the other packages beside it, `serve` would add features, and the page's engine be of no use here.
-    count(&["test", target, "--profile", build::PAGE_TEST, "--package=slotlab", "--test", IN_WASM])
+    cargo.args(["--package=slotlab", "--test", IN_WASM]);
+    count(cargo)
 }
 
-fn page(build: For) -> Result<Tally> {
-    build::dist(build, None)?;
+fn page() -> Result<Tally> {
+    build::dist(None)?;
     Ok(Tally::of_check(true))
 }
 
-fn browser(build: For) -> Result<Tally> {
+fn browser() -> Result<Tally> {
     setup::npm_packages()?;
     // What the command line records opens in the page. It comes with its test; alone it has other features.
     if !run::cargo(&["test", "--no-run", ALL[0], ALL[1], "--test", SERVE]).status()?.success() {
@@ -178,10 +182,8 @@ fn browser(build: For) -> Result<Tally> {
     let mut node = run::command("node", &["node_modules/@playwright/test/cli.js", "test"]);
     node.env("SLOTLAB_URL", serve::folder(project::dist())?);
     node.env("CARGO_TARGET_DIR", project::target());
-    if build == For::Readers {
-        // Adds the tests that are tagged `@published`.
-        node.env("SLOTLAB_PUBLISHED", "1");
-    }
+    // Adds the tests that are tagged `@published`.
+    node.env("SLOTLAB_PUBLISHED", "1");
     let (succeeded, output) = run::listen(node, Stream::Stdout)?;
     Ok(Tally::of_program(succeeded, &output))
 }
@@ -190,8 +192,8 @@ fn check(arguments: &[&str]) -> Result<Tally> {
     Ok(Tally::of_check(run::cargo(arguments).status()?.success()))
 }
 
-fn count(arguments: &[&str]) -> Result<Tally> {
-    let (succeeded, output) = run::listen(run::cargo(arguments), Stream::Stdout)?;
+fn count(cargo: Command) -> Result<Tally> {
+    let (succeeded, output) = run::listen(cargo, Stream::Stdout)?;
     Ok(Tally::of_cargo(succeeded, &output))
 }
 
