@@ -13,8 +13,15 @@ const storageKey = () => `slotlab-typed ${isEmbed ? location.search : ''}`;
 /** @type {Set<Field>} */
 const edited = new Set();
 let runLink = '';
-/** Whether Enter was pressed on the prompt's present text. */
-let hasEntered = false;
+/** A command that has left the prompt and has no answer yet. */
+let pendingCommand = '';
+let wasWaiting = false;
+
+/** @param {boolean} isWaiting Whether an action of the user waits for its answer. */
+export function noteWaiting(isWaiting) {
+  if (wasWaiting && !isWaiting) pendingCommand = '';
+  wasWaiting = isWaiting;
+}
 
 /** @param {string} link The run of an embed, as `#run=…`. */
 export function rememberRun(link) {
@@ -36,9 +43,7 @@ function putRunInAddress() {
 function saveText() {
   const fields = [...edited].filter((field) => field.isConnected && nameOf(field));
   const texts = fields.map((field) => {
-    // The prompt is emptied by the answer, so a command that is still there has not run.
-    const isPending = field.id === 'cli' && hasEntered && field.value && field.closest('[data-awaits]');
-    if (isPending) return [field.id, field.value, `\n${heldText()}`];
+    if (field.id === 'cli' && pendingCommand) return [field.id, pendingCommand, `\n${field.value}${heldText()}`];
     return [nameOf(field), field.value + (field === document.activeElement ? heldText() : ''), ''];
   });
   try {
@@ -59,7 +64,7 @@ function takeSavedText() {
   }
 }
 
-/** Puts the saved text back. A field appears only when its lab or lesson has opened, so this waits until the user acts. */
+/** Puts the saved text back. A field appears only when its lab or lesson has opened, so this waits until the user types. */
 export function restoreText() {
   const app = /** @type {HTMLElement} */ (document.getElementById('app'));
   const saved = new Set(takeSavedText());
@@ -89,13 +94,14 @@ export function restoreText() {
 addEventListener('input', ({ target }) => {
   const field = /** @type {Field} */ (target);
   if (!field.matches('#app :is(input, textarea):read-write')) return;
-  hasEntered = false;
   edited.forEach((other) => other.isConnected || edited.delete(other));
   edited.add(field);
 }, true);
 addEventListener('keydown', ({ key, target, isComposing }) => {
-  if (key === 'Enter' && !isComposing) hasEntered = target === document.getElementById('cli');
-  else if (!document.querySelector('[data-awaits]')) hasEntered = false;
+  const field = /** @type {Field} */ (target);
+  if (key !== 'Enter' || isComposing || field.id !== 'cli') return;
+  pendingCommand = field.value;
+  edited.add(field);
 }, true);
 addEventListener('slotlab:reload', () => {
   putRunInAddress();

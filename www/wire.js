@@ -3,6 +3,7 @@
 import { holdKeys } from './ahead.js';
 import { engineStopped } from './broken.js';
 import { ENGINE_FILES, load, loaded, loader } from './host.js';
+import { noteWaiting } from './resume.js';
 
 const app = document.getElementById('app');
 let page; // Whom to tell of answers and frames.
@@ -88,6 +89,7 @@ export const settled = new Promise((resolve) => { settle = resolve; });
 /** Whether anything that the learner did is not answered yet, and whether that is more than a letter. */
 export function awaits(anything, act) {
   app.toggleAttribute('data-awaits', anything);
+  noteWaiting(act);
   holdKeys(act);
   if (!anything && app.firstElementChild) settle();
 }

@@ -1,7 +1,7 @@
 // Downloads from a server that misbehaves: each fault has its own message, and the learner's work survives it.
 
 import { expect as baseExpect } from '@playwright/test';
-import { laptop, patience, phone, screenshot, test } from './harness.mjs';
+import { address, laptop, patience, phone, screenshot, test } from './harness.mjs';
 import { button, more, say } from './learner.mjs';
 import { startServer, underTest } from './server.mjs';
 
@@ -87,13 +87,13 @@ test('a command waits through each fault of a download, and then runs', PUBLISHE
   await say(page, 'get mine', '"precious"');
 });
 
-for (const [where, query] of [['the page', ''], ['an embed', '?embed&script=incr+visits']]) {
+for (const [where, query] of [['the page', ''], ['an embed', '?embed']]) {
   test(`${where} keeps its keys and typed text when a release has deleted a file`, PUBLISHED, async ({ open }) => {
     const server = await startServer();
     const end = server.fault(/engine_rest/, 'drop');
     const page = await visit(open, server.address + query, { locale: 'ko-KR', viewport: phone });
     await runs(page);
-    await say(page, 'set mine precious', 'OK');
+    await say(page, 'set user:1 precious', 'OK');
     server.site = nextRelease;
     end();
     await say(page, RARE_COMMAND);
@@ -103,10 +103,20 @@ for (const [where, query] of [['the page', ''], ['an embed', '?embed&script=incr
     await reloadWith(page, '#download-reload');
     await expect(page.locator('#app')).toContainText(RARE_REPLY);
     await expect(page.locator('#cli')).toHaveValue('get mi');
-    await say(page, 'get mine', '"precious"');
-    if (query) await say(page, 'get visits', '"1"');
+    await say(page, 'get user:1', '"precious"');
   });
 }
+
+test('a reloaded embed does not repeat its keys and its script', async ({ open }) => {
+  const page = await visit(open, `${address}?embed&keys=user:1..3&script=incr+visits`);
+  await expect(page.locator('#app')).toContainText('4 keys');
+  await runs(page);
+  await say(page, 'set user:1 precious', 'OK');
+  await Promise.all([page.waitForEvent('domcontentloaded'), page.evaluate(() => window.slotlabLoader.reload())]);
+  await runs(page);
+  await say(page, 'get user:1', '"precious"');
+  await say(page, 'get visits', '"1"');
+});
 
 test('faults of scripts and styles are reported although no module runs', PUBLISHED, async ({ open }) => {
   const page = await visit(open, 'about:blank');
@@ -194,7 +204,7 @@ test('the lessons, the ledger and the other language arrive after Retry', PUBLIS
 test('the course starts before the rest is requested, and no file is sent twice', PUBLISHED, async ({ open }) => {
   const server = await startServer({ cacheControl: 'no-store' });
   const [endCourse, endRest] = [/engine_course/, /engine_rest/].map((file) => server.fault(file, 'hold'));
-  const page = await visit(open, `${server.address}?course=1.2`);
+  const page = await visit(open, `${server.address}?course=course-servers.fill`);
   await expect(page.locator('#download-percent')).toHaveText(/^[1-9]\d%$/);
   await expect(page.locator('#download')).toBeVisible();
   await screenshot(page, 'download-progress');
