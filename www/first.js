@@ -99,8 +99,10 @@
   /** @param {Control} control @param {Element} within @returns {Element | undefined} */
   first.find = (control, within) => {
     if (control.id) return within.querySelector(`#${control.id}, #${control.id}-first`) ?? undefined;
-    const similar = [...within.querySelectorAll(control.selector)];
-    const same = control.lang === root.lang ? similar.find((other) => nameOf(other) === control.name) : similar[control.index];
+    const similar = within.querySelectorAll(control.selector);
+    // An earlier press may have changed a button's classes.
+    const candidates = [...similar, ...within.querySelectorAll(PRESSABLE)];
+    const same = control.lang === root.lang ? candidates.find((other) => nameOf(other) === control.name) : similar[control.index];
     // Add is named after the typed keys, and the tour's first button is gone once there is a key.
     return same ?? (control.addsKeys && within.querySelector('.add-section textarea + button') || undefined);
   };

@@ -27,13 +27,3 @@ export async function listening(server) {
   server.unref();
   return `http://127.0.0.1:${server.address().port}/`;
 }
-
-/** The page under another address, which `leave` takes off the network. Nothing of it may be cached. */
-export async function mirror() {
-  const server = createServer(async (request, response) => {
-    const answer = await fetch(new URL(request.url.slice(1), home));
-    response.writeHead(answer.status, { 'content-type': answer.headers.get('content-type'), 'cache-control': 'no-store' });
-    response.end(Buffer.from(await answer.arrayBuffer()));
-  });
-  return { path: await listening(server), leave: () => server.close().closeAllConnections() };
-}

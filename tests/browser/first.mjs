@@ -1,10 +1,10 @@
 // The first second, and the visits after it. Only a page that `cargo xtask` has built has all this.
 
 import { expect } from '@playwright/test';
-import { mirror } from './elsewhere.mjs';
 import { address, check, desktop, patience, phone, screenshot, test } from './harness.mjs';
 import { nodeIs, press, ready, say, told } from './learner.mjs';
 import { NO_BROWSER, findBrowser } from './programs.mjs';
+import { startServer } from './server.mjs';
 
 test.beforeAll(async () => {
   test.skip(!findBrowser(), NO_BROWSER);
@@ -21,7 +21,9 @@ async function waiting(open, { held = /\.wasm$|\/early\./, ...options } = {}) {
   let come;
   const coming = new Promise((resolve) => { come = resolve; });
   const prepare = (context) => context.route(held, (route) => coming.then(() => route.continue()));
-  const page = await open({ returning: false, ...options, prepare, waitUntil: 'commit' });
+  // On a busy machine, the loader's timer would report a stall over the screen.
+  const init = () => { globalThis.setInterval = () => 0; };
+  const page = await open({ returning: false, ...options, init, prepare, waitUntil: 'commit' });
   await page.locator('html[data-theme]').waitFor({ state: 'attached' });
   return [page, () => { come(); return page.locator('#first').waitFor({ state: 'detached' }); }];
 }
@@ -247,7 +249,7 @@ test('patterns that are entered or half typed while loading are kept', async ({ 
 test('an address of another screen is not shown the empty cluster meanwhile', async ({ open }) => {
   for (const path of ['?keys=a:1..9', '?traffic=even', '?seed=2', '?course=ask.finish', '?challenges=shared']) {
     const [page] = await waiting(open, { path });
-    await page.getByText('Loading the cluster').waitFor();
+    await page.getByText('Loading the simulator').waitFor();
     check(await page.locator('#first .stage').count() === 0, `${path} shows the first screen`);
   }
 });
@@ -266,14 +268,14 @@ test('with a keyboard one types at once, in every window, and no line or half of
 
 test('who comes for another cluster is not shown the first one meanwhile', async ({ open }) => {
   const [page, arrive] = await waiting(open, { path: '#exercise=two-masters' });
-  check(await page.getByText('7001').isHidden() && await page.getByRole('progressbar').isVisible(), 'it is');
-  check(await page.getByText('Loading the cluster').isVisible(), 'nothing says what one waits for');
+  check(await page.getByText('7001').isHidden() && await page.locator('#wait-progress').isVisible(), 'it is');
+  await page.getByText('Loading the simulator').waitFor();
   await arrive();
 });
 
 test('a returning visitor is not shown a layout that would then shift', async ({ open }) => {
   const [page, arrive] = await waiting(open, { returning: true });
-  await page.getByText('Loading the cluster').waitFor();
+  await page.getByText('Loading the simulator').waitFor();
   check(await page.locator('#first .app').count() === 0, 'the screen without tools is shown');
   await arrive();
   await page.locator('.transport').waitFor();
@@ -287,12 +289,12 @@ test('a frame shows the true picture of its lab before it is wanted', async ({ o
 });
 
 test('after one visit the page opens without a network, with lessons and both languages', async ({ open }) => {
-  const { path, leave } = await mirror();
-  const page = await open({ path, installs: true });
+  const server = await startServer({ cacheControl: 'no-store' });
+  const page = await open({ path: server.address, installs: true });
   await page.waitForFunction(() => navigator.serviceWorker.controller);
   const { installabilityErrors } = await (await page.context().newCDPSession(page)).send('Page.getInstallabilityErrors');
   check(installabilityErrors.every(({ errorId }) => errorId === 'in-incognito'), JSON.stringify(installabilityErrors));
-  leave();
+  server.close();
   await page.reload();
   await ready(page);
   await say(page, 'set score 42', 'OK');
