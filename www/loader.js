@@ -327,7 +327,9 @@
       element(`download-${name}`).hidden = !isOffered;
     };
     offer('retry', fault && fault !== 'old');
-    offer('reload', fault === 'missing' || fault === 'type');
+    // A sandboxed frame cannot read an error page without a CORS header, so there a missing file looks like a failed one.
+    const mayBeMissing = fault === 'failed' && origin === 'null' && navigator.onLine;
+    offer('reload', fault === 'missing' || fault === 'type' || mayBeMissing);
     offer('cancel', fault && shown.options.cancellable);
     offer('ignore', fault === 'old' && hasWasm());
   }
