@@ -42,6 +42,7 @@ export async function install(downloads) {
     const home = new URL('./', loadedUrl).href;
     const registration = await workers.getRegistration();
     if (registration?.scope === home && registration.active) {
+      registration.active.postMessage('repair');
       await registration.update();
       return;
     }
@@ -70,8 +71,8 @@ async function update(onDownload) {
   if (!registration || await isReplaced()) return 'ready';
   const next = () => registration.installing ?? registration.waiting;
   // The browser may have begun an update by itself, and would answer ours only after it.
-  const isReachable = next() ?? await new Promise((resolve) => {
-    registration.onupdatefound = resolve;
+  const isReachable = Boolean(next()) || await new Promise((resolve) => {
+    registration.onupdatefound = () => resolve(true);
     registration.update().then(() => resolve(true), () => resolve(false));
     setTimeout(resolve, CHECK_TIMEOUT_MS, false);
   });

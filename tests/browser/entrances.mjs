@@ -48,7 +48,10 @@ const visitOf = (query, selector, ...more) => ({ url: ({ address }) => address +
 
 /** @param {Page} page */
 async function typeKey(page) {
-  await page.evaluate(() => document.getElementById('add-keys-first').focus());
+  await page.evaluate(() => {
+    document.getElementById('add-keys-first').focus();
+    document.activeElement.select();
+  });
   await page.keyboard.insertText('name');
   await painted(page, '#first .key-preview');
 }

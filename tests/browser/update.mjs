@@ -137,6 +137,18 @@ test('an exercise goes on through two releases, while another tab and an embed g
   expect(names.map((name) => name.split(' ').pop())).toEqual([second.version, third.version]);
 });
 
+test('a cache that another application has deleted is filled again', async ({ open }) => {
+  const { server, page } = await visit(open);
+  const [cacheName] = await page.evaluate(() => caches.keys());
+  await page.evaluate((name) => caches.delete(name), cacheName);
+  await page.reload();
+  await expect.poll(() => page.evaluate(async (options) => (await caches.match('./', options))?.ok, { cacheName })).toBe(true);
+  await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
+  server.offline = true;
+  expect(await hasFiles(page, first)).toBe(true);
+  await expectKey(page);
+});
+
 test('the service worker of c3ae1202 is replaced while its tab stays open', async ({ open }) => {
   const script = readFileSync(new URL('../released/c3ae1202/keeper.js.txt', import.meta.url));
   const site = (path) => (path === 'keeper.js' ? `const FILES = ${JSON.stringify(first.names)};\n${script}` : first.site(path));
@@ -197,6 +209,9 @@ test('a link in a format that no release has reloads once, and not at all after 
   await page.keyboard.press('Escape');
   await page.getByText('This was made by a newer Slotlab').waitFor();
   await page.keyboard.press('Escape');
-  await expectKey(page);
   expect(loads).toBe(1);
+  await page.goBack();
+  await page.goBack();
+  await page.locator('.answer').waitFor();
+  await expectKey(page);
 });

@@ -74,7 +74,6 @@ async function install() {
     if (!await inCache(CACHE, HOME + name)) await cache.put(HOME + name, await obtain(name));
   }
   await cache.put(HOME, page);
-  skipWaiting();
 }
 
 /** The version that is replaced now always stays: a tab that is just opening it is not listed yet. */
@@ -87,12 +86,12 @@ async function deleteUnusedVersions() {
   }
 }
 
-async function page(request) {
-  const cached = await inCache(CACHE, HOME).catch(() => {});
-  // Another application of this origin has deleted the cache. The page will install it again.
-  if (!cached) registration.unregister();
-  return cached ?? fetch(request);
+/** Another application of this origin may have deleted the cache. */
+async function repair() {
+  if (!await inCache(CACHE, HOME)) await install();
 }
+
+const page = async (request) => (await inCache(CACHE, HOME).catch(() => {})) ?? fetch(request);
 
 /** An embed must match the article's embed.js, which comes from the network. */
 async function embed(request) {
@@ -104,7 +103,8 @@ async function embed(request) {
 
 const file = async (request) => (await inAnyVersion(request.url).catch(() => {})) ?? fetch(request);
 
-addEventListener('install', (event) => event.waitUntil(install()));
+addEventListener('install', (event) => event.waitUntil(install().then(() => { skipWaiting(); })));
+addEventListener('message', (event) => event.data === 'repair' && event.waitUntil(repair()));
 addEventListener('activate', (event) => event.waitUntil(Promise.all([clients.claim(), deleteUnusedVersions(), caches.delete(DOWNLOADS)])));
 addEventListener('fetch', (event) => {
   const { request } = event;
