@@ -9,8 +9,6 @@ import { firstStep, keepRequests } from './site.mjs';
 
 const LATER = /engine_(course|rest)|-later/;
 
-test.beforeEach(async () => test.skip(!await underTest('keeper.js'), 'only the published engine has parts'));
-
 /** Opens the page on a server that holds back these files until `release` is called. */
 async function openWithout(open, files, options) {
   const server = await startServer();
@@ -54,7 +52,7 @@ async function replay(requests, { bg: module, ...all }, files) {
   return { answers: Buffer.concat(answers), memory: Buffer.from(program.instance.memory()), waits };
 }
 
-test('an engine that waits for each file has the same answers and memory, bit for bit', async ({ open }) => {
+test('an engine that waits for each file has the same answers and memory, bit for bit @published', async ({ open }) => {
   test.skip(process.env.SLOTLAB_WORKER === 'no', 'it records the messages to the worker');
   const page = await open({ init: keepRequests, returning: false });
   await page.locator('#cli').pressSequentially('set score 42\nget score\nget user:1\n');
@@ -76,7 +74,7 @@ test('an engine that waits for each file has the same answers and memory, bit fo
   expect(late.memory.equals(whole.memory), 'the memory').toBe(true);
 });
 
-test('the tour needs no later file, and a tab that is closed while the engine waits keeps its work', async ({ open }) => {
+test('the tour needs no later file, and a tab that is closed while the engine waits keeps its work @published', async ({ open }) => {
   const { page, server, release } = await openWithout(open, RegExp(`${LATER.source}|/ko\\.`), { returning: false });
   await firstStep(page);
   await say(page, 'set score 43');
@@ -87,11 +85,11 @@ test('the tour needs no later file, and a tab that is closed while the engine wa
   const next = await page.context().newPage();
   await next.goto(server.address);
   await next.locator('#first').waitFor({ state: 'detached' });
-  await nodeIs(next, '7001', 'off');
+  await nodeIs(next, '7004', 'master');
   await say(next, 'get score', '"43"');
 });
 
-test('without a worker the page says that it waits, and then runs each command once and in order', async ({ open }) => {
+test('without a worker the page says that it waits, and then runs each command once and in order @published', async ({ open }) => {
   const { page, release } = await openWithout(open, LATER, { returning: false, init: () => delete globalThis.Worker });
   await expect(page.locator('#download')).toBeHidden();
   await waitForRest(page);
@@ -112,7 +110,7 @@ function greetWithoutFiles() {
   });
 }
 
-test('a worker of the pool gets the files that it lacks through the engine', async ({ open }) => {
+test('a worker of the pool gets the files that it lacks through the engine @published', async ({ open }) => {
   test.skip(process.env.SLOTLAB_WORKER === 'no', 'there is no pool');
   const page = await open();
   const [engine] = page.workers();

@@ -117,7 +117,7 @@ async function tour(page, { hasTouch }) {
   else await enter(page, '#cli', 'set user:1 alice');
   await page.locator('.tour-button.danger').waitFor();
   await enter(page, '#cli', 'set score 42', hasTouch ? 'set 이름 철수' : 'SET cart "two apples"');
-  if (!hasTouch) await enter(page, '#add-keys', '{user:1}:cart', 'user:1..300');
+  if (!hasTouch) await enter(page, '#add-keys', '{user:1}:1..100', 'user:1..200');
   await page.locator('.stage-svg text', { hasText: /\b30\d\b/ }).first().waitFor();
   await hover(page, '[data-node]', '.client', '.key-dots', '.chip', '.add-section .btn');
   await press(page, '.tour-button.danger');
@@ -131,14 +131,14 @@ async function tour(page, { hasTouch }) {
 }
 
 /**
- * The tour with a single key, so that most masters have none.
+ * The tour with a single key, so that most masters have none, or with so many that the ring shows bars.
  * @type {Visit}
  */
 async function shortTour(page, { hasTouch }) {
   if (!hasTouch) await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.addInitScript(() => localStorage.setItem('slotlab.pace', 'quick'));
   await page.goto(address);
-  await page.locator('#add-keys').fill(hasTouch ? 'name' : '이름');
+  for (const keys of ['', 'a:1..', 'a:9..1', 'a b', '{a}:1..200', hasTouch ? 'name' : '상품:1..3000']) await page.locator('#add-keys').fill(keys);
   await press(page, '#app .tour-button', '.tour-button.danger');
   await page.locator('.story-card').waitFor();
 }
@@ -153,9 +153,9 @@ async function embed(page, { locale }) {
  * A frame without the article's script, whose reader begins with commands.
  * @type {Visit}
  */
-async function plainEmbed(page) {
-  await page.goto(`${address}?embed&lab=tutorial-6`);
-  await enter(page, '#cli', 'CLUSTER NODES', 'CLUSTER INFO', 'CLUSTER SLOTS', 'set a 1');
+async function plainEmbed(page, { hasTouch }) {
+  await page.goto(`${address}?embed&${hasTouch ? 'keys=user:1..30&script=set+visits+1' : 'lab=tutorial-6'}`);
+  await enter(page, '#cli', 'CLUSTER NODES', 'CLUSTER INFO', 'CLUSTER SLOTS', 'set a 1', 'incr a', 'del a');
 }
 
 /**
@@ -199,7 +199,7 @@ async function firstChapter(page, { hasTouch }, comeBack) {
 async function otherEntrances(page, { hasTouch }, comeBack) {
   if (hasTouch) {
     await page.goto(address + FIRST_STEP);
-    await attempt(page, 'keys', 'add', ['user:1..500']);
+    await attempt(page, 'keys', 'add', ['{a}:1..60', 'user:1..3000']);
     await comeBack('?challenges', '.challenge-card');
   } else {
     await page.goto(`${address}?challenges`);
