@@ -4,7 +4,7 @@ use std::process::Command;
 
 use crate::run;
 
-/// The packages that simulate, which `profile.release` builds for speed. In wasm they get level `s`: `z` saves about 1%
+/// The packages that simulate, which `profile.release` builds for speed. In wasm they get level `s`: `z` saves under 3%
 /// and takes 10 to 18% more time.
 const SIMULATING: &str = "common cluster engine clients data hall migrate persistence replication";
 

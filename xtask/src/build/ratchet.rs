@@ -1,4 +1,4 @@
-//! Fails the build when `slotlab.html` exceeds its line in `docs/page-size.txt`.
+//! Fails CI when `slotlab.html` exceeds its line in `docs/page-size.txt`.
 //!
 //! The other lines are what a browser downloads, which `tests/browser/budgets.mjs` measures.
 
@@ -11,12 +11,12 @@ use crate::{project, say};
 
 const FILE: &str = "docs/page-size.txt";
 
-/// Growth only warns with `SLOTLAB_SIZE_CHECK=warn`.
+/// Outside CI growth only warns, because sizes depend on the compiler.
 pub(super) fn check(bytes: usize) -> Result<()> {
     let text = fs::read_to_string(project::root().join(FILE)).context(FILE)?;
     let Some(budget) = exceeded_budget(&text, bytes)? else { return Ok(()) };
     let message = format!("{NAME} has grown from {budget} to {bytes} bytes");
-    if std::env::var("SLOTLAB_SIZE_CHECK").is_ok_and(|mode| mode == "warn") {
+    if !project::is_ci() || std::env::var("SLOTLAB_SIZE_CHECK").is_ok_and(|mode| mode == "warn") {
         say::note(format_args!("warning: {message}"));
         return Ok(());
     }
