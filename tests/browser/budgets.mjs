@@ -16,7 +16,7 @@ function checkBudget(name, bytes) {
   console.log(`${name} ${bytes}`);
   const limit = Math.floor(1.01 * budgets.get(name));
   const advice = `${name}: make it smaller, or change docs/page-size.txt and say in the commit what the bytes buy`;
-  if (process.env.SLOTLAB_SIZE_CHECK !== 'warn') expect.soft(bytes, advice).toBeLessThanOrEqual(limit);
+  if (process.env.CI === 'true' && process.env.SLOTLAB_SIZE_CHECK !== 'warn') expect.soft(bytes, advice).toBeLessThanOrEqual(limit);
   else if (limit < bytes) console.warn(advice);
 }
 
