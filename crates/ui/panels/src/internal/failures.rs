@@ -30,6 +30,7 @@ pub fn FailuresPanel(
 ) -> Html {
     let dispatch = use_dispatch(on_msg);
     let Some(view) = &**view else { return children.clone() };
+    let reply_class = if view.write_reply.is_empty() { "vh" } else { "write-reply" };
     html! {
         <div class="control-panel failures-panel" id="failures-panel" tabindex="-1">
             <div class="panel-row">
@@ -41,7 +42,7 @@ pub fn FailuresPanel(
             if !view.quick_cuts.is_empty() {
                 <div class="quick-cuts"><span>{ word(*lang, "failures-quick-cut") }</span>{ targets(&view.quick_cuts, on_msg) }</div>
             }
-            <p class={if view.write_reply.is_empty() { "vh" } else { "write-reply" }} aria-live="polite">{ &view.write_reply }</p>
+            <p class={reply_class} aria-live="polite">{ &view.write_reply }</p>
             if let Some(offer) = &view.write {
                 <div class="cut-off-write">
                     <div class="panel-row">
