@@ -6,7 +6,7 @@
 'use strict';
 
 /**
- * @typedef {'stalled' | 'failed' | 'missing' | 'type' | 'old'} Fault
+ * @typedef {'stalled' | 'failed' | 'missing' | 'refused' | 'type' | 'old'} Fault
  * @typedef {'program' | 'course' | 'rest' | 'texts' | 'lessons' | 'file'} Label
  * @typedef {object} Options
  * @property {boolean} [background] Shows nothing until the file is also requested without this option.
@@ -46,6 +46,10 @@
       'A file is missing from the server. If the site was updated, reload the page to get the new version.',
       '필요한 파일이 서버에 없습니다. 사이트가 업데이트되었다면 새로 고침하여 새 버전을 받을 수 있습니다.',
     ],
+    refused: [
+      'The server refused to send a file. If the site was updated or your sign-in has expired, reload the page.',
+      '서버가 파일 요청을 거부했습니다. 사이트가 업데이트되었거나 로그인이 만료되었다면 새로 고침해 주세요.',
+    ],
     type: [
       'The server sent the wrong type of file. If this network needs a sign-in, sign in and retry. Otherwise reload, or tell the site’s owner.',
       '서버가 잘못된 형식의 파일을 보냈습니다. 로그인이 필요한 네트워크라면 로그인한 뒤 다시 시도해 주세요. 아니라면 새로 고침하거나 사이트 운영자에게 알려 주세요.',
@@ -60,7 +64,9 @@
     ignore: ['Continue anyway', '그래도 계속'],
   };
   /** @type {Fault[]} Of several faults, the first in this order is shown. */
-  const FAULTS = ['old', 'missing', 'type', 'failed', 'stalled'];
+  const FAULTS = ['old', 'missing', 'refused', 'type', 'failed', 'stalled'];
+  /** @type {Record<number, Fault>} */
+  const STATUS_FAULTS = { 401: 'refused', 403: 'refused', 404: 'missing', 410: 'missing' };
   /** Counted in timer ticks, so that a busy or suspended page is not taken for a stall. */
   const STALL_SECONDS = 10;
   /** Without these the layout is broken, but the simulator runs. */
@@ -166,7 +172,7 @@
   async function fetchOk(url, signal, skipsCache) {
     const response = await fetch(url, { signal, cache: skipsCache ? 'reload' : 'default' }).catch(() => null);
     if (!response) throw new DownloadError('failed', url);
-    if (!response.ok) throw new DownloadError([404, 410].includes(response.status) ? 'missing' : 'failed', url, `HTTP ${response.status}`);
+    if (!response.ok) throw new DownloadError(STATUS_FAULTS[response.status] || 'failed', url, `HTTP ${response.status}`);
     return response;
   }
 
@@ -327,8 +333,8 @@
       element(`download-${name}`).hidden = !isOffered;
     };
     offer('retry', fault && fault !== 'old');
-    // A sandboxed frame cannot read an error page without a CORS header, so there a missing file looks like a failed one.
-    const mayBeMissing = fault === 'failed' && origin === 'null' && navigator.onLine;
+    // S3 answers 403 for a missing file, and a sandboxed frame cannot read an error page without a CORS header.
+    const mayBeMissing = fault === 'refused' || (fault === 'failed' && origin === 'null' && navigator.onLine);
     offer('reload', fault === 'missing' || fault === 'type' || mayBeMissing);
     offer('cancel', fault && shown.options.cancellable);
     offer('ignore', fault === 'old' && hasWasm());
@@ -375,15 +381,16 @@
     if (lacking.length > 0) throw new DownloadError('old', '', lacking.join(', '));
   }
 
+  /** It must agree with `page` in crates/ui/kit/src/browser.rs, which cannot wait for another language's texts. */
   function language() {
     const query = new URLSearchParams(location.search);
-    let chosen = query.has('embed') && query.get('lang');
+    let chosen = query.has('embed') ? query.get('lang') : null;
     try {
-      chosen = chosen || localStorage.getItem('slotlab.lang');
+      if (chosen === null) chosen = localStorage.getItem('slotlab.lang');
     } catch {
       // Storage is forbidden.
     }
-    return (chosen || navigator.language).startsWith('ko') ? 'ko' : 'en';
+    return /^ko([-_]|$)/.test(chosen === null ? navigator.language : chosen) ? 'ko' : 'en';
   }
 
   async function loadStyles() {

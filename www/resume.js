@@ -6,6 +6,7 @@ import { heldText, inTurn, press } from './ahead.js';
 const SETUP_OPTIONS = ['script', 'at', 'keys', 'traffic', 'start'];
 
 const isEmbed = new URLSearchParams(location.search).has('embed');
+const loadedUrl = location.href;
 /** The frames of an article share their storage. */
 const storageKey = () => `slotlab-typed ${isEmbed ? location.search : ''}`;
 
@@ -16,6 +17,7 @@ let runLink = '';
 /** A command that has left the prompt and has no answer yet. */
 let pendingCommand = '';
 let wasWaiting = false;
+let isReloading = false;
 
 /** @param {boolean} isWaiting Whether an action of the user waits for its answer. */
 export function noteWaiting(isWaiting) {
@@ -47,7 +49,7 @@ function saveText() {
     return [nameOf(field), field.value + (field === document.activeElement ? heldText() : ''), ''];
   });
   try {
-    if (texts.length > 0) sessionStorage.setItem(storageKey(), JSON.stringify(texts));
+    if (texts.length > 0) sessionStorage.setItem(storageKey(), JSON.stringify({ url: location.href, texts }));
   } catch {
     // Storage is forbidden or full.
   }
@@ -58,7 +60,9 @@ function takeSavedText() {
   try {
     const saved = sessionStorage.getItem(storageKey());
     if (saved) sessionStorage.removeItem(storageKey());
-    return JSON.parse(saved ?? '[]');
+    const { url, texts } = JSON.parse(saved ?? '{}');
+    // Another address may open another run, for which the command was not meant.
+    return url === loadedUrl ? texts : [];
   } catch {
     return [];
   }
@@ -81,7 +85,9 @@ export function restoreText() {
         field.dispatchEvent(new InputEvent('input', { bubbles: true }));
       }
       if (keys) field.focus({ preventScroll: true });
-      inTurn([...keys].map((key) => () => press({ key: key === '\n' ? 'Enter' : key, code: '', shiftKey: false })));
+      const presses = [...keys].map((key) => ({ key: key === '\n' ? 'Enter' : key, code: '', shiftKey: false }));
+      // With its `key`, a press that still waits survives another reload.
+      inTurn(presses.map((it) => Object.assign(() => press(it), { key: it.key })));
     }
     if (saved.size === 0) observer.disconnect();
   };
@@ -104,9 +110,13 @@ addEventListener('keydown', ({ key, target, isComposing }) => {
   edited.add(field);
 }, true);
 addEventListener('slotlab:reload', () => {
+  isReloading = true;
   putRunInAddress();
   saveText();
 });
 addEventListener('pagehide', () => {
-  if (!isEmbed && document.querySelector('#download:not([hidden])')) saveText();
+  // The command may have run since the reload began.
+  if (!isEmbed && (isReloading || document.querySelector('#download:not([hidden])'))) saveText();
 });
+// A page from the back/forward cache still has its text and its command.
+addEventListener('pageshow', ({ persisted }) => persisted && takeSavedText());

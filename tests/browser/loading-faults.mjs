@@ -14,6 +14,7 @@ const MESSAGES = {
   stalled: { en: 'has stalled', ko: '다운로드가 멈췄습니다' },
   failed: { en: 'could not be downloaded', ko: '내려받지 못했습니다' },
   missing: { en: 'missing from the server', ko: '서버에 없습니다' },
+  refused: { en: 'refused to send', ko: '거부했습니다' },
   type: { en: 'wrong type of file', ko: '잘못된 형식' },
   old: { en: 'too old', ko: '오래되었거나' },
 };
@@ -106,6 +107,61 @@ for (const [where, query] of [['the page', ''], ['an embed', '?embed']]) {
     await say(page, 'get user:1', '"precious"');
   });
 }
+
+/** A page whose rare command waits for a missing file. `end` brings the file back. */
+async function withWaitingCommand(open) {
+  const server = await startServer();
+  const end = server.fault(/engine_rest/, 'missing');
+  const page = await visit(open, server.address);
+  await runs(page);
+  await say(page, RARE_COMMAND);
+  await shows(page, 'missing', 'engine_rest');
+  return { server, page, end };
+}
+
+test('a waiting command does not run at another address', PUBLISHED, async ({ open }) => {
+  const { server, page, end } = await withWaitingCommand(open);
+  end();
+  await page.goto(`${server.address}?seed=7`);
+  await runs(page);
+  await say(page, 'zincrby board 1234 ada', '"1234"');
+});
+
+test('a waiting command runs once, after two reloads and during a third', PUBLISHED, async ({ open }) => {
+  const { page, end } = await withWaitingCommand(open);
+  await page.keyboard.type('get mi');
+  for (let count = 0; count < 2; count += 1) {
+    await reloadWith(page, '#download-reload');
+    await shows(page, 'missing', 'engine_rest');
+  }
+  // The old page keeps running until the server has answered a reload.
+  await page.evaluate(() => dispatchEvent(new Event('slotlab:reload')));
+  end();
+  await retry(page);
+  await expect(page.locator('#app')).toContainText(RARE_REPLY);
+  await expect.soft(page.locator('#cli')).toHaveValue('get mi');
+  await page.reload();
+  await runs(page);
+  await expect.soft(page.locator('#cli')).toHaveValue('get mi');
+  await say(page, 'zincrby board 1000 ada', '"5711"');
+});
+
+test('a refused file offers a reload', async ({ open }) => {
+  const page = await visit(open, 'about:blank');
+  await page.route(/_bg.*\.wasm/, (route) => route.fulfill({ status: 403 }));
+  await page.goto(address);
+  await shows(page, 'refused', 'HTTP 403');
+  await expect(page.locator('#download-reload')).toBeVisible();
+});
+
+test('an embed with an empty or unknown language has English texts', async ({ open }) => {
+  const page = await visit(open, 'about:blank', { locale: 'ko-KR' });
+  for (const lang of ['', 'kor']) {
+    await page.goto(`${address}?embed&lang=${lang}`);
+    await runs(page);
+    await expect(page).toHaveTitle(/in your browser/);
+  }
+});
 
 test('a reloaded embed does not repeat its keys and its script', async ({ open }) => {
   const page = await visit(open, `${address}?embed&keys=user:1..3&script=incr+visits`);
