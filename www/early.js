@@ -12,7 +12,7 @@ const prompt = () => document.getElementById('cli');
 /** The same element of the living page; none if an act before has taken it away. */
 const twin = (control) => first.find(control, app);
 
-first.hashing?.then((module) => previewKeys(first, module));
+if (first.hashing) previewKeys(first, first.hashing);
 
 /** Does what www/first.js has noted: a line that was entered, a text that was typed, or an element that was pressed. */
 function makeUpFor({ pressed, line, field, text }) {
@@ -32,6 +32,22 @@ function makeUpFor({ pressed, line, field, text }) {
 /** An earlier press may have closed the tab of "Add keys". @param {{ field?: string }} act */
 function revealField({ field }) {
   if (field === 'add-keys' && !document.getElementById(field)) document.getElementById('tab-keys')?.click();
+}
+
+/**
+ * Where Add stands in for the tour's button, its field holds that button's pattern during the press.
+ * @param {{ field?: string, pressed?: { pattern?: string } }} act
+ */
+function stepsOf(act) {
+  let restore;
+  const prepare = () => {
+    const [field, pattern] = [document.getElementById('add-keys'), act.pressed?.pattern];
+    if (!pattern || !field || field.value === pattern || twin(act.pressed) !== field.nextElementSibling) return;
+    const typed = field.value;
+    restore = () => type(typed, field);
+    type(pattern, field);
+  };
+  return [() => revealField(act), prepare, () => makeUpFor(act), () => restore?.()];
 }
 
 /** Who presses one spot again and again while waiting does not mean what takes its place: the next step kills a master. */
@@ -129,7 +145,7 @@ export async function handOver() {
   first.remove();
   forwardFile(first.querySelector('[type=file]'));
   if (acts.some((act) => act.pressed)) ignoreDrumming();
-  inTurn([...acts.flatMap((act) => [() => revealField(act), () => makeUpFor(act)]), () => keepsFocus && restoreFocus()]);
+  inTurn([...acts.flatMap(stepsOf), () => keepsFocus && restoreFocus()]);
 }
 
 /** Until the lab is wanted: at once, when it is seen, or by its button; the article's script may want it, too. */

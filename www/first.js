@@ -11,6 +11,7 @@
  * @property {number} index Among the matches of `selector`.
  * @property {string} lang The language of `name`.
  * @property {boolean} addsKeys
+ * @property {string} [pattern] What the tour's button adds, whatever has been typed.
  *
  * @typedef {{ pressed: Control, opens?: string } | { field: string, text: string } | { line: string }} Input
  */
@@ -93,6 +94,7 @@
       index: [...first.querySelectorAll(selector)].indexOf(element),
       lang,
       addsKeys: element.matches('textarea + button, .tour-button'),
+      pattern: element.matches('.tour-button') ? first.querySelector('textarea')?.defaultValue : undefined,
     };
   };
 

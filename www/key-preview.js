@@ -38,7 +38,7 @@ function previewText(program, owners) {
   ].filter(Boolean).join(' ');
 }
 
-/** Invalid text and pasted prompts are left to the engine. @param {Program} program @param {HTMLInputElement} field */
+/** Returns the number of keys. Invalid text and pasted prompts are left to the engine. @param {Program} program @param {HTMLInputElement} field */
 function preview(program, field) {
   const isInLesson = field.form !== null;
   program.clear_key();
@@ -48,17 +48,22 @@ function preview(program, field) {
   note.className = 'panel-note key-preview';
   note.textContent = count ? previewText(program, JSON.parse(field.dataset.owners ?? '[]')) : '';
   document.getElementById(field.getAttribute('aria-describedby') ?? '')?.replaceChildren(note.textContent && note);
-  if (!isInLesson) field.nextElementSibling?.replaceChildren(count ? counted('add-keys-count', count) : message('add-keys-button'));
+  return count;
 }
 
-/** @param {HTMLElement} screen @param {WebAssembly.Module} module */
+/** @param {HTMLElement} screen @param {Promise<WebAssembly.Module>} module */
 export async function previewKeys(screen, module) {
-  const program = /** @type {Program} */ ((await WebAssembly.instantiate(module)).exports);
+  /** @type {Program | null} */
+  let program = null;
   /** @param {Event} [event] */
   const update = (event) => {
     const field = /** @type {HTMLInputElement | null} */ (screen.querySelector('[data-owners]'));
-    if (field && (event ? event.target === field : field.value !== field.defaultValue)) preview(program, field);
+    if (!field || (event ? event.target !== field : field.value === field.defaultValue)) return;
+    const count = program && preview(program, field);
+    if (!field.form) field.nextElementSibling?.replaceChildren(count ? counted('add-keys-count', count) : message('add-keys-button'));
   };
   screen.addEventListener('input', update);
+  update();
+  program = /** @type {Program} */ ((await WebAssembly.instantiate(await module)).exports);
   update();
 }
