@@ -32,7 +32,7 @@ async function prefetch(lang) {
   const all = [];
   for (const names of [[...ofLanguage(lang), 'course'], ['rest'], ['ledger', ...['en', 'ko'].flatMap(ofLanguage)]]) {
     await loader.idle();
-    all.push(Promise.allSettled(names.map((name) => provide(name, true))));
+    all.push(Promise.allSettled(names.map((name) => provide(name, { background: true }))));
   }
   await Promise.all(all);
   await install(loader.responses);

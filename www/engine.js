@@ -68,16 +68,14 @@ function simulators(program, hear) {
 
 /**
  * The texts and later parts that an engine has.
- * @param {(name: string) => void} request Called once for each file that is waited for.
+ * @param {(name: string) => void} request Called whenever a wait for a file begins.
  */
 function createFileStore(request) {
   const [files, waits, resolvers] = [{}, {}, {}];
   function load(name) {
     if (name in files) return undefined;
-    waits[name] ??= new Promise((resolve) => {
-      resolvers[name] = resolve;
-      request(name);
-    });
+    waits[name] ??= new Promise((resolve) => { resolvers[name] = resolve; });
+    request(name);
     return waits[name];
   }
   function add(arrived = {}) {
@@ -89,7 +87,7 @@ function createFileStore(request) {
 
 /**
  * An engine: what this returns hears `{ module, files, names }` first, then `{ said }` and `{ files }`; `tell` gets `{ answer }` for
- * each that was said, in order, or `{ stopped }` once. After `{ needs }` it waits for that file, which is one of `names`.
+ * each that was said, in order, or `{ stopped }` once. After `{ needs }` it waits for that file, which is one of `names`, or for `{ cancel }`.
  * As a grader it answers `{ lent }` with `{ graded }`, and in the pool `{ job }` with `{ output }`.
  */
 export function open(tell) {
@@ -120,6 +118,7 @@ export function open(tell) {
   function inTurn(message) {
     // Files skip the queue, whose first message may be waiting for one.
     add(message.files);
+    if (message.cancel) program?.cancel();
     turn = turn.then(() => hear(message)).catch(stop);
   }
   return inTurn;

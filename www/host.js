@@ -27,17 +27,17 @@ export const ENGINE_FILES = [...Object.keys(LOCALES), ...['course', 'rest'].filt
 export const loaded = {};
 
 /**
- * Resolves to a text or a compiled part. Rejects only if the user cancels the lessons or the ledger.
+ * Resolves to a text or a compiled part. Rejects only if the user cancels, which the lessons and the ledger always allow.
  * @param {string} name
- * @param {boolean} [background]
+ * @param {{ background?: boolean, cancellable?: boolean }} [options]
  */
-export async function load(name, background = false) {
+export async function load(name, { background, cancellable } = {}) {
   if (name in TEXTS) {
     const isLessons = name.startsWith('lessons-');
-    const options = { background, label: isLessons ? 'lessons' : 'texts', cancellable: isLessons || name === 'ledger' };
+    const options = { background, label: isLessons ? 'lessons' : 'texts', cancellable: cancellable || isLessons || name === 'ledger' };
     loaded[name] = await loader.text(new URL(TEXTS[name], import.meta.url), options);
   } else if (part(name)) {
-    loaded[name] = await loader.wasm(part(name).url, { background, label: name });
+    loaded[name] = await loader.wasm(part(name).url, { background, cancellable, label: name });
   }
   return loaded[name];
 }

@@ -118,6 +118,7 @@
     }
     if (!options.background && task.state !== 'done' && !awaited.has(task)) {
       awaited.add(task);
+      task.options = options;
       // Nobody saw this fault, and its cause may be gone.
       if (hasFault(task)) retry(task);
     }
@@ -347,7 +348,7 @@
       update();
     };
     element('download-retry').onclick = element('download-ignore').onclick = forFaults(retry);
-    element('download-cancel').onclick = forFaults((task) => task.options.cancellable && abandon(task, new Error('Cancelled')));
+    element('download-cancel').onclick = forFaults((task) => task.options.cancellable && abandon(task, new DOMException('Cancelled', 'AbortError')));
     element('download-reload').onclick = reload;
     addEventListener('online', forFaults((task) => task.state !== 'old' && retry(task)));
     // The focus stays in the field that is being typed in.

@@ -10,6 +10,7 @@ let page; // Whom to tell of answers and frames.
 let worker;
 let engine; // A promise of the function that tells it something.
 let program; // A promise of its compiled module.
+let awaitsAction = false;
 
 const ENGINE_SCRIPT = new URL('./engine.js', import.meta.url);
 
@@ -48,7 +49,10 @@ async function inPage() {
 
 function hear({ answer, stopped, needs }) {
   if (needs) {
-    provide(needs).catch((error) => hear({ stopped: String(error) }));
+    provide(needs, { cancellable: awaitsAction && !document.getElementById('first') }).catch((error) => {
+      if (error.name === 'AbortError') engine.then((tell) => tell({ cancel: true }));
+      else hear({ stopped: String(error) });
+    });
   } else if (answer) {
     page.answered(answer);
   } else {
@@ -66,11 +70,11 @@ function startAgain() {
 /**
  * Downloads a file of www/host.js, and hands it to the engine if that uses it.
  * @param {string} name
- * @param {boolean} [background]
+ * @param {{ background?: boolean, cancellable?: boolean }} [options]
  */
-export async function provide(name, background) {
+export async function provide(name, options) {
   if (name in loaded) return;
-  const value = await load(name, background);
+  const value = await load(name, options);
   if (ENGINE_FILES.includes(name)) engine.then((tell) => tell({ files: { [name]: value } }));
 }
 
@@ -89,6 +93,7 @@ export const settled = new Promise((resolve) => { settle = resolve; });
 /** Whether anything that the learner did is not answered yet, and whether that is more than a letter. */
 export function awaits(anything, act) {
   app.toggleAttribute('data-awaits', anything);
+  awaitsAction = act;
   noteWaiting(act);
   holdKeys(act);
   if (!anything && app.firstElementChild) settle();

@@ -120,6 +120,8 @@ export class Program {
   journal = [];
   /** How long they took, in milliseconds. */
   work = 0;
+  /** Gives up the request that waits for a file. It is answered as if nothing had been asked. */
+  cancel = () => {};
 
   /**
    * @param {object} options
@@ -154,7 +156,13 @@ export class Program {
         // Only a file in `names` has a checkpoint to return to.
         if (!(error instanceof MissingFiles) || !error.names.every((it) => this.names.includes(it))) throw error;
         this.instance = undefined;
-        await Promise.all(error.names.map(this.load));
+        await new Promise((resume) => {
+          Promise.all(error.names.map(this.load)).then(resume);
+          this.cancel = () => {
+            if (name === 'hear') input = new Uint8Array();
+            resume(undefined);
+          };
+        });
       }
     }
   }

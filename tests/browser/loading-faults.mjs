@@ -119,6 +119,39 @@ async function withWaitingCommand(open) {
   return { server, page, end };
 }
 
+test('an action that waits for a file can be cancelled, and the run goes on without it', PUBLISHED, async ({ open }) => {
+  const server = await startServer();
+  const end = server.fault(/engine_rest|texts\/ko/, 'drop');
+  const page = await visit(open, server.address);
+  await runs(page);
+  await say(page, 'set mine precious', 'OK');
+  for (const [act, file] of [[() => button(page, '한국어').click(), 'ko\\.'], [() => say(page, RARE_COMMAND), 'engine_rest']]) {
+    await act();
+    await shows(page, 'failed', file);
+    await page.locator('#download-cancel').click();
+    await runs(page);
+    await expect(page.locator('#download')).toBeHidden();
+  }
+  await say(page, 'get mine', '"precious"');
+  end();
+  // The score would be twice as high if the cancelled command had run.
+  await say(page, RARE_COMMAND, RARE_REPLY);
+  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+});
+
+test('each button adds the keys that it names, even before the hashing program', PUBLISHED, async ({ open }) => {
+  const server = await startServer();
+  const end = server.fault(/\.wasm/, 'hold');
+  const page = await visit(open, server.address, { returning: false });
+  await page.locator('#add-keys-first').fill('bus:7');
+  const buttons = page.locator('#add-keys-first + button, #first .tour-button');
+  await expect(buttons).toHaveText(['Add', 'Add 300 keys']);
+  for (const add of await buttons.all()) await add.click();
+  end();
+  await expect(page.locator('#app .stage')).toContainText('301');
+  await expect(page.locator('#add-keys')).toHaveValue('bus:7');
+});
+
 test('a waiting command does not run at another address', PUBLISHED, async ({ open }) => {
   const { server, page, end } = await withWaitingCommand(open);
   end();

@@ -5,7 +5,8 @@
 use std::cell::RefCell;
 
 use slotlab::internal::page::Backend;
-use slotlab::protocol::internal::Request;
+use slotlab::protocol::internal::{Message, Request};
+use slotlab::protocol::msg::Msg;
 use slotlab::protocol::{Crossing, Hello, pack, unpack};
 use slotlab::session::Session;
 use slotlab::session::class::pile::LentPaper;
@@ -20,11 +21,14 @@ thread_local! {
     static RUNNER: RefCell<Runner> = RefCell::default();
 }
 
-/// The `Update` that answers a `Hello`, and after that a `Request`.
+/// The `Update` that answers a `Hello`, and after that a `Request`. An empty request is one that the user has cancelled.
 #[unsafe(no_mangle)]
 extern "C" fn hear() {
     let said = take();
     let update = BACKEND.with_borrow_mut(|backend| match backend {
+        Some(backend) if said.is_empty() => {
+            backend.handle(Request::Message(Message::Basic(Msg::Frame { elapsed: 0 })))
+        }
         Some(backend) => backend.handle(Request::from_bytes(&said)),
         None => {
             let Hello { kept, page } = Hello::from_bytes(&said);

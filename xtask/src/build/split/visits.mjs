@@ -139,7 +139,7 @@ async function shortTour(page, { hasTouch }) {
   await page.addInitScript(() => localStorage.setItem('slotlab.pace', 'quick'));
   await page.goto(address);
   for (const keys of ['', 'a:1..', 'a:9..1', 'a b', '{a}:1..200', hasTouch ? 'name' : '상품:1..3000']) await page.locator('#add-keys').fill(keys);
-  await press(page, '#app .tour-button', '.tour-button.danger');
+  await press(page, '#add-keys + button', '.tour-button.danger');
   await page.locator('.story-card').waitFor();
 }
 
@@ -180,6 +180,10 @@ async function firstChapter(page, { hasTouch }, comeBack) {
   await attempt(page, 'keys', 'add', hasTouch ? ['이름', '사용자:1..9'] : ['user:1..40', 'user:1..40', 'a b, {c}:1..3']);
   if (hasTouch) await comeBack(FIRST_STEP, '#input-keys');
   else await press(page, '.lesson-header .undo', 'button:has-text("Hint")');
+  // As in a new tab.
+  if (hasTouch) await page.addInitScript(() => sessionStorage.clear());
+  await comeBack('?course', '.course-outline');
+  await press(page, '#app .course-outline > .pri');
   await tasks['course-servers.fill'](page);
   await hover(page, '[data-node]', '.key-dots');
   await press(page, '.is-solved #lesson-main');
