@@ -150,6 +150,7 @@ test('a cache that another application has deleted is filled again', async ({ op
 });
 
 test('the service worker of c3ae1202 is replaced while its tab stays open', async ({ open }) => {
+  // The released script without its first line, `const FILES = [...]`.
   const script = readFileSync(new URL('./keeper-c3ae1202.js.txt', import.meta.url));
   const site = (path) => (path === 'keeper.js' ? `const FILES = ${JSON.stringify(first.names)};\n${script}` : first.site(path));
   const { server, page } = await visit(open, { site });
