@@ -10,16 +10,10 @@ const helpers = [
   'next-release', 'patient', 'programs', 'server', 'site', 'summary-reporter',
 ];
 
-/** Details of layout and single features, which CI runs only with SLOTLAB_MATRIX=full: every night, and before a release. */
-const nightly = [
-  'bar', 'calm', 'consistency', 'console', 'director', 'embed', 'embed-guide', 'embed-size', 'example-article', 'geometry', 'labs',
-  'slots', 'stage', 'terms', 'tutorial', 'views', 'walk', 'what-if', 'windows',
-];
-
 export default defineConfig({
   testDir: 'tests/browser',
   testMatch: '*.mjs',
-  testIgnore: [...helpers, ...(process.env.CI && !process.env.SLOTLAB_MATRIX ? nightly : [])].map((name) => `${name}.mjs`),
+  testIgnore: helpers.map((name) => `${name}.mjs`),
   grepInvert: process.env.SLOTLAB_PUBLISHED ? undefined : /@published/,
   outputDir: 'target/playwright',
   reporter: [['list'], ['./tests/browser/summary-reporter.mjs']],
@@ -31,6 +25,7 @@ export default defineConfig({
   workers: Number(process.env.SLOTLAB_AT_ONCE ?? 3),
   // Only ends a test that hangs outside any action: each action has its own timeout.
   timeout: 10 * patience,
+  expect: { timeout: patience },
   use: {
     actionTimeout: patience,
     navigationTimeout: patience,
