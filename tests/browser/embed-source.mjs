@@ -1,6 +1,5 @@
 // An embed opens a project or exercise from files beside the article.
 
-import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { screenshot, test } from './harness.mjs';
@@ -35,7 +34,8 @@ test('an exercise opens from its file, and a project from its zip', async ({ ope
     path: await serve({
       'index.html': html(`${embedScript}<slotlab-lab lab="./task.md"></slotlab-lab><slotlab-lab src="lab.zip" height="300"></slotlab-lab>`),
       'task.md': readFileSync(new URL('www/lessons/en/two-masters.md', root)),
-      'lab.zip': execFileSync('git', ['archive', '--format=zip', 'HEAD', 'www/labs/three-masters'], { cwd: root }),
+      // Written by `git archive --format=zip HEAD www/labs/three-masters`.
+      'lab.zip': readFileSync(new URL('three-masters.zip', import.meta.url)),
     }),
   });
   const [work, { nodes }] = await page.evaluate(() => {
