@@ -6,7 +6,7 @@ import { findBrowser } from './tests/browser/programs.mjs';
 
 /** The modules of tests/browser that are not test files. */
 const helpers = [
-  'course-tasks', 'drivers', 'elsewhere', 'entrances', 'hand', 'hand-in', 'harness', 'learner', 'lesson-screen', 'look', 'matrix',
+  'clock', 'course-tasks', 'drivers', 'elsewhere', 'entrances', 'hand', 'hand-in', 'harness', 'learner', 'lesson-screen', 'look', 'matrix',
   'next-release', 'patient', 'programs', 'server', 'site', 'summary-reporter',
 ];
 

@@ -6,6 +6,8 @@ import { check, laptop, phone, test } from './harness.mjs';
 import { button, controlTab, more, node, nodeIs, panel, press, ready, speed, told, topic, view } from './learner.mjs';
 import { faults } from './look.mjs';
 
+test.use({ realTime: true });
+
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 /** What is wrong in this state, in the theme that is chosen and, as far as colours go, in the other. */

@@ -4,6 +4,8 @@ import { expect } from '@playwright/test';
 import { patience, screenshot, test } from './harness.mjs';
 import { more, ready } from './learner.mjs';
 
+test.use({ realTime: true });
+
 test('six steps fix Lettuce, and a reload brings the replay back', async ({ open }) => {
   const page = await open();
   await ready(page);

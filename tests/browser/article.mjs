@@ -86,7 +86,7 @@ test('whatever an article sends, the lab answers with a sentence and goes on', a
 test('from 320x300 up nothing in a frame is covered or cut, whatever is left out', async ({ open }) => {
   const found = [];
   for (const [nth, asked] of ['', '&view=ring&controls=time&script=kill 7001&at=7', '&lesson=two-masters&lang=ko'].entries()) {
-    const page = await open({ path: `?embed${asked}` });
+    const page = await open({ realTime: true, path: `?embed${asked}` });
     if (asked.includes('lesson')) await page.locator('.class').waitFor();
     for (const [width, height] of [[320, 300], [360, 480], [720, 420]]) {
       await page.setViewportSize({ width, height });

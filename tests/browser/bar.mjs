@@ -76,7 +76,7 @@ for (const locale of ['en-US', 'ko-KR']) {
 }
 
 test('a phone shows a lost write, its chapter and a found key without scrolling', async ({ open }) => {
-  const page = await open({ viewport: phone, hasTouch: true, isMobile: true, pace: 'step', path: '?keys=user:1..10' });
+  const page = await open({ realTime: true, viewport: phone, hasTouch: true, isMobile: true, pace: 'step', path: '?keys=user:1..10' });
   await button(page, 'Close these steps').tap();
   await controlTab(page, 'failures');
   for (const name of ['Cut network…', /Cut off.*7002/, 'Write a key on 7002']) await button(page, name).tap();
@@ -100,7 +100,7 @@ test('a phone shows a lost write, its chapter and a found key without scrolling'
 });
 
 test('the status leads to the remedies, which are chosen by keyboard, watched and applied', async ({ open }) => {
-  const page = await open({ viewport: laptop, path: '?keys=user:1..10' });
+  const page = await open({ realTime: true, viewport: laptop, path: '?keys=user:1..10' });
   const status = page.locator('.state');
   await expect(status).toContainText('10 keys served');
   for (const name of ['7001', '7002']) await press(page, name, 'k');

@@ -6,6 +6,8 @@ import { article, home } from './elsewhere.mjs';
 import { screenshot, test } from './harness.mjs';
 import { hasTheme, runBlock } from './site.mjs';
 
+test.use({ realTime: true });
+
 const read = (name) => readFileSync(new URL(`../articles/${name}`, import.meta.url), 'utf8');
 const bodyOf = (blocks) => `<script src="${home}blocks.js" async></script>${blocks.map((it) => `<pre class="redis-cluster">${it}</pre>`).join('')}`;
 

@@ -118,7 +118,7 @@ test('in every topic the text is left of the picture, or below it in a narrow wi
 
 for (const [name, viewport] of Object.entries({ laptop, phone })) {
   test(`a ${name} has room for the application's picture, options and buttons`, async ({ open }) => {
-    const page = await open({ ...firstVisit, viewport, path: '?client=lettuce:6.8' });
+    const page = await open({ realTime: true, ...firstVisit, viewport, path: '?client=lettuce:6.8' });
     for (const action of ['Kill 7001', 'Freeze 7001', 'Freeze 7001 for 3 s']) await expect(button(page, action)).toBeInViewport({ ratio: 0.99 });
     await button(page, 'Kill 7001').click();
     const option = page.getByRole('combobox', { name: 'RedisURI.timeout' });

@@ -1,8 +1,11 @@
 // A class: an exercise is handed out by link, solved, handed in, and played again on the teacher's page.
 
+import { fastForward } from './clock.mjs';
 import { read, written } from './hand-in.mjs';
 import { check, phone, test } from './harness.mjs';
 import { button, teacherTab } from './learner.mjs';
+
+test.use({ realTime: true });
 
 const minute = { timeout: 60_000 };
 
@@ -26,7 +29,7 @@ test('what a student hands in is played again by the teacher', async ({ open }) 
   await button(student, 'Skip for now').click(minute);
   for (const hint of ['Show a hint', 'Show the steps', 'Show the solution']) await button(student, hint).click();
   await student.locator('.hints .do button', { hasText: 'start 7001' }).click();
-  await student.locator('.solved').waitFor(minute);
+  await fastForward(student, () => student.locator('.solved').waitFor(minute));
   await button(student, 'Next: What if they fail seconds apart?').click();
   await button(student, 'Just watch').click(minute);
   await button(student, 'To the end').click(minute);

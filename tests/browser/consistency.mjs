@@ -2,8 +2,11 @@
 // tests/page/journeys checks many more journeys without a browser.
 
 import { expect } from '@playwright/test';
+import { fastForward } from './clock.mjs';
 import { becomes, check, patience, test } from './harness.mjs';
 import { button, controlTab, more, node, nodeIs, ready, say, speed, story, told } from './learner.mjs';
+
+test.use({ realTime: true });
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -65,7 +68,7 @@ async function takeTour(page) {
   await say(page, 'set score 42', 'OK');
   await startApplication(page);
   await step.filter({ hasText: '7001' }).click();
-  await told(page);
+  await fastForward(page, () => told(page));
   await clusterIsOk(page);
   await nodeIs(page, '7001', 'fail');
   await nodeIs(page, '7004', 'master');
@@ -83,7 +86,7 @@ async function loseWrite(page) {
   await page.locator('.partition .btn.pri').click();
   await say(page, 'set name ada', 'OK');
   await button(page, 'Play (Space)').click();
-  await story(page).getByRole('heading', { name: /7005 was promoted/ }).waitFor({ timeout: 2 * patience });
+  await fastForward(page, () => story(page).getByRole('heading', { name: /7005 was promoted/ }).waitFor({ timeout: 2 * patience }));
   await clusterIsOk(page);
   await nodeIs(page, '7002', 'cutoff');
   await nodeIs(page, '7005', 'master');

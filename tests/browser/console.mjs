@@ -108,7 +108,7 @@ test('on a phone the letters are large enough not to zoom, and keys that are mis
 });
 
 test('who asks for a key while time stands and its master is dead lets time run, and Enter asks again', async ({ open }) => {
-  const page = await open();
+  const page = await open({ realTime: true });
   await say(page, 'set score 42');
   await page.getByRole('button', { name: 'Kill 7001' }).click();
   await page.locator('.choice').waitFor();
@@ -122,7 +122,7 @@ test('who asks for a key while time stands and its master is dead lets time run,
 });
 
 test('past a node that is down one goes after the prompt, and nothing is asked again by itself', async ({ open }) => {
-  const page = await open();
+  const page = await open({ realTime: true });
   await say(page, 'set score 42');
   await page.waitForFunction(() => document.querySelector('.answer')?.innerText.includes('OK'));
   await page.locator('[data-node="7001"]').focus();

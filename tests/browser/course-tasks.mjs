@@ -1,6 +1,7 @@
 // Solves each task of the course with its controls. No hint is opened and no command is typed.
 
 import { expect as strictExpect } from '@playwright/test';
+import { fastForward } from './clock.mjs';
 import { patience } from './harness.mjs';
 import { button, node, nodeIs } from './learner.mjs';
 import { outOfView } from './lesson-screen.mjs';
@@ -96,7 +97,7 @@ export const tasks = {
   'course-spare.migrate': async (page) => {
     await fromMenu(page, '7001', /^(Add a replica|레플리카 추가)/);
     // If a node dies while the new one joins, add-node never ends.
-    await nodeIs(page, '7007', 'replica');
+    await fastForward(page, () => nodeIs(page, '7007', 'replica'));
     await fromMenu(page, '7005', /^(Kill|강제 종료)/);
   },
   'course-failover.timeout': async (page) => {
@@ -115,7 +116,7 @@ export const tasks = {
     await fromMenu(page, '7001', /^(Cut off|격리)/);
     await button(page, /Write a key on 7001|7001에 키 쓰기/).click();
     // The write is lost once 7004 has taken over.
-    await page.locator('#checks .holds').first().waitFor({ state: 'attached' });
+    await fastForward(page, () => page.locator('#checks .holds').first().waitFor({ state: 'attached' }));
     await button(page, /Reconnect 7001|7001 다시 연결/).click();
   },
   'course-writes.remedies': (page) => submit(page, 'cut', { copies: '1', connected: '1' }),

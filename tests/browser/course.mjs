@@ -2,10 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { expect as strictExpect } from '@playwright/test';
+import { fastForward } from './clock.mjs';
 import { tasks } from './course-tasks.mjs';
 import { address, listen, patience, phone, screenshot, test } from './harness.mjs';
 import { MAX_CONTROLS, controls, outOfView, skipToResult } from './lesson-screen.mjs';
 import { bePatient } from './patient.mjs';
+
+test.use({ realTime: true });
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -50,7 +53,7 @@ async function finishStep(page, step, inspect) {
   } else if (await has('.is-working')) {
     await tasks[names.get(step)](page);
     // Moving a quarter of the slots takes long on a busy machine.
-    await expect(page.locator('.is-solved'), `${names.get(step)} is solved`).toBeVisible({ timeout: 5 * patience });
+    await fastForward(page, () => expect(page.locator('.is-solved'), `${names.get(step)} is solved`).toBeVisible({ timeout: 5 * patience }));
   }
   while (page.url() === url && !await has('.course-ending')) {
     const asksWhy = await has('#why .choices');

@@ -4,6 +4,8 @@ import { expect as baseExpect } from '@playwright/test';
 import { laptop, patience, test } from './harness.mjs';
 import { ready, say } from './learner.mjs';
 
+test.use({ realTime: true });
+
 const expect = baseExpect.configure({ timeout: patience });
 
 test('a pressed dot selects its key, and Enter lists the keys', async ({ open }) => {

@@ -4,6 +4,8 @@
 import { becomes, check, phone, screenshot, test } from './harness.mjs';
 import { button, failOver, ready, say, speed, story } from './learner.mjs';
 
+test.use({ realTime: true });
+
 const minute = { timeout: 60_000 };
 const node = (page, name) => page.locator(`[data-node="${name}"]`);
 

@@ -21,9 +21,9 @@ const SCREENS = {
   lesson: ['lesson="two-masters"', '.choices'],
 };
 
-async function openArticle(open, body, width = 700) {
+async function openArticle(open, body, width = 700, options = {}) {
   const path = await serve({ 'index.html': html(`<style>body { margin: 0 }</style>${body}`), ...project });
-  const page = await open({ path, viewport: { width, height: 800 } });
+  const page = await open({ path, viewport: { width, height: 800 }, ...options });
   return { page, frame: page.frameLocator('iframe') };
 }
 
@@ -95,7 +95,7 @@ test("Share's element passes every option of the screen to its frame", async ({ 
 
 test('after Watch at the end of a long report, the cluster and its menu are on the screen', async ({ open }) => {
   const [attributes, selector] = SCREENS.report;
-  const { page, frame } = await openArticle(open, `${element(attributes)}<p style="height: 4000px"></p>`, 360);
+  const { page, frame } = await openArticle(open, `${element(attributes)}<p style="height: 4000px"></p>`, 360, { realTime: true });
   await started(frame, selector);
   await expect.poll(() => cutOff(frame)).toEqual([]);
   await frame.locator('.watch button').last().click();

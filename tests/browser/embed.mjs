@@ -5,6 +5,8 @@ import { article } from './elsewhere.mjs';
 import { check, screenshot, test } from './harness.mjs';
 import { button, more, nodeIs, press, speed } from './learner.mjs';
 
+test.use({ realTime: true });
+
 async function afterAFailover(open) {
   const page = await open();
   await speed(page, '5×');

@@ -54,7 +54,7 @@ async function replay(requests, { bg: module, ...all }, files) {
 
 test('an engine that waits for each file has the same answers and memory, bit for bit @published', async ({ open }) => {
   test.skip(process.env.SLOTLAB_WORKER === 'no', 'it records the messages to the worker');
-  const page = await open({ init: keepRequests, returning: false });
+  const page = await open({ realTime: true, init: keepRequests, returning: false });
   await page.locator('#cli').pressSequentially('set score 42\nget score\nget user:1\n');
   await page.locator('.answer').getByText('(nil)').waitFor();
   await button(page, 'Lessons').click();
@@ -90,7 +90,7 @@ test('the tour needs no later file, and a tab that is closed while the engine wa
 });
 
 test('without a worker the page says that it waits, and then runs each command once and in order @published', async ({ open }) => {
-  const { page, release } = await openWithout(open, LATER, { returning: false, init: () => delete globalThis.Worker });
+  const { page, release } = await openWithout(open, LATER, { realTime: true, returning: false, init: () => delete globalThis.Worker });
   await expect(page.locator('#download')).toBeHidden();
   await waitForRest(page);
   await page.keyboard.type('hincrby cart apples 100\n');

@@ -23,7 +23,7 @@ async function waiting(open, { held = /\.wasm$|\/early\./, ...options } = {}) {
   const prepare = (context) => context.route(held, (route) => coming.then(() => route.continue()));
   // On a busy machine, the loader's timer would report a stall over the screen.
   const init = () => { globalThis.setInterval = () => 0; };
-  const page = await open({ returning: false, ...options, init, prepare, waitUntil: 'commit' });
+  const page = await open({ realTime: true, returning: false, ...options, init, prepare, waitUntil: 'commit' });
   await page.locator('html[data-theme]').waitFor({ state: 'attached' });
   return [page, () => { come(); return page.locator('#first').waitFor({ state: 'detached' }); }];
 }

@@ -39,6 +39,12 @@ const faults = () => {
   return found;
 };
 
+/** Runs in the page: the title of the narrated chapter or 'summary', unless it is still `previous`. */
+function nextChapter(previous) {
+  const title = document.querySelector('.story-card') ? 'summary' : document.querySelector('.telling h2')?.textContent;
+  return title !== previous && title;
+}
+
 for (const [name, viewport] of Object.entries({
   desk: desktop, phone, low: { width: 720, height: 480 }, tiny: { width: 480, height: 360 }, wide: { width: 2560, height: 1440 },
 }).filter(([, size]) => inMatrix(size))) {
@@ -50,8 +56,8 @@ for (const [name, viewport] of Object.entries({
       check(calm.length === 0, calm.join('\n'));
       await page.focus('.node[data-node="7001"]');
       await page.keyboard.press('k');
-      for (let second = 0; second < 6; second += 1) {
-        await page.waitForTimeout(1500);
+      for (let title = ''; title !== 'summary';) {
+        title = await (await page.waitForFunction(nextChapter, title)).jsonValue();
         const found = await page.evaluate(faults);
         check(found.length === 0, found.join('\n'));
       }
@@ -59,7 +65,7 @@ for (const [name, viewport] of Object.entries({
     });
 
     test(`labels of keys and traffic cover nothing: ${name}, ${locale}`, async ({ open }) => {
-      const page = await open({ viewport, locale });
+      const page = await open({ realTime: true, viewport, locale });
       const found = [];
       const look = async (state, shown) => {
         await page.locator(shown).first().waitFor({ state: 'attached' });

@@ -7,6 +7,7 @@
 import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { test as base } from '@playwright/test';
+import { speedUpClock } from './clock.mjs';
 import { bePatient } from './patient.mjs';
 import { NO_BROWSER, findBrowser } from './programs.mjs';
 
@@ -32,8 +33,11 @@ export const patience = 1000 * (process.env.SLOTLAB_PATIENCE ?? 60);
  * its own: `path` after the address, `init` to run in the page first, `prepare(context)`, `waitUntil`, whether it `installs`,
  * the narration's stored `pace` (null for a first visit, which leaves time to read), whether the visitor is `returning` (false for
  * the first screen, which has no timeline yet), a RegExp for `expected` complaints, and what Playwright's newContext takes.
+ * `realTime` turns the faster clock off for one page, and `test.use({ realTime: true })` does so for a file.
  */
 export const test = base.extend({
+  // Without a worker, the engine would measure its own work with the page's clock.
+  realTime: [process.env.SLOTLAB_WORKER === 'no', { option: true }],
   open: openFixture,
   ...!findBrowser() && { open: ({}, use, testInfo) => testInfo.skip(true, NO_BROWSER) },
 });
@@ -66,12 +70,19 @@ export async function evidence(page, name) {
   await page.screenshot({ path: `${screenshots}${name}.png` });
 }
 
-async function openFixture({ browser }, use, testInfo) {
+/** The clock speeds up after this long without input. A fast page costs more CPU, which pays off only while a test waits. */
+const IDLE_MS = 500;
+
+async function openFixture({ browser, realTime: realTimeByDefault }, use, testInfo) {
   const contexts = [];
   const complaints = [];
-  const open = async ({ init, prepare, expected, path = '', waitUntil = 'load', installs = false, pace = 'quick', returning = true, ...options } = {}) => {
+  const open = async ({
+    init, prepare, expected, path = '', waitUntil = 'load', installs = false, pace = 'quick', returning = true,
+    realTime = realTimeByDefault, ...options
+  } = {}) => {
     const context = await browser.newContext({ viewport: desktop, locale: 'en-US', ...options });
     contexts.push(context);
+    await context.addInitScript(speedUpClock, realTime ? null : IDLE_MS);
     if (!installs) await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
     if (process.env.SLOTLAB_WORKER === 'no') await context.addInitScript(() => delete globalThis.Worker);
     if (pace) {

@@ -1,6 +1,7 @@
 // Back, Forward and Undo across topics; the narration of a new master.
 
 import { expect as base } from '@playwright/test';
+import { fastForward } from './clock.mjs';
 import { patience, screenshot, test } from './harness.mjs';
 import { button, controlTab, ready, story, topic, view } from './learner.mjs';
 
@@ -36,14 +37,14 @@ test('an embedded page adds no history entries', async ({ open }) => {
 });
 
 test('a new master and its rebalance take one press each', async ({ open }) => {
-  const page = await open({ pace: 'step', reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
+  const page = await open({ realTime: true, pace: 'step', reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
   await controlTab(page, 'nodes');
   await button(page, 'Add a master').click();
   await story(page).getByText('no slots').waitFor();
   await screenshot(page, 'operation-joined');
   await button(page, 'Rebalance').click();
   await expect(page.locator('.move-progress h2')).toHaveText('7007 takes a quarter');
-  await story(page).getByText('7007 has no replica').waitFor({ timeout: 180_000 });
+  await fastForward(page, () => story(page).getByText('7007 has no replica').waitFor({ timeout: 180_000 }));
   await expect(story(page).locator('h2')).toHaveText(/4,?096 slots moved/);
   await screenshot(page, 'operation-moved');
 });

@@ -6,6 +6,8 @@ import { patience, test } from './harness.mjs';
 import { startServer } from './server.mjs';
 import { html } from './site.mjs';
 
+test.use({ realTime: true });
+
 /** In the page: what keeps a user from seeing this text in an element, or null. */
 function whyNotShown([selector, text]) {
   const isShown = (element) => element.getClientRects().length && element.textContent.includes(text);

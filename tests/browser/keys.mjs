@@ -4,6 +4,8 @@ import { expect } from '@playwright/test';
 import { patience, phone, test } from './harness.mjs';
 import { button, ready } from './learner.mjs';
 
+test.use({ realTime: true });
+
 const soon = expect.configure({ timeout: patience });
 const status = (page) => page.locator('#add-keys-status');
 const hasDots = (page, state, count) => soon.poll(() => page.locator(`.stage-svg .key-dots.${state}`)

@@ -2,6 +2,8 @@
 
 import { check, phone, test } from './harness.mjs';
 
+test.use({ realTime: true });
+
 const minute = { timeout: 60_000 };
 const node = (page, name) => page.locator(`[data-node="${name}"]`);
 const clock = async (page) => page.getByRole('timer').locator('b').first().textContent();

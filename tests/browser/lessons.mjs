@@ -15,7 +15,7 @@ async function open(page) {
 }
 
 test('who pastes an error is led to its lesson, guesses by keyboard, and sees what happens', async ({ open: visit }) => {
-  const page = await visit();
+  const page = await visit({ realTime: true });
   await open(page);
   await page.keyboard.type('(error) CLUSTERDOWN The cluster is down');
   const found = page.locator('.map-search .lesson-card', { hasText: 'Two masters down at once' });

@@ -5,6 +5,8 @@ import { address, laptop, patience, phone, screenshot, test } from './harness.mj
 import { button, more, say } from './learner.mjs';
 import { startServer, underTest } from './server.mjs';
 
+test.use({ realTime: true });
+
 const expect = baseExpect.configure({ timeout: patience });
 const PUBLISHED = { tag: '@published' };
 /** A command outside the engine's earlier parts, and its reply. */

@@ -4,6 +4,8 @@ import { becomes, check, laptop, test } from './harness.mjs';
 import { button } from './learner.mjs';
 import { faults } from './look.mjs';
 
+test.use({ realTime: true });
+
 /** @typedef {import('@playwright/test').Page} Page */
 
 const projector = { width: 1024, height: 768 };

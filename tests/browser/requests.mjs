@@ -3,6 +3,8 @@
 import { becomes, check, phone, screenshot, test } from './harness.mjs';
 import { button, inFocus, ready, say } from './learner.mjs';
 
+test.use({ realTime: true });
+
 for (const viewport of [{ width: 1280, height: 720 }, phone]) {
   test(`a typed command is followed hop by hop at ${viewport.width} px`, async ({ open }) => {
     const page = await open({ path: '?view=requests', viewport });

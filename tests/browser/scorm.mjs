@@ -8,6 +8,8 @@ import { check, test } from './harness.mjs';
 import { say, teacherTab } from './learner.mjs';
 import { skipToResult } from './lesson-screen.mjs';
 
+test.use({ realTime: true });
+
 const minute = { timeout: 120_000 };
 
 /** The files of a zip, by name. */

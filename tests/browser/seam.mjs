@@ -3,6 +3,8 @@
 import { check, test } from './harness.mjs';
 import { button, clock, more, node, nodeIs, press, say, speed } from './learner.mjs';
 
+test.use({ realTime: true });
+
 const skipWithoutWorker = (title, body) => test.skip(title, { annotation: { type: 'skip', description: 'SLOTLAB_WORKER=no' } }, body);
 const withWorker = process.env.SLOTLAB_WORKER === 'no' ? skipWithoutWorker : test;
 

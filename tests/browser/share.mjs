@@ -27,7 +27,7 @@ async function link(page) {
 }
 
 test('a moment after a kill is the same moment for whoever opens its link', async ({ open }) => {
-  const page = await open();
+  const page = await open({ realTime: true });
   await ready(page);
   await say(page, 'set hello world', 'OK');
   await press(page, '7002', 'k');
@@ -118,7 +118,7 @@ test('the dialog fits a phone, in both languages, and gives the focus back', asy
 });
 
 test('a run can be kept as a file, and opened or dropped on the page again', async ({ open }) => {
-  const page = await open();
+  const page = await open({ realTime: true });
   await ready(page);
   await press(page, '7002', 'k');
   await page.locator('.telling').waitFor();

@@ -3,6 +3,8 @@
 import { check, phone, test } from './harness.mjs';
 import { button, controlTab, inFocus, node, nodeIs, press, ready, say } from './learner.mjs';
 
+test.use({ realTime: true });
+
 /** A place on the ring, by its share of the way around from the top. */
 const onRing = (page, share) => page.locator('.stage-svg').evaluate((svg, share) => {
   const band = svg.querySelector('.band');

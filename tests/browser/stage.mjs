@@ -4,6 +4,8 @@ import { expect } from '@playwright/test';
 import { check, laptop, phone, screenshot, test } from './harness.mjs';
 import { button, clock, controlTab, inFocus, node, nodeIs, press, ready, speed, tab } from './learner.mjs';
 
+test.use({ realTime: true });
+
 const card = (page) => page.locator('.stage .menu');
 
 test('the card of a node opens by keyboard, stops time and gives it and the focus back', async ({ open }) => {

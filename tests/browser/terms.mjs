@@ -3,6 +3,8 @@
 import { check, phone, test } from './harness.mjs';
 import { press } from './learner.mjs';
 
+test.use({ realTime: true });
+
 const card = (page) => page.locator('.term-card');
 
 /** Whether the open card lies in the window and beside its word. */

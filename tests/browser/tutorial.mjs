@@ -4,6 +4,8 @@
 import { check, desktop, phone, screenshot, test } from './harness.mjs';
 import { button, controlTab, node, nodeIs, panel, press, ready, say, speed, story, tab } from './learner.mjs';
 
+test.use({ realTime: true });
+
 // Word for word from the tutorial; what compose prints before the bar is not part of it.
 const transcript = [
   '>>> Performing hash slots allocation on 6 nodes...',

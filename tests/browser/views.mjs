@@ -4,6 +4,8 @@ import { readFileSync } from 'node:fs';
 import { becomes, check, phone, screenshot, test } from './harness.mjs';
 import { failOver, inFocus, node, ready, view } from './learner.mjs';
 
+test.use({ realTime: true });
+
 const VIEWS = ['Ring', 'Hosts', 'Slots', 'Beliefs', 'Sequence', 'Requests'];
 
 test('each view is reached by its key, has a table and is saved as SVG', async ({ open }) => {

@@ -40,7 +40,7 @@ test('a report is the same with and without workers, a case is watched by keyboa
   await heading(page, STAYS_DOWN);
   await page.close();
 
-  const withoutWorkers = await open({ path: REPORT, init: () => delete globalThis.Worker });
+  const withoutWorkers = await open({ realTime: true, path: REPORT, init: () => delete globalThis.Worker });
   await heading(withoutWorkers, STAYS_DOWN);
   check(await withoutWorkers.locator('.cases').first().textContent() === table, 'the tables differ');
 });

@@ -45,7 +45,7 @@ const presses = { labs: '#labs', more: '.to-more', views: '.views .btn', speeds:
 
 for (const [language, locale] of [['en', 'en-US'], ['ko', 'ko-KR']]) {
   test(`in every window all controls can be pressed and all words read, also after a kill: ${language}`, async ({ open }) => {
-    const page = await open({ locale });
+    const page = await open({ realTime: true, locale });
     await ready(page);
     await inEvery(page, language, async (look) => {
       await look('first');

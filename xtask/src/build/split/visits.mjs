@@ -1,5 +1,6 @@
 // The visits that each part of the engine must serve. A browser plays them, to learn what the page sends to the engine.
 
+import { speedUpClock } from '../../../../tests/browser/clock.mjs';
 import { tasks } from '../../../../tests/browser/course-tasks.mjs';
 import { address, laptop, phone } from '../../../../tests/browser/harness.mjs';
 import { leave } from '../../../../tests/browser/learner.mjs';
@@ -21,12 +22,6 @@ export const DEVICES = [
   { viewport: phone, locale: 'ko-KR', hasTouch: true, isMobile: true },
 ];
 
-/** Runs in the page: every frame is then as long as the engine allows. */
-function speedUpClock() {
-  const now = performance.now.bind(performance);
-  performance.now = () => 8 * now();
-}
-
 /**
  * Plays a visit, and returns the requests to each engine that it started.
  * @param {Visit} visit
@@ -38,7 +33,7 @@ export async function record(visit, device) {
   page.on('pageerror', (error) => console.error(error));
   bePatient(page);
   await page.addInitScript(keepRequests);
-  await page.addInitScript(speedUpClock);
+  await page.addInitScript(speedUpClock, 0);
   /** @type {Uint8Array[][]} */
   const recordings = [];
   const save = async () => {
