@@ -1,4 +1,4 @@
-// A faster clock for the page. Only `performance.now` changes: timers, CSS animations, `Date` and workers keep real time.
+// The page's clock (`performance.now`) and frame rate. Timers, CSS animations, `Date` and workers keep real time.
 
 /**
  * Runs in the page before it starts. While the clock is fast, every frame is as long as the engine allows.
@@ -8,10 +8,10 @@ export function speedUpClock(idleMs) {
   const RATE = 8;
   const realNow = performance.now.bind(performance);
   let [gained, lastRead, lastInput, isForced] = [0, 0, 0, false];
+  const fastSince = () => (isForced ? 0 : lastInput + (idleMs ?? Infinity));
   performance.now = () => {
     const now = realNow();
-    const fastSince = isForced ? lastRead : Math.max(lastRead, lastInput + (idleMs ?? Infinity));
-    gained += (RATE - 1) * Math.max(0, now - fastSince);
+    gained += (RATE - 1) * Math.max(0, now - Math.max(lastRead, fastSince()));
     lastRead = now;
     return now + gained;
   };
@@ -21,10 +21,28 @@ export function speedUpClock(idleMs) {
       lastInput = lastRead;
     }, { capture: true, passive: true });
   }
+  globalThis.isClockFast = () => fastSince() <= realNow();
   globalThis.forceFastClock = (value) => {
     performance.now();
     isForced = value;
   };
+}
+
+/** Runs in the page before it starts. While the clock keeps real time, scripts get about 20 frames per second, which saves CPU. */
+export function limitFrameRate() {
+  const DELAY_MS = 35;
+  const request = requestAnimationFrame;
+  const pending = new Set();
+  let lastId = 0;
+  globalThis.requestAnimationFrame = (callback) => {
+    const id = ++lastId;
+    pending.add(id);
+    const schedule = () => request((time) => pending.delete(id) && callback(time));
+    if (globalThis.isClockFast()) schedule();
+    else setTimeout(schedule, DELAY_MS);
+    return id;
+  };
+  globalThis.cancelAnimationFrame = (id) => { pending.delete(id); };
 }
 
 /**

@@ -7,7 +7,7 @@
 import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { test as base } from '@playwright/test';
-import { speedUpClock } from './clock.mjs';
+import { limitFrameRate, speedUpClock } from './clock.mjs';
 import { bePatient } from './patient.mjs';
 import { NO_BROWSER, findBrowser } from './programs.mjs';
 
@@ -38,6 +38,7 @@ export const patience = 1000 * (process.env.SLOTLAB_PATIENCE ?? 60);
 export const test = base.extend({
   // Without a worker, the engine would measure its own work with the page's clock.
   realTime: [process.env.SLOTLAB_WORKER === 'no', { option: true }],
+  fullFrameRate: [false, { option: true }],
   open: openFixture,
   ...!findBrowser() && { open: ({}, use, testInfo) => testInfo.skip(true, NO_BROWSER) },
 });
@@ -73,7 +74,7 @@ export async function evidence(page, name) {
 /** The clock speeds up after this long without input. A fast page costs more CPU, which pays off only while a test waits. */
 const IDLE_MS = 500;
 
-async function openFixture({ browser, realTime: realTimeByDefault }, use, testInfo) {
+async function openFixture({ browser, fullFrameRate, realTime: realTimeByDefault }, use, testInfo) {
   const contexts = [];
   const complaints = [];
   const open = async ({
@@ -83,6 +84,7 @@ async function openFixture({ browser, realTime: realTimeByDefault }, use, testIn
     const context = await browser.newContext({ viewport: desktop, locale: 'en-US', ...options });
     contexts.push(context);
     await context.addInitScript(speedUpClock, realTime ? null : IDLE_MS);
+    if (!fullFrameRate) await context.addInitScript(limitFrameRate);
     if (!installs) await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
     if (process.env.SLOTLAB_WORKER === 'no') await context.addInitScript(() => delete globalThis.Worker);
     if (pace) {

@@ -6,7 +6,7 @@ import { patience, test } from './harness.mjs';
 import { startServer } from './server.mjs';
 import { html } from './site.mjs';
 
-test.use({ realTime: true });
+test.use({ realTime: true, fullFrameRate: true });
 
 /** In the page: what keeps a user from seeing this text in an element, or null. */
 function whyNotShown([selector, text]) {

@@ -8,6 +8,8 @@ import { button, say } from './learner.mjs';
 import { release } from './next-release.mjs';
 import { startServer, underTest } from './server.mjs';
 
+test.use({ realTime: true });
+
 const expect = strictExpect.configure({ timeout: patience });
 const NETWORK_ERROR = /fetching the script|net::ERR_/;
 let [first, second, third] = [];
@@ -20,7 +22,7 @@ test.beforeEach(async () => {
 /** A first visit, which ends with a stored key and an installed worker. */
 async function visit(open, options, query = '') {
   const server = await startServer({ site: first.site, ...options });
-  const page = await open({ path: server.address + query, installs: true, expected: NETWORK_ERROR });
+  const page = await open({ path: server.address + query, installs: true, reducedMotion: 'reduce', expected: NETWORK_ERROR });
   await say(page, 'set mine intact', 'OK');
   await cached(page);
   return { server, page };

@@ -4,7 +4,7 @@
 import { check, desktop, phone, screenshot, test } from './harness.mjs';
 import { button, checkPace, clock, inFocus, nodeIs, ready, story, watchChapters } from './learner.mjs';
 
-test.use({ realTime: true });
+test.use({ realTime: true, fullFrameRate: true });
 
 const frame = { width: 720, height: 480 };
 const step = (page) => page.locator('.tour-button');
