@@ -42,7 +42,7 @@ impl Tab {
         *self.list().ending.expect("the course's end")
     }
     /// A hashing challenge, as a new tab lists it.
-    fn card(&self, index: usize) -> ChallengeCard {
+    pub(crate) fn card(&self, index: usize) -> ChallengeCard {
         Tab::open(self.browser.window(), "challenges").list().groups[0].cards.remove(index)
     }
     fn rename(&mut self, pattern: &str) {
@@ -60,7 +60,7 @@ impl Tab {
         self.send(Msg::Dialog(None));
         view.share.link.expect("it fits")
     }
-    fn receive(&mut self, link: &str) -> ReceivedChallenge {
+    pub(crate) fn receive(&mut self, link: &str) -> ReceivedChallenge {
         self.send(Msg::Open(link.into()));
         self.received()
     }

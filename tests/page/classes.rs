@@ -29,6 +29,11 @@ fn file(lang: &str, name: &str) -> String {
     std::fs::read_to_string(format!("www/lessons/{lang}/{name}.md")).expect(name)
 }
 
+/// The titles of the teacher's own classes, as a new tab lists them.
+pub(crate) fn own_titles(browser: &Browser) -> Vec<String> {
+    Teacher::of(browser.window()).own_titles()
+}
+
 struct Teacher(Tab);
 
 impl Teacher {

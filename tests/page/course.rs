@@ -3,6 +3,7 @@
 mod assigned;
 mod rearranged;
 mod released;
+mod released_3257ff94;
 mod restored;
 
 use crate::browser::{Browser, lessons};

@@ -28,6 +28,13 @@ fn read(name: &str) -> String {
     std::fs::read_to_string(format!("{FOLDER}/{name}")).expect(name)
 }
 
+/// A browser whose `localStorage` has the entries of this JSON object.
+pub(crate) fn with_storage(json: &str) -> Browser {
+    let stored: BTreeMap<String, String> = serde_json::from_str(json).expect("JSON");
+    let always = stored.into_iter().map(|(key, value)| (key.replacen("slotlab.", "", 1), value));
+    Browser { always: always.collect(), ..Browser::new() }
+}
+
 fn open(mut browser: Browser, name: &str) -> Tab {
     let mut session = browser.load_at(Some(read(name)));
     browser.settle(&mut session);
@@ -166,13 +173,7 @@ fn assert_saved_data(browser: &Browser) {
 
 #[test]
 fn the_browser_storage_has_the_labs_the_gradebook_and_the_unfinished_work() {
-    let stored: BTreeMap<String, String> =
-        serde_json::from_str(&read("local-storage.json")).expect("JSON");
-    let mut browser = Browser::new();
-    for (key, value) in stored {
-        browser.always.insert(key.strip_prefix("slotlab.").expect("a prefix").into(), value);
-    }
-    assert_saved_data(&browser);
+    assert_saved_data(&with_storage(&read("local-storage.json")));
 }
 
 #[test]

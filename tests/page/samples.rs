@@ -85,12 +85,16 @@ fn every_sample_opens() {
         let text = &fs::read_to_string(&path).expect(name);
         match (name.split(['-', '.']).next(), name.rsplit('.').next()) {
             // Descriptions, expected results, and what the next test reads.
-            (Some("README" | "actions"), _) | (_, Some("csv" | "expected")) => {}
+            (Some("README" | "actions" | "expected"), _) | (_, Some("csv" | "expected")) => {}
             _ if path.starts_with(released::FOLDER) => {
                 assert!(released::FILES.split(' ').any(|it| it == name), "no test opens {name}");
             }
             _ if path.starts_with("tests/released/c3ae1202") => {
                 assert!(C3AE1202_TESTS.iter().any(|it| it.contains(name)), "no test opens {name}");
+            }
+            _ if path.starts_with("tests/released/3257ff94") => {
+                let tests = include_str!("course/released_3257ff94.rs");
+                assert!(tests.contains(&format!("{name:?}")), "no test opens {name}");
             }
             (Some("run" | "recording"), _) => check_run(name, text),
             (Some("handin"), _) => check_hand_in(name, text),
@@ -148,7 +152,10 @@ fn every_exercise_link_can_be_started() {
     for (name, link) in samples(|name| name.contains("exercise") && name.ends_with(".txt")) {
         let (_, session) = student(link.trim(), "Ada", Lang::En);
         let shown = format!("{:?}", view::of(&session).class);
-        assert!(["7001 runs again", "Store it"].iter().any(|it| shown.contains(it)), "{name}");
+        assert!(
+            ["7001 runs again", "Store it", "Cool a master"].iter().any(|it| shown.contains(it)),
+            "{name}"
+        );
     }
 }
 

@@ -51,6 +51,14 @@ fn released_runs_print_their_expected_lines() {
         "c3ae1202/recording-pinned.json",
         "c3ae1202/run-client.link",
         "c3ae1202/run-valkey-new-address.link",
+        "3257ff94/recording-article.json",
+        "3257ff94/recording-broken-link.json",
+        "3257ff94/recording-keys-traffic.json",
+        "3257ff94/recording-nearby-client.json",
+        "3257ff94/run-article.link",
+        "3257ff94/run-broken-link.link",
+        "3257ff94/run-keys-traffic.link",
+        "3257ff94/run-nearby-client.link",
     ] {
         let path = format!("tests/released/{file}");
         let (stem, _) = path.rsplit_once('.').expect("an extension");
@@ -107,6 +115,27 @@ fn released_individual_exercises_and_the_course_keep_their_scores() {
     assert!(
         slotlab(&["grade", &path("scorm-suspend-data.txt"), "--csv"])
             .contains(r#""One, Alpha","50""#)
+    );
+}
+
+#[test]
+fn released_points_and_challenges_keep_their_scores() {
+    let path = |name: &str, extension| format!("tests/released/3257ff94/{name}.{extension}");
+    let grade = |work, assignment, option| {
+        slotlab(&["grade", &path(work, "txt"), &path(assignment, "txt"), "--csv", option])
+    };
+    for (work, assignment) in [
+        ("handins", "assignment"),
+        ("challenges-handin", "challenges-assignment"),
+        ("scorm-suspend-data", "challenges-assignment"),
+        ("course-handin", "course-assignment"),
+    ] {
+        let graded = grade(work, assignment, "--gradebook");
+        assert_eq!(scores(&graded), scores(&read(&path(work, "csv"))), "{work}");
+    }
+    assert_eq!(
+        grade("handins", "assignment", "--wrong-answers"),
+        read(&path("wrong-answers", "csv"))
     );
 }
 

@@ -2,7 +2,7 @@
 
 use super::{Tab, pairs};
 use crate::browser::{Browser, lessons};
-use crate::released::{assert_value, scores};
+use crate::released::{assert_value, scores, with_storage};
 use crate::tab::assert_has;
 use slotlab::compose::Files;
 use slotlab::protocol::msg::class::AssignmentMsg;
@@ -16,17 +16,13 @@ use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::teach::{Handout, Homework, LessonLine, exercise};
 use slotlab::view;
-use std::collections::BTreeMap;
 
 pub(super) fn read(name: &str) -> String {
     std::fs::read_to_string(format!("tests/released/c3ae1202/{name}")).expect(name)
 }
 
 pub(super) fn stored() -> Browser {
-    let stored: BTreeMap<String, String> =
-        serde_json::from_str(&read("local-storage.json")).expect("JSON");
-    let always = stored.into_iter().map(|(key, value)| (key.replacen("slotlab.", "", 1), value));
-    Browser { always: always.collect(), ..Browser::new() }
+    with_storage(&read("local-storage.json"))
 }
 
 impl Tab {
@@ -42,7 +38,7 @@ impl Tab {
         view::of(&self.session).desk.expect("it is open").gradebook.csv
     }
 
-    fn finish_grading(&mut self) {
+    pub(super) fn finish_grading(&mut self) {
         while self.session.desk.is_busy() {
             self.send(Msg::Frame { elapsed: 0 });
         }

@@ -351,3 +351,13 @@ fn an_own_class_shows_a_lone_question_hides_a_skipped_answer_and_continues_from_
     assert!(teacher.walk().contains("7005  replica of 7002"), "a design is described in words");
     assert_eq!(continues(&mut teacher), None);
 }
+
+#[test]
+fn a_released_presentation_resumes_with_its_votes() {
+    let storage = include_str!("../../released/3257ff94/local-storage.json");
+    let mut teacher = Teacher::open(crate::released::with_storage(storage));
+    teacher.send(Msg::Dialog(Some(Dialog::Desk)));
+    teacher.control(PresentationMessage::Resume);
+    let hands = teacher.vote().choices.into_iter().flat_map(|choice| choice.counts);
+    assert_eq!(Vec::from_iter(hands.filter(|count| 0 < *count)), [17, 9]);
+}

@@ -206,3 +206,12 @@ fn the_course_reaches_100_across_browsers_within_the_limit() {
     let omitted = frame.last("omitted").as_array().expect("a list").len();
     assert!(0 < omitted && omitted < replayable, "{omitted} omitted, {replayable} kept");
 }
+
+#[test]
+fn a_released_package_of_challenges_resumes_with_its_score() {
+    let link = include_str!("../../released/3257ff94/challenges-assignment.txt");
+    let state = include_str!("../../released/3257ff94/scorm-suspend-data.txt");
+    let mut frame = Frame::launch(link.trim(), LIMIT, state.trim(), "");
+    frame.run("get a");
+    assert_eq!(frame.last("score"), 33);
+}
