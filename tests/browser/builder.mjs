@@ -64,18 +64,7 @@ test('a pasted transcript is explained on a phone in Korean', async ({ open }) =
   await screenshot(page, 'create-steps-phone');
 });
 
-test('“Why?” explains an error, and leads to the hashing of its key', async ({ open }) => {
-  const page = await open();
-  await ready(page);
-  await say(page, 'mget foo bar', 'CROSSSLOT');
-  await page.getByRole('button', { name: /^Why\?/ }).click();
-  await page.getByRole('dialog').getByText('hashes to slot 12182').waitFor();
-  await screenshot(page, 'why');
-  await button(page, 'See how the key is hashed').click();
-  await page.locator('#hash-slot', { hasText: '12182' }).waitFor();
-});
-
-test('a link of “Why?” keeps its place and the focus when the lessons arrive', async ({ open }) => {
+test('“Why?” explains an error while the lessons are loading', async ({ open }) => {
   let release;
   const held = new Promise((resolve) => { release = resolve; });
   const prepare = (context) => context.route(/\/lessons\//, (route) => held.then(() => route.continue()));
@@ -83,11 +72,21 @@ test('a link of “Why?” keeps its place and the focus when the lessons arrive
   await ready(page);
   await say(page, 'mget foo bar', 'CROSSSLOT');
   await page.getByRole('button', { name: /^Why\?/ }).click();
-  const link = button(page, 'See how the key is hashed');
-  await link.focus();
-  const before = await link.boundingBox();
-  release();
-  await page.getByRole('dialog').getByRole('button', { name: /lesson/i }).waitFor();
-  check(await inFocus(link), 'another link has the focus');
-  check(JSON.stringify(await link.boundingBox()) === JSON.stringify(before), 'the link has moved');
+
+  await test.step('a link of “Why?” keeps its place and the focus when the lessons arrive', async () => {
+    const link = button(page, 'See how the key is hashed');
+    await link.focus();
+    const before = await link.boundingBox();
+    release();
+    await page.getByRole('dialog').getByRole('button', { name: /lesson/i }).waitFor();
+    check(await inFocus(link), 'another link has the focus');
+    check(JSON.stringify(await link.boundingBox()) === JSON.stringify(before), 'the link has moved');
+  });
+
+  await test.step('“Why?” explains an error, and leads to the hashing of its key', async () => {
+    await page.getByRole('dialog').getByText('hashes to slot 12182').waitFor();
+    await screenshot(page, 'why');
+    await button(page, 'See how the key is hashed').click();
+    await page.locator('#hash-slot', { hasText: '12182' }).waitFor();
+  });
 });

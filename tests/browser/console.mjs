@@ -12,18 +12,63 @@ async function say(page, line) {
   await page.keyboard.press('Enter');
 }
 
-test('whatever is typed after a click into the console goes to the prompt', async ({ open }) => {
+test('the console takes the focus and pasted text, and is resized', async ({ open }) => {
   const page = await open();
-  await page.locator('.prompt-row').click({ position: { x: 4, y: 4 } });
-  check(await focused(page) === 'cli', 'a click beside the line does not put the cursor into it');
-  await page.keyboard.type('set kakao world');
-  check(await page.locator(prompt).inputValue() === 'set kakao world', 'letters went elsewhere');
-  await page.keyboard.press('Enter');
-  await page.waitForFunction(() => document.querySelector('.answer')?.innerText.includes('OK'));
-  await page.keyboard.press('Escape');
-  check(await focused(page) === 'stage', 'Esc does not lead to the stage');
-  await page.keyboard.press('`');
-  check(await focused(page) === 'cli', 'the backtick does not lead back');
+
+  await test.step('whatever is typed after a click into the console goes to the prompt', async () => {
+    await page.locator('.prompt-row').click({ position: { x: 4, y: 4 } });
+    check(await focused(page) === 'cli', 'a click beside the line does not put the cursor into it');
+    await page.keyboard.type('set kakao world');
+    check(await page.locator(prompt).inputValue() === 'set kakao world', 'letters went elsewhere');
+    await page.keyboard.press('Enter');
+    await page.waitForFunction(() => document.querySelector('.answer')?.innerText.includes('OK'));
+    await page.keyboard.press('Escape');
+    check(await focused(page) === 'stage', 'Esc does not lead to the stage');
+    await page.keyboard.press('`');
+    check(await focused(page) === 'cli', 'the backtick does not lead back');
+  });
+
+  await test.step('a long answer opens the panel, which can be made as high as one likes', async () => {
+    await say(page, 'info');
+    const panel = page.locator('.panel-con');
+    await panel.waitFor();
+    const height = async () => (await panel.boundingBox()).height;
+    await page.locator('.splitter').press('Home');
+    const before = await height();
+    const edge = await page.locator('.splitter').boundingBox();
+    await page.mouse.move(edge.x + 100, edge.y + 5);
+    await page.mouse.down();
+    await page.mouse.move(edge.x + 120, edge.y - 195, { steps: 5 });
+    await page.mouse.up();
+    check(await becomes(async () => Math.abs(await height() - before - 200) < 4), `dragged by 200: ${before} -> ${await height()}`);
+    check(await page.evaluate(() => getSelection().isCollapsed), 'dragging selects text');
+    await page.locator('.splitter').focus();
+    await page.keyboard.press('End');
+    check(await becomes(async () => await height() > 480), `the highest is ${await height()}`);
+    const bottom = (await page.locator('.prompt-row').boundingBox());
+    check(bottom.y + bottom.height <= 900.5, 'the prompt left the window');
+  });
+
+  await test.step('a cluster that is pasted into the prompt opens its dialog, and a command stays', async () => {
+    const paste = (text) => page.locator('#cli').evaluate((field, pasted) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text', pasted);
+      const inserts = field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+      if (inserts) document.execCommand('insertText', false, pasted.replaceAll('\n', ' '));
+    }, text);
+    const id = (digit) => digit.repeat(40);
+    const command = `cluster replicate ${id('a')}`;
+    await page.locator('#first').waitFor({ state: 'detached' });
+    await page.focus('#cli');
+    await paste(command);
+    await page.evaluate(() => new Promise((later) => { setTimeout(later); }));
+    await paste([
+      `${id('a')} 10.0.0.2:6379@16379 myself,master - 0 0 1 connected 0-16383`,
+      `${id('b')} 10.0.0.3:6379@16379 slave ${id('a')} 0 0 1 connected`,
+    ].join('\n'));
+    await page.locator('.dialog', { hasText: 'CLUSTER NODES: 2 nodes' }).waitFor();
+    check(await page.inputValue('#cli') === command, await page.inputValue('#cli'));
+  });
 });
 
 test('Ctrl-C ends monitor, and the node answers again', async ({ open }) => {
@@ -33,28 +78,6 @@ test('Ctrl-C ends monitor, and the node answers again', async ({ open }) => {
   await page.keyboard.press('Control+c');
   await say(page, 'ping');
   await page.waitForFunction(() => document.querySelector('.con').innerText.includes('PONG'));
-});
-
-test('a long answer opens the panel, which can be made as high as one likes', async ({ open }) => {
-  const page = await open();
-  await say(page, 'info');
-  const panel = page.locator('.panel-con');
-  await panel.waitFor();
-  const height = async () => (await panel.boundingBox()).height;
-  await page.locator('.splitter').press('Home');
-  const before = await height();
-  const edge = await page.locator('.splitter').boundingBox();
-  await page.mouse.move(edge.x + 100, edge.y + 5);
-  await page.mouse.down();
-  await page.mouse.move(edge.x + 120, edge.y - 195, { steps: 5 });
-  await page.mouse.up();
-  check(await becomes(async () => Math.abs(await height() - before - 200) < 4), `dragged by 200: ${before} -> ${await height()}`);
-  check(await page.evaluate(() => getSelection().isCollapsed), 'dragging selects text');
-  await page.locator('.splitter').focus();
-  await page.keyboard.press('End');
-  check(await becomes(async () => await height() > 480), `the highest is ${await height()}`);
-  const bottom = (await page.locator('.prompt-row').boundingBox());
-  check(bottom.y + bottom.height <= 900.5, 'the prompt left the window');
 });
 
 test('a thousand lines scroll, and stay where one reads until one types again', async ({ open }) => {
@@ -150,26 +173,4 @@ test('on a phone every node is one tap away in the panel of nodes', async ({ ope
   await page.locator('.insp h2', { hasText: '7004' }).waitFor();
   await page.getByRole('button', { name: 'All nodes' }).tap();
   check(await nodes.count() === 6, 'there is no way back to the others');
-});
-
-test('a cluster that is pasted into the prompt opens its dialog, and a command stays', async ({ open }) => {
-  const page = await open();
-  const paste = (text) => page.locator('#cli').evaluate((field, pasted) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData('text', pasted);
-    const inserts = field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
-    if (inserts) document.execCommand('insertText', false, pasted.replaceAll('\n', ' '));
-  }, text);
-  const id = (digit) => digit.repeat(40);
-  const command = `cluster replicate ${id('a')}`;
-  await page.locator('#first').waitFor({ state: 'detached' });
-  await page.focus('#cli');
-  await paste(command);
-  await page.evaluate(() => new Promise((later) => { setTimeout(later); }));
-  await paste([
-    `${id('a')} 10.0.0.2:6379@16379 myself,master - 0 0 1 connected 0-16383`,
-    `${id('b')} 10.0.0.3:6379@16379 slave ${id('a')} 0 0 1 connected`,
-  ].join('\n'));
-  await page.locator('.dialog', { hasText: 'CLUSTER NODES: 2 nodes' }).waitFor();
-  check(await page.inputValue('#cli') === command, await page.inputValue('#cli'));
 });

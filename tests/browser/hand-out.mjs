@@ -10,19 +10,34 @@ async function teacher(open) {
   return page;
 }
 
-test('a lesson is copied and edited, and a disabled Save says why', async ({ open }) => {
+test('a teacher copies a lesson and drafts an exercise', async ({ open }) => {
   const page = await teacher(open);
-  await page.locator('.desk-top select').selectOption('crossslot');
-  await button(page, 'Copy as my exercise').click();
-  const editor = page.getByLabel('The exercise as Markdown');
-  await expect(editor).toBeFocused();
-  const text = await editor.inputValue();
-  await editor.fill(text.replace('```check', '```chek'));
-  await expect(button(page, 'Save and regrade')).toBeDisabled();
-  await expect(button(page, 'Save and regrade')).toHaveAccessibleDescription(/did you mean check/);
-  await editor.fill(text.replace(/^title: .*/m, 'title: Mine'));
-  await button(page, 'Save and regrade').click();
-  await expect(page.locator('.desk-top option:checked')).toHaveText('Mine');
+
+  await test.step('a lesson is copied and edited, and a disabled Save says why', async () => {
+    await page.locator('.desk-top select').selectOption('crossslot');
+    await button(page, 'Copy as my exercise').click();
+    const editor = page.getByLabel('The exercise as Markdown');
+    await expect(editor).toBeFocused();
+    const text = await editor.inputValue();
+    await editor.fill(text.replace('```check', '```chek'));
+    await expect(button(page, 'Save and regrade')).toBeDisabled();
+    await expect(button(page, 'Save and regrade')).toHaveAccessibleDescription(/did you mean check/);
+    await editor.fill(text.replace(/^title: .*/m, 'title: Mine'));
+    await button(page, 'Save and regrade').click();
+    await expect(page.locator('.desk-top option:checked')).toHaveText('Mine');
+  });
+
+  await test.step('Hand out says what a draft lacks, and a hash tag does not disable it', async () => {
+    await button(page, 'Make this moment an exercise').click();
+    const handOut = button(page, 'Hand out');
+    await expect(handOut).toHaveAccessibleDescription('Enter a title.');
+    await page.locator('#author-name').fill('Tags');
+    await page.locator('#author-task').fill('Make 7005 a master, then write {user}:1.');
+    await expect(handOut).toHaveAccessibleDescription('Add at least one goal.');
+    await expect(page.locator('#author-error')).toBeInViewport();
+    await page.getByRole('button', { name: 'The key {user}:1 exists' }).click();
+    await expect(handOut).toBeEnabled();
+  });
 });
 
 test('an assigned practice question has no solution if the teacher withholds it', async ({ open }) => {
@@ -44,17 +59,4 @@ test('an assigned practice question has no solution if the teacher withholds it'
   await expect(previous).toHaveAccessibleDescription('This is the first step.');
   await previous.focus();
   expect(await previous.evaluate((it) => getComputedStyle(it, '::after').content)).toContain('first step');
-});
-
-test('Hand out says what a draft lacks, and a hash tag does not disable it', async ({ open }) => {
-  const page = await teacher(open);
-  await button(page, 'Make this moment an exercise').click();
-  const handOut = button(page, 'Hand out');
-  await expect(handOut).toHaveAccessibleDescription('Enter a title.');
-  await page.locator('#author-name').fill('Tags');
-  await page.locator('#author-task').fill('Make 7005 a master, then write {user}:1.');
-  await expect(handOut).toHaveAccessibleDescription('Add at least one goal.');
-  await expect(page.locator('#author-error')).toBeInViewport();
-  await page.getByRole('button', { name: 'The key {user}:1 exists' }).click();
-  await expect(handOut).toBeEnabled();
 });

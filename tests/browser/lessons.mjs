@@ -53,31 +53,34 @@ test('who pastes an error is led to its lesson, guesses by keyboard, and sees wh
   await page.locator('#labs').waitFor(minute);
 });
 
-test('what takes a moment only is watched to its end, too', async ({ open: visit }) => {
+test('the list of lessons leads to practice and to a short prediction', async ({ open: visit }) => {
   const page = await visit();
   await open(page);
-  await page.locator('.lesson-card', { hasText: 'Read from a replica' }).first().click();
-  await page.getByRole('radio').first().check({ timeout: 60_000 });
-  await page.locator('#lesson-main').click();
-  await page.locator('.was').waitFor(minute);
-});
 
-test('whoever practises answers by keyboard, reads why, and is asked anew', async ({ open: visit }) => {
-  const page = await visit();
-  await open(page);
-  await page.getByRole('button', { name: 'Practice' }).click();
-  const asks = page.locator('.drill-asks');
-  await page.getByRole('button', { name: 'Slot migration' }).click();
-  const first = await asks.textContent();
-  check(/^Slot \d+ is migrating from 700\d to 700\d/.test(first), first);
-  await page.locator('.drill-choices button').first().focus();
-  await page.keyboard.press('Enter');
-  const verdict = page.locator('.drill [role=status]');
-  await verdict.getByText(/^(Right|Not quite)\./).waitFor(minute);
-  check(await page.locator('.drill-choices .right').count() === 1, 'the right answer is shown');
-  await page.getByRole('button', { name: 'Next question' }).click();
-  await page.waitForFunction((before) => document.querySelector('.drill-asks').textContent !== before, first);
-  check(await verdict.textContent() === '', 'nothing is given away');
+  await test.step('whoever practises answers by keyboard, reads why, and is asked anew', async () => {
+    await page.getByRole('button', { name: 'Practice' }).click();
+    const asks = page.locator('.drill-asks');
+    await page.getByRole('button', { name: 'Slot migration' }).click();
+    const first = await asks.textContent();
+    check(/^Slot \d+ is migrating from 700\d to 700\d/.test(first), first);
+    await page.locator('.drill-choices button').first().focus();
+    await page.keyboard.press('Enter');
+    const verdict = page.locator('.drill [role=status]');
+    await verdict.getByText(/^(Right|Not quite)\./).waitFor(minute);
+    check(await page.locator('.drill-choices .right').count() === 1, 'the right answer is shown');
+    await page.getByRole('button', { name: 'Next question' }).click();
+    await page.waitForFunction((before) => document.querySelector('.drill-asks').textContent !== before, first);
+    check(await verdict.textContent() === '', 'nothing is given away');
+    await page.keyboard.press('Escape');
+    await open(page);
+  });
+
+  await test.step('what takes a moment only is watched to its end, too', async () => {
+    await page.locator('.lesson-card', { hasText: 'Read from a replica' }).first().click();
+    await page.getByRole('radio').first().check({ timeout: 60_000 });
+    await page.locator('#lesson-main').click();
+    await page.locator('.was').waitFor(minute);
+  });
 });
 
 test('on a phone a lesson shows the cluster and the question', async ({ open: visit }) => {

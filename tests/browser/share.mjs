@@ -26,33 +26,70 @@ async function link(page) {
   return whole.slice(whole.indexOf('#'));
 }
 
-test('a moment after a kill is the same moment for whoever opens its link', async ({ open }) => {
+test('a moment after a kill is shared as a link and as a file', async ({ open }) => {
   const page = await open({ realTime: true });
   await ready(page);
   await say(page, 'set hello world', 'OK');
   await press(page, '7002', 'k');
   await page.locator('.telling').waitFor();
   await page.locator('.transport .play').click();
-  const [before, run] = [await clock(page), await link(page)];
-  await screenshot(page, 'share-dialog-1440x900');
-  await page.keyboard.press('Escape');
-  const known = await facts(page);
-  check(run.startsWith('#run=2.') && run.length < 600, `the link has ${run.length} characters`);
 
-  const other = await open({ path: run });
-  await nodeIs(other, '7002', 'off');
-  check(await link(other) === run, 'sharing it again gives another link');
-  await other.keyboard.press('Escape');
-  await panel(other, 'Files');
-  await other.getByRole('heading', { name: 'A shared run is open' }).waitFor();
-  await exact(other);
-  check(await clock(other) === before, `${await clock(other)} is not ${before}`);
-  const told = await facts(other);
-  check(JSON.stringify(told) === JSON.stringify(known), `other facts:\n${told.join('\n')}`);
-  await tab(other, 'Console');
-  await other.locator('.panel-con .cmd', { hasText: 'set hello world' }).waitFor();
-  await screenshot(other, 'share-opened-1440x900');
-  await say(other, 'redis-cli -p 7001 cluster myid', '1bf0696c178451cb38576a5df8a9e551a1fa1cf6');
+  await test.step('a moment after a kill is the same moment for whoever opens its link', async () => {
+    const [before, run] = [await clock(page), await link(page)];
+    await screenshot(page, 'share-dialog-1440x900');
+    await page.keyboard.press('Escape');
+    const known = await facts(page);
+    check(run.startsWith('#run=2.') && run.length < 600, `the link has ${run.length} characters`);
+
+    const other = await open({ path: run });
+    await nodeIs(other, '7002', 'off');
+    check(await link(other) === run, 'sharing it again gives another link');
+    await other.keyboard.press('Escape');
+    await panel(other, 'Files');
+    await other.getByRole('heading', { name: 'A shared run is open' }).waitFor();
+    await exact(other);
+    check(await clock(other) === before, `${await clock(other)} is not ${before}`);
+    const told = await facts(other);
+    check(JSON.stringify(told) === JSON.stringify(known), `other facts:\n${told.join('\n')}`);
+    await tab(other, 'Console');
+    await other.locator('.panel-con .cmd', { hasText: 'set hello world' }).waitFor();
+    await screenshot(other, 'share-opened-1440x900');
+    await say(other, 'redis-cli -p 7001 cluster myid', '1bf0696c178451cb38576a5df8a9e551a1fa1cf6');
+    await other.close();
+  });
+
+  await test.step('a run can be kept as a file, and opened or dropped on the page again', async () => {
+    const before = await clock(page);
+    await more(page, 'Share');
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      button(page, 'Download as a file').click(),
+    ]);
+    const path = `${await download.path()}-${download.suggestedFilename()}`;
+    await download.saveAs(path);
+    check(JSON.parse(readFileSync(path, 'utf8')).spec.project !== undefined, 'it is no recording');
+
+    const other = await open();
+    await ready(other);
+    await more(other, 'Share');
+    await other.locator('.share input[type=file]').setInputFiles(path);
+    await nodeIs(other, '7002', 'off');
+    check(await clock(other) === before, `${await clock(other)} is not ${before}`);
+
+    await panel(other, 'Files');
+    await button(other, 'Back to your own lab').click();
+    await other.locator('[data-node].off').waitFor({ state: 'detached' });
+    const taken = await other.evaluate((text) => {
+      const carried = new DataTransfer();
+      carried.items.add(new File([text], 'run.json', { type: 'application/json' }));
+      const over = (type) => new DragEvent(type, { dataTransfer: carried, bubbles: true, cancelable: true });
+      // A browser lets go only where somebody wants what is carried.
+      return ['dragover', 'drop'].map((type) => !document.body.dispatchEvent(over(type)));
+    }, readFileSync(path, 'utf8'));
+    check(taken.every(Boolean), `the page leaves the file to the browser: ${taken}`);
+    await nodeIs(other, '7002', 'off');
+    check(await clock(other) === before, `dropped, ${await clock(other)} is not ${before}`);
+  });
 });
 
 test('a link brings its compose files, and the files of whoever opens it are kept', async ({ open }) => {
@@ -115,44 +152,6 @@ test('the dialog fits a phone, in both languages, and gives the focus back', asy
     await button(page, other).click();
     await page.keyboard.press('Escape');
   }
-});
-
-test('a run can be kept as a file, and opened or dropped on the page again', async ({ open }) => {
-  const page = await open({ realTime: true });
-  await ready(page);
-  await press(page, '7002', 'k');
-  await page.locator('.telling').waitFor();
-  await page.locator('.transport .play').click();
-  const before = await clock(page);
-  await more(page, 'Share');
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    button(page, 'Download as a file').click(),
-  ]);
-  const path = `${await download.path()}-${download.suggestedFilename()}`;
-  await download.saveAs(path);
-  check(JSON.parse(readFileSync(path, 'utf8')).spec.project !== undefined, 'it is no recording');
-
-  const other = await open();
-  await ready(other);
-  await more(other, 'Share');
-  await other.locator('.share input[type=file]').setInputFiles(path);
-  await nodeIs(other, '7002', 'off');
-  check(await clock(other) === before, `${await clock(other)} is not ${before}`);
-
-  await panel(other, 'Files');
-  await button(other, 'Back to your own lab').click();
-  await other.locator('[data-node].off').waitFor({ state: 'detached' });
-  const taken = await other.evaluate((text) => {
-    const carried = new DataTransfer();
-    carried.items.add(new File([text], 'run.json', { type: 'application/json' }));
-    const over = (type) => new DragEvent(type, { dataTransfer: carried, bubbles: true, cancelable: true });
-    // A browser lets go only where somebody wants what is carried.
-    return ['dragover', 'drop'].map((type) => !document.body.dispatchEvent(over(type)));
-  }, readFileSync(path, 'utf8'));
-  check(taken.every(Boolean), `the page leaves the file to the browser: ${taken}`);
-  await nodeIs(other, '7002', 'off');
-  check(await clock(other) === before, `dropped, ${await clock(other)} is not ${before}`);
 });
 
 test('a recording of slotlab serve with redis-cli opens in the page', async ({ open }) => {

@@ -8,35 +8,36 @@ test.use({ realTime: true });
 
 const card = (page) => page.locator('.stage .menu');
 
-test('the card of a node opens by keyboard, stops time and gives it and the focus back', async ({ open }) => {
+test('the menu of a node is opened by keyboard and by pointer', async ({ open }) => {
   const page = await open();
   await ready(page);
-  await page.locator('.transport .play').click();
-  await node(page, '7002').focus();
-  await page.getByRole('tooltip').waitFor();
-  await page.keyboard.press('Shift+F10');
-  await card(page).waitFor();
-  const before = await clock(page);
-  await page.keyboard.press('ArrowDown');
-  check(await inFocus(card(page).locator('button').first()), 'the first button has no focus');
-  await screenshot(page, 'stage-card-1440x900');
-  check(await clock(page) === before, 'time runs under an open card');
-  await page.keyboard.press('Escape');
-  await card(page).waitFor({ state: 'detached' });
-  check(await inFocus(node(page, '7002')), 'the focus is not back on the node');
-  await page.waitForFunction((then) => document.querySelector('.clock b').textContent !== then, before);
-});
 
-test('whoever clicks a master and kills it has killed that master, also after a second click', async ({ open }) => {
-  const page = await open();
-  await ready(page);
-  for (const _ of [1, 2]) {
-    await node(page, '7001').click();
-    await card(page).getByRole('heading', { name: '7001' }).waitFor();
-  }
-  await card(page).getByRole('button', { name: /^Kill/ }).first().click();
-  await nodeIs(page, '7001', 'off');
-  check(await page.locator('[data-node].off').count() === 1, 'another one died as well');
+  await test.step('the card of a node opens by keyboard, stops time and gives it and the focus back', async () => {
+    await page.locator('.transport .play').click();
+    await node(page, '7002').focus();
+    await page.getByRole('tooltip').waitFor();
+    await page.keyboard.press('Shift+F10');
+    await card(page).waitFor();
+    const before = await clock(page);
+    await page.keyboard.press('ArrowDown');
+    check(await inFocus(card(page).locator('button').first()), 'the first button has no focus');
+    await screenshot(page, 'stage-card-1440x900');
+    check(await clock(page) === before, 'time runs under an open card');
+    await page.keyboard.press('Escape');
+    await card(page).waitFor({ state: 'detached' });
+    check(await inFocus(node(page, '7002')), 'the focus is not back on the node');
+    await page.waitForFunction((then) => document.querySelector('.clock b').textContent !== then, before);
+  });
+
+  await test.step('whoever clicks a master and kills it has killed that master, also after a second click', async () => {
+    for (const _ of [1, 2]) {
+      await node(page, '7001').click();
+      await card(page).getByRole('heading', { name: '7001' }).waitFor();
+    }
+    await card(page).getByRole('button', { name: /^Kill/ }).first().click();
+    await nodeIs(page, '7001', 'off');
+    check(await page.locator('[data-node].off').count() === 1, 'another one died as well');
+  });
 });
 
 test('a kill by the steps closes the card of the node, and time goes on', async ({ open }) => {
@@ -158,15 +159,38 @@ test('while time stands still the focus reaches a packet, which says what it is 
   await screenshot(page, 'stage-packet-1440x900');
 });
 
-test('a line of the log leads to its moment, and time stands still there', async ({ open }) => {
+test('the client, the arcs and the log answer the pointer', async ({ open }) => {
   const page = await open();
   await ready(page);
-  await page.locator('.transport .play').click();
-  await tab(page, 'Log');
-  await page.locator('.panel-con button.row').first().click();
-  const moment = await clock(page);
-  await page.locator('.transport .play[aria-label^="Play"]').waitFor();
-  check(await clock(page) === moment, 'time went on');
+
+  await test.step('the client opens redis-cli; arcs and ways say what they are; dragging selects no text', async () => {
+    await page.keyboard.press('Escape');
+    await page.locator('.client').click();
+    check(await inFocus(page.locator('#cli')), 'the cursor is not in the prompt');
+    const at = await page.locator('.arc').first().evaluate((arc) => {
+      const { x, y } = arc.getPointAtLength(arc.getTotalLength() / 4);
+      const { left, top } = arc.ownerSVGElement.getBoundingClientRect();
+      return { x: left + x, y: top + y };
+    });
+    await page.mouse.move(at.x, at.y);
+    await page.getByRole('tooltip').filter({ hasText: /slots/i }).waitFor();
+    const { x, y } = await node(page, '7003').boundingBox();
+    await page.mouse.move(x + 20, y + 20);
+    await page.mouse.down();
+    await page.mouse.move(x + 300, y + 200, { steps: 6 });
+    await page.mouse.up();
+    check(await page.evaluate(() => getSelection().isCollapsed), 'dragging a node selects text');
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('a line of the log leads to its moment, and time stands still there', async () => {
+    await page.locator('.transport .play').click();
+    await tab(page, 'Log');
+    await page.locator('.panel-con button.row').first().click();
+    const moment = await clock(page);
+    await page.locator('.transport .play[aria-label^="Play"]').waitFor();
+    check(await clock(page) === moment, 'time went on');
+  });
 });
 
 test('the wheel and the lens zoom the timeline; a click on it goes to that moment and stays', async ({ open }) => {
@@ -182,27 +206,6 @@ test('the wheel and the lens zoom the timeline; a click on it goes to that momen
     .map((tick) => tick.textContent).join() !== before, before);
   await page.locator('.track').click({ position: { x: 5, y: 36 } });
   await page.locator('.transport .play[aria-label^="Play"]').waitFor();
-});
-
-test('the client opens redis-cli; arcs and ways say what they are; dragging selects no text', async ({ open }) => {
-  const page = await open();
-  await ready(page);
-  await page.keyboard.press('Escape');
-  await page.locator('.client').click();
-  check(await inFocus(page.locator('#cli')), 'the cursor is not in the prompt');
-  const at = await page.locator('.arc').first().evaluate((arc) => {
-    const { x, y } = arc.getPointAtLength(arc.getTotalLength() / 4);
-    const { left, top } = arc.ownerSVGElement.getBoundingClientRect();
-    return { x: left + x, y: top + y };
-  });
-  await page.mouse.move(at.x, at.y);
-  await page.getByRole('tooltip').filter({ hasText: /slots/i }).waitFor();
-  const { x, y } = await node(page, '7003').boundingBox();
-  await page.mouse.move(x + 20, y + 20);
-  await page.mouse.down();
-  await page.mouse.move(x + 300, y + 200, { steps: 6 });
-  await page.mouse.up();
-  check(await page.evaluate(() => getSelection().isCollapsed), 'dragging a node selects text');
 });
 
 test('on a phone everything is reachable: speed, play, files with Boot, labs, sharing; and Tab stays inside', async ({ open }) => {

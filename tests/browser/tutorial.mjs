@@ -44,16 +44,31 @@ async function printed(page, lines, how = 'whole') {
   }
 }
 
-test('the boot that was waited for can be read word for word', async ({ open }) => {
+test('the default lab shows its boot output and keeps an edit', async ({ open }) => {
   const page = await open();
   await ready(page);
-  await tab(page, 'docker compose');
-  await printed(page, ['$ docker compose up -d', '[+] Running 8/8', '$ docker compose logs -f']);
-  await printed(page, ['oO0OoO0OoO0Oo', 'Ready to accept connections'], 'in');
-  await page.getByLabel('Service whose log').selectOption({ label: 'redis_cluster_entry' });
-  await page.locator('.l', { hasText: 'exited with code 0' }).waitFor();
-  await printed(page, [...transcript, 'redis_cluster_entry exited with code 0']);
-  await screenshot(page, 'tutorial-boot-1440x900');
+
+  await test.step('the boot that was waited for can be read word for word', async () => {
+    await tab(page, 'docker compose');
+    await printed(page, ['$ docker compose up -d', '[+] Running 8/8', '$ docker compose logs -f']);
+    await printed(page, ['oO0OoO0OoO0Oo', 'Ready to accept connections'], 'in');
+    await page.getByLabel('Service whose log').selectOption({ label: 'redis_cluster_entry' });
+    await page.locator('.l', { hasText: 'exited with code 0' }).waitFor();
+    await printed(page, [...transcript, 'redis_cluster_entry exited with code 0']);
+    await screenshot(page, 'tutorial-boot-1440x900');
+  });
+
+  await test.step('what is typed into the editor outlives a reload', async () => {
+    await panel(page, 'Files');
+    const editor = page.locator('.ed textarea');
+    await editor.fill('services: {} # </textarea><script>1</script>\n');
+    await button(page, 'Apply and boot').waitFor();
+    await page.reload();
+    await ready(page);
+    await panel(page, 'Files');
+    check((await editor.inputValue()).includes('</textarea><script>'), 'the text is gone');
+    check(await page.locator('.app script').count() === 0, 'text became markup');
+  });
 });
 
 test('write, kill, fail over, come back, rewind', async ({ open }) => {
@@ -109,18 +124,4 @@ test('every window shows the cluster in both languages and both themes', async (
       await page.keyboard.press('Escape');
     }
   }
-});
-
-test('what is typed into the editor outlives a reload', async ({ open }) => {
-  const page = await open();
-  await ready(page);
-  await panel(page, 'Files');
-  const editor = page.locator('.ed textarea');
-  await editor.fill('services: {} # </textarea><script>1</script>\n');
-  await button(page, 'Apply and boot').waitFor();
-  await page.reload();
-  await ready(page);
-  await panel(page, 'Files');
-  check((await editor.inputValue()).includes('</textarea><script>'), 'the text is gone');
-  check(await page.locator('.app script').count() === 0, 'text became markup');
 });
