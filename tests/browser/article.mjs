@@ -96,6 +96,7 @@ test('from 320x300 up nothing in a frame is covered or cut, whatever is left out
       await screenshot(page, `frame-${nth}-${width}`);
       found.push(...(await faults(page)).map((fault) => `${width}x${height}${asked}: ${fault}`));
     }
+    await page.close();
   }
   check(found.length === 0, found.join('\n'));
 });

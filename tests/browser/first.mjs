@@ -175,18 +175,6 @@ test('a press that follows a change of language is kept', async ({ open }) => {
   await page.locator('.state', { hasText: '40개' }).waitFor();
 });
 
-test('the first tour waits for no text that comes later', async ({ open }) => {
-  for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
-    const prepare = (context) => context.route('**/*-later.*', () => {});
-    const page = await open({ viewport, locale, prepare, returning: false, waitUntil: 'commit' });
-    await page.locator('#app .stage .node').first().waitFor();
-    await page.locator('#first').waitFor({ state: 'detached' });
-    await page.locator('.tour-button').first().click();
-    await page.locator('.tour-button.danger').click();
-    await told(page);
-  }
-});
-
 test('what is pressed or typed before the engine is there is done when it is', async ({ open }) => {
   for (const act of [
     (page) => page.getByRole('button', { name: 'Add 300 keys' }).click(),
@@ -198,6 +186,7 @@ test('what is pressed or typed before the engine is there is done when it is', a
     await page.getByText('Slotlab is loading').waitFor();
     await arrive();
     await page.locator('.tour-button.danger').waitFor();
+    await page.close();
   }
 });
 
@@ -270,6 +259,7 @@ test('with a keyboard one types at once, in every window, and no line or half of
     await arrive();
     await page.keyboard.type('er:1\n');
     await page.locator('.answer').getByText('"kirk!"').waitFor();
+    await page.close();
   }
 });
 

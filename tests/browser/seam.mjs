@@ -69,6 +69,7 @@ test('a run comes to the same moment with a worker and without', async ({ open }
   await nodeIs(page, '7004', 'master');
   await more(page, 'Share');
   const path = await page.getByLabel('Link to this moment').inputValue();
+  await page.close();
   const other = await open({ path, init: () => delete globalThis.Worker });
   await other.locator('.guest', { hasText: 'This is the recorded moment, b' }).waitFor({ state: 'attached' });
   check(other.workers().length === 0, 'it has one');
