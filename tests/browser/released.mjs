@@ -54,7 +54,7 @@ async function beginsExercise(page) {
   await page.getByText('7001 runs again').first().waitFor();
 }
 
-for (const folder of ['released/1f724b2', 'released/741d0831', 'released/b53bc98d', 'samples']) {
+for (const folder of ['released/1f724b2', 'released/741d0831', 'released/b53bc98d', 'released/c3ae1202', 'released/3257ff94', 'samples']) {
   test(`the links in ${folder} open at their recorded moments`, async ({ open }) => {
     const [first, ...others] = readdirSync(file(folder)).filter((name) => /^run-.*\.(txt|link)$/.test(name));
     check(first, 'the folder has no link');
@@ -65,7 +65,7 @@ for (const folder of ['released/1f724b2', 'released/741d0831', 'released/b53bc98
       await page.locator('#stage').press('[');
       await button(page.locator('.greeting'), 'Close').click();
       await page.locator('.greeting').waitFor({ state: 'detached' });
-      await page.evaluate((link) => { location.hash = link; }, text(`${folder}/${name}`));
+      await page.evaluate((link) => { location.hash = new URL(link, location.href).hash; }, text(`${folder}/${name}`));
       await test.step(name, () => reachesRecordedMoment(page));
     }
   });
@@ -81,26 +81,28 @@ test('a released exercise link opens', async ({ open }) => {
   await beginsExercise(await open({ path: text('released/741d0831/own-exercise.txt') }));
 });
 
-test('a released exercise file opens', async ({ open }) => {
-  const page = await open();
-  await choose(page, 'released/741d0831/own-exercise.md');
-  await beginsExercise(page);
-});
-
-test('a released hand-in is listed, with markup in its name as text', async ({ open }) => {
+test('released progress, a hand-in and an exercise file open', async ({ open }) => {
   const page = await open();
   await started(page);
-  await teacherTab(page, 'grade');
-  await page.getByLabel(/^Hand-ins/).fill(text('released/741d0831/handin-crossslot-long.txt'));
-  await button(page, 'Add').click();
-  await page.locator('.desk tbody tr', { hasText: '<b>Kim</b>' }).first().waitFor();
-});
 
-test('a released progress file is loaded', async ({ open }) => {
-  const page = await open();
-  await started(page);
-  await button(page, 'Lessons').click();
-  await page.locator('label', { hasText: 'Load progress' }).locator('input').setInputFiles(file('released/741d0831/progress.json'));
-  await page.getByText(/^1 of \d+ lessons done$/).waitFor();
-  await page.getByText(/part 2 of 3/).first().waitFor();
+  await test.step('a released progress file is loaded', async () => {
+    await button(page, 'Lessons').click();
+    await page.locator('label', { hasText: 'Load progress' }).locator('input').setInputFiles(file('released/741d0831/progress.json'));
+    await page.getByText(/^1 of \d+ lessons done$/).waitFor();
+    await page.getByText(/part 2 of 3/).first().waitFor();
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('a released hand-in is listed, with markup in its name as text', async () => {
+    await teacherTab(page, 'grade');
+    await page.getByLabel(/^Hand-ins/).fill(text('released/741d0831/handin-crossslot-long.txt'));
+    await button(page, 'Add').click();
+    await page.locator('.desk tbody tr', { hasText: '<b>Kim</b>' }).first().waitFor();
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('a released exercise file opens', async () => {
+    await choose(page, 'released/741d0831/own-exercise.md');
+    await beginsExercise(page);
+  });
 });

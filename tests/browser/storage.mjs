@@ -1,7 +1,8 @@
 // Saved data in a real browser: what the released page stored, export and import, and data that cannot be opened.
 
 import { readFileSync } from 'node:fs';
-import { check, phone, test } from './harness.mjs';
+import { expect } from '@playwright/test';
+import { address, check, phone, test } from './harness.mjs';
 
 const released = JSON.parse(readFileSync(new URL('../released/741d0831/storage.json', import.meta.url), 'utf8'));
 const stored = { ...released.localStorage, 'slotlab.lang': 'en', 'slotlab.saved.lab.7.1': '{"version":9,"data":{}}' };
@@ -38,4 +39,21 @@ test('released storage opens, and an export brings it to a phone', async ({ open
   await other.reload();
   await openLabs(other);
   await showsEverything(other);
+});
+
+test('the storage of 3257ff94 keeps its lab, progress, score, class, exercise and votes', async ({ open }) => {
+  const read = (name) => JSON.parse(readFileSync(new URL(`../released/3257ff94/${name}`, import.meta.url), 'utf8'));
+  const { storage, screens } = read('expected.json');
+  const localStorage = Object.entries(read(storage.file)).map(([name, value]) => ({ name, value }));
+  const page = await open({ storageState: { cookies: [], origins: [{ origin: new URL(address).origin, localStorage }] } });
+  await openLabs(page);
+  for (const { name } of storage.labs) await page.locator('.lab-row', { hasText: name }).first().waitFor();
+
+  for (const { what, address: query, press = [], shows } of screens.filter((screen) => screen.address)) {
+    await test.step(what, async () => {
+      await page.goto(address + query);
+      for (const name of press) await page.getByRole('tab', { name: new RegExp(name) }).click();
+      for (const pattern of shows) await expect.poll(() => page.locator('body').ariaSnapshot()).toMatch(new RegExp(pattern));
+    });
+  }
 });
