@@ -132,7 +132,7 @@ async function checkLayout(page, places) {
 for (const lesson of everyLesson ? lessons : ['two-masters']) {
   for (const lang of ['en', 'ko']) {
     test(`every question of ${lesson} fits in ${lang}, and Tab leads through them and the hints`, async ({ open: visit }) => {
-      const page = await visit({ path: `?embed&lesson=${lesson}&lang=${lang}`, viewport: laptop, reducedMotion: 'reduce' });
+      const page = await visit({ realTime: true, path: `?embed&lesson=${lesson}&lang=${lang}`, viewport: laptop, reducedMotion: 'reduce' });
       await page.locator('.class').waitFor();
       const there = (which) => page.locator(which).count();
       const pressMain = () => reach(page, '#lesson-main', 'Enter');
