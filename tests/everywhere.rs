@@ -1,4 +1,4 @@
-//! The same conversations, word for word, in WebAssembly; on this machine `tests/transcripts.rs` plays them.
+//! The same conversations, word for word, in WebAssembly; on this machine `crates/conformance` plays them.
 //!
 //! The transcripts are compiled in, since there are no files in wasm; most end with `hash`, which
 //! tells worlds apart that only look alike.
@@ -18,7 +18,7 @@ fn main() {
     assert!(10 < played.len(), "the transcripts are there");
     let different: Vec<String> = played.into_iter().filter_map(Result::err).collect();
     assert!(different.is_empty(), "{}", different.join("\n"));
-    node::print("the same everywhere: 1 passed, 0 failed");
+    node::print("# 1 passed, 0 failed");
 }
 
 fn play_all(folder: &Dir<'_>, played: &mut Vec<Result<(), String>>) {

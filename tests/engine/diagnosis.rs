@@ -337,7 +337,7 @@ fn random_faults(seed: u64) -> (String, Vec<String>) {
 
 #[test]
 fn whether_waiting_helps_agrees_with_running_on() {
-    let seeds = std::env::var("PROPERTY_SEEDS").map_or(60, |it| it.parse().expect("a count"));
+    let seeds = crate::support::seeds::count(60);
     let (mut wrong, mut counts) = (Vec::new(), [0; 3]);
     for seed in 0..seeds {
         let (cluster, faults) = random_faults(seed);

@@ -1,5 +1,8 @@
-//! The API at the crate's root. `tests/oracle/create.rs` compares `Plan` with redis-cli's recorded plans.
+//! The API at the crate's root.
 
+use crate::support::folder::Folder;
+use crate::support::recordings;
+use serde_json::Value;
 use slotlab::{Cluster, ClusterBuilder, Error, ErrorKind, Plan, Reply, Slot};
 use std::fmt::Debug;
 use std::time::Duration;
@@ -199,4 +202,37 @@ fn bad_faults_and_commands_are_named() -> Outcome {
     }
     assert!(cluster.is_healthy());
     Ok(())
+}
+
+#[test]
+fn a_plan_has_the_masters_slots_and_pairs_that_redis_cli_recorded() {
+    if recordings::skipped() {
+        return;
+    }
+    let mut compared = 0;
+    for (name, recording) in Folder::oracle().sub("create").recordings() {
+        // The conformance tests run the same slow search for every recorded second.
+        for seeded in recording["plan_runs"]["seeded"].as_array().into_iter().flatten().take(3) {
+            assert_recorded_plan(&name, &recording, seeded);
+            compared += 1;
+        }
+    }
+    assert!(50 < compared, "only {compared} plans were found");
+}
+
+fn assert_recorded_plan(name: &str, recording: &Value, seeded: &Value) {
+    let text = |value: &Value| value.as_str().expect(name).to_owned();
+    let runs = &recording["plan_runs"];
+    let addresses = recording["nodes"].as_array().expect(name).iter();
+    let nodes = Vec::from_iter(addresses.map(|it| (text(it), text(&runs["ids"][text(it)]))));
+    let replicas = recording["replicas"].as_u64().expect(name) as usize;
+    let plan = Plan::with_ids(&nodes, replicas, seeded["time"].as_u64().expect(name)).expect(name);
+    let mut pairs = Vec::new();
+    for shard in plan.shards() {
+        let (master, (first, last)) = (shard.master(), shard.slots().into_inner());
+        let block = format!(" {master}\n   slots:[{first}-{last}]");
+        assert!(text(&runs["example_stdout_norm"]).contains(&block), "{name}:{block}");
+        pairs.extend(shard.replicas().iter().map(|replica| (replica, master)));
+    }
+    assert_eq!(Value::from_iter(pairs), seeded["assign"], "{name}");
 }

@@ -1,7 +1,7 @@
 //! What holds whatever happens: random faults from a seed, and rules that no run may break.
 //!
 //! A run that breaks one prints itself as directives, which paste as a transcript.
-//! `PROPERTY_SEEDS=100000` looks further than the usual thousand; `PROPERTY_FIND="asks for votes"` finds
+//! `SLOTLAB_SEEDS=100000` looks further than the usual thousand; `PROPERTY_FIND="asks for votes"` finds
 //! a run in which a line of the log has these words.
 
 mod chaos;
@@ -10,20 +10,16 @@ mod travel;
 mod truth;
 mod workload;
 
+use crate::support::seeds;
 use slotlab::shapes::Profile;
-use std::env;
 use workload::Blows;
-
-fn seeds(usual: u64) -> u64 {
-    env::var("PROPERTY_SEEDS").ok().and_then(|text| text.parse().ok()).unwrap_or(usual)
-}
 
 #[test]
 fn no_fault_breaks_the_rules_and_whatever_heals_converges() {
     let threads = std::thread::available_parallelism().map_or(2, usize::from) as u64;
     let broken: Vec<String> = std::thread::scope(|scope| {
         let share =
-            |n: u64| move || (n..seeds(1200)).step_by(threads as usize).find_map(chaos::run);
+            |n: u64| move || (n..seeds::count(1200)).step_by(threads as usize).find_map(chaos::run);
         let workers: Vec<_> = (0..threads).map(|n| scope.spawn(share(n))).collect();
         workers.into_iter().filter_map(|w| w.join().expect("no run panics")).collect()
     });
@@ -32,14 +28,14 @@ fn no_fault_breaks_the_rules_and_whatever_heals_converges() {
 
 #[test]
 fn wherever_the_cursor_wanders_a_moment_looks_as_if_reached_directly() {
-    for seed in 0..seeds(40).min(400) {
+    for seed in 0..seeds::count(40).min(400) {
         travel::run(seed);
     }
 }
 
 #[test]
 fn no_acknowledged_write_is_lost_by_manual_failovers_or_by_reshards() {
-    let broken: Vec<String> = (0..seeds(60))
+    let broken: Vec<String> = (0..seeds::count(60))
         .filter_map(|n| workload::run(Profile::default(), n, Blows::Orders))
         .collect();
     assert!(broken.is_empty(), "{}", broken.join("\n"));
@@ -47,16 +43,18 @@ fn no_acknowledged_write_is_lost_by_manual_failovers_or_by_reshards() {
 
 #[test]
 fn no_acknowledged_write_is_lost_by_kills_that_replicas_were_ready_for() {
-    let broken: Vec<String> =
-        (0..seeds(60)).filter_map(|n| workload::run(Profile::default(), n, Blows::Kills)).collect();
+    let broken: Vec<String> = (0..seeds::count(60))
+        .filter_map(|n| workload::run(Profile::default(), n, Blows::Kills))
+        .collect();
     assert!(broken.is_empty(), "{}", broken.join("\n"));
 }
 
 #[test]
 fn the_later_versions_keep_the_rules_and_converge() {
     for &profile in &Profile::ALL[1..] {
-        let chaos = (0..seeds(100)).filter_map(|n| chaos::run_on(profile, n));
-        let load = |blows| (0..seeds(10)).filter_map(move |n| workload::run(profile, n, blows));
+        let chaos = (0..seeds::count(100)).filter_map(|n| chaos::run_on(profile, n));
+        let load =
+            |blows| (0..seeds::count(10)).filter_map(move |n| workload::run(profile, n, blows));
         let broken: Vec<String> =
             chaos.chain(load(Blows::Orders)).chain(load(Blows::Kills)).take(3).collect();
         assert!(broken.is_empty(), "{profile}: {}", broken.join("\n"));
@@ -66,7 +64,8 @@ fn the_later_versions_keep_the_rules_and_converge() {
 #[test]
 fn no_acknowledged_write_is_lost_by_atomic_migrations() {
     for profile in [Profile::Redis88, Profile::Valkey91] {
-        let broken = (0..seeds(30)).find_map(|n| workload::run(profile, n, Blows::Migrations));
+        let broken =
+            (0..seeds::count(30)).find_map(|n| workload::run(profile, n, Blows::Migrations));
         assert!(broken.is_none(), "{profile}: {}", broken.unwrap_or_default());
     }
 }

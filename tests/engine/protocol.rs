@@ -40,6 +40,9 @@ const COMMENTED: [(&str, &str); 6] = [
 
 #[test]
 fn every_link_in_a_document_leads_somewhere() {
+    if crate::support::recordings::skipped() {
+        return;
+    }
     let mut offences = Vec::new();
     for path in documents() {
         // Code shows how something is written.
@@ -62,6 +65,9 @@ fn every_link_in_a_document_leads_somewhere() {
 
 #[test]
 fn what_is_quoted_as_exact_was_said() {
+    if crate::support::recordings::skipped() {
+        return;
+    }
     let said = everything_said();
     assert!(!occurs("ERR this is <said> by nobody", &said), "anything would pass");
     let mut offences = Vec::new();

@@ -5,14 +5,13 @@
 //! finds the second on paper, which costs nothing, and then runs in the engine.
 
 use crate::asked;
-use crate::server::{Server, redis_cli, say, unix_second};
-use crate::support::drive::{Transcript, drive};
+use crate::server::{Server, redis_cli, say, simulated_cli, unix_second};
+use crate::support::drive::Transcript;
 use crate::support::engine::{Engine, Planned};
 use crate::support::needs::{Need, skipped};
 use crate::support::scripted::Scripted;
 use crate::support::transcript::{canonical, compare};
 use crate::support::{programs, side};
-use slotlab::cli::CliEnv;
 use slotlab::shapes::Profile;
 use slotlab::words::{Millis, Rng, Seed, Time};
 use std::fmt;
@@ -79,7 +78,7 @@ fn same_as_the_real_one(topology: &Topology) -> Result<(), String> {
     let second =
         (before..=after).find(|second| same(&theirs, &on_paper(&argv, &ours, *second)).is_ok());
     let at = Time::from_unix_s(second.unwrap_or(before)) + INTO_THE_SECOND;
-    same(&theirs, &drive(&argv, CliEnv::default(), &mut Engine::boot(&ours, at), b""))
+    same(&theirs, &simulated_cli(&argv, &mut Engine::boot(&ours, at)))
 }
 
 fn on_paper(argv: &[String], servers: &[Planned], second: u64) -> Transcript {
@@ -87,7 +86,7 @@ fn on_paper(argv: &[String], servers: &[Planned], second: u64) -> Transcript {
     for server in servers {
         cluster.add(&server.address, server.id);
     }
-    drive(argv, CliEnv::default(), &mut cluster.at(Time::from_unix_s(second)), b"")
+    simulated_cli(argv, &mut cluster.at(Time::from_unix_s(second)))
 }
 
 fn same(theirs: &Output, ours: &Transcript) -> Result<(), String> {

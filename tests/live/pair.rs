@@ -1,11 +1,10 @@
 //! Two clusters with the same ids: real servers, and the engine.
 
-use crate::server::{Server, ask, redis_cli, unix_second};
-use crate::support::drive::{Transcript, drive};
+use crate::server::{Server, ask, redis_cli, simulated_cli, unix_second};
+use crate::support::drive::Transcript;
 use crate::support::engine::{Engine, Planned};
 use crate::support::ordered::{Ordered, Orders};
 use crate::support::transcript::{compare, without_dots};
-use slotlab::cli::CliEnv;
 use slotlab::manager::allocate::slot_ranges;
 use slotlab::shapes::Topology;
 use slotlab::words::{Millis, NodeId, Reply, Slot, Time};
@@ -123,7 +122,7 @@ impl Pair {
         }
         let theirs = redis_cli(&argv, "dumb").map_err(|error| error.to_string())?;
         let mut ours = Ordered { engine: &mut self.engine, orders: &orders };
-        let ours = drive(&argv, CliEnv::default(), &mut ours, b"");
+        let ours = simulated_cli(&argv, &mut ours);
         same(&theirs, &ours)?;
         self.settle();
         Ok(())

@@ -1,7 +1,9 @@
 //! A real redis-server on loopback, and the real redis-cli.
 
+use crate::support::drive::{Cluster, Transcript, drive_until};
 use crate::support::engine::{Planned, recorded_config};
 use crate::support::ports;
+use slotlab::cli::CliEnv;
 use slotlab::words::NodeId;
 use std::io::{self, Read, Write};
 use std::net::TcpStream;
@@ -106,4 +108,9 @@ impl Drop for Server {
         _ = self.process.wait();
         _ = std::fs::remove_dir_all(&self.folder);
     }
+}
+
+/// Runs the simulated redis-cli of the installed server's version, without input.
+pub(crate) fn simulated_cli(argv: &[String], cluster: &mut impl Cluster) -> Transcript {
+    drive_until(crate::support::programs::profile(), argv, CliEnv::default(), cluster, &[], None)
 }

@@ -12,7 +12,7 @@ use slotlab::say::Lang;
 use slotlab::teach::{Exercise, Lesson, LessonLine, loose_line};
 use slotlab::verify::ExerciseRun;
 
-const DEFAULT_SEEDS: usize = 1;
+const DEFAULT_SEEDS: u64 = 1;
 
 fn challenges() -> Vec<Lesson> {
     built_in(Lang::En).into_iter().filter(is_challenge).collect()
@@ -67,8 +67,7 @@ fn there_are_twelve_and_none_depends_on_one_seed() {
 
 #[test]
 fn solutions_get_their_scores_and_mistakes_are_refused() {
-    let seeds =
-        std::env::var("SLOTLAB_SEEDS").map_or(DEFAULT_SEEDS, |it| it.parse().expect("a count"));
+    let seeds = crate::seeds::count(DEFAULT_SEEDS) as usize;
     let (all, only) = (challenges(), std::env::var("ONLY").unwrap_or_default());
     let chosen = all.iter().filter(|it| it.id.contains(&only));
     let cases: Vec<_> = chosen.flat_map(|it| (0..seeds).map(move |seed| (it, seed))).collect();

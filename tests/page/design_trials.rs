@@ -244,7 +244,7 @@ fn a_failover_to_a_replica_that_lacks_a_key_is_a_cross() {
 /// `SLOTLAB_SEEDS=200` tries more.
 #[test]
 fn no_spare_migrates_while_the_cluster_is_created() {
-    let seeds = std::env::var("SLOTLAB_SEEDS").map_or(3, |it| it.parse().expect("a number"));
+    let seeds = crate::seeds::count(3);
     let uneven = "7001 | 7002 7004>7001 7005>7001 | 7003 7006>7001";
     for line in [&format!("{SIX} 7007>7001 cluster-node-timeout=15000"), uneven] {
         for seed in 0..seeds {

@@ -7,6 +7,8 @@ mod browser;
 #[path = "../support/layout.rs"]
 #[allow(dead_code, reason = "other tests use the rest")]
 mod layout;
+#[path = "../support/seeds.rs"]
+mod seeds;
 #[path = "../support/side.rs"]
 mod side;
 

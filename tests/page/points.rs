@@ -309,9 +309,8 @@ fn played(lesson: &Lesson, lines: impl Fn(&[LessonLine]) -> Vec<LessonLine>) -> 
 /// With `SLOTLAB_SEEDS` it plays every exercise and challenge.
 #[test]
 fn irrelevant_work_earns_nothing_in_built_in_exercises() {
-    let is_sampled = |id: &str| {
-        std::env::var_os("SLOTLAB_SEEDS").is_some() || ["ring", "new-address"].contains(&id)
-    };
+    let is_sampled =
+        |id: &str| crate::seeds::are_extended() || ["ring", "new-address"].contains(&id);
     let irrelevant = ["$ redis-cli -p 7001 ping", "$ ping", "wait 90 s"].map(loose_line);
     let mut wrong = Vec::new();
     for (id, text) in bundle(&lessons("en")).filter(|it| is_sampled(it.0)) {

@@ -16,7 +16,8 @@ if (unknown || !findBrowser()) {
 }
 if (!env.SLOTLAB_BIN) {
   execSync('cargo build --locked --package slotlab-serve --bin slotlab', { stdio: 'inherit' });
-  env.SLOTLAB_BIN = resolve(env.CARGO_TARGET_DIR ?? 'target', 'debug/slotlab');
+  const metadata = JSON.parse(execSync('cargo metadata --no-deps --format-version=1'));
+  env.SLOTLAB_BIN = resolve(metadata.target_directory, 'debug/slotlab');
 }
 if (!env.SLOTLAB_URL) {
   execSync('cargo xtask build', { stdio: 'inherit' });

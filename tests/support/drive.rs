@@ -1,8 +1,9 @@
 //! Running `redis-cli` against a cluster, of paper or of the engine, and keeping what it showed.
 
-use slotlab::cli::{CliAnswer, CliEnv, CliStep, Output, OutputStream, Request, Then};
-use slotlab::manager::Process;
-use slotlab::words::Time;
+use slotlab_engine::cli::{CliAnswer, CliEnv, CliStep, Output, OutputStream, Request, Then};
+use slotlab_engine::manager::Process;
+use slotlab_engine::shapes::Profile;
+use slotlab_engine::words::Time;
 
 /// Whatever can carry out what a program asks of the network and of time.
 pub(crate) trait Cluster {
@@ -25,26 +26,27 @@ pub(crate) struct Transcript {
     pub(crate) code: i32,
 }
 
-/// Runs `redis-cli` with these arguments to its end, with `stdin` piped or typed into it.
+/// Runs `redis-cli` 7.0 with these arguments to its end, with `stdin` piped or typed into it.
 pub(crate) fn drive(
     argv: &[String],
     env: CliEnv,
     cluster: &mut impl Cluster,
     stdin: &[u8],
 ) -> Transcript {
-    drive_until(argv, env, cluster, &[stdin.to_vec()], None)
+    drive_until(Profile::Redis70, argv, env, cluster, &[stdin.to_vec()], None)
 }
 
-/// As [`drive`], with input in chunks, as it is written by and by. The program is killed once its
+/// As [`drive`], in any version and with input in chunks, as it is written by and by. The program is killed once its
 /// standard output has `most` bytes.
 pub(crate) fn drive_until(
+    profile: Profile,
     argv: &[String],
     env: CliEnv,
     cluster: &mut impl Cluster,
     stdin: &[Vec<u8>],
     most: Option<usize>,
 ) -> Transcript {
-    let mut program = Process::of_version(super::programs::profile(), argv, env);
+    let mut program = Process::of_version(profile, argv, env);
     let mut transcript = Transcript::default();
     let mut chunks = stdin.iter().map(Vec::as_slice);
     let mut input = chunks.next().unwrap_or_default();

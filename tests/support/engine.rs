@@ -1,12 +1,12 @@
 //! The real engine under a recorded command: a world of servers on one machine's loopback.
 
 use super::drive::Cluster;
-use slotlab::cli::{CliAnswer, LinkId, Request};
-use slotlab::shapes::spec::{ContainerIx, Program};
-use slotlab::shapes::{Config, Spec};
-use slotlab::sim::client::DialState;
-use slotlab::sim::{Action, ClientId, ContainerState, World};
-use slotlab::words::{Argv, Millis, NodeId, Reply, Seed, Time};
+use slotlab_engine::cli::{CliAnswer, LinkId, Request};
+use slotlab_engine::shapes::spec::{ContainerIx, Program};
+use slotlab_engine::shapes::{Config, Spec};
+use slotlab_engine::sim::client::DialState;
+use slotlab_engine::sim::{Action, ClientId, ContainerState, World};
+use slotlab_engine::words::{Argv, Millis, NodeId, Reply, Seed, Time};
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 

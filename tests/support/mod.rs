@@ -5,12 +5,15 @@
 pub(crate) mod drive;
 pub(crate) mod engine;
 pub(crate) mod export;
+pub(crate) mod folder;
 pub(crate) mod info;
 pub(crate) mod layout;
 pub(crate) mod needs;
 pub(crate) mod ordered;
 pub(crate) mod ports;
 pub(crate) mod programs;
+pub(crate) mod recordings;
 pub(crate) mod scripted;
+pub(crate) mod seeds;
 pub(crate) mod side;
 pub(crate) mod transcript;

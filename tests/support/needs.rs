@@ -51,6 +51,10 @@ pub(crate) struct Missing {
 /// Whether the current test cannot run. Call it once, on the test's own thread.
 #[must_use]
 pub(crate) fn skipped(needs: &[Need]) -> bool {
+    if needs.iter().any(|need| need.excludes_chosen_server()) {
+        print_status("INAPPLICABLE", "it is for another version than SLOTLAB_SERVER");
+        return true;
+    }
     needs.iter().try_for_each(|need| need.check()).inspect_err(Missing::report).is_err()
 }
 
@@ -63,15 +67,29 @@ impl Missing {
     pub(crate) fn report(&self) {
         let Missing { what, command } = self;
         assert!(env::var("CI").as_deref() != Ok("true"), "CI skips no test: {what}; {command}");
-        let thread = std::thread::current();
-        let test = thread.name().expect("libtest names the thread after its test");
-        // libtest captures `println!`, and may have left a line unfinished.
-        let line = format!("\nSKIPPED {test}: {what}; {command}\n");
-        stdout().write_all(line.as_bytes()).expect("standard output is open");
+        print_status("SKIPPED", &format!("{what}; {command}"));
     }
 }
 
+fn print_status(status: &str, reason: &str) {
+    let thread = std::thread::current();
+    let test = thread.name().expect("libtest names the thread after its test");
+    // libtest captures `println!`, and may have left a line unfinished.
+    let line = format!("\n{status} {test}: {reason}\n");
+    stdout().write_all(line.as_bytes()).expect("standard output is open");
+}
+
 impl Need {
+    /// Whether `SLOTLAB_SERVER` selects a version to which the test does not apply. Nothing is missing then.
+    fn excludes_chosen_server(self) -> bool {
+        env::var_os("SLOTLAB_SERVER").is_some()
+            && match self {
+                Need::Redis70 => programs::profile() != Profile::Redis70,
+                Need::ExactRedis => programs::profile() == Profile::Valkey91,
+                _ => false,
+            }
+    }
+
     fn check(self) -> Result<(), Missing> {
         let redis = &install_server(OS, Profile::Redis88);
         let runs = |program, words: &[&str]| output(Command::new(program).args(words)).is_some();
@@ -140,7 +158,7 @@ impl Need {
     }
 }
 
-const WSL: &str = "wsl cargo xtask test";
+const WSL: &str = "wsl cargo xtask test --all";
 const LOOPBACK_ALIASES: &str = "seq 2 254 | xargs -I% sudo ifconfig lo0 alias 127.0.0.% up";
 /// Debian 12 packages Redis 7.0.15.
 const DEBIAN_12: &str = "docker run --rm -v \"$PWD:/src\" -w /src -e CARGO_TARGET_DIR=/target \

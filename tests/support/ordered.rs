@@ -6,9 +6,9 @@
 
 use super::drive::Cluster;
 use super::engine::Engine;
-use slotlab::cli::{CliAnswer, Request};
-use slotlab::shapes::Topology;
-use slotlab::words::{NodeId, Reply, Time};
+use slotlab_engine::cli::{CliAnswer, Request};
+use slotlab_engine::shapes::Topology;
+use slotlab_engine::words::{NodeId, Reply, Time};
 use std::collections::BTreeMap;
 
 /// In which order servers name things.

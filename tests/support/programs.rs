@@ -85,7 +85,7 @@ pub(crate) fn python() -> Option<Command> {
 }
 
 pub(crate) fn python_packages() -> PathBuf {
-    root().join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into())).join("python")
+    Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name("python")
 }
 
 /// Where `cargo xtask test` installs the measured release of a library: `target/clients/ioredis-6.2.0`.

@@ -5,10 +5,10 @@
 //! there is for the engine to show.
 
 use super::drive::Cluster;
-use slotlab::cli::{CliAnswer, Request};
-use slotlab::shapes::message::{Epoch, Flags};
-use slotlab::shapes::topology::{Address, NodeLine, Topology};
-use slotlab::words::{Argv, NodeId, Reply, Slot, SlotSet, Time};
+use slotlab_engine::cli::{CliAnswer, Request};
+use slotlab_engine::shapes::message::{Epoch, Flags};
+use slotlab_engine::shapes::topology::{Address, NodeLine, Topology};
+use slotlab_engine::words::{Argv, NodeId, Reply, Slot, SlotSet, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What kind of server listens at an address.

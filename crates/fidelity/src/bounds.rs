@@ -6,6 +6,9 @@ use crate::{bus, causes, failover, logs, recorded, stories};
 
 #[test]
 fn steady_clusters_send_as_much_as_real_ones() {
+    if crate::recordings::skipped() {
+        return;
+    }
     for (scenario, seeds) in bus::STEADY.into_iter().zip([12, 12, 4]) {
         let (real, ours) = (bus::real(scenario), bus::ours(scenario, seeds));
         for (what, pick) in bus::RATES {
@@ -19,6 +22,9 @@ fn steady_clusters_send_as_much_as_real_ones() {
 /// Who notices first is random, and one order hangs on it; but each must occur, most of them always.
 #[test]
 fn things_happen_on_the_bus_in_the_real_order() {
+    if crate::recordings::skipped() {
+        return;
+    }
     let mut usual = 0;
     for scenario in causes::EVENTS {
         let real = causes::real(scenario);
@@ -36,6 +42,9 @@ fn things_happen_on_the_bus_in_the_real_order() {
 
 #[test]
 fn failures_end_as_they_really_did() {
+    if crate::recordings::skipped() {
+        return;
+    }
     let all = recorded::failovers();
     for (name, script) in stories::STORIES {
         let experiment = all.iter().find(|e| e["experiment"] == *name).expect("it was recorded");
@@ -65,6 +74,9 @@ fn a_failover_takes_as_long_as_a_real_one() {
         "state_ok_first_after_fail",
         "promotion_seen_by_all",
     ];
+    if crate::recordings::skipped() {
+        return;
+    }
     look(&["f01", "f02", "f03", "f04", "f05"], &TOLD, 60, |name, row| {
         let ratio = row.ratio.unwrap_or(f64::NAN);
         let quantity = row.quantity;
@@ -87,6 +99,9 @@ fn outcomes_are_as_frequent_as_in_real_runs() {
         "cant_failover_count",
         "elections_started_count",
     ];
+    if crate::recordings::skipped() {
+        return;
+    }
     look(&["f05", "f07", "f08", "f09", "f19", "f20", "f38"], &TOLD, 60, |name, row| {
         let failover::Row { quantity, real, ours, p, .. } = row;
         assert!(0.01 <= *p, "{name}: {quantity} is {ours}, really {real}; p = {p}");
@@ -95,6 +110,9 @@ fn outcomes_are_as_frequent_as_in_real_runs() {
 
 #[test]
 fn servers_log_what_real_ones_logged() {
+    if crate::recordings::skipped() {
+        return;
+    }
     let differences = logs::differences(&recorded::logs(), |_| {});
     let known = recorded::log_differences();
     let explains = |(what, _): &(String, String), said: &String| said.contains(what.as_str());

@@ -16,6 +16,9 @@ mod logs;
 mod measures;
 mod numbers;
 mod recorded;
+#[cfg(test)]
+#[path = "../../../tests/support/recordings.rs"]
+mod recordings;
 mod report;
 mod stories;
 mod valkey;

@@ -84,6 +84,9 @@ pub(crate) fn report(seeds: u64) -> String {
 
 #[test]
 fn no_quantity_is_told_apart_from_the_real_one() {
+    if crate::recordings::skipped() {
+        return;
+    }
     let failures = compare_all(60);
     let threshold = threshold(&failures);
     let rows = failures.iter().flat_map(|(name, rows)| rows.iter().map(move |row| (name, row)));

@@ -1,17 +1,23 @@
 //! Repeats every run of `tests/oracle/clients/`. `--nocapture` prints the comparison.
 
 use super::{Lab, MASTER};
+use crate::support::recordings;
 use slotlab::client::ClientConfig;
 use slotlab::internal::client::Measurement;
 use slotlab::shapes::Profile;
 use slotlab::sim::history::Operation;
 use slotlab::words::{Reply, Time};
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
 
-const RUNS: &str = include_str!("../../oracle/clients/runs.csv");
+static RUNS: LazyLock<String> = LazyLock::new(|| recording("runs.csv"));
 /// One `INCR` during a fault, and the counter after it.
-const INCR_RUNS: &str = include_str!("../../oracle/clients/incr.csv");
+static INCR_RUNS: LazyLock<String> = LazyLock::new(|| recording("incr.csv"));
 const LIVE_CONFIGS: &str = include_str!("../../live/snippets/configs.txt");
+
+fn recording(name: &str) -> String {
+    std::fs::read_to_string(recordings::path().join("clients").join(name)).expect(name)
+}
 
 fn rows(csv: &str) -> impl Iterator<Item = Vec<&str>> {
     csv.lines().skip(1).map(|line| line.split(',').collect())
@@ -103,6 +109,9 @@ fn overlaps(name: &str, runs: &[[Run; 2]], figure: fn(&Run) -> Option<usize>) ->
 
 #[test]
 fn the_presets_reproduce_the_runs_of_real_libraries() {
+    if recordings::skipped() {
+        return;
+    }
     let (mut cases, mut wrong) = (BTreeMap::<String, Vec<[Run; 2]>>::new(), Vec::new());
     for line in RUNS.lines().skip(1) {
         let row: Vec<&str> = line.split(',').collect();
@@ -141,8 +150,11 @@ fn the_presets_reproduce_the_runs_of_real_libraries() {
 
 #[test]
 fn one_incr_counts_as_it_did_with_the_real_libraries() {
+    if recordings::skipped() {
+        return;
+    }
     let start = Lab::new(15_000);
-    for row in rows(INCR_RUNS) {
+    for row in rows(&INCR_RUNS) {
         let mut lab = start.clone();
         // The first call opens the connection, and the second meets the fault.
         lab.act(&format!("application client '{}' incr c count 2 every 1s", row[0]), 900);
@@ -156,10 +168,13 @@ fn one_incr_counts_as_it_did_with_the_real_libraries() {
 
 #[test]
 fn exactly_the_configurations_that_were_run_count_as_measured() {
+    if recordings::skipped() {
+        return;
+    }
     let (without_failover, with_failover): (Vec<_>, Vec<_>) =
-        rows(RUNS).partition(|row| row[5].is_empty());
+        rows(&RUNS).partition(|row| row[5].is_empty());
     let live: Vec<_> = LIVE_CONFIGS.lines().filter(|line| !line.starts_with('#')).collect();
-    let incr = rows(INCR_RUNS).map(|row| row[0]).collect();
+    let incr = rows(&INCR_RUNS).map(|row| row[0]).collect();
     for (measurement, runs, others) in [
         (Measurement::Recovery, with_failover, live),
         (Measurement::Duplicates, without_failover, incr),

@@ -103,7 +103,7 @@ fn a_slot_that_moves_without_its_keys_loses_them_for_good() {
 
 #[test]
 fn after_random_faults_the_lost_writes_are_those_that_no_client_can_read() {
-    let seeds = std::env::var("SEEDS").map_or(24, |count| count.parse().expect("a number"));
+    let seeds = crate::support::seeds::count(24);
     let (mut compared, mut with_losses) = (0, 0);
     for seed in 0..seeds {
         let mut rng = Rng::new(Seed(seed), 0);

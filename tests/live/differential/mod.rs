@@ -2,7 +2,7 @@
 //!
 //! Three masters and a replica with the same ids, two connections to each; open slots, transactions,
 //! redirections and wrong words in any order. `SLOTLAB_COMMANDS=100000 SLOTLAB_SEED=1 cargo test --test
-//! live differential` plays more. A difference is shrunk and told as a transcript; with `SLOTLAB_ALL=1` all are
+//! live differential` plays more. A difference is shrunk and told as a transcript; with `SHOW_ALL=1` all are
 //! told as they are, and what follows may follow from them; `SLOTLAB_SKIP=41000` leaves so many out.
 
 mod clients;
@@ -47,7 +47,7 @@ fn random_clients_of_a_cluster_get_the_answers_of_a_real_one() {
     let mut pair = Pair::start();
     let (seed, commands) = (seed(), number("SLOTLAB_COMMANDS", COMMANDS));
     let mut rng = Rng::new(Seed(seed), 0);
-    let everything = std::env::var("SLOTLAB_ALL").is_ok();
+    let everything = std::env::var("SHOW_ALL").is_ok();
     let skipped = number("SLOTLAB_SKIP", 0);
     let (mut played, mut different, mut once) = (0, 0, 0);
     while played < commands {

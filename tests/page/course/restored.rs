@@ -59,7 +59,7 @@ impl Tab {
 
     /// Moving thousands of slots takes seconds, so such a run is restored in fewer ways unless `SLOTLAB_SEEDS` is set.
     fn is_slow_to_replay(&self) -> bool {
-        std::env::var("SLOTLAB_SEEDS").is_err()
+        !crate::seeds::are_extended()
             && self.session.run.iter().any(|it| 30_000 < it.world().events_handled())
     }
 

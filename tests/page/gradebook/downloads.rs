@@ -176,8 +176,7 @@ fn shaped(shape: u64, nth: usize, link: &str) -> (String, String) {
 #[test]
 fn seeded_classes_get_their_scores_in_every_shape() {
     let mut teacher = Teacher::new();
-    for seed in 0..std::env::var("SLOTLAB_SEEDS").map_or(SHAPES, |it| it.parse().expect("a number"))
-    {
+    for seed in 0..crate::seeds::count(SHAPES) {
         let (mut rng, shape) = (Rng::new(Seed(seed), 0), seed % SHAPES);
         let class = seeded_class(&mut rng);
         let mut roster = String::from(match shape {

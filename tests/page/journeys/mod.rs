@@ -30,7 +30,9 @@ const DEFAULT_SEEDS: Range<u64> = 0..40;
 const DEFAULT_DATA_SEEDS: Range<u64> = 0..12;
 
 fn seeds(default: Range<u64>) -> Range<u64> {
-    let Ok(text) = std::env::var("SLOTLAB_JOURNEYS") else { return default };
+    let Ok(text) = std::env::var("SLOTLAB_JOURNEYS") else {
+        return default.start..crate::seeds::count(default.end);
+    };
     let (first, end) = text.split_once("..").unwrap_or(("0", &text));
     first.parse().expect("a seed")..end.parse().expect("a seed")
 }

@@ -21,7 +21,7 @@ fn lesson(id: &str) -> Lesson {
 
 /// `SLOTLAB_SEEDS=100` tries more.
 fn seeds(default: u64) -> std::ops::Range<u64> {
-    0..std::env::var("SLOTLAB_SEEDS").map_or(default, |it| it.parse().expect("a number"))
+    0..crate::seeds::count(default)
 }
 
 /// The choice that comes true in each prediction.

@@ -26,7 +26,7 @@ kill 7005
 "#;
 
 pub(super) fn students(default: usize) -> usize {
-    std::env::var("SLOTLAB_SEEDS").map_or(default, |it| it.parse().expect("a number"))
+    crate::seeds::count(default as u64) as usize
 }
 
 pub(super) fn wanted(lessons: Vec<Lesson>) -> Vec<Lesson> {

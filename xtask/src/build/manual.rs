@@ -12,6 +12,9 @@ pub(crate) const FOLDER: &str = "manual";
 /// The name of the source archive beside index.html.
 pub(crate) const SOURCE: &str = "slotlab-source.tar.gz";
 
+/// The files of `tests/oracle/` that hold output of real servers.
+const RECORDINGS: [&str; 4] = ["*.gz", "*.json", "*.csv", "failover/logs.txt"];
+
 pub(crate) fn write(site: &Path) -> Result<()> {
     setup::npm_packages()?;
     let mut node = run::command("node", &["docs/.vitepress/build.js"]);
@@ -27,6 +30,7 @@ fn write_source(site: &Path) -> Result<()> {
         return Ok(());
     }
     let mut git = run::command("git", &["archive", "--prefix=slotlab/", "--output"]);
-    git.arg(site.join(SOURCE)).args(["HEAD", ".", ":!tests/oracle"]);
+    git.arg(site.join(SOURCE)).args(["HEAD", "."]);
+    git.args(RECORDINGS.map(|pattern| format!(":!tests/oracle/{pattern}")));
     run::check(git)
 }

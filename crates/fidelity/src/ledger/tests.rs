@@ -6,6 +6,9 @@ use std::{env, fs};
 
 #[test]
 fn the_ledger_says_what_the_tests_hold() {
+    if crate::recordings::skipped() {
+        return;
+    }
     for (path, text) in super::files() {
         if env::var_os("REWRITE").is_some() {
             fs::write(path, &text).expect("it can be written");
@@ -44,6 +47,9 @@ fn every_transcript_with_comments_names_its_source() {
 
 #[test]
 fn every_claim_has_a_source_and_every_match_a_test() {
+    if crate::recordings::skipped() {
+        return;
+    }
     for claim in super::all() {
         assert!(!claim.source.is_empty(), "{claim:?}");
         assert!(claim.state != State::Matches || !claim.test.is_empty(), "{claim:?}");

@@ -1,4 +1,4 @@
-// Sends the requests of a scene in tests/oracle/commands to another version. The cluster is that of ../../stage.rs.
+// Sends the requests of a scene in tests/oracle/commands to another version. The cluster is that of the oracle test's stage.rs.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DEFAULTS, Server, escape, join, unescape } from './servers.mjs';

@@ -11,8 +11,8 @@ use crate::support::drive::drive;
 use crate::support::engine::Engine;
 use crate::support::transcript::{compare, unescape};
 use serde_json::Value;
-use slotlab::cli::CliEnv;
-use slotlab::words::{Millis, NodeId, Slot, Time};
+use slotlab_engine::cli::CliEnv;
+use slotlab_engine::words::{Millis, NodeId, Slot, Time};
 use std::collections::BTreeMap;
 
 /// The recordings begin at about this second.
@@ -44,7 +44,7 @@ pub(crate) fn replay(recording: &Value) -> Vec<Case> {
 fn cluster(recording: &Value, ids: &BTreeMap<String, NodeId>) -> Engine {
     let (masters, replicas) = (strings(&recording["masters"]), strings(&recording["replicas"]));
     let mut engine = Before::fresh(ids).engine(AT);
-    let shares = slotlab::manager::allocate::slot_ranges(masters.len());
+    let shares = slotlab_engine::manager::allocate::slot_ranges(masters.len());
     for (master, (first, last)) in masters.iter().zip(shares) {
         engine.tell(master, &format!("CLUSTER ADDSLOTSRANGE {first} {last}"));
     }

@@ -1,7 +1,7 @@
 //! Which facts a reader of the transcripts has seen: every kind, and every reason, has to be among them.
 
-use slotlab::internal::sim::{EntryExt, EntryKind};
-use slotlab::script::{Runner, line};
+use slotlab_engine::internal::sim::{EntryExt, EntryKind};
+use slotlab_engine::script::{Runner, line};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 

@@ -4,16 +4,16 @@
 //! elements or lines, without the moments in them; `volatile` ones by their type and length.
 
 use crate::Case;
-use crate::folder::Folder;
 use crate::help;
 use crate::resp::{Shape, parse};
 use crate::stage::Stage;
+use crate::support::folder::Folder;
 use crate::support::side;
 use crate::support::transcript::unescape;
 use bytes::Bytes;
 use serde_json::Value;
-use slotlab::shapes::Profile;
-use slotlab::words::{Argv, Millis};
+use slotlab_engine::shapes::Profile;
+use slotlab_engine::words::{Argv, Millis};
 
 /// Plays every scene.
 pub(crate) fn replay(folder: &Folder, profile: Profile) -> Vec<Case> {

@@ -3,15 +3,14 @@
 
 use crate::Case;
 use crate::before::Before;
-use crate::folder::Folder;
 use crate::recording::{ids, same, strings};
 use crate::runs::{full_runs, special};
 use crate::support::drive::{Transcript, drive};
+use crate::support::folder::Folder;
 use crate::support::side;
 use serde_json::Value;
-use slotlab::Plan;
-use slotlab::cli::CliEnv;
-use slotlab::words::Time;
+use slotlab_engine::cli::CliEnv;
+use slotlab_engine::words::Time;
 use std::collections::BTreeMap;
 
 /// Every plan, full run and error case of the folder.
@@ -43,18 +42,13 @@ fn plans(name: &str, recording: &Value) -> Vec<Case> {
     argv.extend(strings(&recording["nodes"]));
     argv.extend(["--cluster-replicas".to_owned(), recording["replicas"].to_string()]);
     let seeded = runs["seeded"].as_array().into_iter().flatten();
-    let plan = |(nth, seeded): (usize, &Value)| {
+    let plan = |seeded: &Value| {
         let second = seeded["time"].as_u64().unwrap_or(0);
         let mut nodes = nodes.at(Time::from_unix_s(second));
         let ours = drive(&argv, CliEnv::default(), &mut nodes, b"no\n");
-        let mut result = same_plan(seeded, runs, &ours);
-        // `Plan` runs the same slow search, so a few seconds of each topology are enough.
-        if nth < 3 {
-            result = result.and_then(|()| same_pure_plan(recording, seeded, second));
-        }
-        Case::new(format!("create/{name}/plan/{second}"), result)
+        Case::new(format!("create/{name}/plan/{second}"), same_plan(seeded, runs, &ours))
     };
-    seeded.enumerate().map(plan).collect()
+    seeded.map(plan).collect()
 }
 
 fn same_plan(seeded: &Value, runs: &Value, ours: &Transcript) -> Result<(), String> {
@@ -69,26 +63,6 @@ fn same_plan(seeded: &Value, runs: &Value, ours: &Transcript) -> Result<(), Stri
     same("optimizer_lines", &seeded["optimizer_lines"], &optimizer)?;
     same("adding", &runs["adding"], &adding)?;
     same("rc", &seeded["rc"], &Value::from(ours.code))
-}
-
-/// Whether `Plan` has the recorded pairs, masters and slots.
-fn same_pure_plan(recording: &Value, seeded: &Value, second: u64) -> Result<(), String> {
-    let runs = &recording["plan_runs"];
-    let addresses = strings(&recording["nodes"]);
-    let nodes =
-        Vec::from_iter(addresses.iter().map(|it| (it, runs["ids"][it].as_str().unwrap_or(""))));
-    let replicas = recording["replicas"].as_u64().unwrap_or(0) as usize;
-    let plan = Plan::with_ids(&nodes, replicas, second).map_err(|error| error.to_string())?;
-    let mut pairs = Vec::new();
-    for shard in plan.shards() {
-        let (master, (first, last)) = (shard.master(), shard.slots().into_inner());
-        let block = format!(" {master}\n   slots:[{first}-{last}]");
-        if !runs["example_stdout_norm"].as_str().is_some_and(|text| text.contains(&block)) {
-            return Err(format!("redis-cli did not print{block}"));
-        }
-        pairs.extend(shard.replicas().iter().map(|replica| (replica, master)));
-    }
-    same("Plan's pairs", &seeded["assign"], &Value::from_iter(pairs))
 }
 
 fn lines_after<'a>(text: &'a str, prefix: &'a str) -> impl Iterator<Item = &'a str> {

@@ -1,9 +1,9 @@
 //! Family keyslots: keys of every kind and the slot that `CLUSTER KEYSLOT` gave them.
 
 use crate::Case;
-use crate::folder::Folder;
+use crate::support::folder::Folder;
 use serde_json::Value;
-use slotlab::words::Slot;
+use slotlab_engine::words::Slot;
 
 /// Every key of every recording in the folder.
 pub(crate) fn replay(folder: &Folder) -> Vec<Case> {

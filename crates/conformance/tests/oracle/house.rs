@@ -9,9 +9,9 @@ use crate::support::drive::Cluster;
 use crate::support::engine::{Engine, Planned, recorded_config};
 use crate::support::ordered::{Ordered, Orders};
 use serde_json::Value;
-use slotlab::shapes::config::ConfigFile;
-use slotlab::shapes::{Config, Topology};
-use slotlab::words::{Argv, Millis, NodeId, Reply, Slot, SlotSet, Time};
+use slotlab_engine::shapes::config::ConfigFile;
+use slotlab_engine::shapes::{Config, Topology};
+use slotlab_engine::words::{Argv, Millis, NodeId, Reply, Slot, SlotSet, Time};
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
@@ -100,7 +100,7 @@ impl House {
         if changed.count() == 0 {
             return recorded;
         }
-        let ranges = slotlab::manager::allocate::slot_ranges(masters.len());
+        let ranges = slotlab_engine::manager::allocate::slot_ranges(masters.len());
         let set = |(first, last): (u32, u32)| {
             (first as u16..=last as u16).filter_map(Slot::new).collect()
         };
@@ -213,7 +213,7 @@ pub(crate) fn outside(recording: &Value) -> Option<String> {
 
 /// Who has which role, master and slots in a view.
 fn beliefs(view: &Topology) -> BTreeMap<NodeId, String> {
-    let belief = |line: &slotlab::shapes::topology::NodeLine| {
+    let belief = |line: &slotlab_engine::shapes::topology::NodeLine| {
         let slots = line.slots.ranges();
         format!("{} {:?} {slots:?} {:?} {}", line.flags, line.master, line.open, line.connected)
     };

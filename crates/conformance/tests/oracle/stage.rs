@@ -2,12 +2,12 @@
 //! cluster mode and one with DEBUG, in one world.
 
 use serde_json::Value;
-use slotlab::shapes::Profile;
-use slotlab::shapes::config::{Allowed, Config};
-use slotlab::shapes::spec::{ContainerIx, Program, Spec};
-use slotlab::sim::{Action, ClientId, World};
-use slotlab::words::resp::Protocol;
-use slotlab::words::{Argv, Millis, NodeId, Reply, Seed, Time};
+use slotlab_engine::shapes::Profile;
+use slotlab_engine::shapes::config::{Allowed, Config};
+use slotlab_engine::shapes::spec::{ContainerIx, Program, Spec};
+use slotlab_engine::sim::{Action, ClientId, World};
+use slotlab_engine::words::resp::Protocol;
+use slotlab_engine::words::{Argv, Millis, NodeId, Reply, Seed, Time};
 use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, SocketAddrV4};
 

@@ -1,19 +1,20 @@
-//! Every file in `testdata` is a conversation with the simulator; `REWRITE=1` records what it says now.
+//! Every file in `tests/testdata` is a conversation with the simulator; `REWRITE=1` records what it says now.
 //!
-//! `cargo test --test transcripts -- failover` plays only the files whose path has the word.
+//! `cargo test -p slotlab-conformance --test transcripts -- failover` plays only the files whose path has the word.
 
-#[path = "transcripts/shown.rs"]
 mod shown;
-#[path = "support/side.rs"]
+#[path = "../../../../tests/support/side.rs"]
 mod side;
 
 use shown::Shown;
-use slotlab::script::{Runner, rewritten};
+use slotlab_engine::script::{Runner, rewritten};
 use std::path::{Path, PathBuf};
+use std::time::Instant;
 use std::{env, fs};
 
 fn main() {
-    let wanted: Vec<String> = env::args().skip(1).filter(|arg| !arg.starts_with('-')).collect();
+    slotlab_conformance::enter_repository_root();
+    let wanted = slotlab_conformance::filters();
     let mut failed = Vec::new();
     let mut count = 0;
     let mut all = Shown::default();
@@ -51,7 +52,12 @@ fn played(path: &Path, wanted: &[String]) -> Option<(Result<(), String>, Shown)>
         return None;
     }
     let mut shown = Shown::default();
-    Some((play(path, &text, &mut shown), shown))
+    let started = Instant::now();
+    let outcome = play(path, &text, &mut shown);
+    if 1 <= started.elapsed().as_secs() {
+        println!("TIME {:.1} {name}", started.elapsed().as_secs_f64());
+    }
+    Some((outcome, shown))
 }
 
 fn transcripts(folder: &Path) -> Vec<PathBuf> {

@@ -8,7 +8,7 @@ pub(crate) struct Differences(BTreeMap<&'static str, &'static str>);
 impl Differences {
     /// Those of `differences.txt`.
     pub(crate) fn read() -> Differences {
-        let lines = include_str!("differences.txt").lines();
+        let lines = include_str!("../../../../tests/oracle/differences.txt").lines();
         let rows = lines.filter(|line| !line.starts_with('#') && !line.is_empty());
         let row = |line: &'static str| line.split_once('\t').expect("a case id, a tab, a reason");
         Differences(rows.map(row).collect())

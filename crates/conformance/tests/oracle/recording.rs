@@ -1,8 +1,8 @@
 //! Reading the fields of a recording.
 
 use serde_json::Value;
-use slotlab::cli::CliEnv;
-use slotlab::words::NodeId;
+use slotlab_engine::cli::CliEnv;
+use slotlab_engine::words::NodeId;
 use std::collections::BTreeMap;
 
 /// A text field; empty if it is not there.

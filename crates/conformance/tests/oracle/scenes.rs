@@ -8,13 +8,13 @@ mod masks;
 mod player;
 
 use crate::Case;
-use crate::folder::Folder;
 use crate::help;
 use crate::recording::text;
+use crate::support::folder::Folder;
 use crate::support::side;
 use player::Player;
 use serde_json::Value;
-use slotlab::shapes::Profile;
+use slotlab_engine::shapes::Profile;
 use std::collections::BTreeSet;
 
 const SEEDS: u64 = 6;

@@ -5,15 +5,16 @@
 //! that has the recorded random choice, and where several seconds were needed, the node is left out.
 
 use crate::Case;
-use crate::folder::Folder;
 use crate::house::{House, outside, slots_in};
 use crate::recording::{arguments, environment, same, strings, text};
 use crate::support::drive::{Transcript, drive_until};
+use crate::support::folder::Folder;
 use crate::support::side;
 use crate::support::transcript::{compare, unescape, without_dots};
 use serde_json::Value;
-use slotlab::manager::glibc_rand::GlibcRand;
-use slotlab::words::{Millis, SlotSet, Time};
+use slotlab_engine::manager::glibc_rand::GlibcRand;
+use slotlab_engine::shapes::Profile;
+use slotlab_engine::words::{Millis, SlotSet, Time};
 
 /// So long after the turn of the second a command begins.
 const INTO_THE_SECOND: Millis = Millis(50);
@@ -44,7 +45,8 @@ fn play(recording: &Value) -> Result<(), String> {
     let most = recording["cut_at_cap"].as_bool().unwrap_or(false);
     let most = most.then(|| text(recording, "stdout").len());
     let (argv, env) = (arguments(recording), environment_of(recording));
-    let ours = drive_until(&argv, env, &mut house.ordered(), &typed(recording), most);
+    let ours =
+        drive_until(Profile::Redis70, &argv, env, &mut house.ordered(), &typed(recording), most);
     same_transcript(recording, &ours)?;
     house.settle();
     same_slots(recording, &mut house)?;
@@ -53,7 +55,7 @@ fn play(recording: &Value) -> Result<(), String> {
 }
 
 /// The terminals of these recordings had colours.
-fn environment_of(recording: &Value) -> slotlab::cli::CliEnv {
+fn environment_of(recording: &Value) -> slotlab_engine::cli::CliEnv {
     let mut env = environment(recording);
     env.term_xterm = text(recording, "tty_output_esc").contains("\\x1b[");
     env

@@ -12,8 +12,9 @@ pub(crate) struct Folder(PathBuf);
 impl Folder {
     /// The one named in `SLOTLAB_ORACLE`, or ours.
     pub(crate) fn oracle() -> Folder {
-        let ours = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/oracle");
-        Folder(std::env::var_os("SLOTLAB_ORACLE").map_or(ours, PathBuf::from))
+        Folder(
+            std::env::var_os("SLOTLAB_ORACLE").map_or_else(super::recordings::path, PathBuf::from),
+        )
     }
     /// A folder in it.
     pub(crate) fn sub(&self, name: &str) -> Folder {

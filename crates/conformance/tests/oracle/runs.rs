@@ -10,7 +10,7 @@ use crate::recording::{arguments, environment, ids, same, text};
 use crate::support::drive::{Transcript, drive};
 use crate::support::transcript::{canonical, compare, unescape};
 use serde_json::Value;
-use slotlab::words::{Millis, Time};
+use slotlab_engine::words::{Millis, Time};
 
 /// So long after the turn of the second a run begins: the plan is made in the same second.
 const INTO_THE_SECOND: Millis = Millis(50);

@@ -1,4 +1,4 @@
-//! Recordings of real servers, replayed: `cargo test --test oracle`.
+//! Recordings of real servers, replayed: `cargo test -p slotlab-conformance --test oracle`.
 //!
 //! Reads `tests/oracle/`, or the folder named in `SLOTLAB_ORACLE` with the same layout
 //! (`keyslots/ create/ commands/ ...`, files plain or compressed with gzip). Prints one line a
@@ -9,7 +9,6 @@ mod before;
 mod commands;
 mod create;
 mod differences;
-mod folder;
 mod help;
 mod house;
 mod keyslots;
@@ -20,13 +19,13 @@ mod resp;
 mod runs;
 mod scenes;
 mod stage;
-#[path = "../support/mod.rs"]
 mod support;
 
 use differences::Differences;
-use folder::Folder;
-use slotlab::shapes::Profile;
+use slotlab_engine::shapes::Profile;
 use std::process::ExitCode;
+use std::time::Instant;
+use support::folder::Folder;
 
 /// One recorded case, replayed.
 struct Case {
@@ -78,23 +77,29 @@ fn version(folder: &Folder, profile: Profile) -> Vec<Case> {
 const SHOWN: usize = 10;
 
 fn main() -> ExitCode {
-    let oracle = Folder::oracle();
-    let differences = Differences::read();
-    let wanted: Vec<String> =
-        std::env::args().skip(1).filter(|arg| !arg.starts_with('-')).collect();
-    let (mut all, mut wrong) = (0, 0);
+    slotlab_conformance::enter_repository_root();
+    if support::recordings::skipped() {
+        return ExitCode::SUCCESS;
+    }
+    let (oracle, differences) = (Folder::oracle(), Differences::read());
+    let filters = slotlab_conformance::filters();
+    let (mut matching, mut known, mut wrong) = (0, 0, 0);
     for (family, replay) in FAMILIES {
-        let selected =
-            wanted.is_empty() || wanted.iter().any(|name| family.contains(name.as_str()));
-        let folder = oracle.sub(family);
-        if selected && folder.exists() {
-            let cases = replay(&folder);
-            all += cases.len();
-            wrong += report(family, &cases, &differences);
+        if !filters.is_empty() && !filters.iter().any(|name| family.contains(name.as_str())) {
+            continue;
         }
+        let (folder, started) = (oracle.sub(family), Instant::now());
+        let cases = if folder.exists() { replay(&folder) } else { Vec::new() };
+        for case in &cases {
+            let is_listed = differences.reason(&case.id).is_some();
+            matching += usize::from(case.outcome.is_ok() && !is_listed);
+            known += usize::from(case.outcome.is_err() && is_listed);
+        }
+        wrong += report(family, &cases, &differences);
+        println!("TIME {:.1} recordings of {family}", started.elapsed().as_secs_f64());
     }
     // `cargo xtask test` counts by this line.
-    println!("# {} passed, {wrong} failed", all - wrong);
+    println!("recorded cases: {matching} match, {known} differ as listed, {wrong} wrong");
     if wrong == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
@@ -103,6 +108,9 @@ fn report(family: &str, cases: &[Case], differences: &Differences) -> usize {
     let matching = cases.iter().filter(|case| case.outcome.is_ok()).count();
     println!("{family}: {matching}/{}", cases.len());
     let mut wrong = Vec::new();
+    if cases.is_empty() {
+        wrong.push("its recordings are missing".to_owned());
+    }
     for case in cases {
         match (&case.outcome, differences.reason(&case.id)) {
             (Ok(()), None) => {}

@@ -3,11 +3,11 @@
 use crate::recording::ids;
 use bytes::Bytes;
 use serde_json::Value;
-use slotlab::cli::OutputStream;
-use slotlab::shapes::spec::{ContainerIx, Program, Spec};
-use slotlab::shapes::{Config, Profile};
-use slotlab::sim::{Action, ClientId, Entry, Log, Place, What, Who, World};
-use slotlab::words::{Argv, Millis, NodeId, Seed, Time};
+use slotlab_engine::cli::OutputStream;
+use slotlab_engine::shapes::spec::{ContainerIx, Program, Spec};
+use slotlab_engine::shapes::{Config, Profile};
+use slotlab_engine::sim::{Action, ClientId, Entry, Log, Place, What, Who, World};
+use slotlab_engine::words::{Argv, Millis, NodeId, Seed, Time};
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 

@@ -4,7 +4,7 @@
 //! compared exactly.
 
 use crate::Case;
-use slotlab::shapes::Profile;
+use slotlab_engine::shapes::Profile;
 use std::fs;
 use std::path::Path;
 
@@ -38,7 +38,7 @@ fn is_prose(line: &str) -> bool {
 }
 
 fn help_files(folder: &str) -> String {
-    let help = Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/engine/src/node/commands/help");
+    let help = Path::new("crates/engine/src/node/commands/help");
     let entries = fs::read_dir(help.join(folder)).expect("the help folder exists");
     let files = entries.flatten().map(|entry| entry.path()).filter(|path| path.is_file());
     files.map(|path| fs::read_to_string(path).expect("help is text")).collect()
