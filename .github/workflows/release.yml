@@ -39,11 +39,14 @@ jobs:
     container:
       image: rust:1-bookworm
       options: --init --shm-size=1g
-    timeout-minutes: 150
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/rust
       - uses: ./.github/actions/test-tools
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - run: apt-get install -y -qq zip
       - run: .ci/build-site
       - run: .ci/pack web

@@ -1,18 +1,28 @@
 //! Where things are.
 
 use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::sync::LazyLock;
 
 /// The top of the repository.
 pub(crate) fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("xtask/ is inside the repository")
 }
 
-/// Cargo's target directory, which may have been moved by the environment.
+/// Cargo's target directory, which the environment or a configuration file may have moved.
 pub(crate) fn target() -> PathBuf {
-    match std::env::var_os("CARGO_TARGET_DIR") {
-        Some(folder) => root().join(folder),
-        None => root().join("target"),
-    }
+    static TARGET: LazyLock<PathBuf> = LazyLock::new(|| {
+        target_of(Command::new(env!("CARGO")))
+            .expect("`cargo metadata` reads the workspace that Cargo has just built")
+    });
+    TARGET.clone()
+}
+
+fn target_of(mut cargo: Command) -> Option<PathBuf> {
+    cargo.args(["metadata", "--no-deps", "--format-version=1"]).current_dir(root());
+    let output = cargo.stderr(Stdio::inherit()).output().ok()?;
+    let metadata: serde_json::Value = serde_json::from_slice(&output.stdout).ok()?;
+    metadata["target_directory"].as_str().map(PathBuf::from)
 }
 
 /// The page as the dev server shows it.
@@ -28,4 +38,16 @@ pub(crate) fn dist() -> PathBuf {
 /// Whether this is a CI run, in which nothing may be skipped.
 pub(crate) fn is_ci() -> bool {
     std::env::var("CI").is_ok_and(|value| value == "true")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Command, root, target_of};
+
+    #[test]
+    fn the_target_directory_follows_cargos_configuration() {
+        let mut cargo = Command::new(env!("CARGO"));
+        cargo.env_remove("CARGO_TARGET_DIR").arg("--config=build.target-dir='elsewhere'");
+        assert_eq!(target_of(cargo), Some(root().join("elsewhere")));
+    }
 }

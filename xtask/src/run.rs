@@ -1,12 +1,24 @@
 //! Other programs: started in the top folder, with an error that says what was run.
 
+use std::cell::Cell;
 use std::io::{IsTerminal, Read, Write};
 use std::path::PathBuf;
-use std::process::{Command, Stdio};
+use std::process::{Child, Command, ExitStatus, Stdio};
+use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
+use wait4::Wait4;
 
 use crate::project;
+
+thread_local! {
+    static CPU_TIME: Cell<Duration> = const { Cell::new(Duration::ZERO) };
+}
+
+/// The CPU time of the programs that this thread has run. On Unix it includes the children that they waited for.
+pub(crate) fn cpu_time() -> Duration {
+    CPU_TIME.get()
+}
 
 /// A program, to be run in the top folder.
 pub(crate) fn command(program: &str, arguments: &[&str]) -> Command {
@@ -33,9 +45,31 @@ fn locked<'a>(arguments: &[&'a str]) -> Vec<&'a str> {
 
 /// Runs it with its output on the terminal; an error unless it succeeds.
 pub(crate) fn check(mut command: Command) -> Result<()> {
-    let status = command.status().with_context(|| format!("cannot run {}", words(&command)))?;
+    let status = wait(spawn(&mut command)?)?;
+    require_success(&command, status)
+}
+
+/// Like `check`, but returns its standard output instead of showing it.
+pub(crate) fn output(mut command: Command) -> Result<String> {
+    let mut child = spawn(command.stdout(Stdio::piped()))?;
+    let text = std::io::read_to_string(child.stdout.take().context("the stream was piped")?)?;
+    require_success(&command, wait(child)?)?;
+    Ok(text)
+}
+
+fn spawn(command: &mut Command) -> Result<Child> {
+    command.spawn().with_context(|| format!("cannot run {}", words(command)))
+}
+
+fn wait(mut child: Child) -> Result<ExitStatus> {
+    let ended = child.wait4()?;
+    CPU_TIME.set(cpu_time() + ended.rusage.utime + ended.rusage.stime);
+    Ok(ended.status)
+}
+
+fn require_success(command: &Command, status: ExitStatus) -> Result<()> {
     if !status.success() {
-        bail!("{} failed ({status})", words(&command));
+        bail!("{} failed ({status})", words(command));
     }
     Ok(())
 }
@@ -74,13 +108,13 @@ pub(crate) fn listen(mut command: Command, stream: Stream) -> Result<(bool, Stri
         Stream::Stderr => command.stderr(Stdio::piped()),
     };
     keep_progress(&mut command);
-    let mut child = command.spawn().with_context(|| format!("cannot run {}", words(&command)))?;
+    let mut child = spawn(&mut command)?;
     let mut heard = Vec::new();
     match stream {
         Stream::Stdout => tee(child.stdout.take(), &mut heard, &mut std::io::stdout())?,
         Stream::Stderr => tee(child.stderr.take(), &mut heard, &mut std::io::stderr())?,
     }
-    let status = child.wait()?;
+    let status = wait(child)?;
     Ok((status.success(), plain(&String::from_utf8_lossy(&heard))))
 }
 

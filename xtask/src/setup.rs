@@ -1,13 +1,13 @@
-//! Installs what the other commands need and an ordinary user can install: the wasm target, npm and Python packages.
+//! Installs what the other commands need and an ordinary user can install: the wasm target, npm, Python and conda packages.
 //!
-//! System programs, such as a browser or redis-server, are never installed. A test that lacks one is skipped.
+//! Nothing is installed for all users. A test that lacks a browser or the system's redis-server is skipped.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::Mutex;
 
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail};
 
 use crate::{project, run, say};
 
@@ -55,15 +55,30 @@ pub(crate) fn have_node() -> bool {
     run::which("node").is_some() && run::which("npm").is_some()
 }
 
-/// Node and npm, or how to get them.
+/// Requires npm and a Node that is new enough, or says how to get them.
 pub(crate) fn node() -> Result<()> {
-    if !have_node() {
-        bail!(
-            "Node (20 or newer) with npm is missing. Get it from https://nodejs.org, or on Debian: \
-             apt install nodejs npm."
-        );
-    }
-    Ok(())
+    check_node(run::answer("node", &["--version"]).filter(|_| have_node()).as_deref())
+}
+
+/// The same for commands that can do without Node: only one that is too old is an error.
+pub(crate) fn optional_node() -> Result<()> {
+    if have_node() { node() } else { Ok(()) }
+}
+
+/// Compares the output of `node --version` with `engines` in package.json.
+fn check_node(found: Option<&str>) -> Result<()> {
+    let package: serde_json::Value = serde_json::from_str(include_str!("../../package.json"))?;
+    let minimum = package["engines"]["node"].as_str().and_then(|it| it.strip_prefix(">="));
+    let minimum = minimum.context("package.json names no minimum version of Node")?;
+    let numbers = |version: &str| -> Vec<u32> {
+        version.trim_start_matches('v').split('.').map_while(|it| it.parse().ok()).collect()
+    };
+    let problem = match found {
+        None => "Node or npm is missing".to_owned(),
+        Some(found) if numbers(found) < numbers(minimum) => format!("Node {found} is too old"),
+        Some(_) => return Ok(()),
+    };
+    bail!("{problem}. Get Node {minimum} or newer, with npm, from https://nodejs.org.")
 }
 
 /// The npm packages of package-lock.json, in node_modules/.
@@ -87,9 +102,9 @@ pub(crate) fn python_packages() -> Result<()> {
     pip_install(&project::target().join("python"), &fs::read_to_string(wanted)?)
 }
 
-/// The first of the client libraries, or all with `SLOTLAB_ALL=1`, each in a folder of target/clients.
-pub(crate) fn client_libraries() -> Result<()> {
-    let is_all = std::env::var("SLOTLAB_ALL").is_ok_and(|value| value != "0");
+/// The first of the client libraries, or all if asked or with `SLOTLAB_ALL=1`, each in a folder of target/clients.
+pub(crate) fn client_libraries(wants_all: bool) -> Result<()> {
+    let is_all = wants_all || std::env::var("SLOTLAB_ALL").is_ok_and(|value| value != "0");
     let count = if is_all { CLIENT_LIBRARIES.len() } else { 1 };
     CLIENT_LIBRARIES[..count].iter().try_for_each(|(library, npm_package, version)| {
         let folder = project::target().join(format!("clients/{library}-{version}"));
@@ -98,6 +113,17 @@ pub(crate) fn client_libraries() -> Result<()> {
             None => pip_install(&folder, &format!("redis=={version}")),
         }
     })
+}
+
+/// Installs a package of conda-forge into target/servers, and returns its program of the same name.
+pub(crate) fn conda_program(package: &str, version: &str) -> Result<PathBuf> {
+    let folder = project::target().join(format!("servers/{package}-{version}"));
+    let (prefix, release) = (folder.join("env"), format!("{package}={version}"));
+    let mut micromamba = run::command("micromamba", &["create", "--yes", "--quiet", &release]);
+    micromamba.args(["--override-channels", "--channel=conda-forge", "--prefix"]).arg(&prefix);
+    install_once(&folder, &release, micromamba)
+        .context("the newer servers are installed with micromamba: https://mamba.readthedocs.io")?;
+    Ok(prefix.join("bin").join(package))
 }
 
 fn npm_install(folder: &Path, package: &str) -> Result<()> {
@@ -131,4 +157,24 @@ fn install_once(folder: &Path, packages: &str, installer: Command) -> Result<()>
         run::check(installer)?;
         Ok(fs::write(&stamp, packages)?)
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::check_node;
+
+    #[test]
+    fn a_node_that_is_too_old_is_named() {
+        for old in ["v8.17.0", "v18.20.4", "v20.9.0", "v20.18.3"] {
+            let error = check_node(Some(old)).expect_err(old).to_string();
+            assert!(
+                error.starts_with(&format!("Node {old} is too old. Get Node 20.19")),
+                "{error}"
+            );
+        }
+        for new in ["v20.19.0", "v22.13.1", "v26.0.0-nightly2026"] {
+            check_node(Some(new)).expect(new);
+        }
+        assert!(check_node(None).is_err());
+    }
 }

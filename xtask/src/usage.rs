@@ -26,12 +26,15 @@ const COMMANDS: [Usage; 7] = [
     },
     Usage {
         name: "test",
-        arguments: "[--published] [--only <part>]..",
-        says: "Run everything; the parts are fmt clippy doc compile native oracle live serve cli page wasm eslint tsc browser",
-        details: "  --published      Has no effect: the published build is always tested\n  \
-                  --only <part>..  Run these parts only: cargo xtask test --only fmt clippy native\n\n\
-                  The last line is `N passed, N failed`, with `, N skipped` if a program is missing.\n\
-                  The exit code is 0 if nothing failed. With CI=true a skipped test fails.",
+        arguments: "[<option>]..",
+        says: "Run the transcripts, the recordings and the quick session tests",
+        details: "  --all            Run every test and lint, as CI=true does. --published is an alias.\n  \
+                  --exhaustive     Also run more seeds, every configuration and the newer servers\n  \
+                  --only <part>..  Run only these parts, with their slow tests\n\n\
+                  The parts are fmt clippy doc engine transcripts oracle compile native live serve cli\n\
+                  versions page wasm eslint tsc browser.\n\n\
+                  The last line is `N passed, N failed`, and the exit code is 0 if nothing failed.\n\
+                  A test that lacks a program is skipped; with CI=true it fails.",
     },
     Usage {
         name: "measure",
@@ -97,9 +100,8 @@ mod tests {
             assert!(said.starts_with(&format!("Usage: cargo xtask {name}")), "{said}");
             assert!(all().contains(&format!("\n  {name} ")), "{name}");
         }
-        for part in crate::test::names() {
-            assert!(all().contains(&format!(" {part}")), "{part}");
-        }
+        let help = of("test", &["--help".into()]).expect("a text").replace('\n', " ");
+        assert!(help.contains(&crate::test::names().join(" ")), "{help}");
         assert_eq!(of("serve", &["--port".into()]), None);
     }
 }

@@ -90,6 +90,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
 pub(crate) fn dist(home: Option<&str>) -> Result<()> {
     let from_environment = std::env::var("SLOTLAB_HOME").ok().filter(|url| !url.is_empty());
     let home = home.or(from_environment.as_deref());
+    setup::optional_node()?;
     setup::wasm_target()?;
     say::step("Compiling the page (the slow part: minutes on a cold machine)", || {
         run::check(with_programs(compile::release("build")))

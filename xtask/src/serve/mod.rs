@@ -33,6 +33,9 @@ pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
     let page = Page { folder: project::dev_page(), prefix: "", builds: Some(Arc::clone(&builds)) };
     thread::spawn(move || http::serve(&listener, move |target| page.answer(target)));
     say::ready(format_args!("http://{address} is open; the page appears there when it is built"));
+    if let Err(error) = setup::optional_node() {
+        say::note(format_args!("{error} The page works without it, but the manual does not."));
+    }
     setup::wasm_target()?;
     let mut watch = watch::Watch::new();
     loop {

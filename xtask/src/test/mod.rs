@@ -1,10 +1,14 @@
-//! `cargo xtask test`: runs every check, and ends with one line of counts.
+//! `cargo xtask test`: runs a tier of the tests, and ends with one line of counts.
 //!
-//! A part that fails does not stop the others. Formatting and lints count as one check each. Each part starts as
-//! soon as the parts that it comes after have ended.
+//! A part that fails does not stop the others. Each part starts as soon as the parts that it comes after have ended.
 
+mod options;
 mod parts;
+mod programs;
+mod slow;
+mod summary;
 mod tally;
+mod tier;
 
 use std::ffi::OsString;
 use std::process::ExitCode;
@@ -13,33 +17,29 @@ use std::thread;
 use std::time::Instant;
 
 use anyhow::{Context, Result, bail};
-use lexopt::prelude::*;
 
-use crate::{project, say};
-use parts::{PARTS, Part};
+use crate::{project, say, setup};
+use options::Options;
+use parts::Part;
+#[cfg(test)]
+pub(crate) use parts::names;
+use summary::Outcome;
 use tally::Tally;
+use tier::Tier;
 
 /// Runs the parts that were asked for and prints `N passed, N failed`.
 pub(crate) fn run(arguments: Vec<OsString>) -> Result<ExitCode> {
-    let chosen = parse(arguments)?;
-    let results = run_all(&chosen);
-    for (part, tally, seconds) in &results {
-        say::note(format_args!("{:8} {tally} in {seconds:.0} s", part.name));
+    let Options { tier, parts } = Options::parse(arguments, project::is_ci())?;
+    if parts.iter().any(|part| part.uses_node) {
+        setup::node()?;
     }
-    let mut total: Tally = results.into_iter().map(|(_, tally, _)| tally).sum();
-    for (reason, count) in total.skip_reasons() {
-        say::note(format_args!("{count} skipped: {reason}"));
-    }
-    if project::is_ci() {
-        total.fail_skipped();
-    }
-    println!("{total}");
-    Ok(if total.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    let outcomes = run_all(&parts, tier);
+    let (text, has_passed) = summary::of(&outcomes, tier, project::is_ci());
+    println!("\n{text}");
+    Ok(if has_passed { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-type Outcome = (&'static Part, Tally, f64);
-
-fn run_all(chosen: &[&'static Part]) -> Vec<Outcome> {
+fn run_all(chosen: &[&'static Part], tier: Tier) -> Vec<Outcome> {
     let results: Vec<OnceLock<Outcome>> = chosen.iter().map(|_| OnceLock::new()).collect();
     let all = || chosen.iter().zip(&results);
     thread::scope(|scope| {
@@ -48,60 +48,23 @@ fn run_all(chosen: &[&'static Part]) -> Vec<Outcome> {
                 for (_, earlier) in all().filter(|(other, _)| part.comes_after(other.name)) {
                     earlier.wait();
                 }
-                result.get_or_init(|| run_part(part));
+                result.get_or_init(|| run_part(part, tier));
             });
         }
     });
     results.into_iter().filter_map(OnceLock::into_inner).collect()
 }
 
-fn parse(arguments: Vec<OsString>) -> Result<Vec<&'static Part>> {
-    let mut chosen = Vec::new();
-    let mut parser = lexopt::Parser::from_args(arguments);
-    while let Some(argument) = parser.next()? {
-        match argument {
-            Long("only") => {
-                for name in parser.values()? {
-                    chosen.push(named(&name.string()?)?);
-                }
-            }
-            // Accepted for earlier scripts.
-            Long("published") => {}
-            other => return Err(other.unexpected().into()),
-        }
-    }
-    for name in chosen.iter().filter_map(|part| part.needs).collect::<Vec<_>>() {
-        if chosen.iter().all(|part| part.name != name) {
-            chosen.push(named(name)?);
-        }
-    }
-    if chosen.is_empty() {
-        chosen.extend(PARTS);
-    }
-    Ok(chosen)
-}
-
-/// The names of all parts.
-pub(crate) fn names() -> Vec<&'static str> {
-    PARTS.iter().map(|part| part.name).collect()
-}
-
-fn named(name: &str) -> Result<&'static Part> {
-    let Some(part) = PARTS.iter().find(|part| part.name == name) else {
-        bail!("there is no part {name:?}; the parts are {}", names().join(" "));
-    };
-    Ok(part)
-}
-
-fn run_part(part: &'static Part) -> Outcome {
+fn run_part(part: &Part, tier: Tier) -> Outcome {
     let started = Instant::now();
     say::ready(format_args!("{}: {}", part.name, part.says));
     // Later parts wait for this one, so even a panic has to give a result.
-    let tally = std::panic::catch_unwind(part.run).unwrap_or_else(|_| bail!("it panicked"));
+    let tally = std::panic::catch_unwind(|| (part.run)(tier));
+    let tally = tally.unwrap_or_else(|_| bail!("it panicked"));
     let tally = tally.with_context(|| format!("{} could not run", part.name));
     let tally = tally.unwrap_or_else(|error| {
         say::failed(format_args!("{error:#}"));
         Tally::of_check(false)
     });
-    (part, tally, started.elapsed().as_secs_f64())
+    Outcome { part: part.name, tally, elapsed: started.elapsed(), cpu: crate::run::cpu_time() }
 }

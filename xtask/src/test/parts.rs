@@ -1,11 +1,13 @@
 //! The parts of the test run, and their order.
 
-use std::fs;
 use std::process::Command;
 
 use anyhow::Result;
 
+use super::programs::{self, Program};
+use super::slow;
 use super::tally::Tally;
+use super::tier::Tier;
 use crate::run::{self, Stream};
 use crate::{build, project, say, serve, setup};
 
@@ -13,11 +15,14 @@ use crate::{build, project, say, serve, setup};
 pub(super) struct Part {
     pub(super) name: &'static str,
     pub(super) says: &'static str,
+    /// The first tier that runs it.
+    pub(super) tier: Tier,
     /// It starts when these parts have ended, if they run at all.
     after: &'static [&'static str],
-    /// The part that is added to the run when this one is chosen.
-    pub(super) needs: Option<&'static str>,
-    pub(super) run: fn() -> Result<Tally>,
+    /// The part that is added to the run when `--only` names this one.
+    pub(super) adds: Option<&'static str>,
+    pub(super) uses_node: bool,
+    pub(super) run: fn(Tier) -> Result<Tally>,
 }
 
 impl Part {
@@ -26,49 +31,61 @@ impl Part {
         let mut earlier = PARTS.iter().filter(|part| self.after.contains(&part.name));
         earlier.any(|part| part.name == name || part.comes_after(name))
     }
+    const fn tier(self, tier: Tier) -> Part {
+        Part { tier, ..self }
+    }
+    const fn adds(self, name: &'static str) -> Part {
+        Part { adds: Some(name), ..self }
+    }
+    const fn with_node(self) -> Part {
+        Part { uses_node: true, ..self }
+    }
 }
 
 const fn part(
     name: &'static str,
     says: &'static str,
     after: &'static [&'static str],
-    run: fn() -> Result<Tally>,
+    run: fn(Tier) -> Result<Tally>,
 ) -> Part {
-    Part { name, says, after, needs: None, run }
+    Part { name, says, tier: Tier::All, after, adds: None, uses_node: false, run }
 }
 
-/// Browser tests measure animations, so they run last and alone.
-const BROWSER_PART: Part = Part {
-    needs: Some("page"),
-    ..part("browser", "the published page in real browsers", &["tsc", "oracle", LIVE, CLI], browser)
-};
-
 /// All parts. The page and the native code build side by side, in different folders. Tests with real servers mostly
-/// wait, so they run beside those that compute.
+/// wait, so they run beside those that compute. Browser tests measure animations, so they run last and alone.
 pub(super) const PARTS: &[Part] = &[
     part("fmt", "formatting", &[], fmt),
     part("clippy", "Rust lints", &["fmt"], clippy),
     part("doc", "rustdoc, without warnings", &["clippy"], doc),
-    part("compile", "building the native tests", &["doc"], compile),
-    part("native", "tests that need no other program", &["compile"], native),
-    part(ORACLE, "recordings of real servers", &["native"], oracle),
+    part("engine", "building the engine", &["doc"], engine).tier(Tier::Quick),
+    part(TRANSCRIPTS, "the engine's transcripts", &["engine"], transcripts).tier(Tier::Quick),
+    part(ORACLE, "recordings of real servers", &[TRANSCRIPTS], oracle).tier(Tier::Quick),
+    part("compile", "building the native tests", &["engine"], compile).tier(Tier::Quick),
+    part("native", "tests that need no other program", &["compile", ORACLE], native)
+        .tier(Tier::Quick)
+        .adds(TRANSCRIPTS),
     part(LIVE, "comparisons with a running server and with Compose", &["compile"], live),
-    part(SERVE, "redis-cli and client libraries on real sockets", &["compile"], serve_part),
-    part(CLI, "check, grade, test and the other commands on files", &[SERVE], cli),
-    part("page", "building the published page", &[], page),
-    part("wasm", "the transcripts in wasm, in Node", &["page"], wasm),
-    part("eslint", "JavaScript lints", &["wasm"], eslint),
-    part("tsc", "JavaScript types", &["eslint"], tsc),
-    BROWSER_PART,
+    part(SERVE, "redis-cli and client libraries on real sockets", &["compile"], serve_part)
+        .with_node(),
+    part("cli", "check, grade, test and the other commands on files", &[SERVE], cli),
+    part("versions", "live and serve with the newer servers", &[LIVE, "cli"], versions)
+        .tier(Tier::Exhaustive)
+        .with_node(),
+    part("page", "building the published page", &[], page).with_node(),
+    part("wasm", "the transcripts in wasm, in Node", &["page"], wasm).with_node(),
+    part("eslint", "JavaScript lints", &["wasm"], eslint).with_node(),
+    part("tsc", "JavaScript types", &["eslint"], tsc).with_node(),
+    part("browser", "the published page in real browsers", &["tsc", "native", "versions"], browser)
+        .adds("page")
+        .with_node(),
 ];
 
 // Test targets that are parts of their own.
+const TRANSCRIPTS: &str = "transcripts";
 const ORACLE: &str = "oracle";
 const LIVE: &str = "live";
 const SERVE: &str = "serve";
-const IN_WASM: &str = "everywhere";
 
-const CLI: &str = "cli";
 /// The modules of the target `serve` that need no socket and no other program, and so run on every system.
 const CLI_MODULES: &str = "articles:: diagnosis:: encodings:: gaps:: grade:: pasted_settings:: picture:: \
     rehearsal:: released:: report:: usage:: verdicts:: what_if:: what_if_clients::";
@@ -76,145 +93,172 @@ const CLI_MODULES: &str = "articles:: diagnosis:: encodings:: gaps:: grade:: pas
 /// For tests that mostly wait for real clocks.
 const WAITING_THREADS: &str = "--test-threads=6";
 
-fn fmt() -> Result<Tally> {
-    check(&["fmt", "--all", "--check"])
+/// The simulated versions after Redis 7.0, as conda-forge names them.
+const NEWER_SERVERS: [(&str, &str); 3] =
+    [("redis-server", "7.4.7"), ("redis-server", "8.8.0"), ("valkey-server", "9.1.0")];
+
+/// The names of all parts.
+pub(crate) fn names() -> Vec<&'static str> {
+    PARTS.iter().map(|part| part.name).collect()
 }
 
-fn clippy() -> Result<Tally> {
-    check(&["clippy", "--quiet", "--workspace", "--all-targets", "--", "-D", "warnings"])
+fn fmt(_: Tier) -> Result<Tally> {
+    check(run::cargo(&["fmt", "--all", "--check"]))
 }
 
-fn doc() -> Result<Tally> {
+fn clippy(_: Tier) -> Result<Tally> {
+    check(run::cargo(&["clippy", "--quiet", "--workspace", "--all-targets", "--", "-Dwarnings"]))
+}
+
+fn doc(_: Tier) -> Result<Tally> {
     // With the packages that Clippy had, the dependencies are checked already.
     let mut cargo = run::cargo(&["doc", "--quiet", "--workspace", "--lib", "--no-deps"]);
-    Ok(Tally::of_check(cargo.env("RUSTDOCFLAGS", "-D warnings").status()?.success()))
+    cargo.env("RUSTDOCFLAGS", "-D warnings");
+    check(cargo)
 }
 
-fn eslint() -> Result<Tally> {
+fn eslint(_: Tier) -> Result<Tally> {
     setup::npm_packages()?;
-    let mut eslint =
-        run::command("node", &["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]);
-    Ok(Tally::of_check(eslint.status()?.success()))
+    check(run::command("node", &["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]))
 }
 
-fn tsc() -> Result<Tally> {
+fn tsc(_: Tier) -> Result<Tally> {
     setup::npm_packages()?;
-    let mut tsc = run::command("node", &["xtask/src/test/typecheck.mjs"]);
-    Ok(Tally::of_check(tsc.status()?.success()))
+    check(run::command("node", &["xtask/src/test/typecheck.mjs"]))
 }
 
-/// Cargo builds a dependency anew for each set of features, and the sets follow from the packages that are asked
-/// for. All parts ask for the same ones, or the engine would be compiled three times.
-const ALL: [&str; 2] = ["--workspace", "--exclude=xtask"];
-
-fn compile() -> Result<Tally> {
-    check(&["test", "--no-run", ALL[0], ALL[1], "--tests"])
+fn engine(_: Tier) -> Result<Tally> {
+    programs::CONFORMANCE.programs().map(|_| Tally::default())
 }
 
-fn native() -> Result<Tally> {
-    let mut names = test_targets("tests")?;
-    names.extend(test_targets("crates/ui/tests")?);
-    names.retain(|name| ![ORACLE, LIVE, SERVE, IN_WASM].contains(&name.as_str()));
-    Ok([
-        tests(&["--lib", "--bins"], &names, &[])?,
-        tests(&["--doc"], &[], &[])?,
-        count(run::cargo(&["test", "--package", "xtask", "--profile", build::QUICK]))?,
-    ]
-    .into_iter()
-    .sum())
+fn transcripts(_: Tier) -> Result<Tally> {
+    count(programs::CONFORMANCE.program(TRANSCRIPTS)?.command())
 }
 
-fn oracle() -> Result<Tally> {
-    tests(&[], &[ORACLE.to_owned()], &["--nocapture"])
+fn oracle(_: Tier) -> Result<Tally> {
+    count(programs::CONFORMANCE.program(ORACLE)?.command())
 }
 
-fn live() -> Result<Tally> {
-    if let Err(error) = setup::client_libraries() {
+fn compile(tier: Tier) -> Result<Tally> {
+    let build = if tier == Tier::Quick { &programs::SESSION } else { &programs::WORKSPACE };
+    build.programs().map(|_| Tally::default())
+}
+
+fn native(tier: Tier) -> Result<Tally> {
+    let session = programs::SESSION.program("page")?;
+    // Every tier reads the list, so that CI notices an outdated line.
+    let slow = slow::read(&session.tests()?)?;
+    if tier == Tier::Quick {
+        let mut command = session.timed_command();
+        command.arg("--exact").args(slow.iter().flat_map(|name| ["--skip", name]));
+        return Ok(Tally { slow: slow.len(), ..count(command)? });
+    }
+    let is_native = |it: &&Program| ![TRANSCRIPTS, ORACLE, LIVE, SERVE].contains(&&*it.name);
+    let programs = programs::WORKSPACE.programs()?.iter().filter(is_native);
+    let mut doctests = run::cargo(&["test", "--no-fail-fast", "--doc"]);
+    doctests.args(programs::WORKSPACE_PACKAGES);
+    let own_tests = run::cargo(&["test", "--package", "xtask", "--profile", build::QUICK]);
+    programs.map(|program| tests(program, tier)).chain([doctests, own_tests]).map(count).sum()
+}
+
+fn live(tier: Tier) -> Result<Tally> {
+    count(live_tests(tier)?)
+}
+
+fn live_tests(tier: Tier) -> Result<Command> {
+    if let Err(error) = setup::client_libraries(tier == Tier::Exhaustive) {
         say::note(format_args!("the test of the client snippets will be skipped: {error:#}"));
     }
-    tests(&[], &[LIVE.to_owned()], &[WAITING_THREADS])
+    let mut command = tests(programs::LIVE.program(LIVE)?, tier);
+    command.arg(WAITING_THREADS);
+    Ok(command)
+}
+
+fn serve_part(tier: Tier) -> Result<Tally> {
+    count(serve_tests(tier)?)
 }
 
 /// Clients that other people wrote, against simulated nodes.
-fn serve_part() -> Result<Tally> {
+fn serve_tests(tier: Tier) -> Result<Command> {
     setup::npm_packages()?;
     if let Err(error) = setup::python_packages() {
         say::note(format_args!("the tests with redis-py will be skipped: {error:#}"));
     }
-    let skipped = CLI_MODULES.split(' ').flat_map(|module| ["--skip", module]);
-    tests(&[], &[SERVE.to_owned()], &skipped.chain([WAITING_THREADS]).collect::<Vec<_>>())
+    let mut command = tests(programs::COMMAND_LINE.program(SERVE)?, tier);
+    command.args(CLI_MODULES.split(' ').flat_map(|module| ["--skip", module])).arg(WAITING_THREADS);
+    Ok(command)
 }
 
-fn cli() -> Result<Tally> {
-    tests(&[], &[SERVE.to_owned()], &CLI_MODULES.split(' ').collect::<Vec<_>>())
+fn cli(tier: Tier) -> Result<Tally> {
+    let mut command = tests(programs::COMMAND_LINE.program(SERVE)?, tier);
+    command.args(CLI_MODULES.split(' '));
+    count(command)
 }
 
-/// Runs the test targets with these names, whosever they are.
-fn tests(which: &[&str], names: &[String], arguments: &[&str]) -> Result<Tally> {
-    let mut line = vec!["test", "--no-fail-fast"];
-    line.extend(ALL.iter().chain(which));
-    line.extend(names.iter().flat_map(|name| ["--test", name.as_str()]));
-    line.push("--");
-    line.extend(arguments);
-    count(run::cargo(&line))
+/// Each newer server gets the cases that CI runs with Redis 7.0.
+fn versions(_: Tier) -> Result<Tally> {
+    let mut tallies = Vec::new();
+    for (package, version) in NEWER_SERVERS {
+        say::ready(format_args!("versions: {package} {version}"));
+        let server = setup::conda_program(package, version)?;
+        for tests in [live_tests, serve_tests] {
+            let mut command = tests(Tier::All)?;
+            command.env("SLOTLAB_SERVER", &server);
+            tallies.push(count(command)?);
+        }
+    }
+    Ok(tallies.into_iter().sum())
 }
 
-fn wasm() -> Result<Tally> {
+fn wasm(_: Tier) -> Result<Tally> {
     setup::wasm_target()?;
-    setup::node()?;
     let mut cargo = build::compile::release("test");
     // With the other packages beside it, `serve` would add features, and the page's engine be of no use here.
-    cargo.args(["--package=slotlab", "--test", IN_WASM]);
+    cargo.args(["--package=slotlab", "--test=everywhere"]);
     count(cargo)
 }
 
-fn page() -> Result<Tally> {
-    build::dist(None)?;
-    Ok(Tally::of_check(true))
+/// The build runs in a process of its own, whose CPU time can be told apart from the other parts'.
+fn page(_: Tier) -> Result<Tally> {
+    // The lock around installations does not reach that process.
+    setup::npm_packages()?;
+    let mut xtask = Command::new(std::env::current_exe()?);
+    xtask.arg("build");
+    check(xtask)
 }
 
-fn browser() -> Result<Tally> {
+fn browser(tier: Tier) -> Result<Tally> {
     setup::npm_packages()?;
-    // What the command line records opens in the page. It comes with its test; alone it has other features.
-    if !run::cargo(&["test", "--no-run", ALL[0], ALL[1], "--test", SERVE]).status()?.success() {
-        return Ok(Tally::of_check(false));
-    }
+    // What the command line records opens in the page. It is built with its tests; alone it has other features.
+    programs::COMMAND_LINE.programs()?;
     let mut node = run::command("node", &["node_modules/@playwright/test/cli.js", "test"]);
     node.env("SLOTLAB_URL", serve::folder(project::dist())?);
     node.env("CARGO_TARGET_DIR", project::target());
     // Adds the tests that are tagged `@published`.
-    node.env("SLOTLAB_PUBLISHED", "1");
+    node.env("SLOTLAB_PUBLISHED", "1").envs(tier.variables());
     let (succeeded, output) = run::listen(node, Stream::Stdout)?;
     Ok(Tally::of_program(succeeded, &output))
 }
 
-fn check(arguments: &[&str]) -> Result<Tally> {
-    Ok(Tally::of_check(run::cargo(arguments).status()?.success()))
+fn tests(program: &Program, tier: Tier) -> Command {
+    say::note(format_args!("Running the tests of {}", program.name));
+    let mut command = program.timed_command();
+    command.envs(tier.variables());
+    command
 }
 
-fn count(cargo: Command) -> Result<Tally> {
-    let (succeeded, output) = run::listen(cargo, Stream::Stdout)?;
+fn check(command: Command) -> Result<Tally> {
+    Ok(Tally::of_check(run::listen(command, Stream::Stdout)?.0))
+}
+
+fn count(command: Command) -> Result<Tally> {
+    let (succeeded, output) = run::listen(command, Stream::Stdout)?;
     Ok(Tally::of_cargo(succeeded, &output))
-}
-
-/// The names of *.rs and */main.rs in a folder of tests, as cargo finds them.
-fn test_targets(folder: &str) -> Result<Vec<String>> {
-    let mut names = Vec::new();
-    for entry in fs::read_dir(project::root().join(folder))? {
-        let path = entry?.path();
-        let is_target = path.extension().is_some_and(|extension| extension == "rs")
-            || path.join("main.rs").is_file();
-        if let (true, Some(name)) = (is_target, path.file_stem()) {
-            names.push(name.to_string_lossy().into_owned());
-        }
-    }
-    names.sort();
-    Ok(names)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{BROWSER_PART, PARTS};
+    use super::PARTS;
 
     #[test]
     fn a_part_waits_only_for_parts_that_are_listed_before_it() {
@@ -227,8 +271,10 @@ mod tests {
 
     #[test]
     fn the_browser_runs_alone() {
-        for part in PARTS.iter().filter(|part| part.name != BROWSER_PART.name) {
-            assert!(BROWSER_PART.comes_after(part.name), "{}", part.name);
+        let (browser, others) = PARTS.split_last().expect("there are parts");
+        assert_eq!(browser.name, "browser");
+        for part in others {
+            assert!(browser.comes_after(part.name), "{}", part.name);
         }
     }
 }

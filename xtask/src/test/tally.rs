@@ -1,30 +1,45 @@
-//! Counts of passed, failed and skipped tests.
+//! The counts and durations that test programs print.
 
-use std::collections::BTreeMap;
-use std::fmt;
 use std::iter::Sum;
 
-/// The results of tests or checks.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+/// The results of one or more test programs.
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Tally {
+    /// Tests that passed. Lints, builds and recorded cases are not tests.
     pub(super) passed: usize,
+    /// Everything that failed: tests, lints, builds and recorded cases.
     pub(super) failed: usize,
     /// For each skipped test, what is missing and how to get it.
-    skipped: Vec<String>,
+    pub(super) skipped: Vec<String>,
+    /// Tests that the default tier left out because they are slow.
+    pub(super) slow: usize,
+    pub(super) cases: RecordedCases,
+    /// The seconds that each test took, and its name.
+    pub(super) durations: Vec<(f64, String)>,
+}
+
+/// How the recordings of real servers compare with the engine.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(super) struct RecordedCases {
+    pub(super) matching: usize,
+    pub(super) known_differences: usize,
+    pub(super) wrong: usize,
 }
 
 impl Tally {
-    /// One check.
-    pub(super) fn of_check(passed: bool) -> Tally {
-        Tally { passed: passed.into(), failed: (!passed).into(), skipped: Vec::new() }
+    /// A lint or a build.
+    pub(super) fn of_check(succeeded: bool) -> Tally {
+        Tally { failed: (!succeeded).into(), ..Tally::default() }
     }
 
     /// Reads a test program's output. A skipped test has a line `SKIPPED name: reason`. A program that ended badly
     /// without a failed test did not compile or died, and counts as one failure.
     pub(super) fn of_program(succeeded: bool, output: &str) -> Tally {
-        let mut tally: Tally = output.lines().filter_map(of_line).sum();
+        let counts = output.lines().filter_map(|it| test_counts(it).or_else(|| case_counts(it)));
+        let mut tally: Tally = counts.sum();
         let skips = output.lines().filter_map(|it| it.strip_prefix("SKIPPED ")?.split_once(": "));
         tally.skipped = skips.map(|(_, reason)| reason.to_owned()).collect();
+        tally.durations = output.lines().filter_map(duration).collect();
         if !succeeded && tally.failed == 0 {
             tally.failed = 1;
         }
@@ -34,51 +49,57 @@ impl Tally {
     /// The same for Rust's test harness, which counts a test that returns early as passed.
     pub(super) fn of_cargo(succeeded: bool, output: &str) -> Tally {
         let tally = Tally::of_program(succeeded, output);
-        Tally { passed: tally.passed.saturating_sub(tally.skipped.len()), ..tally }
-    }
-
-    /// How many tests were skipped for each reason.
-    pub(super) fn skip_reasons(&self) -> BTreeMap<&str, usize> {
-        let mut counts = BTreeMap::new();
-        self.skipped.iter().for_each(|reason| *counts.entry(reason.as_str()).or_default() += 1);
-        counts
-    }
-
-    /// Counts every skipped test as failed.
-    pub(super) fn fail_skipped(&mut self) {
-        self.failed += std::mem::take(&mut self.skipped).len();
-    }
-}
-
-impl fmt::Display for Tally {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "{} passed, {} failed", self.passed, self.failed)?;
-        match self.skipped.len() {
-            0 => Ok(()),
-            skipped => write!(out, ", {skipped} skipped"),
-        }
+        let inapplicable = output.lines().filter(|line| line.starts_with("INAPPLICABLE ")).count();
+        Tally { passed: tally.passed.saturating_sub(tally.skipped.len() + inapplicable), ..tally }
     }
 }
 
 impl Sum for Tally {
     fn sum<I: Iterator<Item = Tally>>(tallies: I) -> Tally {
-        tallies.fold(Tally::default(), |sum, next| Tally {
-            passed: sum.passed + next.passed,
-            failed: sum.failed + next.failed,
-            skipped: [sum.skipped, next.skipped].concat(),
+        tallies.fold(Tally::default(), |mut sum, next| {
+            sum.passed += next.passed;
+            sum.failed += next.failed;
+            sum.skipped.extend(next.skipped);
+            sum.slow += next.slow;
+            sum.cases.matching += next.cases.matching;
+            sum.cases.known_differences += next.cases.known_differences;
+            sum.cases.wrong += next.cases.wrong;
+            sum.durations.extend(next.durations);
+            sum
         })
     }
 }
 
-/// Reads `test result: ok. 5 passed; 0 failed; ...`, `# 5 passed, 0 failed` and `transcripts: 5 passed,
-/// 0 failed`: a name, then the counts.
-fn of_line(line: &str) -> Option<Tally> {
-    let (_, result) = line.split_once(": ").or_else(|| line.split_once("# "))?;
-    Some(Tally {
-        passed: before(result, " passed")?,
-        failed: before(result, " failed")?,
-        skipped: Vec::new(),
-    })
+/// Reads `test result: ok. 5 passed; 0 failed; ...`, `# 5 passed, 0 failed` and `transcripts: 5 passed, 0 failed`.
+/// A failing test may print other counts, such as those of `slotlab test`.
+fn test_counts(line: &str) -> Option<Tally> {
+    let prefixes = ["test result: ", "# ", "transcripts: "];
+    let counts = prefixes.iter().find_map(|prefix| line.strip_prefix(prefix))?;
+    let (passed, failed) = (before(counts, " passed")?, before(counts, " failed")?);
+    Some(Tally { passed, failed, ..Tally::default() })
+}
+
+/// Reads `recorded cases: 5 match, 1 differ as listed, 0 wrong`.
+fn case_counts(line: &str) -> Option<Tally> {
+    let counts = line.strip_prefix("recorded cases: ")?;
+    let cases = RecordedCases {
+        matching: before(counts, " match")?,
+        known_differences: before(counts, " differ")?,
+        wrong: before(counts, " wrong")?,
+    };
+    Some(Tally { failed: cases.wrong, cases, ..Tally::default() })
+}
+
+/// Reads `TIME 1.5 name`, and `test name ... ok <1.500s>` of Rust's test harness.
+fn duration(line: &str) -> Option<(f64, String)> {
+    let (seconds, name) = match line.strip_prefix("TIME ") {
+        Some(rest) => rest.split_once(' ')?,
+        None => {
+            let (name, result) = line.strip_prefix("test ")?.split_once(" ... ")?;
+            (result.strip_suffix("s>")?.split_once('<')?.1, name)
+        }
+    };
+    Some((seconds.parse().ok()?, name.to_owned()))
 }
 
 fn before(line: &str, word: &str) -> Option<usize> {
@@ -95,24 +116,13 @@ mod tests {
         let output = "running 2 tests\ntest a ... ok\n\
             test result: ok. 2 passed; 0 failed; 0 ignored; 0 measured; 0 filtered out\n\
             test result: FAILED. 1 passed; 3 failed; 0 ignored\n# 4 passed, 0 failed\n\
-            transcripts: 20 passed, 0 failed\n";
-        assert_eq!(Tally::of_program(false, output).to_string(), "27 passed, 3 failed");
+            transcripts: 20 passed, 0 failed\narticle.md: 7 passed, 2 failed\n";
+        let tally = Tally::of_program(false, output);
+        assert_eq!((tally.passed, tally.failed), (27, 3));
     }
 
     #[test]
     fn a_program_that_died_is_a_failure() {
-        assert_eq!(Tally::of_program(false, "error[E0308]"), Tally::of_check(false));
-    }
-
-    #[test]
-    fn a_skipped_test_is_not_a_passed_one_and_fails_in_ci() {
-        let output = "SKIPPED live::a: no Redis; run: brew install redis\n\
-            SKIPPED b: no Redis; run: brew install redis\n\
-            test result: ok. 3 passed; 0 failed; 0 ignored\n";
-        let mut tally = Tally::of_cargo(true, output);
-        assert_eq!(tally.to_string(), "1 passed, 0 failed, 2 skipped");
-        assert_eq!(tally.skip_reasons(), [("no Redis; run: brew install redis", 2)].into());
-        tally.fail_skipped();
-        assert_eq!(tally.to_string(), "1 passed, 2 failed");
+        assert_eq!(Tally::of_program(false, "error[E0308]").failed, 1);
     }
 }
