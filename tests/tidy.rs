@@ -270,6 +270,17 @@ fn no_component_holds_words_of_its_own() {
 }
 
 #[test]
+fn a_workflow_that_checks_pushes_has_no_schedule() {
+    let mut paths = Vec::new();
+    find(&root().join(".github/workflows"), "yml", &mut paths);
+    let offences: Vec<String> = (paths.iter().map(|path| File::read(path)))
+        .filter(|file| file.text.contains("\n  schedule:") && file.text.contains("\n  push:"))
+        .map(|file| file.path)
+        .collect();
+    report("GitHub disables such a workflow in forks; schedule it in weekly.yml", &offences);
+}
+
+#[test]
 #[should_panic(expected = "no-such-folder")]
 fn a_missing_folder_fails_the_rules() {
     files(&["no-such-folder"]);

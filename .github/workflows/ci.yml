@@ -1,12 +1,10 @@
-# Tests every push and pull request, and more fully every night. docs/contribute/releasing.md describes the jobs.
+# Tests every push and pull request. docs/contribute/releasing.md describes the jobs.
 name: CI
 
 on:
   push:
     branches: ['**']
   pull_request:
-  schedule:
-    - cron: '17 3 * * *'
 
 permissions:
   contents: read
@@ -22,9 +20,7 @@ defaults:
 env:
   # A test that lacks a tool fails instead of being skipped.
   CI: 'true'
-  SLOTLAB_MATRIX: ${{ github.event_name == 'schedule' && 'full' || '' }}
   CARGO_INCREMENTAL: 0
-  CARGO_PROFILE_DEV_DEBUG: 'false'
 
 jobs:
   linux:
@@ -32,12 +28,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # Every part of `cargo xtask test`, grouped by the build that it needs.
+        # Every part of `cargo xtask test --all`, grouped by the build that it needs.
         include:
           - name: lint
             parts: fmt clippy doc eslint tsc
           - name: native
-            parts: compile native cli live oracle serve
+            parts: engine transcripts oracle compile native live serve cli
           # The published build with its size budgets, in Chromium, Firefox and WebKit.
           - name: browser
             parts: wasm page browser

@@ -7,8 +7,7 @@ on:
     paths: [embed/**, tests/recipes/**, docs/write/sites.md, .github/workflows/recipes.yml]
   pull_request:
     paths: [embed/**, tests/recipes/**, docs/write/sites.md, .github/workflows/recipes.yml]
-  schedule:
-    - cron: '43 4 * * 1'
+  workflow_call:
   workflow_dispatch:
 
 permissions:
@@ -25,7 +24,6 @@ defaults:
 env:
   CI: 'true'
   CARGO_INCREMENTAL: 0
-  CARGO_PROFILE_DEV_DEBUG: 'false'
 
 jobs:
   recipes:

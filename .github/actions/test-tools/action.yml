@@ -12,6 +12,6 @@ runs:
       run: |
         apt-get update -qq
         grep -zoP '\npackages=\(\K[^)]+' .ci/run | tr -d '\0' | xargs apt-get install -y -qq --no-install-recommends
-    # A browser test runs git, and the workspace belongs to a user outside the container.
+    # The build runs git, and the workspace belongs to a user outside the container.
     - shell: bash
       run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
