@@ -68,6 +68,8 @@ for (const [name, viewport] of Object.entries({
       const page = await open({ realTime: true, viewport, locale });
       const found = [];
       const look = async (state, shown) => {
+        // A small window scrolls to the pressed control, and time stops while the stage is out of view.
+        await page.locator('#stage').scrollIntoViewIfNeeded();
         await page.locator(shown).first().waitFor({ state: 'attached' });
         found.push(...(await page.evaluate(faults)).map((fault) => `${state}: ${fault}`));
         await screenshot(page, `stage-${state}-${name}-${locale}`);

@@ -112,18 +112,19 @@ const laptop = { width: 1280, height: 720 };
  * Checks in both windows that the question fits, that the main button has not moved, and that there are few controls.
  * @param {import('@playwright/test').Page} page
  * @param {Map<string, string>} places Where the main button was first seen in each window and layout.
+ * @param {number} maxControls
  */
-async function checkLayout(page, places) {
+async function checkLayout(page, places, maxControls) {
   for (const viewport of [phone, laptop]) {
     await page.setViewportSize(viewport);
     const at = `${await page.textContent('#lesson-title')} at ${viewport.width} px`;
     const [hidden, all] = [await outOfView(page), await controls(page)];
     check(hidden.length === 0, `${at}: out of view: ${hidden.join(' | ')}`);
     // Outside an embed, the lesson's title is one more.
-    check(all.length + 1 <= MAX_CONTROLS, `${at}: too many controls: ${all.join(' | ')}`);
+    check(all.length + 1 <= maxControls, `${at}: too many controls: ${all.join(' | ')}`);
     const place = JSON.stringify(await page.locator('#lesson-main').boundingBox());
-    // During a task, Hint shares its row with the clock.
-    const layout = `${viewport.width} ${await page.locator('.pins-task').count()}`;
+    // During a task, Hint shares its row with the clock, or with the test of a design.
+    const layout = `${viewport.width} ${await page.locator('.pins-task, #design-test').count()}`;
     check(place === (places.get(layout) ?? place), `${at}: the main button has moved`);
     places.set(layout, place);
   }
@@ -137,10 +138,12 @@ for (const lesson of everyLesson ? lessons : ['two-masters']) {
       const there = (which) => page.locator(which).count();
       const pressMain = () => reach(page, '#lesson-main', 'Enter');
       const places = new Map();
+      // As in the course, the limit does not apply where the task is done with the panels and the ring.
+      const maxControls = lesson.startsWith('challenge-') ? Infinity : MAX_CONTROLS;
       const parts = readFileSync(new URL(`../../www/lessons/${lang}/${lesson}.md`, import.meta.url), 'utf8').split(/^## /m).slice(1);
       const answer = async () => {
         await reach(page, '.choices input', 'Space');
-        await checkLayout(page, places);
+        await checkLayout(page, places, maxControls);
         await page.keyboard.press('Enter');
       };
       for (const [index, part] of parts.entries()) {
@@ -152,7 +155,7 @@ for (const lesson of everyLesson ? lessons : ['two-masters']) {
           await answer();
           await skipToResult(page);
         }
-        await checkLayout(page, places);
+        await checkLayout(page, places, maxControls);
         const hasFollowUp = part.includes('```why');
         if (part.includes('```check')) {
           const hints = part.match(/^```(hint|solution)/gm).length;

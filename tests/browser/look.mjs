@@ -46,13 +46,13 @@ export const faults = (page) => page.evaluate(() => {
     if (pageScrolls && (y < 0 || innerHeight - 1 <= y)) return 'unseen';
     return 0 <= x && x < innerWidth && 0 <= y && y < innerHeight ? 'there' : 'cut';
   };
-  const check = (it, { left, right, top, bottom }, what, own) => {
+  const check = (it, { left, right, top, bottom }, what, own, transparent = '.line-layer') => {
     const [x, y] = [(left + right) / 2, (top + bottom) / 2];
     const where = whereIs(it, x, y);
     const over = where === 'there' && document.elementFromPoint(x, y);
     if (where === 'cut') found.add(`cut off: ${what}`);
     // A line is drawn across the stage: the layer that takes it hides nothing.
-    const alien = over && !own.contains(over) && !over.contains(own) && !over.closest('.line-layer');
+    const alien = over && !own.contains(over) && !over.contains(own) && !over.closest(transparent);
     if (alien && !canLeave(it, over)) found.add(`${what} lies under ${name(over)}`);
     const rolls = it.closest(sideways);
     if (where === 'there' && !rolls && (left < -1 || innerWidth + 1 < right)) found.add(`hangs out: ${what}`);
@@ -77,7 +77,8 @@ export const faults = (page) => page.evaluate(() => {
     if (size < 12) found.add(`${size} px: ${name(it)}`);
     const column = it.closest('.lead, .lesson-body, .insp, [role=dialog], .menu');
     if (!column) continue;
-    check(it, area, name(it), column);
+    // The console's splitter takes presses, but text shows through it.
+    check(it, area, name(it), column, '.line-layer, .splitter');
     // A text whose middle is in sight may still have lost its end.
     for (const x of [area.left + 1, area.right - 1]) {
       const shortened = getComputedStyle(it).textOverflow === 'ellipsis';

@@ -9,6 +9,7 @@ const MOMENT: &str = "a moment";
 const LINK: &str = "the replication link has commands and bytes of its own, one or more a second";
 const KERNEL: &str = "how the kernel cuts streams into pieces";
 const LENGTH: &str = "the lengths of masked answers";
+const RETRY: &str = "a real replica sometimes needs a second attempt on a busy machine";
 const DRAWN: &str = "drawn at random";
 const SEQUENCES: &str = "goes on from one sequence to the next in a real server";
 
@@ -60,6 +61,8 @@ const INFO: &[(&str, &str)] = &[
     ("redis_git_sha1", MACHINE),
     ("used_active_time_*", MOMENT),
     ("master_link_up_since_seconds", MOMENT),
+    ("master_current_sync_attempts", RETRY),
+    ("master_total_sync_attempts", RETRY),
     ("active_clients", MOMENT),
     ("paused_*", MOMENT),
     ("acl_access_denied_*", SEQUENCES),
