@@ -69,3 +69,8 @@ fn no_acknowledged_write_is_lost_by_atomic_migrations() {
         assert!(broken.is_none(), "{profile}: {}", broken.unwrap_or_default());
     }
 }
+
+#[test]
+fn a_cluster_converges_with_a_replica_of_a_replica() {
+    assert_eq!(chaos::run(2207), None);
+}

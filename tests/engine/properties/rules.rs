@@ -1,6 +1,7 @@
 //! The rules: what must hold after every event of every run.
 
 use slotlab::shapes::message::{Epoch, Flags};
+use slotlab::shapes::topology::NodeLine;
 use slotlab::shapes::{ContainerIx, Fact};
 use slotlab::sim::{Entry, Life, What, Who, World};
 use slotlab::words::NodeId;
@@ -92,11 +93,15 @@ fn one_master_a_slot_and_epoch(world: &World) -> Result<(), String> {
 pub(crate) fn converged(world: &World) -> bool {
     let mut views = world.nodes().map(|(_, node)| {
         let cluster = node.cluster();
-        let mut view: Vec<_> = cluster
-            .topology()
-            .nodes
-            .into_iter()
-            .map(|row| (row.id, row.master, row.slots.to_string(), row.config_epoch))
+        let rows = cluster.topology().nodes;
+        let is_replica = |id| rows.iter().any(|row| row.id == id && row.master.is_some());
+        // A replica's line shows its master's epoch. In Redis 7.0 that master can remain a replica itself, and the
+        // nodes need not agree on the epoch of a replica.
+        let epoch =
+            |row: &NodeLine| (!row.master.is_some_and(is_replica)).then_some(row.config_epoch);
+        let mut view: Vec<_> = rows
+            .iter()
+            .map(|row| (row.id, row.master, row.slots.to_string(), epoch(row)))
             .collect();
         view.sort();
         let synced = !cluster.is_replica() || node.replication().link_is_up();

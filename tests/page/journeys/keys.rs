@@ -62,7 +62,7 @@ impl KeyChecks {
             self.marks.extend(ring.paths.iter().map(|path| path.mark.class()));
         }
         // A busy server replies late, and so describes a later moment.
-        if cluster.tables.keys().all(|ix| !cluster.ask_now(*ix, &["PING".into()]).is_empty()) {
+        if !run.servers().iter().any(|ix| cluster.is_busy(*ix)) {
             self.states(world, &states, found, findings);
         }
     }

@@ -19,6 +19,8 @@ mod writes;
 
 use controls::Control::*;
 use journey::{Journey, shorten};
+use slotlab::protocol::internal::failures::FaultKind;
+use slotlab::protocol::internal::keys::TrafficMode;
 use slotlab::protocol::view::writes::Fate;
 use slotlab::story::{Stories, StoryOutcome};
 use std::collections::{BTreeMap, BTreeSet};
@@ -162,6 +164,18 @@ fn only_the_keys_of_the_latest_migration_are_drawn_as_moved() {
         let ring = check(&steps).tab.page().data.ring.expect("a ring");
         assert_eq!(ring.columns.iter().map(|it| it.moved).sum::<u64>(), moved, "{step:?}");
     }
+}
+
+#[test]
+fn what_if_may_refuse_a_network_that_loses_packets() {
+    check(&[Lossy(1), WhatIf]);
+}
+
+#[test]
+fn keys_are_drawn_truly_when_a_frozen_master_resumes() {
+    let fill = [Use(AddKeys("{b}:1..3")), Use(Traffic(TrafficMode::Even, false))];
+    let freeze = [Use(Inject(FaultKind::Freeze, 1)), Wait(1900), Resume(1), Wait(1000)];
+    check(&[&fill[..], &freeze].concat());
 }
 
 #[test]

@@ -5,7 +5,7 @@
 use slotlab::shapes::action::{Rule, Verdict};
 use slotlab::shapes::spec::{ContainerIx, Latency};
 use slotlab::sim::entry::{Log, OutsideReply};
-use slotlab::sim::{Action, Entry, Place, World};
+use slotlab::sim::{Action, ContainerState, Entry, Place, World};
 use slotlab::words::{Reply, Slot};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -15,6 +15,8 @@ use std::ops::RangeInclusive;
 pub(super) const ALL_SLOTS: usize = 16384;
 /// Without latency a reply comes at once, unless the server waits for its disk.
 const TIMEOUT_US: u64 = 50_000;
+/// A resumed server can be blocked this long by the input that has waited for it.
+const BACKLOG_US: u64 = 500_000;
 /// A reply within this time describes the moment on the page.
 const INSTANT_US: u64 = 10;
 
@@ -97,6 +99,14 @@ impl Cluster {
     /// Like [`Cluster::ask`], without waiting for a busy server.
     pub(super) fn ask_now(&self, server: ContainerIx, commands: &[String]) -> Vec<Reply> {
         self.ask_within(INSTANT_US, server, commands)
+    }
+
+    /// Whether the server replies, but not at once.
+    pub(super) fn is_busy(&self, server: ContainerIx) -> bool {
+        let soon = self.copy.now().plus_micros(BACKLOG_US);
+        matches!(self.copy.state(server), ContainerState::Asleep(until) if until <= soon)
+            || self.tables.contains_key(&server)
+                && self.ask_now(server, &["PING".into()]).is_empty()
     }
 
     /// Sends commands from the host, in a fresh copy.

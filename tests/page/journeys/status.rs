@@ -5,7 +5,7 @@ use super::probe::{ALL_SLOTS, Answer, Cluster};
 use slotlab::protocol::view::disc::Disc;
 use slotlab::protocol::view::marks::Lack;
 use slotlab::session::run::Run;
-use slotlab::sim::ContainerState;
+use slotlab::sim::{ContainerState, Verdict};
 use slotlab::view::View;
 
 pub(super) fn check(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
@@ -17,7 +17,7 @@ pub(super) fn check(run: &Run, view: &View, cluster: &Cluster, findings: &mut Fi
         }
         suspicion(run, disc, cluster, findings);
     }
-    what_if(view, cluster, findings);
+    what_if(run, view, cluster, findings);
     if run.zero() <= run.world().now() {
         nodes_down(run, view, cluster, findings);
         outage(run, view, cluster, findings);
@@ -109,12 +109,16 @@ fn outage(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
     findings.require(shown == found, "timeline: outage", shown, &cluster.answers);
 }
 
-fn what_if(view: &View, cluster: &Cluster, findings: &mut Findings) {
+fn what_if(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
     let Some(report) = &view.what_if else { return };
     let (status, unserved) = (&report.status, ALL_SLOTS - cluster.served());
     if unserved == 0 {
         let is_settling = report.buttons.iter().any(|it| it.label == "Let 10 seconds pass");
-        let works = (is_settling || !report.groups.is_empty()) && !status.contains("is down");
+        // The probe's network loses nothing. What if keeps the losses, and may find too few writes for a verdict.
+        let is_lossy = run.world().rules().any(|rule| matches!(rule.verdict, Verdict::Lossy(_)));
+        let is_refused = is_lossy && status.starts_with("Even without a fault");
+        let works =
+            (is_settling || is_refused || !report.groups.is_empty()) && !status.contains("is down");
         findings.require(works, "What if: the cluster serves", status, &cluster.answers);
     } else {
         let holds =
