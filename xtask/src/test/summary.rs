@@ -61,6 +61,10 @@ fn parts(outcomes: &[Outcome]) -> Vec<String> {
     }
     let cpu: Duration = outcomes.iter().map(|outcome| outcome.cpu).sum();
     lines.push(format!("{:12}{:7.0}\n", "Total", cpu.as_secs_f64()));
+    if outcomes.iter().any(|outcome| outcome.part == "browser") {
+        lines
+            .push("The CPU times omit the browsers' subprocesses, which nothing waits for.".into());
+    }
     lines
 }
 
