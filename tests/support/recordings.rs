@@ -11,7 +11,7 @@ pub(crate) fn path() -> PathBuf {
 }
 
 /// Whether this copy of the source has no recordings. If only some are missing, their tests fail.
-pub(crate) fn are_omitted() -> bool {
+fn are_omitted() -> bool {
     ["keyslots", "create", "commands"].iter().all(|family| !path().join(family).is_dir())
 }
 
@@ -20,10 +20,11 @@ pub(crate) fn are_omitted() -> bool {
 pub(crate) fn skipped() -> bool {
     const REASON: &str =
         "the source archive omits the recordings of real servers; use a clone of the repository";
-    if are_omitted() {
+    let is_skipped = are_omitted();
+    if is_skipped {
         let thread = std::thread::current();
         let line = format!("\nSKIPPED {}: {REASON}\n", thread.name().unwrap_or_default());
         stdout().write_all(line.as_bytes()).expect("standard output is open");
     }
-    are_omitted()
+    is_skipped
 }
