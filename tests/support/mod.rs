@@ -6,6 +6,7 @@ pub(crate) mod drive;
 pub(crate) mod engine;
 pub(crate) mod export;
 pub(crate) mod folder;
+pub(crate) mod harness;
 pub(crate) mod info;
 pub(crate) mod layout;
 pub(crate) mod needs;

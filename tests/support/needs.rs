@@ -4,11 +4,11 @@
 //! `SKIPPED <test>: <what is missing>; <command that enables it>` for `cargo xtask test` to count. With `CI=true`
 //! it fails instead. Only the test targets `live` and `serve` have needs.
 
+use super::harness::{self, print_status};
 use super::programs::{self, BENCHMARK, CLI, Program, SERVER, output};
 use slotlab::client::Preset;
 use slotlab::shapes::Profile;
 use std::env::{self, consts::OS};
-use std::io::{Write, stdout};
 use std::net::TcpListener;
 use std::process::Command;
 
@@ -71,14 +71,6 @@ impl Missing {
     }
 }
 
-fn print_status(status: &str, reason: &str) {
-    let thread = std::thread::current();
-    let test = thread.name().expect("libtest names the thread after its test");
-    // libtest captures `println!`, and may have left a line unfinished.
-    let line = format!("\n{status} {test}: {reason}\n");
-    stdout().write_all(line.as_bytes()).expect("standard output is open");
-}
-
 impl Need {
     /// Whether `SLOTLAB_SERVER` selects a version to which the test does not apply. Nothing is missing then.
     fn excludes_chosen_server(self) -> bool {
@@ -128,7 +120,7 @@ impl Need {
             Need::NodePackage(name) => {
                 let node = install(["nodejs npm", "node", "OpenJS.NodeJS.LTS"]);
                 require(runs("node", &["--version"]), "no Node", &node)?;
-                let folder = programs::root().join("node_modules").join(name);
+                let folder = harness::root().join("node_modules").join(name);
                 require(folder.is_dir(), &format!("no npm package {name}"), "npm ci")
             }
         }

@@ -95,12 +95,6 @@ pub(crate) fn library_folder(preset: &Preset) -> PathBuf {
     python_packages().with_file_name("clients").join(format!("{name}-{version}"))
 }
 
-/// The root of the repository.
-pub(crate) fn root() -> &'static Path {
-    let mut folders = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors();
-    folders.find(|folder| folder.join("Cargo.lock").is_file()).expect("a workspace")
-}
-
 /// What a command prints, if it succeeds.
 pub(crate) fn output(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).output().ok()?;

@@ -20,6 +20,37 @@ pub(crate) fn cpu_time() -> Duration {
     CPU_TIME.get()
 }
 
+/// Runs `work`, and adds the CPU time of the processes that outlive their parents, as a browser's do. It waits for
+/// any child that has ended, so no other thread may run a program meanwhile.
+#[cfg(target_os = "linux")]
+pub(crate) fn counting_orphans<T>(work: impl FnOnce() -> Result<T>) -> Result<T> {
+    use nix::sys::resource::{UsageWho, getrusage};
+    use nix::sys::time::TimeValLike;
+    use nix::sys::wait::{WaitPidFlag, waitpid};
+
+    let children_time = || -> Result<Duration> {
+        let usage = getrusage(UsageWho::RUSAGE_CHILDREN)?;
+        let time = usage.user_time() + usage.system_time();
+        Ok(Duration::from_micros(time.num_microseconds().try_into()?))
+    };
+    // An emulator may refuse this. The tests still run then.
+    if let Err(error) = nix::sys::prctl::set_child_subreaper(true) {
+        crate::say::note(format_args!("The CPU time omits orphaned processes: {error}"));
+    }
+    let result = work();
+    let before = children_time()?;
+    while waitpid(None, Some(WaitPidFlag::WNOHANG)).is_ok_and(|status| status.pid().is_some()) {}
+    CPU_TIME.set(cpu_time() + children_time()?.saturating_sub(before));
+    result
+}
+
+/// Runs `work`. Only Linux lets a process wait for the orphans among its descendants.
+#[cfg(not(target_os = "linux"))]
+pub(crate) fn counting_orphans<T>(work: impl FnOnce() -> Result<T>) -> Result<T> {
+    crate::say::note(format_args!("On this system, the CPU time omits orphaned processes"));
+    work()
+}
+
 /// A program, to be run in the top folder.
 pub(crate) fn command(program: &str, arguments: &[&str]) -> Command {
     // On Windows, `Command` finds `node.exe` by its name but not `npm.cmd`.
@@ -169,6 +200,29 @@ fn words(command: &Command) -> String {
 
 #[cfg(test)]
 mod tests {
+    #[cfg(target_os = "linux")]
+    #[test]
+    fn the_cpu_time_of_an_orphan_is_counted() {
+        use super::{check, command, counting_orphans, cpu_time, output};
+
+        // The test runs in a process of its own, where it cannot wait for the children of other tests.
+        if std::env::var_os("SLOTLAB_ISOLATED").is_none() {
+            let mut isolated = std::process::Command::new(std::env::current_exe().unwrap());
+            isolated.arg("the_cpu_time_of_an_orphan").env("SLOTLAB_ISOLATED", "1");
+            assert!(output(isolated).unwrap().contains(" 1 passed"));
+            return;
+        }
+        let script = "(ulimit -t 1; while :; do :; done) & echo $!";
+        let work = || {
+            let pid = output(command("sh", &["-c", script]))?;
+            let is_running = format!("grep -qs '^State:.[^Z]' /proc/{}/status", pid.trim());
+            while check(command("sh", &["-c", &is_running])).is_ok() {}
+            Ok(())
+        };
+        counting_orphans(work).unwrap();
+        assert!(500 < cpu_time().as_millis(), "{:?}", cpu_time());
+    }
+
     #[test]
     fn every_cargo_command_but_fmt_is_locked() {
         assert_eq!(super::locked(&["clippy", "--", "-D"]), ["clippy", "--locked", "--", "-D"]);

@@ -156,7 +156,7 @@ fn redis_py(protocol: &str) {
         return;
     }
     let served = cluster();
-    let script = programs::root().join("crates/cli/tests/clients/redis_py.py");
+    let script = crate::support::harness::root().join("crates/cli/tests/clients/redis_py.py");
     let mut command = programs::python().expect("Python");
     command.arg(script).args([&served.port.to_string(), protocol]);
     let mut client = Client::start(&mut command);
@@ -179,7 +179,7 @@ fn for_node(name: &str, package: &'static str, script: &str) {
         return;
     }
     let served = cluster();
-    let script = programs::root().join("crates/cli/tests/clients").join(script);
+    let script = crate::support::harness::root().join("crates/cli/tests/clients").join(script);
     let mut client = Client::start(Command::new("node").arg(script).arg(served.port.to_string()));
     story(name, &served, &mut client);
 }

@@ -10,6 +10,9 @@ mod bus;
 mod causes;
 mod exact;
 mod failover;
+#[cfg(test)]
+#[path = "../../../tests/support/harness.rs"]
+mod harness;
 mod lab;
 mod ledger;
 mod logs;

@@ -236,7 +236,7 @@ fn browser(tier: Tier) -> Result<Tally> {
     node.env("CARGO_TARGET_DIR", project::target());
     // Adds the tests that are tagged `@published`.
     node.env("SLOTLAB_PUBLISHED", "1").envs(tier.variables());
-    let (succeeded, output) = run::listen(node, Stream::Stdout)?;
+    let (succeeded, output) = run::counting_orphans(|| run::listen(node, Stream::Stdout))?;
     Ok(Tally::of_program(succeeded, &output))
 }
 

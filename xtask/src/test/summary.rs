@@ -61,18 +61,19 @@ fn parts(outcomes: &[Outcome]) -> Vec<String> {
     }
     let cpu: Duration = outcomes.iter().map(|outcome| outcome.cpu).sum();
     lines.push(format!("{:12}{:7.0}\n", "Total", cpu.as_secs_f64()));
-    if outcomes.iter().any(|outcome| outcome.part == "browser") {
-        lines
-            .push("The CPU times omit the browsers' subprocesses, which nothing waits for.".into());
-    }
     lines
 }
 
 fn result(tally: &Tally) -> String {
-    let counts =
-        [(tally.passed, "passed"), (tally.failed, "failed"), (tally.skipped.len(), "skipped")];
+    let counts = [
+        (tally.passed, "passed"),
+        (tally.failed, "failed"),
+        (tally.skipped.len(), "skipped"),
+        (tally.inapplicable, "for another server version"),
+    ];
     let counts = counts.iter().filter(|(count, _)| 0 < *count);
-    let texts = Vec::from_iter(counts.map(|(count, word)| format!("{count} {word}")));
+    let mut texts = Vec::from_iter(counts.map(|(count, word)| format!("{count} {word}")));
+    texts.extend(tally.is_incomplete.then(|| "a program ended without its counts".into()));
     if texts.is_empty() { "ok".into() } else { texts.join(", ") }
 }
 
@@ -136,6 +137,7 @@ Recorded cases: 90 of 100 match, 9 are known differences, 1 are wrong.
         for (is_ci, failed) in [(false, 0), (true, 2)] {
             let (text, has_passed) = summary(output, Tier::All, is_ci);
             let end = format!("2 skipped: no Redis\n1 passed, {failed} failed");
+            assert!(text.contains("1 passed, 2 skipped, 1 for another server version"), "{text}");
             assert!(text.ends_with(&end) && has_passed != is_ci, "{text}");
         }
     }

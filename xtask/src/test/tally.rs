@@ -2,6 +2,9 @@
 
 use std::iter::Sum;
 
+/// The start of the last line of Rust's test harness.
+const HARNESS_RESULT: &str = "test result: ";
+
 /// The results of one or more test programs.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Tally {
@@ -11,8 +14,12 @@ pub(super) struct Tally {
     pub(super) failed: usize,
     /// For each skipped test, what is missing and how to get it.
     pub(super) skipped: Vec<String>,
+    /// Tests that do not apply to the chosen server version.
+    pub(super) inapplicable: usize,
     /// Tests that the default tier left out because they are slow.
     pub(super) slow: usize,
+    /// Whether a program ended without its counts.
+    pub(super) is_incomplete: bool,
     pub(super) cases: RecordedCases,
     /// The seconds that each test took, and its name.
     pub(super) durations: Vec<(f64, String)>,
@@ -35,22 +42,32 @@ impl Tally {
     /// Reads a test program's output. A skipped test has a line `SKIPPED name: reason`. A program that ended badly
     /// without a failed test did not compile or died, and counts as one failure.
     pub(super) fn of_program(succeeded: bool, output: &str) -> Tally {
-        let counts = output.lines().filter_map(|it| test_counts(it).or_else(|| case_counts(it)));
+        let counts = own_lines(output).filter_map(|it| test_counts(it).or_else(|| case_counts(it)));
         let mut tally: Tally = counts.sum();
         let skips = output.lines().filter_map(|it| it.strip_prefix("SKIPPED ")?.split_once(": "));
         tally.skipped = skips.map(|(_, reason)| reason.to_owned()).collect();
         tally.durations = output.lines().filter_map(duration).collect();
         if !succeeded && tally.failed == 0 {
-            tally.failed = 1;
+            (tally.failed, tally.is_incomplete) = (1, true);
         }
         tally
     }
 
     /// The same for Rust's test harness, which counts a test that returns early as passed.
     pub(super) fn of_cargo(succeeded: bool, output: &str) -> Tally {
-        let tally = Tally::of_program(succeeded, output);
+        let mut tally = Tally::of_program(succeeded, output);
         let inapplicable = output.lines().filter(|line| line.starts_with("INAPPLICABLE ")).count();
-        Tally { passed: tally.passed.saturating_sub(tally.skipped.len() + inapplicable), ..tally }
+        let passed = tally.passed.saturating_sub(tally.skipped.len() + inapplicable);
+        for line in output.lines().filter(|line| line.starts_with(HARNESS_RESULT)) {
+            let [passed, failed, ignored, filtered] =
+                [" passed", " failed", " ignored", " filtered"]
+                    .map(|word| before(line, word).unwrap_or(0));
+            tally.skipped.extend(vec!["marked as ignored".to_owned(); ignored]);
+            if passed + failed + ignored == 0 && 0 < filtered {
+                tally.skipped.push("a filter matches no test".into());
+            }
+        }
+        Tally { passed, inapplicable, ..tally }
     }
 }
 
@@ -60,6 +77,8 @@ impl Sum for Tally {
             sum.passed += next.passed;
             sum.failed += next.failed;
             sum.skipped.extend(next.skipped);
+            sum.inapplicable += next.inapplicable;
+            sum.is_incomplete |= next.is_incomplete;
             sum.slow += next.slow;
             sum.cases.matching += next.cases.matching;
             sum.cases.known_differences += next.cases.known_differences;
@@ -70,10 +89,18 @@ impl Sum for Tally {
     }
 }
 
+/// Leaves out the captured output of failed Rust tests, which may have counts of its own.
+fn own_lines(output: &str) -> impl Iterator<Item = &str> {
+    let mut is_captured = false;
+    output.lines().filter(move |line| {
+        is_captured = *line == "failures:" || is_captured && !line.starts_with(HARNESS_RESULT);
+        !is_captured
+    })
+}
+
 /// Reads `test result: ok. 5 passed; 0 failed; ...`, `# 5 passed, 0 failed` and `transcripts: 5 passed, 0 failed`.
-/// A failing test may print other counts, such as those of `slotlab test`.
 fn test_counts(line: &str) -> Option<Tally> {
-    let prefixes = ["test result: ", "# ", "transcripts: "];
+    let prefixes = [HARNESS_RESULT, "# ", "transcripts: "];
     let counts = prefixes.iter().find_map(|prefix| line.strip_prefix(prefix))?;
     let (passed, failed) = (before(counts, " passed")?, before(counts, " failed")?);
     Some(Tally { passed, failed, ..Tally::default() })
@@ -123,6 +150,22 @@ mod tests {
 
     #[test]
     fn a_program_that_died_is_a_failure() {
-        assert_eq!(Tally::of_program(false, "error[E0308]").failed, 1);
+        let tally = Tally::of_program(false, "error[E0308]");
+        assert!(tally.failed == 1 && tally.is_incomplete);
+    }
+
+    #[test]
+    fn counts_that_a_failed_test_prints_are_not_added() {
+        let output = "failures:\n# 7 passed, 2 failed\ntest result: FAILED. 1 passed; 1 failed\n";
+        let tally = Tally::of_cargo(false, output);
+        assert_eq!((tally.passed, tally.failed), (1, 1));
+    }
+
+    #[test]
+    fn ignored_tests_and_an_empty_selection_are_skipped() {
+        let output = "test result: ok. 1 passed; 0 failed; 2 ignored; 0 filtered out\n\
+            test result: ok. 0 passed; 0 failed; 0 ignored; 9 filtered out\n";
+        let tally = Tally::of_cargo(true, output);
+        assert_eq!((tally.passed, tally.skipped.len()), (1, 3));
     }
 }

@@ -1,5 +1,7 @@
 //! What the tests share: `slotlab serve` and real servers as child processes, and their ports.
 
+#[path = "../../../../tests/support/harness.rs"]
+pub(crate) mod harness;
 #[path = "../../../../tests/support/needs.rs"]
 #[allow(dead_code, reason = "other tests use the rest")]
 pub(crate) mod needs;

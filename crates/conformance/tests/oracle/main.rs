@@ -41,18 +41,18 @@ impl Case {
     }
 }
 
-/// A family's name and how its cases are replayed.
-type Family = (&'static str, fn(&Folder) -> Vec<Case>);
+/// A folder of recordings, the least number of cases that it gives, and what replays them.
+type Family = (&'static str, usize, fn(&Folder) -> Vec<Case>);
 
 const FAMILIES: [Family; 8] = [
-    ("keyslots", keyslots::replay),
-    ("create", create::replay),
-    ("commands", commands),
-    ("manager", manager::replay),
-    ("versions/redis-7.0", |folder| version(folder, Profile::Redis70)),
-    ("versions/redis-7.4", |folder| version(folder, Profile::Redis74)),
-    ("versions/redis-8.8", |folder| version(folder, Profile::Redis88)),
-    ("versions/valkey-9.1", |folder| version(folder, Profile::Valkey91)),
+    ("keyslots", 1250, keyslots::replay),
+    ("create", 1954, create::replay),
+    ("commands", 1264, commands),
+    ("manager", 134, manager::replay),
+    ("versions/redis-7.0", 86, |folder| version(folder, Profile::Redis70)),
+    ("versions/redis-7.4", 2032, |folder| version(folder, Profile::Redis74)),
+    ("versions/redis-8.8", 2238, |folder| version(folder, Profile::Redis88)),
+    ("versions/valkey-9.1", 2407, |folder| version(folder, Profile::Valkey91)),
 ];
 
 /// Replies on the wire, and what redis-cli makes of them.
@@ -84,7 +84,7 @@ fn main() -> ExitCode {
     let (oracle, differences) = (Folder::oracle(), Differences::read());
     let filters = slotlab_conformance::filters();
     let (mut matching, mut known, mut wrong) = (0, 0, 0);
-    for (family, replay) in FAMILIES {
+    for (family, minimum, replay) in FAMILIES {
         if !filters.is_empty() && !filters.iter().any(|name| family.contains(name.as_str())) {
             continue;
         }
@@ -95,7 +95,7 @@ fn main() -> ExitCode {
             matching += usize::from(case.outcome.is_ok() && !is_listed);
             known += usize::from(case.outcome.is_err() && is_listed);
         }
-        wrong += report(family, &cases, &differences);
+        wrong += report(family, minimum, &cases, &differences);
         println!("TIME {:.1} recordings of {family}", started.elapsed().as_secs_f64());
     }
     // `cargo xtask test` counts by this line.
@@ -104,12 +104,12 @@ fn main() -> ExitCode {
 }
 
 /// Prints the family's line and what is wrong; how many cases are.
-fn report(family: &str, cases: &[Case], differences: &Differences) -> usize {
+fn report(family: &str, minimum: usize, cases: &[Case], differences: &Differences) -> usize {
     let matching = cases.iter().filter(|case| case.outcome.is_ok()).count();
     println!("{family}: {matching}/{}", cases.len());
     let mut wrong = Vec::new();
-    if cases.is_empty() {
-        wrong.push("its recordings are missing".to_owned());
+    if cases.len() < minimum {
+        wrong.push(format!("recordings are missing: there should be {minimum} cases"));
     }
     for case in cases {
         match (&case.outcome, differences.reason(&case.id)) {

@@ -8,6 +8,8 @@ pub(crate) mod drive;
 pub(crate) mod engine;
 #[path = "../../../../tests/support/folder.rs"]
 pub(crate) mod folder;
+#[path = "../../../../tests/support/harness.rs"]
+pub(crate) mod harness;
 #[path = "../../../../tests/support/info.rs"]
 pub(crate) mod info;
 #[path = "../../../../tests/support/ordered.rs"]
