@@ -72,10 +72,6 @@ test('a missing, huge or invalid file is named with the reason', async ({ open }
       'huge.yml': `${compose}\n#${'x'.repeat(1 << 20)}`,
       'alone/compose.yml': compose,
       'tab.yml': 'services:\n\ta: 1\n',
-      'web.yml': 'services:\n  web:\n    image: nginx\n',
-      'cut.zip': 'PK\x03\x04abc',
-      'notes.txt': '<b>Hello</b>',
-      'task.md': '---\ntitle: No task\n---\n',
     }),
   });
   for (const [src, expected] of [
@@ -83,10 +79,6 @@ test('a missing, huge or invalid file is named with the reason', async ({ open }
     ['huge.yml', /huge\.yml\. .*1 MB/],
     ['alone/compose.yml', /redis\.conf\. .*not found/],
     ['tab.yml', /tab\.yml:2\. /],
-    ['web.yml', /web\.yml(:\d+)?\. .*Redis/i],
-    ['cut.zip', /cut\.zip\. Reason/],
-    ['notes.txt', /notes\.txt\. .*not a Compose file/],
-    ['task.md', /task\.md\. .*\d/],
   ]) {
     const { rejected, events, shown } = await page.evaluate(async (file) => {
       const lab = globalThis.slotlab.embed(document.body, { src: file, lang: 'en' });

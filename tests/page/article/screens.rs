@@ -75,6 +75,25 @@ fn load<'a>(address: &str, files: impl Iterator<Item = (&'a str, &'a str)>) -> S
 }
 
 #[test]
+fn an_invalid_file_is_named_with_the_reason() {
+    for (path, text, expected) in [
+        ("web.yml", "services:\n  web:\n    image: nginx\n", "redis-server"),
+        ("cut.zip", "PK\x03\x04abc", ". Reason"),
+        ("notes.txt", "<b>Hello</b>", "not a Compose file"),
+        ("task.md", "---\ntitle: No task\n---\n", "Line "),
+    ] {
+        let file = json!({ "path": path, "status": 200, "data": BASE64.encode(text) });
+        let request = json!({ "id": 1, "do": "load", "files": [file] });
+        let reply = ask(&mut Door::default(), &mut open("?embed"), &request);
+        let error = reply["error"].as_str().unwrap_or_default();
+        assert!(
+            error.split_once(path).is_some_and(|(_, reason)| reason.contains(expected)),
+            "{reply}"
+        );
+    }
+}
+
+#[test]
 fn a_snippet_opens_the_topic_the_view_and_the_key() {
     for query in [
         "?view=slots",
