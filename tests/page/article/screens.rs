@@ -80,7 +80,7 @@ fn an_invalid_file_is_named_with_the_reason() {
         ("web.yml", "services:\n  web:\n    image: nginx\n", "redis-server"),
         ("cut.zip", "PK\x03\x04abc", ". Reason"),
         ("notes.txt", "<b>Hello</b>", "not a Compose file"),
-        ("task.md", "---\ntitle: No task\n---\n", "Line "),
+        ("task.md", "---\ntitle: No task\n---\n", "line 1"),
     ] {
         let file = json!({ "path": path, "status": 200, "data": BASE64.encode(text) });
         let request = json!({ "id": 1, "do": "load", "files": [file] });
