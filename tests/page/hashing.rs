@@ -158,6 +158,38 @@ fn a_key_never_becomes_a_command() {
 }
 
 #[test]
+fn a_list_in_another_format_says_that_each_line_is_one_key() {
+    let mut tab = Tab::new();
+    for (text, format) in [
+        (
+            ">>> Calling keys *\n127.0.0.1:7001: user:1000\norder:17\n127.0.0.1:7002: \n127.0.0.1:7003: product:9",
+            "--cluster call",
+        ),
+        ("node-1:6379: a\nb\nc", "--cluster call"),
+        ("[\n\"user:1000\",\n\"order:17\",\n\"product:9\"\n]", "JSON"),
+        ("$ redis-cli --json keys '*'\n[\"a\",\"b\"]", "JSON"),
+        ("{\"key\": \"a\"}\n{\"key\": \"b\"}", "JSON"),
+        ("key,type,bytes\nuser:1000,string,12\ncart:{42}:items,hash,300\norder:17,hash,80", "CSV"),
+        ("\u{feff}Export\r\n\"a\";\"string\"\r\n\"b\";\"hash\"", "CSV"),
+        ("a\t1\nb\t2", "CSV"),
+        ("Key\na\nb", "CSV"),
+    ] {
+        let notes = tab.list(HashMsg::List(text.into())).notes.concat();
+        assert!(notes.contains(format) && notes.contains("taken as one key"), "{text}: {notes}");
+    }
+    for text in [
+        "{a}:1\n{a}:2",
+        "[a]\nb",
+        "1) \"a,b\"\n2) \"c,d\"",
+        "a\nb,c\nd",
+        "{a,b}:1",
+        "user:7001:\n10.0.0.1:7001",
+    ] {
+        assert_eq!(tab.list(HashMsg::List(text.into())).notes, [""; 0], "{text}");
+    }
+}
+
+#[test]
 fn a_list_beyond_the_limits_says_what_was_skipped() {
     let mut tab = Tab::new();
     let keys: String = (0..100_002).map(|n| format!("key:{n}\n")).collect();

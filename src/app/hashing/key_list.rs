@@ -24,6 +24,8 @@ pub(super) struct KeyList {
     pub(super) beyond_limit: usize,
     /// Prompts and status lines of redis-cli.
     pub(super) not_keys: usize,
+    /// The id of the remark on a text that seems to have another format.
+    pub(super) format_remark: Option<&'static str>,
     /// The first [`MAX_WRITTEN`] keys, or why they cannot be written. `None` for an empty list.
     pub(super) to_write: Option<Result<KeySet, KeySetError>>,
 }
@@ -52,6 +54,7 @@ impl KeyList {
                 if seen.insert(key.clone()) { list.push(key) } else { list.duplicates += 1 }
             }
         }
+        list.format_remark = super::list_format::remark(text);
         list.fullest = list.fullest_slots();
         let names = list.keys.iter().take(MAX_WRITTEN).map(|(key, _)| &key[..]);
         list.to_write = (0 < list.len()).then(|| KeySet::of_names(names));

@@ -3,6 +3,7 @@
 mod address;
 mod growth;
 mod key_list;
+pub(crate) mod list_format;
 pub(crate) mod snapshot;
 pub(crate) mod view;
 

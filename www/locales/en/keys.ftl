@@ -16,6 +16,9 @@ add-keys-shares = Preview: { $shares }.
 add-keys-share = { $number } to { $master }
 add-keys-slots = Preview: spread over { $number } slots.
 add-keys-duplicates = Repeated names, left out: { $number }.
+key-list-like-json = This looks like JSON, but each line was taken as one key. Keep only the key names, one per line.
+key-list-like-csv = This looks like CSV, but each line was taken as one key. Keep only the key names, one per line.
+key-list-like-call = This looks like the output of --cluster call, but each line was taken as one key. Keep only the key names, one per line.
 add-keys-skipped = Lines of redis-cli that are not keys: { $number }.
 add-keys-running = { $count ->
     [one] Adding 1 key…

@@ -18,7 +18,8 @@ const NEW_HUE: &str = "sh-new";
 /// `is_saved`: whether this page saves anything.
 pub(super) fn draw(lang: Lang, state: &Hashing, owners: &Owners, is_saved: bool) -> KeyListView {
     let list = state.list();
-    let mut notes = skipped(lang, list);
+    let mut notes = Vec::from_iter(list.format_remark.map(|id| word(lang, id)));
+    notes.extend(skipped(lang, list));
     notes.extend((is_saved && state.text.is_none()).then(|| word(lang, "key-list-not-saved")));
     let view = KeyListView { text: state.text.clone(), notes, ..KeyListView::default() };
     if list.len() == 0 {

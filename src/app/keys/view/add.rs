@@ -1,11 +1,12 @@
 //! The section "Add keys": the preview of its text, and the result of the last writes.
 
 use super::{button, counted};
+use crate::app::hashing::list_format;
 use crate::app::hashing::view::Owners;
 use crate::app::keys::{KeysPanel, actions};
 use crate::app::numbers::grouped;
 use crate::app::run::Run;
-use crate::internal::key_set::KeySet;
+use crate::internal::key_set::{KeySet, list_lines};
 use crate::internal::key_workload::{AddProgress, AddState};
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::keys::{AddKeysView, KeysMessage};
@@ -56,7 +57,14 @@ pub(super) fn draw(lang: Lang, panel: &KeysPanel, run: &Run, owners: &Owners) ->
         note: match (result, &panel.parsed) {
             (Some(progress), _) => result_text(lang, progress),
             (None, Ok(keys)) if !panel.preview.is_empty() => {
-                preview_text(lang, keys, &panel.preview, owners)
+                let preview = preview_text(lang, keys, &panel.preview, owners);
+                // A single line, or one with a range, is split into words.
+                let is_list =
+                    list_lines(&panel.text).nth(1).is_some() && !panel.text.contains("..");
+                match is_list.then(|| list_format::remark(&panel.text)).flatten() {
+                    Some(id) => format!("{preview} {}", word(lang, id)),
+                    None => preview,
+                }
             }
             (None, _) => String::new(),
         },
