@@ -14,8 +14,8 @@ mod state;
 pub use slotlab_protocol::article::VERSION;
 pub use slotlab_protocol::request::{ApiOrder, ApiRequest};
 
+pub(crate) use crate::article::wait::sleep_us;
 pub use door::Door;
-pub(crate) use door::block::sleep_us;
 pub use state::{ClusterStatus, NodeStatus};
 
 use serde::Serialize;

@@ -3,6 +3,7 @@
 use super::commands::{self, Command, SHELL};
 use super::file_block::{PrintedFile, expand};
 use super::header::{BlockOptions, Header};
+use super::wait::{PendingWait, WaitComment, final_comments};
 use super::{ReadError, plain_line};
 
 /// Also in `embed/blocks.js`.
@@ -23,6 +24,10 @@ pub struct Block {
     pub warnings: Vec<(usize, String)>,
     pub(super) files: Vec<PrintedFile>,
     pub(super) bytes: usize,
+    /// The wait with which the blocks before it end.
+    earlier_wait: PendingWait,
+    /// The comments on time after its last command.
+    final_waits: Vec<WaitComment>,
 }
 
 /// What a block holds.
@@ -79,8 +84,34 @@ pub fn push_block(blocks: &mut Vec<Block>, text: &str, offset: usize) -> Result<
             BlockKind::Commands
         }
     };
-    blocks.push(Block { line, options, kind, commands, warnings, files, bytes: text.len() });
+    let final_waits = match (&kind, commands.last()) {
+        (BlockKind::File(_), _) => Vec::new(),
+        (_, Some(last)) => final_comments(&lines[last.output_line - offset..]),
+        (_, None) => final_comments(body),
+    };
+    let (bytes, earlier_wait) = (text.len(), PendingWait::default());
+    blocks.push(Block {
+        line,
+        options,
+        kind,
+        commands,
+        warnings,
+        files,
+        bytes,
+        earlier_wait,
+        final_waits,
+    });
     Ok(())
+}
+
+/// Sets [`Command::timing`] in the blocks of a cluster.
+pub(super) fn link_waits(blocks: &mut [Block]) {
+    let mut wait = PendingWait::default();
+    for block in blocks {
+        block.earlier_wait = wait;
+        wait.schedule(&mut block.commands);
+        block.final_waits.iter().for_each(|it| wait.add_comment(it));
+    }
 }
 
 impl Block {
@@ -103,6 +134,8 @@ impl Block {
             }
         }
         commands::link_answers(edited.iter_mut());
+        let mut wait = self.earlier_wait;
+        wait.schedule(&mut edited);
         Ok(edited)
     }
 

@@ -4,6 +4,7 @@
 
 use super::compare::{ANY_TEXT, is_inspection, is_omission, is_prose};
 use super::header::split_word;
+use super::wait::{Timing, WaitComment, final_comments};
 use super::{ReadError, plain_line};
 use crate::app::console::shell::command::is_for_a_shell;
 use crate::app::session::block_command::is_redis;
@@ -41,11 +42,6 @@ static OTHER_COMMAND: Pattern = Pattern::new(
 static ANSWER: Pattern = Pattern::new(
     r"^\s*(?:[A-Z>].*(?:\? |'yes' to accept\)|assword: )|Source node #|\^C$|(?:yes|no)$)",
 );
-/// In English, Chinese and Japanese, and Korean.
-const SECONDS: [&str; 4] = ["s ", "sec", "秒", "\u{cd08}"];
-/// In the same languages. Without one of these, the seconds may be a time to live.
-const PAUSE_WORDS: &str = "after later wait sleep pass elapse 后 後 等 待 経 \
-    \u{d6c4} \u{b4a4} \u{b300}\u{ae30} \u{ae30}\u{b2e4} \u{c9c0}\u{b098} \u{acbd}\u{acfc}";
 static COMMENTED_REPLY: Pattern = Pattern::new(
     r#"^(?:[^#]*\s)?(?:#|//) *(?:[=-]+>|→|(?:[Ee]rror|[Oo]utput|[Rr]esult|[Rr]eturns):|(?:\S+(?::|：) *)?(?:(?:OK|PONG|QUEUED|\d+)$|(?:1\) )?"|\((?:integer|nil|error|empty)\b|\[?(?:OK\]|ERR|MOVED \d|CLUSTERDOWN|CROSSSLOT)|(?:role|cluster_\w+):\w))"#,
 );
@@ -89,17 +85,26 @@ pub struct Command {
     pub typed_lines: Vec<String>,
     /// The id of the message that says why it is not run.
     pub skip_reason: Option<&'static str>,
-    /// The seconds in a comment right above it, such as `# After 10 seconds`.
-    pub stated_pause: Option<u32>,
+    /// When it runs.
+    pub timing: Timing,
+    /// The comments on time right above it, such as `# After 10 seconds`.
+    pub(super) wait_comments: Vec<WaitComment>,
+    /// Such a comment at the end of its line.
+    pub(super) wait_remark: Option<WaitComment>,
     /// Whether a redis-cli that is started for its prompt has no `-c`.
     pub ignores_redirects: bool,
 }
 
 impl Command {
-    /// The command with its prompt, and the lines of its output that answer questions.
+    /// The command with its waits and its prompt, and the lines of its output that answer questions.
     pub(super) fn editable(&self) -> String {
         let answers = self.output.iter().filter(|line| ANSWER.is_match(line));
-        answers.fold(format!("{}{}", self.prompt, self.text), |text, line| text + "\n" + line)
+        let mut waits = String::new();
+        for WaitComment { text, .. } in &self.wait_comments {
+            waits.extend([if is_comment(text) { "" } else { "// " }, text, "\n"]);
+        }
+        answers
+            .fold(format!("{waits}{}{}", self.prompt, self.text), |text, line| text + "\n" + line)
     }
 
     fn is_shell(&self) -> bool {
@@ -225,8 +230,8 @@ fn split(
         let [prompt, text, target, source] = [prompt, text, target, source].map(str::to_owned);
         let mut command =
             Command { line, prompt, text, target, source, source_line: line, ..Command::default() };
-        let comments = lines[..next - 1].iter().rev().take_while(|it| is_comment(it));
-        command.stated_pause = comments.filter_map(|it| stated_seconds(it)).max();
+        let previous_end = commands.last().map_or(0, |it: &Command| it.output_line - offset);
+        command.wait_comments = final_comments(&lines[previous_end..next - 1]);
         if command.is_shell() {
             next += join_lines(&mut command, &lines[next..])?;
         }
@@ -242,6 +247,7 @@ fn split(
         warnings.extend(commented_reply(&command));
         while command.output.pop_if(|line| is_comment(line)).is_some() {}
         command.is_compared = !command.prompt.is_empty() || !command.output.is_empty();
+        command.wait_remark = final_remark(&command.text).and_then(WaitComment::read);
         command.remove_remark();
         if command.opens_editor() {
             (command.typed_lines, command.is_compared) =
@@ -263,11 +269,10 @@ fn commented_reply(command: &Command) -> Option<(usize, String)> {
     Some((line, "a reply in a comment is not compared; write it as redis-cli prints it".into()))
 }
 
-fn stated_seconds(comment: &str) -> Option<u32> {
-    PAUSE_WORDS.split(' ').find(|it| comment.to_ascii_lowercase().contains(it))?;
-    let rest = comment.trim_start_matches(|it: char| !it.is_ascii_digit()).to_owned() + " ";
-    let (number, unit) = rest.split_at(rest.find(|it: char| !it.is_ascii_digit())?);
-    number.parse().ok().filter(|_| SECONDS.iter().any(|it| unit.trim_start().starts_with(it)))
+/// The comment at the end of a command of one line.
+fn final_remark(text: &str) -> Option<&str> {
+    let (command, remark) = text.rsplit_once(" #").or_else(|| text.rsplit_once(" // "))?;
+    (!text.contains('\n') && !is_incomplete(command)).then_some(remark)
 }
 
 /// Sets [`Command::is_answered_next`].

@@ -2,6 +2,7 @@
 //!
 //! Each line is reduced to what two real runs have in common (`line`). Lists without a fixed order are sorted as the
 //! article has them (`order`). Then the lines are aligned (`align`), allowing for remarks and omissions (`notation`).
+//! A log may be an excerpt, so the order of its events is checked apart (`log_order`).
 //!
 //! Invariant: what may vary depends on the command, so a stored value is literal whatever it looks like.
 
@@ -9,12 +10,14 @@ mod align;
 mod info;
 mod inspection;
 mod line;
+mod log_order;
 mod notation;
 mod order;
 mod source;
 mod tools;
 
 pub(crate) use inspection::is_inspection;
+pub(crate) use log_order::grouped;
 pub use notation::{ANY_TEXT, is_omission};
 pub(crate) use notation::{expand_ids, ids_in, is_prose, without_remark};
 pub(crate) use source::Source;
@@ -116,6 +119,11 @@ pub(crate) fn compare(
         if let Some(kept) = comparison.edits.iter_mut().find(|it| **it == Edit::Keep(at)) {
             *kept = edit;
         }
+    }
+    let printed_logs = log_order::printed_logs(printed);
+    let logs = if printed_logs.is_empty() { &source.server_logs } else { &printed_logs };
+    if !logs.is_empty() {
+        comparison.edits = log_order::correct(comparison.edits, shown, logs);
     }
     comparison
 }

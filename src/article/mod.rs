@@ -13,6 +13,7 @@ mod host;
 pub(crate) mod pins;
 pub(crate) mod project;
 pub(crate) mod skipped;
+pub(crate) mod wait;
 
 pub use commands::Command;
 

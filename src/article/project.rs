@@ -1,7 +1,7 @@
 //! The blocks that share a cluster, and the limits on them.
 
 use super::ReadError;
-use super::block::{Block, BlockKind, unprinted_command};
+use super::block::{Block, BlockKind, link_waits, unprinted_command};
 use super::commands::{Command, MAX_COMMANDS, check_output_limit, link_answers, link_clients};
 use super::header::BlockOptions;
 use crate::app::labs::opening::is_compose;
@@ -18,6 +18,11 @@ const MAX_TEXT_MB: usize = 1;
 /// A command that prepares what a Compose file needs.
 static PREPARATION: Pattern = Pattern::new(
     r"^(?:sudo )?(?:mkdir|cd|cp|touch|chmod|vim?|nano|cat|sed|echo|for|export|docker (?:network create|build|pull)) ",
+);
+
+/// A command that starts a server.
+static SERVER_START: Pattern = Pattern::new(
+    r"^(?:.*(?:[;&]|\bdo) )? *(?:sudo |nohup )?(?:\S*(?:redis|valkey)-server(?: +(?:--[a-uw-z]|[^- ])|$)|docker run (?:.* )?(?:-d|--detach) )",
 );
 
 /// The blocks of one cluster.
@@ -92,12 +97,22 @@ impl Project {
         super::skipped::mark(&mut project.blocks, is_empty_lab(&project.options));
         link_answers(project.blocks.iter_mut().flat_map(|block| &mut block.commands));
         link_clients(project.blocks.iter_mut().flat_map(|block| &mut block.commands));
+        link_waits(&mut project.blocks);
         Ok(project)
     }
 
     /// The commands of all blocks.
     pub fn commands(&self) -> impl Iterator<Item = &Command> {
         self.blocks.iter().flat_map(|block| &block.commands)
+    }
+
+    /// Whether the article starts servers of its own, rather than only using those of a lab.
+    pub(crate) fn starts_servers(&self) -> bool {
+        let mut lines = self.commands().flat_map(|it| it.text.lines());
+        is_empty_lab(&self.options)
+            || lines.any(|it| {
+                (it.contains("-server") || it.contains(" run ")) && SERVER_START.is_match(it)
+            })
     }
 
     /// Many articles print a Compose file, and say only in prose that it is to be started.

@@ -225,7 +225,7 @@ fn is_ready(node: &Node) -> bool {
 }
 
 /// Whether `observer` knows each of `nodes` as that node knows itself.
-fn agrees_with(observer: &Node, nodes: &[&Node]) -> bool {
+pub(crate) fn agrees_with(observer: &Node, nodes: &[&Node]) -> bool {
     let view = observer.cluster();
     nodes.iter().map(|node| node.cluster()).all(|own| {
         view.find(&own.myself()).map(|ix| view.peer(ix)).is_some_and(|seen| {

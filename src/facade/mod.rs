@@ -8,5 +8,6 @@ pub(crate) mod plan;
 
 pub use builder::ClusterBuilder;
 pub use cluster::Cluster;
+pub(crate) use cluster::agrees_with;
 pub use error::{Error, ErrorKind};
 pub use plan::{Plan, Shard};

@@ -122,8 +122,10 @@ fn test_article(
     let projects = group(&document.blocks, default_name)?;
     let article::Findings { mismatches, mut warnings, passed, uncompared, unchecked } =
         article::run(path, &projects, default_name, options)?;
-    let different = mismatches.len();
-    if passed + different + unchecked == 0 && (options.update || uncompared == 0) {
+    let mut changes: Vec<_> = mismatches.iter().flatten().collect();
+    changes.sort_by_key(|it| it.command.line);
+    let different = changes.iter().filter(|it| it.is_failure()).count();
+    if passed + changes.len() + unchecked == 0 && (options.update || uncompared == 0) {
         return Ok(Outcome::NothingToTest(
             "no block shows output; give the commands a prompt, such as `> `, and run --update",
         ));
@@ -133,22 +135,24 @@ fn test_article(
     }
     warnings.sort_by_key(|(line, _)| *line);
     // Later output may depend on a command that failed, so nothing is updated then.
-    let updates = options.update && mismatches.iter().all(|it| it.update_error.is_none());
-    if updates && 0 < different {
-        update::write(path, text, document, &mismatches)?;
+    let updates = options.update && changes.iter().all(|it| it.update_error.is_none());
+    if updates && !changes.is_empty() {
+        update::write(path, text, document, &changes)?;
     }
-    let mut report: String = mismatches.iter().map(|it| it.report(path) + "\n").collect();
+    let mut report: String = if updates {
+        changes.iter().map(|it| it.report(path) + "\n").collect()
+    } else {
+        mismatches.iter().map(|it| diff::report_failures(path, it, options.update)).collect()
+    };
     for (line, warning) in warnings {
         report += &format!("{}:{}: warning: {warning}\n", path.display(), line + 1);
     }
-    for mismatch in mismatches.iter().filter(|_| options.update) {
-        if let Some(error) = mismatch.update_error {
-            let place = format!("{}:{}", path.display(), mismatch.command.line + 1);
-            report += &format!("{place}: not updated: {error}\n");
-        }
-    }
     let verb = if updates { "updated" } else { "failed" };
     report += &format!("{}: {passed} passed, {different} {verb}", path.display());
+    let waits = changes.iter().filter(|it| updates && it.wait_comment.is_some()).count();
+    if 0 < waits {
+        report += &format!(", {waits} {} written", if waits == 1 { "wait" } else { "waits" });
+    }
     if 0 < uncompared {
         report += &format!(", {uncompared} run without output to compare");
     }

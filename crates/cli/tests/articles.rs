@@ -1,11 +1,13 @@
 //! `slotlab test` on articles and exercises.
 
 mod comparison;
+mod failures;
 mod pins;
 mod project;
 mod reading;
 mod shell;
 mod tutorials;
+mod waits;
 
 use crate::support::{slotlab, temporary_file};
 
@@ -26,6 +28,15 @@ fn test(name: &str, text: &str, flags: &[&str]) -> (i32, String, String) {
 fn passes(name: &str, text: &str, flags: &[&str]) {
     let (code, printed, _) = test(name, text, flags);
     assert_eq!(code, 0, "{printed}");
+}
+
+/// Asserts that the report of one cluster shows the first of these lines as a failure, and counts them all.
+#[track_caller]
+fn assert_failures(printed: &str, lines: &[usize]) {
+    let failures = printed.lines().filter(|it| !it.contains("warning:"));
+    let shown = failures.filter_map(|it| it.strip_prefix("FILE:")?.split_once(':')?.0.parse().ok());
+    assert_eq!(shown.collect::<Vec<usize>>(), lines[..lines.len().min(1)], "{printed}");
+    assert!(printed.contains(&format!(" passed, {} failed", lines.len())), "{printed}");
 }
 
 #[test]

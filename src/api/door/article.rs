@@ -1,11 +1,14 @@
 //! Runs the code blocks of one cluster: for `slotlab test`, and for the requests `article` and `block`.
 
-use super::block::{BlockCommand, BlockReply, RunningCommand};
+use super::block::delay::Delay;
+use super::block::{BlockCommand, BlockReply, Refusals, RunningCommand};
 use crate::app::Session;
 use crate::app::console::view::bytes_note;
 use crate::article::block::{BlockKind, push_block};
 use crate::article::project::Project;
+use crate::article::wait::{Timing, sleep_us};
 use crate::article::{Command, ReadError, container_names, files, pins};
+use crate::words::Millis;
 use serde::{Deserialize, Serialize};
 
 /// Notes do not fold as output does, and the first few explain the rest.
@@ -17,10 +20,22 @@ pub struct BlockRunner {
     project: Project,
     /// Whether a command goes to its prompt's node even if that is stopped.
     is_strict: bool,
+    refusals: Refusals,
+    /// Whether a join must settle before the next command.
+    has_join: bool,
     index: usize,
     commands: Vec<Command>,
-    running: Option<RunningCommand>,
+    progress: Progress,
     results: Vec<Result<BlockReply, String>>,
+}
+
+/// How far the current command has got.
+#[derive(Debug)]
+enum Progress {
+    NotStarted,
+    Delayed(Delay),
+    /// It runs, after a delay of this length.
+    Running(Box<RunningCommand>, Millis),
 }
 
 #[derive(Debug, Deserialize)]
@@ -109,8 +124,21 @@ impl ArticleRequest {
 impl BlockRunner {
     /// A runner that has run nothing yet.
     pub fn new(project: Project, is_strict: bool) -> BlockRunner {
-        let (commands, results) = (Vec::new(), Vec::new());
-        BlockRunner { project, is_strict, index: 0, commands, running: None, results }
+        let starts_servers = project.starts_servers();
+        let refusals = Refusals {
+            stopped_node: starts_servers,
+            unknown_node: starts_servers || project.options.contains_key("src"),
+        };
+        BlockRunner {
+            project,
+            is_strict,
+            refusals,
+            has_join: false,
+            index: 0,
+            commands: Vec::new(),
+            progress: Progress::NotStarted,
+            results: Vec::new(),
+        }
     }
 
     /// Gives the cluster its name, and the node ids and pairs of the article's output. Call it before the first block.
@@ -146,33 +174,64 @@ impl BlockRunner {
     /// Goes on with the block. At its end, returns for each command its reply, or why it could not start.
     pub fn poll(&mut self, session: &mut Session) -> Option<Vec<Result<BlockReply, String>>> {
         while let Some(command) = self.commands.get(self.results.len()) {
-            if let Some(running) = &mut self.running {
-                self.results.push(Ok(running.poll(0, session)?));
-                self.running = None;
-                continue;
-            }
-            files::provide(session, &self.project, self.index, command);
-            let previous = self.commands[..self.results.len()].last();
-            let mut command = command.clone();
-            // The prose between two blocks may say to wait and to try again.
-            let mut earlier = self.project.blocks[..self.index].iter().flat_map(|it| &it.commands);
-            if previous.is_none()
-                && earlier
-                    .rfind(|it| it.text == command.text)
-                    .is_some_and(|it| it.output.last() != command.output.last())
-                && !command.output.is_empty()
-            {
-                command.stated_pause.get_or_insert(u32::MAX);
-            }
-            if let Some(run) = &session.run {
-                container_names::translate(&mut command, &self.project, run.world().spec());
-            }
-            match BlockCommand::of(&command, previous, self.is_strict).start(session) {
-                Ok(running) => self.running = Some(running),
-                Err(error) => self.results.push(Err(error)),
-            }
+            let next = match &mut self.progress {
+                Progress::NotStarted => {
+                    let stated = match command.timing {
+                        Timing::Stated(length) => length,
+                        Timing::Searched { .. } => Millis(0),
+                    };
+                    // A join goes on during a `sleep`.
+                    let awaits_join =
+                        sleep_us(&command.text).is_none() && std::mem::take(&mut self.has_join);
+                    if stated.0 == 0 && !awaits_join {
+                        self.start_command(session, command.clone(), stated)
+                    } else {
+                        Delay::start(session, stated, awaits_join).map(Progress::Delayed)
+                    }
+                }
+                Progress::Delayed(delay) => {
+                    let length = delay.poll(session)?;
+                    self.start_command(session, command.clone(), length)
+                }
+                Progress::Running(running, delay) => {
+                    let mut reply = running.poll(0, session)?;
+                    reply.waited += delay.0;
+                    self.has_join |= reply.has_join;
+                    self.results.push(Ok(reply));
+                    Ok(Progress::NotStarted)
+                }
+            };
+            self.progress = next.unwrap_or_else(|error| {
+                self.results.push(Err(error));
+                Progress::NotStarted
+            });
         }
         Some(std::mem::take(&mut self.results))
+    }
+
+    fn start_command(
+        &self,
+        session: &mut Session,
+        mut command: Command,
+        delay: Millis,
+    ) -> Result<Progress, String> {
+        files::provide(session, &self.project, self.index, &command);
+        // The prose between two blocks may say to wait and to try again.
+        let mut earlier = self.project.blocks[..self.index].iter().flat_map(|it| &it.commands);
+        if self.results.is_empty()
+            && command.timing == Timing::default()
+            && earlier
+                .rfind(|it| it.text == command.text)
+                .is_some_and(|it| it.output.last() != command.output.last())
+            && !command.output.is_empty()
+        {
+            command.timing = Timing::Searched { expiry_limit: Millis(u64::MAX) };
+        }
+        if let Some(run) = &session.run {
+            container_names::translate(&mut command, &self.project, run.world().spec());
+        }
+        let running = BlockCommand::of(&command, self.refusals, self.is_strict).start(session)?;
+        Ok(Progress::Running(Box::new(running), delay))
     }
 
     /// [`BlockRunner::poll`] for request `id`.

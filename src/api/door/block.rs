@@ -1,9 +1,10 @@
 //! Runs one command of an article's code block to its end, for the page and for `slotlab test`.
 //!
 //! The command advances the simulated clock itself, in fixed steps, so neither the playback speed nor the frame rate
-//! affects its output. It runs once, after the pause that the article's output needs.
+//! affects its output. It runs once, after the wait that the article states, or else the pause that its output needs.
 
 mod activity;
+pub(super) mod delay;
 mod execution;
 mod later_log;
 mod pause;
@@ -14,14 +15,21 @@ use crate::app::run::Run;
 use crate::app::session::block_command::{is_redis, skip_narration};
 use crate::article::Command;
 use crate::article::compare::{Comparison, is_inspection, is_v1_heading};
-use crate::teach::{LessonLine, loose_line};
-use crate::words::{Millis, Time};
+use crate::article::wait::{Timing, sleep_us, without_comment};
+use crate::words::Time;
 use execution::{Execution, wait_until};
 use pause::{Pause, PauseSearch};
 use serde::{Deserialize, Serialize};
 
 /// After so many events the page gets a frame.
 const EVENTS_PER_POLL: u64 = 300_000;
+
+/// At which prompts a command gets a connection error, instead of going to another node.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Refusals {
+    pub(super) stopped_node: bool,
+    pub(super) unknown_node: bool,
+}
 
 /// A command of an article, or of a `run` request.
 #[derive(Clone, Debug, Deserialize)]
@@ -43,12 +51,10 @@ pub(super) struct BlockCommand {
     needs_answers: bool,
     #[serde(skip)]
     is_excerpt: bool,
-    /// The length of the `sleep` right before it.
     #[serde(skip)]
-    slept: Option<Millis>,
-    /// For so long the article says to wait, so keys may expire.
+    timing: Timing,
     #[serde(skip)]
-    stated_pause: Millis,
+    refusals: Refusals,
     #[serde(skip)]
     skip_reason: Option<&'static str>,
     #[serde(skip)]
@@ -73,6 +79,12 @@ pub struct BlockReply {
     /// The pause before it, in simulated milliseconds.
     #[serde(skip)]
     pub waited: u64,
+    /// Whether it needed a pause that the article does not state.
+    #[serde(skip)]
+    pub lacks_wait: bool,
+    /// Whether a node has begun to join while it ran.
+    #[serde(skip)]
+    pub(super) has_join: bool,
     /// Whether it was still at work when its time was up.
     #[serde(skip)]
     pub timed_out: bool,
@@ -114,7 +126,7 @@ enum Phase {
 }
 
 impl BlockCommand {
-    pub(super) fn of(command: &Command, previous: Option<&Command>, strict: bool) -> BlockCommand {
+    pub(super) fn of(command: &Command, refusals: Refusals, strict: bool) -> BlockCommand {
         let Command { text, target, .. } = command;
         let is_v1_table =
             text.contains("docker-compose ") && command.output.iter().any(|it| is_v1_heading(it));
@@ -126,14 +138,18 @@ impl BlockCommand {
             is_v1_table,
             ignores_redirects: command.ignores_redirects,
             skip_reason: command.skip_reason,
-            stated_pause: Millis(u64::from(command.stated_pause.unwrap_or(0)) * 1000),
+            timing: command.timing,
+            refusals,
             output: command.output.clone(),
             strict,
             may_pause: command.skip_reason.is_none(),
             needs_answers: !command.is_answered_next,
             is_excerpt: command.is_excerpt,
-            slept: previous.and_then(|it| sleep_us(&it.text)).map(|us| Millis(us / 1000)),
         }
+    }
+
+    fn has_stated_time(&self) -> bool {
+        matches!(self.timing, Timing::Stated(_))
     }
 
     /// Starts the command. The error says why it cannot run.
@@ -193,28 +209,10 @@ impl RunningCommand {
             }
         };
         session.playback.play_if(self.was_playing);
-        Some(BlockReply { id, waited: self.pause.length.0, ..reply })
+        let waited = self.pause.length.0;
+        let lacks_wait = 0 < waited && !self.command.has_stated_time();
+        Some(BlockReply { id, waited, lacks_wait, ..reply })
     }
-}
-
-fn without_comment(text: &str) -> &str {
-    text.split_once(" #").map_or(text, |(command, _)| command.trim_end())
-}
-
-/// The duration of `sleep 15`, of its Windows forms, or of `wait 15 s`.
-pub(crate) fn sleep_us(text: &str) -> Option<u64> {
-    let text = without_comment(text).to_ascii_lowercase();
-    let wait = match text.split_whitespace().collect::<Vec<_>>()[..] {
-        ["sleep", minutes] if minutes.ends_with('m') => format!("wait {minutes}"),
-        ["sleep" | "start-sleep", seconds]
-        | ["sleep" | "start-sleep", "-s" | "-seconds", seconds]
-        | ["timeout", "/t", seconds]
-        | ["timeout", "/t", seconds, "/nobreak"] => {
-            format!("wait {} s", seconds.trim_end_matches('s'))
-        }
-        _ => text,
-    };
-    if let LessonLine::Wait(span) = loose_line(&wait) { Some(span) } else { None }
 }
 
 /// `kill` is the shell's if it has a signal, an expansion or a number that names no node.

@@ -44,8 +44,7 @@ pub(crate) fn type_command(
         return session.update(Msg::Say(text));
     };
     // A redis-cli that the article has started keeps its options, such as a password or the lack of -c.
-    let is_connected = matches!(session.foreground(), Some(Foreground::Cli(client))
-        if run.is_at_command(client) && availability::asks(run, client) == Some(node));
+    let is_connected = is_at_prompt_of(run, session.foreground(), node);
     let is_stopped = run.world().node(node).is_none();
     let follow = session.follow;
     session.follow &= !ignores_redirects;
@@ -68,10 +67,41 @@ pub(crate) fn is_unknown_node(run: &Run, target: &str) -> bool {
     !matches!(target, "" | "shell") && node_at(run, target).is_none()
 }
 
+/// What redis-cli prints for a command at a prompt whose address no server has, or with `includes_stopped` no running
+/// one. A redis-cli that is already at a stopped server's prompt prints its own error.
+pub(crate) fn connection_error(
+    run: &Run,
+    target: &str,
+    text: &str,
+    includes_stopped: bool,
+) -> Option<String> {
+    let (host, port) = host_and_port(target)?;
+    let is_local = ["exit", "quit", "clear"].iter().any(|it| text.eq_ignore_ascii_case(it));
+    let is_reached = |node: &ContainerIx| {
+        !includes_stopped
+            || run.world().node(*node).is_some()
+            || is_at_prompt_of(run, run.foreground(), *node)
+    };
+    let exists = node_at(run, target)
+        .filter(is_reached)
+        .is_some_and(|it| address::may_name(run.world().spec(), it, host, port));
+    (!exists && !is_local)
+        .then(|| format!("Could not connect to Redis at {host}:{port}: Connection refused"))
+}
+
+fn is_at_prompt_of(run: &Run, front: Option<Foreground>, node: ContainerIx) -> bool {
+    matches!(front, Some(Foreground::Cli(client))
+        if run.is_at_command(client) && availability::asks(run, client) == Some(node))
+}
+
+fn host_and_port(target: &str) -> Option<(&str, u16)> {
+    let (host, port) = target.rsplit_once(':').unwrap_or(("127.0.0.1", target));
+    Some((host, port.parse().ok()?))
+}
+
 /// The node of a redis-cli prompt, as seen from where the console is, or else from the host.
 fn node_at(run: &Run, target: &str) -> Option<ContainerIx> {
-    let (host, port) = target.rsplit_once(':').unwrap_or(("127.0.0.1", target));
-    let port = port.parse().ok()?;
+    let (host, port) = host_and_port(target)?;
     let here = run.foreground().and_then(|front| match front {
         Foreground::Cli(client) => {
             run.world().clients().find(|view| view.id == client).map(|view| view.place)

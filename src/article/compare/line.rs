@@ -168,7 +168,7 @@ impl<'a> Reader<'a> {
             if notation::is_remark(&line.text) {
                 line.presence = Presence::Optional;
             } else if line.presence == Presence::Unchecked && is_printed() {
-                // Progress and log lines may come in another order, or more often.
+                // Progress and log lines may be interleaved or repeated. `log_order` checks the order of events.
                 line.presence = Presence::Optional;
             } else if line.presence == Presence::Unchecked && self.is_claim(line) {
                 line.presence = Presence::Required;

@@ -8,6 +8,18 @@ use super::notation::{is_id, is_number, split_numbering};
 use super::source::{MAPS, SCANS, SETS, Source};
 use std::ops::Range;
 
+/// How the lines begin in which `redis-cli --cluster` reports its steps.
+const STEPS: [&str; 8] = [
+    ">>> ",
+    "[OK] ",
+    "Moving ",
+    "Ready to move",
+    "Resharding plan",
+    "Master[",
+    "Adding replica",
+    "Waiting for",
+];
+
 /// The lines of each entry. The entries are adjacent.
 type List = Vec<Range<usize>>;
 
@@ -114,7 +126,12 @@ fn outer_parts(source: &Source, lines: &[Line]) -> Vec<Part> {
         } else if is_data {
             Part::Outside
         } else {
-            program_part(&line.key, is_table || has_nodes && line.key.contains("connected"))
+            let is_unreachable =
+                line.key.starts_with("Could not connect") && source.has_word("--cluster");
+            program_part(
+                &line.key,
+                is_table || is_unreachable || has_nodes && line.key.contains("connected"),
+            )
         }
     });
     parts.collect()
@@ -122,15 +139,8 @@ fn outer_parts(source: &Source, lines: &[Line]) -> Vec<Part> {
 
 fn program_part(line: &str, is_row: bool) -> Part {
     let starts = |all: &[&str]| all.iter().any(|it| line.starts_with(it));
-    let is_node = starts(&[
-        "M: ",
-        "S: ",
-        "slave0:",
-        "*** New timeout",
-        "Moving slot ",
-        "Could not connect",
-        "[WARNING] Node ",
-    ]) || line.contains(" keys | ");
+    let is_node = starts(&["M: ", "S: ", "slave0:", "*** New timeout", "[WARNING] Node "])
+        || line.contains(" keys | ");
     let is_detail = starts(&["slots:", "replicates "]) || line.ends_with(" additional replica(s)");
     part(is_row || is_node, is_detail)
 }
@@ -141,6 +151,7 @@ fn inner_parts(source: &Source, lines: &[Line]) -> Vec<Part> {
     let is_called = source.is_call() && (source.sent_only(SETS) || source.lists_nodes());
     // `grep` may have left only the details of each node.
     let is_filtered = source.has_word("--cluster")
+        && !source.text.contains("Moving")
         && source.has_word("grep")
         && !lines.iter().any(|it| it.key.starts_with("M: ") || it.key.starts_with("S: "));
     let value = |at: usize| lines.get(at).map_or("", Line::value);
@@ -152,7 +163,8 @@ fn inner_parts(source: &Source, lines: &[Line]) -> Vec<Part> {
         } else if is_shards {
             part(value(at) == "id", value(at) != "slots")
         } else {
-            part(is_filtered || is_called && line.node.is_some(), false)
+            let is_step = STEPS.iter().any(|it| line.key.starts_with(it));
+            part(is_filtered && !is_step || is_called && line.node.is_some(), false)
         }
     });
     parts.collect()

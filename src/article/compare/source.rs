@@ -29,6 +29,8 @@ pub(crate) struct Source {
     pub(crate) uncut: Vec<String>,
     /// Whether the article shows the table of `docker-compose ps` in version 1.
     pub(crate) is_v1_table: bool,
+    /// The messages of each server, if the article shows log lines that the command does not print.
+    pub(crate) server_logs: Vec<Vec<String>>,
     /// Whether it has not ended.
     pub(crate) is_running: bool,
 }

@@ -11,8 +11,8 @@ use std::path::Path;
 /// The result of running an article.
 #[derive(Default)]
 pub(super) struct Findings<'a> {
-    /// In the order of their lines.
-    pub(super) mismatches: Vec<Mismatch<'a>>,
+    /// Those of each cluster, in the order of their lines.
+    pub(super) mismatches: Vec<Vec<Mismatch<'a>>>,
     /// Likely mistakes that fail no test, each with the index of its first line.
     pub(super) warnings: Vec<(usize, String)>,
     pub(super) passed: usize,
@@ -45,18 +45,34 @@ pub(super) fn run<'a>(
         findings.warnings.extend(cluster.warning.take().map(|it| (line, it)));
         let mut runner = BlockRunner::new(project.clone(), true);
         cluster.prepare(&runner).map_err(problem)?;
+        let mut mismatches = Vec::new();
         for (index, block) in project.blocks.iter().enumerate() {
             findings.warnings.extend(block.warnings.iter().cloned());
             let results =
                 cluster.run(&mut runner, index).map_err(|it| Problem::at(block.line, it))?;
             for (command, result) in block.commands.iter().zip(results) {
-                let problem =
-                    |error| Problem::at(command.line, format!("{}: {error}", command.text));
-                findings.check(command, &result.map_err(problem)?, unshared.is_some(), options);
+                let has_failed = mismatches
+                    .iter()
+                    .any(|it: &Mismatch<'_>| !options.update || it.update_error.is_some());
+                let earlier_warnings = findings.warnings.len();
+                mismatches.extend(match result {
+                    Ok(reply) => findings.check(command, &reply, unshared.is_some(), options),
+                    Err(_) if has_failed => Some(diff::not_started(command)),
+                    Err(error) => {
+                        return Err(Problem::at(
+                            command.line,
+                            format!("{}: {error}", command.text),
+                        ));
+                    }
+                });
+                // What follows a failure may be only its consequence.
+                if has_failed {
+                    findings.warnings.truncate(earlier_warnings);
+                }
             }
         }
+        findings.mismatches.push(mismatches);
     }
-    findings.mismatches.sort_by_key(|it| it.command.line);
     Ok(findings)
 }
 
@@ -87,14 +103,43 @@ impl<'a> Findings<'a> {
         reply: &BlockReply,
         is_unshared: bool,
         options: &TestOptions,
-    ) {
+    ) -> Option<Mismatch<'a>> {
+        let name = command.text.lines().next().unwrap_or_default();
+        let wait_comment = diff::wait_comment(command, reply, options.lang);
+        if reply.lacks_wait && !(options.update && wait_comment.is_some()) {
+            let advice = if wait_comment.is_some() {
+                "--update writes this wait"
+            } else {
+                "state this wait in the block before"
+            };
+            let seconds = reply.waited / 1000;
+            self.warnings.push((
+                command.line,
+                format!("waited {seconds} s for the cluster before `{name}`; {advice}"),
+            ));
+        }
+        let wait_comment = wait_comment.filter(|_| options.update);
+        let mut mismatch = self
+            .compare(command, reply, is_unshared, options)
+            .or_else(|| wait_comment.as_ref().map(|_| Mismatch::unchanged(command)))?;
+        mismatch.wait_comment = wait_comment;
+        Some(mismatch)
+    }
+
+    fn compare(
+        &mut self,
+        command: &'a Command,
+        reply: &BlockReply,
+        is_unshared: bool,
+        options: &TestOptions,
+    ) -> Option<Mismatch<'a>> {
         let name = command.text.lines().next().unwrap_or_default();
         let skipped = command.skip_reason.map(|it| format!(". {}", word(Lang::En, it)));
         let unknown = reply.comparison.is_unchecked && !reply.hangs;
         if let Some(why) = skipped.or_else(|| unknown.then(|| " depends on your machine".into())) {
             self.warnings.push((command.line, format!("not checked: `{name}`{why}")));
             self.unchecked += 1;
-            return;
+            return None;
         }
         if reply.unknown_node {
             self.warn(
@@ -112,8 +157,9 @@ impl<'a> Findings<'a> {
                     .update_error
                     .get_or_insert("its output is in several blocks. Correct it by hand.");
             }
-            self.mismatches.push(mismatch);
-        } else if reply.comparison.has_only_remarks {
+            return Some(mismatch);
+        }
+        if reply.comparison.has_only_remarks {
             self.warnings.push((
                 command.line,
                 format!("not checked: `{name}` has only remarks as its output"),
@@ -124,5 +170,6 @@ impl<'a> Findings<'a> {
         } else {
             self.uncompared += 1;
         }
+        None
     }
 }

@@ -1,7 +1,8 @@
 //! Reports how an article's output differs from what a command printed.
 
 use slotlab::internal::article::compare::Edit;
-use slotlab::internal::article::{BlockReply, Command, plain_line};
+use slotlab::internal::article::{BlockReply, Command, Timing, plain_line};
+use slotlab::say::{Lang, text};
 use std::path::Path;
 
 /// Matching lines that a diff shows around a change.
@@ -14,6 +15,8 @@ const MAX_ERRORS: usize = 5;
 pub(super) struct Mismatch<'a> {
     pub(super) command: &'a Command,
     pub(super) edits: Vec<Edit>,
+    /// The comment that `--update` puts above the command, to state the wait that it needed.
+    pub(super) wait_comment: Option<String>,
     /// What is wrong apart from the lines.
     problems: Vec<String>,
     /// Why `--update` must not replace the article's output, which may be the true one.
@@ -53,8 +56,53 @@ pub(super) fn check<'a>(
     let question =
         reply.unanswered.iter().map(|it| format!("show this question with its answer: {it}"));
     let hang = "the command has not ended. If that is intended, end its output with ^C";
-    let problems = errors.chain(question).chain(reply.hangs.then(|| hang.to_owned())).collect();
-    Some(Mismatch { command, edits, problems, update_error })
+    let mut problems: Vec<_> =
+        errors.chain(question).chain(reply.hangs.then(|| hang.to_owned())).collect();
+    if matches!(command.timing, Timing::Stated(_)) {
+        problems.push(
+            "it ran after the wait that the article states, and no later time was tried".into(),
+        );
+    }
+    Some(Mismatch { command, edits, wait_comment: None, problems, update_error })
+}
+
+/// The failure of a command that could not start.
+pub(super) fn not_started(command: &Command) -> Mismatch<'_> {
+    Mismatch { update_error: Some("the command cannot run."), ..Mismatch::unchanged(command) }
+}
+
+/// The first failure of a cluster, and the number of the others. With `is_update`, also the first that prevents it.
+pub(super) fn report_failures(path: &Path, cluster: &[Mismatch<'_>], is_update: bool) -> String {
+    let failures: Vec<_> = cluster.iter().filter(|it| it.is_failure()).collect();
+    let Some(first) = failures.first() else { return String::new() };
+    let (mut report, mut others) = (first.report(path) + "\n", failures.len() - 1);
+    let obstacle = failures.iter().find_map(|it| Some((it, it.update_error?)));
+    if let Some((failure, error)) = obstacle.filter(|_| is_update) {
+        if first.update_error.is_none() {
+            report += &(failure.report(path) + "\n");
+            others -= 1;
+        }
+        report +=
+            &format!("{}:{}: not updated: {error}\n", path.display(), failure.command.line + 1);
+    }
+    if 0 < others {
+        let noun = if others == 1 { "command" } else { "commands" };
+        report += &format!(
+            "{}: {others} more {noun} of this cluster failed, possibly as a consequence\n",
+            path.display()
+        );
+    }
+    report
+}
+
+/// The comment that states the pause which a command needed. A command that is not printed has no place for one.
+pub(super) fn wait_comment(command: &Command, reply: &BlockReply, lang: Lang) -> Option<String> {
+    let is_printed = !command.is_excerpt && !command.source.is_empty();
+    let mark = if command.prompt.trim() == "#" { "//" } else { "#" };
+    let seconds = reply.waited.div_ceil(1000) as usize;
+    (reply.lacks_wait && is_printed).then(|| {
+        format!("{mark} {}", text(lang, "block-wait-comment", &[("count", seconds.into())]))
+    })
 }
 
 /// The output of a command for which the article has none, if it has printed any.
@@ -63,16 +111,13 @@ pub(super) fn missing_output<'a>(command: &'a Command, reply: &BlockReply) -> Op
     while lines.pop_if(|line| line.is_empty()).is_some() {}
     let edits = shortened(&lines.into_iter().map(Edit::Insert).collect::<Vec<_>>(), reply);
     let is_missing = command.output.is_empty() && !edits.is_empty();
-    is_missing.then_some(Mismatch { command, edits, problems: Vec::new(), update_error: None })
+    is_missing.then_some(Mismatch { edits, ..Mismatch::unchanged(command) })
 }
 
 /// What the test has assumed or could not check, each with the index of its line.
 pub(super) fn warnings(command: &Command, reply: &BlockReply) -> Vec<(usize, String)> {
     let name = command.text.lines().next().unwrap_or_default();
     let mut found = Vec::new();
-    if 0 < reply.waited {
-        found.push(format!("waited {} s for the cluster before `{name}`", reply.waited / 1000));
-    }
     if reply.assumed_yes {
         found.push(format!("answered `yes`, which the block does not show, to `{name}`"));
     }
@@ -120,11 +165,25 @@ fn shortened(edits: &[Edit], reply: &BlockReply) -> Vec<Edit> {
     result
 }
 
-impl Mismatch<'_> {
+impl<'a> Mismatch<'a> {
+    /// Keeps the command's output as it is.
+    pub(super) fn unchanged(command: &'a Command) -> Mismatch<'a> {
+        let edits = (0..command.output.len()).map(Edit::Keep).collect();
+        Mismatch { command, edits, wait_comment: None, problems: Vec::new(), update_error: None }
+    }
+
+    /// Whether anything other than a wait is wrong or missing.
+    pub(super) fn is_failure(&self) -> bool {
+        self.update_error.is_some() || self.edits.iter().any(Edit::is_change)
+    }
+
     /// The command and its diff, with the file's line numbers.
     pub(super) fn report(&self, path: &Path) -> String {
         let Command { line, text, output, output_line, .. } = self.command;
         let mut report = format!("{}:{}: {text}\n", path.display(), line + 1);
+        report.extend(
+            self.wait_comment.iter().map(|it| format!("      + {it} (above the command)\n")),
+        );
         for (index, edit) in self.edits.iter().enumerate() {
             let mut near =
                 self.edits.iter().take(index + CONTEXT + 1).skip(index.saturating_sub(CONTEXT));

@@ -1,10 +1,10 @@
-//! `--update`: writes what the commands printed into the article. All other lines keep their bytes.
+//! `--update`: writes what the commands printed, and the waits that they needed, into the article. All other lines keep their bytes.
 
 use super::Problem;
 use super::diff::Mismatch;
 use super::markdown::Document;
 use slotlab::internal::article::compare::{ANY_TEXT, Edit};
-use slotlab::internal::article::plain_line;
+use slotlab::internal::article::{Command, plain_line};
 use slotlab::internal::shell::{is_comment, split_prompt};
 use std::fs;
 use std::path::Path;
@@ -14,7 +14,7 @@ pub(super) fn write(
     path: &Path,
     text: &str,
     document: &Document,
-    mismatches: &[Mismatch<'_>],
+    mismatches: &[&Mismatch<'_>],
 ) -> Result<(), Problem> {
     let original = path.is_file().then(|| fs::read_to_string(path).ok()).flatten();
     let original = original
@@ -36,11 +36,11 @@ pub(super) fn write(
     replace(path, &updated).map_err(|error| Problem::new(format!("not updated: {error}")))
 }
 
-fn apply(original: &str, mismatches: &[Mismatch<'_>]) -> String {
+fn apply(original: &str, mismatches: &[&Mismatch<'_>]) -> String {
     let mut lines: Vec<String> = original.split_inclusive('\n').map(str::to_owned).collect();
-    let mut mismatches: Vec<_> = mismatches.iter().collect();
+    let mut mismatches = mismatches.to_vec();
     mismatches.sort_by_key(|it| it.command.output_line);
-    for Mismatch { command, edits, .. } in mismatches.into_iter().rev() {
+    for Mismatch { command, edits, wait_comment, .. } in mismatches.into_iter().rev() {
         let start = command.output_line;
         let line_end = if lines[command.line].ends_with("\r\n") { "\r\n" } else { "\n" };
         if !lines[start - 1].ends_with('\n') {
@@ -60,8 +60,22 @@ fn apply(original: &str, mismatches: &[Mismatch<'_>]) -> String {
         });
         let output: Vec<String> = output.collect();
         lines.splice(start..start + command.output.len(), output);
+        if let Some(comment) = wait_comment {
+            let margin = command_margin(&lines[command.line], command);
+            lines.insert(command.line, format!("{margin}{comment}{line_end}"));
+        }
     }
     lines.concat()
+}
+
+/// The indentation and the quotation marks before a command's prompt, which may be `>` too.
+fn command_margin(line: &str, command: &Command) -> String {
+    let marks = |text: &str| text.len() - text.trim_start_matches([' ', '\t', '>']).len();
+    let line = plain_line(line);
+    let end = marks(&line);
+    let prompt_marks = command.prompt[..marks(&command.prompt)].matches('>').count();
+    let prompt = line[..end].rmatch_indices('>').take(prompt_marks).last();
+    line[..prompt.map_or(end, |(at, _)| at)].to_owned()
 }
 
 /// A wildcard keeps a line from being read as a command, a comment or the end of the block.

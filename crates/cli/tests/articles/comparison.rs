@@ -1,24 +1,17 @@
 //! Comparing by meaning, errors that an article does not show, pauses and `--update`.
 
-use super::{block, passes, test};
+use super::{assert_failures, block, passes, test};
 
 const RECORDED: &str = include_str!("../../../../tests/articles/recorded.md");
 const CREATE: &str = "# redis-cluster lab=by-hand\n\
     $ redis-cli --cluster create $(seq -f 127.0.0.1:%g 7001 7006) --cluster-replicas 1";
 
-/// Runs the commands in one cluster, and returns those that pass.
-fn passing<'a>(name: &str, commands: &[&'a str]) -> Vec<&'a str> {
-    let (code, printed, _) = test(name, &block(&commands.join("\n")), &[]);
-    assert!(code < 2, "{printed}");
-    let (mut line, mut passed) = (2, Vec::new());
-    for command in commands {
-        let place = format!("FILE:{line}: ");
-        if !printed.lines().any(|it| it.starts_with(&place) && !it.contains("warning:")) {
-            passed.push(*command);
-        }
-        line += command.lines().count();
-    }
-    passed
+/// Runs the commands in one cluster, of which only the first `count` must pass.
+#[track_caller]
+fn assert_passing(name: &str, commands: &[&str], count: usize) {
+    let printed = test(name, &block(&commands.join("\n")), &[]).1;
+    let line = |nth: usize| 2 + commands[..nth].iter().flat_map(|it| it.lines()).count();
+    assert_failures(&printed, &(count..commands.len()).map(line).collect::<Vec<_>>());
 }
 
 #[test]
@@ -43,6 +36,9 @@ fn a_real_transcript_passes_and_update_undoes_exactly_its_mutations() {
     });
     for (text, count) in [(RECORDED, 0), (&wrong, mutations.len())] {
         let (code, printed, after) = test("recorded", text, &["--update"]);
+        passes("recorded", &after, &[]);
+        let after: String =
+            after.split_inclusive('\n').filter(|it| !it.starts_with("# Wait ")).collect();
         let is_counted = printed.contains(&format!(" {count} updated"));
         assert!(code == 0 && is_counted && after == RECORDED, "{printed}");
     }
@@ -79,7 +75,7 @@ fn remarks_omissions_and_the_forms_of_other_versions_are_accepted() {
         "$ docker logs redis-master-1\n2024-09-21 14:36:10 9:M 21 Sep 2024 05:36:10.123 # Cluster state changed: ok",
         "$ docker compose stop redis-replica-1\nStopping redis-replica-1 ... done",
     ];
-    assert_eq!(passing("accepted", &commands), commands);
+    assert_passing("accepted", &commands, commands.len());
 }
 
 #[test]
@@ -104,7 +100,7 @@ fn false_claims_fail() {
         "7001> info replication\nmaster_port:7002",
         "$ docker logs redis-master-1\n1:M 21 Sep 2024 05:36:10.123 # Cluster state changed: fail",
     ];
-    assert_eq!(passing("false-claims", &commands), [setup]);
+    assert_passing("false-claims", &commands, 1);
 }
 
 #[test]
@@ -126,7 +122,7 @@ fn an_error_that_is_not_shown_fails_and_stops_an_update() {
         "$ redis-cli --cluster call 127.0.0.1:7001 nope\n...",
         "7001> eval \"return 1+1\" 0\n...",
     ];
-    assert_eq!(passing("unshown", &commands), [""; 0]);
+    assert_passing("unshown", &commands, 0);
     let text = block(commands[2]);
     let (code, _, after) = test("unshown", &text, &["--update"]);
     assert_eq!((code, after), (1, text));
@@ -153,7 +149,7 @@ fn a_loop_that_never_ends_is_reported() {
 fn a_sleep_that_is_far_too_short_fails() {
     let commands =
         ["$ docker stop redis-master-3\n$ sleep 1", "$ redis-cli -c -p 7001 set a 1\nOK"];
-    assert_eq!(passing("short-sleep", &commands), commands[..1]);
+    assert_passing("short-sleep", &commands, 1);
 }
 
 #[test]

@@ -102,7 +102,7 @@ fn src_is_found_where_the_site_publishes_it_and_names_the_project() {
 }
 
 /// Opens the page at an address, and returns a function that sends it a request.
-fn page(address: &[(&str, &str)]) -> impl FnMut(Value) -> Value + use<> {
+pub(super) fn page(address: &[(&str, &str)]) -> impl FnMut(Value) -> Value + use<> {
     let pairs: Vec<_> = address.iter().map(|it| (it.0.to_owned(), it.1.to_owned())).collect();
     let kept = Kept { article: Article::read(&pairs), ..Kept::default() };
     let (mut session, mut door) = (Session::start(&kept, Page::default()), Door::default());

@@ -10,7 +10,7 @@ const TESTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests");
 fn every_case_gives_the_status_in_its_name() {
     let cases = std::fs::read_dir(format!("{TESTS}/cases/articles")).expect("the folder exists");
     let paths: Vec<_> = cases.flatten().map(|it| it.path().display().to_string()).collect();
-    assert!(13 <= paths.len());
+    assert!(18 <= paths.len());
     for path in paths {
         let (code, out, err) = slotlab(&["test", &path]);
         assert_eq!(code, i32::from(path.ends_with(".fails.md")), "{out}{err}");

@@ -1,6 +1,6 @@
 //! Habits of published tutorials, each with the false claims that must still fail. Docker's part follows its documentation.
 
-use super::{block, test};
+use super::{assert_failures, block, test};
 
 const EMPTY: &str = "# redis-cluster lab=empty";
 const COMPOSE: &str = "# redis-cluster file=compose.yml\nservices:\n  node:\n    image: redis:7.0\n    \
@@ -14,11 +14,8 @@ fn check(name: &str, blocks: &[&str]) -> String {
     let (code, printed, _) =
         test(&format!("tutorial-{name}"), &text.replace("\n!", "\n"), &["--cluster", "a"]);
     assert!(code < 2, "{printed}");
-    for (number, line) in (1..).zip(text.lines()) {
-        let place = format!("FILE:{number}: ");
-        let fails = printed.lines().any(|it| it.starts_with(&place) && !it.contains("warning:"));
-        assert_eq!(fails, line.starts_with('!'), "line {number}\n{printed}");
-    }
+    let marked = (1..).zip(text.lines()).filter(|it| it.1.starts_with('!'));
+    assert_failures(&printed, &marked.map(|it| it.0).collect::<Vec<_>>());
     printed
 }
 

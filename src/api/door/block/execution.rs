@@ -1,8 +1,9 @@
 //! One run of a command in a session: typing it, answering its questions and comparing its output.
 
 use super::activity::Activity;
+use super::delay::has_join_since;
 use super::later_log::{LaterLog, confirmed_exits};
-use super::{BlockCommand, BlockReply, is_fault, sleep_us, without_comment};
+use super::{BlockCommand, BlockReply, is_fault};
 use crate::app::Session;
 use crate::app::console::pasted_lines::{Command, Reader};
 use crate::app::console::queue::{Blocker, is_question, unfinished_work};
@@ -10,11 +11,12 @@ use crate::app::console::terminal::Foreground;
 use crate::app::console::{input::Press, view};
 use crate::app::run::Run;
 use crate::app::session::block_command::{
-    enforce_log_limit, enter, is_unknown_node, skip_narration, type_command,
+    connection_error, enforce_log_limit, enter, is_unknown_node, skip_narration, type_command,
 };
 use crate::article::compare::{self, Source};
 use crate::article::plain_line;
 use crate::article::skipped::unpacked_folder;
+use crate::article::wait::{is_change, sleep_us, without_comment};
 use crate::protocol::msg::Msg;
 use crate::say;
 use crate::sim::ClientId;
@@ -53,7 +55,16 @@ pub(super) struct Execution {
     /// The index in the article's output after the last answered question.
     next_line: usize,
     later_log: LaterLog,
+    /// The error at a prompt that names no running server.
+    refusal: Option<String>,
     reply: BlockReply,
+}
+
+pub(super) fn check_wait_limit(span_us: u64) -> Result<(), String> {
+    if MAX_SLEEP_S * 1_000_000 < span_us {
+        return Err(format!("a line can wait for at most {MAX_SLEEP_S} seconds"));
+    }
+    Ok(())
 }
 
 /// Lets the time of `span` pass. None if `budget` is spent before.
@@ -85,19 +96,14 @@ fn type_at_prompt(command: &BlockCommand, session: &mut Session) {
     let first = command.output.iter().map(|it| it.trim()).find(|it| !it.is_empty()).unwrap_or("");
     let expects_error = CONNECTION_ERRORS.iter().any(|it| first.starts_with(it));
     let (text, target) = (command.text.clone(), command.target.as_str());
+    let is_strict = command.strict || command.refusals.stopped_node;
     // Only with its panel open does the console stay at a node that another has taken over from.
     let was_open = session.page.open.console;
-    session.page.open.console |= expects_error || command.strict && !matches!(target, "" | "shell");
+    session.page.open.console |= expects_error || is_strict && !matches!(target, "" | "shell");
     if expects_error && target.is_empty() {
         enter(session, Command { text, reader: Reader::Any });
     } else {
-        type_command(
-            session,
-            text,
-            target,
-            command.strict || expects_error,
-            command.ignores_redirects,
-        );
+        type_command(session, text, target, is_strict || expects_error, command.ignores_redirects);
     }
     session.page.open.console = was_open;
 }
@@ -118,15 +124,16 @@ impl Execution {
     ) -> Result<Execution, String> {
         let run = session.run.as_ref().ok_or("nothing runs")?;
         let (world, log_start) = (run.world(), run.log().len());
-        let unknown_node = is_unknown_node(run, &command.target);
+        let unknown_node = !command.refusals.unknown_node && is_unknown_node(run, &command.target);
+        let mut refusal = None;
         let running = world.clients().filter(|view| view.is_program && view.prompt.is_none());
         let (started, background) = (world.now(), running.map(|view| view.id).collect::<Vec<_>>());
         let hidden = if command.target.is_empty() { Vec::new() } else { background.clone() };
         let (deadline, is_typed, printed) = match sleep_us(&command.text) {
-            Some(span) if MAX_SLEEP_S * 1_000_000 < span => {
-                return Err(format!("a line can wait for at most {MAX_SLEEP_S} seconds"));
+            Some(span) => {
+                check_wait_limit(span)?;
+                (started.plus_micros(span), false, Vec::new())
             }
-            Some(span) => (started.plus_micros(span), false, Vec::new()),
             None if command.skip_reason.is_some() => {
                 (started + STEP, false, skip(command, session))
             }
@@ -136,8 +143,19 @@ impl Execution {
                 super::super::fault_output(without_comment(&command.text), session)?,
             ),
             None => {
-                type_at_prompt(command, session);
-                (started + TIMEOUT, true, Vec::new())
+                refusal = connection_error(
+                    run,
+                    &command.target,
+                    &command.text,
+                    command.refusals.stopped_node,
+                )
+                .filter(|_| command.refusals.unknown_node);
+                if let Some(error) = &refusal {
+                    (started + STEP, false, vec![error.clone()])
+                } else {
+                    type_at_prompt(command, session);
+                    (started + TIMEOUT, true, Vec::new())
+                }
             }
         };
         Ok(Execution {
@@ -150,6 +168,7 @@ impl Execution {
             hidden,
             notes: Vec::new(),
             next_line: 0,
+            refusal,
             later_log: LaterLog::new(&command.text, &command.output, log_start),
             reply: BlockReply { lines: printed, unknown_node, ..BlockReply::default() },
         })
@@ -214,10 +233,14 @@ impl Execution {
     /// Finds whether the command has failed, and how the article differs.
     fn compare(&mut self, session: &Session, uncut: &[String]) {
         let Some(run) = &session.run else { return };
+        let log = run.log().get(self.log_start..).unwrap_or_default();
+        self.reply.has_join = has_join_since(run.world(), log, self.started);
         self.reply.lacks_log = self.later_log.is_pending(run);
         let plain = |lines: &[String]| lines.iter().map(|it| plain_line(it)).collect::<Vec<_>>();
         let (printed, text) = (plain(&self.reply.lines), without_comment(&self.command.text));
         let mut source = self.activity(run).source(text, &printed, session.page.lang);
+        source.errors.extend(self.refusal.clone());
+        source.server_logs = self.later_log.server_logs(run);
         source.notes.extend(plain(&self.notes));
         (source.uncut, source.is_excerpt) = (plain(uncut), self.command.is_excerpt);
         let is_own =
@@ -246,6 +269,7 @@ impl Execution {
     fn awaits_log(&mut self, session: &Session) -> bool {
         let run = session.run.as_ref().filter(|it| it.world().now() < self.started + MAX_LOG_WAIT);
         run.is_some_and(|it| self.later_log.is_pending(it))
+            && (!self.command.has_stated_time() || is_change(&self.command.text))
     }
 
     fn is_idle(&self, session: &Session) -> bool {

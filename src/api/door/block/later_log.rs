@@ -1,7 +1,7 @@
 //! Checks the lines that an article copies from the terminal of a server or of `docker compose up`.
 
 use crate::app::run::Run;
-use crate::article::compare::{Edit, Source, is_log_event, log_text};
+use crate::article::compare::{Edit, Source, grouped, is_log_event, log_text};
 use crate::sim::{Entry, Life, What, Who};
 
 /// A command with one of these words prints a log itself, or any text.
@@ -41,6 +41,12 @@ impl LaterLog {
         self.lines.iter().any(|it| !it.2 && is_log_event(&it.1))
     }
 
+    /// The messages of each server, if the article shows any.
+    pub(super) fn server_logs(&self, run: &Run) -> Vec<Vec<String>> {
+        let log = if self.lines.is_empty() { &[] } else { run.log() };
+        grouped(log.iter().filter_map(|it| Some((it.who, message(it)?))))
+    }
+
     /// An event that no server has ever logged is false.
     pub(super) fn edits(&self, run: &Run) -> Vec<(usize, Edit)> {
         let all: Vec<String> =
@@ -59,7 +65,11 @@ impl LaterLog {
 }
 
 fn logged(log: &[Entry]) -> impl Iterator<Item = String> {
-    log.iter().filter_map(|it| log_text(&it.logged()?.shown(it.at)))
+    log.iter().filter_map(message)
+}
+
+fn message(entry: &Entry) -> Option<String> {
+    log_text(&entry.logged()?.shown(entry.at))
 }
 
 /// The true lines of the form `NAME exited with code 0`.

@@ -1,4 +1,5 @@
 //! Finds how long the author has waited before a command. A transcript does not show that.
+//! After a stated wait, the output is ignored, and only a synchronization before a failover is awaited.
 //!
 //! The command is tried at later and later moments. Invariant: only copies of the session are changed.
 
@@ -8,6 +9,7 @@ use crate::app::Session;
 use crate::app::labs::store::LabStore;
 use crate::app::run::Run;
 use crate::article::compare::Source;
+use crate::article::wait::Timing;
 use crate::words::{Millis, Time};
 
 const MAX_PAUSE: Millis = Millis::from_s(60);
@@ -19,8 +21,6 @@ const MAX_EVENTS: u64 = 3_000_000;
 const MAX_LINES: usize = 20_000;
 /// Beyond this length, every ten bytes of a line count as another line.
 const LONG_LINE_BYTES: usize = 1000;
-/// A `sleep` says how long the author has waited. Runs differ, so it may be doubled, or be longer by this much.
-const SLEEP_TOLERANCE: Millis = Millis::from_s(3);
 /// These succeed at once, but no failover follows unless the replicas have synchronized before.
 const FAILOVER_CAUSES: &str = "stop,kill,pkill,pause,shutdown,failover,segfault";
 
@@ -98,7 +98,12 @@ impl PauseSearch {
         // A pause must not make a wrong value true by letting its key expire.
         let run = session.run.as_ref().filter(|_| !reply.comparison.is_match());
         let expiry = run.and_then(|it| execution.next_expiry(it, reply.failed));
-        let expiry = expiry.filter(|it| self.started + command.stated_pause <= *it);
+        let expiry = expiry.filter(|it| match command.timing {
+            Timing::Stated(_) => false,
+            Timing::Searched { expiry_limit } => {
+                self.started + expiry_limit.min(Millis(2 * MAX_PAUSE.0)) <= *it
+            }
+        });
         (self.trial, self.has_uncut) = (None, uncut_command.is_some());
         let excess = |line: &String| line.len().saturating_sub(LONG_LINE_BYTES) / 10;
         self.lines += reply.lines.len()
@@ -107,14 +112,9 @@ impl PauseSearch {
             self.pause.uncut = reply.lines;
             return Some(false);
         }
-        let is_last = self.record(&reply);
-        let next = self.pause.length;
-        let exceeds_sleep = command.slept.is_some_and(|it| it.max(SLEEP_TOLERANCE) < next);
-        Some(
-            is_last
-                || exceeds_sleep && !reply.comparison.is_match()
-                || expiry.is_some_and(|it| it <= self.started + next),
-        )
+        let is_last =
+            self.record(&if command.has_stated_time() { BlockReply::default() } else { reply });
+        Some(is_last || expiry.is_some_and(|it| it <= self.started + self.pause.length))
     }
 
     /// Keeps the best try, and returns whether it was the last.

@@ -7,6 +7,8 @@ use crate::shapes::spec::{ContainerIx, Namespace, NamespaceIx, Program};
 use crate::sim::Place;
 use std::net::Ipv4Addr;
 
+const LOCAL_HOSTS: [&str; 3] = ["localhost", "127.0.0.1", "0.0.0.0"];
+
 /// The port of a container's server.
 pub fn port(spec: &Spec, ix: ContainerIx) -> Option<u16> {
     match &spec.container(ix)?.program {
@@ -43,7 +45,7 @@ pub fn server_at(spec: &Spec, from: Place, host: &str, port: u16) -> Option<Cont
         Place::Host => None,
         Place::Container(ix) => Some(spec.container(ix)?.namespace),
     };
-    let near = ["localhost", "127.0.0.1", "0.0.0.0"].contains(&host);
+    let near = LOCAL_HOSTS.contains(&host);
     let gateway = spec.networks.iter().any(|network| network.gateway.to_string() == host);
     let (there, port) = match here {
         Some(here) if near => (Some(here), port),
@@ -59,6 +61,20 @@ pub fn server_at(spec: &Spec, from: Place, host: &str, port: u16) -> Option<Cont
         server.config.port == port && there.is_none_or(|there| lives == Some(there))
     });
     servers.next().map(|(ix, _)| ix)
+}
+
+/// Whether an address can mean the server that [`server_at`] has found, which goes by the port alone for an unknown
+/// host. Such a host may be the user's machine, unless it is in a network of containers.
+pub(crate) fn may_name(spec: &Spec, ix: ContainerIx, host: &str, port: u16) -> bool {
+    let Some(own) = namespace(spec, ix) else { return true };
+    let is_container = host.parse::<Ipv4Addr>().is_ok_and(|ip| {
+        spec.networks
+            .iter()
+            .any(|it| it.gateway != ip && it.gateway.octets()[..3] == ip.octets()[..3])
+    });
+    let is_on_host =
+        own.owner.is_none() || spec.networks.is_empty() || forwarded(spec, port).is_some();
+    LOCAL_HOSTS.contains(&host) || is(own, host) || is_on_host && !is_container
 }
 
 /// Where a port of the host leads: into a container, or to the host's own network.

@@ -64,6 +64,10 @@ procedure-gap-setting = { $place }: { $node } uses “{ $what }”, which is not
 procedure-gap-versions = { $place }: The snapshot compatibility of these releases is not simulated ({ $what }), and it decides whether a replica can sync. Use one release for all nodes.
 
 block-skipped-install = Not run, as it installs Redis.
+block-wait-comment = { $count ->
+    [one] Wait 1 second
+   *[other] Wait { $count } seconds
+}
 block-skipped-login = Not run, as the shell has only one user.
 block-skipped-network = Not run, as nothing uses this network.
 block-skipped-placeholder = Not run, as it has a placeholder.

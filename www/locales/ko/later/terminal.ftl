@@ -58,6 +58,7 @@ procedure-gap-setting = { $place }: { $node } 노드에 결과를 바꿀 수 있
 procedure-gap-versions = { $place }: 이 버전들 사이의 스냅샷 호환성은 시뮬레이션하지 않아({ $what }) 레플리카가 동기화할 수 있는지 알 수 없습니다. 모든 노드의 버전을 맞추세요.
 
 block-skipped-install = Redis를 설치하는 명령이어서 실행하지 않습니다.
+block-wait-comment = { $count }초 대기
 block-skipped-login = 이 셸에는 사용자가 하나뿐이어서 실행하지 않습니다.
 block-skipped-network = 이 네트워크를 쓰는 곳이 없어서 실행하지 않습니다.
 block-skipped-placeholder = 값을 채워야 할 자리가 있어서 실행하지 않습니다.

@@ -1,0 +1,88 @@
+//! Events in the wrong order, prompts of absent nodes, and which failures a report shows.
+
+use super::project::page;
+use super::{block, passes, test};
+use serde_json::json;
+
+#[test]
+fn update_writes_the_moves_of_slots_in_their_order() {
+    let case = include_str!("../../../../tests/cases/articles/reshard-order.fails.md");
+    let start = case.split_once("\n...\n").expect("it omits lines").0;
+    let text = format!(
+        "{start}\nReady to move 3 slots.\nMoving slots 0 to 2 from 127.0.0.1:7001 to 127.0.0.1:7002\n```\n"
+    );
+    let updated = test("moves", &text, &["--update"]).2;
+    let moves = updated
+        .lines()
+        .filter_map(|it| Some((it.split_once("Moving slot ")?.1.get(..1)?, it.contains(" to "))));
+    let expected = [false, true].map(|is_move| ["0", "1", "2"].map(|slot| (slot, is_move)));
+    assert_eq!(moves.collect::<Vec<_>>(), expected.concat(), "{updated}");
+    assert_eq!(test("moves", &case.replace("-yes\n", "-yes | grep slot\n"), &[]).0, 1);
+}
+
+#[test]
+fn the_errors_of_a_loop_keep_their_order() {
+    let error =
+        |port| format!("Could not connect to Redis at 127.0.0.1:{port}: Connection refused");
+    let lines =
+        format!("$ for p in 1 2; do redis-cli -p $p ping; done\n{}\n{}", error(2), error(1));
+    assert_eq!(test("error-order", &block(&lines), &[]).0, 1);
+}
+
+#[test]
+fn the_events_of_a_log_keep_their_order() {
+    let start = "1:S 03 Mar 2024 10:00:00.000 # Starting a failover election for epoch 7.";
+    let won = "1:S 03 Mar 2024 10:00:00.002 # Failover election won: I'm the new master.";
+    for reader in ["", "\n$ sleep 20\n$ docker logs redis-replica-1"] {
+        let text = |first, second| {
+            block(&format!(
+                "$ sleep 9\n$ docker stop redis-master-1 > /dev/null{reader}\n{first}\n{second}"
+            ))
+        };
+        passes("log-order", &text(start, won), &[]);
+        assert_eq!(test("log-order", &text(won, start), &[]).0, 1);
+        assert_eq!(test("log-order", &text(won, start), &["--update"]).2, text(start, won));
+    }
+}
+
+#[test]
+fn only_the_server_that_a_prompt_names_answers_among_an_articles_own() {
+    for (start, address) in [
+        ("lab=empty\n$ redis-server --daemonize yes", "127.0.0.1:7009"),
+        (
+            "lab=by-hand\n$ for p in 7011; do redis-server --port $p --daemonize yes; done",
+            "127.0.0.1:7012",
+        ),
+        ("lab=empty\n$ docker run -d --name a redis:7.0", "b:6379"),
+        ("lab=empty\n$ docker run -d -p 6379:6379 redis:7.0", "172.17.0.9:6379"),
+    ] {
+        let text =
+            |reply: &str| block(&format!("# redis-cluster {start}\n{address}> ping\n{reply}"));
+        assert_eq!(test("absent", &text("PONG"), &["--update"]).0, 1, "{address}");
+        passes("absent", &text(&format!("Could not connect to Redis at {address}: [..]")), &[]);
+    }
+}
+
+#[test]
+fn no_other_node_answers_in_the_frame_of_such_an_article() {
+    let mut send = page(&[("embed", ""), ("lab", "empty")]);
+    let text = "# redis-cluster lab=empty\n$ for p in 7000 7001; do redis-server --port $p --daemonize yes; done\n\
+        $ redis-cli -p 7001 shutdown\n7001> ping\nPONG\n7009> ping\nPONG\n7000> ping";
+    send(json!({ "do": "article", "blocks": [text] }));
+    let commands = &send(json!({ "do": "block", "index": 0 }))["commands"];
+    for result in [&commands[2], &commands[3]] {
+        assert!(result["failed"] == true && result.to_string().contains("refused"), "{result}");
+    }
+    assert_eq!(commands[4]["lines"], json!(["PONG"]));
+}
+
+#[test]
+fn a_report_shows_the_first_failure_of_each_cluster_and_counts_the_rest() {
+    let text = block("$ docker start a\n> echo b\nx\n> kill 7009") + &block("> ping\nPANG");
+    for flags in [&[][..], &["--update"]] {
+        let (code, printed, _) = test("first-failure", &text, flags);
+        let parts = ["FILE:2: docker", "2 more commands", "FILE:8: ping", " 4 failed"];
+        assert!(code == 1 && parts.iter().all(|it| printed.contains(it)), "{printed}");
+        assert!(!printed.contains("FILE:3") && !printed.contains("FILE:5"), "{printed}");
+    }
+}
