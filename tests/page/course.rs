@@ -4,6 +4,7 @@ mod assigned;
 mod rearranged;
 mod released;
 mod released_3257ff94;
+mod released_progress;
 mod restored;
 
 use crate::browser::{Browser, lessons};

@@ -182,36 +182,49 @@ impl SavedProgress {
         dates.map(|date| date.saturating_add(1)).fold(now, u64::max)
     }
 
-    /// If the step that was visited last has left the course, the first open one takes its place and its date.
-    fn restart_step<'a>(&self, chapters: &'a [Vec<String>]) -> Option<(&'a str, SavedStep)> {
-        let (latest, step) = self.steps.iter().max_by_key(|it| it.1.date)?;
-        let names = || chapters.iter().flatten();
-        let open = names().find(|it| self.steps.get(*it).is_none_or(|it| !it.done))?;
-        names()
-            .all(|it| it != latest)
-            .then_some((open.as_str(), SavedStep { done: false, ..*step }))
-    }
-
-    /// The progress in a chapter with these steps; None if none of them was visited.
-    fn chapter(
-        &self,
-        names: &[String],
-        restart: Option<(&str, SavedStep)>,
-    ) -> Option<LessonProgress> {
-        let step = |name: &String| {
-            restart
-                .filter(|it| it.0 == name.as_str())
-                .map(|it| it.1)
-                .or(self.steps.get(name).copied())
+    /// The steps as a course with these chapters shows them.
+    fn shown_steps(&self, chapters: &[Vec<String>]) -> BTreeMap<String, SavedStep> {
+        let mut steps = self.steps.clone();
+        let Some((latest, saved)) = self.steps.iter().max_by_key(|it| it.1.date) else {
+            return steps;
         };
-        let steps = names.iter().map(step).enumerate();
-        let (date, part) = steps.clone().filter_map(|(index, it)| Some((it?.date, index))).max()?;
-        let mut chapter =
-            LessonProgress { part, of: names.len(), date, ..LessonProgress::default() };
-        chapter.unsolved.extend(steps.filter(|it| it.1.is_none_or(|it| !it.done)).map(|it| it.0));
-        chapter.done = chapter.unsolved.is_empty();
-        Some(chapter)
+        carry_finished_chapters(&mut steps);
+        // If the step that was visited last has left the course, or its chapter was finished in an earlier edition,
+        // the first open one takes its date.
+        let own = chapters.iter().find(|names| names.contains(latest));
+        if own.is_none_or(|names| names.iter().any(|it| steps.get(it) != self.steps.get(it)))
+            && let Some(open) =
+                chapters.iter().flatten().find(|it| steps.get(*it).is_none_or(|it| !it.done))
+        {
+            steps.insert(open.clone(), SavedStep { done: false, ..*saved });
+        }
+        steps
     }
+}
+
+/// A chapter that was finished in one edition of the course is finished in the next, whatever its steps are there.
+fn carry_finished_chapters(steps: &mut BTreeMap<String, SavedStep>) {
+    let editions: Vec<_> = editions::of_course().collect();
+    for (earlier, later) in editions.windows(2).flat_map(|two| two[0].iter().zip(&two[1])) {
+        let Some(finished) = chapter(steps, earlier).filter(|it| it.done) else { continue };
+        for name in later {
+            let step = steps.entry(name.clone()).or_default();
+            if !step.done {
+                // The earlier date keeps the course from continuing here.
+                *step = SavedStep { done: true, date: finished.date.saturating_sub(1) };
+            }
+        }
+    }
+}
+
+/// The progress in a chapter with these steps; None if none of them was visited.
+fn chapter(steps: &BTreeMap<String, SavedStep>, names: &[String]) -> Option<LessonProgress> {
+    let steps = names.iter().map(|name| steps.get(name)).enumerate();
+    let (date, part) = steps.clone().filter_map(|(index, it)| Some((it?.date, index))).max()?;
+    let mut chapter = LessonProgress { part, of: names.len(), date, ..LessonProgress::default() };
+    chapter.unsolved.extend(steps.filter(|it| it.1.is_none_or(|it| !it.done)).map(|it| it.0));
+    chapter.done = chapter.unsolved.is_empty();
+    Some(chapter)
 }
 
 impl SavedRecord for SavedProgress {
@@ -269,10 +282,9 @@ impl Class {
         }
         let loaded = Some(self.course.step_names()).filter(|it| !it.is_empty());
         let chapters = loaded.or_else(|| editions::of_course().last()).unwrap_or_default();
-        let restart = self.saved_progress.restart_step(&chapters);
+        let steps = self.saved_progress.shown_steps(&chapters);
         for (index, names) in chapters.iter().enumerate() {
-            let chapter = self.saved_progress.chapter(names, restart);
-            progress.0.extend(chapter.map(|it| (chapter_key(index), it)));
+            progress.0.extend(chapter(&steps, names).map(|it| (chapter_key(index), it)));
         }
         self.derived_progress.clone_from(&progress);
         self.progress = progress;

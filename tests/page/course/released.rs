@@ -134,7 +134,7 @@ fn assert_saved_data(browser: &Browser) {
     tab.class(ClassMsg::Leave);
     assert_eq!(first_edition(browser)[..2], [(4, 4), (3, 4)]);
     // These steps have left the course. The unfinished one continues in the library.
-    tab.press_offer("Continue chapter 1");
+    tab.press_offer("Continue chapter 2");
     tab.send(Msg::Navigate(NavigationMsg::Start(pairs("course=2.4"), NarrationPace::Quick)));
     assert_eq!((&*tab.address(), tab.phase()), ("?lesson=crossslot&step=2", PartPhase::Work));
     tab.class(ClassMsg::Do(LessonLine::Type("set {pen}:c 3".into())));

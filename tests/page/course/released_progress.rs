@@ -1,0 +1,73 @@
+//! What a learner sees of the progress that each release saved. The course came with c3ae1202.
+
+use super::Tab;
+use crate::browser::Browser;
+use crate::released::with_storage;
+use slotlab::session::Msg;
+use slotlab::session::class::ClassMsg;
+
+/// The outline in a new tab.
+fn outline_of(browser: &Browser) -> Tab {
+    Tab::open(browser.window(), "course")
+}
+
+fn opened(file: &str) -> Tab {
+    let text = std::fs::read_to_string(format!("tests/released/{file}")).expect(file);
+    let mut tab = Tab::at("");
+    match file.split_once('/').expect("a folder").1 {
+        "local-storage.json" => return outline_of(&with_storage(&text)),
+        "storage.json" => {
+            let both: serde_json::Value = serde_json::from_str(&text).expect("JSON");
+            return outline_of(&with_storage(&both["localStorage"].to_string()));
+        }
+        "run-1.link" => tab.send(Msg::Open(text)),
+        _ => tab.import(&text),
+    }
+    outline_of(&tab.browser)
+}
+
+#[test]
+fn every_release_shows_the_chapters_and_lessons_that_were_finished() {
+    let all = ["local-storage.json", "backup.json", "progress.json"];
+    for (release, files, chapters, lessons) in [
+        ("1f724b2", &["run-1.link"][..], 0, ""),
+        ("741d0831", &["storage.json", "progress.json"], 0, "crossslot Done, moved Open"),
+        ("b53bc98d", &all[..2], 0, ""),
+        ("c3ae1202", &all, 1, "one-server Done"),
+        ("3257ff94", &all, 1, ""),
+    ] {
+        for file in files.iter().map(|it| format!("{release}/{it}")) {
+            let outline = opened(&file).outline();
+            assert_eq!(outline.done, format!("{chapters} of 8 chapters done"), "{file}");
+            assert!(outline.chapters[chapters].is_current, "{file}");
+            let cards = outline.chapters.iter().flat_map(|it| &it.library);
+            let begun = cards
+                .map(|it| format!("{} {:?}", it.id, it.stands))
+                .filter(|it| !it.ends_with("New"));
+            assert_eq!(begun.collect::<Vec<_>>().join(", "), lessons, "{file}");
+        }
+    }
+}
+
+#[test]
+fn each_chapter_of_the_first_edition_stays_finished() {
+    let mut tab = Tab::at("");
+    for (chapter, of) in (1..).zip([4, 4, 4, 3, 3, 3, 5, 3]) {
+        let entry = format!(r#"{{"part":{},"of":{of},"done":true,"date":{chapter}00}}"#, of - 1);
+        tab.import(&format!(
+            r#"{{"slotlab":"progress","lessons":{{"course/{chapter}":{entry}}}}}"#
+        ));
+        let outline = outline_of(&tab.browser).outline();
+        assert_eq!(outline.done, format!("{chapter} of 8 chapters done"));
+        assert!(outline.chapters.get(chapter).is_none_or(|it| it.is_current), "{chapter}");
+    }
+}
+
+#[test]
+fn a_learner_who_was_sent_back_to_the_start_continues_after_the_finished_chapter() {
+    let mut tab = opened("c3ae1202/progress.json");
+    tab.import(r#"{"slotlab":"progress","version":3,"lessons":{},"steps":{"course-servers.fill":{"done":false,"date":1798863459383}}}"#);
+    let mut tab = Tab::open(tab.browser.window(), "");
+    tab.class(ClassMsg::Leave);
+    tab.press_offer("Continue chapter 2");
+}
