@@ -413,19 +413,6 @@ fn work_follows_a_corrected_exercise_and_is_checked_again() {
 }
 
 #[test]
-fn a_hand_in_right_after_a_step_advises_to_let_time_run() {
-    let mut ada = Student::new("Ada");
-    ada.press(AssignmentMsg::Begin(2));
-    assert_eq!(ada.hand_in().warnings, [""; 0]);
-    ada.send(Msg::Dialog(None));
-    ada.say("set y 1");
-    assert!(ada.hand_in().warnings[0].contains("keep playing"));
-    ada.send(Msg::Dialog(None));
-    ada.say("set z 1");
-    assert_eq!(ada.hand_in().warnings, [""; 0]);
-}
-
-#[test]
 fn skipping_the_last_exercise_leads_to_the_hand_in() {
     let mut ada = Student::new("Ada");
     ada.press(AssignmentMsg::Begin(2));

@@ -27,6 +27,7 @@ pub(crate) mod saved_attempts;
 pub(crate) mod saved_progress;
 pub(crate) mod scoring;
 pub(crate) mod screen;
+mod settling;
 pub(crate) mod view;
 
 pub use slotlab_protocol::msg::class::ClassMsg;

@@ -24,6 +24,13 @@ const REST_US: u64 = 2_500_000;
 
 impl Session {
     pub(super) fn learn(&mut self, step: ClassMsg) {
+        let leaves_task = matches!(
+            step,
+            ClassMsg::Next | ClassMsg::HandIn | ClassMsg::Assignment(_)
+        ) || matches!((&step, &self.class.at), (ClassMsg::Part(part), Some(at)) if *part != at.part);
+        if leaves_task && self.given().is_some() && self.lessons().settle().is_some() {
+            self.transport().follow_cursor();
+        }
         match step {
             ClassMsg::Book(lang, text) => {
                 self.lessons().open_book(lang, text.as_deref());

@@ -34,7 +34,7 @@ use crate::protocol::page::{NarrationPace, StageKind, Topic};
 use crate::protocol::view::navigation::SideTab;
 use crate::shapes::Profile;
 use crate::shapes::spec::ContainerIx;
-use crate::teach::{LessonLine, ParsedLesson, PartError, Seen, Submission, Task, Work};
+use crate::teach::{LessonLine, ParsedLesson, Seen, Submission, Task};
 use crate::timeline::Recording;
 use crate::timeline::link::LONGEST_LINK;
 use crate::what_if::remedy::Remedies;
@@ -104,10 +104,6 @@ impl Session {
     /// What will be handed in, if this is an exercise that was handed out.
     pub fn given(&self) -> Option<&Given> {
         self.lesson_state().given()
-    }
-    /// What was done in the open part up to the cursor; None unless it is an unsolved task that was handed out.
-    pub(crate) fn current_work(&self) -> Option<Result<Work, PartError>> {
-        self.lesson_state().current_work()
     }
     /// Whether a part that lies behind has an exercise which was left unsolved.
     pub fn has_skipped(&self, part: usize) -> bool {

@@ -151,7 +151,6 @@ pub(crate) fn hand_in(session: &Session) -> Option<HandInView> {
     let assignment = session.class.assignment.as_ref()?;
     let mut exercises = rows(session, assignment);
     let mut warnings: Vec<String> = attempt_warnings::unsaved(session).into_iter().collect();
-    warnings.extend(session.assigned_position().and_then(|_| attempt_warnings::unsettled(session)));
     for exercise in &assignment.exercises {
         if let (Some(given), Ok(lesson)) = (&exercise.attempt, exercise.lesson(&session.class)) {
             warnings.extend(attempt_warnings::unchecked(lang, given, lesson));

@@ -42,15 +42,6 @@ fn omitted(session: &Session) -> Option<String> {
     is_omitted.then(|| word(session.page.lang, "scorm-part-restored"))
 }
 
-/// Advice to wait, if the open part is unsolved and its last action is recent.
-pub(crate) fn unsettled(session: &Session) -> Option<String> {
-    /// Longer than a failover with Redis's default node timeout.
-    const SETTLING_US: u64 = 20_000_000;
-    let work = session.current_work()?.ok()?;
-    let (last, _) = work.acts.last()?;
-    (work.at < last + SETTLING_US).then(|| word(session.page.lang, "hand-in-unsettled"))
-}
-
 /// A warning for each unsolved part with an answer that was typed but not checked.
 pub(super) fn unchecked(lang: Lang, given: &Given, lesson: &ParsedLesson) -> Vec<String> {
     let has_draft = |part: usize| {

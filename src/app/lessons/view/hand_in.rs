@@ -75,7 +75,6 @@ fn single_hand_in(session: &Session) -> Option<HandInView> {
     };
     let mut warnings = attempt_warnings::for_exercise(session);
     warnings.extend(attempt_warnings::unchecked(session.page.lang, given, lesson));
-    warnings.extend(attempt_warnings::unsettled(session));
     warnings.extend((!fits).then(|| word(session.page.lang, "hand-in-too-large")));
     Some(HandInView {
         title: text(session.page.lang, "hand-in-whose", &args),

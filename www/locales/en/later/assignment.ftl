@@ -12,7 +12,6 @@ part-fix-undo = It cannot be graded like this. Undo your last steps, or choose �
 part-fix-restart = It cannot be graded like this. If you went back to before the start, go forward again. Otherwise choose “Do this part again”.
 hand-in-too-large = This hand-in is too large to be graded. Tell your teacher.
 hand-in-unchecked = You typed an answer in “{ $part }” that does not count yet. Go back and press Check.
-hand-in-unsettled = Your last step may not have taken effect yet: some changes take a few seconds. If you expect the part to be solved, close this and keep playing before you hand in.
 work-unsaved-full = Your work is not being saved: this browser's storage is full. Hand in before you close this tab.
 work-unsaved-forbidden = Your work is not being saved: this browser blocks storage for this page. Hand in before you close this tab.
 
